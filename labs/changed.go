@@ -7,32 +7,35 @@ import (
 )
 
 // ChangedFiles returns the files in which a copy of a lab differs from the original in the catalogue. Files that only the copy has do not count,
-// and neither does the guide. The list is empty for labs of the catalogue and for labs that are not a copy of one.
+// and neither do the guide and the changes of InitForLearner. The list is empty for labs of the catalogue and for labs that are not a copy of one.
 func (l *Lab) ChangedFiles() ([]string, error) {
 	if l.Source == SourceCatalogue || l.files == nil {
 		return nil, nil
 	}
-	folder, err := find(l.Slug)
+	original, err := originalOf(l.Slug)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	original, err := fs.Sub(embedded, folder)
+	learner, err := copyForLearner(original)
 	if err != nil {
 		return nil, err
 	}
+	lent := borrowed(l.Format, l.files)
 	var changed []string
-	err = fs.WalkDir(original, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || name == GuideFile {
+	err = fs.WalkDir(original.files, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() || name == GuideFile || lent[name] != nil {
 			return err
 		}
-		want, err := fs.ReadFile(original, name)
+		want, err := fs.ReadFile(original.files, name)
 		if err != nil {
 			return err
 		}
-		if have, err := fs.ReadFile(l.files, name); err != nil || !bytes.Equal(have, want) {
+		have, err := fs.ReadFile(l.files, name)
+		same := bytes.Equal(have, want) || name == FormatFile && bytes.Equal(have, learner.format)
+		if err != nil || !same {
 			changed = append(changed, name)
 		}
 		return nil

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/ddsctl/ddsctl/runtime/hint"
 )
@@ -18,6 +19,16 @@ const maxCopied = 64 << 20
 // folder must be empty, because Init never overwrites files. It returns the names of the files relative to the folder.
 // If it fails, it removes everything that it has written.
 func Init(ctx context.Context, ref, dir string) ([]string, error) {
+	return copyLab(ctx, ref, dir, false)
+}
+
+// InitForLearner is like Init, but a copy of a lab of the catalogue contains no solutions: the files of variants are left
+// out, and hints that cost points are sealed. The variants still work in the copy.
+func InitForLearner(ctx context.Context, ref, dir string) ([]string, error) {
+	return copyLab(ctx, ref, dir, true)
+}
+
+func copyLab(ctx context.Context, ref, dir string, forLearner bool) ([]string, error) {
 	place, err := locate(ref, nil)
 	if err != nil {
 		return nil, err
@@ -30,6 +41,11 @@ func Init(ctx context.Context, ref, dir string) ([]string, error) {
 		return nil, hint.Wrap(fmt.Errorf("copy the lab in %s: %s is inside it", place.dir, dir), "choose a folder elsewhere")
 	}
 	c := &copying{ctx: ctx, dir: target}
+	if forLearner && place.inside != nil {
+		if c.learnerCopy, err = copyForLearner(place); err != nil {
+			return nil, err
+		}
+	}
 	if err := c.prepare(); err != nil {
 		return nil, err
 	}
@@ -50,6 +66,8 @@ func within(path, folder string) bool {
 }
 
 type copying struct {
+	learnerCopy
+
 	ctx   context.Context //nolint:containedctx // it lives as long as one call
 	dir   string
 	files []string
@@ -84,7 +102,7 @@ func (c *copying) copy(from fs.FS, name string, entry fs.DirEntry) error {
 	}
 	target := filepath.Join(c.dir, filepath.FromSlash(name))
 	switch {
-	case name == ".":
+	case name == "." || slices.Contains(c.omitted, name):
 		return nil
 	case entry.IsDir() && entry.Name() == ".git":
 		return fs.SkipDir
@@ -104,6 +122,9 @@ func (c *copying) copy(from fs.FS, name string, entry fs.DirEntry) error {
 	content, err := fs.ReadFile(from, name)
 	if err != nil {
 		return err
+	}
+	if name == FormatFile && c.format != nil {
+		content = c.format
 	}
 	mode := fs.FileMode(0o644) | info.Mode()&0o111
 	file, err := os.OpenFile(target, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)

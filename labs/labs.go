@@ -120,6 +120,9 @@ func (l *Lab) File(name string) ([]byte, error) {
 	case name == FormatFile:
 		return nil, fmt.Errorf("%s contains the hints of the exercises: `ddsctl lab show %s -o json` shows the rest", FormatFile, l.Slug)
 	}
+	if text, ok := borrowed(l.Format, l.files)[name]; ok {
+		return text, nil
+	}
 	text, err := readBounded(l.files, name)
 	if err != nil {
 		return nil, fmt.Errorf("read %s of %s: %w", name, l.Slug, err)

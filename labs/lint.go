@@ -260,9 +260,10 @@ func (l *linter) project(ctx context.Context) {
 	if len(options.Profiles) == 0 {
 		options.Profiles = []string{"*"}
 	}
+	lent := borrowed(l.lab, l.place.files)
 	for _, variant := range variants {
 		for _, name := range l.replaced(variant) {
-			if _, err := fs.Stat(l.place.files, name); err != nil {
+			if _, err := fs.Stat(l.place.files, name); err != nil && lent[name] == nil {
 				l.at(mark.Error, "variants."+variant, "%s is not in the lab's folder", name)
 			}
 		}

@@ -221,7 +221,7 @@ func (l *Lab) vary(in *compose.Input, name string) error {
 		return hint.Wrap(err, "its variants are: %s", strings.Join(names, ", "))
 	}
 	variant := l.Format.Variants[name]
-	in.Replace, in.Overlay = variant.Files, variant.Compose
+	in.Replace, in.Overlay, in.Supplied = variant.Files, variant.Compose, borrowed(l.Format, l.files)
 	l.Format = l.Format.With(variant)
 	return nil
 }

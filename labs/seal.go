@@ -20,7 +20,7 @@ import (
 // It returns the IDs of the changed exercises. The rest of the file stays the same, byte for byte. random is the source
 // of the salts.
 func Seal(dir string, random io.Reader) ([]string, error) {
-	return rewrite(dir, func(e format.Exercise) (answer, explanation string, err error) {
+	return rewrite(dir, false, func(e format.Exercise) (answer, explanation string, err error) {
 		salt := make([]byte, format.SaltSize)
 		if p := e.Predict; p != nil && !p.Answer.IsZero() && !p.Answer.Sealed() {
 			if _, err := io.ReadFull(random, salt); err != nil {
@@ -44,10 +44,10 @@ func Seal(dir string, random io.Reader) ([]string, error) {
 	})
 }
 
-// Unseal restores the plain text of answers and explanations, so that they can be edited. It returns the IDs of the
+// Unseal restores the plain text of answers, explanations and hints, so that they can be edited. It returns the IDs of the
 // changed exercises.
 func Unseal(dir string) ([]string, error) {
-	return rewrite(dir, func(e format.Exercise) (answer, explanation string, err error) {
+	return rewrite(dir, true, func(e format.Exercise) (answer, explanation string, err error) {
 		if p := e.Predict; p != nil && p.Answer.Sealed() {
 			choice, _ := p.Answer.Reveal(e.ID, p.Choices)
 			answer = choice.Key
@@ -61,8 +61,8 @@ func Unseal(dir string) ([]string, error) {
 }
 
 // rewrite replaces answers and explanations in a lab.yaml with the results of change. An empty result leaves a text
-// unchanged.
-func rewrite(dir string, change func(format.Exercise) (answer, explanation string, err error)) ([]string, error) {
+// unchanged. With openHints, it also restores the plain text of sealed hints.
+func rewrite(dir string, openHints bool, change func(format.Exercise) (answer, explanation string, err error)) ([]string, error) {
 	name := filepath.Join(dir, FormatFile)
 	text, err := os.ReadFile(name)
 	if err != nil {
@@ -79,22 +79,17 @@ func rewrite(dir string, change func(format.Exercise) (answer, explanation strin
 		if err != nil {
 			return nil, fmt.Errorf("exercise %s: %w", e.ID, err)
 		}
-		places := map[string]mark.Problem{ // later lines are replaced first
-			"explanation": lab.Problem(fmt.Sprintf("exercises[%d].explanation", i), "must be on its own line"),
-			"answer":      lab.Problem(fmt.Sprintf("exercises[%d].predict.answer", i), "must be on its own line"),
-		}
-		values := map[string]string{"explanation": explanation, "answer": answer}
-		for _, key := range slices.SortedFunc(maps.Keys(places), func(a, b string) int { return places[b].Line - places[a].Line }) {
-			if values[key] == "" {
-				continue
+		values := map[string]string{fmt.Sprintf("exercises[%d].explanation", i): explanation, fmt.Sprintf("exercises[%d].predict.answer", i): answer}
+		for j, h := range e.Hints {
+			if openHints && lab.HintIsSealed(i, j) {
+				values[hintPath(i, j)] = h.Text
 			}
-			replaced, ok := replaceValue(lines, places[key].Line-1, key, values[key])
-			if !ok {
-				return nil, hint.Wrap(mark.Problems{places[key]}.Err(), "write `%s:` on its own line; nothing was changed", key)
-			}
-			lines = replaced
 		}
-		if answer != "" || explanation != "" {
+		maps.DeleteFunc(values, func(_, text string) bool { return text == "" })
+		if lines, err = replaceValues(lab, lines, values); err != nil {
+			return nil, err
+		}
+		if len(values) > 0 {
 			ids = append(ids, e.ID)
 		}
 	}
@@ -103,6 +98,25 @@ func rewrite(dir string, change func(format.Exercise) (answer, explanation strin
 		return nil, nil
 	}
 	return ids, replaceFile(name, []byte(strings.Join(lines, "")))
+}
+
+// hintPath returns the path of a hint's text in lab.yaml.
+func hintPath(exercise, hint int) string {
+	return fmt.Sprintf("exercises[%d].hints[%d].text", exercise, hint)
+}
+
+// replaceValues replaces values in the lines of a lab.yaml. values maps their paths to the new texts.
+func replaceValues(lab *format.Lab, lines []string, values map[string]string) ([]string, error) {
+	place := func(path string) mark.Problem { return lab.Problem(path, "must be on its own line") }
+	lastFirst := func(a, b string) int { return place(b).Line - place(a).Line }
+	for _, path := range slices.SortedFunc(maps.Keys(values), lastFirst) {
+		key := path[strings.LastIndex(path, ".")+1:]
+		var ok bool
+		if lines, ok = replaceValue(lines, place(path).Line-1, key, values[path]); !ok {
+			return nil, hint.Wrap(mark.Problems{place(path)}.Err(), "write `%s:` on its own line; nothing was changed", key)
+		}
+	}
+	return lines, nil
 }
 
 // replaceFile replaces a file atomically, after checking that the new text is valid.

@@ -24,13 +24,17 @@ type labCopied struct {
 }
 
 func newLabInitCommand(a *app) *cobra.Command {
-	fromCompose := false
+	var fromCompose, all bool
 	cmd := &cobra.Command{
 		Use:   "init LAB DIR | --from-compose FILE|DIR [NEWDIR]",
 		Short: "Copy a lab into a folder of your own, to edit it",
 		Long: `Copies a lab from the catalogue, or from another folder, into a new or empty
 folder. The copy is a lab of its own: edit its files, then start it with
-"ddsctl lab up DIR". This is also how to start writing a new lab.
+"ddsctl lab up DIR".
+
+A copy from the catalogue contains no solutions: the files of variants are left
+out, and hints that cost points are sealed. --variant still works with the copy.
+To write a new lab, start from a complete copy, with --all.
 
 With --from-compose, it turns an existing Compose project into a lab: it writes
 a lab.yaml next to the Compose file. Kinds, links and traffic are guessed from
@@ -60,10 +64,11 @@ original stays unchanged.`,
 			if fromCompose {
 				return a.labGuess(cmd.Context(), args)
 			}
-			return a.labInit(cmd.Context(), args[0], args[1])
+			return a.labInit(cmd.Context(), args[0], args[1], all)
 		},
 	}
 	cmd.Flags().BoolVar(&fromCompose, "from-compose", false, "write a lab.yaml for an existing Compose project")
+	cmd.Flags().BoolVar(&all, "all", false, "also copy the solutions: the files of variants, and all hints in plain text")
 	a.formatFlag(cmd)
 	return cmd
 }
@@ -102,8 +107,12 @@ func (a *app) labGuess(ctx context.Context, args []string) error {
 	return nil
 }
 
-func (a *app) labInit(ctx context.Context, ref, dir string) error {
-	files, err := labs.Init(ctx, ref, dir)
+func (a *app) labInit(ctx context.Context, ref, dir string, all bool) error {
+	copyLab := labs.InitForLearner
+	if all {
+		copyLab = labs.Init
+	}
+	files, err := copyLab(ctx, ref, dir)
 	if err != nil {
 		return err
 	}

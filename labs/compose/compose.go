@@ -48,6 +48,8 @@ type Input struct {
 	Overlay string
 	// Replace maps files of the folder to the files that replace them.
 	Replace map[string]string
+	// Supplied holds the contents of overlays and replacements that are not in the folder, by their paths inside it.
+	Supplied map[string][]byte
 }
 
 // Options configure how a project is loaded.

@@ -12,15 +12,16 @@ import (
 
 // folder is the project's folder, from which files are read and to which they are confined.
 type folder struct {
-	dir     string // absolute path
-	real    string // dir with symbolic links resolved; "" if it is not on disk
-	fsys    fs.FS
-	trust   bool
-	replace map[string]string // by slash-separated path inside the folder
+	dir      string // absolute path
+	real     string // dir with symbolic links resolved; "" if it is not on disk
+	fsys     fs.FS
+	trust    bool
+	replace  map[string]string // by slash-separated path inside the folder
+	supplied map[string][]byte // by the same kind of path
 }
 
 func newFolder(in Input, trust bool) (*folder, error) {
-	f := &folder{dir: in.Dir, fsys: in.FS, trust: trust, replace: map[string]string{}}
+	f := &folder{dir: in.Dir, fsys: in.FS, trust: trust, supplied: in.Supplied, replace: map[string]string{}}
 	for from, to := range in.Replace {
 		f.replace[path.Clean(filepath.ToSlash(from))] = to
 	}
@@ -126,6 +127,9 @@ func (f *folder) readAny(name string, limit int64) ([]byte, error) {
 	if other, ok := f.replace[inside]; ok && within {
 		name = other
 		inside, within = f.inside(name)
+	}
+	if text, ok := f.supplied[inside]; ok {
+		return text, nil
 	}
 	if f.fsys != nil {
 		if !within {

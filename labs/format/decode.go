@@ -13,6 +13,9 @@ func Decode(name string, data []byte) (*Lab, error) {
 		return nil, err
 	}
 	lab.places = places
+	if err := lab.openHints(); err != nil {
+		return nil, err
+	}
 	if err := lab.validate(); err != nil {
 		return nil, err
 	}

@@ -46,8 +46,11 @@ type Lab struct {
 	Exercises []Exercise `json:"exercises,omitempty" yaml:"exercises,omitempty"`
 	// Variants are variants of the lab by name. Select one with --variant.
 	Variants map[string]Variant `json:"variants,omitempty" yaml:"variants,omitempty"`
+	// CopyOf is the lab of the catalogue that provides the files of variants if they are not in the lab's folder.
+	CopyOf string `json:"copy_of,omitempty" yaml:"copy_of,omitempty"`
 
-	places *strict.Places
+	places      *strict.Places
+	sealedHints [][2]int // indexes of the exercise and of the hint
 }
 
 // With returns the lab with one of its variants applied.

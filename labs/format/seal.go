@@ -8,8 +8,12 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/invopop/jsonschema"
+
+	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 // Sealed texts in a lab.yaml are hidden, but not protected: the file contains everything that is needed to open them,
@@ -109,6 +113,29 @@ func (s Secret) Open(exercise string) (string, error) {
 		return "", fmt.Errorf("the sealed text was changed, or belongs to an exercise other than %q", exercise)
 	}
 	return string(text), nil
+}
+
+// openHints replaces sealed hints with their plain text.
+func (l *Lab) openHints() error {
+	for i, e := range l.Exercises {
+		for j, h := range e.Hints {
+			if !isSealed(h.Text) || strings.Contains(h.Text, " ") { // a hint in plain text may start with the same word
+				continue
+			}
+			text, err := Secret{h.Text}.Open(e.ID)
+			if err != nil {
+				return mark.Problems{l.Problem(fmt.Sprintf("exercises[%d].hints[%d].text", i, j), "%s", err)}.Err()
+			}
+			e.Hints[j].Text = text
+			l.sealedHints = append(l.sealedHints, [2]int{i, j})
+		}
+	}
+	return nil
+}
+
+// HintIsSealed reports whether a hint is sealed in the file. Its Text is always plain. The indexes start at 0.
+func (l *Lab) HintIsSealed(exercise, hint int) bool {
+	return slices.Contains(l.sealedHints, [2]int{exercise, hint})
 }
 
 func curtain(exercise string) (cipher.AEAD, error) {

@@ -155,9 +155,9 @@ exercises:
           window: 10s
     hints:
       - text: How soon does the ambassador notice that a response is late? Look at `timeout connect` and `timeout server`.
-      - text: "`server payments payments:8080 check inter 1s rise 2 observe layer7 error-limit 10 on-error mark-down`"
+      - text: "Add this to the line `server payments`: `check inter 1s rise 2 observe layer7 error-limit 10 on-error mark-down`"
         cost: 1
-      - text: The file `haproxy-breaker.cfg` in your copy is a solution.
+      - text: The command `ddsctl lab show circuit-breaker haproxy-breaker.cfg` prints a solution.
         cost: 2
     explanation: sealed:7yzbks4L7RY4pDJo774V5theIJdiYqUHNo8kqAulSj/Q08LLpEDpiVZxpmngZkejBBjymWantrCFKzQaU3eHhEVObHpH632bwerd39RtlXFy2o8uj+Q4YNSZLJK57wLdE5vrd7NUTIgrBtEenjsNX11slW1HY7zQPblK3ACTJPbX4NckUBxz7G5SiXrtKxuJsEfFqgx3l5+APtYsBA/PXKiyQg2tts/f14HkjeFHFprUpLNhCGomD+8MGrtMs7wAN6jqYGcG9TiKVaIotRQMj4POuGY0cs6SUuXLN7x5plUPqsGSzRUY2p9rLkjPY8SDIPoWiNAUiGcTn2ca1waKxeAt/IZyjKhz3y5f550P9YQTdbm8ThePkXsUHqz0tSC6LDcP0FSO63Edyrqra458XltGkwlZ+r5yQykpEeicYwOSY7+n4sHcMQmGQnUIUZSC6jmvOCwAr9wl4noXGkDygUrqmaoKZibVWySvY17elcFQQqJ0Au0XlYgWGjOk1GmnddXHyhJd3XpwHNrvQjfX0w+yFccfEgcE1AQCmiS/XbmmK7rd/CrG9Q7FA+z7nGJWhoRF+PuwFs5szEClPRYJOE0Z2Dsi+BKJsMp2ycQjVXghRcq6rRoqMoVJxRKFM8lEf1KDmi37+prr1fAkBxQPgiaNRyIIaTPyuJCy3xLgfMoFhvh2+imP8g
 

@@ -192,6 +192,6 @@ exercises:
       - text: "`request[\"id\"]` is the same for all attempts at an event, so you can use it as the key. But what about the code?"
       - text: "The fourth argument of `call` is a dictionary of headers: `{\"Idempotency-Key\": request[\"id\"]}`."
         cost: 1
-      - text: Derive the code from the event's ID, and it is the same for each attempt. For example, take the first digits of an HMAC of the ID with a secret, as `send_code_careful.py` does.
+      - text: Derive the code from the event's ID, and it is the same for each attempt. For example, take the first digits of an HMAC of the ID with a secret. `ddsctl lab show faas-2fa send_code_careful.py` prints a solution.
         cost: 2
     explanation: sealed:E71PuhTa2deDuPaYprDXVgW5WSii2XF/3dDAjmhP6rnlvIXRIPM/MDv4QqodGn0O9j4tAIrXbDptUhQmlmH8hx/0xVK12gK3WIzdsGZEYTXxMM/S/hNIVp5dBSVNZTe0zf/YLx7IjLDzbPoZ7+fB7fvMtiaVw04BiRhHEFwuupAJGRQlClqQJJ4lZckk6y/f2fkd+/bJj008yIkrWdj0lEin6/LlnHJnZO3T1S3IZiwEUEGKgBtZgOn15ocWjh35koSSo1AU5JD3iyCgjtwVASV4Cw6ZflRo396iVUa/v4R103lHOBOz5T9oBHR0b0a638Q/Ohp5tKAyP3dKD736hmZ52oGDftQDdBEurELgNObnKOWepK/cPOyszUxt0Dh45GGwIB94hV8eAkQ27NpZy8f1fpY4UzP75UbYXr80mS/Zuvyp1A4uOVlF5IALLWzTOOkov3NcHn3euxwm61OeBn4Zfz7eS/fjvj6F2yAIFggXIe0G5Ji/Yo3sN4Ry29zhQsnGWUc03lyla3QACva0mt1batJ1s8Ih8C5I2L5E6SvepkikILMzoxEkCJYU0/vwGLJ9Jo3eAya47Va6zd8GldulCJpLLGQT623ofBXWI47kmm6QJduTCys2r5DDztP1+Kghfevg1j/NGtzERFZfPXus1m3nmWvJu5qlaf/qvZYo+R8lry7RQh3jxvAbf5kS01EklF59bkw2d+eQicuESA8

@@ -151,7 +151,7 @@ exercises:
       - text: A slow request takes more than two seconds, and the others less than a tenth of a second. Which threshold lies between them? And a failed request has the status `ERROR`.
       - text: "Write `- {name: slow, type: latency, latency: {threshold_ms: 1000}}` and `- {name: failed, type: status_code, status_code: {status_codes: [ERROR]}}` under `policies`, and `processors: [tail_sampling]` in the pipeline."
         cost: 1
-      - text: The file `collector-tail.yaml` in your copy is a solution.
+      - text: The command `ddsctl lab show tracing collector-tail.yaml` prints a solution.
         cost: 2
     explanation: sealed:GijqBLryT23gLcQL5x6wNHhhExM/axLtf+VzzPnG5tN1Y2ChHlWnB9thc8Wu9en6X8jG3sg82GIydizshTullP0wRL5a40iixCrY0S+mQYhmNPKGFdbVbu6+l7bZbkIOvPeGwZbzg7cF+InV2e6FpohInaW5UPE8sMfdNpCNG2sBn7sXG+NBxPgLKFuu+cSsshzV52snWEWV+grBdUWJiqHbw1r0/vkKWW9GxSXHLo5m4/0JvRu4mf22n0EffZ48yiGkwYg7u3P/LZu4mG8JiOEMVFBbW+ojW+Pr87ofSNPqH1HXsvpFlp9IrxgwXF09squStleL/n1ZATBbn/YwbkWV0aCsGNqajqX3rv0aAVI0juJjL0KB5KIHhWKv6iSY5fw0IKhHuhdF9X0eFJy2lxKNC05L5HayMygFDz03pTiu1CVvWjxfLzbKTFaKUlS4K3mKMAFWehLlPROp5HatZxB2LIDfTq6VtWeLzs3YapbyM6i3t6mKQlx//8O5JGv+BPGzZFHj8sXR/HEqc46Y0gQkRPhQuzPK4Hs08fnKq1IeyuF9jlCW6E4XZ3x3mokddMUHYtcKkSw5/rUX7quDjVz0emXO0oi4Ex5ySGvI/UDHm104Rn66MPBCkFG9XKxWOxBt8hT+sg5DpcuUyPmowWa2LpFRmJgxvP8YIH7WbZ+5fBAUpt3z6a1X/LAENXKxOeD8Sw45kSV5JaOjy11aUKu/3ej0TCHhwD/Skl17kpBAS6F5hOfu/xs5blR6AEBAI7W1wKGMalo7ZCIJVc4
 
