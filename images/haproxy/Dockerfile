@@ -6,8 +6,9 @@ RUN apt-get update \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log
 
 COPY files/haproxy.cfg /etc/haproxy/haproxy.cfg
+COPY files/start.sh /usr/local/bin/start.sh
 
 USER haproxy
 EXPOSE 8080 8404
 STOPSIGNAL SIGUSR1
-ENTRYPOINT ["haproxy", "-W", "-db", "-f", "/etc/haproxy/haproxy.cfg"]
+ENTRYPOINT ["sh", "/usr/local/bin/start.sh"]

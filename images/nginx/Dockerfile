@@ -8,8 +8,9 @@ RUN apt-get update \
 
 COPY files/nginx.conf /etc/nginx/nginx.conf
 COPY files/default.conf /etc/nginx/conf.d/default.conf
+COPY files/start.sh /usr/local/bin/start.sh
 
 USER www-data
 EXPOSE 8080 8443 8081
 STOPSIGNAL SIGQUIT
-ENTRYPOINT ["nginx", "-e", "/dev/stderr", "-g", "daemon off;"]
+ENTRYPOINT ["sh", "/usr/local/bin/start.sh"]
