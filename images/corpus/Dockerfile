@@ -8,11 +8,13 @@ RUN apt-get update \
  && bible -f 'Gen1:1-Rev22:21' < /dev/null > /corpus/kjv.txt \
  && cp /usr/share/doc/bible-kjv-text/copyright /corpus/COPYRIGHT \
  && test "$(wc -l < /corpus/kjv.txt)" -eq 31102 \
+ && cp -al /corpus /usr/share/corpus \
  && apt-get purge -y --auto-remove bible-kjv bible-kjv-text \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log
 
+COPY files/start.sh /usr/local/bin/start.sh
 VOLUME /corpus
 
 USER nobody
-ENTRYPOINT ["wc"]
+ENTRYPOINT ["sh", "/usr/local/bin/start.sh"]
 CMD ["/corpus/kjv.txt"]

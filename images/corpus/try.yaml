@@ -9,7 +9,7 @@ services:
   corpus:
     <<: *hardened
     volumes: [texts:/corpus]
-  # Whoever has another image finds the texts in the volume.
+  # A service with another image finds the texts in the volume.
   check:
     <<: *hardened
     image: ddsctl/redis

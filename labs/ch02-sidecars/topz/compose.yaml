@@ -10,12 +10,13 @@ x-hardened: &hardened
   mem_limit: 96m
   pids_limit: 50
 
+# Each process has its own port, because the containers of a Pod in Kubernetes also share their network.
 services:
   # The application's front end. Its container is limited to a quarter of a processor.
   app:
     <<: *hardened
     image: ddsctl/node
-    command: [node, web, --name, app]
+    command: [node, web, --name, app, --listen, ":8081"]
     cpus: 0.25
     # A high weight, so that it gets its quarter even if the machine is busy.
     cpu_shares: 8192
@@ -24,13 +25,13 @@ services:
   worker-a:
     <<: *hardened
     image: ddsctl/node
-    command: [node, web, --name, worker-a]
+    command: [node, web, --name, worker-a, --listen, ":8082"]
     pid: service:app
     depends_on: [app]
   worker-b:
     <<: *hardened
     image: ddsctl/node
-    command: [node, web, --name, worker-b]
+    command: [node, web, --name, worker-b, --listen, ":8083"]
     pid: service:app
     depends_on: [app]
 

@@ -8,9 +8,9 @@ services:
   app:
     kind: web
     role: application
-    ready: &http [{http: {port: 8080, path: /readyz}}]
-  worker-a: {kind: web, role: worker, ready: *http}
-  worker-b: {kind: web, role: worker, ready: *http}
+    ready: [{http: {port: 8081, path: /readyz}}]
+  worker-a: {kind: web, role: worker, ready: [{http: {port: 8082, path: /readyz}}]}
+  worker-b: {kind: web, role: worker, ready: [{http: {port: 8083, path: /readyz}}]}
   cache: {kind: redis, role: cache}
   topz:
     kind: topz
@@ -19,25 +19,25 @@ services:
 
 links:
   - {from: host, to: topz, port: 8080, label: your browser}
-  - {from: client, to: app, port: 8080, label: visitors and exports}
-  - {from: client, to: worker-a, port: 8080, label: jobs}
-  - {from: client, to: worker-b, port: 8080, label: jobs}
+  - {from: client, to: app, port: 8081, label: visitors and exports}
+  - {from: client, to: worker-a, port: 8082, label: jobs}
+  - {from: client, to: worker-b, port: 8083, label: jobs}
   - {from: client, to: cache, port: 6379}
   - {from: client, to: topz, port: 8080, label: a monitoring tool}
 
 workloads:
   - name: visitors
-    target: http://app:8080/page/{key}
+    target: http://app:8081/page/{key}
     arrival: {process: poisson, rate: 30}
     timeout: 2s
   # Both workers get the same jobs.
   - name: jobs
-    target: [http://worker-a:8080/job, http://worker-b:8080/job]
+    target: [http://worker-a:8082/job, http://worker-b:8083/job]
     arrival: {process: poisson, rate: 20}
     timeout: 2s
   # One worker has additional work.
   - name: letters
-    target: http://worker-b:8080/hog?for=40ms
+    target: http://worker-b:8083/hog?for=40ms
     arrival: {process: constant, rate: 8}
     timeout: 5s
     mix: [{operation: request, method: POST}]
@@ -52,7 +52,7 @@ workloads:
     timeout: 2s
   # A report that computes for a fifth of a second. It is rarely requested.
   - name: exports
-    target: http://app:8080/hog?for=200ms
+    target: http://app:8081/hog?for=200ms
     arrival: {process: constant, rate: 0.25}
     connections: 1
     timeout: 10s
