@@ -23,7 +23,7 @@ func newImageCommand(a *app) *cobra.Command {
 a page that documents its ports, parameters and files. Labs build missing images
 on their own; use these commands to read the documentation, or to build images
 in advance.`,
-		newImageListCommand(a), newImageBuildCommand(a), newImageDocsCommand(a))
+		newImageListCommand(a), newImageBuildCommand(a), newImageLoadCommand(a), newImageDocsCommand(a))
 }
 
 func (a *app) supply(ctx context.Context) (*supply.Supply, error) {

@@ -131,6 +131,9 @@ func (a *app) bringUp(ctx context.Context, lab *labs.Lab, o upOptions, scale map
 	if err != nil {
 		return err
 	}
+	if !o.dryRun && !o.quiet && scale == nil {
+		a.provideImages(ctx, client, lab)
+	}
 	progress := a.progress()
 	steps := show(progress)
 	if o.quiet {

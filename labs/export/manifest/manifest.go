@@ -109,7 +109,7 @@ func (w *writer) general() {
 	}
 	slices.Sort(own)
 	if own = slices.Compact(own); len(own) > 0 {
-		w.note("these images are not in a registry; load them into the cluster, for example with `kind load docker-image`: %s", strings.Join(own, ", "))
+		w.note("these images are not in a registry; load them into the cluster (`ddsctl image load LAB` does that for those of ddsctl): %s", strings.Join(own, ", "))
 	}
 }
 

@@ -88,6 +88,9 @@ func (c *Client) Close() error {
 	return nil
 }
 
+// Context returns the cluster's name in the kubeconfig.
+func (c *Client) Context() string { return c.context }
+
 // Address returns the address of the cluster's API.
 func (c *Client) Address() string { return c.base.String() }
 

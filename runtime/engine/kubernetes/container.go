@@ -142,7 +142,7 @@ var finals = map[string]string{
 	"RunContainerError":          "check the service's command in compose.yaml",
 }
 
-const noImage = "the nodes must be able to pull the image. ddsctl's own images are not in any registry: load them onto the nodes (`kind load docker-image ddsctl/NAME`), or push them and set DDSCTL_REGISTRY to the registry; see docs/kubernetes.md"
+const noImage = "the nodes must be able to pull the image. ddsctl's own images are not in any registry: `ddsctl image load LAB` copies them to the nodes, or to the registry in DDSCTL_REGISTRY; see docs/kubernetes.md"
 
 // hindrance returns the reason why a Pod is not running yet.
 func hindrance(pod kube.Pod) (reason, said string) {
@@ -345,7 +345,7 @@ func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resour
 	change := map[string]any{"spec": map[string]any{"containers": []map[string]any{
 		{"name": pod.Spec.Containers[0].Name, "resources": map[string]any{"limits": limits, "requests": requests}}}}}
 	if err := c.patch(ctx, strategicPatch, core(at.namespace, "pods", at.name, "resize"), change, nil); err != nil {
-		return hint.Wrap(fmt.Errorf("change the limits of container %s: %w", at.name, err), "changing the limits of a running Pod needs Kubernetes 1.33 or later")
+		return hint.Wrap(fmt.Errorf("change the limits of container %s: %w", at.name, err), "changing the limits of a running Pod needs Kubernetes 1.33 or later, and lowering its memory limit needs 1.34")
 	}
 	return nil
 }

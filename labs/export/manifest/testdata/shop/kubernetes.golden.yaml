@@ -12,7 +12,7 @@
 # - probe: because of pid service:web, it is a container in the Pod web, whose containers see each other's processes
 # - probe: scale is 1 in Compose, but the Pod web determines the number of containers: 2
 # - the volume shared is used by migrate, web: its claim needs storage that several nodes can write to (ReadWriteMany)
-# - these images are not in a registry; load them into the cluster, for example with `kind load docker-image`: shop-log_keeper
+# - these images are not in a registry; load them into the cluster (`ddsctl image load LAB` does that for those of ddsctl): shop-log_keeper
 # - web: extra_hosts me: a cluster has no such host
 # - web: init: no process reaps zombies, unless the image contains one
 # - web: its published ports are available on each node, or with `kubectl port-forward service/web-published`
