@@ -129,7 +129,7 @@ func (h *dashHome) session(ctx context.Context, lab runningLab, named bool) (*tu
 	}
 	s := &tui.Session{Project: lab.name, Lab: lab.slug, Source: handle, Logs: dashLogs{client, lab}, Close: handle.Close, Named: named}
 	if own := handle.Definition; own != nil && own.Guide() != "" {
-		s.Guide = own.Guide()
+		s.Guide = guideSoFar(own, progress.New("", nil))
 		if lab.asked().FreePorts { // the commands in the guide have to reach this lab
 			s.Guide = atFreePorts(ctx, own, []format.Try{{Run: s.Guide}}, h.app.addressesOf(ctx, lab))[0].Run
 		}
@@ -147,7 +147,7 @@ func catalogueGuide(ctx context.Context, slug string) string {
 	if err != nil {
 		return ""
 	}
-	return lab.Guide()
+	return guideSoFar(lab, progress.New("", nil))
 }
 
 // dashLogs follows the logs of a lab's nodes.

@@ -14,6 +14,8 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
 // labShown is the JSON output of `ddsctl lab show`. It must stay compatible, and never contains answers to exercises.
@@ -54,14 +56,17 @@ type variantShown struct {
 }
 
 func newLabShowCommand(a *app) *cobra.Command {
-	source := openOptions{}
+	source, all := openOptions{}, false
 	cmd := &cobra.Command{
 		Use:   "show [LAB|DIR] [FILE]",
 		Short: "Read a lab's guide: what to predict, do and watch",
 		Long: `Shows a lab's guide, formatted for the terminal, or as Markdown if the output is
 piped. For a folder without a guide, it shows the services and links. Without a
 name, it shows the guide of the running lab. With FILE, it prints one of the
-lab's files.`,
+lab's files.
+
+In a terminal, the sections Watch and Why appear after you have answered the
+lab's questions, because they contain the answers. --all shows them at once.`,
 		Example: `  ddsctl lab show sharded-redis
   ddsctl lab show sharded-redis | less
   ddsctl lab show sharded-redis -o json     services, links, workloads, exercises
@@ -78,14 +83,15 @@ lab's files.`,
 			}
 			return list, directive
 		},
-		RunE: func(cmd *cobra.Command, args []string) error { return a.labShow(cmd.Context(), source, args) },
+		RunE: func(cmd *cobra.Command, args []string) error { return a.labShow(cmd.Context(), source, args, all) },
 	}
 	source.flags(cmd)
+	cmd.Flags().BoolVar(&all, "all", false, "also show the sections that contain answers to open questions")
 	a.formatFlag(cmd)
 	return cmd
 }
 
-func (a *app) labShow(ctx context.Context, source openOptions, args []string) error {
+func (a *app) labShow(ctx context.Context, source openOptions, args []string, all bool) error {
 	lab, err := a.opened(ctx, source, args[:min(len(args), 1)])
 	if err != nil {
 		return err
@@ -102,9 +108,28 @@ func (a *app) labShow(ctx context.Context, source openOptions, args []string) er
 		return a.print(shown(lab), nil, nil)
 	}
 	if guide := lab.Guide(); guide != "" {
+		if _, terminal := terminalFile(a.stdout); terminal && !all {
+			guide = guideSoFar(lab, progress.New("", nil))
+		}
 		return a.markdown(guide)
 	}
 	return a.markdown(outline(lab))
+}
+
+// guideSoFar returns a lab's guide, without its explanations if they would give away the answer to an open question.
+func guideSoFar(lab *labs.Lab, store progress.Store) string {
+	done, err := store.Load(lab.Slug)
+	if err != nil || lab.Format == nil {
+		return lab.Guide()
+	}
+	open := slices.DeleteFunc(lesson.Predictions(lab.Format.Exercises), func(id string) bool {
+		return len(done.Of(id).Attempts) > 0 || done.Of(id).Revealed != nil
+	})
+	if len(open) == 0 {
+		return lab.Guide()
+	}
+	return lesson.WithoutAnswers(lab.Guide(), fmt.Sprintf("## Watch and Why\n\nThese sections appear after you have answered the lab's questions (%s). "+
+		"`ddsctl learn %s` asks them. To read everything now, run `ddsctl lab show %[2]s --all`.", strings.Join(open, ", "), lab.Slug))
 }
 
 // opened returns the lab that args name: a lab of the catalogue, a folder or a running lab. Without a name, it returns

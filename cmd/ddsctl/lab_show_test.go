@@ -1,0 +1,30 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+)
+
+func TestAGuideShowsItsAnswersAfterTheQuestions(t *testing.T) {
+	lab, err := labs.Open(t.Context(), "ten-percent-experiment", labs.Options{})
+	require.NoError(t, err)
+	const answer = "Of all requests, 2% fail"
+	require.Contains(t, lab.Guide(), answer)
+	store := progress.New(t.TempDir(), nil)
+	_, err = store.Reveal(lab.Slug, "how-sure")
+	require.NoError(t, err)
+
+	before := guideSoFar(lab, store)
+	require.NotContains(t, before, answer)
+	require.Contains(t, before, "questions (failing-part)")
+	require.Contains(t, before, "## In the book")
+	require.Equal(t, guideLines(lab.Guide()), guideLines(before))
+
+	_, err = store.Attempt(lab.Slug, "failing-part", progress.Attempt{Answer: "2", Passed: true})
+	require.NoError(t, err)
+	require.Equal(t, lab.Guide(), guideSoFar(lab, store))
+}
