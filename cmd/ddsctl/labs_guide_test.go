@@ -13,7 +13,8 @@ import (
 )
 
 // guideFirst returns a copy of a lab's script for a learner who follows the guide to its end, and then passes all exercises
-// at the first attempt. The guide must leave nothing behind that makes right answers wrong.
+// at the first attempt. The guide must leave nothing behind that makes right answers wrong. Lines that start with [guide-first]
+// run only in this copy: they solve a task that the guide solves in the usual order.
 func guideFirst(t *testing.T, script string) string {
 	text, err := os.ReadFile(script)
 	require.NoError(t, err)
@@ -22,7 +23,7 @@ func guideFirst(t *testing.T, script string) string {
 	first := []string{"guide", "exec bash -c 'ddsctl lab status " + slug + " || ddsctl lab up " + slug + "'"}
 	left := false // the last command was left out, and so are the checks of its output
 	for line := range strings.Lines(commands) {
-		line = strings.TrimSpace(line)
+		line = strings.TrimPrefix(strings.TrimSpace(line), "[guide-first] ")
 		word, rest, _ := strings.Cut(strings.TrimPrefix(line, "! "), " ")
 		switch {
 		case word == "stdout" || word == "stderr":
@@ -68,7 +69,7 @@ exits 0 ddsctl exercise answer one 2
 exits 0 ddsctl scenario run shop
 exec ddsctl lab up shop
 guide
-exec bash edit.sh
+[guide-first] exec bash edit.sh
 stdout changed
 
 -- edit.sh --

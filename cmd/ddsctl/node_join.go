@@ -78,22 +78,24 @@ func newNodeJoinProducerCommand(a *app) *cobra.Command {
 
 func newNodeJoinAuditCommand(a *app) *cobra.Command {
 	o := audit.Options{Barrier: "http://127.0.0.1:8080"}
+	table := false
 	cmd := &cobra.Command{
 		Use:   "audit",
 		Short: "Compare the released joins with those that the next stage, a ledger, received",
 		Args:  positional(cobra.NoArgs),
-		RunE:  func(cmd *cobra.Command, _ []string) error { return a.nodeJoinAudit(cmd.Context(), o) },
+		RunE:  func(cmd *cobra.Command, _ []string) error { return a.nodeJoinAudit(cmd.Context(), o, table) },
 	}
 	flags := cmd.Flags()
+	flags.BoolVar(&table, "table", false, "print a table instead of JSON")
 	flags.StringVar(&o.Barrier, "barrier", o.Barrier, "URL of the barrier's API")
 	flags.StringVar(&o.Next, "next", "http://reports:8080/reports", "URL of the records of the next stage")
 	return cmd
 }
 
-func (a *app) nodeJoinAudit(ctx context.Context, o audit.Options) error {
+func (a *app) nodeJoinAudit(ctx context.Context, o audit.Options, table bool) error {
 	r, err := audit.Compare(ctx, o)
 	if err != nil {
 		return err
 	}
-	return a.tellAudit(r, "not every join was released exactly once and unchanged")
+	return a.printAudit(r, table, "not every join was released exactly once and unchanged")
 }

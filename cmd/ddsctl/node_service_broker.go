@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net/http"
 	"os"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/images/node/servicebroker"
+	"github.com/ddsctl/ddsctl/images/node/serving"
 )
 
 // Environments that a service broker supports.
@@ -87,13 +87,12 @@ func (a *app) nodeServiceBroker(ctx context.Context, o brokerOptions) (err error
 		return errors.Join(err, listener.Close())
 	}
 	broker := servicebroker.New(o.Options)
-	server := &http.Server{Handler: broker.Handler(o.environment), ReadHeaderTimeout: 5 * time.Second}
-	served := make(chan error, 1)
-	go func() { served <- server.Serve(pages) }()
-	carried := broker.Serve(ctx, listener)
-	closed := server.Close()
-	if shown := <-served; !errors.Is(shown, http.ErrServerClosed) {
-		carried = errors.Join(carried, fmt.Errorf("serve the status page: %w", shown))
-	}
-	return errors.Join(carried, closed)
+	running, stop := context.WithCancel(ctx)
+	defer stop()
+	var carried error
+	served := serving.HTTP(running, pages, broker.Handler(o.environment), serving.Options{}, func(ctx context.Context) {
+		carried = broker.Serve(ctx, listener)
+		stop()
+	})
+	return errors.Join(carried, served)
 }

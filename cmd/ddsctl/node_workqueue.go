@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/ddsctl/ddsctl/images/node/serving"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/audit"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/dispatch"
@@ -184,13 +185,15 @@ func newNodeWorkScalerCommand(a *app) *cobra.Command {
 
 func newNodeWorkAuditCommand(a *app) *cobra.Command {
 	o := audit.Options{Source: "http://source:8080", Queue: "http://queue:8080"}
+	table := false
 	cmd := &cobra.Command{
 		Use:   "audit",
 		Short: "Compare the items of the source, the queue and the results",
 		Args:  positional(cobra.NoArgs),
-		RunE:  func(cmd *cobra.Command, _ []string) error { return a.nodeWorkAudit(cmd.Context(), o) },
+		RunE:  func(cmd *cobra.Command, _ []string) error { return a.nodeWorkAudit(cmd.Context(), o, table) },
 	}
 	flags := cmd.Flags()
+	flags.BoolVar(&table, "table", false, "print a table instead of JSON")
 	flags.StringVar(&o.Source, "source", o.Source, "URL of the source's API")
 	flags.StringVar(&o.Queue, "queue", o.Queue, "URL of the manager's API")
 	flags.StringVar(&o.Results, "results", "", "folder with a file for each finished item")
@@ -198,21 +201,27 @@ func newNodeWorkAuditCommand(a *app) *cobra.Command {
 	return cmd
 }
 
-func (a *app) nodeWorkAudit(ctx context.Context, o audit.Options) error {
+func (a *app) nodeWorkAudit(ctx context.Context, o audit.Options, table bool) error {
 	r, err := audit.Compare(ctx, o)
 	if err != nil {
 		return err
 	}
-	return a.tellAudit(r, "some items are unaccounted for")
+	return a.printAudit(r, table, "some items are unaccounted for")
 }
 
-// tellAudit prints the report of an audit. It returns an error with the given text if the audit found a discrepancy.
-func (a *app) tellAudit(report interface{ Exact() bool }, wrong string) error {
-	text, err := json.Marshal(report)
+// printAudit prints the report of an audit. It returns an error with the given text if the audit found a discrepancy.
+func (a *app) printAudit(report interface{ Exact() bool }, table bool, wrong string) error {
+	data, err := json.Marshal(report)
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(a.stdout, string(text))
+	text := string(data) + "\n"
+	if table {
+		if text, err = serving.Text(data); err != nil {
+			return err
+		}
+	}
+	fmt.Fprint(a.stdout, text)
 	if !report.Exact() {
 		return errors.New(wrong)
 	}

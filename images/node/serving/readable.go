@@ -9,12 +9,12 @@ import (
 // suffix is added to a path to get its JSON response as text.
 const suffix = ".txt"
 
-// readable answers GET PATH.txt with the JSON response of PATH as text for people. A path that the handler itself knows
+// readable answers a request for PATH.txt with the JSON response of PATH as text for people. A path that the handler itself knows
 // stays as it is.
 func readable(handler http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		path, ok := strings.CutSuffix(r.URL.Path, suffix)
-		if !ok || r.Method != http.MethodGet {
+		if !ok {
 			handler.ServeHTTP(w, r)
 			return
 		}
