@@ -1,5 +1,5 @@
-# golangci-lint v2. A short list of linters that find mistakes, and depguard, which holds the floors of ARCHITECTURE.md
-# (floors_test.go holds them too, where no linter is at hand).
+# golangci-lint v2. A short list of linters that find mistakes, and depguard, which enforces the layers in ARCHITECTURE.md
+# (floors_test.go also enforces them, in case the linter is not installed).
 version: "2"
 
 run:
@@ -9,14 +9,14 @@ run:
 linters:
   default: none
   enable:
-    - bodyclose # a response body that nobody closes
-    - depguard # the floors
+    - bodyclose # response bodies that are never closed
+    - depguard # imports between layers
     - errcheck
-    - errorlint # errors compared and wrapped in ways that survive wrapping
+    - errorlint # error handling that breaks if an error is wrapped
     - govet
     - ineffassign
     - misspell
-    - nolintlint # an exception says what it excepts, and why
+    - nolintlint # each exception must name a linter and a reason
     - revive # doc comments, file lengths
     - staticcheck
     - unconvert
@@ -25,18 +25,18 @@ linters:
 
   settings:
     depguard:
-      # Each rule is lax: what it does not deny is allowed. Without rules of its own, depguard allows only the standard library. Files are matched by
+      # Each rule is lax: anything it does not deny is allowed. Without any rules, depguard allows only the standard library. Files are matched by
       # absolute path, hence ${config-path}: "**/labs/**" would match everything in a checkout below a folder called labs.
       rules:
         images-import-nothing-of-the-house:
           list-mode: lax
           files: ["${config-path}/images/**"]
           deny:
-            - { pkg: github.com/ddsctl/ddsctl/runtime, desc: "images is the lowest floor" }
-            - { pkg: github.com/ddsctl/ddsctl/labs, desc: "images is the lowest floor" }
-            - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "images is the lowest floor" }
-            - { pkg: github.com/ddsctl/ddsctl/tui, desc: "images is the lowest floor" }
-            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "images is the lowest floor" }
+            - { pkg: github.com/ddsctl/ddsctl/runtime, desc: "images is the lowest layer" }
+            - { pkg: github.com/ddsctl/ddsctl/labs, desc: "images is the lowest layer" }
+            - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "images is the lowest layer" }
+            - { pkg: github.com/ddsctl/ddsctl/tui, desc: "images is the lowest layer" }
+            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "images is the lowest layer" }
         runtime-imports-nothing-above:
           list-mode: lax
           files: ["${config-path}/runtime/**"]
@@ -72,13 +72,13 @@ linters:
           list-mode: lax
           files: ["$all", "!$test", "!${config-path}/runtime/engine/docker/**"]
           deny:
-            - { pkg: github.com/moby/moby, desc: "the engine's SDK stays in runtime/engine/docker; use the nouns of runtime/engine" }
+            - { pkg: github.com/moby/moby, desc: "the engine's SDK stays in runtime/engine/docker; use the types in runtime/engine" }
             - { pkg: github.com/docker/cli, desc: "Docker's client configuration is read in runtime/engine/docker" }
         cluster-client-in-one-place:
           list-mode: lax
           files: ["$all", "!$test", "!${config-path}/runtime/engine/kubernetes/**"]
           deny:
-            - { pkg: k8s.io/client-go, desc: "the cluster's client stays in runtime/engine/kubernetes; use the nouns of runtime/engine" }
+            - { pkg: k8s.io/client-go, desc: "the cluster's client stays in runtime/engine/kubernetes; use the types in runtime/engine" }
         kernel-tables-in-one-place:
           list-mode: lax
           files: ["$all", "!$test", "!${config-path}/runtime/wire/**"]
@@ -101,8 +101,8 @@ linters:
           list-mode: lax
           files: ["$all", "!${config-path}/cmd/**"]
           deny:
-            - { pkg: github.com/spf13/cobra, desc: "flags and words stay in cmd" }
-            - { pkg: charm.land/fang, desc: "flags and words stay in cmd" }
+            - { pkg: github.com/spf13/cobra, desc: "command-line parsing stays in cmd" }
+            - { pkg: charm.land/fang, desc: "command-line parsing stays in cmd" }
         checker-in-one-place:
           list-mode: lax
           files: ["$all", "!${config-path}/scenarios/history/**"]
@@ -134,18 +134,18 @@ linters:
   exclusions:
     generated: strict
     presets:
-      - std-error-handling # Close, Flush and prints whose errors nobody can act on
+      - std-error-handling # errors from Close, Flush and print calls, which the caller cannot act on
     rules:
-      # A receive that only waits: errcheck takes it for an error dropped, and staticcheck refuses "_ =" before it.
+      # errcheck treats a channel receive that only waits as an ignored error, but staticcheck rejects "_ =" before it.
       - text: ^Error return value is not checked
         linters: [errcheck]
-      # A test closes and removes as well as it can; what it asserts is elsewhere.
+      # Cleanup in tests is best-effort and is not what they assert.
       - path: _test\.go
         linters: [errcheck, bodyclose]
-      # Tests misspell on purpose: the strict reader has to say what was meant.
+      # Tests misspell words on purpose, to check that the strict reader suggests the right spelling.
       - path: _test\.go
         linters: [misspell]
-      # One connection of a client's own, with errors that can be told apart, is what net/http has no equal for.
+      # net/http cannot give each client a single dedicated connection with distinguishable errors.
       - path: scenarios/traffic/protocol/http2\.go
         text: "SA1019: .*golang.org/x/net/http2"
         linters: [staticcheck]

@@ -1,5 +1,5 @@
-# How a release is made: `goreleaser release --clean` on a tag. `make release-check` holds this file to what goreleaser knows, and
-# `goreleaser release --snapshot --clean` makes everything without publishing it. syft writes the SBOMs, docker buildx the image.
+# To release, run `goreleaser release --clean` on a tag. `make release-check` validates this file, and
+# `goreleaser release --snapshot --clean` builds everything without publishing it. syft writes the SBOMs, and docker buildx builds the image.
 version: 2
 project_name: ddsctl
 
@@ -14,7 +14,7 @@ builds:
     env: [CGO_ENABLED=0]
     goos: [linux, darwin, windows]
     goarch: [amd64, arm64]
-    # As `make build` does, so that everybody can build the same bytes: `make reproducible`.
+    # The same flags as `make build`, so that anyone can build an identical binary; see `make reproducible`.
     flags: [-trimpath]
     ldflags: ["-s -w -X main.version={{ .Version }}"]
     mod_timestamp: "{{ .CommitTimestamp }}"
@@ -34,7 +34,7 @@ archives:
       - {src: bin/release/LICENCES.txt, strip_parent: true}
       - {src: "bin/release/completions/*", dst: completions, strip_parent: true}
       - {src: "bin/release/man/*", dst: man, strip_parent: true}
-      # Containers need a Linux program. ddsctl for another system finds it beside itself.
+      # Containers need a Linux program. On other systems, ddsctl finds it next to its own executable.
       - {src: 'bin/release/{{ if eq .Os "linux" }}none{{ else }}programs{{ end }}/*', strip_parent: true}
 
 checksum:
@@ -57,7 +57,7 @@ nfpms:
       Every hands-on exercise of "Designing Distributed Systems" as a lab that starts with one command, out of real components.
     license: Apache-2.0
     section: education
-    # No dependency: the engine may be Docker, Podman, or another machine's.
+    # Not a hard dependency: the engine may be Docker or Podman, or may run on another machine.
     recommends: [docker.io]
     overrides:
       rpm: {recommends: [moby-engine]}
@@ -82,7 +82,7 @@ homebrew_casks:
     completions: {bash: completions/ddsctl.bash, zsh: completions/_ddsctl, fish: completions/ddsctl.fish}
     hooks:
       post:
-        # The program is not signed with a certificate of Apple's.
+        # The program is not signed with an Apple certificate.
         install: |
           if OS.mac?
             system_command "/usr/bin/xattr", args: ["-dr", "com.apple.quarantine", "#{staged_path}/ddsctl"]
@@ -98,7 +98,7 @@ dockers_v2:
     extra_files: [bin/release/LICENCES.txt]
 
 changelog:
-  disable: true # CHANGELOG.md is written by people
+  disable: true # CHANGELOG.md is not generated from commits
 
 release:
   github: {owner: ddsctl, name: ddsctl}

@@ -40,7 +40,7 @@ func TestEveryDefenceNamesTestsThatExist(t *testing.T) {
 	code, rows := regexp.MustCompile("`([^`]+)`"), 0
 	for line := range strings.Lines(string(text)) {
 		cells := strings.Split(strings.Trim(strings.TrimSpace(line), "|"), "|")
-		if len(cells) != 3 || strings.Contains(line, "---") || strings.TrimSpace(cells[2]) == "held by" {
+		if len(cells) != 3 || strings.Contains(line, "---") || strings.TrimSpace(cells[2]) == "tested by" {
 			continue
 		}
 		rows++

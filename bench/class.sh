@@ -15,6 +15,6 @@ DDSCTL_CLASS_STUDENTS=$students DDSCTL_CLASS_SECONDS=$seconds DDSCTL_CLASS_KILLS
 	{ cat "$log" >&2; exit 1; }
 result=$(grep -o 'class: .*' "$log")
 echo "$result"
-[ "$kills" = 0 ] || exit 0 # submissions wait while the server is down, so their latency says nothing
+[ "$kills" = 0 ] || exit 0 # submissions wait while the server is down, so their latency is not meaningful
 awk -v most="$most" '{ for (i = 1; i < NF; i++) if ($i == "p99") p99 = $(i + 1) } END {
 	if (p99 + 0 >= most) { print "p99 " p99 " ms is not below " most " ms"; exit 1 } }' <<<"$result"

@@ -42,11 +42,11 @@ record() {
 	echo "{$text}" >>"$results"
 }
 
-subject=ddsctl # whose results are compared with the others
+subject=ddsctl # the program whose results are compared with the others
 
 section() { record kind section title "$1" text "$2"; }
 
-# measure NAME TEXT UNIT less|more [GOAL PEER]: defines a measure, and whether less or more is better. GOAL is the target ratio to PEER.
+# measure NAME TEXT UNIT less|more [GOAL PEER]: defines a measure, and whether lower or higher is better. GOAL is the target ratio to PEER.
 measure() { record kind measure name "$1" text "$2" unit "$3" better "$4" ours "$subject" ${5:+goal "$5" peer "$6"}; }
 
 # sample MEASURE SUBJECT VALUE: records the result of one run. If it is not a number, it is reported and left out.

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by the scripts in this folder: installs the programs that ddsctl is compared with. Each is built once and kept in BENCH_CACHE.
-# The versions are fixed here, because a module proxy may not know the latest one.
+# The versions are pinned here, because a module proxy may not know the latest one.
 
 BENCH_CACHE=${BENCH_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/ddsctl/bench}
 COMPOSE_VERSIONS=${COMPOSE_VERSIONS:-"v5.7.0 v5.6.0 v5.4.0 v5.2.0 v5.0.0"}
@@ -40,7 +40,7 @@ built() {
 		mkdir -p "$BENCH_CACHE"
 		printf 'module peer\n\ngo 1.26\n%s\n' "${replace:+replace $replace}" >"$dir/go.mod"
 		for version in "${@:3}"; do
-			# Stripped like ddsctl, so that the file sizes are comparable. It is moved when it is complete.
+			# Stripped like ddsctl, so that the file sizes are comparable. The file is moved into place once it is complete.
 			if (cd "$dir" && go get "$package@$version" && CGO_ENABLED=0 go build -trimpath \
 				-ldflags "-s -w -X ${package%/cmd*}/internal.Version=$version" -o program "$package") >"$dir/words" 2>&1; then
 				mv "$dir/program" "$bin"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares the load generator with others, with the same number of connections to the same server: throughput and cost per request in a closed loop,
-# punctuality in an open loop, and memory with many connections. The server and the clients use separate processors.
+# timing accuracy in an open loop, and memory with many connections. The server and the clients use separate processors.
 # If the machine is busy, BENCH_RUN="chrt -r 10" gives the measured programs priority. Usage: bench/traffic.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -56,7 +56,7 @@ serve() {
 # figure NAME: prints the first number with that name in the JSON on standard input.
 figure() { grep -oE "\"$1\": ?[0-9.e+-]+" | head -n 1 | sed -E 's/.*: ?//'; }
 
-# have NAME...: sets clients to ddsctl and the available ones of these programs, and program_at to their paths.
+# have NAME...: sets clients to ddsctl and whichever of these programs are available, and program_at to their paths.
 declare -A program_at=([ddsctl]=$ddsctl)
 have() {
 	local name

@@ -62,8 +62,8 @@ because "$peer" "ddsctl starts and stops two additional containers, which matter
 # The first run creates images and fills the page cache, so it is not recorded.
 mkdir -p "$work/lab"
 "$ddsctl" lab init sharded-redis "$work/sharded" >/dev/null 2>&1
-# Use free ports, because a running lab may occupy the fixed ones. Run health checks every second: Compose waits for those of the engine, while ddsctl
-# does its own.
+# Use free ports, because a running lab may occupy the fixed ones. Run health checks every second: Compose waits for the engine's checks, while ddsctl
+# runs its own.
 sed -i -E 's/127\.0\.0\.1:[0-9]+:/127.0.0.1::/; s/interval: .*/interval: 1s/' "$work/sharded/compose.yaml"
 file=$work/sharded/compose.yaml
 up ddsctl && down ddsctl

@@ -36,7 +36,7 @@ type job struct {
 	cancel  context.CancelFunc
 	out     chan tea.Msg
 	lines   []string
-	status  string // what it does at the moment, or ""
+	status  string // its current activity, or ""
 	err     error
 	done    bool
 	stopped bool // by the user
@@ -187,7 +187,7 @@ func (a *acts) close() {
 type lineWriter struct {
 	emit   func(string)
 	rest   []byte
-	status func(string) // what runs at the moment; it can be nil
+	status func(string) // reports what is currently running; may be nil
 	said   time.Time
 }
 

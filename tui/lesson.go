@@ -22,7 +22,7 @@ import (
 type lesson struct {
 	text   pane.Step
 	title  string
-	status string      // what the running command does at the moment
+	status string      // the running command's current activity
 	prompt string      // what the learner can do, or "" while a command runs
 	answer chan string // receives the learner's line
 	out    chan func(*Model) tea.Cmd

@@ -26,14 +26,14 @@ services:
     <<: *broker
     environment: {<<: *settings, KAFKA_NODE_ID: 3, KAFKA_LISTENERS: "PLAINTEXT://kafka-3:9092,CONTROLLER://kafka-3:9093"}
     healthcheck: {test: [CMD, bash, -c, "</dev/tcp/kafka-3/9092"], interval: 1s, retries: 60}
-  # A record that all three have is read again by a group, whose place is kept.
+  # Writes records to all three brokers, reads them back with a consumer group, and checks the group's committed offset.
   check:
     <<: *broker
     entrypoint: [bash, -euxo, pipefail, -c]
     command:
       - |
         kafka-topics --bootstrap-server kafka-1:9092 --create --topic try --partitions 1 --replication-factor 3 --config min.insync.replicas=3
-        # What the makers' native libraries unpack; bytes enough that it is worth it.
+        # Exercises the upstream native compression libraries, with records that are large enough to be worth compressing.
         for how in none snappy zstd lz4 gzip; do
           { echo -n "hello-$$how-"; printf 'x%.0s' {1..2000}; echo; } | kafka-console-producer --bootstrap-server kafka-2:9092 --topic try --command-property acks=all --command-property compression.type=$$how
         done

@@ -8,7 +8,7 @@ services:
   prepare:
     <<: *hardened
     image: ddsctl/syslog-ng
-    user: "0:0" # a volume is root's; whoever is root without capabilities may still open what is his own
+    user: "0:0" # root owns the volume, and can open its own files even without capabilities
     entrypoint: ["chmod", "1777", "/logs"]
     volumes: ["logs:/logs"]
     deploy: {mode: replicated-job}

@@ -199,7 +199,7 @@ func (c *confining) reserved() {
 		}
 	}
 	if _, has := c.project.Services[machine]; has {
-		c.warn([]string{"services." + machine}, "ddsctl uses the name %s for the machine: traffic and faults of this service cannot be told from those of the machine; rename it", machine)
+		c.warn([]string{"services." + machine}, "ddsctl uses the name %s for the machine: traffic and faults of this service cannot be distinguished from those of the machine; rename it", machine)
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.project.Networks)) {
 		check("networks."+name, c.project.Networks[name].Labels)

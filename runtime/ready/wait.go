@@ -322,7 +322,7 @@ func (w *Waiter) repeat(ctx context.Context, target Target, probe Probe, exits <
 func (w *Waiter) interrupted(ctx context.Context, target Target, probe Probe, last error) error {
 	err := fmt.Errorf("service %q: waiting for %s of container %s: %w", target.Service, probe, target.Name, context.Cause(ctx))
 	if last != nil && !errors.Is(last, context.Canceled) {
-		return fmt.Errorf("%w (last attempt: %v)", err, last) //nolint:errorlint // what the last attempt met is said, it is no cause
+		return fmt.Errorf("%w (last attempt: %v)", err, last) //nolint:errorlint // the last attempt's error is context, not the cause
 	}
 	return err
 }

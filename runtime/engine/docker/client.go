@@ -50,7 +50,7 @@ func New(_ context.Context, opts Options) (*Client, error) {
 		opts.Environment = os.Getenv
 	}
 	if opts.Home == "" {
-		opts.Home, _ = os.UserHomeDir() // without a home there are no contexts, and that is all
+		opts.Home, _ = os.UserHomeDir() // no home folder just means that there are no contexts
 	}
 	dir := configFolder(opts)
 	file := readConfig(dir)

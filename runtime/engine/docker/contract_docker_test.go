@@ -31,7 +31,7 @@ func TestDockerKeepsTheContract(t *testing.T) {
 	contract.Run(t, contract.Harness{New: func(t *testing.T) contract.Engine { return client(t) }, Image: "debian:trixie-slim"})
 }
 
-// A container with a read-only root takes files into volumes without a name. Whoever removes it by hand leaves them, and nobody else would know whose they are.
+// Files copied into a container with a read-only root go into anonymous volumes. Removing the container manually leaves them behind, with nothing else to identify their owner.
 func TestAVolumeThatOutlivesItsContainerIsFound(t *testing.T) {
 	c := client(t)
 	project := fmt.Sprintf("ddsctl-outlived-%d", os.Getpid())

@@ -16,7 +16,7 @@ import (
 func (c *Client) registryAuth(ref string) (string, error) {
 	named, err := reference.ParseNormalizedNamed(ref)
 	if err != nil {
-		return "", nil // the engine says what is wrong with the name
+		return "", nil // the engine reports the invalid name
 	}
 	domain := reference.Domain(named)
 	file := readConfig(c.config) // read again: the user may log in while a long command runs

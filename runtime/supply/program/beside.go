@@ -12,14 +12,14 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
-// BesideName returns the name of the program for an architecture beside the running executable. Releases have it compressed, with PackedSuffix.
+// BesideName returns the file name of an architecture's program next to the running executable. Releases ship it compressed, with PackedSuffix.
 func BesideName(arch string) string { return "ddsctl-linux-" + arch }
 
 // PackedSuffix is the suffix of a program that is compressed with gzip, which saves two thirds of its 65 MB on the
 // user's disk.
 const PackedSuffix = ".gz"
 
-// maxSize is the size at which unpacking gives up.
+// maxSize is the maximum size of an unpacked program.
 const maxSize = 1 << 30
 
 // lookBeside finds a program beside the running executable that needs no unpacking.

@@ -16,7 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
-// settings are the go command's settings that a build takes over. They are read first, because the build ignores the file that `go env -w` writes: a GOBIN there
+// settings are the go command's settings that a build inherits. They are read first, because the build ignores the file that `go env -w` writes: a GOBIN there
 // would make it refuse to install a program for another platform.
 var settings = []string{"GOAUTH", "GOCACHE", "GOFLAGS", "GOINSECURE", "GOMODCACHE", "GONOPROXY", "GONOSUMDB", "GOPRIVATE", "GOPROXY", "GOSUMDB", "GOTOOLCHAIN", "GOVCS"}
 
@@ -67,15 +67,15 @@ func (s Self) build(ctx context.Context, arch, into string, say func(engine.Imag
 	if err := run(into, append(append([]string{"install"}, buildArgs...), s.Package+"@"+s.Version)...); err != nil {
 		return "", errors.Join(append(reasons, fmt.Errorf("build %s@%s: %w", s.Package, s.Version, err))...)
 	}
-	for _, pattern := range []string{"ddsctl", "*/ddsctl"} { // the second for another platform than this
+	for _, pattern := range []string{"ddsctl", "*/ddsctl"} { // the second pattern matches a cross-compiled program
 		if found, _ := filepath.Glob(filepath.Join(into, "gopath", "bin", pattern)); len(found) > 0 {
 			return found[0], nil
 		}
 	}
-	return "", fmt.Errorf("build %s@%s: the go command left no program", s.Package, s.Version)
+	return "", fmt.Errorf("build %s@%s: the go command produced no executable", s.Package, s.Version)
 }
 
-// stamped is the go command's setting with which a build in the same checkout has the same version.
+// stamped returns the -buildvcs value that makes a build in the same checkout get the same version.
 func (s Self) stamped() string {
 	if s.Version == devel {
 		return "false"
@@ -106,7 +106,7 @@ func buildEnv(ctx context.Context, tool, arch, into string) ([]string, error) {
 	return append(env, "GOENV=off", "GOBIN=", "GOPATH="+filepath.Join(into, "gopath"), "GOTMPDIR="+temporary, "CGO_ENABLED=0", "GOOS=linux", "GOARCH="+arch), nil
 }
 
-// stopWait is how long the go command may take to end after it was interrupted.
+// stopWait is how long the go command may take to exit after it is interrupted.
 const stopWait = 10 * time.Second
 
 // keptLines is how many lines of the go command's output an error shows.
@@ -119,7 +119,7 @@ func follow(ctx context.Context, cmd *exec.Cmd, arch string, say func(engine.Ima
 	reader, writer := io.Pipe()
 	cmd.Stdout, cmd.Stderr = writer, writer
 	ended := make(chan []string, 1)
-	what := "ddsctl for linux/" + arch + " with Go, once; this takes some minutes"
+	what := "ddsctl for linux/" + arch + " with Go, once; this takes a few minutes"
 	say(engine.ImageProgress{Stage: engine.StageBuild, Text: what})
 	go func() {
 		var last []string

@@ -43,7 +43,7 @@ func TestAProgramFromACheckoutIsBuiltThere(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, Build, p.Source)
 
-	self.Version = "v0.0.0-20260101000000-0123456789ab" // of another commit
+	self.Version = "v0.0.0-20260101000000-0123456789ab" // the version of another commit
 	_, err = f.Get(t.Context(), "arm64", nil)
 	require.ErrorContains(t, err, "has changed since ddsctl was built from it")
 	self.Version = devel
@@ -52,7 +52,7 @@ func TestAProgramFromACheckoutIsBuiltThere(t *testing.T) {
 	require.Equal(t, Cache, p.Source)
 
 	put(t, self.Path, []byte("a program that was built again"))
-	digests.Clear() // another process
+	digests.Clear() // simulate another process
 	_, err = f.Look("arm64")
 	require.Error(t, err, "the cached one is of an older build")
 
@@ -75,7 +75,7 @@ func TestWhatOthersCanWriteIsNotRun(t *testing.T) {
 	dir := checkout(t, self)
 	put(t, filepath.Join(dir, "bin", "ddsctl-linux-amd64"), release(t, version, "amd64"))
 	for _, folder := range []string{dir, filepath.Join(dir, "bin")} {
-		require.NoError(t, os.Chmod(folder, 0o777)) //nolint:gosec // that is what is tested
+		require.NoError(t, os.Chmod(folder, 0o777)) //nolint:gosec // the test needs a world-writable folder
 	}
 	_, err := f.Get(t.Context(), "amd64", nil)
 	require.ErrorContains(t, err, "other users may write to its folder")

@@ -22,7 +22,7 @@ const kept = 4
 // and empties it first, because a killed process may have left files there.
 const workFolder = ".making"
 
-// prefix begins the names of cached programs for an architecture. The SHA-256 of the content follows.
+// prefix returns the file name prefix of cached programs for an architecture. The SHA-256 of the content follows.
 func (s Self) prefix(arch string) (string, error) {
 	key, err := s.key()
 	return fmt.Sprintf("ddsctl-%s-linux-%s.", key, arch), err
@@ -70,7 +70,7 @@ func (f Finder) lookIntact(arch string) (Program, error) {
 	}
 }
 
-// keep makes a program, checks it, and puts it into the cache. The caller holds the lock.
+// keep produces a program, checks it, and puts it into the cache. The caller holds the lock.
 func (f Finder) keep(ctx context.Context, self Self, arch string, m maker, say func(engine.ImageProgress)) (Program, error) {
 	work := filepath.Join(f.folder(), workFolder)
 	if err := os.RemoveAll(work); err != nil {
@@ -97,7 +97,7 @@ func (f Finder) keep(ctx context.Context, self Self, arch string, m maker, say f
 	}
 	path := filepath.Join(f.folder(), prefix+sum)
 	if err := wholefile.Write(path, 0o755, func(w io.Writer) error {
-		file, err := os.Open(made) //nolint:gosec // made above
+		file, err := os.Open(made) //nolint:gosec // created above
 		if err != nil {
 			return err
 		}

@@ -81,7 +81,7 @@ func inLayer(content io.Reader, use func(program io.Reader) error) (found bool, 
 	for {
 		header, err := layer.Next()
 		if err != nil {
-			return false, nil // the end, or not a layer but the image's configuration
+			return false, nil // end of the archive, or this file is the image's configuration rather than a layer
 		}
 		if header.Typeflag == tar.TypeReg && path.Clean("/"+header.Name) == "/ddsctl" {
 			return true, use(layer)

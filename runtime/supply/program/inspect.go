@@ -50,8 +50,8 @@ func Inspect(path string) (Program, error) {
 	return p, nil
 }
 
-// buildID returns the hash of its content that the Go linker leaves in an executable, or "" if there is none. It saves reading
-// the whole file at each start of a lab.
+// buildID returns the content hash that the Go linker stores in an executable, or "" if there is none. It saves reading
+// the whole file every time a lab starts.
 func buildID(executable *elf.File) string {
 	section := executable.Section(".note.go.buildid")
 	if section == nil {
@@ -87,7 +87,7 @@ func digestFile(path string) (string, error) {
 	return digest(file)
 }
 
-// check inspects a program that was found or made for this ddsctl: it must fit the engine and be of the same version.
+// check verifies that a program matches the engine's architecture and this ddsctl's version.
 func (s Self) check(path, arch string) (Program, error) {
 	p, err := Inspect(path)
 	if err != nil {

@@ -55,7 +55,7 @@ func proxy(t *testing.T) {
 
 var builds sync.Map
 
-// release returns the content of the module's program for an architecture, as a release of that version has it.
+// release returns the content of the module's program for an architecture, as shipped in a release of that version.
 func release(t *testing.T, v, arch string) []byte {
 	t.Helper()
 	if known, ok := builds.Load(v + arch); ok {

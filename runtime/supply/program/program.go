@@ -1,9 +1,9 @@
-// Package program finds the Linux program of ddsctl that runs inside containers.
+// Package program finds the Linux build of ddsctl that runs inside containers.
 //
 // On Linux this is usually the running executable itself. On macOS and Windows, for an engine of another architecture, and after `go install` with a
 // C compiler (which links dynamically), it comes from elsewhere. The sources are tried in this order:
 //
-//  1. the file that DDSCTL_NODE_BINARY names; the other sources are not tried then
+//  1. the file that DDSCTL_NODE_BINARY names; if it is set, no other source is tried
 //  2. the running executable
 //  3. a file beside the running executable, as in the release archives for macOS and Windows
 //  4. the user's cache, which keeps what the sources below produced
@@ -47,20 +47,20 @@ const (
 type Program struct {
 	Path   string
 	Size   int64  // bytes
-	Arch   string // as Go names it
+	Arch   string // a GOARCH value
 	ID     string // changes with the content
 	Source Source
 }
 
-// Finder finds the program for an engine. The zero value does it for the running ddsctl, without the released image.
+// Finder finds the program for an engine. The zero value finds it for the running ddsctl, and skips the released image.
 type Finder struct {
 	// Named is the file that the user names; "" tries the other sources.
 	Named string
-	// Self is the ddsctl that needs the program; nil is the running one.
+	// Self is the ddsctl that needs the program; nil means the running one.
 	Self *Self
-	// Folder is the cache; "" is ddsctl/programs in the user's cache folder.
+	// Folder is the cache; "" means ddsctl/programs in the user's cache folder.
 	Folder string
-	// LockDir is the folder for locks; "" is lock.Dir().
+	// LockDir is the folder for locks; "" means lock.Dir().
 	LockDir string
 	// Released pulls an image and calls read with its content as `docker save` writes it. Nil skips the released image.
 	Released func(ctx context.Context, ref string, read func(saved io.Reader) error) error
@@ -80,8 +80,8 @@ func (f Finder) self() Self {
 	return running()
 }
 
-// Look returns the program for an architecture if it can be used as it is: nothing is unpacked, pulled or built. With arch "" any
-// architecture fits.
+// Look returns the program for an architecture if it can be used as it is: nothing is unpacked, pulled or built. If arch is "", any
+// architecture is accepted.
 func (f Finder) Look(arch string) (Program, error) {
 	if f.Named != "" {
 		return f.named(arch)
@@ -112,8 +112,8 @@ func (f Finder) named(arch string) (Program, error) {
 	return p, nil
 }
 
-// Get returns the program for an architecture. If no program is there yet it unpacks, pulls or builds one and keeps it in the cache; say is called with
-// what happens, and may be nil. Several processes that need the same program take turns.
+// Get returns the program for an architecture. If there is none yet, it unpacks, pulls or builds one and caches it. The say callback receives
+// progress updates and may be nil. Several processes that need the same program take turns.
 func (f Finder) Get(ctx context.Context, arch string, say func(engine.ImageProgress)) (Program, error) {
 	if p, err := f.lookIntact(arch); err == nil || f.Named != "" {
 		return p, err
@@ -131,7 +131,7 @@ func (f Finder) Get(ctx context.Context, arch string, say func(engine.ImageProgr
 	}
 	defer func() { _ = held.Release() }() // the system releases it when the process ends
 	if p, err := f.lookIntact(arch); err == nil {
-		return p, nil // another process got it
+		return p, nil // another process has cached it in the meantime
 	}
 	self := f.self()
 	var reasons []error
@@ -173,5 +173,5 @@ func missing(arch string, reasons []error) error {
 	}
 	platform := strings.TrimSuffix("linux/"+arch, "/")
 	return hint.Wrap(fmt.Errorf("there is no ddsctl for %s to run in containers:\n  %w", platform, errors.New(strings.Join(lines, "\n  "))),
-		"install Go (https://go.dev/dl), with which ddsctl builds it, or use a release archive and keep its files together, or name a static Linux build of ddsctl: %s=FILE", EnvNamed)
+		"install Go (https://go.dev/dl) so that ddsctl can build it, or use a release archive and keep its files together, or name a static Linux build of ddsctl: %s=FILE", EnvNamed)
 }

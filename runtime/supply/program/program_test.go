@@ -77,7 +77,7 @@ func saved(t *testing.T, layerName string, layer []byte) io.Reader {
 	return &b
 }
 
-// Each step takes the source away that served the step before. What Prospect announces is what Get does.
+// Each step removes the source that the previous step used. Get must use the source that Prospect predicts.
 func TestTheSourcesAreTriedInOrder(t *testing.T) {
 	f, self := installed(t)
 	folder := filepath.Dir(self.Path)
@@ -112,7 +112,7 @@ func TestTheSourcesAreTriedInOrder(t *testing.T) {
 	} {
 		prospect, err := f.Prospect("arm64")
 		require.NoError(t, err)
-		if registry || step.want != Build { // whether the registry has the image is not known before
+		if registry || step.want != Build { // Prospect cannot know in advance whether the registry has the image
 			require.Equal(t, step.want, prospect.Source, prospect.Text)
 		}
 		var said []engine.ImageProgress
@@ -124,7 +124,7 @@ func TestTheSourcesAreTriedInOrder(t *testing.T) {
 		got, err := os.ReadFile(p.Path)
 		require.NoError(t, err)
 		if step.want == Build {
-			content = got // with other linker flags
+			content = got // built with different linker flags
 		}
 		require.True(t, bytes.Equal(content, got), step.want)
 		found, err := f.Look("arm64")

@@ -17,7 +17,7 @@ type Prospect struct {
 	Text string
 }
 
-// Prospect reports where Get would take the program for an architecture from, without making it. The error is that of Get if no source is left.
+// Prospect reports which source Get would use for an architecture, without producing the program. If no source is available, it returns the same error as Get.
 func (f Finder) Prospect(arch string) (Prospect, error) {
 	p, err := f.Look(arch)
 	if err == nil {
@@ -35,10 +35,10 @@ func (f Finder) Prospect(arch string) (Prospect, error) {
 	var ways []string
 	var first Source
 	if ref := self.image(); ref != "" && f.Released != nil {
-		ways, first = append(ways, "taken out of the image "+ref), Image
+		ways, first = append(ways, "extracted from the image "+ref), Image
 	}
 	if _, err := exec.LookPath("go"); err == nil && (self.pinned() || len(self.checkouts()) > 0) {
-		ways = append(ways, "built with Go in some minutes")
+		ways = append(ways, "built with Go in a few minutes")
 		if first == "" {
 			first = Build
 		}
@@ -46,5 +46,5 @@ func (f Finder) Prospect(arch string) (Prospect, error) {
 	if len(ways) == 0 {
 		return Prospect{}, err
 	}
-	return Prospect{first, false, "not there yet; when a lab first needs it, it will be " + strings.Join(ways, ", or ")}, nil
+	return Prospect{first, false, "not available yet; when a lab first needs it, it will be " + strings.Join(ways, ", or ")}, nil
 }

@@ -26,11 +26,11 @@ type Self struct {
 	Version string
 	// Published reports whether it was built from a published version of the module, as `go install` does, and not from a checkout.
 	Published bool
-	// Source is a source file's path as the compiler recorded it. It lies in the checkout, unless ddsctl was built with -trimpath.
+	// Source is a source file's path as the compiler recorded it. It is inside the checkout, unless ddsctl was built with -trimpath.
 	Source string
 }
 
-// elsewhere is set by a linker flag (-X) in tests: the running executable is then taken for one of this platform, such as darwin/arm64.
+// elsewhere is set by a linker flag (-X) in tests: the running executable is then treated as if it were built for this platform, such as darwin/arm64.
 var elsewhere string
 
 // running describes the running ddsctl.
@@ -65,12 +65,12 @@ func (s Self) pinned() bool { return s.Version != devel && !strings.Contains(s.V
 
 var pseudo = regexp.MustCompile(`[.-]\d{14}-[0-9a-f]{12}$`)
 
-// released reports whether the version has a name, so that there is a release of it.
+// released reports whether the version is a tagged release rather than a pseudo-version.
 func (s Self) released() bool {
 	return s.pinned() && !pseudo.MatchString(strings.TrimSuffix(s.Version, "+incompatible"))
 }
 
-// digests remembers the content of running executables, by path.
+// digests caches the content hashes of running executables, by path.
 var digests sync.Map
 
 // file returns the path from which the executable can be read. On Linux that works even after its file was replaced.
@@ -81,7 +81,7 @@ func (s Self) file() string {
 	return s.Path
 }
 
-// key names in the cache what the program is built from. Only a pinned version does so by itself; otherwise the running executable's content is the key.
+// key returns the cache key that identifies the program's source: the version if it is pinned, or else a hash of the running executable.
 func (s Self) key() (string, error) {
 	if s.pinned() {
 		return s.Version, nil
@@ -99,7 +99,7 @@ func (s Self) key() (string, error) {
 	return key, nil
 }
 
-// lookRunning uses the running executable if it fits.
+// lookRunning uses the running executable if it can run in the engine's containers.
 func lookRunning(s Self, arch string) (Program, error) {
 	platform := strings.Split(s.Platform, "/")
 	if platform[0] != "linux" {

@@ -73,7 +73,7 @@ func (a *Agent) possible(f wire.Fault) error {
 	if f.Kind == wire.Duplicate && !a.found.Twice {
 		if a.found.Refresh(); !a.found.Twice {
 			return hint.Wrap(errors.New("the engine's kernel cannot duplicate packets: "+a.found.WhyTwice),
-				"`sudo modprobe br_netfilter` on the engine's machine loads the module, if that is what is missing")
+				"`sudo modprobe br_netfilter` on the engine's machine loads the module, in case it is missing")
 		}
 	}
 	return a.holdable(f)

@@ -18,7 +18,7 @@ type transport struct {
 	from, to uint16
 	flags    byte // of TCP
 	start    int  // offset of the TCP or UDP header
-	data     int  // offset of what the packet transports
+	data     int  // offset of the packet's payload
 }
 
 const udpHeader = 8

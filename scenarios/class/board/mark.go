@@ -134,7 +134,7 @@ func late(r *result, points float64, at, due time.Time, worth int) (float64, boo
 		return points, false
 	}
 	if solved && !r.passed.received.After(due) {
-		inTime = 0 // what was claimed in time was proved later
+		inTime = 0 // claimed on time, but the evidence arrived later
 	}
 	return max(inTime, cents(points*float64(worth)/100)), true
 }

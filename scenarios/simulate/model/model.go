@@ -37,7 +37,7 @@ type Model struct {
 	Version int `json:"version" yaml:"version" jsonschema:"required,enum=1"`
 	// Lab is the lab that the model describes.
 	Lab string `json:"lab" yaml:"lab" jsonschema:"required"`
-	// Measured says when and where times were measured. It is "" if none were.
+	// Measured records when and where times were measured. It is "" if none were.
 	Measured string `json:"measured,omitempty" yaml:"measured,omitempty"`
 	// Services are the lab's services by name.
 	Services map[string]Service `json:"services" yaml:"services" jsonschema:"required"`

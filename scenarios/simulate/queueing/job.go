@@ -15,7 +15,7 @@ const (
 type job struct {
 	request Request
 	sent    time.Duration // time when it left the caller
-	until   time.Duration // time when the caller leaves, if it has told so; 0 otherwise
+	until   time.Duration // time when the caller gives up, if it passed on its deadline; 0 otherwise
 	caller  ref           // nobody for a client's own request
 	life    uint32
 	port    int32 // port that the caller used

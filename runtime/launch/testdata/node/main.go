@@ -1,4 +1,4 @@
-// The program that stands in for ddsctl in launch's tests: it waits until it is told to stop.
+// This program replaces ddsctl in the launch tests. It waits for a signal to stop.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// The program that stands in for ddsctl in the tests of ddsctl/node: it tells how it finds its surroundings.
+// This program replaces ddsctl in the tests of ddsctl/node. It reports on the environment that it runs in.
 package main
 
 import (
