@@ -122,9 +122,12 @@ func guideSoFar(lab *labs.Lab, store progress.Store) string {
 	if err != nil || lab.Format == nil {
 		return lab.Guide()
 	}
-	open := slices.DeleteFunc(lesson.Predictions(lab.Format.Exercises), func(id string) bool {
-		return len(done.Of(id).Attempts) > 0 || done.Of(id).Revealed != nil
-	})
+	var open []string
+	for _, ex := range lab.Format.Exercises {
+		if state := done.Of(ex.ID); ex.Predict != nil && len(state.Attempts) == 0 && state.Revealed == nil {
+			open = append(open, ex.ID)
+		}
+	}
 	if len(open) == 0 {
 		return lab.Guide()
 	}

@@ -15,8 +15,10 @@ func TestAGuideShowsItsAnswersAfterTheQuestions(t *testing.T) {
 	const answer = "Of all requests, 2% fail"
 	require.Contains(t, lab.Guide(), answer)
 	store := progress.New(t.TempDir(), nil)
-	_, err = store.Reveal(lab.Slug, "how-sure")
-	require.NoError(t, err)
+	for _, id := range []string{"how-sure", "users-are-not-requests"} {
+		_, err = store.Reveal(lab.Slug, id)
+		require.NoError(t, err)
+	}
 
 	before := guideSoFar(lab, store)
 	require.NotContains(t, before, answer)

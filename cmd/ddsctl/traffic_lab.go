@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -173,19 +174,28 @@ func newTrafficStopCommand(a *app) *cobra.Command {
 
 func newTrafficShowCommand(a *app) *cobra.Command {
 	var watch bool
+	var length time.Duration
 	cmd := &cobra.Command{
 		Use:   "show [LAB] [WORKLOAD...]",
 		Short: "Show a running lab's traffic",
 		Long: `Lists the lab's workloads with their current results. With names, it prints a
-full report of each since its start. --watch keeps updating until Ctrl-C; with
--o json it prints about two lines of JSON per second.`,
+full report of each since its start. --for waits, and reports only that time:
+use it to compare the results before and after a change. --watch keeps updating
+until Ctrl-C; with -o json it prints about two lines of JSON per second.`,
 		Example: `  ddsctl traffic show
   ddsctl traffic show sharded-redis steady
+  ddsctl traffic show sharded-redis steady --for 5s
   ddsctl traffic show --watch`,
 		ValidArgsFunction: a.completeLab,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx := cmd.Context()
+			if cmd.Flags().Changed("for") && (length <= 0 || watch) {
+				return usagef("--for needs a positive duration, such as 5s, and cannot be combined with --watch")
+			}
 			return a.withTraffic(ctx, args, func(c *trafficclient.Client, names []string) error {
+				if length > 0 {
+					return a.trafficMeasure(ctx, c, length, names)
+				}
 				if watch {
 					return a.trafficWatch(ctx, c, names)
 				}
@@ -206,9 +216,23 @@ full report of each since its start. --watch keeps updating until Ctrl-C; with
 			})
 		},
 	}
+	cmd.Flags().DurationVar(&length, "for", 0, "wait for this time, and report only its requests")
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "keep updating until Ctrl-C")
 	a.formatFlag(cmd)
 	return cmd
+}
+
+// trafficMeasure prints the results of the time from now on: a report for each named workload, or a table of all of them.
+func (a *app) trafficMeasure(ctx context.Context, c *trafficclient.Client, length time.Duration, names []string) error {
+	a.say("measuring for %s ...", length)
+	measured, err := c.Measure(ctx, length, names...)
+	if err != nil {
+		return err
+	}
+	if len(names) == 0 {
+		return a.printStatuses(measured)
+	}
+	return a.printReports(measured, "")
 }
 
 // trafficWatch shows each workload in a line that is updated, or as lines of JSON.

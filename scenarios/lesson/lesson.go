@@ -55,18 +55,6 @@ func Steps(guide string, exercises []format.Exercise) []Step {
 	return append(steps, later...)
 }
 
-// Predictions returns the IDs of the questions that come before the explanations of the guide.
-func Predictions(exercises []format.Exercise) []string {
-	var ids []string
-	first, _ := divide(exercises)
-	for _, step := range first {
-		if step.Exercise.Predict != nil {
-			ids = append(ids, step.Exercise.ID)
-		}
-	}
-	return ids
-}
-
 // divide separates the questions that can be answered before the rest of the guide, together with the tasks that they need, from the other exercises. A
 // question about the solution of a task with files comes later.
 func divide(exercises []format.Exercise) (first, later []Step) {

@@ -18,6 +18,7 @@ type collector struct {
 
 	mu       sync.Mutex
 	whole    *tally
+	periods  []*period // those that are being measured
 	series   []Point
 	latest   telemetry.Traffic
 	seen     totals        // at the end of the last window
@@ -73,6 +74,9 @@ func (c *collector) gather(last bool) {
 	c.mu.Lock()
 	c.whole.merge(c.window)
 	c.second.merge(c.window)
+	for _, p := range c.periods {
+		p.add(c.window, now, so, last)
+	}
 	c.latest = c.describe(now-c.until, so)
 	c.seen, c.until = so, now
 	if now-c.secondAt >= time.Second-e.options.Window/2 || last {

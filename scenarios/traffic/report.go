@@ -106,21 +106,25 @@ func (r Report) ErrorRate() float64 { return share(r.TotalFailed, r.TotalSucceed
 func (r Report) HitRate() (float64, bool) { return share(r.Hits, r.Hits+r.Misses), r.Hits+r.Misses > 0 }
 
 // report returns the results up to the last window.
-func (e *engine) report() Report {
+func (e *engine) report() Report { return e.reportOf(&period{tally: e.collector.whole}) }
+
+// reportOf returns the results from the start of a period up to the last window.
+func (e *engine) reportOf(p *period) Report {
 	e.mu.Lock()
 	spec, is, began, names := e.spec, e.is, e.began, slices.Clone(e.labels.all)
 	e.mu.Unlock()
 	c := e.collector
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	t := c.whole
+	t := p.tally
 	known := c.latest
 	r := Report{
-		Workload: spec.Name, State: is, Protocol: known.Protocol, Loop: string(spec.Loop), MaxConnections: spec.ConnectionLimit(), Streams: spec.Streams, Seed: spec.Seed, Started: began,
-		Scheduled: c.seen.scheduled, Dropped: c.seen.dropped, Sent: t.sent, TotalSucceeded: t.succeeded, TotalFailed: t.failed, Canceled: t.canceled,
+		Workload: spec.Name, State: is, Protocol: known.Protocol, Loop: string(spec.Loop), MaxConnections: spec.ConnectionLimit(), Streams: spec.Streams, Seed: spec.Seed, Started: began.Add(p.from),
+		Scheduled: c.seen.scheduled - p.before.scheduled, Dropped: c.seen.dropped - p.before.dropped, Sent: t.sent, TotalSucceeded: t.succeeded, TotalFailed: t.failed, Canceled: t.canceled,
 		InFlight: int(e.inFlight.Load()),
 		Latency:  latencyOf(t.latency), Service: latencyOf(t.service), Delay: latencyOf(t.delay), Lateness: latencyOf(t.lateness), Histogram: buckets(t.latency),
-		Errors: []ErrorCount{}, Hits: t.hits, Misses: t.misses, Series: slices.Clone(c.series),
+		Errors: []ErrorCount{}, Hits: t.hits, Misses: t.misses,
+		Series: slices.DeleteFunc(slices.Clone(c.series), func(second Point) bool { return second.At < p.from }),
 	}
 	if e.open {
 		r.Process = string(spec.Arrival.Process)
@@ -129,9 +133,9 @@ func (e *engine) report() Report {
 		r.Targets = append(r.Targets, target.name)
 		r.Connections = max(r.Connections, int(target.size.Load()))
 	}
-	r.Elapsed = c.until
+	r.Elapsed = c.until - p.from
 	if ended := time.Duration(e.arrivalsEnded.Load()); ended > 0 {
-		r.Elapsed, r.Drained = ended, max(c.until-ended, 0)
+		r.Elapsed, r.Drained = max(ended-p.from, 0), max(c.until-ended, 0)
 	}
 	if seconds := r.Elapsed.Seconds(); seconds > 0 && e.open {
 		r.Asked = float64(r.Scheduled) / seconds

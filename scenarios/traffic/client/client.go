@@ -17,6 +17,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"iter"
+	"time"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -30,6 +31,7 @@ const (
 	MethodStop    = "traffic.stop"
 	MethodSet     = "traffic.set"
 	MethodShow    = "traffic.show"
+	MethodMeasure = "traffic.measure"
 	MethodRestore = "traffic.restore"
 )
 
@@ -58,6 +60,12 @@ type ShowAsk struct {
 	Series bool `json:"series,omitempty"` // include one point per second in the reports
 }
 
+// MeasureAsk is the argument of MethodMeasure.
+type MeasureAsk struct {
+	Names  []string      `json:"names,omitempty"` // empty for all running workloads
+	Length time.Duration `json:"length_ns"`
+}
+
 // Idle is the state of a workload that has not been started.
 const Idle traffic.State = "idle"
 
@@ -68,7 +76,7 @@ type Status struct {
 	// Own reports whether the workload belongs to the lab, as opposed to one that was started later.
 	Own    bool            `json:"own"`
 	Error  string          `json:"error,omitempty"`  // why the preparations failed
-	Report *traffic.Report `json:"report,omitempty"` // since its start
+	Report *traffic.Report `json:"report,omitempty"` // since its start, or of the time that Measure waited
 	// Now is the traffic in the last window, if the workload is running.
 	Now *telemetry.Traffic `json:"now,omitempty"`
 }
@@ -126,6 +134,13 @@ func (c *Client) Show(ctx context.Context, series bool) ([]Status, error) {
 	var all []Status
 	err := c.to.Call(ctx, MethodShow, ShowAsk{Series: series}, &all)
 	return all, err
+}
+
+// Measure waits for about the given time. It returns the named workloads, or all running ones, with reports of that time only.
+func (c *Client) Measure(ctx context.Context, length time.Duration, names ...string) ([]Status, error) {
+	var measured []Status
+	err := c.to.Call(ctx, MethodMeasure, MeasureAsk{Names: names, Length: length}, &measured)
+	return measured, err
 }
 
 // Restore restores the lab's own traffic to what it was when the lab started.

@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -197,4 +198,29 @@ func TestAReaderThatIsSlowHoldsNobodyUp(t *testing.T) {
 		}
 	}
 	require.NotZero(t, last.TotalSucceeded)
+}
+
+func TestAMeasurementLeavesOutEarlierRequests(t *testing.T) {
+	var requests atomic.Int64
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if requests.Add(1) <= 20 {
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	}))
+	t.Cleanup(s.Close)
+	c := joined(t, asks("steady", s.URL, 200))
+	running(t, c, "steady")
+	require.Eventually(t, func() bool { return show(t, c)[0].Report.Statuses["503"] == 20 }, 20*time.Second, 5*time.Millisecond)
+
+	measured, err := c.Measure(t.Context(), time.Second)
+	require.NoError(t, err)
+	part, whole := measured[0].Report, show(t, c)[0].Report
+	require.Positive(t, part.TotalSucceeded)
+	require.Zero(t, part.Statuses["503"])
+	require.EqualValues(t, 20, whole.Statuses["503"], "the totals stay")
+	require.LessOrEqual(t, part.Scheduled+20, whole.Scheduled)
+	require.Less(t, part.Elapsed, whole.Elapsed)
+
+	_, err = c.Measure(t.Context(), time.Second, "other")
+	require.ErrorContains(t, err, "other")
 }

@@ -19,6 +19,7 @@ func (r *Role) Handlers() control.Handlers {
 		MethodStop:              control.Func(r.stop),
 		MethodSet:               control.Func(r.set),
 		MethodShow:              control.Func(r.show),
+		MethodMeasure:           control.Func(r.measure),
 		MethodRestore:           control.Func(r.restore),
 		telemetry.MethodTraffic: control.Stream(r.watch),
 	}
@@ -115,6 +116,30 @@ func (r *Role) show(_ context.Context, ask ShowAsk) ([]Status, error) {
 	}
 	slices.Sort(names)
 	return r.status(names, ask.Series), nil
+}
+
+func (r *Role) measure(ctx context.Context, ask MeasureAsk) ([]Status, error) {
+	names, err := known(ask.Names, r.runningNames())
+	if err != nil {
+		return nil, err
+	}
+	all := r.status(names, false)
+	var measuring sync.WaitGroup
+	for i, name := range names {
+		all[i].Report, all[i].Now = nil, nil
+		s := r.find(name)
+		if s == nil {
+			continue
+		}
+		measuring.Go(func() {
+			if report, err := s.run.Measure(ctx, ask.Length); err == nil { // otherwise, its state shows why it has no report
+				all[i].Report = &report
+			}
+			all[i].State = s.run.State()
+		})
+	}
+	measuring.Wait()
+	return all, ctx.Err()
 }
 
 // restore stops and removes workloads that were changed or started later, and restarts the lab's own workloads.
