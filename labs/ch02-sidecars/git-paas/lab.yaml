@@ -2,7 +2,7 @@ version: 1
 title: Deploy with git push
 chapter: 2
 pattern: sidecar
-summary: A sidecar deploys each push within seconds and rolls back what does not work. You measure how long both take, and find out what its check misses.
+summary: A sidecar deploys each push and checks the result. You measure how long that takes, push a bad commit, and find out what its check misses.
 
 services:
   git: {kind: git, role: repository, ready: [{tcp: 8080}]}

@@ -2,7 +2,7 @@ version: 1
 title: Two logs, one schema
 chapter: 4
 pattern: adapter
-summary: An adapter reads the logs of Redis and of a service with its own format, and writes records with one schema. Malformed lines are kept and marked, and no line is lost.
+summary: An adapter reads the logs of Redis and of a service with its own format, and writes records with one schema. You find out what happens to malformed lines, and to the logs while the adapter is down.
 
 services:
   redis: {kind: redis, role: application}

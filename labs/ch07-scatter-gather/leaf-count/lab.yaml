@@ -2,7 +2,7 @@ version: 1
 title: The number of leaves
 chapter: 7
 pattern: scatter/gather
-summary: Each leaf is slow once in a hundred answers, yet two in five queries to fifty leaves are slow. You measure this for 1 to 50 leaves, and fix it with a few extra requests.
+summary: Each leaf is slow once in a hundred answers. You measure how many queries are slow with 1 to 50 leaves, and fix it with a few extra requests.
 
 services:
   corpus: {kind: corpus, role: job}

@@ -2,7 +2,7 @@ version: 1
 title: Sharded document search
 chapter: 7
 pattern: scatter/gather
-summary: Each leaf holds a quarter of the documents, and each query goes to all leaves. When a leaf dies, the answers are partial and say so. A variant divides the index by word instead.
+summary: Each leaf holds a quarter of the documents, and each query goes to all leaves. You kill one leaf, freeze another, and look at the answers. A variant divides the index by word instead.
 
 services:
   corpus: {kind: corpus, role: job}

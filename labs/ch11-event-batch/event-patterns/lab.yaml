@@ -2,7 +2,7 @@ version: 1
 title: Copier, filter, splitter, merger, sharder
 chapter: 11
 pattern: event processing patterns
-summary: Five stages over Kafka topics, each with one pattern. You kill a stage, slow another one down and lose a broker, and verify that every event still arrives exactly once.
+summary: Five stages over Kafka topics, each with one pattern. You kill a stage, slow another one down and lose a broker, and count the events that arrive.
 
 services:
   kafka-1: &broker {kind: kafka, role: broker, stats: {port: 9092}}

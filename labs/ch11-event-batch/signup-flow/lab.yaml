@@ -2,7 +2,7 @@ version: 1
 title: Sign-up as a flow of events
 chapter: 11
 pattern: event-driven flow
-summary: Responses get lost, so letters are sent twice. Events overtake each other, so users' choices go back to older ones. Keys fix both problems, and you count the effects before and after.
+summary: A mailer loses some responses, and two readers process users' choices at different speeds. You count what goes wrong, and fix both problems with keys.
 
 services:
   kafka-1: &broker {kind: kafka, role: broker, stats: {port: 9092}}

@@ -1,8 +1,8 @@
 version: 1
-title: Wait until all parts are there
+title: A barrier that joins four parts
 chapter: 12
 pattern: join
-summary: Four producers count words, each in a quarter of a text, and a barrier releases a report when the last part is there. One of them freezes, and you measure what it costs to wait, to continue without it, and to give up.
+summary: Four producers count words, each in a quarter of a text, and a barrier joins their parts into a report. One of them freezes, and you measure what it costs to wait, to continue without it, and to give up.
 
 services:
   program: {kind: install, role: init}

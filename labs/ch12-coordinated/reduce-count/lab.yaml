@@ -2,7 +2,7 @@ version: 1
 title: Count words on many machines
 chapter: 12
 pattern: reduce
-summary: Workers count the words in parts of a real text, and merge the counts. You kill workers and the queue, and the result still equals that of sort and uniq, to the last word.
+summary: Workers count the words in parts of a real text, and merge the counts. You kill workers and the queue, and compare the result with that of sort and uniq.
 
 services:
   program: {kind: install, role: init}

@@ -141,6 +141,10 @@ exercises:
         max: 100
         measure:
           steps:
+            # The shop opens its four connections first. With the full delay, connecting and calling would take as long as the timeout.
+            - inject: [delay, "recommendations->shop", --delay, 400ms]
+            - wait: 3s
+            - heal: true
             - inject: [delay, "recommendations->shop", --delay, 980ms]
           settle: 6s
           window: 12s

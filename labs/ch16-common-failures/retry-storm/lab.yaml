@@ -3,7 +3,7 @@ title: A retry storm
 chapter: 16
 edition: 2
 pattern: retry storm
-summary: Three services try again when a call fails. A database is slow for ten seconds, gets 27 times the load, and stays overloaded after the cause is gone. You measure that, and stop it with a retry budget.
+summary: Three services try again when a call fails. A database is slow for ten seconds. You measure its load during that time and afterwards, and protect it with a retry budget.
 
 services:
   gateway: &tier
