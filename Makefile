@@ -57,15 +57,27 @@ guides-test: setup build ## follow each lab's guide to its end, and then pass al
 	DDSCTL_GUIDE_FIRST=1 DDSCTL_CHAPTERS="$(CH)" go test ./cmd/ddsctl -run '^TestLabs$$' -count=1 -timeout 180m -parallel 100 -v
 
 .PHONY: install-test
-install-test: setup ## install ddsctl with `go install` and a C compiler, and start a lab with it (some minutes)
+install-test: setup ## install ddsctl with `go install` and a C compiler, and start a lab with it (a few minutes)
 	DDSCTL_INSTALL_TEST=1 go test ./cmd/ddsctl -run '^TestInstall$$' -count=1 -timeout 60m -v
 
 .PHONY: kubernetes-test
-kubernetes-test: build ## test labs in a cluster, with Kubernetes' own API server (some minutes; builds the server once)
+kubernetes-test: build ## test labs in a cluster, with Kubernetes' own API server (a few minutes; builds the server once)
 	.ci/kubernetes
 
+.PHONY: cluster
+cluster: setup build ## start a Kubernetes cluster with one node on this machine (Debian, root; builds Kubernetes once)
+	@.ci/cluster up
+
+.PHONY: cluster-down
+cluster-down: ## remove that cluster
+	@.ci/cluster down
+
+.PHONY: cluster-test
+cluster-test: setup build ## try all labs and their exports in that cluster, and update docs/kubernetes.md (LABS=topz for some)
+	.ci/cluster-labs $(LABS)
+
 .PHONY: kernels-test
-kernels-test: ## measure the wire on kernels like those of Docker Desktop, and update docs/platforms.md (Debian 12, root; some minutes)
+kernels-test: ## measure the wire on kernels like those of Docker Desktop, and update docs/platforms.md (Debian 12, root; a few minutes)
 	.ci/kernels
 
 .PHONY: engines-test
