@@ -247,6 +247,9 @@ func (g *guideCommands) run(ts *testscript.TestScript, neg bool, args []string) 
 		g.ran[line] = true
 		ts.Logf("guide: %s", line)
 		exitsInTheEnd(ts, false, []string{"0", "bash", "-euo", "pipefail", "-c", line})
+		if out := ts.ReadFile("stdout"); strings.Contains(line, ".txt") && strings.IndexAny(out, "[{") == 0 {
+			ts.Fatalf("the command asks for text, and prints JSON")
+		}
 		if len(args) == 1 && strings.HasPrefix(line, args[0]) {
 			g.next++
 			return

@@ -17,6 +17,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -294,6 +295,10 @@ func (l *Ledger) servePost(w http.ResponseWriter, r *http.Request) {
 }
 
 func (l *Ledger) serveGet(w http.ResponseWriter, r *http.Request) {
+	if name := r.PathValue("collection"); strings.HasSuffix(name, ".txt") && len(l.find(name, nil, 1)) == 0 {
+		http.NotFound(w, r) // package serving then formats the response for the name without the suffix
+		return
+	}
 	fields, limit := map[string]string{}, 20
 	for name, values := range r.URL.Query() {
 		if name != "limit" {

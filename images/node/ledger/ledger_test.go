@@ -233,3 +233,19 @@ func TestTheOldestIsForgotten(t *testing.T) {
 	require.True(t, known)
 	require.Equal(t, 11, v)
 }
+
+func TestRecordsAndCountsAreAvailableAsText(t *testing.T) {
+	_, url := served(t, Options{})
+	code, _ := post(t, url+"/orders", `{"item":"tea"}`, "")
+	require.Equal(t, http.StatusCreated, code)
+	for path, want := range map[string]string{"/orders.txt": `item tea`, "/counts.txt": `records +1`} {
+		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url+path, nil)
+		require.NoError(t, err)
+		response, err := http.DefaultClient.Do(request)
+		require.NoError(t, err)
+		text, err := io.ReadAll(response.Body)
+		require.NoError(t, err)
+		require.NoError(t, response.Body.Close())
+		require.Regexp(t, want, string(text))
+	}
+}

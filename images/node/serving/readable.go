@@ -2,6 +2,7 @@ package serving
 
 import (
 	"bytes"
+	"fmt"
 	"net/http"
 	"strings"
 )
@@ -27,7 +28,11 @@ func readable(handler http.Handler) http.Handler {
 		plain.URL.Path, plain.URL.RawPath = path, ""
 		asked := newResponse()
 		handler.ServeHTTP(asked, plain)
-		if text, err := Text(asked.body.Bytes()); err == nil {
+		data := asked.body.Bytes()
+		if strings.Contains(asked.header.Get("Content-Type"), "ndjson") { // one value on each line
+			data = fmt.Appendf(nil, "[%s]", bytes.ReplaceAll(bytes.TrimSpace(data), []byte("\n"), []byte(",")))
+		}
+		if text, err := Text(data); err == nil {
 			asked.body.Reset()
 			asked.body.WriteString(text)
 			asked.header.Set("Content-Type", "text/plain; charset=utf-8")
