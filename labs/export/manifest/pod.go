@@ -127,19 +127,24 @@ func (w *writer) containerNames(service string, ordered bool) {
 }
 
 func (w *writer) mentions(service, word string) bool {
+	return slices.ContainsFunc(w.settings(service), func(text string) bool { return strings.Contains(text, word) })
+}
+
+// settings returns the words of a service's command, the values of its variables, and the contents of its configs.
+func (w *writer) settings(service string) []string {
 	s := w.lab.Project.Services[service]
-	has := func(text string) bool { return strings.Contains(text, word) }
+	texts := slices.Concat(s.Entrypoint, s.Command)
 	for _, value := range s.Environment {
-		if value != nil && has(*value) {
-			return true
+		if value != nil {
+			texts = append(texts, *value)
 		}
 	}
 	for _, ref := range s.Configs {
-		if content, ok := w.content(plan.ConfigKey(ref.Source), types.FileObjectConfig(w.lab.Project.Configs[ref.Source])); ok && has(string(content)) {
-			return true
+		if content, ok := w.content(plan.ConfigKey(ref.Source), types.FileObjectConfig(w.lab.Project.Configs[ref.Source])); ok {
+			texts = append(texts, string(content))
 		}
 	}
-	return slices.ContainsFunc(slices.Concat(s.Entrypoint, s.Command), has)
+	return texts
 }
 
 // podWords sets the properties that belong to a service in Compose but to a whole pod in Kubernetes. They come from the

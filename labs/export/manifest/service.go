@@ -130,7 +130,7 @@ func (w *writer) names(service string) []string {
 func (w *writer) policies() {
 	named := w.lab.Format != nil && len(w.lab.Format.Links) > 0
 	if named {
-		w.note("NetworkPolicy: a Pod accepts only connections from the links in lab.yaml, if the cluster's network plugin enforces this")
+		w.note("NetworkPolicy: a Pod accepts only connections from the links in lab.yaml, from Jobs without links, and from services whose settings contain its address, if the cluster's network plugin enforces this")
 	} else {
 		w.note("NetworkPolicy: a Pod accepts only connections from services that share a network with it in Compose, if the cluster's network plugin enforces this")
 	}
@@ -185,6 +185,11 @@ func (w *writer) fromLinks(p *pod) []kube.NetworkPolicyIngressRule {
 		}
 	}
 	for _, service := range p.services {
+		for _, from := range w.lab.Project.ServiceNames() {
+			if w.of[from] != p && w.needsMoreThanLinks(from, service) {
+				add(w.of[from].name, 0, "")
+			}
+		}
 		for _, x := range w.ports[service] {
 			if x.published {
 				add(format.HostName, x.number, string(x.protocol))
