@@ -27,6 +27,7 @@ type reach struct {
 	probe     Probe
 	container *engine.Container // set after it was inspected
 	noDirect  bool
+	first     int // index of the command that anyOf tries first
 }
 
 // maxBody is the maximum number of bytes of a body that are compared with the pattern.
@@ -192,6 +193,7 @@ func (r *reach) judge(status int, body []byte) error {
 
 // inside probes from within the container if it cannot be reached from outside: it reads the kernel's table of
 // listening sockets, or uses curl or wget. ddsctl's own image has neither cat nor a shell, but it contains ddsctl.
+// Labs mount ddsctl into other images at /program.
 func (r *reach) inside(ctx context.Context) error {
 	port := strconv.Itoa(int(r.probe.Port))
 	if r.probe.Kind == TCP {
@@ -208,8 +210,10 @@ func (r *reach) inside(ctx context.Context) error {
 	url := "http://127.0.0.1:" + port + r.probe.path()
 	seconds := strconv.Itoa(max(1, int(r.probe.attempt().Seconds())))
 	const script = `if command -v curl >/dev/null; then exec curl -sS -i --http1.1 --max-time "$2" "$1"; fi; exec wget -q -S -T "$2" -O - "$1" 2>&1`
-	answer, err := r.anyOf(ctx, []string{"/bin/sh", "-c", script, "probe", url, seconds},
-		[]string{"/ddsctl", "node", "fetch", "--any-status", "--print", "response", "--timeout", seconds + "s", url})
+	fetch := func(program string) []string {
+		return []string{program, "node", "fetch", "--any-status", "--print", "response", "--timeout", seconds + "s", url}
+	}
+	answer, err := r.anyOf(ctx, []string{"/bin/sh", "-c", script, "probe", url, seconds}, fetch("/ddsctl"), fetch("/program/ddsctl"))
 	if err != nil {
 		return err
 	}
@@ -220,12 +224,13 @@ func (r *reach) inside(ctx context.Context) error {
 	return r.judge(status, []byte(body))
 }
 
-// anyOf returns the output of the first command that exists in the container, whatever its exit code is.
+// anyOf returns the output of the first command that exists in the container, whatever its exit code is. The next
+// call starts with that command, because each attempt to start one is slow in a cluster.
 func (r *reach) anyOf(ctx context.Context, commands ...[]string) (string, error) {
 	var failed error
-	for _, command := range commands {
+	for range commands {
 		var out limited
-		code, err := r.waiter.engine.Exec(ctx, r.target.ID, engine.ExecSpec{Command: command, Stdout: &out, Stderr: &out})
+		code, err := r.waiter.engine.Exec(ctx, r.target.ID, engine.ExecSpec{Command: commands[r.first], Stdout: &out, Stderr: &out})
 		if err == nil && code != notExecutable && code != notFound {
 			return out.String(), nil
 		}
@@ -234,6 +239,7 @@ func (r *reach) anyOf(ctx context.Context, commands ...[]string) (string, error)
 		if ctx.Err() != nil {
 			break
 		}
+		r.first = (r.first + 1) % len(commands)
 	}
 	if failed != nil {
 		return "", fmt.Errorf("port %d is neither reachable nor published, and cannot be checked from inside the container: %w", r.probe.Port, failed)

@@ -318,6 +318,23 @@ func TestWhereTheImageHasNoShellDdsctlItselfLooks(t *testing.T) {
 	}
 }
 
+func TestAMissingShellIsTriedOnlyOnce(t *testing.T) {
+	b := newBox()
+	started := map[string]int{}
+	b.exec = func(_ int, command []string, stdout io.Writer) (int, error) {
+		started[command[0]]++
+		if command[0] != "/ddsctl" {
+			return notFound, nil
+		}
+		if started["/ddsctl"] == 3 {
+			fmt.Fprint(stdout, "HTTP/1.1 200 OK\n\n")
+		}
+		return 0, nil
+	}
+	require.NoError(t, New(b, Options{Clock: &skipping{limit: lastPause}}).Wait(t.Context(), target, []Probe{{Kind: HTTP, Port: 8080}}))
+	require.Equal(t, map[string]int{"/bin/sh": 1, "/ddsctl": 3}, started)
+}
+
 func TestWhereNothingCanLookTheUserIsToldWhatToDo(t *testing.T) {
 	b := newBox()
 	b.exec = func(_ int, _ []string, stdout io.Writer) (int, error) {
