@@ -132,7 +132,7 @@ exercises:
     points: 3
     needs: [bulkhead]
     text: |
-      Your copy is running, with at most four calls to `recommendations` at a time. Each of their responses now takes a second, which is within the timeout. Users request 20 pages
+      Your copy is running, with at most four calls to `recommendations` at a time. Each of their responses now takes 0.8 seconds, which is within the timeout. Users request 20 pages
       per second. What percentage of the pages has recommendations?
     predict:
       number:
@@ -141,18 +141,15 @@ exercises:
         max: 100
         measure:
           steps:
-            # The shop opens its four connections first. With the full delay, connecting and calling would take as long as the timeout.
-            - inject: [delay, "recommendations->shop", --delay, 400ms]
-            - wait: 3s
-            - heal: true
-            - inject: [delay, "recommendations->shop", --delay, 980ms]
+            # A call on a new connection is delayed twice, and must still end before the timeout.
+            - inject: [delay, "recommendations->shop", --delay, 780ms]
           settle: 6s
           window: 12s
           value: share{workload=users,by=nothing}
           scale: 100
         tolerance: {absolute: 7}
     hints:
-      - text: How many calls of a second can be made per second if four are in progress at any time?
-      - text: Four calls per second, for 20 pages.
+      - text: How many calls of 0.8 seconds can be made per second if four are in progress at any time?
+      - text: Five calls per second, for 20 pages.
         cost: 1
-    explanation: sealed:nArfV8zFHKt5i7yiNmx53jRVmPSRzGktZFGMjhvd4CTTEXORI5UN9P3wich82lKMPUNkL36TkJ0S8A26SfHctwJpZ1gG7+gZ+vqwXkSs0OFjnNyC5BfJZOQRT9t59VvALGE7AgCbVJTc+7+nxtt5YSdZTEaIrQXHVCTarWJlHamQdVkWyLV5FAxyhpBIeKoho2jNxIzbkxz4VIfg5BKCGnhUCCquvlXuSYZVFmEaj9CSgiH4ORyKah9TTglzMaprDJel9Dz2x5UI46+17/b/g+8SpLS85w6GjDT5C6uHpL6bgb7z4Jwsh5AKnz3OM5VaYCEtHtxuO6sIJwYtpTZP2XtbPyK+1uPkpuOIREPD6CL7MIRpIcEikiyDPJx9pL1ynnk3BesB+CwOn5aQg5kj1Es7++wMEWPkonz5yci8zAzBWAxyGdVubnDYdck/W2EfGDJSa4K0uMdVVYsZ3EgtfMQmyQEqjxWcapYd5eD527h6xQeIxF0oUG/xVG6nxwNcusMAGGLmFugF0FHdBhJL76LoztAR1gl4wbPT+kuymR7nI+zTI91fy0jPStBsEjhHu6lK60/Ckvmkl/6qUoGTRVznQFORk0Hj2PRtcLA5w0+GVTZVLwdUyzOAXVwQQD2dh7QKfO/IOJbO0SkWqOCPF2Cl7wn4sU3rZCJ9+fd5HoYpHdS2Aw
+    explanation: sealed:/HCcBB+MDdwRQLqrNjJPoTghgpdIzuzgMa7dAxWzFG0DTDLCqbU+H4+lTell6XO2iq9cNuM6ZK2HgRgOaYCG425USff3uylzKQRSbf+HSJWo4Y6xw8CciTyfvJMV2KwgeKXo+hORPgOn3lnSJTH7TLlO1bw3sa5nHmUtIgj3JwMMblQL0Z+X0O2d/MlclboVoeLwJnoAZIge386kvcuu1+XMMnX9Skp5wf4yvtop330OmVfVvHMsyAdYsWoa6bA5ljg9SdcbjJjk4YpQAqLDeYc3HWuzcooPt9fPZFyZ5K76QWlPhiUX/7+KIsIimZpP9VKYtkKr+njo2hRPHBn9bbGDur4f8q0HQX7vTplXoQUxXfJxu/vRYaIwW89I9/qRa5N2QP6SgLQGQbRYhNk83TMo8+Hh+lEH0Toi+7y4hq0xA1bjTwdfFn2J8C/tKs9SL5C+cN/8g1wcqNhk21y6hBkoF3VF/sntBESWH0Fwuk+YxaaeiH0X/jlkxieBwu+8st333SZIRm5ACfxa6icRyCYhj4rM8DAIiopSt98MJT3BoEi8qd4Bp12hcU74vfWBkZNDMw+B5LZgB/3M3t43mJk/siJiJX7LyxBJwfcsqvJomTvC3QxiOY+zX0p9yhr2IUVIPxfuEUckYT/TmiHvkZkSZbxhNUQhbbEnqJIDLeK0i+G4mUQ7sdvm
