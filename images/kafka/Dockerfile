@@ -1,14 +1,14 @@
 FROM debian:trixie-slim
 LABEL ddsctl.image=kafka
 
-# Java's package wants to put its pages beside others, which the base image has not.
+# The Java package needs the man page folder, which the base image lacks.
 RUN mkdir -p /usr/share/man/man1 \
  && apt-get update \
  && apt-get install -y --no-install-recommends openjdk-21-jre-headless unzip \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log /usr/share/man/man1
 
 COPY fetched/ /opt/kafka/libs/
-# The compressors are native code, which would be unpacked to /tmp: nothing can be run from there where that is a tmpfs.
+# The compression libraries are native code. By default they are unpacked to /tmp, where they cannot be executed if it is a tmpfs.
 RUN mkdir /opt/kafka/native \
  && case $(uname -m) in x86_64) zstd=amd64 ;; *) zstd=$(uname -m) ;; esac \
  && unzip -q -j -d /opt/kafka/native /opt/kafka/libs/snappy-java-*.jar "org/xerial/snappy/native/Linux/$(uname -m)/libsnappyjava.so" \

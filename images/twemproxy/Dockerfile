@@ -10,9 +10,9 @@ COPY files/twemproxy.yml /etc/twemproxy/twemproxy.yml
 
 USER nobody
 EXPOSE 22121 22222
-# As a container's first process it does not hear SIGTERM: it has no handler for it.
+# twemproxy has no SIGTERM handler, so it ignores that signal when it runs as PID 1.
 STOPSIGNAL SIGINT
-# Debian's build logs to a file by default: a container's log is its standard error, and its root may be read-only.
-# Statistics are added up once a second: the default of 30 s is too slow for a lab.
+# Debian's build logs to a file by default, but a container logs to standard error, and its root file system may be read-only.
+# Statistics are aggregated once a second: the default of 30 s is too slow for a lab.
 ENTRYPOINT ["nutcracker", "--conf-file", "/etc/twemproxy/twemproxy.yml", "--stats-port", "22222", "--stats-interval", "1000", "--output", "/dev/stderr"]
 CMD ["--verbose", "4"]

@@ -7,7 +7,7 @@ RUN apt-get update \
 
 COPY files/default.vcl /etc/varnish/default.vcl
 
-# Compiled configurations are loaded from the working folder, which a tmpfs does not allow: a volume does.
+# Varnish loads compiled configurations from its working folder. A tmpfs does not allow that, so the folder is a volume.
 RUN mkdir -p /var/lib/varnish && chown varnish:varnish /var/lib/varnish
 VOLUME /var/lib/varnish
 

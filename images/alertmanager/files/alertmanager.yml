@@ -1,3 +1,3 @@
-# What runs when no configuration is given: it accepts alerts, and sends no notifications.
+# Default configuration: accepts alerts and sends no notifications.
 route: {receiver: nobody}
 receivers: [{name: nobody}]

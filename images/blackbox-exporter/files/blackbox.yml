@@ -1,4 +1,4 @@
-# What runs when no configuration is given. Each module is a way to test a target.
+# Default configuration. Each module is a way to test a target.
 modules:
   http:
     prober: http

@@ -1,13 +1,13 @@
-"""What a function in Python needs: python3 -m function FILE runs the `handle` of a file.
+"""Runtime for Python functions: python3 -m function FILE runs the file's `handle` function.
 
     from function import answer, call
 
     def handle(request):
         return {"hello": request["data"]["name"]}
 
-`request` is what the host says: id, type, attempt, time, data; and method, path, query, headers where somebody waits for the answer. What
-`handle` returns is the answer; `answer(...)` gives it a status, headers, or events that follow from it. What it prints is its log. An exception is a
-failure: the host tries an event again. `Refused` says that it would fail each time.
+`request` comes from the host. It has id, type, attempt, time and data, plus method, path, query and headers if a caller is waiting for the response.
+`handle` returns the response; use `answer(...)` to add a status, headers or follow-up events. Anything it prints goes to its log. An exception is a
+failure, and the host retries the event. Raise `Refused` if every retry would fail too.
 """
 
 import json
@@ -18,7 +18,7 @@ import traceback
 
 
 class Refused(Exception):
-    """Not this one, however often it is tried."""
+    """A permanent failure: retrying this request will not help."""
 
 
 class Answer:
@@ -27,13 +27,13 @@ class Answer:
 
 
 def answer(body=None, status=200, headers=None, emit=None):
-    """emit is a list of (type, data): events that are taken on together with the end of this one, or not at all."""
+    """emit is a list of (type, data): events that are accepted atomically with the completion of this one."""
     return Answer(body, status, headers, emit)
 
 
 def call(method, url, data=None, headers=None, timeout=2.0):
-    """Asks another service over HTTP with JSON. Gives (status, data); raises OSError where there is no answer."""
-    import http.client  # only functions that ask somebody pay for it
+    """Calls another service with JSON over HTTP. Returns (status, data); raises OSError if there is no response."""
+    import http.client  # imported here so that only functions that make calls pay for it
     from urllib.parse import urlsplit
 
     parts = urlsplit(url)
@@ -57,7 +57,7 @@ def call(method, url, data=None, headers=None, timeout=2.0):
 
 
 def redis(address, *words, timeout=2.0):
-    """One command for a Redis at HOST:PORT. Gives a str, an int, None or a list of those."""
+    """Sends one command to the Redis server at HOST:PORT. Returns a str, an int, None or a list of those."""
     import socket
 
     host, _, port = address.partition(":")
@@ -105,7 +105,7 @@ def serve(handle, requests, out):
 
 
 def main(path):
-    import function  # this module, as the learner's file knows it: their Refused is to be ours
+    import function  # import this module as the learner's file does, so that both use the same Refused class
 
     sys.stdout.reconfigure(line_buffering=True)
     with os.fdopen(3, "w") as out:

@@ -1,4 +1,4 @@
-# Serves the repositories in /git over HTTP, after making those that are named and not there yet.
+# Creates any listed repositories that do not exist yet, then serves the repositories in /git over HTTP.
 set -eu
 for name in ${REPOSITORIES:-}; do
     if [ ! -d "/git/$name.git" ]; then

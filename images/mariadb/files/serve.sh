@@ -1,12 +1,12 @@
-# Starts MariaDB; where its data folder is empty, makes the tables, the user and the database first.
+# Starts MariaDB. If the data folder is empty, it first creates the tables, the user and the database.
 set -eu
 data=/var/lib/mysql
 
-# quote makes a string of SQL.
+# quote prints its argument as an SQL string literal.
 quote() { printf "'%s'" "$(printf %s "$1" | sed "s/[\\\\']/\\\\&/g")"; }
 
 if [ ! -d "$data/mysql" ]; then
-    # What is half done is done again: the tables appear under their name when they are whole.
+    # The system tables are missing, so remove anything left by an interrupted setup and start over.
     rm -rf "$data"/* 
     mariadb-install-db --datadir="$data" --auth-root-authentication-method=normal --skip-test-db --skip-name-resolve >/dev/null
     {

@@ -1,4 +1,4 @@
-# What runs when no configuration is given: it watches itself.
+# Default configuration: Prometheus scrapes itself.
 global:
   scrape_interval: 1s
   evaluation_interval: 1s

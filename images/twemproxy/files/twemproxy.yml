@@ -1,4 +1,4 @@
-# What runs when no configuration is given: one Redis called redis.
+# Default configuration: a single Redis server named redis.
 redis:
   listen: 0.0.0.0:22121
   redis: true

@@ -1,6 +1,6 @@
 vcl 4.1;
 
-# What runs when no configuration is given: it says what is missing.
+# Default configuration: responds with a message that explains what is missing.
 backend default none;
 
 sub vcl_recv {
