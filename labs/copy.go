@@ -28,9 +28,9 @@ func copyForLearner(original location) (learnerCopy, error) {
 	if err != nil {
 		return learnerCopy{}, err
 	}
-	lines := strings.SplitAfter(string(text), "\n")
-	for i, e := range slices.Backward(lab.Exercises) { // from the end, so that the numbers of earlier lines stay valid
-		for j, h := range slices.Backward(e.Hints) {
+	hints := map[string]string{}
+	for i, e := range lab.Exercises {
+		for j, h := range e.Hints {
 			if h.Cost == 0 {
 				continue
 			}
@@ -39,10 +39,12 @@ func copyForLearner(original location) (learnerCopy, error) {
 			if err != nil {
 				return learnerCopy{}, err
 			}
-			if lines, err = replaceValues(lab, lines, map[string]string{hintPath(i, j): written(sealed)}); err != nil {
-				return learnerCopy{}, err
-			}
+			hints[hintPath(i, j)] = written(sealed)
 		}
+	}
+	lines, err := replaceValues(lab, strings.SplitAfter(string(text), "\n"), hints)
+	if err != nil {
+		return learnerCopy{}, err
 	}
 	lines = append(lines, fmt.Sprintf("\n# If a file of a variant is not in this folder, it comes from this lab of the catalogue.\ncopy_of: %s\n", original.slug))
 	return learnerCopy{omitted: solutions(lab), format: []byte(strings.Join(lines, ""))}, nil

@@ -70,9 +70,9 @@ func locate(ref string, files []string) (location, error) {
 		ref = filepath.Dir(files[0])
 	}
 	if isSlug(ref) && len(files) == 0 {
-		folder, err := find(ref)
+		original, err := originalOf(ref)
 		if err == nil {
-			return inCatalogue(embedded, folder)
+			return original, nil
 		}
 		if info, statErr := os.Stat(ref); statErr != nil || !info.IsDir() {
 			return location{}, err
