@@ -3,9 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
-	"os"
-	"os/exec"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -68,23 +65,12 @@ func (a *app) keepOnce(ctx context.Context, project string) error {
 	return err
 }
 
-// leaveKeeper starts a keeper in a session of its own, so that it survives if the terminal closes or this process is
-// killed.
+// leaveKeeper starts a keeper in the background.
 func (a *app) leaveKeeper(project string) error {
-	path, err := os.Executable()
+	keeper, err := a.background("fault", "keep", project)
 	if err != nil {
-		return fmt.Errorf("find the ddsctl executable: %w", err)
+		return err
 	}
-	args := []string{"fault", "keep", project}
-	if a.runtime != "" {
-		args = append(args, "--runtime", a.runtime)
-	}
-	if a.host != "" {
-		args = append(args, "--host", a.host)
-	}
-	keeper := exec.Command(path, args...) //nolint:gosec // ourselves
-	keeper.Dir = string(os.PathSeparator)
-	keeper.SysProcAttr = ownSession()
 	if err := keeper.Start(); err != nil {
 		return err
 	}

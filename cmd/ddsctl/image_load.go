@@ -19,7 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/supply/deliver"
 )
 
-// containerdVariable names the socket of containerd on the only node of a cluster.
+// containerdVariable names the sockets of containerd on the nodes of a cluster, separated by commas.
 const containerdVariable = "DDSCTL_CONTAINERD"
 
 var errNoRoute = errors.New("ddsctl does not know how to reach its nodes")
@@ -95,12 +95,15 @@ func ownImages(lab *labs.Lab) []supply.Request {
 	return requests
 }
 
-// provideImages copies a lab's images if it is about to start in a cluster. A failure is only a note, because the cluster
-// may already have them.
-func (a *app) provideImages(ctx context.Context, client containerEngine, lab *labs.Lab) {
+// prepareCluster prints a lab's note about clusters and copies its images, if it is about to start in one. A failure is
+// only a note, because the cluster may already have the images.
+func (a *app) prepareCluster(ctx context.Context, client containerEngine, lab *labs.Lab) {
 	cluster, ok := client.(*kubernetes.Client)
 	if !ok {
 		return
+	}
+	if lab.Format != nil && lab.Format.Cluster != "" {
+		a.say("note: %s", lab.Format.Cluster)
 	}
 	if err := a.loadImages(ctx, cluster.Context(), lab); err != nil && !errors.Is(err, errNoRoute) && ctx.Err() == nil {
 		a.say("note: the lab uses the images that the cluster already has: %v", err)

@@ -18,6 +18,7 @@ catalogue of labs, and any other folder with a Compose file works too.`,
 		newLabListCommand(a), newLabShowCommand(a), newLabUpCommand(a), newLabApplyCommand(a), newLabRestartCommand(a), newLabScaleCommand(a),
 		newLabInitCommand(a), newLabLintCommand(a), newLabExportCommand(a), newLabMigrateCommand(a), newLabSealCommand(a), newLabSchemaCommand(a),
 		newLabStatusCommand(a), newLabLogsCommand(a), newLabExecCommand(a), newLabShellCommand(a), newLabURLCommand(a), newLabWatchCommand(a), newLabDownCommand(a),
+		newLabForwardCommand(a),
 	)
 }
 

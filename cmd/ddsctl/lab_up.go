@@ -132,7 +132,7 @@ func (a *app) bringUp(ctx context.Context, lab *labs.Lab, o upOptions, scale map
 		return err
 	}
 	if !o.dryRun && !o.quiet && scale == nil {
-		a.provideImages(ctx, client, lab)
+		a.prepareCluster(ctx, client, lab)
 	}
 	progress := a.progress()
 	steps := show(progress)
@@ -146,6 +146,11 @@ func (a *app) bringUp(ctx context.Context, lab *labs.Lab, o upOptions, scale map
 		progress.Drop(spec.Project.Name)
 	}
 	progress.Close()
+	if err == nil && !o.dryRun {
+		if err := a.leaveForwarder(ctx, client, result.Project); err != nil {
+			result.Warnings = append(result.Warnings, err.Error())
+		}
+	}
 	for _, w := range result.Warnings {
 		a.say("%s %s", a.paintErr("warning:", lipgloss.NewStyle().Foreground(lipgloss.Yellow)), w)
 	}

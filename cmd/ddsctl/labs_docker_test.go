@@ -95,6 +95,9 @@ func TestLabs(t *testing.T) {
 				env.Defer(func() { leftNothing(t, client, entry.Slug) })
 				return os.MkdirAll(filepath.Join(env.WorkDir, "home"), 0o755)
 			}
+			if os.Getenv(rowsVariable) != "" {
+				moveToCluster(t, entry.Slug, &p)
+			}
 			// Scripts run in parallel with the rest of the enclosing test and end together with it, so they need a
 			// subtest of their own.
 			if t.Run("script", func(t *testing.T) { testscript.Run(t, p) }) {

@@ -42,6 +42,7 @@ func newNodeCommand(a *app) *cobra.Command {
 		newNodeResolverCommand(a),
 		newNodeServiceBrokerCommand(a),
 		newNodeSearchCommand(a),
+		newNodeSignalCommand(),
 		newNodeStressCommand(a),
 		newNodeTallyCommand(a),
 		newNodeTierCommand(a),

@@ -16,6 +16,7 @@ import (
 
 // configManagerOptions are the flags of the config manager.
 type configManagerOptions struct {
+	process        string
 	endpoints      []string
 	key, file      string
 	initial        string
@@ -46,6 +47,7 @@ func newNodeConfigManagerCommand(a *app) *cobra.Command {
 	cmd.Flags().StringVar(&o.file, "file", "/data/app.conf", "file to write the value to")
 	cmd.Flags().StringVar(&o.signal, "signal", "", "signal that notifies the application, such as HUP")
 	cmd.Flags().IntVar(&o.pid, "pid", o.pid, "ID of the process to signal")
+	cmd.Flags().StringVar(&o.process, "process", "", "part of the command line of the process to signal, instead of --pid")
 	cmd.Flags().StringVar(&o.reload, "reload", "", "URL to send a POST request to, to notify the application")
 	lag.Flags().StringVar(&o.page, "page", "", "URL of the page that shows the value")
 	lag.Flags().DurationVar(&o.timeout, "timeout", o.timeout, "how long to wait for the change")
@@ -70,6 +72,9 @@ func (o configManagerOptions) tell() (configmanager.Teller, error) {
 		}
 		slices.Sort(names)
 		return nil, usagef("unknown signal: --signal %s: use one of %s", o.signal, strings.Join(names, ", "))
+	}
+	if o.process != "" {
+		return configmanager.SignalCommand(o.process, signal), nil
 	}
 	return configmanager.Signal(o.pid, signal), nil
 }

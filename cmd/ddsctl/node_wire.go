@@ -9,8 +9,8 @@ import (
 
 // wireOptions are the flags of `ddsctl node wire`.
 type wireOptions struct {
-	socket, folder string
-	seed           uint64
+	socket, folder, machine string
+	seed                    uint64
 }
 
 func newNodeWireCommand(a *app) *cobra.Command {
@@ -24,5 +24,6 @@ func newNodeWireCommand(a *app) *cobra.Command {
 	cmd.Flags().StringVar(&o.socket, "socket", o.socket, "path of the control socket")
 	cmd.Flags().StringVar(&o.folder, "state", o.folder, "folder for the journal of faults")
 	cmd.Flags().Uint64Var(&o.seed, "seed", 0, "random seed for jitter and reordering (0: a random one, which is logged)")
+	cmd.Flags().StringVar(&o.machine, "machine", "", "name of this machine in its cluster")
 	return cmd
 }

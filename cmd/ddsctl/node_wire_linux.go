@@ -18,7 +18,7 @@ func runWire(ctx context.Context, a *app, o wireOptions) (err error) {
 	log := slog.New(slog.NewTextHandler(a.stderr, nil))
 	o.seed = cmp.Or(o.seed, rand.Uint64())
 	log.Info("wire", "version", buildVersion().Version, "seed", o.seed)
-	wire, err := agent.New(agent.Options{Folder: o.folder, Seed: o.seed, Log: log})
+	wire, err := agent.New(agent.Options{Folder: o.folder, Seed: o.seed, Log: log, Machine: o.machine})
 	if err != nil {
 		return err
 	}

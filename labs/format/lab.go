@@ -32,6 +32,8 @@ type Lab struct {
 	Pattern string `json:"pattern,omitempty" yaml:"pattern,omitempty"`
 	// Summary is a summary in one sentence.
 	Summary string `json:"summary,omitempty" yaml:"summary,omitempty"`
+	// Cluster is one sentence about what is different in a Kubernetes cluster. It is printed when the lab starts there.
+	Cluster string `json:"cluster,omitempty" yaml:"cluster,omitempty"`
 	// Services are properties of services that Compose cannot express, by the name of the service.
 	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty"`
 	// Links are the expected connections of the lab, which are drawn even before there is traffic.

@@ -48,6 +48,8 @@ const (
 	LabelAttached = "ddsctl.attached"
 	// LabelHelper marks ddsctl's own containers in a lab: HelperWire or HelperClient.
 	LabelHelper = "ddsctl.helper"
+	// LabelMachine is the machine of a cluster on which a wire must run.
+	LabelMachine = "ddsctl.machine"
 )
 
 // The helpers that ddsctl adds to a lab.
@@ -91,6 +93,9 @@ type Container struct {
 	Labels map[string]string     `json:"labels"`
 	// NetworkOf is the ID of the container whose network namespace this one uses, or "" if it has its own.
 	NetworkOf string `json:"network_of,omitempty"`
+	// Machine is the machine of a cluster that runs the container, and RuntimeID the container's current ID there.
+	Machine   string `json:"machine,omitempty"`
+	RuntimeID string `json:"runtime_id,omitempty"`
 }
 
 // AllAddresses returns the container's addresses on all its networks, sorted by network, IPv4 before IPv6.
@@ -137,6 +142,8 @@ type Port struct {
 	Host      uint16     `json:"host"`
 	Container uint16     `json:"container"`
 	Protocol  string     `json:"protocol"` // tcp or udp
+	// Forwarded means that ddsctl listens on the port, not the engine (runtime/forward).
+	Forwarded bool `json:"forwarded,omitempty"`
 }
 
 // Network is a network as reported by the engine.
@@ -236,6 +243,8 @@ type ContainerSpec struct {
 	// `container:ID`.
 	NetworkMode string
 	PidMode     string
+	// KeepsAddress asks a cluster to keep the container's Pod while the container is stopped.
+	KeepsAddress bool `json:",omitempty"`
 	// VolumesFrom contains the containers whose volumes this one also mounts, as NAME or NAME:ro.
 	VolumesFrom []string
 	Mounts      []Mount

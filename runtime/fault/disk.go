@@ -3,6 +3,7 @@ package fault
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"path"
 	"strconv"
@@ -169,6 +170,9 @@ func noProgram(code int, err error) bool {
 func asRoot(ctx context.Context, e Engine, id string, command []string) (int, string, error) {
 	var out bytes.Buffer
 	code, err := e.Exec(ctx, id, engine.ExecSpec{Command: command, User: "0", Stdout: &out, Stderr: &out})
+	if errors.Is(err, errors.ErrUnsupported) { // a cluster only runs commands as the container's own user
+		code, err = e.Exec(ctx, id, engine.ExecSpec{Command: command, Stdout: &out, Stderr: &out})
+	}
 	said := strings.TrimSpace(out.String())
 	return code, said[:min(len(said), 200)], err
 }

@@ -38,7 +38,7 @@ type Links interface {
 	Renew(ctx context.Context) error
 }
 
-// Linked is implemented by engines that break links themselves. Their labs have no wire helper.
+// Linked is implemented by engines that break links themselves. Labs without a wire helper use that.
 type Linked interface{ Links(project string) Links }
 
 // Options configure an Injector.

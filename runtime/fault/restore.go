@@ -12,11 +12,12 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
-// sharing returns the IDs of running containers that use a namespace of the container with the given ID.
+// sharing returns the IDs of running containers that use a namespace of the container with the given ID. In a
+// cluster there are none, because the namespaces belong to the Pod.
 func sharing(state engine.State, id string) []string {
 	var ids []string
 	for _, c := range state.Containers {
-		if c.Running() && (c.NetworkOf == id || strings.Contains(c.Labels[plan.LabelShares], "="+id)) {
+		if c.Running() && c.Machine == "" && (c.NetworkOf == id || strings.Contains(c.Labels[plan.LabelShares], "="+id)) {
 			ids = append(ids, c.ID)
 		}
 	}

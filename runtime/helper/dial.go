@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/spread"
 )
 
 // ErrAbsent means that the project has no such helper, or that the helper is not running.
@@ -38,9 +39,39 @@ func DialIn(ctx context.Context, e Engine, state engine.State, project, kind str
 	if err != nil {
 		return nil, hint.Wrap(fmt.Errorf("project %s: %w", project, err), "run `ddsctl lab up` to restore the helpers; it does not change running nodes")
 	}
+	if container.Labels[engine.LabelMachine] != "" {
+		return dialWires(ctx, e, state, project)
+	}
+	return dial(ctx, e, container, project)
+}
+
+// dialWires connects to the wires on all machines of a cluster. It fails if one is not running, because a fault would
+// then miss some links.
+func dialWires(ctx context.Context, e Engine, state engine.State, project string) (*control.Client, error) {
+	var wires []spread.Wire
+	for _, c := range state.Containers {
+		if c.Helper() != engine.HelperWire {
+			continue
+		}
+		client, err := dial(ctx, e, c, project)
+		if err != nil {
+			for _, w := range wires {
+				_ = w.Client.Close()
+			}
+			return nil, hint.Wrap(err, "run `ddsctl lab up` to restore the helpers")
+		}
+		wires = append(wires, spread.Wire{Machine: c.Machine, Client: client})
+	}
+	if len(wires) == 1 {
+		return wires[0].Client, nil
+	}
+	return spread.Join(ctx, wires), nil
+}
+
+func dial(ctx context.Context, e Engine, container engine.Container, project string) (*control.Client, error) {
 	stream, err := e.OpenExec(ctx, container.ID, []string{"/ddsctl", "node", "dial"})
 	if err != nil {
-		return nil, fmt.Errorf("connect to the %s helper of %s: %w", kind, project, err)
+		return nil, fmt.Errorf("connect to the %s helper of %s: %w", container.Helper(), project, err)
 	}
 	return control.Dial(ctx, stream), nil
 }

@@ -79,6 +79,10 @@ type Options struct {
 	Attached bool
 	// NoWire and NoClient leave one out.
 	NoWire, NoClient bool
+	// Machines are the machines of a cluster. Each gets a wire.
+	Machines []string
+	// NoVolume means that the cluster has no storage, so the journal of faults ends with the wire.
+	NoVolume bool
 }
 
 // Add returns a copy of spec with the helpers in its project. The lab's own services do not change, so none of them is
@@ -97,7 +101,9 @@ func Add(spec plan.Spec, options Options) (plan.Spec, error) {
 	spec.Project = &project
 	options.Image = cmp.Or(options.Image, DefaultImage)
 	if !options.NoWire {
-		addWire(&project, options)
+		for i := range max(len(options.Machines), 1) {
+			addWire(&project, options, i)
+		}
 	}
 	if !options.NoClient {
 		if err := addClient(spec, options); err != nil {
@@ -138,14 +144,28 @@ func service(name, kind string, options Options) types.ServiceConfig {
 	return s
 }
 
-func addWire(project *types.Project, options Options) {
+// addWire adds the wire of the machine with the given index.
+func addWire(project *types.Project, options Options, machine int) {
+	name, volume := WireService, JournalVolume
+	if machine > 0 {
+		name, volume = engine.ReplicaName(name, machine+1), engine.ReplicaName(volume, machine+1)
+	}
 	refuse, refuseVariable := os.Getenv(wire.RefuseVariable), wire.RefuseVariable // for tests
-	wire := service(WireService, engine.HelperWire, options)
+	wire := service(name, engine.HelperWire, options)
 	wire.NetworkMode = "host"
 	wire.Cgroup = "host" // to read the resource usage of the lab's containers
 	wire.CapAdd = []string{"NET_ADMIN"}
 	wire.User = "0:0" // only root can use a capability, and the image's default user is nobody
-	wire.Volumes = append(wire.Volumes, types.ServiceVolumeConfig{Type: types.VolumeTypeVolume, Source: JournalVolume, Target: StateFolder})
+	if len(options.Machines) > 0 {
+		wire.Labels[engine.LabelMachine] = options.Machines[machine]
+		wire.Command = append(wire.Command, "--machine", options.Machines[machine])
+		wire.CapAdd = append(wire.CapAdd, "KILL") // a cluster itself can neither pause a container nor kill it at once
+	}
+	state := types.ServiceVolumeConfig{Type: types.VolumeTypeVolume, Source: volume, Target: StateFolder}
+	if options.NoVolume {
+		state = types.ServiceVolumeConfig{Type: types.VolumeTypeTmpfs, Target: StateFolder}
+	}
+	wire.Volumes = append(wire.Volumes, state)
 	journal := types.VolumeConfig{}
 	if options.Attached {
 		journal.Labels = types.Labels{engine.LabelAttached: attached}
@@ -153,8 +173,8 @@ func addWire(project *types.Project, options Options) {
 	if refuse != "" {
 		wire.Environment = types.MappingWithEquals{refuseVariable: &refuse}
 	}
-	set(&project.Volumes, JournalVolume, journal)
-	set(&project.Services, WireService, wire)
+	set(&project.Volumes, volume, journal)
+	set(&project.Services, name, wire)
 }
 
 func addClient(spec plan.Spec, options Options) error {

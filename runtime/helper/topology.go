@@ -1,6 +1,7 @@
 package helper
 
 import (
+	"maps"
 	"net/netip"
 	"slices"
 	"strings"
@@ -46,6 +47,12 @@ func Topology(project string, state engine.State) wire.Topology {
 			}
 		}
 		t.Nodes[names[c.ID]] = addresses
+		if c.Machine != "" {
+			set(&t.Machines, names[c.ID], c.Machine)
+		}
+	}
+	if t.Machines != nil {
+		t.Networks = wire.PodNetwork(slices.Collect(maps.Keys(taken)))
 	}
 	for _, c := range containers {
 		name := names[c.ID]

@@ -63,6 +63,8 @@ type VolumeMount struct {
 	ReadOnly  bool   `json:"readOnly,omitempty"`
 	MountPath string `json:"mountPath"`
 	SubPath   string `json:"subPath,omitempty"`
+	// RecursiveReadOnly extends ReadOnly to the file systems that are mounted below the volume.
+	RecursiveReadOnly string `json:"recursiveReadOnly,omitempty"`
 }
 
 // Probe is a condition. Exactly one of its actions is set.

@@ -49,6 +49,7 @@ type ContainerStatus struct {
 	Ready        bool                  `json:"ready"`
 	RestartCount int                   `json:"restartCount"`
 	Image        string                `json:"image"`
+	ContainerID  string                `json:"containerID,omitempty"`
 	ImageID      string                `json:"imageID"`
 	Resources    *ResourceRequirements `json:"resources,omitempty"`
 }

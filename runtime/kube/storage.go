@@ -31,6 +31,12 @@ type VolumeSource struct {
 	Secret                *SecretVolumeSource                `json:"secret,omitempty"`
 	PersistentVolumeClaim *PersistentVolumeClaimVolumeSource `json:"persistentVolumeClaim,omitempty"`
 	ConfigMap             *ConfigMapVolumeSource             `json:"configMap,omitempty"`
+	HostPath              *HostPathVolumeSource              `json:"hostPath,omitempty"`
+}
+
+// HostPathVolumeSource is a folder of the node.
+type HostPathVolumeSource struct {
+	Path string `json:"path"`
 }
 
 // EmptyDirVolumeSource is a folder that is deleted with the Pod.

@@ -71,6 +71,9 @@ type PodSpec struct {
 	HostAliases                   []HostAlias         `json:"hostAliases,omitempty"`
 	DNSConfig                     *PodDNSConfig       `json:"dnsConfig,omitempty"`
 	EnableServiceLinks            *bool               `json:"enableServiceLinks,omitempty"`
+	NodeName                      string              `json:"nodeName,omitempty"`
+	Subdomain                     string              `json:"subdomain,omitempty"`
+	Affinity                      map[string]any      `json:"affinity,omitempty"`
 	SchedulingGates               []PodSchedulingGate `json:"schedulingGates,omitempty"`
 }
 
@@ -116,4 +119,10 @@ type PodDNSConfig struct {
 type PodDNSConfigOption struct {
 	Name  string  `json:"name,omitempty"`
 	Value *string `json:"value,omitempty"`
+}
+
+// OnNode returns the affinity of a Pod that must run on the node with the given name.
+func OnNode(name string) map[string]any {
+	term := map[string]any{"matchFields": []LabelRequirement{{Key: "metadata.name", Operator: "In", Values: []string{name}}}}
+	return map[string]any{"nodeAffinity": map[string]any{"requiredDuringSchedulingIgnoredDuringExecution": map[string]any{"nodeSelectorTerms": []any{term}}}}
 }

@@ -18,7 +18,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/plan"
@@ -26,8 +25,7 @@ import (
 )
 
 // Engine contains the engine's methods that this package needs. An engine that stores images also implements
-// supply.Engine; otherwise its nodes pull images themselves. An engine that can break links itself also implements
-// fault.Linked, and its labs have no wire.
+// supply.Engine; otherwise its nodes pull images themselves. A cluster has more methods (cluster.go).
 type Engine interface {
 	lifecycle.Engine
 	helper.Engine
@@ -56,19 +54,23 @@ type Options struct {
 
 // Launcher starts labs in one engine.
 type Launcher struct {
-	engine Engine
-	life   *lifecycle.Lifecycle
-	supply imageSource
-	links  fault.Linked // nil if a wire breaks the links
+	engine  Engine
+	life    *lifecycle.Lifecycle
+	supply  imageSource
+	cluster cluster // nil for a container engine
 }
 
 // New returns a Launcher.
 func New(e Engine, options Options) *Launcher {
-	l := &Launcher{engine: e, supply: supply.Elsewhere{}, life: lifecycle.New(e, lifecycle.Options{Address: options.Address, LockDir: options.LockDir})}
+	l := &Launcher{engine: e, supply: supply.Elsewhere{}}
+	life := lifecycle.Options{Address: options.Address, LockDir: options.LockDir}
+	if l.cluster, _ = e.(cluster); l.cluster != nil {
+		life.Workers = clusterWorkers
+	}
+	l.life = lifecycle.New(e, life)
 	if holds, ok := e.(supply.Engine); ok {
 		l.supply = supply.New(holds, supply.Options{Address: options.Address, LockDir: options.LockDir, NodeBinary: options.NodeBinary, Now: options.Now})
 	}
-	l.links, _ = e.(fault.Linked)
 	return l
 }
 
@@ -125,8 +127,10 @@ func (l *Launcher) Up(ctx context.Context, spec plan.Spec, options UpOptions, sh
 
 // configure tells the wire the current addresses of the nodes. A failure is only a warning.
 func (l *Launcher) configure(ctx context.Context, project string, result lifecycle.Result) (lifecycle.Result, error) {
-	if l.links != nil {
-		return result, l.links.Links(project).Renew(ctx)
+	if l.cluster != nil {
+		if err := l.cluster.Links(project).Renew(ctx); err != nil {
+			return result, err
+		}
 	}
 	if err := helper.Configure(ctx, l.engine, project); err != nil && !errors.Is(err, helper.ErrAbsent) {
 		if ctx.Err() != nil {
@@ -182,6 +186,9 @@ func (l *Launcher) prepare(ctx context.Context, spec plan.Spec, options UpOption
 	project := *spec.Project
 	project.Services = maps.Clone(project.Services)
 	spec.Project = &project
+	if spec.Pods = l.cluster != nil; spec.Pods {
+		inlineTmpfs(spec.Project)
+	}
 	requests := supply.Requests(spec.Project) // names the images that have no name yet
 	node := []supply.Request{{Ref: images.Prefix + images.Node}}
 	var own map[string]string
@@ -217,8 +224,10 @@ func (l *Launcher) prepare(ctx context.Context, spec plan.Spec, options UpOption
 	}
 	spec.ImageIDs = maps.Clone(spec.ImageIDs)
 	maps.Copy(spec.ImageIDs, own)
-	helpers := *options.Helpers
-	helpers.NoWire = helpers.NoWire || l.links != nil
+	helpers, err := l.spread(ctx, *options.Helpers)
+	if err != nil {
+		return spec, nil, err
+	}
 	spec, err = helper.Add(spec, helpers)
 	return spec, nil, err
 }
@@ -254,6 +263,9 @@ func (l *Launcher) names(requests []supply.Request) map[string]string {
 // an image cannot be removed, it returns a warning.
 func (l *Launcher) Down(ctx context.Context, project string, options lifecycle.DownOptions, show Show) (lifecycle.Result, error) {
 	result, err := l.life.Down(ctx, project, options, show.Step)
+	if err == nil && !options.DryRun && l.cluster != nil {
+		return result, l.cluster.Sweep(ctx, project)
+	}
 	if err != nil || options.DryRun || !result.Changed() {
 		return result, err
 	}

@@ -38,6 +38,7 @@ func (m *maker) build() (Plan, error) {
 		}
 	}
 	b.followProviders()
+	b.completePods()
 	if err := m.plan.sort(); err != nil {
 		return Plan{}, err
 	}

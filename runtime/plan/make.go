@@ -49,8 +49,11 @@ func Make(desired Desired, actual engine.State, options Options) (Plan, error) {
 	if err := checkForeign(desired, actual, options); err != nil {
 		return Plan{}, err
 	}
-	m := &maker{desired: desired, actual: actual, options: options}
+	m := &maker{desired: desired, actual: actual, options: options, renewed: map[string]bool{}}
 	if err := m.selectServices(); err != nil {
+		return Plan{}, err
+	}
+	if err := m.checkPods(); err != nil {
 		return Plan{}, err
 	}
 	m.matchContainers()
@@ -58,6 +61,9 @@ func Make(desired Desired, actual engine.State, options Options) (Plan, error) {
 		return Plan{}, err
 	}
 	m.decideContainers()
+	for m.renewPods() {
+		m.decideContainers()
+	}
 	if err := m.decideVolumes(); err != nil {
 		return Plan{}, err
 	}
@@ -89,6 +95,7 @@ type maker struct {
 	selected map[string]bool
 	actions  map[string][]*action // by service, by number
 	surplus  []surplus
+	renewed  map[string]bool     // by ID: providers whose Pods get other containers
 	networks map[string]decision // by name
 	volumes  []*Volume           // to create
 	plan     Plan
@@ -155,7 +162,9 @@ func (m *maker) matchContainers() {
 	for i := range m.desired.Services {
 		s := &m.desired.Services[i]
 		for number := 1; number <= s.Scale; number++ {
-			m.actions[s.Name] = append(m.actions[s.Name], &action{service: s, number: number, spec: s.Container(number)})
+			spec := s.Container(number)
+			spec.KeepsAddress = m.keepsAddress(s)
+			m.actions[s.Name] = append(m.actions[s.Name], &action{service: s, number: number, spec: spec})
 		}
 	}
 	containers := slices.Clone(m.actual.Containers)
@@ -208,6 +217,9 @@ func (m *maker) decide(a *action) (Change, string) {
 	if reason := m.providerMoves(s); reason != "" && c != nil {
 		return Recreated, reason // whether requested or not
 	}
+	if c != nil && m.renewed[c.ID] {
+		return Recreated, "the containers of its Pod changed"
+	}
 	if !m.selected[s.Name] {
 		return Unchanged, ""
 	}
@@ -251,7 +263,7 @@ func (m *maker) decide(a *action) (Change, string) {
 // providerMoves returns the reason why the namespaces or volumes that s shares will be new ones, or "" if they stay.
 func (m *maker) providerMoves(s *Service) string {
 	for _, share := range s.Shares {
-		if provider := m.actions[share.Service][0]; provider.starts() {
+		if provider := m.actions[share.Service][0]; provider.creates() || provider.starts() && !m.desired.Pods {
 			return fmt.Sprintf("it shares the %s namespace of %s, which is %s", share.Namespace, share.Service, provider.change)
 		}
 	}

@@ -35,6 +35,8 @@ type Spec struct {
 	// ImageNames maps an image's name in the project to the name from which its containers are created, if that is
 	// different. The name is not part of the configuration's hash; ImageIDs determine whether the image has changed.
 	ImageNames map[string]string
+	// Pods means that containers that share a namespace form a Pod, and can only be created together.
+	Pods bool
 }
 
 // ConfigKey returns the key of a config in Spec.Contents.
@@ -49,6 +51,7 @@ type Desired struct {
 	Networks     []Network
 	Volumes      []Volume
 	Services     []Service
+	Pods         bool // see Spec
 }
 
 // Network is a network that must exist. If it is External, ddsctl does not create it.
@@ -144,7 +147,7 @@ func Want(spec Spec) (Desired, error) {
 	if p == nil || p.Name == "" {
 		return Desired{}, errors.New("a project needs a name")
 	}
-	w := wanter{spec: spec, desired: Desired{Project: p.Name, Lab: cmp.Or(spec.Lab, p.Name)}}
+	w := wanter{spec: spec, desired: Desired{Project: p.Name, Lab: cmp.Or(spec.Lab, p.Name), Pods: spec.Pods}}
 	w.networks()
 	w.volumes()
 	for _, name := range p.ServiceNames() {

@@ -38,7 +38,7 @@ const deadEnd = 500 * time.Millisecond
 
 var errNoWay = errors.New("the address cannot be reached from this machine")
 
-// attempt tries the container's own address, then a published port, then a command in the container.
+// attempt tries the container's own address, then a published port, then the engine's API, then a command in the container.
 func (r *reach) attempt(ctx context.Context) error {
 	if err := r.inspect(ctx); err != nil {
 		return err
@@ -54,6 +54,9 @@ func (r *reach) attempt(ctx context.Context) error {
 	}
 	if address, ok := r.published(); ok {
 		return r.over(ctx, &net.Dialer{}, address, true)
+	}
+	if err := r.tunnel(ctx); !errors.Is(err, errNoWay) {
+		return err
 	}
 	return r.inside(ctx)
 }
@@ -95,7 +98,7 @@ func (r *reach) address() (netip.AddrPort, bool) {
 
 func (r *reach) published() (netip.AddrPort, bool) {
 	for _, p := range r.container.Ports {
-		if p.Container == r.probe.Port && (p.Protocol == "tcp" || p.Protocol == "") && p.Host != 0 {
+		if p.Container == r.probe.Port && (p.Protocol == "tcp" || p.Protocol == "") && p.Host != 0 && !p.Forwarded {
 			host := p.HostIP
 			if !host.IsValid() || host.IsUnspecified() {
 				host = netip.AddrFrom4([4]byte{127, 0, 0, 1})
@@ -149,7 +152,7 @@ func stays(conn net.Conn) error {
 	return fmt.Errorf("the connection was closed immediately: %w", err)
 }
 
-func (r *reach) http(ctx context.Context, conn net.Conn, address netip.AddrPort) error {
+func (r *reach) http(ctx context.Context, conn io.ReadWriter, address netip.AddrPort) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address.String()+r.probe.path(), nil)
 	if err != nil {
 		return err

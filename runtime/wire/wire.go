@@ -14,6 +14,7 @@
 package wire
 
 import (
+	"cmp"
 	"fmt"
 	"net/netip"
 	"slices"
@@ -47,6 +48,8 @@ type Topology struct {
 	// Groups maps other names to several nodes, such as a service to its replicas. The name of a node has precedence.
 	Groups   map[string][]string `json:"groups,omitempty"`
 	Networks []Network           `json:"networks"`
+	// Machines maps the names of nodes to their machines in a cluster.
+	Machines map[string]string `json:"machines,omitempty"`
 }
 
 // Network is one network of the lab.
@@ -55,6 +58,8 @@ type Network struct {
 	Bridge   string         `json:"bridge,omitempty"` // the bridge's interface; some kernels need it for all faults, others only for duplication
 	Subnets  []netip.Prefix `json:"subnets"`
 	Gateways []netip.Addr   `json:"gateways"`
+	// Members are the addresses of the lab in a cluster, where others use the same subnets.
+	Members []netip.Addr `json:"members,omitempty"`
 }
 
 // Validate returns an error if something is missing or contradictory.
@@ -139,6 +144,11 @@ type Link struct {
 	To       string `json:"to"`
 	Port     uint16 `json:"port"`     // 0 if the protocol has none or it is not known
 	Protocol string `json:"protocol"` // tcp, udp, icmp, or the number of another
+}
+
+// Compare orders links by their nodes, port and protocol.
+func (l Link) Compare(m Link) int {
+	return cmp.Or(cmp.Compare(l.From, m.From), cmp.Compare(l.To, m.To), cmp.Compare(l.Port, m.Port), cmp.Compare(l.Protocol, m.Protocol))
 }
 
 // Flow is the traffic in one direction since the helper started to count, including what faults dropped.

@@ -122,7 +122,7 @@ func Open(ctx context.Context, e Engine, project string, options Options) (*Lab,
 		faultOptions.Follow = func(ctx context.Context) error { return options.Follow(ctx, project) }
 	}
 	var wires fault.Wire = journal{l}
-	if linked, ok := e.(fault.Linked); ok {
+	if linked, ok := e.(fault.Linked); ok && !usesWire(ctx, linked.Links(project), state) {
 		l.links, faultOptions.KeepLinks = linked.Links(project), true
 		wires = l.links
 	}
@@ -139,6 +139,15 @@ func Open(ctx context.Context, e Engine, project string, options Options) (*Lab,
 		} // otherwise, the list of faults shows which are active, and why
 	}
 	return l, nil
+}
+
+// usesWire reports whether a lab in a cluster has a wire that was started. Faults from before that time must be healed first.
+func usesWire(ctx context.Context, links fault.Links, state engine.State) bool {
+	if wire, _ := helper.Find(state, engine.HelperWire); wire.ID == "" || wire.Phase == engine.PhaseCreated {
+		return false
+	}
+	earlier, _ := links.Records(ctx)
+	return len(earlier) == 0
 }
 
 // healTimeout limits how long opening a lab waits for its wire helper, which may be paused.

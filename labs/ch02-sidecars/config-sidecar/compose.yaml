@@ -33,8 +33,8 @@ services:
 
   config-manager:
     <<: *node
-    command: [node, config-manager, --endpoints, "http://etcd:2379", --key, app/config, --initial, "color: blue", --file, /data/app.conf, --signal, HUP]
-    # Shares the application's processes, so that it can signal process 1, and the volume with the configuration file.
+    command: [node, config-manager, --endpoints, "http://etcd:2379", --key, app/config, --initial, "color: blue", --file, /data/app.conf, --signal, HUP, --process, node web]
+    # Shares the application's processes, so that it can signal the web server, and the volume with the configuration file.
     pid: service:app
     volumes: [config:/data]
     depends_on:

@@ -11,6 +11,7 @@
 //
 // A Pod that has ended cannot be started again. When a container is stopped or killed, a new Pod with the same name
 // therefore replaces it, held by its gate. The new Pod keeps the container's ID and records how the old one ended.
+// Containers that share a namespace form one Pod (member.go). Such a Pod is not replaced (lasting.go).
 package kubernetes
 
 import (
@@ -51,6 +52,8 @@ type Client struct {
 	base     *url.URL
 	context  string
 	registry string
+
+	joining sync.Mutex // serializes adding containers to Pods
 
 	mu   sync.Mutex
 	node *netip.Addr // the address of a node, cached after the first query
@@ -117,7 +120,10 @@ func (c *Client) version(ctx context.Context) (v version, err error) {
 type nodes struct {
 	Items []struct {
 		kube.ObjectMeta `json:"metadata"`
-		Status          struct {
+		Spec            struct {
+			Taints []taint `json:"taints"`
+		} `json:"spec"`
+		Status struct {
 			Addresses []struct {
 				Type    string `json:"type"`
 				Address string `json:"address"`

@@ -28,7 +28,7 @@ func (c *Client) pods(ctx context.Context, namespace string, query url.Values) (
 	return list, c.call(ctx, http.MethodGet, core(namespace, "pods"), query, nil, &list)
 }
 
-// pod returns the Pod of a container. It returns an error if another Pod has its name now.
+// pod returns a container's view of its Pod. It returns an error if another Pod has its name now.
 func (c *Client) pod(ctx context.Context, id string) (kube.Pod, objectID, error) {
 	at, err := parseID(id)
 	if err != nil {
@@ -38,7 +38,8 @@ func (c *Client) pod(ctx context.Context, id string) (kube.Pod, objectID, error)
 	if err := c.call(ctx, http.MethodGet, core(at.namespace, "pods", at.name), nil, nil, &pod); err != nil {
 		return pod, at, err
 	}
-	if pod.Annotations[noteID] != at.key {
+	pod, ok := member(pod, at.key)
+	if !ok {
 		return pod, at, fmt.Errorf("container %s was replaced by another: %w", at.name, engine.ErrNotFound)
 	}
 	return pod, at, nil
@@ -60,10 +61,11 @@ func (c *Client) CreateContainer(ctx context.Context, spec engine.ContainerSpec)
 		}
 	}
 	parts := translate(namespace, c.registry, newKey(), spec)
-	if err := c.call(ctx, http.MethodPost, core(namespace, "pods"), nil, parts.pod, nil); err != nil {
+	at, err := c.place(ctx, namespace, spec, parts.pod)
+	if err != nil {
 		return "", fmt.Errorf("create container %s: %w", spec.Name, err)
 	}
-	id := objectID{namespace, parts.pod.Name, parts.pod.Annotations[noteID]}.String()
+	id := at.String()
 	for _, p := range slices.Concat(parts.names, parts.rest) {
 		if err := c.apply(ctx, p.path, p.object); err != nil {
 			cleanup, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
@@ -72,6 +74,32 @@ func (c *Client) CreateContainer(ctx context.Context, spec engine.ContainerSpec)
 		}
 	}
 	return id, nil
+}
+
+// place creates a container's Pod, or adds the container to the Pod whose namespaces it shares.
+func (c *Client) place(ctx context.Context, namespace string, spec engine.ContainerSpec, pod kube.Pod) (objectID, error) {
+	at := objectID{namespace, pod.Name, pod.Annotations[noteID]}
+	ports, err := forwarded(ctx, spec.Service)
+	if err != nil {
+		return at, err
+	}
+	pod.Annotations[notePorts] = encode(ports)
+	if hosts := hostsOf(spec); len(hosts) > 0 {
+		at.name = hosts[0].name
+		return at, c.join(ctx, hosts[0], pod)
+	}
+	// A new namespace accepts Pods only after a controller has created its service account.
+	for deadline := time.Now().Add(stopTimeout); ; {
+		err := c.call(ctx, http.MethodPost, core(namespace, "pods"), nil, pod, nil)
+		if err == nil || !strings.Contains(err.Error(), `serviceaccount "default" not found`) || time.Now().After(deadline) {
+			return at, err
+		}
+		select {
+		case <-ctx.Done():
+			return at, ctx.Err()
+		case <-time.After(gonePause):
+		}
+	}
 }
 
 // Timeouts: for a container to start, which may include pulling its image, and for one to end after its grace period.
@@ -87,27 +115,33 @@ func (c *Client) StartContainer(ctx context.Context, id string) error {
 	if err != nil {
 		return fmt.Errorf("start container: %w", err)
 	}
+	if halted(pod) {
+		err = c.release(ctx, at, pod)
+	}
 	switch phase := phaseOf(pod); {
-	case phase == engine.PhaseRunning, phase == engine.PhaseRestarting:
+	case err != nil:
+	case phase == engine.PhaseRunning, phase == engine.PhasePaused, phase == engine.PhaseRestarting:
 		return nil
 	case held(pod):
 		open := []map[string]any{{"op": "test", "path": "/metadata/uid", "value": pod.UID}, {"op": "remove", "path": "/spec/schedulingGates"}}
 		err = c.patch(ctx, jsonPatch, core(at.namespace, "pods", at.name), open, nil)
-	case phase == engine.PhaseExited:
+	case lasting(pod) && pod.Status.Phase == kube.PodFailed:
+		err = fmt.Errorf("its Pod has ended: %s: %w", pod.Status.Message, engine.ErrLost)
+	case phase == engine.PhaseExited && !lasting(pod):
 		err = c.replace(ctx, at, pod, nil, true)
 	}
 	if err != nil {
 		return fmt.Errorf("start container %s: %w", at.name, err)
 	}
-	return c.running(ctx, at)
+	return c.running(ctx, at, pod)
 }
 
-// running waits until a container is running, has run, or cannot start.
-func (c *Client) running(ctx context.Context, at objectID) error {
+// running waits until a container is running, has run, or cannot start. before is its state before it was started.
+func (c *Client) running(ctx context.Context, at objectID, before kube.Pod) error {
 	waiting, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
 	last := "it has not been scheduled to a node yet"
-	for change, err := range c.follow(waiting, at.namespace, at.name, "") {
+	for change, err := range c.followMember(waiting, at, "") {
 		if err != nil {
 			if waiting.Err() != nil && ctx.Err() == nil {
 				return hint.Wrap(fmt.Errorf("start container %s: it is not running after %v: %s", at.name, startTimeout, last), "for details, run: kubectl -n %s describe pod %s", at.namespace, at.name)
@@ -118,14 +152,17 @@ func (c *Client) running(ctx context.Context, at objectID) error {
 			return fmt.Errorf("start container %s: it was removed by another process: %w", at.name, engine.ErrNotFound)
 		}
 		switch phaseOf(change.Object) {
-		case engine.PhaseRunning, engine.PhaseExited, engine.PhaseRestarting:
-			if !held(change.Object) {
+		case engine.PhaseRunning:
+			return nil
+		case engine.PhaseExited, engine.PhaseRestarting:
+			earlier := change.Object.UID == before.UID && endOf(change.Object).Started.Equal(endOf(before).Started) && phaseOf(before) == engine.PhaseExited && !held(before)
+			if !held(change.Object) && !earlier {
 				return nil
 			}
 		}
 		reason, said := hindrance(change.Object)
 		last = cmp.Or(said, last)
-		if next, final := finals[reason]; final {
+		if next, final := finals[reason]; final && !strings.Contains(said, stoppedImage) {
 			return hint.Wrap(fmt.Errorf("start container %s: %s: %s", at.name, reason, said), "%s", next)
 		}
 	}
@@ -167,7 +204,11 @@ func (c *Client) StopContainer(ctx context.Context, id string, grace *time.Durat
 
 func (c *Client) end(ctx context.Context, id string, grace *time.Duration, what string) error {
 	pod, at, err := c.pod(ctx, id)
-	if err == nil && phaseOf(pod) != engine.PhaseExited && !held(pod) {
+	switch {
+	case err != nil, phaseOf(pod) == engine.PhaseExited, held(pod):
+	case lasting(pod):
+		err = c.halt(ctx, at, pod, *cmp.Or(grace, new(time.Duration(graceOf(pod))*time.Second)))
+	default:
 		err = c.replace(ctx, at, pod, grace, false)
 	}
 	if err != nil {
@@ -184,40 +225,10 @@ func (c *Client) RestartContainer(ctx context.Context, id string, grace *time.Du
 	return c.StartContainer(ctx, id)
 }
 
-// KillContainer kills a container, or sends another signal to its first process with the container's own `kill`.
-// Kubernetes always sends SIGTERM first and waits at least one second before it kills a container.
-func (c *Client) KillContainer(ctx context.Context, id, signal string) error {
-	name := strings.TrimPrefix(strings.ToUpper(signal), "SIG")
-	if name != "" && name != "KILL" && name != "9" {
-		code, err := c.Exec(ctx, id, engine.ExecSpec{Command: []string{"/bin/sh", "-c", `kill -s "$0" 1`, name}})
-		if err == nil && code != 0 {
-			err = hint.Wrap(fmt.Errorf("exit code %d", code), "signals other than SIGKILL need a shell in the image")
-		}
-		if err != nil {
-			return fmt.Errorf("send %s to container %s: %w", signal, id, err)
-		}
-		return nil
-	}
-	pod, at, err := c.pod(ctx, id)
-	if err == nil && (phaseOf(pod) == engine.PhaseExited || held(pod)) {
-		err = fmt.Errorf("it is not running: %w", engine.ErrConflict)
-	}
-	if err == nil {
-		var none time.Duration
-		err = c.replace(ctx, at, pod, &none, false)
-	}
-	if err != nil {
-		return fmt.Errorf("kill container %s: %w", at.name, err)
-	}
-	return nil
-}
-
 // replace deletes a Pod and creates it again. The new one either starts immediately or is held by its gate and records
 // how the old one ended. Once started, the replacement continues even if ctx is done, so that no container is lost.
 func (c *Client) replace(ctx context.Context, at objectID, pod kube.Pod, grace *time.Duration, start bool) error {
-	path := core(at.namespace, "pods", at.name)
-	mark := map[string]any{"metadata": map[string]any{"uid": pod.UID, "annotations": map[string]string{noteHeld: yes}}}
-	if err := c.patch(ctx, mergePatch, path, mark, nil); err != nil {
+	if err := c.annotate(ctx, at, pod, noteHeld, yes); err != nil {
 		return err
 	}
 	given := graceOf(pod)
@@ -233,8 +244,10 @@ func (c *Client) replace(ctx context.Context, at objectID, pod kube.Pod, grace *
 	next := kube.Pod{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Pod"}, Spec: pod.Spec,
 		ObjectMeta: kube.ObjectMeta{Name: pod.Name, Labels: pod.Labels, Annotations: pod.Annotations}}
 	delete(next.Annotations, noteHeld)
-	next.Annotations[noteEnded] = encode(endOf(last))
-	next.Spec.SchedulingGates = nil
+	if !held(pod) {
+		next.Annotations[noteEnded] = encode(endOf(last))
+	}
+	next.Spec.SchedulingGates, next.Spec.NodeName = nil, ""
 	if !start {
 		next.Spec.SchedulingGates = []kube.PodSchedulingGate{{Name: gate}}
 	}
@@ -243,6 +256,8 @@ func (c *Client) replace(ctx context.Context, at objectID, pod kube.Pod, grace *
 
 // defaultGrace is a Pod's default grace period in seconds.
 const defaultGrace = 30
+
+const noGrace time.Duration = 0
 
 func graceOf(pod kube.Pod) int64 {
 	if s := pod.Spec.TerminationGracePeriodSeconds; s != nil {
@@ -279,7 +294,11 @@ func (c *Client) RemoveContainer(ctx context.Context, id string) error {
 	if errors.Is(err, engine.ErrNotFound) {
 		return nil
 	}
-	if err == nil {
+	switch {
+	case err != nil:
+	case pod.Annotations[noteHost] != "":
+		err = ignoreAbsent(c.leave(ctx, at, pod))
+	default:
 		_, err = c.delete(ctx, at, pod, 1)
 	}
 	for _, path := range decode[[]string](pod.ObjectMeta, noteMade) {
@@ -302,18 +321,24 @@ func (c *Client) WaitContainer(ctx context.Context, id string) (int, error) {
 	if err != nil {
 		return 0, fmt.Errorf("wait for container: %w", err)
 	}
-	if phase := phaseOf(pod); phase == engine.PhaseExited || phase == engine.PhaseCreated {
+	if phase := phaseOf(pod); over(pod) || phase == engine.PhaseCreated {
 		return endOf(pod).Code, nil
 	}
-	for change, err := range c.follow(ctx, at.namespace, at.name, pod.ResourceVersion) {
+	for change, err := range c.followMember(ctx, at, pod.ResourceVersion) {
 		if err != nil {
 			return 0, fmt.Errorf("wait for container %s: %w", at.name, err)
 		}
-		if change.Type == deleted || phaseOf(change.Object) == engine.PhaseExited {
+		if change.Type == deleted || over(change.Object) {
 			return endOf(change.Object).Code, nil
 		}
 	}
 	return 0, ctx.Err()
+}
+
+// over reports whether a container has ended. A lasting Pod restarts it although its service does not ask for that.
+func over(view kube.Pod) bool {
+	phase := phaseOf(view)
+	return phase == engine.PhaseExited || phase == engine.PhaseRestarting && lasting(view)
 }
 
 // UpdateContainer changes the limits of a running container. A cluster limits the number of processes per node, not per
@@ -342,8 +367,7 @@ func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resour
 			requests[kube.ResourceMemory] = kube.Bytes(bytes)
 		}
 	}
-	change := map[string]any{"spec": map[string]any{"containers": []map[string]any{
-		{"name": pod.Spec.Containers[0].Name, "resources": map[string]any{"limits": limits, "requests": requests}}}}}
+	change := containerPatch(pod, "resources", map[string]any{"limits": limits, "requests": requests})
 	if err := c.patch(ctx, strategicPatch, core(at.namespace, "pods", at.name, "resize"), change, nil); err != nil {
 		return hint.Wrap(fmt.Errorf("change the limits of container %s: %w", at.name, err), "changing the limits of a running Pod needs Kubernetes 1.33 or later, and lowering its memory limit needs 1.34")
 	}

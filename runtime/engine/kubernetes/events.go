@@ -79,9 +79,18 @@ type life struct {
 // lives maps the IDs of containers to their last known states.
 type lives map[string]life
 
-// see converts a change of a Pod into events of its container. If another Pod replaces the Pod, only the container's
-// run has ended, not the container.
+// see converts a change of a Pod into events of its containers.
 func (l lives) see(namespace string, next change) []engine.Event {
+	var events []engine.Event
+	for _, view := range members(next.Object) {
+		events = append(events, l.seeMember(namespace, change{next.Type, view})...)
+	}
+	return events
+}
+
+// seeMember returns the events of one container. If another Pod replaces the Pod, only the container's
+// run has ended, not the container.
+func (l lives) seeMember(namespace string, next change) []engine.Event {
 	container := containerOf(namespace, next.Object)
 	before, known := l[container.ID]
 	var events []engine.Event
@@ -89,7 +98,8 @@ func (l lives) see(namespace string, next change) []engine.Event {
 		events = append(events, engine.Event{Time: time.Now(), Project: container.Project, Kind: engine.KindContainer, Action: action, ID: container.ID,
 			Name: container.Name, Service: container.Service, ExitCode: code, Labels: container.Labels})
 	}
-	now := life{container: container, running: container.Phase == engine.PhaseRunning && next.Type != deleted, started: lifeOf(next.Object).Started}
+	frozen := container.Phase == engine.PhasePaused
+	now := life{container: container, running: (container.Phase == engine.PhaseRunning || frozen) && next.Type != deleted, started: lifeOf(next.Object).Started}
 	if container.Phase == engine.PhaseRemoving && next.Type != deleted {
 		now.running = before.running // until it is gone
 	}
@@ -101,6 +111,12 @@ func (l lives) see(namespace string, next change) []engine.Event {
 	}
 	if now.running && (!before.running || !now.started.Equal(before.started)) {
 		happened("start", 0)
+	}
+	switch was := before.container.Phase == engine.PhasePaused; {
+	case frozen && !was:
+		happened("pause", 0)
+	case was && container.Phase == engine.PhaseRunning:
+		happened("unpause", 0)
 	}
 	l[container.ID] = now
 	if next.Type == deleted && next.Object.Annotations[noteHeld] == "" {
@@ -125,7 +141,9 @@ func (l lives) compare(namespace string, pods []kube.Pod) []engine.Event {
 	var events []engine.Event
 	var there []string
 	for _, pod := range pods {
-		there = append(there, containerOf(namespace, pod).ID)
+		for _, view := range members(pod) {
+			there = append(there, containerOf(namespace, view).ID)
+		}
 		events = append(events, l.see(namespace, change{Type: added, Object: pod})...)
 	}
 	for id, gone := range l {

@@ -21,9 +21,9 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
-// protocol defines how the streams of a command are sent over one WebSocket: the first byte of each message is the
+// execProtocol defines how the streams of a command are sent over one WebSocket: the first byte of each message is the
 // channel. Version 5 can close one stream and keep the others open.
-const protocol = "v5.channel.k8s.io"
+const execProtocol = "v5.channel.k8s.io"
 
 // The channels.
 const (
@@ -117,7 +117,7 @@ type channel struct {
 // attach starts a command.
 func (c *Client) attach(ctx context.Context, id string, spec engine.ExecSpec) (*channel, error) {
 	if spec.User != "" {
-		return nil, hint.Wrap(fmt.Errorf("as user %s: a cluster only runs commands as the container's own user", spec.User), "leave the user out")
+		return nil, hint.Wrap(fmt.Errorf("as user %s: a cluster only runs commands as the container's own user: %w", spec.User, errors.ErrUnsupported), "leave the user out")
 	}
 	pod, at, err := c.pod(ctx, id)
 	if err != nil {
@@ -128,7 +128,7 @@ func (c *Client) attach(ctx context.Context, id string, spec engine.ExecSpec) (*
 	}
 	query := url.Values{"command": within(spec), "stdout": {"true"}, "stderr": {strconv.FormatBool(!spec.TTY)},
 		"stdin": {strconv.FormatBool(spec.Stdin != nil)}, "tty": {strconv.FormatBool(spec.TTY)}, "container": {pod.Spec.Containers[0].Name}}
-	socket, err := c.dial(ctx, c.url(core(at.namespace, "pods", at.name, "exec"), query))
+	socket, err := c.dial(ctx, c.url(core(at.namespace, "pods", at.name, "exec"), query), execProtocol)
 	if err != nil {
 		return nil, fmt.Errorf("in container %s: %w", at.name, err)
 	}
@@ -149,7 +149,7 @@ func within(spec engine.ExecSpec) []string {
 
 // dial opens a WebSocket with the credentials of the kubeconfig. client-go adds them to the request through its wrapped
 // transport.
-func (c *Client) dial(ctx context.Context, where *url.URL) (*websocket.Conn, error) {
+func (c *Client) dial(ctx context.Context, where *url.URL, protocol string) (*websocket.Conn, error) {
 	config, err := rest.TLSConfigFor(c.config)
 	if err != nil {
 		return nil, err

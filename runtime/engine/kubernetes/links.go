@@ -91,17 +91,17 @@ func (l *Links) Records(ctx context.Context) ([]wire.Record, error) {
 	return records, nil
 }
 
-// Inject cuts links. A cluster supports no other link faults.
+// Inject cuts links. Policies support no other link faults.
 func (l *Links) Inject(ctx context.Context, f wire.Fault) (wire.State, error) {
 	if err := f.Validate(); err != nil {
 		return wire.State{}, err
 	}
 	if f.Kind != wire.Cut {
-		return wire.State{}, hint.Wrap(fmt.Errorf("%s: in a cluster, links can only be cut", f.Kind),
-			"use cut, isolate or partition, or run the lab on a container engine, which supports this fault")
+		return wire.State{}, hint.Wrap(fmt.Errorf("%s: without a wire, links can only be cut", f.Kind),
+			"use cut, isolate or partition, or start the wire with `ddsctl lab up`, if the cluster allows it")
 	}
 	if !f.Selection.IsZero() {
-		return wire.State{}, hint.Wrap(fmt.Errorf("%s: in a cluster, a fault cannot be limited to some packets of a link", f.Kind),
+		return wire.State{}, hint.Wrap(fmt.Errorf("%s: without a wire, a fault cannot be limited to some packets of a link", f.Kind),
 			"leave out --network, --port, --connections, --first and --after, or run the lab on a container engine")
 	}
 	state, err := l.client.State(ctx, l.project)

@@ -66,18 +66,34 @@ func ofProject(m kube.ObjectMeta, project string) bool {
 	return m.Labels[labelManaged] == owner && m.Annotations[noteName] == project
 }
 
+// Sweep removes the namespace of a project without containers, networks and volumes. An interrupted command may leave one.
+func (c *Client) Sweep(ctx context.Context, project string) error {
+	return c.sweep(ctx, short(project))
+}
+
+// exists reports whether a list has an object that is not being deleted.
+func (c *Client) exists(ctx context.Context, path string, query url.Values) (bool, error) {
+	var list struct {
+		Items []struct {
+			kube.ObjectMeta `json:"metadata"`
+		} `json:"items"`
+	}
+	err := c.call(ctx, http.MethodGet, path, query, nil, &list)
+	for _, item := range list.Items {
+		if item.DeletionTimestamp == nil {
+			return true, nil
+		}
+	}
+	return false, err
+}
+
 // sweep deletes a project's namespace when no object is left in it that ddsctl's callers know about. Other objects,
 // such as names, are deleted with the namespace.
 func (c *Client) sweep(ctx context.Context, namespace string) error {
 	for _, list := range []struct{ path, more string }{
-		{core(namespace, "pods"), ""}, {core(namespace, "persistentvolumeclaims"), ""}, {policies(namespace), "," + labelNetwork + "=" + yes},
+		{policies(namespace), "," + labelNetwork + "=" + yes}, {core(namespace, "persistentvolumeclaims"), ""}, {core(namespace, "pods"), ""}, // the shortest list first
 	} {
-		query := managed(list.more)
-		query.Set("limit", "1")
-		var found struct {
-			Items []struct{} `json:"items"`
-		}
-		if err := c.call(ctx, http.MethodGet, list.path, query, nil, &found); err != nil || len(found.Items) > 0 {
+		if found, err := c.exists(ctx, list.path, managed(list.more)); err != nil || found {
 			return ignoreAbsent(err)
 		}
 	}

@@ -25,6 +25,8 @@ const (
 	labelNetwork = "ddsctl.network"
 	// labelCut marks Pods that have a policy of their own because one of their links is cut.
 	labelCut = "ddsctl.cut"
+	// labelWire marks the Pods of the wire.
+	labelWire = "ddsctl.wire"
 	// inNetwork and called are the prefixes of labels for the networks and names of a Pod.
 	inNetwork = "network.ddsctl/"
 	called    = "name.ddsctl/"
@@ -39,6 +41,13 @@ const (
 	noteMade     = "ddsctl.made"     // the paths of the objects that were created for a Pod, as JSON
 	noteEnded    = "ddsctl.ended"    // how the container's last run ended, as JSON
 	noteHeld     = "ddsctl.held"     // the Pod is about to be replaced by another one
+	noteImage    = "ddsctl.image"    // the image of a container in a lasting Pod
+	notePorts    = "ddsctl.ports"    // the ports that are forwarded to the user's machine, as JSON
+	noteHost     = "ddsctl.host"     // only in views: the key of the Pod's first container
+
+	// Prefixes of annotations that end with the name of a container.
+	noteMember = "member.ddsctl/" // the annotations of a container in another one's Pod, as JSON
+	notePaused = "paused.ddsctl/"
 )
 
 // yes is the value of labels whose presence is all that matters.

@@ -52,6 +52,9 @@ func translate(namespace, registry, key string, spec engine.ContainerSpec) made 
 	if s.Hostname != "" {
 		pod.Hostname = kube.Label(s.Hostname)
 	}
+	if strings.HasPrefix(spec.PidMode, "container:") {
+		pod.ShareProcessNamespace = new(true)
+	}
 	if s.StopGracePeriod != nil {
 		seconds := seconds(time.Duration(*s.StopGracePeriod))
 		pod.TerminationGracePeriodSeconds = &seconds
@@ -67,6 +70,9 @@ func translate(namespace, registry, key string, spec engine.ContainerSpec) made 
 		networks = append(networks, n.Network)
 		m.Labels[inNetwork+short(n.Network)] = yes
 		for _, alias := range n.Aliases {
+			if host, domain, dotted := strings.Cut(alias, "."); dotted && alias != spec.Name {
+				pod.Hostname, pod.Subdomain, alias = host, domain, domain
+			}
 			if m.Labels[called+short(alias)] == "" {
 				m.Labels[called+short(alias)] = yes
 				out.names = append(out.names, placed{core(namespace, "services", short(alias)), named(spec.Project, alias)})
@@ -85,6 +91,12 @@ func translate(namespace, registry, key string, spec engine.ContainerSpec) made 
 	m.Annotations[noteMade] = encode(paths)
 	pod.Containers = []kube.Container{container}
 	out.pod = kube.Pod{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Pod"}, ObjectMeta: m, Spec: pod}
+	switch {
+	case isWire(spec):
+		makeWire(&out.pod, spec.Labels[engine.LabelMachine])
+	case spec.KeepsAddress, len(hostsOf(spec)) > 0:
+		makeLasting(&out.pod)
+	}
 	return out
 }
 
@@ -247,6 +259,9 @@ func published(namespace string, m kube.ObjectMeta, spec engine.ContainerSpec) [
 	}
 	own := kube.ObjectMeta{Name: short(m.Name + "-published"), Labels: map[string]string{labelManaged: owner, labelPart: m.Labels[labelPart], labelPod: m.Name}}
 	self := map[string]string{labelPod: m.Name}
+	for _, host := range hostsOf(spec) {
+		self[labelPod] = host.name
+	}
 	service := kube.Service{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Service"}, ObjectMeta: own,
 		Spec: kube.ServiceSpec{Type: kube.ServiceTypeNodePort, Selector: self}}
 	policy := kube.NetworkPolicy{TypeMeta: kube.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"}, ObjectMeta: own,

@@ -1,17 +1,14 @@
 package kubernetes
 
 import (
-	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/kube"
 )
-
-// onePod is the advice for containers that share a namespace.
-const onePod = "containers that share a namespace must be in one Pod: `ddsctl lab export --format kubernetes` writes it for `kubectl apply`; or run the lab on a container engine"
 
 // refuse returns an error if a cluster cannot run the container as specified. It ignores settings that only limit or
 // tune the container (pids_limit, ulimits, logging, init). These are controlled by the nodes, as docs/kubernetes.md
@@ -23,8 +20,11 @@ func refuse(spec engine.ContainerSpec) error {
 	}
 	for word, mode := range map[string]string{"network_mode": spec.NetworkMode, "pid": spec.PidMode, "ipc": s.Ipc} {
 		switch {
-		case strings.HasPrefix(mode, "container:"), strings.HasPrefix(mode, "service:"):
-			return no(onePod, "%s: it shares another container's namespace, but in a cluster each container is a separate Pod", word)
+		case isWire(spec):
+		case strings.HasPrefix(mode, "container:"):
+			if len(hostsOf(spec)) != 1 {
+				return no("share the namespaces of one service of the lab, or run the lab on a container engine", "%s: a container can only share the namespaces of its own Pod", word)
+			}
 		case mode != "" && mode != "private" && mode != "shareable":
 			return no("remove it, or run the lab on a container engine", "%s: %s refers to a single machine, but a cluster has several", word, mode)
 		}
@@ -36,7 +36,7 @@ func refuse(spec engine.ContainerSpec) error {
 	}
 	for _, n := range spec.Networks {
 		for _, alias := range n.Aliases {
-			if alias != spec.Name && kube.Label(alias) != alias {
+			if alias != spec.Name && !resolvable(spec, alias) {
 				return no("rename it: use lower-case letters, digits and hyphens, and start with a letter", "%q is not a valid DNS name in a cluster", alias)
 			}
 		}
@@ -59,12 +59,17 @@ func refuse(spec engine.ContainerSpec) error {
 	return nil
 }
 
-// PauseContainer returns an error, because a Pod's processes cannot be frozen from outside.
-func (c *Client) PauseContainer(_ context.Context, _ string) error {
-	return hint.Wrap(fmt.Errorf("pause: a cluster cannot freeze a container"), "cut it off while it keeps running: ddsctl fault inject isolate NODE; or slow it down: ddsctl fault inject cpu NODE --cores 0.01")
-}
-
-// UnpauseContainer returns an error, because no container is ever paused.
-func (c *Client) UnpauseContainer(_ context.Context, _ string) error {
-	return fmt.Errorf("unpause: a cluster cannot freeze a container: %w", engine.ErrConflict)
+// resolvable reports whether a cluster's DNS can resolve an alias. A name with one dot works as the host name and
+// subdomain of a Pod, so a container can have only one.
+func resolvable(spec engine.ContainerSpec, alias string) bool {
+	host, domain, dotted := strings.Cut(alias, ".")
+	if !dotted {
+		return kube.Label(alias) == alias
+	}
+	for _, n := range spec.Networks {
+		if slices.ContainsFunc(n.Aliases, func(other string) bool { return other != alias && strings.Contains(other, ".") }) {
+			return false
+		}
+	}
+	return kube.Label(host) == host && kube.Label(domain) == domain && spec.Service.Hostname == "" && len(hostsOf(spec)) == 0
 }

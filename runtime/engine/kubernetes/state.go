@@ -43,8 +43,12 @@ func phaseOf(pod kube.Pod) engine.Phase {
 	}
 	for _, s := range pod.Status.ContainerStatuses {
 		switch {
+		case paused(pod):
+			return engine.PhasePaused
 		case s.State.Running != nil:
 			return engine.PhaseRunning
+		case halted(pod) && cmp.Or(s.State.Terminated, s.LastState.Terminated) != nil:
+			return engine.PhaseExited
 		case s.State.Terminated != nil && !again(pod, s.State.Terminated.ExitCode):
 			return engine.PhaseExited
 		case s.State.Terminated != nil, s.LastState.Terminated != nil:
@@ -65,11 +69,11 @@ const killed = 137
 // endOf returns how a container's last run ended.
 func endOf(pod kube.Pod) ended {
 	for _, s := range pod.Status.ContainerStatuses {
-		switch {
-		case s.State.Terminated != nil:
-			return ended{s.State.Terminated.ExitCode, s.State.Terminated.StartedAt, s.State.Terminated.FinishedAt, s.ImageID}
+		switch end := cmp.Or(s.State.Terminated, s.LastState.Terminated); {
 		case s.State.Running != nil:
 			return ended{killed, s.State.Running.StartedAt, time.Now(), s.ImageID}
+		case end != nil:
+			return ended{end.ExitCode, end.StartedAt, end.FinishedAt, s.ImageID}
 		}
 	}
 	if pod.Status.Phase == kube.PodFailed { // its node is lost
@@ -83,13 +87,19 @@ func containerOf(namespace string, pod kube.Pod) engine.Container {
 	number, _ := strconv.Atoi(labels[engine.LabelNumber])
 	c := engine.Container{ID: objectID{namespace, pod.Name, pod.Annotations[noteID]}.String(), Name: pod.Annotations[noteName], Project: labels[engine.LabelProject],
 		Service: labels[engine.LabelService], Number: number, ConfigHash: labels[engine.LabelConfigHash], Phase: phaseOf(pod), Created: pod.CreationTimestamp,
-		Labels: labels, Addresses: map[string]netip.Addr{}}
+		Labels: labels, Addresses: map[string]netip.Addr{}, Machine: pod.Spec.NodeName, RuntimeID: runOf(pod)}
+	if host := pod.Annotations[noteHost]; host != "" {
+		c.NetworkOf = objectID{namespace, pod.Name, host}.String()
+	}
+	if c.Running() {
+		c.Ports = decode[[]engine.Port](pod.ObjectMeta, notePorts)
+	}
 	if c.Phase == engine.PhaseExited {
 		end := endOf(pod)
 		c.ExitCode, c.ImageID = end.Code, end.Image
 	}
 	if len(pod.Spec.Containers) > 0 {
-		c.Image = pod.Spec.Containers[0].Image
+		c.Image = cmp.Or(pod.Annotations[noteImage], pod.Spec.Containers[0].Image)
 		c.ImageID = cmp.Or(c.ImageID, c.Image)
 		c.Health = healthOf(pod, c.Phase)
 	}
@@ -130,7 +140,9 @@ func (c *Client) state(ctx context.Context, namespace string) (engine.State, err
 	group.Go(func() error {
 		list, err := c.pods(asking, namespace, managed(""))
 		for _, pod := range list.Items {
-			state.Containers = append(state.Containers, containerOf(namespace, pod))
+			for _, view := range members(pod) {
+				state.Containers = append(state.Containers, containerOf(namespace, view))
+			}
 		}
 		return err
 	})
@@ -173,12 +185,11 @@ func (c *Client) state(ctx context.Context, namespace string) (engine.State, err
 
 // ports adds the ports at which a running container can be reached from outside.
 func (c *Client) ports(ctx context.Context, container *engine.Container, services []kube.Service) {
-	at, err := parseID(container.ID)
-	if err != nil || !container.Running() {
+	if !container.Running() {
 		return
 	}
 	for _, s := range services {
-		if s.Labels[labelPod] != at.name {
+		if s.Labels[labelPod] != short(container.Name) {
 			continue
 		}
 		for _, p := range s.Spec.Ports {
@@ -335,7 +346,7 @@ func lifeOf(pod kube.Pod) engine.Life {
 			life.Started = s.State.Running.StartedAt
 		}
 	}
-	if phase := phaseOf(pod); phase != engine.PhaseRunning {
+	if phase := phaseOf(pod); phase != engine.PhaseRunning && phase != engine.PhasePaused {
 		end := endOf(pod)
 		life.Started, life.Finished = end.Started, end.Finished
 	} else if len(pod.Spec.Containers) > 0 {
@@ -347,5 +358,5 @@ func lifeOf(pod kube.Pod) engine.Life {
 // Usage returns an error. A metrics server reports averages over the last half minute, which do not match ddsctl's
 // figures.
 func (c *Client) Usage(context.Context, string) (engine.Usage, error) {
-	return engine.Usage{}, errors.New("read the resource usage of a container: not available in a cluster; use `kubectl top pods` if there is a metrics server")
+	return engine.Usage{}, errors.New("read the resource usage of a container: in a cluster, only the wire can; use `kubectl top pods` if there is a metrics server")
 }

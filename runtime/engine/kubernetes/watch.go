@@ -50,6 +50,21 @@ func (c *Client) follow(ctx context.Context, namespace, name, since string) iter
 	}
 }
 
+// followMember is like follow, but yields the views of one container. It counts as deleted if it has left its Pod.
+func (c *Client) followMember(ctx context.Context, at objectID, since string) iter.Seq2[change, error] {
+	return func(yield func(change, error) bool) {
+		for next, err := range c.follow(ctx, at.namespace, at.name, since) {
+			var there bool
+			if next.Object, there = member(next.Object, at.key); !there {
+				next.Type = deleted
+			}
+			if !yield(next, err) {
+				return
+			}
+		}
+	}
+}
+
 // watchAgain is the pause before a watch is restarted that the server has ended.
 const watchAgain = 50 * time.Millisecond
 

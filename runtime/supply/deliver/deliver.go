@@ -25,7 +25,7 @@ type Cluster struct {
 	Context string
 	// Registry is the prefix of the names under which it pulls ddsctl's images, or "".
 	Registry string
-	// Containerd is the path of the socket of its only node, or "".
+	// Containerd contains the paths of the sockets of its nodes, separated by commas.
 	Containerd string
 }
 
@@ -51,7 +51,12 @@ func To(c Cluster) (Route, bool) {
 	case c.Registry != "":
 		return Route{c.Registry, func(ctx context.Context, i Image) error { return i.push(ctx, c.Registry) }}, true
 	case c.Containerd != "":
-		return Route{"containerd", func(ctx context.Context, i Image) error { return i.importInto(ctx, c.Containerd) }}, true
+		return Route{"containerd", func(ctx context.Context, i Image) (err error) {
+			for socket := range strings.SplitSeq(c.Containerd, ",") {
+				err = errors.Join(err, i.importInto(ctx, socket))
+			}
+			return err
+		}}, true
 	case tool == "kind" && named:
 		return command("kind", "load", "docker-image", "--name="+name), true
 	case tool == "k3d" && named:

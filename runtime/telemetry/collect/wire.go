@@ -221,7 +221,7 @@ func (c *collector) ask(state engine.State) probe.Ask {
 		if container.Phase != engine.PhaseRunning && container.Phase != engine.PhasePaused {
 			continue
 		}
-		node := probe.Node{ID: container.ID, Address: helper.AddressOf(state, container)}
+		node := probe.Node{ID: container.ID, Machine: container.Machine, RuntimeID: container.RuntimeID, Address: helper.AddressOf(state, container)}
 		if container.Phase == engine.PhaseRunning { // a paused node does not respond
 			if component, ok := c.options.Components[container.Service]; ok {
 				node.Component = &component

@@ -38,6 +38,9 @@ type Ask struct {
 // Node is a container to read.
 type Node struct {
 	ID string `json:"id"` // the container's ID
+	// Machine and RuntimeID are those of engine.Container.
+	Machine   string `json:"machine,omitempty"`
+	RuntimeID string `json:"runtime_id,omitempty"`
 	// Address is the container's address. The zero address means that it cannot be reached, so only its cgroup is read.
 	Address netip.Addr `json:"address,omitzero"`
 	// Component describes how to read its metrics. nil means that it has none.

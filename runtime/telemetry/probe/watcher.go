@@ -113,7 +113,7 @@ func sample(watchers []*watcher, groups *cgroup.Reader, why string) Sample {
 	for _, w := range watchers {
 		result := w.last()
 		if groups != nil {
-			if usage, err := groups.Read(w.node.ID); err == nil {
+			if usage, err := groups.Read(cmp.Or(w.node.RuntimeID, w.node.ID)); err == nil {
 				seen++
 				result.Usage = &usage
 			} else if !errors.Is(err, cgroup.ErrNotFound) {

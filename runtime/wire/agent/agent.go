@@ -19,6 +19,7 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"maps"
 	"os"
 	"path/filepath"
 	"sync"
@@ -32,10 +33,11 @@ import (
 
 // Options configure an Agent.
 type Options struct {
-	Folder string        // for the journal
-	Seed   uint64        // for jitter and reordering
-	Clock  journal.Clock // nil: SystemClock
-	Log    *slog.Logger  // nil: no log
+	Folder  string        // for the journal
+	Seed    uint64        // for jitter and reordering
+	Clock   journal.Clock // nil: SystemClock
+	Log     *slog.Logger  // nil: no log
+	Machine string        // its name in a cluster; "" on a container engine
 }
 
 // Agent is the wire of one lab. Its methods are safe for concurrent use.
@@ -90,7 +92,7 @@ func New(options Options) (*Agent, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	a.found = probe()
+	a.found = probe(options.Machine)
 	for _, r := range a.journal.Records() {
 		if r.Link != nil && !r.Overdue {
 			r.Link.ID = r.ID
@@ -180,9 +182,12 @@ func (a *Agent) configure(t wire.Topology) error {
 	} else if err := a.count(); err != nil { // with the old names
 		return err
 	}
-	t = withBridges(t)
+	t = withMachine(withBridges(t), a.options.Machine)
 	before, directory := a.topology, a.directory
 	a.topology, a.directory = &t, newDirectory(t)
+	if a.options.Machine != "" {
+		a.directory.remember(directory, t)
+	}
 	if err := a.apply(a.faults); err != nil {
 		if before != nil {
 			a.topology, a.directory = before, directory
@@ -203,6 +208,7 @@ func (a *Agent) apply(faults []*standing) error {
 		now[i] = *s.record.Link
 	}
 	effects := wire.Effects(*a.topology, now)
+	maps.DeleteFunc(effects, func(pair wire.Pair, _ wire.Effect) bool { return a.elsewhere(pair) })
 	waiting := false
 	for _, effect := range effects {
 		waiting = waiting || effect.Queued()

@@ -195,6 +195,9 @@ func (a *Agent) state(s *standing, now reading) wire.State {
 	}
 	var pairs []since
 	for _, pair := range s.pairs {
+		if a.elsewhere(pair) {
+			continue
+		}
 		pairs = append(pairs, since{measured: now[pair].minus(s.before[pair]), pair: pair, effect: a.effects[pair]})
 	}
 	state.Verified, state.Figure = judge(state.Fault, pairs)

@@ -73,6 +73,8 @@ func (a *Agent) Capabilities(context.Context, struct{}) (wire.Capabilities, erro
 	switch a.found.Place {
 	case nft.InBridge:
 		rules.Mechanism = "nftables, bridge family"
+	case nft.AmongPods:
+		rules.Mechanism = "nftables, families ip and ip6"
 	case nft.InRouting:
 		rules.Mechanism = "nftables, families ip and ip6 through br_netfilter"
 	}

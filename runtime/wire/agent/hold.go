@@ -44,7 +44,10 @@ func (inKernel) selected(string) (queue.Selected, error)  { return queue.Selecte
 func (inKernel) number() uint16                           { return 0 }
 
 // probe finds out what the kernel offers. netem is the last choice: docs/adr/0004 gives the reasons.
-func probe() nft.Found {
+func probe(machine string) nft.Found {
+	if machine != "" {
+		return nft.ProbePods() // without netem, which needs the lab's own bridges
+	}
 	found := nft.Probe()
 	if found.Place == nft.NoPlace || found.Means != nft.NoMeans {
 		return found

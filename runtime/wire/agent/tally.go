@@ -3,7 +3,6 @@
 package agent
 
 import (
-	"cmp"
 	"fmt"
 	"net/netip"
 	"slices"
@@ -130,9 +129,7 @@ func (d directory) links(counted, dropped []*tally) []wire.LinkCount {
 	for _, link := range links {
 		all = append(all, *link)
 	}
-	slices.SortFunc(all, func(a, b wire.LinkCount) int {
-		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To), cmp.Compare(a.Port, b.Port), cmp.Compare(a.Protocol, b.Protocol))
-	})
+	slices.SortFunc(all, func(a, b wire.LinkCount) int { return a.Compare(b.Link) })
 	return all
 }
 

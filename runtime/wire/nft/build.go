@@ -28,12 +28,14 @@ func (f Found) Build(networks []wire.Network, effects map[wire.Pair]wire.Effect,
 
 func build(place Place, networks []wire.Network, effects map[wire.Pair]wire.Effect, queue Queue) Ruleset {
 	var all Ruleset
+	var members []netip.Addr
 	for _, network := range networks {
+		members = append(members, network.Members...)
 		if network.Bridge != "" {
 			all.Bridges = append(all.Bridges, network.Bridge)
 		}
 	}
-	at := place.placement()
+	at := place.placement(members)
 	var hooked []Chain
 	for _, f := range []family{{false}, {true}} {
 		subnets, gateways := ofFamily(networks, f)

@@ -56,7 +56,7 @@ func (f Found) Open(project string) (*Table, error) {
 		return nil, err
 	}
 	first := Bridge
-	if f.Place == InRouting {
+	if f.Place == InRouting || f.Place == AmongPods {
 		first = IP4
 	}
 	return open(TableName(project), first, f.refused)

@@ -20,6 +20,8 @@ const (
 	// InRouting is nftables' families ip and ip6, for kernels without the bridge family, such as that of WSL 2. The kernel module
 	// br_netfilter shows them the packets that a bridge forwards.
 	InRouting Place = "ip"
+	// AmongPods is the families ip and ip6 on a machine of a cluster, which routes the packets of its Pods.
+	AmongPods Place = "pods"
 )
 
 // placement puts the rules of one IP family where they see the lab's packets.
@@ -34,9 +36,12 @@ type placement interface {
 	queues(means Means) bool
 }
 
-func (p Place) placement() placement {
-	if p == InRouting {
+func (p Place) placement(members []netip.Addr) placement {
+	switch p {
+	case InRouting:
 		return inRouting{}
+	case AmongPods:
+		return amongPods{members: members}
 	}
 	return inBridge{}
 }

@@ -75,13 +75,13 @@ func (f *Found) probeMeans() {
 		hook  *Hook
 	}
 	tries := []try{{Native, Bridge, nil}, {Routed, IP4, nil}, {Compat, Bridge, &Hook{Point: "prerouting", Priority: bridgePriority}}}
-	if f.Place == InRouting {
+	if f.Place != InBridge {
 		tries = []try{{Native, IP4, nil}, {Routed, IP4, nil}}
 	}
 	var refused []string
 	for _, t := range tries {
 		var err error
-		if why := bridgedSeen(); t.means == Routed && why != "" {
+		if why := bridgedSeen(); t.means == Routed && why != "" && f.Place != AmongPods {
 			err = errors.New(why)
 		} else {
 			err = attempt(f.refused, t.layer, Queue{Means: t.means}.hand(), t.hook)
@@ -113,7 +113,8 @@ func (f *Found) Refresh() {
 
 func (f *Found) probeTwice() {
 	f.WhyTwice = bridgedSeen()
-	if f.WhyTwice == "" {
+	if f.WhyTwice == "" || f.Place == AmongPods {
+		f.WhyTwice = ""
 		if err := attempt(f.refused, IP4, twice(family{}.saddr()), nil); err != nil {
 			f.WhyTwice = "nft dup: " + reason(err)
 		}

@@ -1,0 +1,83 @@
+package kubernetes
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"net/netip"
+	"net/url"
+	"strconv"
+
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/ddsctl/ddsctl/runtime/engine"
+)
+
+// forwarded returns the TCP ports that a service publishes on a loopback address. If the service leaves the number open,
+// it chooses one that is free on this machine.
+func forwarded(ctx context.Context, s types.ServiceConfig) ([]engine.Port, error) {
+	var ports []engine.Port
+	for _, p := range s.Ports {
+		address, err := netip.ParseAddr(p.HostIP)
+		if err != nil || !address.IsLoopback() || cmp.Or(p.Protocol, "tcp") != "tcp" {
+			continue
+		}
+		number, _ := strconv.Atoi(p.Published)
+		if number == 0 {
+			free, err := new(net.ListenConfig).Listen(ctx, "tcp", netip.AddrPortFrom(address, 0).String())
+			if err != nil {
+				return nil, fmt.Errorf("find a free port: %w", err)
+			}
+			number = free.Addr().(*net.TCPAddr).Port
+			_ = free.Close()
+		}
+		ports = append(ports, engine.Port{HostIP: address, Host: uint16(number), Container: uint16(p.Target), Protocol: "tcp", Forwarded: true})
+	}
+	return ports, nil
+}
+
+// portProtocol carries a TCP connection over a WebSocket. Channel 0 has the data and channel 1 errors. The first message
+// of each contains only the port's number.
+const portProtocol = "v4.channel.k8s.io"
+
+// OpenPort connects to a TCP port of a container through the cluster's API, like `kubectl port-forward`.
+func (c *Client) OpenPort(ctx context.Context, id string, port uint16) (io.ReadWriteCloser, error) {
+	at, err := parseID(id)
+	if err != nil {
+		return nil, err
+	}
+	socket, err := c.dial(ctx, c.url(core(at.namespace, "pods", at.name, "portforward"), url.Values{"ports": {strconv.Itoa(int(port))}}), portProtocol)
+	if err != nil {
+		return nil, fmt.Errorf("connect to port %d of container %s: %w", port, at.name, err)
+	}
+	reader, writer := io.Pipe()
+	s := &stream{PipeReader: reader, channel: &channel{socket: socket, end: func() { _ = socket.Close() }}, done: make(chan struct{})}
+	go func() {
+		defer close(s.done)
+		_ = writer.CloseWithError(s.channel.relay(writer))
+	}()
+	return s, nil
+}
+
+// relay copies the data of a forwarded connection until it ends.
+func (c *channel) relay(to io.Writer) error {
+	greeted := map[byte]bool{}
+	for {
+		_, message, err := c.socket.ReadMessage()
+		switch {
+		case err != nil:
+			return io.EOF
+		case len(message) == 0:
+		case !greeted[message[0]]:
+			greeted[message[0]] = true
+		case message[0] != 0:
+			return fmt.Errorf("forward a port: %s", message[1:])
+		default:
+			if _, err := to.Write(message[1:]); err != nil {
+				return err
+			}
+		}
+	}
+}
