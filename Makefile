@@ -61,11 +61,11 @@ install-test: setup ## install ddsctl with `go install` and a C compiler, and st
 	DDSCTL_INSTALL_TEST=1 go test ./cmd/ddsctl -run '^TestInstall$$' -count=1 -timeout 60m -v
 
 .PHONY: kubernetes-test
-kubernetes-test: build ## test labs in a cluster, with Kubernetes' own API server (a few minutes; builds the server once)
+kubernetes-test: setup build ## test the Kubernetes engine in a temporary cluster with two nodes (like `make cluster`; PODS=100 for a large lab)
 	.ci/kubernetes
 
 .PHONY: cluster
-cluster: setup build ## start a Kubernetes cluster with one node on this machine (Debian, root; builds Kubernetes once)
+cluster: setup build ## start a Kubernetes cluster with one node on this machine (needs Debian, root and micromamba)
 	@.ci/cluster up
 
 .PHONY: cluster-down

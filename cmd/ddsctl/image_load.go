@@ -75,7 +75,11 @@ func (a *app) loadImages(ctx context.Context, cluster string, lab *labs.Lab) err
 	}
 	for _, r := range requests {
 		progress.Update("load "+r.Ref, "image "+r.Ref, output.Working, "copying to "+route.Name)
-		if err := route.Send(ctx, deliver.Image{Engine: local.Address(), Ref: r.Ref, ID: ids[r.Ref]}); err != nil {
+		err := local.TagImage(ctx, ids[r.Ref], r.Ref) // another version of ddsctl may have taken the name
+		if err == nil {
+			err = route.Send(ctx, deliver.Image{Engine: local.Address(), Ref: r.Ref, ID: ids[r.Ref]})
+		}
+		if err != nil {
 			progress.Drop("load " + r.Ref)
 			return fmt.Errorf("copy the image %s to the cluster: %w", r.Ref, err)
 		}

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+	"os"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -16,6 +18,24 @@ func TestScriptsInACluster(t *testing.T) {
 		env.Setenv("KUBECONFIG", config)
 		env.Setenv(runtimeVariable, runtimeKubernetes)
 		env.Setenv("XDG_RUNTIME_DIR", env.WorkDir)
+		return nil
+	}
+	testscript.Run(t, p)
+}
+
+// TestScriptsInARealCluster runs the scripts that need two nodes with kubelets.
+func TestScriptsInARealCluster(t *testing.T) {
+	if os.Getenv(kubetest.RealVariable) == "" {
+		t.Skip("needs the cluster of `make kubernetes-test`")
+	}
+	client := dockerEngine(t)
+	p := params("testdata/script-cluster")
+	p.Setup = func(env *testscript.Env) error {
+		useCluster(env)
+		env.Setenv("HOME", env.WorkDir)
+		env.Setenv("DOCKER_HOST", client.Address())
+		env.Setenv("DDSCTL_NODE_BINARY", os.Getenv("DDSCTL_NODE_BINARY"))
+		env.Setenv("PODS", cmp.Or(os.Getenv("PODS"), "10"))
 		return nil
 	}
 	testscript.Run(t, p)

@@ -3,6 +3,7 @@ package doctor
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -36,7 +37,7 @@ func RunCluster(ctx context.Context, connect func(context.Context) (Cluster, err
 		return results
 	}
 	return []Result{{"cluster", OK, info.Name + " at " + info.Address, ""}, clusterVersion(info), clusterNodes(info), permissions(ctx, cluster), storage(ctx, cluster),
-		{"network policies", Skipped, "it is unknown whether the cluster's network enforces them", "without enforcement, every node can reach every other one, and cut, isolate and partition have no effect; Calico and Cilium enforce them"}}
+		{"network policies", Skipped, "it is unknown whether the cluster's network enforces them", "without enforcement, every node can reach every other one, and only the wire can cut links; Calico and Cilium enforce them"}}
 }
 
 func clusterVersion(info engine.Info) Result {
@@ -61,6 +62,8 @@ func permissions(ctx context.Context, cluster Cluster) Result {
 	switch {
 	case err != nil:
 		return Result{"permissions", Warning, err.Error(), hint.Of(err)}
+	case len(forbidden) > 0 && !slices.ContainsFunc(forbidden, func(p string) bool { return !strings.HasSuffix(p, "/portforward") }):
+		return Result{"permissions", Warning, "not allowed: " + strings.Join(forbidden, ", "), "labs run without it, but their ports on 127.0.0.1 do not respond"}
 	case len(forbidden) > 0:
 		return Result{"permissions", Failed, "not allowed: " + strings.Join(forbidden, ", "), "ask the cluster's administrator for a role with these permissions"}
 	}

@@ -40,6 +40,8 @@ type Node struct {
 	// RoleReported is true if the component itself reports its role, which can change: another member becomes the leader.
 	RoleReported bool   `json:"role_reported,omitempty"`
 	Address      string `json:"address,omitempty"`
+	// NetworkOf is the node whose address and links this one shares, or "" if it has its own.
+	NetworkOf string `json:"network_of,omitempty"`
 	// ExitCode is set if the container has exited.
 	ExitCode *int `json:"exit_code,omitempty"`
 	// CPU is in cores (1.0 means one fully used core), Memory in bytes. A nil limit means that there is none.

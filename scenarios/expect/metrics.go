@@ -275,13 +275,24 @@ func statMetric(name, stat string) metric {
 		})}
 }
 
+// linkEnd returns the name that a node has in links: that of another node if it uses that one's network.
+func linkEnd(s telemetry.Snapshot, name string) string {
+	for _, n := range s.Nodes {
+		if n.Name == name && n.NetworkOf != "" {
+			return n.NetworkOf
+		}
+	}
+	return name
+}
+
 func overLinks(read func(telemetry.Link) float64) func(telemetry.Snapshot, map[string]string) (float64, bool) {
 	return func(s telemetry.Snapshot, labels map[string]string) (float64, bool) {
 		var sum float64
 		found := false
+		from, byFrom := labels["from"]
+		to, byTo := labels["to"]
+		from, to = linkEnd(s, from), linkEnd(s, to)
 		for _, l := range s.Links {
-			from, byFrom := labels["from"]
-			to, byTo := labels["to"]
 			if (byFrom && from != l.From) || (byTo && to != l.To) {
 				continue
 			}

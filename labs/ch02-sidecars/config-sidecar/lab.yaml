@@ -3,6 +3,7 @@ title: Configuration with a sidecar
 chapter: 2
 pattern: sidecar
 summary: A sidecar copies configuration changes from etcd to the file that a service reads. You measure how long that takes, and kill each part in turn.
+cluster: In a cluster, process 1 belongs to the Pod, so the sidecar survives the application; answer the exercises as for Docker.
 
 services:
   etcd: {kind: etcd, role: configuration store}

@@ -3,6 +3,7 @@ title: HTTPS with a sidecar
 chapter: 2
 pattern: sidecar
 summary: nginx adds TLS to a service that has none, without changing the service. You rotate the certificate under load, and let one expire.
+cluster: In a cluster, the network belongs to the Pod, so the sidecar keeps working after the service restarts.
 
 services:
   certs: {kind: certs, role: certificate authority}

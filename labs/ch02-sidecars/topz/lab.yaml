@@ -3,6 +3,7 @@ title: See an application's processes with a sidecar
 chapter: 2
 pattern: sidecar
 summary: A sidecar in the application's PID namespace lists its processes, like the program top. You find the one that uses the most CPU, and see the effect of a CPU limit.
+cluster: In a cluster, process 1 belongs to the Pod, so the workers and topz keep running if you kill app.
 
 services:
   app:

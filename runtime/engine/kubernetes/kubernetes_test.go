@@ -55,7 +55,7 @@ var notHere = []string{
 }
 
 func TestAClusterKeepsItsPartOfTheContract(t *testing.T) {
-	contract.Run(t, contract.Harness{New: func(t *testing.T) contract.Engine { return cluster{Client: inCluster(t)} }, Without: notHere, Image: "debian:trixie-slim"})
+	contract.Run(t, contract.Harness{New: func(t *testing.T) contract.Engine { return cluster{Client: inCluster(t)} }, Without: notHere, Image: "ddsctl/base"})
 }
 
 const forever = "exec sleep infinity"
@@ -68,7 +68,7 @@ func labels(service string) map[string]string {
 func spec(service string, change ...func(*engine.ContainerSpec)) engine.ContainerSpec {
 	s := engine.ContainerSpec{Name: "shop-" + service + "-1", Project: "shop", Number: 1, Labels: labels(service),
 		Networks: []engine.Attachment{{Network: "shop_default", Aliases: []string{service, "shop-" + service + "-1"}}}}
-	s.Service.Name, s.Service.Image, s.Service.Command = service, "debian:trixie-slim", types.ShellCommand{"sh", "-c", forever}
+	s.Service.Name, s.Service.Image, s.Service.Command = service, "ddsctl/base", types.ShellCommand{"sh", "-c", forever}
 	for _, f := range change {
 		f(&s)
 	}
@@ -95,6 +95,7 @@ func TestAContainerThatWasKilledIsStartedAgain(t *testing.T) {
 	_, err := c.CreateContainer(ctx, spec("web"))
 	require.ErrorIs(t, err, engine.ErrConflict, "the name is taken")
 
+	require.Contains(t, hint.Of(c.PauseContainer(ctx, id)), "starts the wire")
 	require.NoError(t, c.KillContainer(ctx, id, "SIGKILL"))
 	code, err := c.WaitContainer(ctx, id)
 	require.NoError(t, err)
@@ -186,7 +187,7 @@ func TestFilesAndPortsComeWithAContainerAndGoWithIt(t *testing.T) {
 func TestWhatAClusterCannotDoIsRefusedByName(t *testing.T) {
 	c := inCluster(t)
 	for want, change := range map[string]func(*engine.ContainerSpec){
-		"network_mode": func(s *engine.ContainerSpec) { s.NetworkMode = "container:shop/shop-web-1/1" },
+		"network_mode": func(s *engine.ContainerSpec) { s.NetworkMode = "container:not-in-the-lab" },
 		"pid":          func(s *engine.ContainerSpec) { s.PidMode = "host" },
 		"/srv is a folder": func(s *engine.ContainerSpec) {
 			s.Mounts = []engine.Mount{{Kind: engine.MountBind, Source: "/srv", Target: "/srv"}}
@@ -201,7 +202,6 @@ func TestWhatAClusterCannotDoIsRefusedByName(t *testing.T) {
 		require.ErrorContains(t, err, "shop-web-1")
 		require.NotEmpty(t, hint.Of(err), want)
 	}
-	require.NotEmpty(t, hint.Of(c.PauseContainer(t.Context(), "")))
 	_, err := c.CreateNetwork(t.Context(), engine.NetworkSpec{Name: "n", Config: types.NetworkConfig{Internal: true}})
 	require.NotEmpty(t, hint.Of(err))
 	projects, err := c.Projects(t.Context())

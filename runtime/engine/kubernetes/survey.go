@@ -12,7 +12,7 @@ import (
 // needed lists the permissions that labs need: a verb and a resource, with its group unless it belongs to the core API.
 var needed = []string{
 	"create namespaces", "delete namespaces", "list namespaces", "create pods", "delete pods", "patch pods", "watch pods", "get pods/log", "get pods/exec", "create pods/exec",
-	"get pods/portforward", "create pods/portforward", "list nodes",
+	"get pods/portforward", "create pods/portforward",
 	"patch pods/resize", "patch services", "patch configmaps", "patch secrets", "create persistentvolumeclaims", "create networkpolicies.networking.k8s.io",
 }
 

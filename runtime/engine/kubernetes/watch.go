@@ -38,14 +38,22 @@ func (c *Client) follow(ctx context.Context, namespace, name, since string) iter
 		for {
 			for next, err := range c.watch(ctx, namespace, url.Values{"fieldSelector": {"metadata.name=" + name}}, since) {
 				if errors.Is(err, errForgotten) {
-					since = ""
 					break
 				}
 				if !yield(next, err) || err != nil {
 					return
 				}
-				since = next.Object.ResourceVersion
 			}
+			// The Pod may have been deleted in the forgotten time, which a new watch would never report.
+			list, err := c.pods(ctx, namespace, url.Values{"fieldSelector": {"metadata.name=" + name}})
+			now := change{Type: deleted}
+			if len(list.Items) > 0 {
+				now = change{added, list.Items[0]}
+			}
+			if !yield(now, err) || err != nil {
+				return
+			}
+			since = list.Metadata.ResourceVersion
 		}
 	}
 }

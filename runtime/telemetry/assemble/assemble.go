@@ -116,6 +116,7 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 	s.Events = append(s.Events, a.containerEvents(in)...)
 	for _, c := range containers {
 		node := a.node(c, names[c.ID], in)
+		node.NetworkOf = names[c.NetworkOf]
 		s.Events = append(s.Events, a.roleEvents(node, in.Time)...)
 		s.Nodes = append(s.Nodes, node)
 	}
