@@ -9,9 +9,9 @@ phases:
     traffic:
       - {workload: exports, rate: 4}
     steps:
-      # The front end is process 1, and its CPU usage is near the limit.
+      # The CPU usage of the front end is near the limit.
       - at: 14s
-        run: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?m)^\s*1\s+\d+\s+(1[2-9]|2\d|3[0-3])\.\d%'}
+        run: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?m)^\s*\d+\s+\d+\s+(1[2-9]|2\d|3[0-3])\.\d%.*--name app '}
   - name: calm
     for: 8s
     traffic:

@@ -108,7 +108,7 @@ exercises:
           steps:
             - traffic: {workload: exports, rate: 4}
           settle: 14s
-          command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?m)^\s*1\s+\d+\s+([\d.]+)%', number: {min: 0}}
+          command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?m)^\s*\d+\s+\d+\s+([\d.]+)%.*--name app ', number: {min: 0}}
         tolerance: {absolute: 11}
     hints:
       - text: topz shows the CPU time that the kernel counted for the process. Can a process get more than its container?
