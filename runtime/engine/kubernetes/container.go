@@ -83,7 +83,7 @@ func (c *Client) place(ctx context.Context, namespace string, spec engine.Contai
 	if err != nil {
 		return at, err
 	}
-	pod.Annotations[notePorts] = encode(ports)
+	pod.Annotations[notePorts], pod.Annotations[noteCreated] = encode(ports), encode(time.Now())
 	if hosts := hostsOf(spec); len(hosts) > 0 {
 		at.name = hosts[0].name
 		return at, c.join(ctx, hosts[0], pod)

@@ -95,6 +95,8 @@ func TestAContainerThatWasKilledIsStartedAgain(t *testing.T) {
 	_, err := c.CreateContainer(ctx, spec("web"))
 	require.ErrorIs(t, err, engine.ErrConflict, "the name is taken")
 
+	first, err := c.InspectContainer(ctx, id)
+	require.NoError(t, err)
 	require.Contains(t, hint.Of(c.PauseContainer(ctx, id)), "starts the wire")
 	require.NoError(t, c.KillContainer(ctx, id, "SIGKILL"))
 	code, err := c.WaitContainer(ctx, id)
@@ -109,6 +111,7 @@ func TestAContainerThatWasKilledIsStartedAgain(t *testing.T) {
 	back, err := c.InspectContainer(ctx, id)
 	require.NoError(t, err)
 	require.Equal(t, engine.PhaseRunning, back.Phase)
+	require.Equal(t, first.Created, back.Created, "the newest container tells from which folder a lab runs")
 	require.Contains(t, back.Addresses, "shop_default")
 
 	state, err := c.State(ctx, "shop")

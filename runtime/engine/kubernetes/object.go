@@ -41,6 +41,7 @@ const (
 	noteMade     = "ddsctl.made"     // the paths of the objects that were created for a Pod, as JSON
 	noteEnded    = "ddsctl.ended"    // how the container's last run ended, as JSON
 	noteHeld     = "ddsctl.held"     // the Pod is about to be replaced by another one
+	noteCreated  = "ddsctl.created"  // when the container was created, as JSON; its Pod may be younger
 	noteImage    = "ddsctl.image"    // the image of a container in a lasting Pod
 	notePorts    = "ddsctl.ports"    // the ports that are forwarded to the user's machine, as JSON
 	noteHost     = "ddsctl.host"     // only in views: the key of the Pod's first container

@@ -86,8 +86,9 @@ func containerOf(namespace string, pod kube.Pod) engine.Container {
 	labels := engineLabels(pod.ObjectMeta)
 	number, _ := strconv.Atoi(labels[engine.LabelNumber])
 	c := engine.Container{ID: objectID{namespace, pod.Name, pod.Annotations[noteID]}.String(), Name: pod.Annotations[noteName], Project: labels[engine.LabelProject],
-		Service: labels[engine.LabelService], Number: number, ConfigHash: labels[engine.LabelConfigHash], Phase: phaseOf(pod), Created: pod.CreationTimestamp,
-		Labels: labels, Addresses: map[string]netip.Addr{}, Machine: pod.Spec.NodeName, RuntimeID: runOf(pod)}
+		Service: labels[engine.LabelService], Number: number, ConfigHash: labels[engine.LabelConfigHash], Phase: phaseOf(pod),
+		Created: cmp.Or(decode[time.Time](pod.ObjectMeta, noteCreated), pod.CreationTimestamp),
+		Labels:  labels, Addresses: map[string]netip.Addr{}, Machine: pod.Spec.NodeName, RuntimeID: runOf(pod)}
 	if host := pod.Annotations[noteHost]; host != "" {
 		c.NetworkOf = objectID{namespace, pod.Name, host}.String()
 	}
