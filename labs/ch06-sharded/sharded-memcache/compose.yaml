@@ -34,7 +34,7 @@ services:
     dns_search: ["."]
     # If a server's name is unknown at startup, twemproxy exits.
     depends_on:
-      cache-1: &started {condition: service_started}
+      cache-1: &started {condition: service_started, restart: true} # names are looked up only at the start
       cache-2: *started
       cache-3: *started
       cache-4: *started
