@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"html/template"
 	"io"
+	"sync"
 
 	"github.com/ddsctl/ddsctl/scenarios/report"
 	"github.com/ddsctl/ddsctl/scenarios/report/scene"
@@ -13,13 +14,15 @@ import (
 //go:embed page.html
 var pageText string
 
-var page = template.Must(template.New("page").Funcs(template.FuncMap{
-	"percent": Percent, "seconds": Seconds, "command": Finding.Command, "cell": Effect.Cell, "words": Trial.Words, "deref": func(b *bool) bool { return *b },
-	"topology": Result.topology,
-}).Parse(pageText))
+var page = sync.OnceValue(func() *template.Template {
+	return template.Must(template.New("page").Funcs(template.FuncMap{
+		"percent": Percent, "seconds": Seconds, "command": Finding.Command, "cell": Effect.Cell, "words": Trial.Words, "deref": func(b *bool) bool { return *b },
+		"topology": Result.topology,
+	}).Parse(pageText))
+})
 
 // HTML writes the result as a page that needs no other files.
-func HTML(w io.Writer, r Result) error { return page.Execute(w, r) }
+func HTML(w io.Writer, r Result) error { return page().Execute(w, r) }
 
 // Cell describes an effect briefly, for a table.
 func (e Effect) Cell() string {

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/goccy/go-yaml"
@@ -53,7 +54,7 @@ type Retry struct {
 }
 
 var (
-	names  = regexp.MustCompile(`^[a-z][a-z0-9_-]{0,40}$`)
+	names  = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[a-z][a-z0-9_-]{0,40}$`) })
 	routes = regexp.MustCompile(`^(/[A-Za-z0-9._~-]+)+$`)
 )
 
@@ -108,7 +109,7 @@ func (f Function) withDefaults() Function {
 
 func (f Function) check(name string) error {
 	switch {
-	case !names.MatchString(name):
+	case !names().MatchString(name):
 		return errors.New("a name consists of lowercase letters, digits, - and _")
 	case len(f.Run) == 0:
 		return errors.New("run: the command is missing")

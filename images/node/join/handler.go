@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -23,7 +24,7 @@ import (
 // maxParts limits the number of parts of a join.
 const maxParts = 1000
 
-var names = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
+var names = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`) })
 
 // Handler returns the barrier's API.
 func (s *Server) Handler() http.Handler {
@@ -98,7 +99,7 @@ func (s *Server) serveBegin(w http.ResponseWriter, r *http.Request) {
 	}
 	sorted := slices.Sorted(slices.Values(parts))
 	switch {
-	case name != "" && !names.MatchString(name) || slices.ContainsFunc(parts, func(part string) bool { return !names.MatchString(part) }):
+	case name != "" && !names().MatchString(name) || slices.ContainsFunc(parts, func(part string) bool { return !names().MatchString(part) }):
 		api.Refuse(w, http.StatusBadRequest, errors.New("a name consists of letters and digits, and after the first character also - . and _"))
 		return
 	case len(parts) == 0 || len(parts) > maxParts || len(slices.Compact(sorted)) != len(parts):

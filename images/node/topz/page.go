@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"html/template"
 	"net/http"
+	"sync"
 	"text/tabwriter"
 )
 
 // page refreshes itself in the browser.
-var page = template.Must(template.New("topz").Funcs(template.FuncMap{"percent": percent, "mebibytes": mebibytes}).Parse(`<!doctype html>
+var page = sync.OnceValue(func() *template.Template {
+	return template.Must(template.New("topz").Funcs(template.FuncMap{"percent": percent, "mebibytes": mebibytes}).Parse(`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta http-equiv="refresh" content="2"><title>topz</title>
 <style>body{font:14px/1.5 monospace;margin:2em;color-scheme:light dark}td,th{padding:0 1em 0 0;text-align:right;white-space:nowrap}
 td:last-child,th:last-child{text-align:left;white-space:normal}</style></head>
@@ -17,6 +19,7 @@ td:last-child,th:last-child{text-align:left;white-space:normal}</style></head>
 {{range .}}<tr><td>{{.PID}}</td><td>{{.UID}}</td><td>{{percent .}}</td><td>{{mebibytes .}}</td><td>{{.Threads}}</td><td>{{.Command}}</td></tr>
 {{end}}</table></body></html>
 `))
+})
 
 func percent(p Process) string   { return fmt.Sprintf("%.1f%%", 100*p.CPU) }
 func mebibytes(p Process) string { return fmt.Sprintf("%.1f MiB", float64(p.Memory)/(1<<20)) }
@@ -33,7 +36,7 @@ func (s *Sampler) Handler() http.Handler {
 	})
 	mux.HandleFunc("GET /topz", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
-		_ = page.Execute(w, s.Processes())
+		_ = page().Execute(w, s.Processes())
 	})
 	mux.HandleFunc("GET /topz.txt", func(w http.ResponseWriter, _ *http.Request) {
 		table := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"path"
 	"strconv"
+	"sync"
 	"time"
 )
 
@@ -20,20 +21,22 @@ var files embed.FS
 // head is the data of the template with the same name.
 type head struct{ Title, Sheet string }
 
-var pages = template.Must(template.New("").Funcs(template.FuncMap{
-	"head":    func(title, sheet string) head { return head{title, sheet} },
-	"points":  func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) },
-	"percent": func(v float64) string { return fmt.Sprintf("%.0f %%", 100*v) },
-	"stamp":   func(t time.Time) string { return t.UTC().Format(time.RFC3339) },
-	"clock":   func(t time.Time) string { return t.Local().Format("2 Jan 15:04") },
-	"share":   share,
-	"plural": func(n int, thing string) string {
-		if n == 1 {
-			return thing
-		}
-		return thing + "s"
-	},
-}).ParseFS(files, "page/*.html"))
+var pages = sync.OnceValue(func() *template.Template {
+	return template.Must(template.New("").Funcs(template.FuncMap{
+		"head":    func(title, sheet string) head { return head{title, sheet} },
+		"points":  func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) },
+		"percent": func(v float64) string { return fmt.Sprintf("%.0f %%", 100*v) },
+		"stamp":   func(t time.Time) string { return t.UTC().Format(time.RFC3339) },
+		"clock":   func(t time.Time) string { return t.Local().Format("2 Jan 15:04") },
+		"share":   share,
+		"plural": func(n int, thing string) string {
+			if n == 1 {
+				return thing
+			}
+			return thing + "s"
+		},
+	}).ParseFS(files, "page/*.html"))
+})
 
 func share(part, whole int) float64 {
 	if whole == 0 {
@@ -44,7 +47,7 @@ func share(part, whole int) float64 {
 
 func (s *Server) render(w http.ResponseWriter, status int, name string, data any) {
 	var b bytes.Buffer
-	if err := pages.ExecuteTemplate(&b, name, data); err != nil {
+	if err := pages().ExecuteTemplate(&b, name, data); err != nil {
 		s.errors.Printf("render %s: %v", name, err)
 		s.fail(w, http.StatusInternalServerError, "the page cannot be rendered")
 		return
