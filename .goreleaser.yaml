@@ -1,5 +1,5 @@
-# To release, run `goreleaser release --clean` on a tag. `make release-check` validates this file, and
-# `goreleaser release --snapshot --clean` builds everything without publishing it. syft writes the SBOMs, and docker buildx builds the image.
+# To release, run `make release` on a tag. `make release-check` validates this file, and
+# `make release RELEASE_FLAGS=--snapshot` builds everything without publishing it. syft writes the SBOMs, and docker buildx builds the image.
 version: 2
 project_name: ddsctl
 
@@ -14,7 +14,8 @@ builds:
     env: [CGO_ENABLED=0]
     goos: [linux, darwin, windows]
     goarch: [amd64, arm64]
-    # The same flags as `make build`, so that anyone can build an identical binary; see `make reproducible`.
+    # The same flags as `make build`, so that anyone can build an identical binary; see `make reproducible`. The Makefile passes
+    # the compiler's flags in GOFLAGS.
     flags: [-trimpath]
     ldflags: ["-s -w -X main.version={{ .Version }}"]
     mod_timestamp: "{{ .CommitTimestamp }}"

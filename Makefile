@@ -18,8 +18,22 @@ VCS := $(shell git rev-parse --verify --quiet HEAD >/dev/null 2>&1 && echo true 
 
 export CGO_ENABLED ?= 0
 
-# The program does not contain paths of this machine. Tests are built in the same way, so that they share the build cache with it. That saves minutes on a new machine.
-export GOFLAGS := -trimpath $(GOFLAGS)
+# Packages that are compiled without inlining, which makes them smaller and saves about 30% of their compile time. Do not add one that the load generator,
+# the wire, the telemetry, the dashboard or the simulation calls in a loop.
+COLD := $(addprefix github.com/ddsctl/ddsctl/, cmd labs/attached labs/compose labs/export labs/format labs/strict \
+		$(addprefix runtime/, doctor engine/kubernetes fault helper kube launch leftover lifecycle plan supply) \
+		$(addprefix scenarios/, class exercise explore lesson play report script)) \
+	$(addprefix github.com/, compose-spec docker felixge fxamacker goccy google/go-cmp grpc-ecosystem/grpc-gateway invopop jackc/pgx/v5/pgtype json-iterator \
+		moby/moby/client modern-go prometheus/procfs russross santhosh-tekuri sirupsen spf13 yuin) \
+	$(addprefix go.etcd.io/etcd/, api/v3/etcdserverpb/gw client etcdutl server) \
+	go.opentelemetry.io go.uber.org go.yaml.in golang.org/x/crypto/ssh golang.org/x/text k8s.io/apimachinery k8s.io/client-go k8s.io/klog sigs.k8s.io
+
+# The program contains neither paths of this machine nor debugging information. Tests are built in the same way, so that they share the build cache with it. That
+# saves minutes on a new machine.
+export GOFLAGS := -trimpath -gcflags=all=-dwarf=false $(foreach path,$(COLD),'-gcflags=$(path)/...=-dwarf=false -l') $(GOFLAGS)
+
+# With fewer garbage collections, the compiler needs about 20% less time. It collects more often again if it approaches the memory limit.
+GO_BUILD := GOGC=400 GOMEMLIMIT=1GiB go build -ldflags="-s -w"
 
 ##@ Start here
 
@@ -34,12 +48,22 @@ setup: ## prepare this machine: on Debian and Ubuntu as root, install packages a
 
 .PHONY: build
 build: ## build the static binary bin/ddsctl
-	go build -buildvcs=$(VCS) -ldflags="-s -w" -o $(BIN) ./cmd/ddsctl
+	$(GO_BUILD) -buildvcs=$(VCS) -o $(BIN) ./cmd/ddsctl
 
+# The compiler works while the machine is set up, and while the images are built.
 .PHONY: lab
-lab: setup build ## start the first lab and print its state (LAB=... for another one)
+lab: ## start the first lab and print its state (LAB=... for another one)
+	@$(MAKE) -j2 setup build-labimages
+	@$(MAKE) -j2 build run-labimages
 	$(BIN) lab up $(LAB)
 	$(BIN) lab status $(LAB)
+
+# These two steps only save time, and may fail: for example, Go may need a package that `setup` has not installed yet. `build` and `lab up` do what is left.
+.PHONY: build-labimages run-labimages
+build-labimages:
+	$(GO_BUILD) -buildvcs=false -o bin/labimages ./cmd/labimages || rm -f bin/labimages
+run-labimages:
+	@[ ! -x bin/labimages ] || bin/labimages $(LAB) || true
 
 # The labs that `make test` uses as a learner does (guide, scenario, exercises). `make labs-test` uses all labs.
 TEST_LABS ?= topz
@@ -165,8 +189,13 @@ tidy: ## go mod tidy
 	go mod tidy
 
 .PHONY: bench
-bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (under 30 minutes; BENCH_QUICK=1 for a quick run)
+bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (under 45 minutes; BENCH_QUICK=1 for a quick run)
 	bench/all.sh
+
+# For the benchmarks: a program with only the libraries that ddsctl is built on.
+.PHONY: frame
+frame:
+	$(GO_BUILD) -buildvcs=false -o bin/frame ./bench/testdata/frame
 
 .PHONY: bench-go
 bench-go: ## compare the Go benchmarks with those of an earlier commit (BASE=COMMIT; default: the last release)
@@ -193,6 +222,10 @@ release-files: build ## write completions, manual pages and licences into bin/re
 .PHONY: release-check
 release-check: ## check .goreleaser.yaml (builds goreleaser once)
 	"$$(.ci/tool goreleaser)" check
+
+.PHONY: release
+release: ## publish the tagged commit with goreleaser (RELEASE_FLAGS=--snapshot builds everything without publishing it)
+	"$$(.ci/tool goreleaser)" release --clean $(RELEASE_FLAGS)
 
 ##@ Clean
 

@@ -41,7 +41,7 @@ built() {
 		printf 'module peer\n\ngo 1.26\n%s\n' "${replace:+replace $replace}" >"$dir/go.mod"
 		for version in "${@:3}"; do
 			# Stripped like ddsctl, so that the file sizes are comparable. The file is moved into place once it is complete.
-			if (cd "$dir" && go get "$package@$version" && CGO_ENABLED=0 go build -trimpath \
+			if (cd "$dir" && go get "$package@$version" && GOFLAGS='' CGO_ENABLED=0 go build -trimpath \
 				-ldflags "-s -w -X ${package%/cmd*}/internal.Version=$version" -o program "$package") >"$dir/words" 2>&1; then
 				mv "$dir/program" "$bin"
 				break
