@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs all benchmarks and writes docs/benchmarks.md, in less than half an hour. BENCH_QUICK=1 makes a trial run of a few minutes and writes
+# Runs all benchmarks and writes docs/benchmarks.md, in less than 45 minutes. BENCH_QUICK=1 makes a trial run of a few minutes and writes
 # bin/benchmarks.md. If a script fails or takes too long, the document says so, and the others continue. `make bench` runs this script.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -48,7 +48,7 @@ fact "load before" "$(cut -d ' ' -f 1-3 /proc/loadavg) (1, 5 and 15 minutes)"
 
 failed=0
 while read -r script most; do
-	left=$((1620 + began - SECONDS)) # of 27 minutes in total
+	left=$((2520 + began - SECONDS)) # of 42 minutes in total
 	[ "$left" -gt 30 ] || left=30
 	echo "==> bench/$script.sh" >&2
 	start=$SECONDS code=0
@@ -66,6 +66,7 @@ traffic 420
 wire 300
 live 600
 up 720
+fresh 900
 SCRIPTS
 
 mkdir -p "$(dirname "$document")"

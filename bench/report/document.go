@@ -18,7 +18,7 @@ program; the table shows the median over all rounds. A program is only called be
 
 const reproduction = `## Repeat the measurements
 
-    $ make bench                   # everything, in less than half an hour on two otherwise idle processors; writes this page
+    $ make bench                   # everything, in less than 45 minutes on two otherwise idle processors; writes this page
     $ BENCH_QUICK=1 make bench     # a trial run of a few minutes; writes bin/benchmarks.md
     $ bench/up.sh                  # a single script prints its section
 
