@@ -261,11 +261,19 @@ func (c *Client) copyInto(ctx context.Context, id, dir string, files []engine.Fi
 
 // HasFile reports whether a file exists in a container, running or not.
 func (c *Client) HasFile(ctx context.Context, id, name string) (bool, error) {
-	_, err := c.api.ContainerStatPath(ctx, id, client.ContainerStatPathOptions{Path: name})
-	if err = c.wrap(err, "look for %s in container %s", name, short(id)); errors.Is(err, engine.ErrNotFound) {
+	_, err := c.FileSize(ctx, id, name)
+	if errors.Is(err, engine.ErrNotFound) {
 		return false, nil
 	}
 	return err == nil, err
+}
+
+// FileSize returns the size in bytes of a file in a container, running or not.
+func (c *Client) FileSize(ctx context.Context, id, name string) (size int64, err error) {
+	ctx, answered := c.withTimeout(ctx, 0)
+	defer answered(&err)
+	result, err := c.api.ContainerStatPath(ctx, id, client.ContainerStatPathOptions{Path: name})
+	return result.Stat.Size, c.wrap(err, "look for %s in container %s", name, short(id))
 }
 
 // maxFile is the maximum size of a file for ReadFile, in bytes.

@@ -71,8 +71,8 @@ type standing struct {
 
 // Files in the folder.
 const (
-	journalFile  = "journal.json"
-	topologyFile = "topology.json"
+	journalFile  = journal.File
+	topologyFile = journal.TopologyFile
 )
 
 // New reads the journal and probes the kernel. If the machine has not been restarted since, New applies the faults in the journal to
