@@ -39,6 +39,8 @@ type Options struct {
 	EnvFiles []string
 	// Directory is the folder that paths in the Compose files are relative to. Default: the folder of the first file.
 	Directory string
+	// Lenient is compose.Options.Lenient.
+	Lenient bool
 
 	strict bool // also validate embedded files against the schema
 	plain  bool // ignore a lab.yaml in the folder, because it belongs to another project
@@ -132,7 +134,7 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 			return nil, err
 		}
 	}
-	settings := compose.Options{Name: options.Name, Profiles: options.Profiles, Trust: options.Trust && p.inside == nil, Strict: options.strict}
+	settings := compose.Options{Name: options.Name, Profiles: options.Profiles, Trust: options.Trust && p.inside == nil, Strict: options.strict, Lenient: options.Lenient}
 	if p.inside == nil {
 		settings.Environment, settings.EnvFiles, settings.Directory = options.Environment, options.EnvFiles, options.Directory
 	} else if len(options.EnvFiles) > 0 || options.Directory != "" {

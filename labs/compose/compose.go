@@ -66,9 +66,12 @@ type Options struct {
 	// EnvFiles are files with variables. Paths are absolute or relative to Dir. Default: those in COMPOSE_ENV_FILES, or
 	// else .env, if it exists.
 	EnvFiles []string
-	// Strict also validates embedded files against the Compose specification's schema. Other files are always
-	// validated.
+	// Strict also validates embedded files against the Compose specification's schema. Other files are
+	// validated by default.
 	Strict bool
+	// Lenient uses the schema only if the files cannot be loaded without it. It saves time for commands that only
+	// describe a running project. All other checks still apply.
+	Lenient bool
 	// Trust allows the project to reach beyond its folder and its containers.
 	Trust bool
 }
@@ -97,6 +100,16 @@ var ErrNone = errors.New("no Compose file")
 
 // Load loads a project. Errors in its files are returned as mark.Problems.
 func Load(ctx context.Context, in Input, options Options) (*Loaded, error) {
+	if options.Lenient {
+		if loaded := loadWithoutSchema(ctx, in, options); loaded != nil {
+			return loaded, nil
+		}
+		options.Lenient = false
+	}
+	return loadFiles(ctx, in, options)
+}
+
+func loadFiles(ctx context.Context, in Input, options Options) (*Loaded, error) {
 	folder, err := newFolder(in, options.Trust)
 	if err != nil {
 		return nil, err
@@ -173,7 +186,7 @@ func (l *loading) load(ctx context.Context, details types.ConfigDetails) (*types
 		o.Profiles = l.profiles()
 		// Preparing the schema takes longer than everything else. A test validates the embedded files against it
 		// instead.
-		o.SkipValidation = l.in.FS != nil && !l.options.Strict
+		o.SkipValidation = (l.in.FS != nil || l.options.Lenient) && !l.options.Strict
 		o.SkipResolveEnvironment, o.SkipResolveLabels = true, true // files are checked before this
 		o.Interpolate.Substitute = l.fill
 	})

@@ -28,6 +28,7 @@ type Asked struct {
 	Trust     bool     `json:"trust,omitempty"`
 	FreePorts bool     `json:"free_ports,omitempty"` // publish free ports instead of those in the lab's files
 	NoTraffic bool     `json:"no_traffic,omitempty"` // do not start workloads with the lab
+	Lenient   bool     `json:"-"`                    // see labs.Options; it is not stored
 }
 
 // Open opens a lab with these options. ref is a lab of the catalogue, a folder or a Compose file. name is the project's
@@ -54,7 +55,7 @@ func (a Asked) Open(ctx context.Context, ref, name string, environment map[strin
 // LabOptions returns the options with which Open opens a lab.
 func (a Asked) LabOptions(name string, environment map[string]string) (labs.Options, error) {
 	a, err := a.absolute()
-	return labs.Options{Name: name, Variant: a.Variant, Trust: a.Trust, Profiles: a.Profiles, Files: a.Files,
+	return labs.Options{Name: name, Variant: a.Variant, Trust: a.Trust, Lenient: a.Lenient, Profiles: a.Profiles, Files: a.Files,
 		EnvFiles: a.EnvFiles, Directory: a.Directory, Environment: environment}, err
 }
 
