@@ -96,6 +96,19 @@ func TestAFaultThatIsOverdueIsHealedByTheNextCommand(t *testing.T) {
 	require.Equal(t, engine.PhaseRunning, phase("web-2"))
 }
 
+func TestStatusHealsAnOverdueFault(t *testing.T) {
+	name, ddsctl, phase := faultLab(t)
+	out, err := ddsctl("fault", "inject", "pause", name, "web-2", "--for", "2s").CombinedOutput()
+	require.NoError(t, err, string(out))
+	killKeepers(t, name)
+	time.Sleep(3 * time.Second) // the time of the fault, by the helper's clock
+	require.Equal(t, engine.PhasePaused, phase("web-2"), "it is not healed yet")
+	out, err = ddsctl("lab", "status", name).Output()
+	require.NoError(t, err)
+	require.NotContains(t, string(out), "paused")
+	require.Equal(t, engine.PhaseRunning, phase("web-2"))
+}
+
 // killKeepers kills the background processes that `fault inject` started for a lab of this test.
 func killKeepers(t *testing.T, name string) {
 	t.Helper()

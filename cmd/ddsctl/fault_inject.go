@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/helper"
 )
 
 // injectOptions are the options that all kinds of faults have.
@@ -141,6 +142,9 @@ func pickFault(labs []runningLab, args []string, elsewhere bool) (runningLab, []
 // afterwards, and its definition if it had to read it. It does not fail if a helper does not answer: `fault list` shows what is wrong with it.
 func (a *app) healOverdue(ctx context.Context, lab runningLab) (runningLab, *labs.Lab, error) {
 	if !lab.hasHelper(engine.HelperWire) && a.chosenRuntime() != runtimeKubernetes { // in a cluster, faults are journaled even without a wire
+		return lab, nil, nil
+	}
+	if files, ok := a.engineClient.(helper.Files); ok && helper.NoFaults(ctx, files, lab.state) {
 		return lab, nil, nil
 	}
 	handle, err := a.openLive(ctx, lab) // opening the lab heals them

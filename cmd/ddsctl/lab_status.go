@@ -76,6 +76,7 @@ func (a *app) labStatus(ctx context.Context, o statusOptions, args []string) err
 	}
 	var all []labStatus
 	ask := func(lab runningLab) (labStatus, error) {
+		lab.lenient = true
 		lab, definition, err := a.healOverdue(ctx, lab)
 		if err != nil {
 			return labStatus{}, err

@@ -26,6 +26,7 @@ type runningLab struct {
 
 	opened    *labs.Lab // its files, if they were read before
 	preferred bool      // selected by labVariable
+	lenient   bool      // read its files with labs.Options.Lenient
 	moved     bool      // another folder replaces the one that it was started from
 }
 

@@ -83,7 +83,9 @@ func (a *app) definition(ctx context.Context, l runningLab) (*labs.Lab, bool) {
 	if l.source == "" {
 		return nil, false
 	}
-	lab, err := l.asked().open(ctx, l.ref())
+	options := l.asked()
+	options.Lenient = l.lenient
+	lab, err := options.open(ctx, l.ref())
 	return lab, err == nil
 }
 

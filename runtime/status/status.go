@@ -60,7 +60,6 @@ func Of(ctx context.Context, e Engine, containers []engine.Container, options Op
 	found := make([]*Node, len(containers))
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(16)
-	waiter := ready.New(e, ready.Options{Dialer: options.Dialer})
 	for i, c := range containers {
 		group.Go(func() error {
 			life, err := e.Life(ctx, c.ID)
@@ -71,6 +70,7 @@ func Of(ctx context.Context, e Engine, containers []engine.Container, options Op
 				return err
 			}
 			node := &Node{Name: names[c.ID], Container: c, Life: life}
+			waiter := ready.New(&listed{Engine: e, containers: containers}, ready.Options{Dialer: options.Dialer})
 			node.Health, node.Problem = health(ctx, waiter, node, target(c, containers, options), options)
 			found[i] = node
 			return ctx.Err()
