@@ -115,11 +115,14 @@ func (l *Launcher) Up(ctx context.Context, spec plan.Spec, options UpOptions, sh
 		defer release()
 	}
 	show = show.serial()
+	early := &earlyWire{engine: l.engine, project: spec.Project.Name}
+	defer early.close()
+	show.Step = early.observe(ctx, show.Step)
 	result, err := l.carryOut(ctx, spec, options, show)
 	if lost := (lostImage{}); errors.As(err, &lost) {
 		result, err = l.carryOut(ctx, spec, options, show)
 	}
-	if err != nil || options.DryRun {
+	if err != nil || options.DryRun || early.configure(ctx) {
 		return result, err
 	}
 	return l.configure(ctx, spec.Project.Name, result)
