@@ -34,3 +34,13 @@ func TestWhatDockerComposeHasTakenOverStays(t *testing.T) {
 	}
 	require.Equal(t, lines("remove container lab-ddsctl-client-1\nremove network lab_old\nremove volume lab_ddsctl-journal"), lines(Teardown(actual, TeardownOptions{}).String()))
 }
+
+func TestNoNodeWaitsUntilTheClientHasStopped(t *testing.T) {
+	p := Teardown(engine.State{Containers: []engine.Container{
+		{ID: "1", Name: "web", Service: "web", Phase: engine.PhaseRunning, Labels: map[string]string{engine.LabelLab: "lab"}},
+		{ID: "2", Name: "client", Service: "ddsctl-client", Phase: engine.PhaseRunning,
+			Labels: map[string]string{engine.LabelLab: "lab", engine.LabelHelper: engine.HelperClient, engine.LabelDependsOn: "web:service_started:false"}},
+	}}, TeardownOptions{})
+	require.Len(t, p.Steps, 4)
+	require.Empty(t, p.before("stop container web"))
+}

@@ -22,8 +22,10 @@ func Teardown(actual engine.State, options TeardownOptions) Plan {
 	// The search starts at the dependencies, so that each removal is added after the removals it waits for.
 	for i := range containers {
 		c := &containers[i]
-		for _, service := range dependenciesOf(*c) {
-			t.byService[service] = append(t.byService[service], c)
+		if c.Helper() != engine.HelperClient { // its last requests do not matter, so no node waits for it
+			for _, service := range dependenciesOf(*c) {
+				t.byService[service] = append(t.byService[service], c)
+			}
 		}
 		for _, id := range providersOf(*c) {
 			t.byService["\x00"+id] = append(t.byService["\x00"+id], c)
