@@ -125,9 +125,11 @@ func (c *collector) keepFaults(ctx context.Context, client *wire.Client) error {
 		if err != nil {
 			return err
 		}
-		states, err := client.List(ctx)
-		if err != nil {
-			return err
+		states := []wire.State{}
+		if len(records) > 0 { // every fault has a record, and List reads all counters
+			if states, err = client.List(ctx); err != nil {
+				return err
+			}
 		}
 		if records == nil {
 			records = []wire.Record{} // known not to exist

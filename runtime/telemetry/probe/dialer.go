@@ -33,7 +33,7 @@ func (d *Dialer) DialContext(ctx context.Context, network, address string) (net.
 	var err error
 	for range attempts {
 		port := wire.ProbePortFirst + int(d.next.Add(1)%ports)
-		dialer := net.Dialer{LocalAddr: &net.TCPAddr{Port: port}}
+		dialer := net.Dialer{LocalAddr: &net.TCPAddr{Port: port}, KeepAlive: -1} // the connections are short
 		var conn net.Conn
 		conn, err = dialer.DialContext(ctx, network, address)
 		if !errors.Is(err, syscall.EADDRINUSE) && !errors.Is(err, syscall.EADDRNOTAVAIL) {
