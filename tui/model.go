@@ -125,6 +125,8 @@ type Model struct {
 	phase      int
 	drawn      time.Time
 	dirty      bool
+	moved      bool        // the dots have moved since the last frame
+	graph      cell.Region // the place of the topology in the last frame
 	canvas     *cell.Canvas
 	frame      string
 	cursor     *tea.Cursor
@@ -298,7 +300,7 @@ func (m *Model) update(msg tea.Msg) tea.Cmd {
 		m.ticking = false
 		if m.moves() {
 			m.phase++
-			m.dirty = true
+			m.moved = true
 		}
 	case watched:
 		if msg.watch != m.watch {

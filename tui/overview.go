@@ -109,10 +109,14 @@ func (m *Model) drawGraph(r cell.Region) {
 		return
 	}
 	box := r.Panel("topology", right, true)
-	graph := box.Sub(0, 0, box.W, box.H-1)
-	m.view.Draw(graph, topology.Picture{Phase: m.phase, Still: m.options.Still, Filter: m.filters[m.page], Spark: m.spark})
+	m.graph = box.Sub(0, 0, box.W, box.H-1)
+	m.drawTopology()
 	pane.Faults(box.Sub(0, box.H-1, box.W, 1), m.data())
-	m.hittable(graph, m.clickBox, func(by int) { m.view.Pan(0, 2*by) })
+	m.hittable(m.graph, m.clickBox, func(by int) { m.view.Pan(0, 2*by) })
+}
+
+func (m *Model) drawTopology() {
+	m.view.Draw(m.graph, topology.Picture{Phase: m.phase, Still: m.options.Still, Filter: m.filters[m.page], Spark: m.spark})
 }
 
 // spark returns the values for the sparkline in a node's box: its main statistic, or its processor usage.

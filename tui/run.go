@@ -16,8 +16,8 @@ import (
 	"github.com/ddsctl/ddsctl/tui/theme"
 )
 
-// framesPerSecond limits how often the terminal is updated.
-const framesPerSecond = 20
+// modesPerSecond is how often Bubble Tea checks whether it has to change the terminal's modes. Frames do not wait for it.
+const modesPerSecond = 10
 
 // Terminal is the terminal that the dashboard runs on. The zero Terminal is that of the process.
 type Terminal struct {
@@ -30,16 +30,12 @@ type Terminal struct {
 	Environment   []string
 }
 
-// tee writes to a terminal and to a recording. Bubble Tea can still use it as a terminal, because it returns the
-// terminal's file descriptor.
-type tee struct {
-	*os.File
-	recorder io.Writer
-}
+// tee writes to a terminal and to a recording. An error of the recording does not affect the terminal.
+type tee struct{ terminal, recorder io.Writer }
 
 func (t tee) Write(b []byte) (int, error) {
 	_, _ = t.recorder.Write(b)
-	return t.File.Write(b)
+	return t.terminal.Write(b)
 }
 
 // Run runs the dashboard until the user quits, the context ends, or an error occurs. It always restores the terminal.
@@ -49,7 +45,7 @@ func Run(ctx context.Context, o Options, terminal Terminal) error {
 	m := New(ctx, o)
 	defer m.Close()
 	defer cancel() // before Close, so that running commands end
-	options := []tea.ProgramOption{tea.WithContext(ctx), tea.WithFPS(framesPerSecond)}
+	options := []tea.ProgramOption{tea.WithContext(ctx), tea.WithFPS(modesPerSecond)}
 	if terminal.In != nil {
 		options = append(options, tea.WithInput(terminal.In))
 	}
@@ -57,12 +53,14 @@ func Run(ctx context.Context, o Options, terminal Terminal) error {
 	if out == nil {
 		out = os.Stdout
 	}
+	screen := &painter{out: out}
 	if terminal.Recorder != nil {
-		if file, ok := out.(*os.File); ok {
-			out = tee{file, terminal.Recorder}
-		} else {
-			out = io.MultiWriter(out, terminal.Recorder)
-		}
+		screen.out = tee{out, terminal.Recorder}
+	}
+	if file, ok := out.(*os.File); ok {
+		out = paintedFile{file, screen}
+	} else {
+		out = screen
 	}
 	options = append(options, tea.WithOutput(out))
 	if terminal.Width > 0 {
@@ -71,7 +69,7 @@ func Run(ctx context.Context, o Options, terminal Terminal) error {
 	if terminal.Environment != nil {
 		options = append(options, tea.WithEnvironment(terminal.Environment))
 	}
-	_, err := tea.NewProgram(m, options...).Run()
+	_, err := tea.NewProgram(&painted{Model: m, painter: screen}, options...).Run()
 	switch {
 	case errors.Is(err, tea.ErrProgramPanic):
 		return fmt.Errorf("the dashboard crashed: %w", err)

@@ -50,11 +50,33 @@ func (m *Model) graphShown() bool {
 
 // View returns the current frame. It is only computed again if something has changed.
 func (m *Model) View() tea.View {
-	if m.dirty && m.width > 0 {
-		m.frame = m.Frame().Encode(&m.theme.Palette)
-		m.dirty, m.drawn = false, m.options.Now()
+	if m.refresh() {
+		m.frame = m.canvas.Encode(&m.theme.Palette)
 	}
-	v := tea.NewView(m.frame)
+	v := m.viewOf(m.frame)
+	v.Cursor = m.cursor
+	return v
+}
+
+// refresh draws what has changed, and reports whether anything has.
+func (m *Model) refresh() bool {
+	switch {
+	case m.dirty && m.width > 0:
+		m.Frame()
+		m.drawn = m.options.Now()
+	case m.moved:
+		m.graph.Fill(0, 0, m.graph.W, m.graph.H, cell.Plain)
+		m.drawTopology()
+	default:
+		return false
+	}
+	m.dirty, m.moved = false, false
+	return true
+}
+
+// viewOf returns a view with the terminal's modes and title.
+func (m *Model) viewOf(content string) tea.View {
+	v := tea.NewView(content)
 	v.AltScreen = true
 	v.ReportFocus = true
 	if !m.mouseOff {
@@ -64,7 +86,6 @@ func (m *Model) View() tea.View {
 	if m.watch != nil {
 		v.WindowTitle = "ddsctl " + cell.Sanitize(m.watch.session.Project)
 	}
-	v.Cursor = m.cursor
 	return v
 }
 
@@ -72,7 +93,7 @@ func (m *Model) View() tea.View {
 func (m *Model) Frame() *cell.Canvas {
 	m.framesMade++
 	m.canvas.Reset(m.width, m.height)
-	m.hits, m.cursor = m.hits[:0], nil
+	m.hits, m.cursor, m.graph = m.hits[:0], nil, cell.Region{}
 	r := m.canvas.All()
 	if m.tier() == tierNone {
 		r.Text(0, 0, "ddsctl needs", cell.In(cell.Warn), r.W)

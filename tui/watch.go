@@ -45,8 +45,9 @@ type watch struct {
 	wg      sync.WaitGroup
 	out     chan tea.Msg
 
-	mu    sync.Mutex
-	lines []pane.LogLine // collected, but not sent yet
+	mu     sync.Mutex
+	lines  []pane.LogLine // collected, but not sent yet
+	logged chan struct{}  // signals that there are lines
 }
 
 // Waiting times between attempts to reconnect to a lab.
@@ -58,7 +59,7 @@ const (
 
 func startWatch(ctx context.Context, s *Session) *watch {
 	ctx, cancel := context.WithCancel(ctx)
-	w := &watch{session: s, cancel: cancel, out: make(chan tea.Msg, 16)}
+	w := &watch{session: s, cancel: cancel, out: make(chan tea.Msg, 16), logged: make(chan struct{}, 1)}
 	w.begin(ctx, w.snapshots)
 	if s.Logs != nil {
 		w.begin(ctx, w.followLogs)
@@ -174,6 +175,10 @@ func (w *watch) followLogs(ctx context.Context) {
 			if len(w.lines) < keptLines {
 				w.lines = append(w.lines, l)
 			}
+			select {
+			case w.logged <- struct{}{}:
+			default:
+			}
 		})
 		if !pause(ctx, lastRetry) {
 			return
@@ -183,13 +188,12 @@ func (w *watch) followLogs(ctx context.Context) {
 
 // batchLogs sends log lines in batches, so that a lab with many log lines does not cause too many redraws.
 func (w *watch) batchLogs(ctx context.Context) {
-	ticker := time.NewTicker(logBatch)
-	defer ticker.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-ticker.C:
+		case <-w.logged:
+			pause(ctx, logBatch)
 			w.mu.Lock()
 			batch := w.lines
 			w.lines = nil

@@ -50,28 +50,37 @@ func (c *Canvas) Encode(p *Palette) string {
 		if y > 0 {
 			b.WriteByte('\n')
 		}
-		row := c.cells[y*c.width : (y+1)*c.width]
-		last := len(row) - 1
-		for last >= 0 && row[last].blank(p) {
-			last--
-		}
-		current := Style{}
-		for x := 0; x <= last; x++ {
-			cell := row[x]
-			if cell.Rune == Continued && x > 0 && wideAt(row[x-1].Rune) {
-				continue
-			}
-			if cell.Style != current && !p.Plain {
-				p.sequence(&b, cell.Style)
-				current = cell.Style
-			}
-			p.write(&b, cell)
-		}
-		if current != (Style{}) {
-			b.WriteString("\x1b[0m")
-		}
+		p.writeCells(&b, p.trimmed(c.row(y)))
 	}
 	return b.String()
+}
+
+func (c *Canvas) row(y int) []Cell { return c.cells[y*c.width : (y+1)*c.width] }
+
+// trimmed returns a row without the blank cells at its end.
+func (p *Palette) trimmed(row []Cell) []Cell {
+	for len(row) > 0 && row[len(row)-1].blank(p) {
+		row = row[:len(row)-1]
+	}
+	return row
+}
+
+// writeCells writes adjacent cells. It starts and ends with the terminal's default style.
+func (p *Palette) writeCells(b *strings.Builder, cells []Cell) {
+	current := Style{}
+	for x, cell := range cells {
+		if cell.Rune == Continued && x > 0 && wideAt(cells[x-1].Rune) {
+			continue
+		}
+		if cell.Style != current && !p.Plain {
+			p.sequence(b, cell.Style)
+			current = cell.Style
+		}
+		p.write(b, cell)
+	}
+	if current != (Style{}) {
+		b.WriteString("\x1b[0m")
+	}
 }
 
 func wideAt(c rune) bool { return c > 0x10ff && runeWidth(c) == 2 }
