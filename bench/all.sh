@@ -1,8 +1,13 @@
 #!/usr/bin/env bash
 # Runs all benchmarks and writes docs/benchmarks.md, in less than 45 minutes. BENCH_QUICK=1 makes a trial run of a few minutes and writes
 # bin/benchmarks.md. If a script fails or takes too long, the document says so, and the others continue. `make bench` runs this script.
+# Usage: bench/all.sh [SCRIPT...]. With names such as `live up`, it runs only these scripts and replaces only their sections.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+
+for script; do
+	[ -x "bench/$script.sh" ] || { echo "there is no script bench/$script.sh" >&2 && exit 2; }
+done
 
 document=docs/benchmarks.md
 [ -z "${BENCH_QUICK:-}" ] || document=bin/benchmarks.md
@@ -33,8 +38,10 @@ fact() { printf '{"kind":"fact","name":"%s","text":"%s"}\n' "$1" "${2//[\"\\]/}"
 
 # ---- the environment ----
 
-within 600 bench/install.sh >&2 || echo "not all programs for the comparison could be installed in time" >&2
-export BENCH_NO_INSTALL=1 # programs that are still missing are left out
+if [ $# = 0 ]; then # a single script installs what it needs
+	within 600 bench/install.sh >&2 || echo "not all programs for the comparison could be installed in time" >&2
+	export BENCH_NO_INSTALL=1 # programs that are still missing are left out
+fi
 
 commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
 git diff --quiet HEAD -- . ':!docs' 2>/dev/null || commit+=", with uncommitted changes"
@@ -48,6 +55,7 @@ fact "load before" "$(cut -d ' ' -f 1-3 /proc/loadavg) (1, 5 and 15 minutes)"
 
 failed=0
 while read -r script most; do
+	[[ $# = 0 || " $* " = *" $script "* ]] || continue
 	left=$((2520 + began - SECONDS)) # of 42 minutes in total
 	[ "$left" -gt 30 ] || left=30
 	echo "==> bench/$script.sh" >&2
@@ -70,7 +78,7 @@ fresh 900
 SCRIPTS
 
 mkdir -p "$(dirname "$document")"
-go run ./bench/report "$BENCH_RESULTS" >"$work/document"
+go run ./bench/report "$BENCH_RESULTS" ${1:+docs/benchmarks.md} >"$work/document"
 mv "$work/document" "$document"
 echo "wrote $document after $((SECONDS - began)) s" >&2
 exit "$failed"

@@ -20,6 +20,7 @@ const reproduction = `## Repeat the measurements
 
     $ make bench                   # everything, in less than 45 minutes on two otherwise idle processors; writes this page
     $ BENCH_QUICK=1 make bench     # a trial run of a few minutes; writes bin/benchmarks.md
+    $ bench/all.sh live up         # only these scripts; replaces their sections of this page
     $ bench/up.sh                  # a single script prints its section
 
 You need Linux, root, Docker and Go. The other programs are installed from Debian packages, or built once from their Go modules into ` + "`~/.cache/ddsctl/bench`" + `.

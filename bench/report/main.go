@@ -3,6 +3,7 @@
 // texts come from the scripts.
 //
 //	report RESULTS >docs/benchmarks.md
+//	report RESULTS DOCUMENT    prints DOCUMENT with the sections of RESULTS replaced
 package main
 
 import (
@@ -15,17 +16,18 @@ import (
 )
 
 func main() {
-	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: report RESULTS")
+	if len(os.Args) != 2 && len(os.Args) != 3 {
+		fmt.Fprintln(os.Stderr, "usage: report RESULTS [DOCUMENT]")
 		os.Exit(2)
 	}
-	if err := run(os.Args[1], os.Stdout); err != nil {
+	if err := run(os.Args[1:], os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
 }
 
-func run(name string, out io.Writer) error {
+func run(args []string, out io.Writer) error {
+	name := args[0]
 	file, err := os.Open(name)
 	if err != nil {
 		return err
@@ -34,7 +36,15 @@ func run(name string, out io.Writer) error {
 	if err := errors.Join(err, file.Close()); err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	_, err = io.WriteString(out, results.document())
+	document := results.document()
+	if len(args) > 1 {
+		before, err := os.ReadFile(args[1])
+		if err != nil {
+			return err
+		}
+		document = results.update(string(before))
+	}
+	_, err = io.WriteString(out, document)
 	return err
 }
 
