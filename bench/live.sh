@@ -12,7 +12,7 @@ cd "$(dirname "$0")/.."
 sizes=("$@")
 [ $# -gt 0 ] || sizes=(10 100)
 [ -z "$quick" ] || [ $# -gt 0 ] || sizes=(10)
-window=10 settle=4 replayed=12
+window=10 settle=3 replayed=6
 [ -z "$quick" ] || window=3 settle=3 replayed=4
 name=bench-live-$$
 tmux=$(packaged tmux tmux) || { say "tmux is not installed, and the dashboards need a terminal"; exit 1; }
@@ -37,6 +37,13 @@ show() {
 # hide TITLE: stops the program. It fails if the program has already ended.
 hide() { "$tmux" -S "$work/tmux" kill-session -t "$1" 2>/dev/null || { say "$1 ended by itself: $(tail -n 3 "$work/words.$1")" && return 1; }; }
 
+# runtime_of PID...: prints the processor time of the living threads of processes in seconds. The ticks of cpu_of are too coarse for a program that
+# uses less than one per second.
+runtime_of() {
+	local pid
+	for pid; do cat "/proc/$pid/task/"*/schedstat 2>/dev/null || true; done | awk '{ sum += $1 } END { printf "%.6f\n", sum / 1e9 }'
+}
+
 # ---- simulated nodes ----
 
 section "The dashboard's frames" "The time to compute a complete frame of 200 by 60 cells for simulated labs; and the processor time of \`ddsctl dash\` while it shows such a lab with two Snapshots per second, as a percentage of one processor."
@@ -54,9 +61,9 @@ for n in 10 100 500; do
 	show "replay$n" "$ddsctl" dash --replay "$work/$n.jsonl"
 	sleep "$settle" # do not measure its start
 	pid=$(cat "$work/pid.replay$n")
-	before=$(cpu_of "$pid") began=$EPOCHREALTIME
+	before=$(runtime_of "$pid") began=$EPOCHREALTIME
 	sleep "$replayed"
-	after=$(cpu_of "$pid") ended=$EPOCHREALTIME
+	after=$(runtime_of "$pid") ended=$EPOCHREALTIME
 	if hide "replay$n"; then sample "replay/$n" ddsctl "$(compute "100 * ($after - $before) / ($ended - $began)")"; fi
 done
 
@@ -64,7 +71,7 @@ done
 
 section "Watching live nodes" "A lab of web servers under 50 requests per second, observed for $window s at a time, on a terminal of 160 by 48. The values for ddsctl include the wire, which reads the nodes' statistics. Percentages refer to one processor. The engine's processor time is that of dockerd during the measurement."
 because ctop "It only shows containers: no links, no traffic, and no statistics of the components."
-because "docker compose" "It only asks the engine. \`lab status\` also tries each node's readiness probe."
+because "docker compose" "It is a smaller program, and only asks the engine. \`lab status\` also reads the lab's files, checks for expired faults, and tries each node's readiness probe."
 watchers=(ddsctl)
 declare -A command=([ddsctl]="$ddsctl dash $name")
 for peer in ctop lazydocker; do
@@ -111,15 +118,15 @@ timeline=10 # total duration of its phases in seconds
 watched() {
 	local who pids before after engine_before engine_after began ended wire
 	wire=$(host_pid wire)
-	while another 70 2 2; do
+	while another 80 2 $(($1 > 10 ? 2 : 3)); do
 		for who in $(in_turn "${watchers[@]}"); do
 			show "$who" "${command[$who]}" || continue
 			sleep "$settle" # do not measure its start
 			pids=("$(cat "$work/pid.$who")")
 			[ "$who" != ddsctl ] || pids+=("$wire")
-			before=$(cpu_of "${pids[@]}") engine_before=$(cpu_of "$engine") began=$EPOCHREALTIME
+			before=$(runtime_of "${pids[@]}") engine_before=$(cpu_of "$engine") began=$EPOCHREALTIME
 			sleep "$window"
-			after=$(cpu_of "${pids[@]}") engine_after=$(cpu_of "$engine") ended=$EPOCHREALTIME
+			after=$(runtime_of "${pids[@]}") engine_after=$(cpu_of "$engine") ended=$EPOCHREALTIME
 			hide "$who" || continue
 			sample "dash/$1" "$who" "$(compute "100 * ($after - $before) / ($ended - $began)")"
 			[ -z "$engine" ] || sample "engine/$1" "$who" "$(compute "100 * ($engine_after - $engine_before) / ($ended - $began)")"
@@ -138,17 +145,22 @@ for n in "${sizes[@]}"; do
 		    mem_limit: 64m
 		    deploy: {replicas: $((n - 1))}
 	COMPOSE
-	measure "dash/$n" "processor, $n nodes" % less
+	dash_goal='' status_goal=''
+	[ "$n" != 10 ] || dash_goal=3 status_goal=1.1
+	measure "dash/$n" "processor, $n nodes" % less "$dash_goal" ctop
 	measure "engine/$n" "the engine's processor time, $n nodes" % less
-	measure "status/$n" "\`lab status\` and \`ps\`, $n nodes" s less
+	measure "status/$n" "\`lab status\` and \`ps\`, $n nodes" s less "$status_goal" "docker compose"
+	measure "start/$n" "\`ddsctl version\`, the part of \`lab status\` that starts the program, $n nodes" s less
+	measure "faulty/$n" "\`lab status\` during a fault, when it also asks the wire, $n nodes" s less
 	measure "telemetry/$n" "telemetry (\`lab watch\`, two Snapshots per second): processor time per node and second, $n nodes" s less
 	measure "wire/$n" "memory of the wire helper, $n nodes" bytes less
 	measure "client/$n" "memory of the client helper, $n nodes" bytes less
 	timed "$ddsctl" lab up "$work/lab" --name "$name"
 	say "$n nodes are up after $wall s"
 	watched "$n"
-	while another 15 3 9; do
+	while another 8 3 31; do
 		if timed "$ddsctl" lab status "$name"; then sample "status/$n" ddsctl "$wall"; fi
+		if timed "$ddsctl" version; then sample "start/$n" ddsctl "$wall"; fi
 		if [ ${#compose[@]} -gt 0 ] && timed "${compose[@]}" -p "$name" ps; then sample "status/$n" "docker compose" "$wall"; fi
 	done
 	wire=$(host_pid wire) client=$(host_pid client)
@@ -162,6 +174,11 @@ for n in "${sizes[@]}"; do
 	done
 	own=$(resident "$wire" RssAnon)
 	note "With $n nodes, $(compute "int($own / 1048576 + 0.5)") MiB of the wire's memory are private. The rest is the executable, of which all containers share one copy."
+	timed "$ddsctl" fault inject pause "$name" web-1
+	while another 3 3 9; do
+		if timed "$ddsctl" lab status "$name"; then sample "faulty/$n" ddsctl "$wall"; fi
+	done
+	timed "$ddsctl" fault heal "$name" --all
 done
 
 n=${sizes[-1]}

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Compares `ddsctl lab up` and `lab down` with `docker compose up --wait` and `down`, with the same Compose files: the lab sharded-redis, and projects of
-# 4, 20, 50 and 100 containers. The images already exist. Usage: bench/up.sh [CONTAINERS...]
+# 4, 20, 50 and 100 containers. bench/floor shows how much of the time is the engine's own. The images already exist.
+# Usage: bench/up.sh [CONTAINERS...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=bench/peers.sh
@@ -12,10 +13,13 @@ sizes=("$@")
 [ $# -gt 0 ] || sizes=(4 20 50 100)
 [ -z "$quick" ] || [ $# -gt 0 ] || sizes=(4 12)
 peer="docker compose" name=bench-up-$$ file=
-compose=()
+floor="the bare engine" n=
+go build -o "$work/floor" ./bench/floor
+programs=(ddsctl) compose=()
 if command=$(compose_v2); then
 	read -ra compose <<<"$command"
 	program "$peer" "$("${compose[@]}" version --short)"
+	programs+=(compose)
 else
 	program "$peer"
 fi
@@ -23,32 +27,35 @@ fi
 down() {
 	case $1 in
 	ddsctl) timed "$ddsctl" lab down "$name" ;;
+	floor) timed "$work/floor" down "$name" "$n" ;;
 	*) timed "${compose[@]}" -p "$name" -f "$file" down --volumes ;;
 	esac
 }
 up() {
 	case $1 in
 	ddsctl) timed "$ddsctl" lab up "$(dirname "$file")" --name "$name" ;;
+	floor) timed "$work/floor" up "$name" "$n" ;;
 	*) timed "${compose[@]}" -p "$name" -f "$file" up --detach --wait ;;
 	esac
 }
 clean_up() {
 	[ -n "$file" ] || return
+	[ -z "$n" ] || "$work/floor" down "$name" "$n" 2>/dev/null
 	"$ddsctl" lab down "$name" >/dev/null 2>&1
 	[ ${#compose[@]} = 0 ] || "${compose[@]}" -p "$name" -f "$file" down --volumes >/dev/null 2>&1
 }
 
-# pair LAB SECONDS LEAST MOST: measures in rounds how both programs start and stop the lab.
-pair() {
+# compare LAB SECONDS LEAST MOST: measures in rounds how the programs start and stop the lab.
+compare() {
 	local who
 	while another "$2" "$3" "$4"; do
-		for who in $(in_turn ddsctl compose); do
-			[ "$who" = ddsctl ] || [ ${#compose[@]} -gt 0 ] || continue
+		for who in $(in_turn "${programs[@]}"); do
 			local subject=$who
-			[ "$who" = ddsctl ] || subject=$peer
+			[ "$who" != compose ] || subject=$peer
+			[ "$who" != floor ] || subject=$floor
 			if up "$who"; then
 				sample "up/$1" "$subject" "$wall"
-				sample "cpu/$1" "$subject" "$cpu"
+				[ "$who" = floor ] || sample "cpu/$1" "$subject" "$cpu"
 			fi
 			if down "$who"; then sample "down/$1" "$subject" "$wall"; fi
 			say "$1, round $round: $subject, down after $wall s"
@@ -56,8 +63,9 @@ pair() {
 	done
 }
 
-section "Starting and stopping labs" "\`ddsctl lab up\` and \`lab down\` compared with \`docker compose up --detach --wait\` and \`down --volumes\`, on the same Compose file. ddsctl starts two additional containers: its wire and its client. In sharded-redis, three shards have health checks every second, and twemproxy waits for them. The other projects consist of Redis containers without health checks."
-because "$peer" "ddsctl starts and stops two additional containers, which matters most in small projects. The rest is the engine's own work, which both programs request in parallel: of the 0.7 s that it takes to remove four containers and these two, the engine needs 0.45 s for the containers and 0.17 s for the network."
+section "Starting and stopping labs" "\`ddsctl lab up\` and \`lab down\` compared with \`docker compose up --detach --wait\` and \`down --volumes\`, on the same Compose file. ddsctl starts two additional containers: its wire and its client. In sharded-redis, three shards have health checks every second, and twemproxy waits for them. The other projects consist of Redis containers without health checks. The next section explains the bare engine."
+because "$peer" "ddsctl starts and stops two additional containers, which matters most in small projects."
+because "$floor" "It has no wire and no client, does not check that the containers keep running, and kills them without a graceful stop."
 
 # The first run creates images and fills the page cache, so it is not recorded.
 mkdir -p "$work/lab"
@@ -69,10 +77,11 @@ file=$work/sharded/compose.yaml
 up ddsctl && down ddsctl
 if [ ${#compose[@]} -gt 0 ] && up compose; then down compose || true; fi
 
-measure up/sharded-redis "sharded-redis up" s less 0.6 "$peer"
+measure up/sharded-redis "sharded-redis up" s less 0.5 "$peer"
 measure cpu/sharded-redis "processor time of the command itself, sharded-redis up" s less
-measure down/sharded-redis "sharded-redis down" s less
-pair sharded-redis 50 3 7
+measure down/sharded-redis "sharded-redis down" s less 0.6 "$peer"
+compare sharded-redis 40 3 7
+programs+=(floor)
 file=$work/lab/compose.yaml
 for n in "${sizes[@]}"; do
 	cat >"$file" <<-COMPOSE
@@ -84,10 +93,10 @@ for n in "${sizes[@]}"; do
 		    mem_limit: 64m
 		    deploy: {replicas: $n}
 	COMPOSE
-	measure "up/$n" "$n containers up" s less 0.6 "$peer"
+	measure "up/$n" "$n containers up" s less 0.5 "$peer"
 	measure "cpu/$n" "processor time of the command itself, $n containers up" s less
 	measure "down/$n" "$n containers down" s less 0.6 "$peer"
-	pair "$n" $((40 + n)) 2 7
+	compare "$n" $((40 + n)) 2 7
 done
 
 # growth VERB SUBJECT: notes how the time increases from the second size to the last.
@@ -99,3 +108,16 @@ growth() {
 	note "$2, $1: $(compute "int($many / $few * 10 + 0.5) / 10") times as many containers ($few to $many) take $(compute "int($b / $a * 10 + 0.5) / 10") times as long."
 }
 for who in ddsctl "$peer"; do growth up "$who" && growth down "$who"; done
+
+section "The engine's limit for starting and stopping" "The bare engine is \`bench/floor\`, which sends only the unavoidable requests, in parallel. It creates the network, and creates and starts each container. To remove them, it sends one forced removal per container and one for the network. The rounds are those of the previous section. If the bare engine misses a goal, the engine's own work takes longer on this machine than the goal allows."
+because "$peer" "Both wait for the same work of the engine, whose duration varies."
+subject=$floor
+declare -A goal=([up]=0.5 [down]=0.6)
+for size in "${sizes[@]}"; do
+	for verb in up down; do
+		measure "floor/$verb/$size" "$size containers $verb" s less "${goal[$verb]}" "$peer"
+		for who in "$floor" "$peer"; do
+			for value in $(values "$verb/$size" "$who"); do sample "floor/$verb/$size" "$who" "$value"; done
+		done
+	done
+done
