@@ -166,7 +166,8 @@ for n in "${sizes[@]}"; do
 	wire=$(host_pid wire) client=$(host_pid client)
 	while another 24 2 3; do
 		before=$(cpu_of "$wire")
-		timed timeout --preserve-status --signal INT "$window" "$ddsctl" lab watch "$name" -o json || true # its exit code does not matter
+		# Without --foreground, timeout sends the signal twice, and the second one kills ddsctl.
+		timed timeout --foreground --preserve-status --signal INT "$window" "$ddsctl" lab watch "$name" -o json || continue
 		after=$(cpu_of "$wire")
 		sample "telemetry/$n" ddsctl "$(compute "($cpu + $after - $before) / $wall / $n")"
 		sample "wire/$n" ddsctl "$(resident "$wire" VmRSS)"

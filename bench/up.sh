@@ -57,7 +57,12 @@ compare() {
 				sample "up/$1" "$subject" "$wall"
 				[ "$who" = floor ] || sample "cpu/$1" "$subject" "$cpu"
 			fi
-			if down "$who"; then sample "down/$1" "$subject" "$wall"; fi
+			if down "$who"; then
+				sample "down/$1" "$subject" "$wall"
+			else # Docker 20.10 sometimes cannot remove a network until it is restarted
+				clean_up || true
+				name+=x
+			fi
 			say "$1, round $round: $subject, down after $wall s"
 		done
 	done
