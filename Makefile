@@ -61,7 +61,7 @@ lab: ## start the first lab and print its state (LAB=... for another one)
 # These two steps only save time, and may fail: for example, Go may need a package that `setup` has not installed yet. `build` and `lab up` do what is left.
 .PHONY: build-labimages run-labimages
 build-labimages:
-	$(GO_BUILD) -buildvcs=false -o bin/labimages ./cmd/labimages || rm -f bin/labimages
+	$(GO_BUILD) -buildvcs=false -o bin/labimages ./cmd/ddsctl/labimages || rm -f bin/labimages
 run-labimages:
 	@[ ! -x bin/labimages ] || bin/labimages $(LAB) || true
 

@@ -117,7 +117,9 @@ func (l *Launcher) Up(ctx context.Context, spec plan.Spec, options UpOptions, sh
 	show = show.serial()
 	early := &earlyWire{engine: l.engine, project: spec.Project.Name}
 	defer early.close()
-	show.Step = early.observe(ctx, show.Step)
+	if l.cluster == nil { // a cluster has several wires
+		show.Step = early.observe(ctx, show.Step)
+	}
 	result, err := l.carryOut(ctx, spec, options, show)
 	if lost := (lostImage{}); errors.As(err, &lost) {
 		result, err = l.carryOut(ctx, spec, options, show)
