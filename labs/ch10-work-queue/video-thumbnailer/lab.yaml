@@ -166,6 +166,7 @@ exercises:
           command: {node: queue, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/items?name=check-late"], match: '"state":"dead","attempts":3,'}
         - text: an intact film gets its thumbnail
           steps:
+            - traffic: {workload: orders, rate: 0}
             - run: {node: queue, run: [/ddsctl, node, fetch, --any-status, --method, POST, --body, film-0, "http://source:8080/api/v1/items?name=check-fine"]}
             - run: *settled
           command: {node: queue, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/items?name=check-fine"], match: '"state":"done"'}
