@@ -37,8 +37,19 @@ type ContainerPort struct {
 
 // EnvVar is an environment variable.
 type EnvVar struct {
-	Name  string `json:"name"`
-	Value string `json:"value,omitempty"`
+	Name      string        `json:"name"`
+	Value     string        `json:"value,omitempty"`
+	ValueFrom *EnvVarSource `json:"valueFrom,omitempty"`
+}
+
+// EnvVarSource takes the value of a variable from a field of the Pod.
+type EnvVarSource struct {
+	FieldRef ObjectFieldSelector `json:"fieldRef"`
+}
+
+// ObjectFieldSelector names a field.
+type ObjectFieldSelector struct {
+	FieldPath string `json:"fieldPath"`
 }
 
 // ResourceList maps resources to quantities.
@@ -59,10 +70,11 @@ type ResourceRequirements struct {
 
 // VolumeMount mounts a volume of the Pod, or a file in it, at a path.
 type VolumeMount struct {
-	Name      string `json:"name"`
-	ReadOnly  bool   `json:"readOnly,omitempty"`
-	MountPath string `json:"mountPath"`
-	SubPath   string `json:"subPath,omitempty"`
+	Name        string `json:"name"`
+	ReadOnly    bool   `json:"readOnly,omitempty"`
+	MountPath   string `json:"mountPath"`
+	SubPath     string `json:"subPath,omitempty"`
+	SubPathExpr string `json:"subPathExpr,omitempty"`
 	// RecursiveReadOnly extends ReadOnly to the file systems that are mounted below the volume.
 	RecursiveReadOnly string `json:"recursiveReadOnly,omitempty"`
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -27,6 +28,17 @@ func makeLasting(pod *kube.Pod) {
 	container := &pod.Spec.Containers[0]
 	pod.Annotations[noteImage], container.Image = container.Image, stoppedImage
 	pod.Spec.RestartPolicy = kube.RestartPolicyAlways
+	// A tmpfs must be empty at each start, but the Pod's volume stays. So each start gets a new folder in it.
+	const variable = "DDSCTL_START"
+	field := kube.ObjectFieldSelector{FieldPath: "metadata.annotations['" + noteStart + "']"}
+	container.Env = append(container.Env, kube.EnvVar{Name: variable, ValueFrom: &kube.EnvVarSource{FieldRef: field}})
+	for i, mount := range container.VolumeMounts {
+		if slices.ContainsFunc(pod.Spec.Volumes, func(v kube.Volume) bool {
+			return v.Name == mount.Name && v.EmptyDir != nil && v.EmptyDir.Medium == kube.StorageMediumMemory
+		}) {
+			container.VolumeMounts[i].SubPathExpr = "$(" + variable + ")"
+		}
+	}
 }
 
 // containerPatch returns a strategic patch for one field of a container.
@@ -35,7 +47,9 @@ func containerPatch(view kube.Pod, field string, value any) map[string]any {
 }
 
 func (c *Client) setImage(ctx context.Context, at objectID, view kube.Pod, image string) error {
-	return c.patch(ctx, strategicPatch, core(at.namespace, "pods", at.name), containerPatch(view, "image", image), nil)
+	change := containerPatch(view, "image", image)
+	change["metadata"] = kube.ObjectMeta{Annotations: map[string]string{noteStart: newKey()}}
+	return c.patch(ctx, strategicPatch, core(at.namespace, "pods", at.name), change, nil)
 }
 
 // release lets the container of a lasting Pod run.

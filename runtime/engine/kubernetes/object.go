@@ -42,6 +42,7 @@ const (
 	noteEnded    = "ddsctl.ended"    // how the container's last run ended, as JSON
 	noteHeld     = "ddsctl.held"     // the Pod is about to be replaced by another one
 	noteCreated  = "ddsctl.created"  // when the container was created, as JSON; its Pod may be younger
+	noteStart    = "ddsctl.start"    // changes whenever a container of a lasting Pod is stopped or started
 	noteImage    = "ddsctl.image"    // the image of a container in a lasting Pod
 	notePorts    = "ddsctl.ports"    // the ports that are forwarded to the user's machine, as JSON
 	noteHost     = "ddsctl.host"     // only in views: the key of the Pod's first container
