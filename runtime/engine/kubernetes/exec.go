@@ -25,6 +25,10 @@ import (
 // channel. Version 5 can close one stream and keep the others open.
 const execProtocol = "v5.channel.k8s.io"
 
+// maxFrame is the size of the largest message. A larger one would be split into frames, and Kubernetes takes the first
+// byte of each frame for a channel.
+const maxFrame = 32 << 10
+
 // The channels.
 const (
 	stdin byte = iota
@@ -154,7 +158,7 @@ func (c *Client) dial(ctx context.Context, where *url.URL, protocol string) (*we
 	if err != nil {
 		return nil, err
 	}
-	dialer := &upgrade{dialer: websocket.Dialer{TLSClientConfig: config, Proxy: http.ProxyFromEnvironment, NetDialContext: c.config.Dial, Subprotocols: []string{protocol}}}
+	dialer := &upgrade{dialer: websocket.Dialer{WriteBufferSize: maxFrame, TLSClientConfig: config, Proxy: http.ProxyFromEnvironment, NetDialContext: c.config.Dial, Subprotocols: []string{protocol}}}
 	if c.config.Proxy != nil {
 		dialer.dialer.Proxy = c.config.Proxy
 	}
@@ -203,10 +207,14 @@ func (c *channel) send(to byte, content []byte) error {
 
 // Write writes to the command's standard input.
 func (c *channel) Write(p []byte) (int, error) {
-	if err := c.send(stdin, p); err != nil {
-		return 0, err
+	written := 0
+	for part := range slices.Chunk(p, maxFrame-1) {
+		if err := c.send(stdin, part); err != nil {
+			return written, err
+		}
+		written += len(part)
 	}
-	return len(p), nil
+	return written, nil
 }
 
 // follow sends the sizes of the terminal.
