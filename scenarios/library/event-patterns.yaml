@@ -10,6 +10,8 @@ phases:
       - {name: killed, inject: [kill, splitter]}
       # By now, all events that were on their way have passed.
       - {name: without, at: 3s, run: &look {node: visits, run: [/ddsctl, node, fetch, "http://merger:8080/status"]}}
+      # In a cluster, the splitter is already working when the heal returns, so the measurement ends here.
+      - {name: still_without, at: 7.5s, run: {node: visits, run: [/ddsctl, node, fetch, "http://merger:8080/status"]}}
       - {name: alive, at: 8s, heal: killed}
       - &count
         name: counted_killed
@@ -39,8 +41,8 @@ expect:
   # 50 events per second arrive, and 40 of them are not from robots. The stages before the dead one continue, and the stages after it have
   # nothing to do.
   - avg(stat:stage_in_total_per_second{node=merger}) > 20 during steady
-  - avg(stat:stage_in_total_per_second{node=copier}) > 20 between without and alive
-  - avg(stat:stage_in_total_per_second{node=merger}) < 10 between without and alive
+  - avg(stat:stage_in_total_per_second{node=copier}) > 20 between without and still_without
+  - avg(stat:stage_in_total_per_second{node=merger}) < 10 between without and still_without
   # The slow stage handles four events per second.
   - avg(stat:stage_in_total_per_second{node=copier}) > 20 between slow and faster
   - avg(stat:stage_in_total_per_second{node=merger}) < 20 between slow and faster
