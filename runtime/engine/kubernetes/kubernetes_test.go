@@ -55,7 +55,7 @@ var notHere = []string{
 }
 
 func TestAClusterKeepsItsPartOfTheContract(t *testing.T) {
-	contract.Run(t, contract.Harness{New: func(t *testing.T) contract.Engine { return cluster{Client: inCluster(t)} }, Without: notHere, Image: "ddsctl/base"})
+	contract.Run(t, contract.Harness{New: func(t *testing.T) contract.Engine { return cluster{Client: inCluster(t)} }, Without: notHere, Image: "debian:trixie-slim"})
 }
 
 const forever = "exec sleep infinity"
@@ -68,7 +68,7 @@ func labels(service string) map[string]string {
 func spec(service string, change ...func(*engine.ContainerSpec)) engine.ContainerSpec {
 	s := engine.ContainerSpec{Name: "shop-" + service + "-1", Project: "shop", Number: 1, Labels: labels(service),
 		Networks: []engine.Attachment{{Network: "shop_default", Aliases: []string{service, "shop-" + service + "-1"}}}}
-	s.Service.Name, s.Service.Image, s.Service.Command = service, "ddsctl/base", types.ShellCommand{"sh", "-c", forever}
+	s.Service.Name, s.Service.Image, s.Service.Command = service, "debian:trixie-slim", types.ShellCommand{"sh", "-c", forever}
 	for _, f := range change {
 		f(&s)
 	}
