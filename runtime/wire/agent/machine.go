@@ -54,7 +54,8 @@ func (a *Agent) served(links []wire.LinkCount) []wire.LinkCount {
 		return err == nil
 	}
 	return slices.DeleteFunc(links, func(l wire.LinkCount) bool {
-		return unnamed(l.From) || unnamed(l.To) || !a.topology.Serves(a.options.Machine, l.From, l.To)
+		routing := l.Protocol == "icmp" && (l.From == wire.Host || l.From == wire.Outside) // a machine reports that a Pod is gone
+		return routing || unnamed(l.From) || unnamed(l.To) || !a.topology.Serves(a.options.Machine, l.From, l.To)
 	})
 }
 
