@@ -28,9 +28,10 @@ COLD := $(addprefix github.com/ddsctl/ddsctl/, cmd labs/attached labs/compose la
 	$(addprefix go.etcd.io/etcd/, api/v3/etcdserverpb/gw client etcdutl server) \
 	go.opentelemetry.io go.uber.org go.yaml.in golang.org/x/crypto/ssh golang.org/x/text k8s.io/apimachinery k8s.io/client-go k8s.io/klog sigs.k8s.io
 
-# The program contains neither paths of this machine nor debugging information. Tests are built in the same way, so that they share the build cache with it. That
-# saves minutes on a new machine.
-export GOFLAGS := -trimpath -gcflags=all=-dwarf=false $(foreach path,$(COLD),'-gcflags=$(path)/...=-dwarf=false -l') $(GOFLAGS)
+export GOFLAGS := -trimpath $(GOFLAGS)
+
+# The program contains no debugging information. Tests do not get these flags, because Go would match the patterns again for each package with tests, which takes minutes.
+build build-labimages frame cross reproducible release: GOFLAGS += -gcflags=all=-dwarf=false $(foreach path,$(COLD),'-gcflags=$(path)/...=-dwarf=false -l')
 
 # With fewer garbage collections, the compiler needs about 20% less time. It collects more often again if it approaches the memory limit.
 GO_BUILD := GOGC=400 GOMEMLIMIT=1GiB go build -ldflags="-s -w"
