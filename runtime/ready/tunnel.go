@@ -7,15 +7,15 @@ import (
 	"net/netip"
 )
 
-// tunneler is an engine that can connect to a container's port through its API.
-type tunneler interface {
+// Tunneler is an engine that can connect to a container's port through its API.
+type Tunneler interface {
 	OpenPort(ctx context.Context, id string, port uint16) (io.ReadWriteCloser, error)
 }
 
 // tunnel sends an HTTP probe through the engine, which is much cheaper than a command in the container. It cannot check
 // a plain TCP port, because the engine accepts the connection before the container does.
 func (r *reach) tunnel(ctx context.Context) error {
-	e, ok := r.waiter.engine.(tunneler)
+	e, ok := r.waiter.engine.(Tunneler)
 	if !ok || r.probe.Kind != HTTP {
 		return errNoWay
 	}

@@ -2,6 +2,8 @@ package status
 
 import (
 	"context"
+	"errors"
+	"io"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -37,4 +39,12 @@ func (l *listed) WaitContainer(ctx context.Context, id string) (int, error) {
 	case <-time.After(watchAfter):
 		return l.Engine.WaitContainer(ctx, id)
 	}
+}
+
+// OpenPort passes on a cluster's way to a port, which the embedded interface would hide from the probes.
+func (l *listed) OpenPort(ctx context.Context, id string, port uint16) (io.ReadWriteCloser, error) {
+	if e, ok := l.Engine.(ready.Tunneler); ok {
+		return e.OpenPort(ctx, id, port)
+	}
+	return nil, errors.ErrUnsupported
 }
