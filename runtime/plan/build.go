@@ -149,8 +149,8 @@ func (b *builder) containerSteps(a *action) {
 }
 
 // provides reports whether other services share this service's namespaces and would lose them if it is restarted.
-func (b *builder) provides(service string) bool {
-	return slices.ContainsFunc(b.desired.Services, func(s Service) bool {
+func (m *maker) provides(service string) bool {
+	return slices.ContainsFunc(m.desired.Services, func(s Service) bool {
 		return slices.ContainsFunc(s.Shares, func(share Share) bool { return share.Service == service })
 	})
 }

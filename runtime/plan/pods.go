@@ -13,13 +13,11 @@ import (
 // keepsAddress reports whether the Pod of a service must outlive its container. That is so if other containers are in the
 // Pod, or if other services may look up its address only once: they wait until it is healthy, or restart with it.
 func (m *maker) keepsAddress(s *Service) bool {
-	joins := func(share Share) bool { return share.Service == s.Name }
 	relies := func(d Dependency) bool {
 		return d.Service == s.Name && (d.Restart || d.Condition == types.ServiceConditionHealthy)
 	}
-	return m.desired.Pods && !s.OneShot && slices.ContainsFunc(m.desired.Services, func(other Service) bool {
-		return !other.Helper && (slices.ContainsFunc(other.Shares, joins) || slices.ContainsFunc(other.DependsOn, relies))
-	})
+	uses := func(other Service) bool { return !other.Helper && slices.ContainsFunc(other.DependsOn, relies) }
+	return m.desired.Pods && !s.OneShot && (m.provides(s.Name) || slices.ContainsFunc(m.desired.Services, uses))
 }
 
 // checkPods returns an error if services that share namespaces cannot form a Pod.

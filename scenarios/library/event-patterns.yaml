@@ -11,7 +11,7 @@ phases:
       # By now, all events that were on their way have passed.
       - {name: without, at: 3s, run: &look {node: visits, run: [/ddsctl, node, fetch, "http://merger:8080/status"]}}
       # In a cluster, the splitter is already working when the heal returns, so the measurement ends here.
-      - {name: still_without, at: 7.5s, run: {node: visits, run: [/ddsctl, node, fetch, "http://merger:8080/status"]}}
+      - {name: still_without, at: 7.5s, run: *look}
       - {name: alive, at: 8s, heal: killed}
       - &count
         name: counted_killed

@@ -3,7 +3,6 @@ package kubernetes
 import (
 	"context"
 	"errors"
-	"net/http"
 	"slices"
 	"time"
 
@@ -85,12 +84,9 @@ func (c *Client) halt(ctx context.Context, at objectID, view kube.Pod, grace tim
 
 // ended waits until the node reports that a container has no processes.
 func (c *Client) ended(ctx context.Context, at objectID) error {
-	var pod kube.Pod
-	if err := c.call(ctx, http.MethodGet, core(at.namespace, "pods", at.name), nil, nil, &pod); err != nil {
+	pod, _, err := c.pod(ctx, at.String())
+	if err != nil || runOf(pod) == "" {
 		return ignoreAbsent(err)
-	}
-	if view, _ := member(pod, at.key); runOf(view) == "" {
-		return nil
 	}
 	for change, err := range c.followMember(ctx, at, pod.ResourceVersion) {
 		if err != nil || change.Type == deleted || runOf(change.Object) == "" {
