@@ -2,8 +2,9 @@ package compose
 
 import (
 	"fmt"
-	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/images/sorting"
 )
 
 // Document returns docs/compose-support.md, which lists the supported keys.
@@ -53,7 +54,7 @@ environment, mounts, networks, volumes, files, start order).
 		{"A config", "configs.*."}, {"A secret", "secrets.*."},
 	}
 	keys := Keys()
-	slices.SortFunc(keys, func(a, b Key) int { return strings.Compare(a.Path, b.Path) })
+	sorting.Sort(keys, func(a, b Key) int { return strings.Compare(a.Path, b.Path) })
 	counts := map[Support]int{}
 	for _, key := range keys {
 		counts[key.Support]++

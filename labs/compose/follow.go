@@ -16,6 +16,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"go.yaml.in/yaml/v4"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
@@ -112,7 +113,7 @@ func references(root *yaml.Node) []reference {
 			}
 		}
 	}
-	slices.SortStableFunc(refs, func(a, b reference) int { return a.node.Line - b.node.Line })
+	sorting.SortStable(refs, func(a, b reference) int { return a.node.Line - b.node.Line })
 	return refs
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/hint"
 )
@@ -101,7 +102,7 @@ func (d Desired) CheckExternal(claims []engine.Claim) error {
 			missing = append(missing, fmt.Errorf("external %s does not exist: %w", key, engine.ErrNotFound))
 		}
 	}
-	slices.SortFunc(missing, func(a, b error) int {
+	sorting.Sort(missing, func(a, b error) int {
 		if a.Error() < b.Error() {
 			return -1
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -182,7 +183,7 @@ func (w *wanter) networks() {
 		})
 		w.desired.Networks = append(w.desired.Networks, n)
 	}
-	slices.SortFunc(w.desired.Networks, func(a, b Network) int { return cmp.Compare(a.Name, b.Name) })
+	sorting.Sort(w.desired.Networks, func(a, b Network) int { return cmp.Compare(a.Name, b.Name) })
 }
 
 // labelVolumeHash stores the configuration's hash of a volume. It is not engine.LabelConfigHash, which older volumes have,
@@ -201,7 +202,7 @@ func (w *wanter) volumes() {
 		})
 		w.desired.Volumes = append(w.desired.Volumes, v)
 	}
-	slices.SortFunc(w.desired.Volumes, func(a, b Volume) int { return cmp.Compare(a.Name, b.Name) })
+	sorting.Sort(w.desired.Volumes, func(a, b Volume) int { return cmp.Compare(a.Name, b.Name) })
 }
 
 // labels returns the user's labels together with those that identify the owner of the object. The latter cannot be

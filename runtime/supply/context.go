@@ -11,6 +11,8 @@ import (
 
 	"github.com/moby/patternmatcher"
 	"github.com/moby/patternmatcher/ignorefile"
+
+	"github.com/ddsctl/ddsctl/images/sorting"
 )
 
 // buildContext is a folder as a build sees it: without ignored files, and with at most one additional file.
@@ -44,7 +46,7 @@ func (b buildContext) ReadDir(name string) ([]fs.DirEntry, error) {
 	}
 	if b.extra != nil && name == "." {
 		entries = append(entries, fs.FileInfoToDirEntry(b.extra))
-		slices.SortFunc(entries, func(a, c fs.DirEntry) int { return strings.Compare(a.Name(), c.Name()) })
+		sorting.Sort(entries, func(a, c fs.DirEntry) int { return strings.Compare(a.Name(), c.Name()) })
 	}
 	return entries, nil
 }

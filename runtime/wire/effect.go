@@ -6,6 +6,8 @@ import (
 	"net/netip"
 	"slices"
 	"time"
+
+	"github.com/ddsctl/ddsctl/images/sorting"
 )
 
 // Pair is a directed link between two addresses. The zero address represents Outside.
@@ -159,7 +161,7 @@ func Pairs(t Topology, f Fault) []Pair {
 			link(to, from)
 		}
 	}
-	return slices.SortedFunc(maps.Keys(pairs), Pair.Compare)
+	return sorting.Sorted(maps.Keys(pairs), Pair.Compare)
 }
 
 // known expands the names that exist in the topology.

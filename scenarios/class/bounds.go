@@ -7,9 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"regexp"
-	"sync"
 	"time"
+
+	"github.com/ddsctl/ddsctl/images/lazy"
 )
 
 // Limits of a submission. They bound what a student can make the server store at once. The server itself limits how
@@ -28,10 +28,10 @@ const (
 var ErrMalformed = errors.New("malformed")
 
 var (
-	keyPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[0-9a-f]{32}$`) })
-	idPattern  = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`) })
-	whoPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[0-9a-f]{16}$`) })
-	sumPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[0-9a-f]{64}$`) })
+	keyPattern = lazy.Regexp(`^[0-9a-f]{32}$`)
+	idPattern  = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
+	whoPattern = lazy.Regexp(`^[0-9a-f]{16}$`)
+	sumPattern = lazy.Regexp(`^[0-9a-f]{64}$`)
 )
 
 // ID reports whether a text is a valid name for a lab or an exercise.

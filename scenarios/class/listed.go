@@ -3,10 +3,11 @@ package class
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/ddsctl/ddsctl/images/sorting"
 )
 
 // Limits of a roster.
@@ -75,7 +76,7 @@ func (p Problems) Error() string {
 
 // Sorted returns the problems by line.
 func (p Problems) Sorted() Problems {
-	slices.SortStableFunc(p, func(a, b Problem) int { return cmp.Compare(a.Line, b.Line) })
+	sorting.SortStable(p, func(a, b Problem) int { return cmp.Compare(a.Line, b.Line) })
 	return p
 }
 

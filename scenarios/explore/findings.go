@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -82,7 +83,7 @@ func findings(r Result) []Finding {
 		}
 		all = append(all, f)
 	}
-	slices.SortStableFunc(all, func(a, b Finding) int {
+	sorting.SortStable(all, func(a, b Finding) int {
 		return cmp.Or(cmp.Compare(slices.Index(levels, b.Level), slices.Index(levels, a.Level)), cmp.Compare(b.Failed, a.Failed))
 	})
 	return all

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -61,7 +62,7 @@ func (t Trial) inRoles(targets []string, roles map[string]string) []Trial {
 		one.Role, one.alternatives = role, targets
 		trials = append(trials, one)
 	}
-	slices.SortFunc(trials, func(a, b Trial) int {
+	sorting.Sort(trials, func(a, b Trial) int {
 		return cmp.Or(cmp.Compare(len(a.Like), len(b.Like)), cmp.Compare(a.Role, b.Role))
 	})
 	return trials

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
@@ -137,7 +138,7 @@ func linkRates(r record.Record) []series {
 			busy[pair{l.From, l.To}] += l.Forward.BytesPerSecond + l.Backward.BytesPerSecond
 		}
 	}
-	order := slices.SortedFunc(maps.Keys(busy), func(a, b pair) int {
+	order := sorting.Sorted(maps.Keys(busy), func(a, b pair) int {
 		return cmp.Or(-cmp.Compare(busy[a], busy[b]), cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to))
 	})
 	colors := nodeColors(r)
@@ -188,7 +189,7 @@ func nodeFigures(r record.Record, read func(telemetry.Node) (float64, bool)) []s
 		line.color = colors[name]
 		all = append(all, line)
 	}
-	slices.SortStableFunc(all, func(a, b series) int { return -cmp.Compare(a.largest(), b.largest()) })
+	sorting.SortStable(all, func(a, b series) int { return -cmp.Compare(a.largest(), b.largest()) })
 	return all[:min(shown, len(all))]
 }
 
@@ -215,6 +216,6 @@ func statNames(r record.Record) []string {
 		}
 		return len(telling)
 	}
-	names := slices.SortedFunc(maps.Keys(changed), func(a, b string) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a, b)) })
+	names := sorting.Sorted(maps.Keys(changed), func(a, b string) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a, b)) })
 	return names[:min(4, len(names))]
 }

@@ -3,8 +3,8 @@ package pane
 import (
 	"cmp"
 	"math"
-	"slices"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
 )
@@ -51,9 +51,9 @@ func SortNodes(nodes []telemetry.Node, by string, h *history.History) {
 	}
 	switch {
 	case series != nil:
-		slices.SortStableFunc(nodes, func(a, b telemetry.Node) int { return cmp.Compare(means[b.Name], means[a.Name]) })
+		sorting.SortStable(nodes, func(a, b telemetry.Node) int { return cmp.Compare(means[b.Name], means[a.Name]) })
 	case by == "NODE":
-		slices.SortStableFunc(nodes, func(a, b telemetry.Node) int { return cmp.Compare(a.Name, b.Name) })
+		sorting.SortStable(nodes, func(a, b telemetry.Node) int { return cmp.Compare(a.Name, b.Name) })
 	}
 }
 
@@ -79,6 +79,6 @@ func SortLinks(links []telemetry.Link, by string, h *history.History) {
 		},
 	}[by]
 	if order != nil {
-		slices.SortStableFunc(links, order)
+		sorting.SortStable(links, order)
 	}
 }

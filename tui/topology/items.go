@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/layout"
 )
@@ -302,6 +303,6 @@ func (it *item) worst() []*node {
 		return it.members
 	}
 	out := slices.Clone(it.members)
-	slices.SortStableFunc(out, func(a, b *node) int { return cmp.Compare(b.severity, a.severity) })
+	sorting.SortStable(out, func(a, b *node) int { return cmp.Compare(b.severity, a.severity) })
 	return out
 }

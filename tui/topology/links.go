@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/figure"
@@ -85,7 +86,7 @@ func (v *View) strokes(p Picture) []*stroke {
 		out = append(out, s)
 	}
 	// Draw more important links last, on top of the others.
-	slices.SortStableFunc(out, func(a, b *stroke) int { return cmp.Compare(a.rank(), b.rank()) })
+	sorting.SortStable(out, func(a, b *stroke) int { return cmp.Compare(a.rank(), b.rank()) })
 	return out
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/figure"
 )
@@ -90,7 +91,7 @@ func Stats(n telemetry.Node) []Stat {
 		}
 		out = append(out, Stat{name, value})
 	}
-	slices.SortFunc(out, func(a, b Stat) int {
+	sorting.Sort(out, func(a, b Stat) int {
 		return cmp.Or(cmp.Compare(rank(a.Name), rank(b.Name)), cmp.Compare(a.Name, b.Name))
 	})
 	return out

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/figure"
@@ -156,7 +157,7 @@ func (m *Memory) ByNeed() []telemetry.Node {
 			nodes = append(nodes, n)
 		}
 	}
-	slices.SortStableFunc(nodes, func(a, b *node) int { return cmp.Compare(b.severity, a.severity) })
+	sorting.SortStable(nodes, func(a, b *node) int { return cmp.Compare(b.severity, a.severity) })
 	out := make([]telemetry.Node, len(nodes))
 	for i, n := range nodes {
 		out[i] = n.Node

@@ -1,11 +1,12 @@
 package output
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"github.com/ddsctl/ddsctl/images/lazy"
 )
 
 // Plain removes everything from a text that a terminal would interpret instead of showing: escape sequences, control
@@ -24,7 +25,7 @@ func Plain(text string) string {
 }
 
 // painted matches escape sequences for colours and bold text, which ddsctl uses itself.
-var painted = regexp.MustCompile("\x1b\\[[0-9;:]*m")
+var painted = lazy.Regexp("\x1b\\[[0-9;:]*m")
 
 // Tame is like Plain, but keeps colours, for texts that ddsctl has coloured.
 func Tame(text string) string {
@@ -33,7 +34,7 @@ func Tame(text string) string {
 	}
 	var b strings.Builder
 	end := 0
-	for _, at := range painted.FindAllStringIndex(text, -1) {
+	for _, at := range painted().FindAllStringIndex(text, -1) {
 		b.WriteString(Plain(text[end:at[0]]))
 		b.WriteString(text[at[0]:at[1]])
 		end = at[1]
@@ -43,5 +44,5 @@ func Tame(text string) string {
 }
 
 func obeyed(r rune) bool {
-	return unicode.IsControl(r) && r != '\n' && r != '\t' || unicode.Is(unicode.Bidi_Control, r)
+	return unicode.IsControl(r) && r != '\n' && r != '\t' || r > unicode.MaxASCII && unicode.Is(unicode.Bidi_Control, r)
 }

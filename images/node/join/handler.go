@@ -7,16 +7,15 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
+	"github.com/ddsctl/ddsctl/images/lazy"
 	"github.com/ddsctl/ddsctl/images/node/join/barrier"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
 )
@@ -24,7 +23,7 @@ import (
 // maxParts limits the number of parts of a join.
 const maxParts = 1000
 
-var names = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`) })
+var names = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
 
 // Handler returns the barrier's API.
 func (s *Server) Handler() http.Handler {

@@ -30,6 +30,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"github.com/ddsctl/ddsctl/images/node/serving"
+	"github.com/ddsctl/ddsctl/images/sorting"
 )
 
 // Options are the files to read.
@@ -154,7 +155,7 @@ func (s *Store) Counts() (Counts, error) {
 		counts.Settled = counts.Settled && one.Lines == one.Records
 		counts.Sources = append(counts.Sources, one)
 	}
-	slices.SortFunc(counts.Sources, func(a, b Count) int { return cmp.Compare(a.Source, b.Source) })
+	sorting.Sort(counts.Sources, func(a, b Count) int { return cmp.Compare(a.Source, b.Source) })
 	return counts, err
 }
 

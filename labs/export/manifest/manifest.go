@@ -20,6 +20,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/kube"
 	"github.com/ddsctl/ddsctl/runtime/plan"
@@ -114,7 +115,7 @@ func (w *writer) general() {
 }
 
 func (w *writer) text() ([]byte, error) {
-	slices.SortStableFunc(w.entries, func(a, b entry) int {
+	sorting.SortStable(w.entries, func(a, b entry) int {
 		return cmp.Or(cmp.Compare(slices.Index(kinds, a.kind), slices.Index(kinds, b.kind)), cmp.Compare(a.name, b.name))
 	})
 	var out bytes.Buffer

@@ -10,6 +10,7 @@ import (
 	"github.com/moby/moby/api/types/container"
 	"github.com/moby/moby/client"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -50,7 +51,7 @@ func madeOf(inspected container.InspectResponse) types.ServiceConfig {
 			s.Ports = append(s.Ports, p)
 		}
 	}
-	slices.SortFunc(s.Ports, func(a, b types.ServicePortConfig) int {
+	sorting.Sort(s.Ports, func(a, b types.ServicePortConfig) int {
 		return cmp.Or(cmp.Compare(a.Target, b.Target), cmp.Compare(a.Protocol, b.Protocol), cmp.Compare(a.HostIP, b.HostIP), cmp.Compare(a.Published, b.Published))
 	})
 	return s

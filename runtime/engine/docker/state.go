@@ -15,6 +15,7 @@ import (
 	"github.com/moby/moby/client"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -39,7 +40,7 @@ func (c *Client) State(ctx context.Context, project string) (state engine.State,
 			state.Outer = append(state.Outer, networkOf(n.Network))
 		}
 	}
-	slices.SortFunc(state.Outer, func(a, b engine.Network) int { return strings.Compare(a.Name+a.ID, b.Name+b.ID) })
+	sorting.Sort(state.Outer, func(a, b engine.Network) int { return strings.Compare(a.Name+a.ID, b.Name+b.ID) })
 	return state, nil
 }
 
@@ -101,7 +102,7 @@ func (c *Client) state(ctx context.Context, label string) (state engine.State, e
 		for _, n := range list.Items {
 			state.Networks = append(state.Networks, networkOf(n.Network))
 		}
-		slices.SortFunc(state.Networks, func(a, b engine.Network) int { return strings.Compare(a.Name+a.ID, b.Name+b.ID) })
+		sorting.Sort(state.Networks, func(a, b engine.Network) int { return strings.Compare(a.Name+a.ID, b.Name+b.ID) })
 		return nil
 	})
 	group.Go(func() error {
@@ -113,7 +114,7 @@ func (c *Client) state(ctx context.Context, label string) (state engine.State, e
 			state.Volumes = append(state.Volumes, engine.Volume{Name: v.Name, Key: v.Labels[engine.LabelVolume],
 				Project: v.Labels[engine.LabelProject], Labels: v.Labels})
 		}
-		slices.SortFunc(state.Volumes, func(a, b engine.Volume) int { return strings.Compare(a.Name, b.Name) })
+		sorting.Sort(state.Volumes, func(a, b engine.Volume) int { return strings.Compare(a.Name, b.Name) })
 		return nil
 	})
 	err = group.Wait()
@@ -213,7 +214,7 @@ func containerOf(s container.Summary, others []container.Summary) engine.Contain
 			c.Ports = append(c.Ports, engine.Port{HostIP: p.IP, Host: p.PublicPort, Container: p.PrivatePort, Protocol: p.Type})
 		}
 	}
-	slices.SortFunc(c.Ports, func(a, b engine.Port) int {
+	sorting.Sort(c.Ports, func(a, b engine.Port) int {
 		return strings.Compare(fmt.Sprint(a.Container, a.Protocol, a.HostIP), fmt.Sprint(b.Container, b.Protocol, b.HostIP))
 	})
 	return c

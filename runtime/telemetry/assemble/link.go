@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -99,7 +100,7 @@ func (a *Assembler) linksOf(t wire.Topology, in Inputs) []telemetry.Link {
 		}
 		slices.Sort(links[i].Faults)
 	}
-	slices.SortFunc(links, func(x, y telemetry.Link) int {
+	sorting.Sort(links, func(x, y telemetry.Link) int {
 		return cmp.Or(cmp.Compare(x.From, y.From), cmp.Compare(x.To, y.To), cmp.Compare(x.Port, y.Port), cmp.Compare(x.Protocol, y.Protocol))
 	})
 	return links

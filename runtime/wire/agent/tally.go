@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )
@@ -129,7 +130,7 @@ func (d directory) links(counted, dropped []*tally) []wire.LinkCount {
 	for _, link := range links {
 		all = append(all, *link)
 	}
-	slices.SortFunc(all, func(a, b wire.LinkCount) int { return a.Compare(b.Link) })
+	sorting.Sort(all, func(a, b wire.LinkCount) int { return a.Compare(b.Link) })
 	return all
 }
 

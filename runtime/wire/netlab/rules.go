@@ -16,6 +16,8 @@ import (
 	"github.com/google/nftables/expr"
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
+
+	"github.com/ddsctl/ddsctl/images/sorting"
 )
 
 // Rules returns all nftables rules in the lab's host namespace as text, or "" if there are none. The content of each
@@ -55,7 +57,7 @@ func rules() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	slices.SortFunc(tables, func(x, y *nftables.Table) int {
+	sorting.Sort(tables, func(x, y *nftables.Table) int {
 		return cmp.Or(cmp.Compare(x.Family, y.Family), strings.Compare(x.Name, y.Name))
 	})
 	for _, table := range tables {
@@ -72,7 +74,7 @@ func describe(b *strings.Builder, conn *nftables.Conn, table *nftables.Table) er
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(sets, func(x, y *nftables.Set) int { return strings.Compare(x.Name, y.Name) })
+	sorting.Sort(sets, func(x, y *nftables.Set) int { return strings.Compare(x.Name, y.Name) })
 	for _, set := range sets {
 		fmt.Fprintf(b, "  set %s\n", set.Name)
 		if set.Dynamic {
@@ -82,7 +84,7 @@ func describe(b *strings.Builder, conn *nftables.Conn, table *nftables.Table) er
 		if err != nil {
 			return err
 		}
-		slices.SortFunc(elements, func(x, y nftables.SetElement) int { return bytes.Compare(x.Key, y.Key) })
+		sorting.Sort(elements, func(x, y nftables.SetElement) int { return bytes.Compare(x.Key, y.Key) })
 		for _, element := range elements {
 			fmt.Fprintf(b, "    %x", element.Key)
 			if element.VerdictData != nil {
@@ -95,7 +97,7 @@ func describe(b *strings.Builder, conn *nftables.Conn, table *nftables.Table) er
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(chains, func(x, y *nftables.Chain) int { return strings.Compare(x.Name, y.Name) })
+	sorting.Sort(chains, func(x, y *nftables.Chain) int { return strings.Compare(x.Name, y.Name) })
 	for _, chain := range chains {
 		if chain.Table.Name != table.Name {
 			continue

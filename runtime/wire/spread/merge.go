@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -81,7 +82,7 @@ func mergeCounters(all []wire.Counters) wire.Counters {
 			merged.Since = c.Since
 		}
 	}
-	slices.SortFunc(merged.Links, func(a, b wire.LinkCount) int { return a.Compare(b.Link) })
+	sorting.Sort(merged.Links, func(a, b wire.LinkCount) int { return a.Compare(b.Link) })
 	return merged
 }
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
@@ -244,6 +245,6 @@ func ordered[T any](first []string, all map[string]T) []string {
 		}
 		return len(first)
 	}
-	slices.SortStableFunc(names, func(x, y string) int { return place(x) - place(y) })
+	sorting.SortStable(names, func(x, y string) int { return place(x) - place(y) })
 	return names
 }

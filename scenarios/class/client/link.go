@@ -3,10 +3,9 @@ package client
 import (
 	"errors"
 	"net/url"
-	"regexp"
 	"strings"
-	"sync"
 
+	"github.com/ddsctl/ddsctl/images/lazy"
 	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
@@ -54,8 +53,8 @@ func (l Link) String(path string) string {
 }
 
 var (
-	tokenPattern    = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[A-Za-z0-9_-]{43}$`) })
-	personalPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[0-9a-f]{16}\.[A-Za-z0-9_-]{22}$`) })
+	tokenPattern    = lazy.Regexp(`^[A-Za-z0-9_-]{43}$`)
+	personalPattern = lazy.Regexp(`^[0-9a-f]{16}\.[A-Za-z0-9_-]{22}$`)
 )
 
 // Whole returns an error if the end of the link is missing.

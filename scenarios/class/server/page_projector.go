@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
 )
@@ -139,7 +140,7 @@ func latest(labs []projectorLab, n int) []projectorLab {
 		return labs
 	}
 	byTime := slices.Clone(labs)
-	slices.SortStableFunc(byTime, func(x, y projectorLab) int { return y.last.Compare(x.last) })
+	sorting.SortStable(byTime, func(x, y projectorLab) int { return y.last.Compare(x.last) })
 	return slices.DeleteFunc(labs, func(l projectorLab) bool {
 		return !slices.ContainsFunc(byTime[:n], func(kept projectorLab) bool { return kept.Name == l.Name })
 	})

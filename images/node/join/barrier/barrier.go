@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/journal"
+	"github.com/ddsctl/ddsctl/images/sorting"
 )
 
 // Reasons to reject a part or a join.
@@ -162,7 +163,7 @@ func Open(o Options) (*Barrier, error) {
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(b.live, func(one, other string) int { return cmp.Compare(b.joins[one].Sequence, b.joins[other].Sequence) })
+	sorting.Sort(b.live, func(one, other string) int { return cmp.Compare(b.joins[one].Sequence, b.joins[other].Sequence) })
 	return b, nil
 }
 
@@ -342,6 +343,6 @@ func (b *Barrier) Joins() []Join {
 	for _, j := range b.joins {
 		all = append(all, j)
 	}
-	slices.SortFunc(all, func(one, other Join) int { return cmp.Compare(one.Sequence, other.Sequence) })
+	sorting.Sort(all, func(one, other Join) int { return cmp.Compare(one.Sequence, other.Sequence) })
 	return all
 }
