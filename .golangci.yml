@@ -74,11 +74,11 @@ linters:
           deny:
             - { pkg: github.com/moby/moby, desc: "the engine's SDK stays in runtime/engine/docker; use the types in runtime/engine" }
             - { pkg: github.com/docker/cli, desc: "Docker's client configuration is read in runtime/engine/docker" }
-        cluster-client-in-one-place:
+        kubernetes-libraries-only-in-tests:
           list-mode: lax
-          files: ["$all", "!$test", "!${config-path}/runtime/engine/kubernetes/**"]
+          files: ["$all", "!$test", "!${config-path}/runtime/engine/kubernetes/kubetest/**"]
           deny:
-            - { pkg: k8s.io/client-go, desc: "the cluster's client stays in runtime/engine/kubernetes; use the types in runtime/engine" }
+            - { pkg: k8s.io, desc: "too large for the program; use runtime/kube and runtime/engine/kubernetes/kubeconfig" }
         kernel-tables-in-one-place:
           list-mode: lax
           files: ["$all", "!$test", "!${config-path}/runtime/wire/**"]

@@ -28,7 +28,7 @@ var kept = []struct {
 }{
 	{what: "github.com/moby/moby", rooms: []string{"runtime/engine/docker"}, tests: true},
 	{what: "github.com/docker/cli", rooms: []string{"runtime/engine/docker"}, tests: true},
-	{what: "k8s.io/client-go", rooms: []string{"runtime/engine/kubernetes"}, tests: true},
+	{what: "k8s.io", rooms: []string{"runtime/engine/kubernetes/kubetest"}, tests: true},
 	{what: "github.com/google/nftables", rooms: []string{"runtime/wire"}, tests: true},
 	{what: "github.com/vishvananda/netlink", rooms: []string{"runtime/wire"}, tests: true},
 	{what: "github.com/florianl/go-nfqueue", rooms: []string{"runtime/wire"}, tests: true},

@@ -7,8 +7,6 @@
 package kube
 
 import (
-	"fmt"
-	"strconv"
 	"time"
 )
 
@@ -55,27 +53,3 @@ const (
 	OperatorNotIn        = "NotIn"
 	OperatorDoesNotExist = "DoesNotExist"
 )
-
-// Quantity is an amount in Kubernetes' notation.
-type Quantity string
-
-// Bytes returns an amount of memory or storage in the largest binary unit that gives a whole number.
-func Bytes(n int64) Quantity {
-	const step = 1024
-	units := []string{"", "Ki", "Mi", "Gi", "Ti"}
-	i := 0
-	for ; n != 0 && n%step == 0 && i < len(units)-1; i++ {
-		n /= step
-	}
-	return Quantity(strconv.FormatInt(n, 10) + units[i])
-}
-
-// Processors returns an amount of processor time per second, in thousandths of a core.
-func Processors(cores float64) Quantity {
-	const thousand = 1000
-	millis := int64(cores*thousand + 0.5)
-	if millis%thousand == 0 {
-		return Quantity(strconv.FormatInt(millis/thousand, 10))
-	}
-	return Quantity(fmt.Sprintf("%dm", millis))
-}

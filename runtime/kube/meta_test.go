@@ -32,3 +32,17 @@ func TestKubernetesReadsWhatWasMeant(t *testing.T) {
 		require.Equal(t, millis, read.MilliValue())
 	})
 }
+
+func TestQuantitiesAreParsedAsKubernetesDoes(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		text := rapid.StringMatching(`[0-9]{1,3}(\.[0-9]{1,3})?([numkMGTP]|[KMGTP]i|[eE]-?[0-9])?|[0-7]Ei?`).Draw(t, "quantity")
+		want := resource.MustParse(text)
+		require.Equal(t, want.Value(), kube.Quantity(text).Value())
+		if want.Value() < 1e9 {
+			require.Equal(t, want.ScaledValue(resource.Nano), kube.Quantity(text).Nano())
+		}
+	})
+	for _, invalid := range []kube.Quantity{"", "Mi", "1MB", "1K", "-1"} {
+		require.Zero(t, invalid.Value(), invalid)
+	}
+}

@@ -111,7 +111,7 @@ func (c *Client) open(ctx context.Context, method, path string, query url.Values
 }
 
 func (c *Client) url(path string, query url.Values) *url.URL {
-	where := c.base.JoinPath(path)
+	where := c.cluster.URL.JoinPath(path)
 	where.RawQuery = query.Encode()
 	return where
 }
@@ -126,7 +126,7 @@ func (c *Client) unreachable(ctx context.Context, err error) error {
 	}
 	var dial *net.OpError
 	if errors.As(err, &dial) || errors.Is(err, os.ErrDeadlineExceeded) {
-		return hint.Wrap(fmt.Errorf("%w: cluster %s at %s: %w", engine.ErrUnreachable, c.context, c.base.Host, dial),
+		return hint.Wrap(fmt.Errorf("%w: cluster %s at %s: %w", engine.ErrUnreachable, c.context, c.cluster.URL.Host, dial),
 			"check whether `kubectl --context %s get nodes` works; to use another cluster, add --host CONTEXT", c.context)
 	}
 	return fmt.Errorf("send a request to the cluster %s: %w", c.context, err)

@@ -21,15 +21,11 @@ import (
 	"fmt"
 	"net/http"
 	"net/netip"
-	"net/url"
 	"strings"
 	"sync"
 
-	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
-
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes/kubeconfig"
 	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/kube"
 )
@@ -47,9 +43,8 @@ type Options struct {
 
 // Client accesses a cluster. It is safe for concurrent use.
 type Client struct {
-	config   *rest.Config
+	cluster  *kubeconfig.Cluster
 	http     *http.Client
-	base     *url.URL
 	context  string
 	registry string
 
@@ -61,28 +56,13 @@ type Client struct {
 
 // New returns a client. It connects on first use; Ping checks whether the cluster responds.
 func New(options Options) (*Client, error) {
-	loader := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(clientcmd.NewDefaultClientConfigLoadingRules(),
-		&clientcmd.ConfigOverrides{CurrentContext: options.Context})
-	config, err := loader.ClientConfig()
+	cluster, err := kubeconfig.Load(options.Context)
 	if err != nil {
 		return nil, hint.Wrap(fmt.Errorf("%w: read the kubeconfig: %w", engine.ErrUnreachable, err),
 			"`kubectl config get-contexts` lists the clusters; select one with `kubectl config use-context NAME` or --host NAME")
 	}
-	name := options.Context
-	if raw, err := loader.RawConfig(); err == nil {
-		name = cmp.Or(name, raw.CurrentContext)
-	}
-	config.UserAgent = "ddsctl"
-	config.WarningHandler = rest.NoWarnings{}
-	client, err := rest.HTTPClientFor(config)
-	if err != nil {
-		return nil, fmt.Errorf("cluster %s: %w", name, err)
-	}
-	base, _, err := rest.DefaultServerUrlFor(config)
-	if err != nil {
-		return nil, fmt.Errorf("cluster %s: %w", name, err)
-	}
-	return &Client{config: config, http: client, base: base, context: cmp.Or(name, "in this Pod"), registry: strings.TrimSuffix(options.Registry, "/")}, nil
+	return &Client{cluster: cluster, http: &http.Client{Transport: cluster}, context: cmp.Or(cluster.Context, "in this Pod"),
+		registry: strings.TrimSuffix(options.Registry, "/")}, nil
 }
 
 // Close closes the client's idle connections.
@@ -95,7 +75,7 @@ func (c *Client) Close() error {
 func (c *Client) Context() string { return c.context }
 
 // Address returns the address of the cluster's API.
-func (c *Client) Address() string { return c.base.String() }
+func (c *Client) Address() string { return c.cluster.URL.String() }
 
 // version is the version information that a cluster returns.
 type version struct {
@@ -128,7 +108,7 @@ type nodes struct {
 				Type    string `json:"type"`
 				Address string `json:"address"`
 			} `json:"addresses"`
-			Allocatable map[string]resource.Quantity `json:"allocatable"`
+			Allocatable kube.ResourceList `json:"allocatable"`
 			NodeInfo    struct {
 				KernelVersion string `json:"kernelVersion"`
 				Architecture  string `json:"architecture"`
@@ -150,7 +130,7 @@ func (c *Client) Info(ctx context.Context) (engine.Info, error) {
 		return engine.Info{}, err
 	}
 	system, arch, _ := strings.Cut(v.Platform, "/")
-	info := engine.Info{Name: "kubernetes", Version: strings.TrimPrefix(v.GitVersion, "v"), OS: system, Arch: arch, Address: c.base.String(),
+	info := engine.Info{Name: "kubernetes", Version: strings.TrimPrefix(v.GitVersion, "v"), OS: system, Arch: arch, Address: c.cluster.URL.String(),
 		APIVersion: v.Major + "." + strings.TrimSuffix(v.Minor, "+")}
 	list, err := c.nodes(ctx)
 	if errors.Is(err, engine.ErrPermission) {

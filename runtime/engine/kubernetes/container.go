@@ -363,7 +363,7 @@ func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resour
 	if r.MemoryBytes != nil {
 		bytes := cmp.Or(*r.MemoryBytes, boundlessMemory)
 		limits[kube.ResourceMemory] = kube.Bytes(bytes)
-		if asked := quantity(pod.Spec.Containers[0].Resources.Requests[kube.ResourceMemory]); asked > bytes {
+		if asked := pod.Spec.Containers[0].Resources.Requests[kube.ResourceMemory].Value(); asked > bytes {
 			requests[kube.ResourceMemory] = kube.Bytes(bytes)
 		}
 	}

@@ -15,7 +15,6 @@ import (
 	"sync"
 
 	"github.com/gorilla/websocket"
-	"k8s.io/client-go/rest"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/hint"
@@ -151,52 +150,32 @@ func within(spec engine.ExecSpec) []string {
 	return command
 }
 
-// dial opens a WebSocket with the credentials of the kubeconfig. client-go adds them to the request through its wrapped
-// transport.
+// dial opens a WebSocket with the credentials of the kubeconfig.
 func (c *Client) dial(ctx context.Context, where *url.URL, protocol string) (*websocket.Conn, error) {
-	config, err := rest.TLSConfigFor(c.config)
-	if err != nil {
-		return nil, err
-	}
-	dialer := &upgrade{dialer: websocket.Dialer{WriteBufferSize: maxFrame, TLSClientConfig: config, Proxy: http.ProxyFromEnvironment, NetDialContext: c.config.Dial, Subprotocols: []string{protocol}}}
-	if c.config.Proxy != nil {
-		dialer.dialer.Proxy = c.config.Proxy
-	}
-	wrapped, err := rest.HTTPWrappersForConfig(c.config, dialer)
-	if err != nil {
-		return nil, err
-	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, where.String(), nil)
 	if err != nil {
 		return nil, err
 	}
-	response, err := wrapped.RoundTrip(request)
+	var socket *websocket.Conn
+	response, err := c.cluster.Send(request, func(transport *http.Transport, request *http.Request) (response *http.Response, err error) {
+		dialer := websocket.Dialer{WriteBufferSize: maxFrame, TLSClientConfig: transport.TLSClientConfig.Clone(), Proxy: transport.Proxy, Subprotocols: []string{protocol}}
+		dialer.TLSClientConfig.NextProtos = nil // a WebSocket needs HTTP/1.1
+		socket, response, err = dialer.DialContext(ctx, strings.Replace(where.String(), "http", "ws", 1), request.Header)
+		return response, err
+	})
 	if response != nil && response.Body != nil {
 		defer func() { _ = response.Body.Close() }()
 	}
 	switch {
-	case err == nil && dialer.socket.Subprotocol() != protocol:
-		_ = dialer.socket.Close()
+	case err == nil && socket.Subprotocol() != protocol:
+		_ = socket.Close()
 		return nil, hint.Wrap(fmt.Errorf("the cluster does not support %s", protocol), "commands in containers need Kubernetes 1.30 or later")
 	case errors.Is(err, websocket.ErrBadHandshake) && response != nil:
 		return nil, c.refusal(http.MethodGet, where.Path, response)
 	case err != nil:
 		return nil, c.unreachable(ctx, err)
 	}
-	return dialer.socket, nil
-}
-
-// upgrade is a transport for a single request that opens a WebSocket.
-type upgrade struct {
-	dialer websocket.Dialer
-	socket *websocket.Conn
-}
-
-func (u *upgrade) RoundTrip(request *http.Request) (response *http.Response, err error) {
-	where := *request.URL
-	where.Scheme = strings.Replace(where.Scheme, "http", "ws", 1)
-	u.socket, response, err = u.dialer.DialContext(request.Context(), where.String(), request.Header)
-	return response, err
+	return socket, nil
 }
 
 func (c *channel) send(to byte, content []byte) error {

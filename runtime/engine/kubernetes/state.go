@@ -17,8 +17,8 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 	"golang.org/x/sync/errgroup"
-	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/ddsctl/ddsctl/images/sorting"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/kube"
@@ -179,8 +179,8 @@ func (c *Client) state(ctx context.Context, namespace string) (engine.State, err
 		c.ports(ctx, &state.Containers[i], services.Items)
 	}
 	engine.Sort(state.Containers)
-	slices.SortFunc(state.Networks, func(a, b engine.Network) int { return strings.Compare(a.Name, b.Name) })
-	slices.SortFunc(state.Volumes, func(a, b engine.Volume) int { return strings.Compare(a.Name, b.Name) })
+	sorting.Sort(state.Networks, func(a, b engine.Network) int { return strings.Compare(a.Name, b.Name) })
+	sorting.Sort(state.Volumes, func(a, b engine.Volume) int { return strings.Compare(a.Name, b.Name) })
 	return state, nil
 }
 
@@ -295,10 +295,10 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 		return d, nil
 	}
 	container := pod.Spec.Containers[0]
-	if cpu, err := resource.ParseQuantity(string(container.Resources.Limits[kube.ResourceCPU])); err == nil && cpu.Value() < boundlessCPU {
-		d.NanoCPUs = cpu.ScaledValue(resource.Nano)
+	if cpu := container.Resources.Limits[kube.ResourceCPU]; cpu.Value() < boundlessCPU {
+		d.NanoCPUs = cpu.Nano()
 	}
-	if bytes := quantity(container.Resources.Limits[kube.ResourceMemory]); bytes < boundlessMemory {
+	if bytes := container.Resources.Limits[kube.ResourceMemory].Value(); bytes < boundlessMemory {
 		d.MemoryBytes = bytes
 	}
 	for _, m := range container.VolumeMounts {
@@ -311,7 +311,7 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 		case v.EmptyDir != nil && v.EmptyDir.Medium == kube.StorageMediumMemory:
 			mount.Kind = engine.MountTmpfs
 			if v.EmptyDir.SizeLimit != nil {
-				mount.Bound = quantity(*v.EmptyDir.SizeLimit)
+				mount.Bound = v.EmptyDir.SizeLimit.Value()
 			}
 		case v.PersistentVolumeClaim != nil:
 			mount.Source = v.PersistentVolumeClaim.ClaimName
@@ -319,15 +319,6 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 		d.Mounts = append(d.Mounts, mount)
 	}
 	return d, nil
-}
-
-// quantity returns a quantity as an integer, or 0 if there is none.
-func quantity(q kube.Quantity) int64 {
-	read, err := resource.ParseQuantity(string(q))
-	if err != nil {
-		return 0
-	}
-	return read.Value()
 }
 
 // Life describes a container's current or last run.
