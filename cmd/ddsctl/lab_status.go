@@ -47,7 +47,7 @@ type nodeStatus struct {
 	Restarts  int              `json:"restarts"`
 }
 
-type statusOptions struct{ all bool }
+type statusOptions struct{ all, probe bool }
 
 func newLabStatusCommand(a *app) *cobra.Command {
 	var o statusOptions
@@ -57,7 +57,10 @@ func newLabStatusCommand(a *app) *cobra.Command {
 		Short:   "Show the nodes of running labs: phase, health, ports, image, uptime",
 		Long: `Shows every node of a running lab: its phase, whether its readiness probes pass
 right now, its published ports, its image and its uptime. Without LAB, it shows
-all running labs, or only the one named in ` + labVariable + `.`,
+all running labs, or only the one named in ` + labVariable + `.
+
+A Compose healthcheck is not repeated if the engine has run it successfully in
+the last 10 seconds, unless a fault is active or you add --probe.`,
 		Example: `  ddsctl lab status
   ddsctl lab status sharded-redis -o json`,
 		Args:              positional(cobra.MaximumNArgs(1)),
@@ -65,6 +68,7 @@ all running labs, or only the one named in ` + labVariable + `.`,
 		RunE:              func(cmd *cobra.Command, args []string) error { return a.labStatus(cmd.Context(), o, args) },
 	}
 	cmd.Flags().BoolVarP(&o.all, "all", "a", false, "include ddsctl's own helper containers")
+	cmd.Flags().BoolVar(&o.probe, "probe", false, "run all healthchecks now, instead of using the engine's recent results")
 	a.formatFlag(cmd)
 	return cmd
 }
@@ -82,7 +86,7 @@ func (a *app) labStatus(ctx context.Context, o statusOptions, args []string) err
 			return labStatus{}, err
 		}
 		lab.opened = definition
-		return a.statusOf(ctx, lab, o)
+		return a.statusOf(ctx, lab, statusOptions{all: o.all, probe: o.probe || definition != nil}) // it was opened because of faults
 	}
 	preferred := slices.IndexFunc(running, func(l runningLab) bool { return l.preferred })
 	switch {
@@ -143,6 +147,9 @@ func (a *app) statusOf(ctx context.Context, lab runningLab, o statusOptions) (la
 	var options status.Options
 	if spec, ok := a.specOf(ctx, lab); ok {
 		options = lookOptions(spec)
+	}
+	if o.probe {
+		options.Healthchecks = nil
 	}
 	options.Dialer = dialer(client.Address())
 	nodes, err := status.Of(ctx, client, lab.state.Containers, options)

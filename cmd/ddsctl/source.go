@@ -123,7 +123,12 @@ func lookOptions(spec plan.Spec) status.Options {
 	if err != nil {
 		return status.Options{Probes: spec.Probes}
 	}
-	o := status.Options{Probes: map[string][]ready.Probe{}, Providers: map[string]string{}, Ends: map[string]bool{}}
+	o := status.Options{Probes: map[string][]ready.Probe{}, Providers: map[string]string{}, Ends: map[string]bool{}, Healthchecks: map[string][]string{}}
+	for name, service := range spec.Project.Services {
+		if probe, ok := ready.FromHealthcheck(service.HealthCheck); ok {
+			o.Healthchecks[name] = probe.Command
+		}
+	}
 	for _, s := range desired.Services {
 		o.Probes[s.Name], o.Ends[s.Name] = s.Probes, s.Ends
 		for _, share := range s.Shares {

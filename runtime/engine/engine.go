@@ -376,4 +376,6 @@ type Life struct {
 	Restarts int       `json:"restarts"` // by the engine itself
 	// Health is the result of the engine's healthcheck: healthy, unhealthy, starting, or "" without one.
 	Health string `json:"health,omitempty"`
+	// Passed is when the latest healthcheck began, if it succeeded. It is zero if the engine does not report that.
+	Passed time.Time `json:"passed,omitzero"`
 }

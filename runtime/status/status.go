@@ -29,6 +29,9 @@ type Options struct {
 	// Probes are the readiness conditions by service. If a service has none, its health is the result of the engine's
 	// healthcheck, or unknown if it has no healthcheck either.
 	Probes map[string][]ready.Probe
+	// Healthchecks are the commands that the engine runs by itself, by service. A probe with the same command is skipped
+	// if it has just passed there, because starting a process takes much longer than the rest of the check.
+	Healthchecks map[string][]string
 	// Ends contains the services for which an exit with code 0 is the expected end, not a failure.
 	Ends map[string]bool
 	// Providers maps a service to the service whose network it shares, if it has no network of its own.
@@ -41,6 +44,9 @@ type Options struct {
 
 // DefaultBound is how long a node's probes may take together. A node that answers at all answers sooner.
 const DefaultBound = time.Second
+
+// maxHealthAge is how long a successful healthcheck of the engine replaces a probe.
+const maxHealthAge = 10 * time.Second
 
 // Node is the state of one container at a moment.
 type Node struct {
@@ -109,6 +115,11 @@ func health(ctx context.Context, waiter *ready.Waiter, n *Node, target ready.Tar
 		return ended(n, options), ""
 	}
 	probes := options.Probes[n.Container.Service]
+	if n.Life.Passed.After(n.Life.Started) && time.Since(n.Life.Passed).Abs() < maxHealthAge { // the engine's clock may be ahead
+		probes = slices.DeleteFunc(slices.Clone(probes), func(p ready.Probe) bool {
+			return p.Kind == ready.Command && slices.Equal(p.Command, options.Healthchecks[n.Container.Service])
+		})
+	}
 	if len(probes) == 0 {
 		switch n.Life.Health {
 		case "healthy":

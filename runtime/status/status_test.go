@@ -1,6 +1,7 @@
 package status_test
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -101,4 +102,37 @@ func TestWhatIsRemovedMeanwhileIsLeftOut(t *testing.T) {
 	nodes, err := status.Of(t.Context(), e, state.Containers, status.Options{})
 	require.NoError(t, err)
 	require.Empty(t, nodes)
+}
+
+// withLife is an engine that reports the same run for all containers.
+type withLife struct {
+	*fake.Engine
+	life engine.Life
+}
+
+func (e withLife) Life(context.Context, string) (engine.Life, error) { return e.life, nil }
+
+func TestOnlyARecentHealthcheckReplacesItsProbe(t *testing.T) {
+	e := fake.New(fake.Options{})
+	t.Cleanup(func() { _ = e.Close() })
+	start(t, e, "web", 1, "sleep infinity")
+	state, err := e.State(t.Context(), "lab")
+	require.NoError(t, err)
+	failing := []string{"test", "-f", "/ok"}
+	for name, c := range map[string]struct {
+		uptime, age time.Duration
+		healthcheck []string
+		want        telemetry.Health
+	}{
+		"recent":           {time.Hour, time.Second, failing, telemetry.HealthReady},
+		"old":              {time.Hour, time.Minute, failing, telemetry.HealthFailing},
+		"before a restart": {0, time.Second, failing, telemetry.HealthFailing},
+		"another command":  {time.Hour, time.Second, []string{"true"}, telemetry.HealthFailing},
+	} {
+		life := engine.Life{Health: "healthy", Started: time.Now().Add(-c.uptime), Passed: time.Now().Add(-c.age)}
+		nodes, err := status.Of(t.Context(), withLife{e, life}, state.Containers, status.Options{Bound: 50 * time.Millisecond,
+			Probes: map[string][]ready.Probe{"web": {{Kind: ready.Command, Command: failing}}}, Healthchecks: map[string][]string{"web": c.healthcheck}})
+		require.NoError(t, err)
+		require.Equal(t, c.want, nodes[0].Health, name)
+	}
 }

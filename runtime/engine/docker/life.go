@@ -27,6 +27,9 @@ func (c *Client) Life(ctx context.Context, id string) (engine.Life, error) {
 	}
 	if state.Health != nil && state.Health.Status != container.NoHealthcheck {
 		life.Health = string(state.Health.Status)
+		if log := state.Health.Log; len(log) > 0 && log[len(log)-1].ExitCode == 0 {
+			life.Passed = log[len(log)-1].Start
+		}
 	}
 	return life, nil
 }
