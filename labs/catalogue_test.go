@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
@@ -40,6 +41,9 @@ func TestEveryLabOfTheCatalogueIsInOrder(t *testing.T) {
 			lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
 			require.NoError(t, err)
 			require.Equal(t, entry.Title, lab.Title)
+			first, second := format.Chapters(lab.Format.Edition, lab.Format.Chapter)
+			require.Equal(t, []any{first, second, lab.Format.Summary}, []any{entry.Chapter, entry.SecondEdition, entry.Summary},
+				"the header must precede the first empty line")
 			require.Equal(t, entry.Slug, lab.Project.Name, "the Compose file names the project as the lab")
 			require.NotEmpty(t, lab.Guide())
 			require.NotEmpty(t, lab.Try(), "`try` and `urls` in lab.yaml say what to do first")

@@ -72,6 +72,9 @@ func chapterNumber(n int) string {
 
 // speaksOf reports whether the catalogue entry of a lab contains all words, ignoring case.
 func speaksOf(e labs.Entry, words []string) bool {
+	if len(words) == 0 {
+		return true
+	}
 	text := strings.ToLower(strings.Join([]string{e.Slug, e.Title, e.Pattern, e.Summary}, "\n"))
 	return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, strings.ToLower(word)) })
 }

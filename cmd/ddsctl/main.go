@@ -8,6 +8,8 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+
+	_ "github.com/ddsctl/ddsctl/cmd/ddsctl/startup" // shortens the start of every command
 )
 
 func main() {
@@ -27,7 +29,7 @@ func mainWithCode() int {
 func run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	a := newApp(stdin, stdout, stderr)
 	defer a.close()
-	root := newRootCommand(a)
+	root := newRootCommand(a, args...)
 	root.SetArgs(args)
 	err := root.ExecuteContext(ctx)
 	return a.report(ctx, err)

@@ -17,7 +17,8 @@ const rootExample = `  ddsctl learn                        work through a lab st
   ddsctl lab show sharded-redis       read its guide: what to predict, do and watch
   ddsctl lab down sharded-redis       remove everything again`
 
-func newRootCommand(a *app) *cobra.Command {
+// newRootCommand returns the tree of commands. To start faster, it leaves out those that the arguments cannot reach.
+func newRootCommand(a *app, args ...string) *cobra.Command {
 	root := &cobra.Command{
 		Use:           "ddsctl",
 		Short:         "Start, load, break and watch distributed systems",
@@ -47,24 +48,30 @@ func newRootCommand(a *app) *cobra.Command {
 	root.AddGroup(&cobra.Group{ID: groupLabs, Title: "Labs:"}, &cobra.Group{ID: groupMachine, Title: "This machine:"})
 	root.SetHelpCommandGroupID(groupMachine)
 	root.SetCompletionCommandGroupID(groupMachine)
-	root.AddCommand(
-		newLearnCommand(a),
-		newLabCommand(a),
-		newAttachCommand(a),
-		newDetachCommand(a),
-		newDashCommand(a),
-		newFaultCommand(a),
-		newImageCommand(a),
-		newDoctorCommand(a),
-		newTrafficCommand(a),
-		newScenarioCommand(a),
-		newExploreCommand(a),
-		newExerciseCommand(a),
-		newClassCommand(a),
-		newVersionCommand(a),
-		newManualCommand(a),
-		newNodeCommand(a),
-	)
+	constructors := map[string]func(*app) *cobra.Command{
+		"learn":    newLearnCommand,
+		"lab":      newLabCommand,
+		"attach":   newAttachCommand,
+		"detach":   newDetachCommand,
+		"dash":     newDashCommand,
+		"fault":    newFaultCommand,
+		"image":    newImageCommand,
+		"doctor":   newDoctorCommand,
+		"traffic":  newTrafficCommand,
+		"scenario": newScenarioCommand,
+		"explore":  newExploreCommand,
+		"exercise": newExerciseCommand,
+		"class":    newClassCommand,
+		"version":  newVersionCommand,
+		"manual":   newManualCommand,
+		"node":     newNodeCommand,
+	}
+	needsAll := len(args) == 0 || constructors[args[0]] == nil || args[0] == "manual"
+	for name, construct := range constructors {
+		if needsAll || name == args[0] {
+			root.AddCommand(construct(a))
+		}
+	}
 	for _, cmd := range root.Commands() {
 		switch cmd.Name() {
 		case "doctor", "image", "version":

@@ -39,7 +39,7 @@ func (t Rows) widths() []int {
 	widths := make([]int, len(t.Header))
 	for _, row := range append([][]string{t.Header}, t.Cells...) {
 		for i := range min(len(row), len(widths)) {
-			widths[i] = max(widths[i], ansi.StringWidth(shown(row[i])))
+			widths[i] = max(widths[i], cellWidth(shown(row[i])))
 		}
 	}
 	if t.Width <= 0 {
@@ -64,6 +64,16 @@ func (t Rows) widths() []int {
 	return widths
 }
 
+// cellWidth is ansi.StringWidth, with a shortcut for printable ASCII.
+func cellWidth(cell string) int {
+	for i := range len(cell) {
+		if cell[i] < ' ' || cell[i] > '~' {
+			return ansi.StringWidth(cell)
+		}
+	}
+	return len(cell)
+}
+
 // shown returns the text of a cell on one line, without control characters.
 func shown(cell string) string { return Tame(strings.ReplaceAll(cell, "\n", " ")) }
 
@@ -76,11 +86,14 @@ func (t Rows) row(b *strings.Builder, cells []string, widths []int, style lipglo
 	for i, width := range widths {
 		cell := ""
 		if i < len(cells) {
-			cell = ansi.Truncate(shown(cells[i]), width, tail)
+			cell = shown(cells[i])
+		}
+		if cellWidth(cell) > width {
+			cell = ansi.Truncate(cell, width, tail)
 		}
 		line.WriteString(cell)
 		if i < len(widths)-1 {
-			line.WriteString(strings.Repeat(" ", width-ansi.StringWidth(cell)+between))
+			line.WriteString(strings.Repeat(" ", width-cellWidth(cell)+between))
 		}
 	}
 	text := strings.TrimRight(line.String(), " ")

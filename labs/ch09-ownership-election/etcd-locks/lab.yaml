@@ -2,7 +2,7 @@ version: 1
 title: A lock that expires
 chapter: 9
 pattern: ownership election
-summary: "Three contenders compete for a lock that expires. Its owner dies, and later is only paused for too long. Then there are two owners at once: you see it, count it, and prevent it with fencing tokens."
+summary: Three contenders compete for a lock that expires. Its owner dies, and later is only paused for too long. Then there are two owners at once. You see it, count it, and prevent it with fencing tokens.
 
 services:
   etcd: {kind: etcd, role: lock service}

@@ -1,0 +1,35 @@
+package startup
+
+import (
+	"os"
+	"runtime/debug"
+	"sync"
+	"time"
+)
+
+// Initialization allocates nearly the 4 MB at which Go collects garbage for the first time, and little of it is garbage.
+// With a higher limit at first, a short command ends without a collection.
+const (
+	startPercent  = 400
+	usualPercent  = 100
+	startDuration = 100 * time.Millisecond
+)
+
+var endOfStart sync.Once
+
+func init() {
+	setPercent(startPercent)
+	time.AfterFunc(startDuration, func() { endOfStart.Do(func() { setPercent(usualPercent) }) })
+}
+
+// SetGCPercent is like debug.SetGCPercent, but the value also lasts beyond the start. GOGC has precedence.
+func SetGCPercent(percent int) {
+	endOfStart.Do(func() {})
+	setPercent(percent)
+}
+
+func setPercent(percent int) {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(percent)
+	}
+}
