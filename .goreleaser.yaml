@@ -15,9 +15,9 @@ builds:
     goos: [linux, darwin, windows]
     goarch: [amd64, arm64]
     # The same flags as `make build`, so that anyone can build an identical binary; see `make reproducible`. The Makefile passes
-    # the compiler's flags in GOFLAGS.
-    flags: [-trimpath]
-    ldflags: ["-s -w -X main.version={{ .Version }}"]
+    # them in the environment.
+    flags: [-trimpath, "-toolexec={{ .Env.TOOLEXEC }}"]
+    ldflags: ["{{ .Env.LINK_FLAGS }} -X main.version={{ .Version }}"]
     mod_timestamp: "{{ .CommitTimestamp }}"
     hooks:
       post: .ci/pack bin/release/programs {{ .Os }} {{ .Arch }} "{{ .Path }}"

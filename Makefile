@@ -18,23 +18,32 @@ VCS := $(shell git rev-parse --verify --quiet HEAD >/dev/null 2>&1 && echo true 
 
 export CGO_ENABLED ?= 0
 
-# Packages that are compiled without inlining, which makes them smaller and saves about 30% of their compile time. Do not add one that the load generator,
-# the wire, the telemetry, the dashboard or the simulation calls in a loop.
-COLD := $(addprefix github.com/ddsctl/ddsctl/, cmd labs/attached labs/compose labs/export labs/format labs/strict \
-		$(addprefix runtime/, doctor engine/kubernetes fault helper kube launch leftover lifecycle plan supply) \
-		$(addprefix scenarios/, class exercise explore lesson play report script)) \
-	$(addprefix github.com/, compose-spec docker felixge fxamacker goccy google/go-cmp grpc-ecosystem/grpc-gateway invopop jackc/pgx/v5/pgtype json-iterator \
-		moby/moby/client modern-go prometheus/procfs russross santhosh-tekuri sirupsen spf13 yuin) \
-	$(addprefix go.etcd.io/etcd/, api/v3/etcdserverpb/gw client etcdutl server) \
-	go.opentelemetry.io go.uber.org go.yaml.in golang.org/x/crypto/ssh golang.org/x/text k8s.io/apimachinery k8s.io/client-go k8s.io/klog sigs.k8s.io
-
 export GOFLAGS := -trimpath $(GOFLAGS)
 
+# Only these packages are compiled with inlining. Without it, the others are smaller and need about 30% less compile time. Add a package if the load
+# generator, the wire, the telemetry, the dashboard or the simulation calls it in a loop.
+HOT := runtime syscall time net/netip io bufio bytes strings strconv slices sort cmp context encoding/binary encoding/json \
+	$(addsuffix /..., internal sync math unicode hash compress image crypto/internal \
+		github.com/HdrHistogram github.com/anishathalye github.com/clipperhouse) \
+	$(addprefix github.com/ddsctl/ddsctl/, images/node/search/index runtime/wire/queue scenarios/simulate/... scenarios/traffic/... \
+		$(addprefix tui/, cell chart layout picture topology))
+
 # The program contains no debugging information. Tests do not get these flags, because Go would match the patterns again for each package with tests, which takes minutes.
-build build-labimages frame cross reproducible release: GOFLAGS += -gcflags=all=-dwarf=false $(foreach path,$(COLD),'-gcflags=$(path)/...=-dwarf=false -l')
+build build-labimages frame cross reproducible release: GOFLAGS += '-gcflags=all=-dwarf=false -l' $(HOT:%=-gcflags=%=-dwarf=false)
+
+# .ci/toolexec applies .ci/patches, which make the program smaller and its start faster; `make TOOLEXEC=` builds without them. They are not in GOFLAGS,
+# because they would break the other programs that tests and scripts compile.
+ifneq ($(OS),Windows_NT)
+TOOLEXEC ?= $(shell command -v patch >/dev/null && echo '"$(CURDIR)/.ci/toolexec"')
+endif
+export TOOLEXEC
+GO_TEST := go test -toolexec="$$TOOLEXEC"
+
+# No symbols, and less padding between functions.
+export LINK_FLAGS := -s -w -funcalign=8
 
 # With fewer garbage collections, the compiler needs about 20% less time. It collects more often again if it approaches the memory limit.
-GO_BUILD := GOGC=400 GOMEMLIMIT=1GiB go build -ldflags="-s -w"
+GO_BUILD := GOGC=400 GOMEMLIMIT=1GiB go build -toolexec="$$TOOLEXEC" -ldflags="$(LINK_FLAGS)"
 
 ##@ Start here
 
@@ -71,19 +80,19 @@ TEST_LABS ?= topz
 
 .PHONY: test
 test: setup build ## run all tests, including those with Docker
-	DDSCTL_LABS="$(TEST_LABS)" go test -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./...
+	DDSCTL_LABS="$(TEST_LABS)" $(GO_TEST) -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./...
 
 .PHONY: labs-test
 labs-test: setup build ## use every lab as a learner does: guide, scenario, exercises (CH=2,3,4 for some chapters)
-	DDSCTL_CHAPTERS="$(CH)" go test ./cmd/ddsctl -run '^TestLabs$$' -count=1 -timeout 120m -parallel 100 -v
+	DDSCTL_CHAPTERS="$(CH)" $(GO_TEST) ./cmd/ddsctl -run '^TestLabs$$' -count=1 -timeout 120m -parallel 100 -v
 
 .PHONY: guides-test
 guides-test: setup build ## follow each lab's guide to its end, and then pass all exercises (CH=2,3,4 for some chapters)
-	DDSCTL_GUIDE_FIRST=1 DDSCTL_CHAPTERS="$(CH)" go test ./cmd/ddsctl -run '^TestLabs$$' -count=1 -timeout 180m -parallel 100 -v
+	DDSCTL_GUIDE_FIRST=1 DDSCTL_CHAPTERS="$(CH)" $(GO_TEST) ./cmd/ddsctl -run '^TestLabs$$' -count=1 -timeout 180m -parallel 100 -v
 
 .PHONY: install-test
 install-test: setup ## install ddsctl with `go install` and a C compiler, and start a lab with it (a few minutes)
-	DDSCTL_INSTALL_TEST=1 go test ./cmd/ddsctl -run '^TestInstall$$' -count=1 -timeout 60m -v
+	DDSCTL_INSTALL_TEST=1 $(GO_TEST) ./cmd/ddsctl -run '^TestInstall$$' -count=1 -timeout 60m -v
 
 .PHONY: kubernetes-test
 kubernetes-test: setup build ## test the Kubernetes engine in a temporary cluster with two nodes (like `make cluster`; PODS=100 for a large lab)
@@ -116,15 +125,15 @@ FIRST ?= 0
 
 .PHONY: chaos
 chaos: setup ## kill ddsctl, its helpers, containers and a separate engine at random moments (ROUNDS=20 SEED=1; needs root)
-	DDSCTL_CHAOS_ROUNDS="$(ROUNDS)" DDSCTL_CHAOS_SEED="$(SEED)" DDSCTL_CHAOS_FIRST="$(FIRST)" go test ./cmd/ddsctl -run '^TestChaos$$' -count=1 -timeout 12h -v
+	DDSCTL_CHAOS_ROUNDS="$(ROUNDS)" DDSCTL_CHAOS_SEED="$(SEED)" DDSCTL_CHAOS_FIRST="$(FIRST)" $(GO_TEST) ./cmd/ddsctl -run '^TestChaos$$' -count=1 -timeout 12h -v
 
 .PHONY: faults-test
 faults-test: setup ## compare what nodes reach with `ddsctl fault list` during random faults, restarts and scalings (ROUNDS=50 SEED=1; root)
-	DDSCTL_FAULT_ROUNDS="$(ROUNDS)" DDSCTL_FAULT_FIRST="$(SEED)" go test ./cmd/ddsctl -run '^TestRandomFaults' -count=1 -timeout 12h -v
+	DDSCTL_FAULT_ROUNDS="$(ROUNDS)" DDSCTL_FAULT_FIRST="$(SEED)" $(GO_TEST) ./cmd/ddsctl -run '^TestRandomFaults' -count=1 -timeout 12h -v
 
 .PHONY: explore-test
 explore-test: setup build ## let `ddsctl explore` find the planted flaws of a project (ten minutes)
-	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl -run '^TestPlantedFlawsAreFound$$' -count=1 -timeout 30m -v
+	DDSCTL_EXPLORE_TEST=1 $(GO_TEST) ./cmd/ddsctl -run '^TestPlantedFlawsAreFound$$' -count=1 -timeout 30m -v
 
 # How long, or how many times, `make fuzz` runs each fuzz test.
 FUZZTIME ?= 10s
