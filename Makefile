@@ -29,7 +29,7 @@ HOT := runtime syscall time net/netip io bufio bytes strings strconv slices sort
 		$(addprefix tui/, cell chart layout picture topology))
 
 # The program contains no debugging information. Tests do not get these flags, because Go would match the patterns again for each package with tests, which takes minutes.
-build build-labimages frame cross reproducible release: GOFLAGS += '-gcflags=all=-dwarf=false -l' $(HOT:%=-gcflags=%=-dwarf=false)
+build build-labimages cross reproducible release: GOFLAGS += '-gcflags=all=-dwarf=false -l' $(HOT:%=-gcflags=%=-dwarf=false)
 
 # .ci/toolexec applies .ci/patches, which make the program smaller and its start faster; `make TOOLEXEC=` builds without them. They are not in GOFLAGS,
 # because they would break the other programs that tests and scripts compile.
@@ -40,7 +40,7 @@ export TOOLEXEC
 GO_TEST := go test -toolexec="$$TOOLEXEC"
 
 # No symbols, and less padding between functions.
-export LINK_FLAGS := -s -w -funcalign=8
+export LINK_FLAGS := -s -w -funcalign=4
 
 # With fewer garbage collections, the compiler needs about 20% less time. It collects more often again if it approaches the memory limit.
 GO_BUILD := GOGC=400 GOMEMLIMIT=1GiB go build -toolexec="$$TOOLEXEC" -ldflags="$(LINK_FLAGS)"
@@ -201,11 +201,6 @@ tidy: ## go mod tidy
 .PHONY: bench
 bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (under 45 minutes; BENCH_QUICK=1 for a quick run)
 	bench/all.sh
-
-# For the benchmarks: a program with only the libraries that ddsctl is built on.
-.PHONY: frame
-frame:
-	$(GO_BUILD) -buildvcs=false -o bin/frame ./bench/testdata/frame
 
 .PHONY: bench-go
 bench-go: ## compare the Go benchmarks with those of an earlier commit (BASE=COMMIT; default: the last release)

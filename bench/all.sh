@@ -69,12 +69,12 @@ while read -r script most; do
 		printf '{"kind":"note","text":"**bench/%s.sh is not complete**: %s."}\n' "$script" "$why" >>"$BENCH_RESULTS"
 	fi
 done <<'SCRIPTS'
-start 120
+start 300
 traffic 420
 wire 300
 live 600
 up 720
-fresh 900
+fresh 1000
 SCRIPTS
 
 mkdir -p "$(dirname "$document")"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures the time until the first lab runs on a fresh machine: with `make lab`, and from a release archive. Both are compared with `make lab` at the first
-# release. It takes about ten minutes, and measures the last commit, without uncommitted changes.
+# release. It takes about twelve minutes, and measures the last commit, without uncommitted changes.
 # Usage: bench/fresh.sh        BENCH_QUICK=1 keeps Go's build cache and this machine's images, to test the script.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -76,26 +76,29 @@ check_out() {
 
 # ---- the measurements ----
 
-section "The first lab on a fresh machine" "The time until $lab runs, with an empty build cache and an engine without images. Every row is compared with \`make lab\` at commit $baseline. Docker is installed and the Go modules are downloaded before the clock starts. The frame is a program with only the libraries that ddsctl is built on (\`bench/testdata/frame\`)."
+section "The first lab on a fresh machine" "The time until $lab runs, with an empty build cache and an engine without images. Every row is compared with \`make lab\` at commit $baseline. Docker is installed and the Go modules are downloaded before the clock starts. The machine's limit is the processor time of \`make lab\`, without the engine's, divided by the number of processors. No order of the steps can be faster than that."
 measure checkout "\`make lab\`" s less 0.5 "$baseline"
 measure archive "unpack a release archive, then \`lab up\` and \`lab status\`" s less 0.2 "$baseline"
-measure frame_build "only compile the frame" s less
+measure limit "the machine's limit for \`make lab\`" s less 0.5 "$baseline"
 
 "$ddsctl" image build redis twemproxy >&2 # also provides the base image
 check_out "$baseline" "$work/old"
 check_out HEAD "$work/new"
 
-on_fresh_machine make -C "$work/new" lab LAB="$lab"
-sample checkout ddsctl "$wall"
-note "The compiler and the other processes of \`make lab\` use $(printf %.0f "$cpu") s of processor time, without the engine. On $(nproc) processors, no order of the steps takes less than $(printf %.0f "$(compute "$cpu / $(nproc)")") s."
-
-tar -czf "$work/release.tar.gz" -C "$work/new/bin" ddsctl
-on_fresh_machine env --chdir="$machine" sh -c "tar -xzf ../release.tar.gz && ./ddsctl lab up $lab && ./ddsctl lab status $lab"
-sample archive ddsctl "$wall"
+while another 0 2 2; do
+	for who in $(in_turn new old); do
+		rm -rf "${work:?}/$who/bin"
+		on_fresh_machine make -C "$work/$who" lab LAB="$lab"
+		if [ "$who" = old ]; then
+			for name in checkout archive limit; do sample "$name" "$baseline" "$wall"; done
+			continue
+		fi
+		sample checkout ddsctl "$wall"
+		sample limit ddsctl "$(compute "$cpu / $(nproc)")"
+		tar -czf "$work/release.tar.gz" -C "$work/new/bin" ddsctl
+		on_fresh_machine env --chdir="$machine" sh -c "tar -xzf ../release.tar.gz && ./ddsctl lab up $lab && ./ddsctl lab status $lab"
+		sample archive ddsctl "$wall"
+	done
+done
+note "Most of the processor time is the compiler's. [What the dependencies cost](dependencies.md#what-they-cost) lists the largest parts."
 note "From an archive, nearly all the time goes into the images: Debian's base image, which is created from packages if no registry responds, and \`apt-get install\` for each component."
-
-on_fresh_machine make -C "$work/old" lab LAB="$lab"
-for name in checkout archive frame_build; do sample "$name" "$baseline" "$wall"; done
-
-on_fresh_machine make -C "$work/new" frame
-sample frame_build ddsctl "$wall"

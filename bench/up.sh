@@ -13,7 +13,7 @@ sizes=("$@")
 [ $# -gt 0 ] || sizes=(4 20 50 100)
 [ -z "$quick" ] || [ $# -gt 0 ] || sizes=(4 12)
 peer="docker compose" name=bench-up-$$ file=
-floor="the bare engine" n=
+floor="the bare engine" with_helpers="the bare engine with helpers" n=
 go build -o "$work/floor" ./bench/floor
 programs=(ddsctl) compose=()
 if command=$(compose_v2); then
@@ -27,20 +27,20 @@ fi
 down() {
 	case $1 in
 	ddsctl) timed "$ddsctl" lab down "$name" ;;
-	floor) timed "$work/floor" down "$name" "$n" ;;
+	floor | helpers) timed "$work/floor" down "$name" "$n" "${1#floor}" ;;
 	*) timed "${compose[@]}" -p "$name" -f "$file" down --volumes ;;
 	esac
 }
 up() {
 	case $1 in
 	ddsctl) timed "$ddsctl" lab up "$(dirname "$file")" --name "$name" ;;
-	floor) timed "$work/floor" up "$name" "$n" ;;
+	floor | helpers) timed "$work/floor" up "$name" "$n" "${1#floor}" ;;
 	*) timed "${compose[@]}" -p "$name" -f "$file" up --detach --wait ;;
 	esac
 }
 clean_up() {
 	[ -n "$file" ] || return
-	[ -z "$n" ] || "$work/floor" down "$name" "$n" 2>/dev/null
+	[ -z "$n" ] || "$work/floor" down "$name" "$n" helpers 2>/dev/null
 	"$ddsctl" lab down "$name" >/dev/null 2>&1
 	[ ${#compose[@]} = 0 ] || "${compose[@]}" -p "$name" -f "$file" down --volumes >/dev/null 2>&1
 }
@@ -53,9 +53,10 @@ compare() {
 			local subject=$who
 			[ "$who" != compose ] || subject=$peer
 			[ "$who" != floor ] || subject=$floor
+			[ "$who" != helpers ] || subject=$with_helpers
 			if up "$who"; then
 				sample "up/$1" "$subject" "$wall"
-				[ "$who" = floor ] || sample "cpu/$1" "$subject" "$cpu"
+				[[ $subject = "$floor"* ]] || sample "cpu/$1" "$subject" "$cpu"
 			fi
 			if down "$who"; then
 				sample "down/$1" "$subject" "$wall"
@@ -71,6 +72,7 @@ compare() {
 section "Starting and stopping labs" "\`ddsctl lab up\` and \`lab down\` compared with \`docker compose up --detach --wait\` and \`down --volumes\`, on the same Compose file. ddsctl starts two additional containers: its wire and its client. In sharded-redis, three shards have health checks every second, and twemproxy waits for them. The other projects consist of Redis containers without health checks. The next section explains the bare engine."
 because "$peer" "ddsctl starts and stops two additional containers, which matters most in small projects."
 because "$floor" "It has no wire and no client, does not check that the containers keep running, and kills them without a graceful stop."
+because "$with_helpers" "It does not wait 0.2 s to see whether the containers keep running, and kills them without a graceful stop."
 
 # The first run creates images and fills the page cache, so it is not recorded.
 mkdir -p "$work/lab"
@@ -86,7 +88,7 @@ measure up/sharded-redis "sharded-redis up" s less 0.5 "$peer"
 measure cpu/sharded-redis "processor time of the command itself, sharded-redis up" s less
 measure down/sharded-redis "sharded-redis down" s less 0.6 "$peer"
 compare sharded-redis 40 3 7
-programs+=(floor)
+programs+=(floor helpers)
 file=$work/lab/compose.yaml
 for n in "${sizes[@]}"; do
 	cat >"$file" <<-COMPOSE
@@ -114,15 +116,17 @@ growth() {
 }
 for who in ddsctl "$peer"; do growth up "$who" && growth down "$who"; done
 
-section "The engine's limit for starting and stopping" "The bare engine is \`bench/floor\`, which sends only the unavoidable requests, in parallel. It creates the network, and creates and starts each container. To remove them, it sends one forced removal per container and one for the network. The rounds are those of the previous section. If the bare engine misses a goal, the engine's own work takes longer on this machine than the goal allows."
+section "The engine's limit for starting and stopping" "The bare engine is \`bench/floor\`, which sends only the unavoidable requests, in parallel. It creates the network, and creates and starts each container. To remove them, it sends one forced removal per container and one for the network. With helpers, it adds two containers in place of ddsctl's wire and client. The rounds are those of the previous section. If the bare engine misses a goal, the engine's own work takes longer on this machine than the goal allows."
 because "$peer" "Both wait for the same work of the engine, whose duration varies."
 subject=$floor
 declare -A goal=([up]=0.5 [down]=0.6)
 for size in "${sizes[@]}"; do
 	for verb in up down; do
-		measure "floor/$verb/$size" "$size containers $verb" s less "${goal[$verb]}" "$peer"
-		for who in "$floor" "$peer"; do
-			for value in $(values "$verb/$size" "$who"); do sample "floor/$verb/$size" "$who" "$value"; done
+		for who in "$floor" "$with_helpers"; do
+			row="$size containers $verb${who#"$floor"}"
+			measure "$row" "$row" s less "${goal[$verb]}" "$peer"
+			for value in $(values "$verb/$size" "$who"); do sample "$row" "$floor" "$value"; done
+			for value in $(values "$verb/$size" "$peer"); do sample "$row" "$peer" "$value"; done
 		done
 	done
 done

@@ -1,8 +1,9 @@
 // Command floor sends only the requests without which no program can start or remove the Redis containers of
 // bench/up.sh. It reads no file, checks nothing, does not wait for readiness, and kills containers instead of stopping
-// them. Its time is therefore the engine's own.
+// them. Its time is therefore the engine's own. With the argument helpers, two more containers stand in for the wire
+// and the client.
 //
-//	floor up|down NAME CONTAINERS
+//	floor up|down NAME CONTAINERS [helpers]
 package main
 
 import (
@@ -15,6 +16,7 @@ import (
 	"net/http"
 	"os"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -33,14 +35,17 @@ func main() {
 }
 
 func run(ctx context.Context, client *http.Client, args []string) error {
-	if len(args) != 3 || args[0] != "up" && args[0] != "down" {
-		return errors.New("usage: floor up|down NAME CONTAINERS")
+	if len(args) < 3 || args[0] != "up" && args[0] != "down" {
+		return errors.New("usage: floor up|down NAME CONTAINERS [helpers]")
 	}
 	count, err := strconv.Atoi(args[2])
 	if err != nil {
 		return fmt.Errorf("read the number of containers: %w", err)
 	}
-	p := project{client: client, name: args[1], count: count}
+	p := project{client: client, name: args[1], networks: slices.Repeat([]string{args[1]}, max(count, 0))}
+	if slices.Contains(args[3:], "helpers") {
+		p.networks = append([]string{"host", p.name}, p.networks...)
+	}
 	if args[0] == "up" {
 		return p.up(ctx)
 	}
@@ -49,20 +54,21 @@ func run(ctx context.Context, client *http.Client, args []string) error {
 
 // project is a network with containers.
 type project struct {
-	client *http.Client
-	name   string
-	count  int
+	client   *http.Client
+	name     string
+	networks []string // of each container
 }
 
-// container is the service of bench/up.sh, with a placeholder for its network.
-const container = `{"Image":"ddsctl/redis","HostConfig":{"NetworkMode":%q,"ReadonlyRootfs":true,"CapDrop":["ALL"],"Memory":67108864}}`
+// container is the service of bench/up.sh, with a placeholder for its network. Redis opens no port, because one
+// container is in the host's network.
+const container = `{"Image":"ddsctl/redis","Cmd":["--port","0","--unixsocket","/data/socket"],"HostConfig":{"NetworkMode":%q,"ReadonlyRootfs":true,"CapDrop":["ALL"],"Memory":67108864}}`
 
 func (p project) up(ctx context.Context) error {
 	if err := p.send(ctx, http.MethodPost, "/networks/create", fmt.Sprintf(`{"Name":%q}`, p.name)); err != nil {
 		return err
 	}
-	return p.each(func(name string) error {
-		if err := p.send(ctx, http.MethodPost, "/containers/create?name="+name, fmt.Sprintf(container, p.name)); err != nil {
+	return p.each(func(name, network string) error {
+		if err := p.send(ctx, http.MethodPost, "/containers/create?name="+name, fmt.Sprintf(container, network)); err != nil {
 			return err
 		}
 		return p.send(ctx, http.MethodPost, "/containers/"+name+"/start", "")
@@ -70,16 +76,18 @@ func (p project) up(ctx context.Context) error {
 }
 
 func (p project) down(ctx context.Context) error {
-	err := p.each(func(name string) error { return p.send(ctx, http.MethodDelete, "/containers/"+name+"?force=1&v=1", "") })
+	err := p.each(func(name, _ string) error {
+		return p.send(ctx, http.MethodDelete, "/containers/"+name+"?force=1&v=1", "")
+	})
 	return errors.Join(err, p.send(ctx, http.MethodDelete, "/networks/"+p.name, ""))
 }
 
-// each calls do with the name of every container, concurrently. A higher limit is not faster.
-func (p project) each(do func(name string) error) error {
+// each calls do with the name and the network of every container, concurrently. A higher limit is not faster.
+func (p project) each(do func(name, network string) error) error {
 	var group errgroup.Group
 	group.SetLimit(max(8, 2*runtime.NumCPU()))
-	for i := range p.count {
-		group.Go(func() error { return do(fmt.Sprintf("%s-%d", p.name, i+1)) })
+	for i, network := range p.networks {
+		group.Go(func() error { return do(fmt.Sprintf("%s-%d", p.name, i+1), network) })
 	}
 	return group.Wait()
 }
