@@ -21,7 +21,7 @@ export CGO_ENABLED ?= 0
 export GOFLAGS := -trimpath $(GOFLAGS)
 
 # Only these packages are compiled with inlining. Without it, the others are smaller and need about 30% less compile time. Add a package if the load
-# generator, the wire, the telemetry, the dashboard or the simulation calls it in a loop.
+# generator, the wire, the dashboard or the simulation calls it in a loop.
 HOT := runtime syscall time net/netip io bufio bytes strings strconv slices sort cmp context encoding/binary encoding/json \
 	$(addsuffix /..., internal sync math unicode hash compress image crypto/internal \
 		github.com/HdrHistogram github.com/anishathalye github.com/clipperhouse) \
