@@ -77,13 +77,14 @@ func firstParagraph(fsys fs.FS, name string) ([]byte, error) {
 
 // foldersOf returns the sorted folders of labs: chNN-PATTERN/SLUG.
 func foldersOf(fsys fs.FS) ([]string, error) {
-	folders, err := fs.Glob(fsys, "ch*/*/"+FormatFile)
+	folders, err := fs.Glob(fsys, "ch*/*")
 	if err != nil {
 		return nil, err
 	}
-	for i := range folders {
-		folders[i] = path.Dir(folders[i])
-	}
+	folders = slices.DeleteFunc(folders, func(folder string) bool {
+		_, err := fs.Stat(fsys, folder+"/"+FormatFile)
+		return err != nil
+	})
 	slices.Sort(folders)
 	return folders, nil
 }

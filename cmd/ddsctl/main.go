@@ -19,8 +19,8 @@ func main() {
 // mainWithCode is main without os.Exit, so that deferred calls run and tests can call it.
 func mainWithCode() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	// The first Ctrl-C cancels the current work cleanly, a second one ends ddsctl immediately.
+	// The first Ctrl-C cancels the current work cleanly, a second one ends ddsctl immediately. Otherwise stop is not
+	// called, because it would only delay the exit.
 	context.AfterFunc(ctx, stop)
 	return run(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr)
 }

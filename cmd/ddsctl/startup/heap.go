@@ -5,6 +5,8 @@ import (
 	"runtime/debug"
 	"sync"
 	"time"
+
+	_ "github.com/ddsctl/ddsctl/cmd/ddsctl/startup/memory" // runs even earlier
 )
 
 // Initialization allocates nearly the 4 MB at which Go collects garbage for the first time, and little of it is garbage.
