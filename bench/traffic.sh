@@ -101,7 +101,7 @@ because wrk "It is a C program that sends the same prepared request in an epoll 
 measure http/rate "requests per second" /s more 1 wrk
 measure http/cpu "the client's processor time per request" s less
 measure http/memory "the client's memory" bytes less
-while another 45 3 9; do
+while another 135 3 21; do # the difference to wrk is smaller than the variation between rounds
 	for who in $(in_turn "${clients[@]}"); do
 		seen 0
 		ask "$who" "$connections" "$seconds" || continue
