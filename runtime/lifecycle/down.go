@@ -28,7 +28,7 @@ type DownOptions struct {
 // spent waiting for their programs to end. Higher numbers are not faster (thirty containers on two processors: 2.3 s
 // with 8 and with 16, 2.7 s with 64), and Docker 20.10 miscounts the endpoints of a network if many containers leave it
 // at the same time.
-const leavers = 8
+const leavers = 16
 
 // rounds is how often Down checks again for objects that appeared while it was working.
 const rounds = 5
