@@ -160,7 +160,7 @@ race: ## run the tests that need no container engine with the race detector (nee
 .PHONY: lint
 lint: ## run golangci-lint, which also checks the import rules, and shellcheck
 	"$$(.ci/tool golangci-lint)" run
-	shellcheck -x $(filter-out %.txt,$(wildcard .ci/*)) $(wildcard bench/*.sh bench/*/*.sh)
+	shellcheck -x $(filter-out %.txt .ci/patches,$(wildcard .ci/*)) $(wildcard bench/*.sh bench/*/*.sh)
 
 .PHONY: fmt
 fmt: ## format the code
