@@ -101,7 +101,7 @@ because wrk "It is a C program that sends the same prepared request in an epoll 
 measure http/rate "requests per second" /s more 1 wrk
 measure http/cpu "the client's processor time per request" s less
 measure http/memory "the client's memory" bytes less
-while another 135 3 21; do # the difference to wrk is smaller than the variation between rounds
+while another 135 3 21; do # the difference from wrk is smaller than the variation between rounds
 	# ddsctl and wrk always run one after the other, and follow vegeta equally often.
 	for who in $(in_turn "${clients[@]:0:2}") "${clients[@]:2}"; do
 		seen 0

@@ -55,13 +55,10 @@ func (s dashScreen) until(what, pattern string, there bool) {
 	}
 }
 
-// buildStatic builds the program like a release: the image for helpers needs a static binary.
+// buildStatic returns the shared static binary, which the image for helpers needs.
 func buildStatic(t *testing.T) string {
-	path := filepath.Join(t.TempDir(), "ddsctl")
-	cmd := exec.Command("go", "build", "-toolexec="+os.Getenv("TOOLEXEC"), "-o", path, ".")
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	out, err := cmd.CombinedOutput()
-	require.NoError(t, err, string(out))
+	path, err := built()
+	require.NoError(t, err)
 	return path
 }
 

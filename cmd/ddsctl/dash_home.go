@@ -196,7 +196,7 @@ func (d dashCommander) run(ctx context.Context, lab string, args []string, stdou
 	a := newApp(strings.NewReader(""), stdout, stderr)
 	a.host, a.noColor, a.lab = d.host, true, lab
 	defer a.close()
-	root := newRootCommand(a)
+	root := newRootCommand(a, args...)
 	root.SetArgs(args)
 	err := root.ExecuteContext(ctx)
 	var status exitStatus

@@ -86,7 +86,7 @@ func (a *app) labStatus(ctx context.Context, o statusOptions, args []string) err
 			return labStatus{}, err
 		}
 		lab.opened = definition
-		return a.statusOf(ctx, lab, statusOptions{all: o.all, probe: o.probe || definition != nil}) // it was opened because of faults
+		return a.statusOf(ctx, lab, o)
 	}
 	preferred := slices.IndexFunc(running, func(l runningLab) bool { return l.preferred })
 	switch {
@@ -148,7 +148,7 @@ func (a *app) statusOf(ctx context.Context, lab runningLab, o statusOptions) (la
 	if spec, ok := a.specOf(ctx, lab); ok {
 		options = lookOptions(spec)
 	}
-	if o.probe {
+	if o.probe || lab.opened != nil { // healOverdue only opens a lab if faults may be active
 		options.Healthchecks = nil
 	}
 	options.Dialer = dialer(client.Address())

@@ -41,7 +41,7 @@ func (l *listed) WaitContainer(ctx context.Context, id string) (int, error) {
 	}
 }
 
-// OpenPort passes on a cluster's way to a port, which the embedded interface would hide from the probes.
+// OpenPort calls the engine's OpenPort if it has one. The embedded interface would hide that method from the probes.
 func (l *listed) OpenPort(ctx context.Context, id string, port uint16) (io.ReadWriteCloser, error) {
 	if e, ok := l.Engine.(ready.Tunneler); ok {
 		return e.OpenPort(ctx, id, port)

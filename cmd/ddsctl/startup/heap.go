@@ -24,7 +24,7 @@ func init() {
 	time.AfterFunc(startDuration, func() { endOfStart.Do(func() { setPercent(usualPercent) }) })
 }
 
-// SetGCPercent is like debug.SetGCPercent, but the value also lasts beyond the start. GOGC has precedence.
+// SetGCPercent is like debug.SetGCPercent, but the value is not reset after start-up. It has no effect if GOGC is set.
 func SetGCPercent(percent int) {
 	endOfStart.Do(func() {})
 	setPercent(percent)

@@ -1,10 +1,10 @@
-// Package memory makes the allocations of the other packages' initialization cheaper. It has almost no imports, so
+// Package memory speeds up allocations while the other packages initialize. It has almost no imports, so
 // that Go initializes it before them.
 package memory
 
 import "runtime"
 
 func init() {
-	// etcd links the heap profiler, which turns sampling on. `go test -memprofilerate` turns it on again.
+	// etcd links the heap profiler, so Go would sample allocations. If you need a profile, use `go test -memprofilerate`.
 	runtime.MemProfileRate = 0
 }
