@@ -25,6 +25,10 @@ type Snapshot struct {
 	Faults  []Fault   `json:"faults"`  // active faults, oldest first
 	Events  []Event   `json:"events"`  // since the previous Snapshot, oldest first
 	Sources []Source  `json:"sources"` // the sources of the figures, and what could not be read
+	// Exchanges are the requests that ended since the previous Snapshot, if a Tap asks for them. ExchangesOmitted is the
+	// number of those beyond its Limit.
+	Exchanges        []Exchange `json:"exchanges,omitempty"`
+	ExchangesOmitted uint64     `json:"exchanges_omitted,omitempty"`
 }
 
 // Node is a container of the lab.
@@ -84,6 +88,8 @@ type Link struct {
 	Backward LinkFlow `json:"backward"`
 	// Faults contains the IDs of active faults on this link, in either direction.
 	Faults []string `json:"faults,omitempty"`
+	// Requests is nil if the link's packets are not read, or none has been seen yet.
+	Requests *Requests `json:"requests,omitempty"`
 }
 
 // LinkFlow is the traffic in one direction, counted by the kernel before faults drop packets.
@@ -127,6 +133,8 @@ type Traffic struct {
 	TotalSent      uint64 `json:"total_sent"`
 	TotalSucceeded uint64 `json:"total_succeeded"`
 	TotalFailed    uint64 `json:"total_failed"`
+	// Steady covers a longer period than the other figures. Older recordings do not have it.
+	Steady *Steady `json:"steady,omitempty"`
 }
 
 // ErrorRate returns the fraction of completed requests that failed, 0 to 1, or 0 if none completed.

@@ -242,6 +242,13 @@ func (l *Lab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error
 	return collect.Watch(ctx, l.engine, l.watching())
 }
 
+// Tap is like Snapshots, but the Snapshots also contain the single requests that tap selects.
+func (l *Lab) Tap(ctx context.Context, tap telemetry.Tap) iter.Seq2[telemetry.Snapshot, error] {
+	options := l.watching()
+	options.Tap = &tap
+	return collect.Watch(ctx, l.engine, options)
+}
+
 // SetInterval changes the time between Snapshots for later calls of Snapshots.
 func (l *Lab) SetInterval(d time.Duration) {
 	l.mu.Lock()

@@ -49,6 +49,8 @@ type Options struct {
 	Probes   map[string][]ready.Probe
 	Interval time.Duration // between Snapshots; 0 means DefaultInterval
 	Window   time.Duration // for rates; 0 means assemble.DefaultWindow
+	// Tap selects single requests for Snapshot.Exchanges. nil means none.
+	Tap *telemetry.Tap
 }
 
 // Watch yields a Snapshot at every interval until the loop ends or ctx is done. It yields an error, and ends, only if

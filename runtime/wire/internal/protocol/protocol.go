@@ -1,0 +1,68 @@
+// Package protocol finds requests and responses in the bytes of a TCP connection. Each protocol has one file.
+//
+// The bytes come from programs that ddsctl does not control. A Parser keeps a few kilobytes at most, whatever lengths
+// the bytes claim, and reports no body, header, query string or value.
+package protocol
+
+// Protocol is a protocol that can be read.
+type Protocol struct {
+	Name string // as in telemetry.Requests
+	// Starts reports whether a packet from a client begins with a request, or with the opening of a connection. It is
+	// also asked about connections that were opened long before.
+	Starts func(packet []byte) bool
+	// Greets reports whether the first packet from a server is this protocol's greeting. It is nil if clients speak first.
+	Greets func(packet []byte) bool
+	// New returns a Parser whose first bytes are a packet that Starts or Greets has accepted. It ignores responses to
+	// requests that it has not seen.
+	New func(Observer) Parser
+}
+
+// Parser reads both directions of one connection, in pieces of any size, in the order in which the client sent and
+// received them. It does not keep data. After an error it is not used again, and reading resumes with a new Parser at
+// the next packet that Starts accepts.
+type Parser interface {
+	Client(data []byte) error
+	Server(data []byte) error
+}
+
+// Observer is told what a Parser finds, and knows the time. It makes all texts short and printable.
+type Observer interface {
+	// Request reports a request as soon as its operation is known. No other open request of the connection has this id.
+	Request(id uint64, r Request)
+	// Response reports that the request has ended: its response is complete, or it needs none. A stream that has no
+	// foreseeable end, such as a WebSocket, ends when it is accepted.
+	Response(id uint64, r Response)
+	// Messages reports what a broker's client published or received.
+	Messages(m Messages)
+}
+
+// Request is the beginning of an exchange.
+type Request struct {
+	Operation string
+	Protocol  string // if it differs from the Protocol's name: grpc
+	Trace     string // the trace's ID in hexadecimal digits, or ""
+	Blocking  bool   // it asks the server to wait, or gets no response, so it has no meaningful latency
+}
+
+// Response is the end of an exchange.
+type Response struct {
+	Status   string // telemetry.StatusUnanswered if the client has cancelled the request
+	Failed   bool
+	Blocking bool // like Request.Blocking, if only the response shows it
+}
+
+// Messages describes one partition of a topic. Offsets are nil unless they were seen.
+type Messages struct {
+	Topic     string
+	Partition int32
+	Publishes bool // otherwise the client subscribes
+	Count     int
+	End       *int64 // the offset after the partition's last message
+	Fetched   *int64 // the offset from which the subscriber reads next
+	Committed *int64 // the offset that the subscriber has committed
+}
+
+// All returns the protocols in the order in which they are tried.
+func All() []Protocol {
+	return []Protocol{}
+}
