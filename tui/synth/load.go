@@ -43,6 +43,8 @@ func (l *Lab) load(w Workload) telemetry.Traffic {
 	t.TotalSent += uint64(achieved * Interval.Seconds())
 	t.TotalFailed += uint64(failed * Interval.Seconds())
 	t.TotalSucceeded = t.TotalSent - t.TotalFailed
+	t.Steady = &telemetry.Steady{Period: l.period(), Completed: uint64(asked * l.period().Seconds()), Achieved: asked,
+		Succeeded: asked * (1 - failing), Latency: t.Latency, Errors: t.Errors}
 	l.traffic[w.Name] = t
 	return t
 }
@@ -78,6 +80,11 @@ func (l *Lab) broken(w Workload) float64 {
 			}
 		}
 		worst = max(worst, float64(gone)/float64(max(s.Replicas, 1)))
+	}
+	for _, key := range l.from[w.Client] {
+		if l.calls[key].timeout > 0 {
+			worst = max(worst, l.outcome(key).failed)
+		}
 	}
 	for _, f := range l.faults {
 		if f.Kind == "cut" {

@@ -44,8 +44,8 @@ func Kafka() Shape {
 			{Name: "broker", Kind: "kafka", Replicas: 3, Leader: true, Stats: map[string]float64{"under_replicated_partitions": 0, "messages_in_per_second": 700}},
 			{Name: "consumer", Kind: "node", Role: "consumer", Replicas: 2, Stats: map[string]float64{"lag": 14}},
 		},
-		Calls: []Call{{From: "client", To: "broker", Port: 9092, Bytes: 900}, {From: "broker", To: "broker", Port: 9093, Bytes: 900},
-			{From: "consumer", To: "broker", Port: 9092, Bytes: 1200}},
+		Calls: []Call{{From: "client", To: "broker", Port: 9092, Bytes: 900, publishes: "orders"}, {From: "broker", To: "broker", Port: 9093, Bytes: 900},
+			{From: "consumer", To: "broker", Port: 9092, Bytes: 1200, subscribes: "orders"}},
 		Workloads: []Workload{{Name: "produce", Client: "client", Entry: "broker", Target: "kafka://broker-1:9092/orders", Protocol: "kafka", Rate: 700, Latency: 0.004}},
 	}
 }
@@ -107,6 +107,7 @@ func SignupFlow() Shape {
 	s := Shape{Lab: "signup-flow", Services: []Service{{Name: "client", Kind: "client", Role: "client", Replicas: 1}, {Name: "topics", Kind: "kafka-topics", Replicas: 1, Job: true}},
 		Workloads: []Workload{{Name: "people", Client: "client", Entry: "accounts", Target: "http://accounts:8080/choices", Protocol: "http", Rate: 10, Latency: 0.03}}}
 	brokers := []string{"kafka-1", "kafka-2", "kafka-3"}
+	topics := map[string]string{"mailer": "sign-ups", "profiles": "choices"}
 	for i, broker := range brokers {
 		s.Services = append(s.Services, Service{Name: broker, Kind: "kafka", Role: "broker", Replicas: 1})
 		s.Calls = append(s.Calls, Call{From: broker, To: brokers[(i+1)%3], Port: 9092}, Call{From: broker, To: brokers[(i+2)%3], Port: 9093, Surprise: true, First: 20})
@@ -118,7 +119,11 @@ func SignupFlow() Shape {
 		s.Calls = append(s.Calls, Call{From: "host", To: service.Name, Port: 8080, Surprise: service.Kind == "consumer", Silent: service.Kind == "producer", First: 10})
 		if service.Kind != "ledger" {
 			for _, broker := range brokers {
-				s.Calls = append(s.Calls, Call{From: service.Name, To: broker, Port: 9092})
+				c := Call{From: service.Name, To: broker, Port: 9092}
+				if c.subscribes = topics[service.Name]; c.subscribes == "" {
+					c.publishes = service.Name
+				}
+				s.Calls = append(s.Calls, c)
 			}
 		}
 	}
@@ -131,8 +136,22 @@ func Leaves(count int) Shape {
 	return Shape{Lab: "leaf-count",
 		Services: []Service{{Name: "client", Kind: "client", Role: "client", Replicas: 1}, {Name: "root", Kind: "node", Role: "root", Replicas: 1},
 			{Name: "leaf", Kind: "node", Role: "leaf", Replicas: count}},
-		Calls:     []Call{{From: "client", To: "root", Port: 8080}, {From: "root", To: "leaf", Port: 8080}},
+		Calls:     []Call{{From: "client", To: "root", Port: 8080}, {From: "root", To: "leaf", Port: 8080, all: true}},
 		Workloads: []Workload{{Name: "q", Client: "client", Entry: "root", Target: "http://root:8080/", Protocol: "http", Rate: 40, Latency: 0.024}}}
+}
+
+// RetryStorm is a chain of services that each try a call three times. A delay of more than 20 ms on stock->database, or
+// a dead database, turns one request of the client into 27.
+func RetryStorm() Shape {
+	s := Shape{Lab: "retry-storm", Services: []Service{{Name: "client", Kind: "client", Role: "client", Replicas: 1}},
+		Calls: []Call{{From: "client", To: "gateway", Port: 8080, timeout: 2},
+			{From: "gateway", To: "shop", Port: 8080, retries: 2}, {From: "shop", To: "stock", Port: 8080, retries: 2},
+			{From: "stock", To: "database", Port: 8080, retries: 2, timeout: 0.02}},
+		Workloads: []Workload{{Name: "users", Client: "client", Entry: "gateway", Target: "http://gateway:8080/", Protocol: "http", Rate: 8, Latency: 0.008}}}
+	for _, name := range []string{"gateway", "shop", "stock", "database"} {
+		s.Services = append(s.Services, Service{Name: name, Kind: "node", Replicas: 1})
+	}
+	return s
 }
 
 // LongNames has four nodes whose long names differ only at the end.

@@ -48,6 +48,11 @@ type Call struct {
 	First    int
 	Ring     bool // replica n only calls Fan replicas: n+1, n+2, ...
 	Fan      int
+
+	all                   bool    // each request goes to all replicas of To
+	retries               int     // of a request that failed
+	timeout               float64 // in seconds; 0 means none
+	publishes, subscribes string  // topics
 }
 
 // Workload is traffic from a client to a service.
@@ -81,6 +86,12 @@ type Lab struct {
 	traffic   map[string]telemetry.Traffic
 	nextID    int
 	restarts  map[string]int // steps until it is ready again
+
+	from     map[string][]linkKey // the links of each caller
+	outcomes map[linkKey]outcome  // of the current step
+	changed  int                  // the step of the last fault or healing
+	tap      *telemetry.Tap
+	chance   *rand.Rand // for Exchanges, so that a Tap changes nothing else
 }
 
 // New returns a lab with the given shape.
@@ -114,6 +125,10 @@ func New(shape Shape, seed uint64, start time.Time) *Lab {
 		}
 		return cmpString(a.to, b.to)
 	})
+	l.from, l.chance = map[string][]linkKey{}, rand.New(rand.NewPCG(seed, 2))
+	for _, key := range l.order {
+		l.from[key.from] = append(l.from[key.from], key)
+	}
 	for _, w := range shape.Workloads {
 		l.rates[w.Name] = w.Rate
 	}
@@ -176,6 +191,7 @@ func (l *Lab) Fault(kind, target, detail string, nodes ...string) string {
 
 func (l *Lab) fault(kind, target, detail string, nodes ...string) string {
 	l.nextID++
+	l.changed = l.step
 	f := telemetry.Fault{ID: fmt.Sprintf("f%d", l.nextID), Kind: kind, Target: target, Detail: detail, Nodes: nodes, Start: l.now, Verified: "yes"}
 	if kind != "kill" {
 		until := l.now.Add(time.Minute)
@@ -195,6 +211,7 @@ func suffix(text string) string {
 
 // Heal heals a fault, or all faults if the ID is "".
 func (l *Lab) Heal(id string) {
+	l.changed = l.step
 	l.faults = slices.DeleteFunc(l.faults, func(f telemetry.Fault) bool {
 		if id != "" && f.ID != id {
 			return false
@@ -225,7 +242,7 @@ func (l *Lab) Next() telemetry.Snapshot {
 	s := telemetry.Snapshot{Time: l.now, Window: Interval, Lab: l.shape.Lab, Project: l.shape.Lab,
 		Faults: slices.Clone(l.faults), Events: l.events,
 		Sources: []telemetry.Source{{Name: "engine", State: "ok"}, {Name: "wire", State: "ok"}, {Name: "cgroup", State: "ok"}}}
-	l.events = nil
+	l.events, l.outcomes, s.Exchanges = nil, map[linkKey]outcome{}, l.exchanges()
 	for _, w := range l.shape.Workloads {
 		s.Traffic = append(s.Traffic, l.load(w))
 	}
@@ -253,15 +270,23 @@ func (l *Lab) link(key linkKey, traffic []telemetry.Traffic) telemetry.Link {
 		}
 	}
 	rate := 0.0
-	if !c.Silent && !l.gone[key.from] && !l.gone[key.to] {
+	if !c.Silent && !l.gone[key.from] {
 		total := 0.0
 		for _, t := range traffic {
 			total += t.Asked
 		}
-		rate = total / float64(max(len(l.names(c.From)), 1)) / float64(max(fan(c, len(l.names(c.To))), 1)) * l.wobble(0.08)
+		rate = total / float64(max(len(l.names(c.From)), 1)) / float64(max(fan(c, len(l.names(c.To))), 1))
 		if c.From == c.To {
 			rate *= 0.2
 		}
+	}
+	if key.from != "host" {
+		link.Requests = l.requests(key, rate, link.Requests)
+	}
+	if l.gone[key.to] {
+		rate = 0
+	} else if rate > 0 {
+		rate *= l.amplified(key) * l.wobble(0.08)
 	}
 	if cut {
 		link.Forward.Dropped += uint64(rate / 2)
@@ -281,8 +306,11 @@ func (l *Lab) link(key linkKey, traffic []telemetry.Traffic) telemetry.Link {
 }
 
 func fan(c Call, all int) int {
-	if c.Ring {
+	switch {
+	case c.Ring:
 		return c.Fan
+	case c.all:
+		return 1
 	}
 	return all
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
@@ -31,4 +32,20 @@ func TestTheLargeShapeIsAsLargeAsItSays(t *testing.T) {
 	s := synth.New(synth.Hundred(), 1, start).Next()
 	require.Len(t, s.Nodes, 100)
 	require.GreaterOrEqual(t, len(s.Links), 400)
+}
+
+func TestRetriesTurnOneRequestInto27(t *testing.T) {
+	lab := synth.New(synth.RetryStorm(), 1, start)
+	lab.Tap(&telemetry.Tap{To: []string{"database"}})
+	require.Len(t, lab.Next().Exchanges, 2)
+	lab.Fault("delay", "stock->database", "300ms")
+	s := lab.Next()
+	require.Len(t, s.Exchanges, 2*27)
+	require.Equal(t, 27*s.Links[0].Requests.Rate, s.Links[3].Requests.Rate)
+}
+
+func TestARootAsksAllOfItsLeaves(t *testing.T) {
+	lab := synth.New(synth.Leaves(5), 1, start)
+	lab.Tap(&telemetry.Tap{From: []string{"root"}})
+	require.Len(t, lab.Next().Exchanges, 2*5)
 }
