@@ -54,7 +54,8 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 	c := &collector{lab: lab, options: options}
 	evidence := Evidence{Version: EvidenceVersion, Lab: options.Slug, Exercise: ex.ID, Time: time.Now(), Answer: answer}
 	if ex.Predict != nil {
-		if err := CheckAnswer(ex, answer); err != nil {
+		var err error
+		if evidence.Answer, err = read(ex, answer); err != nil {
 			return evidence, err
 		}
 		if n := ex.Predict.Number; n != nil {

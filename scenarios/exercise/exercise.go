@@ -45,7 +45,7 @@ type Evidence struct {
 	Lab      string    `json:"lab"`
 	Exercise string    `json:"exercise"`
 	Time     time.Time `json:"time"`
-	// Answer is the learner's answer to a question.
+	// Answer is the learner's answer to a question: the key of a choice, or a plain number in the question's unit.
 	Answer string `json:"answer,omitempty"`
 	// Measure is the measurement for a number, or nil for other exercises.
 	Measure *Sample `json:"measure,omitempty"`

@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"regexp"
@@ -11,34 +12,31 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/internal/answer"
 )
 
-// CheckAnswer returns an error for an invalid answer to a question: an unknown choice, or a number that cannot be parsed or
-// is out of range. Such an answer does not count as an attempt.
+// CheckAnswer returns an error for an invalid answer to a question: an unknown choice, or a number that cannot be read, is
+// ambiguous, has a unit that does not fit, or is out of range. Such an answer does not count as an attempt.
 func CheckAnswer(ex format.Exercise, answer string) error {
-	p := ex.Predict
-	if p.Number != nil {
-		value, err := parseNumber(answer, p.Number.Unit)
-		if err != nil {
-			return hint.Wrap(fmt.Errorf("%s: %q is not a number", ex.ID, answer), "ddsctl exercise answer %s NUMBER", ex.ID)
-		}
-		r := format.Range{Min: p.Number.Min, Max: p.Number.Max}
-		if !r.Contains(value) {
-			return fmt.Errorf("%s: %s is out of range: the number must be %s", ex.ID, answer, rangeWords(r))
-		}
-		return nil
-	}
-	var keys []string
-	for _, c := range p.Choices {
-		if c.Key == answer {
-			return nil
-		}
-		keys = append(keys, c.Key)
-	}
-	return hint.Wrap(fmt.Errorf("%s: %q is not one of the choices", ex.ID, answer), "ddsctl exercise answer %s %s", ex.ID, strings.Join(keys, "|"))
+	_, err := read(ex, answer)
+	return err
 }
 
-// parseNumber parses a number, with or without the question's unit.
+// read returns the canonical form of an answer.
+func read(ex format.Exercise, text string) (string, error) {
+	canonical, err := answer.Read(ex, text)
+	if err == nil {
+		return canonical, nil
+	}
+	next := Form(ex)
+	if _, ambiguous := errors.AsType[*answer.AmbiguousError](err); ambiguous {
+		next = "Answer again with one of these spellings."
+	}
+	return "", hint.Wrap(fmt.Errorf("%s: %w", ex.ID, err), "%s This did not count as an attempt.", next)
+}
+
+// parseNumber parses the answer in evidence. Older versions stored it as it was typed, with a decimal comma or the
+// question's unit.
 func parseNumber(text, unit string) (float64, error) {
 	text = strings.TrimSpace(text)
 	text = strings.TrimSpace(strings.TrimSuffix(text, unit))
@@ -115,6 +113,7 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 		c.Why = "nothing was measured"
 		return c
 	}
+	c.Text = strings.TrimSpace("your prediction: " + strconv.FormatFloat(guess, 'f', -1, 64) + " " + n.Unit)
 	if c.Why = spoiled(*e.Measure); c.Why != "" {
 		return c
 	}
@@ -133,9 +132,13 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 		high = min(high, *n.Max)
 	}
 	c.Expected = fmt.Sprintf("%s to %s", withUnit(low, n.Unit), withUnit(high, n.Unit))
-	c.Verdict = expect.Fails
-	if math.Abs(guess-measured) <= allowed {
+	switch {
+	case math.Abs(guess-measured) <= allowed:
 		c.Verdict, c.Points = expect.Holds, float64(ex.Worth())
+	case guess < measured:
+		c.Verdict, c.Why = expect.Fails, "too low"
+	default:
+		c.Verdict, c.Why = expect.Fails, "too high"
 	}
 	return c
 }
@@ -291,6 +294,9 @@ func gradeFile(file format.FileCheck, s Sample) (expect.Verdict, string) {
 
 func withUnit(v float64, unit string) string {
 	text := strconv.FormatFloat(v, 'g', 4, 64)
+	if math.Abs(v) >= 1000 { // without an exponent
+		text = strconv.FormatFloat(v, 'f', 0, 64)
+	}
 	if unit != "" {
 		text += " " + unit
 	}

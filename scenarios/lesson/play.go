@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/internal/answer"
 )
 
 // Screen shows texts and asks the learner.
@@ -257,8 +258,8 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			err = p.Tasks.Hint(ctx, ex)
 		case ex.Predict == nil || isCommand(line):
 			err = p.try(ctx, line)
-		case exercise.CheckAnswer(ex, line) != nil:
-			err = p.Screen.Show(exercise.Form(ex) + " To run a command, start it with `$`.\n")
+		case refusal(ex, line) != "":
+			err = p.Screen.Show(refusal(ex, line))
 		default:
 			answered = true
 		}
@@ -275,6 +276,23 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			return err
 		}
 	}
+}
+
+// refusal returns what to tell a learner whose answer cannot be graded, or "" if it can.
+func refusal(ex format.Exercise, line string) string {
+	_, err := answer.Read(ex, line)
+	if ambiguous, ok := errors.AsType[*answer.AmbiguousError](err); ok {
+		return fmt.Sprintf("Do you mean `%s`? Enter it in one of these ways. Nothing has counted yet.\n",
+			strings.Join(ambiguous.Spellings, "` or `"))
+	}
+	if err == nil {
+		return ""
+	}
+	form := exercise.Form(ex) + " To run a command, start it with `$`.\n"
+	if line == "" {
+		return form
+	}
+	return fmt.Sprintf("That did not count: %v. %s", err, form)
 }
 
 // isCommand reports whether a line at a question is a command and not an answer.

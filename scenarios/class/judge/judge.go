@@ -66,6 +66,8 @@ func words(r exercise.Result, verdict expect.Verdict) string {
 		}
 		part := c.Text
 		switch {
+		case c.Why != "" && c.Measured != "":
+			part += fmt.Sprintf(": %s: expected %s, measured %s", c.Why, c.Expected, c.Measured)
 		case c.Why != "":
 			part += ": " + c.Why
 		case c.Measured != "":

@@ -53,7 +53,7 @@ func Attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 	}
 	result := exercise.Grade(ex, evidence)
 	if result.Verdict != expect.Unknown { // a check that could not be evaluated does not count as an attempt
-		_, err = l.store.Attempt(l.Slug, ex.ID, progress.Attempt{Answer: answer, Passed: result.Passed(), Points: result.Points, Verdict: string(result.Verdict)})
+		_, err = l.store.Attempt(l.Slug, ex.ID, progress.Attempt{Answer: evidence.Answer, Passed: result.Passed(), Points: result.Points, Verdict: string(result.Verdict)})
 	}
 	if err == nil && result.Passed() {
 		err = keepEvidence(l.store, evidence)

@@ -1,0 +1,114 @@
+package answer
+
+import (
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+const digits = `[-+]?[.,]?\d+(?:[.,'_ ]\d+)*(?:e[-+]?\d+)?`
+
+var (
+	hedge = regexp.MustCompile(`^(?:(?:about|around|roughly|approximately|approx\.?|circa|ca\.?|nearly|almost|maybe|` +
+		`exactly|[~≈=]) ?)+`)
+	// quantity matches a number, an optional denominator, an optional k for thousands, and the unit.
+	quantity = regexp.MustCompile(`^(` + digits + `)(?: ?(?:/|in|of|out of) ?(` + digits + `))?(k\b)? ?(.*)$`)
+	// grouped matches a number with thousands separators. Its groups are the whole part and the decimals.
+	grouped = regexp.MustCompile(`^([-+]?[1-9]\d{0,2}(?:(?:,\d{3})+|(?:\.\d{3})+|(?:['_ ]\d{3})+))([.,]\d+)?$`)
+)
+
+// named are the numbers that people write as words or signs.
+var named = map[string]string{
+	"zero": "0", "none": "0", "one": "1", "two": "2", "three": "3", "four": "4", "five": "5", "six": "6", "seven": "7",
+	"eight": "8", "nine": "9", "ten": "10", "once": "1x", "twice": "2x", "all": "100%",
+	"half": "1/2", "a half": "1/2", "one half": "1/2", "a third": "1/3", "one third": "1/3", "two thirds": "2/3",
+	"a quarter": "1/4", "one quarter": "1/4", "three quarters": "3/4",
+	"½": "1/2", "⅓": "1/3", "⅔": "2/3", "¼": "1/4", "¾": "3/4",
+}
+
+// inDigits replaces a named number at the beginning of a text.
+func inDigits(text string) string {
+	all := strings.Fields(text)
+	for n := min(2, len(all)); n > 0; n-- {
+		if number, ok := named[strings.Join(all[:n], " ")]; ok {
+			return strings.Join(append([]string{number}, all[n:]...), " ")
+		}
+	}
+	return text
+}
+
+// readings returns every value that a text can mean in the unit of a question, the largest first.
+func readings(ex format.Exercise, text string) ([]float64, error) {
+	notNumber := fmt.Errorf("%q is not a number", text)
+	parts := quantity.FindStringSubmatch(inDigits(hedge.ReplaceAllString(words(text), "")))
+	if parts == nil {
+		return nil, notNumber
+	}
+	number, denominator, thousands, unit := parts[1], parts[2], parts[3], parts[4]
+	factor, fits := convert(unit, ex)
+	switch {
+	case !fits && strings.ContainsAny(unit, "0123456789"):
+		return nil, fmt.Errorf("%q is not a single number", text)
+	case !fits:
+		return nil, fmt.Errorf("the unit %q does not fit this question", unit)
+	case thousands != "":
+		factor *= 1000
+	}
+	values := decimals(number)
+	if denominator != "" {
+		values = quotients(values, decimals(denominator))
+	}
+	var all []float64
+	for _, v := range values {
+		v *= factor
+		switch share := ex.Predict.Number.Unit == "%" && remark.ReplaceAllString(unit, "") == ""; {
+		case share && denominator != "" && v <= 1: // 1/3
+			all = append(all, v*100)
+		case share && (denominator != "" || v > 0 && v <= 1 && number != "1"): // 0.53
+			all = append(all, v*100, v)
+		default:
+			all = append(all, v)
+		}
+	}
+	if len(all) == 0 || slices.ContainsFunc(all, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
+		return nil, notNumber
+	}
+	for i, v := range all { // 0.53 * 100 is not exactly 53, and -0 is 0
+		all[i], _ = strconv.ParseFloat(strconv.FormatFloat(v+0, 'g', 8, 64), 64)
+	}
+	slices.Sort(all)
+	slices.Reverse(all)
+	return slices.Compact(all), nil
+}
+
+// decimals returns the values of a number in which a comma or a point may separate either thousands or decimals.
+func decimals(text string) []float64 {
+	spellings := []string{text}
+	if g := grouped.FindStringSubmatch(text); g != nil && (g[2] == "" || !strings.Contains(g[1], g[2][:1])) {
+		spellings = append(spellings, separators.Replace(g[1])+g[2])
+	}
+	var values []float64
+	for _, s := range spellings {
+		if v, err := strconv.ParseFloat(strings.ReplaceAll(s, ",", "."), 64); err == nil && !strings.Contains(s, "_") {
+			values = append(values, v)
+		}
+	}
+	return values
+}
+
+var separators = strings.NewReplacer(",", "", ".", "", "'", "", "_", "", " ", "")
+
+func quotients(numerators, denominators []float64) []float64 {
+	var all []float64
+	for _, n := range numerators {
+		for _, d := range denominators {
+			all = append(all, n/d)
+		}
+	}
+	return all
+}

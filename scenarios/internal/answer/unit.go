@@ -1,0 +1,91 @@
+package answer
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+// scale is a unit that can be converted to others of its dimension.
+type scale struct {
+	dimension string
+	size      float64
+}
+
+var scales = func() map[string]scale {
+	all := map[string]scale{}
+	for names, s := range map[string]scale{
+		"%,percent,per cent,pct":                        {"share", 1},
+		"x,×,times,time,fold,-fold":                     {"factor", 1},
+		"µs,μs,us,microsecond,microseconds":             {"time", 1e-6},
+		"ms,msec,msecs,millis,millisecond,milliseconds": {"time", 1e-3},
+		"s,sec,secs,second,seconds":                     {"time", 1},
+		"min,mins,minute,minutes":                       {"time", 60},
+		"h,hour,hours":                                  {"time", 3600},
+	} {
+		for name := range strings.SplitSeq(names, ",") {
+			all[name] = s
+		}
+	}
+	return all
+}()
+
+var (
+	// rate matches what is counted, and the time in which it is counted.
+	rate = regexp.MustCompile(`^(.*?) ?(?:/ ?|\b(?:per|a|an|each|every) )(\pL+)$`)
+	// remark matches what follows the unit in "50 % of the requests" and "3 times as many".
+	remark = regexp.MustCompile(`(?:^| )(?:of|as) \D*$`)
+)
+
+// convert returns the factor from a unit to the unit of a question, and false if the unit does not fit.
+func convert(unit string, ex format.Exercise) (factor float64, fits bool) {
+	asked := words(ex.Predict.Number.Unit)
+	if unit == asked {
+		return 1, true
+	}
+	if unit = remark.ReplaceAllString(unit, ""); unit == "" {
+		return 1, true
+	}
+	if to, ok := scales[asked]; ok {
+		from := scales[unit]
+		return from.size / to.size, from.dimension == to.dimension
+	}
+	counted, per := split(unit)
+	_, askedPer := split(asked)
+	switch {
+	case !countable(counted, ex), per != 0 && askedPer == 0:
+		return 0, false
+	case per == 0:
+		return 1, true
+	}
+	return askedPer / per, true
+}
+
+// split returns what a unit counts and, if it is a rate, in how many seconds.
+func split(unit string) (counted string, seconds float64) {
+	if slices.Contains([]string{"rps", "qps", "hz"}, unit) {
+		return "", 1
+	}
+	if parts := rate.FindStringSubmatch(unit); parts != nil && scales[parts[2]].dimension == "time" {
+		return parts[1], scales[parts[2]].size
+	}
+	return unit, 0
+}
+
+// countable reports whether the question can count these things: they are requests, or it mentions them. Their name
+// can be singular or abbreviated.
+func countable(things string, ex format.Exercise) bool {
+	mentioned := strings.FieldsFunc(strings.ToLower("requests msgs "+ex.Predict.Number.Unit+" "+ex.Text),
+		func(r rune) bool { return !unicode.IsLetter(r) })
+	for word := range strings.FieldsSeq(things) {
+		stem := strings.TrimRight(word, "sy")
+		matches := func(m string) bool { return strings.HasPrefix(m, stem) }
+		if _, measures := scales[word]; measures || len(word) < 3 || len(stem) < 2 || !slices.ContainsFunc(mentioned, matches) {
+			return false
+		}
+	}
+	return true
+}
