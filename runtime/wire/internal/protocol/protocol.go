@@ -64,5 +64,7 @@ type Messages struct {
 
 // All returns the protocols in the order in which they are tried.
 func All() []Protocol {
-	return []Protocol{}
+	return []Protocol{
+		http1Protocol,
+	}
 }

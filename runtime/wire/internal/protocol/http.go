@@ -1,0 +1,65 @@
+package protocol
+
+import (
+	"bytes"
+	"net/http"
+	"strconv"
+	"strings"
+)
+
+// This file contains what all versions of HTTP share.
+
+// httpStatuses contains the numbers below 1000 as text, so that a response needs no allocation.
+var httpStatuses = func() (texts [1000]string) {
+	for status := range texts {
+		texts[status] = strconv.Itoa(status)
+	}
+	return texts
+}()
+
+// httpStatus parses a status code.
+func httpStatus(text []byte) (int, bool) {
+	status, ok := decimal(text)
+	return int(status), ok && len(text) == 3 && status >= 100
+}
+
+func httpResponse(status int) Response {
+	failed := status >= 500 || status == http.StatusRequestTimeout || status == http.StatusTooManyRequests
+	return Response{Status: httpStatuses[status], Failed: failed}
+}
+
+func isMethod(text []byte) bool {
+	return len(text) >= 3 && len(text) <= 16 && consistsOf(text, isUpper)
+}
+
+// appendOperation appends the method and the template of the target's path.
+func appendOperation(operation, method, target []byte) []byte {
+	operation = append(operation, method...)
+	if string(method) == http.MethodConnect && !bytes.HasPrefix(target, []byte("/")) {
+		return operation
+	}
+	return appendTemplate(append(operation, ' '), target)
+}
+
+// isEventStream reports whether a content type is that of a response without a foreseeable end.
+func isEventStream(contentType []byte) bool { return beginsWith(contentType, "text/event-stream") }
+
+// traceID returns the ID of the trace that a header names, or "". IDs have 32 digits, so that those of different
+// headers can be compared.
+func traceID(name, value []byte) string {
+	var id []byte
+	switch {
+	case sameWord(name, "traceparent"):
+		_, value = cutAt(value, '-')
+		id, _ = cutAt(value, '-')
+	case sameWord(name, "b3"), sameWord(name, "x-b3-traceid"):
+		id, _ = cutAt(value, '-')
+	case sameWord(name, "uber-trace-id"): // its colons may be percent-encoded
+		id, _ = cutAt(value, ':')
+		id, _ = cutAt(id, '%')
+	}
+	if len(id) < 8 || len(id) > 32 || !consistsOf(id, isHex) || len(bytes.Trim(id, "0")) == 0 {
+		return ""
+	}
+	return strings.Repeat("0", 32-len(id)) + strings.ToLower(string(id))
+}

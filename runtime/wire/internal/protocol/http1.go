@@ -1,0 +1,273 @@
+package protocol
+
+import (
+	"bytes"
+	"cmp"
+	"net/http"
+	"strconv"
+)
+
+// maxHTTPLine is the number of bytes of a line that are read. A longer request line loses its version.
+const maxHTTPLine = 1024
+
+var http1Protocol = Protocol{
+	Name: "http",
+	Starts: func(packet []byte) bool {
+		line, _ := cutAt(packet[:min(len(packet), maxHTTPLine)], '\n')
+		_, _, ok := requestLine(bytes.TrimSuffix(line, []byte("\r")))
+		return ok
+	},
+	New: func(o Observer) Parser { return &http1{observer: o} },
+}
+
+// http1 reads HTTP/1.0 and HTTP/1.1.
+type http1 struct {
+	observer       Observer
+	client, server httpMessage
+	open           queue[httpCall]
+	operations     recent
+
+	request    Request // the request whose headers are being read
+	call       httpCall
+	unreported bool
+
+	status  int    // of the response that is being read
+	pending bool   // that response belongs to the oldest open request, and ends it
+	next    Parser // reads the connection after an upgrade
+}
+
+// httpCall is what a request says about its response.
+type httpCall struct{ head, connect, endless bool }
+
+func (p *http1) Client(data []byte) error {
+	if p.next != nil {
+		return p.next.Client(data)
+	}
+	return p.client.in.read(data, p.readRequest)
+}
+
+func (p *http1) Server(data []byte) error {
+	if p.next != nil {
+		return p.next.Server(data)
+	}
+	return p.server.in.read(data, p.readResponse)
+}
+
+// requestLine returns the method and the target of a request's first line.
+func requestLine(line []byte) (method, target []byte, ok bool) {
+	method, rest := cutAt(line, ' ')
+	target, version := cutAt(rest, ' ')
+	if len(line) >= maxHTTPLine-1 {
+		ok = bytes.HasPrefix([]byte("HTTP/1."), version[:min(len(version), 7)]) &&
+			(beginsWith(target, "/") || beginsWith(target, "http://"))
+	} else {
+		ok = len(target) > 0 && (string(version) == "HTTP/1.1" || string(version) == "HTTP/1.0")
+	}
+	return method, target, ok && isMethod(method)
+}
+
+func (p *http1) readRequest() error {
+	m := &p.client
+	if m.part > httpHeaders {
+		return m.readBody()
+	}
+	line, err := m.in.line(maxHTTPLine)
+	switch {
+	case err != nil:
+		return err
+	case m.part == httpFirstLine:
+		return p.beginRequest(line)
+	case len(line) > 0:
+		name, value, err := m.header(line)
+		p.request.Trace = cmp.Or(p.request.Trace, traceID(name, value))
+		return err
+	}
+	m.beginBody()
+	return p.reportRequest()
+}
+
+func (p *http1) beginRequest(line []byte) error {
+	if len(line) == 0 {
+		return nil
+	}
+	method, target, ok := requestLine(line)
+	if !ok {
+		return errMalformed
+	}
+	p.request = Request{Operation: p.operations.text(appendOperation(make([]byte, 0, 256), method, target))}
+	p.call = httpCall{
+		head:    string(method) == http.MethodHead,
+		connect: string(method) == http.MethodConnect,
+		// The streams between etcd's members and the watches of Kubernetes look like any other chunked response.
+		endless: beginsWith(target, "/raft/stream/") || bytes.Contains(target, []byte("watch=true")),
+	}
+	p.unreported = true
+	p.client.begin()
+	return nil
+}
+
+func (p *http1) reportRequest() error {
+	if !p.unreported {
+		return nil
+	}
+	p.unreported = false
+	id, err := p.open.push(p.call)
+	if err == nil {
+		p.observer.Request(id, p.request)
+	}
+	return err
+}
+
+func (p *http1) readResponse() error {
+	m := &p.server
+	if m.part > httpHeaders {
+		return m.readBody()
+	}
+	if m.part == httpFirstLine {
+		p.reportResponse()
+	}
+	line, err := m.in.line(maxHTTPLine)
+	switch {
+	case err != nil:
+		return err
+	case m.part == httpFirstLine:
+		return p.beginResponse(line)
+	case len(line) > 0:
+		_, _, err := m.header(line)
+		return err
+	}
+	return p.endHeaders()
+}
+
+func (p *http1) beginResponse(line []byte) error {
+	if len(line) == 0 {
+		return nil
+	}
+	version, rest := cutAt(line, ' ')
+	code, _ := cutAt(rest, ' ')
+	status, ok := httpStatus(code)
+	if !ok || !beginsWith(version, "HTTP/1.") {
+		return errMalformed
+	}
+	p.status = status
+	p.server.begin()
+	if p.open.len() == 0 {
+		return p.reportRequest() // the server may refuse a request before the end of its headers
+	}
+	return nil
+}
+
+// endHeaders decides where the response ends.
+func (p *http1) endHeaders() error {
+	m := &p.server
+	var call httpCall
+	if oldest := p.open.oldest(); oldest != nil {
+		call = *oldest
+		p.pending = p.status >= 200 || p.status == http.StatusSwitchingProtocols
+	}
+	switch {
+	case p.status == http.StatusSwitchingProtocols, call.connect && p.status/100 == 2:
+		p.reportResponse()
+		p.next = tunnel{}
+		return errMore
+	case p.status < 200, p.status == http.StatusNoContent, p.status == http.StatusNotModified, call.head:
+		m.part = httpFirstLine
+	case !m.chunked && m.length < 0: // a Parser does not see the end of the connection
+		p.reportResponse()
+		m.part = httpUntilClose
+	default:
+		if m.chunked && (m.events || call.endless) {
+			p.reportResponse()
+		}
+		m.beginBody()
+	}
+	return nil
+}
+
+func (p *http1) reportResponse() {
+	if p.pending {
+		p.pending = false
+		p.observer.Response(p.open.pop(), httpResponse(p.status))
+	}
+}
+
+// tunnel ignores a connection that carries no more requests.
+type tunnel struct{}
+
+func (tunnel) Client([]byte) error { return nil }
+func (tunnel) Server([]byte) error { return nil }
+
+// httpPart is the part of a message that comes next.
+type httpPart uint8
+
+const (
+	httpFirstLine httpPart = iota
+	httpHeaders
+	httpChunk
+	httpTrailers
+	httpUntilClose
+)
+
+// httpMessage finds the end of a request or response.
+type httpMessage struct {
+	in              input
+	part            httpPart
+	length          int64 // of the body, or -1
+	chunked, events bool
+}
+
+func (m *httpMessage) begin() { *m = httpMessage{in: m.in, part: httpHeaders, length: -1} }
+
+// header splits a header line, and notes what it says about the body.
+func (m *httpMessage) header(line []byte) (name, value []byte, err error) {
+	name, value = cutAt(line, ':')
+	value = bytes.TrimSpace(value)
+	switch {
+	case sameWord(name, "content-length"):
+		var ok bool
+		if m.length, ok = decimal(value); !ok {
+			err = errMalformed
+		}
+	case sameWord(name, "transfer-encoding"):
+		m.chunked = sameWord(value[max(0, len(value)-len("chunked")):], "chunked")
+	case sameWord(name, "content-type"):
+		m.events = isEventStream(value)
+	}
+	return name, value, err
+}
+
+func (m *httpMessage) beginBody() {
+	if m.chunked {
+		m.part = httpChunk
+		return
+	}
+	m.in.skip(max(0, m.length))
+	m.part = httpFirstLine
+}
+
+func (m *httpMessage) readBody() error {
+	if m.part == httpUntilClose {
+		return errMore
+	}
+	line, err := m.in.line(32)
+	if err != nil {
+		return err
+	}
+	if m.part == httpTrailers {
+		if len(line) == 0 {
+			m.part = httpFirstLine
+		}
+		return nil
+	}
+	line, _ = cutAt(line, ';')
+	size, err := strconv.ParseUint(string(bytes.TrimSpace(line)), 16, 60)
+	switch {
+	case err != nil:
+		return errMalformed
+	case size == 0:
+		m.part = httpTrailers
+	default:
+		m.in.skip(int64(size) + 2)
+	}
+	return nil
+}
