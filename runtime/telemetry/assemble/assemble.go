@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/helper"
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -63,6 +64,8 @@ type Inputs struct {
 	Ready    map[string]bool // whether the readiness probes succeed
 	Busy     *float64        // the Snapshot's
 	Counters *wire.Counters
+	// Requests contains the reports since the previous inputs, by stream. A stream that is being read has an entry.
+	Requests map[string][]requests.Report
 	Records  []wire.Record // the journal of faults; nil if it cannot be read
 	States   []wire.State
 	Traffic  []telemetry.Traffic
@@ -79,6 +82,7 @@ type Assembler struct {
 	cpu       map[string]*counter
 	stats     map[string]map[string]*counter // by container ID and name of the component's counter
 	links     map[wire.Link]*link
+	requests  map[wire.Link]*readLink
 	since     time.Time // when the wire helper started to count
 	counted   time.Time // when it last counted
 	wasReady  map[string]bool
@@ -93,7 +97,7 @@ type Assembler struct {
 func New(about About, window time.Duration) *Assembler {
 	return &Assembler{about: about, window: window, names: map[string]string{}, cpu: map[string]*counter{},
 		stats: map[string]map[string]*counter{}, links: map[wire.Link]*link{}, wasReady: map[string]bool{}, roles: map[string]string{},
-		faults: map[string]telemetry.Fault{}, workloads: map[string]telemetry.Traffic{}}
+		faults: map[string]telemetry.Fault{}, workloads: map[string]telemetry.Traffic{}, requests: map[wire.Link]*readLink{}}
 }
 
 // Next returns the Snapshot for inputs.
@@ -125,8 +129,9 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 	slices.SortStableFunc(s.Events, func(x, y telemetry.Event) int { return x.Time.Compare(y.Time) })
 	slices.SortFunc(s.Nodes, func(x, y telemetry.Node) int { return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
 
+	a.read(in.Requests, &s)
 	topology := helper.Topology(a.about.Project, in.State)
-	s.Links = append(s.Links, a.linksOf(topology, in)...)
+	s.Links = append(s.Links, a.linksOf(topology, s.Nodes, in)...)
 	if in.Counters != nil {
 		total(s.Nodes, s.Links)
 	}

@@ -59,7 +59,7 @@ func (a *Assembler) count(c wire.Counters) {
 }
 
 // linksOf returns the links that have carried traffic or are declared.
-func (a *Assembler) linksOf(t wire.Topology, in Inputs) []telemetry.Link {
+func (a *Assembler) linksOf(t wire.Topology, nodes []telemetry.Node, in Inputs) []telemetry.Link {
 	if in.Counters != nil {
 		a.count(*in.Counters)
 	}
@@ -79,6 +79,9 @@ func (a *Assembler) linksOf(t wire.Topology, in Inputs) []telemetry.Link {
 		links = append(links, telemetry.Link{From: key.From, To: key.To, Port: key.Port, Protocol: key.Protocol, Observed: true,
 			Forward: l.forward.told(), Backward: l.backward.told()})
 	}
+	links = a.withRequests(links, func(name string) bool {
+		return exists(name) || slices.ContainsFunc(nodes, func(n telemetry.Node) bool { return n.Name == name })
+	})
 	for _, d := range a.declared(t) {
 		found := false
 		for i := range links {

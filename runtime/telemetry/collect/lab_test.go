@@ -14,6 +14,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
@@ -34,6 +35,7 @@ type lab struct {
 	asks     []probe.Ask
 	cgroups  bool
 	records  []wire.Record
+	requests *control.Handler // nil for an older wire
 	sessions sync.WaitGroup
 }
 
@@ -191,7 +193,7 @@ const rate = 4000
 func (l *lab) wire() control.Handlers {
 	nothing := struct{}{}
 	began := time.Now()
-	return control.Handlers{
+	handlers := control.Handlers{
 		wire.MethodConfigure: control.Func(func(_ context.Context, t wire.Topology) (struct{}, error) {
 			l.mu.Lock()
 			defer l.mu.Unlock()
@@ -243,6 +245,10 @@ func (l *lab) wire() control.Handlers {
 			})
 		}),
 	}
+	if l.requests != nil {
+		handlers[requests.Method] = *l.requests
+	}
+	return handlers
 }
 
 var errEngineGone = errors.New("the engine is being restarted")

@@ -16,10 +16,11 @@ import (
 
 // The names of the sources.
 const (
-	sourceEngine  = telemetry.SourceEngine
-	sourceWire    = "wire"
-	sourceCgroup  = "cgroup"
-	sourceTraffic = "traffic"
+	sourceEngine   = telemetry.SourceEngine
+	sourceWire     = "wire"
+	sourceCgroup   = "cgroup"
+	sourceTraffic  = "traffic"
+	sourceRequests = "requests"
 )
 
 // The states of a source.
@@ -44,6 +45,7 @@ type latest struct {
 	sampleAt   time.Time
 	traffic    []telemetry.Traffic
 	trafficAt  time.Time
+	requests   map[string]*requestStream // by node; "" for the lab's wire
 
 	usage    map[string]engine.Usage // from the engine's statistics
 	limits   map[string]engine.Detail
@@ -56,7 +58,8 @@ type latest struct {
 
 func newLatest(state engine.State) *latest {
 	return &latest{state: state, changed: make(chan struct{}), usage: map[string]engine.Usage{}, limits: map[string]engine.Detail{},
-		inside: map[string]assemble.Reading{}, refused: map[string]string{}, commands: map[string]bool{}, sources: map[string]telemetry.Source{}}
+		inside: map[string]assemble.Reading{}, refused: map[string]string{}, commands: map[string]bool{}, sources: map[string]telemetry.Source{},
+		requests: map[string]*requestStream{}}
 }
 
 // set changes the data.
@@ -131,7 +134,8 @@ func (l *latest) inputs(now time.Time, options Options) assemble.Inputs {
 			in.Usage[id] = l.withLimits(id, usage)
 		}
 	}
-	in.Sources = l.told(in, sample, options)
+	in.Requests, in.Sources = l.takeRequests(now.Add(-bound))
+	in.Sources = append(in.Sources, l.told(in, sample, options)...)
 	return in
 }
 

@@ -76,6 +76,7 @@ func (c *collector) wire(ctx context.Context, state engine.State) error {
 	group.Go(func() error { return c.keepConfigured(ctx, client, topology, container.ID) })
 	group.Go(func() error { return c.keepFaults(ctx, client) })
 	group.Go(func() error { return c.keepSamples(ctx, connection) })
+	group.Go(func() error { c.keepRequests(ctx, "", connection); return nil })
 	if capabilities.Counters.Available() {
 		group.Go(func() error { return c.keepCounters(ctx, client) })
 	}

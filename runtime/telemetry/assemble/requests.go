@@ -1,0 +1,196 @@
+package assemble
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/internal/steady"
+	"github.com/ddsctl/ddsctl/runtime/wire"
+)
+
+// maxOperations is the number of operations that are listed for a link.
+const maxOperations = 8
+
+// The kinds of a link's counts.
+const (
+	countUnanswered = "unanswered"
+	countOpened     = "opened"
+	countResets     = "resets"
+	countStatus     = "status"
+	countOperation  = "operation"
+	countFailed     = "failed" // of an operation
+	countPublished  = "published"
+	countReceived   = "received"
+)
+
+// readLink contains what one stream has reported about the requests on a link.
+type readLink struct {
+	stream string
+	window steady.Window
+	now    requests.Link // the last report
+	topics map[string]requests.Topic
+	total  uint64
+	latest telemetry.Counts // since the previous Snapshot
+}
+
+// read adds the reports of all streams to the links, and their Exchanges to the Snapshot.
+func (a *Assembler) read(streams map[string][]requests.Report, s *telemetry.Snapshot) {
+	for key, l := range a.requests {
+		if _, open := streams[l.stream]; !open {
+			delete(a.requests, key)
+		}
+	}
+	for _, stream := range slices.Sorted(maps.Keys(streams)) {
+		for _, report := range streams[stream] {
+			a.report(stream, report)
+			s.Exchanges = append(s.Exchanges, report.Exchanges...)
+			s.ExchangesOmitted += report.Omitted
+		}
+	}
+	slices.SortStableFunc(s.Exchanges, func(x, y telemetry.Exchange) int {
+		return x.Time.Add(x.Duration).Compare(y.Time.Add(y.Duration))
+	})
+	if slices.ContainsFunc(s.Events, func(e telemetry.Event) bool { return e.Kind == kindFault }) {
+		for _, l := range a.requests {
+			l.window.Announce(0)
+		}
+	}
+}
+
+// report adds one interval to each link of a stream. If several streams report a link, only the first one counts.
+func (a *Assembler) report(stream string, r requests.Report) {
+	reported := make(map[wire.Link]requests.Link, len(r.Links))
+	for _, l := range r.Links {
+		reported[l.Link] = l
+		if a.requests[l.Link] == nil {
+			a.requests[l.Link] = &readLink{stream: stream, topics: map[string]requests.Topic{}}
+		}
+	}
+	for key, l := range a.requests {
+		if l.stream == stream {
+			now := reported[key] // a link without packets has counts of 0
+			now.Counts.Period = r.Period
+			l.add(now)
+		}
+	}
+}
+
+func (l *readLink) add(r requests.Link) {
+	if l.now.Protocol != "" && (r.Protocol == "" || r.Protocol == telemetry.ProtocolUnknown && r.Counts.Ended == 0) {
+		r.Protocol = l.now.Protocol // an idle link, or one that refuses connections, keeps its protocol
+	}
+	c := r.Counts
+	l.now, l.total = r, l.total+c.Sent
+	l.latest = telemetry.Counts{Period: l.latest.Period + c.Period, Sent: l.latest.Sent + c.Sent, Ended: l.latest.Ended + c.Ended,
+		Failed: l.latest.Failed + c.Failed, Unanswered: l.latest.Unanswered + c.Unanswered, Histogram: merge(l.latest.Histogram, c.Histogram)}
+
+	slot := steady.Slot{Period: c.Period, Requests: float64(c.Sent), Ended: float64(c.Ended), Failed: float64(c.Failed),
+		Counts: map[steady.Key]float64{}}
+	count := func(kind, name string, n uint64) {
+		if n > 0 {
+			slot.Counts[steady.Key{Kind: kind, Name: name}] = float64(n)
+		}
+	}
+	count(countUnanswered, "", c.Unanswered)
+	count(countOpened, "", r.Opened)
+	count(countResets, "", r.Resets)
+	for status, n := range r.Statuses {
+		count(countStatus, status, n)
+	}
+	for name, o := range r.Operations {
+		count(countOperation, name, o.Ended)
+		count(countFailed, name, o.Failed)
+	}
+	for name, t := range r.Topics {
+		count(countPublished, name, t.Published)
+		count(countReceived, name, t.Received)
+		known := l.topics[name]
+		l.topics[name] = requests.Topic{Publishes: t.Publishes || known.Publishes, Subscribes: t.Subscribes || known.Subscribes,
+			Lag: cmp.Or(t.Lag, known.Lag)}
+	}
+	if r.Connections == 0 && len(r.Topics) == 0 {
+		for name, t := range l.topics {
+			t.Lag = nil // nothing measures it now
+			l.topics[name] = t
+		}
+	}
+	slot.Latency.Seconds = r.Seconds
+	for _, b := range c.Histogram {
+		slot.Latency.Add(b.UpTo, b.Count)
+	}
+	l.window.Add(slot)
+}
+
+// merge returns the sum of two histograms.
+func merge(a, b []telemetry.Bucket) []telemetry.Bucket {
+	all := slices.Concat(a, b)
+	slices.SortFunc(all, func(x, y telemetry.Bucket) int { return cmp.Compare(x.UpTo, y.UpTo) })
+	sum := all[:0]
+	for _, bucket := range all {
+		if last := len(sum) - 1; last >= 0 && sum[last].UpTo == bucket.UpTo {
+			sum[last].Count += bucket.Count
+		} else {
+			sum = append(sum, bucket)
+		}
+	}
+	return sum
+}
+
+// take returns the link's figures for the next Snapshot.
+func (l *readLink) take() *telemetry.Requests {
+	sum := l.window.Sum()
+	rate := func(kind, name string) float64 { return sum.Rate(sum.Counts[steady.Key{Kind: kind, Name: name}]) }
+	r := &telemetry.Requests{Protocol: cmp.Or(l.now.Protocol, telemetry.ProtocolUnknown), Period: sum.Period, Rate: sum.Rate(sum.Requests),
+		Latency: telemetry.Latency(sum.Latency()), Unanswered: rate(countUnanswered, ""), Waiting: l.now.Waiting, LongestWait: l.now.LongestWait,
+		Connections: l.now.Connections, Opened: rate(countOpened, ""), Resets: rate(countResets, ""), Sampled: l.now.Sampled,
+		Statuses: sum.Rates(countStatus), Total: l.total, Latest: l.latest}
+	l.latest = telemetry.Counts{}
+	// Without a readable response, a failure is only certain if no request was answered.
+	opaque := r.Protocol == telemetry.ProtocolTLS || r.Protocol == telemetry.ProtocolUnknown
+	if sum.Ended > 0 && (!opaque || sum.Failed == sum.Ended) {
+		r.ErrorRate = new(sum.Failed / sum.Ended)
+	}
+	for name, ended := range sum.Rates(countOperation) {
+		r.Operations = append(r.Operations, telemetry.Operation{Name: name, Rate: ended, ErrorRate: rate(countFailed, name) / ended})
+	}
+	slices.SortFunc(r.Operations, func(x, y telemetry.Operation) int {
+		return cmp.Or(cmp.Compare(y.Rate, x.Rate), cmp.Compare(x.Name, y.Name))
+	})
+	r.Operations = r.Operations[:min(len(r.Operations), maxOperations)]
+	for _, name := range slices.Sorted(maps.Keys(l.topics)) {
+		known := l.topics[name]
+		topic := telemetry.Topic{Name: name, Lag: known.Lag}
+		if known.Publishes {
+			topic.Published = new(rate(countPublished, name))
+		}
+		if known.Subscribes {
+			topic.Received = new(rate(countReceived, name))
+		}
+		r.Topics = append(r.Topics, topic)
+	}
+	return r
+}
+
+// withRequests adds the requests to the links. It adds the links that only the reports know, such as those between
+// nodes that share a network namespace.
+func (a *Assembler) withRequests(links []telemetry.Link, exists func(node string) bool) []telemetry.Link {
+	index := make(map[wire.Link]int, len(links))
+	for i, l := range links {
+		index[wire.Link{From: l.From, To: l.To, Port: l.Port, Protocol: l.Protocol}] = i
+	}
+	for key, l := range a.requests {
+		i, counted := index[key]
+		switch {
+		case !exists(key.From) || !exists(key.To):
+			delete(a.requests, key)
+		case counted:
+			links[i].Requests = l.take()
+		default:
+			links = append(links, telemetry.Link{From: key.From, To: key.To, Port: key.Port, Protocol: key.Protocol, Observed: true, Requests: l.take()})
+		}
+	}
+	return links
+}

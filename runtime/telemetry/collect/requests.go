@@ -1,0 +1,102 @@
+package collect
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/ddsctl/ddsctl/runtime/control"
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
+)
+
+// A requestStream contains what one helper has reported about requests.
+type requestStream struct {
+	reports []requests.Report // since the previous Snapshot
+	at      time.Time         // of the last report; zero before the first one
+	sampled float64           // the smallest share of the connections that is read on a link, or 0 for all
+	lost    string            // why the stream is not open
+}
+
+const (
+	// requestsAgainAfter is the pause before a helper that could not read packets is asked again.
+	requestsAgainAfter = 5 * time.Second
+	// maxReports limits the memory if nothing takes the Snapshots. Beyond it, the oldest reports are dropped.
+	maxReports = 240
+)
+
+// keepRequests feeds the reports of one helper into the Snapshots until ctx is done. The helper reads packets only
+// during this time. node is "" for the lab's wire, and otherwise the node whose network namespace the helper reads. A
+// failure is only reported as a Source, so the connection's other streams go on.
+func (c *collector) keepRequests(ctx context.Context, node string, connection probe.Streamer) {
+	s := &requestStream{}
+	c.latest.set(func() { c.latest.requests[node] = s })
+	defer c.latest.set(func() {
+		if c.latest.requests[node] == s {
+			delete(c.latest.requests, node)
+		}
+	})
+	for ctx.Err() == nil {
+		err := c.readRequests(ctx, s, connection)
+		if refused, ok := errors.AsType[*control.Error](err); ok && refused.Code == control.CodeMethod {
+			c.latest.set(func() { s.lost = "an older ddsctl started this lab; run `ddsctl lab up` again" })
+			<-ctx.Done()
+			return
+		}
+		c.latest.set(func() { s.lost = wordsOf(err) })
+		pause(ctx, requestsAgainAfter, nil)
+	}
+}
+
+func (c *collector) readRequests(ctx context.Context, s *requestStream, connection probe.Streamer) error {
+	for item, err := range connection.Stream(ctx, requests.Method, requests.Ask{Interval: c.options.Interval, Tap: c.options.Tap}) {
+		if err != nil {
+			return err
+		}
+		var report requests.Report
+		if err := json.Unmarshal(item, &report); err != nil {
+			return fmt.Errorf("requests: %w", err)
+		}
+		sampled := 0.0
+		for _, l := range report.Links {
+			if l.Sampled > 0 && (sampled == 0 || l.Sampled < sampled) {
+				sampled = l.Sampled
+			}
+		}
+		c.latest.set(func() {
+			s.reports = append(s.reports[max(0, len(s.reports)+1-maxReports):], report)
+			s.at, s.sampled, s.lost = time.Now(), sampled, ""
+		})
+	}
+	return nil
+}
+
+// takeRequests returns the new reports of each stream that is being read, and the state of all streams. A stream that has
+// not reported since the given time does not count as being read. The caller holds the lock.
+func (l *latest) takeRequests(since time.Time) (map[string][]requests.Report, []telemetry.Source) {
+	reports := map[string][]requests.Report{}
+	var sources []telemetry.Source
+	if l.requests[""] == nil && l.sources[sourceWire].State == stateAbsent {
+		sources = append(sources, telemetry.Source{Name: sourceRequests, State: stateAbsent, Text: "they are read by the wire helper"})
+	}
+	for node, s := range l.requests {
+		source := telemetry.Source{Name: sourceRequests, Node: node, State: stateAbsent, Text: s.lost}
+		switch {
+		case s.lost != "", s.at.IsZero():
+		case s.at.Before(since):
+			source.Text = "the helper is not responding"
+		case s.sampled > 0:
+			source.State, source.Text = stateDegraded, fmt.Sprintf("heavy load: estimated from %.3g%% of the connections", 100*s.sampled)
+		default:
+			source.State = stateOK
+		}
+		if source.State != stateAbsent || len(s.reports) > 0 {
+			reports[node], s.reports = s.reports, nil
+		}
+		sources = append(sources, source)
+	}
+	return reports, sources
+}
