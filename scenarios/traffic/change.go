@@ -39,6 +39,7 @@ func (e *engine) change(c workload.Change) error {
 	}
 	e.spec = spec
 	e.changed.Store(true)
+	e.collector.changed.Store(true)
 	if c.Pause != nil && *c.Pause != e.paused.Load() {
 		e.setPaused(*c.Pause)
 	}

@@ -3,6 +3,7 @@ package traffic
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -21,6 +22,8 @@ type collector struct {
 	periods  []*period // those that are being measured
 	series   []Point
 	latest   telemetry.Traffic
+	steadier telemetry.Steadier
+	changed  atomic.Bool   // the workload was changed in this window
 	seen     totals        // at the end of the last window
 	started  totals        // at the start of the current second
 	secondAt time.Duration // start of the current second
@@ -78,6 +81,9 @@ func (c *collector) gather(last bool) {
 		p.add(c.window, now, so, last)
 	}
 	c.latest = c.describe(now-c.until, so)
+	if e.options.OnDemand {
+		c.steady(now - c.until)
+	}
 	c.seen, c.until = so, now
 	if now-c.secondAt >= time.Second-e.options.Window/2 || last {
 		c.closeSecond(now, so)
@@ -86,6 +92,19 @@ func (c *collector) gather(last bool) {
 	c.mu.Unlock()
 	if e.options.Observe != nil {
 		e.options.Observe(latest)
+	}
+}
+
+// steady adds the figures of a longer period to the window that has just ended. The caller holds the lock.
+func (c *collector) steady(took time.Duration) {
+	latencies := map[string][]telemetry.Bucket{}
+	for _, part := range c.window.splits(c.engine.targets) {
+		latencies[part.name] = bars(part.latency)
+	}
+	latencies[""] = bars(c.window.latency)
+	c.latest.Steady = c.steadier.Add(c.latest, took, latencies)
+	if c.changed.Swap(false) {
+		c.steadier.Changed(0)
 	}
 }
 

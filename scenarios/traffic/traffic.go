@@ -39,6 +39,7 @@ type Options struct {
 	// Window is how often results are gathered and Observe is called. Default: 500 ms.
 	Window time.Duration
 	// OnDemand ends windows when Gather is called and at the end of the run, instead of at regular intervals.
+	// The windows then also contain Traffic.Steady.
 	OnDemand bool
 	// Exact passes Observe full-resolution histograms instead of a few buckets.
 	Exact bool
