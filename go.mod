@@ -26,6 +26,7 @@ require (
 	github.com/gomodule/redigo v1.9.3
 	github.com/google/gnostic-models v0.7.1
 	github.com/google/nftables v0.3.0
+	github.com/gopacket/gopacket v1.8.0
 	github.com/gorilla/websocket v1.5.4-0.20250319132907-e064f32e3674
 	github.com/invopop/jsonschema v0.14.0
 	github.com/jackc/pgx/v5 v5.13.0

@@ -1,8 +1,8 @@
 // Package helper adds ddsctl's two helpers to a lab and connects to them while it runs.
 //
-// The wire is a container in the host's network namespace with only the capability NET_ADMIN. It counts and breaks the
-// lab's links and keeps the journal of faults. The client is a node on the lab's networks without any capability. It
-// sends the lab's traffic. Add writes both into the project before it is planned, so that up, apply and down treat them
+// The wire is a container in the host's network namespace with only the capabilities NET_ADMIN and NET_RAW. It counts,
+// reads and breaks the lab's links and keeps the journal of faults. The client is a node on the lab's networks without
+// any capability. It sends the lab's traffic. Add writes both into the project before it is planned, so that up, apply and down treat them
 // like any other container. They are optional: if a helper cannot be created, there is a warning, and the lab runs
 // without it.
 //
@@ -154,7 +154,7 @@ func addWire(project *types.Project, options Options, machine int) {
 	wire := service(name, engine.HelperWire, options)
 	wire.NetworkMode = "host"
 	wire.Cgroup = "host" // to read the resource usage of the lab's containers
-	wire.CapAdd = []string{"NET_ADMIN"}
+	wire.CapAdd = []string{"NET_ADMIN", "NET_RAW"}
 	wire.User = "0:0" // only root can use a capability, and the image's default user is nobody
 	if len(options.Machines) > 0 {
 		wire.Labels[engine.LabelMachine] = options.Machines[machine]

@@ -202,6 +202,7 @@ type Capabilities struct {
 	Delay     Capability `json:"delay"` // also jitter, rate and reorder
 	Reset     Capability `json:"reset"`
 	Duplicate Capability `json:"duplicate"`
+	Requests  Capability `json:"requests"` // reading them from the packets
 }
 
 // Capability is the mechanism for one thing that the wire does. Mechanism is "" if it is not available. Why gives the reason, or the

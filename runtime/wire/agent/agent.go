@@ -27,6 +27,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/wholefile"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/capture"
 	"github.com/ddsctl/ddsctl/runtime/wire/journal"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )
@@ -47,6 +48,7 @@ type Agent struct {
 	log     *slog.Logger
 	journal *journal.Journal
 	found   nft.Found
+	reader  *capture.Reader
 	changed chan struct{} // signals Run that another fault may expire next
 
 	mu        sync.Mutex // guards the fields below
@@ -85,6 +87,7 @@ func New(options Options) (*Agent, error) {
 	if a.log == nil {
 		a.log = slog.New(slog.DiscardHandler)
 	}
+	a.reader = capture.NewReader(a.log)
 	var err error
 	a.journal, err = journal.Open(filepath.Join(options.Folder, journalFile), a.clock)
 	if errors.Is(err, journal.ErrDamaged) {
@@ -152,6 +155,7 @@ func (a *Agent) Configure(_ context.Context, t wire.Topology) (struct{}, error) 
 	if err := a.configure(t); err != nil {
 		return struct{}{}, err
 	}
+	a.reader.SetScope(a.scope())
 	raw, err := json.Marshal(memory{Boot: a.clock.Boot(), Topology: t})
 	if err == nil {
 		err = wholefile.Put(filepath.Join(a.options.Folder, topologyFile), 0o600, raw)
@@ -170,6 +174,7 @@ func (a *Agent) configure(t wire.Topology) error {
 		return fmt.Errorf("this wire belongs to project %q, not to %q", a.topology.Project, t.Project)
 	}
 	if a.found.Err() != nil { // the helper is still useful: it measures the nodes, and keeps the journal of faults on them
+		t = withMachine(withBridges(t), a.options.Machine)
 		a.topology, a.directory = &t, newDirectory(t)
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/netem"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
@@ -24,6 +25,7 @@ func (a *Agent) Handlers() control.Handlers {
 		wire.MethodList:         control.Func(a.List),
 		wire.MethodRead:         control.Func(a.Read),
 		wire.MethodCounters:     control.Stream(a.Counters),
+		requests.Method:         control.Stream(a.requests),
 		wire.MethodCapabilities: control.Func(a.Capabilities),
 		wire.MethodPut:          control.Func(a.Put),
 		wire.MethodDelete:       control.Func(a.Delete),
@@ -95,6 +97,7 @@ func (a *Agent) Capabilities(context.Context, struct{}) (wire.Capabilities, erro
 	return wire.Capabilities{
 		Kernel:   unix.ByteSliceToString(name.Release[:]),
 		Counters: rules, Cut: rules, Loss: rules, Delay: delay, Reset: reset, Duplicate: duplicate,
+		Requests: readingRequests(),
 	}, nil
 }
 

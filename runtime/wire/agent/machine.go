@@ -49,14 +49,16 @@ func (a *Agent) served(links []wire.LinkCount) []wire.LinkCount {
 	if a.options.Machine == "" {
 		return links
 	}
-	unnamed := func(name string) bool {
-		_, err := netip.ParseAddr(name)
-		return err == nil
-	}
 	return slices.DeleteFunc(links, func(l wire.LinkCount) bool {
 		routing := l.Protocol == "icmp" && (l.From == wire.Host || l.From == wire.Outside) // a machine reports that a Pod is gone
 		return routing || unnamed(l.From) || unnamed(l.To) || !a.topology.Serves(a.options.Machine, l.From, l.To)
 	})
+}
+
+// unnamed reports whether a name is an address, because no node has it.
+func unnamed(name string) bool {
+	_, err := netip.ParseAddr(name)
+	return err == nil
 }
 
 // remember keeps the names of former addresses. A replaced Pod has a new address, and the totals of its links must not

@@ -1,0 +1,196 @@
+//go:build linux
+
+package agent_test
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/netip"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/netlab"
+)
+
+// watcher adds up a stream of reports.
+type watcher struct {
+	mu  sync.Mutex
+	sum requests.Report
+}
+
+// watch returns when the wire reads packets.
+func (c *town) watch(t *testing.T) *watcher {
+	t.Helper()
+	w, started := &watcher{}, make(chan error, 1)
+	ctx, cancel := context.WithCancel(t.Context())
+	var running sync.WaitGroup
+	running.Go(func() {
+		ask := requests.Ask{Interval: 100 * time.Millisecond, Tap: &telemetry.Tap{Limit: 1000}}
+		for raw, err := range c.control.Stream(ctx, requests.Method, ask) {
+			var report requests.Report
+			if err == nil {
+				err = json.Unmarshal(raw, &report)
+			}
+			w.mu.Lock()
+			w.sum = w.sum.Then(report)
+			w.mu.Unlock()
+			select {
+			case started <- err:
+			default:
+			}
+		}
+	})
+	t.Cleanup(func() { cancel(); running.Wait() })
+	require.NoError(t, <-started)
+	return w
+}
+
+func (w *watcher) report() requests.Report {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.sum
+}
+
+// until waits for a link to meet a condition.
+func (w *watcher) until(t *testing.T, from, to string, port uint16, met func(requests.Link) bool) requests.Link {
+	t.Helper()
+	for deadline := time.Now().Add(30 * time.Second); ; time.Sleep(20 * time.Millisecond) {
+		links := w.report().Links
+		for _, l := range links {
+			if l.Link == (wire.Link{From: from, To: to, Port: port, Protocol: "tcp"}) && met(l) {
+				return l
+			}
+		}
+		require.True(t, time.Now().Before(deadline), "%s->%s:%d in %+v", from, to, port, links)
+	}
+}
+
+func ended(n uint64) func(requests.Link) bool {
+	return func(l requests.Link) bool { return l.Counts.Ended >= n }
+}
+
+// web answers HTTP requests. /big has a large body, and /broken fails.
+func web(t *testing.T, on *netlab.Namespace, port uint16) {
+	t.Helper()
+	var listener net.Listener
+	on.Do(t, func() (err error) {
+		listener, err = net.Listen("tcp6", fmt.Sprintf("[::]:%d", port))
+		return err
+	})
+	server := &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case "/big":
+			_, _ = w.Write(make([]byte, 300_000))
+		case "/broken":
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	})}
+	go func() { _ = server.Serve(listener) }()
+	on.Do(t, func() (err error) {
+		listener4, err := net.Listen("tcp4", fmt.Sprintf(":%d", port))
+		if err == nil {
+			go func() { _ = server.Serve(listener4) }()
+		}
+		return err
+	})
+	t.Cleanup(func() { _ = server.Close() })
+}
+
+// visitor is an HTTP client with one connection.
+type visitor struct {
+	net.Conn
+	responses *bufio.Reader
+}
+
+func visit(t *testing.T, from *netlab.Namespace, to netip.Addr, port uint16, localPort int) *visitor {
+	t.Helper()
+	v := &visitor{}
+	from.Do(t, func() (err error) {
+		dialer := net.Dialer{LocalAddr: &net.TCPAddr{Port: localPort}}
+		v.Conn, err = dialer.Dial("tcp", netip.AddrPortFrom(to, port).String())
+		return err
+	})
+	t.Cleanup(func() { _ = v.Close() })
+	v.responses = bufio.NewReader(v.Conn)
+	return v
+}
+
+func (v *visitor) send(t *testing.T, paths ...string) {
+	t.Helper()
+	var all strings.Builder
+	for _, path := range paths {
+		fmt.Fprintf(&all, "GET %s HTTP/1.1\r\nHost: web\r\n\r\n", path)
+	}
+	_, err := io.WriteString(v, all.String())
+	require.NoError(t, err)
+}
+
+// get sends the requests at once, and reads their responses.
+func (v *visitor) get(t *testing.T, paths ...string) {
+	t.Helper()
+	v.send(t, paths...)
+	for range paths {
+		response, err := http.ReadResponse(v.responses, nil)
+		require.NoError(t, err)
+		_, err = io.Copy(io.Discard, response.Body)
+		require.NoError(t, err)
+		require.NoError(t, response.Body.Close())
+	}
+}
+
+func TestRequestsAreReadOnceOnTheLinksOfTheCounters(t *testing.T) {
+	c := newTown(t, "a", "b")
+	outside := c.Outside(t)
+	c.Nodes[wire.Outside] = outside
+	type way struct {
+		from, to string
+		port     uint16
+	}
+	ways := []way{{"a", "b", 80}, {"a", "b", 50051}, {wire.Host, "b", 80}, {"a", wire.Host, 80}, {"a", wire.Outside, 80}, {wire.Outside, "b", 80}}
+	web(t, c.node("b"), 50051)
+	for _, name := range []string{"b", wire.Host, wire.Outside} {
+		web(t, c.node(name), 80)
+	}
+	var visitors []*visitor
+	open := func(localPort int) {
+		for i, w := range ways {
+			for _, v6 := range []bool{false, true} {
+				visitors = append(visitors, visit(t, c.node(w.from), c.node(w.to).Addr(v6), w.port, localPort+len(visitors)+i))
+			}
+		}
+	}
+	open(40000)
+	w := c.watch(t)
+	open(41000)
+	visit(t, c.Host, c.node("b").Address, 80, wire.ProbePortFirst).get(t, "/probe")
+	visit(t, c.Host, outside.Address, 80, 0).get(t, "/private")
+	for _, v := range visitors {
+		v.get(t, "/big")
+		v.get(t, "/pages/1?secret=2", "/broken", "/pages/2")
+	}
+	counters, err := c.Read(t.Context())
+	require.NoError(t, err)
+	for _, way := range ways {
+		l := w.until(t, way.from, way.to, way.port, ended(16))
+		require.Equal(t, "http", l.Protocol)
+		require.Equal(t, map[string]requests.Operation{
+			"GET /big": {Ended: 4}, "GET /pages/{id}": {Ended: 8}, "GET /broken": {Ended: 4, Failed: 4},
+		}, l.Operations, way)
+		require.Equal(t, []int{16, 4, 2, 0}, []int{int(l.Counts.Sent), l.Connections, int(l.Opened), l.Waiting}, way)
+		require.True(t, slices.ContainsFunc(counters.Links, func(n wire.LinkCount) bool { return n.Link == l.Link }), way)
+	}
+	require.Len(t, w.report().Links, len(ways))
+}

@@ -1,0 +1,123 @@
+package track
+
+import (
+	"cmp"
+	"math"
+	"time"
+
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/wire"
+)
+
+// maxVotes is the number of requests in another protocol after which a link's protocol changes at the latest.
+const maxVotes = 16
+
+// link counts the requests of all connections from one node to a port of another.
+type link struct {
+	name wire.Link
+	// The times of its last connection, its last request, and the last response that a parser found.
+	used, asked, answered time.Time
+	leader                string // the protocol of most of the latest requests
+	votes                 int    // and its lead
+
+	counts    requests.Link // since the last report
+	latencies map[float64]uint64
+	topics    map[string]*topic
+	sampling
+}
+
+func newLink(name wire.Link) *link {
+	return &link{name: name, latencies: map[float64]uint64{}, sampling: sampling{chosen: Buckets, reading: Buckets}}
+}
+
+func (l *link) protocol() string { return cmp.Or(l.leader, telemetry.ProtocolUnknown) }
+
+// readable reports whether a parser has recently found a response.
+func (l *link) readable(now time.Time) bool { return now.Sub(l.answered) < readableFor }
+
+func (l *link) sent(protocol string, now time.Time) {
+	l.counts.Counts.Sent++
+	l.requests++
+	l.asked = now
+	switch {
+	case protocol == l.leader:
+		l.votes = min(l.votes+1, maxVotes)
+	case l.votes > 1:
+		l.votes--
+	default:
+		l.leader, l.votes = protocol, 1
+	}
+}
+
+func (l *link) ended(e *telemetry.Exchange, o outcome) {
+	c := &l.counts
+	if c.Operations == nil {
+		c.Operations, c.Statuses = map[string]requests.Operation{}, map[string]uint64{}
+	}
+	name := requests.Name(c.Operations, e.Operation)
+	operation := c.Operations[name]
+	operation.Ended++
+	c.Counts.Ended++
+	if o.failed {
+		operation.Failed++
+		c.Counts.Failed++
+	}
+	if o.unanswered {
+		c.Counts.Unanswered++
+	}
+	c.Operations[name] = operation
+	c.Statuses[requests.Name(c.Statuses, e.Status)]++
+	if !e.Blocking && !o.untimed {
+		l.latencies[requests.BucketLimit(e.Duration)]++
+		c.Seconds += e.Duration.Seconds()
+	}
+}
+
+// active reports whether the link has something to report.
+func (l *link) active() bool {
+	c := &l.counts
+	return l.read+l.unread > 0 || c.Connections > 0 || c.Waiting > 0 || c.Counts.Ended > 0 || l.sampled()
+}
+
+// report returns the counts and starts them again.
+func (l *link) report() requests.Link {
+	r := l.counts
+	r.Counts.Histogram = requests.Histogram(l.latencies)
+	l.counts = requests.Link{}
+	clear(l.latencies)
+	r = l.estimate(r)
+	r.Link, r.Protocol, r.Topics = l.name, l.protocol(), l.reportTopics(r.Topics)
+	return r
+}
+
+// scaled returns a copy of r whose counts are multiplied by a factor.
+func scaled(r requests.Link, factor float64) requests.Link {
+	times := func(n uint64) uint64 { return uint64(math.Round(float64(n) * factor)) }
+	c := r.Counts
+	r.Counts = telemetry.Counts{Sent: times(c.Sent), Ended: times(c.Ended), Failed: times(c.Failed), Unanswered: times(c.Unanswered)}
+	var sum uint64 // rounding each bucket by itself would add up the errors
+	for _, b := range c.Histogram {
+		if count := times(sum+b.Count) - times(sum); count > 0 {
+			r.Counts.Histogram = append(r.Counts.Histogram, telemetry.Bucket{UpTo: b.UpTo, Count: count})
+		}
+		sum += b.Count
+	}
+	r.Seconds, r.Opened, r.Resets = r.Seconds*factor, times(r.Opened), times(r.Resets)
+	r.Statuses = mapped(r.Statuses, times)
+	r.Operations = mapped(r.Operations, func(o requests.Operation) requests.Operation {
+		return requests.Operation{Ended: times(o.Ended), Failed: times(o.Failed)}
+	})
+	r.Topics = mapped(r.Topics, func(t requests.Topic) requests.Topic {
+		return requests.Topic{Published: times(t.Published), Received: times(t.Received)}
+	})
+	return r
+}
+
+func mapped[V any](values map[string]V, f func(V) V) map[string]V {
+	result := make(map[string]V, len(values))
+	for name, value := range values {
+		result[name] = f(value)
+	}
+	return result
+}
