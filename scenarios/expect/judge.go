@@ -41,7 +41,7 @@ func (e Expectation) Judge(run Run) Result {
 		value, at, ok = e.call.sumUp(samples)
 	}
 	if !ok {
-		result.Why = "no measurement of " + e.call.metric.name + " in this part of the run"
+		result.Why = e.call.unmeasured()
 		return result
 	}
 	return e.decide(result, run, value, at)
@@ -82,7 +82,7 @@ func (e Expectation) judgeRecovery(result Result, run Run, samples []telemetry.S
 	deadline := from.Add(e.window.within)
 	switch {
 	case !seen:
-		result.Why = "no measurement of " + e.call.metric.name + " in this part of the run"
+		result.Why = e.call.unmeasured()
 		return result
 	case lastAt.Before(deadline) && recovered.IsZero():
 		result.Why = fmt.Sprintf("the run ended before the %v had passed", e.window.within)
@@ -264,6 +264,10 @@ func (c call) mergedPercentile(samples []telemetry.Snapshot) (float64, bool) {
 	var all []telemetry.Bucket
 	highest := 0.0
 	for _, s := range samples {
+		if c.metric.ofLinks {
+			all = append(all, linkLatencies(s, c.labels)...)
+			continue
+		}
 		for _, t := range selected(s, c.labels) {
 			all, highest = append(all, t.Histogram...), max(highest, t.Latency.Max)
 		}

@@ -26,6 +26,7 @@ type metric struct {
 	// sampled metrics are read from Snapshots even if the totals of the run are known: they describe a moment, or need
 	// exact histograms.
 	sampled bool
+	ofLinks bool     // it counts the requests on links
 	needs   []string // required labels
 	// check validates the values of labels. It may be nil.
 	check func(labels map[string]string) error
@@ -73,7 +74,7 @@ var percentiles = map[string]float64{"p50": 0.50, "p90": 0.90, "p95": 0.95, "p99
 
 // usualNames maps the names of other tools to those of metrics.
 var usualNames = map[string]string{"mean": "mean_latency", "average": "mean_latency", "avg": "mean_latency", "min": "min_latency", "max": "max_latency",
-	"median": "p50", "med": "p50", "latency": "p50", "rate": "achieved", "throughput": "succeeded", "success": "errors", "error_rate": "errors"}
+	"median": "p50", "med": "p50", "latency": "p50", "throughput": "succeeded", "success": "errors", "error_rate": "errors"}
 
 func lookupMetric(name string) (metric, error) {
 	for _, m := range metrics() {
@@ -116,7 +117,7 @@ func metrics() []metric {
 		traffic("succeeded", Rate, foldMean, func(t telemetry.Traffic) float64 { return t.Succeeded }),
 		traffic("dropped", Rate, foldMean, func(t telemetry.Traffic) float64 { return t.Dropped }),
 		sampled(traffic("in_flight", Count, foldMean, func(t telemetry.Traffic) float64 { return float64(t.InFlight) })),
-		{name: "errors", dimension: Ratio, labels: answerLabels, fold: foldRequests, of: failedRequests, read: ofRequests(failedRequests).read},
+		{name: "errors", dimension: Ratio, labels: slices.Concat(answerLabels, linkLabels), fold: foldRequests, of: failedRequests, read: ofRequests(failedRequests).read},
 		{name: "share", dimension: Ratio, labels: answerLabels, needs: []string{"by"}, fold: foldRequests, of: answeredBy, read: ofRequests(answeredBy).read},
 		sampled(metric{name: "slower", dimension: Ratio, labels: []string{"workload", "than"}, needs: []string{"than"}, check: checkSlower, fold: foldRequests, of: slowerThan, read: ofRequests(slowerThan).read}),
 		{name: "status", dimension: Ratio, labels: []string{"workload", "code"}, needs: []string{"code"}, check: checkStatus, fold: foldRequests, of: withStatus, read: ofRequests(withStatus).read},
@@ -131,6 +132,13 @@ func metrics() []metric {
 		node("nodes_down", Count, foldLast, func(n telemetry.Node) (float64, bool) { return truth(n.Health == telemetry.HealthDown), true }),
 		node("leaders", Count, foldLast, func(n telemetry.Node) (float64, bool) { return truth(n.Role == "leader"), true }),
 		{name: "leader_changes", dimension: Count, labels: nodeLabels, fold: foldIncrease, counter: true, read: leaderChanges},
+		{name: "rate", dimension: Rate, labels: linkLabels, ofLinks: true, sampled: true, fold: foldRequests, of: sentOnLinks, read: ofRequests(sentOnLinks).read,
+			check: func(labels map[string]string) error {
+				if len(labels) == 0 {
+					return fmt.Errorf("rate needs a link, such as rate{to=web}; for a workload, did you mean achieved?")
+				}
+				return nil
+			}},
 		{name: "link_bytes", dimension: ByteRate, labels: linkLabels, fold: foldMean, read: overLinks(func(l telemetry.Link) float64 {
 			return l.Forward.BytesPerSecond + l.Backward.BytesPerSecond
 		})},
@@ -142,7 +150,11 @@ func metrics() []metric {
 		}},
 	}
 	for _, name := range []string{"p50", "p90", "p95", "p99", "p999", "max_latency"} {
-		list = append(list, metric{name: name, dimension: Duration, labels: trafficLabels, fold: foldHistogram, read: latency(name)})
+		labels := trafficLabels
+		if _, ok := percentiles[name]; ok {
+			labels = slices.Concat(labels, linkLabels)
+		}
+		list = append(list, metric{name: name, dimension: Duration, labels: labels, fold: foldHistogram, read: latency(name)})
 	}
 	return list
 }

@@ -142,6 +142,9 @@ func (p *parser) call() (call, error) {
 			return call{}, err
 		}
 	}
+	if c.metric, err = onLinks(m, c.labels); err != nil {
+		return call{}, err
+	}
 	for _, needed := range m.needs {
 		if c.labels[needed] == "" {
 			return call{}, fmt.Errorf("%s needs the label %s, such as %s{%s=%s}", m.name, needed, m.name, needed, neededExamples[needed])

@@ -6,6 +6,7 @@
 package expose
 
 import (
+	"cmp"
 	"net"
 	"net/http"
 	"strconv"
@@ -56,6 +57,7 @@ func (e *Exporter) Collect(out chan<- prometheus.Metric) {
 	}
 	for _, l := range merged(s.Links) {
 		g.link(l)
+		g.requests(l)
 	}
 	for _, t := range s.Traffic {
 		g.traffic(t)
@@ -157,6 +159,7 @@ func merged(links []telemetry.Link) map[ends]telemetry.Link {
 		sum := sums[key]
 		sum.From, sum.To, sum.Protocol = l.From, key.destination, l.Protocol
 		sum.Forward, sum.Backward = add(sum.Forward, l.Forward), add(sum.Backward, l.Backward)
+		sum.Requests = cmp.Or(sum.Requests, l.Requests)
 		sums[key] = sum
 	}
 	return sums
@@ -181,6 +184,24 @@ func (g gatherer) link(l telemetry.Link) {
 	g.counter("ddsctl_link_packets_sent_total", "Packets sent to the destination.", float64(l.Forward.Packets), labels...)
 	g.counter("ddsctl_link_packets_received_total", "Packets received from the destination.", float64(l.Backward.Packets), labels...)
 	g.counter("ddsctl_link_packets_dropped_total", "Packets dropped by faults, in both directions.", float64(l.Forward.Dropped+l.Backward.Dropped), labels...)
+}
+
+func (g gatherer) requests(l telemetry.Link) {
+	r := l.Requests
+	if r == nil {
+		return
+	}
+	labels := []string{"container_id", l.From, "destination", l.To, "protocol", r.Protocol}
+	g.counter("ddsctl_link_requests_total", "Requests sent since the link has been read.", float64(r.Total), labels...)
+	g.gauge("ddsctl_link_requests_per_second", "Requests sent.", r.Rate, labels...)
+	if r.ErrorRate != nil {
+		g.gauge("ddsctl_link_error_ratio", "Share of the ended requests that failed or were not answered.", *r.ErrorRate, labels...)
+	}
+	if r.Latency.Count > 0 {
+		for quantile, value := range map[string]float64{"0.5": r.Latency.P50, "0.9": r.Latency.P90, "0.99": r.Latency.P99} {
+			g.gauge("ddsctl_link_latency_seconds", "Time from a request to its response.", value, append(labels, "quantile", quantile)...)
+		}
+	}
 }
 
 func (g gatherer) traffic(t telemetry.Traffic) {

@@ -34,8 +34,9 @@ func (t *table) draw(s telemetry.Snapshot) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s   %s   rates over %v\n", t.paint(s.Project, lipgloss.NewStyle().Bold(true)), t.clock(s.Time), s.Window)
 	t.section(&b, []string{"NODE", "KIND", "ROLE", "HEALTH", "CPU", "MEMORY", "IN", "OUT", "STATISTICS"}, t.nodes(s))
+	t.section(&b, []string{"LINK", "RATE", "ERRORS", "P99", "OVER", "REQUESTS"}, t.requests(s))
 	t.section(&b, []string{"LINK", "FORWARD", "BACK", "PACKETS", "DROPPED", "FAULTS"}, t.links(s))
-	t.section(&b, []string{"TRAFFIC", "OFFERED", "ACHIEVED", "ERRORS", "P50", "P99", "MAX", "TARGET"}, t.traffic(s))
+	t.section(&b, []string{"TRAFFIC", "OFFERED", "ACHIEVED", "ERRORS", "P50", "P99", "MAX", "OVER", "TARGET"}, t.traffic(s))
 	t.section(&b, []string{"FAULT", "KIND", "TARGET", "STRENGTH", "ENDS", "VERIFIED"}, t.faults(s))
 	t.section(&b, []string{"EVENT", ""}, t.past())
 	t.section(&b, []string{"SOURCE", "STATE", "WHY"}, t.sources(s))
@@ -118,18 +119,41 @@ func (t *table) nodes(s telemetry.Snapshot) [][]string {
 	return rows
 }
 
-func (t *table) links(s telemetry.Snapshot) [][]string {
+func (t *table) link(l telemetry.Link) string {
 	arrow := " → "
 	if t.ascii {
 		arrow = " -> "
 	}
+	if l.Port == 0 {
+		return l.From + arrow + l.To
+	}
+	return l.From + arrow + l.To + ":" + strconv.Itoa(int(l.Port))
+}
+
+// requests lists the links whose requests are read, with their protocol and most frequent operation.
+func (t *table) requests(s telemetry.Snapshot) [][]string {
 	var rows [][]string
 	for _, l := range s.Links {
-		to := l.To
-		if l.Port != 0 {
-			to += ":" + strconv.Itoa(int(l.Port))
+		if r := l.Requests; r != nil {
+			what := r.Protocol
+			if len(r.Operations) > 0 {
+				what += " " + r.Operations[0].Name
+			}
+			rows = append(rows, []string{t.link(l), figure.Rate(r.Rate), measuredWord(r.ErrorRate, figure.Percent),
+				latencyWord(r.Latency, r.Latency.P99), r.Period.Round(time.Second / 2).String(), ansi.Strip(what)})
 		}
-		row := []string{l.From + arrow + to, "-", "-", "-", "-", strings.Join(l.Faults, " ")}
+	}
+	return rows
+}
+
+// links lists the bytes of the links without requests, and of those with faults.
+func (t *table) links(s telemetry.Snapshot) [][]string {
+	var rows [][]string
+	for _, l := range s.Links {
+		if l.Requests != nil && len(l.Faults) == 0 {
+			continue
+		}
+		row := []string{t.link(l), "-", "-", "-", "-", strings.Join(l.Faults, " ")}
 		if l.Observed {
 			row[1], row[2] = figure.ByteRate(l.Forward.BytesPerSecond), figure.ByteRate(l.Backward.BytesPerSecond)
 			row[3] = figure.Rate(l.Forward.PacketsPerSecond + l.Backward.PacketsPerSecond)
@@ -143,12 +167,17 @@ func (t *table) links(s telemetry.Snapshot) [][]string {
 func (t *table) traffic(s telemetry.Snapshot) [][]string {
 	var rows [][]string
 	for _, x := range s.Traffic {
+		over := "-"
+		if x.Steady != nil {
+			over = x.Steady.Period.Round(time.Second / 2).String()
+		}
+		x = x.Steadied()
 		errors := figure.Percent(x.ErrorRate())
 		if x.ErrorRate() > 0 {
 			errors = t.paint(errors, lipgloss.NewStyle().Foreground(lipgloss.Red))
 		}
 		rows = append(rows, []string{x.Workload, figure.Rate(x.Asked), figure.Rate(x.Achieved), errors,
-			latencyWord(x.Latency, x.Latency.P50), latencyWord(x.Latency, x.Latency.P99), latencyWord(x.Latency, x.Latency.Max), x.Target})
+			latencyWord(x.Latency, x.Latency.P50), latencyWord(x.Latency, x.Latency.P99), latencyWord(x.Latency, x.Latency.Max), over, x.Target})
 	}
 	return rows
 }
@@ -204,6 +233,7 @@ func (t *table) brief(s telemetry.Snapshot) string {
 	var b strings.Builder
 	traffic, nodes, header := t.traffic(s), t.nodes(s), []string{"TRAFFIC", "NOW", "ERRORS", "P50", "P99"}
 	for i, x := range s.Traffic {
+		x = x.Steadied()
 		var answered []string
 		for _, target := range x.Targets {
 			if x.Achieved > 0 && len(x.Targets) > 1 {

@@ -65,7 +65,7 @@ func TestWhatIsNotKnownIsADash(t *testing.T) {
 		Links: []telemetry.Link{{From: "web", To: "db", Declared: true}}, Traffic: []telemetry.Traffic{{Workload: "w"}}})
 	require.Regexp(t, `web +unknown +- +- +- +-\n`, text)
 	require.Regexp(t, `web → db +- +- +- +-\n`, text)
-	require.Regexp(t, `w +0/s +0/s +0 % +- +- +-\n`, text)
+	require.Regexp(t, `w +0/s +0/s +0 % +- +- +- +-\n`, text)
 	require.NotContains(t, text, "FAULT ", "empty sections are left out")
 }
 

@@ -1,8 +1,11 @@
 package steady
 
 import (
+	"fmt"
 	"math"
 	"math/rand/v2"
+	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -81,5 +84,23 @@ func TestBatchesAndRareRequestsReadAsTheirRateUntilTheyStop(t *testing.T) {
 			require.InEpsilon(t, size/2, sum.Rate(sum.Requests), 0.05)
 		}
 		require.Zero(t, feed(w, 14, func() Slot { return Slot{Period: tick} }).Requests)
+	}
+}
+
+// The file contains the ended and the failed requests of each half second, recorded in the lab hot-shard. Of all its
+// requests, about a quarter failed.
+func TestErrorsThatComeInBurstsHoldStill(t *testing.T) {
+	data, err := os.ReadFile("testdata/hot-shard.txt")
+	require.NoError(t, err)
+	var w Window
+	for i, line := range strings.Split(strings.TrimSpace(string(data)), "\n") {
+		s := Slot{Period: tick}
+		_, err := fmt.Sscan(line, &s.Ended, &s.Failed)
+		require.NoError(t, err)
+		s.Requests = s.Ended
+		w.Add(s)
+		if sum := w.Sum(); i >= 30 {
+			require.InDelta(t, 0.26, sum.Failed/sum.Ended, 0.05)
+		}
 	}
 }

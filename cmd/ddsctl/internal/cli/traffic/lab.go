@@ -284,19 +284,24 @@ func printStatuses(con *console.Console, all []trafficclient.Status) error {
 	rows := make([][]string, 0, len(all))
 	for _, s := range all {
 		row := []string{s.Workload.Name, string(s.State), strings.Join(s.Workload.Target, " "), "-", "-", "-", "-", "-", "-"}
+		over := "-"
 		switch {
 		case s.Error != "":
 			row[1] += ": " + s.Error
 		case s.Now != nil:
-			row = append(row[:3], asked(s.Now.Loop, s.Now.Asked), figure.PreciseRate(s.Now.Achieved), figure.PreciseSeconds(s.Now.Latency.P50), figure.PreciseSeconds(s.Now.Latency.P99),
-				figure.PrecisePercent(s.Now.ErrorRate()), figure.PreciseRate(s.Now.Dropped))
+			now := s.Now.Steadied()
+			if now.Steady != nil {
+				over = now.Steady.Period.Round(time.Second / 2).String()
+			}
+			row = append(row[:3], asked(now.Loop, now.Asked), figure.PreciseRate(now.Achieved), figure.PreciseSeconds(now.Latency.P50), figure.PreciseSeconds(now.Latency.P99),
+				figure.PrecisePercent(now.ErrorRate()), figure.PreciseRate(now.Dropped))
 		case s.Report != nil:
 			row = append(row[:3], asked(s.Report.Loop, s.Report.Asked), figure.PreciseRate(s.Report.Achieved), figure.PreciseSeconds(s.Report.Latency.P50),
 				figure.PreciseSeconds(s.Report.Latency.P99), figure.PrecisePercent(s.Report.ErrorRate()), fmt.Sprint(s.Report.Dropped))
 		}
-		rows = append(rows, row)
+		rows = append(rows, append(row, over))
 	}
-	return con.Print(all, []string{"WORKLOAD", "STATE", "TARGET", "OFFERED", "ACHIEVED", "P50", "P99", "ERRORS", "DROPPED"}, rows)
+	return con.Print(all, []string{"WORKLOAD", "STATE", "TARGET", "OFFERED", "ACHIEVED", "P50", "P99", "ERRORS", "DROPPED", "OVER"}, rows)
 }
 
 // printLoads prints workloads that were just started or changed. It shows their settings, because there are no results

@@ -208,6 +208,7 @@ func (o trafficRunOptions) write(result trafficResult, spec workload.Spec, windo
 
 // trafficLine summarizes the last window in one line.
 func trafficLine(t telemetry.Traffic) string {
+	t = t.Steadied()
 	rate := figure.PreciseRate(t.Achieved)
 	if t.Loop == string(workload.LoopOpen) {
 		rate += " of " + figure.PreciseRate(t.Asked)
@@ -222,6 +223,9 @@ func trafficLine(t telemetry.Traffic) string {
 	}
 	if t.Dropped > 0 {
 		parts = append(parts, "dropped "+figure.PreciseRate(t.Dropped))
+	}
+	if t.Steady != nil {
+		parts = append(parts, fmt.Sprintf("over %.1fs", t.Steady.Period.Seconds()))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -1,0 +1,77 @@
+package expect
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// onLinks returns the form of a metric that the labels from and to select: it counts the requests on links instead of
+// those of workloads. Other metrics, and metrics without these labels, are returned unchanged.
+func onLinks(m metric, labels map[string]string) (metric, error) {
+	if !slices.Contains(m.labels, "workload") || labels["from"]+labels["to"] == "" {
+		return m, nil
+	}
+	if labels["workload"]+labels["by"] != "" {
+		return m, fmt.Errorf("%s is about a workload or about a link: use from and to without other labels", m.name)
+	}
+	m.labels, m.sampled, m.ofLinks = linkLabels, true, true
+	if q, ok := percentiles[m.name]; ok {
+		m.read = func(s telemetry.Snapshot, labels map[string]string) (float64, bool) {
+			return percentile(linkLatencies(s, labels), q)
+		}
+	} else {
+		m.of, m.read = failedOnLinks, ofRequests(failedOnLinks).read
+	}
+	return m, nil
+}
+
+// linkRequests returns the requests on the selected links. A label names a node, or all nodes of a service.
+func linkRequests(s telemetry.Snapshot, labels map[string]string) []*telemetry.Requests {
+	is := func(label, node string) bool {
+		name := labels[label]
+		return name == "" || name == node || slices.ContainsFunc(s.Nodes, func(n telemetry.Node) bool { return n.Name == node && n.Service == name })
+	}
+	var all []*telemetry.Requests
+	for _, l := range s.Links {
+		if l.Requests != nil && is("from", l.From) && is("to", l.To) {
+			all = append(all, l.Requests)
+		}
+	}
+	return all
+}
+
+// failedOnLinks counts failed requests out of those that have ended. It leaves out links with unreadable responses.
+func failedOnLinks(s telemetry.Snapshot, labels map[string]string) (part, whole float64) {
+	for _, r := range linkRequests(s, labels) {
+		if r.ErrorRate != nil {
+			part, whole = part+float64(r.Latest.Failed), whole+float64(r.Latest.Ended)
+		}
+	}
+	return part, whole
+}
+
+// sentOnLinks returns the requests that were sent, and the seconds that they were counted for.
+func sentOnLinks(s telemetry.Snapshot, labels map[string]string) (sent, seconds float64) {
+	for _, r := range linkRequests(s, labels) {
+		sent, seconds = sent+float64(r.Latest.Sent), max(seconds, r.Latest.Period.Seconds())
+	}
+	return sent, seconds
+}
+
+func linkLatencies(s telemetry.Snapshot, labels map[string]string) (all []telemetry.Bucket) {
+	for _, r := range linkRequests(s, labels) {
+		all = append(all, r.Latest.Histogram...)
+	}
+	return all
+}
+
+// unmeasured explains why a window has no value.
+func (c call) unmeasured() string {
+	why := "no measurement of " + c.metric.name + " in this part of the run"
+	if c.metric.ofLinks {
+		why += ": no requests were read on this link (a simulation reads none; for a running lab, see `ddsctl lab watch`)"
+	}
+	return why
+}
