@@ -1,9 +1,13 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
+	"time"
 
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/cell"
+	"github.com/ddsctl/ddsctl/tui/figure"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
@@ -47,10 +51,11 @@ func (m *Model) drawFull(r cell.Region) {
 	m.drawNode(right.Sub(0, traffic+heat, right.W, node), d)
 }
 
-// Minimum size of the area below the graph for all panels; a smaller one has two.
+// Minimum size of the area below the graph for all panels; a smaller one has two. The heat map needs more.
 const (
 	minLowerWidth  = 100
-	minLowerHeight = 14
+	minLowerHeight = 12
+	minHeatHeight  = 22
 )
 
 // drawHalf draws the graph with the other panels below it: traffic, and the node or the events. If there is room, it also
@@ -63,12 +68,15 @@ func (m *Model) drawHalf(r cell.Region) {
 	all := lower.W >= minLowerWidth && lower.H >= minLowerHeight
 	left, heat, events := lower.W/2, 0, 0
 	if all {
-		left, heat, events = lower.W*45/100, lower.H*2/5, lower.H*2/5
+		left, events = lower.W*45/100, lower.H*2/5
+	}
+	if all && lower.H >= minHeatHeight {
+		heat = lower.H * 2 / 5
 	}
 	title, more := m.trafficTitle()
 	pane.Traffic(lower.Sub(0, 0, left, lower.H-heat).Panel(title, more, false), d, m.workload)
 	right := lower.Sub(left, 0, lower.W-left, lower.H)
-	if all {
+	if heat > 0 {
 		pane.Heat(lower.Sub(0, lower.H-heat, left, heat).Panel("latency", "log scale", false), d, m.workload)
 	}
 	switch {
@@ -108,11 +116,32 @@ func (m *Model) drawGraph(r cell.Region) {
 		m.drawNodes(r.Panel("nodes", right, true), m.data())
 		return
 	}
+	if legend := linkLegend(m.data().Snapshot.Links); cell.Width(legend+right)+20 <= r.W {
+		right = legend + right
+	}
 	box := r.Panel("topology", right, true)
 	m.graph = box.Sub(0, 0, box.W, box.H-1)
 	m.drawTopology()
 	pane.Faults(box.Sub(0, box.H-1, box.W, 1), m.data())
 	m.hittable(m.graph, m.clickBox, func(by int) { m.view.Pan(0, 2*by) })
+}
+
+// linkLegend names the figures on the links and their period, or returns "" if there are only bytes.
+func linkLegend(links []telemetry.Link) string {
+	var shortest, longest time.Duration
+	for _, l := range links {
+		if r := l.Requests; r != nil && r.Rate > 0 && l.From != "host" {
+			shortest, longest = min(cmp.Or(shortest, r.Period), r.Period), max(longest, r.Period)
+		}
+	}
+	if longest == 0 {
+		return ""
+	}
+	period := figure.Duration(longest)
+	if from := figure.Duration(shortest); from != period {
+		period = from + " to " + period
+	}
+	return "rate, errors and p99 of the last " + period + "   "
 }
 
 func (m *Model) drawTopology() {

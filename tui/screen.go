@@ -166,7 +166,11 @@ func (m *Model) headline() []headPiece {
 		out = append(out, headPiece{fmt.Sprintf("  ↯ %d", n), cell.Bad, cell.Bold})
 	}
 	achieved, failed, p99 := 0.0, 0.0, 0.0
+	var period time.Duration
 	for _, t := range m.last.Traffic {
+		if t = t.Steadied(); t.Steady != nil {
+			period = max(period, t.Steady.Period)
+		}
 		achieved += t.Achieved
 		failed += t.Achieved - t.Succeeded
 		p99 = max(p99, t.Latency.P99)
@@ -181,6 +185,9 @@ func (m *Model) headline() []headPiece {
 		}
 		out = append(out, headPiece{"   " + figure.Rate(achieved), cell.First, cell.Bold}, headPiece{"  errors ", cell.Dim, 0},
 			headPiece{figure.Percent(share), ink, cell.Bold}, headPiece{"  p99 ", cell.Dim, 0}, headPiece{figure.Seconds(p99), cell.Third, cell.Bold})
+	}
+	if period > 0 {
+		out = append(out, headPiece{"  last " + figure.Duration(period), cell.Dim, 0})
 	}
 	return out
 }

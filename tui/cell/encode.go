@@ -142,7 +142,7 @@ func asciiStroke(a Arms) byte {
 // ascii maps the characters that the dashboard draws. Symbols of different states stay different.
 var ascii = func() map[rune]byte {
 	table := map[rune]byte{}
-	pairs := []rune("●*◐~◓~◑~◒~▲^✗x↯!■%▪.○o‖=┆:★@◆#◇+▶>◀<▼v•o…~→>←<↑^↓v↳>±+·.×x✓v▸>▾v█#▓#▒+░.▁_▂_▃.▄-▅=▆+▇*⚡!µu–-—-“\"”\"’'│|▏|▎|▍|▌|▋|▊|▉|⏵>⏸=⟳@∅0≥>≤<◌.┊:▔-")
+	pairs := []rune("●*◐~◓~◑~◒~▲^✗x↯!■%▪.○o‖=┆:★@◆#◇+▶>◀<▼v•o…~→>←<↑^↓v↳>±+·.×x✓v▸>▾v█#▓#▒+░.▁_▂_▃.▄-▅=▆+▇*⚡!µu–-—-“\"”\"’'│|▏|▎|▍|▌|▋|▊|▉|⏵>⏸=⟳@∅0≥>≤<◌.┊:▔-≡=")
 	for i := 0; i+1 < len(pairs); i += 2 {
 		table[pairs[i]] = byte(pairs[i+1])
 	}

@@ -27,6 +27,18 @@ func Spark(r cell.Region, x, y, width int, values []float64, s cell.Style) {
 	}
 }
 
+// Stretch repeats values until there are n of them, so that a short history fills a chart.
+func Stretch[T any](values []T, n int) []T {
+	if len(values) == 0 || len(values) >= n {
+		return values
+	}
+	out := make([]T, n)
+	for i := range out {
+		out[i] = values[i*len(values)/n]
+	}
+	return out
+}
+
 func highest(values []float64) float64 {
 	top := 0.0
 	for _, v := range values {

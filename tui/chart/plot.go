@@ -15,6 +15,9 @@ type Line struct {
 	Fill cell.Style
 	// Mark is the character for the series if braille is not available; 0 means '*'.
 	Mark rune
+	// Solid draws columns of blocks in Style if braille is available. Series in front of each other differ only in colour:
+	// Fill is that of the series behind.
+	Solid bool
 }
 
 // Band highlights a period of a plot, from the value at From up to, but not including, the one at To.
@@ -75,7 +78,11 @@ func (p Plot) Draw(r cell.Region) {
 	}
 	p.bands(field)
 	for _, l := range p.Lines {
-		p.line(field, l, low, high)
+		if l.Solid && p.Braille {
+			p.solid(field, l, low, high)
+		} else {
+			p.line(field, l, low, high)
+		}
 	}
 	p.names(field)
 }
@@ -197,6 +204,23 @@ func (p Plot) names(field cell.Region) {
 		}
 		n := field.Text(from, 0, b.Text, cell.In(cell.Bad).With(cell.Bold), field.W-from)
 		used = from + n
+	}
+}
+
+// solid draws every second value as a column, because a cell has room for two.
+func (p Plot) solid(field cell.Region, l Line, low, high float64) {
+	for x, i := field.W-1, len(l.Values)-1; x >= 0 && i >= 0; x, i = x-1, i-2 {
+		if !(l.Values[i] > 0) {
+			continue
+		}
+		eighths := max(int(math.Round(min(p.level(l.Values[i], low, high), 1)*float64(field.H*8))), 1)
+		for y := field.H - 1; eighths > 0; y, eighths = y-1, eighths-8 {
+			style := l.Style
+			if field.Rune(x, y) == '█' {
+				style.BG = l.Fill.FG
+			}
+			field.Set(x, y, blocks[min(eighths, 8)-1], style)
+		}
 	}
 }
 

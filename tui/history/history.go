@@ -111,6 +111,7 @@ func (h *History) workload(t telemetry.Traffic) {
 		w.Histograms = make([][]telemetry.Bucket, len(w.Asked.values))
 	}
 	w.fresh, w.Last = true, t
+	t = t.Steadied()
 	w.push(t.Asked, t.Achieved, t.Achieved-t.Succeeded, t.Dropped, t.Latency, t.Histogram)
 }
 

@@ -223,6 +223,8 @@ func troubles(d Data) [][]piece {
 		case explained[n.Name]:
 		case mark.Ink == cell.Bad:
 			bad = append(bad, []piece{loud(cell.Bad, string(mark.Symbol)+" "+n.Name+" "), say(cell.Bad, mark.Word)})
+		case strain.Cause:
+			bad = append(bad, []piece{loud(cell.Bad, "▲ "+n.Name+" "), say(cell.Bad, strain.Text)})
 		case strain.Text != "":
 			strained = append(strained, []piece{loud(cell.Warn, n.Name+" "), say(cell.Warn, strain.Text)})
 		}

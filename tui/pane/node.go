@@ -67,10 +67,8 @@ func Node(r cell.Region, d Data, name string) {
 		y++
 	}
 	y += use(r.Sub(0, y, r.W, r.H-y), d, n)
-	y += stats(r.Sub(0, y, r.W, r.H-y), n)
-	if left := r.H - y; left >= 3 {
-		links(r.Sub(0, y, r.W, left), d, name)
-	}
+	y += stats(r.Sub(0, y, r.W, (r.H-y+1)/2), n) // the links get at least the other half
+	links(r.Sub(0, y, r.W, r.H-y), d, name)
 }
 
 // callers names the nodes that depend on a node, directly or through others, the nearest first, and what their clients
@@ -99,6 +97,7 @@ func (d Data) callers(name string) []piece {
 			if t.Client != caller {
 				continue
 			}
+			t = t.Steadied()
 			if share := t.ErrorRate(); share > 0 {
 				out = append(out, loud(cell.Bad, " "+figure.Percent(share)+" errors"))
 			}
@@ -143,7 +142,7 @@ func use(r cell.Region, d Data, n telemetry.Node) int {
 			x += 7
 		}
 		if room := r.W - x - 1; room >= 4 {
-			chart.Spark(r, x, y, room, series, cell.In(ink))
+			chart.Spark(r, x, y, room, chart.Stretch(series, room), cell.In(ink))
 		}
 		y++
 	}
@@ -203,35 +202,34 @@ func stats(r cell.Region, n telemetry.Node) int {
 	return rows
 }
 
+// links draws the links of a node, those from outside the lab last, with their operations if there is room.
 func links(r cell.Region, d Data, name string) {
-	y := 0
+	var own, outside []telemetry.Link
 	for _, l := range d.Snapshot.Links {
-		if l.From != name && l.To != name || y >= r.H {
-			continue
-		}
-		arrow, other := "→ ", l.To
-		if l.To == name {
-			arrow, other = "← ", l.From
-		}
-		rate := l.Forward.BytesPerSecond + l.Backward.BytesPerSecond
-		text, ink := figure.ByteRate(rate), cell.Info
 		switch {
-		case len(l.Faults) > 0:
-			text, ink = "faulted "+text, cell.Bad
-		case !l.Observed:
-			text, ink = "silent", cell.Faint
-		case rate == 0:
-			text, ink = "idle", cell.Faint
+		case l.From == "host" && l.To == name:
+			outside = append(outside, l)
+		case l.From == name || l.To == name:
+			own = append(own, l)
 		}
-		if l.Port != 0 {
-			other = fmt.Sprintf("%s:%d", other, l.Port)
-			if l.To == name {
-				other = fmt.Sprintf("%s on :%d", l.From, l.Port)
-			}
+	}
+	own = append(own, outside...)
+	y := 0
+	for i, l := range own[:min(len(own), r.H)] {
+		pieces := []piece{say(cell.Plain, linkName(l, name))}
+		if state, style := linkState(l, d); state != "active" && state != "undeclared" {
+			pieces = append(pieces, piece{"  " + state, style})
 		}
-		r.Text(1, y, arrow, cell.In(ink), 2)
-		r.Text(3, y, other, cell.In(cell.Plain), r.W-4-cell.Width(text)-1)
-		r.Right(r.W-2, y, text, cell.In(ink), r.W-4)
+		if l.Requests != nil {
+			pieces = append(pieces, requestWords(l.Requests)...)
+		}
+		if rate := l.Forward.BytesPerSecond + l.Backward.BytesPerSecond; rate > 0 {
+			pieces = append(pieces, say(cell.Info, "  "+figure.ByteRate(rate)))
+		}
+		words(r, 1, y, pieces...)
 		y++
+		if l.Requests != nil && r.H-y >= len(own)-i && words(r, 1, y, operationWords(l.Requests)...) > 0 {
+			y++
+		}
 	}
 }

@@ -45,6 +45,9 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 	mark := func(i int) (rune, string, cell.Style) { // a strained node has the state of its strain
 		m := topology.Of(nodes[i])
 		if strain := d.Strains[nodes[i].Name]; strain.Word != "" && m.Ink != cell.Bad && m.Ink != cell.Warn {
+			if strain.Cause {
+				return '▲', strain.Word, cell.In(cell.Bad)
+			}
 			return m.Symbol, strain.Word, cell.In(cell.Warn)
 		}
 		return m.Symbol, m.Word, cell.In(m.Ink)
@@ -82,10 +85,10 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 		textColumn("OUT", 8, 7, true, func(i int) (string, cell.Style) { return optional(nodes[i].Sent, figure.ByteRate) }),
 		{title: "", width: 12, rank: 9, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
 			if h := d.History.Nodes[nodes[row].Name]; h != nil {
-				chart.Spark(r, x, y, w, h.CPU.Last(w), cell.In(cell.First).On(base.BG))
+				chart.Spark(r, x, y, w, filled(&h.CPU, w), cell.In(cell.First).On(base.BG))
 			}
 		}},
-		{title: "TELLS", width: 8, rank: 3, grow: true, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
+		{title: "METRICS", width: 8, rank: 3, grow: true, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
 			text, style := tells(nodes[row], faulted, w)
 			style.BG = base.BG
 			r.Text(x, y, text, style, w)
@@ -155,10 +158,16 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 			}
 			return cell.Middle(fmt.Sprintf("%s:%d", links[i].To, links[i].Port), to), cell.In(cell.Title)
 		}),
-		textColumn("→", 8, 2, true, flow(forward, func(f telemetry.LinkFlow) string { return figure.ByteRate(f.BytesPerSecond) })),
-		textColumn("←", 8, 3, true, flow(backward, func(f telemetry.LinkFlow) string { return figure.ByteRate(f.BytesPerSecond) })),
-		textColumn("PACKETS", 8, 5, true, flow(forward, func(f telemetry.LinkFlow) string { return figure.Rate(f.PacketsPerSecond) })),
-		textColumn("DROPPED", 8, 6, true, func(i int) (string, cell.Style) {
+	}
+	behind := 0 // bytes matter less than requests
+	if slices.ContainsFunc(links, func(l telemetry.Link) bool { return l.Requests != nil }) {
+		columns, behind = append(columns, requestColumns(links)...), 20
+	}
+	columns = append(columns, []column{
+		textColumn("→", 8, behind+2, true, flow(forward, func(f telemetry.LinkFlow) string { return figure.ByteRate(f.BytesPerSecond) })),
+		textColumn("←", 8, behind+3, true, flow(backward, func(f telemetry.LinkFlow) string { return figure.ByteRate(f.BytesPerSecond) })),
+		textColumn("PACKETS", 8, behind+5, true, flow(forward, func(f telemetry.LinkFlow) string { return figure.Rate(f.PacketsPerSecond) })),
+		textColumn("DROPPED", 8, behind+6, true, func(i int) (string, cell.Style) {
 			n := links[i].Forward.Dropped + links[i].Backward.Dropped
 			if n == 0 {
 				return "0", cell.In(cell.Faint)
@@ -166,10 +175,17 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 			return figure.Count(float64(n)), cell.In(cell.Bad)
 		}),
 		textColumn("STATE", 10, 4, false, func(i int) (string, cell.Style) { return linkState(links[i], d) }),
-		{title: "", width: 6, rank: 7, grow: true, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
+		{title: "", width: 6, rank: behind + 7, grow: true, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
 			w = min(w, 40)
-			chart.Spark(r, x, y, w, d.History.Links[[2]string{links[row].From, links[row].To}].Last(w), cell.In(cell.Info).On(base.BG))
+			chart.Spark(r, x, y, w, filled(d.History.Links[[2]string{links[row].From, links[row].To}], w), cell.In(cell.Info).On(base.BG))
 		}},
+	}...)
+	if behind > 0 && r.H >= 8 { // the last rows describe the selected link
+		if selected >= 0 && selected < len(links) && links[selected].Requests != nil {
+			words(r.Sub(-1, r.H-2, r.W, 1), 0, 0, requestWords(links[selected].Requests)...)
+			words(r.Sub(-1, r.H-1, r.W, 1), 0, 0, operationWords(links[selected].Requests)...)
+		}
+		r = r.Sub(0, 0, r.W, r.H-2)
 	}
 	return table(r, columns, len(links), selected, scroll)
 }

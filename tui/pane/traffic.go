@@ -26,20 +26,24 @@ func (d Data) workload(name string) (telemetry.Traffic, *history.Workload, bool)
 	for _, t := range d.Snapshot.Traffic {
 		if t.Workload == name {
 			w := d.History.Workloads[name]
-			return t, w, w != nil
+			return t.Steadied(), w, w != nil
 		}
 	}
 	return telemetry.Traffic{}, nil, false
 }
 
-// bands returns the faults during the last n Snapshots.
+// bands returns the faults during the last n Snapshots, stretched like the values of a chart.
 func (d Data) bands(n int) []chart.Band {
 	var out []chart.Band
+	have := max(min(n, len(d.History.Times)), 1)
 	for _, b := range d.History.Bands(n) {
-		out = append(out, chart.Band{From: b.From, To: b.To, Text: string(topology.FaultSymbol(b.Fault.Kind)) + " " + b.Fault.Kind + " " + b.Fault.Target})
+		out = append(out, chart.Band{From: b.From * n / have, To: b.To * n / have, Text: string(topology.FaultSymbol(b.Fault.Kind)) + " " + b.Fault.Kind + " " + b.Fault.Target})
 	}
 	return out
 }
+
+// filled returns n values for a chart: the last ones of a series, stretched if it is shorter.
+func filled(s *history.Series, n int) []float64 { return chart.Stretch(s.Last(n), n) }
 
 // Traffic draws the results of a workload, with charts if there is room.
 func Traffic(r cell.Region, d Data, name string) {
@@ -49,30 +53,40 @@ func Traffic(r cell.Region, d Data, name string) {
 		r.Text(1, 1, ": traffic start", cell.In(cell.Faint), r.W-2)
 		return
 	}
-	y := 0
-	y += rates(r.Sub(1, y, r.W-2, r.H-y), t)
-	y += latencies(r.Sub(1, y, r.W-2, r.H-y), t)
-	if pieces := before(d, w); len(pieces) > 0 && r.H-y >= 4 {
+	t.Asked = mean(w.Asked.Last(steadySnapshots(t))) // random arrivals make it vary
+	y := rates(r.Sub(1, 0, r.W-2, r.H), t)
+	if pieces := before(d, w); len(pieces) > 0 && r.H-y >= 5 {
 		words(r.Sub(1, y, r.W-2, 1), 0, 0, pieces...)
 		y++
 	}
-	left := r.H - y
-	if left < 2 {
+	// Each chart is below the figures that it shows, and the time axis is below both.
+	rows := r.H - y - 1
+	if rows < 3 {
+		y += latencies(r.Sub(1, y, r.W-2, r.H-y), t)
+		chart.Spark(r, 1, y, r.W-2, filled(&w.Achieved, r.W-2), cell.In(cell.First))
+		chart.Spark(r, 1, y+1, r.W-2, filled(&w.P99, r.W-2), cell.In(cell.Third))
 		return
 	}
-	if left < 3 {
-		chart.Spark(r, 1, y, r.W-2, w.Achieved.Last(r.W-2), cell.In(cell.First))
-		chart.Spark(r, 1, y+1, r.W-2, w.P99.Last(r.W-2), cell.In(cell.Third))
-		return
+	if rows < 7 {
+		y += latencies(r.Sub(1, y, r.W-2, r.H-y), t)
+		ratePlot(r.Sub(0, y, r.W-1, rows-1), d, w)
+	} else {
+		ratePlot(r.Sub(0, y, r.W-1, rows/2), d, w)
+		y += rows / 2
+		y += latencies(r.Sub(1, y, r.W-2, r.H-y), t)
+		latencyPlot(r.Sub(0, y, r.W-1, r.H-y-1), d, w)
 	}
-	first := left
-	if left >= 9 {
-		first = (left + 1) / 2
+	span := d.History.Span(chart.Plot{Braille: d.Braille, Format: figure.Count}.Columns(r.W - 1))
+	r.Text(7, r.H-1, figure.Duration(span)+" ago", cell.In(cell.Faint), r.W-12)
+	r.Right(r.W-1, r.H-1, "now", cell.In(cell.Faint), 3)
+}
+
+// steadySnapshots returns the number of Snapshots, at two per second, that the figures of a workload cover.
+func steadySnapshots(t telemetry.Traffic) int {
+	if t.Steady == nil {
+		return 1
 	}
-	ratePlot(r.Sub(0, y, r.W-1, first), d, w)
-	if left >= 9 {
-		latencyPlot(r.Sub(0, y+first, r.W-1, left-first), d, w)
-	}
+	return max(int(t.Steady.Period.Seconds()*2), 1)
 }
 
 func rates(r cell.Region, t telemetry.Traffic) int {
@@ -91,17 +105,20 @@ func rates(r cell.Region, t telemetry.Traffic) int {
 		pieces = append(pieces, say(cell.Dim, " of "+figure.Rate(t.Asked)))
 	}
 	pieces = append(pieces, say(cell.Dim, "  errors "), loud(ink, figure.Percent(share)))
+	if t.Steady != nil {
+		pieces = append(pieces, say(cell.Dim, "  last "+figure.Duration(t.Steady.Period)))
+	}
 	if t.Dropped > 0 {
 		pieces = append(pieces, say(cell.Dim, "  dropped "), loud(cell.Bad, figure.Rate(t.Dropped)))
 	}
-	if kinds := errorKinds(t); kinds != "" {
-		pieces = append(pieces, say(cell.Bad, "  "+kinds))
+	for _, kind := range errorKinds(t) {
+		pieces = append(pieces, say(cell.Bad, "  "+kind))
 	}
 	words(r, 0, 0, pieces...)
 	return 1
 }
 
-func errorKinds(t telemetry.Traffic) string {
+func errorKinds(t telemetry.Traffic) []string {
 	var names []string
 	for name, rate := range t.Errors {
 		if rate > 0 {
@@ -120,13 +137,13 @@ func errorKinds(t telemetry.Traffic) string {
 	for i, name := range names {
 		names[i] = name + " " + figure.Rate(t.Errors[name])
 	}
-	return strings.Join(names, " ")
+	return names
 }
 
 func latencies(r cell.Region, t telemetry.Traffic) int {
 	l := t.Latency
 	if l.Count == 0 && l.Max == 0 {
-		words(r, 0, 0, say(cell.Dim, "no responses in this window"))
+		words(r, 0, 0, say(cell.Dim, "no successful responses"))
 		return 1
 	}
 	words(r, 0, 0, say(cell.Dim, "p50 "), loud(cell.Good, figure.Seconds(l.P50)), say(cell.Dim, "  p99 "), loud(cell.Third, figure.Seconds(l.P99)),
@@ -137,12 +154,13 @@ func latencies(r cell.Region, t telemetry.Traffic) int {
 func ratePlot(r cell.Region, d Data, w *history.Workload) {
 	p := chart.Plot{Braille: d.Braille, Format: figure.Count}
 	n := p.Columns(r.W)
-	p.Samples = min(n, len(d.History.Times))
-	p.Bands = d.bands(n)
+	p.Samples, p.Bands = n, d.bands(n)
 	p.Lines = []chart.Line{
-		{Values: w.Asked.Last(n), Style: cell.In(cell.Dim), Mark: '-'},
-		{Values: w.Achieved.Last(n), Style: cell.In(cell.First), Area: true, Mark: '#', Fill: cell.In(cell.Under)},
-		{Values: w.Failed.Last(n), Style: cell.In(cell.Bad), Area: true, Fill: cell.In(cell.Wound), Mark: 'x'},
+		{Values: filled(&w.Achieved, n), Style: cell.In(cell.Under), Area: true, Solid: true, Fill: cell.In(cell.Under), Mark: '#'},
+		{Values: filled(&w.Failed, n), Style: cell.In(cell.Bad), Area: true, Solid: d.Color, Fill: cell.In(cell.Under), Mark: 'x'},
+	}
+	if !d.Braille {
+		p.Lines[1].Fill = cell.In(cell.Wound)
 	}
 	p.Draw(r)
 }
@@ -150,12 +168,14 @@ func ratePlot(r cell.Region, d Data, w *history.Workload) {
 func latencyPlot(r cell.Region, d Data, w *history.Workload) {
 	p := chart.Plot{Braille: d.Braille, Format: figure.Seconds, Log: true}
 	n := p.Columns(r.W)
-	p.Samples = min(n, len(d.History.Times))
-	p.Bands = unnamed(d.bands(n))
+	p.Samples, p.Bands = n, unnamed(d.bands(n))
 	p.Lines = []chart.Line{
-		{Values: w.P999.Last(n), Style: cell.In(cell.Second), Mark: '+'},
-		{Values: w.P99.Last(n), Style: cell.In(cell.Third), Mark: '*'},
-		{Values: w.P50.Last(n), Style: cell.In(cell.Good), Mark: '.'},
+		{Values: filled(&w.P999, n), Style: cell.In(cell.Second), Mark: '+'},
+		{Values: filled(&w.P99, n), Style: cell.In(cell.Third), Mark: '*'},
+		{Values: filled(&w.P50, n), Style: cell.In(cell.Good), Mark: '.'},
+	}
+	if r.H < 6 { // too low for three lines
+		p.Lines = p.Lines[1:]
 	}
 	p.Draw(r)
 }
@@ -179,8 +199,8 @@ func Heat(r cell.Region, d Data, name string) {
 		per = 2 // so that its time axis matches the other charts
 	}
 	n := max(r.W-8, 0) * per
-	columns := w.Histograms[max(len(w.Histograms)-n, 0):]
-	chart.Heat{Columns: columns, Per: per, Fine: d.Color && !d.ASCII, Samples: min(n, len(d.History.Times)), Bands: unnamed(d.bands(n)), Format: figure.Seconds}.Draw(r.Sub(0, 0, r.W-1, r.H))
+	columns := chart.Stretch(w.Histograms[max(len(w.Histograms)-n, 0):], n)
+	chart.Heat{Columns: columns, Per: per, Fine: d.Color && !d.ASCII, Samples: n, Bands: unnamed(d.bands(n)), Format: figure.Seconds}.Draw(r.Sub(0, 0, r.W-1, r.H))
 }
 
 // Histogram draws the latencies of a workload in the last window as bars.

@@ -76,10 +76,14 @@ func (n *node) matches(filter string) bool {
 
 func (v *View) drawBox(r cell.Region, i int, p Picture) {
 	it, box := v.scene.items[i], v.scene.plan.Boxes[i]
+	if it.topic() != nil {
+		drawTopic(r.Sub(box.X, box.Y, box.W, box.H), it)
+		return
+	}
 	n := it.worst()[0]
 	mark := n.mark()
 	chosen := it == v.chosen()
-	dimmed := !slices.ContainsFunc(it.members, func(n *node) bool { return n.matches(p.Filter) })
+	dimmed := !it.matches(p.Filter)
 	title := cell.In(cell.Title).With(cell.Bold)
 	if mark == ghost || dimmed {
 		title = cell.In(cell.Faint)
@@ -95,9 +99,12 @@ func (v *View) drawBox(r cell.Region, i int, p Picture) {
 	}
 	border, weight := it.border(n, chosen)
 	b.Box(0, 0, b.W, b.H, weight, border)
+	if border.FG == cell.Bad && !dimmed {
+		b.Tint(1, 1, b.W-2, b.H-2, cell.Band)
+	}
 	x := 2
 	b.Set(x-1, 0, ' ', title)
-	b.Set(x, 0, mark.Symbol, ink(n, false).With(cell.Bold))
+	b.Set(x, 0, n.symbol(), ink(n, false).With(cell.Bold))
 	b.Set(x+1, 0, ' ', title)
 	x += 2
 	role, symbol := n.Role, RoleSymbol(n.Role)
@@ -132,7 +139,7 @@ func (v *View) drawBox(r cell.Region, i int, p Picture) {
 		}
 	}
 	if p.Spark != nil && b.H >= maxBoxHeight && !it.folded() && mark != ghost && !n.outsider {
-		chart.Spark(b, 2, b.H-2, b.W-4, p.Spark(n.Name), cell.In(cell.Under))
+		chart.Spark(b, 2, b.H-2, b.W-4, chart.Stretch(p.Spark(n.Name), b.W-4), cell.In(cell.Under))
 	}
 	if it.folded() {
 		v.drawGroup(b.Sub(2, 1, b.W-4, b.H-2), it, dimmed)
@@ -156,13 +163,13 @@ func (it *item) border(worst *node, chosen bool) (cell.Style, cell.Weight) {
 		border, weight = cell.In(cell.Focus).With(cell.Bold), cell.Heavy
 	case mark == ghost:
 		border, weight = cell.In(cell.Faint), cell.Dashed
-	case mark.Ink == cell.Bad || mark.Ink == cell.Warn:
-		border = cell.In(mark.Ink)
+	case worst.severity == 3:
+		border, weight = cell.In(cell.Bad).With(cell.Bold), cell.Heavy
 	case worst.severity > 0:
 		border = cell.In(cell.Warn)
 	}
 	if it.folded() && !chosen && border.FG == cell.Bad && 2*it.count(3) < len(it.members) {
-		border = cell.In(cell.Warn) // most of its nodes work
+		border, weight = cell.In(cell.Warn), cell.Light // most of its nodes work
 	}
 	return border, weight
 }
@@ -173,7 +180,7 @@ func (v *View) drawLine(b cell.Region, it *item, n *node, mark Mark, name string
 		b.Fill(0, 0, b.W, 1, cell.Chosen)
 		title = title.On(cell.Chosen)
 	}
-	b.Set(1, 0, mark.Symbol, cell.In(mark.Ink).With(cell.Bold))
+	b.Set(1, 0, n.symbol(), ink(n, false).With(cell.Bold))
 	if it.folded() {
 		name = fmt.Sprintf("%s ×%d", name, len(it.members))
 	}
@@ -187,6 +194,38 @@ func (v *View) drawLine(b cell.Region, it *item, n *node, mark Mark, name string
 	lines := v.lines(it, n, mark, b.W-used-2, 1)
 	if len(lines) > 0 && cell.Width(lines[0].text) <= b.W-used-2 {
 		b.Right(b.W-1, 0, lines[0].text, lines[0].style, b.W-used-2)
+	}
+}
+
+// drawTopic draws a topic with the messages that are published to it, and its lag.
+func drawTopic(b cell.Region, it *item) {
+	t := it.topic()
+	style, lag, lagStyle := cell.In(cell.Role), "", cell.In(cell.Dim)
+	if t.behind(t.lag) {
+		style, lagStyle = cell.In(cell.Warn), cell.In(cell.Warn).With(cell.Bold)
+	}
+	if t.lag >= 0 {
+		lag = "lag " + figure.Count(t.lag)
+	}
+	if b.H < 3 {
+		used := b.Text(0, 0, topicPrefix+" "+cell.Middle(t.name, b.W-2), style.With(cell.Bold), b.W)
+		if cell.Width(lag) < b.W-used {
+			b.Text(used+1, 0, lag, lagStyle, b.W)
+		}
+		return
+	}
+	b.Box(0, 0, b.W, b.H, cell.Light, style)
+	b.Text(1, 0, " "+topicPrefix+" "+cell.Middle(t.name, b.W-6)+" ", style.With(cell.Bold), b.W-2)
+	rate := fitting(b.W-4, figure.Count(t.published)+" msg/s", figure.Rate(t.published))
+	switch {
+	case it.continues:
+		rate = fitting(b.W-6, rate, figure.Rate(t.published)) + " ↓"
+	case it.continued:
+		rate = "↳ " + fitting(b.W-6, rate, figure.Rate(t.published))
+	}
+	b.Text(2, 1, rate, cell.In(cell.Plain), b.W-4)
+	if lag != "" {
+		b.Text(1, 2, " "+lag+" ", lagStyle, b.W-2)
 	}
 }
 
@@ -234,21 +273,34 @@ func (v *View) lines(it *item, n *node, mark Mark, width, count int) []line {
 			add(fmt.Sprintf("%c %s %s", FaultMark, f.Kind, f.Detail), cell.Warn)
 		}
 	}
-	if n.strain != (Strain{}) && len(out) == 0 {
-		add(fitting(width, n.strain.Text, n.strain.Word), cell.Warn)
+	if !n.out() {
+		for _, reason := range n.reasons() {
+			short, _, _ := strings.Cut(reason.Text, " the ")
+			text := fitting(width, reason.Text, short, strings.Replace(short, " %", "%", 1), reason.Word)
+			if reason.Cause {
+				out = slices.Insert(out, 0, line{text, cell.In(cell.Bad).With(cell.Bold)})
+			} else {
+				add(text, cell.Warn)
+			}
+		}
+	}
+	if v.scene.size.label == 0 && !it.broker { // the lines have no room for figures
+		add(n.inbound.brief(width))
 	}
 	if n.workloads > 0 && n.present {
 		errs := ""
 		ink := cell.Plain
 		if n.errs > 0 {
-			errs, ink = " "+figure.Percent(telemetry.Traffic{Achieved: n.achieved, Succeeded: n.achieved - n.errs}.ErrorRate())+" fail", cell.Bad
+			errs, ink = " "+figure.Percent(telemetry.Traffic{Achieved: n.achieved, Succeeded: n.achieved - n.errs}.ErrorRate())+" fail", cell.Warn
 		}
 		first := figure.Rate(n.achieved)
 		if errs != "" {
 			first = fitting(width, first+errs, strings.TrimSpace(errs), strings.TrimSuffix(strings.TrimSpace(errs), "fail"))
 		}
 		add(first, ink)
-		add("p99 "+figure.Seconds(n.p99), cell.Dim)
+		if n.p99 > 0 {
+			add(fitting(width, "p99 "+figure.Seconds(n.p99), figure.Seconds(n.p99)), cell.Dim)
+		}
 	}
 	if len(out) >= count {
 		return out[:count]
@@ -260,10 +312,15 @@ func (v *View) lines(it *item, n *node, mark Mark, width, count int) []line {
 		}
 		add(text, cell.Plain)
 	}
+	if n.NetworkOf != "" {
+		add(fitting(width, "in "+n.NetworkOf+"'s network", "in "+n.NetworkOf), cell.Dim)
+	}
 	if n.CPU != nil && n.Memory != nil && len(out) < count {
 		add(usage(width, *n.CPU, float64(*n.Memory)), cell.Dim)
 	}
-	if n.Received != nil && n.Sent != nil && len(out) < count {
+	if top := n.inbound.top.Name; top != "" && !n.out() {
+		add(top, cell.Dim)
+	} else if n.Received != nil && n.Sent != nil && len(out) < count {
 		add(fitting(width, fmt.Sprintf("↓%s ↑%s", figure.ByteRate(*n.Received), figure.ByteRate(*n.Sent)),
 			fmt.Sprintf("↓%s ↑%s", figure.Count(*n.Received), figure.Count(*n.Sent))), cell.Dim)
 	}

@@ -34,8 +34,7 @@ func (v *View) drawGroup(b cell.Region, it *item, dimmed bool) {
 	}
 	if dots*b.W >= len(worst) {
 		for i, n := range it.members {
-			mark := n.mark()
-			b.Set(i%b.W, y+i/b.W, mark.Symbol, ink(n, dimmed))
+			b.Set(i%b.W, y+i/b.W, n.symbol(), ink(n, dimmed))
 		}
 		y += dots
 	}
@@ -66,13 +65,19 @@ func (v *View) drawMember(b cell.Region, n *node, dimmed bool) {
 	}
 	style := ink(n, dimmed)
 	style.BG = title.BG
-	b.Set(0, 0, n.mark().Symbol, style)
+	b.Set(0, 0, n.symbol(), style)
 	texts := []string{}
 	if text := n.problem(); text != "" {
-		texts = append(texts, text, n.mark().Word)
+		short := n.mark().Word
+		if reasons := n.reasons(); len(reasons) > 0 && !n.out() {
+			short = reasons[0].Word
+		}
+		texts = append(texts, text, short)
 	} else {
 		if symbol := RoleSymbol(n.Role); symbol == '★' {
 			texts = append(texts, "★ "+n.Role, "★")
+		} else if text, _ := n.inbound.brief(b.W - 3 - cell.Width(n.Name)); text != "" {
+			texts = append(texts, text)
 		} else if stats := Telling(n.Node, 1); len(stats) > 0 {
 			texts = append(texts, stats[0].Short())
 		}
@@ -106,7 +111,7 @@ func (n *node) problem() string {
 		f := n.faults[0]
 		return strings.TrimSpace(string(FaultSymbol(f.Kind)) + " " + f.Kind + " " + f.Detail)
 	}
-	return n.strain.Text
+	return n.reasons()[0].Text
 }
 
 // drawCounts writes how many nodes of a folded box are in which state, such as "✗ 1  ● 49", and returns the columns used.
@@ -118,10 +123,7 @@ func drawCounts(b cell.Region, x int, it *item, limit int) int {
 	count := map[state]int{}
 	var order []state
 	for _, n := range it.worst() {
-		s := state{n.mark().Symbol, n.mark().Ink}
-		if n.severity > 0 && s.ink != cell.Bad {
-			s.ink = cell.Warn
-		}
+		s := state{n.symbol(), ink(n, false).FG}
 		if count[s]++; count[s] == 1 {
 			order = append(order, s)
 		}

@@ -13,12 +13,23 @@ import (
 type item struct {
 	id      string // name of the node, or of the family with foldSuffix
 	members []*node
+	band    int
+	broker  bool
+	// A topic at which a pipeline is cut continues in one band, and is continued in the next.
+	continues, continued bool
 }
 
 // foldSuffix is the end of a folded family's ID. Container names cannot end with it.
 const foldSuffix = "/*"
 
 func (it *item) folded() bool { return len(it.members) > 1 }
+
+// topic returns the topic that a box stands for, or nil.
+func (it *item) topic() *topic { return it.members[0].topic }
+
+func (it *item) matches(filter string) bool {
+	return slices.ContainsFunc(it.members, func(n *node) bool { return n.matches(filter) })
+}
 
 // size is a level of detail.
 type size struct {
@@ -31,7 +42,8 @@ type size struct {
 var sizes = func() (out []size) {
 	for height := maxBoxHeight; height >= 3; height-- {
 		for _, wide := range []size{
-			{label: 15, minWidth: 24, maxWidth: 30}, {label: 15, minWidth: 20, maxWidth: 26}, {label: 8, minWidth: 20, maxWidth: 24}, {label: 8, minWidth: 18, maxWidth: 22},
+			{label: 19, minWidth: 24, maxWidth: 30}, {label: 19, minWidth: 20, maxWidth: 24}, {label: 12, minWidth: 20, maxWidth: 26},
+			{label: 8, minWidth: 20, maxWidth: 24}, {label: 8, minWidth: 18, maxWidth: 22},
 			{label: 7, minWidth: 15, maxWidth: 18}, {label: 6, minWidth: 12, maxWidth: 16},
 		} {
 			wide.height = height
@@ -71,6 +83,7 @@ type scene struct {
 	level  int
 	routes []*bundle // in the order of plan.Routes
 	folds  map[string]bool
+	room   map[[2]int]*slot // for labels; nil until it is needed
 }
 
 // bundle contains the links that share a route.
@@ -86,13 +99,24 @@ type sceneKey struct {
 // build returns the most detailed layout that fits. If it would have too little detail, the largest families are folded.
 // forced contains the families that the user has folded or unfolded.
 func (m *Memory) build(w, h, zoom int, forced map[string]bool) *scene {
+	d, best := m.fold(w, h, 1, forced)
+	fits := func(s *scene) bool { return s.plan.W <= w && s.plan.H <= h }
+	for bands := 2; len(m.topics) > 0 && bands <= maxBands && (!fits(best) || best.size.height < 3); bands++ {
+		if other, s := m.fold(w, h, bands, forced); fits(s) && (!fits(best) || s.level < best.level) {
+			d, best = other, s
+		}
+	}
+	return d.zoomed(best, zoom, w, h)
+}
+
+func (m *Memory) fold(w, h, bands int, forced map[string]bool) (*draft, *scene) {
 	folds := m.peers()
 	for family, folded := range forced {
 		folds[family] = folded
 	}
 	maps.DeleteFunc(folds, func(_ string, folded bool) bool { return !folded })
 	for {
-		d := m.draft(folds)
+		d := m.draft(folds, bands)
 		family, count := m.largest(folds, forced)
 		levels := roomy
 		switch {
@@ -103,11 +127,11 @@ func (m *Memory) build(w, h, zoom int, forced map[string]bool) *scene {
 		}
 		for level := range levels {
 			if s, ok := d.fitting(level, w, h); ok {
-				return d.zoomed(s, zoom, w, h)
+				return d, s
 			}
 		}
 		if family == "" {
-			return d.zoomed(d.scene(len(sizes)-1, 0, w, h), zoom, w, h)
+			return d, d.scene(len(sizes)-1, 0, w, h)
 		}
 		folds[family] = true
 	}
@@ -126,7 +150,7 @@ func (m *Memory) peers() map[string]bool {
 		}
 	}
 	for _, l := range m.edges {
-		if from, to := m.nodes[l.from], m.nodes[l.to]; l.declared && from != nil && to != nil && from.family == to.family && count[from.family] > 2 {
+		if from, to := m.nodes[l.from], m.nodes[l.to]; l.declared && from != nil && to != nil && from.family == to.family && count[from.family] > 2 && !m.isBroker(from) {
 			folds[from.family] = true
 		}
 	}
@@ -139,15 +163,17 @@ type draft struct {
 	edges  []layout.Edge
 	routes []*bundle
 	layers []int
+	bands  int // 0 if the picture has no topics
 	folds  map[string]bool
 	byID   map[string]int
 	of     map[string]int // index of the box that contains a node
 }
 
-func (m *Memory) draft(folds map[string]bool) *draft {
+func (m *Memory) draft(folds map[string]bool, bands int) *draft {
 	of := map[string]int{}
 	d := &draft{byID: map[string]int{}, of: of, folds: maps.Clone(folds)}
-	for _, n := range m.order {
+	nodes, links := m.drawn()
+	for _, n := range nodes {
 		id := n.Name
 		if folds[n.family] {
 			id = n.family + foldSuffix
@@ -156,13 +182,16 @@ func (m *Memory) draft(folds map[string]bool) *draft {
 		if !ok {
 			i = len(d.items)
 			d.byID[id] = i
-			d.items = append(d.items, &item{id: id})
+			d.items = append(d.items, &item{id: id, broker: m.isBroker(n)})
 		}
 		d.items[i].members = append(d.items[i].members, n)
 		of[n.Name] = i
 	}
-	d.edges, d.routes = m.bundles(d.items, of)
+	d.edges, d.routes = bundled(links, d.items, of)
 	d.layers = layout.Layers(d.nodes(sizes[len(sizes)-1]), d.edges)
+	if len(m.topics) > 0 {
+		d.cut(bands)
+	}
 	return d
 }
 
@@ -187,7 +216,7 @@ func (d *draft) nodes(z size) []layout.Node {
 // fitting returns the layout for a level of detail if it fits, with as much space between boxes as possible.
 func (d *draft) fitting(level int, w, h int) (*scene, bool) {
 	z := sizes[level]
-	if minW, minH := layout.MinSize(d.nodes(z), d.layers, layout.Options{}); minW > w || minH > h {
+	if minW, minH := layout.MinSize(d.nodes(z), d.layers, layout.Options{}); d.bands == 0 && (minW > w || minH > h) {
 		return nil, false
 	}
 	best := d.scene(level, 0, w, h)
@@ -195,7 +224,7 @@ func (d *draft) fitting(level int, w, h int) (*scene, bool) {
 		return nil, false
 	}
 	for gap := maxRowGap; gap > 0; gap-- {
-		if _, minH := layout.MinSize(d.nodes(z), d.layers, layout.Options{RowGap: gap}); minH > h {
+		if _, minH := layout.MinSize(d.nodes(z), d.layers, layout.Options{RowGap: gap}); d.bands == 0 && minH > h {
 			continue
 		}
 		if s := d.scene(level, gap, w, h); s.plan.H <= h && s.plan.W <= w {
@@ -223,7 +252,7 @@ func (m *Memory) largest(folds, forced map[string]bool) (family string, nodes in
 	count := map[string]int{}
 	best := ""
 	for _, n := range m.order {
-		if _, fixed := forced[n.family]; fixed || folds[n.family] {
+		if _, fixed := forced[n.family]; fixed || folds[n.family] || m.isBroker(n) {
 			continue
 		}
 		count[n.family]++
@@ -236,13 +265,18 @@ func (m *Memory) largest(folds, forced map[string]bool) (family string, nodes in
 
 func (d *draft) scene(level, rowGap int, w, h int) *scene {
 	s := &scene{items: d.items, byID: d.byID, of: d.of, size: sizes[level], level: level, routes: d.routes, folds: d.folds}
-	s.plan = layout.Arrange(d.nodes(s.size), d.edges, layout.Options{Width: w, Height: h, Label: s.size.label, RowGap: rowGap, Tight: s.size.label == 0})
+	o := layout.Options{Width: w, Height: h, Label: s.size.label, RowGap: rowGap, Tight: s.size.label == 0}
+	if d.bands > 0 {
+		s.plan = d.stack(d.nodes(s.size), o)
+	} else {
+		s.plan = layout.Arrange(d.nodes(s.size), d.edges, o)
+	}
 	return s
 }
 
-func (m *Memory) bundles(items []*item, of map[string]int) (edges []layout.Edge, bundles []*bundle) {
+func bundled(links []*link, items []*item, of map[string]int) (edges []layout.Edge, bundles []*bundle) {
 	index := map[[2]int]*bundle{}
-	for _, l := range m.edges {
+	for _, l := range links {
 		from, known := of[l.from]
 		to, also := of[l.to]
 		if !known || !also || from == to {
@@ -265,6 +299,10 @@ func (z size) width(it *item) int {
 	n := it.members[0]
 	w := cell.Width(n.Name) + 6
 	switch {
+	case n.topic != nil && z.height == 1:
+		return min(cell.Width(n.topic.name)+z.minWidth-7, z.maxWidth)
+	case n.topic != nil:
+		return min(max(cell.Width(n.topic.name)+6, 12), z.maxWidth)
 	case it.folded():
 		w = max(cell.Width(n.family)+11, cell.Width(n.Name)+13)
 	case z.height == 1:
@@ -284,6 +322,8 @@ const maxListed = 8
 // rows returns the height of a box. A folded one lists its nodes if the level has room for them.
 func (z size) rows(it *item, width int) int {
 	switch {
+	case it.topic() != nil:
+		return min(z.height, 3)
 	case !it.folded() || z.height <= 3:
 		return z.height
 	case it.lists(z):

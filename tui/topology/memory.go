@@ -34,6 +34,10 @@ type node struct {
 	cpuShare float64 // of the CPU limit, smoothed
 	queue    float64 // requests that wait, averaged over a few Snapshots
 	severity int     // how much attention it needs, from 0 to 3
+
+	inbound load   // the requests that it gets
+	blame   blame  // what the diagnosis holds against it
+	topic   *topic // set if this is the box of a topic
 }
 
 // link combines all links from one node to another, over all ports.
@@ -41,14 +45,29 @@ type link struct {
 	from, to           string
 	declared, observed bool
 	bytes, packets     float64 // per second, in both directions
-	requests, p99      float64 // from workloads, if known is set
-	failed             float64 // requests per second
-	known              bool    // requests and p99 are known
+	load               load
+	habit              habit
+	lag                float64 // of a subscriber; negative if unknown
 	faults             []telemetry.Fault
 	present            bool
 }
 
-func (l *link) active() bool { return l.bytes > 0 || l.packets > 0 }
+func (l *link) active() bool { return l.bytes > 0 || l.packets > 0 || l.load.rate > 0 }
+
+// reset clears what one Snapshot says about a link.
+func (l *link) reset() {
+	*l = link{from: l.from, to: l.to, declared: l.declared, observed: l.observed, habit: l.habit, lag: -1}
+}
+
+// withFaults returns faults with those of more that it does not contain yet.
+func withFaults(faults, more []telemetry.Fault) []telemetry.Fault {
+	for _, f := range more {
+		if !slices.ContainsFunc(faults, func(o telemetry.Fault) bool { return o.ID == f.ID }) {
+			faults = append(slices.Clip(faults), f)
+		}
+	}
+	return faults
+}
 
 type linkName struct{ from, to string }
 
@@ -59,8 +78,10 @@ type Memory struct {
 	links   map[linkName]*link
 	order   []*node // clients first, then by service and number
 	edges   []*link
+	topics  map[string]*topic
+	flows   map[linkName]*link // to and from topics
 	version int
-	top     float64 // the highest byte rate
+	updates int // changes with every Snapshot
 	clock   time.Time
 	strains map[string]Strain
 	byNeed  []telemetry.Node // nil after a change
@@ -70,12 +91,13 @@ type Memory struct {
 
 // NewMemory returns an empty Memory.
 func NewMemory() *Memory {
-	return &Memory{nodes: map[string]*node{}, links: map[linkName]*link{}}
+	return &Memory{nodes: map[string]*node{}, links: map[linkName]*link{}, topics: map[string]*topic{}, flows: map[linkName]*link{}}
 }
 
 // Update processes a Snapshot.
 func (m *Memory) Update(s telemetry.Snapshot) {
 	m.clock, m.byNeed = s.Time, nil
+	m.updates++
 	for _, n := range m.nodes {
 		n.present = false
 	}
@@ -84,7 +106,7 @@ func (m *Memory) Update(s telemetry.Snapshot) {
 		changed = m.see(seen, s, false) || changed
 	}
 	for _, l := range m.links {
-		*l = link{from: l.from, to: l.to, declared: l.declared, observed: l.observed}
+		l.reset()
 	}
 	drawn := m.drawnOutsiders(s)
 	for _, seen := range s.Links {
@@ -98,15 +120,37 @@ func (m *Memory) Update(s telemetry.Snapshot) {
 		}
 		changed = m.seeLink(seen, s.Faults) || changed
 	}
-	m.traffic(s.Traffic)
-	m.judge()
-	m.top = 0
-	for _, l := range m.links {
-		m.top = max(m.top, l.bytes)
-	}
 	if changed {
 		m.forget(ghostTime)
 		m.arrange()
+	}
+	m.listen(s.Links)
+	m.traffic(s.Traffic)
+	if m.seeTopics(s) {
+		m.version++
+	}
+	m.judge()
+}
+
+// listen adds up the requests on the ports of each link. The links are sorted by their ends.
+func (m *Memory) listen(links []telemetry.Link) {
+	var latest telemetry.Counts
+	waiting, wait := 0, 0.0
+	for i, seen := range links {
+		l := m.links[linkName{seen.From, seen.To}]
+		if l == nil {
+			continue
+		}
+		if r := seen.Requests; r != nil {
+			l.load.add(loadOf(r))
+			latest = telemetry.Counts{Period: r.Latest.Period, Sent: latest.Sent + r.Latest.Sent, Ended: latest.Ended + r.Latest.Ended,
+				Unanswered: latest.Unanswered + r.Latest.Unanswered}
+			waiting, wait = waiting+r.Waiting, max(wait, r.LongestWait)
+		}
+		if i+1 == len(links) || links[i+1].From != seen.From || links[i+1].To != seen.To {
+			l.listen(latest, waiting, wait)
+			latest, waiting, wait = telemetry.Counts{}, 0, 0
+		}
 	}
 }
 
@@ -133,7 +177,7 @@ func (m *Memory) see(seen telemetry.Node, s telemetry.Snapshot, outsider bool) (
 		m.nodes[seen.Name] = n
 	}
 	before := *n
-	*n = node{Node: seen, present: true, seen: s.Time, outsider: outsider, family: before.family}
+	*n = node{Node: seen, present: true, seen: s.Time, outsider: outsider, family: before.family, blame: before.blame}
 	n.strained(&before)
 	for _, f := range s.Faults {
 		if slices.Contains(f.Nodes, seen.Name) && !isLinkFault(f) {
@@ -159,17 +203,20 @@ func (m *Memory) seeLink(seen telemetry.Link, faults []telemetry.Fault) (fresh b
 	l.declared, l.observed = l.declared || seen.Declared, l.observed || seen.Observed
 	l.bytes += seen.Forward.BytesPerSecond + seen.Backward.BytesPerSecond
 	l.packets += seen.Forward.PacketsPerSecond + seen.Backward.PacketsPerSecond
-	for _, f := range faults {
-		if slices.Contains(seen.Faults, f.ID) && !slices.ContainsFunc(l.faults, func(o telemetry.Fault) bool { return o.ID == f.ID }) {
-			l.faults = append(l.faults, f)
+	for i, f := range faults {
+		if slices.Contains(seen.Faults, f.ID) {
+			l.faults = withFaults(l.faults, faults[i:i+1])
 		}
 	}
 	return fresh
 }
 
-// traffic adds the results of workloads to the links of their clients.
+// traffic adds the results of workloads to the links of their clients, and to those of their links whose responses the wire cannot
+// read.
 func (m *Memory) traffic(all []telemetry.Traffic) {
+	measured := map[*link]load{}
 	for _, t := range all {
+		t = t.Steadied()
 		if client := m.nodes[t.Client]; client != nil {
 			client.workloads++
 			client.achieved += t.Achieved
@@ -182,11 +229,18 @@ func (m *Memory) traffic(all []telemetry.Traffic) {
 				continue
 			}
 			if to := m.nodes[name.to]; to != nil && (to.Name == host || to.Service == host && m.replicas(host) == 1) {
-				l.known = true
-				l.requests += t.Achieved
-				l.failed += t.Achieved - t.Succeeded
-				l.p99 = max(l.p99, t.Latency.P99)
+				sum := measured[l]
+				sum.add(load{known: true, rate: t.Achieved, judged: t.Achieved, failed: t.Achieved - t.Succeeded, p99: t.Latency.P99})
+				measured[l] = sum
 			}
+		}
+	}
+	for l, sum := range measured {
+		switch {
+		case !l.load.known:
+			l.load = sum
+		case l.load.opaque != "":
+			l.load.judged, l.load.failed = sum.judged, sum.failed
 		}
 	}
 }
@@ -230,6 +284,15 @@ func (m *Memory) forget(after time.Duration) {
 		if m.nodes[name.from] == nil || m.nodes[name.to] == nil {
 			delete(m.links, name)
 		}
+	}
+	for name := range m.flows {
+		if m.nodes[name.from] == nil && m.nodes[name.to] == nil {
+			delete(m.flows, name)
+		}
+	}
+	if after == 0 { // those that are in use return with the next Snapshot
+		clear(m.topics)
+		clear(m.flows)
 	}
 }
 

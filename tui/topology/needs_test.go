@@ -48,7 +48,7 @@ func TestABoxKeepsItsPlace(t *testing.T) {
 	}
 }
 
-var figureOnLink = regexp.MustCompile(`[━─]\S*(/s|ms|kB)`)
+var figureOnLink = regexp.MustCompile(`([━─]|  )[\d.]+k?(/s|ms|B| msg/s)`) // on its line or above it
 
 func TestALargerWindowKeepsTheFiguresOnLinks(t *testing.T) {
 	for _, shape := range []synth.Shape{synth.ShardedRedis(), synth.ThreeTier(), synth.Kafka(), synth.SignupFlow(), synth.Leaves(50), synth.LongNames(), synth.Thirty()} {
@@ -79,9 +79,13 @@ func TestOneDeadOfFiftyIsNamed(t *testing.T) {
 }
 
 func TestBrokersThatTalkToEachOtherAreOneBox(t *testing.T) {
-	lab, m, v := watched(synth.SignupFlow(), 3)
+	lab, m, v := watched(synth.SignupFlow(), 0)
 	lab.Kill("kafka-2")
-	m.Update(lab.Next())
+	s := lab.Next()
+	for i := range s.Links {
+		s.Links[i].Requests = nil // their topics are unknown
+	}
+	m.Update(s)
 	require.Regexp(t, `✗ kafka-2 +down`, draw(v, 150, 50, topology.Picture{Still: true}))
 	v.Select("kafka-1")
 	v.Move(cell.South)

@@ -50,6 +50,14 @@ func (n *node) mark() Mark {
 	return Of(n.Node)
 }
 
+// symbol returns the symbol of a node in the picture. One that causes trouble looks like one that is failing.
+func (n *node) symbol() rune {
+	if n.blame.trouble.shown.Cause {
+		return '▲'
+	}
+	return n.mark().Symbol
+}
+
 // RoleSymbol returns the symbol of a role, or 0 if it has none.
 func RoleSymbol(role string) rune {
 	switch role {

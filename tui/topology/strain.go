@@ -11,10 +11,12 @@ import (
 	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
-// Strain is the reason why a node that is running is probably slow. The zero value means that there is none.
+// Strain is the reason why a node that is running is probably slow or fails. The zero value means that there is none.
 type Strain struct {
 	Word string // one or two words, for a table
 	Text string // for a box
+	// Cause is set if the node's callers suffer, and its own calls do not explain it.
+	Cause bool
 }
 
 // Limits for a Strain. A node keeps its Strain until it is clearly below the limit, so that lists and boxes do not
@@ -47,17 +49,17 @@ func (n *node) strained(before *node) {
 	if n.CPULimit != nil && *n.CPULimit > 0 {
 		n.cpuShare += smoothing * (*n.CPU / *n.CPULimit - n.cpuShare)
 		if n.cpuShare >= limit("CPU limit", fullCPU, freeCPU) {
-			n.strain = Strain{"CPU limit", "at its CPU limit"}
+			n.strain = Strain{Word: "CPU limit", Text: "at its CPU limit"}
 			return
 		}
 	}
 	if n.Memory != nil && n.MemoryLimit != nil && *n.MemoryLimit > 0 && float64(*n.Memory)/float64(*n.MemoryLimit) >= limit("memory", fullMemory, freeMemory) {
-		n.strain = Strain{"memory", "memory is full"}
+		n.strain = Strain{Word: "memory", Text: "memory is full"}
 		return
 	}
 	n.queue += smoothing * (n.Stats["in_queue"] - n.queue)
 	if n.queue >= limit("queue", longQueue, shortQueue) {
-		n.strain = Strain{"queue", figure.Count(math.Round(n.queue)) + " in queue"}
+		n.strain = Strain{Word: "queue", Text: figure.Count(math.Round(n.queue)) + " in queue"}
 	}
 }
 
@@ -85,7 +87,7 @@ func (m *Memory) slow(before map[string]Strain) {
 				factor = fastFactor
 			}
 			if own, _ := ResponseTime(n.Node); n.strain == (Strain{}) && own >= slowSeconds && own > median*factor {
-				n.strain = Strain{"slow", "slow: " + figure.Seconds(own)}
+				n.strain = Strain{Word: "slow", Text: "slow: " + figure.Seconds(own)}
 			}
 		}
 	}
@@ -120,26 +122,31 @@ func (m *Memory) Strains() map[string]Strain { return m.strains }
 func (m *Memory) judge() {
 	before := m.strains
 	m.slow(before)
+	m.accuse()
 	m.strains = map[string]Strain{}
 	for name, n := range m.nodes {
 		n.severity = n.need()
-		if n.present && n.strain != (Strain{}) {
-			m.strains[name] = n.strain
+		if reasons := n.reasons(); n.present && len(reasons) > 0 {
+			all := reasons[0]
+			for _, r := range reasons[1:] {
+				all.Text += ", " + r.Text
+			}
+			m.strains[name] = all
 		}
 	}
 }
 
-// need returns how much attention a node needs: 3 if it is down or failing, 2 if it is not ready or has a fault, 1 if it
-// is strained.
+// need returns how much attention a node needs: 3 if it is down or failing or causes trouble, 2 if it is not ready or has
+// a fault, 1 if it is strained.
 func (n *node) need() int {
 	switch mark := n.mark(); {
 	case mark == ghost || n.outsider:
 		return 0
-	case mark.Ink == cell.Bad:
+	case mark.Ink == cell.Bad || n.blame.trouble.shown.Cause:
 		return 3
 	case mark.Ink == cell.Warn || len(n.faults) > 0:
 		return 2
-	case n.strain != (Strain{}):
+	case len(n.reasons()) > 0:
 		return 1
 	}
 	return 0

@@ -21,11 +21,12 @@ type View struct {
 	panY     int
 	follow   bool // scroll to the selected node when drawing the next frame
 
-	key   sceneKey
-	scene *scene
-	last  cell.Rect // position of the window on the screen
-	ox    int       // position of the plan's top left corner in the window
-	oy    int
+	key       sceneKey
+	scene     *scene
+	lettering lettering
+	last      cell.Rect // position of the window on the screen
+	ox        int       // position of the plan's top left corner in the window
+	oy        int
 }
 
 // NewView returns a view of a Memory.
@@ -98,7 +99,7 @@ func (v *View) Move(d cell.Direction) {
 	}
 	i, ok := v.scene.of[v.selected]
 	if !ok {
-		v.Select(v.scene.plan.Boxes[0].ID)
+		v.Select(v.scene.items[0].id)
 		return
 	}
 	if v.moveInside(v.scene.items[i], d) {
@@ -106,7 +107,7 @@ func (v *View) Move(d cell.Direction) {
 	}
 	at := v.scene.plan.Boxes[i]
 	best, distance := "", 0
-	for _, b := range v.scene.plan.Boxes {
+	for k, b := range v.scene.plan.Boxes {
 		dx, dy := center(b.X, b.W)-center(at.X, at.W), center(b.Y, b.H)-center(at.Y, at.H)
 		along, across := 0, 0
 		switch d {
@@ -122,7 +123,8 @@ func (v *View) Move(d cell.Direction) {
 			along, across = -dy, dx
 		}
 		vertical := d == cell.North || d == cell.South
-		if along <= 0 || b.ID == at.ID || vertical && b.Layer != at.Layer {
+		sameBand := v.scene.items[k].band == v.scene.items[i].band
+		if along <= 0 || v.scene.items[k].topic() != nil || vertical && sameBand && b.Layer != at.Layer || !vertical && !sameBand {
 			continue
 		}
 		if score := along + 2*max(across, -across); best == "" || score < distance {
@@ -158,8 +160,8 @@ func (v *View) Hit(x, y int) (id string, ok bool) {
 		return "", false
 	}
 	x, y = x-v.ox, y-v.oy
-	for _, b := range v.scene.plan.Boxes {
-		if b.Contains(x, y) {
+	for i, b := range v.scene.plan.Boxes {
+		if b.Contains(x, y) && v.scene.items[i].topic() == nil {
 			return b.ID, true
 		}
 	}

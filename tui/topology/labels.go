@@ -1,0 +1,245 @@
+package topology
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/cell"
+	"github.com/ddsctl/ddsctl/tui/figure"
+)
+
+// part is one figure of a label.
+type part struct {
+	texts []string // from long to short
+	style cell.Style
+	rank  int // if there is too little room, the part with the highest rank is left out first
+}
+
+// The ranks of parts.
+const (
+	rankFault = iota
+	rankErrors
+	rankWaiting
+	rankRate
+	rankKind
+	rankLatency
+)
+
+// parts returns the figures of a load: 60/s  ✗ 26 %  2.1s.
+func (l load) parts() (out []part) {
+	ink, about := cell.Plain, ""
+	if l.sampled {
+		about = "~"
+	}
+	rate := []string{about + figure.Rate(l.rate)}
+	switch {
+	case l.messages:
+		rate = []string{about + figure.Count(l.rate) + " msg/s", rate[0]}
+	case l.background():
+		ink = cell.Faint
+		out = append(out, part{[]string{"checks"}, cell.In(ink), rankKind})
+	case l.opaque == telemetry.ProtocolTLS:
+		out = append(out, part{[]string{"TLS"}, cell.In(cell.Role), rankKind})
+	case l.opaque != "":
+		out = append(out, part{[]string{"unknown", "?"}, cell.In(cell.Role), rankKind})
+	}
+	out = append(out, part{rate, cell.In(ink), rankRate})
+	if share := l.errors(); share > 0 {
+		text, style := figure.Percent(share), cell.In(cell.Bad).With(cell.Bold)
+		if share < 0.01 {
+			style = cell.In(cell.Warn)
+		}
+		out = append(out, part{[]string{"✗ " + text, "✗" + strings.ReplaceAll(text, " ", ""), "✗"}, style, rankErrors})
+	}
+	switch {
+	case l.waiting > 0:
+		count, style := figure.Count(float64(l.waiting)), cell.In(cell.Dim)
+		if l.waiting >= minWaiting {
+			style = cell.In(cell.Warn).With(cell.Bold)
+		}
+		out = append(out, part{[]string{count + " waiting " + figure.Seconds(l.wait), count + " waiting", count + " wait", "wait"}, style, rankWaiting})
+	case l.p99 > 0 && !l.background():
+		out = append(out, part{[]string{figure.Seconds(l.p99)}, cell.In(cell.Dim), rankLatency})
+	}
+	return out
+}
+
+// parts returns what a line says: its fault, and its requests or else its bytes.
+func (s *stroke) parts() (out []part) {
+	word := func(ink cell.Ink, texts ...string) part { return part{texts, cell.In(ink), rankRate} }
+	switch {
+	case len(s.faults) > 0:
+		out = append(out, part{s.faultTexts(), cell.In(cell.Bad).With(cell.Bold), rankFault})
+	case s.end != "":
+		out = append(out, part{[]string{s.end}, cell.In(s.endInk).With(cell.Bold), rankFault})
+	}
+	text := figure.ByteRate(s.bytes)
+	switch {
+	case s.load.rate > 0 || s.load.waiting > 0 || s.load.failed > 0:
+		if !s.declared {
+			out = append(out, part{[]string{"+"}, cell.In(cell.Role), rankKind})
+		}
+		return append(out, s.load.parts()...)
+	case len(out) > 0:
+		return out
+	case !s.observed:
+		return []part{word(cell.Faint, "silent")}
+	case s.bytes == 0:
+		return []part{word(cell.Faint, "idle")}
+	case !s.declared:
+		return []part{word(cell.Role, "+"+text, text)}
+	case s.load.opaque != "": // a stream without replies
+		out = s.load.parts()[:1]
+	}
+	return append(out, word(cell.Plain, text, strings.TrimSuffix(text, "/s"), figure.Count(s.bytes)))
+}
+
+func (s *stroke) faultTexts() []string {
+	f := s.faults[0]
+	sign, of := string(FaultSymbol(f.Kind)), ""
+	if s.hurt < s.links { // the line also stands for links without a fault
+		of = fmt.Sprintf(" %d/%d", s.hurt, s.links)
+	}
+	detail, _, _ := strings.Cut(f.Detail, " ±")
+	if detail == "" {
+		return []string{sign + " " + f.Kind + of, sign + of, sign}
+	}
+	return []string{sign + " " + f.Kind + " " + detail + of, sign + " " + strings.ReplaceAll(detail, " ", "") + of, sign + " " + f.Kind + of, sign + of, sign}
+}
+
+// pack returns as many parts as fit into a row, each as long as possible, with the spaces between them.
+func pack(parts []part, width int) []line {
+	for len(parts) > 0 {
+		// Parts only take their last form, which has lost its figure, if they are alone.
+		forms := 3
+		if len(parts) == 1 {
+			forms = len(parts[0].texts) + 1
+		}
+		for try := range forms {
+			var out []line
+			used := 0
+			for i, p := range parts {
+				text := p.texts[min(max(try-1, 0), len(p.texts)-1)]
+				if i > 0 {
+					text = "  "[min(try, 1):] + text
+				}
+				out, used = append(out, line{text, p.style}), used+cell.Width(text)
+			}
+			if used <= width {
+				return out
+			}
+		}
+		last := slices.MaxFunc(parts, func(a, b part) int { return a.rank - b.rank }).rank
+		parts = slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return p.rank == last })
+	}
+	return nil
+}
+
+// slot is the room for a label: a piece of its line, and the rows next to it if these are free.
+type slot struct {
+	x, y, w      int
+	above, below bool
+}
+
+// slots returns the room for the labels of a scene. Lines that end in the same row share one.
+func (s *scene) slots() map[[2]int]*slot {
+	if s.room != nil {
+		return s.room
+	}
+	s.room = map[[2]int]*slot{}
+	var all []*slot
+	taken := make([]bool, s.plan.W*s.plan.H)
+	take := func(x, y, w int) bool {
+		if y < 0 || y >= s.plan.H || x < 0 || x+w > s.plan.W {
+			return false
+		}
+		cells := taken[y*s.plan.W+x:][:w]
+		free := !slices.Contains(cells, true)
+		for i := range cells {
+			cells[i] = cells[i] || free
+		}
+		return free
+	}
+	for _, b := range s.plan.Boxes {
+		for y := range b.H {
+			take(b.X, b.Y+y, b.W)
+		}
+	}
+	for _, r := range s.plan.Routes {
+		for _, step := range r.Steps {
+			take(step.X, step.Y, 1)
+		}
+		if at := [2]int{r.LabelX, r.LabelY}; r.LabelW >= 3 && s.room[at] == nil {
+			s.room[at] = &slot{x: r.LabelX, y: r.LabelY, w: r.LabelW}
+			all = append(all, s.room[at])
+		}
+	}
+	for _, o := range all {
+		o.above = take(o.x, o.y-1, o.w)
+	}
+	for _, o := range all {
+		o.below = take(o.x, o.y+1, o.w)
+	}
+	return s.room
+}
+
+// writing is a text at its place in the plan.
+type writing struct {
+	x, y int
+	line
+}
+
+// usualWidth contains the columns that parts of each rank can need, so that a label keeps its form if a figure gains a digit.
+var usualWidth = [...]int{rankFault: 13, rankErrors: 7, rankWaiting: 14, rankRate: 5, rankKind: 6, rankLatency: 5}
+
+// write returns a label in one row if there is room. Otherwise the fault or the errors stay on the line, and the other
+// figures move above and below it.
+func (o *slot) write(parts []part) (out []writing) {
+	need := -1
+	for _, p := range parts {
+		need += usualWidth[p.rank] + 1
+	}
+	var rows [3][]part
+	for i, p := range parts {
+		row := 0
+		switch {
+		case need <= o.w || len(parts) == 1 || !o.above && !o.below, p.rank == rankFault, p.rank == rankErrors && parts[0].rank != rankFault:
+			row = 1
+		case !o.above, o.below && i == len(parts)-1 && p.rank != rankRate && need-usualWidth[parts[0].rank]-1 > o.w,
+			o.below && parts[0].rank != rankFault && (p.rank == rankLatency || p.rank == rankWaiting):
+			row = 2
+		}
+		rows[row] = append(rows[row], p)
+	}
+	for row, parts := range rows {
+		lines := pack(parts, o.w)
+		x := o.x + (o.w-widthOf(lines))/2
+		for _, l := range lines {
+			out = append(out, writing{x, o.y + row - 1, l})
+			x += cell.Width(l.text)
+		}
+	}
+	return out
+}
+
+func widthOf(lines []line) (w int) {
+	for _, l := range lines {
+		w += cell.Width(l.text)
+	}
+	return w
+}
+
+// brief returns the figures of a load as one text, for a box.
+func (l load) brief(width int) (text string, ink cell.Ink) {
+	if l.rate == 0 && l.waiting == 0 || l.background() {
+		return "", cell.Plain
+	}
+	for _, p := range pack(l.parts(), width) {
+		if text += p.text; p.style.FG == cell.Bad || p.style.FG == cell.Warn {
+			ink = cell.Warn
+		}
+	}
+	return text, ink
+}

@@ -1,0 +1,125 @@
+package topology
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// load describes the requests on one link, or on several together. Rates are per second, and times in seconds.
+type load struct {
+	known    bool
+	rate     float64
+	chatter  float64 // the part of rate that only checks on the server
+	judged   float64 // the part of rate whose responses can be read
+	failed   float64 // the part of judged that fails
+	period   float64
+	p50, p99 float64 // of the slowest link
+	waiting  int     // requests on links that have stopped answering
+	wait     float64 // the age of the oldest one
+	opaque   string  // telemetry.ProtocolTLS or ProtocolUnknown
+	sampled  bool
+	messages bool                // rate counts the messages of a topic
+	top      telemetry.Operation // the most frequent one
+}
+
+func loadOf(r *telemetry.Requests) load {
+	l := load{known: true, rate: r.Rate, period: r.Period.Seconds(), p50: r.Latency.P50, p99: r.Latency.P99, sampled: r.Sampled > 0}
+	if r.Protocol == telemetry.ProtocolTLS || r.Protocol == telemetry.ProtocolUnknown {
+		l.opaque = r.Protocol
+	}
+	if r.ErrorRate != nil {
+		l.judged = max(r.Rate, r.Unanswered)
+		l.failed = l.judged * *r.ErrorRate
+	}
+	work := 0.0
+	for _, o := range r.Operations {
+		if isChatter(o.Name) {
+			l.chatter += o.Rate
+			continue
+		}
+		if work += o.Rate; l.top.Name == "" && l.opaque == "" {
+			l.top = o
+		}
+	}
+	if l.chatter > 0 && work == 0 {
+		l.chatter = l.rate
+	}
+	return l
+}
+
+// isChatter reports whether an operation checks on a server or keeps a session alive, instead of asking for work.
+func isChatter(operation string) bool {
+	switch strings.ToLower(operation[strings.LastIndexByte(operation, '/')+1:]) {
+	case "health", "healthz", "healthy", "ready", "readyz", "livez", "metrics", "probing", "ping", "heartbeat", "leasekeepalive":
+		return true
+	}
+	return strings.HasSuffix(operation, "Health/Check")
+}
+
+// background reports whether there is nothing but chatter.
+func (l load) background() bool { return l.chatter > 0 && l.chatter >= l.rate }
+
+// errors returns the share of the requests that fail.
+func (l load) errors() float64 {
+	if l.judged <= 0 {
+		return 0
+	}
+	return l.failed / l.judged
+}
+
+// add adds the requests of another link. Percentiles cannot be added, so the sum has those of the slowest link that
+// carries work.
+func (l *load) add(o load) {
+	switch {
+	case !o.known:
+		return
+	case !l.known:
+		*l = o
+		return
+	case l.background() == o.background() || l.rate == 0:
+		l.p50, l.p99 = max(l.p50, o.p50), max(l.p99, o.p99)
+	case l.background() && o.rate > 0:
+		l.p50, l.p99 = o.p50, o.p99
+	}
+	if o.rate > l.rate {
+		l.opaque, l.period = o.opaque, o.period
+	}
+	l.rate, l.chatter, l.judged, l.failed = l.rate+o.rate, l.chatter+o.chatter, l.judged+o.judged, l.failed+o.failed
+	l.waiting, l.wait = l.waiting+o.waiting, max(l.wait, o.wait)
+	l.sampled, l.period = l.sampled || o.sampled, cmp.Or(l.period, o.period)
+	if o.top.Rate > l.top.Rate {
+		l.top = o.top
+	}
+}
+
+// habit is what a link is normally like.
+type habit struct {
+	usual      float64 // median latency
+	unanswered uint64  // requests that were sent since the last response
+	silence    float64 // seconds since then
+}
+
+const (
+	minStall    = 1     // seconds without any response after which waiting requests are shown
+	minUsual    = 10    // requests that a median needs in order to count
+	usualGrowth = 1.005 // per Snapshot, so that a lasting change becomes normal within minutes
+)
+
+// listen processes the requests on all ports of a link. Requests that wait are only reported while the link does not
+// answer at all: a busy link always has some, and so does one with a long poll.
+func (l *link) listen(latest telemetry.Counts, waiting int, wait float64) {
+	h := &l.habit
+	if latest.Ended > latest.Unanswered || waiting == 0 {
+		h.unanswered, h.silence = 0, 0
+	} else {
+		h.unanswered, h.silence = h.unanswered+latest.Sent, h.silence+latest.Period.Seconds()
+	}
+	if h.silence >= minStall && wait >= minStall && (h.unanswered > 0 || waiting >= minWaiting) {
+		l.load.waiting, l.load.wait = waiting, wait
+	}
+	if p50 := l.load.p50; p50 > 0 && (l.load.rate-l.load.chatter)*l.load.period >= minUsual {
+		h.usual = min(p50, cmp.Or(h.usual*usualGrowth, p50))
+	}
+}

@@ -1,0 +1,105 @@
+package topology_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/synth"
+	"github.com/ddsctl/ddsctl/tui/topology"
+)
+
+var still = topology.Picture{Still: true}
+
+// The windows of the picture in terminals of 120x36 and 80x24.
+const wide, high, narrow, low = 118, 18, 78, 11
+
+func TestARetryStormShowsItsRatesAndItsCause(t *testing.T) {
+	lab, m, v := watched(synth.RetryStorm(), 30)
+	require.Empty(t, m.Strains())
+	lab.Fault("delay", "stock->database", "300ms")
+	for range 4 {
+		m.Update(lab.Next())
+	}
+	frame := draw(v, wide, high, still)
+	require.Regexp(t, ` 8/s .* 24/s .* 72/s .* 216/s `, frame)
+	require.Equal(t, map[string]topology.Strain{"database": {Word: "fails", Text: "fails 100 %", Cause: true}}, m.Strains())
+	require.Contains(t, frame, "▲ database")
+	require.Contains(t, draw(v, narrow, low, still), "✗")
+}
+
+func TestALinkSaysWhatIsKnownAboutItsRequests(t *testing.T) {
+	for want, r := range map[string]telemetry.Requests{
+		"60/s  ✗ 26 %  2.1s": {Protocol: "http", Rate: 60, ErrorRate: new(0.26), Latency: telemetry.Latency{P99: 2.1}},
+		"TLS  60/s":          {Protocol: telemetry.ProtocolTLS, Rate: 60},
+		"unknown  60/s":      {Protocol: telemetry.ProtocolUnknown, Rate: 60},
+		"~9k/s":              {Protocol: "redis", Rate: 9000, Sampled: 0.25},
+		"checks  2/s":        {Protocol: "http", Rate: 2, Operations: []telemetry.Operation{{Name: "GET /readyz", Rate: 2}}},
+		"7 waiting 3s":       {Protocol: "http", Waiting: 7, LongestWait: 3, Latest: telemetry.Counts{Period: 2 * synth.Interval}},
+	} {
+		m := topology.NewMemory()
+		m.Update(telemetry.Snapshot{Nodes: []telemetry.Node{{Name: "a", Service: "a"}, {Name: "b", Service: "b"}},
+			Links: []telemetry.Link{{From: "a", To: "b", Declared: true, Observed: true, Requests: &r}}})
+		require.Contains(t, draw(topology.NewView(m), wide, high, still), want)
+	}
+}
+
+func TestFoldedReplicasAddUp(t *testing.T) {
+	lab, m, v := watched(synth.Leaves(50), 3)
+	lab.Kill("leaf-17")
+	m.Update(lab.Next())
+	require.Regexp(t, `2k/s +✗ 2.0 %`, draw(v, wide, high, still))
+}
+
+func TestThePictureFollowsTheMessages(t *testing.T) {
+	lab, m, v := watched(synth.SignupFlow(), 3)
+	s := lab.Next()
+	for i := range s.Nodes {
+		s.Nodes[i].Stats = map[string]float64{"lag:choices": 700}
+	}
+	m.Update(s)
+	frame := draw(v, wide, high, still)
+	for _, want := range []string{"≡ sign-ups", "≡ choices", "lag 700", "kafka-2"} {
+		require.Contains(t, frame, want)
+	}
+	before := places(m, v)
+	require.Less(t, before["sign-ups"].X, before["mailer"].X)
+	require.Less(t, before["mailer"].X, before["mail"].X)
+	lab.Kill("mailer")
+	lab.SetRate("people", 0)
+	m.Update(lab.Next())
+	draw(v, wide, high, still)
+	require.Equal(t, before, places(m, v))
+}
+
+// This is the pipeline of the lab event-patterns.
+func TestALongPipelineContinuesInTheNextRow(t *testing.T) {
+	var s telemetry.Snapshot
+	for _, name := range []string{"kafka-1", "kafka-2", "kafka-3"} {
+		s.Nodes = append(s.Nodes, telemetry.Node{Name: name, Service: name})
+	}
+	var wanted []string
+	for _, stage := range [][3]string{{"", "client", "visits"}, {"", "visits", "visits"}, {"visits", "copier", "archive work"}, {"work", "filter", "people"},
+		{"people", "splitter", "eu world"}, {"eu world", "merger", "all"}, {"all", "sharder", "shard-0 shard-1 shard-2"}} {
+		r := &telemetry.Requests{Protocol: "kafka"}
+		for _, name := range strings.Fields(stage[0]) {
+			r.Topics = append(r.Topics, telemetry.Topic{Name: name, Received: new(40.0), Lag: new(int64(3))})
+		}
+		for _, name := range strings.Fields(stage[2]) {
+			r.Topics, wanted = append(r.Topics, telemetry.Topic{Name: name, Published: new(40.0)}), append(wanted, "≡ "+name, stage[1])
+		}
+		s.Nodes = append(s.Nodes, telemetry.Node{Name: stage[1], Service: stage[1]})
+		s.Links = append(s.Links, telemetry.Link{From: stage[1], To: "kafka-1", Declared: true, Observed: true, Requests: r})
+	}
+	m := topology.NewMemory()
+	m.Update(s)
+	v := topology.NewView(m)
+	frame := draw(v, wide, high, still)
+	t.Log("\n" + frame + "\n" + draw(topology.NewView(m), narrow, low, still))
+	require.False(t, v.Larger())
+	for _, want := range append(wanted, "kafka-3", "lag 3", "40/s") {
+		require.Contains(t, frame, want)
+	}
+}

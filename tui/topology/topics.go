@@ -1,0 +1,171 @@
+package topology
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// topic is a topic of a broker. The picture shows it in place of the broker, between its publishers and its
+// subscribers. It is remembered with them, so that nothing moves while no messages flow.
+type topic struct {
+	node      *node // its box; the name starts with topicPrefix
+	name      string
+	broker    string          // family
+	published float64         // messages per second
+	lag       float64         // of the subscriber that is furthest behind; negative if unknown
+	services  map[member]bool // that publish or subscribe
+}
+
+type member struct {
+	service    string
+	subscribes bool
+}
+
+// topicPrefix starts the name of a topic's box. Container names cannot start with it.
+const topicPrefix = "≡"
+
+// seeTopics processes the topics on the links to brokers, and reports whether the structure has changed.
+func (m *Memory) seeTopics(s telemetry.Snapshot) (changed bool) {
+	for _, t := range m.topics {
+		t.published, t.lag = 0, -1
+	}
+	for _, l := range m.flows {
+		l.reset()
+	}
+	for _, seen := range s.Links {
+		from, to := m.nodes[seen.From], m.nodes[seen.To]
+		if seen.Requests == nil || from == nil || to == nil || from.outsider || from.family == to.family {
+			continue
+		}
+		for _, flow := range seen.Requests.Topics {
+			if !strings.HasPrefix(flow.Name, "__") { // the broker's own
+				changed = m.seeFlow(from, to, flow) || changed
+			}
+		}
+	}
+	for _, t := range m.topics {
+		changed = m.joinTopic(t) || changed
+	}
+	return changed
+}
+
+func (m *Memory) seeFlow(from, broker *node, seen telemetry.Topic) (fresh bool) {
+	id := topicPrefix + broker.family + "/" + seen.Name
+	t := m.topics[id]
+	if t == nil {
+		t, fresh = &topic{name: seen.Name, broker: broker.family, lag: -1, services: map[member]bool{}}, true
+		t.node = &node{Node: telemetry.Node{Name: id}, family: id, present: true, topic: t}
+		m.topics[id] = t
+	}
+	for i, rate := range []*float64{seen.Published, seen.Received} {
+		if rate == nil {
+			continue
+		}
+		t.services[member{from.Service, i == 1}] = true
+		l, added := m.flow(t, from, i == 1)
+		l.load.rate, fresh = l.load.rate+*rate, fresh || added
+		if i == 0 {
+			t.published += *rate
+		} else if seen.Lag != nil {
+			l.lag = max(l.lag, 0) + float64(*seen.Lag)
+		}
+	}
+	return fresh
+}
+
+// flow returns the link from a publisher to a topic, or from a topic to a subscriber.
+func (m *Memory) flow(t *topic, n *node, subscribes bool) (l *link, fresh bool) {
+	name := linkName{n.Name, t.node.Name}
+	if subscribes {
+		name = linkName{name.to, name.from}
+	}
+	if m.flows[name] == nil {
+		m.flows[name], fresh = &link{from: name.from, to: name.to, declared: true, observed: true, lag: -1}, true
+	}
+	return m.flows[name], fresh
+}
+
+// joinTopic connects a topic with all replicas of its publishers and subscribers, also those without a partition. The
+// lines get the faults and the errors of the links to the brokers.
+func (m *Memory) joinTopic(t *topic) (changed bool) {
+	var brokers []*node
+	for _, n := range m.order {
+		if n.family == t.broker {
+			brokers = append(brokers, n)
+		}
+	}
+	for who := range t.services {
+		lag := -1.0
+		for _, n := range m.order {
+			if n.Service != who.service {
+				continue
+			}
+			l, fresh := m.flow(t, n, who.subscribes)
+			var all load
+			for _, broker := range brokers {
+				if under := m.links[linkName{n.Name, broker.Name}]; under != nil {
+					all.add(under.load)
+					l.faults = withFaults(l.faults, under.faults)
+				}
+			}
+			l.load = load{known: true, messages: true, rate: l.load.rate, judged: all.judged, failed: all.failed, sampled: all.sampled,
+				waiting: all.waiting, wait: all.wait}
+			if !who.subscribes {
+				l.load.p99 = all.p99
+			}
+			if l.present, changed = n.present, changed || fresh; l.lag >= 0 {
+				lag = max(lag, 0) + l.lag
+			}
+		}
+		t.lag = max(t.lag, lag)
+	}
+	reported := -1.0 // by the brokers, which also know the lag of a subscriber that is down
+	for _, n := range brokers {
+		if lag, ok := n.Stats["lag:"+t.name]; ok {
+			reported = max(reported, lag)
+		}
+	}
+	if reported >= 0 {
+		t.lag = reported
+	}
+	return changed
+}
+
+// A subscriber is behind if its lag is at least minLag, and more than is published in lagSeconds.
+const minLag, lagSeconds = 50, 5
+
+func (t *topic) behind(lag float64) bool { return lag >= max(minLag, t.published*lagSeconds) }
+
+// isBroker reports whether the picture shows topics in place of the links to a node.
+func (m *Memory) isBroker(n *node) bool {
+	for _, t := range m.topics {
+		if t.broker == n.family {
+			return true
+		}
+	}
+	return false
+}
+
+// drawn returns the boxes and lines of the picture.
+func (m *Memory) drawn() (nodes []*node, links []*link) {
+	if len(m.topics) == 0 {
+		return m.order, m.edges
+	}
+	for _, t := range m.topics {
+		nodes = append(nodes, t.node)
+	}
+	slices.SortFunc(nodes, func(a, b *node) int { return natural(a.Name, b.Name) })
+	for _, l := range m.flows {
+		links = append(links, l)
+	}
+	slices.SortFunc(links, func(a, b *link) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
+	for _, l := range m.edges {
+		if !m.isBroker(m.nodes[l.to]) {
+			links = append(links, l)
+		}
+	}
+	return slices.Concat(m.order, nodes), links
+}
