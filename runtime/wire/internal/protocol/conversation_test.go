@@ -58,7 +58,7 @@ func (o *transcript) Request(id uint64, r Request) {
 	}
 	o.open[id] = r.Operation
 	o.lines = append(o.lines, "> "+r.Operation+wordIf(r.Protocol != "", "("+r.Protocol+")")+
-		wordIf(r.Blocking, "blocking")+wordIf(r.Trace != "", "trace="+r.Trace))
+		wordIf(r.Auxiliary, "auxiliary")+wordIf(r.Blocking, "blocking")+wordIf(r.Trace != "", "trace="+r.Trace))
 }
 
 func (o *transcript) Response(id uint64, r Response) {

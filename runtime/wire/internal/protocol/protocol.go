@@ -42,6 +42,9 @@ type Request struct {
 	Protocol  string // if it differs from the Protocol's name: grpc
 	Trace     string // the trace's ID in hexadecimal digits, or ""
 	Blocking  bool   // it asks the server to wait, or gets no response, so it has no meaningful latency
+	// Auxiliary is true for a step that servers do not count as a request, such as preparing a statement. It is seen
+	// while it waits, but counts only if it fails or gets no response.
+	Auxiliary bool
 }
 
 // Response is the end of an exchange.
@@ -66,5 +69,8 @@ type Messages struct {
 func All() []Protocol {
 	return []Protocol{
 		http1Protocol,
+		postgresProtocol,
+		mysqlProtocol,
+		kafkaProtocol,
 	}
 }

@@ -19,7 +19,7 @@ type request struct {
 	id                         uint64
 	at                         time.Time
 	operation, protocol, trace string
-	blocking                   bool
+	blocking, auxiliary        bool
 }
 
 // outcome is how a request ended.
@@ -33,13 +33,16 @@ type outcome struct {
 // Request implements protocol.Observer.
 func (c *connection) Request(id uint64, r protocol.Request) {
 	t, name := c.tracker, c.protocolName(r)
-	c.link.sent(name, t.now)
+	if !r.Auxiliary {
+		c.link.sent(name, t.now)
+	}
 	if len(c.open) >= maxOpenPerConnection || t.open >= maxOpen {
 		return
 	}
 	t.open++
 	c.open = append(c.open, request{
 		id: id, at: t.now, operation: printable(r.Operation), protocol: name, trace: printable(r.Trace), blocking: r.Blocking,
+		auxiliary: r.Auxiliary,
 	})
 }
 
@@ -119,6 +122,12 @@ func (c *connection) timeOut(before time.Time) {
 }
 
 func (c *connection) end(r request, o outcome) {
+	if r.auxiliary {
+		if !o.failed {
+			return
+		}
+		c.link.sent(r.protocol, c.tracker.now)
+	}
 	name := c.link.name
 	e := telemetry.Exchange{
 		Time: r.at, Duration: max(0, c.tracker.now.Sub(r.at)), From: name.From, To: name.To, Port: name.Port,
