@@ -83,6 +83,7 @@ type Assembler struct {
 	stats     map[string]map[string]*counter // by container ID and name of the component's counter
 	links     map[wire.Link]*link
 	requests  map[wire.Link]*readLink
+	topics    topicNames
 	since     time.Time // when the wire helper started to count
 	counted   time.Time // when it last counted
 	wasReady  map[string]bool
@@ -129,6 +130,7 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 	slices.SortStableFunc(s.Events, func(x, y telemetry.Event) int { return x.Time.Compare(y.Time) })
 	slices.SortFunc(s.Nodes, func(x, y telemetry.Node) int { return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
 
+	a.learnTopics(in.Readings)
 	a.read(in.Requests, &s)
 	topology := helper.Topology(a.about.Project, in.State)
 	s.Links = append(s.Links, a.linksOf(topology, s.Nodes, in)...)

@@ -45,6 +45,7 @@ func (a *Assembler) read(streams map[string][]requests.Report, s *telemetry.Snap
 	}
 	for _, stream := range slices.Sorted(maps.Keys(streams)) {
 		for _, report := range streams[stream] {
+			report = a.topics.named(report)
 			a.report(stream, report)
 			s.Exchanges = append(s.Exchanges, report.Exchanges...)
 			s.ExchangesOmitted += report.Omitted

@@ -24,6 +24,8 @@ type Reading struct {
 	Counters map[string]float64
 	// Role is the component's role if it reports one: leader, follower, replica, ...
 	Role string
+	// Topics contains the names of a broker's topics by their IDs, which newer requests contain instead.
+	Topics map[string]string `json:",omitempty"`
 }
 
 // Dialer opens connections to a component.

@@ -2,6 +2,7 @@ package component
 
 import (
 	"context"
+	"encoding/base64"
 	"fmt"
 	"net"
 	"slices"
@@ -87,9 +88,12 @@ func quorumLeader(ctx context.Context, broker kmsg.Requestor) int32 {
 
 // kafkaReading returns the figures in the metadata. Those about the broker with the ID self are left out if self is -1.
 func kafkaReading(m *kmsg.MetadataResponse, self int32) Reading {
-	r := Reading{Gauges: map[string]float64{"brokers": float64(len(m.Brokers))}}
+	r := Reading{Gauges: map[string]float64{"brokers": float64(len(m.Brokers))}, Topics: map[string]string{}}
 	var partitions, leaderless, underReplicated, leads float64
 	for _, t := range m.Topics {
+		if t.Topic != nil && t.TopicID != [16]byte{} {
+			r.Topics[base64.RawURLEncoding.EncodeToString(t.TopicID[:])] = *t.Topic
+		}
 		for _, p := range t.Partitions {
 			partitions++
 			if p.Leader < 0 {

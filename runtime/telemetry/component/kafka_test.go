@@ -30,7 +30,7 @@ func fakeKafka(t *testing.T, quorum *kmsg.DescribeQuorumResponse) (address strin
 			for id, host := range map[int32]string{1: "kafka-1", 2: "kafka-2", 3: "kafka-3"} {
 				response.Brokers = append(response.Brokers, kmsg.MetadataResponseBroker{NodeID: id, Host: host, Port: 9092})
 			}
-			response.Topics = []kmsg.MetadataResponseTopic{{Topic: kmsg.StringPtr("orders"), Partitions: []kmsg.MetadataResponseTopicPartition{
+			response.Topics = []kmsg.MetadataResponseTopic{{Topic: kmsg.StringPtr("orders"), TopicID: [16]byte{1, 2, 3}, Partitions: []kmsg.MetadataResponseTopicPartition{
 				{Leader: 2, Replicas: []int32{1, 2}, ISR: []int32{2}},
 				{Partition: 1, Leader: -1, Replicas: []int32{1}},
 			}}}
@@ -80,6 +80,7 @@ func TestAKafkaBrokerHasFiguresButNoRoleIfTheQuorumCannotBeRead(t *testing.T) {
 	} {
 		r := readKafka(t, fakeKafka(t, quorum), "kafka-2")
 		require.Empty(t, r.Role, name)
+		require.Equal(t, map[string]string{"AQIDAAAAAAAAAAAAAAAAAA": "orders"}, r.Topics, name)
 		require.Equal(t, map[string]float64{"brokers": 3, "topics": 1, "partitions": 2, "partitions_leaderless": 1,
 			"partitions_under_replicated": 2, "partitions_led": 1}, r.Gauges, name)
 	}
