@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"net/http"
-	"strconv"
 )
 
 // maxHTTPLine is the number of bytes of a line that are read. A longer request line loses its version.
@@ -166,6 +165,9 @@ func (p *http1) endHeaders() error {
 		p.pending = p.status >= 200 || p.status == http.StatusSwitchingProtocols
 	}
 	switch {
+	case p.status == http.StatusSwitchingProtocols && m.h2c && p.open.len() == 1:
+		p.next = upgradedHTTP2(p.observer, p.open.pop())
+		return cmp.Or(p.next.Server(m.in.data), errMore)
 	case p.status == http.StatusSwitchingProtocols, call.connect && p.status/100 == 2:
 		p.reportResponse()
 		p.next = tunnel{}
@@ -196,78 +198,3 @@ type tunnel struct{}
 
 func (tunnel) Client([]byte) error { return nil }
 func (tunnel) Server([]byte) error { return nil }
-
-// httpPart is the part of a message that comes next.
-type httpPart uint8
-
-const (
-	httpFirstLine httpPart = iota
-	httpHeaders
-	httpChunk
-	httpTrailers
-	httpUntilClose
-)
-
-// httpMessage finds the end of a request or response.
-type httpMessage struct {
-	in              input
-	part            httpPart
-	length          int64 // of the body, or -1
-	chunked, events bool
-}
-
-func (m *httpMessage) begin() { *m = httpMessage{in: m.in, part: httpHeaders, length: -1} }
-
-// header splits a header line, and notes what it says about the body.
-func (m *httpMessage) header(line []byte) (name, value []byte, err error) {
-	name, value = cutAt(line, ':')
-	value = bytes.TrimSpace(value)
-	switch {
-	case sameWord(name, "content-length"):
-		var ok bool
-		if m.length, ok = decimal(value); !ok {
-			err = errMalformed
-		}
-	case sameWord(name, "transfer-encoding"):
-		m.chunked = sameWord(value[max(0, len(value)-len("chunked")):], "chunked")
-	case sameWord(name, "content-type"):
-		m.events = isEventStream(value)
-	}
-	return name, value, err
-}
-
-func (m *httpMessage) beginBody() {
-	if m.chunked {
-		m.part = httpChunk
-		return
-	}
-	m.in.skip(max(0, m.length))
-	m.part = httpFirstLine
-}
-
-func (m *httpMessage) readBody() error {
-	if m.part == httpUntilClose {
-		return errMore
-	}
-	line, err := m.in.line(32)
-	if err != nil {
-		return err
-	}
-	if m.part == httpTrailers {
-		if len(line) == 0 {
-			m.part = httpFirstLine
-		}
-		return nil
-	}
-	line, _ = cutAt(line, ';')
-	size, err := strconv.ParseUint(string(bytes.TrimSpace(line)), 16, 60)
-	switch {
-	case err != nil:
-		return errMalformed
-	case size == 0:
-		m.part = httpTrailers
-	default:
-		m.in.skip(int64(size) + 2)
-	}
-	return nil
-}

@@ -72,5 +72,9 @@ func All() []Protocol {
 		postgresProtocol,
 		mysqlProtocol,
 		kafkaProtocol,
+		http2Protocol,
+		redisProtocol,
+		memcachedProtocol,
+		memcachedBinaryProtocol,
 	}
 }

@@ -43,3 +43,9 @@ func (q *queue[T]) pop() uint64 {
 	q.ended++
 	return q.ended
 }
+
+// reportUnanswerable reports a request that gets no response. Its id is none that a queue returns.
+func reportUnanswerable(o Observer, operation string) {
+	o.Request(0, Request{Operation: operation, Blocking: true})
+	o.Response(0, Response{Status: "noreply"})
+}

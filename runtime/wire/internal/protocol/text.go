@@ -1,6 +1,9 @@
 package protocol
 
-import "bytes"
+import (
+	"bytes"
+	"strings"
+)
 
 func isDigit(c byte) bool  { return '0' <= c && c <= '9' }
 func isUpper(c byte) bool  { return 'A' <= c && c <= 'Z' }
@@ -54,4 +57,16 @@ func (r *recent) text(b []byte) string {
 		r.last = string(b)
 	}
 	return r.last
+}
+
+// unknownOperation stands for a name that cannot be read, or that could be a value.
+const unknownOperation = "(unknown)"
+
+// wordSet maps each word of a list to itself, so that a lookup turns known bytes into a string without allocating.
+func wordSet(list string) map[string]string {
+	set := map[string]string{}
+	for word := range strings.FieldsSeq(list) {
+		set[word] = word
+	}
+	return set
 }

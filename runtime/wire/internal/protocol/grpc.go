@@ -1,0 +1,77 @@
+package protocol
+
+import (
+	"encoding/binary"
+	"slices"
+	"strings"
+
+	"golang.org/x/net/http2/hpack"
+)
+
+// grpcPrefixSize is the size of what precedes a message: a flag for compression, and the length.
+const grpcPrefixSize = 5
+
+var grpcStatuses = strings.Fields(`OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND ALREADY_EXISTS
+	PERMISSION_DENIED RESOURCE_EXHAUSTED FAILED_PRECONDITION ABORTED OUT_OF_RANGE UNIMPLEMENTED INTERNAL UNAVAILABLE
+	DATA_LOSS UNAUTHENTICATED`)
+
+// grpcMethod returns the service and method in a path, such as etcdserverpb.KV/Range.
+func grpcMethod(path string) string {
+	name := strings.TrimPrefix(path, "/")
+	for _, c := range []byte(name) {
+		if !isLetter(c) && !isDigit(c) && c != '.' && c != '_' && c != '/' {
+			return unknownOperation
+		}
+	}
+	if strings.Count(name, "/") != 1 || len(name) > 128 {
+		return unknownOperation
+	}
+	return name
+}
+
+// grpcWaits reports whether a method is known to ask the server to wait, and whether it is a stream without an end.
+func grpcWaits(method string) (blocking, endless bool) {
+	_, name, _ := strings.Cut(method, "/")
+	endless = name == "Watch" || name == "LeaseKeepAlive" || method == "v3electionpb.Election/Observe"
+	return endless || method == "v3lockpb.Lock/Lock" || method == "v3electionpb.Election/Campaign", endless
+}
+
+// grpcMessageSize returns the size, with the prefix, of the message at the start of a DATA frame, or 0.
+func grpcMessageSize(r *frameReader) int64 {
+	if r.size < grpcPrefixSize || r.start[0] > 1 {
+		return 0
+	}
+	return grpcPrefixSize + int64(binary.BigEndian.Uint32(r.start[1:]))
+}
+
+// looksLikeGRPC reports whether a DATA frame contains one message, or is a large frame that begins one.
+func looksLikeGRPC(r *frameReader) bool {
+	message, frame := grpcMessageSize(r), int64(r.size)
+	return message > 0 && message == frame || frame >= 16000 && frame < message && message < 1<<26
+}
+
+// grpcOutcomes tells how calls end, also if their grpc-status is among the unknown entries of the header table.
+type grpcOutcomes struct {
+	// usual is the unknown field that last began the trailers after a message. It is taken for the status OK.
+	usual hpack.HeaderField
+}
+
+// response returns the result of a call that has ended with the trailers, after a message or without one.
+func (g *grpcOutcomes) response(trailers *headerBlock, message bool) Response {
+	if code, ok := decimal([]byte(trailers.grpcStatus)); ok {
+		if code >= int64(len(grpcStatuses)) {
+			return Response{Status: "UNKNOWN", Failed: true}
+		}
+		return Response{Status: grpcStatuses[code], Failed: code != 0}
+	}
+	unknown := trailers.unknown[:trailers.unknowns]
+	if message && len(unknown) > 0 {
+		g.usual = unknown[0]
+	}
+	// Only an error or an empty stream ends without a message, and the stream has the usual status.
+	succeeded := func(f hpack.HeaderField) bool { return f == g.usual || f.Value == "0" }
+	if message || slices.ContainsFunc(unknown, succeeded) {
+		return Response{Status: statusAnswered}
+	}
+	return Response{Status: "error", Failed: true}
+}

@@ -1,0 +1,76 @@
+package protocol
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// resp encodes an array of strings. A ? stands for the secret.
+func resp(words string) string {
+	fields := strings.Fields(strings.ReplaceAll(words, "?", secret))
+	text := fmt.Sprintf("*%d\r\n", len(fields))
+	for _, field := range fields {
+		text += fmt.Sprintf("$%d\r\n%s\r\n", len(field), field)
+	}
+	return text
+}
+
+var redisConversations = []conversation{
+	{"pipelining", []packet{
+		client(resp("set ? "+strings.Repeat("?", 500)), resp("GET ?"), resp("GET ?"), resp("HGET ? ?")),
+		server("+OK\r\n$8\r\n\r\n", secret, "\r\n$-1\r\n_\r\n"),
+	}, []string{"> SET", "> GET", "> GET", "> HGET", "< SET: ok", "< GET: ok", "< GET: miss", "< HGET: miss"}},
+	{"errors", []packet{
+		client(resp("INCR ?"), resp("GET ?"), resp("EVAL ? 0"), resp("DEL ?"), resp("?")),
+		server("-WRONGTYPE ", secret, "\r\n-MOVED 1 a:1\r\n-HUNTER\r\n!10\r\nOOM ", secret, "\r\n-ERR unknown ", secret, "\r\n"),
+	}, []string{
+		"> INCR", "> GET", "> EVAL", "> DEL", "> (unknown)",
+		"< INCR: WRONGTYPE failed", "< GET: MOVED", "< EVAL: ERR failed", "< DEL: OOM failed", "< (unknown): ERR failed",
+	}},
+	{"inline commands", []packet{
+		client("PING\r\n"), server("+PONG\r\n"), client("\r\nauth ", secret, "\n"), server("-WRONGPASS no\r\n"),
+	}, []string{"> PING", "< PING: ok", "> AUTH", "< AUTH: WRONGPASS failed"}},
+	{"subcommands", []packet{
+		client(resp("cluster slots"), resp("CLIENT ?"), resp("GET slots")),
+	}, []string{"> CLUSTER SLOTS", "> CLIENT", "> GET"}},
+	{"a transaction with nested replies", []packet{
+		client(resp("MULTI"), resp("SCAN 0"), resp("EXEC")), server("+OK\r\n+QUEUED\r\n*2\r\n*2\r\n:1\r\n*0\r\n"),
+		client(resp("GET ?")), server("-ERR inner\r\n$-1\r\n"),
+	}, []string{"> MULTI", "> SCAN", "> EXEC", "< MULTI: ok", "< SCAN: ok", "> GET", "< EXEC: ok", "< GET: miss"}},
+	{"RESP3", []packet{
+		client(resp("HELLO 3"), resp("GET ?")), server("%2\r\n+a\r\n~2\r\n#t\r\n,1.5\r\n|1\r\n+k\r\n+v\r\n+b\r\n=5\r\ntxt:x\r\n"),
+		server(">2\r\n$10\r\ninvalidate\r\n", resp("?"), "|1\r\n+k\r\n(1\r\n_\r\n"),
+	}, []string{"> HELLO", "> GET", "< HELLO: ok", "< GET: miss"}},
+	{"subscriptions", []packet{
+		client(resp("SUBSCRIBE ? b"), resp("PSUBSCRIBE ?")), server(resp("subscribe ? 1"), resp("subscribe b 2"), "-NOPERM\r\n"),
+		client(resp("PING")), server(resp("message ? ?")), client(resp("UNSUBSCRIBE")),
+		server(resp("pong ?"), resp("unsubscribe ? 1"), resp("unsubscribe b 0")),
+		client(resp("LRANGE ? 0 9")), server(resp("message ? ?")),
+	}, []string{
+		"> SUBSCRIBE", "> PSUBSCRIBE", "< SUBSCRIBE: ok", "< PSUBSCRIBE: NOPERM failed", "> PING", "> UNSUBSCRIBE", "< PING: ok",
+		"< UNSUBSCRIBE: ok", "> LRANGE", "< LRANGE: ok",
+	}},
+	{"blocking commands", []packet{client(
+		resp("BLPOP ? 0"), resp("WAIT 1 0"), resp("XREAD COUNT 1 block 0 STREAMS ? $"), resp("XREAD STREAMS block 0"),
+		resp("XREADGROUP GROUP block block STREAMS ? >"),
+	)}, []string{"> BLPOP blocking", "> WAIT blocking", "> XREAD blocking", "> XREAD", "> XREADGROUP"}},
+	{"replication", []packet{
+		client(resp("PSYNC a -1")), server("\n\n+FULLRESYNC a 0\r\n\n$EOF:a\r\nREDIS0011\xff", resp("SET ? ?")),
+		client("\n", resp("REPLCONF ACK 7")),
+	}, []string{"> PSYNC blocking", "< PSYNC: ok", "> REPLCONF ACK blocking", "< REPLCONF ACK: noreply"}},
+	{"replication that had begun", []packet{
+		client(resp("REPLCONF ACK 7")), server(secret, "\r\n", resp("PING")),
+	}, []string{"> REPLCONF ACK blocking", "< REPLCONF ACK: noreply"}},
+	{"replies turned off", []packet{
+		client(resp("CLIENT REPLY off"), resp("SET ? ?"), resp("CLIENT REPLY on")), server("+OK\r\n"),
+		client(resp("CLIENT REPLY skip"), resp("DEL ?"), resp("GET ?")), server("$-1\r\n"),
+	}, []string{
+		"> CLIENT REPLY blocking", "< CLIENT REPLY: noreply", "> SET blocking", "< SET: noreply", "> CLIENT REPLY", "< CLIENT REPLY: ok",
+		"> CLIENT REPLY blocking", "< CLIENT REPLY: noreply", "> DEL blocking", "< DEL: noreply", "> GET", "< GET: miss",
+	}},
+}
+
+func TestRedis(t *testing.T) { checkConversations(t, redisProtocol, redisConversations) }
+
+func FuzzRedis(f *testing.F) { fuzzParser(f, redisProtocol, redisConversations) }
