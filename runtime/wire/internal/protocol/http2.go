@@ -22,11 +22,11 @@ const (
 var http2Protocol = Protocol{
 	Name: "http2",
 	Starts: func(packet []byte) bool {
-		return bytes.HasPrefix(packet, []byte(http2.ClientPreface)) || areFrames(packet)
+		return bytes.HasPrefix(packet, []byte(http2.ClientPreface)) || hasFrame(packet, http2.FrameHeaders)
 	},
 	// A server need not wait for the client's preface.
 	Greets: func(packet []byte) bool {
-		return areFrames(packet) && http2.FrameType(packet[3]) == http2.FrameSettings
+		return hasFrame(packet, http2.FrameSettings) && http2.FrameType(packet[3]) == http2.FrameSettings
 	},
 	New: func(o Observer) Parser { return &http2Parser{observer: o} },
 }

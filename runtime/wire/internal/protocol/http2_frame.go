@@ -40,23 +40,22 @@ func frameHeader(b []byte) (h http2.FrameHeader, ok bool) {
 	return h, ok && h.Flags&^flags == 0 && h.Length <= maxFrameSize && h.StreamID < 1<<31
 }
 
-// areFrames reports whether a packet consists of frames on a client's streams. Only a frame that follows a HEADERS
-// frame may be incomplete.
-func areFrames(packet []byte) bool {
-	request := false
+// hasFrame reports whether a packet consists of frames on a client's streams, and has a complete one of a type.
+func hasFrame(packet []byte, wanted http2.FrameType) bool {
+	found := false
 	for len(packet) >= frameHeaderSize {
 		h, ok := frameHeader(packet)
 		if !ok || h.Type > http2.FrameContinuation || h.StreamID != 0 && h.StreamID%2 == 0 ||
-			h.Type == http2.FrameContinuation && !request {
+			h.Type == http2.FrameContinuation && !found {
 			return false
 		}
 		size := frameHeaderSize + int(h.Length)
-		if size >= len(packet) {
-			return size == len(packet) || request
+		if size > len(packet) {
+			break
 		}
-		packet, request = packet[size:], request || h.Type == http2.FrameHeaders
+		packet, found = packet[size:], found || h.Type == wanted
 	}
-	return request
+	return found
 }
 
 // framePart is the part of a frame that comes next.

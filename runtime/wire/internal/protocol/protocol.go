@@ -1,7 +1,8 @@
 // Package protocol finds requests and responses in the bytes of a TCP connection. Each protocol has one file.
 //
-// The bytes come from programs that ddsctl does not control. A Parser keeps a few kilobytes at most, whatever lengths
-// the bytes claim, and reports no body, header, query string or value.
+// The bytes come from programs that ddsctl does not control. A Parser usually keeps a few kilobytes, and at most half a
+// megabyte, whatever lengths the bytes claim. It reports no body, header, query string or value. Only HTTP/2 keeps
+// headers in memory: those in the connection's compression table.
 package protocol
 
 // Protocol is a protocol that can be read.

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
 
 // maxVotes is the number of requests in another protocol after which a link's protocol changes at the latest.
@@ -24,6 +25,7 @@ type link struct {
 	counts    requests.Link // since the last report
 	latencies map[float64]uint64
 	topics    map[string]*topic
+	routes    protocol.Routes
 	sampling
 }
 

@@ -131,7 +131,7 @@ func (c *connection) end(r request, o outcome) {
 	name := c.link.name
 	e := telemetry.Exchange{
 		Time: r.at, Duration: max(0, c.tracker.now.Sub(r.at)), From: name.From, To: name.To, Port: name.Port,
-		Protocol: r.protocol, Operation: r.operation, Status: o.status, Failed: o.failed,
+		Protocol: r.protocol, Operation: c.link.routes.Template(r.operation), Status: o.status, Failed: o.failed,
 		Blocking: r.blocking || o.blocking, Trace: r.trace,
 	}
 	c.link.ended(&e, o)
