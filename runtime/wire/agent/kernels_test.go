@@ -54,6 +54,7 @@ func measureCapabilities(t *testing.T) {
 		c.measureLoss(t, v6, figure)
 		c.measureDelay(t, v6, figure)
 	}
+	c.measureRequests(t, offers, figure)
 	c.measureRate(t, figure)
 	c.measureOrder(t, offers, figure)
 	require.Equal(t, c.healthy, c.Rules(t))

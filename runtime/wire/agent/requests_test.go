@@ -194,3 +194,42 @@ func TestRequestsAreReadOnceOnTheLinksOfTheCounters(t *testing.T) {
 	}
 	require.Len(t, w.report().Links, len(ways))
 }
+
+// measureRequests checks that faults appear as the caller sees them.
+func (c *town) measureRequests(t *testing.T, offers wire.Capabilities, figure figures) {
+	t.Helper()
+	require.True(t, offers.Requests.Available(), offers.Requests.Why)
+	web(t, c.node("b"), 80)
+	w, v := c.watch(t), visit(t, c.node("a"), c.node("b").Address, 80, 0)
+	var sent uint64
+	for _, target := range []string{"a->b", "b->a"} {
+		fault := c.inject(t, wire.Delay, target, func(f *wire.Fault) { f.Delay = 100 * time.Millisecond })
+		var seen time.Duration
+		netlab.Within(t, 1, 0.1, func() float64 {
+			began := time.Now()
+			v.get(t, "/")
+			took := time.Since(began)
+			sent++
+			w.until(t, "a", "b", 80, ended(sent))
+			seen = w.report().Exchanges[sent-1].Duration
+			return float64(seen) / float64(took)
+		})
+		figure("a request with a delay of 100 ms on "+target, "%.1f ms", seen.Seconds()*1000)
+		c.heal(t, fault.ID)
+	}
+
+	fault := c.inject(t, wire.Cut, "a->b")
+	v.send(t, "/")
+	w.until(t, "a", "b", 80, func(l requests.Link) bool { return l.Waiting == 1 && l.LongestWait > 0.1 })
+	require.NoError(t, v.Close())
+	l := w.until(t, "a", "b", 80, ended(sent+1))
+	require.Equal(t, map[string]uint64{"200": sent, telemetry.StatusUnanswered: 1}, l.Statuses)
+	c.heal(t, fault.ID)
+
+	require.Error(t, c.node("a").Run(func() error {
+		_, err := net.Dial("tcp", netip.AddrPortFrom(c.node("b").Address, 81).String())
+		return err
+	}))
+	l = w.until(t, "a", "b", 81, ended(1))
+	require.Equal(t, map[string]requests.Operation{"connect": {Ended: 1, Failed: 1}}, l.Operations)
+}

@@ -10,12 +10,16 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
-// zip opens a stream on each wire, and emits their merged items whenever every wire has sent a new one.
-func zip[T any](ctx context.Context, w wires, method string, ask func(Wire) any, merge func([]T) T, emit func(any) error) error {
+// zip opens a stream on each wire, and emits their merged items whenever every wire has sent a new one. If a wire
+// sends several meanwhile, follow combines them.
+func zip[T any](ctx context.Context, w wires, method string, ask func(Wire) any, follow func(T, T) T, merge func([]T) T,
+	emit func(any) error,
+) error {
 	type arrival struct {
 		from int
 		item T
@@ -42,6 +46,9 @@ func zip[T any](ctx context.Context, w wires, method string, ask func(Wire) any,
 			for fresh := map[int]bool{}; len(fresh) < len(w); {
 				select {
 				case next := <-arrivals:
+					if fresh[next.from] {
+						next.item = follow(latest[next.from], next.item)
+					}
 					latest[next.from], fresh[next.from] = next.item, true
 				case <-ctx.Done():
 					return ctx.Err()
@@ -53,6 +60,21 @@ func zip[T any](ctx context.Context, w wires, method string, ask func(Wire) any,
 		}
 	})
 	return group.Wait()
+}
+
+func newer[T any](_, item T) T { return item }
+
+// requests merges the reports of all wires. Each connection is read on one machine only: that of its caller, or that of
+// its server if the caller is not in the lab.
+func (w wires) requests(ctx context.Context, ask requests.Ask, emit func(any) error) error {
+	follow := func(earlier, later requests.Report) requests.Report { return earlier.Then(later).Limited(ask.Quota()) }
+	return zip(ctx, w, requests.Method, func(Wire) any { return ask }, follow, func(all []requests.Report) requests.Report {
+		var merged requests.Report
+		for _, report := range all {
+			merged = merged.Beside(report)
+		}
+		return merged.Limited(ask.Quota())
+	}, emit)
 }
 
 // mergeStates combines the measurements of each fault. It is effective if one wire found so and none found the opposite.

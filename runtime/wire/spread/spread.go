@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -53,14 +54,15 @@ func (w wires) handlers() control.Handlers {
 		wire.MethodList:      everywhere(w, wire.MethodList, mergeStates),
 		wire.MethodRead:      everywhere(w, wire.MethodRead, mergeCounters),
 		wire.MethodCounters: control.Stream(func(ctx context.Context, ask wire.CountersAsk, emit func(any) error) error {
-			return zip(ctx, w, wire.MethodCounters, func(Wire) any { return ask }, mergeCounters, emit)
+			return zip(ctx, w, wire.MethodCounters, func(Wire) any { return ask }, newer, mergeCounters, emit)
 		}),
+		requests.Method: control.Stream(w.requests),
 		probe.MethodWatch: control.Stream(func(ctx context.Context, ask probe.Ask, emit func(any) error) error {
 			return zip(ctx, w, probe.MethodWatch, func(one Wire) any {
 				own := ask
 				own.Nodes = slices.DeleteFunc(slices.Clone(ask.Nodes), func(n probe.Node) bool { return n.Machine != one.Machine })
 				return own
-			}, mergeSamples, emit)
+			}, newer, mergeSamples, emit)
 		}),
 	}
 	for _, method := range []string{wire.MethodCapabilities, wire.MethodPut, wire.MethodDelete, wire.MethodRecords} {

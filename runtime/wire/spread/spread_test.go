@@ -2,13 +2,16 @@ package spread
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"net"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -54,6 +57,44 @@ func TestCountersHaveAllMachinesUntilOneIsLost(t *testing.T) {
 	}
 	require.Equal(t, []wire.LinkCount{{Link: wire.Link{From: "a"}}, {Link: wire.Link{From: "b"}}}, links)
 	require.Error(t, last)
+}
+
+func TestTheRequestsOfAllMachinesAreCountedOnce(t *testing.T) {
+	reporting := func(name string, reports int, after <-chan struct{}, done chan<- struct{}) Wire {
+		near, far := net.Pipe()
+		handler := control.Stream(func(ctx context.Context, _ requests.Ask, emit func(any) error) error {
+			for <-after; reports > 0; reports-- {
+				l := requests.Link{Link: wire.Link{From: name}, Connections: 1}
+				l.Counts.Sent = 10
+				if err := emit(requests.Report{Time: time.Now(), Links: []requests.Link{l}}); err != nil {
+					return err
+				}
+			}
+			close(done)
+			for ctx.Err() == nil && emit(requests.Report{Time: time.Now()}) == nil {
+				time.Sleep(time.Millisecond)
+			}
+			return ctx.Err()
+		})
+		go func() { _ = control.ServeStream(t.Context(), far, control.Handlers{requests.Method: handler}) }()
+		return Wire{Machine: name, Client: control.Dial(t.Context(), near)}
+	}
+	now, early := make(chan struct{}), make(chan struct{})
+	close(now)
+	joined := Join(t.Context(), []Wire{reporting("a", 3, now, early), reporting("b", 1, early, make(chan struct{}))})
+	sent, reports := map[string]uint64{}, 0
+	for raw, err := range joined.Stream(t.Context(), requests.Method, requests.Ask{}) {
+		require.NoError(t, err)
+		var report requests.Report
+		require.NoError(t, json.Unmarshal(raw, &report))
+		for _, l := range report.Links {
+			sent[l.Link.From] += l.Counts.Sent
+		}
+		if reports++; reports == 5 {
+			break
+		}
+	}
+	require.Equal(t, map[string]uint64{"a": 30, "b": 10}, sent)
 }
 
 func TestAFaultIsNotEffectiveIfOneMachineSaysSo(t *testing.T) {
