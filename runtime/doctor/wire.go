@@ -18,6 +18,7 @@ func Wire(offers wire.Capabilities, err error) []Result {
 		tables  = "use an engine whose kernel has nftables (Linux 5.12 or later, CONFIG_NF_TABLES)"
 		queues  = "use an engine whose kernel has CONFIG_NFT_QUEUE or CONFIG_NET_SCH_NETEM; the other faults work"
 		bridges = "run `sudo modprobe br_netfilter` on the engine's machine; the other faults work"
+		packets = "use an engine that grants the capability NET_RAW and whose kernel has CONFIG_PACKET; faults work"
 	)
 	var results []Result
 	for _, part := range []struct {
@@ -32,6 +33,7 @@ func Wire(offers wire.Capabilities, err error) []Result {
 		{"delay and rate", offers.Delay, "links cannot be slowed down (delay, jitter, rate, reorder)", queues},
 		{"reset", offers.Reset, "connections cannot be reset", queues},
 		{"duplicate", offers.Duplicate, "links cannot duplicate packets", bridges},
+		{"requests", offers.Requests, "links show bytes, but no requests", packets},
 	} {
 		if part.by.Available() {
 			results = append(results, Result{part.check, OK, strings.TrimSuffix(part.by.Mechanism+"; "+part.by.Why, "; "), ""})
