@@ -31,13 +31,15 @@ func RunCluster(ctx context.Context, connect func(context.Context) (Cluster, err
 	}
 	if err != nil {
 		results := []Result{{"cluster", Failed, err.Error(), hint.Of(err)}}
-		for _, name := range []string{"version", "nodes", "permissions", "storage", "network policies"} {
+		for _, name := range []string{"version", "nodes", "permissions", "storage", "network policies", "sidecars"} {
 			results = append(results, Result{name, Skipped, "the cluster does not respond", ""})
 		}
 		return results
 	}
 	return []Result{{"cluster", OK, info.Name + " at " + info.Address, ""}, clusterVersion(info), clusterNodes(info), permissions(ctx, cluster), storage(ctx, cluster),
-		{"network policies", Skipped, "it is unknown whether the cluster's network enforces them", "without enforcement, every node can reach every other one, and only the wire can cut links; Calico and Cilium enforce them"}}
+		{"network policies", Skipped, "it is unknown whether the cluster's network enforces them", "without enforcement, every node can reach every other one, and only the wire can cut links; Calico and Cilium enforce them"},
+		{"sidecars", Skipped, "requests between the containers of a Pod are not read: a cluster cannot add a container to a running Pod and remove it again",
+			"to see them, run the lab on a container engine"}}
 }
 
 func clusterVersion(info engine.Info) Result {

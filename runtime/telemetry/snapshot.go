@@ -44,7 +44,8 @@ type Node struct {
 	// RoleReported is true if the component itself reports its role, which can change: another member becomes the leader.
 	RoleReported bool   `json:"role_reported,omitempty"`
 	Address      string `json:"address,omitempty"`
-	// NetworkOf is the node whose address and links this one shares, or "" if it has its own.
+	// NetworkOf is the node whose address this one shares, or "" if it has its own. Links to the address end at the node
+	// that listens on their port, if that is known. Links from it, and link faults, belong to NetworkOf.
 	NetworkOf string `json:"network_of,omitempty"`
 	// ExitCode is set if the container has exited.
 	ExitCode *int `json:"exit_code,omitempty"`
@@ -88,6 +89,9 @@ type Link struct {
 	Backward LinkFlow `json:"backward"`
 	// Faults contains the IDs of active faults on this link, in either direction.
 	Faults []string `json:"faults,omitempty"`
+	// Loopback is true for a link between nodes that share a network namespace. It has only Requests: its bytes are not
+	// counted, and link faults cannot affect it.
+	Loopback bool `json:"loopback,omitempty"`
 	// Requests is nil if the link's packets are not read, or none has been seen yet.
 	Requests *Requests `json:"requests,omitempty"`
 }

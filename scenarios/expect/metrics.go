@@ -287,7 +287,7 @@ func statMetric(name, stat string) metric {
 		})}
 }
 
-// linkEnd returns the name that a node has in links: that of another node if it uses that one's network.
+// linkEnd returns the node for which a node's packets are counted: another one if it uses that one's network.
 func linkEnd(s telemetry.Snapshot, name string) string {
 	for _, n := range s.Nodes {
 		if n.Name == name && n.NetworkOf != "" {
@@ -305,7 +305,7 @@ func overLinks(read func(telemetry.Link) float64) func(telemetry.Snapshot, map[s
 		to, byTo := labels["to"]
 		from, to = linkEnd(s, from), linkEnd(s, to)
 		for _, l := range s.Links {
-			if (byFrom && from != l.From) || (byTo && to != l.To) {
+			if (byFrom && from != l.From) || (byTo && to != linkEnd(s, l.To)) || l.Loopback {
 				continue
 			}
 			sum, found = sum+read(l), true

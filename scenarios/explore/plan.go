@@ -155,6 +155,9 @@ func newPlaces(s telemetry.Snapshot) places {
 		if described[l.From] == "" || described[l.To] == "" || !l.Observed {
 			continue // the users' own connections are not part of the system
 		}
+		if l.Loopback {
+			continue // no fault can affect it
+		}
 		links.add(place(l.From)+" -> "+place(l.To), l.From+"->"+l.To, l.Forward.BytesPerSecond+l.Backward.BytesPerSecond)
 	}
 	return places{nodes.sorted(), links.sorted()}

@@ -229,7 +229,7 @@ func (l Lab) LinkFaults(link telemetry.Link) []Act {
 func targets(node string, links []telemetry.Link) []string {
 	var out []string
 	for _, l := range links {
-		if l.From != node && l.To != node {
+		if l.From != node && l.To != node || l.Loopback {
 			continue
 		}
 		for _, target := range []string{l.From + "->" + l.To, l.To + "->" + l.From} {

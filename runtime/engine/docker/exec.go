@@ -160,6 +160,11 @@ func (c *Client) OpenExec(ctx context.Context, id string, command []string) (io.
 	if err != nil {
 		return nil, c.wrap(err, "run %s in container %s", strings.Join(command, " "), short(id))
 	}
+	return streamOf(attached.HijackedResponse, command), nil
+}
+
+// streamOf returns the standard streams of an attached command as one stream.
+func streamOf(attached client.HijackedResponse, command []string) *execStream {
 	reader, writer := io.Pipe()
 	s := &execStream{reader: reader, conn: attached.Conn, closeAll: attached.Close, done: make(chan struct{})}
 	go func() {
@@ -171,7 +176,7 @@ func (c *Client) OpenExec(ctx context.Context, id string, command []string) (io.
 		}
 		_ = writer.CloseWithError(err) // nil becomes io.EOF
 	}()
-	return s, nil
+	return s
 }
 
 type execStream struct {

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/assemble"
@@ -71,21 +72,25 @@ func Watch(ctx context.Context, e Engine, options Options) iter.Seq2[telemetry.S
 		}
 		ctx, cancel := context.WithCancel(ctx)
 		c := &collector{engine: e, options: options, latest: newLatest(state)}
+		c.latest.sidecars.Update(helper.Nodes(state))
 		var all sync.WaitGroup
 		defer all.Wait()
 		defer cancel()
-		for _, follow := range []func(context.Context){c.followEngine, c.followWire, c.followClient, c.pollUsage, c.pollInside} {
+		for _, follow := range []func(context.Context){c.followEngine, c.followWire, c.followClient, c.pollUsage, c.pollInside, c.followLoopbacks} {
 			all.Go(func() { follow(ctx) })
 		}
+		listed := make(chan struct{})
+		all.Go(func() { c.pollSockets(ctx, listed) })
 		assembler := assemble.New(options.About, options.Window)
 		ticker := time.NewTicker(options.Interval)
 		defer ticker.Stop()
+		pause(ctx, minListEvery, listed) // so that links do not change their names after the first Snapshot
 		for {
 			select {
 			case <-ctx.Done():
 				return
 			case now := <-ticker.C:
-				if !yield(assembler.Next(c.latest.inputs(now, options)), nil) {
+				if !yield(c.snapshot(assembler, now), nil) {
 					return
 				}
 			}

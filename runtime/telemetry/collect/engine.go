@@ -81,6 +81,7 @@ func (c *collector) listen(ctx context.Context) error {
 // they run all the time: healthchecks and ddsctl's own.
 func (c *collector) take(event engine.Event) bool {
 	if strings.HasPrefix(event.Action, "exec_") {
+		c.latest.command(event.ID)
 		return false
 	}
 	c.latest.set(func() {

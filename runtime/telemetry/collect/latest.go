@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/assemble"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/internal/sidecar"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -53,13 +54,16 @@ type latest struct {
 	refused  map[string]string           // why a command failed, by container ID
 	commands map[string]bool             // whether the readiness commands succeed
 
+	sidecars sidecar.Names
+	unread   map[string]error // why the loopback interface of a shared namespace is not read, by the ID of its owner
+
 	sources map[string]telemetry.Source
 }
 
 func newLatest(state engine.State) *latest {
 	return &latest{state: state, changed: make(chan struct{}), usage: map[string]engine.Usage{}, limits: map[string]engine.Detail{},
 		inside: map[string]assemble.Reading{}, refused: map[string]string{}, commands: map[string]bool{}, sources: map[string]telemetry.Source{},
-		requests: map[string]*requestStream{}}
+		requests: map[string]*requestStream{}, unread: map[string]error{}}
 }
 
 // set changes the data.

@@ -40,7 +40,7 @@ func (c *collector) keepRequests(ctx context.Context, node string, connection pr
 		}
 	})
 	for ctx.Err() == nil {
-		err := c.readRequests(ctx, s, connection)
+		err := c.readRequests(ctx, s, connection, c.tap(node))
 		if refused, ok := errors.AsType[*control.Error](err); ok && refused.Code == control.CodeMethod {
 			c.latest.set(func() { s.lost = "an older ddsctl started this lab; run `ddsctl lab up` again" })
 			<-ctx.Done()
@@ -51,8 +51,8 @@ func (c *collector) keepRequests(ctx context.Context, node string, connection pr
 	}
 }
 
-func (c *collector) readRequests(ctx context.Context, s *requestStream, connection probe.Streamer) error {
-	for item, err := range connection.Stream(ctx, requests.Method, requests.Ask{Interval: c.options.Interval, Tap: c.options.Tap}) {
+func (c *collector) readRequests(ctx context.Context, s *requestStream, connection probe.Streamer, tap *telemetry.Tap) error {
+	for item, err := range connection.Stream(ctx, requests.Method, requests.Ask{Interval: c.options.Interval, Tap: tap}) {
 		if err != nil {
 			return err
 		}

@@ -39,6 +39,7 @@ func NewCommand(con *console.Console) *cobra.Command {
 		newLedgerCommand(),
 		newListeningCommand(con),
 		newLogStoreCommand(),
+		newLoopbackCommand(con),
 		newMySQLHealthCommand(con),
 		newOddLogCommand(),
 		newRecordsCommand(),

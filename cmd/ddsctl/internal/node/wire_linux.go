@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"math/rand/v2"
 	"sync"
 
@@ -34,4 +35,23 @@ func runWire(ctx context.Context, con *console.Console, o wireOptions) (err erro
 	defer cancel()                           // before the wait
 	running.Go(func() { _ = wire.Run(ctx) }) // only ends with ctx
 	return control.Serve(ctx, listener, control.Merge(wire.Handlers(), probe.Handlers(probe.Options{})))
+}
+
+// runLoopback serves one client on the standard streams.
+func runLoopback(ctx context.Context, con *console.Console) error {
+	return control.ServeStream(ctx, standardStreams(con), agent.LoopbackHandlers(logger(con)))
+}
+
+// standardStreams returns standard input and output as one stream. Closing it ends a read, which closing standard input
+// would not.
+func standardStreams(con *console.Console) io.ReadWriteCloser {
+	reader, writer := io.Pipe()
+	go func() {
+		_, err := io.Copy(writer, con.Stdin)
+		_ = writer.CloseWithError(err) // nil becomes io.EOF
+	}()
+	return struct {
+		io.ReadCloser
+		io.Writer
+	}{reader, con.Stdout}
 }
