@@ -84,7 +84,7 @@ func (ms Members) Caller(listener string, port uint16) (string, Basis) {
 
 // A command in a container explains a few requests to the container's own ports for a short time.
 const (
-	commandRequests = 8
+	commandRequests = 4
 	commandTime     = time.Second
 )
 
