@@ -124,7 +124,7 @@ func (l *lab) Usage(_ context.Context, id string) (engine.Usage, error) {
 
 func (l *lab) Detail(_ context.Context, id string) (engine.Detail, error) {
 	l.count("detail " + id)
-	return engine.Detail{NanoCPUs: 5e8}, nil
+	return engine.Detail{Container: engine.Container{Phase: engine.PhaseRunning}, NanoCPUs: 5e8}, nil
 }
 
 func (l *lab) Exec(_ context.Context, id string, spec engine.ExecSpec) (int, error) {

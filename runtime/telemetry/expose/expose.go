@@ -56,7 +56,9 @@ func (e *Exporter) Collect(out chan<- prometheus.Metric) {
 		g.node(n)
 	}
 	for _, l := range merged(s.Links) {
-		g.link(l)
+		if !l.Loopback {
+			g.link(l)
+		}
 		g.requests(l)
 	}
 	for _, t := range s.Traffic {
@@ -157,7 +159,7 @@ func merged(links []telemetry.Link) map[ends]telemetry.Link {
 			key.destination = net.JoinHostPort(l.To, strconv.Itoa(int(l.Port)))
 		}
 		sum := sums[key]
-		sum.From, sum.To, sum.Protocol = l.From, key.destination, l.Protocol
+		sum.From, sum.To, sum.Protocol, sum.Loopback = l.From, key.destination, l.Protocol, l.Loopback
 		sum.Forward, sum.Backward = add(sum.Forward, l.Forward), add(sum.Backward, l.Backward)
 		sum.Requests = cmp.Or(sum.Requests, l.Requests)
 		sums[key] = sum
