@@ -36,6 +36,7 @@ linters:
             - "${config-path}/tui/figure/*.go"
             - "${config-path}/tui/layout/*.go"
             - "${config-path}/tui/picture/*.go"
+            - "${config-path}/tui/sequence/*.go"
             - "${config-path}/tui/theme/*.go"
           allow: &leaves
             - github.com/ddsctl/ddsctl/runtime/wholefile
@@ -43,6 +44,7 @@ linters:
             - github.com/ddsctl/ddsctl/tui/figure
             - github.com/ddsctl/ddsctl/tui/layout
             - github.com/ddsctl/ddsctl/tui/picture
+            - github.com/ddsctl/ddsctl/tui/sequence
             - github.com/ddsctl/ddsctl/tui/theme
           deny:
             - { pkg: github.com/ddsctl/ddsctl, desc: "a leaf imports nothing of the project except other leaves" }
