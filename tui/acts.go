@@ -75,11 +75,12 @@ const keptOutput = 1000
 // do runs an action. If after is not nil, it is called when the action has finished.
 func (m *Model) do(a act.Act, shown bool, after func(*Model, *job) tea.Cmd) tea.Cmd {
 	m.acts.note = ""
-	switch {
-	case m.options.Commander == nil:
+	if m.options.Commander == nil {
 		m.acts.note = "not possible during a replay: " + a.Command()
 		return nil
-	case a.Terminal:
+	}
+	m.present()
+	if a.Terminal {
 		return m.inTerminal(a)
 	}
 	j := &job{act: a, lab: m.project(), started: m.options.Now(), shown: shown, after: after}

@@ -8,31 +8,43 @@ import (
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
-// addEvent adds an event to the list. The rows of a list that the user has scrolled stay in place.
+// addEvent adds an event to the timeline and, unless the display is paused, to the list. The rows of a list that the user
+// has scrolled stay in place.
 func (m *Model) addEvent(e telemetry.Event) {
-	m.events = append(m.events, e)
-	added := len(pane.FilterEvents([]telemetry.Event{e}, m.filters[pageEvents]))
-	m.scroll[pageEvents].Hold(added)
+	t := &m.timeline
+	t.events = tail(append(t.events, e), kept(keptEvents, &m.scroll[pageEvents], &m.strip))
+	if t.paused {
+		return
+	}
+	m.events = t.events
+	m.scroll[pageEvents].Hold(len(pane.FilterEvents([]telemetry.Event{e}, m.filters[pageEvents])))
 	m.strip.Hold(len(pane.FilterEvents([]telemetry.Event{e}, m.filters[pageTopology])))
-	if keep := kept(keptEvents, &m.scroll[pageEvents], &m.strip); len(m.events) > keep {
-		m.events = append(m.events[:0], m.events[len(m.events)-keep:]...)
+}
+
+// addEvents adds the events of a Snapshot.
+func (m *Model) addEvents(s telemetry.Snapshot) {
+	for _, e := range s.Events {
+		if m.watch != nil && !m.watch.session.Replay {
+			e.Time = e.Time.Local() // shown in local time; a recording keeps its own time
+		}
+		m.addSeen(e, s.Faults)
 	}
 }
 
-// log adds log lines in the same way.
+// log adds log lines in the same way. A line without a time gets that of its arrival.
 func (m *Model) log(lines []pane.LogLine) {
-	if m.frozen {
-		m.heldLines = append(m.heldLines, lines...)
-		if len(m.heldLines) > keptLines {
-			m.heldLines = append(m.heldLines[:0], m.heldLines[len(m.heldLines)-keptLines:]...)
+	t, now := &m.timeline, m.options.Now()
+	for _, l := range lines {
+		if l.Time.IsZero() {
+			l.Time = now
 		}
+		t.lines = tail(append(t.lines, l), pastLines)
+	}
+	if t.paused {
 		return
 	}
-	m.lines = append(m.lines, lines...)
 	m.scroll[pageLogs].Hold(len(pane.FilterLogs(lines, m.logNode, m.filters[pageLogs])))
-	if keep := kept(keptLines, &m.scroll[pageLogs]); len(m.lines) > keep {
-		m.lines = append(m.lines[:0], m.lines[len(m.lines)-keep:]...)
-	}
+	m.lines = tail(t.lines, kept(keptLines, &m.scroll[pageLogs]))
 	m.dirty = m.dirty || m.page == pageLogs
 }
 
@@ -55,15 +67,16 @@ func (m *Model) addSeen(e telemetry.Event, faults []telemetry.Fault) {
 	if cause < 0 {
 		return
 	}
-	last, at := len(m.events)-1, len(m.events)-1
-	for i := last - 1; i >= 0 && e.Time.Sub(m.events[i].Time) <= causeTime; i-- {
-		if old := m.events[i]; old.Kind == "container" && old.Severity != "info" && slices.Contains(faults[cause].Nodes, old.Node) {
+	events := m.timeline.events
+	last, at := len(events)-1, len(events)-1
+	for i := last - 1; i >= 0 && e.Time.Sub(events[i].Time) <= causeTime; i-- {
+		if old := events[i]; old.Kind == "container" && old.Severity != "info" && slices.Contains(faults[cause].Nodes, old.Node) {
 			at = i
 		}
 	}
 	if at < last {
-		e.Time = m.events[at].Time
-		copy(m.events[at+1:], m.events[at:last])
-		m.events[at] = e
+		e.Time = events[at].Time
+		copy(events[at+1:], events[at:last])
+		events[at] = e
 	}
 }

@@ -23,9 +23,8 @@ var (
 	keyPage    = bind("general", "1", "1-9", "pages")
 	keyBefore  = bind("general", "[", "[ ]", "previous, next page")
 	keyAfter   = bind("", "]", "]", "next page")
-	keyFreeze  = bind("general", "space", "space", "freeze or resume the display")
 	keyPicture = bind("general", "P", "P", "save the screen as a PNG file")
-	keyVector  = bind("general", "V", "V", "save the screen as an SVG file")
+	keyVector  = bind("general", "V", "V", "save the screen or diagram as SVG")
 	keyFilm    = bind("general", "A", "A", "save the last 30 seconds as a GIF file")
 	keyCopy    = bind("general", "y", "y", "copy the marked line, name or command")
 	keyMouse   = bind("general", "M", "M", "mouse off to select text, and on again")
@@ -42,21 +41,34 @@ var (
 	keyHome   = bind("view", "home", "home end", "first, last item (also gg G)", "g")
 	keyEnd    = bind("", "end", "end", "", "G")
 	keySort   = bind("view", "S", "S", "sort nodes or links by the next column")
-	keyEnter  = bind("view", "enter", "enter", "show node details; start, check")
+	keyEnter  = bind("view", "enter", "enter", "open a node, link or request; run")
 	keyTable  = bind("view", "g", "g", "on page 1: graph or table")
 	keyIn     = bind("view", "+", "+ -", "show more or less detail", "=")
 	keyOut    = bind("", "-", "-", "")
 	keyReset  = bind("view", "0", "0", "fit the detail to the screen")
-	keyFold   = bind("view", "z", "z", "fold or unfold replicas")
+	keyFold   = bind("view", "z", "z", "fold or unfold replicas, arrows")
 	keyPan    = bind("view", "shift+up", "shift ↑↓←→", "pan a large topology", "K")
 	keyForget = bind("view", "R", "R", "hide removed nodes")
-	keyNext   = bind("view", "tab", "tab", "next workload or node")
+	keyNext   = bind("view", "tab", "tab", "next workload, node or link")
 	keyPrev   = bind("", "shift+tab", "", "")
 
 	keyType = bind("view", "$", "$", "on page 9: type a command or an answer")
 
 	keyNextHit = bind("view", "n", "n N", "next, previous match or command")
 	keyPrevHit = bind("", "N", "N", "")
+
+	keyRequests = bind("requests", "t", "t", "list them, also of a node or link")
+	keySequence = bind("requests", "T", "T", "draw them as a sequence diagram")
+	keyFailed   = bind("requests", "e", "e s", "in the list: only errors, slow ones")
+	keySlow     = bind("", "s", "s", "")
+
+	keyFreeze      = bind("time", "space", "space", "pause, or return to live")
+	keyStepBack    = bind("time", "(", "( )", "one update back, forward")
+	keyStepOn      = bind("", ")", ")", "")
+	keyEarlier     = bind("time", "b", "b w", "ten seconds back, forward")
+	keyLater       = bind("", "w", "w", "")
+	keyFaultBefore = bind("time", "{", "{ }", "previous, next start or end of a fault")
+	keyFaultAfter  = bind("", "}", "}", "")
 
 	keyKill     = bind("actions", "x", "x", "kill the node; on page 4, cut the link")
 	keyPause    = bind("actions", "p", "p", "pause the node")
@@ -77,6 +89,7 @@ var (
 // shownKeys returns the keys listed in the help window.
 func shownKeys() []binding {
 	return []binding{keyUp, keyPgUp, keyHome, keyEnter, keyNext, keyNextHit, keySort, keyTable, keyIn, keyReset, keyFold, keyPan, keyForget, keyType,
+		keyRequests, keySequence, keyFailed, keyFreeze, keyStepBack, keyEarlier, keyFaultBefore,
 		keyKill, keyPause, keyFaults, keyUndo, keyHealAll, keyFaster, keyGrow, keyShell, keyLogs, keyScenario, keyCheck, keyOutput,
-		keyPalette, keyFilter, keyBack, keyPage, keyBefore, keyFreeze, keyCopy, keyMouse, keyPicture, keyVector, keyFilm, keyLabs, keyHelp, keyQuit}
+		keyPalette, keyFilter, keyBack, keyPage, keyBefore, keyCopy, keyMouse, keyPicture, keyVector, keyFilm, keyLabs, keyHelp, keyQuit}
 }

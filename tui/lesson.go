@@ -136,6 +136,7 @@ func (m *Model) reply(l *lesson, line string) {
 	if l.prompt == "" {
 		return
 	}
+	m.present()
 	l.prompt = ""
 	l.text.Reply()
 	if line != "" {

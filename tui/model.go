@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -13,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/pane"
+	"github.com/ddsctl/ddsctl/tui/record"
 	"github.com/ddsctl/ddsctl/tui/theme"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
@@ -62,10 +64,12 @@ const (
 	pageGuide
 	pageExercises
 	pageLearn
+	pageRequests // the first one without a number
+	pageSequence
 	pages
 )
 
-var pageNames = [pages]string{"topology", "traffic", "nodes", "links", "events", "logs", "guide", "exercises", "learn"}
+var pageNames = [pages]string{"topology", "traffic", "nodes", "links", "events", "logs", "guide", "exercises", "learn", "requests", "sequence"}
 
 // Model is the state of the dashboard. It implements Bubble Tea's model.
 type Model struct {
@@ -82,12 +86,15 @@ type Model struct {
 	view    *topology.View
 	history *history.History
 	last    telemetry.Snapshot
-	past    []telemetry.Snapshot // the last filmLength, for an animation
 	before  []telemetry.Snapshot // what an earlier dashboard has seen, until the first Snapshot arrives
 	seen    time.Time            // time of the last Snapshot
-	events  []telemetry.Event
+	events  []telemetry.Event    // up to the moment on display, like lines
 	lines   []pane.LogLine
 	guide   *pane.Guide
+
+	timeline timeline
+	requests requestList
+	diagram  diagram
 
 	left      map[string]leftLab // by project
 	lessons   map[string]*lesson // by project
@@ -97,9 +104,6 @@ type Model struct {
 	scenarios []string
 	lost      *lostMsg
 	ended     bool
-	frozen    bool
-	held      []telemetry.Snapshot // received while the display was frozen
-	heldLines []pane.LogLine
 
 	workload   string
 	rates      map[string]float64 // rates set in the dashboard, by workload
@@ -152,15 +156,21 @@ func New(ctx context.Context, o Options) *Model {
 func (m *Model) forget() {
 	m.memory = topology.NewMemory()
 	m.view = topology.NewView(m.memory)
-	m.history = history.New()
-	m.history.Main = mainFigure
-	m.last, m.seen, m.past, m.before = telemetry.Snapshot{}, time.Time{}, nil, nil
+	m.history = newHistory()
+	m.last, m.seen, m.before = telemetry.Snapshot{}, time.Time{}, nil
+	m.timeline, m.requests, m.diagram = timeline{}, requestList{}, diagram{}
 	m.events, m.lines, m.guide = nil, nil, nil
-	m.exercises, m.scenarios, m.lost, m.ended, m.frozen, m.held, m.heldLines = nil, nil, nil, false, false, nil, nil
+	m.exercises, m.scenarios, m.lost, m.ended = nil, nil, nil, false
 	m.workload, m.logNode, m.detail, m.link, m.exercise = "", "", false, linkID{}, 0
 	m.filters, m.found = [pages]string{}, [pages]string{}
 	m.scroll, m.strip, m.side = [pages]pane.Scroll{}, pane.Scroll{}, pane.Scroll{}
 	m.acts.undo, m.rates, m.shells = nil, map[string]float64{}, map[string]bool{}
+}
+
+func newHistory() *history.History {
+	h := history.New()
+	h.Main = mainFigure
+	return h
 }
 
 func mainFigure(n telemetry.Node) (string, float64, bool) {
@@ -175,6 +185,9 @@ func (m *Model) show(s *Session) {
 	m.leave()
 	m.forget()
 	m.restore(s)
+	if replay, ok := s.Source.(record.Replay); ok {
+		m.timeline.all, m.timeline.replay = replay.Recorded, &replay
+	}
 	m.guide = pane.NewGuide(s.Guide)
 	m.guide.Marks = true
 	m.screen = screenLab
@@ -253,7 +266,7 @@ func (m *Model) motion() tea.Cmd {
 }
 
 func (m *Model) moves() bool {
-	return m.focused && !m.frozen && !m.options.Still && m.screen == screenLab && (m.page == pageTopology || m.graphBeside()) && !m.table && !m.detail &&
+	return m.focused && !m.timeline.paused && !m.options.Still && m.screen == screenLab && (m.page == pageTopology || m.graphBeside()) && !m.table && !m.detail &&
 		m.overlay == nil && m.tier() != tierTable && m.lost == nil && !m.ended && m.view.Moving()
 }
 
@@ -319,6 +332,9 @@ func (m *Model) update(msg tea.Msg) tea.Cmd {
 func (m *Model) take(msg tea.Msg) tea.Cmd {
 	switch msg := msg.(type) {
 	case snapshotMsg:
+		if m.timeline.paused && m.timeline.replay != nil { // resume plays it again
+			return nil
+		}
 		m.lost, m.ended = nil, false
 		m.seen = m.options.Now()
 		if m.options.Heard != nil {
@@ -328,7 +344,7 @@ func (m *Model) take(msg tea.Msg) tea.Cmd {
 			}
 		}
 		m.ended = len(msg.snapshot.Nodes) == 0 && len(m.memory.Names()) > 0 // all its containers are gone, so it was taken down
-		if m.ended {
+		if m.ended && m.timeline.replay == nil {
 			m.dirty = true
 			return nil
 		}
@@ -369,40 +385,23 @@ func (m *Model) take(msg tea.Msg) tea.Cmd {
 	return nil
 }
 
+// absorb adds a Snapshot to the timeline and, unless the display is paused, shows it.
 func (m *Model) absorb(s telemetry.Snapshot) {
-	if m.frozen {
-		m.held = append(m.held, s)
-		if len(m.held) > history.Keep {
-			m.held = m.held[1:]
-		}
+	m.timeline.add(s)
+	m.addEvents(s)
+	if m.timeline.paused || m.ended {
 		return
 	}
 	m.history.Add(s)
-	for _, e := range s.Events {
-		if m.watch != nil && !m.watch.session.Replay {
-			e.Time = e.Time.Local() // shown in local time; a recording keeps its own time
-		}
-		m.addSeen(e, s.Faults)
-	}
 	m.memory.Update(s)
 	m.last = s
-	if m.past = append(m.past, s); len(m.past) > 2*filmLength {
-		m.past = append(m.past[:0], m.past[len(m.past)-filmLength:]...)
-	}
-	if d := m.data(); m.workload == "" || !contains(d.Workloads(), m.workload) {
-		if names := d.Workloads(); len(names) > 0 {
-			m.workload = names[0]
-		}
-	}
+	m.chooseWorkload()
 }
 
-func contains(list []string, word string) bool {
-	for _, w := range list {
-		if w == word {
-			return true
-		}
+func (m *Model) chooseWorkload() {
+	if names := m.data().Workloads(); len(names) > 0 && !slices.Contains(names, m.workload) {
+		m.workload = names[0]
 	}
-	return false
 }
 
 // happened adds an event of the dashboard itself.
@@ -412,7 +411,7 @@ func (m *Model) happened(severity, text string) {
 
 func (m *Model) data() pane.Data {
 	now := m.options.Now()
-	if m.watch != nil && m.watch.session.Replay {
+	if m.timeline.paused || m.watch != nil && m.watch.session.Replay {
 		now = m.last.Time
 	}
 	return pane.Data{Snapshot: m.last, History: m.history, Now: now, Braille: m.theme.Braille, ASCII: m.theme.ASCII, Color: !m.theme.NoColor,

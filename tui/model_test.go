@@ -250,10 +250,11 @@ func TestEscGoesBackOneThingAtATime(t *testing.T) {
 func TestAFrozenPictureStandsAndCatchesUp(t *testing.T) {
 	m, _, lab := acting(t, synth.ShardedRedis())
 	press(m, "space")
-	before := m.plain()
+	before := body(m)
 	lab.Kill("redis-1")
 	m.take(snapshotMsg{m.watch, lab.Next()})
-	require.Equal(t, before, m.plain())
+	require.Equal(t, before, body(m))
+	require.Regexp(t, `● 5 .*●─+━  ‖ PAST`, m.plain(), "in the header, only the timeline shows the new fault")
 	press(m, "space")
 	require.Contains(t, m.plain(), "✗ redis-1")
 }

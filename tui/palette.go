@@ -256,7 +256,7 @@ func (m *Model) ownWord(words []string) (tea.Cmd, bool) {
 	}
 	for i, name := range pageNames {
 		if words[0] == name && m.screen == screenLab {
-			m.turn(page(i))
+			m.goTo(page(i))
 			return nil, true
 		}
 	}
@@ -264,12 +264,13 @@ func (m *Model) ownWord(words []string) (tea.Cmd, bool) {
 	case "labs":
 		return m.pick(), true
 	case "undo":
+		m.present()
 		return m.undoLast(), true
 	case "heal":
 		m.acts.undo = nil
 		return m.do(m.lab().HealAll(), false, nil), true
 	case "freeze":
-		m.freeze()
+		return m.freeze(), true
 	case "motion":
 		m.options.Still = !m.options.Still
 	case "help":

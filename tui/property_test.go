@@ -58,6 +58,11 @@ func strange(t *rapid.T) telemetry.Snapshot {
 			Asked: figure.Draw(t, "asked"), Achieved: figure.Draw(t, "achieved"), Latency: telemetry.Latency{P50: figure.Draw(t, "p50"), P99: figure.Draw(t, "p99"), Count: 3},
 			Errors: map[string]float64{name.Draw(t, "error"): figure.Draw(t, "errors")}, Histogram: []telemetry.Bucket{{UpTo: figure.Draw(t, "up"), Count: 3}, {UpTo: 1, Count: 1}}})
 	}
+	for range rapid.IntRange(0, 20).Draw(t, "exchanges") {
+		s.Exchanges = append(s.Exchanges, telemetry.Exchange{Time: start, Duration: time.Duration(rapid.Int64().Draw(t, "duration")),
+			From: rapid.SampledFrom(ends).Draw(t, "caller"), To: rapid.SampledFrom(ends).Draw(t, "callee"), Operation: name.Draw(t, "operation"),
+			Status: name.Draw(t, "status"), Trace: rapid.SampledFrom([]string{"", "a1"}).Draw(t, "trace")})
+	}
 	s.Events = []telemetry.Event{{Time: start, Node: name.Draw(t, "node"), Text: rapid.String().Draw(t, "text")}}
 	return s
 }
@@ -74,7 +79,7 @@ func checkFrame(t require.TestingT, m *Model, w, h int) {
 
 func TestNoFrameIsLargerThanTheTerminal(t *testing.T) {
 	keys := []string{"1", "2", "3", "4", "5", "6", "7", "8", "up", "down", "left", "right", "enter", "esc", "tab", "z", "+", "-", "0", "g", "f", "?", ":", "/", "R", "u", "x", "a", "r", "c",
-		"space", "pgup", "pgdown", "home", "end", "w", "日"}
+		"t", "T", "e", "s", "(", ")", "{", "}", "b", "space", "pgup", "pgdown", "home", "end", "w", "日"}
 	looks := []theme.Options{{}, {Light: true}, {NoColor: true}, {ASCII: true, NoColor: true}}
 	rapid.Check(t, func(rt *rapid.T) {
 		o := Options{Theme: rapid.SampledFrom(looks).Draw(rt, "look"), Now: func() time.Time { return start.Add(time.Minute) }, Commander: &fakeCommander{},

@@ -99,6 +99,10 @@ func (m *Model) copy() tea.Cmd {
 		}
 	case pageEvents, pageLogs:
 		text = m.markedLine()
+	case pageRequests:
+		if e, ok := m.markedRequest(); ok {
+			text = cmp.Or(e.Trace, e.Operation)
+		}
 	case pageGuide:
 		text = m.guide.Command()
 	case pageExercises:

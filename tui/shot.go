@@ -56,14 +56,19 @@ const filmLength = 60
 
 // film saves an animation of the last Snapshots, drawn on the current page.
 func (m *Model) film() tea.Cmd {
-	if len(m.past) == 0 {
+	past := tail(m.timeline.shown, filmLength)
+	for _, gap := range m.timeline.gaps {
+		if i := slices.IndexFunc(past, func(s telemetry.Snapshot) bool { return s.Time.Equal(gap) }); i+1 < len(past) {
+			past = past[i+1:]
+		}
+	}
+	if len(past) == 0 {
 		m.acts.note = "there is nothing to save yet"
 		return nil
 	}
-	past := slices.Clone(m.past[max(len(m.past)-filmLength, 0):])
 	o := Options{Theme: m.options.Theme, Session: &Session{Project: m.project(), Lab: m.watch.session.Lab, Guide: m.watch.session.Guide, Source: pastSource(past), Replay: true}}
 	page, table, detail, selected, workload := m.page, m.table, m.detail, m.view.Selected(), m.workload
-	ctx, width, height := m.ctx, m.width, m.height
+	ctx, width, height, requests := m.ctx, m.width, m.height, m.requests.selection
 	m.acts.note = "saving an animation of the last " + figure.Duration(past[len(past)-1].Time.Sub(past[0].Time))
 	return m.save(".gif", func(w io.Writer) error {
 		var film picture.Film
@@ -73,6 +78,7 @@ func (m *Model) film() tea.Cmd {
 					return err
 				}
 				shown.page, shown.table, shown.detail, shown.workload = page, table, detail, workload
+				shown.requests.selection = requests
 				shown.view.Select(selected)
 				shown.phase++
 				if err := film.Add(shown.Frame(), shown.theme, at.Sub(past[0].Time)); err != nil {

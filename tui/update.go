@@ -1,15 +1,9 @@
 package tui
 
 import (
-	"math"
-	"slices"
-	"strings"
-
 	"charm.land/bubbles/v2/key"
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/cell"
 )
 
@@ -80,6 +74,17 @@ func (m *Model) key(k tea.KeyPressMsg) tea.Cmd {
 	if m.screen == screenPicker {
 		return m.pickerKey(k)
 	}
+	if m.page == pageRequests && m.requestsKey(k) {
+		return nil
+	}
+	if m.page == pageSequence {
+		if cmd, done := m.diagramKey(k); done {
+			return cmd
+		}
+	}
+	if cmd, done := m.timeKey(k); done {
+		return cmd
+	}
 	if cmd, done := m.pageKey(k); done {
 		return cmd
 	}
@@ -98,18 +103,20 @@ func (m *Model) quit() tea.Cmd {
 // pageKey handles keys that switch to another page, lab or window.
 func (m *Model) pageKey(k tea.KeyPressMsg) (tea.Cmd, bool) {
 	switch {
-	case len(k.Text) == 1 && k.Text[0] >= '1' && k.Text[0] < '1'+byte(pages):
+	case len(k.Text) == 1 && k.Text[0] >= '1' && k.Text[0] < '1'+byte(pageRequests):
 		m.turn(page(k.Text[0] - '1'))
 	case key.Matches(k, keyBefore.Binding):
-		m.turn((m.page + pages - 1) % pages)
+		m.goTo((m.page + pages - 1) % pages)
 	case key.Matches(k, keyAfter.Binding):
-		m.turn((m.page + 1) % pages)
+		m.goTo((m.page + 1) % pages)
+	case key.Matches(k, keyRequests.Binding):
+		m.goTo(pageRequests)
+	case key.Matches(k, keySequence.Binding):
+		m.goTo(pageSequence)
 	case key.Matches(k, keyBack.Binding):
 		m.back()
 	case key.Matches(k, keyLabs.Binding):
 		return m.pick(), true
-	case key.Matches(k, keyFreeze.Binding):
-		m.freeze()
 	case key.Matches(k, keyPicture.Binding):
 		return m.shoot(".png"), true
 	case key.Matches(k, keyVector.Binding):
@@ -128,6 +135,15 @@ func (m *Model) pageKey(k tea.KeyPressMsg) (tea.Cmd, bool) {
 		return nil, false
 	}
 	return nil, true
+}
+
+// goTo opens a page that the user has asked for.
+func (m *Model) goTo(p page) {
+	if p >= pageRequests {
+		m.openRequests(p)
+		return
+	}
+	m.turn(p)
 }
 
 func (m *Model) turn(p page) {
@@ -149,6 +165,10 @@ func (m *Model) back() {
 		m.scroll[m.page].Row = 0
 	case m.logNode != "" && m.page == pageLogs:
 		m.logNode = ""
+	case m.page == pageSequence && m.diagram.origin == pageRequests:
+		m.turn(pageRequests)
+	case m.page >= pageRequests:
+		m.turn(m.requests.origin)
 	case m.page != pageTopology:
 		m.turn(pageTopology)
 	case m.view.Selected() != "":
@@ -156,23 +176,13 @@ func (m *Model) back() {
 	}
 }
 
-func (m *Model) freeze() {
-	m.frozen = !m.frozen
-	if !m.frozen {
-		held := m.held
-		m.held = nil
-		for _, s := range held {
-			m.absorb(s)
-		}
-		lines := m.heldLines
-		m.heldLines = nil
-		m.log(lines)
-	}
-}
-
 func (m *Model) enter() tea.Cmd {
 	switch {
-	case m.ended:
+	case m.page == pageLinks:
+		m.goTo(pageRequests)
+	case m.page == pageRequests:
+		m.goTo(pageSequence)
+	case m.ended && !m.timeline.paused:
 		return m.pick()
 	case m.page == pageTopology || m.page == pageNodes:
 		if m.view.Selected() != "" {
@@ -186,176 +196,8 @@ func (m *Model) enter() tea.Cmd {
 		if line := m.markedLine(); line != "" {
 			m.overlay = &output{job: &job{done: true, lines: []string{line}}, title: "the whole line"}
 		}
-	case m.page == pageLinks:
-		if l, ok := m.markedLink(); ok {
-			m.view.Select(l.To)
-			m.turn(pageTopology)
-		}
 	}
 	return nil
-}
-
-// actKey handles keys that act on the lab.
-func (m *Model) actKey(k tea.KeyPressMsg) (tea.Cmd, bool) {
-	switch {
-	case key.Matches(k, keyKill.Binding):
-		if l, ok := m.markedLink(); ok {
-			return m.do(m.lab().Fault("cut", []string{l.From + "->" + l.To}), false, nil), true
-		}
-		return m.onNode(func(node string) tea.Cmd { return m.do(m.lab().Fault("kill", []string{node}), false, nil) }), true
-	case key.Matches(k, keyPause.Binding):
-		return m.onNode(func(node string) tea.Cmd { return m.do(m.lab().Fault("pause", []string{node}), false, nil) }), true
-	case key.Matches(k, keyFaults.Binding):
-		if l, ok := m.markedLink(); ok {
-			m.overlay = newMenu("faults for "+l.From+"->"+l.To, m.lab().LinkFaults(l))
-			return nil, true
-		}
-		return m.onNode(func(node string) tea.Cmd {
-			m.overlay = newMenu("faults for "+node, m.lab().Faults(node, m.last.Links))
-			return nil
-		}), true
-	case key.Matches(k, keyUndo.Binding):
-		return m.undoLast(), true
-	case key.Matches(k, keyHealAll.Binding):
-		m.acts.undo = nil
-		return m.do(m.lab().HealAll(), false, nil), true
-	case key.Matches(k, keyFaster.Binding):
-		return m.rate(1), true
-	case key.Matches(k, keySlower.Binding):
-		return m.rate(-1), true
-	case key.Matches(k, keyGrow.Binding):
-		return m.onNode(func(node string) tea.Cmd { return m.scale(node, 1) }), true
-	case key.Matches(k, keyShrink.Binding):
-		return m.onNode(func(node string) tea.Cmd { return m.scale(node, -1) }), true
-	case key.Matches(k, keyShell.Binding):
-		return m.onNode(func(node string) tea.Cmd { return m.do(m.lab().Shell(node), false, nil) }), true
-	case key.Matches(k, keyLogs.Binding):
-		m.logNode = m.markedNode()
-		m.turn(pageLogs)
-		return nil, true
-	case key.Matches(k, keyScenario.Binding):
-		var list []act.Act
-		for _, name := range m.scenarios {
-			list = append(list, m.scenario(name))
-		}
-		m.overlay = newMenu("scenarios", list)
-		return nil, true
-	case key.Matches(k, keyCheck.Binding):
-		return m.check(), true
-	case key.Matches(k, keyOutput.Binding):
-		if m.acts.said == nil {
-			m.acts.note = "no command has run yet"
-			return nil, true
-		}
-		m.overlay = &output{job: m.acts.said}
-		return nil, true
-	}
-	return nil, false
-}
-
-func (m *Model) rate(up int) tea.Cmd {
-	for _, t := range m.last.Traffic {
-		if t.Workload != m.workload {
-			continue
-		}
-		if t.Loop == "closed" {
-			m.acts.note = "closed-loop traffic has no rate to change: it sends as fast as responses arrive"
-			return nil
-		}
-		from := m.steadyRate(t)
-		for _, j := range slices.Concat(m.acts.jobs, m.acts.waiting) { // if a key is held down, continue from the last requested number
-			if rate, ok := j.rateOf(t.Workload); ok {
-				from = rate
-			}
-		}
-		to := act.Step(from, up)
-		m.rates[t.Workload] = to
-		change := m.lab().Rate(t.Workload, from, to)
-		if n := len(m.acts.waiting); n > 0 {
-			if _, ok := m.acts.waiting[n-1].rateOf(t.Workload); ok { // only the last of several waiting numbers matters
-				change.Undo = m.acts.waiting[n-1].act.Undo
-				m.acts.waiting = m.acts.waiting[:n-1]
-			}
-		}
-		return m.do(change, false, nil)
-	}
-	m.acts.note = "no workload is running; start one with: ddsctl traffic start"
-	return nil
-}
-
-// rateSamples is the number of Snapshots for determining a rate, which varies randomly from one to the next.
-const rateSamples = 20
-
-// steadyRate returns the rate of a workload: the one set in the dashboard or, if there is none, the mean of the recent
-// target rates, rounded to two digits.
-func (m *Model) steadyRate(t telemetry.Traffic) float64 {
-	if set, ok := m.rates[t.Workload]; ok && math.Abs(t.Asked-set) < set/2 {
-		return set
-	}
-	sum, n := 0.0, 0
-	if w := m.history.Workloads[t.Workload]; w != nil {
-		for _, v := range w.Asked.Last(rateSamples) {
-			if !math.IsNaN(v) && math.Abs(v-t.Asked) < t.Asked/2 {
-				sum, n = sum+v, n+1
-			}
-		}
-	}
-	if n == 0 || sum <= 0 {
-		return t.Asked
-	}
-	mean := sum / float64(n)
-	unit := math.Pow(10, math.Floor(math.Log10(mean))-1)
-	return math.Round(mean/unit) * unit
-}
-
-func (m *Model) scale(node string, by int) tea.Cmd {
-	n, _ := m.data().FindNode(node)
-	count := 0
-	for _, o := range m.last.Nodes {
-		if o.Service == n.Service {
-			count++
-		}
-	}
-	if n.Service == "" || count+by < 0 {
-		return nil
-	}
-	change := m.lab().Scale(n.Service, count, count+by)
-	if count+by == 0 {
-		change.Title = "remove " + node + ", the only replica"
-		m.overlay = newMenu("no replica of "+n.Service+" will be left", []act.Act{change})
-		return nil
-	}
-	return m.do(change, false, nil)
-}
-
-func (m *Model) check() tea.Cmd {
-	if len(m.exercises) == 0 {
-		m.acts.note = "this lab has no exercises"
-		return nil
-	}
-	if m.page != pageExercises {
-		m.turn(pageExercises)
-		return nil
-	}
-	m.exercise = min(m.exercise, len(m.exercises)-1)
-	chosen := m.exercises[m.exercise]
-	if chosen.Question {
-		m.overlay = newPalette(m, strings.TrimPrefix(m.lab().Answer(chosen.ID).Command(), "ddsctl ")+" ")
-		return nil
-	}
-	return m.do(m.lab().Check(chosen.ID), true, restudy)
-}
-
-// restudy loads the exercises again.
-func restudy(m *Model, _ *job) tea.Cmd { return m.watch.restudy(m.ctx) }
-
-// scenario runs a scenario on the displayed project.
-func (m *Model) scenario(name string) act.Act {
-	project := ""
-	if m.watch != nil && m.watch.session.Project != m.watch.session.Lab {
-		project = m.watch.session.Project
-	}
-	return m.lab().Scenario(name, project)
 }
 
 // lookKey handles keys that select and scroll.
@@ -427,8 +269,8 @@ func (m *Model) move(d cell.Direction, by int) {
 	if d == cell.North || d == cell.West {
 		sign = -by
 	}
-	if m.page == pageLogs && (d == cell.West || d == cell.East) {
-		m.scroll[pageLogs].Side = max(m.scroll[pageLogs].Side+sideways*sign, 0)
+	if (m.page == pageLogs || m.page == pageSequence) && (d == cell.West || d == cell.East) {
+		m.scroll[m.page].Side = max(m.scroll[m.page].Side+sideways*sign, 0)
 		return
 	}
 	switch m.page {
@@ -452,7 +294,7 @@ func (m *Model) move(d cell.Direction, by int) {
 			return
 		}
 		m.exercise = min(max(m.exercise+sign, 0), max(len(m.exercises)-1, 0))
-	case pageGuide:
+	case pageGuide, pageSequence:
 		m.scroll[m.page].Move(sign)
 	case pageLearn:
 		if l := m.lessons[m.project()]; l != nil {
@@ -469,13 +311,4 @@ func (m *Model) move(d cell.Direction, by int) {
 			s.Move(-sign)
 		}
 	}
-}
-
-// rateOf returns the rate that a running command is setting for a workload.
-func (j *job) rateOf(workload string) (float64, bool) {
-	i := slices.Index(j.act.Args, "--rate")
-	if j.done || i < 1 || i+1 >= len(j.act.Args) || j.act.Args[0] != "traffic" || j.act.Args[i-1] != workload {
-		return 0, false
-	}
-	return parseFloat(j.act.Args[i+1])
 }

@@ -118,10 +118,15 @@ func (w *watch) send(ctx context.Context, msg tea.Msg) {
 	}
 }
 
-func (w *watch) close() {
+// stop ends the goroutines, and leaves the session open.
+func (w *watch) stop() {
 	w.cancel()
 	for range w.out { // until the last goroutine has ended
 	}
+}
+
+func (w *watch) close() {
+	w.stop()
 	if w.session.Close != nil {
 		_ = w.session.Close()
 	}

@@ -121,6 +121,28 @@ func (t Tap) Selects(e Exchange) bool {
 		(e.Failed || !t.Failed) && (t.Slower == 0 || e.Duration >= t.Slower && !e.Blocking)
 }
 
+// SourceRequests is the name of the Sources of Requests and Exchanges.
+const SourceRequests = "requests"
+
+// RequestsMissing says why Exchanges lacks requests: they cannot be read, or only a sample is. It returns "" if there is
+// no such reason. ExchangesOmitted counts those that were read, but are beyond the Tap's Limit.
+func (s Snapshot) RequestsMissing() string {
+	for _, source := range s.Sources {
+		if source.Name != SourceRequests || source.Text == "" {
+			continue
+		}
+		what := "requests"
+		if source.Node != "" {
+			what += " inside " + source.Node
+		}
+		if source.State == SourceAbsent {
+			return what + " cannot be read: " + source.Text
+		}
+		return what + " are sampled: " + source.Text
+	}
+	return ""
+}
+
 // Steady contains a workload's figures over a period that is long enough for them to mean something. The period starts
 // over at a change. The fields mean the same as those of Traffic.
 type Steady struct {

@@ -35,7 +35,7 @@ func loadOf(r *telemetry.Requests) load {
 	}
 	work := 0.0
 	for _, o := range r.Operations {
-		if isChatter(o.Name) {
+		if IsChatter(o.Name) {
 			l.chatter += o.Rate
 			continue
 		}
@@ -49,8 +49,8 @@ func loadOf(r *telemetry.Requests) load {
 	return l
 }
 
-// isChatter reports whether an operation checks on a server or keeps a session alive, instead of asking for work.
-func isChatter(operation string) bool {
+// IsChatter reports whether an operation checks on a server or keeps a session alive, instead of asking for work.
+func IsChatter(operation string) bool {
 	switch strings.ToLower(operation[strings.LastIndexByte(operation, '/')+1:]) {
 	case "health", "healthz", "healthy", "ready", "readyz", "livez", "metrics", "probing", "ping", "heartbeat", "leasekeepalive":
 		return true

@@ -94,6 +94,13 @@ func NewMemory() *Memory {
 	return &Memory{nodes: map[string]*node{}, links: map[linkName]*link{}, topics: map[string]*topic{}, flows: map[linkName]*link{}}
 }
 
+// Reset forgets everything, so that Update can start again at an earlier Snapshot. Views keep their settings.
+func (m *Memory) Reset() {
+	version, updates := m.version, m.updates
+	*m = *NewMemory()
+	m.version, m.updates = version+1, updates+1
+}
+
 // Update processes a Snapshot.
 func (m *Memory) Update(s telemetry.Snapshot) {
 	m.clock, m.byNeed = s.Time, nil

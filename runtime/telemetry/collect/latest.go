@@ -21,7 +21,7 @@ const (
 	sourceWire     = "wire"
 	sourceCgroup   = "cgroup"
 	sourceTraffic  = "traffic"
-	sourceRequests = "requests"
+	sourceRequests = telemetry.SourceRequests
 )
 
 // The states of a source.

@@ -51,9 +51,10 @@ func NewCommand(ws *workspace.Workspace, execute Executor) *cobra.Command {
 		Use:   "dash [LAB]",
 		Short: "Open the live dashboard of a lab, and break things with a key",
 		Long: `Opens the live dashboard of a running lab: topology with the rate of every link,
-traffic, latencies, nodes, events, logs, guide and exercises. Keys and the
-command palette (:) do what the command line does, and show the matching
-command. Press ? for the list of keys.
+traffic, latencies, nodes, events, logs, single requests, guide and exercises.
+Keys and the command palette (:) do what the command line does, and show the
+matching command. Space pauses the dashboard, and lets you go back in time.
+Press ? for the list of keys.
 
 If no lab is running, the dashboard opens the catalogue.`,
 		Example: `  ddsctl dash                                     the running lab, or the catalogue

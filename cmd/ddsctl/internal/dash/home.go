@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"iter"
 	"slices"
 	"strings"
 	"sync"
@@ -16,7 +17,9 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/logs"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/tui"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
@@ -114,7 +117,7 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 	if err != nil {
 		return nil, errors.Join(err, handle.Close())
 	}
-	s := &tui.Session{Project: lab.Name, Lab: lab.Slug, Source: handle, Logs: dashLogs{client, lab}, Close: handle.Close, Named: named}
+	s := &tui.Session{Project: lab.Name, Lab: lab.Slug, Source: dashSource{handle}, Logs: dashLogs{client, lab}, Close: handle.Close, Named: named}
 	if own := handle.Definition; own != nil && own.Guide() != "" {
 		s.Guide = study.GuideSoFar(own, progress.New("", nil))
 		if lab.Asked().FreePorts { // the commands in the guide have to reach this lab
@@ -126,6 +129,18 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 	s.HasShell = func(ctx context.Context, id string) (bool, error) { return workspace.HasShell(ctx, client, id) }
 	s.Study = dashStudy{h.ws.WithLab(lab.Name), lab.Slug}
 	return s, nil
+}
+
+// dashRequests is the number of single requests per second that the dashboard keeps. It is enough for every request of a
+// retry storm, and limits the time for decoding them, their memory and the size of recordings.
+const dashRequests = 400
+
+// dashSource returns the Snapshots of a lab with single requests.
+type dashSource struct{ lab *live.Lab }
+
+// Snapshots follows the lab.
+func (s dashSource) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return s.lab.Tap(ctx, telemetry.Tap{Limit: dashRequests})
 }
 
 // catalogueGuide returns the guide of a lab in the catalogue, or "" if it has none.

@@ -39,8 +39,9 @@ func (p *dashPast) file(project string) string {
 	return filepath.Join(p.folder, filepath.Base(project)+".jsonl.gz")
 }
 
-// add remembers a Snapshot. It never fails.
+// add remembers a Snapshot without its single requests. It never fails.
 func (p *dashPast) add(s telemetry.Snapshot) error {
+	s.Exchanges, s.ExchangesOmitted = nil, 0
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	list := append(p.labs[s.Project], s)

@@ -1,0 +1,177 @@
+package tui
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/cell"
+	"github.com/ddsctl/ddsctl/tui/figure"
+)
+
+func (m *Model) drawHeader(r cell.Region) {
+	paper, paused := cell.Banner, m.timeline.paused && m.screen == screenLab
+	if paused {
+		paper = cell.Chosen
+	}
+	r.Fill(0, 0, r.W, 1, paper)
+	on := func(ink cell.Ink) cell.Style { return cell.In(ink).On(paper) }
+	right, ink := m.state()
+	end := r.W - 1
+	r.Right(end, 0, right, on(ink).With(cell.Bold), r.W/2)
+	end -= cell.Width(right) + 2
+	if width := min(r.W-100, 40); width >= 10 && (paused || m.timeline.replay != nil) {
+		m.drawTimeline(r.Sub(end-width, 0, width, 1))
+		end -= width + 1
+	}
+	x := 1
+	x += r.Text(x, 0, "ddsctl", on(cell.Accent).With(cell.Bold), end-x)
+	if m.screen == screenPicker || m.watch == nil {
+		r.Text(x, 0, "  choose a lab", on(cell.Dim), end-x)
+		return
+	}
+	x += r.Text(x, 0, " ▸ ", on(cell.Faint), end-x)
+	x += r.Text(x, 0, m.watch.session.Project, on(cell.Title).With(cell.Bold), end-x)
+	x += 2
+	pieces := m.headline()
+	for i, p := range pieces {
+		need := cell.Width(p.text)
+		if strings.HasSuffix(p.text, " ") && i+1 < len(pieces) { // keep a label together with its value
+			need += cell.Width(pieces[i+1].text)
+		}
+		if x+need > end {
+			return
+		}
+		x += r.Text(x, 0, p.text, on(p.ink).With(p.attr), end-x)
+	}
+}
+
+type headPiece struct {
+	text string
+	ink  cell.Ink
+	attr cell.Attr
+}
+
+// headline summarizes the lab: nodes, faults and traffic.
+func (m *Model) headline() []headPiece {
+	if m.ended && !m.watch.session.Replay && !m.timeline.paused { // the figures of a lab that no longer runs
+		return nil
+	}
+	ready, trouble, rest, _ := m.memory.Summary()
+	out := []headPiece{{fmt.Sprintf(" ● %d", ready), cell.Good, cell.Bold}}
+	if trouble > 0 {
+		out = append(out, headPiece{fmt.Sprintf("  ✗ %d", trouble), cell.Bad, cell.Bold})
+	}
+	if rest > 0 {
+		out = append(out, headPiece{fmt.Sprintf("  ◐ %d", rest), cell.Warn, cell.Bold})
+	}
+	if n := len(m.last.Faults); n > 0 {
+		out = append(out, headPiece{fmt.Sprintf("  ↯ %d", n), cell.Bad, cell.Bold})
+	}
+	achieved, failed, p99 := 0.0, 0.0, 0.0
+	var period time.Duration
+	for _, t := range m.last.Traffic {
+		if t = t.Steadied(); t.Steady != nil {
+			period = max(period, t.Steady.Period)
+		}
+		achieved += t.Achieved
+		failed += t.Achieved - t.Succeeded
+		p99 = max(p99, t.Latency.P99)
+	}
+	if len(m.last.Traffic) > 0 {
+		share := telemetry.Traffic{Achieved: achieved, Succeeded: achieved - failed}.ErrorRate()
+		ink := cell.Good
+		if share > 0.01 {
+			ink = cell.Bad
+		} else if share > 0 {
+			ink = cell.Warn
+		}
+		out = append(out, headPiece{"   " + figure.Rate(achieved), cell.First, cell.Bold}, headPiece{"  errors ", cell.Dim, 0},
+			headPiece{figure.Percent(share), ink, cell.Bold}, headPiece{"  p99 ", cell.Dim, 0}, headPiece{figure.Seconds(p99), cell.Third, cell.Bold})
+	}
+	if period > 0 {
+		out = append(out, headPiece{"  last " + figure.Duration(period), cell.Dim, 0})
+	}
+	return out
+}
+
+// stale is the time without new data after which the header says so.
+const stale = 4 * time.Second
+
+// state returns the text at the right end of the header, which shows whether the data is live.
+func (m *Model) state() (string, cell.Ink) {
+	clock := m.options.Now().Format("15:04:05")
+	switch {
+	case m.screen == screenPicker:
+		return clock, cell.Dim
+	case m.timeline.paused:
+		return m.moment(), cell.Warn
+	case m.lost != nil:
+		return "✗ connection lost, retrying", cell.Bad
+	case m.ended && m.watch != nil && m.watch.session.Replay:
+		return "■ end of replay", cell.Warn
+	case m.ended:
+		return "■ lab stopped", cell.Warn
+	case m.watch != nil && m.watch.session.Replay:
+		return "▸ replay " + m.last.Time.Format("15:04:05"), cell.Info
+	case m.seen.IsZero():
+		return "◐ waiting", cell.Warn
+	case m.last.EngineLost() != "":
+		return "✗ engine unreachable, retrying", cell.Bad
+	}
+	if age := m.options.Now().Sub(m.seen); age > stale {
+		return "◐ data is " + figure.Duration(age) + " old", cell.Warn
+	}
+	return clock + " ● live", cell.Good
+}
+
+// outOfReach returns why the lab or its engine cannot be reached at the moment, or "" if it can.
+func (m *Model) outOfReach() string {
+	switch {
+	case m.timeline.paused:
+		return ""
+	case m.lost != nil:
+		return m.lost.err.Error()
+	case m.ended || m.watch != nil && m.watch.session.Replay:
+		return ""
+	}
+	return m.last.EngineLost()
+}
+
+// tabKeys are the keys of the pages, as the tabs show them.
+var tabKeys = [pages]string{"1", "2", "3", "4", "5", "6", "7", "8", "9", "t:", "T:"}
+
+// allTabsWidth is the number of columns that the tabs of all pages need.
+const allTabsWidth = 96
+
+func (m *Model) drawTabs(r cell.Region) {
+	x, gap := 1, 2
+	if r.W < 82 || r.W >= allTabsWidth && r.W < allTabsWidth+int(pages) { // so that all numbered pages fit into 80 columns
+		gap = 1
+	}
+	short := r.W < 76 || r.W < allTabsWidth && m.page >= pageRequests
+	for i, name := range pageNames {
+		p := page(i)
+		style, number := cell.In(cell.Dim), cell.In(cell.Faint)
+		if p == m.page {
+			style, number = cell.In(cell.Focus).With(cell.Bold|cell.Underline), cell.In(cell.Focus)
+		}
+		if short && p != m.page {
+			name = name[:min(len(name), 3)]
+		}
+		if x+len(tabKeys[p]+name)+1 > r.W {
+			break
+		}
+		start := x
+		x += r.Text(x, 0, tabKeys[p], number, r.W-x)
+		x += r.Text(x, 0, name, style, r.W-x)
+		m.hittable(r.Sub(start, 0, x-start, 1), func(int, int) tea.Cmd { m.goTo(p); return nil }, nil)
+		x += gap
+	}
+	if filter := m.filters[m.page]; filter != "" {
+		r.Right(r.W-1, 0, " /"+filter, cell.In(cell.Warn).With(cell.Bold), max(r.W-x, r.W/4))
+	}
+}
