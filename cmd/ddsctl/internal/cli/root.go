@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/lab"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/learn"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/scenario"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/tap"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/traffic"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dash"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
@@ -68,7 +69,7 @@ func Root(ws *workspace.Workspace) *cobra.Command {
 		}
 	}
 	add(groupLabs, learn.NewCommand(ws), lab.NewCommand(ws), attach.NewCommand(ws), attach.NewDetachCommand(ws),
-		dash.NewCommand(ws, execute), fault.NewCommand(ws), traffic.NewCommand(ws), scenario.NewCommand(ws),
+		dash.NewCommand(ws, execute), tap.NewCommand(ws), fault.NewCommand(ws), traffic.NewCommand(ws), scenario.NewCommand(ws),
 		explore.NewCommand(ws), exercise.NewCommand(ws), class.NewCommand(ws.Console), node.NewCommand(ws.Console))
 	add(groupMachine, doctor.NewCommand(ws), image.NewCommand(ws), newVersionCommand(ws.Console), newManualCommand(ws.Console))
 	return root
