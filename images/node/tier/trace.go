@@ -19,9 +19,10 @@ import (
 
 // Tracing configures the service's spans. A span describes what it did for one request.
 type Tracing struct {
-	// URL is the collector's address. Spans are sent by OTLP over HTTP. Without a URL, there is no tracing.
+	// URL is the collector's address. Spans are sent by OTLP over HTTP. Without a URL, no spans are sent.
 	URL string `yaml:"url"`
 	// Ratio is the fraction of requests that are traced, if this service is the first one to decide. Default: 1.
+	// With 0 and no URL, the service only gives its calls the trace ID of their request.
 	Ratio *float64 `yaml:"ratio"`
 }
 
@@ -98,7 +99,7 @@ const (
 
 // newTracer returns nil if there is no tracing.
 func newTracer(name string, t Tracing) *tracer {
-	if t.URL == "" {
+	if t.URL == "" && (t.Ratio == nil || *t.Ratio != 0) {
 		return nil
 	}
 	return &tracer{Tracing: t, name: name, spans: make(chan *span, maxWaitingSpans), client: http.Client{Timeout: sendTimeout},
@@ -122,7 +123,7 @@ func (t *tracer) start(ctx context.Context, r *http.Request) (context.Context, *
 
 // end finishes the span of a request, and puts it into the next batch. It never waits.
 func (t *tracer) end(s *span, err error) {
-	if t == nil || !s.traced {
+	if t == nil || !s.traced || t.URL == "" {
 		return
 	}
 	s.Start, s.End = strconv.FormatInt(s.begin.UnixNano(), 10), strconv.FormatInt(s.begin.Add(time.Since(s.begin)).UnixNano(), 10)

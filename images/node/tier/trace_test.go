@@ -116,6 +116,25 @@ func TestTheFirstServiceDecidesWhatIsTraced(t *testing.T) {
 	require.Equal(t, "b7ad6b7169203331", spans["shop"][0].Parent)
 }
 
+func TestCallsCanShareATraceIDWithoutACollector(t *testing.T) {
+	parents := make(chan string, 2)
+	database := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		parents <- r.Header.Get(parentHeader)
+		w.WriteHeader(http.StatusServiceUnavailable)
+	}))
+	defer database.Close()
+	onlyIDs := Tracing{Ratio: new(float64)}
+	stock, _ := running(t, "stock", Config{Tracing: onlyIDs, Calls: []Call{{URL: database.URL, Timeout: 20 * time.Second}}})
+	shop, _ := running(t, "shop", Config{Tracing: onlyIDs, Calls: []Call{{URL: stock, Attempts: 2, Timeout: 20 * time.Second}}})
+	response, err := http.Get(shop)
+	require.NoError(t, err)
+	require.NoError(t, response.Body.Close())
+	require.Len(t, parents, 2)
+	first, second := parentFormat.FindStringSubmatch(<-parents), parentFormat.FindStringSubmatch(<-parents)
+	require.NotNil(t, first)
+	require.Equal(t, first[1], second[1])
+}
+
 func TestACollectorThatIsDownDoesNotMakeRequestsFail(t *testing.T) {
 	gone := httptest.NewServer(http.NotFoundHandler())
 	gone.Close()
