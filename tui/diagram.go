@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/figure"
+	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/sequence"
 	"github.com/ddsctl/ddsctl/tui/topology"
@@ -110,11 +111,7 @@ func (m *Model) telling() *telemetry.Exchange {
 		return nil
 	}
 	if traces[list[0].Trace] > 1 {
-		slices.Reverse(list)
-		best := slices.MaxFunc(list, func(a, b telemetry.Exchange) int {
-			return cmp.Or(traces[a.Trace]-traces[b.Trace], number(a.Failed)-number(b.Failed))
-		})
-		return &best
+		return m.largestTrace(all, list, traces)
 	}
 	prefer(func(e telemetry.Exchange) bool { return !called[e.From] })
 	prefer(func(e telemetry.Exchange) bool { return endOf(e).Add(e.Duration).Before(m.last.Time) }) // the others have ended, too
@@ -129,6 +126,23 @@ func (m *Model) telling() *telemetry.Exchange {
 			best, bestScore = e, score
 		}
 	}
+	return &best
+}
+
+// largestTrace returns the newest request of the list whose trace has the most requests. It avoids traces during which a
+// fault begins or ends, because the mark would split their arrows.
+func (m *Model) largestTrace(all, list []telemetry.Exchange, sizes map[string]int) *telemetry.Exchange {
+	split := map[string]bool{}
+	for _, e := range all {
+		during := func(t time.Time) bool { return t.After(e.Time) && t.Before(endOf(e)) }
+		if slices.ContainsFunc(m.history.Faults, func(f history.Span) bool { return during(f.Start) || during(f.End) }) {
+			split[e.Trace] = true
+		}
+	}
+	slices.Reverse(list)
+	best := slices.MaxFunc(list, func(a, b telemetry.Exchange) int {
+		return cmp.Or(sizes[a.Trace]-sizes[b.Trace], number(split[b.Trace])-number(split[a.Trace]), number(a.Failed)-number(b.Failed))
+	})
 	return &best
 }
 

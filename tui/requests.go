@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -193,7 +192,7 @@ func (m *Model) missingRequests(snapshots []telemetry.Snapshot) string {
 		return why
 	}
 	return fmt.Sprintf("the dashboard keeps only %s of this lab's requests; for all of them, run: ddsctl tap %s",
-		figure.Percent(float64(kept)/float64(kept+omitted)), cmp.Or(quoted(m.requests.target()), "[NODE|LINK]"))
+		figure.Percent(float64(kept)/float64(kept+omitted)), quoted(m.requests.target()))
 }
 
 func quoted(target string) string {

@@ -144,8 +144,14 @@ func (d Diagram) plan() plan {
 		}
 		b.count, b.shortest, b.longest = b.count+1, min(b.shortest, d), max(b.longest, d)
 	}
+	operation, mixed := map[[2]int]string{}, map[[2]int]bool{} // by link
 	for i, c := range calls {
 		from, to, part := column[c.From], column[c.To], i
+		link := [2]int{from, to}
+		if before, ok := operation[link]; ok && before != c.Request {
+			mixed[link] = true
+		}
+		operation[link] = c.Request
 		if d.Fold {
 			part = d.marksUntil(c.Start)
 		}
@@ -156,7 +162,11 @@ func (d Diagram) plan() plan {
 		p.rows = append(p.rows, row{kind: mark, at: m.Time, text: cell.Sanitize(m.Text)})
 	}
 	for _, b := range bundles {
-		p.rows = append(p.rows, row{kind: b.kind, at: b.at, from: b.from, to: b.to, text: cell.Sanitize(b.label())})
+		text := b.label()
+		if b.kind != request && mixed[[2]int{b.to, b.from}] {
+			text += " (" + b.request + ")"
+		}
+		p.rows = append(p.rows, row{kind: b.kind, at: b.at, from: b.from, to: b.to, text: cell.Sanitize(text)})
 	}
 	slices.SortStableFunc(p.rows, func(a, b row) int { return a.at.Compare(b.at) })
 	for i, r := range p.rows {

@@ -60,6 +60,12 @@ func TestRepetitionsAreFoldedBetweenMarks(t *testing.T) {
  70.0 ms    │◀╌ ✗ 502 70ms ╌╌╌╌╌╌╌╌╌╌╌│                         │`, drawn(retries(), 80, 8, 0, 0))
 }
 
+func TestAResponseNamesItsRequestIfThatIsUnclear(t *testing.T) {
+	d := retries()
+	d.Calls[1].Request = "BEGIN"
+	require.Regexp(t, `(?s)ok 1ms \(BEGIN\).*ok 1ms \(SELECT\).*502 70ms ╌`, drawn(d, 120, 20, 0, 0))
+}
+
 func TestManyReplicasShareAColumnOrScroll(t *testing.T) {
 	d := Diagram{Fold: true}
 	for i := range 50 {
