@@ -84,7 +84,7 @@ func TestGoldenRetriesAreSeenAtAGlance(t *testing.T) {
 	require.NotContains(t, r.plain(), "×27")
 	require.Contains(t, r.plain(), "↓")
 	press(r.Model, "end")
-	require.Regexp(t, `│◀╌ ✗ 502`, r.plain())
+	require.Regexp(t, `│◀╌? failed 502`, r.plain())
 	press(r.Model, "enter")
 	require.Contains(t, r.plain(), "from 12:00:54")
 	press(r.Model, "t")

@@ -205,8 +205,8 @@ func (b bundle) label() string {
 			text += "–" + longest
 		}
 	}
-	if b.kind == failure {
-		text = "✗ " + text
+	if b.kind == failure { // a word, because ✗ looks like the × of the number
+		text = "failed " + text
 	}
 	if b.count > 1 {
 		text = fmt.Sprintf("×%d %s", b.count, text)

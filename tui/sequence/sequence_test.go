@@ -48,7 +48,7 @@ func TestRepetitionsAreFoldedBetweenMarks(t *testing.T) {
   Note over n0,n2: ↯ kill db (at 25.0 ms)
   n1->>n2: ×3 SELECT (at 30.0 ms)
   n2--xn1: ×3 unanswered 1ms (at 51.0 ms)
-  n1-->>n0: ✗ 502 70ms (at 70.0 ms)
+  n1-->>n0: failed 502 70ms (at 70.0 ms)
 `, b.String())
 	require.Equal(t, `          user                       web                       db
        0    │── GET / ───────────────▶│                         │
@@ -57,7 +57,7 @@ func TestRepetitionsAreFoldedBetweenMarks(t *testing.T) {
  25.0 ms  ↯ kill db                   │                         │
  30.0 ms    │                         │── ×3 SELECT ───────────▶│
  51.0 ms    │                         │✗· ×3 unanswered 1ms ····│
- 70.0 ms    │◀╌ ✗ 502 70ms ╌╌╌╌╌╌╌╌╌╌╌│                         │`, drawn(retries(), 80, 8, 0, 0))
+ 70.0 ms    │◀╌ failed 502 70ms ╌╌╌╌╌╌│                         │`, drawn(retries(), 80, 8, 0, 0))
 }
 
 func TestAResponseNamesItsRequestIfThatIsUnclear(t *testing.T) {

@@ -107,7 +107,7 @@ $`, out)
 	require.Regexp(t, `(?s)7 requests were omitted.*requests are sampled: heavy load.*wrote`, notes)
 	diagram, err := os.ReadFile(file)
 	require.NoError(t, err)
-	require.Regexp(t, `(?s)7 omitted.*kill db-2 is active.*kill db-2 ends.*✗ 502`, string(diagram))
+	require.Regexp(t, `(?s)7 omitted.*kill db-2 is active.*kill db-2 ends.*failed 502`, string(diagram))
 }
 
 func TestALabWhoseRequestsCannotBeReadIsAnError(t *testing.T) {
