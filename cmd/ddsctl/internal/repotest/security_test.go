@@ -13,7 +13,7 @@ import (
 func TestEveryDefenceNamesTestsThatExist(t *testing.T) {
 	t.Chdir(root)
 	there := map[string]bool{}
-	function := regexp.MustCompile(`(?m)^func (Test\w+)\(`)
+	function := regexp.MustCompile(`(?m)^func ((?:Test|Fuzz)\w+)\(`)
 	err := filepath.WalkDir(".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil || entry.IsDir():
