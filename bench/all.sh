@@ -72,6 +72,7 @@ done <<'SCRIPTS'
 start 300
 traffic 420
 wire 300
+requests 420
 live 600
 up 720
 fresh 1000

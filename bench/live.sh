@@ -37,13 +37,6 @@ show() {
 # hide TITLE: stops the program. It fails if the program has already ended.
 hide() { "$tmux" -S "$work/tmux" kill-session -t "$1" 2>/dev/null || { say "$1 ended by itself: $(tail -n 3 "$work/words.$1")" && return 1; }; }
 
-# runtime_of PID...: prints the processor time of the living threads of processes in seconds. The ticks of cpu_of are too coarse for a program that
-# uses less than one per second.
-runtime_of() {
-	local pid
-	for pid; do cat "/proc/$pid/task/"*/schedstat 2>/dev/null || true; done | awk '{ sum += $1 } END { printf "%.6f\n", sum / 1e9 }'
-}
-
 # ---- simulated nodes ----
 
 section "The dashboard's frames" "The time to compute a complete frame of 200 by 60 cells for simulated labs; and the processor time of \`ddsctl dash\` while it shows such a lab with two Snapshots per second, as a percentage of one processor."
@@ -84,12 +77,6 @@ compose=()
 if line=$(compose_v2); then read -ra compose <<<"$line"; fi
 engine=$(engine_pid) || engine=
 
-# host_pid HELPER: prints the process ID of a helper on this machine.
-host_pid() { docker inspect --format '{{.State.Pid}}' "$name-ddsctl-$1-1"; }
-
-# resident PID KEY: prints a value from /proc/PID/status, in bytes.
-resident() { awk -v key="$2:" '$1 == key { printf "%.0f\n", $2 * 1024 }' "/proc/$1/status"; }
-
 mkdir -p "$work/lab"
 cat >"$work/lab/lab.yaml" <<'LAB'
 version: 1
@@ -117,7 +104,7 @@ timeline=10 # total duration of its phases in seconds
 # watched N: measures the programs one after another while they show the lab with N nodes.
 watched() {
 	local who pids before after engine_before engine_after began ended wire
-	wire=$(host_pid wire)
+	wire=$(helper_pid "$name" wire)
 	while another 80 2 $(($1 > 10 ? 2 : 3)); do
 		for who in $(in_turn "${watchers[@]}"); do
 			show "$who" "${command[$who]}" || continue
@@ -163,7 +150,7 @@ for n in "${sizes[@]}"; do
 		if timed "$ddsctl" version; then sample "start/$n" ddsctl "$wall"; fi
 		if [ ${#compose[@]} -gt 0 ] && timed "${compose[@]}" -p "$name" ps; then sample "status/$n" "docker compose" "$wall"; fi
 	done
-	wire=$(host_pid wire) client=$(host_pid client)
+	wire=$(helper_pid "$name" wire) client=$(helper_pid "$name" client)
 	while another 24 2 3; do
 		before=$(cpu_of "$wire")
 		# Without --foreground, timeout sends the signal twice, and the second one kills ddsctl.

@@ -115,6 +115,22 @@ cpu_of() {
 		awk -v hz="$(getconf CLK_TCK)" '{ ticks += $12 + $13 } END { printf "%.2f\n", ticks / hz }'
 }
 
+# runtime_of PID...: prints the processor time of the living threads of processes in seconds. The ticks of cpu_of are too coarse for a program that
+# uses less than one per second.
+runtime_of() {
+	local pid
+	for pid; do cat "/proc/$pid/task/"*/schedstat 2>/dev/null || true; done | awk '{ sum += $1 } END { printf "%.6f\n", sum / 1e9 }'
+}
+
+# resident PID KEY: prints a value from /proc/PID/status, in bytes.
+resident() { awk -v key="$2:" '$1 == key { printf "%.0f\n", $2 * 1024 }' "/proc/$1/status"; }
+
+# figure NAME: prints the first number with that name in the JSON on standard input.
+figure() { grep -oE "\"$1\": ?[0-9.e+-]+" | head -n 1 | sed -E 's/.*: ?//'; }
+
+# helper_pid LAB HELPER: prints the process ID of a lab's helper on this machine.
+helper_pid() { docker inspect --format '{{.State.Pid}}' "$1-ddsctl-$2-1"; }
+
 # engine_pid prints the engine's process ID if it runs on this machine. The PID file is next to the socket.
 engine_pid() {
 	local socket=${DOCKER_HOST:-unix:///var/run/docker.sock}

@@ -7,7 +7,7 @@ COMPOSE_VERSIONS=${COMPOSE_VERSIONS:-"v5.7.0 v5.6.0 v5.4.0 v5.2.0 v5.0.0"}
 
 # All peers, the most important ones first.
 # shellcheck disable=SC2034 # bench/install.sh reads it
-all_peers=(docker-compose vegeta toxiproxy-server wrk redis-server redis-benchmark ctop lazydocker memtier_benchmark)
+all_peers=(docker-compose vegeta toxiproxy-server wrk tcpdump redis-server redis-benchmark ctop lazydocker memtier_benchmark)
 
 # peer NAME prints the path of a program. If the program is missing, peer installs it first, and fails if that is impossible.
 peer() {

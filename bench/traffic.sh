@@ -53,9 +53,6 @@ serve() {
 	return 1
 }
 
-# figure NAME: prints the first number with that name in the JSON on standard input.
-figure() { grep -oE "\"$1\": ?[0-9.e+-]+" | head -n 1 | sed -E 's/.*: ?//'; }
-
 # have NAME...: sets clients to ddsctl and whichever of these programs are available, and program_at to their paths.
 declare -A program_at=([ddsctl]=$ddsctl)
 have() {
