@@ -195,6 +195,53 @@ func TestRequestsAreReadOnceOnTheLinksOfTheCounters(t *testing.T) {
 	require.Len(t, w.report().Links, len(ways))
 }
 
+// TestASaturatedLinkIsSampledAndEstimated pipelines its requests, so that even a busy machine exceeds the budget.
+func TestASaturatedLinkIsSampledAndEstimated(t *testing.T) {
+	const connections, pipelined, sampledRounds = 64, 64, 400
+	const request, response = "*1\r\n$4\r\nPING\r\n", "+PONG\r\n"
+	c := newTown(t, "a", "b")
+	var listener net.Listener
+	c.node("b").Do(t, func() (err error) {
+		listener, err = net.Listen("tcp", ":6379")
+		return err
+	})
+	defer listener.Close()
+	w := c.watch(t)
+	var pairs [][2]net.Conn
+	for i := range connections {
+		client := visit(t, c.node("a"), c.node("b").Addr(false), 6379, 40000+i)
+		server, err := listener.Accept()
+		require.NoError(t, err)
+		defer server.Close()
+		pairs = append(pairs, [2]net.Conn{client, server})
+	}
+	pass := func(from, to net.Conn, message string) {
+		data := []byte(strings.Repeat(message, pipelined))
+		_, err := from.Write(data)
+		require.NoError(t, err)
+		_, err = io.ReadFull(to, data)
+		require.NoError(t, err)
+	}
+	sent, left := 0, sampledRounds
+	for deadline := time.Now().Add(2 * time.Minute); left > 0; {
+		for _, pair := range pairs {
+			pass(pair[0], pair[1], request)
+			pass(pair[1], pair[0], response)
+			sent += pipelined
+		}
+		if links := w.report().Links; len(links) > 0 && links[0].Sampled > 0 {
+			left--
+		}
+		require.True(t, time.Now().Before(deadline), "not sampled after %d requests", sent)
+	}
+	end := time.Now()
+	l := w.until(t, "a", "b", 6379, func(requests.Link) bool { return w.report().Time.After(end.Add(time.Second / 2)) })
+	t.Logf("sent %d, estimated %d, sampled %.2f", sent, l.Counts.Sent, l.Sampled)
+	require.InEpsilon(t, sent, l.Counts.Sent, 0.15)
+	require.Zero(t, l.Counts.Failed)
+	require.Less(t, l.Sampled, 1.)
+}
+
 // measureRequests checks that faults appear as the caller sees them.
 func (c *town) measureRequests(t *testing.T, offers wire.Capabilities, figure figures) {
 	t.Helper()
