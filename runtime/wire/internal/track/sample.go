@@ -46,7 +46,7 @@ func (s Selection) Equal(other Selection) bool {
 const (
 	// budget is the load per second up to which everything is read. A packet is a load of 1, and so are bytesPerLoad
 	// bytes and requestsPerLoad requests.
-	budget          = 20_000
+	budget          = 10_000
 	bytesPerLoad    = 4096
 	requestsPerLoad = 2
 	// maxPause is the number of steps of which one is read, if even one bucket is too much.
