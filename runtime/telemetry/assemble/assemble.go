@@ -131,6 +131,7 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 	slices.SortFunc(s.Nodes, func(x, y telemetry.Node) int { return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
 
 	a.learnTopics(in.Readings)
+	a.addLags(s.Nodes, in.Readings)
 	a.read(in.Requests, &s)
 	topology := helper.Topology(a.about.Project, in.State)
 	s.Links = append(s.Links, a.linksOf(topology, s.Nodes, in)...)

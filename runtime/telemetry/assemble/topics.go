@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 )
 
 // maxTopics limits the names that are remembered.
@@ -30,6 +32,52 @@ func (a *Assembler) learnTopics(readings map[string]Reading) {
 			}
 		}
 	}
+}
+
+// addLags adds the figure lag:TOPIC to the brokers. Unlike the wire, they also know the lag of a subscriber that is down.
+func (a *Assembler) addLags(nodes []telemetry.Node, readings map[string]Reading) {
+	var brokers []telemetry.Node
+	var offsets []component.Offset
+	for _, n := range nodes {
+		if r := readings[n.ID]; n.Stats != nil && len(r.Topics) > 0 { // a node without Stats has an outdated reading
+			brokers, offsets = append(brokers, n), append(offsets, r.Offsets...)
+		}
+	}
+	lags := lagsOf(offsets)
+	for _, id := range bounded(lags) {
+		for _, n := range brokers {
+			if name := a.topics[id]; name != "" && readings[n.ID].Topics[id] == name {
+				n.Stats["lag:"+name] = lags[id]
+			}
+		}
+	}
+}
+
+// lagsOf returns, for each topic, the messages that its slowest group has not committed. It leaves out a topic if the end
+// of a partition with commits is unknown.
+func lagsOf(offsets []component.Offset) map[string]float64 {
+	// While a partition or a group moves, two brokers report it.
+	latest := map[component.Offset]int64{}
+	for _, o := range offsets {
+		key := component.Offset{Topic: o.Topic, Partition: o.Partition, Group: o.Group}
+		latest[key] = max(latest[key], o.At)
+	}
+	groups, unknown := map[component.Offset]int64{}, map[string]bool{}
+	for o, at := range latest {
+		if o.Group == "" {
+			continue
+		}
+		end, known := latest[component.Offset{Topic: o.Topic, Partition: o.Partition}]
+		unknown[o.Topic] = unknown[o.Topic] || !known
+		groups[component.Offset{Topic: o.Topic, Group: o.Group}] += max(0, end-at) // brokers are read at different times
+	}
+	lags := map[string]float64{}
+	for g, lag := range groups {
+		if !unknown[g.Topic] {
+			lags[g.Topic] = max(lags[g.Topic], float64(lag))
+		}
+	}
+	return lags
 }
 
 // named returns a copy of a report with names in place of the IDs.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
@@ -23,4 +24,26 @@ func TestTopicsKeepTheNamesThatABrokerHasReported(t *testing.T) {
 	link := a.topics.named(report).Links[0]
 	require.Equal(t, map[string]requests.Operation{"Fetch orders": {Ended: 2}}, link.Operations)
 	require.Equal(t, map[string]requests.Topic{"orders": {Publishes: true, Subscribes: true, Published: 4, Received: 3}}, link.Topics)
+}
+
+func TestTheLagOfATopicIsThatOfItsSlowestGroupOnAllBrokers(t *testing.T) {
+	broker := func(offsets ...component.Offset) Reading {
+		return Reading{Reading: component.Reading{Topics: map[string]string{"o": "orders", "u": "unread"}, Offsets: offsets}}
+	}
+	orders := func(partition int32, group string, at int64) component.Offset {
+		return component.Offset{Topic: "o", Partition: partition, Group: group, At: at}
+	}
+	readings := map[string]Reading{
+		"r1": broker(orders(0, "", 100), orders(0, "slow", 70), orders(1, "slow", 45), component.Offset{Topic: "u", At: 9}),
+		"r2": broker(orders(1, "", 50), orders(0, "fast", 101), orders(1, "fast", 48), orders(0, "slow", 60)),
+		"p":  {},
+	}
+	a := New(about, time.Second)
+	s := a.Next(Inputs{State: state(), Readings: readings})
+	require.Equal(t, map[string]float64{"lag:orders": 35}, node(t, s, "redis-1").Stats)
+	require.Equal(t, map[string]float64{"lag:orders": 35}, node(t, s, "redis-2").Stats)
+	require.Empty(t, node(t, s, "twemproxy").Stats)
+
+	s = a.Next(Inputs{State: phase(state(), "r2", engine.PhasePaused), Readings: readings})
+	require.Empty(t, node(t, s, "redis-1").Stats, "the end of partition 1 is unknown")
 }

@@ -26,6 +26,8 @@ type Reading struct {
 	Role string
 	// Topics contains the names of a broker's topics by their IDs, which newer requests contain instead.
 	Topics map[string]string `json:",omitempty"`
+	// Offsets contains the positions that this broker knows. The lag of a topic follows from those of all brokers.
+	Offsets []Offset `json:",omitempty"`
 }
 
 // Dialer opens connections to a component.

@@ -2,7 +2,6 @@ package component
 
 import (
 	"context"
-	"encoding/base64"
 	"fmt"
 	"net"
 	"slices"
@@ -48,6 +47,7 @@ func (kafka) Read(ctx context.Context, dial Dialer, target Target) (Reading, err
 	} else if leader >= 0 {
 		reading.Role = "broker"
 	}
+	reading.Offsets = kafkaOffsets(ctx, client.SeedBrokers()[0], response, self)
 	return reading, nil
 }
 
@@ -62,14 +62,14 @@ func brokerID(m *kmsg.MetadataResponse, hosts []string) int32 {
 	return matching[0].NodeID
 }
 
-// quorumTimeout is short, because a broker holds the request back while there is no active controller, and the other
-// figures matter most at that time.
-const quorumTimeout = 500 * time.Millisecond
+// extraTimeout limits the requests besides that for the metadata. It is short, because a broker holds some of them back
+// while there is no active controller, and the other figures matter most at that time.
+const extraTimeout = 500 * time.Millisecond
 
 // quorumLeader returns the ID of the active controller, or -1 if it is unknown. The ControllerID in the metadata is of no
 // use: with KRaft, it is a broker that is chosen at random for each response.
 func quorumLeader(ctx context.Context, broker kmsg.Requestor) int32 {
-	ctx, cancel := context.WithTimeout(ctx, quorumTimeout)
+	ctx, cancel := context.WithTimeout(ctx, extraTimeout)
 	defer cancel()
 	request := kmsg.NewPtrDescribeQuorumRequest()
 	request.Topics = []kmsg.DescribeQuorumRequestTopic{
@@ -92,7 +92,7 @@ func kafkaReading(m *kmsg.MetadataResponse, self int32) Reading {
 	var partitions, leaderless, underReplicated, leads float64
 	for _, t := range m.Topics {
 		if t.Topic != nil && t.TopicID != [16]byte{} {
-			r.Topics[base64.RawURLEncoding.EncodeToString(t.TopicID[:])] = *t.Topic
+			r.Topics[topicID(t.TopicID)] = *t.Topic
 		}
 		for _, p := range t.Partitions {
 			partitions++

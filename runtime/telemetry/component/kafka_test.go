@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kfake"
+	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
@@ -34,6 +35,8 @@ func fakeKafka(t *testing.T, quorum *kmsg.DescribeQuorumResponse) (address strin
 				{Leader: 2, Replicas: []int32{1, 2}, ISR: []int32{2}},
 				{Partition: 1, Leader: -1, Replicas: []int32{1}},
 			}}}
+			return response, nil, true
+		case *kmsg.ListGroupsResponse, *kmsg.ListOffsetsResponse:
 			return response, nil, true
 		case *kmsg.DescribeQuorumResponse:
 			if quorum != nil {
@@ -93,4 +96,28 @@ func TestAKafkaBrokerThatCannotBeIdentifiedHasNoRole(t *testing.T) {
 		require.Empty(t, r.Role, names)
 		require.NotContains(t, r.Gauges, "partitions_led", names)
 	}
+}
+
+func TestAKafkaBrokerReportsEndsAndCommits(t *testing.T) {
+	cluster, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(1, "orders"))
+	require.NoError(t, err)
+	t.Cleanup(cluster.Close)
+	client, err := kgo.NewClient(kgo.SeedBrokers(cluster.ListenAddrs()...), kgo.DefaultProduceTopic("orders"),
+		kgo.ConsumerGroup("billing"), kgo.ConsumeTopics("orders"), kgo.DisableAutoCommit())
+	require.NoError(t, err)
+	t.Cleanup(client.Close)
+	for range 5 {
+		require.NoError(t, client.ProduceSync(t.Context(), kgo.StringRecord("order")).FirstErr())
+	}
+	require.NoError(t, client.CommitRecords(t.Context(), client.PollRecords(t.Context(), 1).Records()...))
+	client.Close() // the subscriber is gone
+
+	var r Reading
+	for try := 0; try < 10 && len(r.Offsets) < 2; try++ { // on a busy machine, the broker may respond too late
+		r = readKafka(t, cluster.ListenAddrs()[0])
+	}
+	require.Len(t, r.Offsets, 2)
+	id := r.Offsets[0].Topic
+	require.Equal(t, "orders", r.Topics[id])
+	require.ElementsMatch(t, []Offset{{Topic: id, At: 5}, {Topic: id, Group: "billing", At: 1}}, r.Offsets)
 }
