@@ -105,6 +105,10 @@ faults-test: setup ## compare what nodes reach with `ddsctl fault list` during r
 explore-test: setup build ## let `ddsctl explore` find the planted flaws of a project (ten minutes)
 	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestPlantedFlawsAreFound$$' -count=1 -timeout 30m -v
 
+.PHONY: servers-test
+servers-test: setup ## compare the requests on links with the counters of eight real servers (a few minutes, on an idle machine)
+	DDSCTL_SERVERS_TEST=1 go test ./scenarios/live -run '^TestRequestsAgreeWithRealServers$$' -count=1 -timeout 30m -v
+
 # How long, or how many times, `make fuzz` runs each fuzz test.
 FUZZTIME ?= 10s
 
