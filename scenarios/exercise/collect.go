@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/userfile"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/internal/stored"
 )
 
 // Default durations.
@@ -118,7 +119,8 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 		if window == 0 {
 			window = defaultWindow
 		}
-		c.watch(ctx, window, &sample)
+		e, _ := expect.Compile(check.Expect) // grading reports a mistake in the text
+		c.watch(ctx, window, e.ReadsRequests, &sample)
 	case check.Command != nil:
 		c.command(ctx, *check.Command, &sample)
 	case check.History != nil:
@@ -178,7 +180,8 @@ func (c *collector) measure(ctx context.Context, m format.Measure) (sample Sampl
 		sample.To = time.Now()
 		return sample
 	}
-	c.watch(ctx, window, &sample)
+	value, _ := expect.CompileValue(m.Value) // grading reports a mistake in the text
+	c.watch(ctx, window, value.ReadsRequests, &sample)
 	return sample
 }
 
@@ -215,8 +218,8 @@ func (c *collector) observeLoad(ctx context.Context, sample *Sample) (stop func(
 	}
 }
 
-// watch collects the Snapshots of the window.
-func (c *collector) watch(ctx context.Context, window time.Duration, sample *Sample) {
+// watch collects the Snapshots of the window, with the requests of the needed links.
+func (c *collector) watch(ctx context.Context, window time.Duration, needed func(telemetry.Snapshot, telemetry.Link) bool, sample *Sample) {
 	sample.From = time.Now()
 	sample.To = sample.From.Add(window)
 	watching, cancel := context.WithDeadline(ctx, sample.To.Add(2*time.Second))
@@ -236,7 +239,7 @@ func (c *collector) watch(ctx context.Context, window time.Duration, sample *Sam
 			}
 		}
 		if s.Time.After(sample.From) {
-			sample.Snapshots = append(sample.Snapshots, s)
+			sample.Snapshots = append(sample.Snapshots, stored.Snapshot(s, needed))
 		}
 		if !s.Time.Before(sample.To) {
 			sample.To = s.Time

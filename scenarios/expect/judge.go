@@ -148,6 +148,9 @@ func (c call) samples(run Run, from, to time.Time) []telemetry.Snapshot {
 	if c.metric.counter {
 		return samples
 	}
+	if c.metric.ofLinks {
+		return countedSince(samples, c.labels, from)
+	}
 	return measuredSince(samples, from)
 }
 

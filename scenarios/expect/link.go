@@ -3,6 +3,7 @@ package expect
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -27,19 +28,46 @@ func onLinks(m metric, labels map[string]string) (metric, error) {
 	return m, nil
 }
 
-// linkRequests returns the requests on the selected links. A label names a node, or all nodes of a service.
-func linkRequests(s telemetry.Snapshot, labels map[string]string) []*telemetry.Requests {
+// selects reports whether the labels select a link. A label names a node, or all nodes of a service.
+func selects(labels map[string]string, s telemetry.Snapshot, l telemetry.Link) bool {
 	is := func(label, node string) bool {
 		name := labels[label]
 		return name == "" || name == node || slices.ContainsFunc(s.Nodes, func(n telemetry.Node) bool { return n.Name == node && n.Service == name })
 	}
+	return is("from", l.From) && is("to", l.To)
+}
+
+// ReadsRequests reports whether the expectation is about the requests on a link of the Snapshot.
+func (e Expectation) ReadsRequests(s telemetry.Snapshot, l telemetry.Link) bool {
+	return e.call.metric.ofLinks && selects(e.call.labels, s, l)
+}
+
+// ReadsRequests reports whether the value is about the requests on a link of the Snapshot.
+func (v Value) ReadsRequests(s telemetry.Snapshot, l telemetry.Link) bool {
+	return v.call.metric.ofLinks && selects(v.call.labels, s, l)
+}
+
+// linkRequests returns the requests on the selected links.
+func linkRequests(s telemetry.Snapshot, labels map[string]string) []*telemetry.Requests {
 	var all []*telemetry.Requests
 	for _, l := range s.Links {
-		if l.Requests != nil && is("from", l.From) && is("to", l.To) {
+		if l.Requests != nil && selects(labels, s, l) {
 			all = append(all, l.Requests)
 		}
 	}
 	return all
+}
+
+// countedSince returns the samples without those whose requests on links were partly counted before from.
+func countedSince(samples []telemetry.Snapshot, labels map[string]string, from time.Time) []telemetry.Snapshot {
+	early := func(s telemetry.Snapshot) bool {
+		_, seconds := sentOnLinks(s, labels)
+		return s.Time.Sub(from).Seconds() < seconds
+	}
+	for len(samples) > 0 && early(samples[0]) {
+		samples = samples[1:]
+	}
+	return samples
 }
 
 // failedOnLinks counts failed requests out of those that have ended. It leaves out links with unreadable responses.

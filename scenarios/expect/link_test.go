@@ -33,3 +33,15 @@ func TestExpectationsAddUpTheRequestsOnLinks(t *testing.T) {
 	_, err := Compile("errors{workload=a,to=b} < 1%")
 	require.ErrorContains(t, err, "without other labels")
 }
+
+func TestRequestsOnALinkFromBeforeAWindowDoNotCount(t *testing.T) {
+	run := Run{Start: time.Unix(0, 5e8), End: time.Unix(2, 0)}
+	for i, failed := range []uint64{10, 0} {
+		counts := telemetry.Counts{Period: time.Second, Sent: 10, Ended: 10, Failed: failed}
+		run.Snapshots = append(run.Snapshots, telemetry.Snapshot{Time: time.Unix(int64(i+1), 0),
+			Links: []telemetry.Link{{From: "web", To: "db", Requests: &telemetry.Requests{ErrorRate: new(0.5), Latest: counts}}}})
+	}
+	e, err := Compile("errors{to=db} == 0%")
+	require.NoError(t, err)
+	require.Equal(t, Holds, e.Judge(run).Verdict)
+}

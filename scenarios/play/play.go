@@ -21,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
+	"github.com/ddsctl/ddsctl/scenarios/internal/stored"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 )
@@ -178,7 +179,7 @@ func (p *player) watch(ctx context.Context) {
 		if err != nil {
 			p.lost = err
 		} else {
-			p.snapshots, p.lost = append(p.snapshots, snapshot), nil
+			p.snapshots, p.lost = append(p.snapshots, stored.Snapshot(snapshot, stored.AllLinks)), nil
 		}
 		close(p.changed)
 		p.changed = make(chan struct{})

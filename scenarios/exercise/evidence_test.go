@@ -1,0 +1,70 @@
+package exercise
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"iter"
+	"math/rand/v2"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// largeLab has 40 links with requests, whose figures compress as badly as measured ones.
+type largeLab struct{ sandbox }
+
+func (l *largeLab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	random := rand.New(rand.NewPCG(1, 2))
+	return func(yield func(telemetry.Snapshot, error) bool) {
+		for s, err := range l.sandbox.Snapshots(ctx) {
+			s.Traffic[0].Steady = &telemetry.Steady{Achieved: random.Float64()}
+			for i := range 40 {
+				r := &telemetry.Requests{Rate: random.Float64(), ErrorRate: new(random.Float64()),
+					Latest: telemetry.Counts{Period: s.Window, Sent: 50, Ended: 50, Failed: 5}}
+				for range 10 {
+					r.Operations = append(r.Operations, telemetry.Operation{Name: "GET", Rate: random.Float64()})
+					r.Latest.Histogram = append(r.Latest.Histogram, telemetry.Bucket{UpTo: random.Float64(), Count: 5})
+				}
+				s.Links = append(s.Links, telemetry.Link{From: "root", To: fmt.Sprint("leaf-", i), Requests: r,
+					Forward: telemetry.LinkFlow{BytesPerSecond: random.Float64()}})
+			}
+			if !yield(s, err) {
+				return
+			}
+		}
+	}
+}
+
+func TestTheEvidenceOfALargeLabCanBeSubmitted(t *testing.T) {
+	for text, links := range map[string]int{"errors < 1%": 0, "errors{to=leaf-7} == 10%": 1} {
+		synctest.Test(t, func(t *testing.T) {
+			ex := task()
+			ex.Do.Checks = []format.Check{{Expect: text, Window: workload.Duration(20 * time.Second)}}
+			evidence, err := Collect(t.Context(), &largeLab{}, ex, "", Options{})
+			require.NoError(t, err)
+			require.Equal(t, expect.Holds, Grade(ex, evidence).Verdict, text)
+
+			s, kept := evidence.Checks[0].Snapshots[0], 0
+			require.Nil(t, s.Traffic[0].Steady)
+			for _, l := range s.Links {
+				if l.Requests != nil {
+					kept++
+				}
+			}
+			require.Equal(t, links, kept, text)
+			encoded, err := json.Marshal(evidence)
+			require.NoError(t, err)
+			_, err = class.Pack(encoded)
+			require.NoError(t, err, text)
+		})
+	}
+}
