@@ -27,6 +27,7 @@ type engine struct {
 	shared     int       // how many of the recorders the workers share
 	dispatched *recorder // the dispatcher's own recorder, one of recorders; nil in a closed loop
 	collector  *collector
+	stall      stall
 	pacer      *pacer
 
 	clock     clock // set before the state becomes Running

@@ -135,6 +135,7 @@ func (s *preparer) do(ctx context.Context, r *protocol.Request) error {
 	begun := time.Now()
 	for {
 		err := s.attempt(ctx, r)
+		s.engine.stall.add(err)
 		if err == nil || ctx.Err() != nil {
 			return err
 		}

@@ -133,6 +133,9 @@ func (w *writer) requests(r Report) {
 		counts += fmt.Sprintf(", %d in flight", r.InFlight)
 	}
 	w.line("requests", "%s", counts)
+	if r.TotalSucceeded+r.TotalFailed > r.Sent {
+		w.line("", "requests that failed without a connection do not count as sent")
+	}
 	if r.Dropped > 0 {
 		w.line("", "dropped: max_in_flight requests were in flight when these were due")
 	}

@@ -165,11 +165,16 @@ func (r *Run) Report() Report { return r.engine.report() }
 // Traffic returns the traffic of the last window.
 func (r *Run) Traffic() telemetry.Traffic { return r.engine.traffic() }
 
-// Gather ends the current window. It does nothing if the run has not started or has ended.
+// Gather ends the current window. While the run is preparing, it reports only preparations that keep failing. It does
+// nothing after the run has ended.
 func (r *Run) Gather() {
 	switch r.State() {
 	case Running, Paused, Ending:
 		r.engine.collector.gather(false)
+	case Preparing:
+		if t, stalled := r.engine.stall.gather(r.engine.emptyTraffic()); stalled && r.engine.options.Observe != nil {
+			r.engine.options.Observe(t)
+		}
 	default:
 	}
 }

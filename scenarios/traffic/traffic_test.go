@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -413,4 +414,28 @@ func quiet(t *testing.T, run *traffic.Run) {
 		time.Sleep(120 * time.Millisecond) // two windows
 		return scheduled() == before
 	}, 10*time.Second, time.Millisecond)
+}
+
+func TestAPreloadThatKeepsFailingIsShownAsFailingTraffic(t *testing.T) {
+	s := newStore(t)
+	s.vanish()
+	var seen []telemetry.Traffic // only Gather appends until the run is stopped
+	run := start(t, workload.Spec{Target: target(s.url()), Keys: workload.Keys{Count: 10, Preload: true}}, func(o *traffic.Options) {
+		o.OnDemand, o.PrepareTimeout, o.Observe = true, time.Minute, func(t telemetry.Traffic) { seen = append(seen, t) }
+	})
+	require.Eventually(t, func() bool { run.Gather(); return len(seen) > 0 }, 30*time.Second, 50*time.Millisecond)
+	require.Equal(t, traffic.Preparing, run.State())
+	require.InDelta(t, 1, seen[0].Steadied().ErrorRate(), 0)
+	require.Positive(t, seen[0].Errors[protocol.KindRefused])
+	s.start()
+	require.Eventually(t, func() bool { run.Gather(); return run.Report().TotalSucceeded > 0 }, 30*time.Second, 50*time.Millisecond)
+	require.Zero(t, run.Report().TotalFailed, "the preparations are not part of the report")
+}
+
+func TestAReportExplainsFailuresThatWereNotSent(t *testing.T) {
+	for sent, explained := range map[uint64]bool{1240: true, 1615: false} {
+		var text strings.Builder
+		require.NoError(t, traffic.Report{Sent: sent, TotalSucceeded: 1240, TotalFailed: 375}.Write(&text, traffic.Style{}))
+		require.Equal(t, explained, strings.Contains(text.String(), "without a connection do not count as sent"), text.String())
+	}
 }
