@@ -147,6 +147,7 @@ type runView struct {
 	Figures           []number
 	Strain            string // a warning if the machine was busy
 	Traffic           []trafficView
+	Links             linksView
 	Judged            []judged
 	pictures          map[string]template.HTML
 	order             []string
@@ -166,7 +167,8 @@ func viewOf(r record.Record, s scales) (runView, error) {
 		name += " (" + r.Variant + ")"
 	}
 	v := runView{Record: r, Name: name, Took: clock(r.Duration()), Began: r.Start.UTC().Format(time.RFC1123), Symbol: symbols[r.Verdict],
-		Figures: headline(r), Strain: expect.Strain(r.Snapshots), Traffic: trafficOf(r), pictures: map[string]template.HTML{}}
+		Figures: headline(r), Strain: expect.Strain(r.Snapshots), Traffic: trafficOf(r), Links: linksOf(r),
+		pictures: map[string]template.HTML{}}
 	for _, e := range r.Expectations {
 		v.Judged = append(v.Judged, judged{e, symbols[e.Verdict], clock(e.From) + " – " + clock(e.To)})
 	}

@@ -214,3 +214,25 @@ func TestAnAxisHasALineAtItsVeryEnd(t *testing.T) {
 		require.LessOrEqual(t, lines[len(lines)-1], most*1.0001)
 	}
 }
+
+func TestTheRequestsOnLinksAreShownByPhase(t *testing.T) {
+	page := func(r record.Record) string {
+		var b strings.Builder
+		require.NoError(t, HTML(&b, r))
+		return b.String()
+	}
+	r := shardLoss("", 0.3)
+	require.NotContains(t, page(r), "Requests on links")
+	for i, s := range r.Snapshots {
+		counts := telemetry.Counts{Period: s.Window, Sent: 40, Ended: 40, Histogram: []telemetry.Bucket{{UpTo: 0.002, Count: 40}}}
+		if len(s.Faults) > 0 {
+			counts.Failed, counts.Histogram[0].UpTo = 10, 0.4
+		}
+		r.Snapshots[i].Links = append(s.Links, telemetry.Link{From: "redis-1", To: "sidecar", Loopback: true,
+			Requests: &telemetry.Requests{Protocol: "redis", Rate: 77, ErrorRate: new(0.1), Latest: counts}})
+	}
+	text := page(r)
+	require.Regexp(t, `redis-1 → sidecar .*steady</td><td>80(\.0)?/s</td><td>0(\.0+)? ?%</td><td>2(\.0+)? ?ms<`, text)
+	require.Regexp(t, `loss</td><td>80(\.0)?/s</td><td>25(\.0+)? ?%</td><td>400 ?ms<`, text)
+	require.Contains(t, text, ">77/s</text>", "a loopback link is not idle in the topology")
+}

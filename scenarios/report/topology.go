@@ -18,7 +18,19 @@ import (
 type edge struct {
 	from, to string
 	bytes    float64 // average per second
+	requests float64 // average per second
 	faulted  bool
+}
+
+// label returns the traffic in words, or "" if the link is idle. A loopback link has requests, but no bytes.
+func (e edge) label() string {
+	switch {
+	case e.bytes > 0:
+		return figure.ByteRate(e.bytes)
+	case e.requests > 0:
+		return figure.Rate(e.requests)
+	}
+	return ""
 }
 
 // topology draws the nodes of a run, and the links with their average traffic.
@@ -105,18 +117,18 @@ func drawTopology(title string, nodes map[string]telemetry.Node, edges []edge, c
 			style.Stroke = color
 		case e.faulted:
 			style.Stroke = scene.Fault
-		case e.bytes == 0:
+		case e.label() == "":
 			style.Stroke, style.Dashed = scene.Faint, true
 		}
 		s.Line(path, style)
 	}
 	var labels []scene.Point
 	for i, e := range edges {
-		if e.bytes == 0 {
+		if e.label() == "" {
 			continue
 		}
 		sharesTarget := slices.ContainsFunc(edges, func(other edge) bool { return other.to == e.to && other.from != e.from })
-		words, at := figure.ByteRate(e.bytes), labelPlace(sides(plan, plan.Routes[i]), sharesTarget, labels)
+		words, at := e.label(), labelPlace(sides(plan, plan.Routes[i]), sharesTarget, labels)
 		labels = append(labels, at)
 		width := float64(len(words)) * 5.6
 		s.Box(at.X-width/2, at.Y-labelHeight/2, width, labelHeight, scene.Style{Fill: scene.Paper}, "")
@@ -200,6 +212,9 @@ func gather(snapshots []telemetry.Snapshot) (map[string]telemetry.Node, []edge) 
 				all[layout.Edge{From: l.From, To: l.To}] = e
 			}
 			e.bytes += (l.Forward.BytesPerSecond + l.Backward.BytesPerSecond) / float64(len(snapshots))
+			if l.Requests != nil {
+				e.requests += l.Requests.Rate / float64(len(snapshots))
+			}
 			e.faulted = e.faulted || len(l.Faults) > 0
 		}
 	}

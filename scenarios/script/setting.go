@@ -172,6 +172,6 @@ func (c *settingCheck) labels(at string, e expect.Expectation) {
 	c.workload(at, labels["workload"])
 	c.known(at, "node", labels["node"], c.nodes)
 	c.known(at, "service", labels["service"], slices.Collect(maps.Keys(c.services)))
-	c.known(at, "node", labels["from"], c.ends)
-	c.known(at, "node", labels["to"], c.ends)
+	c.known(at, "node or service", labels["from"], c.ends)
+	c.known(at, "node or service", labels["to"], c.ends)
 }

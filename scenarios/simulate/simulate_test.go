@@ -148,7 +148,7 @@ phases:
     steps:
       - inject: [cpu, redis-1, --cores, "0.1"]
       - run: {node: redis-1, run: [redis-cli, ping]}
-expect: [errors == 0%, "link_bytes{to=redis-1} > 0"]
+expect: [errors == 0%, "link_bytes{to=redis-1} > 0", "errors{from=twemproxy,to=redis} < 1%"]
 `))
 	require.Equal(t, expect.Unknown, r.Verdict)
 	for _, s := range r.Steps {
@@ -157,6 +157,8 @@ expect: [errors == 0%, "link_bytes{to=redis-1} > 0"]
 	}
 	require.Equal(t, expect.Holds, r.Expectations[0].Verdict)
 	require.Equal(t, expect.Unknown, r.Expectations[1].Verdict)
+	require.Equal(t, expect.Unknown, r.Expectations[2].Verdict)
+	require.Contains(t, r.Expectations[2].Why, "a simulation reads none")
 }
 
 func TestConditionsAndEndsAreObeyed(t *testing.T) {
