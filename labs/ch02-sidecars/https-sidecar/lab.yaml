@@ -104,7 +104,7 @@ exercises:
         tolerance: {absolute: 5}
     hints:
       - text: Count them. TCP uses three packets to open a connection and three or four to close it, and most packets with data are acknowledged.
-      - text: Or measure it. Run `ddsctl traffic set https-sidecar visitors --pause`, do the same for `robots`, and read PACKETS and DONE in `ddsctl lab watch --once`. Afterwards, `--resume` starts them again.
+      - text: Or measure it. Run `ddsctl traffic set https-sidecar visitors --pause`, do the same for `robots`, and read PACKETS and ACHIEVED in `ddsctl lab watch --once`. Afterwards, `--resume` starts them again.
         cost: 1
 
   - id: who-notices

@@ -78,3 +78,24 @@ func TestOnlyMetricsAreServed(t *testing.T) {
 	e.Handler().ServeHTTP(answer, httptest.NewRequest(http.MethodPost, "/metrics", nil))
 	require.Equal(t, http.StatusMethodNotAllowed, answer.Code)
 }
+
+func TestRequestsOnLinksArePublished(t *testing.T) {
+	e := &expose.Exporter{}
+	e.Set(telemetry.Snapshot{Lab: "l", Project: "p", Links: []telemetry.Link{
+		{From: "web", To: "db", Port: 5432, Protocol: "tcp", Observed: true, Requests: &telemetry.Requests{
+			Protocol: "postgresql", Total: 900, Rate: 60, ErrorRate: new(0.25), Latency: telemetry.Latency{Count: 9, P99: 2}}},
+		{From: "proxy", To: "web", Port: 443, Protocol: "tcp", Observed: true, Loopback: true, Requests: &telemetry.Requests{Protocol: "tls", Rate: 5}},
+	}})
+	text := scrape(t, e)
+	const db = `{container_id="web",destination="db:5432",lab="l",project="p",protocol="postgresql"`
+	for _, line := range []string{
+		"ddsctl_link_requests_total" + db + "} 900",
+		"ddsctl_link_requests_per_second" + db + "} 60",
+		"ddsctl_link_error_ratio" + db + "} 0.25",
+		"ddsctl_link_latency_seconds" + db + `,quantile="0.99"} 2`,
+		`ddsctl_link_requests_per_second{container_id="proxy",destination="web:443",lab="l",project="p",protocol="tls"} 5`,
+	} {
+		require.Contains(t, text, line+"\n")
+	}
+	require.Equal(t, 2, strings.Count(text, `container_id="proxy"`), "unknown errors, latencies and bytes are absent")
+}

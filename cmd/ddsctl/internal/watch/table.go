@@ -34,10 +34,10 @@ func (t *table) draw(s telemetry.Snapshot) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s   %s   rates over %v\n", t.paint(s.Project, lipgloss.NewStyle().Bold(true)), t.clock(s.Time), s.Window)
 	t.section(&b, []string{"NODE", "KIND", "ROLE", "HEALTH", "CPU", "MEMORY", "IN", "OUT", "STATISTICS"}, t.nodes(s))
-	t.section(&b, []string{"LINK", "RATE", "ERRORS", "P99", "OVER", "REQUESTS"}, t.requests(s))
 	t.section(&b, []string{"LINK", "FORWARD", "BACK", "PACKETS", "DROPPED", "FAULTS"}, t.links(s))
-	t.section(&b, []string{"TRAFFIC", "OFFERED", "ACHIEVED", "ERRORS", "P50", "P99", "MAX", "OVER", "TARGET"}, t.traffic(s))
+	t.section(&b, []string{"TRAFFIC", "OFFERED", "ACHIEVED", "ERRORS", "P50", "P99", "MAX", "TARGET", "OVER"}, t.traffic(s))
 	t.section(&b, []string{"FAULT", "KIND", "TARGET", "STRENGTH", "ENDS", "VERIFIED"}, t.faults(s))
+	t.section(&b, []string{"REQUESTS", "RATE", "ERRORS", "P99", "OVER", "MOSTLY"}, t.requests(s))
 	t.section(&b, []string{"EVENT", ""}, t.past())
 	t.section(&b, []string{"SOURCE", "STATE", "WHY"}, t.sources(s))
 	return b.String()
@@ -133,28 +133,43 @@ func (t *table) link(l telemetry.Link) string {
 // requests lists the links whose requests are read, with their protocol and most frequent operation.
 func (t *table) requests(s telemetry.Snapshot) [][]string {
 	var rows [][]string
+	longest := 0
 	for _, l := range s.Links {
 		if r := l.Requests; r != nil {
 			what := r.Protocol
+			if r.LongestWait >= 1 { // the errors and latencies do not include these yet
+				what = fmt.Sprintf("(%d waiting) %s", r.Waiting, what)
+			}
 			if len(r.Operations) > 0 {
 				what += " " + r.Operations[0].Name
 			}
 			rows = append(rows, []string{t.link(l), figure.Rate(r.Rate), measuredWord(r.ErrorRate, figure.Percent),
 				latencyWord(r.Latency, r.Latency.P99), r.Period.Round(time.Second / 2).String(), ansi.Strip(what)})
+			longest = max(longest, ansi.StringWidth(t.link(l)))
+		}
+	}
+	if t.width > 0 { // shorten the operations, so that the names of the links stay whole
+		const figuresWidth, minWidth = 37, 6
+		tail := "…"
+		if t.ascii {
+			tail = "~"
+		}
+		for _, row := range rows {
+			row[5] = ansi.Truncate(row[5], max(minWidth, t.width-longest-figuresWidth), tail)
 		}
 	}
 	return rows
 }
 
-// links lists the bytes of the links without requests, and of those with faults.
+// links lists the bytes of the links. Those of a loopback link are not counted.
 func (t *table) links(s telemetry.Snapshot) [][]string {
 	var rows [][]string
 	for _, l := range s.Links {
-		if l.Requests != nil && len(l.Faults) == 0 {
+		if l.Loopback && !l.Declared {
 			continue
 		}
 		row := []string{t.link(l), "-", "-", "-", "-", strings.Join(l.Faults, " ")}
-		if l.Observed {
+		if l.Observed && !l.Loopback {
 			row[1], row[2] = figure.ByteRate(l.Forward.BytesPerSecond), figure.ByteRate(l.Backward.BytesPerSecond)
 			row[3] = figure.Rate(l.Forward.PacketsPerSecond + l.Backward.PacketsPerSecond)
 			row[4] = strconv.FormatUint(l.Forward.Dropped+l.Backward.Dropped, 10)
@@ -177,7 +192,7 @@ func (t *table) traffic(s telemetry.Snapshot) [][]string {
 			errors = t.paint(errors, lipgloss.NewStyle().Foreground(lipgloss.Red))
 		}
 		rows = append(rows, []string{x.Workload, figure.Rate(x.Asked), figure.Rate(x.Achieved), errors,
-			latencyWord(x.Latency, x.Latency.P50), latencyWord(x.Latency, x.Latency.P99), latencyWord(x.Latency, x.Latency.Max), over, x.Target})
+			latencyWord(x.Latency, x.Latency.P50), latencyWord(x.Latency, x.Latency.P99), latencyWord(x.Latency, x.Latency.Max), x.Target, over})
 	}
 	return rows
 }

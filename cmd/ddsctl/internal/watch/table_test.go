@@ -111,3 +111,30 @@ func TestTheFiguresOfALessonAreShort(t *testing.T) {
 	s.Traffic[0].Targets = nil
 	require.NotContains(t, (&table{}).brief(s), "ANSWERED BY")
 }
+
+func TestRequestsAreReadableInANarrowTerminalAndBytesStay(t *testing.T) {
+	read := &telemetry.Requests{Protocol: "http", Period: 30 * time.Second, Rate: 60, ErrorRate: new(0.26),
+		Latency: telemetry.Latency{Count: 1800, P99: 2.1}, Operations: []telemetry.Operation{{Name: "GET /pages/{id}"}}}
+	s := telemetry.Snapshot{Links: []telemetry.Link{
+		{From: "root", To: "shard-c", Port: 8080, Observed: true, Forward: telemetry.LinkFlow{PacketsPerSecond: 120}, Requests: read},
+		{From: "sidecar", To: "app", Port: 443, Observed: true, Loopback: true, Requests: &telemetry.Requests{Protocol: "tls", Period: time.Second}},
+	}, Traffic: []telemetry.Traffic{{Workload: "users", Asked: 4, Target: "http://root",
+		Steady: &telemetry.Steady{Period: 12 * time.Second, Achieved: 4, Succeeded: 4}}}}
+	narrow := &table{ascii: true, width: 80}
+	text := narrow.draw(s)
+	require.Regexp(t, `(?m)^root -> shard-c:8080 +60/s +26 % +2\.1s +30s +http GET /pages/\{id\}$`, text)
+	require.Regexp(t, `(?m)^sidecar -> app:443 +0/s +- +- +1s +tls$`, text)
+	require.Regexp(t, `(?m)^root -> shard-c:8080 +0B/s +0B/s +120/s +0$`, text)
+	require.Equal(t, 1, strings.Count(text, "sidecar -> app"), "a loopback link has no bytes")
+	require.Regexp(t, `(?m)^users +4(\.0)?/s +4(\.0)?/s +0 % +- +- +- +http://root +12s$`, text)
+
+	s.Links[1].Requests.Waiting, s.Links[1].Requests.LongestWait = 13, 3
+	require.Contains(t, narrow.draw(s), "(13 waiting) tls\n")
+
+	s.Links[0].From, read.Operations[0].Name = "recommendations-1", "GET /"+strings.Repeat("long/", 16)
+	text = narrow.draw(s)
+	require.Regexp(t, `(?m)^recommendations-1 -> shard-c:8080 +60/s +26 % +2\.1s +30s +http GET`, text)
+	for line := range strings.Lines(text) {
+		require.LessOrEqual(t, len(strings.TrimRight(line, "\n")), 80, line)
+	}
+}
