@@ -141,8 +141,9 @@ func merge(a, b []telemetry.Bucket) []telemetry.Bucket {
 }
 
 // take returns the link's figures for the next Snapshot.
-func (l *readLink) take() *telemetry.Requests {
+func (l *readLink) take(names topicNames) *telemetry.Requests {
 	sum := l.window.Sum()
+	sum.Counts = names.counts(sum.Counts)
 	rate := func(kind, name string) float64 { return sum.Rate(sum.Counts[steady.Key{Kind: kind, Name: name}]) }
 	r := &telemetry.Requests{Protocol: cmp.Or(l.now.Protocol, telemetry.ProtocolUnknown), Period: sum.Period, Rate: sum.Rate(sum.Requests),
 		Latency: telemetry.Latency(sum.Latency()), Unanswered: rate(countUnanswered, ""), Waiting: l.now.Waiting, LongestWait: l.now.LongestWait,
@@ -188,9 +189,9 @@ func (a *Assembler) withRequests(links []telemetry.Link, exists func(node string
 		case !exists(key.From) || !exists(key.To):
 			delete(a.requests, key)
 		case counted:
-			links[i].Requests = l.take()
+			links[i].Requests = l.take(a.topics)
 		default:
-			links = append(links, telemetry.Link{From: key.From, To: key.To, Port: key.Port, Protocol: key.Protocol, Observed: true, Requests: l.take()})
+			links = append(links, telemetry.Link{From: key.From, To: key.To, Port: key.Port, Protocol: key.Protocol, Observed: true, Requests: l.take(a.topics)})
 		}
 	}
 	return links

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/internal/steady"
 )
 
 // maxTopics limits the names that are remembered.
@@ -105,6 +106,19 @@ func (n topicNames) named(r requests.Report) requests.Report {
 		r.Links[i].Operations, r.Links[i].Topics = operations, topics
 	}
 	return r
+}
+
+// counts returns a link's counts with names in place of the IDs that were counted before their names were known.
+func (n topicNames) counts(counts map[steady.Key]float64) map[steady.Key]float64 {
+	if len(n) == 0 {
+		return counts
+	}
+	named := make(map[steady.Key]float64, len(counts))
+	for key, count := range counts {
+		key.Name = cmp.Or(n[key.Name], n.operation(key.Name))
+		named[key] += count
+	}
+	return named
 }
 
 func (n topicNames) operation(name string) string {

@@ -47,3 +47,18 @@ func TestTheLagOfATopicIsThatOfItsSlowestGroupOnAllBrokers(t *testing.T) {
 	s = a.Next(Inputs{State: phase(state(), "r2", engine.PhasePaused), Readings: readings})
 	require.Empty(t, node(t, s, "redis-1").Stats, "the end of partition 1 is unknown")
 }
+
+func TestWhatWasCountedBeforeATopicHadANameBelongsToIt(t *testing.T) {
+	reports := map[string][]requests.Report{"": {{Period: time.Second, Links: []requests.Link{{
+		Link: toProxy, Protocol: "kafka", Counts: telemetry.Counts{Sent: 5, Ended: 5},
+		Operations: map[string]requests.Operation{"Produce AQID": {Ended: 5}},
+		Topics:     map[string]requests.Topic{"AQID": {Publishes: true, Published: 10}},
+	}}}}}
+	a := New(About{}, time.Second)
+	a.Next(Inputs{State: state(), Requests: reports})
+	s := a.Next(Inputs{State: state(), Requests: reports,
+		Readings: map[string]Reading{"p": {Reading: component.Reading{Topics: map[string]string{"AQID": "orders"}}}}})
+	require.Len(t, s.Links, 1)
+	require.Equal(t, []telemetry.Operation{{Name: "Produce orders", Rate: 5}}, s.Links[0].Requests.Operations)
+	require.Equal(t, []telemetry.Topic{{Name: "orders", Published: new(10.0)}}, s.Links[0].Requests.Topics)
+}
