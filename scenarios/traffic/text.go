@@ -134,7 +134,7 @@ func (w *writer) requests(r Report) {
 	}
 	w.line("requests", "%s", counts)
 	if r.TotalSucceeded+r.TotalFailed > r.Sent {
-		w.line("", "requests that failed without a connection do not count as sent")
+		w.line("", "failures without a connection do not count as sent")
 	}
 	if r.Dropped > 0 {
 		w.line("", "dropped: max_in_flight requests were in flight when these were due")
