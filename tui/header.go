@@ -90,7 +90,10 @@ func (m *Model) headline() []headPiece {
 			ink = cell.Warn
 		}
 		out = append(out, headPiece{"   " + figure.Rate(achieved), cell.First, cell.Bold}, headPiece{"  errors ", cell.Dim, 0},
-			headPiece{figure.Percent(share), ink, cell.Bold}, headPiece{"  p99 ", cell.Dim, 0}, headPiece{figure.Seconds(p99), cell.Third, cell.Bold})
+			headPiece{figure.Percent(share), ink, cell.Bold})
+	}
+	if p99 > 0 {
+		out = append(out, headPiece{"  p99 ", cell.Dim, 0}, headPiece{figure.Seconds(p99), cell.Third, cell.Bold})
 	}
 	if period > 0 {
 		out = append(out, headPiece{"  last " + figure.Duration(period), cell.Dim, 0})

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -398,9 +399,10 @@ func (m *Model) absorb(s telemetry.Snapshot) {
 	m.chooseWorkload()
 }
 
+// chooseWorkload selects the workload with the most requests, unless one is selected that still runs.
 func (m *Model) chooseWorkload() {
-	if names := m.data().Workloads(); len(names) > 0 && !slices.Contains(names, m.workload) {
-		m.workload = names[0]
+	if len(m.last.Traffic) > 0 && !slices.Contains(m.data().Workloads(), m.workload) {
+		m.workload = slices.MaxFunc(m.last.Traffic, func(a, b telemetry.Traffic) int { return cmp.Compare(a.Asked, b.Asked) }).Workload
 	}
 }
 

@@ -199,9 +199,9 @@ func linkState(l telemetry.Link, d Data) (string, cell.Style) {
 	switch {
 	case !l.Observed:
 		return "silent", cell.In(cell.Faint)
-	case l.Forward.BytesPerSecond+l.Backward.BytesPerSecond == 0:
+	case l.Forward.BytesPerSecond+l.Backward.BytesPerSecond == 0 && (l.Requests == nil || l.Requests.Rate == 0):
 		return "idle", cell.In(cell.Dim)
-	case !l.Declared:
+	case !l.Declared && !l.Loopback:
 		return "undeclared", cell.In(cell.Role)
 	}
 	return "active", cell.In(cell.Good)

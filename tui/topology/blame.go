@@ -17,6 +17,9 @@ type settled struct {
 	dissent int // Snapshots in a row that disagree
 }
 
+// busyMachine is the use of the processors from which any node may be slow for a moment.
+const busyMachine = 0.8
+
 const appearAfter, disappearAfter = 2, 4
 
 func (s *settled) see(now Strain) {
@@ -42,7 +45,8 @@ func (m *Memory) accuse() {
 		}
 		if l.present && l.observed && !from.out() {
 			cut := slices.ContainsFunc(l.faults, func(f telemetry.Fault) bool { return FaultSymbol(f.Kind) == '✗' })
-			calls = append(calls, call{load: l.load, from: l.from, to: l.to, usual: l.habit.usual, broken: cut || to.out()})
+			calls = append(calls, call{load: l.load, from: l.from, to: l.to, usual: l.habit.usual, broken: cut || to.out(),
+				noisy: m.busy >= busyMachine && len(l.faults)+len(to.faults) == 0})
 		}
 	}
 	for name, l := range m.flows {

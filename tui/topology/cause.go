@@ -14,6 +14,7 @@ type call struct {
 	from, to string
 	usual    float64 // its median latency in normal times; 0 if unknown
 	broken   bool    // it is cut or its target is down, which the picture shows anyway
+	noisy    bool    // the machine is busy, which explains small delays
 	backlog  float64 // messages that the subscriber at its end is behind, if these are too many
 }
 
@@ -39,6 +40,7 @@ const (
 	minWaiting  = 3    // requests
 	slowerBy    = 4    // than usual, or than the siblings
 	minDelay    = 0.04 // seconds that count as slower
+	noisyDelay  = 0.25 // the same on a busy machine
 	hotShard    = 1.6  // times the mean rate of the siblings
 	hotReplica  = 2.5
 	minHotRate  = 10
@@ -116,7 +118,11 @@ func (d *diagnosis) symptom(c call) Strain {
 	if d.suspects[c.to].accused {
 		ease = 0.5
 	}
-	slower := func(than float64) bool { return than > 0 && c.p50 >= than*slowerBy*ease && c.p50-than >= minDelay*ease }
+	least := minDelay * ease
+	if c.noisy {
+		least = noisyDelay
+	}
+	slower := func(than float64) bool { return than > 0 && c.p50 >= than*slowerBy*ease && c.p50-than >= least }
 	switch {
 	case c.backlog > 0:
 		return Strain{Word: "behind", Text: figure.Count(c.backlog) + " behind", Cause: true}

@@ -284,6 +284,9 @@ func (v *View) lines(it *item, n *node, mark Mark, width, count int) []line {
 			}
 		}
 	}
+	if it.callers > 0 {
+		add(fitting(width, fmt.Sprintf("called by %d services", it.callers), fmt.Sprintf("%d callers", it.callers)), cell.Role)
+	}
 	if v.scene.size.label == 0 && !it.broker { // the lines have no room for figures
 		add(n.inbound.brief(width))
 	}
@@ -305,7 +308,7 @@ func (v *View) lines(it *item, n *node, mark Mark, width, count int) []line {
 	if len(out) >= count {
 		return out[:count]
 	}
-	if stats := Telling(n.Node, 2); len(stats) > 0 {
+	if stats := n.telling(); len(stats) > 0 {
 		text := stats[0].Short()
 		if len(stats) > 1 && len(text)+2+len(stats[1].Short()) <= width {
 			text += "  " + stats[1].Short()

@@ -15,6 +15,7 @@ type item struct {
 	members []*node
 	band    int
 	broker  bool
+	callers int // services whose lines to this box are left out
 	// A topic at which a pipeline is cut continues in one band, and is continued in the next.
 	continues, continued bool
 }
@@ -99,24 +100,35 @@ type sceneKey struct {
 // build returns the most detailed layout that fits. If it would have too little detail, the largest families are folded.
 // forced contains the families that the user has folded or unfolded.
 func (m *Memory) build(w, h, zoom int, forced map[string]bool) *scene {
-	d, best := m.fold(w, h, 1, forced)
+	d, best := m.fold(w, h, shape{bands: 1}, forced)
 	fits := func(s *scene) bool { return s.plan.W <= w && s.plan.H <= h }
+	if sink := m.sink(); sink.node != nil && best.level >= labelled {
+		if other, s := m.fold(w, h, shape{bands: 1, aside: sink}, forced); fits(s) && s.level < best.level {
+			d, best = other, s
+		}
+	}
 	for bands := 2; len(m.topics) > 0 && bands <= maxBands && (!fits(best) || best.size.height < 3); bands++ {
-		if other, s := m.fold(w, h, bands, forced); fits(s) && (!fits(best) || s.level < best.level) {
+		if other, s := m.fold(w, h, shape{bands: bands}, forced); fits(s) && (!fits(best) || s.level < best.level) {
 			d, best = other, s
 		}
 	}
 	return d.zoomed(best, zoom, w, h)
 }
 
-func (m *Memory) fold(w, h, bands int, forced map[string]bool) (*draft, *scene) {
+// shape contains the ways in which a picture can be rearranged so that it fits.
+type shape struct {
+	bands int
+	aside sink
+}
+
+func (m *Memory) fold(w, h int, form shape, forced map[string]bool) (*draft, *scene) {
 	folds := m.peers()
 	for family, folded := range forced {
 		folds[family] = folded
 	}
 	maps.DeleteFunc(folds, func(_ string, folded bool) bool { return !folded })
 	for {
-		d := m.draft(folds, bands)
+		d := m.draft(folds, form)
 		family, count := m.largest(folds, forced)
 		levels := roomy
 		switch {
@@ -169,7 +181,7 @@ type draft struct {
 	of     map[string]int // index of the box that contains a node
 }
 
-func (m *Memory) draft(folds map[string]bool, bands int) *draft {
+func (m *Memory) draft(folds map[string]bool, form shape) *draft {
 	of := map[string]int{}
 	d := &draft{byID: map[string]int{}, of: of, folds: maps.Clone(folds)}
 	nodes, links := m.drawn()
@@ -187,10 +199,14 @@ func (m *Memory) draft(folds map[string]bool, bands int) *draft {
 		d.items[i].members = append(d.items[i].members, n)
 		of[n.Name] = i
 	}
+	if n := form.aside.node; n != nil {
+		links = slices.DeleteFunc(slices.Clone(links), func(l *link) bool { return l.to == n.Name })
+		d.items[of[n.Name]].callers = form.aside.callers
+	}
 	d.edges, d.routes = bundled(links, d.items, of)
 	d.layers = layout.Layers(d.nodes(sizes[len(sizes)-1]), d.edges)
 	if len(m.topics) > 0 {
-		d.cut(bands)
+		d.cut(form.bands)
 	}
 	return d
 }

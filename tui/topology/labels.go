@@ -207,6 +207,8 @@ func (o *slot) write(parts []part) (out []writing) {
 		switch {
 		case need <= o.w || len(parts) == 1 || !o.above && !o.below, p.rank == rankFault, p.rank == rankErrors && parts[0].rank != rankFault:
 			row = 1
+		case p.rank == rankErrors && o.below && usualWidth[rankRate]+1+usualWidth[rankErrors] > o.w: // or it would displace the rate
+			row = 2
 		case !o.above, o.below && i == len(parts)-1 && p.rank != rankRate && need-usualWidth[parts[0].rank]-1 > o.w,
 			o.below && parts[0].rank != rankFault && (p.rank == rankLatency || p.rank == rankWaiting):
 			row = 2

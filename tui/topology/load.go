@@ -39,7 +39,7 @@ func loadOf(r *telemetry.Requests) load {
 			l.chatter += o.Rate
 			continue
 		}
-		if work += o.Rate; l.top.Name == "" && l.opaque == "" {
+		if work += o.Rate; l.top.Name == "" && l.opaque == "" && o.Name != "connect" && o.Name != "(unknown)" {
 			l.top = o
 		}
 	}

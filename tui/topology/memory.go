@@ -83,6 +83,7 @@ type Memory struct {
 	version int
 	updates int // changes with every Snapshot
 	clock   time.Time
+	busy    float64 // the share of the machine's processor time that is in use, smoothed
 	strains map[string]Strain
 	byNeed  []telemetry.Node // nil after a change
 
@@ -105,6 +106,9 @@ func (m *Memory) Reset() {
 func (m *Memory) Update(s telemetry.Snapshot) {
 	m.clock, m.byNeed = s.Time, nil
 	m.updates++
+	if s.Busy != nil {
+		m.busy += smoothing * (*s.Busy - m.busy)
+	}
 	for _, n := range m.nodes {
 		n.present = false
 	}
@@ -127,7 +131,7 @@ func (m *Memory) Update(s telemetry.Snapshot) {
 		}
 		changed = m.seeLink(seen, s.Faults) || changed
 	}
-	if changed {
+	if changed = m.dropRenamed() || changed; changed {
 		m.forget(ghostTime)
 		m.arrange()
 	}
@@ -139,6 +143,20 @@ func (m *Memory) Update(s telemetry.Snapshot) {
 	m.judge()
 }
 
+// dropRenamed forgets links to the owner of a shared address that have turned out to end at one of its sidecars.
+func (m *Memory) dropRenamed() (dropped bool) {
+	for name, l := range m.links {
+		if owner := m.nodes[l.to].NetworkOf; l.present && owner != "" {
+			old := linkName{name.from, owner}
+			if before := m.links[old]; before != nil && !before.present {
+				delete(m.links, old)
+				dropped = true
+			}
+		}
+	}
+	return dropped
+}
+
 // listen adds up the requests on the ports of each link. The links are sorted by their ends.
 func (m *Memory) listen(links []telemetry.Link) {
 	var latest telemetry.Counts
@@ -148,7 +166,7 @@ func (m *Memory) listen(links []telemetry.Link) {
 		if l == nil {
 			continue
 		}
-		if r := seen.Requests; r != nil {
+		if r := seen.Requests; r != nil && m.nodes[seen.From].mark().Word != "down" { // its rates are of the past
 			l.load.add(loadOf(r))
 			latest = telemetry.Counts{Period: r.Latest.Period, Sent: latest.Sent + r.Latest.Sent, Ended: latest.Ended + r.Latest.Ended,
 				Unanswered: latest.Unanswered + r.Latest.Unanswered}
@@ -207,7 +225,7 @@ func (m *Memory) seeLink(seen telemetry.Link, faults []telemetry.Fault) (fresh b
 		m.links[name] = l
 	}
 	l.present = true
-	l.declared, l.observed = l.declared || seen.Declared, l.observed || seen.Observed
+	l.declared, l.observed = l.declared || seen.Declared || seen.Loopback, l.observed || seen.Observed
 	l.bytes += seen.Forward.BytesPerSecond + seen.Backward.BytesPerSecond
 	l.packets += seen.Forward.PacketsPerSecond + seen.Backward.PacketsPerSecond
 	for i, f := range faults {
@@ -244,7 +262,7 @@ func (m *Memory) traffic(all []telemetry.Traffic) {
 	}
 	for l, sum := range measured {
 		switch {
-		case !l.load.known:
+		case !l.load.known, l.load.rate == 0 && l.load.waiting == 0: // such as connections that the server closes at once
 			l.load = sum
 		case l.load.opaque != "":
 			l.load.judged, l.load.failed = sum.judged, sum.failed

@@ -47,29 +47,43 @@ func (s Stat) Label() string {
 
 // Short formats the value with a short name, for use in a box.
 func (s Stat) Short() string {
-	switch s.Name {
-	case "ops_per_second":
-		return figure.Count(s.Value) + " op/s"
-	case "requests_per_second":
-		return figure.Count(s.Value) + " req/s"
-	case "queries_per_second":
-		return figure.Count(s.Value) + " query/s"
-	case "messages_in_per_second":
-		return figure.Count(s.Value) + " msg/s"
-	case "hit_rate":
-		return "hit " + figure.Percent(s.Value)
-	case "version":
-		return "version " + figure.Count(s.Value)
+	if form, ok := shortForms[s.Name]; ok {
+		value := s.Text()
+		if strings.HasSuffix(form, "/s") {
+			value = figure.Count(s.Value)
+		}
+		return strings.Replace(form, "#", value, 1)
 	}
 	return s.Text() + " " + s.Label()
 }
 
+// shortForms contains the texts for statistics whose names are too long for a box. # stands for the value.
+var shortForms = map[string]string{
+	"ops_per_second": "# op/s", "requests_per_second": "# req/s", "queries_per_second": "# query/s", "messages_in_per_second": "# msg/s",
+	"hit_rate": "hit #", "version": "version #", "term": "term #", "connected_clients": "# clients",
+	"function_processes": "# processes", "function_cold_start_seconds": "starts in #", "function_cold_calls_total_per_second": "# cold",
+	"event_pending": "# pending", "ledger_records": "# records", "ledger_duplicates": "# duplicates",
+	"join_waiting": "# waiting", "join_whole": "# joined", "reduce_parts_there": "# parts",
+	"workqueue_backlog": "backlog #", "workqueue_done": "# done", "workqueue_dead": "# given up", "worker_busy": "# busy",
+	"scaler_slots": "# slots", "stage_busy": "# busy", "source_items": "# items",
+	"pager_alerts": "# alerts", "pager_false_alarms": "# false alarms", "pager_missed_incidents": "# missed",
+	"contender_holds": "◆ holds the lock", "vault_token": "token #", "vault_stale": "# stale uses", "vault_refused": "# refused",
+	"tally_conflicts_total_per_second": "# conflicts", "log_records": "# records", "log_malformed": "# malformed",
+	"dictionary_sessions": "# sessions",
+}
+
+// notableStats come before all others, but only while they are above 0.
+var notableStats = []string{
+	"contender_holds", "vault_stale", "vault_refused", "tally_conflicts_total_per_second", "in_vain_per_second", "failed_per_second",
+	"ledger_duplicates", "function_cold_calls_total_per_second", "log_malformed",
+}
+
 // mainStats are the most useful statistics of components, in order of priority.
-var mainStats = []string{"version", "ops_per_second", "failed_per_second", "requests_per_second", "queries_per_second", "messages_in_per_second", "spans_per_second", "request_seconds", "hit_rate", "lag", "replication_lag",
+var mainStats = []string{"version", "batch_size", "correct_percent", "ops_per_second", "requests_per_second", "queries_per_second", "messages_in_per_second", "spans_per_second", "request_seconds", "hit_rate", "lag", "replication_lag",
 	"under_replicated_partitions", "queue_length", "backlog", "term", "keys", "items", "commit_index", "sessions", "active_connections", "connected_clients",
-	"function_processes", "event_pending", "function_cold_start_seconds", "ledger_records", "ledger_duplicates",
+	"function_processes", "event_pending", "function_cold_start_seconds", "ledger_records",
 	"join_waiting", "join_whole", "reduce_parts_there", "workqueue_backlog", "workqueue_done", "workqueue_dead", "worker_busy", "scaler_slots", "stage_busy", "source_items",
-	"pager_alerts", "pager_false_alarms", "pager_missed_incidents"}
+	"pager_alerts", "pager_false_alarms", "pager_missed_incidents", "vault_token", "log_records", "dictionary_sessions"}
 
 func rank(name string) int {
 	if i := slices.Index(mainStats, name); i >= 0 {
@@ -99,10 +113,24 @@ func Stats(n telemetry.Node) []Stat {
 // Telling returns up to count of a node's most useful statistics. It leaves out statistics that mean little on their
 // own.
 func Telling(n telemetry.Node, count int) []Stat {
-	all := Stats(n)
-	known := slices.IndexFunc(all, func(s Stat) bool { return rank(s.Name) == len(mainStats) })
-	if known >= 0 {
-		all = all[:known]
+	var out []Stat
+	for _, name := range notableStats {
+		if value := n.Stats[name]; value > 0 {
+			out = append(out, Stat{name, value})
+		}
 	}
-	return all[:min(len(all), count)]
+	for _, s := range Stats(n) {
+		if rank(s.Name) < len(mainStats) {
+			out = append(out, s)
+		}
+	}
+	return out[:min(len(out), count)]
+}
+
+// telling returns the two statistics for a node's box, without those that its links show.
+func (n *node) telling() []Stat {
+	all := slices.DeleteFunc(Telling(n.Node, len(mainStats)), func(s Stat) bool {
+		return n.inbound.rate > 0 && slices.Contains([]string{"ops_per_second", "requests_per_second", "request_seconds"}, s.Name)
+	})
+	return all[:min(len(all), 2)]
 }
