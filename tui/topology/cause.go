@@ -51,7 +51,7 @@ const (
 // explain them. Nodes that start requests come first in suspects.
 func diagnose(suspects []suspect, calls []call) map[string]verdict {
 	d := diagnosis{suspects: map[string]suspect{}, in: map[string]load{}, out: map[string][]call{}, siblings: map[string][]string{},
-		verdicts: map[string]verdict{}, open: map[string]bool{}}
+		verdicts: map[string]verdict{}, open: map[string]bool{}, late: map[string]bool{}}
 	for _, s := range suspects {
 		d.suspects[s.name] = s
 	}
@@ -90,6 +90,7 @@ type diagnosis struct {
 	siblings map[string][]string // those that get work
 	verdicts map[string]verdict
 	open     map[string]bool // the nodes on the path that is being followed; a call back to them explains nothing
+	late     map[string]bool // the nodes that are too slow for those who wait for their callers
 }
 
 // visit determines whether a node is hot, and whether it is a victim.
@@ -105,7 +106,8 @@ func (d *diagnosis) visit(name string) {
 		}
 		d.visit(c.to)
 		// A call that takes most of the time explains a slow node, also if it has always been that slow.
-		takesTheTime := in.errors() < minErrors && c.p50 >= minDelay && c.p50 >= in.p50/2 && !c.background()
+		takesTheTime := (in.errors() < minErrors || in.timesOut()) && c.p50 >= minDelay && c.p50 >= in.p50/2 && !c.background()
+		d.late[c.to] = d.late[c.to] || takesTheTime && in.timesOut()
 		v.victim = v.victim || c.broken || c.backlog == 0 && d.symptom(c) != (Strain{}) || takesTheTime
 	}
 	delete(d.open, name)
@@ -131,7 +133,7 @@ func (d *diagnosis) symptom(c call) Strain {
 		return Strain{Word: "no answer", Text: "does not answer", Cause: true}
 	case c.errors() >= minErrors*ease && c.failed*c.period >= minFailures*ease:
 		return Strain{Word: "fails", Text: "fails " + figure.Percent(c.errors()), Cause: true}
-	case (c.rate-c.chatter)*c.period >= minFailures && (slower(c.usual) || slower(d.siblingLatency(c.to))):
+	case (c.rate-c.chatter)*c.period >= minFailures && (d.late[c.to] || slower(c.usual) || slower(d.siblingLatency(c.to))):
 		return Strain{Word: "slow", Text: "slow: " + figure.Seconds(c.p50), Cause: true}
 	}
 	return Strain{}

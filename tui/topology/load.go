@@ -14,6 +14,7 @@ type load struct {
 	chatter  float64 // the part of rate that only checks on the server
 	judged   float64 // the part of rate whose responses can be read
 	failed   float64 // the part of judged that fails
+	lost     float64 // the part of failed that gets no response
 	period   float64
 	p50, p99 float64 // of the slowest link
 	waiting  int     // requests on links that have stopped answering
@@ -31,7 +32,7 @@ func loadOf(r *telemetry.Requests) load {
 	}
 	if r.ErrorRate != nil {
 		l.judged = max(r.Rate, r.Unanswered)
-		l.failed = l.judged * *r.ErrorRate
+		l.failed, l.lost = l.judged**r.ErrorRate, r.Unanswered
 	}
 	work := 0.0
 	for _, o := range r.Operations {
@@ -69,6 +70,11 @@ func (l load) errors() float64 {
 	return l.failed / l.judged
 }
 
+// timesOut reports whether callers give up, or are about to, instead of getting errors.
+func (l load) timesOut() bool {
+	return l.waiting >= minWaiting || l.errors() >= minErrors && l.lost >= l.failed/2
+}
+
 // add adds the requests of another link. Percentiles cannot be added, so the sum has those of the slowest link that
 // carries work.
 func (l *load) add(o load) {
@@ -87,7 +93,7 @@ func (l *load) add(o load) {
 		l.opaque, l.period = o.opaque, o.period
 	}
 	l.rate, l.chatter, l.judged, l.failed = l.rate+o.rate, l.chatter+o.chatter, l.judged+o.judged, l.failed+o.failed
-	l.waiting, l.wait = l.waiting+o.waiting, max(l.wait, o.wait)
+	l.lost, l.waiting, l.wait = l.lost+o.lost, l.waiting+o.waiting, max(l.wait, o.wait)
 	l.sampled, l.period = l.sampled || o.sampled, cmp.Or(l.period, o.period)
 	if o.top.Rate > l.top.Rate {
 		l.top = o.top
