@@ -120,7 +120,8 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 			window = defaultWindow
 		}
 		e, _ := expect.Compile(check.Expect) // grading reports a mistake in the text
-		c.watch(ctx, window, e.ReadsRequests, &sample)
+		c.watch(ctx, window, &sample)
+		stored.Evidence(sample.Snapshots, e.Reduce)
 	case check.Command != nil:
 		c.command(ctx, *check.Command, &sample)
 	case check.History != nil:
@@ -181,7 +182,8 @@ func (c *collector) measure(ctx context.Context, m format.Measure) (sample Sampl
 		return sample
 	}
 	value, _ := expect.CompileValue(m.Value) // grading reports a mistake in the text
-	c.watch(ctx, window, value.ReadsRequests, &sample)
+	c.watch(ctx, window, &sample)
+	stored.Evidence(sample.Snapshots, value.Reduce)
 	return sample
 }
 
@@ -218,8 +220,8 @@ func (c *collector) observeLoad(ctx context.Context, sample *Sample) (stop func(
 	}
 }
 
-// watch collects the Snapshots of the window, with the requests of the needed links.
-func (c *collector) watch(ctx context.Context, window time.Duration, needed func(telemetry.Snapshot, telemetry.Link) bool, sample *Sample) {
+// watch collects the Snapshots of the window.
+func (c *collector) watch(ctx context.Context, window time.Duration, sample *Sample) {
 	sample.From = time.Now()
 	sample.To = sample.From.Add(window)
 	watching, cancel := context.WithDeadline(ctx, sample.To.Add(2*time.Second))
@@ -239,7 +241,7 @@ func (c *collector) watch(ctx context.Context, window time.Duration, needed func
 			}
 		}
 		if s.Time.After(sample.From) {
-			sample.Snapshots = append(sample.Snapshots, stored.Snapshot(s, needed))
+			sample.Snapshots = append(sample.Snapshots, s)
 		}
 		if !s.Time.Before(sample.To) {
 			sample.To = s.Time

@@ -19,7 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-// largeLab has 40 links with requests, whose figures compress as badly as measured ones.
+// largeLab has 100 nodes and links with requests, whose figures compress as badly as measured ones.
 type largeLab struct{ sandbox }
 
 func (l *largeLab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
@@ -27,13 +27,14 @@ func (l *largeLab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, 
 	return func(yield func(telemetry.Snapshot, error) bool) {
 		for s, err := range l.sandbox.Snapshots(ctx) {
 			s.Traffic[0].Steady = &telemetry.Steady{Achieved: random.Float64()}
-			for i := range 40 {
+			for i := range 100 {
 				r := &telemetry.Requests{Rate: random.Float64(), ErrorRate: new(random.Float64()),
 					Latest: telemetry.Counts{Period: s.Window, Sent: 50, Ended: 50, Failed: 5}}
 				for range 10 {
 					r.Operations = append(r.Operations, telemetry.Operation{Name: "GET", Rate: random.Float64()})
 					r.Latest.Histogram = append(r.Latest.Histogram, telemetry.Bucket{UpTo: random.Float64(), Count: 5})
 				}
+				s.Nodes = append(s.Nodes, telemetry.Node{Name: fmt.Sprint("leaf-", i), CPU: new(random.Float64())})
 				s.Links = append(s.Links, telemetry.Link{From: "root", To: fmt.Sprint("leaf-", i), Requests: r,
 					Forward: telemetry.LinkFlow{BytesPerSecond: random.Float64()}})
 			}
@@ -45,7 +46,7 @@ func (l *largeLab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, 
 }
 
 func TestTheEvidenceOfALargeLabCanBeSubmitted(t *testing.T) {
-	for text, links := range map[string]int{"errors < 1%": 0, "errors{to=leaf-7} == 10%": 1} {
+	for text, links := range map[string]int{"errors < 1%": 0, "errors{to=leaf-7} == 10%": 1, "cpu{node=leaf-7} < 1": 0} {
 		synctest.Test(t, func(t *testing.T) {
 			ex := task()
 			ex.Do.Checks = []format.Check{{Expect: text, Window: workload.Duration(20 * time.Second)}}
@@ -53,16 +54,11 @@ func TestTheEvidenceOfALargeLabCanBeSubmitted(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, expect.Holds, Grade(ex, evidence).Verdict, text)
 
-			s, kept := evidence.Checks[0].Snapshots[0], 0
-			require.Nil(t, s.Traffic[0].Steady)
-			for _, l := range s.Links {
-				if l.Requests != nil {
-					kept++
-				}
-			}
-			require.Equal(t, links, kept, text)
+			require.Len(t, evidence.Checks[0].Snapshots[1].Links, links, text)
+			require.Len(t, evidence.Checks[0].Snapshots[0].Nodes, 101, "copies are recognized by the nodes")
 			encoded, err := json.Marshal(evidence)
 			require.NoError(t, err)
+			require.NotContains(t, string(encoded), `"steady"`)
 			_, err = class.Pack(encoded)
 			require.NoError(t, err, text)
 		})

@@ -37,16 +37,6 @@ func selects(labels map[string]string, s telemetry.Snapshot, l telemetry.Link) b
 	return is("from", l.From) && is("to", l.To)
 }
 
-// ReadsRequests reports whether the expectation is about the requests on a link of the Snapshot.
-func (e Expectation) ReadsRequests(s telemetry.Snapshot, l telemetry.Link) bool {
-	return e.call.metric.ofLinks && selects(e.call.labels, s, l)
-}
-
-// ReadsRequests reports whether the value is about the requests on a link of the Snapshot.
-func (v Value) ReadsRequests(s telemetry.Snapshot, l telemetry.Link) bool {
-	return v.call.metric.ofLinks && selects(v.call.labels, s, l)
-}
-
 // linkRequests returns the requests on the selected links.
 func linkRequests(s telemetry.Snapshot, labels map[string]string) []*telemetry.Requests {
 	var all []*telemetry.Requests

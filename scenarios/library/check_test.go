@@ -48,6 +48,7 @@ expect:
 		return found.Check(t.Context(), labs.Options{})
 	}
 	require.NoError(t, check("title", "title"))
+	require.NoError(t, check("cpu{node=dictionary-1} < 1", "errors{from=balancer,to=dictionary} < 1%"))
 	require.NoError(t, check("kill, dictionary-2", "kill, 'dictionary-*'"))
 	require.NoError(t, check("kill, dictionary-2", "kill, 'label:tier=cache'"))
 	for _, test := range []struct{ old, new, want string }{
@@ -60,6 +61,7 @@ expect:
 		{"lab: replicated-service", "lab: replicated_service", "replicated-service"},
 		{"errors{workload=", "errors{workload=x", `no workload "x`},
 		{"workload: ", "workload: x", `no workload "x`},
+		{"cpu{node=dictionary-1} < 1", "errors{to=dictonary} < 1%", `no node or service "dictonary"`},
 		{"{node=dictionary-1}", "{node=dictionary-7}", `no node "dictionary-7"`},
 	} {
 		require.ErrorContains(t, check(test.old, test.new), test.want)

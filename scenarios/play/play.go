@@ -179,7 +179,7 @@ func (p *player) watch(ctx context.Context) {
 		if err != nil {
 			p.lost = err
 		} else {
-			p.snapshots, p.lost = append(p.snapshots, stored.Snapshot(snapshot, stored.AllLinks)), nil
+			p.snapshots, p.lost = append(p.snapshots, stored.Snapshot(snapshot)), nil
 		}
 		close(p.changed)
 		p.changed = make(chan struct{})

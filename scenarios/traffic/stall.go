@@ -34,7 +34,7 @@ func (s *stall) add(err error) {
 		s.began = time.Now()
 		s.since, s.failures, s.steadier = s.began, map[string]uint64{}, telemetry.Steadier{}
 	}
-	s.failures[string(protocol.KindOf(err))]++
+	s.failures[protocol.KindOf(err)]++
 }
 
 // gather ends a window and adds its failures to t. It returns false if the preparations are not stalled.

@@ -7,16 +7,14 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-// Snapshot returns s without the details that only a live view shows. A link keeps its requests if needed returns true
-// for it. s is not changed.
-func Snapshot(s telemetry.Snapshot, needed func(telemetry.Snapshot, telemetry.Link) bool) telemetry.Snapshot {
+// Snapshot returns a copy of s without the details that only a live view shows.
+func Snapshot(s telemetry.Snapshot) telemetry.Snapshot {
 	s.Traffic, s.Links = slices.Clone(s.Traffic), slices.Clone(s.Links)
 	for i := range s.Traffic {
 		s.Traffic[i].Steady = nil
 	}
 	for i, l := range s.Links {
-		s.Links[i].Requests = nil
-		if l.Requests != nil && needed(s, l) {
+		if l.Requests != nil {
 			r := *l.Requests
 			r.Operations, r.Statuses, r.Topics = nil, nil, nil
 			s.Links[i].Requests = &r
@@ -25,5 +23,13 @@ func Snapshot(s telemetry.Snapshot, needed func(telemetry.Snapshot, telemetry.Li
 	return s
 }
 
-// AllLinks keeps the requests of every link.
-func AllLinks(telemetry.Snapshot, telemetry.Link) bool { return true }
+// Evidence reduces the Snapshots of a sample in place, to what reduce keeps. The first and the last one keep all nodes,
+// by whose figures a class recognizes copied evidence.
+func Evidence(snapshots []telemetry.Snapshot, reduce func(telemetry.Snapshot) telemetry.Snapshot) {
+	for i, s := range snapshots {
+		snapshots[i] = reduce(Snapshot(s))
+		if i == 0 || i == len(snapshots)-1 {
+			snapshots[i].Nodes = s.Nodes
+		}
+	}
+}
