@@ -94,6 +94,8 @@ func (p *http1) beginRequest(line []byte) error {
 		return errMalformed
 	}
 	p.request = Request{Operation: p.operations.text(appendOperation(make([]byte, 0, 256), method, target))}
+	// A parameter with this name asks for a long poll, as in the APIs of Consul, etcd and work queues.
+	p.request.Blocking = bytes.Contains(target, []byte("?wait=")) || bytes.Contains(target, []byte("&wait="))
 	p.call = httpCall{
 		head:    string(method) == http.MethodHead,
 		connect: string(method) == http.MethodConnect,

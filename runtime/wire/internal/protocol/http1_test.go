@@ -25,6 +25,9 @@ var http1Conversations = []conversation{
 	{"timeouts and limits are failures", []packet{
 		client(httpRequest("GET /")), server(httpEmpty("429 Slow")), client(httpRequest("GET /")), server(httpEmpty("408 Late")),
 	}, []string{"> GET /", "< GET /: 429 failed", "> GET /", "< GET /: 408 failed"}},
+	{"a long poll has no latency", []packet{
+		client(httpRequest("POST /tasks?worker=a&wait=1s")), server(httpOK), client(httpRequest("GET /wait?await=1")), server(httpOK),
+	}, []string{"> POST /tasks blocking", "< POST /tasks: 200", "> GET /wait", "< GET /wait: 200"}},
 	{"a response ends with its last byte", []packet{
 		client(httpRequest("GET /a")), server(httpOK[:len(httpOK)-1]), client(httpRequest("GET /b")), server("r"),
 	}, []string{"> GET /a", "> GET /b", "< GET /a: 200"}},
