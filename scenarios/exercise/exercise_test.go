@@ -163,6 +163,13 @@ func TestANumberIsHeldAgainstWhatTheLabMeasures(t *testing.T) {
 	}
 }
 
+func TestAWrongNumberShowsHowItWasReadAndInWhichDirectionItIsOff(t *testing.T) {
+	for answer, want := range map[string][2]string{"1/2": {"50 %", "too high"}, "10 percent": {"10 %", "too low"}} {
+		check := attempt(t, &sandbox{}, number(), answer, Options{}).WithoutSolution(number()).Checks[0]
+		require.Equal(t, Check{Text: "your prediction: " + want[0], Verdict: expect.Fails, Why: want[1]}, check, answer)
+	}
+}
+
 func TestWhatCannotBeIsNotExpected(t *testing.T) {
 	low, high := 32.0, 36.0
 	ex := number()

@@ -221,3 +221,12 @@ func TestCommandsCanBeTypedEverywhere(t *testing.T) {
 	require.Contains(t, c.shown.String(), "The command failed: exit status 1")
 	require.Contains(t, c.shown.String(), "Answer with a or b.", "c is neither an answer nor a command")
 }
+
+func TestAnAmbiguousAnswerIsNoAttempt(t *testing.T) {
+	ex := format.Exercise{ID: "median", Predict: &format.Predict{Number: &format.Number{Unit: "ms"}}}
+	c := &classroom{finished: map[string]bool{}, input: []string{"2,000", "q"}}
+	err := Player{Screen: c, Lab: c, Tasks: c, Bookmark: c}.Play(t.Context(), []Step{{ID: "median", Exercise: &ex}})
+	require.ErrorIs(t, err, ErrStopped)
+	require.Regexp(t, "Do you mean `2[^`]*` or `2[^`]*`", c.shown.String())
+	require.Empty(t, c.did)
+}
