@@ -148,6 +148,7 @@ func (s Snapshot) RequestsMissing() string {
 type Steady struct {
 	Period    time.Duration      `json:"period_ns"`
 	Completed uint64             `json:"completed"`
+	Asked     float64            `json:"asked"`
 	Achieved  float64            `json:"achieved"`
 	Succeeded float64            `json:"succeeded"`
 	Dropped   float64            `json:"dropped"`
@@ -161,7 +162,7 @@ type Steady struct {
 // should be shown. Without Steady, as in older recordings, it returns t.
 func (t Traffic) Steadied() Traffic {
 	if s := t.Steady; s != nil {
-		t.Completed, t.Achieved, t.Succeeded, t.Dropped = s.Completed, s.Achieved, s.Succeeded, s.Dropped
+		t.Completed, t.Asked, t.Achieved, t.Succeeded, t.Dropped = s.Completed, s.Asked, s.Achieved, s.Succeeded, s.Dropped
 		t.Latency, t.Errors, t.Targets, t.Stats = s.Latency, s.Errors, s.Targets, s.Stats
 	}
 	return t

@@ -18,7 +18,7 @@ func (s *Steadier) Changed(ago time.Duration) { s.window.Announce(ago) }
 // Add adds a report that covers the given period. latencies contains the histogram of each target, and that of all
 // requests under "".
 func (s *Steadier) Add(t Traffic, period time.Duration, latencies map[string][]Bucket) *Steady {
-	const errors, dropped, completed, failed, stat, weight = "errors", "dropped", "completed", "failed", "stat", "weight"
+	const errors, asked, dropped, completed, failed, stat, weight = "errors", "asked", "dropped", "completed", "failed", "stat", "weight"
 	key := func(kind, name string) steady.Key { return steady.Key{Kind: kind, Name: name} }
 	histogram := func(name string) (h steady.Histogram) {
 		for _, b := range latencies[name] {
@@ -28,7 +28,8 @@ func (s *Steadier) Add(t Traffic, period time.Duration, latencies map[string][]B
 	}
 	n := float64(t.Completed)
 	slot := steady.Slot{Period: period, Requests: n, Ended: n, Failed: float64(t.Failed), Latency: histogram(""),
-		Counts: map[steady.Key]float64{key(dropped, ""): t.Dropped * period.Seconds()}, Parts: map[string]steady.Histogram{}}
+		Counts: map[steady.Key]float64{key(asked, ""): t.Asked * period.Seconds(), key(dropped, ""): t.Dropped * period.Seconds()},
+		Parts:  map[string]steady.Histogram{}}
 	slot.Latency.Seconds = t.Latency.Mean * float64(t.Latency.Count)
 	for kind, rate := range t.Errors {
 		slot.Counts[key(errors, kind)] = rate * period.Seconds()
@@ -45,7 +46,8 @@ func (s *Steadier) Add(t Traffic, period time.Duration, latencies map[string][]B
 	sum := s.window.Sum()
 	count := func(kind, name string) float64 { return sum.Counts[key(kind, name)] }
 	result := &Steady{Period: sum.Period, Completed: uint64(sum.Ended), Achieved: sum.Rate(sum.Ended), Succeeded: sum.Rate(sum.Ended - sum.Failed),
-		Dropped: sum.Rate(count(dropped, "")), Latency: Latency(sum.Latency()), Errors: sum.Rates(errors), Stats: sum.Rates(weight)}
+		Asked: sum.Rate(count(asked, "")), Dropped: sum.Rate(count(dropped, "")), Latency: Latency(sum.Latency()),
+		Errors: sum.Rates(errors), Stats: sum.Rates(weight)}
 	for name := range result.Stats {
 		result.Stats[name] = count(stat, name) / count(weight, name)
 	}

@@ -53,7 +53,6 @@ func Traffic(r cell.Region, d Data, name string) {
 		r.Text(1, 1, ": traffic start", cell.In(cell.Faint), r.W-2)
 		return
 	}
-	t.Asked = mean(w.Asked.Last(steadySnapshots(t))) // random arrivals make it vary
 	y := rates(r.Sub(1, 0, r.W-2, r.H), t)
 	if pieces := before(d, w); len(pieces) > 0 && r.H-y >= 5 {
 		words(r.Sub(1, y, r.W-2, 1), 0, 0, pieces...)
@@ -79,14 +78,6 @@ func Traffic(r cell.Region, d Data, name string) {
 	span := d.History.Span(chart.Plot{Braille: d.Braille, Format: figure.Count}.Columns(r.W - 1))
 	r.Text(7, r.H-1, figure.Duration(span)+" ago", cell.In(cell.Faint), r.W-12)
 	r.Right(r.W-1, r.H-1, "now", cell.In(cell.Faint), 3)
-}
-
-// steadySnapshots returns the number of Snapshots, at two per second, that the figures of a workload cover.
-func steadySnapshots(t telemetry.Traffic) int {
-	if t.Steady == nil {
-		return 1
-	}
-	return max(int(t.Steady.Period.Seconds()*2), 1)
 }
 
 func rates(r cell.Region, t telemetry.Traffic) int {

@@ -43,7 +43,7 @@ func (l *Lab) load(w Workload) telemetry.Traffic {
 	t.TotalSent += uint64(achieved * Interval.Seconds())
 	t.TotalFailed += uint64(failed * Interval.Seconds())
 	t.TotalSucceeded = t.TotalSent - t.TotalFailed
-	t.Steady = &telemetry.Steady{Period: l.period(), Completed: uint64(asked * l.period().Seconds()), Achieved: asked,
+	t.Steady = &telemetry.Steady{Period: l.period(), Completed: uint64(asked * l.period().Seconds()), Asked: asked, Achieved: asked,
 		Succeeded: asked * (1 - failing), Latency: t.Latency, Errors: t.Errors}
 	l.traffic[w.Name] = t
 	return t

@@ -119,7 +119,7 @@ func TestRequestsAreReadableInANarrowTerminalAndBytesStay(t *testing.T) {
 		{From: "root", To: "shard-c", Port: 8080, Observed: true, Forward: telemetry.LinkFlow{PacketsPerSecond: 120}, Requests: read},
 		{From: "sidecar", To: "app", Port: 443, Observed: true, Loopback: true, Requests: &telemetry.Requests{Protocol: "tls", Period: time.Second}},
 	}, Traffic: []telemetry.Traffic{{Workload: "users", Asked: 4, Target: "http://root",
-		Steady: &telemetry.Steady{Period: 12 * time.Second, Achieved: 4, Succeeded: 4}}}}
+		Steady: &telemetry.Steady{Period: 12 * time.Second, Asked: 4, Achieved: 4, Succeeded: 4}}}}
 	narrow := &table{ascii: true, width: 80}
 	text := narrow.draw(s)
 	require.Regexp(t, `(?m)^root -> shard-c:8080 +60/s +26 % +2\.1s +30s +http GET /pages/\{id\}$`, text)
