@@ -36,7 +36,7 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	var o options
 	cmd := &cobra.Command{
 		Use:   "tap [LAB] [NODE|LINK]",
-		Short: "Print the requests between the nodes of a lab as they happen",
+		Short: "Print the requests in a lab as they happen",
 		Long: `Prints each request of a running lab when it ends: the time it was sent, its
 caller and callee, operation, status and duration. Faults appear as marks.
 Bodies, headers, query strings and values are never shown.
