@@ -79,7 +79,7 @@ type Topic struct {
 // The values of Exchange.Status for a request without a response.
 const (
 	StatusUnanswered = "unanswered" // the connection ended first, or no response came within a time limit
-	StatusRefused    = "refused"    // the connection could not be opened; the operation is "connect"
+	StatusRefused    = "refused"    // the server has refused the connection; the operation is "connect"
 )
 
 // Exchange is one request with its response. It contains no bodies, headers, query strings or values, and its texts

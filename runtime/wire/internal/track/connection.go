@@ -171,19 +171,23 @@ func (c *connection) reset(byClient bool) {
 	c.close(byClient)
 }
 
-// refused counts the attempt to connect as a failed request.
-func (c *connection) refused() {
+// failToConnect counts the attempt to connect as a failed request.
+func (c *connection) failToConnect(status string) {
 	c.phase = unreachable
 	c.link.counts.Counts.Sent++
 	c.end(request{at: c.sent, operation: "connect", protocol: c.link.protocol()}, outcome{
-		status: telemetry.StatusRefused, failed: true, unanswered: true, untimed: true,
+		status: status, failed: true, unanswered: true, untimed: true,
 	})
 }
 
 // close ends the connection and its requests.
 func (c *connection) close(byClient bool) {
-	if c.phase == connecting {
-		c.refused()
+	switch {
+	case c.phase != connecting:
+	case byClient:
+		c.failToConnect(telemetry.StatusUnanswered)
+	default:
+		c.failToConnect(telemetry.StatusRefused)
 	}
 	c.abandon(byClient)
 	c.forget()
@@ -204,7 +208,7 @@ func (c *connection) forget() {
 func (c *connection) expire() {
 	t := c.tracker
 	if c.phase == connecting && t.now.Sub(c.sent) >= connectTimeout {
-		c.refused()
+		c.failToConnect(telemetry.StatusUnanswered)
 	}
 	if len(c.open) > 0 {
 		if c.client.finished && t.now.Sub(c.seen) >= halfCloseTimeout {

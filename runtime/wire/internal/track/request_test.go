@@ -55,7 +55,7 @@ func TestAnAttemptToConnectTimesOutOnce(t *testing.T) {
 		b.Packet(b.at, syn, len(syn))
 		b.wait(2 * connectTimeout)
 	}
-	require.Equal(t, map[string]uint64{telemetry.StatusRefused: 1}, b.link().Statuses)
+	require.Equal(t, map[string]uint64{telemetry.StatusUnanswered: 1}, b.link().Statuses)
 }
 
 func TestAClientThatHasClosedItsSideWaitsForAWhile(t *testing.T) {
