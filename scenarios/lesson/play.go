@@ -258,10 +258,11 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			err = p.Tasks.Hint(ctx, ex)
 		case ex.Predict == nil || isCommand(line):
 			err = p.try(ctx, line)
-		case refusal(ex, line) != "":
-			err = p.Screen.Show(refusal(ex, line))
 		default:
-			answered = true
+			why := refusal(ex, line)
+			if answered = why == ""; !answered {
+				err = p.Screen.Show(why)
+			}
 		}
 		if answered {
 			passed, err := p.Tasks.Attempt(ctx, ex, line)

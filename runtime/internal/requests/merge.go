@@ -48,9 +48,7 @@ func (r Report) Beside(other Report) Report {
 func (r Report) with(other Report, end time.Time, period time.Duration) Report {
 	sum := Report{Time: end, Period: period, Omitted: r.Omitted + other.Omitted}
 	sum.Exchanges = slices.Concat(r.Exchanges, other.Exchanges)
-	slices.SortStableFunc(sum.Exchanges, func(a, b telemetry.Exchange) int {
-		return a.Time.Add(a.Duration).Compare(b.Time.Add(b.Duration))
-	})
+	SortByEnd(sum.Exchanges)
 	all := slices.Concat(r.Links, other.Links)
 	slices.SortStableFunc(all, func(a, b Link) int { return a.Link.Compare(b.Link) })
 	for _, l := range all {
@@ -65,15 +63,7 @@ func (r Report) with(other Report, end time.Time, period time.Duration) Report {
 
 func (l Link) plus(m Link) Link {
 	l.Protocol, l.Sampled = m.Protocol, cmp.Or(m.Sampled, l.Sampled)
-	l.Counts.Sent += m.Counts.Sent
-	l.Counts.Ended += m.Counts.Ended
-	l.Counts.Failed += m.Counts.Failed
-	l.Counts.Unanswered += m.Counts.Unanswered
-	buckets := map[float64]uint64{}
-	for _, b := range slices.Concat(l.Counts.Histogram, m.Counts.Histogram) {
-		buckets[b.UpTo] += b.Count
-	}
-	l.Counts.Histogram = Histogram(buckets)
+	l.Counts = Sum(l.Counts, m.Counts)
 	l.Seconds += m.Seconds
 	l.Waiting, l.LongestWait = l.Waiting+m.Waiting, max(l.LongestWait, m.LongestWait)
 	l.Connections, l.Opened, l.Resets = l.Connections+m.Connections, l.Opened+m.Opened, l.Resets+m.Resets
@@ -88,6 +78,25 @@ func (l Link) plus(m Link) Link {
 		}
 	})
 	return l
+}
+
+// Sum returns the counts of two consecutive periods together.
+func Sum(a, b telemetry.Counts) telemetry.Counts {
+	buckets := map[float64]uint64{}
+	for _, bucket := range slices.Concat(a.Histogram, b.Histogram) {
+		buckets[bucket.UpTo] += bucket.Count
+	}
+	return telemetry.Counts{
+		Period: a.Period + b.Period, Sent: a.Sent + b.Sent, Ended: a.Ended + b.Ended, Failed: a.Failed + b.Failed,
+		Unanswered: a.Unanswered + b.Unanswered, Histogram: Histogram(buckets),
+	}
+}
+
+// SortByEnd sorts exchanges in the order in which they ended.
+func SortByEnd(exchanges []telemetry.Exchange) {
+	slices.SortStableFunc(exchanges, func(a, b telemetry.Exchange) int {
+		return a.Time.Add(a.Duration).Compare(b.Time.Add(b.Duration))
+	})
 }
 
 func add[V any](a, b map[string]V, plus func(V, V) V) map[string]V {

@@ -51,9 +51,7 @@ func (a *Assembler) read(streams map[string][]requests.Report, s *telemetry.Snap
 			s.ExchangesOmitted += report.Omitted
 		}
 	}
-	slices.SortStableFunc(s.Exchanges, func(x, y telemetry.Exchange) int {
-		return x.Time.Add(x.Duration).Compare(y.Time.Add(y.Duration))
-	})
+	requests.SortByEnd(s.Exchanges)
 	if slices.ContainsFunc(s.Events, func(e telemetry.Event) bool { return e.Kind == kindFault }) {
 		for _, l := range a.requests {
 			l.window.Announce(0)
@@ -85,8 +83,7 @@ func (l *readLink) add(r requests.Link) {
 	}
 	c := r.Counts
 	l.now, l.total = r, l.total+c.Sent
-	l.latest = telemetry.Counts{Period: l.latest.Period + c.Period, Sent: l.latest.Sent + c.Sent, Ended: l.latest.Ended + c.Ended,
-		Failed: l.latest.Failed + c.Failed, Unanswered: l.latest.Unanswered + c.Unanswered, Histogram: merge(l.latest.Histogram, c.Histogram)}
+	l.latest = requests.Sum(l.latest, c)
 
 	slot := steady.Slot{Period: c.Period, Requests: float64(c.Sent), Ended: float64(c.Ended), Failed: float64(c.Failed),
 		Counts: map[steady.Key]float64{}}
@@ -123,21 +120,6 @@ func (l *readLink) add(r requests.Link) {
 		slot.Latency.Add(b.UpTo, b.Count)
 	}
 	l.window.Add(slot)
-}
-
-// merge returns the sum of two histograms.
-func merge(a, b []telemetry.Bucket) []telemetry.Bucket {
-	all := slices.Concat(a, b)
-	slices.SortFunc(all, func(x, y telemetry.Bucket) int { return cmp.Compare(x.UpTo, y.UpTo) })
-	sum := all[:0]
-	for _, bucket := range all {
-		if last := len(sum) - 1; last >= 0 && sum[last].UpTo == bucket.UpTo {
-			sum[last].Count += bucket.Count
-		} else {
-			sum = append(sum, bucket)
-		}
-	}
-	return sum
 }
 
 // take returns the link's figures for the next Snapshot.
