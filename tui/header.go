@@ -101,7 +101,7 @@ func (m *Model) headline() []headPiece {
 	return out
 }
 
-// stale is the time without new data after which the header says so.
+// stale is the time without new data after which the header shows a warning.
 const stale = 4 * time.Second
 
 // state returns the text at the right end of the header, which shows whether the data is live.

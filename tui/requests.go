@@ -181,7 +181,7 @@ func (m *Model) noRequests() string {
 // omittedLength is the number of Snapshots for which the list says that requests were omitted.
 const omittedLength = 10
 
-// missingRequests says why some Snapshots lack requests, or returns "" if they are complete.
+// missingRequests explains why some Snapshots lack requests, or returns "" if they are complete.
 func (m *Model) missingRequests(snapshots []telemetry.Snapshot) string {
 	var omitted, kept uint64
 	why := ""

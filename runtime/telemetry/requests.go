@@ -94,7 +94,7 @@ type Exchange struct {
 	Operation string        `json:"operation"`
 	Status    string        `json:"status"` // in the protocol's terms: 503, ok, miss, WRONGTYPE, 23505, UNAVAILABLE, ...
 	Failed    bool          `json:"failed"`
-	// Blocking is true for a request that asks the server to wait, so that its Duration says nothing about the server.
+	// Blocking is true for a request that asks the server to wait, so its Duration does not measure the server.
 	Blocking bool `json:"blocking,omitempty"`
 	// Trace is the ID of the trace that the request names, in hexadecimal digits. Nothing else relates two requests.
 	Trace string `json:"trace,omitempty"`
@@ -124,7 +124,7 @@ func (t Tap) Selects(e Exchange) bool {
 // SourceRequests is the name of the Sources of Requests and Exchanges.
 const SourceRequests = "requests"
 
-// RequestsMissing says why Exchanges lacks requests: they cannot be read, or only a sample is. It returns "" if there is
+// RequestsMissing explains why Exchanges lacks requests: they cannot be read, or only a sample is. It returns "" if there is
 // no such reason. ExchangesOmitted counts those that were read, but are beyond the Tap's Limit.
 func (s Snapshot) RequestsMissing() string {
 	for _, source := range s.Sources {

@@ -1,5 +1,5 @@
 // Package sequence draws calls between nodes as a sequence diagram: on a canvas, as SVG and as Mermaid. A diagram shows
-// the order of requests and responses. It never says that one of them caused another.
+// the order of requests and responses. It never claims that one of them caused another.
 //
 // All texts can come from untrusted sources, and stay text in every format.
 package sequence

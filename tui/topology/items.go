@@ -25,7 +25,7 @@ const foldSuffix = "/*"
 
 func (it *item) folded() bool { return len(it.members) > 1 }
 
-// topic returns the topic that a box stands for, or nil.
+// topic returns the topic that a box represents, or nil.
 func (it *item) topic() *topic { return it.members[0].topic }
 
 func (it *item) matches(filter string) bool {

@@ -66,7 +66,7 @@ func (l load) parts() (out []part) {
 	return out
 }
 
-// parts returns what a line says: its fault, and its requests or else its bytes.
+// parts returns the label of a line: its fault, and its requests or else its bytes.
 func (s *stroke) parts() (out []part) {
 	word := func(ink cell.Ink, texts ...string) part { return part{texts, cell.In(ink), rankRate} }
 	switch {
@@ -99,7 +99,7 @@ func (s *stroke) parts() (out []part) {
 func (s *stroke) faultTexts() []string {
 	f := s.faults[0]
 	sign, of := string(FaultSymbol(f.Kind)), ""
-	if s.hurt < s.links { // the line also stands for links without a fault
+	if s.hurt < s.links { // the line also represents links without a fault
 		of = fmt.Sprintf(" %d/%d", s.hurt, s.links)
 	}
 	detail, _, _ := strings.Cut(f.Detail, " ±")

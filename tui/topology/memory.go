@@ -54,7 +54,7 @@ type link struct {
 
 func (l *link) active() bool { return l.bytes > 0 || l.packets > 0 || l.load.rate > 0 }
 
-// reset clears what one Snapshot says about a link.
+// reset clears the figures of the last Snapshot.
 func (l *link) reset() {
 	*l = link{from: l.from, to: l.to, declared: l.declared, observed: l.observed, habit: l.habit, lag: -1}
 }

@@ -57,7 +57,7 @@ func (s Stat) Short() string {
 	return s.Text() + " " + s.Label()
 }
 
-// shortForms contains the texts for statistics whose names are too long for a box. # stands for the value.
+// shortForms contains the texts for statistics whose names are too long for a box. # is replaced with the value.
 var shortForms = map[string]string{
 	"ops_per_second": "# op/s", "requests_per_second": "# req/s", "queries_per_second": "# query/s", "messages_in_per_second": "# msg/s",
 	"hit_rate": "hit #", "version": "version #", "term": "term #", "connected_clients": "# clients",

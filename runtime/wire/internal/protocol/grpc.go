@@ -50,7 +50,7 @@ func looksLikeGRPC(r *frameReader) bool {
 	return message > 0 && message == frame || frame >= 16000 && frame < message && message < 1<<26
 }
 
-// grpcOutcomes tells how calls end, also if their grpc-status is among the unknown entries of the header table.
+// grpcOutcomes determines how calls end, also if their grpc-status is among the unknown entries of the header table.
 type grpcOutcomes struct {
 	// usual is the unknown field that last began the trailers after a message. It is taken for the status OK.
 	usual hpack.HeaderField

@@ -6,7 +6,7 @@ import (
 )
 
 const (
-	placeholder = "{id}" // stands for a value in a path
+	placeholder = "{id}" // replaces a value in a path
 	maxSegments = 6      // of a template; "..." stands for the others
 	maxSegment  = 24     // the length of the longest segment that is taken for a name
 )

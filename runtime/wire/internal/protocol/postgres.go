@@ -64,7 +64,7 @@ type postgres struct {
 	client, server postgresStream
 	calls          queue[postgresCall]
 	untyped        bool // the client's next message may be one without a type
-	encrypting     bool // the server's next byte tells whether it accepts encryption
+	encrypting     bool // the server's next byte shows whether it accepts encryption
 
 	statements    prepared // by the checksums of their names
 	portal, bound uint32   // the names in the last Bind

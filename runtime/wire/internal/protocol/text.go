@@ -59,7 +59,7 @@ func (r *recent) text(b []byte) string {
 	return r.last
 }
 
-// unknownOperation stands for a name that cannot be read, or that could be a value.
+// unknownOperation replaces a name that cannot be read, or that could be a value.
 const unknownOperation = "(unknown)"
 
 // wordSet maps each word of a list to itself, so that a lookup turns known bytes into a string without allocating.

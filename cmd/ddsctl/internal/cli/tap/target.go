@@ -133,7 +133,7 @@ func (t target) keep(exchanges []telemetry.Exchange, nodes []telemetry.Node) []t
 	return slices.DeleteFunc(exchanges, func(e telemetry.Exchange) bool { return !forward.Selects(e) && !(t.both && backward.Selects(e)) })
 }
 
-// gained returns the nodes that the target stands for now, but did not before.
+// gained returns the nodes that the target selects now, but did not before.
 func (t target) gained(before, now []telemetry.Node) []telemetry.Node {
 	names := slices.Concat(t.from, t.to)
 	old, selected := named(names, before), named(names, now)
