@@ -148,6 +148,13 @@ func (l *linter) format() {
 	for i, e := range lab.Exercises {
 		l.exercise(fmt.Sprintf("exercises[%d]", i), e)
 	}
+	for i, s := range lab.Lesson {
+		l.steps(fmt.Sprintf("lesson[%d].needs", i), s.Needs)
+		for k, claim := range s.Claims {
+			l.compile(fmt.Sprintf("lesson[%d].claims[%d].expect", i, k), claim.Expect, l.options.Expectation)
+			l.compile(fmt.Sprintf("lesson[%d].claims[%d].and", i, k), claim.And, l.options.Expectation)
+		}
+	}
 }
 
 func meant(word string, known []string) string {
@@ -372,38 +379,4 @@ func unlimited(s types.ServiceConfig) []string {
 		}
 	}
 	return lacks
-}
-
-// GuideHeadings are words that must appear in the headings of every guide.
-func GuideHeadings() []string { return []string{"predict", "do", "watch", "why"} }
-
-func (l *linter) guide() {
-	text, err := readText(l.place.files, GuideFile)
-	if errors.Is(err, fs.ErrNotExist) {
-		if l.lab != nil {
-			l.warn(GuideFile, "is missing: a guide explains what to predict, do and watch, and why it happens")
-		}
-		return
-	}
-	if err != nil {
-		l.found = append(l.found, Finding{File: l.file(GuideFile), Severity: mark.Error, Text: err.Error()})
-		return
-	}
-	headings := map[string]bool{}
-	fenced := false
-	for line := range strings.Lines(string(text)) {
-		if strings.HasPrefix(line, "```") {
-			fenced = !fenced
-		}
-		if title, ok := strings.CutPrefix(line, "#"); ok && !fenced {
-			for word := range strings.FieldsSeq(strings.ToLower(strings.Trim(title, "# \n"))) {
-				headings[strings.Trim(word, ",.:!?")] = true
-			}
-		}
-	}
-	for _, want := range GuideHeadings() {
-		if !headings[want] {
-			l.found = append(l.found, Finding{File: l.file(GuideFile), Severity: mark.Error, Text: fmt.Sprintf("has no heading with the word %q: a guide explains what to predict, do and watch, and why", want)})
-		}
-	}
 }

@@ -46,6 +46,8 @@ type Lab struct {
 	Try []Try `json:"try,omitempty" yaml:"try,omitempty"`
 	// Exercises are the exercises for the learner, in order.
 	Exercises []Exercise `json:"exercises,omitempty" yaml:"exercises,omitempty"`
+	// Lesson are the steps of `ddsctl learn`, in order. Default: the questions, the guide, then the tasks.
+	Lesson []LessonStep `json:"lesson,omitempty" yaml:"lesson,omitempty"`
 	// Answers is the file beside lab.yaml that contains the answers and explanations by the ID of the exercise, usually
 	// answers.yaml.
 	Answers string `json:"answers,omitempty" yaml:"answers,omitempty" jsonschema:"pattern=^[a-z0-9][a-z0-9._-]*$"`

@@ -40,6 +40,9 @@ func (l *Lab) CheckNames(services map[string]ComposeService) error {
 	for i, e := range l.Exercises {
 		c.exercise(fmt.Sprintf("exercises[%d]", i), e, l.Workloads)
 	}
+	for i, s := range l.Lesson {
+		c.stepNames(fmt.Sprintf("lesson[%d].needs", i), s.Needs, l.Workloads)
+	}
 	return c.problems.Err()
 }
 
@@ -116,25 +119,28 @@ func (c *namesCheck) node(at, name string) {
 	}
 }
 
+func (c *namesCheck) commandNode(at string, command *Command) {
+	if command != nil {
+		c.node(strict.Join(at, "node"), command.Node)
+	}
+}
+
+func (c *namesCheck) stepNames(at string, steps []Step, workloads []workload.Spec) {
+	for i, s := range steps {
+		at := fmt.Sprintf("%s[%d]", at, i)
+		c.commandNode(strict.Join(at, "run"), s.Run)
+		if s.Traffic != nil {
+			c.workload(strict.Join(at, "traffic"), s.Traffic.Workload, workloads)
+		}
+	}
+}
+
 func (c *namesCheck) exercise(at string, e Exercise, workloads []workload.Spec) {
-	command := func(at string, command *Command) {
-		if command != nil {
-			c.node(strict.Join(at, "node"), command.Node)
-		}
-	}
-	steps := func(at string, steps []Step) {
-		for i, s := range steps {
-			at := fmt.Sprintf("%s[%d]", at, i)
-			command(strict.Join(at, "run"), s.Run)
-			if s.Traffic != nil {
-				c.workload(strict.Join(at, "traffic"), s.Traffic.Workload, workloads)
-			}
-		}
-	}
+	steps := func(at string, steps []Step) { c.stepNames(at, steps, workloads) }
 	history := func(at string, h *History) {
 		if h != nil {
 			c.hosts(strict.Join(at, "target"), h.Target)
-			command(strict.Join(at, "command"), h.Command)
+			c.commandNode(strict.Join(at, "command"), h.Command)
 			steps(strict.Join(at, "during"), h.During)
 		}
 	}
@@ -142,7 +148,7 @@ func (c *namesCheck) exercise(at string, e Exercise, workloads []workload.Spec) 
 		for i, check := range checks {
 			at := fmt.Sprintf("%s[%d]", at, i)
 			steps(strict.Join(at, "steps"), check.Steps)
-			command(strict.Join(at, "command"), check.Command)
+			c.commandNode(strict.Join(at, "command"), check.Command)
 			history(strict.Join(at, "history"), check.History)
 		}
 	}
@@ -154,7 +160,7 @@ func (c *namesCheck) exercise(at string, e Exercise, workloads []workload.Spec) 
 	case e.Predict != nil && e.Predict.Number != nil:
 		measure := e.Predict.Number.Measure
 		steps(strict.Join(at, "predict.number.measure.steps"), measure.Steps)
-		command(strict.Join(at, "predict.number.measure.command"), measure.Command)
+		c.commandNode(strict.Join(at, "predict.number.measure.command"), measure.Command)
 		history(strict.Join(at, "predict.number.measure.history"), measure.History)
 	}
 }

@@ -33,6 +33,7 @@ func (l *Lab) validate() error {
 	c.links(l.Links)
 	c.workloads("workloads", l.Workloads)
 	c.exercises(l)
+	c.lesson(l)
 	for _, name := range slices.Sorted(maps.Keys(l.Variants)) {
 		c.variant(strict.Join("variants", name), name, l.Variants[name])
 	}

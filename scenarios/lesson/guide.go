@@ -11,11 +11,15 @@ type guide struct {
 	title, intro   string
 	predict, watch string
 	do, why, book  []Step
+	sections       map[string]string // by their headings of the third level
 }
+
+// situation returns the first step of a lesson.
+func (g guide) situation() Step { return Step{ID: "situation", Title: g.title, Text: g.intro} }
 
 // parse divides a guide by its headings, which contain the words predict, do, watch, why and book.
 func parse(text string) guide {
-	var g guide
+	g := guide{sections: subsections(text)}
 	sections := map[string]*strings.Builder{}
 	into := &strings.Builder{}
 	sections[""] = into

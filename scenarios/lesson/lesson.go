@@ -1,7 +1,7 @@
 // Package lesson leads a learner through a lab, one step at a time. It has no content of its own: it puts the lab's guide
 // and its exercises into an order in which each question comes before its answer.
 //
-//	steps := lesson.Steps(lab.Guide(), lab.Format.Exercises)
+//	steps := lesson.Of(lab.Guide(), lab.Format)
 //	err := lesson.Player{Screen: terminal, Lab: running, Tasks: exercises, Bookmark: progress}.Play(ctx, steps)
 package lesson
 
@@ -25,9 +25,19 @@ type Step struct {
 	Commands []string
 	// Exercise is the question or task of the step, or nil.
 	Exercise *format.Exercise
+	// Declared is the state that the commands need and what the step claims. If it is nil, the step continues with the
+	// state that the previous one left.
+	Declared *format.LessonStep
+	// Afterwards is shown after the commands, in Markdown.
+	Afterwards string
 }
 
-// Steps returns the steps of a lab:
+// asking returns the step for an exercise.
+func asking(ex format.Exercise) Step {
+	return Step{ID: "exercise " + ex.ID, Title: ex.Title, Text: strings.TrimSpace(ex.Text), Exercise: &ex}
+}
+
+// Steps returns the steps of a lab that declares no lesson:
 //
 //  1. the situation, and the first commands of the guide, which look at the lab as it is
 //  2. the questions, because the rest of the guide contains their answers
@@ -37,7 +47,7 @@ type Step struct {
 func Steps(guide string, exercises []format.Exercise) []Step {
 	g := parse(guide)
 	first, later := divide(exercises)
-	steps := []Step{{ID: "situation", Title: g.title, Text: g.intro}}
+	steps := []Step{g.situation()}
 	if len(g.do) > 0 {
 		steps = append(steps, g.do[0])
 	}
@@ -49,6 +59,9 @@ func Steps(guide string, exercises []format.Exercise) []Step {
 		steps = append(steps, Step{ID: "watch", Title: "What to look at in the next steps", Text: g.watch})
 	}
 	if len(g.do) > 1 {
+		if len(first) > 0 { // the guide was written for the lab as it starts, not as the questions leave it
+			g.do[1].Declared = &format.LessonStep{}
+		}
 		steps = append(steps, g.do[1:]...)
 	}
 	steps = append(append(steps, g.why...), g.book...)
@@ -78,7 +91,7 @@ func divide(exercises []format.Exercise) (first, later []Step) {
 		}
 	}
 	for _, ex := range exercises {
-		step := Step{ID: "exercise " + ex.ID, Title: ex.Title, Text: strings.TrimSpace(ex.Text), Exercise: &ex}
+		step := asking(ex)
 		if early[ex.ID] {
 			first = append(first, step)
 		} else {
@@ -93,11 +106,9 @@ func Outline(steps []Step) string {
 	var b strings.Builder
 	for i, s := range steps {
 		b.WriteString(heading(fmt.Sprintf("%d/%d", i+1, len(steps)), s.Title) + s.Text + "\n")
-		if len(s.Commands) > 0 {
-			b.WriteString("\n")
-		}
-		for _, command := range s.Commands {
-			b.WriteString("    " + prompt + command + "\n")
+		b.WriteString(listing(s.Commands))
+		if s.Afterwards != "" {
+			b.WriteString("\n" + s.Afterwards + "\n")
 		}
 		if s.Exercise != nil {
 			b.WriteString(details(*s.Exercise))

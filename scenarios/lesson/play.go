@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/internal/answer"
 )
 
 // Screen shows texts and asks the learner.
@@ -56,6 +54,8 @@ type Player struct {
 	Lab      Lab
 	Tasks    Tasks
 	Bookmark Bookmark
+	// Stage can be nil. Then declarations are ignored, and each command waits for the learner.
+	Stage Stage
 	// Turn is called before each step with its number, starting with 1, and the number of steps. It can be nil.
 	Turn func(number, steps int)
 }
@@ -77,8 +77,13 @@ func (p Player) Play(ctx context.Context, steps []Step) error {
 			return err
 		}
 	}
-	for at < len(steps) {
+	for furthest := at; at < len(steps); {
 		step := steps[at]
+		if at > furthest && p.Bookmark.Finished(step) { // the lesson had another order when the learner began it
+			at++
+			continue
+		}
+		furthest = max(furthest, at)
 		if p.Turn != nil {
 			p.Turn(at+1, len(steps))
 		}
@@ -99,7 +104,7 @@ func (p Player) Play(ctx context.Context, steps []Step) error {
 }
 
 func (p Player) step(ctx context.Context, s Step, number string) error {
-	if s.Exercise != nil || len(s.Commands) > 0 && !starts(s.Commands[0]) {
+	if s.Exercise != nil || s.Declared != nil || len(s.Commands) > 0 && !starts(s.Commands[0]) {
 		if err := p.Lab.Start(ctx); err != nil {
 			return err
 		}
@@ -110,19 +115,36 @@ func (p Player) step(ctx context.Context, s Step, number string) error {
 	if err := p.Screen.Show(heading(number, s.Title) + s.Text + "\n"); err != nil {
 		return err
 	}
-	changed := false
+	if p.Stage != nil && s.asOne() {
+		return p.perform(ctx, s)
+	}
+	if err := p.establish(ctx, s); err != nil {
+		return err
+	}
 	for _, command := range s.Commands {
 		if err := p.command(ctx, command); err != nil {
 			return err
 		}
-		changed = changed || changes(command)
 	}
-	if changed {
-		if err := p.Lab.Look(ctx); err != nil {
-			return err
-		}
+	if err := p.conclude(ctx, s); err != nil {
+		return err
 	}
 	return p.pause(ctx)
+}
+
+// conclude shows what follows the commands of a step.
+func (p Player) conclude(ctx context.Context, s Step) error {
+	if s.Declared == nil || s.Declared.Show == "" { // a declared step has claims instead
+		if slices.ContainsFunc(s.Commands, changes) {
+			if err := p.Lab.Look(ctx); err != nil {
+				return err
+			}
+		}
+	}
+	if s.Afterwards == "" {
+		return nil
+	}
+	return p.Screen.Show("\n" + s.Afterwards + "\n")
 }
 
 func heading(number, title string) string { return fmt.Sprintf("\n## %s  %s\n\n", number, title) }
@@ -152,7 +174,7 @@ func (p Player) pause(ctx context.Context) error {
 // command offers a command of the guide until it has succeeded or the learner skips it.
 func (p Player) command(ctx context.Context, command string) error {
 	for {
-		if err := p.Screen.Show("\n    " + prompt + command + "\n"); err != nil {
+		if err := p.Screen.Show(listing([]string{command})); err != nil {
 			return err
 		}
 		line, err := p.ask(ctx, "Enter: run it, s: skip it")
@@ -184,6 +206,7 @@ const help = "" +
 	"- *Enter* continues, or runs the command that is shown.\n" +
 	"- `l` shows the current figures of the lab.\n" +
 	"- `b` goes back to the previous step. If `b` is one of the answers, enter `back`.\n" +
+	"- `r` runs the commands of a step again.\n" +
 	"- `h` shows a hint for a question or a task, and `s` skips it and shows the explanation.\n" +
 	"- `q` or Ctrl-C stops. `ddsctl learn` continues where you stopped.\n" +
 	"- Anything else is a command, such as `ddsctl fault list`. At a question, start it with `$`.\n"
@@ -223,102 +246,4 @@ func (p Player) try(ctx context.Context, line string) error {
 		return err
 	}
 	return p.Screen.Show(fmt.Sprintf("The command failed: %v.\n", err))
-}
-
-// exercise asks a question or sets a task until it is passed or skipped.
-func (p Player) exercise(ctx context.Context, s Step, number string) error {
-	ex := *s.Exercise
-	if ex.Do != nil && !p.Bookmark.Finished(s) {
-		if err := p.Tasks.Prepare(ctx, ex); err != nil {
-			return err
-		}
-	}
-	if err := p.Screen.Show(heading(number, s.Title) + s.Text + "\n" + details(ex)); err != nil {
-		return err
-	}
-	prompt := "your answer, h: hint, s: skip"
-	if ex.Predict == nil {
-		prompt = "type commands, Enter: check, h: hint, s: skip"
-	}
-	for {
-		line, err := p.ask(ctx, prompt, ex.Choices()...)
-		if err != nil {
-			return err
-		}
-		answered := false
-		switch {
-		case slices.Contains(ex.Choices(), line), ex.Predict == nil && line == "":
-			answered = true
-		case line == "s" || line == "skip":
-			if err := p.Tasks.Reveal(ctx, ex); err != nil {
-				return err
-			}
-			return p.pause(ctx)
-		case line == "h" || line == "hint":
-			err = p.Tasks.Hint(ctx, ex)
-		case ex.Predict == nil || isCommand(line):
-			err = p.try(ctx, line)
-		default:
-			why := refusal(ex, line)
-			if answered = why == ""; !answered {
-				err = p.Screen.Show(why)
-			}
-		}
-		if answered {
-			passed, err := p.Tasks.Attempt(ctx, ex, line)
-			if err != nil {
-				return err
-			}
-			if passed {
-				return p.pause(ctx)
-			}
-		}
-		if err != nil {
-			return err
-		}
-	}
-}
-
-// refusal returns what to tell a learner whose answer cannot be graded, or "" if it can.
-func refusal(ex format.Exercise, line string) string {
-	_, err := answer.Read(ex, line)
-	if ambiguous, ok := errors.AsType[*answer.AmbiguousError](err); ok {
-		return fmt.Sprintf("Do you mean `%s`? Enter it in one of these ways. Nothing has counted yet.\n",
-			strings.Join(ambiguous.Spellings, "` or `"))
-	}
-	if err == nil {
-		return ""
-	}
-	form := exercise.Form(ex) + " To run a command, start it with `$`.\n"
-	if line == "" {
-		return form
-	}
-	return fmt.Sprintf("That did not count: %v. %s", err, form)
-}
-
-// isCommand reports whether a line at a question is a command and not an answer.
-func isCommand(line string) bool {
-	return strings.HasPrefix(line, "$") || strings.HasPrefix(line, "ddsctl ") || strings.HasPrefix(line, "curl ")
-}
-
-// details describes the choices of a question and the form of its answer, or the checks of a task.
-func details(ex format.Exercise) string {
-	var b strings.Builder
-	if ex.Predict != nil {
-		for _, c := range ex.Predict.Choices {
-			fmt.Fprintf(&b, "\n- **%s**: %s", c.Key, c.Text)
-		}
-		fmt.Fprintf(&b, "\n\n%s", exercise.Form(ex))
-	} else {
-		b.WriteString("\nIt is done when:\n")
-		for _, c := range ex.Checks() {
-			fmt.Fprintf(&b, "\n- %s", c.Text)
-		}
-	}
-	points := "points"
-	if ex.Worth() == 1 {
-		points = "point"
-	}
-	fmt.Fprintf(&b, "\n\n*%d %s*\n", ex.Worth(), points)
-	return b.String()
 }

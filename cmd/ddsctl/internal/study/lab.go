@@ -26,8 +26,16 @@ type Lab struct {
 	Done    progress.Lab
 }
 
-// Open opens the named lab or, without a name, the running one.
+// Open opens the named lab or, without a name, the running one. The lab must have exercises.
 func Open(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, error) {
+	l, err := openLab(ctx, ws, name)
+	if err == nil && (l.Format == nil || len(l.Format.Exercises) == 0) {
+		return nil, fmt.Errorf("%s has no exercises", l.Slug)
+	}
+	return l, err
+}
+
+func openLab(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, error) {
 	found := &Lab{store: progress.New("", nil)}
 	running, runErr := ws.Running(ctx)
 	l, pickErr := workspace.Pick(running, name)
@@ -48,9 +56,6 @@ func Open(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, erro
 			return nil, err
 		}
 		found.Lab = definition
-	}
-	if found.Format == nil || len(found.Format.Exercises) == 0 {
-		return nil, fmt.Errorf("%s has no exercises", found.Slug)
 	}
 	var err error
 	found.Done, err = found.store.Load(found.Slug)

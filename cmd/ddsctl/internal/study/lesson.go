@@ -100,10 +100,7 @@ func usePorts(ctx context.Context, lab *labs.Lab, steps []lesson.Step, list []wo
 }
 
 func stepsOf(lab *labs.Lab) []lesson.Step {
-	if lab.Format == nil {
-		return lesson.Steps(lab.Guide(), nil)
-	}
-	steps := lesson.Steps(lab.Guide(), lab.Format.Exercises)
+	steps := lesson.Of(lab.Guide(), lab.Format)
 	for i, s := range steps {
 		if s.Exercise != nil {
 			steps[i].Text += FilesNote(lab, s.Text)
@@ -119,7 +116,7 @@ func teach(ctx context.Context, ws *workspace.Workspace, lab *labs.Lab, steps []
 		return "", err
 	}
 	defer func() { err = errors.Join(err, t.close()) }()
-	player := lesson.Player{Screen: t, Lab: t, Tasks: t, Bookmark: t}
+	player := lesson.Player{Screen: t, Lab: t, Tasks: t, Bookmark: bookmark{store, lab.Slug, steps}, Stage: stage{t}}
 	if page, ok := ws.Stdout.(tui.LessonPage); ok {
 		player.Turn = page.Turn
 	}
@@ -208,7 +205,7 @@ func unfinished(ctx context.Context, store progress.Store, after string) (string
 			if err != nil {
 				return "", err
 			}
-			if !slices.ContainsFunc(stepsOf(lab), func(s lesson.Step) bool { return !slices.Contains(done.Steps, s.ID) }) {
+			if len(stepsLeft(stepsOf(lab), done)) == 0 {
 				continue
 			}
 		}

@@ -32,7 +32,7 @@ func prepare(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 	case need.Solution != "":
 		return l.requireSolution(ex, need.Solution)
 	}
-	return restoreLab(ctx, ws, l, ex)
+	return restoreLab(ctx, ws, l, ex.ID, ex.Variant)
 }
 
 func (l *Lab) wrongVariant(ex format.Exercise, running string) error {
@@ -60,9 +60,9 @@ func (l *Lab) requireSolution(ex format.Exercise, solution string) error {
 	return nil
 }
 
-// restoreLab heals the lab and starts it with its original files and the variant that a question is about. It also replaces stopped, removed and
+// restoreLab heals the lab and starts it with its original files and the variant that what, an exercise or a step, is about. It also replaces stopped, removed and
 // additional nodes.
-func restoreLab(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise) error {
+func restoreLab(ctx context.Context, ws *workspace.Workspace, l *Lab, what, variant string) error {
 	if err := ws.HealAll(ctx, *l.running); err != nil {
 		return err
 	}
@@ -73,21 +73,21 @@ func restoreLab(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.
 	}
 	switch {
 	case len(changed) > 0:
-		ws.Say("%s is about the original lab, which now replaces your copy. `ddsctl lab up %s` starts your copy again.", ex.ID, l.Source)
+		ws.Say("%s is about the original lab, which now replaces your copy. `ddsctl lab up %s` starts your copy again.", what, l.Source)
 		again = l.running.AgainFrom(l.Slug)
-	case again.Source.Variant != "" && ex.Variant == "":
-		ws.Say("%s is about the lab without a variant, so the variant %s ends now.", ex.ID, again.Source.Variant)
-	case again.Source.Variant != ex.Variant:
-		ws.Say("%s is about the variant %s, which starts now.", ex.ID, ex.Variant)
+	case again.Source.Variant != "" && variant == "":
+		ws.Say("%s is about the lab without a variant, so the variant %s ends now.", what, again.Source.Variant)
+	case again.Source.Variant != variant:
+		ws.Say("%s is about the variant %s, which starts now.", what, variant)
 	}
-	again.Source.Variant = ex.Variant
+	again.Source.Variant = variant
 	var late *ready.TimeoutError
 	if err := upAgain(ctx, ws, again); errors.As(err, &late) { // perhaps because of what the learner did, such as a locked table
-		ws.Say("%s is still not ready: %s is measured on the lab as it is now", late.Service, ex.ID)
+		ws.Say("%s is still not ready: %s is measured on the lab as it is now", late.Service, what)
 	} else if err != nil {
-		return fmt.Errorf("restore the lab for %s: %w", ex.ID, err)
+		return fmt.Errorf("restore the lab for %s: %w", what, err)
 	}
-	restored, err := Open(ctx, ws, l.running.Name)
+	restored, err := openLab(ctx, ws, l.running.Name)
 	if err != nil {
 		return err
 	}

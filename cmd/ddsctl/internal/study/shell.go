@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -40,7 +41,7 @@ func (s *guideShell) close() error { return os.RemoveAll(s.programs) }
 const exitNoProgram = 127
 
 // run runs a command line whose ddsctl commands use the given running lab.
-func (s *guideShell) run(ctx context.Context, project, command string) error {
+func (s *guideShell) run(ctx context.Context, project, command string, printed io.Writer) error {
 	shell, err := exec.LookPath("bash")
 	if err != nil {
 		if shell, err = exec.LookPath("sh"); err != nil {
@@ -50,6 +51,9 @@ func (s *guideShell) run(ctx context.Context, project, command string) error {
 	cmd := exec.CommandContext(ctx, shell, "-c", command) //nolint:gosec // the learner runs it
 	cmd.Env = append(s.ws.WithLab(project).Environ(), "PATH="+s.programs+string(os.PathListSeparator)+os.Getenv("PATH"))
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = s.ws.Stdin, s.ws.Stdout, s.ws.Stderr
+	if printed != io.Discard { // otherwise the command keeps the terminal
+		cmd.Stdout = io.MultiWriter(s.ws.Stdout, printed)
+	}
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.WaitDelay = 10 * time.Second
 	err = cmd.Run()

@@ -3,17 +3,14 @@ package study
 import (
 	"bufio"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/watch"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -80,15 +77,6 @@ func (t *teacher) Ask(ctx context.Context, prompt string) (string, error) {
 		return "", ctx.Err()
 	}
 }
-
-// Finished implements lesson.Bookmark.
-func (t *teacher) Finished(step lesson.Step) bool {
-	done, err := t.store.Load(t.lab.Slug)
-	return err == nil && slices.Contains(done.Steps, step.ID)
-}
-
-// Finish implements lesson.Bookmark.
-func (t *teacher) Finish(step lesson.Step) error { return t.store.FinishStep(t.lab.Slug, step.ID) }
 
 // Start implements lesson.Lab. The first call also repairs a running lab: it heals its faults and restarts its nodes. It asks before it does that to a
 // lab that runs for something else than this lesson.
@@ -178,6 +166,11 @@ func startOf(command string) (ref, variant string, ok bool) {
 
 // Run implements lesson.Lab.
 func (t *teacher) Run(ctx context.Context, command string) error {
+	return t.run(ctx, command, io.Discard)
+}
+
+// run runs a command line, and writes a copy of its output to printed.
+func (t *teacher) run(ctx context.Context, command string, printed io.Writer) error {
 	if ref, variant, ok := startOf(command); ok { // without the suggestions that `lab up` prints
 		err := t.up(ctx, ref, variant)
 		if next := hint.Of(err); next != "" {
@@ -185,7 +178,7 @@ func (t *teacher) Run(ctx context.Context, command string) error {
 		}
 		return err
 	}
-	return t.shell.run(ctx, t.lab.Project.Name, command)
+	return t.shell.run(ctx, t.lab.Project.Name, command, printed)
 }
 
 // Look implements lesson.Lab.
@@ -204,77 +197,4 @@ func (t *teacher) Look(ctx context.Context) error {
 	}
 	defer func() { _ = opened.Close() }()
 	return watch.Follow(ctx, t.ws.Console, opened, true, watch.Brief(t.ws.Console))
-}
-
-// exercises opens the lab in its current state.
-func (t *teacher) exercises(ctx context.Context) (*Lab, error) {
-	return Open(ctx, t.ws, t.lab.Project.Name)
-}
-
-// Prepare implements lesson.Tasks. It leaves an edited copy of the lab alone, because the task may be about it.
-func (t *teacher) Prepare(ctx context.Context, ex format.Exercise) error {
-	l, err := t.exercises(ctx)
-	if err != nil || l.running == nil || l.running.Attached() {
-		return err
-	}
-	if changed, err := l.ChangedFiles(); err != nil || len(changed) > 0 {
-		return errors.Join(err, t.ws.HealAll(ctx, *l.running))
-	}
-	return restoreLab(ctx, t.ws, l, ex)
-}
-
-// Attempt implements lesson.Tasks.
-func (t *teacher) Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
-	l, err := t.exercises(ctx)
-	if err != nil {
-		return false, err
-	}
-	result, err := Attempt(ctx, t.ws, l, ex, answer)
-	if err != nil {
-		if ctx.Err() != nil {
-			return false, err
-		}
-		t.ws.Report(ctx, err) // for example, the task needs a copy of the lab
-		return false, nil
-	}
-	state, err := tellResult(t.ws.Console, l, ex, result)
-	if err != nil {
-		return false, err
-	}
-	if ex.Predict != nil && len(result.Checks) > 0 {
-		t.measured[ex.ID] = result.Checks[0].Measured
-	}
-	if !result.Passed() {
-		sayWorth(t.ws.Console, ex, result, state, "s shows the explanation")
-		member.SubmitTries(ctx, t.ws.Console, l.Slug, false)
-		return false, nil
-	}
-	member.SubmitPassed(ctx, t.ws.Console, l.Slug, false)
-	return true, nil
-}
-
-// Hint implements lesson.Tasks.
-func (t *teacher) Hint(ctx context.Context, ex format.Exercise) error {
-	l, err := t.exercises(ctx)
-	if err != nil {
-		return err
-	}
-	err = Hint(ctx, t.ws.Console, l, ex)
-	if errors.Is(err, progress.ErrNoHint) {
-		t.ws.Say("%v; s shows the explanation", progress.ErrNoHint)
-		return nil
-	}
-	return err
-}
-
-// Reveal implements lesson.Tasks.
-func (t *teacher) Reveal(ctx context.Context, ex format.Exercise) error {
-	l, err := t.exercises(ctx)
-	if err != nil {
-		return err
-	}
-	if measured := t.measured[ex.ID]; measured != "" {
-		t.ws.Tell("the lab measured %s", measured)
-	}
-	return Reveal(ctx, t.ws.Console, l, ex, false)
 }

@@ -35,6 +35,7 @@ the output is not a terminal, it prints all steps.`,
 		},
 	}
 	cmd.Flags().BoolVar(&restart, "restart", false, "start the lesson from its beginning; your points stay")
+	cmd.Flags().Bool("plain", false, "print the lesson as scrolling text")
 	command.LabArgument(cmd)
 	return cmd
 }

@@ -1,0 +1,101 @@
+package format
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/labs/strict"
+	"github.com/ddsctl/ddsctl/labs/workload"
+)
+
+// LessonStep is one step of `ddsctl learn`. It has exactly one of show and exercise.
+type LessonStep struct {
+	// Show is the text of a heading of the third level in the guide. The step shows its section and runs its commands.
+	Show string `json:"show,omitempty" yaml:"show,omitempty"`
+	// Exercise is the ID of the exercise that the step asks.
+	Exercise string `json:"exercise,omitempty" yaml:"exercise,omitempty"`
+	// Variant is the variant that the commands need. Default: the lab without a variant.
+	Variant string `json:"variant,omitempty" yaml:"variant,omitempty"`
+	// Needs are carried out before the commands, on the lab without faults and with its own traffic.
+	Needs []Step `json:"needs,omitempty" yaml:"needs,omitempty"`
+	// Claims are what the text says about the lab. They are checked after the commands, and shown with their figures.
+	Claims []Claim `json:"claims,omitempty" yaml:"claims,omitempty"`
+	// Window is the period over which the claims are measured. Default: 3s.
+	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
+}
+
+// Claim is a statement of a lesson that the lab must confirm. It has exactly one of expect and prints.
+type Claim struct {
+	// Text is the statement for the learner.
+	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1"`
+	// Expect is an expectation, such as errors > 90%. All expectations of a step must hold at the same time.
+	Expect string `json:"expect,omitempty" yaml:"expect,omitempty"`
+	// And is a second expectation, usually the other bound of the same figure.
+	And string `json:"and,omitempty" yaml:"and,omitempty"`
+	// Prints is a regular expression (RE2) that the output of the step's commands must match.
+	Prints string `json:"prints,omitempty" yaml:"prints,omitempty"`
+}
+
+// lesson checks that a lesson asks each exercise once, after those that it needs.
+func (c *check) lesson(l *Lab) {
+	if len(l.Lesson) == 0 {
+		return
+	}
+	asked, shown := map[string]bool{}, map[string]bool{}
+	for i, s := range l.Lesson {
+		at := fmt.Sprintf("lesson[%d]", i)
+		switch {
+		case !c.oneOf(at, "a step of a lesson", map[string]bool{"show": s.Show != "", "exercise": s.Exercise != ""}):
+		case s.Show == "":
+			c.askingStep(at, s, l.Exercises, asked)
+			asked[s.Exercise] = true
+		case shown[s.Show]:
+			c.add(strict.Join(at, "show"), "the lesson shows %q twice", s.Show)
+		default:
+			c.showingStep(at, s, l.Variants)
+			shown[s.Show] = true
+		}
+	}
+	for _, e := range l.Exercises {
+		if !asked[e.ID] {
+			c.add("lesson", "the lesson leaves out the exercise %q", e.ID)
+		}
+	}
+}
+
+func (c *check) askingStep(at string, s LessonStep, exercises []Exercise, asked map[string]bool) {
+	if s.Variant != "" || s.Needs != nil || s.Claims != nil || s.Window != 0 {
+		c.add(at, "an exercise has its own state and checks: leave out variant, needs, claims and window")
+	}
+	at = strict.Join(at, "exercise")
+	i := slices.IndexFunc(exercises, func(e Exercise) bool { return e.ID == s.Exercise })
+	switch {
+	case i < 0:
+		c.add(at, "there is no exercise %q", s.Exercise)
+	case asked[s.Exercise]:
+		c.add(at, "the lesson asks %q twice", s.Exercise)
+	default:
+		for _, need := range exercises[i].Needs {
+			if !asked[need] {
+				c.add(at, "%q needs %q, which must come first", s.Exercise, need)
+			}
+		}
+	}
+}
+
+func (c *check) showingStep(at string, s LessonStep, variants map[string]Variant) {
+	if _, known := variants[s.Variant]; s.Variant != "" && !known {
+		c.add(strict.Join(at, "variant"), "there is no variant %q", s.Variant)
+	}
+	c.steps(strict.Join(at, "needs"), s.Needs)
+	c.duration(strict.Join(at, "window"), s.Window, time.Second, time.Minute)
+	for i, claim := range s.Claims {
+		at := fmt.Sprintf("%s.claims[%d]", at, i)
+		c.oneOf(at, "a claim", map[string]bool{"expect": claim.Expect != "", "prints": claim.Prints != ""})
+		c.pattern(strict.Join(at, "prints"), claim.Prints)
+		if claim.And != "" && claim.Expect == "" {
+			c.add(strict.Join(at, "and"), "needs expect, which it adds to")
+		}
+	}
+}

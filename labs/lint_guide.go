@@ -1,0 +1,57 @@
+package labs
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/labs/mark"
+)
+
+// GuideHeadings are words that must appear in the headings of every guide.
+func GuideHeadings() []string { return []string{"predict", "do", "watch", "why"} }
+
+func (l *linter) guide() {
+	text, err := readText(l.place.files, GuideFile)
+	if errors.Is(err, fs.ErrNotExist) {
+		if l.lab != nil {
+			l.warn(GuideFile, "is missing: a guide explains what to predict, do and watch, and why it happens")
+		}
+		return
+	}
+	if err != nil {
+		l.found = append(l.found, Finding{File: l.file(GuideFile), Severity: mark.Error, Text: err.Error()})
+		return
+	}
+	headings := map[string]bool{}
+	var sections []string
+	fenced := false
+	for line := range strings.Lines(string(text)) {
+		if strings.HasPrefix(line, "```") {
+			fenced = !fenced
+		}
+		if title, ok := strings.CutPrefix(line, "#"); ok && !fenced {
+			if name, ok := strings.CutPrefix(line, "### "); ok {
+				sections = append(sections, strings.TrimSpace(name))
+			}
+			for word := range strings.FieldsSeq(strings.ToLower(strings.Trim(title, "# \n"))) {
+				headings[strings.Trim(word, ",.:!?")] = true
+			}
+		}
+	}
+	for _, want := range GuideHeadings() {
+		if !headings[want] {
+			l.found = append(l.found, Finding{File: l.file(GuideFile), Severity: mark.Error, Text: fmt.Sprintf("has no heading with the word %q: a guide explains what to predict, do and watch, and why", want)})
+		}
+	}
+	if l.lab == nil {
+		return
+	}
+	for i, s := range l.lab.Lesson {
+		if s.Show != "" && !slices.Contains(sections, s.Show) {
+			l.at(mark.Error, fmt.Sprintf("lesson[%d].show", i), "%s has no heading \"### %s\"%s", GuideFile, s.Show, meant(s.Show, sections))
+		}
+	}
+}

@@ -1,0 +1,24 @@
+package exercise
+
+import (
+	"context"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+// Arrange heals the lab, restores its own traffic, and carries out steps. Unlike Collect, it leaves their faults and
+// rates in place; the faults expire after ten minutes.
+func Arrange(ctx context.Context, lab Lab, steps []format.Step, options Options) error {
+	if options.Progress == nil {
+		options.Progress = func(string) {}
+	}
+	c := &collector{lab: lab, options: options}
+	if err := c.restore(ctx); err != nil {
+		return err
+	}
+	undo, err := c.steps(ctx, steps, &Sample{})
+	if err != nil {
+		undo()
+	}
+	return err
+}

@@ -1,0 +1,69 @@
+package lesson
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+// Of returns the steps of a lab's lesson: the situation, the steps that lab.yaml lists, and the explanation. If it
+// lists none, Of returns what Steps returns. lab may be nil.
+func Of(guide string, lab *format.Lab) []Step {
+	switch {
+	case lab == nil:
+		return Steps(guide, nil)
+	case len(lab.Lesson) == 0:
+		return Steps(guide, lab.Exercises)
+	}
+	g := parse(guide)
+	steps := []Step{g.situation()}
+	for _, declared := range lab.Lesson {
+		if i := slices.IndexFunc(lab.Exercises, func(e format.Exercise) bool { return e.ID == declared.Exercise }); i >= 0 {
+			steps = append(steps, asking(lab.Exercises[i]))
+			continue
+		}
+		steps = append(steps, showing(declared, g.sections[declared.Show]))
+	}
+	var why []string
+	for _, s := range slices.Concat(g.why, g.book) {
+		why = append(why, s.Text)
+	}
+	return append(steps, Step{ID: "why", Title: "Why", Text: strings.Join(why, "\n\n")})
+}
+
+// showing returns the step for a section of the guide. It leaves out commands that only start the lab, because the
+// lesson establishes the step's state anyway.
+func showing(declared format.LessonStep, section string) Step {
+	s := Step{ID: "show " + declared.Show, Title: declared.Show, Declared: &declared}
+	var after []string
+	for i, part := range commands(section) {
+		if i == 0 {
+			s.Text = part.Text
+		} else if part.Text != "" {
+			after = append(after, part.Text)
+		}
+		s.Commands = append(s.Commands, slices.DeleteFunc(part.Commands, starts)...)
+	}
+	s.Afterwards = strings.Join(after, "\n\n")
+	return s
+}
+
+// subsections returns the text below each heading of the third level, by the text of the heading.
+func subsections(text string) map[string]string {
+	sections, name, fenced := map[string]string{}, "", false
+	for line := range strings.Lines(text) {
+		if strings.HasPrefix(line, "```") {
+			fenced = !fenced
+		}
+		switch title, ok := strings.CutPrefix(line, "### "); {
+		case !fenced && ok:
+			name = strings.TrimSpace(title)
+		case !fenced && strings.HasPrefix(line, "## "):
+			name = ""
+		case name != "":
+			sections[name] += line
+		}
+	}
+	return sections
+}

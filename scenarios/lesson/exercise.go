@@ -1,0 +1,111 @@
+package lesson
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/internal/answer"
+)
+
+// exercise asks a question or sets a task until it is passed or skipped.
+func (p Player) exercise(ctx context.Context, s Step, number string) error {
+	ex := *s.Exercise
+	if ex.Do != nil && !p.Bookmark.Finished(s) {
+		if err := p.Tasks.Prepare(ctx, ex); err != nil {
+			return err
+		}
+	}
+	if err := p.Screen.Show(heading(number, s.Title) + s.Text + "\n" + details(ex)); err != nil {
+		return err
+	}
+	prompt := "your answer, h: hint, s: skip"
+	if ex.Predict == nil {
+		prompt = "type commands, Enter: check, h: hint, s: skip"
+	}
+	for {
+		line, err := p.ask(ctx, prompt, ex.Choices()...)
+		if err != nil {
+			return err
+		}
+		answered := false
+		switch {
+		case slices.Contains(ex.Choices(), line), ex.Predict == nil && line == "":
+			answered = true
+		case line == "s" || line == "skip":
+			if err := p.Tasks.Reveal(ctx, ex); err != nil {
+				return err
+			}
+			return p.pause(ctx)
+		case line == "h" || line == "hint":
+			err = p.Tasks.Hint(ctx, ex)
+		case ex.Predict == nil || isCommand(line):
+			err = p.try(ctx, line)
+		default:
+			why := refusal(ex, line)
+			if answered = why == ""; !answered {
+				err = p.Screen.Show(why)
+			}
+		}
+		if answered {
+			passed, err := p.Tasks.Attempt(ctx, ex, line)
+			if err != nil {
+				return err
+			}
+			if passed {
+				return p.pause(ctx)
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// refusal returns what to tell a learner whose answer cannot be graded, or "" if it can.
+func refusal(ex format.Exercise, line string) string {
+	_, err := answer.Read(ex, line)
+	if ambiguous, ok := errors.AsType[*answer.AmbiguousError](err); ok {
+		return fmt.Sprintf("Do you mean `%s`? Enter it in one of these ways. Nothing has counted yet.\n",
+			strings.Join(ambiguous.Spellings, "` or `"))
+	}
+	if err == nil {
+		return ""
+	}
+	form := exercise.Form(ex) + " To run a command, start it with `$`.\n"
+	if line == "" {
+		return form
+	}
+	return fmt.Sprintf("That did not count: %v. %s", err, form)
+}
+
+// isCommand reports whether a line at a question is a command and not an answer.
+func isCommand(line string) bool {
+	return strings.HasPrefix(line, "$") || strings.HasPrefix(line, "ddsctl ") || strings.HasPrefix(line, "curl ")
+}
+
+// details describes the choices of a question and the form of its answer, or the checks of a task.
+func details(ex format.Exercise) string {
+	var b strings.Builder
+	if ex.Predict != nil {
+		for _, c := range ex.Predict.Choices {
+			fmt.Fprintf(&b, "\n- **%s**: %s", c.Key, c.Text)
+		}
+		fmt.Fprintf(&b, "\n\n%s", exercise.Form(ex))
+	} else {
+		b.WriteString("\nIt is done when:\n")
+		for _, c := range ex.Checks() {
+			fmt.Fprintf(&b, "\n- %s", c.Text)
+		}
+	}
+	points := "points"
+	if ex.Worth() == 1 {
+		points = "point"
+	}
+	fmt.Fprintf(&b, "\n\n*%d %s*\n", ex.Worth(), points)
+	return b.String()
+}

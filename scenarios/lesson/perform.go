@@ -1,0 +1,109 @@
+package lesson
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+// Stage carries out what a step declares.
+type Stage interface {
+	// Establish brings the lab into the state that a step needs, whatever came before.
+	Establish(ctx context.Context, declared format.LessonStep) error
+	// Perform runs the commands of a step without a pause, checks its claims, and shows both.
+	Perform(ctx context.Context, s Step) error
+	// Takes estimates how long Perform takes.
+	Takes(s Step) time.Duration
+}
+
+// timing matches what makes a command take long, or depend on the time since the previous one.
+var timing = regexp.MustCompile(`\bsleep (\d+(?:\.\d+)?)\b|--for[ =]|ddsctl scenario run `)
+
+// Pauses returns the time that the commands of a step spend in sleep, each counted once.
+func (s Step) Pauses() time.Duration {
+	var sum time.Duration
+	for _, found := range timing.FindAllStringSubmatch(strings.Join(s.Commands, "\n"), -1) {
+		if seconds, err := strconv.ParseFloat(found[1], 64); err == nil {
+			sum += time.Duration(seconds * float64(time.Second))
+		}
+	}
+	return sum
+}
+
+// asOne reports whether the commands of a step must run without waiting for the learner in between.
+func (s Step) asOne() bool {
+	return s.Declared != nil && s.Declared.Show != "" && len(s.Commands)+len(s.Declared.Claims) > 0 ||
+		slices.ContainsFunc(s.Commands, timing.MatchString)
+}
+
+// long is the duration from which a step says how long it takes.
+const long = 5 * time.Second
+
+// perform offers all commands of a step as one, until the learner continues.
+func (p Player) perform(ctx context.Context, s Step) error {
+	first := "Enter: run it"
+	if len(s.Commands) == 0 {
+		first = "Enter: measure it"
+	}
+	if takes := p.Stage.Takes(s); takes >= long {
+		first += fmt.Sprintf(" (about %d s)", int(takes.Round(long).Seconds()))
+	}
+	if err := p.Screen.Show(listing(s.Commands)); err != nil {
+		return err
+	}
+	for done := false; ; {
+		prompt := first + ", s: skip it"
+		if done {
+			prompt = "Enter: continue, r: run it again"
+		}
+		line, err := p.ask(ctx, prompt)
+		switch {
+		case err != nil, line == "s", line == "skip", line == "" && done:
+			return err
+		case line == "", line == "r":
+			done, err = p.performOnce(ctx, s)
+		default:
+			err = p.try(ctx, line)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// performOnce reports whether the commands of a step succeeded. It establishes the step's state only now, so that neither
+// the time spent reading nor the learner's own commands change the result.
+func (p Player) performOnce(ctx context.Context, s Step) (bool, error) {
+	err := p.establish(ctx, s)
+	if err == nil {
+		err = p.Stage.Perform(ctx, s)
+	}
+	switch {
+	case ctx.Err() != nil:
+		return false, ctx.Err()
+	case err != nil:
+		return false, p.Screen.Show(fmt.Sprintf("The step failed: %v. Press Enter to run it again, or enter `s` to skip it.\n", err))
+	}
+	return true, p.conclude(ctx, s)
+}
+
+func (p Player) establish(ctx context.Context, s Step) error {
+	if p.Stage == nil || s.Declared == nil {
+		return nil
+	}
+	return p.Stage.Establish(ctx, *s.Declared)
+}
+
+// listing returns commands as a block of Markdown.
+func listing(commands []string) string {
+	if len(commands) == 0 {
+		return ""
+	}
+	return "\n    " + prompt + strings.Join(commands, "\n    "+prompt) + "\n"
+}
