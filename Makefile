@@ -56,6 +56,10 @@ test: setup build ## run all tests, including those with Docker
 labs-test: setup build ## use every lab as a learner does: guide, scenario, exercises (CH=2,3,4 for some chapters)
 	DDSCTL_CHAPTERS="$(CH)" go test ./cmd/ddsctl/internal/acceptance -run '^TestLabs$$' -count=1 -timeout 120m -parallel 100 -v
 
+.PHONY: lessons-test
+lessons-test: setup build ## play only the lesson of each lab, and check its claims (CH=2,3,4 for some chapters)
+	DDSCTL_LESSON_ONLY=1 DDSCTL_CHAPTERS="$(CH)" go test ./cmd/ddsctl/internal/acceptance -run '^TestLabs$$' -count=1 -timeout 120m -parallel 100 -v
+
 .PHONY: guides-test
 guides-test: setup build ## follow each lab's guide to its end, and then pass all exercises (CH=2,3,4 for some chapters)
 	DDSCTL_GUIDE_FIRST=1 DDSCTL_CHAPTERS="$(CH)" go test ./cmd/ddsctl/internal/acceptance -run '^TestLabs$$' -count=1 -timeout 180m -parallel 100 -v

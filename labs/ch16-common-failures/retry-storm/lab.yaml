@@ -49,6 +49,21 @@ variants:
     about: the database rejects queries that would wait for too long
     files: {database.yaml: database-shedding.yaml}
 
+lesson:
+  - show: A healthy chain
+    claims:
+      - {text: queries from stock to the database, expect: "rate{from=stock,to=database} > 6/s", and: "rate{from=stock,to=database} < 10/s"}
+      - {text: requests that fail, expect: "errors{workload=users} < 1%"}
+  - exercise: multiplied
+  - exercise: afterwards
+  - exercise: short-queue
+  - show: A short cause
+    claims:
+      - {text: queries that wait in the database, expect: "min(stat:in_queue{node=database}) > 100"}
+      - {text: queries from stock to the database, expect: "rate{from=stock,to=database} > 100/s"}
+  - exercise: budget
+  - exercise: spare
+
 answers: answers.yaml
 exercises:
   - id: multiplied

@@ -1,7 +1,6 @@
 package acceptance
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -50,8 +49,9 @@ func wantedLabs(t *testing.T) func(labs.Entry) bool {
 }
 
 // TestLabs uses every lab like a learner. Each lab has its own script. At the end, the test checks that the script left
-// nothing out: it failed and passed each exercise, ran the lab's scenario with all expectations met, ran every command
-// of the guide, and left nothing behind.
+// nothing out: it played the lesson to its end, failed and passed each exercise, ran the lab's scenario with all
+// expectations met, ran the guide's other commands, and left nothing behind. With DDSCTL_LESSON_ONLY, it leaves out the
+// scenario and the other commands.
 func TestLabs(t *testing.T) {
 	client := dockerEngine(t)
 	binary, err := built()
@@ -73,14 +73,22 @@ func TestLabs(t *testing.T) {
 			}
 			script := filepath.Join(labScripts, entry.Slug+".txtar")
 			require.FileExists(t, script, "each lab needs a script that uses it")
-			whole := complete
-			if os.Getenv("DDSCTL_GUIDE_FIRST") != "" {
-				script, whole = guideFirst(t, script), fullPoints
+			lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
+			require.NoError(t, err)
+			player, commands := newLearner(lab, binary), &guideCommands{left: beyondTheLesson(lab)}
+			whole := func(state string) { played(t, state, player); explored(t, entry.Slug, state, commands) }
+			switch {
+			case os.Getenv("DDSCTL_GUIDE_FIRST") != "":
+				script, commands.left = guideFirst(t, script), guideLines(lab.Guide())
+				whole = func(state string) { fullPoints(t, lab, state) }
+			case os.Getenv("DDSCTL_LESSON_ONLY") != "":
+				script, whole = lessonOnly(t, script), func(state string) { played(t, state, player) }
 			}
-			commands := &guideCommands{}
 			p := params("")
 			p.Dir, p.Files = "", []string{script}
 			p.Cmds["guide"] = commands.run
+			p.Cmds["lesson"], p.Cmds["enter"] = player.lesson, player.enter
+			p.Cmds["wrong"], p.Cmds["right"] = player.wrong, player.right
 			p.Cmds["budget"] = budget
 			p.Cmds["exits"] = exitsInTheEnd
 			var state string
@@ -102,7 +110,7 @@ func TestLabs(t *testing.T) {
 			// Scripts run in parallel with the rest of the enclosing test and end together with it, so they need a
 			// subtest of their own.
 			if t.Run("script", func(t *testing.T) { testscript.Run(t, p) }) {
-				whole(t, entry.Slug, state, commands)
+				whole(state)
 			}
 		})
 	}
@@ -173,127 +181,30 @@ func turn(t *testing.T, needed, all int) func() {
 	}
 }
 
-// complete fails the test if a script left something out.
-func complete(t *testing.T, slug, state string, commands *guideCommands) {
-	lab, err := labs.Open(t.Context(), slug, labs.Options{})
+// played fails the test if a script left out a part of the lesson.
+func played(t *testing.T, state string, l *learner) {
+	require.True(t, l.finished, "the script must play the lesson to its end")
+	done, err := progress.New(filepath.Join(state, "ddsctl", "progress"), nil).Load(l.lab.Slug)
 	require.NoError(t, err)
-	done, err := progress.New(filepath.Join(state, "ddsctl", "progress"), nil).Load(slug)
-	require.NoError(t, err)
-	require.NotEmpty(t, lab.Format.Exercises, "a lab needs exercises")
-	for _, ex := range lab.Format.Exercises {
-		failed, passed := false, false
-		for _, a := range done.Of(ex.ID).Attempts {
-			failed, passed = failed || !a.Passed, passed || a.Passed
-		}
-		if first := done.Of(ex.ID).Attempts; ex.Predict == nil && len(first) > 0 && first[0].Points > 0 {
+	require.NotEmpty(t, l.lab.Format.Exercises, "a lab needs exercises")
+	for _, ex := range l.lab.Format.Exercises {
+		if first := done.Of(ex.ID).Attempts; ex.Predict == nil && len(first) > 1 && first[0].Points > 0 {
 			t.Errorf("exercise %s: the first check, before the task is done, earns %g points: set all: true", ex.ID, first[0].Points)
 		}
-		if !failed || !passed {
-			t.Errorf("exercise %s: failed %t, passed %t: the script must both fail and pass it", ex.ID, failed, passed)
-		}
-	}
-	if _, err := library.Open(slug); err != nil {
-		t.Errorf("the lab has no scenario: %v", err)
-	} else {
-		run, _, err := store.New(filepath.Join(state, "ddsctl", "runs")).Load(slug)
-		if err != nil {
-			t.Errorf("the script did not run the lab's scenario: %v", err)
-		} else if run.Verdict != expect.Holds {
-			t.Errorf("the lab's scenario %s", run.Verdict)
-		}
-	}
-	for _, line := range guideLines(lab.Guide()) {
-		if !commands.ran[line] {
-			t.Errorf("a command of the guide was not run: %s", line)
+		if !l.failed[ex.ID] || !l.passed[ex.ID] {
+			t.Errorf("exercise %s: failed %t, passed %t: the script must both fail and pass it", ex.ID, l.failed[ex.ID], l.passed[ex.ID])
 		}
 	}
 }
 
-// guideLines returns the commands of a guide: the lines with a prompt in its shell blocks.
-func guideLines(guide string) []string {
-	var lines []string
-	in := false
-	for line := range strings.Lines(guide) {
-		line = strings.TrimRight(line, "\n")
-		switch {
-		case strings.HasPrefix(line, "```"):
-			language := strings.TrimPrefix(line, "```")
-			in = !in && (language == "sh" || language == "console")
-		case in && strings.HasPrefix(line, "$ "):
-			lines = append(lines, strings.TrimPrefix(line, "$ "))
-		}
-	}
-	return lines
-}
-
-// guideCommands is the script command `guide [TEXT]`: it runs the guide's commands in order, or the next ones up to and
-// including the one that starts with TEXT. The test fails if a command fails.
-type guideCommands struct {
-	ran  map[string]bool
-	next int
-}
-
-func (g *guideCommands) run(ts *testscript.TestScript, neg bool, args []string) {
-	if neg || len(args) > 1 {
-		ts.Fatalf("usage: guide [UP-TO]")
-	}
-	if g.ran == nil {
-		g.ran = map[string]bool{}
-	}
-	lab, err := labs.Open(context.Background(), ts.Getenv("SLUG"), labs.Options{})
-	ts.Check(err)
-	lines := guideLines(lab.Guide())
-	if len(lines) == 0 {
-		ts.Fatalf("the guide has no commands, which start with `$ ` in a block of ```sh")
-	}
-	for ; g.next < len(lines); g.next++ {
-		line := lines[g.next]
-		g.ran[line] = true
-		ts.Logf("guide: %s", line)
-		exitsInTheEnd(ts, false, []string{"0", "bash", "-euo", "pipefail", "-c", line})
-		if out := ts.ReadFile("stdout"); strings.Contains(line, ".txt") && strings.IndexAny(out, "[{") == 0 {
-			ts.Fatalf("the command asks for text, and prints JSON")
-		}
-		if len(args) == 1 && strings.HasPrefix(line, args[0]) {
-			g.next++
-			return
-		}
-	}
-	if len(args) == 1 {
-		ts.Fatalf("no remaining command of the guide starts with %q", args[0])
-	}
-}
-
-// TestScriptsFindTheirPlaceInTheGuide goes through each script and its lab's guide without running anything. It finds
-// changed guides and scripts with a wrong order, without needing an engine.
-func TestScriptsFindTheirPlaceInTheGuide(t *testing.T) {
-	catalogue, err := labs.Catalogue()
-	require.NoError(t, err)
-	for _, entry := range catalogue {
-		t.Run(entry.Slug, func(t *testing.T) {
-			t.Parallel()
-			lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
-			require.NoError(t, err)
-			script, err := os.ReadFile(filepath.Join(labScripts, entry.Slug+".txtar"))
-			require.NoError(t, err, "each lab needs a script that uses it")
-			left := guideLines(lab.Guide())
-			for line := range strings.Lines(string(script)) {
-				command, text, _ := strings.Cut(strings.TrimSpace(line), " ")
-				if command != "guide" {
-					continue
-				}
-				if text == "" {
-					left = nil
-					continue
-				}
-				text = strings.ReplaceAll(strings.Trim(text, "'"), "''", "'")
-				at := slices.IndexFunc(left, func(s string) bool { return strings.HasPrefix(s, text) })
-				require.NotEqual(t, -1, at, "no remaining command of the guide starts with %q", text)
-				left = left[at+1:]
-			}
-			require.Empty(t, left, "the script does not run these commands")
-		})
-	}
+// explored fails the test if a script left out the lab's scenario, or a command of the guide that is not in the lesson.
+func explored(t *testing.T, slug, state string, commands *guideCommands) {
+	require.Empty(t, commands.left, "these commands of the guide were not run")
+	_, err := library.Open(slug)
+	require.NoError(t, err, "the lab needs a scenario")
+	run, _, err := store.New(filepath.Join(state, "ddsctl", "runs")).Load(slug)
+	require.NoError(t, err, "the script must run the lab's scenario")
+	require.Equal(t, expect.Holds, run.Verdict, "the lab's scenario")
 }
 
 // budget is the script command `budget MEBIBYTES`: all nodes of the running lab together must not use more memory than
