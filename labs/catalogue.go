@@ -31,6 +31,8 @@ type Entry struct {
 	Summary       string `json:"summary,omitempty"`
 	// Path is the lab's folder in the catalogue, such as ch03-ambassadors/sharded-redis.
 	Path string `json:"path"`
+	// ShortPath reports whether the lab is on the short path of `ddsctl learn`.
+	ShortPath bool `json:"short_path,omitempty"`
 }
 
 // Catalogue returns the embedded labs by chapter. It reads only the header of each lab.yaml.
@@ -53,7 +55,7 @@ func catalogueOf(fsys fs.FS) ([]Entry, error) {
 		}
 		first, second := format.Chapters(head.Edition, head.Chapter)
 		entries = append(entries, Entry{Slug: path.Base(folder), Title: head.Title, Chapter: first, SecondEdition: second, Pattern: head.Pattern,
-			Summary: head.Summary, Path: folder})
+			Summary: head.Summary, Path: folder, ShortPath: head.ShortPath})
 	}
 	return entries, nil
 }

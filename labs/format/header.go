@@ -16,6 +16,8 @@ type Header struct {
 	Edition int    `yaml:"edition"`
 	Pattern string `yaml:"pattern"`
 	Summary string `yaml:"summary"`
+	// ShortPath reports whether the lab is on the short path of `ddsctl learn`.
+	ShortPath bool `yaml:"short_path"`
 }
 
 // ReadHeader parses only the keys of the header, wherever they are in the file. It is much faster than Decode and does
@@ -26,7 +28,7 @@ func ReadHeader(data []byte) (Header, error) {
 	for line := range bytes.Lines(data) {
 		if key, _, found := bytes.Cut(line, []byte(":")); found && line[0] != ' ' && line[0] != '#' && line[0] != '-' {
 			switch string(key) {
-			case "title", "chapter", "edition", "pattern", "summary":
+			case "title", "chapter", "edition", "pattern", "summary", "short_path":
 				keep = true
 			default:
 				keep = false

@@ -22,6 +22,8 @@ const Version = 1
 type Lab struct {
 	// Version is the version of this format: 1.
 	Version int `json:"version" yaml:"version" jsonschema:"required,enum=1"`
+	// ShortPath puts a lab of the catalogue on the short path of `ddsctl learn`.
+	ShortPath bool `json:"short_path,omitempty" yaml:"short_path,omitempty"`
 	// Title is the title of the lab.
 	Title string `json:"title" yaml:"title" jsonschema:"required,minLength=1"`
 	// Chapter is the number of the book's chapter. Leave it out if the lab does not belong to one.

@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: HTTPS with a sidecar
 chapter: 2
 pattern: sidecar

@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: Sharded Redis
 chapter: 3
 pattern: ambassador

@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: A replicated service
 chapter: 5
 pattern: replicated load-balanced service

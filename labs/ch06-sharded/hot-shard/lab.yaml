@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: A hot shard
 chapter: 6
 pattern: sharded service

@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: Document search
 chapter: 7
 pattern: scatter/gather

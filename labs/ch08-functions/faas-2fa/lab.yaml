@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: Two-factor login with functions
 chapter: 8
 pattern: event-driven functions

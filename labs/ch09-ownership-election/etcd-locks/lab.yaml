@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: A lock that expires
 chapter: 9
 pattern: ownership election

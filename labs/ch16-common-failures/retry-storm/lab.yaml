@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: A retry storm
 chapter: 16
 edition: 2
