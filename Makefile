@@ -53,7 +53,7 @@ test: setup build ## run all tests, including those with Docker
 	DDSCTL_LABS="$(TEST_LABS)" go test -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./...
 
 .PHONY: labs-test
-labs-test: setup build ## use every lab as a learner does: guide, scenario, exercises (CH=2,3,4 for some chapters)
+labs-test: setup build ## use every lab as a learner does: lesson, the rest of the guide, scenario (CH=2,3,4 for some chapters)
 	DDSCTL_CHAPTERS="$(CH)" go test ./cmd/ddsctl/internal/acceptance -run '^TestLabs$$' -count=1 -timeout 120m -parallel 100 -v
 
 .PHONY: lessons-test

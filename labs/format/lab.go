@@ -22,14 +22,14 @@ const Version = 1
 type Lab struct {
 	// Version is the version of this format: 1.
 	Version int `json:"version" yaml:"version" jsonschema:"required,enum=1"`
-	// ShortPath puts a lab of the catalogue on the short path of `ddsctl learn`.
-	ShortPath bool `json:"short_path,omitempty" yaml:"short_path,omitempty"`
 	// Title is the title of the lab.
 	Title string `json:"title" yaml:"title" jsonschema:"required,minLength=1"`
 	// Chapter is the number of the book's chapter. Leave it out if the lab does not belong to one.
 	Chapter int `json:"chapter,omitempty" yaml:"chapter,omitempty" jsonschema:"minimum=1,maximum=99"`
 	// Edition is the edition of the book that the chapter's number refers to. Default: 1.
 	Edition int `json:"edition,omitempty" yaml:"edition,omitempty" jsonschema:"minimum=1,maximum=2"`
+	// ShortPath puts a lab of the catalogue on the short path of `ddsctl learn`.
+	ShortPath bool `json:"short_path,omitempty" yaml:"short_path,omitempty"`
 	// Pattern is the pattern that the lab demonstrates, such as ambassador.
 	Pattern string `json:"pattern,omitempty" yaml:"pattern,omitempty"`
 	// Summary is a summary in one sentence.

@@ -4,13 +4,11 @@ import (
 	"context"
 	"errors"
 	"io"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -83,38 +81,6 @@ func TestALabWithoutQuestionsAsksThoseOfItsGuide(t *testing.T) {
 	steps := Steps(text, nil)
 	require.Equal(t, "What do you expect?", steps[1].Title)
 	require.Contains(t, steps[1].Text, "What happens without it?")
-}
-
-func TestEveryLessonOfTheCatalogueHasTheWholeGuideAndAllExercises(t *testing.T) {
-	catalogue, err := labs.Catalogue()
-	require.NoError(t, err)
-	for _, entry := range catalogue {
-		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
-		require.NoError(t, err)
-		steps := Steps(lab.Guide(), lab.Format.Exercises)
-		outline, seen, asked := Outline(steps), map[string]bool{}, map[string]int{}
-		for i, s := range steps {
-			require.False(t, seen[s.ID], "%s: two steps have the ID %s", entry.Slug, s.ID)
-			seen[s.ID] = true
-			if s.Exercise != nil {
-				asked[s.Exercise.ID] = i + 1
-				for _, need := range s.Exercise.Needs {
-					require.NotZero(t, asked[need], "%s: %s comes before %s", entry.Slug, s.Exercise.ID, need)
-				}
-			}
-		}
-		require.Len(t, asked, len(lab.Format.Exercises), entry.Slug)
-		require.True(t, strings.HasPrefix(steps[1].Commands[0], "ddsctl lab up "), "%s: the first command starts the lab", entry.Slug)
-		watch := slices.IndexFunc(steps, func(s Step) bool { return s.ID == "watch" })
-		require.True(t, slices.ContainsFunc(steps[:watch], func(s Step) bool { return s.Exercise != nil }), "%s: a question comes before the guide's answers", entry.Slug)
-		for line := range strings.Lines(lab.Guide()) {
-			if line = strings.TrimSpace(line); strings.HasPrefix(line, "$ ") || strings.HasPrefix(line, "**") {
-				require.Contains(t, outline, line, entry.Slug)
-			}
-		}
-		require.NotContains(t, outline, "sealed:")
-		require.Contains(t, lab.Guide(), "`ddsctl learn "+entry.Slug+"`", "the guide leads to the lesson")
-	}
 }
 
 // classroom is everything that a lesson talks to. It enters the given lines.

@@ -126,4 +126,5 @@ func (c checkedClaims) say(con *console.Console) {
 			con.Tell("A likely reason: %s", c.strain)
 		}
 	}
+	con.Tell("")
 }

@@ -1,0 +1,56 @@
+package study
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// claimsShown returns what the learner sees if a queue has a length in each second, and the number of seconds that were read.
+func claimsShown(t *testing.T, claim format.Claim, printed string, busy float64, length func(second int) float64) (shown string, seconds int) {
+	checked, err := checkClaims(format.LessonStep{Claims: []format.Claim{claim}}, printed, func(yield func(telemetry.Snapshot, error) bool) {
+		for ; ; seconds++ {
+			node := telemetry.Node{Name: "db", Stats: map[string]float64{"queue": length(seconds)}}
+			if !yield(telemetry.Snapshot{Time: time.Unix(int64(seconds), 0), Busy: &busy, Nodes: []telemetry.Node{node}}, nil) {
+				return
+			}
+		}
+	})
+	require.NoError(t, err)
+	var out strings.Builder
+	checked.say(console.New(nil, &out, &out))
+	return out.String(), seconds
+}
+
+var longQueue = format.Claim{Text: "queries that wait", Expect: "min(stat:queue{node=db}) > 100", And: "max(stat:queue{node=db}) < 500"}
+
+func TestAClaimIsShownWithItsFigureAsSoonAsItHolds(t *testing.T) {
+	shown, seconds := claimsShown(t, longQueue, "", 0.1, func(second int) float64 { return float64(400 * min(1, second/5)) })
+	require.Contains(t, shown, "queries that wait: 400")
+	require.NotContains(t, shown, "did not show")
+	require.InDelta(t, 8, seconds, 1, "five seconds until the queue is long, and one window")
+}
+
+func TestAClaimThatTheLabContradictsIsShownAsSuch(t *testing.T) {
+	shown, _ := claimsShown(t, longQueue, "", 0.1, func(int) float64 { return 0 })
+	require.Regexp(t, `(?s)queries that wait: 0\s+expected > 100.*did not show what the text says`, shown)
+	require.NotContains(t, shown, "busy")
+
+	shown, _ = claimsShown(t, longQueue, "", 1, func(int) float64 { return 900 })
+	require.Regexp(t, `(?s)queries that wait: 900\s+expected < 500.*the machine was busy`, shown)
+}
+
+func TestAClaimAboutTheOutputNeedsNoMeasurement(t *testing.T) {
+	claim := format.Claim{Text: "the login works", Prints: "welcome"}
+	shown, seconds := claimsShown(t, claim, "welcome, Ada", 0, nil)
+	require.NotContains(t, shown, "did not show")
+	require.Zero(t, seconds)
+	shown, _ = claimsShown(t, claim, "wrong code", 0, nil)
+	require.Contains(t, shown, "the commands printed something else")
+}
