@@ -64,6 +64,22 @@ variants:
     about: the hot shard has two replicas
     compose: compose.replicated.yaml
 
+lesson:
+  - show: Each page has its shard
+    claims:
+      - {text: the most popular page is on shard-c, prints: '(?m)^[^\n]*(item-0.*shard-c|shard-c.*item-0)'}
+      - {text: requests of other that fail, expect: "errors{workload=other} < 5%"}
+  - exercise: its-share
+  - exercise: who-fails
+  - exercise: split-or-replicate
+  - show: Split the hot shard
+    variant: split
+    window: 5s
+    claims:
+      - {text: requests to shard-c, expect: "rate{from=root,to=shard-c} > 50/s"}
+      - {text: requests to shard-d, expect: "rate{from=root,to=shard-d} > 1/s", and: "rate{from=root,to=shard-d} < 20/s"}
+  - exercise: cool-it
+
 answers: answers.yaml
 exercises:
   - id: its-share
@@ -71,7 +87,7 @@ exercises:
     points: 2
     text: |
       The hash distributes 500 pages evenly, so each shard has about a third of them. What percentage of the readers' *requests* goes to `shard-c`, which has
-      the first page? The check reduces the rate to 60 requests per second, so that every shard can answer all its requests, and measures.
+      the first page with its 29%? The check reduces the rate to 60 requests per second, so that every shard can answer all its requests, and measures.
     predict:
       number:
         unit: "%"
@@ -80,8 +96,9 @@ exercises:
         measure:
           steps:
             - traffic: {workload: readers, rate: 60}
-          settle: 6s
-          window: 12s
+            - until: max_latency{workload=readers} < 1s
+          settle: 500ms
+          window: 8s
           value: share{workload=readers,by=shard-c}
           scale: 100
         tolerance: {absolute: 8}
@@ -95,8 +112,9 @@ exercises:
     points: 2
     needs: [its-share]
     text: |
-      A shard needs 20 ms for each page and handles one at a time, so it can serve at most 50 per second. All readers together send 120 requests per second, and
-      the hot shard gets half of them. A reader who has no response after two seconds gives up. What percentage of *all* requests from `readers` fails?
+      `readers` send 120 requests per second, and half of them go to the hot shard. With those of `hot`, it gets about 65 per second, and it can serve at most 50.
+      A reader gives up after two seconds. So the shard also wastes time: three in ten of its pages are ready just after their reader has left. What percentage
+      of *all* requests from `readers` fails?
     predict:
       number:
         unit: "%"
@@ -104,13 +122,13 @@ exercises:
         max: 100
         measure:
           settle: 8s
-          window: 12s
+          window: 8s
           value: errors{workload=readers}
           scale: 100
         tolerance: {absolute: 12}
     hints:
-      - text: How many requests per second does the hot shard get, including the five from `hot`? How many can it answer? What happens to the rest?
-      - text: It gets about 66 and answers fewer than 50, so at least 17 of 120 are too many. Add nearly as many again for pages that were ready too late.
+      - text: How many pages per second does the hot shard deliver in time? What fraction of its 65 requests is left?
+      - text: It delivers 35 of 65, so nearly half of its requests fail. Half of all requests are its requests.
         cost: 1
 
   - id: split-or-replicate
@@ -135,28 +153,30 @@ exercises:
     points: 3
     needs: [split-or-replicate]
     text: |
-      Make a copy of the lab (`ddsctl lab init hot-shard ./my-hot-shard`). Change `compose.yaml` so that nine in ten readers of the first page wait less than 400 ms,
+      Make a copy of the lab (`ddsctl lab init hot-shard ./my-hot-shard`). Change `my-hot-shard/compose.yaml` so that nine in ten readers of the first page wait less than 400 ms,
       and hardly any request fails. You may use one more container than before. Run the copy in the lab's place (`ddsctl lab up ./my-hot-shard`).
     edit:
       files: [compose.yaml]
       all: true
       checks:
-        - text: shard-a and shard-b have one container each
+        - text: shard-a still has one container
           expect: nodes_ready{service=shard-a} == 1
           window: 2s
         - text: the hot shard has two containers
           expect: nodes_ready{service=shard-c} == 2
           window: 2s
-          within: 20s
         - text: nine in ten readers of the hot page wait less than 400 ms
           expect: p90{workload=hot} < 400ms
-          window: 10s
-          within: 20s
+          window: 5s
+          within: 15s
           weight: 2
         - text: fewer than 2% of the readers' requests fail
           expect: errors{workload=readers} < 2%
-          window: 10s
-          within: 20s
+          window: 5s
+          within: 15s
+        - text: shard-b still has one container
+          expect: nodes_ready{service=shard-b} == 1
+          window: 2s
     hints:
       - text: HAProxy uses as many replicas of a shard as it finds in DNS, up to four.
       - text: "Add `scale: 2` to the service `shard-c`."
