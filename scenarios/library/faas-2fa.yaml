@@ -3,7 +3,7 @@ title: Retries without duplicates
 summary: The gateway loses one response in four, and then is down for a few seconds. Every login still gets its message. With the careful function, it gets exactly one, with a code that works.
 lab: faas-2fa
 phases:
-  # Lets codes from before the scenario expire. They are valid for ten seconds.
+  # Lets the users type the codes from before the scenario.
   - {name: begin, for: 10s}
   - {name: steady, for: 14s}
   - name: away

@@ -24,7 +24,7 @@ gateway-down:
     for how long. The host waits longer after each failed attempt, from 0.2 s up to 3 s. These waits are partly random, so that the
     waiting events do not all come back at the same instant.
 
-    The code's ten seconds start with the attempt that succeeded. If they were counted from the `time` of the event, late messages would
+    The code's two minutes start with the attempt that succeeded. If they were counted from the `time` of the event, very late messages would
     contain expired codes.
 
 once:

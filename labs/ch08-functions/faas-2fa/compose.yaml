@@ -23,7 +23,7 @@ services:
     image: ddsctl/functions
     init: true
     ports: ["127.0.0.1:20810:8080"]
-    environment: {SMS: "http://sms:8080", CODES: "codes:6379", CODE_SECONDS: "10", SECRET: "not very"}
+    environment: {SMS: "http://sms:8080", CODES: "codes:6379", CODE_SECONDS: "120", SECRET: "not very"}
     configs:
       - {source: functions, target: /functions/functions.yaml}
       - {source: send_code, target: /functions/send_code.py}
@@ -53,7 +53,7 @@ services:
     command: [node, ledger, --same, event, --idempotent, --lose, "0.25", --notify, "http://phones:8080/events/sms"]
     ports: ["127.0.0.1:20811:8080"]
 
-  # The users: they type each code that they get, after more than half a second.
+  # The simulated users: they type each code that they get, after more than half a second.
   phones:
     <<: *hardened
     image: ddsctl/functions

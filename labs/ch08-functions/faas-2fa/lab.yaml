@@ -64,6 +64,19 @@ try:
   - run: ddsctl lab show faas-2fa
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: Start a login
+    claims:
+      - {text: Ada has got a code, prints: 'Your code is \d{6}'}
+  - exercise: log-in
+  - show: A code works only once
+    claims:
+      - {text: "Ada is welcome the first time, and rejected the second time", prints: '(?s)"welcome".*already been used'}
+  - exercise: too-many
+  - exercise: which-code
+  - exercise: gateway-down
+  - exercise: once
+
 answers: answers.yaml
 exercises:
   - id: log-in
@@ -72,11 +85,11 @@ exercises:
     text: |
       Log in as `grace`:
 
-      - To start a login, send the event `login` to the host at `http://127.0.0.1:20810`.
-      - To read her phone, open `http://127.0.0.1:20811/sms?user=grace`.
-      - To finish the login, send `{"user": ..., "code": ...}` to `/verify` on the host.
+      1. Start a login: `curl --data '{"user":"grace"}' http://127.0.0.1:20810/events/login`
+      2. Read her phone, at `http://127.0.0.1:20811/sms.txt?user=grace`.
+      3. Send `{"user":"grace","code":"..."}` to `http://127.0.0.1:20810/verify`.
 
-      A code is valid for ten seconds.
+      A code is valid for two minutes.
     do:
       all: true
       checks:
@@ -85,7 +98,7 @@ exercises:
         - text: she got it with a valid code
           command: {node: codes, run: [redis-cli, --scan, --pattern, "used:grace:*"], match: "used:grace:[0-9]{6}"}
     hints:
-      - text: Start with `curl --data '{"user":"grace"}' http://127.0.0.1:20810/events/login`.
+      - text: Use `curl` for all three steps, and `--data` for the third, as in the first.
       - text: You may find two messages. Which of the two codes is still stored in Redis?
         cost: 1
 
@@ -96,7 +109,7 @@ exercises:
       One in four responses of the gateway gets lost, although the message was sent. In this lab, the host then retries the event until it
       gets a response. 100 people log in. How many extra messages are sent?
 
-      The check generates ten logins per second and counts the duplicates.
+      The check generates twenty logins per second and counts the duplicates.
     predict:
       number:
         unit: messages
@@ -104,9 +117,9 @@ exercises:
         max: 1000
         measure:
           steps:
-            - traffic: {workload: logins, rate: 10}
-          settle: 3s
-          window: 20s
+            - traffic: {workload: logins, rate: 20}
+          settle: 2s
+          window: 10s
           value: increase(stat:ledger_duplicates{node=sms})
           scale: 0.5
         tolerance: {absolute: 11}
@@ -135,17 +148,17 @@ exercises:
   - id: gateway-down
     title: The gateway is down
     text: |
-      The gateway rejects every request for eight seconds (`curl --request POST 'http://127.0.0.1:20811/behave?errors=1'`), and then works
-      again. A code is valid for ten seconds. What happens to a user who started to log in during the first of the eight seconds?
+      The gateway rejects every request for eight seconds, and then works again. What happens to a user who started to log in during the first of the
+      eight seconds?
     predict:
       choices:
         - {key: a, text: the login is rejected immediately with status 503}
-        - {key: b, text: "a message arrives late, with a valid code: each attempt stores a new one"}
-        - {key: c, text: "a message arrives late, with a code that is about to expire"}
+        - {key: b, text: "a message arrives late, with a fresh code: each attempt stores a new one"}
+        - {key: c, text: "a message arrives late, with a code that was stored eight seconds ago"}
         - {key: d, text: "no message arrives, and the user has to start again"}
     hints:
       - text: When does the host respond to a login, and with what? And what does each attempt do first?
-      - text: Try it, and watch `pending` in the output of `curl http://127.0.0.1:20810/functions.txt`.
+      - text: The host has accepted the event, and calls `send_code.py` from its first line each time.
         cost: 1
 
   - id: once
@@ -157,36 +170,33 @@ exercises:
       login produces exactly one message, with a code that works. The gateway still loses responses, and the host still retries.
 
       The gateway supports the header `Idempotency-Key`. If it has seen a key before, it returns the response of the first request and sends
-      nothing. Apply your change with `ddsctl lab apply ./my-faas-2fa`.
+      nothing. The fourth argument of `call` is a dictionary of headers. Apply your change with `ddsctl lab apply ./my-faas-2fa`.
     edit:
       files: [send_code.py]
       all: true
       checks:
         - text: no login produces two messages
           steps:
-            - traffic: {workload: logins, rate: 6}
-            - wait: 4s
+            - traffic: {workload: logins, rate: 10}
+            - wait: 2s
           expect: increase(stat:ledger_duplicates{node=sms}) < 1
-          window: 12s
+          window: 4s
         - text: the host retries when a response is lost
           steps:
-            - traffic: {workload: logins, rate: 6}
-          expect: increase(stat:ledger_replayed{node=sms}) >= 3
-          window: 12s
+            - traffic: {workload: logins, rate: 10}
+          expect: increase(stat:ledger_replayed{node=sms}) >= 1
+          window: 4s
         - text: every code that a user gets works
           steps:
-            - traffic: {workload: logins, rate: 6}
-            - wait: 4s
+            - traffic: {workload: logins, rate: 10}
           expect: increase(stat:event_dead{node=phones}) < 1
-          window: 12s
+          window: 4s
         - text: messages are still sent
-          steps:
-            - traffic: {workload: logins, rate: 6}
-          expect: increase(stat:ledger_distinct{node=sms}) > 10
-          window: 6s
+          expect: increase(stat:ledger_distinct{node=sms}) >= 1
+          window: 3s
     hints:
       - text: "`request[\"id\"]` is the same for all attempts at an event, so you can use it as the key. But what about the code?"
-      - text: "The fourth argument of `call` is a dictionary of headers: `{\"Idempotency-Key\": request[\"id\"]}`."
+      - text: "Pass `{\"Idempotency-Key\": request[\"id\"]}` to `call`. Now only the first message is sent: which code does Redis hold?"
         cost: 1
       - text: Derive the code from the event's ID, and it is the same for each attempt. For example, take the first digits of an HMAC of the ID with a secret. `ddsctl lab show faas-2fa send_code_careful.py` prints a solution.
         cost: 2

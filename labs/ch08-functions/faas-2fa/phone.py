@@ -1,4 +1,4 @@
-# A user: reads the message and types the code, but only once.
+# A simulated user: reads the message and types the code, but only once. Everyone else's codes are left to you.
 import os
 import time
 
@@ -6,8 +6,10 @@ from function import Refused, call
 
 
 def handle(request):
-    time.sleep(0.7)
     message = request["data"]
+    if not message["user"].startswith("user-"):
+        return
+    time.sleep(0.7)
     status, said = call("POST", os.environ["LOGIN"] + "/verify", {"user": message["user"], "code": message["code"]}, timeout=10)
     if status == 401:
         raise Refused(said["error"])
