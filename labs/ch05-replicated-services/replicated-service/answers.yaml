@@ -15,7 +15,7 @@ probe:
 
 one-less:
   explanation: |
-    40 of 240, which is 17%, and slightly more, because each worker is idle for a moment between two lookups. All lookups that succeed are slow, because they
+    About 40 of 240, which is 17%. The measured figure is a little different, because lookups arrive at random moments. All lookups that succeed are slow, because they
     have waited for nearly half a second. Without a limit on the waiting time, the queue would grow for as long as the overload lasts, and every response
     would come too late.
 

@@ -53,6 +53,20 @@ variants:
     about: the balancer checks whether each replica is ready, and sends lookups only to those that are
     files: {haproxy.cfg: haproxy-probe.cfg}
 
+lesson:
+  - show: One address, three replicas
+    claims:
+      - {text: lookups that go to dictionary-1, expect: "rate{from=balancer,to=dictionary-1} > 30/s", and: "rate{from=balancer,to=dictionary-1} < 50/s"}
+      - {text: lookups that fail, expect: "errors{workload=readers} < 1%"}
+  - show: A replica dies
+    claims:
+      - {text: lookups that go to dictionary-1, expect: "rate{from=balancer,to=dictionary-1} > 50/s"}
+      - {text: lookups that fail, expect: "errors{workload=readers} < 2%"}
+  - exercise: while-it-starts
+  - exercise: probe
+  - exercise: one-less
+  - exercise: n-plus-one
+
 answers: answers.yaml
 exercises:
   - id: while-it-starts
@@ -86,22 +100,20 @@ exercises:
     needs: [while-it-starts]
     text: |
       Make a copy of the lab (`ddsctl lab init replicated-service ./my-replicated-service`) and run it in the lab's place (`ddsctl lab up ./my-replicated-service`). Change `haproxy.cfg` so that
-      the balancer requests `/readyz` from each replica several times per second, to check whether it is ready. Apply the change (`ddsctl lab apply ./my-replicated-service`).
+      the balancer requests `/readyz` from each replica several times per second, to check whether it is ready. In HAProxy, `option httpchk METHOD PATH` defines
+      the request, and `check inter TIME` on the line `default-server` turns it on. Apply the change (`ddsctl lab apply ./my-replicated-service`).
       The check restarts `dictionary-3` and measures while it is loading.
     edit:
       files: [haproxy.cfg]
       all: true
       checks:
-        - text: the balancer checks /readyz
-          file: {path: haproxy.cfg, match: '^\s*(option\s+httpchk|http-check\s+send)\s.*/readyz'}
         - text: no lookup fails while dictionary-3 is loading
           steps:
             - inject: [restart, dictionary-3, --grace, 5s]
           expect: errors{workload=readers} < 1.5%
-          window: 8s
-          weight: 2
+          window: 5s
     hints:
-      - text: "You need two settings in HAProxy: `option httpchk` defines the request, and `check` turns the check on for a server."
+      - text: A replica reports for only two seconds that it is about to stop. By default, HAProxy checks every two seconds, and needs three failures in a row.
       - text: In the backend, add `option httpchk GET /readyz`. On the line `default-server`, add `check inter 250ms fall 2 rise 2`.
         cost: 1
 
@@ -122,7 +134,7 @@ exercises:
             - traffic: {workload: readers, rate: 240}
             - inject: [kill, dictionary-1]
           settle: 3s
-          window: 10s
+          window: 6s
           value: errors{workload=readers}
           scale: 100
         tolerance: {absolute: 11}
@@ -143,11 +155,11 @@ exercises:
       checks:
         - text: there is exactly one replica more than the load needs
           expect: nodes_ready{service=dictionary} == 4
-          window: 3s
-          within: 10s
+          window: 1s
+          within: 8s
         - text: lookups succeed, whichever replica dies
           steps:
-            - wait: 5s # the balancer finds a new replica by its name, and probes it first
+            - wait: 3s # the balancer finds a new replica by its name, and probes it first
             - traffic: {workload: readers, rate: 240}
           survive: {only: [kill], skip: [balancer], errors: 0.05}
           weight: 2
