@@ -49,8 +49,8 @@ urls:
 try:
   - run: curl http://127.0.0.1:21500/files/1
     about: the type of one of the image's own files
-  - run: curl --data-binary @/bin/sh http://127.0.0.1:21500/classify
-    about: the type of a file of yours
+  - run: "curl --data-binary '{\"name\": \"Ada\", \"born\": 1815, \"fields\": [\"mathematics\"]}' http://127.0.0.1:21500/classify"
+    about: the type of a text of yours; `--data-binary @FILE` sends a file
   - run: ddsctl lab exec queue serving examine
     about: how many files whose type is known each server recognizes
   - run: ddsctl lab show model-serving
@@ -66,6 +66,23 @@ variants:
   canary:
     about: model-2 runs a smaller model, and gets half of the files
     compose: compose.canary.yaml
+
+lesson:
+  - show: Classify a file
+    claims:
+      - {text: the model recognizes your program as a shell script, prints: '"shell"'}
+  - exercise: one-by-one
+  - exercise: loading
+  - exercise: batch
+  - exercise: ready
+  - exercise: patient
+  - show: A smaller model
+    variant: canary
+    window: 4s
+    claims:
+      - {text: files that the small model classifies, expect: "share{workload=users,by=model-2} > 30%"}
+      - {text: requests that fail, expect: "errors{workload=users} < 1%"}
+  - exercise: canary
 
 answers: answers.yaml
 exercises:
@@ -84,8 +101,8 @@ exercises:
           steps:
             - inject: [delay, "queue->model-*", --delay, 1s]
             - traffic: {workload: users, rate: 4}
-          settle: 8s
-          window: 12s
+          settle: 3s
+          window: 6s
           value: succeeded{workload=users}
         tolerance: {absolute: 0.9}
     hints:
@@ -109,17 +126,17 @@ exercises:
           steps:
             - inject: [delay, "queue->model-*", --delay, 1s]
             - traffic: {workload: users, rate: 4}
-            - wait: 10s
-          expect: errors{workload=users} < 5%
-          window: 10s
+            - wait: 3s
+          expect: succeeded{workload=users} > 3/s
+          window: 8s
           weight: 2
         - text: without the delay, a file that is alone does not wait
           steps:
             - heal: true
             - traffic: {workload: users, rate: 0.5}
-            - wait: 6s
+            - wait: 2s
           expect: p50{workload=users} < 700ms
-          window: 10s
+          window: 6s
     hints:
       - text: While a call is in progress, more files arrive. What would happen if the next call took all of them?
       - text: Files arrive while the servers are busy, so batches fill up without `wait`. How many files arrive in a second?
@@ -143,8 +160,8 @@ exercises:
         measure:
           steps:
             - traffic: {workload: users, rate: 0.25}
-          settle: 8s
-          window: 24s
+          settle: 3s
+          window: 9s
           value: p50{workload=users}
           scale: 1000
         tolerance: {absolute: 600}
@@ -158,7 +175,7 @@ exercises:
     points: 2
     text: |
       `model-2` is restarted. It starts within a second or two, and then downloads its model of 3 MB from `store`. This takes half a minute, because the link from the store is slow: 1 Mbit per second. `model-1` is not
-      affected. What percentage of the users' requests fails in the meantime?
+      affected. The queue sends files in turn to the servers whose page `/healthz` responds, which it does as soon as the process runs. What percentage of the users' requests fails in the meantime?
     predict:
       number:
         unit: "%"
@@ -168,14 +185,14 @@ exercises:
           steps:
             - inject: [rate, "store->model-2", --rate, 1mbit]
             - inject: [restart, model-2]
-          settle: 5s
-          window: 12s
+          settle: 3s
+          window: 8s
           value: errors{workload=users}
           scale: 100
         tolerance: {absolute: 15}
     hints:
-      - text: How does the queue find out whether a server can classify files? Look at `queue.yaml` (`ddsctl lab show model-serving queue.yaml`).
-      - text: The page `/healthz` responds as soon as the process is running.
+      - text: What can a server without a model do with a file?
+      - text: It returns an error for every file that it gets, and it gets every second one.
         cost: 1
 
   - id: ready
@@ -183,7 +200,7 @@ exercises:
     points: 3
     needs: [loading]
     text: |
-      Change `queue.yaml` in your copy (`ddsctl lab init model-serving ./my-model-serving`, `ddsctl lab up ./my-model-serving`) so that users do not notice it when a model server restarts. Both servers must be
+      Change `queue.yaml` in your copy so that users do not notice it when a model server restarts. Both servers must be
       used as soon as they can be. Apply the change with `ddsctl lab apply ./my-model-serving`. The pages of a model server are `/healthz`, `/readyz` and `/metrics`.
     edit:
       files: [queue.yaml]
@@ -191,21 +208,18 @@ exercises:
       checks:
         - text: users get results while model-2 loads its model
           steps:
-            - heal: true
-            - traffic: {workload: users, rate: 2}
-            - wait: 3s
             - inject: [rate, "store->model-2", --rate, 1mbit]
             - inject: [restart, model-2]
-            - wait: 3s
+            - wait: 2s
           expect: errors{workload=users} < 8%
-          window: 12s
+          window: 7s
           weight: 2
         - text: afterwards, model-2 gets files again
           steps:
             - heal: true
           expect: share{workload=users,by=model-2} > 20%
-          window: 8s
-          within: 90s
+          window: 4s
+          within: 60s
     hints:
       - text: Which page knows whether the model is there? Try them with `ddsctl lab exec`, or read the log of model-2.
       - text: "Write `ready: /readyz`."
@@ -216,8 +230,9 @@ exercises:
     points: 3
     variant: canary
     text: |
-      A colleague suggests a smaller model: a third of the size, and faster. In the variant `canary`, `model-2` runs it and gets half of the files (`ddsctl lab up model-serving --variant canary`). There are no errors, and its latency is
-      lower. For 60 files, the correct type is known. What percentage of them does the small model recognize?
+      The small model is older, and was trained on fewer types: it has never seen Fortran, NumPy arrays or SQLite databases. The institute has 60 files whose
+      types are known, six each of C, CSV, ELF, Fortran, NumPy, Perl, Python, Python bytecode, shell and SQLite. The large model recognizes all of them. What
+      percentage of them does the small model recognize?
     predict:
       number:
         unit: "%"
@@ -225,8 +240,8 @@ exercises:
         max: 100
         measure:
           command: {node: queue, run: [serving, examine, model-2], match: '(\d+) % correct', timeout: 90s}
-        tolerance: {absolute: 3}
+        tolerance: {absolute: 5}
     hints:
-      - text: You do not have to guess. Which command of the guide compares results with known types?
+      - text: A model always returns one of the types that it knows. For how many of the ten types can that be right?
       - text: "`ddsctl lab exec queue serving examine`"
         cost: 1
