@@ -4,7 +4,7 @@ title: A retry storm
 chapter: 16
 edition: 2
 pattern: retry storm
-summary: Three services try again when a call fails. A database is slow for ten seconds. You measure its load during that time and afterwards, and protect it with a retry budget.
+summary: Three services try again when a call fails. A database is slow for a few seconds. You measure its load during that time and afterwards, and protect it with a retry budget.
 
 services:
   gateway: &tier
@@ -84,10 +84,9 @@ exercises:
             - until: max(stat:calls_per_second{node=stock}) < 1
             - until: max(stat:in_queue{node=database}) < 1
             - traffic: {workload: users, rate: 8}
-            - wait: 3s
             - inject: [delay, "stock->database", --delay, 300ms]
-          settle: 8s
-          window: 8s
+          settle: 5s
+          window: 4s
           value: avg(stat:calls_per_second{node=stock})
         tolerance: {relative: 0.2}
     hints:
@@ -100,8 +99,8 @@ exercises:
     points: 3
     needs: [multiplied]
     text: |
-      The database is slow for ten seconds, and then as fast as before. Users still send 8 requests per second, and the database can execute 40 queries per
-      second. What percentage of the requests fails more than ten seconds after the end of the fault?
+      The database is slow for five seconds, and then as fast as before. Users still send 8 requests per second, and the database can execute 40 queries per
+      second. Its queue holds 400 queries, and `stock` waits 220 ms for a response. What percentage of the requests fails more than ten seconds after the end of the fault?
     predict:
       number:
         unit: "%"
@@ -113,12 +112,11 @@ exercises:
             - until: max(stat:calls_per_second{node=stock}) < 1
             - until: max(stat:in_queue{node=database}) < 1
             - traffic: {workload: users, rate: 8}
-            - wait: 3s
             - inject: [delay, "stock->database", --delay, 300ms]
-            - wait: 10s
+            - wait: 5s
             - heal: true
           settle: 10s
-          window: 8s
+          window: 4s
           value: errors{workload=users}
           scale: 100
         tolerance: {absolute: 10}
@@ -134,30 +132,29 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init retry-storm ./my-retry-storm`) and run it in the lab's place (`ddsctl lab up ./my-retry-storm`). Change `gateway.yaml`,
       `shop.yaml` and `stock.yaml` so that each service repeats at most a tenth of its calls: the key `budget` of a call is the largest fraction. Apply the change
-      (`ddsctl lab apply ./my-retry-storm`). The check makes the database slow for ten seconds, and measures during and after that.
+      (`ddsctl lab apply ./my-retry-storm`). The check makes the database slow for a few seconds, and measures during and after that.
     edit:
       files: [gateway.yaml, shop.yaml, stock.yaml]
       all: true
       checks:
-        - text: the database gets less than three times the usual load while it is slow
+        - text: the database gets at most twice the usual load while it is slow
           steps:
             - traffic: {workload: users, rate: 0}
             - until: max(stat:calls_per_second{node=stock}) < 1
             - until: max(stat:in_queue{node=database}) < 1
             - traffic: {workload: users, rate: 8}
-            - wait: 3s
             - inject: [delay, "stock->database", --delay, 300ms]
-            - wait: 8s
-          expect: avg(stat:calls_per_second{node=stock}) < 24
-          window: 6s
+            - wait: 4s
+          expect: avg(stat:calls_per_second{node=stock}) < 16
+          window: 3s
         - text: requests succeed again when the database is fast again
           steps:
             - inject: [delay, "stock->database", --delay, 300ms]
-            - wait: 10s
+            - wait: 3s
             - heal: true
-            - wait: 5s
+            - wait: 2s
           expect: errors{workload=users} < 10%
-          window: 6s
+          window: 3s
           weight: 2
     hints:
       - text: "A call with a budget looks like this: `{url: ..., attempts: 3, budget: 0.5, timeout: ...}`."
@@ -170,8 +167,8 @@ exercises:
     needs: [afterwards]
     variant: shedding
     text: |
-      In the variant `shedding`, the services repeat their calls without a budget, but only four queries may wait in the database. It rejects all others
-      immediately. The database is slow for ten seconds again. What percentage of the requests fails more than five seconds after the end of the fault?
+      In the variant `shedding`, the services repeat their calls without a budget, but only four queries may wait in the database, which takes 100 ms. It rejects all others
+      immediately. The database is slow for five seconds again. What percentage of the requests fails more than five seconds after the end of the fault?
     predict:
       number:
         unit: "%"
@@ -180,10 +177,10 @@ exercises:
         measure:
           steps:
             - inject: [delay, "stock->database", --delay, 300ms]
-            - wait: 10s
+            - wait: 5s
             - heal: true
           settle: 5s
-          window: 8s
+          window: 4s
           value: errors{workload=users}
           scale: 100
         tolerance: {absolute: 10}
