@@ -45,6 +45,21 @@ variants:
     about: at most four pages wait for recommendations at the same time
     files: {shop.yaml: shop-bulkhead.yaml}
 
+lesson:
+  - show: A healthy shop
+    claims:
+      - {text: nothing is missing on the page, prints: "X-Missing: nothing"}
+      - {text: pages that users get, expect: "succeeded{workload=users} > 17/s", and: "succeeded{workload=users} < 23/s"}
+  - exercise: dead
+  - exercise: slow
+  - show: The damage spreads
+    window: 4s
+    claims:
+      - {text: requests that wait for a worker of the shop, expect: "avg(stat:in_queue{node=shop}) > 35"}
+      - {text: requests from the shop to the catalogue, expect: "rate{from=shop,to=catalogue} < 7/s", and: "rate{from=shop,to=catalogue} > 3/s"}
+  - exercise: bulkhead
+  - exercise: a-second
+
 answers: answers.yaml
 exercises:
   - id: dead
@@ -59,8 +74,8 @@ exercises:
         measure:
           steps:
             - inject: [kill, recommendations]
-          settle: 4s
-          window: 8s
+          settle: 1s
+          window: 5s
           value: errors{workload=users}
           scale: 100
         tolerance: {absolute: 5}
@@ -73,8 +88,9 @@ exercises:
     points: 3
     needs: [dead]
     text: |
-      `recommendations` is running again, but each of its responses takes four seconds longer. The shop waits for two seconds, and then returns the page without
-      recommendations. Users wait for three seconds. What percentage of their requests fails?
+      `recommendations` is running again, but each of its responses takes four seconds longer. A worker of the shop waits for two seconds, and then returns the page
+      without recommendations. The shop has ten workers, and fifty more requests can wait. Users request 20 pages per second, and wait for three seconds. What
+      percentage of their requests fails?
     predict:
       number:
         unit: "%"
@@ -83,8 +99,8 @@ exercises:
         measure:
           steps:
             - inject: [delay, "recommendations->shop", --delay, 4s]
-          settle: 6s
-          window: 8s
+          settle: 5s
+          window: 5s
           value: errors{workload=users}
           scale: 100
         tolerance: {absolute: 10}
@@ -105,23 +121,28 @@ exercises:
       files: [shop.yaml]
       all: true
       checks:
-        - text: the timeout is the same as before
-          file: {path: shop.yaml, match: 'recommendations:8080.*timeout:\s*2s'}
+        - text: a single page still waits for recommendations that take almost a second
+          steps:
+            - traffic: {workload: users, rate: 0}
+            - inject: [delay, "recommendations->shop", --delay, 750ms]
+          command: {node: shop, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/"], match: "^shop: ok$"}
+          within: 4s
         - text: users get their pages while the recommendations are slow
           steps:
             - inject: [delay, "recommendations->shop", --delay, 4s]
-            - wait: 5s
+            - wait: 4s
           expect: errors{workload=users} < 5%
-          window: 8s
+          window: 5s
           weight: 2
         - text: the recommendations are back when they are fast again
           steps:
             - heal: true
-            - wait: 4s
+            - wait: 2s
           expect: share{workload=users,by=nothing} > 80%
-          window: 6s
+          window: 5s
+          within: 8s
     hints:
-      - text: "A call with a limit looks like this: `{url: ..., timeout: ..., limit: 2}`."
+      - text: "A call with a limit looks like this: `{url: ..., timeout: ..., limit: ...}`."
       - text: "Write `limit: 4` into the call to `recommendations`, and leave the call to `catalogue` as it is."
         cost: 1
 
@@ -140,9 +161,9 @@ exercises:
         measure:
           steps:
             # A call on a new connection is delayed twice, and must still end before the timeout.
-            - inject: [delay, "recommendations->shop", --delay, 780ms]
-          settle: 6s
-          window: 12s
+            - inject: [delay, "recommendations->shop", --delay, 750ms]
+          settle: 3s
+          window: 8s
           value: share{workload=users,by=nothing}
           scale: 100
         tolerance: {absolute: 7}
