@@ -9,10 +9,8 @@ import (
 // Arrange heals the lab, restores its own traffic, and carries out steps. Unlike Collect, it leaves their faults and
 // rates in place; the faults expire after ten minutes.
 func Arrange(ctx context.Context, lab Lab, steps []format.Step, options Options) error {
-	if options.Progress == nil {
-		options.Progress = func(string) {}
-	}
-	c := &collector{lab: lab, options: options}
+	c := newCollector(lab, options)
+	defer c.close()
 	if err := c.restore(ctx); err != nil {
 		return err
 	}

@@ -41,6 +41,8 @@ type Options struct {
 	Folder fs.FS
 	// Progress is called with a description of each step. It may be nil.
 	Progress func(text string)
+	// Measured is an earlier measurement for the same question. If it is not nil, Collect does not use the lab.
+	Measured *Sample
 }
 
 // ErrNoFolder means that an edit task needs a copy of the lab.
@@ -49,17 +51,17 @@ var ErrNoFolder = errors.New("this exercise checks the files of your own copy of
 // Collect collects the evidence for an exercise. For a question, answer is the learner's answer. A number is measured
 // only after the learner has answered. At the end, Collect undoes the changes of its steps, even if ctx has ended.
 func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, options Options) (Evidence, error) {
-	if options.Progress == nil {
-		options.Progress = func(string) {}
-	}
-	c := &collector{lab: lab, options: options}
+	c := newCollector(lab, options)
+	defer c.close()
 	evidence := Evidence{Version: EvidenceVersion, Lab: options.Slug, Exercise: ex.ID, Time: time.Now(), Answer: answer}
 	if ex.Predict != nil {
 		var err error
 		if evidence.Answer, err = read(ex, answer); err != nil {
 			return evidence, err
 		}
-		if n := ex.Predict.Number; n != nil {
+		if n := ex.Predict.Number; n != nil && options.Measured != nil {
+			evidence.Measure = options.Measured
+		} else if n != nil {
 			sample := c.measure(ctx, n.Measure)
 			evidence.Measure = &sample
 		}
@@ -77,7 +79,7 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 		evidence.Files = fingerprints(options.Folder, ex.Edit.Files)
 	}
 	for i, check := range checks {
-		options.Progress(fmt.Sprintf("%d of %d: %s", i+1, len(checks), check.Text))
+		c.options.Progress(fmt.Sprintf("%d of %d: %s", i+1, len(checks), check.Text))
 		evidence.Checks = append(evidence.Checks, c.check(ctx, check))
 		if ctx.Err() != nil {
 			return evidence, ctx.Err()
@@ -89,17 +91,33 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 type collector struct {
 	lab     Lab
 	options Options
+	feed    feed
 }
+
+func newCollector(lab Lab, options Options) *collector {
+	if options.Progress == nil {
+		options.Progress = func(string) {}
+	}
+	return &collector{lab: lab, options: options, feed: feed{lab: lab}}
+}
+
+func (c *collector) close() { c.feed.close() }
 
 // check takes one sample. If the check has a timeout, it repeats until the check holds.
 func (c *collector) check(ctx context.Context, check format.Check) Sample {
-	begin := time.Now()
-	for {
+	if check.File != nil && len(check.Steps) == 0 && check.Within == 0 { // the load does not change a file
+		return c.once(ctx, check)
+	}
+	c.feed.open(ctx)
+	for begin := time.Now(); ; {
+		tried := time.Now()
 		sample := c.once(ctx, check)
-		if grade := gradeCheck(check, sample, 1); grade.Verdict == expect.Holds || check.Within == 0 || time.Since(begin) >= check.Within.Std() || ctx.Err() != nil {
-			return sample
-		}
-		if wait(ctx, 300*time.Millisecond) != nil {
+		holds := gradeCheck(check, sample, 1).Verdict == expect.Holds
+		if holds || time.Since(begin) >= check.Within.Std() || wait(ctx, retryPause) != nil {
+			if !holds {
+				c.feed.awaitLoad(ctx)
+			}
+			sample.Busy = c.feed.load(tried, sample.From)
 			return sample
 		}
 	}
@@ -140,6 +158,11 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 }
 
 func (c *collector) measure(ctx context.Context, m format.Measure) (sample Sample) {
+	c.feed.open(ctx)
+	defer func(begin time.Time) {
+		c.feed.awaitLoad(ctx)
+		sample.Busy = c.feed.load(begin, sample.From)
+	}(time.Now())
 	// The number applies to the unchanged lab. Faults and changed traffic from earlier would change the measurement or disturb the steps.
 	if err := c.restore(ctx); err != nil {
 		sample.Problem = err.Error()
@@ -162,9 +185,6 @@ func (c *collector) measure(ctx context.Context, m format.Measure) (sample Sampl
 		window = m.History.For()
 	}
 	c.options.Progress(fmt.Sprintf("measuring for %s", window))
-	if m.Command != nil || m.History != nil { // these do not read Snapshots
-		defer c.observeLoad(ctx, &sample)()
-	}
 	if err := wait(ctx, settle); err != nil {
 		sample.Problem = err.Error()
 		return sample
@@ -198,39 +218,15 @@ func (c *collector) restore(ctx context.Context) error {
 	return nil
 }
 
-// observeLoad records how busy the machine is until the returned function is called, so that the grade can mention it.
-func (c *collector) observeLoad(ctx context.Context, sample *Sample) (stop func()) {
-	ctx, cancel := context.WithCancel(ctx)
-	done := make(chan []telemetry.Snapshot)
-	go func() {
-		var seen []telemetry.Snapshot
-		for s, err := range c.lab.Snapshots(ctx) {
-			if err != nil {
-				break
-			}
-			if s.Busy != nil {
-				seen = append(seen, telemetry.Snapshot{Time: s.Time, Busy: s.Busy})
-			}
-		}
-		done <- seen
-	}()
-	return func() {
-		cancel()
-		sample.Snapshots = <-done
-	}
-}
-
 // watch collects the Snapshots of the window.
 func (c *collector) watch(ctx context.Context, window time.Duration, sample *Sample) {
 	sample.From = time.Now()
 	sample.To = sample.From.Add(window)
 	watching, cancel := context.WithDeadline(ctx, sample.To.Add(2*time.Second))
 	defer cancel()
-	for s, err := range c.lab.Snapshots(watching) {
+	for s, err := range c.feed.after(watching, sample.From) {
 		if err != nil {
-			if ctx.Err() == nil && watching.Err() == nil {
-				sample.Problem = err.Error()
-			}
+			sample.Problem = err.Error()
 			return
 		}
 		for _, f := range s.Faults {
@@ -240,9 +236,7 @@ func (c *collector) watch(ctx context.Context, window time.Duration, sample *Sam
 				sample.Blunt = ""
 			}
 		}
-		if s.Time.After(sample.From) {
-			sample.Snapshots = append(sample.Snapshots, s)
-		}
+		sample.Snapshots = append(sample.Snapshots, s)
 		if !s.Time.Before(sample.To) {
 			sample.To = s.Time
 			return
@@ -335,30 +329,26 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 	return undo, nil
 }
 
-// until waits until an expectation holds over restWindow. It watches the lab without interruption, because a component's
-// own metrics arrive some time after the start of a stream.
+// until waits until an expectation holds over restWindow.
 func (c *collector) until(ctx context.Context, expectation string) error {
+	c.feed.open(ctx)
 	watching, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
-	grade := Check{Measured: "nothing"}
-	for watching.Err() == nil {
-		begin := time.Now()
-		var sample Sample
-		for s, err := range c.lab.Snapshots(watching) {
-			if err != nil {
-				grade = Check{Why: err.Error()}
-				break
-			}
-			sample.From, sample.To = s.Time.Add(-restWindow), s.Time
-			sample.Snapshots = slices.DeleteFunc(append(sample.Snapshots, s), func(s telemetry.Snapshot) bool { return !s.Time.After(sample.From) })
-			if sample.From.Before(begin) {
-				continue
-			}
-			if grade = gradeCheck(format.Check{Expect: expectation}, sample, 0); grade.Verdict == expect.Holds {
-				return nil
-			}
+	grade, begin := Check{Measured: "nothing"}, time.Now()
+	var sample Sample
+	for s, err := range c.feed.after(watching, begin) {
+		if err != nil {
+			grade = Check{Why: err.Error()}
+			continue
 		}
-		_ = wait(watching, 300*time.Millisecond) // the stream has ended early
+		sample.From, sample.To = s.Time.Add(-restWindow), s.Time
+		sample.Snapshots = slices.DeleteFunc(append(sample.Snapshots, s), func(s telemetry.Snapshot) bool { return !s.Time.After(sample.From) })
+		if sample.From.Before(begin) {
+			continue
+		}
+		if grade = gradeCheck(format.Check{Expect: expectation}, sample, 0); grade.Verdict == expect.Holds {
+			return nil
+		}
 	}
 	if ctx.Err() != nil {
 		return context.Cause(ctx)

@@ -10,6 +10,7 @@
 package exercise
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"iter"
@@ -75,10 +76,18 @@ type Sample struct {
 	History  []history.Event `json:"history,omitempty"`
 	// Explored is what happened during each fault of a check with survive.
 	Explored *explore.Result `json:"explored,omitempty"`
+	// Busy is the fraction of the machine's processor time that was in use: during the steps or during the sample,
+	// whichever is higher. It is nil if it is unknown or does not matter, and in older evidence.
+	Busy *float64 `json:"busy,omitempty"`
 	// Blunt names a fault of the steps that had no verified effect.
 	Blunt string `json:"blunt,omitempty"`
 	// Problem is why the sample has no data: a step failed, a node is gone, or the lab was lost.
 	Problem string `json:"problem,omitempty"`
+}
+
+// Strain returns a warning if the machine was too busy for a reliable sample, or "" if it was not.
+func (s Sample) Strain() string {
+	return cmp.Or(expect.Strain([]telemetry.Snapshot{{Busy: s.Busy}}), expect.Strain(s.Snapshots))
 }
 
 // Result is the grade of one attempt.

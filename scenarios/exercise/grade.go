@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -10,7 +11,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/hint"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/internal/answer"
 )
@@ -72,14 +72,12 @@ func Grade(ex format.Exercise, e Evidence) Result {
 			result.Checks = append(result.Checks, gradeCheck(c, sample, float64(ex.Worth())*float64(max(1, c.Weight))/float64(total)))
 		}
 	}
-	seen := []telemetry.Snapshot{}
 	for _, s := range e.Checks {
-		seen = append(seen, s.Snapshots...)
+		result.Strain = cmp.Or(result.Strain, s.Strain())
 	}
 	if e.Measure != nil {
-		seen = append(seen, e.Measure.Snapshots...)
+		result.Strain = e.Measure.Strain()
 	}
-	result.Strain = expect.Strain(seen)
 	result.Verdict = expect.Holds
 	for _, c := range result.Checks {
 		result.Points += c.Points

@@ -21,47 +21,91 @@ func Attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 	if err := l.requireUnlocked(ex); err != nil {
 		return exercise.Result{}, err
 	}
-	options := exercise.Options{Slug: l.Slug, Folder: l.Folder()}
-	var lab exercise.Lab
-	if needsLab(ex) {
-		if l.running == nil {
-			return exercise.Result{}, hint.Wrap(fmt.Errorf("%s needs the running lab, and %s is not running", ex.ID, l.Slug), "start it with `ddsctl lab up %s`", l.Slug)
-		}
-		if ex.Predict != nil { // an answer that makes no sense must not change the lab
-			if err := exercise.CheckAnswer(ex, answer); err != nil {
-				return exercise.Result{}, err
-			}
-		}
-		if err := prepare(ctx, ws, l, ex); err != nil {
-			return exercise.Result{}, err
-		}
-		options.Folder = l.Folder()
-		opened, err := ws.OpenLive(ctx, *l.running)
-		if err != nil {
-			return exercise.Result{}, err
-		}
-		defer func() { _ = opened.Close() }()
-		lab = opened
-	}
-	show := ws.Progress()
-	options.Progress = func(text string) { show.Update(ex.ID, ex.ID, output.Working, text) }
-	evidence, err := exercise.Collect(ctx, lab, ex, answer, options)
-	show.Drop(ex.ID)
-	show.Close()
+	evidence, err := collect(ctx, ws, l, ex, answer)
 	if err != nil {
 		return exercise.Result{}, err
 	}
-	result := exercise.Grade(ex, evidence)
-	if result.Verdict != expect.Unknown { // a check that could not be evaluated does not count as an attempt
-		_, err = l.store.Attempt(l.Slug, ex.ID, progress.Attempt{Answer: evidence.Answer, Passed: result.Passed(), Points: result.Points, Verdict: string(result.Verdict)})
-	}
-	if err == nil && result.Passed() {
-		err = keepEvidence(l.store, evidence)
-	}
-	if result.Verdict == expect.Fails {
+	result, err := l.record(ex, evidence)
+	if !result.Passed() {
 		result.Obstacles = obstacles(ctx, ws, l, ex)
 	}
 	return result, err
+}
+
+// collect returns the evidence for an attempt. For a number, it reuses an earlier measurement of the same lab if it can.
+func collect(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string) (exercise.Evidence, error) {
+	if !needsLab(ex) {
+		return exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug})
+	}
+	if l.running == nil {
+		return exercise.Evidence{}, hint.Wrap(fmt.Errorf("%s needs the running lab, and %s is not running", ex.ID, l.Slug), "start it with `ddsctl lab up %s`", l.Slug)
+	}
+	if ex.Predict != nil { // an answer that makes no sense must not change the lab
+		if err := exercise.CheckAnswer(ex, answer); err != nil {
+			return exercise.Evidence{}, err
+		}
+	}
+	if evidence, ok := l.reuse(ctx, ex, answer); ok {
+		return evidence, nil
+	}
+	if err := prepare(ctx, ws, l, ex); err != nil {
+		return exercise.Evidence{}, err
+	}
+	if evidence, ok := l.reuse(ctx, ex, answer); ok { // the lab is the same again
+		return evidence, nil
+	}
+	opened, err := ws.OpenLive(ctx, *l.running)
+	if err != nil {
+		return exercise.Evidence{}, err
+	}
+	defer func() { _ = opened.Close() }()
+	show := ws.Progress()
+	defer show.Close()
+	defer show.Drop(ex.ID)
+	tell := func(text string) { show.Update(ex.ID, ex.ID, output.Working, text) }
+	return exercise.Collect(ctx, opened, ex, answer, exercise.Options{Slug: l.Slug, Folder: l.Folder(), Progress: tell})
+}
+
+// record grades evidence, and stores the attempt if it counts.
+func (l *Lab) record(ex format.Exercise, evidence exercise.Evidence) (exercise.Result, error) {
+	result := exercise.Grade(ex, evidence)
+	l.keepMeasurement(ex, evidence, result.Verdict)
+	counts := result.Verdict != expect.Unknown // a check that could not be evaluated does not count as an attempt
+	if failedByStrain(evidence, result) {
+		// The checks of a task that held still earn their points.
+		result, counts = excused(ex, result), result.Points-float64(l.Done.Of(ex.ID).Paid) > l.Done.Of(ex.ID).Best
+	}
+	if !counts {
+		return result, nil
+	}
+	attempt := progress.Attempt{Answer: evidence.Answer, Passed: result.Passed(), Points: result.Points, Verdict: string(result.Verdict)}
+	if _, err := l.store.Attempt(l.Slug, ex.ID, attempt); err != nil || !result.Passed() {
+		return result, err
+	}
+	return result, keepEvidence(l.store, evidence)
+}
+
+// failedByStrain reports whether an attempt has failed, and the machine was busy during everything that failed.
+func failedByStrain(evidence exercise.Evidence, result exercise.Result) bool {
+	if evidence.Measure != nil {
+		return result.Verdict == expect.Fails && result.Strain != ""
+	}
+	for i, c := range result.Checks {
+		if c.Verdict == expect.Fails && (i >= len(evidence.Checks) || evidence.Checks[i].Strain() == "") {
+			return false
+		}
+	}
+	return result.Verdict == expect.Fails
+}
+
+// excused returns the result of an attempt that may have failed only because the machine was busy. A task still shows
+// which checks failed. A number is neither too low nor too high.
+func excused(ex format.Exercise, r exercise.Result) exercise.Result {
+	r.Verdict = expect.Unknown
+	if ex.Predict != nil {
+		r.Checks = []exercise.Check{{Text: r.Checks[0].Text, Verdict: expect.Unknown, Why: "the lab measured something else"}}
+	}
+	return r
 }
 
 // keepEvidence stores the evidence of a passed attempt for `ddsctl class submit`.

@@ -67,6 +67,13 @@ func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Res
 	if r.Strain != "" {
 		con.Tell("   %s", r.Strain)
 	}
+	if r.Strain != "" && r.Verdict == expect.Unknown {
+		again := "check"
+		if ex.Predict != nil {
+			again = "answer"
+		}
+		con.Tell("   This does not count as an attempt, and costs no points. Close other programs, and %s again.", again)
+	}
 	con.Tell("   %s of %d points%s", console.Points(state.Best), r.Worth, paidWords(state))
 	if !r.Passed() {
 		return state, nil
@@ -76,6 +83,9 @@ func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Res
 
 // sayWorth prints how many points the next answer to a question can earn, or what to do if it is none.
 func sayWorth(con *console.Console, ex format.Exercise, r exercise.Result, state progress.Exercise, otherwise string) {
+	if r.Verdict == expect.Unknown && r.Strain != "" && state.Passed == nil && state.Revealed == nil {
+		con.Say("to go on without the points: %s", otherwise)
+	}
 	if ex.Predict == nil || r.Verdict != expect.Fails || state.Passed != nil || state.Revealed != nil {
 		return
 	}

@@ -1,0 +1,123 @@
+package study
+
+import (
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/adrg/xdg"
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+const idle, busy = 0.2, 0.97
+
+// runningLab returns a lab that seems to run, and a question whose answer a command prints.
+func runningLab(t *testing.T) (*Lab, format.Exercise) {
+	t.Helper()
+	home := xdg.StateHome
+	xdg.StateHome = t.TempDir()
+	t.Cleanup(func() { xdg.StateHome = home })
+	t.Setenv("LC_ALL", "C.UTF-8")
+	ex := format.Exercise{ID: "calls", Title: "Calls", Points: 4, Predict: &format.Predict{Number: &format.Number{
+		Measure: format.Measure{Command: &format.Command{}}, Tolerance: format.Tolerance{Absolute: 10}}}}
+	state := engine.State{Containers: []engine.Container{{Service: "web", ConfigHash: "a"}}}
+	return &Lab{Lab: &labs.Lab{Slug: "shop", Source: labs.SourceCatalogue, Format: &format.Lab{Exercises: []format.Exercise{ex}}},
+		running: &workspace.Lab{Name: "shop", State: state}, store: progress.New("", nil)}, ex
+}
+
+func printed(output string, load float64) *exercise.Sample {
+	return &exercise.Sample{To: time.Now(), Ran: true, Output: output, Busy: &load}
+}
+
+// verdict records an attempt, and returns what the learner sees.
+func verdict(t *testing.T, l *Lab, ex format.Exercise, evidence exercise.Evidence) string {
+	t.Helper()
+	evidence.Lab, evidence.Exercise = l.Slug, ex.ID
+	result, err := l.record(ex, evidence)
+	require.NoError(t, err)
+	var shown strings.Builder
+	require.NoError(t, SayResult(console.New(nil, &shown, &shown), l, ex, result))
+	l.Done, err = l.store.Load(l.Slug)
+	require.NoError(t, err)
+	return shown.String()
+}
+
+func TestAWrongAnswerOnABusyMachineIsNoAttempt(t *testing.T) {
+	l, ex := runningLab(t)
+	shown := verdict(t, l, ex, exercise.Evidence{Answer: "216", Measure: printed("150", busy)})
+	require.Contains(t, shown, expect.StrainMark)
+	require.Contains(t, shown, "does not count as an attempt")
+	require.Contains(t, shown, "your prediction: 216")
+	require.Contains(t, shown, "--reveal", "the learner can go on")
+	require.NotRegexp(t, "✗|too high|150", shown)
+	require.Empty(t, l.Done.Of(ex.ID).Attempts)
+	require.Contains(t, verdict(t, l, ex, exercise.Evidence{Answer: "215", Measure: printed("216", busy)}), "4 of 4 points")
+}
+
+func TestATaskThatFailsOnABusyMachineShowsItsChecks(t *testing.T) {
+	l, _ := runningLab(t)
+	ex := format.Exercise{ID: "task", Title: "Task", Points: 2, Do: &format.Do{Checks: []format.Check{
+		{Text: "first", Command: &format.Command{Match: "yes"}}, {Text: "second", Command: &format.Command{Match: "yes"}}}}}
+	samples := func(first, second *exercise.Sample) exercise.Evidence {
+		return exercise.Evidence{Checks: []exercise.Sample{*first, *second}}
+	}
+	shown := verdict(t, l, ex, samples(printed("no", busy), printed("no", busy)))
+	require.Regexp(t, `(?s)\?  Task.*✗  first.*✗  second.*does not count`, shown)
+	require.Empty(t, l.Done.Of(ex.ID).Attempts)
+	require.Contains(t, verdict(t, l, ex, samples(printed("yes", busy), printed("no", busy))), "1 of 2 points")
+	shown = verdict(t, l, ex, samples(printed("no", idle), printed("no", busy)))
+	require.Contains(t, shown, "✗  Task", "the first check failed on an idle machine")
+	require.NotContains(t, shown, "does not count")
+}
+
+func TestASecondAnswerNeedsNoMeasurement(t *testing.T) {
+	l, ex := runningLab(t)
+	require.Contains(t, verdict(t, l, ex, exercise.Evidence{Answer: "27", Measure: printed("216.4", idle)}), "too low")
+	stored, err := os.ReadFile(l.noteFile(ex.ID + ".measured"))
+	require.NoError(t, err)
+	require.NotContains(t, string(stored), "216.4")
+
+	for answer, want := range map[string]string{"500": "too high", "216": ""} {
+		evidence, err := collect(t.Context(), nil, l, ex, answer) // without a workspace, nothing can be measured
+		require.NoError(t, err)
+		require.Equal(t, want, exercise.Grade(ex, evidence).Checks[0].Why)
+		require.Equal(t, exercise.EvidenceVersion, evidence.Version)
+	}
+	evidence, _ := l.reuse(t.Context(), ex, "216")
+	require.Contains(t, verdict(t, l, ex, evidence), "2 of 4 points")
+	require.NoFileExists(t, l.noteFile(ex.ID+".measured"))
+}
+
+func TestAMeasurementIsNotReusedIfItMayBeWrong(t *testing.T) {
+	for name, change := range map[string]func(*Lab, *format.Exercise, *string){
+		"same answer":   func(_ *Lab, _ *format.Exercise, answer *string) { *answer = "27.0" },
+		"other node":    func(l *Lab, _ *format.Exercise, _ *string) { l.running.State.Containers[0].ConfigHash = "b" },
+		"started again": func(l *Lab, _ *format.Exercise, _ *string) { l.running.State.Containers[0].Created = time.Now() },
+		"other steps": func(_ *Lab, ex *format.Exercise, _ *string) {
+			ex.Predict.Number.Measure.Steps = []format.Step{{Heal: true}}
+		},
+		"spoiled": func(l *Lab, ex *format.Exercise, _ *string) {
+			verdict(t, l, *ex, exercise.Evidence{Answer: "27", Measure: &exercise.Sample{To: time.Now(), Blunt: "kill web"}})
+		},
+		"busy": func(l *Lab, ex *format.Exercise, _ *string) {
+			verdict(t, l, *ex, exercise.Evidence{Answer: "27", Measure: printed("150", busy)})
+		},
+	} {
+		l, ex := runningLab(t)
+		answer := "216"
+		verdict(t, l, ex, exercise.Evidence{Answer: "27", Measure: printed("216", idle)})
+		change(l, &ex, &answer)
+		_, reused := l.reuse(t.Context(), ex, answer)
+		require.False(t, reused, name)
+	}
+}

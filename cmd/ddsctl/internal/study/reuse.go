@@ -1,0 +1,102 @@
+package study
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/adrg/xdg"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/userfile"
+	"github.com/ddsctl/ddsctl/runtime/wholefile"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// maxReuseAge limits the reuse of a measurement, because the data in a lab changes while it runs.
+const maxReuseAge = 30 * time.Minute
+
+// measurement is what the lab measured for a question that is still open.
+type measurement struct {
+	Lab    string          `json:"lab"`    // the result of identity
+	Answer string          `json:"answer"` // the last answer that failed by it
+	Sample exercise.Sample `json:"sample"`
+}
+
+// noteFile returns the path of a file in which ddsctl remembers something about a lab. Such a file may be lost.
+func (l *Lab) noteFile(name string) string {
+	return filepath.Join(xdg.StateHome, "ddsctl", "study", url.QueryEscape(l.Slug+" "+name))
+}
+
+func (l *Lab) writeNote(name string, text []byte) {
+	if os.MkdirAll(filepath.Dir(l.noteFile(name)), 0o700) == nil {
+		_ = wholefile.Put(l.noteFile(name), 0o600, text)
+	}
+}
+
+func (l *Lab) readNote(name string) []byte {
+	text, _ := userfile.ReadRegular(l.noteFile(name), userfile.Data)
+	return text
+}
+
+// identity returns a hash of what a measurement depends on: the question, the workloads and the configuration of the
+// nodes. It also changes if the lab is removed and started again.
+func (l *Lab) identity(ex format.Exercise) string {
+	var nodes []string
+	var started time.Time
+	for _, c := range l.running.State.Containers {
+		if c.Helper() == "" {
+			nodes = append(nodes, c.Service+" "+c.ConfigHash)
+		}
+		if started.IsZero() || c.Created.Before(started) {
+			started = c.Created
+		}
+	}
+	slices.Sort(nodes)
+	sum := sha256.New()
+	_ = json.NewEncoder(sum).Encode([]any{l.running.Name, started.Unix(), nodes, l.Workloads(), ex.Variant, ex.Predict.Number})
+	return hex.EncodeToString(sum.Sum(nil))
+}
+
+// keepMeasurement stores the measurement for the next answer if this one has failed, and otherwise deletes it. It is
+// sealed like the answers in a learner's copy.
+func (l *Lab) keepMeasurement(ex format.Exercise, evidence exercise.Evidence, verdict expect.Verdict) {
+	if evidence.Measure == nil {
+		return
+	}
+	_ = os.Remove(l.noteFile(ex.ID + ".measured"))
+	text, err := json.Marshal(measurement{Lab: l.identity(ex), Answer: evidence.Answer, Sample: *evidence.Measure})
+	if err != nil || verdict != expect.Fails {
+		return
+	}
+	salt := make([]byte, format.SaltSize)
+	_, _ = rand.Read(salt)
+	if sealed, err := format.SealText(ex.ID, string(text), salt); err == nil {
+		text, _ = sealed.MarshalText()
+		l.writeNote(ex.ID+".measured", text)
+	}
+}
+
+// reuse returns the evidence for an answer with the stored measurement, and false if the lab must be measured. That is
+// also the case if the learner insists on their answer, or if it would fail by a measurement on a busy machine.
+func (l *Lab) reuse(ctx context.Context, ex format.Exercise, answer string) (exercise.Evidence, bool) {
+	var sealed format.Secret
+	if ex.Predict == nil || sealed.UnmarshalText(l.readNote(ex.ID+".measured")) != nil || !sealed.Sealed() {
+		return exercise.Evidence{}, false
+	}
+	var kept measurement
+	text, err := sealed.Open(ex.ID)
+	if err != nil || json.Unmarshal([]byte(text), &kept) != nil || kept.Lab != l.identity(ex) || time.Since(kept.Sample.To) > maxReuseAge {
+		return exercise.Evidence{}, false
+	}
+	evidence, err := exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: &kept.Sample})
+	return evidence, err == nil && evidence.Answer != kept.Answer && !failedByStrain(evidence, exercise.Grade(ex, evidence))
+}
