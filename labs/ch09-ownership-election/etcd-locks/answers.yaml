@@ -1,8 +1,7 @@
 hand-over:
   explanation: |
     The owner sees that another contender was named, and deletes the key that represents the lock. The others hold back, and the named
-    contender takes it. The whole hand-over took 100 to 200 ms. It is cheap if the owner cooperates. It becomes expensive when the owner
-    no longer responds.
+    contender takes it. The vault is unused for only 100 to 200 ms, because the owner cooperates.
 
 holder-dies:
   explanation: |
@@ -10,13 +9,12 @@ holder-dies:
     The others learn about it immediately, because they watch the key.
 
     This is the price of a death, and the lease time determines it. A shorter lease makes deaths cheaper, but it needs more renewals and
-    makes mistakes more likely. The next exercise is about such a mistake.
+    makes it more likely that an owner loses the lock while it is still alive.
 
 two-owners:
   explanation: |
-    For the paused owner, no time has passed. It had checked the lock, the lock was valid, and its next step was to use the vault. It
-    cannot know that this step comes four seconds after the lock expired, until it checks again. Checking more often does not help: there
-    is always an instant between checking and using, and a process can be paused in exactly that instant.
+    For a paused owner, no time has passed. Its lock was valid when it last checked, and its next step is to use the vault. Meanwhile, the
+    lease has expired and another contender has the lock. A long garbage collection or a machine that swaps has the same effect.
 
 look-at-the-clock:
   answer: c
@@ -31,5 +29,4 @@ fence-it:
     the largest token that it has seen, and rejects smaller ones. The old owner learns from the rejection that it has lost the lock.
 
     The token has to grow with each owner. A random number does not do that, but etcd's revision does, because every write in the cluster
-    increases it. And the resource has to check the token at the point where the data is finally written. A lock alone, however good,
-    cannot stop an owner that only believes it holds the lock.
+    increases it.

@@ -45,8 +45,9 @@ services:
     healthcheck: *alive
 
   contender-1: {<<: *contender, hostname: contender-1}
-  contender-2: {<<: *contender, hostname: contender-2}
-  contender-3: {<<: *contender, hostname: contender-3}
+  # These two start later, so that contender-1 is the first owner.
+  contender-2: {<<: *contender, hostname: contender-2, depends_on: [contender-1]}
+  contender-3: {<<: *contender, hostname: contender-3, depends_on: [contender-1]}
 
 volumes:
   etcd: {}

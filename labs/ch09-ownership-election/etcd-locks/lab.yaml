@@ -51,19 +51,49 @@ variants:
     about: the vault rejects a token that is older than the newest one it has seen
     compose: compose.fencing.yaml
 
+lesson:
+  - show: One owner
+    needs:
+      - &own {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
+      - &reset {run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}}
+      - &used {run: {node: vault, run: [/ddsctl, node, fetch, --until, contender-1, "http://127.0.0.1:8080/owners"], timeout: 15s}}
+    claims:
+      - {text: the key names contender-1, prints: 'locks/vault/owner\s+contender-1'}
+      - {text: contenders that believe they own the lock, expect: "max(stat:contender_holds) == 1"}
+      - {text: uses of the vault by contender-1, expect: "rate{from=contender-1,to=vault} > 7/s", and: "rate{from=contender-1,to=vault} < 13/s"}
+  - exercise: hand-over
+  - exercise: holder-dies
+  - exercise: two-owners
+  - show: What the vault recorded
+    needs:
+      - *own
+      - *reset
+      - *used
+      - inject: [pause, contender-1]
+      - &replaced {run: {node: vault, run: [/ddsctl, node, fetch, --until, "contender-[23]", --timeout, 20s, "http://127.0.0.1:8080/owners"], timeout: 25s}}
+      - heal: true
+      - &noticed {run: {node: vault, run: [/ddsctl, node, fetch, --until, '"holds":false', "http://contender-1:8080/status"], timeout: 15s}}
+    claims:
+      - {text: the vault accepted a use by the old owner, prints: '(?m)^stale +[1-9]'}
+      - {text: contender-1 has noticed that it lost the lock, prints: does not own the lock any more}
+  - exercise: look-at-the-clock
+  - exercise: fence-it
+
 answers: answers.yaml
 exercises:
   - id: hand-over
     title: Hand over the lock
     text: |
       One of the three contenders owns the lock. Make `contender-3` the owner, without killing or pausing anything.
+
+      The contenders' program has a command for this. `ddsctl lab exec vault /ddsctl node contender --help` lists it.
     do:
       checks:
         - text: contender-3 owns the lock
           command: {node: vault, run: [/ddsctl, node, fetch, "http://contender-3:8080/status"], match: '"holds":true'}
-          within: 5s
+          within: 2s
     hints:
-      - text: A key in etcd names the next owner. The contender program has a command that sets it.
+      - text: The command `take` writes the name of the next owner into etcd. Put it and the name in place of `--help`.
       - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-3`.
         cost: 1
 
@@ -83,11 +113,17 @@ exercises:
         max: 60000
         measure:
           steps:
-            - &own {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
-            - wait: 1500ms
+            - *own
+            - *reset
+            - *used
             - inject: [kill, contender-1]
-          settle: 7s
-          command: {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^vault_gap_ms (\S+)$', number: {min: 0}}
+          settle: 1s
+          command:
+            node: vault
+            run: [/ddsctl, node, fetch, --until, "(?m)^vault_gap_ms [1-9]", --timeout, 20s, "http://127.0.0.1:8080/metrics"]
+            timeout: 25s
+            match: '(?m)^vault_gap_ms (\S+)$'
+            number: {min: 0}
         tolerance: {absolute: 1700}
     hints:
       - text: How old was the last renewal when the owner died? Between zero and one second.
@@ -100,16 +136,18 @@ exercises:
     needs: [holder-dies]
     text: |
       Make the vault accept two owners at the same time: first one owner uses it, then the next one, and then the first one again, because
-      it still believes that it owns the lock. Do not kill anything. The check looks at the history that the vault has recorded, and must
-      find a violation.
+      it still believes that it owns the lock.
+
+      One fault is enough, and it is not `kill`. `ddsctl fault inject --help` lists the kinds, and `--for` ends a fault after a while.
+      `curl -s http://127.0.0.1:20911/owners.txt` shows the current owner in its last line.
     do:
       checks:
         - text: the vault has accepted two owners at the same time
           history: {model: lock, verdict: fails, counts: {overlaps: {min: 1}}, command: &kept {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/history"]}}
-          within: 8s
+          within: 6s
     hints:
       - text: The owner has to stay alive without knowing how much time has passed. What happens to a process during a long garbage collection, when a laptop is closed, or when a virtual machine is migrated?
-      - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-1`, and then `ddsctl fault inject pause contender-1 --for 7s`. Wait until the fault is over.
+      - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-1`, and then `ddsctl fault inject pause contender-1 --for 5s`. Wait until the fault is over.
         cost: 1
 
   - id: look-at-the-clock
@@ -132,11 +170,14 @@ exercises:
     points: 3
     needs: [two-owners]
     text: |
-      Each owner sends a token with its requests: the etcd revision in which it got the lock. Every later owner has a larger one. Make a
-      copy of the lab (`ddsctl lab init etcd-locks ./my-etcd-locks`) and make the vault check these tokens; `ddsctl node vault --help` lists its
-      options. Apply your change with `ddsctl lab apply ./my-etcd-locks`.
+      Each owner sends a *token* with its requests: the etcd revision in which it got the lock. Every later owner has a larger one. Make
+      the vault check these tokens.
 
-      The check pauses the owner for several seconds, and looks at what the vault did.
+      1. Make a copy of the lab: `ddsctl lab init etcd-locks ./my-etcd-locks`.
+      2. Change the vault's `command` in `my-etcd-locks/compose.yaml`. `ddsctl node vault --help` lists its options.
+      3. Apply it: `ddsctl lab apply ./my-etcd-locks`.
+
+      The check pauses the owner until another contender has the lock, and looks at what the vault did.
     edit:
       files: [compose.yaml]
       all: true
@@ -144,12 +185,12 @@ exercises:
         - text: the vault accepted only one owner at a time
           steps:
             - *own
-            - run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}
-            - wait: 1s
+            - *reset
+            - *used
             - inject: [pause, contender-1]
-            - wait: 8s
+            - *replaced
             - heal: true
-            - wait: 3s
+            - *noticed
           history: {model: lock, counts: {holders: {min: 2}}, command: *kept}
         - text: it rejected the owner that was too late
           command: {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^vault_refused (\S+)$', number: {min: 1}}
