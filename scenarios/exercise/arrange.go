@@ -14,6 +14,7 @@ func Arrange(ctx context.Context, lab Lab, steps []format.Step, options Options)
 	if err := c.restore(ctx); err != nil {
 		return err
 	}
+	c.say.plan(stepsTake(steps...))
 	undo, err := c.steps(ctx, steps, &Sample{})
 	if err != nil {
 		undo()

@@ -18,7 +18,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/userfile"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/scenarios/internal/stored"
 )
 
 // Default durations.
@@ -29,6 +28,7 @@ const (
 	healTimeout    = 30 * time.Second
 	faultExpiry    = 10 * time.Minute // end of a fault if the attempt that injected it was killed
 	keptOutput     = 4000
+	quickCheck     = 2 * time.Second // a check that takes longer is not worth waiting for if the task has failed anyway
 	restWindow     = time.Second
 	settleTimeout  = time.Minute // until the condition of a step is met
 )
@@ -39,7 +39,9 @@ type Options struct {
 	Slug string
 	// Folder is the copy of the lab that an edit task checks. It is nil if there is no copy.
 	Folder fs.FS
-	// Progress is called with a description of each step. It may be nil.
+	// Workloads are the lab's own. A window does not end early if the rate of one of them varies.
+	Workloads []workload.Spec
+	// Progress is called with what is happening and the time that is left, one call at a time. It may be nil.
 	Progress func(text string)
 	// Measured is an earlier measurement for the same question. If it is not nil, Collect does not use the lab.
 	Measured *Sample
@@ -62,7 +64,7 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 		if n := ex.Predict.Number; n != nil && options.Measured != nil {
 			evidence.Measure = options.Measured
 		} else if n != nil {
-			sample := c.measure(ctx, n.Measure)
+			sample := c.measure(ctx, *n)
 			evidence.Measure = &sample
 		}
 		return evidence, ctx.Err()
@@ -78,47 +80,84 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 		}
 		evidence.Files = fingerprints(options.Folder, ex.Edit.Files)
 	}
-	for i, check := range checks {
-		c.options.Progress(fmt.Sprintf("%d of %d: %s", i+1, len(checks), check.Text))
-		evidence.Checks = append(evidence.Checks, c.check(ctx, check))
-		if ctx.Err() != nil {
-			return evidence, ctx.Err()
-		}
-	}
-	return evidence, nil
+	evidence.Checks = c.checks(ctx, checks, allOrNothing(ex))
+	return evidence, ctx.Err()
 }
 
 type collector struct {
 	lab     Lab
 	options Options
 	feed    feed
+	say     *narrator
+	// shared is the start of the previous check's window if the next check can use it, too. Otherwise it is zero.
+	shared time.Time
 }
 
 func newCollector(lab Lab, options Options) *collector {
-	if options.Progress == nil {
-		options.Progress = func(string) {}
-	}
-	return &collector{lab: lab, options: options, feed: feed{lab: lab}}
+	return &collector{lab: lab, options: options, feed: feed{lab: lab}, say: newNarrator(options.Progress)}
 }
 
-func (c *collector) close() { c.feed.close() }
+func (c *collector) close() {
+	c.say.stop()
+	c.feed.close()
+}
 
-// check takes one sample. If the check has a timeout, it repeats until the check holds.
-func (c *collector) check(ctx context.Context, check format.Check) Sample {
-	if check.File != nil && len(check.Steps) == 0 && check.Within == 0 { // the load does not change a file
-		return c.once(ctx, check)
+// checks takes the samples of a task. If all checks must hold and one has failed, it stops at the next slow one. After
+// that it only reads files, because a check may depend on the steps of earlier ones.
+func (c *collector) checks(ctx context.Context, checks []format.Check, all bool) (samples []Sample) {
+	failed, stopped := false, false
+	for i, check := range checks {
+		if ctx.Err() != nil {
+			break
+		}
+		if stopped = stopped || all && failed && checksTake(check)+check.Within.Std() > quickCheck; stopped && !onlyReads(check) {
+			samples = append(samples, Sample{Skipped: true})
+			continue
+		}
+		sample, verdict := c.check(ctx, check, func() {
+			c.say.change(func(s *story) {
+				*s = story{check: fmt.Sprintf("check %d of %d", i+1, len(checks)), ends: time.Now().Add(checksTake(checks[i:]...))}
+			})
+		})
+		samples, failed = append(samples, sample), failed || verdict == expect.Fails
+	}
+	return samples
+}
+
+// onlyReads reports whether a check does nothing but read a file.
+func onlyReads(check format.Check) bool {
+	return check.File != nil && len(check.Steps) == 0 && check.Within == 0
+}
+
+// check takes one sample. If the check has a timeout, it repeats until the check holds. It calls starts before each try.
+func (c *collector) check(ctx context.Context, check format.Check, starts func()) (Sample, expect.Verdict) {
+	if onlyReads(check) { // so the load does not matter
+		sample := c.once(ctx, check)
+		return sample, gradeCheck(check, sample, 1).Verdict
 	}
 	c.feed.open(ctx)
+	passive := check.Expect != "" && len(check.Steps) == 0
+	if !passive {
+		c.shared = time.Time{}
+	}
 	for begin := time.Now(); ; {
-		tried := time.Now()
+		starts()
+		tried, borrowed := time.Now(), !c.shared.IsZero()
 		sample := c.once(ctx, check)
-		holds := gradeCheck(check, sample, 1).Verdict == expect.Holds
+		verdict := gradeCheck(check, sample, 1).Verdict
+		holds := verdict == expect.Holds
+		if c.shared = (time.Time{}); holds && passive {
+			c.shared = sample.From
+		}
+		if !holds && borrowed { // the lab may have needed the time of the previous check, so only its own window fails a check
+			continue
+		}
 		if holds || time.Since(begin) >= check.Within.Std() || wait(ctx, retryPause) != nil {
 			if !holds {
 				c.feed.awaitLoad(ctx)
 			}
 			sample.Busy = c.feed.load(tried, sample.From)
-			return sample
+			return sample, verdict
 		}
 	}
 }
@@ -131,15 +170,11 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 		sample.Problem = problem.Error()
 		return sample
 	}
+	c.say.doing("measuring")
 	switch {
 	case check.Expect != "":
-		window := check.Window.Std()
-		if window == 0 {
-			window = defaultWindow
-		}
-		e, _ := expect.Compile(check.Expect) // grading reports a mistake in the text
-		c.watch(ctx, window, &sample)
-		stored.Evidence(sample.Snapshots, e.Reduce)
+		c.watchCheck(ctx, check, &sample)
+		return sample
 	case check.Command != nil:
 		c.command(ctx, *check.Command, &sample)
 	case check.History != nil:
@@ -157,56 +192,6 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 	return sample
 }
 
-func (c *collector) measure(ctx context.Context, m format.Measure) (sample Sample) {
-	c.feed.open(ctx)
-	defer func(begin time.Time) {
-		c.feed.awaitLoad(ctx)
-		sample.Busy = c.feed.load(begin, sample.From)
-	}(time.Now())
-	// The number applies to the unchanged lab. Faults and changed traffic from earlier would change the measurement or disturb the steps.
-	if err := c.restore(ctx); err != nil {
-		sample.Problem = err.Error()
-		return sample
-	}
-	undo, problem := c.steps(ctx, m.Steps, &sample)
-	defer undo()
-	if problem != nil {
-		sample.Problem = problem.Error()
-		return sample
-	}
-	settle, window := m.Settle.Std(), m.Window.Std()
-	if settle == 0 {
-		settle = defaultSettle
-	}
-	if window == 0 {
-		window = defaultWindow
-	}
-	if m.History != nil {
-		window = m.History.For()
-	}
-	c.options.Progress(fmt.Sprintf("measuring for %s", window))
-	if err := wait(ctx, settle); err != nil {
-		sample.Problem = err.Error()
-		return sample
-	}
-	switch {
-	case m.Command != nil:
-		sample.From = time.Now()
-		c.command(ctx, *m.Command, &sample)
-		sample.To = time.Now()
-		return sample
-	case m.History != nil:
-		sample.From = time.Now()
-		c.history(ctx, *m.History, &sample)
-		sample.To = time.Now()
-		return sample
-	}
-	value, _ := expect.CompileValue(m.Value) // grading reports a mistake in the text
-	c.watch(ctx, window, &sample)
-	stored.Evidence(sample.Snapshots, value.Reduce)
-	return sample
-}
-
 // restore heals all faults and restores the lab's own traffic.
 func (c *collector) restore(ctx context.Context) error {
 	if err := c.lab.HealAll(ctx); err != nil {
@@ -216,35 +201,6 @@ func (c *collector) restore(ctx context.Context) error {
 		return fmt.Errorf("restore the lab's own traffic before measuring: %w", err)
 	}
 	return nil
-}
-
-// watch collects the Snapshots of the window.
-func (c *collector) watch(ctx context.Context, window time.Duration, sample *Sample) {
-	sample.From = time.Now()
-	sample.To = sample.From.Add(window)
-	watching, cancel := context.WithDeadline(ctx, sample.To.Add(2*time.Second))
-	defer cancel()
-	for s, err := range c.feed.after(watching, sample.From) {
-		if err != nil {
-			sample.Problem = err.Error()
-			return
-		}
-		for _, f := range s.Faults {
-			if f.Verified == "no" {
-				sample.Blunt = f.Kind + " " + f.Target
-			} else if f.Verified == "yes" && sample.Blunt == f.Kind+" "+f.Target {
-				sample.Blunt = ""
-			}
-		}
-		sample.Snapshots = append(sample.Snapshots, s)
-		if !s.Time.Before(sample.To) {
-			sample.To = s.Time
-			return
-		}
-	}
-	if len(sample.Snapshots) == 0 && sample.Problem == "" {
-		sample.Problem = "no Snapshot arrived from the lab"
-	}
 }
 
 func (c *collector) command(ctx context.Context, command format.Command, sample *Sample) {
@@ -282,13 +238,13 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 		}
 	}
 	for _, step := range steps {
+		told := c.say.step(step)
 		switch {
 		case step.Inject != nil:
 			var spec fault.Spec
 			if spec, err = fault.Parse(step.Inject); err != nil {
 				return undo, err
 			}
-			c.options.Progress("inject " + strings.Join(step.Inject, " "))
 			if spec.For == 0 && spec.Kind != "restart" {
 				spec.For = faultExpiry
 			}
@@ -319,9 +275,9 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 		case step.Wait > 0:
 			err = wait(ctx, step.Wait.Std())
 		case step.Until != "":
-			c.options.Progress("waiting until " + step.Until)
 			err = c.until(ctx, step.Until)
 		}
+		told()
 		if err != nil {
 			return undo, err
 		}

@@ -79,6 +79,8 @@ type Sample struct {
 	// Busy is the fraction of the machine's processor time that was in use: during the steps or during the sample,
 	// whichever is higher. It is nil if it is unknown or does not matter, and in older evidence.
 	Busy *float64 `json:"busy,omitempty"`
+	// Skipped is set if the check was left out, because the task had already failed.
+	Skipped bool `json:"skipped,omitempty"`
 	// Blunt names a fault of the steps that had no verified effect.
 	Blunt string `json:"blunt,omitempty"`
 	// Problem is why the sample has no data: a step failed, a node is gone, or the lab was lost.

@@ -94,6 +94,13 @@ func (f *feed) after(ctx context.Context, from time.Time) iter.Seq2[telemetry.Sn
 	}
 }
 
+// sofar returns the Snapshots that have arrived and are later than from.
+func (f *feed) sofar(from time.Time) []telemetry.Snapshot {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(f.seen), func(s telemetry.Snapshot) bool { return !s.Time.After(from) })
+}
+
 // awaitLoad waits for the first reading of the machine's load. A quick command ends before it.
 func (f *feed) awaitLoad(ctx context.Context) {
 	ctx, cancel := context.WithDeadline(ctx, f.since.Add(loadTimeout))

@@ -120,7 +120,7 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 		c.Why = why
 		return c
 	}
-	allowed := max(n.Tolerance.Absolute, n.Tolerance.Relative*math.Abs(measured))
+	allowed := allowed(n.Tolerance, measured)
 	c.Measured = withUnit(measured, n.Unit)
 	low, high := measured-allowed, measured+allowed
 	if n.Min != nil {
@@ -139,6 +139,11 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 		c.Verdict, c.Why = expect.Fails, "too high"
 	}
 	return c
+}
+
+// allowed returns how far a right answer may be from the measured value.
+func allowed(t format.Tolerance, measured float64) float64 {
+	return max(t.Absolute, t.Relative*math.Abs(measured))
 }
 
 // spoiled returns why a sample cannot be evaluated, or "" if it can.
@@ -208,6 +213,8 @@ func numberIn(command format.Command, s Sample) (float64, string) {
 func gradeCheck(check format.Check, s Sample, points float64) Check {
 	c := Check{Text: check.Text, Verdict: expect.Unknown, Why: spoiled(s)}
 	switch {
+	case s.Skipped:
+		c.Why = "not checked, because an earlier check failed"
 	case c.Why != "":
 		// If a step fails or a node is unreachable, the learner can fix it, so the check fails. A fault without effect
 		// leaves the result unknown.

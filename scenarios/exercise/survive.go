@@ -3,6 +3,8 @@ package exercise
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -46,7 +48,9 @@ func (c *collector) survive(ctx context.Context, s format.Survive, sample *Sampl
 	}
 	result, err := explore.Run(ctx, lab, trials, explore.Options{Progress: func(e explore.Event) {
 		if e.Index >= 0 && e.Outcome == nil {
-			c.options.Progress(e.Trial.Words())
+			c.say.change(func(s *story) {
+				s.doing, s.ends = fmt.Sprintf("fault %d of %d: %s", e.Index+1, len(trials), e.Trial.Words()), time.Time{}
+			})
 		}
 	}})
 	if err != nil {

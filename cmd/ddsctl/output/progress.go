@@ -214,7 +214,7 @@ func (p *Progress) line(it *item) string {
 		}
 	}
 	text := it.text
-	if took >= 100*time.Millisecond {
+	if took >= 100*time.Millisecond && !strings.HasSuffix(text, " s left") { // a countdown replaces the elapsed time
 		text = strings.TrimSpace(fmt.Sprintf("%s %.1fs", text, took.Seconds()))
 	}
 	left, right := mark+" "+it.label, text

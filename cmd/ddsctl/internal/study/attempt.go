@@ -63,7 +63,7 @@ func collect(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 	defer show.Close()
 	defer show.Drop(ex.ID)
 	tell := func(text string) { show.Update(ex.ID, ex.ID, output.Working, text) }
-	return exercise.Collect(ctx, opened, ex, answer, exercise.Options{Slug: l.Slug, Folder: l.Folder(), Progress: tell})
+	return exercise.Collect(ctx, opened, ex, answer, exercise.Options{Slug: l.Slug, Folder: l.Folder(), Workloads: l.Workloads(), Progress: tell})
 }
 
 // record grades evidence, and stores the attempt if it counts.

@@ -1,0 +1,182 @@
+package exercise
+
+import (
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+)
+
+// maxAnticipation is how long Anticipate waits for an answer. It keeps all Snapshots in the meantime.
+const maxAnticipation = 10 * time.Minute
+
+// Anticipate measures the number of a question while the learner still reads it. Until answered is closed, it does only
+// what gives nothing away: it restores the lab, carries out the first steps if they only calm the lab, and measures if
+// that changes nothing. The result is for Options.Measured.
+//
+// It returns nil if ctx has ended, if something else has changed the lab in the meantime, or after ten minutes without
+// an answer. The lab must then be measured from the start.
+func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan struct{}, options Options) *Sample {
+	c := newCollector(lab, options)
+	defer c.close()
+	m := n.Measure
+	calm := calming(m.Steps, options.Workloads)
+	var sample Sample
+	c.feed.open(ctx)
+	c.say.plan(stepsTake(m.Steps...) + settleOf(m) + sampleTakes(m))
+	begin := time.Now()
+	if !c.calm(ctx, m.Steps[:calm]) {
+		return nil
+	}
+	calmed, settle := time.Now(), settleOf(m)
+	visible := calm < len(m.Steps) || m.Value == ""
+	if visible {
+		select {
+		case <-answered:
+		case <-ctx.Done():
+		case <-time.After(maxAnticipation):
+			return nil
+		}
+		if ctx.Err() != nil || c.disturbed(calmed) || c.restore(ctx) != nil {
+			return nil
+		}
+		begin = time.Now() // the load while the learner was reading does not matter
+		if calm == len(m.Steps) {
+			settle = max(0, settle-time.Since(calmed))
+		}
+	}
+	c.sample(ctx, n, m.Steps[calm:], settle, &sample)
+	if ctx.Err() != nil || !visible && c.disturbed(calmed) {
+		return nil
+	}
+	c.noteLoad(ctx, begin, &sample)
+	return &sample
+}
+
+// calm restores the lab and carries out steps that leave it as it was. It reports whether they succeeded.
+func (c *collector) calm(ctx context.Context, steps []format.Step) bool {
+	if c.restore(ctx) != nil {
+		return false
+	}
+	undo, err := c.steps(ctx, steps, &Sample{})
+	if err != nil {
+		undo()
+	}
+	return err == nil
+}
+
+// calming returns how many of the first steps only calm the lab: they wait, or pause the traffic until a condition
+// holds. After them, the lab has its own traffic again, and it does not matter how much more time passes.
+func calming(steps []format.Step, workloads []workload.Spec) (count int) {
+	paused := map[string]bool{}
+	for i, step := range steps {
+		switch t := step.Traffic; {
+		case t != nil && t.Rate == 0:
+			paused[t.Workload] = true
+		case t != nil && ownRate(*t, workloads):
+			delete(paused, t.Workload)
+		case step.Until != "", step.Heal:
+			if len(paused) == 0 {
+				count = i + 1
+			}
+		case step.Wait > 0 && len(paused) == 0:
+			count = i + 1
+		default:
+			return count
+		}
+	}
+	return count
+}
+
+// ownRate reports whether a step sets the rate that its workloads start with.
+func ownRate(t format.TrafficStep, workloads []workload.Spec) bool {
+	named := slices.DeleteFunc(slices.Clone(workloads), func(w workload.Spec) bool {
+		return w.Manual || t.Workload != "" && w.Name != t.Workload
+	})
+	return len(named) > 0 && !slices.ContainsFunc(named, func(w workload.Spec) bool { return !even(w) || w.Arrival.Rate != t.Rate })
+}
+
+// disturbed reports whether the lab has had a fault, or other traffic than its own, since the given time.
+func (c *collector) disturbed(since time.Time) bool {
+	const together = 8 // Snapshots whose rates are averaged
+	for part := range slices.Chunk(c.feed.sofar(since), together) {
+		asked := map[string][]float64{}
+		for _, s := range part {
+			if len(s.Faults) > 0 {
+				return true
+			}
+			for _, t := range s.Traffic {
+				asked[t.Workload] = append(asked[t.Workload], t.Asked)
+			}
+		}
+		for _, w := range c.options.Workloads {
+			if rates := asked[w.Name]; len(rates) > 0 && even(w) && w.Loop != workload.LoopClosed && unlike(rates, w.Arrival.Rate) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// unlike reports whether rates, each of half a second, differ from the given one by more than chance explains.
+func unlike(rates []float64, rate float64) bool {
+	seconds := float64(len(rates)) / 2
+	return math.Abs(mean(rates)-rate) > 0.1*rate+(4*math.Sqrt(rate*seconds)+1)/seconds
+}
+
+// settleOf returns the time between the steps and the sample. There is no default if the steps end with waiting.
+func settleOf(m format.Measure) time.Duration {
+	if last := len(m.Steps) - 1; m.Settle > 0 || last >= 0 && (m.Steps[last].Wait > 0 || m.Steps[last].Until != "") {
+		return m.Settle.Std()
+	}
+	return defaultSettle
+}
+
+// measure measures the number of a question.
+func (c *collector) measure(ctx context.Context, n format.Number) (sample Sample) {
+	c.feed.open(ctx)
+	begin := time.Now()
+	// The number applies to the unchanged lab. Faults and changed traffic from earlier would change the measurement or disturb the steps.
+	if err := c.restore(ctx); err != nil {
+		return Sample{Problem: err.Error()}
+	}
+	c.sample(ctx, n, n.Measure.Steps, settleOf(n.Measure), &sample)
+	c.noteLoad(ctx, begin, &sample)
+	return sample
+}
+
+func (c *collector) noteLoad(ctx context.Context, begin time.Time, sample *Sample) {
+	c.feed.awaitLoad(ctx)
+	sample.Busy = c.feed.load(begin, sample.From)
+}
+
+// sample carries out the remaining steps of a measurement, takes the sample, and undoes the steps.
+func (c *collector) sample(ctx context.Context, n format.Number, steps []format.Step, settle time.Duration, sample *Sample) {
+	m := n.Measure
+	c.say.plan(stepsTake(steps...) + settle + sampleTakes(m))
+	undo, problem := c.steps(ctx, steps, sample)
+	defer undo()
+	if problem == nil {
+		c.say.doing("waiting")
+		problem = wait(ctx, settle)
+	}
+	if problem != nil {
+		sample.Problem = problem.Error()
+		return
+	}
+	c.say.doing("measuring")
+	sample.From = time.Now()
+	switch {
+	case m.Command != nil:
+		c.command(ctx, *m.Command, sample)
+	case m.History != nil:
+		c.history(ctx, *m.History, sample)
+	default:
+		c.watchNumber(ctx, n, sample)
+		return
+	}
+	sample.To = time.Now()
+}

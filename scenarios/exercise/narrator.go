@@ -1,0 +1,204 @@
+package exercise
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/fault"
+)
+
+// Estimates for what has no declared duration.
+const (
+	actionTakes  = 500 * time.Millisecond
+	untilTakes   = 2 * time.Second
+	surviveTakes = time.Minute
+)
+
+// long is the duration from which an exercise says how long it takes, and to which that is rounded.
+const long = 5 * time.Second
+
+// Takes returns a sentence about how long the measurement or the checks of an exercise take, or "" if they are quick.
+func Takes(ex format.Exercise) string {
+	what, takes := "Checking", checksTake(ex.Checks()...)
+	if ex.Predict != nil && ex.Predict.Number != nil {
+		m := ex.Predict.Number.Measure
+		what, takes = "Measuring", stepsTake(m.Steps...)+settleOf(m)+sampleTakes(m)
+	}
+	if takes < long {
+		return ""
+	}
+	return fmt.Sprintf("%s takes about %.0f s.", what, takes.Round(long).Seconds())
+}
+
+func stepsTake(steps ...format.Step) (sum time.Duration) {
+	for _, step := range steps {
+		switch {
+		case step.Until != "":
+			sum += untilTakes
+		case step.Run != nil:
+			sum += commandTakes(*step.Run)
+		default:
+			sum += cmp.Or(step.Wait.Std(), actionTakes)
+		}
+	}
+	return sum
+}
+
+// commandTakes assumes that a command with a raised timeout needs a third of it.
+func commandTakes(command format.Command) time.Duration {
+	if timeout := command.Timeout.Std(); timeout > defaultCommand {
+		return timeout / 3
+	}
+	return actionTakes
+}
+
+// sampleTakes estimates the time after the steps and the settling.
+func sampleTakes(m format.Measure) time.Duration {
+	switch {
+	case m.Command != nil:
+		return commandTakes(*m.Command)
+	case m.History != nil && m.History.Command != nil:
+		return commandTakes(*m.History.Command)
+	case m.History != nil:
+		return m.History.For()
+	}
+	return windowOf(m.Window)
+}
+
+func checksTake(checks ...format.Check) (sum time.Duration) {
+	for _, c := range checks {
+		sum += stepsTake(c.Steps...)
+		if c.Survive != nil {
+			sum += surviveTakes
+		} else if c.File == nil {
+			sum += sampleTakes(format.Measure{Command: c.Command, History: c.History, Window: c.Window})
+		}
+	}
+	return sum
+}
+
+// story is the content of a progress line.
+type story struct {
+	check   string // which one
+	fault   string // what the steps have done to the lab
+	traffic string
+	doing   string
+	ends    time.Time // as planned; zero if unknown
+	held    time.Time // since when the countdown stands still, or zero
+}
+
+func (s story) String() string {
+	text := s.doing
+	if state := cmp.Or(s.fault, s.traffic); state != "" {
+		text = state + "; " + text
+	}
+	if s.check != "" {
+		text = s.check + ": " + text
+	}
+	if left := s.ends.Sub(cmp.Or(s.held, time.Now())); left > 0 {
+		text += fmt.Sprintf(", %.0f s left", math.Ceil(left.Seconds()))
+	}
+	return text
+}
+
+// narrator reports what an attempt is doing, and counts down the time that is left.
+type narrator struct {
+	tell func(string)
+	stop func()
+
+	mu    sync.Mutex
+	story story
+	told  string
+}
+
+func newNarrator(tell func(string)) *narrator {
+	n := &narrator{tell: tell, stop: func() {}}
+	if tell == nil {
+		return n
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	var counting sync.WaitGroup
+	n.stop = func() { cancel(); counting.Wait() }
+	counting.Go(func() {
+		for wait(ctx, time.Second/4) == nil {
+			n.change(func(*story) {})
+		}
+	})
+	return n
+}
+
+func (n *narrator) change(change func(*story)) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	change(&n.story)
+	if text := n.story.String(); n.tell != nil && n.story.doing != "" && text != n.told {
+		n.told = text
+		n.tell(text)
+	}
+}
+
+func (n *narrator) doing(text string) { n.change(func(s *story) { s.doing = text }) }
+
+// plan sets the time that is left.
+func (n *narrator) plan(left time.Duration) {
+	n.change(func(s *story) { s.ends = time.Now().Add(left) })
+}
+
+// step reports a step until the returned function is called. Unless the step is a wait, the countdown stands still in
+// the meantime, because its duration is only an estimate.
+func (n *narrator) step(step format.Step) (done func()) {
+	n.change(func(s *story) {
+		s.doing = "preparing"
+		switch {
+		case step.Wait > 0:
+			s.doing = "waiting"
+			return
+		case step.Until != "":
+			s.doing = "waiting for the lab to settle"
+		case step.Inject != nil:
+			s.fault = faultWords(step.Inject)
+		case step.Heal && s.fault != "":
+			s.fault = "the fault is over"
+		case step.Traffic != nil && step.Traffic.Rate == 0:
+			s.traffic = "the traffic is paused"
+		case step.Traffic != nil:
+			s.traffic = fmt.Sprintf("%g requests per second", step.Traffic.Rate)
+		}
+		s.held = time.Now()
+	})
+	return func() {
+		n.change(func(s *story) {
+			if !s.held.IsZero() {
+				s.ends, s.held = s.ends.Add(time.Since(s.held)-stepsTake(step)), time.Time{}
+			}
+		})
+	}
+}
+
+// faultWords describes the effect of the arguments of `ddsctl fault inject`.
+func faultWords(args []string) string {
+	spec, _ := fault.Parse(args) // the step reports a mistake
+	targets := strings.Join(spec.Targets, ", ")
+	switch node := cmp.Or(targets, "a node"); spec.Kind {
+	case "kill", "stop":
+		return node + " is down"
+	case "pause":
+		return node + " is frozen"
+	case "restart":
+		return node + " restarts"
+	}
+	effect := map[string]string{"delay": "are delayed", "cut": "are dropped", "loss": "get lost", "rate": "are throttled"}[spec.Kind]
+	if a, b, both := strings.Cut(targets, "<->"); effect != "" && len(spec.Targets) == 1 && both {
+		return fmt.Sprintf("packets between %s and %s %s", a, b, effect)
+	}
+	if a, b, link := strings.Cut(targets, "->"); effect != "" && len(spec.Targets) == 1 && link {
+		return fmt.Sprintf("packets from %s to %s %s", a, b, effect)
+	}
+	return "the fault " + spec.Kind + " is active"
+}

@@ -1,0 +1,108 @@
+package exercise
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/internal/stored"
+)
+
+const (
+	// minLead is the time between the last change and a window from which the window is not about that change.
+	minLead = 2 * time.Second
+	// maxSteadyWindow is the longest window that may end early. A longer one was chosen for something slow or rare.
+	maxSteadyWindow = 20 * time.Second
+	// maxMargin is the part of a question's tolerance that the uncertainty of a shortened window may use.
+	maxMargin = 0.5
+)
+
+func windowOf(d workload.Duration) time.Duration { return cmp.Or(d.Std(), defaultWindow) }
+
+// steady reports whether each part of a window can stand for the whole: the traffic is even, and the window contains no
+// event. A restart, a fault that ends by itself and a command may all cause one at any time.
+func (c *collector) steady(steps []format.Step, settle, window time.Duration) bool {
+	lead := minLead
+	for _, step := range steps {
+		switch spec, _ := fault.Parse(step.Inject); {
+		case step.Run != nil, spec.Kind == "restart", spec.For > 0:
+			return false
+		case step.Wait > 0 || step.Until != "":
+			lead += step.Wait.Std()
+		default:
+			lead = 0
+		}
+	}
+	uneven := slices.ContainsFunc(c.options.Workloads, func(w workload.Spec) bool { return !w.Manual && !even(w) })
+	return !uneven && lead+settle >= minLead && window <= maxSteadyWindow
+}
+
+// even reports whether the rate of a workload stays the same.
+func even(w workload.Spec) bool {
+	return slices.Contains([]workload.Process{"", workload.ProcessConstant, workload.ProcessPoisson}, w.Arrival.Process)
+}
+
+// watchNumber collects the Snapshots for a question, until the uncertainty of the value is small against the
+// tolerance. That does not depend on the answer, so the sample is also valid for other answers.
+func (c *collector) watchNumber(ctx context.Context, n format.Number, sample *Sample) {
+	m, window := n.Measure, windowOf(n.Measure.Window)
+	value, err := expect.CompileValue(m.Value) // grading reports a mistake in the text
+	steady := err == nil && c.steady(m.Steps, settleOf(m), window)
+	c.watch(ctx, time.Now(), window, sample, func(run expect.Run) bool {
+		if !steady {
+			return false
+		}
+		margin, known := value.Margin(run, window)
+		measured, _ := value.Measure(run)
+		scale := math.Abs(cmp.Or(m.Scale, 1))
+		return known && margin*scale <= maxMargin*allowed(n.Tolerance, measured*scale)
+	})
+	stored.Evidence(sample.Snapshots, value.Reduce)
+}
+
+// watchCheck collects the Snapshots for an expectation, until its verdict is certain.
+func (c *collector) watchCheck(ctx context.Context, check format.Check, sample *Sample) {
+	window := windowOf(check.Window)
+	e, err := expect.Compile(check.Expect) // grading reports a mistake in the text
+	steady := err == nil && c.steady(check.Steps, 0, window)
+	from := time.Now()
+	if !c.shared.IsZero() {
+		from = from.Add(-min(window, from.Sub(c.shared)))
+	}
+	c.watch(ctx, from, window, sample, func(run expect.Run) bool { return steady && e.Certain(run, window) })
+	stored.Evidence(sample.Snapshots, e.Reduce)
+}
+
+// watch collects the Snapshots of a window, or of its beginning if that is enough.
+func (c *collector) watch(ctx context.Context, from time.Time, window time.Duration, sample *Sample, enough func(expect.Run) bool) {
+	sample.From, sample.To = from, from.Add(window)
+	watching, cancel := context.WithDeadline(ctx, sample.To.Add(2*time.Second))
+	defer cancel()
+	for s, err := range c.feed.after(watching, from) {
+		if err != nil {
+			sample.Problem = err.Error()
+			return
+		}
+		for _, f := range s.Faults {
+			if f.Verified == "no" {
+				sample.Blunt = f.Kind + " " + f.Target
+			} else if f.Verified == "yes" && sample.Blunt == f.Kind+" "+f.Target {
+				sample.Blunt = ""
+			}
+		}
+		sample.Snapshots = append(sample.Snapshots, s)
+		if !s.Time.Before(sample.To) || sample.Blunt == "" && enough(expect.Run{Start: from, End: s.Time, Snapshots: sample.Snapshots}) {
+			sample.To = s.Time
+			return
+		}
+	}
+	if len(sample.Snapshots) == 0 && sample.Problem == "" {
+		sample.Problem = "no Snapshot arrived from the lab"
+	}
+}
