@@ -1,8 +1,8 @@
 which-shard:
   explanation: |
-    The key's hash is a point on the ring, and its owner is the next server point clockwise. This depends only on the key and on the names of the servers. So
-    the result is the same after every restart, and all proxies with the same configuration agree. If you set a key directly on a shard, the proxy finds it
-    only if the key happens to belong there.
+    The owner of a key depends only on the key and on the names of the servers, from which their points on the ring are computed. So the result is
+    the same after every restart, and all proxies with the same configuration agree without talking to each other. If you set a key directly on a
+    shard, the proxy finds it only if the key happens to belong there.
 
 when-it-dies:
   answer: b
@@ -13,9 +13,9 @@ when-it-dies:
 
 failing-requests:
   explanation: |
-    The shard holds about 34% of the keys, but gets about 44% of the requests. One of its keys is `product:0`, which more than one request in ten asks for.
-    Hashing spreads keys evenly, but it cannot spread the load of a single key that everyone wants. So size your shards by requests, and put a hot key on
-    several replicas or behind a cache.
+    About 44%, although the shard holds only 34% of the keys. More than one request in ten asks for `product:0` alone. Hashing spreads keys evenly,
+    but it cannot spread the load of a single key that everyone wants. So size your shards by requests, and put a hot key on several replicas or
+    behind a cache.
 
 keys-that-move:
   answer: a
@@ -26,6 +26,6 @@ keys-that-move:
 
 eject:
   explanation: |
-    The errors are gone, except for the moments when the proxy tries the dead shard again. The price does not appear on the error chart. Requests for the dead
-    shard's keys are misses on their new owners. Whatever clients write there becomes invisible when the shard is back, and the shard itself returns empty, or
-    with old values if it kept its data. For a cache this is a good deal. For a data store it is silent data loss, and errors are the honest answer.
+    After two failures in a row, the proxy sends the dead shard's keys to the other shards. The errors are gone, except for a few every five
+    seconds, when the proxy tries the dead shard again. But the other shards never had these keys, so reading one is a miss until a client writes it
+    again.

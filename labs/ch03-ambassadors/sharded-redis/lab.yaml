@@ -53,36 +53,64 @@ variants:
     about: a shard that fails twice in a row is removed from the ring for five seconds
     files: {twemproxy.yml: twemproxy-eject.yml}
 
+lesson:
+  - show: One address for three shards
+    claims:
+      - {text: the proxy returns the value that you stored, prints: '(?m)^"?ada\b'}
+      - {text: requests of the lab's shop that the proxy forwards, expect: "rate{from=twemproxy} > 160/s", and: "rate{from=twemproxy} < 240/s"}
+      - {text: requests that fail, expect: "errors{workload=shop} < 1%"}
+  - exercise: which-shard
+  - exercise: when-it-dies
+  - exercise: failing-requests
+  - exercise: keys-that-move
+  - exercise: eject
+  - show: The price of ejection
+    variant: eject
+    needs:
+      - until: rate{from=twemproxy,to=redis-3} > 10/s
+    claims:
+      - {text: "without its shard, the key can be written and read", prints: '(?m)^OK\s+"?grace\b'}
+      - {text: "with its shard, the key has the old value again", prints: '(?ms)^"?grace\b.*^"?ada\b'}
+
 answers: answers.yaml
 exercises:
   - id: which-shard
     title: Find a key's shard
     points: 2
     text: |
-      The proxy does not show which shard a key is on. Find the shard that holds `product:0`. On that shard, directly and not through the proxy, set the key
-      `found` to `yes`.
+      The proxy does not show which shard a key is on, but you can ask a shard directly. For example, this counts the keys of the first one:
+
+          ddsctl lab exec redis-1 redis-cli dbsize
+
+      Find the shard that holds `product:0`, the shop's most popular product. On that shard, directly and not through the proxy, set the key `found` to
+      `yes`. The Redis commands that you need are `exists KEY` and `set KEY VALUE`.
     do:
       all: true
       checks:
         # Prints 1 if found exists exactly where product:0 does.
-        - text: redis-1 has the key found if and only if it has product:0
+        - text: redis-1 has both product:0 and found, or neither
           command: &found
             node: redis-1
             run: [redis-cli, eval, "return redis.call('exists', 'product:0') == redis.call('exists', 'found') and 1 or 0", "0"]
             number: {min: 1}
-        - text: redis-2 has the key found if and only if it has product:0
+        - text: redis-2 has both product:0 and found, or neither
           command: {<<: *found, node: redis-2}
-        - text: redis-3 has the key found if and only if it has product:0
+        - text: redis-3 has both product:0 and found, or neither
           command: {<<: *found, node: redis-3}
     hints:
-      - text: "`ddsctl lab exec NODE COMMAND...` runs a command in a container, and every shard has `redis-cli`."
-      - text: "`redis-cli exists product:0` returns 1 on exactly one of the three shards."
+      - text: "Run `ddsctl lab exec redis-1 redis-cli exists product:0`, and the same for the other shards. `del found` removes a misplaced key."
+      - text: "One shard returns 1. Run `ddsctl lab exec SHARD redis-cli set found yes` with its name."
         cost: 1
 
   - id: when-it-dies
     title: What a client sees when a shard dies
     text: |
-      `redis-2` dies, and the proxy has the configuration of this lab. A client keeps requesting a key of that shard. What does it get?
+      The proxy has these settings:
+
+          timeout: 100              # milliseconds to wait for a shard
+          auto_eject_hosts: false   # whether to remove a dead shard from the ring
+
+      `redis-2` dies. A client keeps requesting a key of that shard. What does it get?
     predict:
       choices:
         - {key: a, text: "no response until the shard is back, because the proxy holds the request"}
@@ -90,16 +118,18 @@ exercises:
         - {key: c, text: "one error, then responses from another shard"}
         - {key: d, text: "an empty response, as if the key had never been set"}
     hints:
-      - text: Read `timeout` and `auto_eject_hosts` in `twemproxy.yml`.
-      - text: "Try it: run `ddsctl fault inject kill redis-2`, then request `product:0`. `ddsctl fault heal --all` brings the shard back."
+      - text: If the ring does not change, which shard owns the key? And how long does the proxy wait for it?
+      - text: "Try it: `ddsctl fault inject kill redis-2`, then `$ redis-cli -p 22121 get product:0`. `ddsctl fault heal --all` brings the shard back."
         cost: 1
 
   - id: failing-requests
     title: How many requests fail
     points: 3
     text: |
-      The workload `shop` sends 200 requests per second for 5,000 products, and a few of these products are very popular. `redis-2` dies and stays down. What
-      percentage of all requests fails? Predict before you try it. The check kills the shard for a few seconds, measures, and heals it.
+      The shop requests 5,000 products, and `redis-2` holds a third of them. But the products are not equally popular. The top hundred get 56% of all
+      requests, and half of those go to `redis-2`, mainly because it holds `product:0`. The other requests are spread evenly.
+
+      `redis-2` dies and stays down. What percentage of all requests fails?
     predict:
       number:
         unit: "%"
@@ -108,14 +138,14 @@ exercises:
         measure:
           steps:
             - inject: [kill, redis-2]
-          settle: 3s
-          window: 15s
+          settle: 1s
+          window: 10s
           value: errors{workload=shop}
           scale: 100
         tolerance: {absolute: 6}
     hints:
-      - text: If all products were equally popular, the answer would be a third. `ddsctl lab exec redis-2 redis-cli dbsize` shows how many keys the shard has.
-      - text: Count requests, not keys. `ddsctl lab exec redis-1 redis-cli info stats` shows `instantaneous_ops_per_sec`. Compare the three shards, or their links in `ddsctl dash`.
+      - text: Count requests, not keys. Add the shard's part of the requests for popular products to its part of the other requests.
+      - text: Half of 56%, plus a third of 44%.
         cost: 1
 
   - id: keys-that-move
@@ -139,20 +169,22 @@ exercises:
     points: 3
     needs: [failing-requests, keys-that-move]
     text: |
-      Make a copy of the lab (`ddsctl lab init sharded-redis ./my-sharded-redis`). Change `twemproxy.yml` so that a dead shard is removed from the ring after two failures,
-      and tried again five seconds later. Apply the change (`ddsctl lab apply ./my-sharded-redis`). The check kills `redis-3`, waits, and measures.
+      Keep the shop working while a shard is dead: let the proxy remove dead shards from the ring.
+
+      1. Make a copy of the lab: `ddsctl lab init sharded-redis ./my-sharded-redis`
+      2. Change `my-sharded-redis/twemproxy.yml`. Its comments explain the settings.
+      3. Apply the change: `ddsctl lab apply ./my-sharded-redis`
+
+      The check kills `redis-3` and measures.
     edit:
       files: [twemproxy.yml]
       checks:
-        - text: the configuration ejects dead shards
-          file: {path: twemproxy.yml, match: '^\s*auto_eject_hosts:\s*true\s*(#.*)?$'}
         - text: with redis-3 dead, fewer than one request in ten fails
           steps:
             - inject: [kill, redis-3]
-            - wait: 4s
+            - wait: 1s
           expect: errors{workload=shop} < 10%
-          window: 15s
-          weight: 2
+          window: 6s
     hints:
       - text: You only have to change one word in `twemproxy.yml`.
       - text: "Set `auto_eject_hosts: true`. The other two settings already have the right values."
