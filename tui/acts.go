@@ -218,6 +218,7 @@ func (w *lineWriter) Write(b []byte) (int, error) {
 func (w *lineWriter) flush() {
 	if len(w.rest) > 0 {
 		w.emit(string(w.rest))
+		w.rest = nil
 	}
 }
 

@@ -2,37 +2,90 @@ package tui
 
 import (
 	"github.com/ddsctl/ddsctl/tui/cell"
+	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
-// Sizes for a text and the topology on one page.
+// Sizes for a text and the live lab on one page.
 const (
 	guideWidth     = 84
 	minGraphBeside = 76
-	minGraphAbove  = 36 // height of the terminal
+	minLiveHeight  = 18 // of the terminal, for the live lab above a lesson
+	minTabsHeight  = 30 // of the terminal, for the tabs above a lesson
+	minChartBeside = 110
 )
 
 // graphBeside reports whether the page shows the topology next to its text, or above it.
 func (m *Model) graphBeside() bool {
 	switch m.page {
 	case pageGuide:
-		return m.width >= guideWidth+minGraphBeside && m.tier() >= tierGraph
+		return m.wide()
 	case pageLearn:
-		return m.tier() >= tierGraph && (m.width >= guideWidth+minGraphBeside || m.height >= minGraphAbove)
+		return m.height >= minLiveHeight
 	}
 	return false
 }
 
+func (m *Model) wide() bool { return m.width >= guideWidth+minGraphBeside && m.tier() >= tierGraph }
+
 // drawBeside draws the topology if there is room for it, so that a learner sees the effect of a step while reading. It
 // returns the region for the text.
 func (m *Model) drawBeside(r cell.Region) cell.Region {
-	switch {
-	case !m.graphBeside():
+	if !m.graphBeside() {
 		return r
-	case m.width >= guideWidth+minGraphBeside:
-		m.drawHalf(r.Sub(guideWidth, 0, r.W-guideWidth, r.H))
-		return r.Sub(0, 0, guideWidth, r.H)
 	}
-	graph := r.H * 2 / 5
-	m.drawGraph(r.Sub(0, 0, r.W, graph))
-	return r.Sub(0, graph, r.W, r.H-graph)
+	m.drawHalf(r.Sub(guideWidth, 0, r.W-guideWidth, r.H))
+	return r.Sub(0, 0, guideWidth, r.H)
+}
+
+// drawLive draws the lab of a lesson, and the chart of a prediction. It returns the region for the lesson.
+func (m *Model) drawLive(r cell.Region) cell.Region {
+	l := m.lesson()
+	if !m.graphBeside() || m.betweenLabs() && (l == nil || l.prompt != "" || len(l.finished) == 0 && l.status.Load() == nil) {
+		return r
+	}
+	height := r.H * 2 / 5
+	live, text := r.Sub(0, 0, r.W, height), r.Sub(0, height, r.W, r.H-height)
+	if m.wide() {
+		live, text = r.Sub(guideWidth+1, 0, r.W-guideWidth-1, r.H), r.Sub(0, 0, guideWidth, r.H)
+	}
+	charted := l != nil && l.measured != nil
+	switch {
+	case m.betweenLabs():
+		rule(live, "starting the lab", "", cell.Dim)
+		for y, line := range tail(l.finished, live.H-1) {
+			live.Text(1, y+1, line, cell.In(cell.Dim), live.W-2)
+		}
+	case m.wide():
+		upper := live.H * 3 / 5
+		m.drawLab(live.Sub(0, 0, live.W, upper))
+		if lower := live.Sub(0, upper, live.W, live.H-upper); charted {
+			m.drawMeasurement(lower, l.measured)
+		} else {
+			title, _ := m.trafficTitle()
+			rule(lower, title, "", cell.Dim)
+			pane.Traffic(lower.Sub(0, 1, lower.W, lower.H-1), m.data(), m.workload)
+		}
+	case charted && live.W >= minChartBeside:
+		left := live.W * 3 / 5
+		m.drawLab(live.Sub(0, 0, left-1, live.H))
+		m.drawMeasurement(live.Sub(left, 0, live.W-left, live.H), l.measured)
+	case charted:
+		m.drawMeasurement(live, l.measured)
+	default:
+		m.drawLab(live)
+	}
+	return text
+}
+
+// drawLab draws the topology above a line with the faults or, if it does not fit, a table of the nodes.
+func (m *Model) drawLab(r cell.Region) {
+	d := m.data()
+	graph := r.Sub(0, 0, r.W, r.H-1)
+	if len(d.Snapshot.Nodes) == 0 || m.view.Fits(graph.W, graph.H) {
+		m.graph = graph
+		m.drawTopology()
+	} else {
+		m.drawNodes(graph, d)
+	}
+	pane.Faults(r.Sub(0, r.H-1, r.W, 1), d)
 }

@@ -13,6 +13,10 @@ func (m *Model) drawFooter(r cell.Region) {
 		r.Text(1, 0, lost, on(cell.Bad), r.W-2)
 		return
 	}
+	if l := m.prompting(); l != nil {
+		m.drawPrompt(r, l)
+		return
+	}
 	if mark, ink, text := m.message(); text != "" && (m.acts.note != "" || !m.timeline.paused) {
 		r.Set(1, 0, mark, on(ink).With(cell.Bold))
 		used := r.Text(3, 0, text, on(ink), r.W-4)
@@ -40,7 +44,7 @@ var pageHints = [pages][]keyHint{
 	pageLogs:      {{keyFilter, "filter"}, {keyNextHit, "next match"}, {keyEnter, "whole line"}, {keyCopy, "copy"}},
 	pageGuide:     {{keyEnter, "run"}, {keyNextHit, "next command"}, {keyCopy, "copy"}, {keyUndo, "undo"}},
 	pageExercises: {{keyEnter, "answer or check"}, {keyCopy, "copy"}, {keyUndo, "undo"}},
-	pageLearn:     {{keyEnter, "continue"}, {keyType, "type a command"}, {keyUndo, "undo"}, {keyBack, "back"}},
+	pageLearn:     {{keyEnter, "continue"}, {keyUndo, "undo"}, {keyBack, "back"}},
 	pageRequests:  {{keyEnter, "sequence"}, {keyFailed, "errors, slow"}, {keyNext, "next link"}, {keyFilter, "filter"}, {keyBack, "back"}},
 	pageSequence:  {{keyEnter, "newer"}, {keyFold, "fold, unfold"}, {keyVector, "save SVG, Mermaid"}, {keyBack, "back"}},
 }
@@ -53,6 +57,9 @@ func (m *Model) hints() []keyHint {
 	hints := slices.DeleteFunc(slices.Clone(pageHints[m.page]), func(h keyHint) bool {
 		return h.group == keyKill.group && m.timeline.paused || h.Help() == keyShell.Help() && !m.hasShell(m.markedNode())
 	})
+	if l := m.lesson(); l != nil && !l.over {
+		hints = append([]keyHint{{keyLesson, "lesson"}}, hints...)
+	}
 	if !m.timeline.paused {
 		return append(hints, keyHint{keyFreeze, "pause"})
 	}

@@ -33,6 +33,10 @@ func (m *Model) drawHeader(r cell.Region) {
 		r.Text(x, 0, "  choose a lab", on(cell.Dim), end-x)
 		return
 	}
+	if m.betweenLabs() {
+		r.Text(x, 0, " learn", on(cell.Dim), end-x)
+		return
+	}
 	x += r.Text(x, 0, " ▸ ", on(cell.Faint), end-x)
 	x += r.Text(x, 0, m.watch.session.Project, on(cell.Title).With(cell.Bold), end-x)
 	x += 2
@@ -108,7 +112,7 @@ const stale = 4 * time.Second
 func (m *Model) state() (string, cell.Ink) {
 	clock := m.options.Now().Format("15:04:05")
 	switch {
-	case m.screen == screenPicker:
+	case m.screen == screenPicker, m.betweenLabs():
 		return clock, cell.Dim
 	case m.timeline.paused:
 		return m.moment(), cell.Warn

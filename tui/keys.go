@@ -52,7 +52,7 @@ var (
 	keyNext   = bind("view", "tab", "tab", "next workload, node or link")
 	keyPrev   = bind("", "shift+tab", "", "")
 
-	keyType = bind("view", "$", "$", "on page 9: type a command or an answer")
+	keyLesson = bind("view", "9", "9", "the lesson; esc leaves its prompt")
 
 	keyNextHit = bind("view", "n", "n N", "next, previous match or command")
 	keyPrevHit = bind("", "N", "N", "")
@@ -88,7 +88,7 @@ var (
 
 // shownKeys returns the keys listed in the help window.
 func shownKeys() []binding {
-	return []binding{keyUp, keyPgUp, keyHome, keyEnter, keyNext, keyNextHit, keySort, keyTable, keyIn, keyReset, keyFold, keyPan, keyForget, keyType,
+	return []binding{keyUp, keyPgUp, keyHome, keyEnter, keyNext, keyNextHit, keySort, keyTable, keyIn, keyReset, keyFold, keyPan, keyForget, keyLesson,
 		keyRequests, keySequence, keyFailed, keyFreeze, keyStepBack, keyEarlier, keyFaultBefore,
 		keyKill, keyPause, keyFaults, keyUndo, keyHealAll, keyFaster, keyGrow, keyShell, keyLogs, keyScenario, keyCheck, keyOutput,
 		keyPalette, keyFilter, keyBack, keyPage, keyBefore, keyCopy, keyMouse, keyPicture, keyVector, keyFilm, keyLabs, keyHelp, keyQuit}

@@ -28,7 +28,9 @@ type Options struct {
 	Commander Commander
 	// Session is the lab to open first; nil opens the picker.
 	Session *Session
-	Now     func() time.Time
+	// Course is a lesson that starts and chooses its labs itself. The dashboard opens on its page and ends with it.
+	Course Lesson
+	Now    func() time.Time
 	// Choose is the lab of the catalogue to select in the picker, or "".
 	Choose string
 	// Still disables animations.
@@ -98,7 +100,7 @@ type Model struct {
 	diagram  diagram
 
 	left      map[string]leftLab // by project
-	lessons   map[string]*lesson // by project
+	lessons   map[string]*lesson // by project; a course has none
 	learnNext string             // the lab whose lesson starts as soon as it runs
 	exercises []pane.Exercise
 	task      task
@@ -150,6 +152,10 @@ func New(ctx context.Context, o Options) *Model {
 	m.forget()
 	if o.Session != nil {
 		m.show(o.Session)
+	}
+	if o.Course != nil {
+		m.show(noLab())
+		m.page = pageLearn
 	}
 	return m
 }
@@ -240,6 +246,9 @@ func (m *Model) Init() tea.Cmd {
 	} else {
 		cmds = append(cmds, m.loadEntries())
 	}
+	if m.options.Course != nil {
+		cmds = append(cmds, m.learn())
+	}
 	return tea.Batch(cmds...)
 }
 
@@ -268,7 +277,7 @@ func (m *Model) motion() tea.Cmd {
 
 func (m *Model) moves() bool {
 	return m.focused && !m.timeline.paused && !m.options.Still && m.screen == screenLab && (m.page == pageTopology || m.graphBeside()) && !m.table && !m.detail &&
-		m.overlay == nil && m.tier() != tierTable && m.lost == nil && !m.ended && m.view.Moving()
+		m.overlay == nil && m.tier() != tierTable && m.lost == nil && !m.ended && m.view.Moving() && (m.page != pageLearn || m.graph.W > 0)
 }
 
 // Update processes a message.
@@ -294,6 +303,9 @@ func (m *Model) update(msg tea.Msg) tea.Cmd {
 		m.dirty = true
 		if m.overlay != nil {
 			return m.overlay.update(m, msg)
+		}
+		if l := m.prompting(); l != nil {
+			return l.typed(msg)
 		}
 	case tea.MouseClickMsg, tea.MouseWheelMsg:
 		m.dirty = true
@@ -351,6 +363,9 @@ func (m *Model) take(msg tea.Msg) tea.Cmd {
 		}
 		m.recall()
 		m.absorb(msg.snapshot)
+		if l := m.lesson(); l != nil && l.measured != nil {
+			l.measured.add(msg.snapshot)
+		}
 		shells := m.findShells()
 		// Without focus, one update per second is enough.
 		if m.focused || m.options.Now().Sub(m.drawn) >= time.Second {

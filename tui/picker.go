@@ -44,6 +44,10 @@ func (m *Model) pick() tea.Cmd {
 		m.acts.note = "cannot switch labs during a replay"
 		return nil
 	}
+	if m.options.Course != nil {
+		m.acts.note = "the lesson chooses the lab: press 9 to return to it"
+		return nil
+	}
 	m.picker.before = m.project()
 	m.leave()
 	m.screen, m.overlay, m.page = screenPicker, nil, pageTopology

@@ -58,12 +58,38 @@ type Lesson interface {
 // LessonPage shows the steps of a lesson. What is written to it is the output of commands.
 type LessonPage interface {
 	io.Writer
-	// Turn starts a new page for a step.
+	// Turn starts a new page for a step. A page that is not a step has 0 steps.
 	Turn(number, steps int)
 	// Markdown shows a text.
 	Markdown(text string) error
 	// Ask returns the line that the learner enters. The prompt lists the keys that are possible: "Enter: continue, s: skip".
 	Ask(ctx context.Context, prompt string) (string, error)
+}
+
+// LessonScreen is a LessonPage with the live lab beside it. The dashboard's page is one.
+type LessonScreen interface {
+	LessonPage
+	// Place shows which lab the lesson is about, such as "lab 3 of 8".
+	Place(text string)
+	// Follow shows a running lab, or none for "". It opens the lab again if version changes. It does nothing unless the
+	// lesson is the dashboard's Course.
+	Follow(ctx context.Context, project, version string) error
+	// Progress returns the writer for progress displays, which do not become a part of the step.
+	Progress() io.Writer
+	// Measure charts a prediction until done is called. The chart stays until the next Turn.
+	Measure(p Prediction) (done func())
+	// Interruptible lets Ctrl-C call stop, instead of quitting, until done is called.
+	Interruptible(stop func()) (done func())
+	// Suspend leaves the terminal to run.
+	Suspend(run func() error) error
+}
+
+// Prediction is a number that a learner has predicted.
+type Prediction struct {
+	Answer float64
+	Unit   string
+	// Value returns the figure, in the unit, at the time of the last Snapshot. It is nil if Snapshots do not contain it.
+	Value func(recent []telemetry.Snapshot) (float64, bool)
 }
 
 // Home provides the labs.

@@ -54,7 +54,7 @@ func (m *Model) View() tea.View {
 	v.Cursor = m.cursor
 	v.AltScreen = true
 	v.ReportFocus = true
-	if !m.mouseOff {
+	if !m.mouseOff && m.prompting() == nil { // in a lesson, the mouse selects commands, and terminals turn the wheel into arrow keys
 		v.MouseMode = tea.MouseModeCellMotion
 	}
 	v.WindowTitle = "ddsctl"
@@ -93,9 +93,12 @@ func (m *Model) Frame() *cell.Canvas {
 	}
 	m.drawHeader(r.Sub(0, 0, r.W, 1))
 	body := r.Sub(0, 1, r.W, r.H-2)
-	if m.screen == screenPicker {
+	switch {
+	case m.screen == screenPicker:
 		m.drawPicker(body)
-	} else {
+	case m.prompting() != nil && (m.height < minTabsHeight || m.options.Course != nil):
+		m.drawPage(body)
+	default:
 		m.drawTabs(r.Sub(0, 1, r.W, 1))
 		m.drawPage(r.Sub(0, 2, r.W, r.H-3))
 	}
@@ -103,7 +106,7 @@ func (m *Model) Frame() *cell.Canvas {
 	if m.overlay != nil {
 		over := body
 		switch m.overlay.(type) {
-		case *palette, *filter, *replyLine:
+		case *palette, *filter:
 			over = r
 		}
 		m.overlay.draw(m, over)

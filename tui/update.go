@@ -42,6 +42,9 @@ func (m *Model) other(msg tea.Msg) tea.Cmd {
 
 func (m *Model) key(k tea.KeyPressMsg) tea.Cmd {
 	if k.String() == "ctrl+c" {
+		if m.interrupt() {
+			return nil
+		}
 		return m.quit()
 	}
 	if m.overlay != nil {
@@ -173,6 +176,8 @@ func (m *Model) back() {
 		m.turn(pageTopology)
 	case m.view.Selected() != "":
 		m.view.Select("")
+	case m.lesson() != nil && !m.lesson().over:
+		m.turn(pageLearn)
 	}
 }
 
@@ -297,7 +302,7 @@ func (m *Model) move(d cell.Direction, by int) {
 	case pageGuide, pageSequence:
 		m.scroll[m.page].Move(sign)
 	case pageLearn:
-		if l := m.lessons[m.project()]; l != nil {
+		if l := m.lesson(); l != nil {
 			l.text.Move(sign)
 		}
 	default: // lists that follow new entries

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"math"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/tui/cell"
 )
@@ -26,10 +27,18 @@ type Band struct {
 	Text     string
 }
 
+// Level is a horizontal line with a label, behind the series of a plot.
+type Level struct {
+	Value float64
+	Text  string
+	Style cell.Style
+}
+
 // Plot is a chart of series over time, with the newest value at the right edge.
 type Plot struct {
 	Lines []Line
 	Bands []Band
+	Level *Level
 	// Samples is the number of values that the positions of Bands refer to.
 	Samples int
 	// Max is the top of the scale; 0 means automatic. Min is the bottom, which must be above 0 on a logarithmic scale.
@@ -77,6 +86,12 @@ func (p Plot) Draw(r cell.Region) {
 		return
 	}
 	p.bands(field)
+	row := 0
+	if p.Level != nil {
+		rows := field.H*p.perRow() - 1
+		row = (rows - min(max(int(math.Round(p.level(p.Level.Value, low, high)*float64(rows))), 0), rows)) / p.perRow()
+		field.Text(0, row, strings.Repeat("─", field.W), p.Level.Style, field.W)
+	}
 	for _, l := range p.Lines {
 		if l.Solid && p.Braille {
 			p.solid(field, l, low, high)
@@ -84,7 +99,14 @@ func (p Plot) Draw(r cell.Region) {
 			p.line(field, l, low, high)
 		}
 	}
-	p.names(field)
+	if p.Level != nil && row == 0 { // the top row is taken
+		p.names(field.Sub(0, field.H-1, field.W, 1))
+	} else {
+		p.names(field)
+	}
+	if p.Level != nil {
+		field.Text(0, row, p.Level.Text+" ", p.Level.Style.With(cell.Bold), field.W)
+	}
 }
 
 func (p Plot) scale(r cell.Region) (low, high float64) {

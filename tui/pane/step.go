@@ -1,89 +1,148 @@
 package pane
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/markdown"
 )
 
 // Step is the text of a step of a lesson, followed by the output of its commands. The zero Step is empty.
 type Step struct {
-	parts []stepPart
-	width int
-	lines []markdown.Line
-	unset int // the first part that is not in lines yet
-	news  int // the line with which everything since the last Reply begins
-	first int // the first visible line
-	held  bool
+	parts  []stepPart
+	added  int // texts and lines of output
+	width  int
+	height int
+	lines  []markdown.Line
+	unset  int // the first part that is not in lines yet
+	news   int // the line with which everything since the last Reply begins
+	first  int // the first visible line
+	seen   int // the number of lines up to the lowest that was visible
+	held   bool
 }
 
+// stepPart is a text, consecutive lines of output, or a reply with the line that the learner has entered.
 type stepPart struct {
 	text   string
-	output bool
+	output []string
 	reply  bool
+	at     int // its first line
 }
 
 // maxStepParts limits the output that a step keeps.
 const maxStepParts = 3000
 
-func (s *Step) add(p stepPart) {
-	if len(s.parts) < maxStepParts {
-		s.parts = append(s.parts, p)
-	} else if len(s.parts) == maxStepParts {
-		s.parts = append(s.parts, stepPart{text: "*More output is not shown.*"})
-	}
-}
-
 // Markdown adds a text.
-func (s *Step) Markdown(text string) { s.add(stepPart{text: text}) }
+func (s *Step) Markdown(text string) { s.parts = append(s.parts, stepPart{text: text}) }
 
 // Output adds a line that a command has printed.
-func (s *Step) Output(line string) { s.add(stepPart{text: line, output: true}) }
+func (s *Step) Output(line string) {
+	last := len(s.parts) - 1
+	switch s.added++; {
+	case s.added == maxStepParts:
+		s.Markdown("*More output is not shown.*")
+	case s.added > maxStepParts:
+	case last < 0 || s.parts[last].output == nil:
+		s.parts = append(s.parts, stepPart{output: []string{line}})
+	default:
+		s.parts[last].output = append(s.parts[last].output, line)
+		if s.unset > last { // the line can change the columns of a table
+			s.unset, s.lines = last, s.lines[:s.parts[last].at]
+		}
+	}
+}
 
 // Empty reports whether the step has no text yet.
 func (s *Step) Empty() bool { return len(s.parts) == 0 }
 
 // Reply marks that the learner has read everything so far. What follows is scrolled into view.
-func (s *Step) Reply() {
-	s.add(stepPart{reply: true})
-	s.held = false
+func (s *Step) Reply() { s.Answer("") }
+
+// Answer is like Reply, and shows the line that the learner has entered.
+func (s *Step) Answer(line string) {
+	s.parts = append(s.parts, stepPart{text: line, reply: true})
+	s.held, s.added = false, 0
+}
+
+// Turn starts the next step. It keeps what was added after the last reply, because the learner had no time to read it.
+func (s *Step) Turn() {
+	from := len(s.parts)
+	for from > 0 && !s.parts[from-1].reply {
+		from--
+	}
+	*s = Step{parts: slices.Clone(s.parts[from:])}
 }
 
 // Move scrolls by a number of lines. The text then stays in place until the next Reply.
 func (s *Step) Move(by int) { s.first, s.held = s.first+by, true }
 
+// Page scrolls by a number of pages, which overlap by a line.
+func (s *Step) Page(by int) { s.Move(by * max(s.height-1, 1)) }
+
+// Unread returns the number of lines at the end that no Draw has shown yet.
+func (s *Step) Unread() int { return max(len(s.lines)-s.seen, 0) }
+
 // Draw draws the end of the text, but not less than the beginning of what is new.
 func (s *Step) Draw(r cell.Region) {
-	if width := min(r.W-2, maxTextWidth); width != s.width {
-		s.width, s.lines, s.unset, s.news = width, nil, 0, 0
+	if r.W != s.width {
+		s.width, s.lines, s.unset, s.news, s.seen = r.W, nil, 0, 0, 0
 	}
 	for ; s.unset < len(s.parts); s.unset++ {
-		s.set(s.parts[s.unset], s.unset > 0 && !s.parts[s.unset-1].output)
+		s.set(&s.parts[s.unset])
 	}
 	last := max(len(s.lines)-r.H, 0)
 	if !s.held {
 		s.first = min(s.news, last)
 	}
-	s.first = min(max(s.first, 0), last)
+	s.first, s.height = min(max(s.first, 0), last), r.H
+	s.seen = max(s.seen, min(s.first+r.H, len(s.lines)))
 	for y := 0; y < r.H && s.first+y < len(s.lines); y++ {
 		s.lines[s.first+y].Draw(r.Sub(1, y, r.W-2, 1), 0, 0)
 	}
 	bar(r, s.first, len(s.lines))
 }
 
-// set formats a part. Texts have an empty line before them, and so has the first line of output after a text.
-func (s *Step) set(p stepPart, afterText bool) {
-	if p.reply {
-		s.news = len(s.lines)
-		return
+// set formats a part, with an empty line before it.
+func (s *Step) set(p *stepPart) {
+	width := s.width - 2
+	var lines []markdown.Line
+	switch {
+	case p.reply && p.text != "":
+		lines = []markdown.Line{{{Text: "▸ " + p.text, Style: cell.In(cell.Accent)}}}
+	case p.output != nil:
+		for _, line := range fitOutput(p.output, width) {
+			lines = append(lines, markdown.Line{{Text: line}})
+		}
+	case !p.reply:
+		lines = markdown.Set(p.text, min(width, maxTextWidth))
 	}
-	if (!p.output || afterText) && len(s.lines) > 0 {
+	if p.at = len(s.lines); p.at > 0 && len(lines) > 0 {
 		s.lines = append(s.lines, nil)
 	}
-	if !p.output {
-		s.lines = append(s.lines, markdown.Set(p.text, s.width)...)
-		return
+	if p.reply {
+		s.news = len(s.lines)
 	}
-	for _, line := range Wrap([]string{p.text}, s.width-2) {
-		s.lines = append(s.lines, markdown.Line{{Text: "  " + line}})
+	for _, line := range lines {
+		s.lines = append(s.lines, broken(line, width)...)
 	}
+}
+
+// broken breaks a line that Markdown leaves too long, such as a command, between words if possible.
+func broken(line markdown.Line, width int) []markdown.Line {
+	const indent = "    "
+	var lines []markdown.Line
+	for width > 2*len(indent) && line.Width() > width {
+		var head markdown.Line
+		for head.Width()+cell.Width(line[0].Text) <= width {
+			head, line = append(head, line[0]), line[1:]
+		}
+		text := cell.Head(line[0].Text, width-head.Width())
+		if i := strings.LastIndexByte(text, ' '); head.Width()+i > width/2 {
+			text = text[:i+1]
+		}
+		lines = append(lines, append(head, markdown.Span{Text: text, Style: line[0].Style}))
+		line = append(markdown.Line{{Text: indent}, {Text: line[0].Text[len(text):], Style: line[0].Style}}, line[1:]...)
+	}
+	return append(lines, line)
 }

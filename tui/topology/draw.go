@@ -43,6 +43,15 @@ func (v *View) Draw(r cell.Region, p Picture) {
 	v.drawEdges(r)
 }
 
+// Fits reports whether the whole topology can be drawn in the given size.
+func (v *View) Fits(width, height int) bool {
+	if width < 1 || height < 1 || len(v.memory.order) == 0 {
+		return false
+	}
+	v.arrange(width, height)
+	return v.scene.plan.W <= width && v.scene.plan.H <= height
+}
+
 // drawEdges shows in which directions the topology continues outside the window.
 func (v *View) drawEdges(r cell.Region) {
 	s := cell.In(cell.Accent).With(cell.Bold)

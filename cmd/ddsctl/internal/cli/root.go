@@ -68,7 +68,7 @@ func Root(ws *workspace.Workspace) *cobra.Command {
 			root.AddCommand(cmd)
 		}
 	}
-	add(groupLabs, learn.NewCommand(ws), lab.NewCommand(ws), attach.NewCommand(ws), attach.NewDetachCommand(ws),
+	add(groupLabs, learn.NewCommand(ws, dash.LessonScreen(ws, execute)), lab.NewCommand(ws), attach.NewCommand(ws), attach.NewDetachCommand(ws),
 		dash.NewCommand(ws, execute), tap.NewCommand(ws), fault.NewCommand(ws), traffic.NewCommand(ws), scenario.NewCommand(ws),
 		explore.NewCommand(ws), exercise.NewCommand(ws), class.NewCommand(ws.Console), node.NewCommand(ws.Console))
 	add(groupMachine, doctor.NewCommand(ws), image.NewCommand(ws), newVersionCommand(ws.Console), newManualCommand(ws.Console))

@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/tui"
 )
 
 // Console is the user's side of a command: its streams, and how to print to them.
@@ -81,8 +82,12 @@ func (c *Console) ASCII() bool {
 
 // Progress opens a progress display on stderr.
 func (c *Console) Progress() *output.Progress {
-	_, live := Terminal(c.Stderr)
-	return output.NewProgress(c.Stderr, output.Terminal{
+	w := c.Stderr
+	if page, ok := w.(tui.LessonScreen); ok {
+		w = page.Progress()
+	}
+	_, live := Terminal(w)
+	return output.NewProgress(w, output.Terminal{
 		Live: live && os.Getenv("TERM") != "dumb", Color: c.Color(c.Stderr), ASCII: c.ASCII(),
 		Width: func() int { return c.Width(c.Stderr) },
 	})

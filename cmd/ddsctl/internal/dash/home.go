@@ -123,7 +123,7 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 		if lab.Asked().FreePorts { // the commands in the guide have to reach this lab
 			s.Guide = workspace.AtFreePorts(ctx, own, []format.Try{{Run: s.Guide}}, h.ws.AddressesOf(ctx, lab))[0].Run
 		}
-		s.Lesson = dashLesson{h.ws.WithLab(lab.Name)}
+		s.Lesson = dashLesson{h.ws.WithLab(lab.Name), h.ws.Console}
 	}
 	s.Past = h.past.of(lab.Name, lab.State.Containers, time.Now())
 	s.HasShell = func(ctx context.Context, id string) (bool, error) { return workspace.HasShell(ctx, client, id) }

@@ -2,18 +2,58 @@ package dash
 
 import (
 	"context"
+	"errors"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
 	"github.com/ddsctl/ddsctl/tui"
 )
 
 // dashLesson plays the lesson of a running lab in the dashboard.
-type dashLesson struct{ config workspace.Config }
+type dashLesson struct {
+	config   workspace.Config
+	terminal *console.Console
+}
 
 // Play leads the learner through the lab.
 func (d dashLesson) Play(ctx context.Context, page tui.LessonPage) (string, error) {
 	ws := workspace.New(d.config, plainConsole(page))
 	defer ws.Close()
-	return study.TeachRunning(ctx, ws, d.config.DefaultLab)
+	return study.TeachRunning(ctx, ws, d.terminal, d.config.DefaultLab)
+}
+
+// LessonScreen returns the dashboard as the screen of `ddsctl learn`.
+func LessonScreen(ws *workspace.Workspace, execute Executor) study.Screen {
+	return func(ctx context.Context, play func(context.Context, *workspace.Workspace) error) error {
+		options, err := dashLook(ws.Console, dashOptions{theme: "auto"})
+		if err != nil {
+			return err
+		}
+		course := &dashCourse{config: ws.Config, play: play}
+		options.Home = &dashHome{ws: ws, interval: collect.DefaultInterval, past: newDashPast()}
+		options.Commander, options.Course = dashCommander{ws.Config, execute}, course
+		if err := tui.Run(ctx, options, tui.Terminal{Out: ws.Stdout}); err != nil {
+			return err
+		}
+		return course.err
+	}
+}
+
+// dashCourse plays the lessons of `ddsctl learn`, and keeps their error until the screen has closed.
+type dashCourse struct {
+	config workspace.Config
+	play   func(context.Context, *workspace.Workspace) error
+	err    error
+}
+
+// Play leads the learner from lab to lab.
+func (d *dashCourse) Play(ctx context.Context, page tui.LessonPage) (string, error) {
+	ws := workspace.New(d.config, plainConsole(page))
+	defer ws.Close()
+	if err := d.play(ctx, ws); ctx.Err() == nil || !errors.Is(err, context.Canceled) {
+		d.err = err
+	}
+	return "", d.err
 }

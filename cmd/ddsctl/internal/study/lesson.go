@@ -1,11 +1,11 @@
 package study
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
@@ -18,45 +18,110 @@ import (
 	"github.com/ddsctl/ddsctl/tui"
 )
 
-// Learn plays lessons, starting with the lab that ref names or, without one, the first unfinished lab.
-func Learn(ctx context.Context, ws *workspace.Workspace, ref string, restart bool) error {
-	store := progress.New("", nil)
+// Screen opens the dashboard for a lesson. play gets a workspace that prints to the lesson's page.
+type Screen func(ctx context.Context, play func(context.Context, *workspace.Workspace) error) error
+
+// course leads a learner from lab to lab.
+type course struct {
+	ws       *workspace.Workspace
+	terminal *console.Console // that of ws, unless that is a page
+	page     tui.LessonScreen // nil for scrolling text
+	input    *bufio.Reader
+	store    progress.Store
+	farewell string // how to continue; it is printed after the screen has closed
+}
+
+func newCourse(ws *workspace.Workspace, terminal *console.Console) *course {
+	page, _ := ws.Stdout.(tui.LessonScreen)
+	return &course{ws: ws, terminal: terminal, page: page, input: bufio.NewReader(ws.Stdin), store: progress.New("", nil)}
+}
+
+// Learn plays lessons, starting with the lab that ref names or, without one, the next lab of the learner's path. Without
+// a screen, it prints them as scrolling text.
+func Learn(ctx context.Context, ws *workspace.Workspace, ref string, restart bool, screen Screen) error {
+	_, reads := console.Terminal(ws.Stdin)
+	_, shows := console.Terminal(ws.Stdout)
+	if !reads || !shows {
+		return printLesson(ctx, ws, ref)
+	}
+	farewell := ""
+	play := func(ctx context.Context, on *workspace.Workspace) error {
+		c := newCourse(on, ws.Console)
+		defer func() { farewell = c.farewell }()
+		return c.play(ctx, ref, restart)
+	}
+	var err error
+	if screen == nil {
+		err = play(ctx, ws)
+	} else {
+		err = screen(ctx, play)
+	}
+	if farewell != "" {
+		ws.Say("%s", farewell)
+	}
+	return err
+}
+
+// printLesson prints all steps of a lab. The default is the first unfinished one.
+func printLesson(ctx context.Context, ws *workspace.Workspace, ref string) error {
 	if ref == "" {
-		next, err := unfinished(ctx, store, "")
+		p, err := loadPath(ctx, progress.New("", nil))
 		if err != nil {
 			return err
 		}
-		if next == "" {
+		if !p.chosen || p.next("") == "" {
+			p.route = wholeBook
+		}
+		if ref = p.next(""); ref == "" {
 			ws.Say("you have finished every lab. `ddsctl learn LAB --restart` repeats one.")
 			return nil
 		}
-		ref = next
 	}
-	_, reads := console.Terminal(ws.Stdin)
-	_, shows := console.Terminal(ws.Stdout)
-	for ref != "" {
+	lab, err := workspace.Source{}.Open(ctx, ref)
+	if err != nil {
+		return err
+	}
+	return ws.Markdown(lesson.Outline(stepsOf(lab)))
+}
+
+// play plays one lesson after another, until the learner stops.
+func (c *course) play(ctx context.Context, ref string, restart bool) (err error) {
+	if ref == "" {
+		if ref, err = c.choose(ctx); err != nil {
+			return err
+		}
+	}
+	for ; ref != ""; restart = false {
 		lab, err := workspace.Source{}.Open(ctx, ref)
 		if err != nil {
 			return err
 		}
 		steps := stepsOf(lab)
-		if !reads || !shows {
-			return ws.Markdown(lesson.Outline(steps))
-		}
-		if lab, err = runningLesson(ctx, ws, lab, steps); err != nil {
+		if lab, err = runningLesson(ctx, c.ws, lab, steps); err != nil {
 			return err
 		}
 		if restart {
-			if err := store.ForgetSteps(lab.Slug); err != nil {
+			if err := c.store.ForgetSteps(lab.Slug); err != nil {
 				return err
 			}
 		}
-		ref, err = teach(ctx, ws, lab, steps, store)
-		if err != nil {
+		if ref, err = c.teach(ctx, lab, steps); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// turn starts a page that is not a step.
+func (c *course) turn() {
+	if c.page != nil {
+		c.page.Turn(0, 0)
+	}
+}
+
+// ask shows a prompt outside a lesson.
+func (c *course) ask(ctx context.Context, prompt string) (string, error) {
+	return (&teacher{ws: c.ws, input: c.input}).Ask(ctx, prompt)
 }
 
 // runningLesson adapts a lesson to its lab if it is running. Otherwise it returns the lab unchanged.
@@ -110,30 +175,39 @@ func stepsOf(lab *labs.Lab) []lesson.Step {
 }
 
 // teach plays the lesson of one lab, and returns the lab to continue with, or "" to stop.
-func teach(ctx context.Context, ws *workspace.Workspace, lab *labs.Lab, steps []lesson.Step, store progress.Store) (next string, err error) {
-	t, err := newTeacher(ws, lab, store)
+func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step) (next string, err error) {
+	p, err := loadPath(ctx, c.store)
+	if err != nil {
+		return "", err
+	}
+	t, err := newTeacher(c.ws, lab, c.store)
 	if err != nil {
 		return "", err
 	}
 	defer func() { err = errors.Join(err, t.close()) }()
-	player := lesson.Player{Screen: t, Lab: t, Tasks: t, Bookmark: bookmark{store, lab.Slug, steps}, Stage: stage{t}}
-	if page, ok := ws.Stdout.(tui.LessonPage); ok {
-		player.Turn = page.Turn
+	t.input = c.input
+	h := &host{teacher: t, course: c, steps: steps, ahead: imagesAhead(ctx, c.ws, p.next(lab.Slug))}
+	defer h.ahead.pause()
+	if c.page != nil {
+		c.page.Place(p.place(lab.Slug))
+		follow(ctx, c.ws, lab.Project.Name)
 	}
+	player := lesson.Player{Screen: h, Lab: h, Tasks: h, Bookmark: bookmark{c.store, lab.Slug, steps}, Stage: hostStage{stage{t}, h.ahead}, Turn: h.turn}
 	err = player.Play(ctx, steps)
 	if ctx.Err() != nil || errors.Is(err, lesson.ErrStopped) || errors.Is(err, io.EOF) {
-		ws.Say("\nyour progress is saved. `ddsctl learn %s` continues here, and `ddsctl lab down %s` removes the lab.", t.ref(), lab.Project.Name)
+		c.farewell = fmt.Sprintf("\nyour progress is saved. `ddsctl learn %s` continues here, and `ddsctl lab down %s` removes the lab.", t.ref(), lab.Project.Name)
 		return "", nil
 	}
 	if err != nil {
 		return "", err
 	}
-	return t.finish(ctx)
+	h.ahead.resume(ctx)
+	return c.finish(ctx, t)
 }
 
 // finish shows the result of a finished lesson, and asks whether to continue with the next lab.
-func (t *teacher) finish(ctx context.Context) (string, error) {
-	done, err := t.store.Load(t.lab.Slug)
+func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
+	done, err := c.store.Load(t.lab.Slug)
 	if err != nil {
 		return "", err
 	}
@@ -143,87 +217,74 @@ func (t *teacher) finish(ctx context.Context) (string, error) {
 			earned, worth = earned+done.Of(ex.ID).Best, worth+ex.Worth()
 		}
 	}
-	text := fmt.Sprintf("\n## %s is finished\n\nYou have %s of %d points.", t.lab.Title, console.Points(earned), worth)
-	next, err := unfinished(ctx, t.store, t.lab.Slug)
+	p, err := loadPath(ctx, c.store)
 	if err != nil {
 		return "", err
 	}
+	text := fmt.Sprintf("\n## %s is finished\n\nYou have %s of %d points.", t.lab.Title, console.Points(earned), worth)
+	next := p.next(t.lab.Slug)
 	if next == "" {
-		return "", t.Show(text + "\n")
+		text += fmt.Sprintf(" That was the last lab of %s.\n", p.route)
+	} else {
+		text += fmt.Sprintf(" The next lab is `%s`.\n", next)
 	}
-	if err := t.Show(text + fmt.Sprintf(" The next lab is `%s`.\n", next)); err != nil {
+	if c.page != nil {
+		text += p.overview(next)
+	}
+	c.turn()
+	if err := t.Show(text); err != nil {
 		return "", err
 	}
-	return t.leave(ctx, next)
+	return c.leave(ctx, t, next)
 }
 
 // leave asks whether to continue with the next lab, and returns it, or "" to stop. It removes the finished lab if the
 // lesson started it. Otherwise the lab may hold the learner's data, and is only removed on request.
-func (t *teacher) leave(ctx context.Context, next string) (string, error) {
+func (c *course) leave(ctx context.Context, t *teacher, next string) (string, error) {
 	name, prompt := t.lab.Project.Name, "[Enter: remove this lab and continue, q: stop] "
 	if t.started == nil {
 		prompt = "[Enter: continue, d: remove this lab and continue, q: stop] "
 	}
+	onward := "`ddsctl learn` continues with " + next
+	if next == "" {
+		prompt, onward = strings.ReplaceAll(prompt, "continue", "end"), "`ddsctl learn` shows your path"
+	}
 	line, err := t.Ask(ctx, prompt)
-	switch line = strings.TrimSpace(line); {
-	case err != nil, line != "" && line != "d":
-		t.ws.Say("`ddsctl learn` continues with %s, and `ddsctl lab down %s` removes this lab.", next, name)
+	switch line = strings.ToLower(strings.TrimSpace(line)); {
+	case err != nil, line != "" && line != "d", line == "" && next == "" && t.started == nil:
+		c.farewell = fmt.Sprintf("%s, and `ddsctl lab down %s` removes this lab.", onward, name)
 		return "", nil //nolint:nilerr // the learner has closed the input, or pressed Ctrl-C
 	case t.started != nil:
-		return next, t.started.Cleanup(ctx)
+		follow(ctx, c.ws, "")
+		err = t.started.Cleanup(ctx)
 	case line == "d":
-		result, err := t.ws.Down(ctx, name, lifecycle.DownOptions{})
-		if err == nil {
-			t.ws.SayDown(result)
+		follow(ctx, c.ws, "")
+		var result workspace.DownResult
+		if result, err = c.ws.Down(ctx, name, lifecycle.DownOptions{}); err == nil {
+			c.ws.SayDown(result)
 		}
-		return next, err
+	default:
+		c.ws.Say("%s keeps running; `ddsctl lab down %[1]s` removes it.", name)
 	}
-	t.ws.Say("%s keeps running; `ddsctl lab down %[1]s` removes it.", name)
-	return next, nil
+	if err == nil && next == "" {
+		c.farewell = fmt.Sprintf("%s is removed. %s.", name, onward)
+	}
+	return next, err
 }
 
-// unfinished returns the next lab of the catalogue whose lesson is not finished. It prefers labs after the given one, and without one, a lab that the
-// learner has started. It returns "" if all are finished.
-func unfinished(ctx context.Context, store progress.Store, after string) (string, error) {
-	entries, err := labs.Catalogue()
-	if err != nil {
-		return "", err
-	}
-	at := slices.IndexFunc(entries, func(e labs.Entry) bool { return e.Slug == after }) + 1
-	entries = append(slices.Clone(entries[at:]), entries[:at]...)
-	first := ""
-	for _, e := range entries {
-		done, err := store.Load(e.Slug)
-		if err != nil {
-			return "", err
-		}
-		if first != "" && len(done.Steps) == 0 {
-			continue
-		}
-		if len(done.Steps) > 0 {
-			lab, err := workspace.Source{}.Open(ctx, e.Slug)
-			if err != nil {
-				return "", err
-			}
-			if len(stepsLeft(stepsOf(lab), done)) == 0 {
-				continue
-			}
-		}
-		if after != "" || len(done.Steps) > 0 {
-			return e.Slug, nil
-		}
-		first = e.Slug
-	}
-	return first, nil
-}
-
-// TeachRunning plays the lesson of a running lab, and returns the lab to continue with, or "" to stop.
-func TeachRunning(ctx context.Context, ws *workspace.Workspace, project string) (string, error) {
+// TeachRunning plays the lesson of a running lab on a page of the dashboard, and returns the lab to continue with, or ""
+// to stop. terminal is for programs that need it.
+func TeachRunning(ctx context.Context, ws *workspace.Workspace, terminal *console.Console, project string) (string, error) {
 	lab, steps, err := lessonIn(ctx, ws, project)
 	if err != nil {
 		return "", err
 	}
-	return teach(ctx, ws, lab, steps, progress.New("", nil))
+	c := newCourse(ws, terminal)
+	next, err := c.teach(ctx, lab, steps)
+	if c.farewell != "" {
+		ws.Say("%s", c.farewell)
+	}
+	return next, err
 }
 
 // RunGuideLine runs a command line of a running lab's guide, as its lesson does.

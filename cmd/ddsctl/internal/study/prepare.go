@@ -101,6 +101,7 @@ func upAgain(ctx context.Context, ws *workspace.Workspace, r workspace.Request) 
 	up, err := ws.Ensure(ctx, r)
 	if err == nil && up.Result.Changed() {
 		up.SayUp()
+		follow(ctx, ws, up.Lab.Name)
 	}
 	return err
 }

@@ -2,6 +2,7 @@
 package learn
 
 import (
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -11,9 +12,9 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 
-// NewCommand returns `ddsctl learn`.
-func NewCommand(ws *workspace.Workspace) *cobra.Command {
-	restart := false
+// NewCommand returns `ddsctl learn`, which shows its lessons on the given screen.
+func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
+	restart, plain := false, false
 	cmd := &cobra.Command{
 		Use:   "learn [LAB|DIR]",
 		Short: "Work through a lab step by step, in one terminal",
@@ -21,21 +22,26 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 result, the commands of the guide, which run when you press Enter, what to look
 at, and why it happens. It starts the lab, and repairs it before it measures.
 
+The lesson shares one screen with the live lab. Esc opens the whole dashboard.
+
 If you stop, with q or Ctrl-C, the same command continues where you stopped.
-Without a lab, it continues with the first one that you have not finished. If
-the output is not a terminal, it prints all steps.`,
-		Example: `  ddsctl learn                        continue, or start with the first lab
+Without a lab, it shows where you are on the short path or in the whole book,
+and lets you switch. If the output is not a terminal, it prints all steps.`,
+		Example: `  ddsctl learn                        choose a path, or continue on it
   ddsctl learn sharded-redis
   ddsctl learn sharded-redis --restart
   ddsctl learn sharded-redis | less   read the whole lesson`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteSources,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return study.Learn(cmd.Context(), ws, strings.Join(args, ""), restart)
+			if plain || os.Getenv("TERM") == "dumb" {
+				screen = nil
+			}
+			return study.Learn(cmd.Context(), ws, strings.Join(args, ""), restart, screen)
 		},
 	}
 	cmd.Flags().BoolVar(&restart, "restart", false, "start the lesson from its beginning; your points stay")
-	cmd.Flags().Bool("plain", false, "print the lesson as scrolling text")
+	cmd.Flags().BoolVar(&plain, "plain", false, "print the lesson as scrolling text, without the live lab")
 	command.LabArgument(cmd)
 	return cmd
 }

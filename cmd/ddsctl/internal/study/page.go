@@ -1,0 +1,157 @@
+package study
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
+	"github.com/ddsctl/ddsctl/tui"
+)
+
+// host adds to a teacher what happens around a lesson: the live lab and the chart on its screen, and the next lab's images.
+type host struct {
+	*teacher
+	course   *course
+	ahead    *ahead
+	steps    []lesson.Step
+	question bool // the current step asks for a number, which the lab may measure at any time
+}
+
+func (h *host) turn(number, steps int) {
+	ex := h.steps[number-1].Exercise
+	if h.question = ex != nil && ex.Predict != nil && ex.Predict.Number != nil; h.question {
+		h.ahead.pause()
+	}
+	if page := h.course.page; page != nil {
+		page.Turn(number, steps)
+	}
+}
+
+// Ask implements lesson.Screen. On a screen, the lab starts while the learner reads the first step.
+func (h *host) Ask(ctx context.Context, prompt string) (string, error) {
+	if h.course.page != nil && !h.prepared {
+		if err := h.Start(ctx); err != nil {
+			return "", err
+		}
+		h.prepared = true
+	}
+	follow(ctx, h.ws, h.lab.Project.Name) // the learner's last command may have changed it
+	if !h.question {
+		h.ahead.resume(ctx)
+	}
+	return h.teacher.Ask(ctx, prompt)
+}
+
+// Start implements lesson.Lab.
+func (h *host) Start(ctx context.Context) error {
+	follow(ctx, h.ws, h.lab.Project.Name)
+	err := h.teacher.Start(ctx)
+	follow(ctx, h.ws, h.lab.Project.Name)
+	return err
+}
+
+// follow shows a lab beside the lesson, if the lesson is on a screen. A lab that cannot be opened does not end the lesson.
+func follow(ctx context.Context, ws *workspace.Workspace, project string) {
+	page, ok := ws.Stdout.(tui.LessonScreen)
+	if !ok {
+		return
+	}
+	running, err := ws.Running(ctx)
+	if err != nil {
+		return // the screen shows that the engine does not respond
+	}
+	name, version := "", ""
+	for _, l := range running {
+		if l.Name != project || len(l.State.Containers) == 0 {
+			continue
+		}
+		name, version = l.Name, l.Source+" "+l.Asked().Variant
+		if i := slices.IndexFunc(l.State.Containers, func(c engine.Container) bool { return c.Helper() == engine.HelperWire }); i >= 0 {
+			version += " " + l.State.Containers[i].ID // another one if the lab was removed and started again
+		}
+	}
+	if err := page.Follow(ctx, name, version); err != nil && ctx.Err() == nil {
+		ws.Warn("cannot show the lab: " + err.Error())
+	}
+}
+
+// Attempt implements lesson.Tasks.
+func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
+	h.ahead.pause()
+	if number, ok := lesson.Predicted(ex, answer); ok && h.course.page != nil {
+		n := ex.Predict.Number
+		defer h.course.page.Measure(tui.Prediction{Answer: number, Unit: n.Unit, Value: figureOf(n.Measure)})()
+	}
+	return h.teacher.Attempt(ctx, ex, answer)
+}
+
+// smoothing is the period that each point of a prediction's chart covers.
+const smoothing = 3 * time.Second
+
+// figureOf returns how to read the figure of a question from the latest Snapshots, or nil if they do not contain it.
+func figureOf(m format.Measure) func([]telemetry.Snapshot) (float64, bool) {
+	value, err := expect.CompileValue(m.Value)
+	if m.Value == "" || err != nil {
+		return nil
+	}
+	period := smoothing
+	if function, _, _ := strings.Cut(m.Value, "("); function == "increase" || function == "count" {
+		period = time.Hour // a total grows for the whole measurement
+	}
+	return func(all []telemetry.Snapshot) (float64, bool) {
+		end := all[len(all)-1].Time
+		first := slices.IndexFunc(all, func(s telemetry.Snapshot) bool { return end.Sub(s.Time) <= period })
+		v, ok := value.Measure(expect.Run{Start: all[first].Time.Add(-time.Nanosecond), End: end, Snapshots: all[first:]})
+		return v * cmp.Or(m.Scale, 1), ok
+	}
+}
+
+// Run implements lesson.Lab. On a screen, Ctrl-C stops only the command, and a program that needs the terminal gets it.
+func (h *host) Run(ctx context.Context, command string) error {
+	h.ahead.pause()
+	page := h.course.page
+	if page == nil {
+		return h.teacher.Run(ctx, command)
+	}
+	if line, forced := strings.CutPrefix(command, "!"); forced && !strings.HasPrefix(line, " ") {
+		return page.Suspend(func() error { return h.onTerminal(ctx, line) })
+	}
+	if needsTerminal(command) {
+		return page.Suspend(func() error { return h.onTerminal(ctx, command) })
+	}
+	running, stop := context.WithCancel(ctx)
+	defer stop()
+	defer page.Interruptible(stop)()
+	err := h.teacher.Run(running, command)
+	if running.Err() != nil && ctx.Err() == nil {
+		return errors.New("you have stopped it")
+	}
+	return err
+}
+
+// hostStage is the stage of a host.
+type hostStage struct {
+	stage
+	ahead *ahead
+}
+
+// Establish implements lesson.Stage.
+func (s hostStage) Establish(ctx context.Context, declared format.LessonStep) error {
+	s.ahead.pause()
+	return s.stage.Establish(ctx, declared)
+}
+
+// Perform implements lesson.Stage.
+func (s hostStage) Perform(ctx context.Context, step lesson.Step) error {
+	s.ahead.pause()
+	return s.stage.Perform(ctx, step)
+}

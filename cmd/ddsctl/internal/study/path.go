@@ -1,0 +1,194 @@
+package study
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/adrg/xdg"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/runtime/userfile"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+)
+
+// route is a way through the catalogue, as it is stored.
+type route string
+
+const (
+	shortPath route = "short"
+	wholeBook route = "book"
+)
+
+func (r route) String() string {
+	if r == shortPath {
+		return "the short path"
+	}
+	return "the whole book"
+}
+
+func (r route) other() route {
+	if r == shortPath {
+		return wholeBook
+	}
+	return shortPath
+}
+
+// stop is a lab of the catalogue with the learner's progress in its lesson.
+type stop struct {
+	labs.Entry
+	done, steps int // 0 steps if the learner has not begun it
+}
+
+func (s stop) finished() bool { return s.steps > 0 && s.done == s.steps }
+
+// path is the learner's way through the catalogue.
+type path struct {
+	route  route
+	chosen bool // by the learner
+	all    []stop
+}
+
+func routeFile() string { return filepath.Join(xdg.StateHome, "ddsctl", "path") }
+
+// loadPath returns the learner's path. Until they choose one, it is the short path, unless they have begun another lab.
+func loadPath(ctx context.Context, store progress.Store) (path, error) {
+	entries, err := labs.Catalogue()
+	if err != nil {
+		return path{}, err
+	}
+	p := path{route: shortPath}
+	for _, e := range entries {
+		s := stop{Entry: e}
+		done, err := store.Load(e.Slug)
+		if err != nil {
+			return p, err
+		}
+		if len(done.Steps) > 0 {
+			lab, err := workspace.Source{}.Open(ctx, e.Slug)
+			if err != nil {
+				return p, err
+			}
+			steps := stepsOf(lab)
+			s.done, s.steps = len(steps)-len(stepsLeft(steps, done)), len(steps)
+			if !e.ShortPath {
+				p.route = wholeBook
+			}
+		}
+		p.all = append(p.all, s)
+	}
+	text, _ := userfile.ReadRegular(routeFile(), userfile.Text) // without it, the learner is asked again
+	if r := route(strings.TrimSpace(string(text))); r == shortPath || r == wholeBook {
+		p.route, p.chosen = r, true
+	}
+	return p, nil
+}
+
+func (p path) save() error {
+	err := os.MkdirAll(filepath.Dir(routeFile()), 0o700)
+	if err == nil {
+		err = os.WriteFile(routeFile(), []byte(string(p.route)+"\n"), 0o600)
+	}
+	if err != nil {
+		return fmt.Errorf("remember your path: %w", err)
+	}
+	return nil
+}
+
+// stops returns the labs of a route.
+func (p path) stops(r route) []stop {
+	return slices.DeleteFunc(slices.Clone(p.all), func(s stop) bool { return r == shortPath && !s.ShortPath })
+}
+
+// next returns the next lab of the path that is not finished, or "" if there is none. It prefers labs after the given
+// one and, without one, a lab that the learner has begun.
+func (p path) next(after string) string {
+	at := slices.IndexFunc(p.all, func(s stop) bool { return s.Slug == after }) + 1
+	open := slices.DeleteFunc(slices.Concat(p.all[at:], p.all[:at]), func(s stop) bool {
+		return s.finished() || s.Slug == after || p.route == shortPath && !s.ShortPath
+	})
+	if len(open) == 0 {
+		return ""
+	}
+	if begun := slices.IndexFunc(open, func(s stop) bool { return s.steps > 0 }); after == "" && begun >= 0 {
+		return open[begun].Slug
+	}
+	return open[0].Slug
+}
+
+// place returns the name of a lab, with its number if it is on the path.
+func (p path) place(slug string) string {
+	stops := p.stops(p.route)
+	if at := slices.IndexFunc(stops, func(s stop) bool { return s.Slug == slug }); at >= 0 {
+		return fmt.Sprintf("lab %d of %d: %s", at+1, len(stops), slug)
+	}
+	return slug
+}
+
+// listed is the number of labs that an overview lists, so that it fits on a small screen.
+const listed = 8
+
+// overview lists the labs of the path around the next one, in Markdown.
+func (p path) overview(next string) string {
+	stops := p.stops(p.route)
+	finished := len(slices.DeleteFunc(slices.Clone(stops), func(s stop) bool { return !s.finished() }))
+	var b strings.Builder
+	fmt.Fprintf(&b, "\nYou have finished %d of the %d labs of **%s**.\n\n", finished, len(stops), p.route)
+	at := slices.IndexFunc(stops, func(s stop) bool { return s.Slug == next })
+	first := max(min(at-2, len(stops)-listed), 0)
+	for i, s := range stops[first:min(first+listed, len(stops))] {
+		name, state := s.Slug, ""
+		switch {
+		case s.finished():
+			state = " *(finished)*"
+		case s.steps > 0:
+			state = fmt.Sprintf(" *(%d of %d steps)*", s.done, s.steps)
+		}
+		if s.Slug == next {
+			name = "**next: " + name + "**"
+		}
+		fmt.Fprintf(&b, "%d. %s%s: %s\n", first+i+1, name, state, s.Title)
+	}
+	return b.String()
+}
+
+// choose shows where the learner is and lets them change the path. It returns the lab to continue with, or "" to stop.
+func (c *course) choose(ctx context.Context) (string, error) {
+	p, err := loadPath(ctx, c.store)
+	if err != nil {
+		return "", err
+	}
+	for {
+		next, text := p.next(""), "## Your path\n"
+		if !p.chosen {
+			text += fmt.Sprintf("\nThe short path has %d labs with the main patterns. The whole book has %d. "+
+				"Your progress counts for both, and you can switch here at any time.\n", len(p.stops(shortPath)), len(p.all))
+		}
+		prompt := fmt.Sprintf("[Enter: continue, p: switch to %s, q: stop] ", p.route.other())
+		if text += p.overview(next); next == "" {
+			text += "\n`ddsctl learn LAB --restart` repeats a lab.\n"
+			prompt = strings.Replace(prompt, "Enter: continue, ", "", 1)
+		}
+		c.turn()
+		if err := c.ws.Markdown(text); err != nil {
+			return "", err
+		}
+		line, err := c.ask(ctx, prompt)
+		switch line = strings.ToLower(strings.TrimSpace(line)); {
+		case err != nil, line == "q":
+			c.farewell = "`ddsctl learn` continues here."
+			return "", nil //nolint:nilerr // the learner has closed the input, or pressed Ctrl-C
+		case line == "":
+			return next, p.save()
+		case line == "p":
+			p.route = p.route.other()
+			if err := p.save(); err != nil {
+				return "", err
+			}
+		}
+	}
+}

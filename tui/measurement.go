@@ -1,0 +1,127 @@
+package tui
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/cell"
+	"github.com/ddsctl/ddsctl/tui/chart"
+	"github.com/ddsctl/ddsctl/tui/figure"
+	"github.com/ddsctl/ddsctl/tui/pane"
+	"github.com/ddsctl/ddsctl/tui/topology"
+)
+
+// measurement is the chart of a figure that the learner has predicted.
+type measurement struct {
+	Prediction
+	live   bool
+	recent []telemetry.Snapshot
+	points []point
+}
+
+// point is the figure at one time, and the fault that was active.
+type point struct {
+	time  time.Time
+	value float64 // NaN if there was none
+	fault string
+}
+
+// The chart begins a little before the answer, so that it shows the change. No figure covers more than longestWindow.
+const (
+	leadIn        = 5 * time.Second
+	longestWindow = 2 * time.Minute
+)
+
+// begin starts to follow the figure. The chart of an earlier answer continues.
+func (c *measurement) begin(p Prediction, past []telemetry.Snapshot) {
+	c.Prediction, c.live = p, true
+	if len(c.points) > 0 {
+		return
+	}
+	for _, s := range past {
+		if past[len(past)-1].Time.Sub(s.Time) <= leadIn {
+			c.add(s)
+		}
+	}
+}
+
+func (c *measurement) add(s telemetry.Snapshot) {
+	if !c.live || c.Value == nil {
+		return
+	}
+	s.Exchanges = nil
+	c.recent = slices.DeleteFunc(append(c.recent, s), func(old telemetry.Snapshot) bool { return s.Time.Sub(old.Time) > longestWindow })
+	p := point{time: s.Time, value: math.NaN()}
+	if v, ok := c.Value(c.recent); ok {
+		p.value = v
+	}
+	if len(s.Faults) > 0 {
+		f := s.Faults[0]
+		p.fault = string(topology.FaultSymbol(f.Kind)) + " " + f.Kind + " " + f.Target
+	}
+	c.points = append(c.points, p)
+}
+
+func (c *measurement) withUnit(number string) string { return strings.TrimSpace(number + " " + c.Unit) }
+
+// drawMeasurement draws the figure over time, with the learner's number as a line. If Snapshots do not contain the figure,
+// it draws the traffic meanwhile.
+func (m *Model) drawMeasurement(r cell.Region, c *measurement) {
+	yours := "you: " + c.withUnit(strconv.FormatFloat(c.Answer, 'g', 7, 64))
+	body := r.Sub(0, 1, r.W, r.H-1)
+	if c.Value == nil {
+		rule(r, yours, "", cell.Warn)
+		switch {
+		case len(m.last.Traffic) > 0:
+			pane.Traffic(body, m.data(), m.workload)
+		case m.graph.W == 0:
+			m.drawLab(body)
+		default:
+			m.drawStrip(body)
+		}
+		return
+	}
+	title, span := "measuring", ""
+	if n := len(c.points); n > 0 {
+		span = figure.Duration(c.points[n-1].time.Sub(c.points[0].time).Round(time.Second))
+		if now := c.points[n-1].value; !math.IsNaN(now) {
+			title = "now " + c.withUnit(figure.PreciseCount(now))
+		}
+	}
+	if !c.live {
+		title = "measured, in " + c.Unit
+	}
+	rule(r, strings.TrimSuffix(title, ", in "), span, cell.First)
+	c.plot(body.Sub(0, 0, body.W-1, body.H), yours, m.theme.Braille)
+}
+
+func (c *measurement) plot(r cell.Region, yours string, braille bool) {
+	p := chart.Plot{Braille: braille, Format: figure.Count}
+	p.Samples = p.Columns(r.W)
+	values, top := make([]float64, p.Samples), c.Answer
+	for i := range values {
+		values[i] = math.NaN()
+		if len(c.points) == 0 {
+			continue
+		}
+		at := c.points[i*len(c.points)/len(values)]
+		if values[i] = at.value; at.value > top {
+			top = at.value
+		}
+		if last := len(p.Bands) - 1; last >= 0 && p.Bands[last].To == i && p.Bands[last].Text == at.fault {
+			p.Bands[last].To++
+		} else if at.fault != "" {
+			p.Bands = append(p.Bands, chart.Band{From: i, To: i + 1, Text: at.fault})
+		}
+	}
+	if p.Max = chart.Nice(top * 1.2); c.Unit == "%" && top <= 100 {
+		p.Max = min(p.Max, 100)
+	}
+	p.Lines = []chart.Line{{Values: values, Style: cell.In(cell.First)}}
+	p.Level = &chart.Level{Value: c.Answer, Text: yours, Style: cell.In(cell.Warn)}
+	p.Draw(r)
+}
