@@ -3,11 +3,18 @@ package tui
 import (
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/picture"
 	"github.com/ddsctl/ddsctl/tui/synth"
+	"github.com/ddsctl/ddsctl/tui/theme"
 )
 
 // shortLesson is a lesson with a command and a question.
@@ -33,13 +40,13 @@ func (s *shortLesson) Play(ctx context.Context, page LessonPage) (string, error)
 
 // wait processes the changes of a lesson until it waits for the learner or has ended.
 func wait(m *Model) {
-	l := m.lessons[m.project()]
+	l := m.lesson()
 	for l.prompt == "" && !l.over {
 		m.update(l.next()())
 	}
 }
 
-func TestALessonIsPlayedWithTheKeysOfItsPrompt(t *testing.T) {
+func TestALessonIsPlayedWithWhatIsTypedAtItsPrompt(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
 	plays := &shortLesson{}
 	m.watch.session.Lesson = plays
@@ -49,19 +56,19 @@ func TestALessonIsPlayedWithTheKeysOfItsPrompt(t *testing.T) {
 	wait(m)
 	require.Contains(t, m.plain(), "step 1 of 2")
 	require.Contains(t, m.plain(), "$ ddsctl fault inject kill redis-2")
-	require.Contains(t, m.plain(), "─ topology ─", "the learner sees the effect")
+	require.Contains(t, m.plain(), "● twemproxy", "the learner sees the effect")
 
 	press(m, "enter")
 	wait(m)
 	require.Contains(t, m.plain(), "What percentage of the requests fails?")
 	require.NotContains(t, m.plain(), "Kill a shard", "each step has its own page")
-	press(m, "h")
+	press(m, "B enter")
 	wait(m)
 	press(m, "3 3") // not the page of the nodes
 	require.Contains(t, m.plain(), "What percentage of the requests fails?")
 	press(m, "esc 1 5 enter")
 	wait(m)
-	require.Equal(t, []string{"", "h", "15"}, plays.got)
+	require.Equal(t, []string{"", "B", "15"}, plays.got)
 	require.Contains(t, m.plain(), "the lesson has ended")
 	require.Empty(t, c.ran)
 }
@@ -76,7 +83,116 @@ func TestALessonGoesOnBehindOtherPages(t *testing.T) {
 	require.Contains(t, m.plain(), "$ ddsctl fault inject kill redis-2", "esc and other pages leave it alone")
 	l := m.lessons[m.project()]
 	l.prompt = "" // as while a command runs
-	m.update(stroke("X"))
+	press(m, "q enter")
 	wait(m)
 	require.Contains(t, m.plain(), "the lesson has ended")
+}
+
+// scripted is a lesson that a test writes as a function.
+type scripted func(ctx context.Context, page LessonScreen)
+
+func (s scripted) Play(ctx context.Context, page LessonPage) (string, error) {
+	s(ctx, page.(LessonScreen))
+	return "", nil
+}
+
+// playing returns a dashboard that has received some Snapshots, with a lesson that waits at its first prompt.
+func playing(t *testing.T, width, height int, snapshots []telemetry.Snapshot, lesson scripted) *Model {
+	m := shown(t, replayed(snapshots, theme.Options{}), width, height, snapshots)
+	m.options.Course, m.page = lesson, pageLearn
+	m.learn()
+	wait(m)
+	m.Frame()
+	return m
+}
+
+func TestGoldenFramesOfALesson(t *testing.T) {
+	snapshots := recorded(t, "sharded-redis")
+	failing := func(recent []telemetry.Snapshot) (float64, bool) {
+		return 100 * recent[len(recent)-1].Traffic[0].ErrorRate(), true
+	}
+	for _, size := range [][2]int{{80, 24}, {120, 36}, {180, 50}} {
+		m := playing(t, size[0], size[1], snapshots[:11], func(ctx context.Context, page LessonScreen) {
+			page.Place("lab 2 of 8: sharded-redis")
+			page.Turn(3, 9)
+			_ = page.Markdown("## 3/9  A shard dies\n\nOne of the three shards dies. What percentage of the requests fails?")
+			_, _ = page.Ask(ctx, "[your answer, h: hint, s: skip, ?: help] ")
+			done := page.Measure(Prediction{Answer: 20, Unit: "%", Value: failing})
+			_, _ = page.Ask(ctx, "[measuring] ")
+			done()
+			_, _ = fmt.Fprintln(page, "✗  A shard dies")
+			_, _ = page.Ask(ctx, "[your answer, h: hint, s: skip, ?: help] ")
+			page.Turn(4, 9)
+			_, _ = page.Ask(ctx, "[Enter: continue] ")
+		})
+		frame := func(name string) {
+			name = fmt.Sprintf("lesson-%s-%dx%d", name, size[0], size[1])
+			golden(t, name, m.plain())
+			if dir := os.Getenv("DDSCTL_LOOK"); dir != "" {
+				f, err := os.Create(filepath.Join(dir, name+".png"))
+				require.NoError(t, err)
+				require.NoError(t, picture.PNG(f, m.Frame(), m.theme))
+				require.NoError(t, f.Close())
+			}
+		}
+		typeText(m, "20 %")
+		frame("question")
+		press(m, "enter")
+		wait(m)
+		for _, s := range snapshots[11:20] {
+			m.take(snapshotMsg{m.watch, s})
+		}
+		press(m, "enter")
+		wait(m)
+		for _, s := range snapshots[20:30] { // the chart has ended
+			m.take(snapshotMsg{m.watch, s})
+		}
+		frame("measured")
+		press(m, "s enter")
+		wait(m)
+		require.NotContains(t, m.plain(), "you: 20 %", "the chart ends with its step")
+	}
+}
+
+func TestALongStepStartsAtItsTopAndEnterReadsOn(t *testing.T) {
+	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+		_ = page.Markdown("The beginning.\n" + strings.Repeat("\n- more", 14) + "\n\nThe end.")
+		_, _ = page.Ask(ctx, "[Enter: continue] ")
+	})
+	require.Contains(t, m.plain(), "The beginning.")
+	require.Contains(t, m.plain(), "Enter: read on")
+	press(m, "enter")
+	require.Contains(t, m.plain(), "The end.")
+	press(m, "pgup")
+	require.Contains(t, m.plain(), "The beginning.")
+	require.Contains(t, m.plain(), "Enter: continue", "the learner has seen all of it")
+}
+
+func TestTablesAndCommandsFitThePageAndProgressStaysOffIt(t *testing.T) {
+	m := playing(t, 80, 40, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+		_ = page.Markdown("    $ ddsctl fault inject delay model-serving 'queue->model-1' --delay 1s --for 20s --jitter 100ms")
+		_, _ = fmt.Fprintln(page.Progress(), "✓ model-1  recreated")
+		_, _ = fmt.Fprint(page, "the figures:\n"+
+			"NODE      ROLE      HEALTH   CPU      MEMORY    STATISTICS\n"+
+			"queue               ready    1.2 %    10.1 MB   waiting 12\n"+
+			"model-1   replica   ready    12.0 %   31.5 MB   correct percent 97.5  files 4.17  batch size 7.5\n")
+		_, _ = page.Ask(ctx, "[Enter: continue] ")
+	})
+	require.Regexp(t, `--for *\n +20s --jitter 100ms`, m.plain())
+	require.Regexp(t, `\n model-1  replica  ready   12.0 %  31.5 MB  correct percent 97.5  files 4.17 *\n {44}batch size 7.5`, m.plain())
+	require.NotContains(t, m.plain(), "recreated")
+}
+
+func TestCtrlCStopsACommandOfTheLearnerBeforeItQuits(t *testing.T) {
+	stopped := false
+	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+		page.Interruptible(func() { stopped = true })
+		_, _ = page.Ask(ctx, "[running] ")
+	})
+	ctrlC := tea.KeyPressMsg{Code: 'c', Mod: tea.ModCtrl}
+	m.update(ctrlC)
+	require.True(t, stopped)
+	require.False(t, m.quitting)
+	m.update(ctrlC)
+	require.True(t, m.quitting)
 }

@@ -34,8 +34,6 @@ type Lab struct {
 	Pattern string `json:"pattern,omitempty" yaml:"pattern,omitempty"`
 	// Summary is a summary in one sentence.
 	Summary string `json:"summary,omitempty" yaml:"summary,omitempty"`
-	// ShortPath puts a lab of the catalogue on the short path of `ddsctl learn`.
-	ShortPath bool `json:"short_path,omitempty" yaml:"short_path,omitempty"`
 	// Cluster is one sentence about what is different in a Kubernetes cluster. It is printed when the lab starts there.
 	Cluster string `json:"cluster,omitempty" yaml:"cluster,omitempty"`
 	// Services are properties of services that Compose cannot express, by the name of the service.

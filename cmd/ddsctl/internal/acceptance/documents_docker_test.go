@@ -226,7 +226,7 @@ func (r *reader) enter(ts *testscript.TestScript, line string) {
 		shows(`[●○] [a-z]`, time.Minute) // a node
 		s.press("q")
 	case strings.HasPrefix(line, "ddsctl learn"):
-		shows(`\[Enter: continue`, time.Minute)
+		shows(`Enter: (continue|read on)`, 10*time.Minute) // the lab starts first
 		s.press("q\r")
 	}
 	shows(`exit code \d+`, 10*time.Minute)

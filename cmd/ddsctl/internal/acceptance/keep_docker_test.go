@@ -129,7 +129,7 @@ func TestCommandsThatCanStartALabKeepTheDataOfARunningOne(t *testing.T) {
 		{"explore a copy", refusesTheCopy("explore", copied)},
 		{"explore a copy in a dry run", refusesTheCopy("explore", copied, "--dry-run")},
 		{"learn", func(u *user) {
-			s := u.screen(40, 120, noColor, "learn", folder)
+			s := u.screen(40, 120, noColor, "learn", "--plain", folder)
 			s.finishLesson("Enter: continue")
 			s.press("\n")
 			s.waitFor(u.name + ` keeps running(?s).*help\] `)
@@ -155,7 +155,7 @@ func TestACommandRemovesOnlyWhatItStarted(t *testing.T) {
 	u.run("scenario", "run", scenario)
 	require.True(t, u.state().Empty(), "the scenario started the lab")
 
-	s := u.screen(40, 120, noColor, "learn", folder)
+	s := u.screen(40, 120, noColor, "learn", "--plain", folder)
 	s.finishLesson("Enter: remove this lab")
 	s.press("\n")
 	s.waitFor(`remove this lab(?s).*1/\d+.*help\] `)
@@ -237,7 +237,7 @@ func TestTheDashboardAndLessonsUseTheEngineThatHostNames(t *testing.T) {
 		return !slices.ContainsFunc(u.state().Containers, func(c engine.Container) bool { return c.Phase == engine.PhasePaused })
 	}, time.Minute, 50*time.Millisecond, "so does the process that heals it")
 
-	s = u.screen(40, 120, elsewhere, append(flags, "learn", folder)...)
+	s = u.screen(40, 120, elsewhere, append(flags, "learn", "--plain", folder)...)
 	s.finishLesson("Enter: continue")
 	require.NotContains(t, s.all(), "The command failed")
 	require.Regexp(t, `store +running`, ansi.Strip(s.all()), "the output of the guide's `lab status`")

@@ -26,6 +26,7 @@ func needsTerminal(line string) bool {
 		}
 		name := programName(words[0])
 		switch {
+		case name == ".": // also the name of an editor that is not set
 		case slices.Contains(fullScreen, name), name == programName(os.Getenv("EDITOR")), name == programName(os.Getenv("VISUAL")):
 			return !strings.ContainsAny(line[:strings.Index(line, command)], `'"`) // otherwise it may be a part of an argument
 		case slices.Contains(interpreters, name) && len(words) == 1 && !strings.Contains(line, "|"):

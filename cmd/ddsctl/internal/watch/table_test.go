@@ -60,6 +60,14 @@ func TestANarrowTerminalShortensAndNothingIsWider(t *testing.T) {
 	}
 }
 
+func TestANarrowTerminalKeepsTheStatistics(t *testing.T) {
+	cpu, memory, bytes := 0.12, int64(30<<20), 12345.0
+	s := telemetry.Snapshot{Nodes: []telemetry.Node{{Name: "model-1", Kind: "model", Role: "replica", Health: telemetry.HealthReady, CPU: &cpu,
+		Memory: &memory, Received: &bytes, Sent: &bytes, Stats: map[string]float64{"correct_percent": 97.5, "files_per_second": 4.17, "batch_size": 7.5}}}}
+	require.Regexp(t, `model-1 .*ready .*files 4.17  batch size 7.50?\n`, (&table{width: 80}).draw(s))
+	require.Contains(t, (&table{width: 160}).draw(s), "OUT")
+}
+
 func TestWhatIsNotKnownIsADash(t *testing.T) {
 	text := (&table{zone: time.UTC}).draw(telemetry.Snapshot{Project: "demo", Nodes: []telemetry.Node{{Name: "web", Health: telemetry.HealthUnknown}},
 		Links: []telemetry.Link{{From: "web", To: "db", Declared: true}}, Traffic: []telemetry.Traffic{{Workload: "w"}}})

@@ -1,0 +1,165 @@
+//go:build unix
+
+package acceptance
+
+import (
+	"encoding/json"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/charmbracelet/x/vt"
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
+)
+
+// frame returns what a terminal of the given size shows after everything that it has received.
+func (s *screen) frame(rows, columns int) string {
+	terminal := vt.NewEmulator(columns, rows)
+	drained := make(chan struct{})
+	go func() { _, _ = io.Copy(io.Discard, terminal); close(drained) }() // its replies to queries
+	_, _ = terminal.WriteString(s.all())
+	_ = terminal.InputPipe().(io.Closer).Close()
+	<-drained
+	return terminal.String()
+}
+
+// sees waits until a terminal of 80 by 24 shows all patterns at the same time.
+func (s *screen) sees(patterns ...string) {
+	s.t.Helper()
+	deadline := time.Now().Add(2 * time.Minute)
+	for matched := 0; matched < len(patterns); {
+		time.Sleep(100 * time.Millisecond)
+		frame := s.frame(24, 80)
+		for matched = 0; matched < len(patterns) && regexp.MustCompile(patterns[matched]).MatchString(frame); {
+			matched++
+		}
+		if matched < len(patterns) && time.Now().After(deadline) {
+			s.t.Fatalf("%q did not appear:\n%s", patterns[matched], frame)
+		}
+	}
+}
+
+// finishShortPath marks the lessons of the short path as finished, so that no lab of the catalogue comes next.
+func finishShortPath(t *testing.T) {
+	entries, err := labs.Catalogue()
+	require.NoError(t, err)
+	for _, e := range entries {
+		if !e.ShortPath {
+			continue
+		}
+		lab, err := labs.Open(t.Context(), e.Slug, labs.Options{})
+		require.NoError(t, err)
+		var steps []string
+		for _, s := range lesson.Of(lab.Guide(), lab.Format) {
+			steps = append(steps, s.ID)
+		}
+		text, err := json.Marshal(map[string]any{"version": 1, "lab": e.Slug, "steps": steps})
+		require.NoError(t, err)
+		folder := filepath.Join(os.Getenv("XDG_STATE_HOME"), "ddsctl", "progress")
+		require.NoError(t, os.MkdirAll(folder, 0o700))
+		require.NoError(t, writeFile(filepath.Join(folder, e.Slug+".json"), string(text)))
+	}
+}
+
+func TestALessonOnOneScreen(t *testing.T) {
+	u := newShopkeeper(t, "screen")
+	finishShortPath(t)
+	folder := u.shop()
+	measures := func(steps, window string) {
+		text := strings.Replace(shopLab["lab.yaml"], "settle: 1s, window: 2s", "steps: ["+steps+"], settle: 1s, window: "+window, 1)
+		require.NoError(t, writeFile(filepath.Join(folder, "lab.yaml"), text))
+	}
+	measures("{inject: [pause, store]}, {wait: 50s}", "2s")
+
+	s := u.screen(24, 80, noColor, "learn", folder)
+	s.sees(`step 1 of 4`, `A shop\.`, `● web`, `Enter: continue`)
+	s.press("!test -t 0 && test -t 1 && echo a $((1+1))nd program has the terminal\r")
+	s.sees(`a 2nd program has the terminal`)
+	if s.shows(`back to the lesson`, 2*time.Second) { // unless the command was slow enough to be read
+		s.press("\r")
+	}
+	s.sees(`step 1 of 4`, `Enter: continue`)
+	s.press("\r")
+	s.sees(`step 2 of 4`, `Enter: run it`)
+	s.press("s\r")
+	s.sees(`step 2 of 4`, `Enter: continue`)
+	s.press("\r")
+	s.sees(`What percentage`, `your answer`)
+	s.press("7 Percent\r")
+	s.sees(`you: 7 % ─`, `now 0 %`, `pause store`)
+	s.press(ctrlC)
+	require.Zero(t, s.end())
+	s.sees("your progress is saved", "lab\\s+down")
+	status, _ := u.run("lab", "status", u.name)
+	require.Regexp(t, `store +running`, status, "the fault is healed")
+
+	measures("", "2s")
+	finish := func(s *screen, last string) {
+		s.sees(`step 4 of 4`, `Enter: run it`)
+		s.press("\r")
+		s.sees(`store +running`, `Enter: (continue|read on)`)
+		for !strings.Contains(s.frame(24, 80), "remove this lab") {
+			if frame := s.frame(24, 80); strings.Contains(frame, "Enter: read on") || strings.Contains(frame, "Enter: continue") {
+				s.press("\r")
+			}
+			time.Sleep(time.Second)
+		}
+		s.sees(last)
+	}
+	s = u.screen(24, 80, noColor, "learn", folder)
+	s.sees(`step 3 of 4`, `your answer`)
+	s.press("0\r")
+	s.sees(`measured, in %`, `you: 0 %`, `1 of 1 points`, `Enter: continue`)
+	s.press("\r")
+	finish(s, `Enter: end, d: remove this lab`)
+	s.press("\r")
+	require.Zero(t, s.end())
+	require.False(t, u.state().Empty(), "this lesson did not start the lab")
+
+	s = u.screen(24, 80, noColor, "learn", folder, "--restart")
+	s.sees(`step 1 of 4`, `Enter: (continue, q|read on)`)
+	s.sees(`is already running`)
+	s.press("q\r")
+	require.Zero(t, s.end())
+
+	u.run("lab", "down", u.name)
+	s = u.screen(24, 80, noColor, "learn", folder)
+	for _, step := range []struct{ shown, typed string }{
+		{`step 1 of 4(?s).*Enter: continue`, "\r"}, {`step 2 of 4(?s).*Enter: run it`, "s\r"}, {`step 2 of 4(?s).*Enter: continue`, "\r"},
+		{`step 3 of 4(?s).*your answer`, "s\r"}, {`step 3 of 4(?s).*Enter: continue`, "\r"},
+	} {
+		s.sees(step.shown)
+		s.press(step.typed)
+	}
+	finish(s, `Enter: remove this lab`)
+	s.press("\r")
+	require.Zero(t, s.end())
+	require.True(t, u.state().Empty(), "the lesson started the lab")
+}
+
+func TestThePathIsChosenOnceAndCanBeChanged(t *testing.T) {
+	u := newShopkeeper(t, "path")
+	s := u.screen(24, 80, noColor, "learn")
+	s.sees(`The short path has 8 labs`, `0 of the 8 labs of the short path`, `1\. next: https-sidecar`, `8\. retry-storm`, `p: switch to the whole book`)
+	s.press("P\r")
+	s.sees(`0 of the \d\d labs of the whole book`)
+	s.press("q\r")
+	require.Zero(t, s.end())
+
+	finishShortPath(t)
+	s = u.screen(24, 80, []string{"TERM=dumb"}, "learn")
+	s.waitFor(`8 of the \d\d labs of the whole book(?s).*next: (?s).*q: stop\] `)
+	s.press("p\n")
+	s.waitFor(`8 of the 8 labs of the short path(?s).*\[p: switch to the whole book`)
+	s.press("q\n")
+	require.Zero(t, s.end())
+	require.NotContains(t, s.all(), "The short path has", "the choice is explained once")
+	require.NotContains(t, s.all(), "\x1b[", "a dumb terminal gets scrolling text")
+}

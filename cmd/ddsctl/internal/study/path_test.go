@@ -1,0 +1,85 @@
+package study
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+func TestThePathLeadsToTheNextLabAndSaysWhereTheLearnerIs(t *testing.T) {
+	lab := func(slug string, short bool, done, steps int) stop {
+		return stop{labs.Entry{Slug: slug, Title: "About " + slug, ShortPath: short}, done, steps}
+	}
+	p := path{route: shortPath, all: []stop{lab("a", true, 5, 5), lab("b", false, 0, 0), lab("c", true, 0, 0), lab("d", false, 1, 4), lab("e", true, 2, 9)}}
+	require.Equal(t, "e", p.next(""), "the lab that the learner has begun")
+	require.Equal(t, "c", p.next("a"))
+	require.Equal(t, "c", p.next("e"), "a lab that was left out")
+	require.Equal(t, "lab 2 of 3: c", p.place("c"))
+	require.Equal(t, "b", p.place("b"))
+	require.Equal(t, "\nYou have finished 1 of the 3 labs of **the short path**.\n\n"+
+		"1. a *(finished)*: About a\n2. c: About c\n3. **next: e** *(2 of 9 steps)*: About e\n", p.overview("e"))
+
+	p.route = wholeBook
+	require.Equal(t, "d", p.next(""))
+	require.Equal(t, "b", p.next("a"))
+	require.Equal(t, "lab 3 of 5: c", p.place("c"))
+}
+
+func TestABuildInTheBackgroundGivesWayToAMeasurement(t *testing.T) {
+	started, finish, running := make(chan struct{}), make(chan struct{}), false
+	a := &ahead{job: func(ctx context.Context) {
+		running = true
+		defer func() { running = false }()
+		started <- struct{}{}
+		select {
+		case <-ctx.Done():
+		case <-finish:
+		}
+	}}
+	a.resume(t.Context())
+	<-started
+	a.pause()
+	require.False(t, running)
+
+	a.resume(t.Context())
+	<-started
+	close(finish)
+	<-a.ended
+	a.pause()
+	a.resume(t.Context())
+	require.Nil(t, a.cancel, "a finished build does not start again")
+}
+
+func TestTheChartOfAPredictionFollowsTheFigureInTheUnitOfTheQuestion(t *testing.T) {
+	figure := figureOf(format.Measure{Value: "avg(stat:busy{node=db})", Scale: 100})
+	var all []telemetry.Snapshot
+	hear := func(busy float64) float64 {
+		for range 10 {
+			all = append(all, telemetry.Snapshot{Time: time.Unix(int64(len(all)), 0), Nodes: []telemetry.Node{{Name: "db", Stats: map[string]float64{"busy": busy}}}})
+		}
+		v, ok := figure(all)
+		require.True(t, ok)
+		return v
+	}
+	require.InDelta(t, 10, hear(0.1), 0.01)
+	require.InDelta(t, 90, hear(0.9), 0.01)
+	require.Nil(t, figureOf(format.Measure{Command: &format.Command{}}))
+}
+
+func TestEditorsAndShellsGetTheTerminal(t *testing.T) {
+	t.Setenv("EDITOR", "/opt/bin/myedit --wait")
+	t.Setenv("VISUAL", "")
+	for line, want := range map[string]bool{
+		"vi my-lab/haproxy.cfg": true, "cd my-lab && /usr/bin/nano x": true, "myedit x": true, "$EDITOR x": true, "cat x | less": true,
+		"bash": true, "ddsctl lab shell web": true, "docker exec -it web sh": true,
+		"cat vi": false, "bash check.sh": false, "echo ls | sh": false, "ddsctl lab status": false, "grep 'less|more' x": false, ". ./env": false,
+	} {
+		require.Equal(t, want, needsTerminal(line), line)
+	}
+}
