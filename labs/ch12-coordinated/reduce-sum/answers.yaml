@@ -4,8 +4,7 @@ mean-of-means:
     parts contain one or two of them, within long sentences, and their means have the same weight as those of the lists. Three parts
     contain none, and so have no mean.
 
-    The error depends on how the text is divided, and on the order of the merges. For `bread`, which appears everywhere, there is almost
-    no error. That makes it worse, because you find the mistake late.
+    The error depends on how the text is divided, and on the order of the merges.
 
 what-merges:
   answer: c

@@ -52,27 +52,47 @@ variants:
     about: also adds up the squares, from which you can calculate the standard deviation
     files: {sum.sh: sum_squares.sh}
 
+lesson:
+  - show: The map step
+    claims:
+      - {text: thirteen of the sixteen parts contain the word, prints: '\A(begat .*\n){13}\z'}
+      - {text: "two of them have many short verses: 47 and 53", prints: '(?s)begat 47 \d+ 13\..*begat 53 \d+ 12\.'}
+  - exercise: mean-of-means
+  - exercise: what-merges
+  - exercise: squares
+  - show: Two workers die
+    needs:
+      # One run has just ended, so the next one has just begun.
+      - until: max(stat:reduce_runs_total_per_second{node=coordinator}) > 0
+    claims:
+      - {text: the run has finished, prints: 'state +done'}
+      - {text: all sums are the same as on a single machine, prints: 'equal: all sums'}
+      - {text: the mean of means is about 80 % too high for begat, prints: 'begat: .* off by \+[78]\d\.'}
+      - {text: "it is almost right for bread", prints: 'bread: .* off by [-+][0-4]\.'}
+
 answers: answers.yaml
 exercises:
   - id: mean-of-means
     title: A mean of means
     points: 2
     text: |
-      The verses with the word *begat* are mostly a register of births, and they are short: 14.7 words on average. Each map step also writes
-      the mean of its own part of the text, and each merge takes the mean of two means. By what percentage is the final result too high? (If
-      it is too low, enter a negative number.)
+      The verses with the word *begat* have 14.7 words on average. The thirteen parts that contain them have these means, rounded: 14, 37, 30,
+      11, 12, 19, 10, 16, 35, 71, 17, 25 and 25. Each merge takes the mean of two means. By about what percentage is the final result too
+      high? (If it is too low, enter a negative number.)
     predict:
       number:
         unit: "%"
         min: -100
         max: 300
         measure:
-          settle: 0s
+          steps:
+            - until: max(stat:reduce_seconds{node=coordinator}) > 0 # there is a result
+          settle: 100ms
           command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: 'begat: .* off by ([-+0-9.]+) %', timeout: 1m}
         tolerance: {absolute: 30}
     hints:
-      - text: Where in the text are these verses? Count them for a few books, for example with `ddsctl lab exec worker-1 grep -c '^Ge.*begat' /corpus/kjv.txt`.
-      - text: Two of the sixteen parts contain most of these verses, and they are short there. Many other parts contain one or two of them, in long sentences, and each of these parts has the same weight.
+      - text: Does a part with one verse count less than a part with 47 verses?
+      - text: It does not. So the result is close to the mean of the thirteen numbers, which is about 25.
         cost: 1
 
   - id: what-merges
@@ -103,7 +123,7 @@ exercises:
         - text: the sums of the squares are the same as on a single machine
           steps:
             - run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}
-          command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: "equal: all squares", timeout: 1m}
+          command: {node: worker-1, run: [sh, -c, "sh /etc/lab/alone.sh 2>&1 | tail -n 1"], match: "equal: all squares", timeout: 1m}
     hints:
       - text: A verse has `NF - 1` words, because the first field is its name. Both steps need the new column.
       - text: In map, add `squares[wanted[i]] += (NF - 1) ^ 2`, and in merge, add `squares[$1] += $5`. In both, add `%d` and the value at the end of the line.
