@@ -1,6 +1,10 @@
 package tui
 
 import (
+	"slices"
+
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
@@ -48,7 +52,7 @@ func (m *Model) drawLive(r cell.Region) cell.Region {
 	if m.wide() {
 		live, text = r.Sub(guideWidth+1, 0, r.W-guideWidth-1, r.H), r.Sub(0, 0, guideWidth, r.H)
 	}
-	charted := l != nil && l.measured != nil
+	charted := l != nil && l.measured.begun
 	switch {
 	case m.betweenLabs():
 		rule(live, "starting the lab", "", cell.Dim)
@@ -59,7 +63,7 @@ func (m *Model) drawLive(r cell.Region) cell.Region {
 		upper := live.H * 3 / 5
 		m.drawLab(live.Sub(0, 0, live.W, upper))
 		if lower := live.Sub(0, upper, live.W, live.H-upper); charted {
-			m.drawMeasurement(lower, l.measured)
+			m.drawMeasurement(lower, &l.measured)
 		} else {
 			title, _ := m.trafficTitle()
 			rule(lower, title, "", cell.Dim)
@@ -68,9 +72,9 @@ func (m *Model) drawLive(r cell.Region) cell.Region {
 	case charted && live.W >= minChartBeside:
 		left := live.W * 3 / 5
 		m.drawLab(live.Sub(0, 0, left-1, live.H))
-		m.drawMeasurement(live.Sub(left, 0, live.W-left, live.H), l.measured)
+		m.drawMeasurement(live.Sub(left, 0, live.W-left, live.H), &l.measured)
 	case charted:
-		m.drawMeasurement(live, l.measured)
+		m.drawMeasurement(live, &l.measured)
 	default:
 		m.drawLab(live)
 	}
@@ -85,7 +89,8 @@ func (m *Model) drawLab(r cell.Region) {
 		m.graph = graph
 		m.drawTopology()
 	} else {
-		m.drawNodes(graph, d)
+		nodes := slices.DeleteFunc(m.shownNodes(), func(n telemetry.Node) bool { return n.Role == engine.HelperClient }) // it is in the header
+		pane.Nodes(graph, d, nodes, "", &pane.Scroll{})
 	}
 	pane.Faults(r.Sub(0, r.H-1, r.W, 1), d)
 }

@@ -25,9 +25,9 @@ type lesson struct {
 	finished  []string               // activities that have ended since the last prompt
 	prompt    string                 // what the learner can do, or "" while a command runs
 	input     textinput.Model
-	measured  *measurement // of this step, or nil
-	interrupt func()       // stops the running command; nil if there is none
-	answer    chan string  // receives the learner's line
+	measured  measurement // of this step
+	interrupt func()      // stops the running command; nil if there is none
+	answer    chan string // receives the learner's line
 	out       chan func(*Model) tea.Cmd
 	cancel    context.CancelFunc
 	over      bool
@@ -175,7 +175,7 @@ func (p *lessonPage) Turn(number, steps int) {
 	p.flush()
 	p.send(func(m *Model) tea.Cmd {
 		p.text.Turn()
-		p.title, p.measured = "", nil
+		p.title, p.measured = "", measurement{}
 		if steps > 0 {
 			p.title = fmt.Sprintf("step %d of %d", number, steps)
 		}
@@ -240,12 +240,13 @@ func noLab() *Session { return &Session{Source: none{}} }
 // betweenLabs reports whether a course has no lab to show.
 func (m *Model) betweenLabs() bool { return m.options.Course != nil && m.project() == "" }
 
-func (p *lessonPage) Measure(prediction Prediction) (done func()) {
+func (p *lessonPage) Predict(prediction Prediction) {
+	p.tell(func() { p.measured.Prediction = &prediction })
+}
+
+func (p *lessonPage) Measure() (done func()) {
 	p.send(func(m *Model) tea.Cmd {
-		if p.measured == nil {
-			p.measured = &measurement{}
-		}
-		p.measured.begin(prediction, m.timeline.all)
+		p.measured.begin(m.timeline.all)
 		return nil
 	})
 	return func() { p.tell(func() { p.measured.live = false }) }

@@ -117,10 +117,13 @@ func TestGoldenFramesOfALesson(t *testing.T) {
 			page.Turn(3, 9)
 			_ = page.Markdown("## 3/9  A shard dies\n\nOne of the three shards dies. What percentage of the requests fails?")
 			_, _ = page.Ask(ctx, "[your answer, h: hint, s: skip, ?: help] ")
-			done := page.Measure(Prediction{Answer: 20, Unit: "%", Value: failing})
+			page.Predict(Prediction{Answer: 20, Unit: "%", Value: failing})
+			done := page.Measure()
 			_, _ = page.Ask(ctx, "[measuring] ")
 			done()
 			_, _ = fmt.Fprintln(page, "✗  A shard dies")
+			_, _ = page.Ask(ctx, "[your answer, h: hint, s: skip, ?: help] ")
+			page.Predict(Prediction{Answer: 40, Unit: "%", Value: failing}) // graded by the same measurement
 			_, _ = page.Ask(ctx, "[your answer, h: hint, s: skip, ?: help] ")
 			page.Turn(4, 9)
 			_, _ = page.Ask(ctx, "[Enter: continue] ")
@@ -148,9 +151,13 @@ func TestGoldenFramesOfALesson(t *testing.T) {
 			m.take(snapshotMsg{m.watch, s})
 		}
 		frame("measured")
+		press(m, "4 0 enter")
+		wait(m)
+		require.Contains(t, m.plain(), "you: 40 %")
+		require.Contains(t, m.plain(), "kill redis-2", "the chart stays")
 		press(m, "s enter")
 		wait(m)
-		require.NotContains(t, m.plain(), "you: 20 %", "the chart ends with its step")
+		require.NotContains(t, m.plain(), "you: ", "the chart ends with its step")
 	}
 }
 
@@ -175,11 +182,14 @@ func TestTablesAndCommandsFitThePageAndProgressStaysOffIt(t *testing.T) {
 		_, _ = fmt.Fprint(page, "the figures:\n"+
 			"NODE      ROLE      HEALTH   CPU      MEMORY    STATISTICS\n"+
 			"queue               ready    1.2 %    10.1 MB   waiting 12\n"+
-			"model-1   replica   ready    12.0 %   31.5 MB   correct percent 97.5  files 4.17  batch size 7.5\n")
+			"model-1   replica   ready    12.0 %   31.5 MB   correct percent 97.5  files 4.17  batch size 7.5\n\n"+
+			"NODE       KIND    ROLE       HEALTH   CPU      MEMORY    IN         OUT        STATISTICS\n"+
+			"database   mysql   database   ready    12.0 %   31.5 MB   12.1kB/s   13.4kB/s   ops 7.82  mean request 53ms\n")
 		_, _ = page.Ask(ctx, "[Enter: continue] ")
 	})
 	require.Regexp(t, `--for *\n +20s --jitter 100ms`, m.plain())
 	require.Regexp(t, `\n model-1  replica  ready   12.0 %  31.5 MB  correct percent 97.5  files 4.17 *\n {44}batch size 7.5`, m.plain())
+	require.Regexp(t, `13.4kB/s *\n {5}ops 7.82  mean request 53ms`, m.plain(), "a column without room moves below its row")
 	require.NotContains(t, m.plain(), "recreated")
 }
 

@@ -17,10 +17,11 @@ import (
 
 // measurement is the chart of a figure that the learner has predicted.
 type measurement struct {
-	Prediction
-	live   bool
-	recent []telemetry.Snapshot
-	points []point
+	*Prediction // nil before the first answer
+	begun       bool
+	live        bool
+	recent      []telemetry.Snapshot
+	points      []point
 }
 
 // point is the figure at one time, and the fault that was active.
@@ -36,12 +37,12 @@ const (
 	longestWindow = 2 * time.Minute
 )
 
-// begin starts to follow the figure. The chart of an earlier answer continues.
-func (c *measurement) begin(p Prediction, past []telemetry.Snapshot) {
-	c.Prediction, c.live = p, true
-	if len(c.points) > 0 {
+// begin starts to follow the figure.
+func (c *measurement) begin(past []telemetry.Snapshot) {
+	if c.Prediction == nil {
 		return
 	}
+	*c = measurement{Prediction: c.Prediction, begun: true, live: true}
 	for _, s := range past {
 		if past[len(past)-1].Time.Sub(s.Time) <= leadIn {
 			c.add(s)

@@ -363,7 +363,7 @@ func (m *Model) take(msg tea.Msg) tea.Cmd {
 		}
 		m.recall()
 		m.absorb(msg.snapshot)
-		if l := m.lesson(); l != nil && l.measured != nil {
+		if l := m.lesson(); l != nil {
 			l.measured.add(msg.snapshot)
 		}
 		shells := m.findShells()

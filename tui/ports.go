@@ -76,8 +76,11 @@ type LessonScreen interface {
 	Follow(ctx context.Context, project, version string) error
 	// Progress returns the writer for progress displays, which do not become a part of the step.
 	Progress() io.Writer
-	// Measure charts a prediction until done is called. The chart stays until the next Turn.
-	Measure(p Prediction) (done func())
+	// Predict sets the learner's number for the chart of this step.
+	Predict(p Prediction)
+	// Measure starts a new chart of the predicted figure, which grows until done is called and stays until the next Turn.
+	// It does nothing in a step without a prediction.
+	Measure() (done func())
 	// Interruptible lets Ctrl-C call stop, instead of quitting, until done is called.
 	Interruptible(stop func()) (done func())
 	// Suspend leaves the terminal to run.

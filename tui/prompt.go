@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -112,14 +111,19 @@ func (m *Model) drawLesson(r cell.Region, framed func(title, right string, r cel
 	case l.over:
 		line.Text(1, 0, "the lesson has ended   enter: continue it", cell.In(cell.Accent).With(cell.Bold), r.W-2)
 	case l.prompt == "" && l.input.Value() == "":
-		status := "working"
-		if text := l.status.Load(); text != nil {
-			status = cell.Sanitize(*text)
-		}
-		line.Text(1, 0, string(spinner(m))+" "+status, cell.In(cell.Warn).With(cell.Bold), r.W-2)
+		line.Text(1, 0, m.busy(l), cell.In(cell.Warn).With(cell.Bold), r.W-2)
 	default:
 		drawInput(m, line, " ▸ ", &l.input)
 	}
+}
+
+// busy returns what a lesson is doing while it has no prompt.
+func (m *Model) busy(l *lesson) string {
+	status := "working"
+	if text := l.status.Load(); text != nil {
+		status = cell.Sanitize(*text)
+	}
+	return string(spinner(m)) + " " + status
 }
 
 // rule draws a horizontal line with a title into the first row. It takes less room than a panel.
@@ -135,9 +139,11 @@ func rule(r cell.Region, title, right string, ink cell.Ink) {
 // drawPrompt draws what the learner can do, in place of the keys of the footer.
 func (m *Model) drawPrompt(r cell.Region, l *lesson) {
 	words := l.prompt
-	switch unread := l.text.Unread(); {
-	case unread > 0 && l.input.Value() == "":
-		words = fmt.Sprintf("↓ Enter: read on (%d more)", unread)
+	switch {
+	case l.text.Unread() > 0 && l.input.Value() == "":
+		words = "↓ Enter: read on"
+	case words == "" && l.input.Value() != "":
+		words = m.busy(l)
 	case words == "" && l.interrupt != nil:
 		words = "Ctrl-C: stop the command"
 	case words == "":

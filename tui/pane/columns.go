@@ -29,54 +29,68 @@ func fitOutput(lines []string, width int) []string {
 	return out
 }
 
-// narrowed returns a table with narrower columns, or the same lines if they are no table or cannot be made to fit.
+// narrowed returns a table with narrower columns. If they cannot be made to fit, the last one moves below its row.
 func narrowed(lines []string, width int) []string {
 	rows := splitColumns(lines)
-	widths, words := make([]int, len(rows[0])), make([]int, len(rows[0]))
-	for _, row := range rows {
-		for i, text := range row {
-			widths[i] = max(widths[i], cell.Width(text))
-			for word := range strings.FieldsSeq(text) {
-				words[i] = max(words[i], cell.Width(word))
-			}
-		}
-	}
-	const narrowest = 10 // what Wrap needs
-	total := len(gap) * (len(widths) - 1)
-	for _, w := range widths {
-		total += w
-	}
-	for _, breakWords := range []bool{false, true} {
-		for ; total > width; total-- {
-			widest := -1
-			for i, w := range widths {
-				if w > narrowest && (breakWords || w > words[i]) && (widest < 0 || w > widths[widest]) {
-					widest = i
-				}
-			}
-			if widest < 0 {
-				break
-			}
-			widths[widest]--
-		}
-	}
-	if len(widths) < 2 || total > width {
+	last := len(rows[0]) - 1
+	if last == 0 {
 		return lines
+	}
+	widths, fits := columnWidths(rows, last+1, width)
+	if !fits {
+		if widths, fits = columnWidths(rows, last, width); !fits {
+			return lines
+		}
 	}
 	var out []string
 	for _, row := range rows {
 		first, x := len(out), 0
-		for i, text := range row {
-			for y, part := range Wrap([]string{text}, widths[i]) {
+		for i, w := range widths {
+			for y, part := range Wrap([]string{row[i]}, w) {
 				if first+y == len(out) {
 					out = append(out, "")
 				}
-				out[first+y] = strings.TrimRight(out[first+y]+strings.Repeat(" ", max(x-cell.Width(out[first+y]), 0))+part, " ")
+				line := &out[first+y]
+				*line = strings.TrimRight(*line+strings.Repeat(" ", max(x-cell.Width(*line), 0))+part, " ")
 			}
-			x += widths[i] + len(gap)
+			x += w + len(gap)
+		}
+		if len(widths) == last && row[last] != "" {
+			out = append(out, gap+gap+row[last])
 		}
 	}
 	return out
+}
+
+// narrowestColumn is the width below which a wrapped column is hard to read.
+const narrowestColumn = 20
+
+// columnWidths returns the widths of the first n columns, and reports whether they fit without breaking words.
+func columnWidths(rows [][]string, n, width int) ([]int, bool) {
+	widths, words := make([]int, n), make([]int, n)
+	total := len(gap) * (n - 1)
+	for i := range n {
+		for _, row := range rows {
+			widths[i] = max(widths[i], cell.Width(row[i]))
+			for word := range strings.FieldsSeq(row[i]) {
+				words[i] = max(words[i], cell.Width(word))
+			}
+		}
+		total += widths[i]
+	}
+	for ; total > width; total-- {
+		widest := -1
+		for i, w := range widths {
+			if w > max(narrowestColumn, words[i]) && (widest < 0 || w > widths[widest]) {
+				widest = i
+			}
+		}
+		if widest < 0 {
+			return nil, false
+		}
+		widths[widest]--
+	}
+	return widths, true
 }
 
 // splitColumns splits lines at the gaps that all of them have, and that the first one has text after.

@@ -11,7 +11,7 @@ import (
 // Step is the text of a step of a lesson, followed by the output of its commands. The zero Step is empty.
 type Step struct {
 	parts  []stepPart
-	added  int // texts and lines of output
+	added  int // lines of output since the last reply
 	width  int
 	height int
 	lines  []markdown.Line
@@ -30,7 +30,7 @@ type stepPart struct {
 	at     int // its first line
 }
 
-// maxStepParts limits the output that a step keeps.
+// maxStepParts limits the lines of output that a step keeps after each reply.
 const maxStepParts = 3000
 
 // Markdown adds a text.
@@ -111,8 +111,10 @@ func (s *Step) set(p *stepPart) {
 	case p.reply && p.text != "":
 		lines = []markdown.Line{{{Text: "▸ " + p.text, Style: cell.In(cell.Accent)}}}
 	case p.output != nil:
-		for _, line := range fitOutput(p.output, width) {
-			lines = append(lines, markdown.Line{{Text: line}})
+		if text := strings.Trim(strings.Join(p.output, "\n"), "\n"); text != "" {
+			for _, line := range fitOutput(strings.Split(text, "\n"), width) {
+				lines = append(lines, verdict(line))
+			}
 		}
 	case !p.reply:
 		lines = markdown.Set(p.text, min(width, maxTextWidth))
@@ -126,6 +128,16 @@ func (s *Step) set(p *stepPart) {
 	for _, line := range lines {
 		s.lines = append(s.lines, broken(line, width)...)
 	}
+}
+
+// verdict returns a line of output, and colours the tick or the cross that it begins with.
+func verdict(line string) markdown.Line {
+	for mark, ink := range map[string]cell.Ink{"✓": cell.Good, "✗": cell.Bad} {
+		if indent, rest, found := strings.Cut(line, mark); found && strings.TrimSpace(indent) == "" {
+			return markdown.Line{{Text: indent + mark, Style: cell.In(ink).With(cell.Bold)}, {Text: rest}}
+		}
+	}
+	return markdown.Line{{Text: line}}
 }
 
 // broken breaks a line that Markdown leaves too long, such as a command, between words if possible.

@@ -59,6 +59,7 @@ func collect(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 		return exercise.Evidence{}, err
 	}
 	defer func() { _ = opened.Close() }()
+	defer chart(ws)()
 	show := ws.Progress()
 	defer show.Close()
 	defer show.Drop(ex.ID)

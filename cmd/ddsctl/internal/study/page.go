@@ -89,9 +89,17 @@ func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (
 	h.ahead.pause()
 	if number, ok := lesson.Predicted(ex, answer); ok && h.course.page != nil {
 		n := ex.Predict.Number
-		defer h.course.page.Measure(tui.Prediction{Answer: number, Unit: n.Unit, Value: figureOf(n.Measure)})()
+		h.course.page.Predict(tui.Prediction{Answer: number, Unit: n.Unit, Value: figureOf(n.Measure)})
 	}
 	return h.teacher.Attempt(ctx, ex, answer)
+}
+
+// chart lets the learner watch a measurement until done is called, if the lesson is on a screen.
+func chart(ws *workspace.Workspace) (done func()) {
+	if page, ok := ws.Stdout.(tui.LessonScreen); ok {
+		return page.Measure()
+	}
+	return func() {}
 }
 
 // smoothing is the period that each point of a prediction's chart covers.
