@@ -48,23 +48,44 @@ try:
   - run: ddsctl lab show config-sidecar
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: Both ends
+    needs: &blue
+      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue"]}
+      - run: {node: etcd, run: [/ddsctl, node, fetch, --until, blue, "http://app:8080/config"], timeout: 15s}
+    claims:
+      - {text: etcd and the application have the same color, prints: "(?s)color: blue.*color: blue"}
+      - {text: requests of visitors that fail, expect: "errors{workload=visitors} < 1%"}
+  - exercise: change-it
+  - exercise: how-fast
+  - exercise: store-dies
+  - show: The sidecar misses a change
+    needs: *blue
+    claims:
+      - {text: "without the sidecar, the application returns the old color", prints: "color: blue"}
+      - {text: "with the sidecar, it catches up", prints: "(?s)color: blue.*color: yellow"}
+  - exercise: app-dies
+  - exercise: without-signals
+
 answers: answers.yaml
 exercises:
   - id: change-it
     title: Change the configuration
     text: |
-      The application reports that its color is blue. Change it to green permanently, in both places: in the application's response and in the store that holds
-      the configuration.
+      Make the application respond with `color: green`, and make the change last. `etcdctl`, the client of etcd, has the commands `get KEY` and
+      `put KEY VALUE`. For example:
+
+          ddsctl lab exec etcd /ddsctl node etcdctl get app/config
     do:
       all: true
       checks:
         - text: the application returns the new color
           command: {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: 'color:\s*green'}
-          within: 10s
+          within: 3s
         - text: etcd has the new color
           command: {node: etcd, run: [/ddsctl, node, etcdctl, get, app/config], match: 'color:\s*green'}
     hints:
-      - text: The key is `app/config`. The container `etcd` has a command that sets it.
+      - text: Change only the key `app/config`. The sidecar does the rest. A value with a space needs quotes.
       - text: '`ddsctl lab exec etcd /ddsctl node etcdctl put app/config "color: green"`'
         cost: 1
 
@@ -72,9 +93,10 @@ exercises:
     title: How fast a change arrives
     points: 2
     text: |
-      A key changes in etcd. The sidecar sees the change, writes the file and signals the application, which reads the file again. How many milliseconds pass
-      from the write to etcd until the application responds with the new value? The check changes the key and polls the application's page until the new value
-      appears.
+      The sidecar learns about changes in two ways: etcd notifies it over an open connection, and it asks etcd every five seconds. It then writes the
+      file and signals the application, which reads the file again. Each of these actions takes a few milliseconds.
+
+      You change the key. How many milliseconds pass until the application responds with the new value?
     predict:
       number:
         unit: ms
@@ -90,7 +112,7 @@ exercises:
             number: {min: 0}
         tolerance: {absolute: 400}
     hints:
-      - text: Does the sidecar poll etcd, or does etcd notify the sidecar?
+      - text: Which of the two ways is faster? Does the sidecar have to wait for the other one?
       - text: "`ddsctl lab exec etcd /ddsctl node config-manager lag --page http://app:8080/config` measures it."
         cost: 1
 
@@ -107,8 +129,8 @@ exercises:
         measure:
           steps:
             - inject: [kill, etcd]
-          settle: 3s
-          window: 10s
+          settle: 1s
+          window: 4s
           value: errors{workload=visitors}
           scale: 100
         tolerance: {absolute: 4}
@@ -120,7 +142,8 @@ exercises:
   - id: app-dies
     title: The application's process dies
     text: |
-      The application's first process is killed. What happens to the sidecar, which runs in its own container?
+      The sidecar runs in its own container, but in the application's PID namespace (`pid: service:app`). The application is process 1 of that
+      namespace, like `init` on a Linux machine. It is killed. What happens to the sidecar?
     predict:
       choices:
         - {key: a, text: "it keeps running, and signals the application once that is back"}
@@ -128,7 +151,7 @@ exercises:
         - {key: c, text: "it keeps running, and restarts the application"}
         - {key: d, text: "it notices that there is no process to signal, and exits"}
     hints:
-      - text: Which PID namespace did that process 1 belong to?
+      - text: Can a PID namespace exist without its process 1?
       - text: "Try it: `ddsctl fault inject kill app --for 5s`, then `ddsctl lab status`. Afterwards, `ddsctl lab up config-sidecar` restarts whatever did not come back by itself."
         cost: 1
 
@@ -137,14 +160,18 @@ exercises:
     points: 3
     needs: [app-dies]
     text: |
-      You can also tell the application to reload over HTTP, with a POST to `/reload`. Make a copy of the lab (`ddsctl lab init config-sidecar ./my-config-sidecar`) and
-      change `compose.yaml` so that the sidecar shares only the file with the application and survives the application's death. Run the copy in the lab's place
-      (`ddsctl lab up ./my-config-sidecar`).
+      The application also reads its file again after a POST to `http://app:8080/reload`, and the sidecar has the flag `--reload URL` as an
+      alternative to `--signal`. Use that, so that the sidecar shares only the file with the application and survives its death.
+
+      1. Make a copy of the lab: `ddsctl lab init config-sidecar ./my-config-sidecar`
+      2. Change the service `config-manager` in `my-config-sidecar/compose.yaml`.
+      3. Apply the change: `ddsctl lab apply ./my-config-sidecar`
     edit:
       files: [compose.yaml]
       all: true
       checks:
-        - text: the PID namespace is not shared
+        # In a cluster, the sidecar survives in any case, so the last check does not cover this one.
+        - text: compose.yaml no longer shares a PID namespace
           file: {path: compose.yaml, match: '^\s*pid:', absent: true}
         - text: a change still arrives within a few seconds
           command:
@@ -156,9 +183,10 @@ exercises:
         - text: the sidecar survives the application's death
           steps:
             - inject: [kill, app]
-            - wait: 2s
-          command: {node: config-manager, run: [/ddsctl, version]}
+            - wait: 1s
+          expect: nodes_down{node=config-manager} == 0
+          window: 2s
     hints:
-      - text: "`ddsctl node config-manager` has the flag `--reload URL` as an alternative to `--signal`."
+      - text: You need two changes. One is in the `command`, and the other removes a line.
       - text: 'In the command, replace `--signal, HUP` with `--reload, "http://app:8080/reload"`, and remove `pid: service:app`.'
         cost: 1
