@@ -47,14 +47,28 @@ variants:
     about: a deadline is passed on with each request, and the database obeys it
     files: {gateway.yaml: gateway-deadline.yaml, orders.yaml: orders-deadline.yaml, database.yaml: database-deadline.yaml}
 
+lesson:
+  - show: A healthy chain
+    claims:
+      - {text: the request got a response, prints: "gateway: ok"}
+      - {text: requests that succeed, expect: "succeeded{workload=users} > 8/s", and: "succeeded{workload=users} < 12/s"}
+  - exercise: overload
+  - show: Work in vain
+    claims:
+      - {text: the gateway gave up after two seconds, prints: no response from orders within 2s}
+      - {text: requests per second that orders finishes in vain, expect: "avg(stat:in_vain_per_second{node=orders}) > 12"}
+  - exercise: fitting
+  - exercise: pass-on
+  - exercise: clocks
+
 answers: answers.yaml
 exercises:
   - id: overload
     title: More requests than the database can answer
     points: 3
     text: |
-      The database can execute 20 queries per second. After an advertisement, users send 30 requests per second, and each needs one query. The gateway waits for two seconds for a response. A
-      quarter of a minute later: how many requests per second succeed?
+      The database can execute 20 queries per second. After an advertisement, users send 30 requests per second, and each needs one query. The gateway waits for two seconds for a response.
+      Ten seconds later: how many requests per second succeed?
     predict:
       number:
         unit: requests per second
@@ -63,9 +77,9 @@ exercises:
         measure:
           steps:
             - traffic: {workload: users, rate: 30}
-            - wait: 12s
-          settle: 3s
-          window: 8s
+            - until: min(stat:in_queue{node=database}) > 55
+          settle: 1s
+          window: 5s
           value: succeeded{workload=users}
         tolerance: {absolute: 2}
     hints:
@@ -80,7 +94,7 @@ exercises:
     variant: fitting
     text: |
       `orders` waits for up to ten seconds for the database, although its own caller, the gateway, leaves after two. In the variant `fitting`, it waits for only 1.8 seconds. Users
-      send 30 requests per second again. How many of them succeed per second?
+      send 30 requests per second again. Ten seconds later: how many of them succeed per second?
     predict:
       number:
         unit: requests per second
@@ -89,9 +103,9 @@ exercises:
         measure:
           steps:
             - traffic: {workload: users, rate: 30}
-            - wait: 12s
-          settle: 3s
-          window: 8s
+            - until: min(stat:in_queue{node=database}) > 55
+          settle: 1s
+          window: 5s
           value: succeeded{workload=users}
         tolerance: {absolute: 2}
     hints:
@@ -114,13 +128,17 @@ exercises:
             - traffic: {workload: users, rate: 0}
             - until: max(stat:in_queue{node=database}) < 1
             - traffic: {workload: users, rate: 30}
-            - wait: 15s
+            - wait: 7s
           expect: succeeded{workload=users} > 10/s
-          window: 8s
+          window: 5s
           weight: 2
-        - text: the database executes hardly any query in vain
-          expect: avg(stat:in_vain_per_second{node=database}) < 3
-          window: 6s
+        - text: hardly any request is finished for a caller who has left
+          steps:
+            - traffic: {workload: users, rate: 30}
+            # The change of traffic after the first check has cancelled the users' open requests.
+            - wait: 3s
+          expect: avg(stat:in_vain_per_second) < 3
+          window: 5s
     hints:
       - text: Who knows how long the response is awaited? Everyone on the way from there to the database has to pass it on.
       - text: "A call that passes the deadline on looks like this: `{url: ..., timeout: ..., deadline: true}`."
