@@ -1,7 +1,7 @@
 letters-too-many:
   explanation: |
     20 %, the same as the percentage of lost responses. Each lost response causes exactly one extra letter, and nothing else does. In
-    `/counts`, the numbers `duplicates` and `lost` are equal, except while the mailer is repeating a request.
+    `curl http://127.0.0.1:21122/counts.txt`, the numbers `duplicates` and `lost` are equal, except while the mailer is repeating a request.
 
     None of the programs has a bug. Without a response, you can repeat the request and risk a second letter, or not repeat it and risk
     that there is none.

@@ -77,16 +77,40 @@ variants:
     about: letters use the event's ID as their key, and all choices of a user are in one partition
     compose: compose.careful.yaml
 
+lesson:
+  - show: Two streams
+    claims:
+      - {text: choices that reach accounts, expect: "rate{from=profiles,to=accounts} > 20/s", and: "rate{from=profiles,to=accounts} < 40/s"}
+  - exercise: letters-too-many
+  - show: Count the letters
+    needs:
+      # Only sign-ups from now on are counted, because the exercises make mail forget its letters.
+      - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://sign-ups:8080/begin"]}
+      - wait: 2s
+    claims:
+      - {text: every user has a letter, prints: 'sign-ups: [1-9]\d* acknowledged, 0 lost'}
+      - {text: some users have more than one, prints: ' [1-9]\d* read more than once'}
+  - exercise: held-up
+  - show: Pause a reader
+    needs:
+      - run: {node: accounts, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
+    window: 2s
+    claims:
+      - {text: choices that have overwritten a newer one, expect: "last(stat:ledger_back{node=accounts}) >= 15"}
+      - {text: requests to accounts that fail, expect: "errors{from=profiles,to=accounts} < 1%"}
+  - exercise: once-each
+  - exercise: in-order
+
 answers: answers.yaml
 exercises:
   - id: letters-too-many
     title: Duplicate letters
     points: 2
     text: |
-      One in five responses of the service `mail` gets lost, independently of the others. The mailer repeats its request until it gets a
-      response. What percentage of all letters are duplicates?
+      One in five responses of the service `mail` gets lost, independently of the others, although the letter was sent. The mailer repeats its
+      request until it gets a response. What percentage of all letters are duplicates?
 
-      The check counts for twenty seconds.
+      The check counts for ten seconds.
     predict:
       number:
         unit: "%"
@@ -95,7 +119,8 @@ exercises:
         measure:
           steps:
             - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
-            - wait: 20s
+            - wait: 9s
+          settle: 1s
           command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates_percent":([0-9.]+)', number: {min: 0, max: 100}}
         tolerance: {absolute: 8}
     hints:
@@ -116,7 +141,7 @@ exercises:
         - {key: d, text: "nothing: the two choices contradict each other"}
     hints:
       - text: Within which part of a topic do the brokers keep the order?
-      - text: "Try it: `ddsctl fault inject pause profiles-1 --for 3s`. Then look at `back` in the output of `curl http://127.0.0.1:21123/counts.txt`."
+      - text: The two readers read different partitions. Which of them writes to `accounts` last?
         cost: 1
 
   - id: once-each
@@ -134,8 +159,8 @@ exercises:
         - text: responses get lost, the mailer repeats its requests, and no letter is sent twice
           steps:
             - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
-            - wait: 8s
-          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":0,"replayed":([0-9]+)', number: {min: 3}}
+            - wait: 4s
+          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":([0-9]+),.*"lost":[1-9]', number: {max: 0}}
     hints:
       - text: The mail service has to recognise a repeated request. What do both requests have in common?
       - text: Add `--idempotency-key` to the mailer's command.
@@ -146,22 +171,21 @@ exercises:
     points: 3
     needs: [held-up]
     text: |
-      Change your copy so that an older choice never overwrites a newer one, even if one of the two `profiles` is paused. The check pauses
-      one of them for three seconds.
+      Change your copy so that an older choice never overwrites a newer one, even if one of the two `profiles` is paused. Start it again with
+      `ddsctl lab up ./my-signup-flow`. The check pauses one of them for three seconds.
     edit:
       files: [compose.yaml]
       all: true
       checks:
         - text: with one reader paused, no older choice overwrites a newer one
           steps:
-            - wait: 3s
+            - wait: 2s
             - run: {node: accounts, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
-            - wait: 1s
             - inject: [pause, profiles-1]
             - wait: 3s
             - heal: true
-            - wait: 4s
-          command: {node: accounts, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"records":([0-9]+),.*"back":0,', number: {min: 60}}
+            - wait: 3s
+          command: {node: accounts, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"records":(?:[6-9][0-9]|[0-9]{3,}),.*"back":([0-9]+),', number: {max: 0}}
     hints:
       - text: Kafka keeps the order within a partition. What decides which partition an event goes to?
       - text: "`choices` does not tell the brokers the key of its events, because of the option `--unkeyed`."
