@@ -66,6 +66,32 @@ variants:
     about: the index is divided by word, not by document
     files: {root.yaml: root-by-word.yaml}
 
+lesson:
+  - show: Every leaf answers
+    claims:
+      - {text: all four leaves were asked and have answered, prints: '(?m)^asked +4\s+answered +4$'}
+      - {text: queries from users, expect: "achieved{workload=readers} > 32/s", and: "achieved{workload=readers} < 48/s"}
+      - {text: requests to leaf-1, expect: "rate{from=root,to=leaf-1} > 32/s", and: "rate{from=root,to=leaf-1} < 48/s"}
+  - exercise: missing
+  - exercise: copies
+  - exercise: stuck
+  - show: A frozen leaf
+    needs:
+      - run: {node: root, run: [/ddsctl, node, fetch, --until, '"complete":true', "http://127.0.0.1:8080/search?q=the&limit=0"], timeout: 15s}
+    claims:
+      - {text: the first query waited until the deadline, prints: '(?m)^seconds 0[.,][4-9]\d*(\s+seconds \S+){4}'}
+      - {text: the fifth one did not, prints: '(?m)(seconds \S+\s+){4}seconds 0[.,][0-2]'}
+      - {text: answers that are partial, expect: "share{workload=readers,by=partial} > 95%"}
+      - {text: queries that fail, expect: "errors{workload=readers} < 1%"}
+    window: 2s
+  - show: Divided by word
+    variant: by-word
+    claims:
+      - {text: a query needs one request per word, prints: 'jesus\s+asked +1\s+words +jesus, love\s+asked +2\s'}
+      - {text: the texts of the verses need further requests, prints: 'asked +[3-5]'}
+      - {text: requests to all leaves together, expect: "rate{from=root} > 45/s", and: "rate{from=root} < 85/s"}
+  - exercise: whose-word
+
 answers: answers.yaml
 exercises:
   - id: missing
@@ -81,7 +107,7 @@ exercises:
         measure:
           steps:
             - inject: [kill, leaf-3]
-          settle: 4s
+          settle: 1s
           command:
             node: root
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=the&limit=0"]
@@ -97,8 +123,8 @@ exercises:
   - id: stuck
     title: A leaf that stops answering
     text: |
-      `leaf-2` does not die, but freezes: it still accepts connections, and never answers. What do clients see in the first second, and what
-      do they see after that?
+      In the original lab, with one copy of each part, `leaf-2` freezes: it still accepts connections, and never answers. `root.yaml` has
+      `deadline: 400ms`, `partial: serve` and `suspend_after: 3`. What do clients see?
     predict:
       choices:
         - {key: a, text: each query takes 400 ms (the deadline) as long as the leaf is frozen; all answers are partial}
@@ -106,7 +132,7 @@ exercises:
         - {key: c, text: "each query fails after two seconds, the client's timeout"}
         - {key: d, text: "only a small delay: the other leaves answer for leaf-2"}
     hints:
-      - text: Read `deadline` and `suspend_after` in `root.yaml`.
+      - text: What does the root do when the deadline has passed? And after the third failure in a row?
       - text: "Try it: `ddsctl fault inject pause leaf-2 --for 10s`, then `ddsctl traffic show`"
         cost: 1
 
@@ -115,24 +141,26 @@ exercises:
     points: 2
     variant: by-word
     text: |
-      Start the variant `by-word` (`ddsctl lab up sharded-doc-search --variant by-word`). Each leaf now holds the index of a quarter of the
-      *words*, for all documents. Break the lab so that queries for the word `light` fail (status 503), while `jesus`, `king` and
-      `jerusalem` still get complete answers.
+      The index is divided by word (`ddsctl lab up sharded-doc-search --variant by-word`). Break the lab so that queries for `light` fail,
+      while `jesus`, `king` and `jerusalem` still get complete answers.
+
+      You need `ddsctl fault inject kill LEAF` and `ddsctl fault heal --all`. To try a word, run
+      `curl -s 'http://127.0.0.1:20710/search.txt?q=light&limit=0'`.
     do:
       all: true
       checks:
         - text: a query for `light` fails
           command: {node: root, run: [/ddsctl, node, fetch, --any-status, --print, status, "http://127.0.0.1:8080/search?q=light&limit=0"], match: '^503'}
-          within: 5s
+          within: 2s
         - text: a query for `jesus` gets a complete answer
           command: {node: root, run: [/ddsctl, node, fetch, --print, "header:X-Answer", "http://127.0.0.1:8080/search?q=jesus&limit=0"], match: '^complete'}
-          within: 15s
+          within: 6s
         - text: a query for `king` gets a complete answer
           command: {node: root, run: [/ddsctl, node, fetch, --print, "header:X-Answer", "http://127.0.0.1:8080/search?q=king&limit=0"], match: '^complete'}
-          within: 15s
+          within: 6s
         - text: a query for `jerusalem` gets a complete answer
           command: {node: root, run: [/ddsctl, node, fetch, --print, "header:X-Answer", "http://127.0.0.1:8080/search?q=jerusalem&limit=0"], match: '^complete'}
-          within: 15s
+          within: 6s
     hints:
       - text: "Each word is held by one leaf. Ask a leaf whether it has a word: `ddsctl lab exec leaf-2 /ddsctl node fetch --any-status --print status 'http://127.0.0.1:8080/postings?word=light'`"
       - text: "Kill one leaf after another, and heal each one before the next: `ddsctl fault inject kill leaf-1`, `ddsctl fault heal --all`"
@@ -143,27 +171,24 @@ exercises:
     points: 3
     needs: [missing]
     text: |
-      Make a copy of the lab, which is divided by document (`ddsctl lab init sharded-doc-search ./my-sharded-doc-search`). Change `root.yaml` so that the
-      answers stay complete when a leaf dies. Apply it with `ddsctl lab apply ./my-sharded-doc-search`. The check kills `leaf-3` and looks at the answers.
+      Make a copy of the lab (`ddsctl lab init sharded-doc-search ./my-sharded-doc-search`). Change its `root.yaml` so that the answers stay
+      complete when a leaf dies, and apply it (`ddsctl lab apply ./my-sharded-doc-search`). The check kills two leaves, one at a time.
     edit:
       all: true
       files: [root.yaml]
       checks:
-        - text: more than one leaf holds each part of the documents
-          file: {path: root.yaml, match: '^copies:\s*[2-4]\s*(#.*)?$'}
-        - text: with leaf-3 dead, fewer than one answer in twenty is partial
+        - text: with leaf-1 dead, the root finds all 24,091 matching verses
+          steps:
+            - inject: [kill, leaf-1]
+            - wait: 1s
+          command: {node: root, run: [/ddsctl, node, fetch, --any-status, "http://127.0.0.1:8080/search?q=the&limit=0"], match: '"total":([0-9]+)', number: {min: 24091}}
+        - text: with leaf-3 dead, more than 95 % of the answers are complete
           steps:
             - inject: [kill, leaf-3]
-            - wait: 4s
-          expect: share{workload=readers,by=partial} < 5%
-          window: 12s
+            - wait: 1s
+          expect: share{workload=readers,by=complete} > 95%
+          window: 3s
           weight: 2
-        - text: and fewer than one query in twenty fails
-          steps:
-            - inject: [kill, leaf-3]
-            - wait: 4s
-          expect: errors{workload=readers} < 5%
-          window: 8s
     hints:
       - text: Change one number in `root.yaml`.
       - text: "With `copies: 2`, two leaves hold each quarter, and the root asks the second one if the first one fails."
