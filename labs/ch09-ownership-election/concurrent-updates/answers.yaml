@@ -7,17 +7,16 @@ too-late:
 
 how-many-are-lost:
   explanation: |
-    Almost nine out of ten. While one replica is between reading and writing, the other eleven clients' requests read the same number. The
-    last write wins, and the others are lost. Even with two clients, almost every second addition is lost: it does not take a crowd, only
-    two writers at the same time.
+    Eight or nine out of ten. While one replica is between reading and writing, the other eleven clients' requests read the same number. The
+    last write wins, and the others are lost.
 
     Nothing failed while this happened. Every request got status 200, no log mentions it, and each replica is correct by itself. You
     notice it only if you count.
 
 what-it-costs:
   explanation: |
-    About six per addition. For a number that everyone wants to change, that is seven times the work. Comparing versions costs nothing
-    without conflicts, and a lot with many conflicts, so it suits data that rarely has any.
+    Usually four to seven per addition, so most of the work on a number that everyone wants to change is wasted. Comparing versions
+    costs nothing without conflicts, and a lot with many conflicts, so it suits data that rarely has any.
 
     If conflicts are frequent, you have two options. You can split the number, for example into one per replica, and add them up when you
     read. Or you can send all additions to a single owner, which has nobody to conflict with. That is what the locks and leases of this

@@ -51,13 +51,35 @@ variants:
     about: a replica writes a number only if it has not changed since the replica read it
     compose: compose.compare.yaml
 
+lesson:
+  - show: A number and its version
+    claims:
+      - {text: both responses have a version and a value, prints: '(?i)(etag: "\d+"\s+\d+\s*){2}'}
+      - {text: votes that fail, expect: "errors{workload=votes} < 1%"}
+    window: 2s
+  - exercise: how-many-are-lost
+  - show: Only two clients
+    claims:
+      - {text: all 300 additions were acknowledged, prints: '300 acknowledged'}
+      - {text: at least a fifth of them is lost, prints: 'lost \([2-5]\d\.\d %\)'}
+  - exercise: too-late
+  - exercise: lose-nothing
+  - show: Replicas that compare
+    variant: compare
+    claims:
+      - {text: no addition is lost, prints: '300 acknowledged, 300 counted, 0 lost'}
+      - {text: there were between 60 and 299 conflicts, prints: ', ([6-9]\d|[12]\d\d) conflicts'}
+  - exercise: what-it-costs
+
 answers: answers.yaml
 exercises:
   - id: too-late
     title: Too late
     text: |
-      Set the number `stock` to 10 through `tally-1`. Then try to set it to 9, on the condition that it still has an old version. `tally-1`
-      has to refuse that.
+      A write can have a condition. With the header `If-Match: "VERSION"`, a replica writes only if the number still has that version.
+
+      Set the number `stock` to 10: `curl -i -X PUT -d 10 http://127.0.0.1:20931/numbers/stock`. Then play a client that is too late: try to
+      set it to 9, on the condition that it still has an older version.
     do:
       all: true
       checks:
@@ -66,8 +88,8 @@ exercises:
         - text: tally-1 has refused a write
           command: {node: tally-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/figures"], match: '"refused":(\d+)', number: {min: 1}}
     hints:
-      - text: "`curl -i -X PUT -d 10 http://127.0.0.1:20931/numbers/stock` shows the version in the header `ETag`. To set a condition, send the header `If-Match`."
-      - text: "Set the number twice. Then send `curl -i -X PUT -d 9 -H 'If-Match: \"2\"' http://127.0.0.1:20931/numbers/stock`: version 2 is long gone."
+      - text: "The response has the version in its header `ETag`. curl sends a header with `-H`, and the version needs its double quotes."
+      - text: "Set the number. Then send `curl -i -X PUT -d 9 -H 'If-Match: \"2\"' http://127.0.0.1:20931/numbers/stock`: version 2 is long gone."
         cost: 1
 
   - id: how-many-are-lost
@@ -97,7 +119,7 @@ exercises:
         tolerance: {absolute: 16}
     hints:
       - text: Suppose all twelve clients read before the first one writes. By how much has the number grown when all of them have written?
-      - text: It grows by one or two per twelve additions. `ddsctl lab show concurrent-updates` lists the command that counts.
+      - text: It grows by one or two per twelve additions.
         cost: 1
 
   - id: what-it-costs
@@ -106,9 +128,8 @@ exercises:
     needs: [how-many-are-lost]
     variant: compare
     text: |
-      Start the variant `compare` (`ddsctl lab up concurrent-updates --variant compare`). A replica now writes only if the version is still
-      the one that it has read. Otherwise it starts again. The same twelve clients make their additions. How many attempts fail *per
-      addition*, on average?
+      In the variant `compare`, a replica starts again if another one has written since it read the number. With two clients, about 0.5
+      attempts fail per addition. Now twelve clients make the additions. How many attempts fail *per addition*, on average?
     predict:
       number:
         min: 0
@@ -121,8 +142,8 @@ exercises:
           scale: 0.00333333
         tolerance: {absolute: 3.5}
     hints:
-      - text: Of all replicas that read the same version, only one can write. What do the others do next?
-      - text: Twelve requests try at once, one succeeds, and at most eleven start again. In practice it is fewer, because they do not all read at the same instant.
+      - text: An attempt fails if a rival writes first. How many rivals does each client have now?
+      - text: One rival causes about half a failed attempt per addition, and there are eleven.
         cost: 1
 
   - id: lose-nothing
@@ -130,8 +151,9 @@ exercises:
     points: 3
     needs: [how-many-are-lost]
     text: |
-      Make a copy of the lab (`ddsctl lab init concurrent-updates ./my-concurrent-updates`), change `compose.yaml` so that no addition is lost, and start it
-      (`ddsctl lab up ./my-concurrent-updates`).
+      Make a copy of the lab (`ddsctl lab init concurrent-updates ./my-concurrent-updates`), and change the replicas' `command` in its
+      `compose.yaml` so that no addition is lost. `ddsctl node tally --help` lists the options. Apply your change
+      (`ddsctl lab apply ./my-concurrent-updates`).
 
       The check runs twelve clients for six seconds, which add to two numbers and read them through all replicas. Meanwhile it kills one
       replica. Then it verifies that a correct counter could have given all these answers.
