@@ -1,6 +1,11 @@
 # Does everything on a single machine: it sorts all lengths, so it knows the exact quantiles. It counts the lengths in the workers' buckets,
 # and checks which bucket contains each quantile.
+# With --wait, it first waits for the end of the run in progress.
 set -eu
+if [ "${1:-}" = --wait ]; then
+	run=$(/program/ddsctl node fetch http://coordinator:8080/runs | grep -o 'run-[0-9]*","state":"under_way' | head -n 1 | cut -d '"' -f 1)
+	[ -z "$run" ] || /program/ddsctl node fetch --timeout 115s "http://coordinator:8080/runs/$run.txt?within=110s" | grep -E '^(run|state|parts|seconds) '
+fi
 folder=$(mktemp -d)
 trap 'rm -r "$folder"' EXIT
 cd "$folder"

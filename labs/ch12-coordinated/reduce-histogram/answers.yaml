@@ -12,6 +12,9 @@ quantiles-of-parts:
 
 relative:
   explanation: |
+    For these short verses, buckets that are all 10 characters wide are enough. But values such as response times range over many powers
+    of ten, and then the buckets have to grow.
+
     Growing buckets have the same relative error everywhere, and few of them cover a large range: with steps of 8 %, 290 buckets reach
     from a microsecond to an hour. HdrHistogram, the native histograms of Prometheus, and ddsctl's own traffic client use such buckets for
     response times. All parts that you want to merge need the same buckets.

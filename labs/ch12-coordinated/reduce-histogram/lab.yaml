@@ -52,6 +52,25 @@ variants:
     about: the width of each bucket is 8 % of its start
     files: {histogram.sh: histogram_relative.sh}
 
+lesson:
+  - show: The merged histogram
+    needs:
+      # There is a result, and its buckets are those of the original script.
+      - &result
+        run: {node: worker-1, run: [sh, -c, 'until [ "$(/program/ddsctl node fetch http://coordinator:8080/result | wc -l)" -eq 10 ]; do sleep 1; done'], timeout: 2m}
+    claims:
+      - {text: "there are ten buckets, each 50 characters wide", prints: '\A0 50 \d+\n50 100 \d+\n(\d*[05]0 \d+[05]0 \d+\s*){8}\z'}
+  - exercise: how-wide
+  - exercise: relative
+  - exercise: quantiles-of-parts
+  - show: The coordinator dies
+    needs:
+      # One run has just ended, so the next one has just begun.
+      - until: max(stat:reduce_runs_total_per_second{node=coordinator}) > 0
+    claims:
+      - {text: the run has finished, prints: 'state +done'}
+      - {text: each bucket has the same count as on a single machine, prints: 'equal: 31102 verses in 10 buckets'}
+
 answers: answers.yaml
 exercises:
   - id: how-wide
@@ -65,7 +84,9 @@ exercises:
         min: 0
         max: 100
         measure:
-          settle: 0s
+          steps:
+            - *result
+          settle: 100ms
           command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: 'p50 is .*: ([0-9]+) % wide', timeout: 1m}
         tolerance: {absolute: 12}
     hints:
