@@ -70,37 +70,62 @@ variants:
     about: the balancer chooses the replica by the client's address
     files: {haproxy.cfg: haproxy-address.cfg}
 
+lesson:
+  - show: A reader keeps her replica
+    needs:
+      - &all-up
+        run:
+          node: replica-1
+          run: [/ddsctl, node, fetch, --until, '(?s)(replicas,replica-\d,[^\n]*,UP,.*){4}', --timeout, 40s, &servers "http://balancer:8404/stats;csv"]
+          timeout: 50s
+    window: 2s
+    claims:
+      - text: the same replica answers all four lookups
+        prints: '(?s)("by":"replica-1".*){4}|("by":"replica-2".*){4}|("by":"replica-3".*){4}|("by":"replica-4".*){4}'
+      - {text: it remembers her earlier lookups, prints: '"lookups":([4-9]|\d\d+)'}
+      - {text: lookups that find their session, expect: "share{workload=readers,by=kept} > 98%"}
+  - exercise: by-remainder
+  - exercise: ring
+  - exercise: on-return
+  - exercise: one-address
+  - show: Choose by address
+    variant: by-address
+    needs: [*all-up]
+    claims:
+      - {text: one replica answers all eight pupils, prints: '(?i)\b8 x-served-by'}
+
 answers: answers.yaml
 exercises:
   - id: by-remainder
     title: One of four replicas dies
     points: 3
     text: |
-      Six hundred readers have their sessions in the memory of four replicas, about 150 on each. The balancer has the configuration of this lab. `replica-2`
-      dies. What percentage of the six hundred readers is unknown at their next lookup? The check clears the memory of all replicas, lets the readers come back,
-      kills `replica-2`, and counts.
+      Six hundred readers have their sessions in the memory of four replicas, about 150 on each. `replica-2` dies, so the balancer now uses the hash
+      modulo 3 instead of modulo 4. What percentage of the six hundred readers is unknown at their next lookup?
     predict:
       number:
         unit: "%"
         min: 0
         max: 100
-        measure: &lost
+        measure:
           steps:
+            - *all-up
             - run: {node: replica-1, run: &forget [/ddsctl, node, fetch, --method, DELETE, "http://127.0.0.1:8080/sessions"]}
             - run: {node: replica-2, run: *forget}
             - run: {node: replica-3, run: *forget}
             - run: {node: replica-4, run: *forget}
-            - wait: 6s
+            - &known {until: "share{workload=readers,by=new} < 1%"}
             # No requests while the balancer detects the failure.
             - traffic: {workload: readers, rate: 0}
             - inject: [kill, replica-2]
-            - wait: 3s
-            - traffic: {workload: readers, rate: 200}
+            - &noticed
+              run: {node: replica-1, run: [/ddsctl, node, fetch, --until, '(?m)^replicas,replica-\d,.*,(DOWN|MAINT)', --timeout, 20s, *servers], timeout: 30s}
+            # At this rate, a round of all readers takes eight seconds. So no reader comes twice within the window.
+            - &slowly {traffic: {workload: readers, rate: 75}}
           settle: 1ms
-          # Each reader comes four times, and is unknown at most once.
-          window: 12s
+          window: 4s
           value: share{workload=readers,by=new}
-          scale: 400
+          scale: 100
         tolerance: {absolute: 12}
     hints:
       - text: "`hash-type map-based` is the hash modulo the number of replicas that are up. What happens to the hash 7 if 4 becomes 3?"
@@ -113,30 +138,34 @@ exercises:
     needs: [by-remainder]
     text: |
       Make a copy of the lab (`ddsctl lab init session-tracking ./my-session-tracking`) and run it in the lab's place (`ddsctl lab up ./my-session-tracking`). Change `haproxy.cfg` so that
-      when a replica dies, only the sessions on that replica are lost. Apply the change (`ddsctl lab apply ./my-session-tracking`).
+      when a replica dies, only the sessions on that replica are lost. The method for this is called *consistent* hashing.
+      Keep identifying readers by their cookie. Apply the change (`ddsctl lab apply ./my-session-tracking`).
     edit:
       files: [haproxy.cfg]
       all: true
       checks:
         - text: every reader returns to the same replica
           expect: share{workload=readers,by=new} < 3%
-          window: 4s
-          within: 20s
-        - text: readers are still identified by the cookie
-          file: {path: haproxy.cfg, match: '^\s*balance\s+hash\s+req\.cook\(session\)'}
+          window: 2s
+          within: 8s
+        - text: replica-3 still serves requests of the workload school
+          expect: share{workload=school,by=replica-3} > 3%
+          window: 2s
+          within: 3s
         - text: with replica-3 dead, about a quarter of the sessions is lost
           steps:
+            - *all-up
             - run: {node: replica-1, run: *forget}
             - run: {node: replica-2, run: *forget}
             - run: {node: replica-3, run: *forget}
             - run: {node: replica-4, run: *forget}
-            - wait: 6s
+            - *known
             - traffic: {workload: readers, rate: 0}
             - inject: [kill, replica-3]
-            - wait: 3s
-            - traffic: {workload: readers, rate: 200}
-          expect: share{workload=readers,by=new} < 9.5%
-          window: 12s
+            - *noticed
+            - *slowly
+          expect: share{workload=readers,by=new} < 38%
+          window: 3s
           weight: 2
     hints:
       - text: HAProxy has two ways to get from a hash to a server. Look up `hash-type` in its manual.
@@ -148,7 +177,7 @@ exercises:
     points: 3
     needs: [ring]
     text: |
-      Your copy is running with its ring. `replica-2` was dead for a few seconds, and its readers now have sessions on other replicas. Then it comes back. What
+      Your copy is running with its ring. `replica-2` was dead for a few seconds, and its readers now have sessions on other replicas. Then it starts again. What
       percentage of the six hundred readers is unknown at their next lookup?
     predict:
       number:
@@ -157,20 +186,19 @@ exercises:
         max: 100
         measure:
           steps:
-            - run: {node: replica-1, run: *forget}
-            - run: {node: replica-2, run: *forget}
-            - run: {node: replica-3, run: *forget}
-            - run: {node: replica-4, run: *forget}
+            - *all-up
             - inject: [kill, replica-2]
-            - wait: 8s
+            - *noticed
+            - wait: 3s # one round of all readers
+            - *known
             - traffic: {workload: readers, rate: 0}
             - heal: true
-            - run: {node: replica-1, run: [/ddsctl, node, fetch, --until, "(?m)^replicas,replica-2,.*,UP,", --timeout, 40s, "http://balancer:8404/stats;csv"], timeout: 50s}
-            - traffic: {workload: readers, rate: 200}
+            - *all-up
+            - *slowly
           settle: 1ms
-          window: 12s
+          window: 4s
           value: share{workload=readers,by=new}
-          scale: 400
+          scale: 100
         tolerance: {absolute: 12}
     hints:
       - text: Its points are in the same places as before. What about its memory?
