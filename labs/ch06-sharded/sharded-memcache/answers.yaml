@@ -8,7 +8,8 @@ hit-rate:
 
 working-set:
   explanation: |
-    450 pages fit into the space for 564. Only the ratio of working set to space matters. The same cache is of little use for one working set and perfect for
+    The *working set* is the set of pages that readers request. 450 pages fit into the space for 564.
+    Only the ratio of working set to space matters. The same cache is of little use for one working set and perfect for
     another, and the range in between is narrow. A service that grows slowly will one day cross that edge, without anyone having changed anything.
 
 a-shard-less:
@@ -21,6 +22,7 @@ a-shard-less:
 
 fourth-shard:
   explanation: |
-    752 of 900, which is 84%. Each shard adds as much as the one before, until everything fits. After that, another one adds nothing. So the question is what
+    The hit rate is rising towards 752 of 900, which is 84%.
+    Each shard adds as much as the one before, until everything fits. After that, another one adds nothing. So the question is what
     a miss costs you. Here it takes 30 ms instead of one, and adds load to the store. When you added the shard, a quarter of the keys moved to it, but their
     pages did not. So the hit rate dropped before it rose.

@@ -52,22 +52,40 @@ variants:
     about: a shard that fails twice is removed from the ring for half a minute
     files: {twemproxy.yml: twemproxy-eject.yml}
 
+lesson:
+  - show: A miss and a hit
+    window: 1s
+    claims:
+      - {text: "the first request is a miss, and the second one a hit", prints: '(?s)X-Cache: MISS.*X-Cache: HIT'}
+      - {text: pages in cache-1 when it is full, expect: "min(stat:keys{node=cache-1}) > 185", and: "max(stat:keys{node=cache-1}) < 191"}
+  - exercise: hit-rate
+  - exercise: working-set
+  - exercise: a-shard-less
+  - exercise: fourth-shard
+  - show: Eject a dead shard
+    variant: eject
+    window: 4s
+    claims:
+      - {text: lookups in the cache that fail, expect: "share{workload=readers,by=ERROR} < 3%"}
+      - {text: requests that the cache answers, expect: "share{workload=readers,by=HIT} > 34%", and: "share{workload=readers,by=HIT} < 50%"}
+
 answers: answers.yaml
 exercises:
   - id: hit-rate
     title: Three shards, 900 pages
     points: 2
     text: |
-      A page has 10,000 bytes, and a shard has space for 188 of them. That is less than you would expect from 2 MiB, because memcached divides its memory into
-      chunks of fixed sizes and wastes some of it. Readers request 900 pages, all equally often. What percentage of their requests does the cache answer?
+      Each of the three shards has space for 188 pages. Readers request 900 pages, all equally often. What percentage of their requests does the cache answer?
     predict:
       number:
         unit: "%"
         min: 0
         max: 100
         measure:
-          settle: 8s
-          window: 10s
+          steps:
+            - &full {until: "min(stat:keys) > 550"}
+          settle: 100ms
+          window: 6s
           value: share{workload=readers,by=HIT}
           scale: 100
         tolerance: {absolute: 8}
@@ -81,18 +99,19 @@ exercises:
     points: 2
     needs: [hit-rate]
     text: |
-      Half of the pages are no longer in demand. Change the traffic so that readers request only 450 pages, at the same rate. More than nine in ten requests
-      should then be hits. Change only the traffic.
+      Half of the pages are no longer in demand. Change the workload `readers` with `ddsctl traffic set`, so that it requests only 450 pages, at the same
+      rate. Its keys are `uniform` and have the prefix `page-`. After about ten seconds, more than nine in ten requests should be hits.
     do:
       all: true
       checks:
         - text: readers send as many requests as before
-          expect: achieved{workload=readers} > 60/s
-          window: 4s
+          expect: achieved{workload=readers} > 90/s
+          window: 3s
+          within: 4s
         - text: more than nine in ten requests are hits
           expect: share{workload=readers,by=HIT} > 90%
-          window: 8s
-          within: 25s
+          window: 2s
+          within: 12s
     hints:
       - text: "`ddsctl traffic set --help` shows how to change a running workload."
       - text: "`ddsctl traffic set sharded-memcache readers --keys uniform --key-count 450 --key-prefix page-`"
@@ -103,9 +122,8 @@ exercises:
     points: 2
     needs: [working-set]
     text: |
-      Go back to 900 pages (`ddsctl traffic set sharded-memcache readers --keys uniform --key-count 900 --key-prefix page-`), at 120 requests per second. The
-      proxy loses its connection to `cache-2`. It has the configuration of this lab, so a failed shard keeps its keys. What percentage of the requests does the
-      cache still answer?
+      Readers request all 900 pages again, and the hit rate is 63%. Then the proxy loses its connection to `cache-2`. No other shard takes over its keys.
+      What percentage of the requests does the cache still answer?
     predict:
       number:
         unit: "%"
@@ -113,9 +131,10 @@ exercises:
         max: 100
         measure:
           steps:
+            - *full
             - inject: [cut, "twemproxy<->cache-2"]
-          settle: 6s
-          window: 10s
+          settle: 2s
+          window: 6s
           value: share{workload=readers,by=HIT}
           scale: 100
         tolerance: {absolute: 9}
@@ -130,21 +149,23 @@ exercises:
     needs: [a-shard-less]
     text: |
       Make a copy of the lab (`ddsctl lab init sharded-memcache ./my-sharded-memcache`) and raise the hit rate for all 900 pages above 75%. You already have what you need:
-      `cache-4` is running, but the proxy does not use it. Run the copy in the lab's place (`ddsctl lab up ./my-sharded-memcache`).
+      `cache-4` is running, but the proxy does not use it. Change `twemproxy.yml`, and run the copy in the lab's place (`ddsctl lab up ./my-sharded-memcache`).
     edit:
       files: [twemproxy.yml]
       all: true
       checks:
-        - text: each shard still has 2 MiB of space
-          file: {path: compose.yaml, match: '^\s*command: \[--memory-limit=2\]'}
+        - text: the four shards together still have 8 MiB of space
+          expect: max(stat:memory_limit_bytes) <= 8388608
+          window: 2s
+          within: 4s
         - text: the fourth shard has pages
           expect: max(stat:keys{service=cache-4}) > 50
-          window: 4s
-          within: 20s
+          window: 2s
+          within: 4s
         - text: more than three in four requests are hits
           expect: share{workload=readers,by=HIT} > 75%
-          window: 10s
-          within: 25s
+          window: 3s
+          within: 14s
           weight: 2
     hints:
       - text: Look at the list of servers in `twemproxy.yml`.
