@@ -1,8 +1,8 @@
 straggler:
   answer: b
   explanation: |
-    A join releases all parts or nothing. That is how it differs from a merge, which passes on whatever arrives. After a join, the next
-    stage can rely on all the work before it being finished. The price is that the slowest producer decides when that is.
+    A join releases all parts or nothing. That is how it differs from a merge, which passes on whatever arrives. The price is that the
+    slowest producer, the *straggler*, decides when that happens.
 
 pile-up:
   explanation: |
@@ -22,7 +22,7 @@ killed-barrier:
 
 go-on:
   explanation: |
-    Now each report arrives after four seconds at the latest, but it may cover only three quarters of the text. Whether that is better
+    Now each report arrives within your time limit, but it may cover only three quarters of the text. Whether that is better
     than a late report is not for the barrier to decide: it may be fine for an estimate, but not for an invoice. But the reader has to
     know, and that is why the report contains `missing`.
 

@@ -59,6 +59,35 @@ variants:
     about: two producers work on the third part, and the first result counts
     compose: compose.backup.yaml
 
+lesson:
+  - show: A complete report
+    needs:
+      # The policy is kept in the barrier, and may have been changed.
+      - &patient
+        run: {node: join, run: [/ddsctl, node, fetch, --method, PUT, "http://127.0.0.1:8080/policy?late=wait"]}
+    claims:
+      - {text: the report is whole, prints: '(?m)^state +whole$'}
+      - {text: no part is missing, prints: '(?m)^missing +none$'}
+      - {text: 87 + 67 + 92 + 84 are the 330 verses of the whole text, prints: '(?s)quarter-1 87, quarter-2 67, quarter-3 92, quarter-4 84.*\n330\b'}
+  - exercise: straggler
+  - exercise: pile-up
+  - exercise: go-on
+  - show: Give up
+    claims:
+      - {text: the report has failed, prints: '(?m)^state +failed$'}
+      - {text: only the part of quarter-3 was missing, prints: '(?m)^missing +quarter-3$'}
+  - exercise: killed-barrier
+  - show: Kill the barrier
+    needs: [*patient]
+    claims:
+      - {text: joins were waiting when the barrier died, prints: '(?m)^waiting +[1-9]'}
+      - {text: none is waiting now, prints: '(?m)^settled +true$'}
+      - {text: no report is lost, prints: '(?m)^lost +0$'}
+      - {text: none is stored twice, prints: '(?m)^twice +0$'}
+      - {text: none was released too early, prints: '(?m)^early +0$'}
+      - {text: each complete report has the same sum as on a single machine, prints: '(?m)^[1-9]\d* right, 0 wrong$'}
+  - exercise: backup
+
 answers: answers.yaml
 exercises:
   - id: straggler
@@ -82,8 +111,6 @@ exercises:
     points: 2
     text: |
       Two orders arrive per second, and `quarter-3` is frozen for ten seconds. How many joins are waiting at the end of these ten seconds?
-
-      The check measures it.
     predict:
       number:
         unit: joins
@@ -91,8 +118,8 @@ exercises:
         max: 200
         measure:
           steps:
+            - *patient
             - until: max(stat:join_waiting{node=join}) <= 2
-            - traffic: {workload: orders, rate: 2}
             - inject: [pause, quarter-3]
           settle: 7s
           window: 3s
@@ -126,8 +153,8 @@ exercises:
       Reports must not wait forever. Tell the barrier to release an incomplete report after a few seconds (at most five). The report then
       lists what is missing.
 
-      `PUT /policy` changes the barrier's behaviour for all new joins. `late` is `wait`, `release` or `fail`, and `patience` is the time
-      limit.
+      `curl --request PUT 'http://127.0.0.1:21250/policy?late=...&patience=...'` changes the barrier's behaviour for all new joins. `late` is
+      `wait`, `release` or `fail`, and `patience` is the time limit, such as `30s`.
 
       The check orders one report while all producers are running, and another one while `quarter-3` is frozen.
     do:
@@ -135,10 +162,10 @@ exercises:
       checks:
         - text: with all producers running, a report is complete
           command: &ordered {node: quarter-1, run: [sh, /etc/lab/order.sh], match: '"state":"whole"', timeout: 40s}
-        - text: with one producer frozen, the report is released, and lists the missing part
+        - text: with one producer frozen, the report is released within about five seconds, and lists the missing part
           steps:
             - inject: [pause, quarter-3]
-          command: {<<: *ordered, match: '"state":"partial".*"missing":\["quarter-3"\]'}
+          command: {<<: *ordered, match: '"state":"partial".*"missing":\["quarter-3"\],"seconds":([0-9.]+)', number: {max: 6}}
     hints:
       - text: Which of the three values of `late` releases an incomplete report?
       - text: Run `curl --request PUT 'http://127.0.0.1:21250/policy?late=release&patience=4s'`.
@@ -162,8 +189,8 @@ exercises:
           steps:
             - inject: [pause, quarter-3, --random]
           command: *ordered
-        - text: a part that was produced twice is counted once
-          command: {node: quarter-1, run: [sh, /etc/lab/compare.sh], match: "[1-9][0-9]* right, 0 wrong", timeout: 40s}
+        - text: the latest complete reports count each part once
+          command: {node: quarter-1, run: [sh, -c, "sh /etc/lab/compare.sh 20 | tail -n 1"], match: "[1-9][0-9]* right, 0 wrong", timeout: 40s}
     hints:
       - text: The barrier records each part once, no matter which producer sends it. Which other producer could send the part of `quarter-3`?
       - text: "Use `deploy: {replicas: 2}`."
