@@ -55,7 +55,7 @@ func (m *Model) drawLive(r cell.Region) cell.Region {
 	charted := l != nil && l.measured.begun
 	switch {
 	case m.betweenLabs():
-		rule(live, "starting the lab", "", cell.Dim)
+		rule(live, "progress", "", cell.Dim)
 		for y, line := range tail(l.finished, live.H-1) {
 			live.Text(1, y+1, line, cell.In(cell.Dim), live.W-2)
 		}

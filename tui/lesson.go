@@ -175,7 +175,7 @@ func (p *lessonPage) Turn(number, steps int) {
 	p.flush()
 	p.send(func(m *Model) tea.Cmd {
 		p.text.Turn()
-		p.title, p.measured = "", measurement{}
+		p.title, p.measured, p.finished = "", measurement{}, nil
 		if steps > 0 {
 			p.title = fmt.Sprintf("step %d of %d", number, steps)
 		}

@@ -5,35 +5,36 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 )
 
-// Programs that need the terminal: always, or if they have no arguments.
-var (
-	fullScreen = []string{"vi", "vim", "nvim", "view", "nano", "pico", "emacs", "micro", "hx", "helix", "kak", "joe", "mcedit", "ne",
-		"ed", "edit", "editor", "less", "more", "man", "top", "htop", "watch", "ssh", "sudo", "$EDITOR", "$VISUAL"}
-	interpreters = []string{"sh", "bash", "zsh", "fish", "pwsh", "powershell", "cmd", "python", "python3", "node"}
-)
+// fullScreen lists programs that always need the terminal.
+var fullScreen = []string{"vi", "vim", "nvim", "view", "nano", "pico", "emacs", "micro", "hx", "helix", "kak", "joe", "mcedit", "ne",
+	"ed", "edit", "editor", "less", "more", "man", "top", "htop", "watch", "ssh", "sudo", "$EDITOR", "$VISUAL"}
+
+// interactive matches commands that read keys: a shell or a client without a command, also in a container, and the
+// dashboard.
+var interactive = regexp.MustCompile(`^(ddsctl lab exec .* )?(sh|bash|zsh|fish|pwsh|cmd|python3?|(redis-cli|mysql)( -[hpPun] ?\S+)*)$` +
+	`|^ddsctl (dash( [^-]\S*)?$|lab shell )|^(docker|podman|kubectl) .* -it `)
+
+var quoted = regexp.MustCompile(`'[^']*'|"[^"]*"`)
 
 // needsTerminal reports whether a command line is known to run a program that uses the whole terminal, or reads keys.
 func needsTerminal(line string) bool {
+	line = quoted.ReplaceAllString(strings.ReplaceAll(line, `"$EDITOR"`, "$EDITOR"), "TEXT")
 	for command := range strings.FieldsFuncSeq(line, func(r rune) bool { return strings.ContainsRune(";&|", r) }) {
 		words := strings.Fields(command)
-		if len(words) == 0 {
+		if len(words) == 0 || words[0] == "." {
 			continue
 		}
-		name := programName(words[0])
+		words[0] = programName(words[0])
 		switch {
-		case name == ".": // also the name of an editor that is not set
-		case slices.Contains(fullScreen, name), name == programName(os.Getenv("EDITOR")), name == programName(os.Getenv("VISUAL")):
-			return !strings.ContainsAny(line[:strings.Index(line, command)], `'"`) // otherwise it may be a part of an argument
-		case slices.Contains(interpreters, name) && len(words) == 1 && !strings.Contains(line, "|"):
+		case slices.Contains(fullScreen, words[0]), words[0] == programName(os.Getenv("EDITOR")), words[0] == programName(os.Getenv("VISUAL")):
 			return true
-		case name == "ddsctl" && len(words) == 2 && words[1] == "dash", name == "ddsctl" && len(words) > 2 && words[1] == "lab" && words[2] == "shell":
-			return true
-		case slices.Contains([]string{"ddsctl", "docker", "podman", "kubectl"}, name) && slices.Contains(words, "-it"):
+		case !strings.ContainsAny(line, "|<>") && interactive.MatchString(strings.Join(words, " ")):
 			return true
 		}
 	}
