@@ -72,19 +72,17 @@ func TestALessonOnOneScreen(t *testing.T) {
 	u := newShopkeeper(t, "screen")
 	finishShortPath(t)
 	folder := u.shop()
-	measures := func(steps, window string) {
-		text := strings.Replace(shopLab["lab.yaml"], "settle: 1s, window: 2s", "steps: ["+steps+"], settle: 1s, window: "+window, 1)
+	measures := func(steps string) {
+		text := strings.Replace(shopLab["lab.yaml"], "settle: 1s", "steps: ["+steps+"], settle: 1s", 1)
 		require.NoError(t, writeFile(filepath.Join(folder, "lab.yaml"), text))
 	}
-	measures("{inject: [pause, store]}, {wait: 50s}", "2s")
+	measures("{inject: [pause, store]}, {wait: 50s}")
 
 	s := u.screen(24, 80, noColor, "learn", folder)
 	s.sees(`step 1 of 4`, `A shop\.`, `● web`, `Enter: continue`)
-	s.press("!test -t 0 && test -t 1 && echo a $((1+1))nd program has the terminal\r")
+	s.press("!test -t 0 && test -t 1 && echo a $((1+1))nd program has the terminal && head -n 1 && sleep 1\r")
 	s.sees(`a 2nd program has the terminal`)
-	if s.shows(`back to the lesson`, 2*time.Second) { // unless the command was slow enough to be read
-		s.press("\r")
-	}
+	s.press("\r")
 	s.sees(`step 1 of 4`, `Enter: continue`)
 	s.press("\r")
 	s.sees(`step 2 of 4`, `Enter: run it`)
@@ -100,17 +98,14 @@ func TestALessonOnOneScreen(t *testing.T) {
 	status, _ := u.run("lab", "status", u.name)
 	require.Regexp(t, `store +running`, status, "the fault is healed")
 
-	measures("", "2s")
+	measures("")
 	finish := func(s *screen, last string) {
 		s.sees(`step 4 of 4`, `Enter: run it`)
 		s.press("\r")
 		s.sees(`store +running`, `Enter: (continue|read on)`)
-		for !strings.Contains(s.frame(24, 80), "remove this lab") {
-			if frame := s.frame(24, 80); strings.Contains(frame, "Enter: read on") || strings.Contains(frame, "Enter: continue") {
-				s.press("\r")
-			}
-			time.Sleep(time.Second)
-		}
+		s.press("s\r")
+		s.sees(`Shop is finished`, `8 of the 8 labs`, `Enter: read on`)
+		s.press("\r")
 		s.sees(last)
 	}
 	s = u.screen(24, 80, noColor, "learn", folder)
