@@ -55,16 +55,42 @@ try:
   - run: ddsctl lab show doc-search
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: One query
+    claims:
+      - {text: six verses contain all four words, prints: '(?m)^total +6$'}
+      - {text: the root sent five requests to leaves, prints: '(?m)^asked +5$'}
+  - exercise: four-words
+  - show: One leaf for comparison
+    claims:
+      - {text: one leaf found the same six verses, prints: '(?ms)^total +6$.*^asked +1$'}
+      - {text: it needed at least 80 ms, prints: '(?m)^seconds +(0[.,](0[89]|[1-9])|[1-9])'}
+      - {text: median latency with four leaves, expect: "p50{workload=readers} < 80ms"}
+    window: 2s
+  - exercise: slowest
+  - show: A slow leaf
+    claims:
+      - {text: median latency of leaf-1, expect: "p50{from=root,to=leaf-1} < 80ms"}
+      - {text: median latency of a query, expect: "p50{workload=readers} > 190ms", and: "p50{workload=readers} < 320ms"}
+      - {text: queries that fail, expect: "errors{workload=readers} < 1%"}
+  - exercise: hedge
+  - exercise: dead-leaf
+  - show: A dead leaf
+    claims:
+      - {text: leaves that the root uses, expect: "last(stat:search_leaves_usable{node=root}) == 3"}
+      - {text: the root has suspended leaf-2, prints: '(?m)^leaf-2:8080 .* true '}
+      - {text: queries that fail, expect: "errors{workload=readers} < 2%"}
+
 answers: answers.yaml
 exercises:
   - id: four-words
     title: How long four words take
     points: 2
     text: |
-      A leaf needs 20 ms to look up a word, and looks up the words of a query one after another. If one leaf gets the whole query with its
-      four words, it needs a little more than 80 ms: try it with `ask=question`. In this lab, each word is looked up on a different leaf.
+      A leaf needs 20 ms to look up a word, so a single leaf would need 80 ms for a query with four words. Here, each word is looked up on
+      a different leaf. Each of the root's two rounds of requests adds a few milliseconds.
 
-      What is the median latency of the workload `readers`, in milliseconds?
+      What is the median latency of a query, in milliseconds?
     predict:
       number:
         unit: ms
@@ -73,10 +99,10 @@ exercises:
         measure:
           steps: []
           settle: 1s
-          window: 10s
+          window: 5s
           value: p50{workload=readers}
           scale: 1000
-        tolerance: {absolute: 12}
+        tolerance: {absolute: 20}
     hints:
       - text: All four lookups start at the same time. When is the last one done?
       - text: At that point the root has the numbers of the documents, but not their texts. It sends a second round of requests for the texts of the best ten. That takes a leaf 1 ms, and each round also spends some time on the network.
@@ -89,12 +115,12 @@ exercises:
     predict:
       choices:
         - {key: a, text: "a quarter of the work is slow: it becomes about 65 ms, the mean"}
-        - {key: b, text: "it becomes about 200 ms: the root needs all four lists and waits for the slowest leaf"}
+        - {key: b, text: "it becomes about 200 ms, the time of the slow lookup"}
         - {key: c, text: "it stays at about 20 ms: most leaves are fast, and this is the median"}
-        - {key: d, text: "it becomes about 260 ms, the sum of all lookups"}
+        - {key: d, text: "it becomes about 800 ms: each of the four lookups has to wait for that leaf"}
     hints:
       - text: Can the root tell which documents are in all four lists if it has only three of them?
-      - text: "Try it: `ddsctl fault inject delay 'root->leaf-4' --delay 200ms --for 20s`, then `ddsctl traffic show`"
+      - text: "Try it: `ddsctl fault inject delay 'root->leaf-4' --delay 180ms --for 20s`, then `ddsctl traffic show`"
         cost: 1
 
   - id: dead-leaf
@@ -117,28 +143,33 @@ exercises:
     points: 3
     needs: [slowest]
     text: |
-      The connection to `leaf-4` has a delay of 300 ms. The leaf does not fail, so the root keeps using it. But the other leaves hold the
-      same data.
+      The other leaves hold the same data as a slow one. So if a lookup takes much longer than usual, the root could ask a second leaf
+      instead of waiting. This is called *hedging*.
 
-      Make a copy of the lab (`ddsctl lab init doc-search ./my-doc-search`) and change `root.yaml`: if a leaf takes much longer than usual, the root
-      should ask a second leaf instead of waiting. Allow it to do that often enough: what share of all lookups goes to `leaf-4`?
+      1. Make a copy of the lab: `ddsctl lab init doc-search ./my-doc-search`.
+      2. Set `hedge` in `my-doc-search/root.yaml`. `after` is the time after which a lookup is late. `budget` is the largest fraction of
+         lookups that may be repeated: what fraction goes to `leaf-4`?
+      3. Apply it: `ddsctl lab apply ./my-doc-search`.
 
-      Apply your copy with `ddsctl lab apply ./my-doc-search`. The check then delays the connection to `leaf-4` and measures the latency.
+      The check delays the connection to `leaf-4` by 300 ms.
     edit:
       files: [root.yaml]
+      all: true
       checks:
         - text: the root sends late lookups to a second leaf
-          file: {path: root.yaml, match: '^hedge:\s*\{\s*after:\s*[1-9][0-9]*ms'}
-        - text: with leaf-4 delayed by 300 ms, nine out of ten queries take less than 300 ms
           steps:
-            - inject: [delay, "root->leaf-4", --delay, 300ms]
-            - wait: 3s
+            - &late {inject: [delay, "root->leaf-4", --delay, 300ms]}
+            - wait: 1s
+          command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_hedges_total (\S+)$', number: {min: 1}}
+        - text: nine out of ten queries take less than 300 ms
+          steps:
+            - *late
+            - wait: 1s
           expect: p90{workload=readers} < 300ms
-          window: 12s
-          within: 14s
+          window: 5s
           weight: 2
     hints:
-      - text: Look at `hedge` in `root.yaml`. Most lookups take 21 ms. After how many milliseconds would you call one late?
+      - text: Most lookups take 21 ms. After how many milliseconds would you call one late?
       - text: One lookup in four goes to `leaf-4`. A budget of 0.1 allows one extra request per ten lookups, so the root would still wait for more than half of the late ones. And a single late lookup out of four delays the whole query.
         cost: 1
       - text: "`hedge: {after: 60ms, budget: 0.5}`"
