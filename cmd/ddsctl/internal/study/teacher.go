@@ -7,7 +7,9 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/watch"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
@@ -23,7 +25,8 @@ type teacher struct {
 	lab      *labs.Lab
 	store    progress.Store
 	input    *bufio.Reader
-	shell    *guideShell
+	shell    *shell.Shell
+	equip    sync.Once          // starts the tool container
 	prepared bool               // the lab was started or repaired for this lesson
 	started  *workspace.Ensured // the lab, if this lesson started it
 	begun    bool               // the learner has worked on this lesson before
@@ -36,11 +39,11 @@ func newTeacher(ws *workspace.Workspace, lab *labs.Lab, store progress.Store) (*
 		return nil, err
 	}
 	t := &teacher{begun: len(done.Steps) > 0, ws: ws, lab: lab, store: store, input: bufio.NewReader(ws.Stdin), measured: map[string]string{}}
-	t.shell, err = newGuideShell(ws)
+	t.shell, err = shell.New(ws, lab.Project.Name)
 	return t, err
 }
 
-func (t *teacher) close() error { return t.shell.close() }
+func (t *teacher) close() error { return t.shell.Close() }
 
 // ref returns the argument with which `ddsctl learn` opens the lab again.
 func (t *teacher) ref() string {
@@ -81,6 +84,20 @@ func (t *teacher) Ask(ctx context.Context, prompt string) (string, error) {
 // Start implements lesson.Lab. The first call also repairs a running lab: it heals its faults and restarts its nodes. It asks before it does that to a
 // lab that runs for something else than this lesson.
 func (t *teacher) Start(ctx context.Context) error {
+	if err := t.startLab(ctx); err != nil {
+		return err
+	}
+	t.equip.Do(func() { // now, because the build of an image must not come between a step's faults and its commands
+		var lines []string
+		for _, s := range stepsOf(t.lab) {
+			lines = append(lines, s.Commands...)
+		}
+		_ = t.shell.Prepare(ctx, lines...) // the first line that needs it tries again, and reports the error
+	})
+	return nil
+}
+
+func (t *teacher) startLab(ctx context.Context) error {
 	l, running, err := t.running(ctx)
 	switch {
 	case err != nil:
@@ -178,7 +195,7 @@ func (t *teacher) run(ctx context.Context, command string, printed io.Writer) er
 		}
 		return err
 	}
-	return t.shell.run(ctx, t.lab.Project.Name, command, printed)
+	return t.shell.Run(ctx, command, printed)
 }
 
 // Look implements lesson.Lab.

@@ -112,3 +112,9 @@ func (ws *Workspace) AddressesOf(ctx context.Context, l Lab) []Address {
 	}
 	return addresses(l.State.Containers, urls, ws.client.Address())
 }
+
+// Published returns the addresses of a project's published ports, without reading the lab's files. The engine must be
+// connected.
+func (ws *Workspace) Published(state engine.State) []Address {
+	return addresses(state.Containers, nil, ws.client.Address())
+}

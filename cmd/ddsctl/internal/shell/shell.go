@@ -1,0 +1,187 @@
+// Package shell runs the command lines of lessons on any machine. The interpreter is part of ddsctl, and the programs
+// that the host lacks run in a tool container (images/tools).
+package shell
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"mvdan.cc/sh/v3/expand"
+	"mvdan.cc/sh/v3/interp"
+	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+)
+
+// Shell runs command lines for one lab. Each line starts in the working directory, without the variables of earlier
+// lines.
+type Shell struct {
+	ws       *workspace.Workspace
+	project  string
+	self     string // the running executable, which may not be installed or may have another name
+	programs string // folder in which other programs, such as xargs, find ddsctl
+	tools    *toolbox
+	jobs     []context.CancelCauseFunc // stop what lines have started in the background
+}
+
+// New returns a shell whose ddsctl commands use the given lab. Close it afterwards.
+func New(ws *workspace.Workspace, project string) (*Shell, error) {
+	self, err := os.Executable()
+	if err != nil {
+		return nil, fmt.Errorf("find the ddsctl executable: %w", err)
+	}
+	s := &Shell{ws: ws, project: project, self: self, tools: &toolbox{ws: ws, project: project}}
+	if s.programs, err = os.MkdirTemp("", "ddsctl-learn-"); err != nil {
+		return nil, err
+	}
+	if err := os.Symlink(self, filepath.Join(s.programs, ddsctl)); err != nil && runtime.GOOS != "windows" {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
+}
+
+// Close stops the jobs in the background, and removes the tool container.
+func (s *Shell) Close() error {
+	for _, stop := range s.jobs {
+		stop(nil)
+	}
+	s.tools.close()
+	return os.RemoveAll(s.programs)
+}
+
+// Prepare starts the tool container if one of the lines needs it, so that its start does not disturb their timing.
+func (s *Shell) Prepare(ctx context.Context, lines ...string) error {
+	for _, line := range lines {
+		if slices.ContainsFunc(Missing(line), IsTool) && !s.ws.InCluster() {
+			_, err := s.tools.open(ctx)
+			return err
+		}
+	}
+	return nil
+}
+
+// Run runs a command line on the workspace's console, and writes a copy of its standard output to printed. If printed
+// is io.Discard, programs keep the terminal.
+func (s *Shell) Run(ctx context.Context, line string, printed io.Writer) error {
+	file, err := parse(line)
+	if err != nil {
+		return err
+	}
+	s.tools.stale.Store(true)
+	if err := s.Prepare(ctx, line); err != nil {
+		return err
+	}
+	var stdin io.Reader
+	if f, ok := s.ws.Stdin.(*os.File); ok { // the interpreter would drain any other reader
+		stdin = f
+	}
+	stdout := s.ws.Stdout
+	if printed != io.Discard {
+		stdout = io.MultiWriter(stdout, printed)
+	}
+	stdout, stderr := serialize(stdout, s.ws.Stderr)
+	env := append(s.ws.WithLab(s.project).Environ(), "PATH="+s.programs+string(os.PathListSeparator)+os.Getenv("PATH"))
+	ctx, stop := context.WithCancelCause(ctx)
+	s.jobs = append(s.jobs, stop)
+	exec := func(ctx context.Context, args []string) error {
+		err := s.exec(ctx, args)
+		if err != nil && !errors.As(err, new(interp.ExitStatus)) {
+			stop(err) // the interpreter would go on after $(...)
+		}
+		return err
+	}
+	runner, err := interp.New(interp.Env(expand.ListEnviron(env...)), interp.StdIO(stdin, stdout, stderr),
+		interp.ExecHandlers(func(interp.ExecHandlerFunc) interp.ExecHandlerFunc { return exec }))
+	if err != nil {
+		return err
+	}
+	err = runner.Run(ctx, file)
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	if called := calls(file); err == nil && len(called) > 0 && called[len(called)-1] == "cd" {
+		s.ws.Say("note: `cd` lasts only until the end of its line. Write `cd FOLDER && COMMAND`, or put the folder into the path.")
+	}
+	return err
+}
+
+func parse(line string) (*syntax.File, error) {
+	file, err := syntax.NewParser().Parse(strings.NewReader(line), "")
+	if err != nil {
+		return nil, fmt.Errorf("syntax error at %w", err)
+	}
+	return file, nil
+}
+
+// stopTimeout is the time that a program of the host has to end after an interrupt.
+const stopTimeout = 10 * time.Second
+
+// exec runs a command that is not a builtin of the interpreter. Any error but an exit status ends the line.
+func (s *Shell) exec(ctx context.Context, args []string) error {
+	call, name := interp.HandlerCtx(ctx), args[0]
+	path := s.self
+	switch name {
+	case "sleep":
+		s.tools.stale.Store(true)
+		return sleep(ctx, call.Stderr, args[1:])
+	case ddsctl:
+	default:
+		var found bool
+		if path, found = onHost(call.Dir, call.Env, name); !found {
+			return s.elsewhere(ctx, call, args)
+		}
+	}
+	defer s.tools.stale.Store(true) // the program may change the lab
+	args = slices.Concat([]string{path}, args[1:])
+	for i, arg := range args {
+		if arg == "/dev/null" && name != ddsctl { // the arguments of ddsctl may be meant for a container
+			args[i] = os.DevNull
+		}
+	}
+	return interp.DefaultExecHandler(stopTimeout)(ctx, args)
+}
+
+// elsewhere runs a program that the host does not have.
+func (s *Shell) elsewhere(ctx context.Context, call interp.HandlerContext, args []string) error {
+	name := args[0]
+	switch {
+	case strings.ContainsAny(name, `/\`): // the interpreter says what is wrong with the file
+		return interp.DefaultExecHandler(stopTimeout)(ctx, args)
+	case !IsTool(name):
+		return fmt.Errorf("%s is not installed on this machine: check its spelling, or install it", name)
+	case s.ws.InCluster():
+		return fmt.Errorf("%s is not installed on this machine, and a lab in a cluster has no tool container: install it", name)
+	}
+	container, err := s.tools.open(ctx)
+	if err != nil {
+		return err
+	}
+	err = container.run(ctx, call, args)
+	if file := hostFile(call.Dir, args[1:]); err != nil && file != "" {
+		_, _ = fmt.Fprintf(call.Stderr, "note: %s is not installed on this machine. It ran in a container, which cannot see %s: pass the file with `< %[2]s`.\n", name, file)
+	}
+	return err
+}
+
+// hostFile returns the first argument that names a file of the host, also as curl's @FILE, or "".
+func hostFile(dir string, args []string) string {
+	for _, arg := range args {
+		name := strings.TrimPrefix(arg, "@")
+		path := name
+		if !filepath.IsAbs(path) {
+			path = filepath.Join(dir, path)
+		}
+		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+			return name
+		}
+	}
+	return ""
+}
