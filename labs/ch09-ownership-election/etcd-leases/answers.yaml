@@ -1,8 +1,8 @@
 cut-off:
   explanation: |
-    0.5 to 1.5 seconds. It does not matter that the owner was cut off for three seconds: for most of that time it was still the owner, and
-    kept working. What counts is the time between the old owner's last use and the new owner's first. This gap must never become negative.
-    So it has to be larger than anything that can go wrong, such as a clock that runs slightly fast or a use that takes slightly longer.
+    About 0.5 to 1 second: half a second between giving up and the expiry, and up to half a second until etcd notices the expiry. Until it gave
+    up, the old owner kept working. The gap between its last use and the new owner's first must never become negative. So it has to be
+    larger than anything that can go wrong, such as a clock that runs slightly fast or a use that takes slightly longer.
 
     A dead owner, in contrast, stops at once, and then the vault is unused for almost the whole lease time.
 
@@ -17,15 +17,15 @@ etcd-away:
 
 without-a-clock:
   explanation: |
-    The old owner used the vault during the whole partition, and so did the new one. After a pause, two owners overlap only for an
-    instant; here it lasted as long as the cut.
+    The old owner keeps using the vault for as long as it is cut off, and so does the new one. Only etcd could tell the old owner that it
+    has lost the lease, and it cannot reach it.
 
     A lease is a promise with two sides. The service gives the resource to nobody else before the lease has expired, *and the owner stops
     before it has expired*, by its own clock, without being told. One half is worth nothing without the other.
 
 longer-lease:
   explanation: |
-    With eight seconds, the owner has at least 4.5 seconds left when the outage starts, and can renew in time. The second check shows the
+    With `--ttl 8s` and `--give-up 7s`, the owner has more than four seconds left when the outage starts, and can renew in time. That has a
     price: after a death, the vault is unused for up to 8.5 seconds instead of 3.5. No length is right for both. It depends on which
     happens more often, and on what it costs.
 

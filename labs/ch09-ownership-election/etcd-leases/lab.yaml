@@ -50,6 +50,28 @@ variants:
     about: an owner believes that it owns the vault until it is told otherwise
     compose: compose.trusting.yaml
 
+lesson:
+  - show: An owner that renews
+    claims:
+      - {text: contenders that believe they own the vault, expect: "max(stat:contender_holds) == 1"}
+      - {text: uses of the vault by contender-1, expect: "rate{from=contender-1,to=vault} > 7/s", and: "rate{from=contender-1,to=vault} < 13/s"}
+      - text: its renewals per second
+        expect: "avg(stat:contender_renewals_total_per_second{node=contender-1}) > 0.6"
+        and: "avg(stat:contender_renewals_total_per_second{node=contender-1}) < 1.4"
+  - exercise: cut-off
+  - exercise: longer-lease
+  - exercise: etcd-away
+  - show: Without etcd
+    needs:
+      - &own {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
+      - &reset {run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}}
+    claims:
+      - {text: the owner gave up by its own clock, prints: no renewal was answered}
+      - {text: contenders that believe they own the vault, expect: "max(stat:contender_holds) == 0"}
+      - {text: uses of the vault per second, expect: "last(stat:vault_uses_total_per_second{node=vault}) == 0"}
+    window: 2s
+  - exercise: without-a-clock
+
 answers: answers.yaml
 exercises:
   - id: cut-off
@@ -67,12 +89,18 @@ exercises:
         max: 60000
         measure:
           steps:
-            - &own {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
-            - wait: 1500ms
+            - *own
+            - *reset
+            - &used {run: {node: vault, run: [/ddsctl, node, fetch, --until, contender-1, "http://127.0.0.1:8080/owners"], timeout: 15s}}
             - inject: [cut, "contender-1<->etcd"]
-          settle: 7s
-          command: {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^vault_gap_ms (\S+)$', number: {min: 0}}
-        tolerance: {absolute: 1200}
+          settle: 1s
+          command: &gap
+            node: vault
+            run: [/ddsctl, node, fetch, --until, "(?m)^vault_gap_ms [1-9]", --timeout, 12s, "http://127.0.0.1:8080/metrics"]
+            timeout: 20s
+            match: '(?m)^vault_gap_ms (\S+)$'
+            number: {min: 0}
+        tolerance: {absolute: 900}
     hints:
       - text: The owner uses the vault until it gives up. Who may use it next, and from when on?
       - text: There is half a second between giving up and the expiry of the lease. etcd then needs up to half a second to notice that the lease has expired.
@@ -81,7 +109,8 @@ exercises:
   - id: etcd-away
     title: The lock service is down
     text: |
-      etcd is killed, and stays down for a minute. The owner and the vault are fine, and can talk to each other. What happens?
+      In the original lab, etcd is killed, and stays down for a minute. The owner and the vault
+      are fine, and can talk to each other. What happens?
     predict:
       choices:
         - {key: a, text: "the owner continues: nobody else can become the owner in the meantime"}
@@ -100,13 +129,15 @@ exercises:
     variant: trusting
     text: |
       In the variant `trusting` (`ddsctl lab up etcd-leases --variant trusting`), an owner believes that it owns the vault until it is told
-      otherwise. Make the vault accept two owners at the same time, using only a network fault. The check looks at the history that the
-      vault has recorded, and must find a violation.
+      otherwise. Make the vault accept two owners at the same time, using only a network fault.
+
+      `ddsctl fault inject --help` lists the kinds of faults. `curl -s http://127.0.0.1:20921/owners.txt` shows the current owner in its
+      last line.
     do:
       checks:
         - text: the vault has accepted two owners at the same time
           history: {model: lock, verdict: fails, counts: {overlaps: {min: 1}}, command: &kept {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/history"]}}
-          within: 8s
+          within: 6s
     hints:
       - text: What would tell the owner that it has lost the vault? Prevent that message.
       - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-1`, and then `ddsctl fault inject cut 'contender-1<->etcd' --for 10s`.
@@ -118,10 +149,10 @@ exercises:
     needs: [cut-off]
     text: |
       Now and then, the network between the contenders and etcd fails for three seconds. Each time, the vault changes its owner, which is
-      expensive. Make a copy of the lab (`ddsctl lab init etcd-leases ./my-etcd-leases`). In `compose.yaml`, choose a lease that survives such an
-      outage, and make the owner stop before the lease expires. Then start it with `ddsctl lab up ./my-etcd-leases`.
+      expensive. Choose a lease that survives such an outage. The owner renews it after a third of its time.
 
-      But if an owner dies, the next one must take over within ten seconds. The check tests both.
+      Make a copy of the lab (`ddsctl lab init etcd-leases ./my-etcd-leases`), change `--ttl` and `--give-up` in its `compose.yaml`, and apply
+      it (`ddsctl lab apply ./my-etcd-leases`). The check takes about half a minute.
     edit:
       all: true
       files: [compose.yaml]
@@ -129,7 +160,7 @@ exercises:
         - text: an outage of three seconds changes nothing, and there is only one owner
           steps:
             - *own
-            - run: &reset {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}
+            - *reset
             - inject: [cut, "contender-1<->etcd"]
             - wait: 3s
             - heal: true
@@ -139,11 +170,19 @@ exercises:
         - text: if the owner dies, the next one takes over within ten seconds
           steps:
             - *own
-            - run: *reset
-            - wait: 1500ms
+            - *reset
+            - *used
             - inject: [kill, contender-1]
-            - wait: 12s
-          command: {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^vault_gap_ms (\S+)$', number: {min: 100, max: 10000}}
+          command: {<<: *gap, number: {min: 100, max: 10000}}
+        - text: if the owner is cut off for good, it stops before the next one begins
+          steps:
+            - *own
+            - *reset
+            - *used
+            - inject: [cut, "contender-1<->etcd"]
+            - run: {node: vault, run: [/ddsctl, node, fetch, --until, "contender-[23]", --timeout, 60s, "http://127.0.0.1:8080/owners"], timeout: 65s}
+            - wait: 500ms
+          history: {model: lock, counts: {holders: {min: 2}}, command: *kept}
     hints:
       - text: When the outage starts, the last renewal can be as old as a third of the lease time. When it ends, the owner needs a moment to get through again.
       - text: Use `--ttl, 8s, --give-up, 7s`.
