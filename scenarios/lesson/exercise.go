@@ -12,17 +12,37 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/internal/answer"
 )
 
+// Anticipator is implemented by Tasks that can start on a question while the learner reads it.
+type Anticipator interface {
+	// Anticipate starts what gives nothing away, and returns at once. The next Attempt continues from there. stop cancels
+	// it and waits until it has ended. It may be called more than once, and after Attempt.
+	Anticipate(ctx context.Context, ex format.Exercise) (stop func())
+}
+
+// begin prepares the lab for an exercise that is shown. A finished task on the running lab is left as the learner has
+// solved it.
+func (p Player) begin(ctx context.Context, s Step) (stop func(), err error) {
+	ex := *s.Exercise
+	if tasks, ok := p.Tasks.(Anticipator); ok && ex.Predict != nil && !p.Bookmark.Finished(s) {
+		return tasks.Anticipate(ctx, ex), nil
+	}
+	if ex.Predict == nil && (ex.Edit != nil || !p.Bookmark.Finished(s)) {
+		err = p.Tasks.Prepare(ctx, ex)
+	}
+	return func() {}, err
+}
+
 // exercise asks a question or sets a task until it is passed or skipped.
 func (p Player) exercise(ctx context.Context, s Step, number string) error {
 	ex := *s.Exercise
-	if ex.Do != nil && !p.Bookmark.Finished(s) {
-		if err := p.Tasks.Prepare(ctx, ex); err != nil {
-			return err
-		}
-	}
 	if err := p.Screen.Show(heading(number, s.Title) + s.Text + "\n" + details(ex)); err != nil {
 		return err
 	}
+	stop, err := p.begin(ctx, s)
+	if err != nil {
+		return err
+	}
+	defer stop()
 	prompt := "your answer, h: hint, s: skip"
 	if ex.Predict == nil {
 		prompt = "type commands, Enter: check, h: hint, s: skip"
@@ -37,6 +57,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 		case slices.Contains(ex.Choices(), line), ex.Predict == nil && line == "":
 			answered = true
 		case line == "s" || line == "skip":
+			stop()
 			if err := p.Tasks.Reveal(ctx, ex); err != nil {
 				return err
 			}
@@ -44,6 +65,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 		case line == "h" || line == "hint":
 			err = p.Tasks.Hint(ctx, ex)
 		case ex.Predict == nil || isCommand(line):
+			stop()
 			err = p.try(ctx, line)
 		default:
 			why := refusal(ex, line)
@@ -106,6 +128,6 @@ func details(ex format.Exercise) string {
 	if ex.Worth() == 1 {
 		points = "point"
 	}
-	fmt.Fprintf(&b, "\n\n*%d %s*\n", ex.Worth(), points)
+	fmt.Fprintf(&b, "\n\n%s\n", strings.TrimSpace(fmt.Sprintf("*%d %s.* %s", ex.Worth(), points, exercise.Takes(ex))))
 	return b.String()
 }

@@ -160,7 +160,7 @@ func TestAnsweringAndPressingEnterIsEnough(t *testing.T) {
 	require.NoError(t, play(c))
 	require.Empty(t, c.input)
 	require.Equal(t, []string{"run ddsctl lab up shop", "run curl http://127.0.0.1/", "look", "prepare task", "attempt task", "attempt which a", "attempt which b",
-		"run ddsctl fault inject kill cache", "look", "prepare extra", "attempt extra", "attempt edit", "attempt solved b"}, c.did)
+		"run ddsctl fault inject kill cache", "look", "prepare extra", "attempt extra", "prepare edit", "attempt edit", "attempt solved b"}, c.did)
 	require.NoError(t, play(c), "a finished lesson ends at once")
 }
 

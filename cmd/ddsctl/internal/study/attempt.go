@@ -18,12 +18,20 @@ import (
 
 // Attempt collects evidence, grades it and stores the attempt.
 func Attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string) (exercise.Result, error) {
+	return attempt(ctx, ws, l, ex, answer, nil)
+}
+
+// attempt is like Attempt. If measured is not nil, it is the measurement for this answer.
+func attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Result, error) {
 	if err := l.requireUnlocked(ex); err != nil {
 		return exercise.Result{}, err
 	}
-	evidence, err := collect(ctx, ws, l, ex, answer)
+	evidence, err := collect(ctx, ws, l, ex, answer, measured)
 	if err != nil {
 		return exercise.Result{}, err
+	}
+	if ex.Edit != nil {
+		l.rememberCopy()
 	}
 	result, err := l.record(ex, evidence)
 	if !result.Passed() {
@@ -33,9 +41,9 @@ func Attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 }
 
 // collect returns the evidence for an attempt. For a number, it reuses an earlier measurement of the same lab if it can.
-func collect(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string) (exercise.Evidence, error) {
-	if !needsLab(ex) {
-		return exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug})
+func collect(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Evidence, error) {
+	if !needsLab(ex) || measured != nil {
+		return exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: measured})
 	}
 	if l.running == nil {
 		return exercise.Evidence{}, hint.Wrap(fmt.Errorf("%s needs the running lab, and %s is not running", ex.ID, l.Slug), "start it with `ddsctl lab up %s`", l.Slug)

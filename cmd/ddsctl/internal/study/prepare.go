@@ -1,6 +1,7 @@
 package study
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -19,20 +20,28 @@ func prepare(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 	if l.running.Attached() || ex.Do != nil { // the state of the lab is the solution of a task
 		return nil
 	}
+	if l.aboutCopy(ex) {
+		return l.requireSetting(ex)
+	}
+	return restoreLab(ctx, ws, l, ex.ID, ex.Variant)
+}
+
+// requireSetting returns an error if an exercise is about the learner's copy, and that is not running as it must.
+func (l *Lab) requireSetting(ex format.Exercise) error {
 	need := exercise.SettingOf(ex, l.Format.Exercises)
 	folder, asked := l.Folder(), l.running.Asked().Asked
 	switch {
 	case ex.Edit != nil && folder != nil && asked.Variant != need.Variant:
 		return l.wrongVariant(ex, asked.Variant)
-	case ex.Edit != nil:
-		return nil
+	case ex.Edit != nil && l.backToCopy() != "":
+		return hint.Wrap(fmt.Errorf("%s: %w", ex.ID, exercise.ErrNoFolder), "%s", l.backToCopy())
 	case need.Solution != "" && folder == nil:
 		return hint.Wrap(fmt.Errorf("%s is about your copy of the lab with the solution of %s, and that copy is not running", ex.ID, need.Solution),
-			"start your copy again: `ddsctl lab up DIR`")
+			"start your copy again: `ddsctl lab up %s`", cmp.Or(l.copyDir(), "DIR"))
 	case need.Solution != "":
 		return l.requireSolution(ex, need.Solution)
 	}
-	return restoreLab(ctx, ws, l, ex.ID, ex.Variant)
+	return nil
 }
 
 func (l *Lab) wrongVariant(ex format.Exercise, running string) error {
@@ -71,16 +80,32 @@ func restoreLab(ctx context.Context, ws *workspace.Workspace, l *Lab, what, vari
 	if err != nil {
 		return err
 	}
-	switch {
-	case len(changed) > 0:
-		ws.Say("%s is about the original lab, which now replaces your copy. `ddsctl lab up %s` starts your copy again.", what, l.Source)
+	if note := l.restoreNote(what, variant, len(changed) > 0); note != "" {
+		ws.Say("%s", note)
+	}
+	if len(changed) > 0 {
+		l.rememberCopy()
 		again = l.running.AgainFrom(l.Slug)
-	case again.Source.Variant != "" && variant == "":
-		ws.Say("%s is about the lab without a variant, so the variant %s ends now.", what, again.Source.Variant)
-	case again.Source.Variant != variant:
-		ws.Say("%s is about the variant %s, which starts now.", what, variant)
 	}
 	again.Source.Variant = variant
+	return l.restart(ctx, ws, again, what)
+}
+
+// restoreNote returns a line about the files or the variant that restoreLab replaces, or "" if they stay.
+func (l *Lab) restoreNote(what, variant string, edited bool) string {
+	switch running := l.running.Asked().Variant; {
+	case edited:
+		return fmt.Sprintf("%s is about the original lab, which now replaces your copy. `ddsctl lab up %s` starts your copy again.", what, l.Source)
+	case running == variant:
+		return ""
+	case variant == "":
+		return fmt.Sprintf("%s is about the lab without a variant, so the variant %s ends now.", what, running)
+	}
+	return fmt.Sprintf("%s is about the variant %s, which starts now.", what, variant)
+}
+
+// restart brings the running lab back to a request, and reads it again.
+func (l *Lab) restart(ctx context.Context, ws *workspace.Workspace, again workspace.Request, what string) error {
 	var late *ready.TimeoutError
 	if err := upAgain(ctx, ws, again); errors.As(err, &late) { // perhaps because of what the learner did, such as a locked table
 		ws.Say("%s is still not ready: %s is measured on the lab as it is now", late.Service, what)

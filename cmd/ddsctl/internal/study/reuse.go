@@ -66,15 +66,22 @@ func (l *Lab) identity(ex format.Exercise) string {
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
-// keepMeasurement stores the measurement for the next answer if this one has failed, and otherwise deletes it. It is
-// sealed like the answers in a learner's copy.
+// keepMeasurement stores the measurement for the next answer if this one has failed, and otherwise deletes it.
 func (l *Lab) keepMeasurement(ex format.Exercise, evidence exercise.Evidence, verdict expect.Verdict) {
-	if evidence.Measure == nil {
+	if evidence.Measure == nil || l.running == nil {
 		return
 	}
 	_ = os.Remove(l.noteFile(ex.ID + ".measured"))
-	text, err := json.Marshal(measurement{Lab: l.identity(ex), Answer: evidence.Answer, Sample: *evidence.Measure})
-	if err != nil || verdict != expect.Fails {
+	if verdict == expect.Fails {
+		l.storeMeasurement(ex, measurement{Answer: evidence.Answer, Sample: *evidence.Measure})
+	}
+}
+
+// storeMeasurement stores a measurement of the running lab. It is sealed like the answers in a learner's copy.
+func (l *Lab) storeMeasurement(ex format.Exercise, m measurement) {
+	m.Lab = l.identity(ex)
+	text, err := json.Marshal(m)
+	if err != nil {
 		return
 	}
 	salt := make([]byte, format.SaltSize)
@@ -85,18 +92,27 @@ func (l *Lab) keepMeasurement(ex format.Exercise, evidence exercise.Evidence, ve
 	}
 }
 
+// storedMeasurement returns the measurement for a question, and false if there is no recent one of the same lab.
+func (l *Lab) storedMeasurement(ex format.Exercise) (m measurement, ok bool) {
+	var sealed format.Secret
+	if ex.Predict == nil || sealed.UnmarshalText(l.readNote(ex.ID+".measured")) != nil || !sealed.Sealed() {
+		return m, false
+	}
+	text, err := sealed.Open(ex.ID)
+	if err != nil || json.Unmarshal([]byte(text), &m) != nil {
+		return m, false
+	}
+	return m, m.Lab == l.identity(ex) && time.Since(m.Sample.To) <= maxReuseAge
+}
+
 // reuse returns the evidence for an answer with the stored measurement, and false if the lab must be measured. That is
 // also the case if the learner insists on their answer, or if it would fail by a measurement on a busy machine.
 func (l *Lab) reuse(ctx context.Context, ex format.Exercise, answer string) (exercise.Evidence, bool) {
-	var sealed format.Secret
-	if ex.Predict == nil || sealed.UnmarshalText(l.readNote(ex.ID+".measured")) != nil || !sealed.Sealed() {
+	stored, ok := l.storedMeasurement(ex)
+	if !ok {
 		return exercise.Evidence{}, false
 	}
-	var kept measurement
-	text, err := sealed.Open(ex.ID)
-	if err != nil || json.Unmarshal([]byte(text), &kept) != nil || kept.Lab != l.identity(ex) || time.Since(kept.Sample.To) > maxReuseAge {
-		return exercise.Evidence{}, false
-	}
-	evidence, err := exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: &kept.Sample})
-	return evidence, err == nil && evidence.Answer != kept.Answer && !failedByStrain(evidence, exercise.Grade(ex, evidence))
+	evidence, err := exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: &stored.Sample})
+	result := exercise.Grade(ex, evidence)
+	return evidence, err == nil && evidence.Answer != stored.Answer && result.Verdict != expect.Unknown && !failedByStrain(evidence, result)
 }

@@ -6,7 +6,9 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
 // exercises opens the lab in its current state.
@@ -14,25 +16,51 @@ func (t *teacher) exercises(ctx context.Context) (*Lab, error) {
 	return Open(ctx, t.ws, t.lab.Project.Name)
 }
 
-// Prepare implements lesson.Tasks. It leaves an edited copy of the lab alone, because the task may be about it.
+var _ lesson.Anticipator = (*teacher)(nil)
+
+// Prepare implements lesson.Tasks. A task with files goes on after an error, which may be in the learner's files.
 func (t *teacher) Prepare(ctx context.Context, ex format.Exercise) error {
+	err := t.prepare(ctx, ex)
+	if err != nil && ex.Edit != nil && ctx.Err() == nil {
+		t.ws.Report(ctx, err)
+		return nil
+	}
+	return err
+}
+
+func (t *teacher) prepare(ctx context.Context, ex format.Exercise) error {
 	l, err := t.exercises(ctx)
 	if err != nil || l.running == nil || l.running.Attached() {
 		return err
 	}
-	if changed, err := l.ChangedFiles(); err != nil || len(changed) > 0 {
-		return errors.Join(err, t.ws.HealAll(ctx, *l.running))
+	if err := establish(ctx, t.ws, l, ex); err != nil {
+		return err
 	}
-	return restoreLab(ctx, t.ws, l, ex.ID, ex.Variant)
+	if back := l.backToCopy(); ex.Edit != nil && back != "" {
+		t.ws.Say("%s", back)
+	}
+	opened, err := t.ws.OpenLive(ctx, *l.running)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = opened.Close() }()
+	return opened.RestoreTraffic(ctx)
 }
 
 // Attempt implements lesson.Tasks.
 func (t *teacher) Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
+	measured := t.anticipated(ctx, ex)
 	l, err := t.exercises(ctx)
 	if err != nil {
 		return false, err
 	}
-	result, err := Attempt(ctx, t.ws, l, ex, answer)
+	if ex.Do == nil && needsLab(ex) && l.running != nil && !l.running.Attached() && l.keepsCopy(ex) {
+		err = runCopy(ctx, t.ws, l, ex) // `lab apply` ends the variant if it replaces the original lab
+	}
+	var result exercise.Result
+	if err == nil {
+		result, err = attempt(ctx, t.ws, l, ex, answer, measured)
+	}
 	if err != nil {
 		if ctx.Err() != nil {
 			return false, err

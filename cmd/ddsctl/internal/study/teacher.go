@@ -31,6 +31,7 @@ type teacher struct {
 	started  *workspace.Ensured // the lab, if this lesson started it
 	begun    bool               // the learner has worked on this lesson before
 	measured map[string]string  // by exercise: what the lab measured after the last answer
+	early    *anticipation      // nil unless a question is shown
 }
 
 func newTeacher(ws *workspace.Workspace, lab *labs.Lab, store progress.Store) (*teacher, error) {

@@ -52,6 +52,7 @@ type Showing struct {
 	Form    string          `json:"form,omitempty"` // what an answer looks like
 	Checks  []string        `json:"checks,omitempty"`
 	Files   []string        `json:"files,omitempty"`
+	Takes   string          `json:"-"` // a sentence about how long an attempt takes
 }
 
 // Text returns an exercise in Markdown.
@@ -79,7 +80,7 @@ func Text(s Showing) string {
 	case len(s.Files) > 0:
 		fmt.Fprintf(&b, "\n\nEdit %s in a copy of the lab: `ddsctl lab init %s ./mine`, then `ddsctl lab apply ./mine`.", strings.Join(s.Files, ", "), s.Lab)
 	}
-	fmt.Fprintf(&b, "\n\n%s of %d points, %s.\n\n    %s\n", console.Points(s.Points), s.Worth, s.State, command)
+	fmt.Fprintf(&b, "\n\n%s of %d points, %s\n\n    %s\n", console.Points(s.Points), s.Worth, strings.TrimSpace(s.State+". "+s.Takes), command)
 	return b.String()
 }
 
@@ -101,7 +102,7 @@ func FilesNote(lab *labs.Lab, text string) string {
 
 // Showing returns all that a learner may see of an exercise.
 func (l *Lab) Showing(ex format.Exercise) Showing {
-	shown := Showing{Entry: l.Entry(ex), Text: ex.Text}
+	shown := Showing{Entry: l.Entry(ex), Text: ex.Text, Takes: exercise.Takes(ex)}
 	if p := ex.Predict; p != nil {
 		shown.Choices, shown.Form = p.Choices, exercise.Form(ex)
 		if p.Number != nil {

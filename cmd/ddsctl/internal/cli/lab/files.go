@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 )
@@ -120,7 +121,7 @@ func labInit(ctx context.Context, con *console.Console, ref, dir string, all boo
 	}
 	files, err := copyLab(ctx, ref, dir)
 	if err != nil {
-		return err
+		return ifCopied(ctx, err, ref, dir)
 	}
 	if con.Format != output.Table {
 		full, err := filepath.Abs(dir)
@@ -137,6 +138,20 @@ func labInit(ctx context.Context, con *console.Console, ref, dir string, all boo
 	}
 	con.Say("\nedit the files, then:\n  ddsctl lab lint %s\n  ddsctl lab up %s", dir, dir)
 	return nil
+}
+
+// ifCopied returns err, with the next step if dir already contains a copy of the lab.
+func ifCopied(ctx context.Context, err error, ref, dir string) error {
+	if !workspace.LooksLikePath(dir) {
+		dir = "./" + dir
+	}
+	original, originalErr := workspace.Source{}.Open(ctx, ref)
+	copied, copyErr := workspace.Source{}.Open(ctx, dir)
+	if originalErr != nil || copyErr != nil || copied.Slug != original.Slug || copied.Source == original.Source {
+		return err
+	}
+	return hint.Wrap(fmt.Errorf("%s is not empty: it already contains your copy of %s", dir, copied.Slug),
+		"keep working in it: edit the files, and start them with `ddsctl lab up %s`. For a fresh copy, choose a new folder", dir)
 }
 
 func newLintCommand(con *console.Console) *cobra.Command {

@@ -1,0 +1,111 @@
+package study
+
+import (
+	"context"
+	"io"
+	"sync/atomic"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+)
+
+// anticipation is the work on a question that goes on while the learner reads it.
+type anticipation struct {
+	cancel   func()
+	restored chan struct{} // closed after identity is set
+	answered chan struct{}
+	done     chan struct{} // closed after sample is set
+
+	identity string
+	sample   *exercise.Sample // nil if there is none, or if it was stored because it was ready before the answer
+	show     atomic.Pointer[output.Progress]
+	latest   atomic.Value // the text of the progress line
+}
+
+// Anticipate implements lesson.Anticipator. It reports no errors: the attempt does the same again, and reports them.
+func (t *teacher) Anticipate(ctx context.Context, ex format.Exercise) (stop func()) {
+	l, err := t.exercises(ctx)
+	if err != nil || l.running == nil || l.running.Attached() || l.requireUnlocked(ex) != nil || !needsLab(ex) && ex.Variant == "" {
+		return func() {}
+	}
+	if note := l.noteFor(ex); note != "" {
+		t.ws.Say("%s", note)
+	}
+	quiet := *t.ws
+	quiet.Console = console.New(nil, t.ws.Stdout, io.Discard) // messages and progress would overwrite the prompt
+	measuring, cancel := context.WithCancel(ctx)
+	a := &anticipation{cancel: cancel, restored: make(chan struct{}), answered: make(chan struct{}), done: make(chan struct{})}
+	a.latest.Store("restoring the lab")
+	t.early = a
+	go func() {
+		defer close(a.done)
+		// Only the end of the lesson interrupts this, because the learner's next command needs a whole lab.
+		ready := establish(ctx, &quiet, l, ex) == nil && needsLab(ex) && l.requireSetting(ex) == nil
+		if ready {
+			a.identity = l.identity(ex)
+		}
+		close(a.restored)
+		if ready {
+			a.measure(measuring, &quiet, l, ex)
+		}
+	}()
+	return func() {
+		cancel()
+		<-a.done
+		t.early = nil
+	}
+}
+
+func (a *anticipation) measure(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise) {
+	if _, ok := l.storedMeasurement(ex); ok {
+		return
+	}
+	opened, err := ws.OpenLive(ctx, *l.running)
+	if err != nil {
+		return
+	}
+	defer func() { _ = opened.Close() }()
+	options := exercise.Options{Workloads: l.Workloads(), Progress: func(text string) { a.tell(ex, text) }}
+	sample := exercise.Anticipate(ctx, opened, *ex.Predict.Number, a.answered, options)
+	select {
+	case <-a.answered:
+		a.sample = sample
+	default:
+		if sample != nil {
+			l.storeMeasurement(ex, measurement{Sample: *sample})
+		}
+	}
+}
+
+func (a *anticipation) tell(ex format.Exercise, text string) {
+	a.latest.Store(text)
+	if show := a.show.Load(); show != nil {
+		show.Update(ex.ID, ex.ID, output.Working, text)
+	}
+}
+
+// anticipated lets the work on a question continue after the answer. It returns the measurement, or nil if the attempt
+// must get one itself.
+func (t *teacher) anticipated(ctx context.Context, ex format.Exercise) *exercise.Sample {
+	a := t.early
+	if t.early = nil; a == nil {
+		return nil
+	}
+	show := t.ws.Progress()
+	defer show.Close()
+	defer show.Drop(ex.ID)
+	a.show.Store(show)
+	a.tell(ex, a.latest.Load().(string))
+	<-a.restored
+	if l, err := t.exercises(ctx); err != nil || a.identity == "" || l.running == nil || l.identity(ex) != a.identity {
+		a.cancel() // the lab was changed in another terminal
+	} else {
+		defer chart(t.ws)()
+		close(a.answered)
+	}
+	<-a.done
+	return a.sample
+}
