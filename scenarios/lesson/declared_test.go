@@ -106,3 +106,14 @@ func TestExercisesThatWereFinishedInAnotherOrderAreNotAskedAgain(t *testing.T) {
 	require.NotContains(t, c.shown.String(), "3/4")
 	require.Contains(t, c.shown.String(), "4/4  Why")
 }
+
+func TestWithheldCommandsAreShownAndOnlyWhatTheLearnerTypesRuns(t *testing.T) {
+	steps := declaredSteps()
+	steps[1].Withheld = "Use --trust."
+	steps[1].Declared.Claims = []format.Claim{{Text: "errors", Expect: "errors > 0"}}
+	c, err := perform(t, &classroom{finished: map[string]bool{}, input: []string{"", "echo mine", "", "", "q"}}, steps)
+	require.ErrorIs(t, err, ErrStopped)
+	require.Equal(t, []string{"establish small", "run echo mine", "run "}, c.did[:3], "the claims are measured without commands")
+	require.NotContains(t, strings.Join(c.did, "\n"), "fault inject")
+	require.Regexp(t, `(?s)fault inject kill cache.*Use --trust.*Enter: measure it.*It does all the work.*3/4  extra`, c.shown.String())
+}

@@ -30,6 +30,8 @@ type Step struct {
 	Declared *format.LessonStep
 	// Afterwards is shown after the commands, in Markdown.
 	Afterwards string
+	// Withheld is why the commands are only shown and never run, in Markdown, or "".
+	Withheld string
 }
 
 // asking returns the step for an exercise.

@@ -115,6 +115,9 @@ func (p Player) step(ctx context.Context, s Step, number string) error {
 	if err := p.Screen.Show(heading(number, s.Title) + s.Text + "\n"); err != nil {
 		return err
 	}
+	if s.Withheld != "" {
+		return p.byHand(ctx, s)
+	}
 	if p.Stage != nil && s.asOne() {
 		return p.perform(ctx, s)
 	}

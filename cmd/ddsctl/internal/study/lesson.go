@@ -37,18 +37,18 @@ func newCourse(ws *workspace.Workspace, terminal *console.Console) *course {
 }
 
 // Learn plays lessons, starting with the lab that ref names or, without one, the next lab of the learner's path. Without
-// a screen, it prints them as scrolling text.
-func Learn(ctx context.Context, ws *workspace.Workspace, ref string, restart bool, screen Screen) error {
+// a screen, it prints them as scrolling text. trust is about the lab that ref names.
+func Learn(ctx context.Context, ws *workspace.Workspace, ref string, restart, trust bool, screen Screen) error {
 	_, reads := console.Terminal(ws.Stdin)
 	_, shows := console.Terminal(ws.Stdout)
 	if !reads || !shows {
-		return printLesson(ctx, ws, ref)
+		return printLesson(ctx, ws, ref, trust)
 	}
 	farewell := ""
 	play := func(ctx context.Context, on *workspace.Workspace) error {
 		c := newCourse(on, ws.Console)
 		defer func() { farewell = c.farewell }()
-		return c.play(ctx, ref, restart)
+		return c.play(ctx, ref, restart, trust)
 	}
 	var err error
 	if screen == nil {
@@ -63,7 +63,7 @@ func Learn(ctx context.Context, ws *workspace.Workspace, ref string, restart boo
 }
 
 // printLesson prints all steps of a lab. The default is the first unfinished one.
-func printLesson(ctx context.Context, ws *workspace.Workspace, ref string) error {
+func printLesson(ctx context.Context, ws *workspace.Workspace, ref string, trust bool) error {
 	if ref == "" {
 		p, err := loadPath(ctx, progress.New("", nil))
 		if err != nil {
@@ -77,26 +77,26 @@ func printLesson(ctx context.Context, ws *workspace.Workspace, ref string) error
 			return nil
 		}
 	}
-	lab, err := workspace.Source{}.Open(ctx, ref)
+	_, steps, err := openLesson(ctx, ref, trust)
 	if err != nil {
 		return err
 	}
-	return ws.Markdown(lesson.Outline(stepsOf(lab)))
+	return ws.Markdown(lesson.Outline(steps))
 }
 
 // play plays one lesson after another, until the learner stops.
-func (c *course) play(ctx context.Context, ref string, restart bool) (err error) {
+func (c *course) play(ctx context.Context, ref string, restart, trust bool) (err error) {
 	if ref == "" {
 		if ref, err = c.choose(ctx); err != nil {
 			return err
 		}
 	}
-	for ; ref != ""; restart = false {
-		lab, err := workspace.Source{}.Open(ctx, ref)
+	for ; ref != ""; restart, trust = false, false {
+		trust = trust || runsTrusted(ctx, c.ws, ref)
+		lab, steps, err := openLesson(ctx, ref, trust)
 		if err != nil {
 			return err
 		}
-		steps := stepsOf(lab)
 		if lab, err = runningLesson(ctx, c.ws, lab, steps); err != nil {
 			return err
 		}
@@ -105,7 +105,7 @@ func (c *course) play(ctx context.Context, ref string, restart bool) (err error)
 				return err
 			}
 		}
-		if ref, err = c.teach(ctx, lab, steps); err != nil {
+		if ref, err = c.teach(ctx, lab, steps, trust); err != nil {
 			return err
 		}
 	}
@@ -175,7 +175,7 @@ func stepsOf(lab *labs.Lab) []lesson.Step {
 }
 
 // teach plays the lesson of one lab, and returns the lab to continue with, or "" to stop.
-func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step) (next string, err error) {
+func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, trusted bool) (next string, err error) {
 	p, err := loadPath(ctx, c.store)
 	if err != nil {
 		return "", err
@@ -185,7 +185,7 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step) 
 		return "", err
 	}
 	defer func() { err = errors.Join(err, t.close()) }()
-	t.input = c.input
+	t.input, t.trusted = c.input, trusted
 	h := &host{teacher: t, course: c, steps: steps, ahead: imagesAhead(ctx, c.ws, p.next(lab.Slug))}
 	defer h.ahead.pause()
 	if c.page != nil {
@@ -275,12 +275,16 @@ func (c *course) leave(ctx context.Context, t *teacher, next string) (string, er
 // TeachRunning plays the lesson of a running lab on a page of the dashboard, and returns the lab to continue with, or ""
 // to stop. terminal is for programs that need it.
 func TeachRunning(ctx context.Context, ws *workspace.Workspace, terminal *console.Console, project string) (string, error) {
-	lab, steps, err := lessonIn(ctx, ws, project)
+	l, err := ws.Find(ctx, project)
+	if err != nil {
+		return "", err
+	}
+	lab, steps, err := lessonIn(ctx, ws, l)
 	if err != nil {
 		return "", err
 	}
 	c := newCourse(ws, terminal)
-	next, err := c.teach(ctx, lab, steps)
+	next, err := c.teach(ctx, lab, steps, l.Asked().Trust)
 	if c.farewell != "" {
 		ws.Say("%s", c.farewell)
 	}
@@ -289,28 +293,31 @@ func TeachRunning(ctx context.Context, ws *workspace.Workspace, terminal *consol
 
 // RunGuideLine runs a command line of a running lab's guide, as its lesson does.
 func RunGuideLine(ctx context.Context, ws *workspace.Workspace, project, line string) error {
-	lab, _, err := lessonIn(ctx, ws, project)
+	l, err := ws.Find(ctx, project)
 	if err != nil {
+		return err
+	}
+	lab, steps, err := lessonIn(ctx, ws, l)
+	if err != nil {
+		return err
+	}
+	if err := requireAllowed(ctx, ws, l, lab, steps, line); err != nil {
 		return err
 	}
 	t, err := newTeacher(ws, lab, progress.New("", nil))
 	if err != nil {
 		return err
 	}
+	t.trusted = l.Asked().Trust
 	return errors.Join(t.Run(ctx, line), t.close())
 }
 
 // lessonIn returns a running lab and the steps of its lesson.
-func lessonIn(ctx context.Context, ws *workspace.Workspace, project string) (*labs.Lab, []lesson.Step, error) {
-	l, err := ws.Find(ctx, project)
+func lessonIn(ctx context.Context, ws *workspace.Workspace, l workspace.Lab) (*labs.Lab, []lesson.Step, error) {
+	lab, steps, err := openLesson(ctx, l.Ref(), l.Asked().Trust)
 	if err != nil {
 		return nil, nil, err
 	}
-	lab, err := workspace.Source{}.Open(ctx, l.Ref())
-	if err != nil {
-		return nil, nil, err
-	}
-	steps := stepsOf(lab)
 	lab, err = lessonOf(ctx, ws, l, lab, steps)
 	return lab, steps, err
 }

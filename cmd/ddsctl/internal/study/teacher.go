@@ -27,6 +27,7 @@ type teacher struct {
 	input    *bufio.Reader
 	shell    *shell.Shell
 	equip    sync.Once          // starts the tool container
+	trusted  bool               // the lab is started with --trust
 	prepared bool               // the lab was started or repaired for this lesson
 	started  *workspace.Ensured // the lab, if this lesson started it
 	begun    bool               // the learner has worked on this lesson before
@@ -155,7 +156,7 @@ func (t *teacher) up(ctx context.Context, ref, variant string) error {
 			return err
 		}
 		r.Ref, r.IfRunning = t.ref(), workspace.Adapt
-		r.Source.Name, r.Source.NoTraffic = t.lab.Project.Name, l.Asked().NoTraffic
+		r.Source.Name, r.Source.NoTraffic, r.Source.Trust = t.lab.Project.Name, l.Asked().NoTraffic, t.trusted
 	}
 	up, err := t.ws.Ensure(ctx, r)
 	if own && up.Started() {

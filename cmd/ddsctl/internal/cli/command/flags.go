@@ -70,5 +70,5 @@ func SourceFlags(cmd *cobra.Command, o *workspace.Source) {
 
 // TrustFlag adds the flag --trust to cmd.
 func TrustFlag(cmd *cobra.Command, trust *bool) {
-	cmd.Flags().BoolVar(trust, "trust", false, "let a lab from a folder access things beyond its folder and its containers")
+	cmd.Flags().BoolVar(trust, "trust", false, "let a lab from a folder access things beyond its folder and its containers, and run its guide's commands")
 }

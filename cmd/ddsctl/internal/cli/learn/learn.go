@@ -14,7 +14,7 @@ import (
 
 // NewCommand returns `ddsctl learn`, which shows its lessons on the given screen.
 func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
-	restart, plain := false, false
+	restart, plain, trust := false, false, false
 	cmd := &cobra.Command{
 		Use:   "learn [LAB|DIR]",
 		Short: "Work through a lab step by step, in one terminal",
@@ -37,11 +37,12 @@ and lets you switch. If the output is not a terminal, it prints all steps.`,
 			if plain || os.Getenv("TERM") == "dumb" {
 				screen = nil
 			}
-			return study.Learn(cmd.Context(), ws, strings.Join(args, ""), restart, screen)
+			return study.Learn(cmd.Context(), ws, strings.Join(args, ""), restart, trust, screen)
 		},
 	}
 	cmd.Flags().BoolVar(&restart, "restart", false, "start the lesson from its beginning; your points stay")
 	cmd.Flags().BoolVar(&plain, "plain", false, "print the lesson as scrolling text, without the live lab")
+	command.TrustFlag(cmd, &trust)
 	command.LabArgument(cmd)
 	return cmd
 }

@@ -1,0 +1,87 @@
+package study
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
+)
+
+// The commands of a guide run on the host, with the learner's rights. Those of a stranger run only with --trust.
+
+// runsTrusted reports whether the lab in a folder is running with --trust.
+func runsTrusted(ctx context.Context, ws *workspace.Workspace, ref string) bool {
+	folder, err := filepath.Abs(ref)
+	running, _ := ws.Running(ctx) // without an engine, nothing runs
+	return err == nil && slices.ContainsFunc(running, func(l workspace.Lab) bool { return l.Source == folder && l.Asked().Trust })
+}
+
+// openLesson opens a lab, and returns it with the steps of its lesson.
+func openLesson(ctx context.Context, ref string, trusted bool) (*labs.Lab, []lesson.Step, error) {
+	var source workspace.Source
+	source.Trust = trusted
+	lab, err := source.Open(ctx, ref)
+	if err != nil {
+		return nil, nil, err
+	}
+	steps := stepsOf(lab)
+	if !trusted && isStranger(ctx, lab, steps) {
+		for i, s := range steps {
+			if len(s.Commands) > 0 {
+				steps[i].Withheld = fmt.Sprintf("These commands come from a folder, so Enter does not run them. Type those that "+
+					"you accept. If you trust the lab's author with this machine, use `ddsctl learn %s --trust`.", lab.Source)
+			}
+		}
+	}
+	return lab, steps, nil
+}
+
+// isStranger reports whether a lab is from a folder, and has other commands than the catalogue's lab of its name.
+func isStranger(ctx context.Context, lab *labs.Lab, steps []lesson.Step) bool {
+	if lab.Source == labs.SourceCatalogue {
+		return false
+	}
+	original, ok := originalOf(ctx, lab)
+	return !ok || !slices.Equal(commandsOf(steps), commandsOf(stepsOf(original)))
+}
+
+// originalOf returns the lab of the catalogue that has the same name.
+func originalOf(ctx context.Context, lab *labs.Lab) (*labs.Lab, bool) {
+	original, err := workspace.Source{}.Open(ctx, lab.Slug)
+	return original, err == nil && original.Source == labs.SourceCatalogue
+}
+
+func commandsOf(steps []lesson.Step) []string {
+	var all []string
+	for _, s := range steps {
+		all = append(all, s.Commands...)
+	}
+	return all
+}
+
+// requireAllowed returns an error if a line of a running lab's guide needs --trust. The dashboard offers more lines
+// than the lesson has, and the guide may have changed since it was shown, so the line itself must be the catalogue's.
+func requireAllowed(ctx context.Context, ws *workspace.Workspace, l workspace.Lab, lab *labs.Lab, steps []lesson.Step, line string) error {
+	if l.Source == labs.SourceCatalogue || l.Asked().Trust {
+		return nil
+	}
+	if original, ok := originalOf(ctx, lab); ok && !slices.ContainsFunc(steps, func(s lesson.Step) bool { return s.Withheld != "" }) {
+		guide := []format.Try{{Run: original.Guide()}}
+		if l.Asked().FreePorts {
+			guide = workspace.AtFreePorts(ctx, lab, guide, ws.AddressesOf(ctx, l))
+		}
+		if strings.Contains(guide[0].Run, "\n$ "+line+"\n") {
+			return nil
+		}
+	}
+	return hint.Wrap(errors.New("commands of a lab from a folder run only with --trust"),
+		"read the command and run it yourself, or, if you trust the lab's author with this machine, run `ddsctl lab up %s --trust`", l.Source)
+}
