@@ -18,13 +18,19 @@ import (
 // plainLesson is `ddsctl learn --plain` on a machine whose PATH contains only ddsctl.
 type plainLesson struct{ *screen }
 
-func (u *user) learnOnBareMachine(dir string, args ...string) plainLesson {
+// onBareMachine returns a command whose PATH contains only ddsctl, for a learner without progress.
+func (u *user) onBareMachine(args ...string) *exec.Cmd {
 	u.t.Helper()
 	path := u.t.TempDir()
 	require.NoError(u.t, os.Symlink(u.binary, filepath.Join(path, "ddsctl")))
-	cmd := u.command(u.t.Context(), append([]string{"learn", "--plain"}, args...)...)
-	cmd.Dir, cmd.Env = dir, append(cmd.Env, "PATH="+path, "TERM=dumb", "XDG_STATE_HOME="+u.t.TempDir())
-	l := plainLesson{onTerminal(u.t, cmd, 50, 200)}
+	cmd := u.command(u.t.Context(), args...)
+	cmd.Dir, cmd.Env = u.t.TempDir(), append(cmd.Env, "PATH="+path, "TERM=dumb", "XDG_STATE_HOME="+u.t.TempDir())
+	return cmd
+}
+
+func (u *user) learnOnBareMachine(args ...string) plainLesson {
+	u.t.Helper()
+	l := plainLesson{onTerminal(u.t, u.onBareMachine(append([]string{"learn", "--plain"}, args...)...), 50, 200)}
 	l.untilPrompt(0)
 	return l
 }
@@ -69,6 +75,12 @@ services:
   web: {image: ddsctl/nginx, ports: ["18080:8080"], networks: [front]}
   store: {image: ddsctl/redis, ports: ["16379:6379"], networks: [back]}
 networks: {front: {}, back: {}}
+`, "lab.yaml": `
+version: 1
+title: Bare
+try:
+  - {run: "curl http://127.0.0.1:18080/", about: a page}
+  - {run: ddsctl lab status, about: the nodes}
 `, "guide.md": "# Bare\n\nTwo nodes.\n\n## Do\n\nAsk both.\n\n```sh\n" +
 		"$ curl -s http://127.0.0.1:18080/ | tr a-z A-Z; redis-cli -p 16379 ping\n```\n"})
 	up := func(more ...string) {
@@ -87,8 +99,12 @@ networks: {front: {}, back: {}}
 		require.NoError(t, err)
 		return strings.TrimSpace(string(out))
 	}
-	up()
-	l := u.learnOnBareMachine(t.TempDir(), folder)
+	welcome, err := u.onBareMachine("lab", "up", folder, "--free-ports", "--trust").CombinedOutput()
+	require.NoError(t, err, "%s", welcome)
+	require.Regexp(t, `(?s)try next:.*ddsctl lab status.*other suggestions need curl`, string(welcome))
+	require.NotContains(t, string(welcome), "curl http")
+
+	l := u.learnOnBareMachine(folder)
 	for !strings.Contains(l.all(), "Enter: run it") {
 		l.enter("")
 	}

@@ -27,6 +27,9 @@ var tools = []string{"awk", "base64", "cat", "curl", "cut", "date", "grep", "hea
 // IsTool reports whether the tool container has a program.
 func IsTool(name string) bool { return slices.Contains(tools, name) }
 
+// MissingTools returns the programs of the tool container that the host does not have.
+func MissingTools() []string { return Missing(strings.Join(tools, ";")) }
+
 // Programs returns the programs that a line calls, without ddsctl and the builtins. It cannot know those whose names
 // are computed, and returns none for a line with a syntax error.
 func Programs(line string) []string {

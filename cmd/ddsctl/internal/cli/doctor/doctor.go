@@ -28,9 +28,10 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "doctor [--fix [LAB...]]",
 		Short: "Check whether this machine can run labs, and how to fix it if not",
 		Long: `Checks the container engine, its version, memory and platform, where images come
-from, and which link faults the engine's kernel supports. For the kernel check,
-ddsctl asks the wire of a running lab. If no lab is running, it starts a wire
-container for a second or two; --no-wire skips this.
+from, which link faults the engine's kernel supports, and the programs that
+lessons call. For the kernel check, ddsctl asks the wire of a running lab. If no
+lab is running, it starts a wire container for a second or two; --no-wire skips
+this.
 
 Exits with code 3 if no container engine answers, and with code 4 if another
 check fails.
@@ -93,6 +94,9 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 				results = append(results, doctor.NoWire())
 			}
 		}
+	}
+	if refused == nil {
+		results = append(results, lessonPrograms(ctx, ws))
 	}
 	rows := make([][]string, 0, len(results))
 	for _, r := range results {

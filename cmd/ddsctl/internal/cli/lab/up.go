@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/labs"
@@ -106,12 +107,19 @@ func bringUp(ctx context.Context, ws *workspace.Workspace, r workspace.Request, 
 	if lab.Format != nil {
 		data.Try = append(data.Try, lab.Format.Try...)
 	}
+	var missing []string
+	data.Try = slices.DeleteFunc(data.Try, func(t format.Try) bool {
+		lacks := shell.Missing(t.Run)
+		missing = append(missing, lacks...)
+		return len(lacks) > 0
+	})
 	if r.Source.FreePorts {
 		data.Try = workspace.AtFreePorts(ctx, lab, data.Try, data.Addresses)
 	}
 	if welcome {
 		sayAddresses(ws.Console, data.Addresses)
 		sayTry(ws.Console, lab, data)
+		sayMissing(ws, lab, missing)
 	}
 	return printUp(ws.Console, data)
 }
@@ -182,6 +190,19 @@ func sayTry(con *console.Console, lab *labs.Lab, data upResult) {
 	for _, c := range commands {
 		con.Say("%s", strings.TrimRight(fmt.Sprintf("  %-*s   %s", width, c.Run, c.About), " "))
 	}
+}
+
+// sayMissing names the programs for lack of which suggestions were left out.
+func sayMissing(ws *workspace.Workspace, lab *labs.Lab, missing []string) {
+	if len(missing) == 0 {
+		return
+	}
+	missing = slices.Compact(slices.Sorted(slices.Values(missing)))
+	text := "\nother suggestions need " + strings.Join(missing, " and ") + ", which this machine does not have"
+	if lab.Guide() != "" && !ws.InCluster() && !slices.ContainsFunc(missing, func(name string) bool { return !shell.IsTool(name) }) {
+		text += "; `ddsctl learn` brings its own"
+	}
+	ws.Say("%s", text)
 }
 
 // maxAlignedTry is the length of the longest command that is aligned with the others.
