@@ -83,9 +83,6 @@ try:
   - {run: ddsctl lab status, about: the nodes}
 `, "guide.md": "# Bare\n\nTwo nodes.\n\n## Do\n\nAsk both.\n\n```sh\n" +
 		"$ curl -s http://127.0.0.1:18080/ | tr a-z A-Z; redis-cli -p 16379 ping\n```\n"})
-	up := func(more ...string) {
-		u.run(append([]string{"lab", "up", folder, "--free-ports", "--trust"}, more...)...)
-	}
 	port := func(service string) string {
 		for _, c := range u.state().Containers {
 			if c.Service == service {
@@ -129,13 +126,15 @@ try:
 		"{{.CapAdd}} {{.ReadonlyRootfs}} {{.SecurityOpt}}{{end}} {{.Config.User}} {{range .Mounts}}{{.Type}}{{end}}").Output()
 	require.NoError(t, err)
 	require.Equal(t, "none [ALL] [] true [no-new-privileges:true] learner tmpfs\n", string(confinement))
+	checked, _ := u.onBareMachine("doctor", "--no-wire").Output()
+	require.Regexp(t, `lesson programs +ok +in a container of ddsctl/tools: .*curl`, string(checked))
 	status, _ := u.run("lab", "status", u.name)
 	require.NotContains(t, status, "tools")
 	out, _ := u.run("lab", "apply", u.name, "-o", "json")
 	require.Contains(t, out, `"changed": false`)
 
 	require.Contains(t, l.enter("ddsctl fault inject kill web; curl -s "+web+"; echo code $?"), "code 7\n", "refused")
-	up("--force-recreate")
+	u.run("lab", "up", folder, "--free-ports", "--trust", "--force-recreate")
 	require.Equal(t, "nginx\n", l.enter("curl -s --retry 5 --retry-all-errors http://127.0.0.1:"+port("web")))
 
 	u.run("lab", "down", u.name)

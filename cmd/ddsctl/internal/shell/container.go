@@ -105,6 +105,7 @@ func (c *container) run(ctx context.Context, call interp.HandlerContext, args []
 			return fmt.Errorf("pass the terminal to %s: %w", args[0], err)
 		}
 		defer stop()
+		_, _ = fmt.Fprintf(call.Stderr, "note: %s reads what you type, without a prompt. Ctrl-D ends it.\n", args[0])
 	default:
 		session.Stdin = call.Stdin
 	}
