@@ -99,14 +99,29 @@ func (p Plot) Draw(r cell.Region) {
 			p.line(field, l, low, high)
 		}
 	}
-	if p.Level != nil && row == 0 { // the top row is taken
-		p.names(field.Sub(0, field.H-1, field.W, 1))
-	} else {
+	if p.Level == nil {
 		p.names(field)
+		return
 	}
-	if p.Level != nil {
-		field.Text(0, row, p.Level.Text+" ", p.Level.Style.With(cell.Bold), field.W)
+	p.names(field.Sub(0, emptiestRow(field), field.W, 1))
+	field.Text(0, row, p.Level.Text+" ", p.Level.Style.With(cell.Bold), field.W)
+}
+
+// emptiestRow returns the highest row in which a text hides the least of a plot.
+func emptiestRow(field cell.Region) int {
+	best, fewest := 0, field.W+1
+	for y := range field.H {
+		used := 0
+		for x := range field.W {
+			if c := field.Rune(x, y); c != 0 && c != ' ' && c != '┊' {
+				used++
+			}
+		}
+		if used < fewest {
+			best, fewest = y, used
+		}
 	}
+	return best
 }
 
 func (p Plot) scale(r cell.Region) (low, high float64) {

@@ -59,6 +59,14 @@ func (h *host) Start(ctx context.Context) error {
 	return err
 }
 
+// showUp shows that a lab has started or changed: beside the lesson if that is on a screen, otherwise in words.
+func showUp(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured) {
+	if _, ok := ws.Stdout.(tui.LessonScreen); !ok {
+		up.SayUp()
+	}
+	follow(ctx, ws, up.Lab.Name)
+}
+
 // follow shows a lab beside the lesson, if the lesson is on a screen. A lab that cannot be opened does not end the lesson.
 func follow(ctx context.Context, ws *workspace.Workspace, project string) {
 	page, ok := ws.Stdout.(tui.LessonScreen)

@@ -125,8 +125,7 @@ func upAgain(ctx context.Context, ws *workspace.Workspace, r workspace.Request) 
 	r.Quiet = true
 	up, err := ws.Ensure(ctx, r)
 	if err == nil && up.Result.Changed() {
-		up.SayUp()
-		follow(ctx, ws, up.Lab.Name)
+		showUp(ctx, ws, up)
 	}
 	return err
 }

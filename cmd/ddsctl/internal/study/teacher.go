@@ -162,7 +162,11 @@ func (t *teacher) up(ctx context.Context, ref, variant string) error {
 	if own && up.Started() {
 		t.started = up
 	}
-	if err == nil && up.Files != nil {
+	switch {
+	case err != nil || up.Files == nil:
+	case own:
+		showUp(ctx, t.ws, up)
+	default:
 		up.SayUp()
 	}
 	return err
