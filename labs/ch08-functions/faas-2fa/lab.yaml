@@ -109,7 +109,7 @@ exercises:
       One in four responses of the gateway gets lost, although the message was sent. In this lab, the host then retries the event until it
       gets a response. 100 people log in. How many extra messages are sent?
 
-      The check generates twenty logins per second and counts the duplicates.
+      The check generates ten logins per second and counts the duplicates.
     predict:
       number:
         unit: messages
@@ -117,9 +117,9 @@ exercises:
         max: 1000
         measure:
           steps:
-            - traffic: {workload: logins, rate: 20}
+            - traffic: {workload: logins, rate: 10}
           settle: 2s
-          window: 10s
+          window: 20s
           value: increase(stat:ledger_duplicates{node=sms})
           scale: 0.5
         tolerance: {absolute: 11}
