@@ -32,7 +32,7 @@ import (
 // Afterwards, `stdout` checks what the terminal has shown.
 type learner struct {
 	lab      *labs.Lab
-	program  string // ddsctl
+	program  string // ddsctl, alone in its folder
 	terminal *os.File
 	kill     func()
 	prompt   string // "" when the lesson has ended
@@ -64,6 +64,9 @@ func (l *learner) start(ts *testscript.TestScript) string {
 		workspace.LabVariable, workspace.RuntimeVariable, workspace.ContainerdVariable,
 	} {
 		cmd.Env = append(cmd.Env, name+"="+ts.Getenv(name))
+	}
+	if l.lab.Format.ShortPath && ts.Getenv(workspace.RuntimeVariable) == "" { // these lessons must work on a bare machine
+		cmd.Env = append(cmd.Env, "PATH="+filepath.Dir(l.program))
 	}
 	terminal, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 50, Cols: 120})
 	ts.Defer(func() {
