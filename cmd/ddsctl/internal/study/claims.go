@@ -50,10 +50,10 @@ func checkClaims(step format.LessonStep, printed string, snapshots iter.Seq2[tel
 			return checked, err
 		}
 	}
-	if len(expectations) == 0 {
+	if checked.hold() {
 		return checked, nil
 	}
-	window := claimWindow(step)
+	window := cmp.Or(claimWindow(step), defaultClaimWindow) // without expectations, it only finds out if the machine is busy
 	var seen []telemetry.Snapshot
 	for s, err := range snapshots {
 		if err != nil {
@@ -105,9 +105,13 @@ func checkPrinted(claim format.Claim, printed string) (expect.Result, error) {
 	return expect.Result{Text: claim.Text, Verdict: expect.Fails, Why: "the commands printed something else"}, err
 }
 
+// hold reports whether all claims hold.
+func (c checkedClaims) hold() bool {
+	return !slices.ContainsFunc(c.results, func(r expect.Result) bool { return r.Verdict != expect.Holds })
+}
+
 // say prints each claim with its figure.
 func (c checkedClaims) say(con *console.Console) {
-	all := true
 	con.Tell("")
 	for _, r := range c.results {
 		line := r.Text
@@ -116,11 +120,10 @@ func (c checkedClaims) say(con *console.Console) {
 		}
 		con.Tell("%s  %s", con.Mark(r.Verdict), line)
 		if r.Verdict != expect.Holds {
-			all = false
 			con.Tell("   %s", cmp.Or(r.Why, "expected "+r.Expected))
 		}
 	}
-	if !all {
+	if !c.hold() {
 		con.Tell("The lab did not show what the text says. Your points are not affected.")
 		if c.strain != "" {
 			con.Tell("A likely reason: %s", c.strain)

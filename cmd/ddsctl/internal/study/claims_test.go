@@ -51,6 +51,6 @@ func TestAClaimAboutTheOutputNeedsNoMeasurement(t *testing.T) {
 	shown, seconds := claimsShown(t, claim, "welcome, Ada", 0, nil)
 	require.NotContains(t, shown, "did not show")
 	require.Zero(t, seconds)
-	shown, _ = claimsShown(t, claim, "wrong code", 0, nil)
-	require.Contains(t, shown, "the commands printed something else")
+	shown, _ = claimsShown(t, claim, "wrong code", 1, func(int) float64 { return 0 })
+	require.Regexp(t, "(?s)the commands printed something else.*the machine was busy", shown)
 }

@@ -66,7 +66,7 @@ func (t stage) Perform(ctx context.Context, s lesson.Step) error {
 	}
 	defer func() { _ = opened.Close() }()
 	show := t.ws.Progress()
-	show.Update("step", "measuring", output.Working, "for at least "+claimWindow(*s.Declared).String())
+	show.Update("step", "measuring", output.Working, "until the lab shows it")
 	checked, err := checkClaims(*s.Declared, printed.String(), opened.Snapshots(ctx))
 	show.Drop("step")
 	show.Close()
