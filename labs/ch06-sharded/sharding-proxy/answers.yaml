@@ -1,7 +1,7 @@
 moved-by-consistent:
   explanation: |
-    A quarter, or 1/N of the keys with N shards, including the new one. Each shard has about 160 points on a ring, and each key belongs to the next point. The
-    new points take over some keys, and all other keys stay where they are. No method can move fewer keys, because the new shard has to get its share from
+    A quarter, or 1/N of the keys with N shards, including the new one. The new points take over some keys,
+    and all other keys stay where they are. No method can move fewer keys, because the new shard has to get its share from
     somewhere. Your measurement can differ by a few percent, because the points are at random positions.
 
 moved-by-modulo:

@@ -55,15 +55,30 @@ try:
   - run: ddsctl lab show sharding-proxy
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: A page and its shard
+    needs:
+      - run: {node: proxy, run: [sh, /etc/lab/shards.sh, "3", cold]}
+    claims:
+      - {text: "the first request is a miss, and the second one a hit", prints: '(?s)Status: MISS.*Status: HIT'}
+      - {text: both go to the same shard, prints: '\A[^1-4]*(1[^1-4]*1|2[^1-4]*2|3[^1-4]*3)'}
+  - exercise: moved-by-consistent
+  - exercise: moved-by-modulo
+  - exercise: what-the-store-pays
+  - show: The list of shards
+    claims:
+      - {text: a hash of the page's name selects one of the servers, prints: 'hash \$key;\s+server shard-1'}
+  - exercise: make-it-consistent
+  - exercise: ten-shards
+
 answers: answers.yaml
 exercises:
   - id: moved-by-consistent
     title: A fourth shard with consistent hashing
     points: 2
     text: |
-      Three shards are warm: each has all of its pages in its cache. You add a fourth shard. What percentage of the keys of `consistent` moves to a different
-      shard? A key that moves is not in the new shard's cache yet, so you can see it as a miss. The check clears the caches, waits until they are warm, adds the
-      shard, and measures.
+      Three shards are warm: each has all of its pages in its cache. On the ring, each shard has many points, and a key belongs to the next point after its
+      hash. You add a fourth shard with as many points as the others. What percentage of the keys of `consistent` moves to a different shard?
     predict:
       number:
         unit: "%"
@@ -72,10 +87,15 @@ exercises:
         measure:
           steps: &add
             - run: {node: proxy, run: [sh, /etc/lab/shards.sh, "3", cold]}
-            - wait: 15s
+            # More traffic warms the caches sooner.
+            - traffic: {workload: consistent, rate: 180}
+            - traffic: {workload: modulo, rate: 180}
+            - until: share{by=MISS} < 1%
+            - traffic: {workload: consistent, rate: 120}
+            - traffic: {workload: modulo, rate: 120}
             - run: {node: proxy, run: [sh, /etc/lab/shards.sh, "4"]}
           settle: 500ms
-          window: 7s
+          window: 4s
           value: share{workload=consistent,by=MISS}
           scale: 100
         tolerance: {absolute: 7}
@@ -99,7 +119,7 @@ exercises:
         measure:
           steps: *add
           settle: 500ms
-          window: 7s
+          window: 4s
           value: share{workload=modulo,by=MISS}
           scale: 100
         tolerance: {absolute: 7}
@@ -138,7 +158,7 @@ exercises:
         measure:
           steps: *add
           settle: 500ms
-          window: 7s
+          window: 4s
           value: share{by=MISS}
           scale: 100
         tolerance: {absolute: 7}
@@ -161,10 +181,12 @@ exercises:
         - text: after a fourth shard is added, fewer than four in ten pages of /modulo are misses
           steps: *add
           expect: share{workload=modulo,by=MISS} < 40%
-          window: 7s
+          window: 3s
           weight: 2
-        - text: both groups of readers use all four shards
-          command: {node: proxy, run: [grep, --count, "server shard-", /tmp/shards.conf], number: {min: 8, max: 8}}
+        - text: the fourth shard gets its part of the requests of both groups
+          expect: stat:requests_per_second{node=shard-4} > 42
+          window: 3s
+          within: 4s
     hints:
       - text: Look at the two lines that start with `way`.
       - text: "Add one word: `hash $key consistent`."
