@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
 	"strings"
 	"time"
 
@@ -15,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/hint"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/userfile"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -30,6 +28,7 @@ const (
 	keptOutput     = 4000
 	quickCheck     = 2 * time.Second // a check that takes longer is not worth waiting for if the task has failed anyway
 	restWindow     = time.Second
+	maxRestWindow  = 8 * time.Second
 	settleTimeout  = time.Minute // until the condition of a step is met
 )
 
@@ -51,7 +50,7 @@ type Options struct {
 var ErrNoFolder = errors.New("this exercise checks the files of your own copy of the lab")
 
 // Collect collects the evidence for an exercise. For a question, answer is the learner's answer. A number is measured
-// only after the learner has answered. At the end, Collect undoes the changes of its steps, even if ctx has ended.
+// now, unless options has a measurement. At the end, Collect undoes the changes of its steps, even if ctx has ended.
 func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, options Options) (Evidence, error) {
 	c := newCollector(lab, options)
 	defer c.close()
@@ -149,12 +148,12 @@ func (c *collector) check(ctx context.Context, check format.Check, starts func()
 		if c.shared = (time.Time{}); holds && passive {
 			c.shared = sample.From
 		}
-		if !holds && borrowed { // the lab may have needed the time of the previous check, so only its own window fails a check
+		if !holds && borrowed && ctx.Err() == nil { // the lab may have needed the time of the previous check, so only its own window fails a check
 			continue
 		}
 		if holds || time.Since(begin) >= check.Within.Std() || wait(ctx, retryPause) != nil {
-			if !holds {
-				c.feed.awaitLoad(ctx)
+			if !holds && c.feed.awaitLoad(ctx).After(sample.To) && passive && ctx.Err() == nil { // the stream was not complete yet
+				continue
 			}
 			sample.Busy = c.feed.load(tried, sample.From)
 			return sample, verdict
@@ -226,6 +225,9 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 	undo = func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), healTimeout)
 		defer cancel()
+		if len(ids) > 0 || changed {
+			c.say.change(func(s *story) { *s = story{check: s.check, doing: "restoring the lab"} })
+		}
 		if len(ids) > 0 {
 			if err := c.lab.Heal(ctx, ids...); err != nil && sample.Problem == "" {
 				sample.Problem = "heal the check's faults: " + err.Error()
@@ -285,7 +287,8 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 	return undo, nil
 }
 
-// until waits until an expectation holds over restWindow.
+// until waits until an expectation holds over restWindow, or over a longer time if that contains no measurement. On a
+// busy machine, reports arrive late.
 func (c *collector) until(ctx context.Context, expectation string) error {
 	c.feed.open(ctx)
 	watching, cancel := context.WithTimeout(ctx, settleTimeout)
@@ -297,12 +300,14 @@ func (c *collector) until(ctx context.Context, expectation string) error {
 			grade = Check{Why: err.Error()}
 			continue
 		}
-		sample.From, sample.To = s.Time.Add(-restWindow), s.Time
-		sample.Snapshots = slices.DeleteFunc(append(sample.Snapshots, s), func(s telemetry.Snapshot) bool { return !s.Time.After(sample.From) })
-		if sample.From.Before(begin) {
-			continue
+		sample.To, sample.Snapshots = s.Time, append(sample.Snapshots, s)
+		for window := restWindow; window <= maxRestWindow && window <= s.Time.Sub(begin); window *= 2 {
+			sample.From = s.Time.Add(-window)
+			if grade = gradeCheck(format.Check{Expect: expectation}, sample, 0); grade.Verdict != expect.Unknown {
+				break
+			}
 		}
-		if grade = gradeCheck(format.Check{Expect: expectation}, sample, 0); grade.Verdict == expect.Holds {
+		if grade.Verdict == expect.Holds {
 			return nil
 		}
 	}

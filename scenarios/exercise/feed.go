@@ -13,8 +13,8 @@ import (
 const (
 	// retryPause is the time before a check is repeated, or a stream that has ended is opened again.
 	retryPause = 300 * time.Millisecond
-	// loadTimeout is how long after its start a stream may take to report the load of the machine.
-	loadTimeout = 3 * time.Second
+	// loadTimeout is how long after its start a stream may take to report the load of a very busy machine.
+	loadTimeout = 15 * time.Second
 	// minLoadReadings is the number of readings from which a phase counts by itself. A single one may be a spike.
 	minLoadReadings = 4
 )
@@ -101,15 +101,21 @@ func (f *feed) sofar(from time.Time) []telemetry.Snapshot {
 	return slices.DeleteFunc(slices.Clone(f.seen), func(s telemetry.Snapshot) bool { return !s.Time.After(from) })
 }
 
-// awaitLoad waits for the first reading of the machine's load. A quick command ends before it.
-func (f *feed) awaitLoad(ctx context.Context) {
+// awaitLoad waits for the first reading of the machine's load, and returns its time, or zero if there is none. It comes
+// from the lab's wire, as do the first figures of the nodes. A quick check may end before it.
+func (f *feed) awaitLoad(ctx context.Context) time.Time {
 	ctx, cancel := context.WithDeadline(ctx, f.since.Add(loadTimeout))
 	defer cancel()
+	noWire := func(s telemetry.Source) bool { return s.Name == "wire" && s.State == telemetry.SourceAbsent }
 	for s, err := range f.after(ctx, time.Time{}) {
-		if err != nil || s.Busy != nil {
-			return
+		if s.Busy != nil {
+			return s.Time
+		}
+		if err != nil || slices.ContainsFunc(s.Sources, noWire) {
+			break
 		}
 	}
+	return time.Time{}
 }
 
 // load returns the mean load of the machine since begin, or that of the part before or after split if it is higher.

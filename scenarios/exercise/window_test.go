@@ -255,3 +255,32 @@ func TestAnAnticipatedMeasurementIsDroppedIfTheLabIsChanged(t *testing.T) {
 	sample, _, _ = anticipated(t, &shop{rate: 40, failing: always(0)}, storm(), func(func()) {})
 	require.Nil(t, sample, "the traffic is not the lab's own")
 }
+
+// lagging is a shop on a very busy machine: its traffic is reported late, and all else only after five seconds.
+type lagging struct{ shop }
+
+func (l *lagging) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return func(yield func(telemetry.Snapshot, error) bool) {
+		begin, busy := time.Now(), 1.0
+		for s := range l.shop.Snapshots(ctx) {
+			s.Traffic[0].Since, s.Busy = s.Time.Add(-1500*time.Millisecond), nil
+			if time.Since(begin) > 5*time.Second {
+				s.Busy, s.Nodes = &busy, []telemetry.Node{{Name: "web", Health: telemetry.HealthReady}}
+			} else {
+				s.Nodes = []telemetry.Node{{Name: "web", Health: telemetry.HealthUnknown}}
+			}
+			if !yield(s, nil) {
+				return
+			}
+		}
+	}
+}
+
+func TestLateFiguresDoNotKeepALearnerFromPassing(t *testing.T) {
+	result, _ := timed(t, &lagging{shop{rate: 8, failing: always(0)}}, storm(), "0", Options{})
+	require.Equal(t, expect.Holds, result.Verdict, "%+v", result)
+	ex := expecting(true, "nodes_ready == 1")
+	ex.Do.Checks[0].Window = seconds(2)
+	result, _ = timed(t, &lagging{shop{rate: 8, failing: always(0)}}, ex, "", Options{})
+	require.Equal(t, expect.Holds, result.Verdict, "%+v", result)
+}
