@@ -1,16 +1,15 @@
 which-one:
   explanation: |
-    It is one of the workers, and the page shows its command. You did not have to log in to its container or install anything in it. An image that contains a
-    single executable has no shell, no `ps` and no `top`. The sidecar brings the tool, and the shared namespace makes the processes visible. The PIDs are
-    those of the shared namespace. On the host, the same processes have different PIDs.
+    It is `worker-b`. You did not have to log in to its container or install anything in it. The sidecar brings the tool, and the shared namespace
+    makes the processes visible. The process IDs (PIDs) on the page are those of that namespace. On the host, the same processes have different PIDs.
 
 the-limit:
   explanation: |
-    25%, so it looks like a process with little to do. It could use a whole processor, but the kernel lets it run for only 25 of every 100 ms and pauses it
-    for the other 75. The visitors of the same process have to wait as well, which you can see in their p99.
+    25%, so it looks like a process with little to do. It could use a whole processor, but the kernel lets it run for only 25 of every 100 ms and
+    pauses it for the other 75.
 
-    You recognize a process at its limit by a figure that is *exactly* the limit, not by a high one. The dashboard shows it as "25 % of 25 %". The workers run
-    in their own containers and are not slowed down: the containers share a PID namespace, but not their limits.
+    You recognize a process at its limit by a figure that is close to the limit, not by a high one. So you need both: topz shows who uses the
+    processor, and the container's settings show how much it may use. The dashboard shows them together, as "25 % of 25 %".
 
 apart:
   answer: b

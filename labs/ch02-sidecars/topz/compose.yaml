@@ -28,12 +28,14 @@ services:
     command: [node, web, --name, worker-a, --listen, ":8082"]
     pid: service:app
     depends_on: [app]
+    cpu_shares: 8192
   worker-b:
     <<: *hardened
     image: ddsctl/node
     command: [node, web, --name, worker-b, --listen, ":8083"]
     pid: service:app
     depends_on: [app]
+    cpu_shares: 8192
 
   # The application's cache. It has its own PID namespace.
   cache:

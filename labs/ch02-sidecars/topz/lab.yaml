@@ -70,35 +70,55 @@ try:
   - run: ddsctl lab show topz
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: The sidecar
+    needs:
+      # topz reads the list once a second.
+      - wait: 2s
+    claims:
+      - {text: topz sees the processes of three other containers, prints: "(?s)--name app .*--name worker-a .*--name worker-b "}
+      - {text: CPU that topz itself uses, expect: "cpu{node=topz} < 0.1"}
+  - exercise: which-one
+  - exercise: the-limit
+  - show: Who waits?
+    window: 4s
+    claims:
+      - {text: requests of visitors that take more than 30 ms, expect: "slower{workload=visitors,than=30ms} > 30%"}
+      - {text: jobs that take more than 30 ms, expect: "slower{workload=jobs,than=30ms} < 30%"}
+  - exercise: apart
+  - exercise: see-the-cache
+
 answers: answers.yaml
 exercises:
   - id: which-one
     title: Find the busy process
     points: 2
     text: |
-      One of the application's processes uses more CPU than all the others together. What is its process ID (PID)? The check reads the PID of the busiest
-      process from topz.
+      One of the application's processes uses more CPU than all the others together. Find it with topz:
+
+          curl --silent http://127.0.0.1:20230/topz.txt
+
+      On which port does that process listen?
     predict:
       number:
         unit: ""
         min: 1
-        max: 4194304
+        max: 65535
         measure:
-          settle: 1s
-          command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?m)^\s*(\d+)\s', number: {min: 1}}
+          settle: 2s
+          command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '--listen :(\d+)', number: {min: 1}}
         tolerance: {absolute: 0.4}
     hints:
-      - text: Run `curl http://127.0.0.1:20230/topz.txt`, or open the page in a browser.
-      - text: The busiest process is on the first line.
+      - text: The column `CPU` shows the use of the last five seconds, and the column `COMMAND` has the port.
+      - text: The busiest process is on the first line. Its port follows `--listen`.
         cost: 1
 
   - id: the-limit
     title: A busy process with a quarter of a processor
     points: 3
     text: |
-      A client requests `exports` one after another, without a break, and each of them computes as fast as it can. The container of `app` is limited to a
-      quarter of a processor (`cpus: 0.25` in `compose.yaml`). How much CPU does topz show for its process, in percent of one processor? The check starts the
-      exports and reads the page.
+      A client now requests exports from `app` without a break, and each export computes as fast as it can. The container of `app` is limited to a
+      quarter of a processor (`cpus: 0.25` in `compose.yaml`). How much CPU does topz show for its process, in percent of one processor?
     predict:
       number:
         unit: "%"
@@ -107,12 +127,12 @@ exercises:
         measure:
           steps:
             - traffic: {workload: exports, rate: 4}
-          settle: 14s
+          settle: 8s
           command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?m)^\s*\d+\s+\d+\s+([\d.]+)%.*--name app ', number: {min: 0}}
         tolerance: {absolute: 11}
     hints:
       - text: topz shows the CPU time that the kernel counted for the process. Can a process get more than its container?
-      - text: Run `ddsctl traffic set topz exports --rate 4`, wait about 15 seconds, and look at the page. `--rate 0.25` restores the old rate.
+      - text: Run `ddsctl traffic set topz exports --rate 4`, wait about ten seconds, and look at the page. `--rate 0.25` restores the old rate.
         cost: 1
 
   - id: apart
@@ -133,18 +153,21 @@ exercises:
     points: 2
     needs: [apart]
     text: |
-      Redis is the application's cache, but the page does not show it. Make a copy of the lab (`ddsctl lab init topz ./my-topz`), change `compose.yaml` so that
-      topz shows Redis, and run the copy in the lab's place (`ddsctl lab up ./my-topz`). topz must still show everything that it shows now.
+      Redis is the application's cache, but the page does not show it. Make topz show Redis, and everything that it shows now.
+
+      1. Make a copy of the lab: `ddsctl lab init topz ./my-topz`
+      2. Change `my-topz/compose.yaml`.
+      3. Apply the change: `ddsctl lab apply ./my-topz`
     edit:
       files: [compose.yaml]
       all: true
       checks:
         - text: topz shows Redis
           command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: redis-server}
-          within: 10s
+          within: 5s
         - text: topz still shows the workers
           command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?s)worker-.*worker-'}
-          within: 10s
+          within: 5s
         - text: Redis still answers
           command: {node: cache, run: [redis-cli, ping], match: PONG}
     hints:
