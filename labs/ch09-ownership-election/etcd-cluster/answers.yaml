@@ -6,7 +6,7 @@ let-it-lead:
 
 write-gap:
   explanation: |
-    It takes between one and two election timeouts, and usually closer to one, because the follower with the shorter timeout wins. It
+    It takes 3 to 6 seconds, and usually about 4, because the follower with the shorter timeout wins. It
     could not have been sooner: a dead leader and a slow one look the same. The random timeout keeps the two followers from starting
     elections at the same moment and splitting the votes again and again.
 

@@ -45,17 +45,40 @@ try:
   - run: ddsctl lab show etcd-cluster
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: Three members
+    needs:
+      - run: &lead {node: etcd-2, run: [/ddsctl, node, etcdctl, move-leader, etcd-1], timeout: 20s}
+    claims:
+      - {text: etcd-3 returns what was written through etcd-1, prints: 'color\s+blue'}
+      - {text: members that lead, expect: "leaders == 1"}
+      - {text: requests of at-1 that fail, expect: "errors{workload=at-1} < 1%"}
+  - exercise: let-it-lead
+  - exercise: minority
+  - show: Cut off
+    needs:
+      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, move-leader, etcd-2], timeout: 20s}
+    claims:
+      - {text: requests of at-1 that fail, expect: "errors{workload=at-1} > 99%"}
+      - {text: requests of at-2 that fail, expect: "errors{workload=at-2} < 2%"}
+      - {text: requests of local-1 that fail, expect: "errors{workload=local-1} < 2%"}
+    window: 2s
+  - exercise: old-news
+  - exercise: write-gap
+  - exercise: faster
+
 answers: answers.yaml
 exercises:
   - id: let-it-lead
     title: Make etcd-3 the leader
     text: |
-      One of the members is the leader. Find out which one, and make `etcd-3` the leader without killing any member.
+      Make `etcd-3` the leader without killing any member. `ddsctl lab exec etcd-1 /ddsctl node etcdctl --help` lists what you can ask a
+      member to do.
     do:
       checks:
         - text: etcd-3 is the leader
           command: {node: etcd-2, run: [/ddsctl, node, etcdctl, endpoint, status], match: 'etcd-3:2379\s+\w+\s+\S+\s+true'}
-          within: 6s
+          within: 2s
     hints:
       - text: "You can ask any member: `ddsctl lab exec etcd-1 /ddsctl node etcdctl endpoint status`."
       - text: "Use `etcdctl move-leader`: `ddsctl lab exec etcd-1 /ddsctl node etcdctl move-leader etcd-3`."
@@ -66,9 +89,9 @@ exercises:
     points: 3
     needs: [let-it-lead]
     text: |
-      The leader is killed without warning. The other two members are a majority and will elect a new leader. Heartbeats arrive every 300
-      ms. A follower that receives none during its election timeout starts an election. For how many milliseconds does no read and no write
-      succeed, on any member?
+      The leader is killed without warning. A follower starts an election if it hears no heartbeat during its election timeout, and each
+      follower picks that timeout at random between 3 and 6 s. For how many milliseconds does no write and no up-to-date read succeed, on any
+      member?
 
       The check makes `etcd-1` the leader, lets clients write and read on all members, kills `etcd-1`, and takes the longest time without a
       successful operation.
@@ -79,7 +102,8 @@ exercises:
         max: 60000
         measure:
           steps:
-            - run: &lead {node: etcd-2, run: [/ddsctl, node, etcdctl, move-leader, etcd-1], timeout: 20s}
+            - run: {node: etcd-1, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, put, color, blue], timeout: 25s} # until it has caught up
+            - run: *lead
           settle: 1s
           history: &gap
             model: register
@@ -87,15 +111,15 @@ exercises:
             clients: 6
             keys: 6
             rate: 40
-            duration: 9s
+            duration: 8s
             timeout: 1s
             during:
-              - wait: 2s
+              - wait: 1s
               - inject: [kill, etcd-1]
           count: silence_ms
         tolerance: {absolute: 2000}
     hints:
-      - text: The election timeout is in `compose.yaml`. For each member and each election, etcd picks a random value between one and two times that number. Why random?
+      - text: There are two followers. Does the election wait for both timeouts?
       - text: The follower whose timeout ends first wins. That is after 3 to 6 seconds, plus a moment for the vote.
         cost: 1
 
@@ -126,7 +150,8 @@ exercises:
       - If you ask `etcd-1` only for its own data (`etcdctl get --consistency s`), it returns `winter` for the key `season`.
       - The majority has agreed on `summer`.
 
-      Leave it like this for the check.
+      You write through a member with `ddsctl lab exec MEMBER /ddsctl node etcdctl put season VALUE`. You cut `etcd-1` off with
+      `ddsctl fault inject partition etcd-1 etcd-2,etcd-3`. Leave the lab like this for the check.
     do:
       all: true
       checks:
@@ -134,10 +159,10 @@ exercises:
           command: {node: etcd-1, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", get, season, --print-value-only, --consistency, s], match: "^winter$"}
         - text: the cluster says summer
           command: {node: etcd-2, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", get, season, --print-value-only], match: "^summer$"}
-          within: 8s
+          within: 4s
     hints:
-      - text: First write winter, then cut `etcd-1` off, and then write summer on a member of the majority. If `etcd-1` was the leader, the others need a few seconds to elect a new one.
-      - text: Use `ddsctl fault inject partition etcd-1 etcd-2,etcd-3` and `ddsctl lab exec etcd-2 /ddsctl node etcdctl --endpoints http://127.0.0.1:2379 put season summer`.
+      - text: Which writes does `etcd-1` see, and which member can still write during the partition?
+      - text: First write winter, then cut `etcd-1` off, and then write summer through `etcd-2`. If `etcd-1` was the leader, the others need a few seconds to elect a new one.
         cost: 1
 
   - id: faster
@@ -159,11 +184,11 @@ exercises:
             - run: *lead
           history:
             <<: *gap
-            duration: 8s
+            duration: 7s
             counts:
               silence_ms: {max: 2500}
               ok: {min: 60}
-          within: 10s
+          within: 9s
     hints:
       - text: The time between two heartbeats should be about the round-trip time to the farthest member, and the election timeout ten times that.
       - text: etcd's own defaults are `--heartbeat-interval 100` and `--election-timeout 1000`.
