@@ -39,7 +39,7 @@ try:
   - run: curl --include http://127.0.0.1:20620/page/item-5
     about: x-shard names the shard, x-replica the container that responded; try it again to see the other replica
   - run: ddsctl fault inject restart shard-b-1 --grace 5s
-    about: kill one of six replicas; nobody notices
+    about: restart one of six replicas; nobody notices
   - run: ddsctl lab show replicated-shards
     about: "the guide: what to predict, do and watch, and why it happens"
 
@@ -48,12 +48,32 @@ variants:
     about: three shards without a second replica
     compose: compose.single.yaml
 
+lesson:
+  - show: One shard, two replicas
+    claims:
+      - text: all four responses come from the same shard
+        prints: '(?s)(x-shard: shard-a.*){4}|(x-shard: shard-b.*){4}|(x-shard: shard-c.*){4}'
+      - {text: requests that fail, expect: "errors{workload=readers} < 1%"}
+  - exercise: one-replica-dies
+  - show: Kill a replica
+    claims:
+      - {text: replicas of shard-b that are ready, expect: "nodes_ready{service=shard-b} == 1"}
+      - {text: requests that fail, expect: "errors{workload=readers} < 2%"}
+  - exercise: a-whole-shard
+  - exercise: a-third-replica
+  - exercise: cost-of-a-restart
+  - show: A rolling restart
+    window: 2s
+    claims:
+      - {text: requests that have failed since the first restart, expect: "last(failed{workload=readers}) < 10"}
+
 answers: answers.yaml
 exercises:
   - id: one-replica-dies
     title: One of six replicas dies
     text: |
-      `shard-b-1` is killed without a graceful shutdown. What do readers of this shard's pages get in the next few seconds?
+      HAProxy retries a connection that fails, and checks each replica twice per second. `shard-b-1` is killed without a graceful shutdown.
+      What do readers of this shard's pages get in the next few seconds?
     predict:
       choices:
         - {key: a, text: "an error for every second request, until HAProxy notices"}
@@ -61,7 +81,7 @@ exercises:
         - {key: c, text: "pages from the other shards, which fetch them from the store"}
         - {key: d, text: "slow responses for all pages, because the other replica's cache is cold"}
     hints:
-      - text: What does HAProxy do if a replica does not accept the connection? See `defaults` in `haproxy.cfg`.
+      - text: What does HAProxy do if a replica does not accept the connection? See `defaults` in `ddsctl lab show replicated-shards haproxy.cfg`.
       - text: "Try it: `ddsctl fault inject kill shard-b-1 --for 15s`, then `ddsctl traffic show`."
         cost: 1
 
@@ -70,7 +90,7 @@ exercises:
     points: 2
     needs: [one-replica-dies]
     text: |
-      Now both replicas of `shard-b` die and stay down. What percentage of all requests fails?
+      All pages are equally popular. Both replicas of `shard-b` die and stay down. What percentage of all requests fails?
     predict:
       number:
         unit: "%"
@@ -80,14 +100,14 @@ exercises:
           steps:
             - inject: [kill, shard-b-1]
             - inject: [kill, shard-b-2]
-          settle: 4s
-          window: 10s
+          settle: 3s
+          window: 5s
           value: errors{workload=readers}
           scale: 100
         tolerance: {absolute: 8}
     hints:
       - text: Can another shard answer requests for these keys? Does the root send them there?
-      - text: All pages are equally popular.
+      - text: One of three shards is gone, and the hash still selects it.
         cost: 1
 
   - id: cost-of-a-restart
@@ -95,8 +115,8 @@ exercises:
     points: 3
     needs: [one-replica-dies]
     text: |
-      All caches are warm. `shard-b-1` restarts gracefully: it finishes its requests and then starts again with an empty cache. No request fails. What
-      percentage of all requests is a `MISS` in the next four seconds? The check waits until the caches are warm, restarts the replica, and measures.
+      The original lab has six replicas with warm caches. Each holds 100 pages and gets 25 requests per second. `shard-b-1` restarts gracefully, and comes
+      back with an empty cache, which fills again with each miss. What percentage of *all* requests is a `MISS` in the four seconds after the restart?
     predict:
       number:
         unit: "%"
@@ -104,8 +124,10 @@ exercises:
         max: 100
         measure:
           steps:
-            # Wait until all caches are warm.
-            - wait: 12s
+            # More traffic warms the caches sooner.
+            - traffic: {workload: readers, rate: 300}
+            - until: share{workload=readers,by=MISS} < 2%
+            - traffic: {workload: readers, rate: 150}
             - inject: [restart, shard-b-1, --grace, 5s]
           settle: 100ms
           window: 4s
@@ -128,21 +150,26 @@ exercises:
       files: [compose.yaml]
       all: true
       checks:
-        - text: the other shards still have two replicas
+        - text: shard-a still has two replicas
           expect: nodes_ready{service=shard-a} == 2
-          window: 2s
+          window: 1s
+          within: 3s
         - text: shard-b has three replicas
           expect: nodes_ready{service=shard-b} == 3
-          window: 2s
-          within: 15s
+          window: 1s
+          within: 3s
         - text: with two of them dead, fewer than 2% of the requests fail
           steps:
             - inject: [kill, shard-b-1]
             - inject: [kill, shard-b-2]
             - wait: 2s
           expect: errors{workload=readers} < 2%
-          window: 8s
+          window: 3s
           weight: 2
+        - text: shard-c still has two replicas
+          expect: nodes_ready{service=shard-c} == 2
+          window: 1s
+          within: 3s
     hints:
       - text: HAProxy uses as many replicas of a shard as it finds in DNS, up to four.
       - text: In the service `shard-b`, add its own `scale`, which overrides the value from `*shard`.
