@@ -78,6 +78,43 @@ variants:
     about: the update is complete, and both replicas know both names
     files: {orders-1.yaml: both-names.yaml, orders-2.yaml: both-names.yaml}
 
+lesson:
+  - show: Before the update
+    needs:
+      # Restores the orders of last year.
+      - run: &import
+          node: store
+          run:
+            - redis-cli
+            - -e
+            - eval
+            - for i = 0, 999 do redis.call('SET', 'orders/' .. i, '{"item":"lamp","zip":"' .. 10000 + i .. '"}') end
+            - "0"
+    claims:
+      - {text: the order has a zip, prints: '"zip":"10007"'}
+      - {text: requests of the app that fail, expect: "errors{workload=app} < 1%"}
+  - exercise: half
+  - show: One order, two responses
+    variant: half
+    needs:
+      - run: *import
+      # Without other requests, the balancer sends those of curl to each replica in turn.
+      - traffic: {workload: app, rate: 0}
+    claims:
+      - {text: version 1 returns the order, prints: '"zip":"10007"'}
+      - {text: version 2 cannot read it, prints: 'orders-2 \(version 2\): orders/7 cannot be read: the stored record has no field postcode'}
+  - exercise: complete
+  - exercise: back
+  - show: After the rollback
+    needs:
+      - run: {node: store, run: [redis-cli, -e, set, orders/2000, '{"item":"sofa","postcode":"SW1A 1AA"}']}
+    claims:
+      - {text: version 1 cannot read the order, prints: "cannot be read: the stored record has no field zip"}
+      - {text: the order is still in the store, prints: '"postcode":"SW1A 1AA"'}
+  - exercise: first-replica
+  - exercise: new-app
+  - exercise: contract
+
 answers: answers.yaml
 exercises:
   - id: half
@@ -92,17 +129,9 @@ exercises:
         max: 100
         measure:
           steps:
-            # Restores the orders of last year.
-            - run: &import
-                node: store
-                run:
-                  - redis-cli
-                  - -e
-                  - eval
-                  - for i = 0, 999 do redis.call('SET', 'orders/' .. i, '{"item":"lamp","zip":"' .. 10000 + i .. '"}') end
-                  - "0"
-          settle: 3s
-          window: 10s
+            - run: *import
+          settle: 1s
+          window: 5s
           value: errors{workload=app}
           scale: 100
         tolerance: {absolute: 8}
@@ -127,9 +156,10 @@ exercises:
           steps:
             - traffic: {workload: app, rate: 0}
             - run: *import
-            - traffic: {workload: new-app, rate: 20}
-          settle: 2s
-          window: 12s
+            # Enough requests for a precise fraction in a short time.
+            - traffic: {workload: new-app, rate: 60}
+          settle: 1s
+          window: 5s
           value: errors{workload=new-app}
           scale: 100
         tolerance: {absolute: 9}
@@ -179,7 +209,7 @@ exercises:
           command: {node: orders-2, run: [/ddsctl, node, fetch, --any-status, "http://127.0.0.1:8080/orders/2"], match: '"postcode":'}
         - text: users of the old app notice nothing
           expect: errors{workload=app} < 2%
-          window: 8s
+          window: 6s
           weight: 2
     hints:
       - text: "`read` and `write` are lists. What if a list has more than one name?"
@@ -202,16 +232,16 @@ exercises:
         - text: users of the new app get no errors
           steps:
             - traffic: {workload: new-app, rate: 20}
-            - wait: 3s
+            - wait: 1s
           expect: errors{workload=new-app} < 2%
-          window: 8s
+          window: 6s
           weight: 2
         - text: neither do users of the old app
           steps:
             - traffic: {workload: new-app, rate: 20}
-            - wait: 3s
+            - wait: 1s
           expect: errors{workload=app} < 2%
-          window: 8s
+          window: 6s
     hints:
       - text: Which replicas does the new app send its requests to?
 
@@ -227,7 +257,7 @@ exercises:
 
       Now remove the name `zip` from your copy: from both replicas, and from all orders in the store. Users of the new app must not notice it at any time. Watch their errors with `ddsctl lab watch version-skew`.
 
-      There are two helpful requests. `curl -s http://127.0.0.1:21640/names` counts how many orders in the store have each name. `curl -s -X POST http://127.0.0.1:21640/rewrite` makes a replica read every order and
+      There are two helpful requests. `curl -s http://127.0.0.1:21640/names.txt` counts how many orders in the store have each name. `curl -s -X POST http://127.0.0.1:21640/rewrite` makes a replica read every order and
       store it again, in the replica's own format.
     edit:
       files: [orders-1.yaml, orders-2.yaml]
@@ -243,9 +273,9 @@ exercises:
           steps:
             - traffic: {workload: app, rate: 0}
             - traffic: {workload: new-app, rate: 20}
-            - wait: 3s
+            - wait: 1s
           expect: errors{workload=new-app} < 2%
-          window: 8s
+          window: 6s
           weight: 2
     hints:
       - text: Many orders of last year have only a `zip`. Which replicas can read them, and which cannot?
