@@ -1,6 +1,6 @@
 two-doors:
   explanation: |
-    About half. A ticket contains the session, encrypted with a secret that each nginx server generates when it starts. The other server cannot decrypt it and
+    About half. Each server has its own secret. Half of the connections go to the other server, which cannot decrypt the ticket and
     does a full handshake instead. There is no error and no log message. With ten servers, you would resume only one handshake in ten, and pay for the other
     nine.
 
@@ -18,7 +18,7 @@ one-door-expired:
 
 renew:
   explanation: |
-    nginx starts new worker processes with the new certificate and lets the old ones finish their requests, so nobody has to wait and no connection is cut
+    On a reload, nginx starts new worker processes with the new certificate and lets the old ones finish their requests, so nobody has to wait and no connection is cut
     off. A renewal is complete when every server presents the new serial number, not when the file is on the disk.
 
 who-reads:

@@ -88,6 +88,28 @@ variants:
     about: both nginx servers encrypt session tickets with the same secret
     files: {tls.conf: one-secret.conf}
 
+lesson:
+  - show: HTTPS in front
+    # An earlier exercise may have left an expired certificate.
+    needs: &valid
+      - run: {node: certs, run: [/ddsctl, node, certs, issue, --host, shop.test, --host, localhost]}
+      - run: {node: tls-1, run: [nginx, -s, reload]}
+      - run: {node: tls-2, run: [nginx, -s, reload]}
+    claims:
+      - {text: the lookup succeeds over HTTPS, prints: forty-two}
+      - {text: the connection began with a full handshake, prints: '(?i)x-tls-session: full'}
+      - {text: plain HTTP is redirected to HTTPS, prints: '(?i)location: https://'}
+      - {text: requests of the lab's clients that fail, expect: "errors < 2%"}
+  - exercise: two-doors
+  - exercise: one-secret
+  - exercise: who-reads
+  - show: Check the certificates
+    needs: *valid
+    claims:
+      - {text: both servers present a valid certificate for shop.test, prints: '(?ms)^200\b.*^200\b'}
+  - exercise: one-door-expired
+  - exercise: renew
+
 answers: answers.yaml
 exercises:
   - id: two-doors
@@ -95,8 +117,8 @@ exercises:
     points: 3
     text: |
       The clients of the workload `returning` keep coming back, each time on a new connection. After each handshake they get a *session ticket*, and at the next
-      handshake they present the latest one. Two nginx servers share the name `shop.test`, and each connection goes to one of them at random. What percentage of
-      the handshakes resumes a session, with the lab as it is? The check measures for ten seconds.
+      handshake they present the latest one. A ticket is encrypted with a secret that nginx generates when it starts. Two nginx servers share the name
+      `shop.test`, and each connection goes to one of them at random. What percentage of the handshakes resumes a session?
     predict:
       number:
         unit: "%"
@@ -109,7 +131,7 @@ exercises:
           scale: 100
         tolerance: {absolute: 12}
     hints:
-      - text: "`ssl_session_cache` in `tls.conf` is in the memory of one nginx server. Which server can decrypt a ticket?"
+      - text: Which server can decrypt a ticket?
       - text: Only the server that issued it. The client's last connection went either to this server or to the other one.
         cost: 1
 
@@ -120,22 +142,20 @@ exercises:
     text: |
       Make both nginx servers accept each other's tickets. The lab's certificate authority has created a secret for this: `/tls/ticket.key`. Make a copy of the
       lab (`ddsctl lab init ssl-termination ./my-ssl-termination`) and run it in the lab's place (`ddsctl lab up ./my-ssl-termination`). Change `tls.conf`, and apply the change
-      (`ddsctl lab apply ./my-ssl-termination`).
+      (`ddsctl lab apply ./my-ssl-termination`). If nginx does not start, `ddsctl lab logs tls-1` shows which line is wrong.
     edit:
       files: [tls.conf]
       all: true
       checks:
-        - text: the configuration uses the shared secret
-          file: {path: tls.conf, match: '^\s*ssl_session_ticket_key\s+/tls/ticket\.key\s*;'}
         - text: returning clients resume their session on either server
           expect: share{workload=returning,by=resumed} > 90%
-          window: 8s
-          within: 60s
+          window: 3s
+          within: 6s
           weight: 2
         - text: clients without a ticket can still connect
           expect: errors{workload=strangers} < 2%
-          window: 5s
-          within: 30s
+          window: 2s
+          within: 6s
     hints:
       - text: The nginx manual describes the setting `ssl_session_ticket_key`.
       - text: Add `ssl_session_ticket_key /tls/ticket.key;` to the server that listens on 8443.
@@ -146,9 +166,9 @@ exercises:
     points: 3
     needs: [two-doors]
     text: |
-      Both nginx servers use the same certificate file, but nginx reads it only when it starts or reloads. Now the file was replaced with an expired
-      certificate, and only `tls-1` was reloaded. Each request of `strangers` opens a new connection. What percentage of these requests fails? The check sets up
-      this situation, measures, and leaves it as it is, because fixing it is the next exercise.
+      Both nginx servers use the same certificate file, but nginx reads it only when it starts or reloads. The certificate has expired. Someone
+      has put a new one into the file, but has reloaded only `tls-2`. The clients of `strangers` alternate between the two servers, with a new connection
+      for each request. What percentage of their requests fails? The measurement leaves the servers in this state, for you to repair.
     predict:
       number:
         unit: "%"
@@ -156,45 +176,47 @@ exercises:
         max: 100
         measure:
           steps:
-            - run: {node: certs, run: [/ddsctl, node, certs, issue, --host, shop.test, "--valid=24h"]}
-            - run: {node: tls-1, run: [nginx, -s, reload]}
-            - run: {node: tls-2, run: [nginx, -s, reload]}
             - run: {node: certs, run: [/ddsctl, node, certs, issue, --host, shop.test, "--valid=-1h"]}
             - run: {node: tls-1, run: [nginx, -s, reload]}
-          settle: 4s
-          window: 8s
+            - until: errors{workload=strangers} > 25% # so tls-1 has read the file
+            # With an expired certificate in the file, the node certs would not be healthy.
+            - run: {node: certs, run: [/ddsctl, node, certs, issue, --host, shop.test, "--valid=24h"]}
+            - run: {node: tls-2, run: [nginx, -s, reload]}
+          settle: 1s
+          window: 4s
           value: errors{workload=strangers}
           scale: 100
         tolerance: {absolute: 12}
     hints:
-      - text: Each new connection goes to one of the two servers, and `strangers` alternate between them.
+      - text: Which certificate does each server have in its memory?
 
   - id: renew
     title: Renew the certificate
     points: 2
     needs: [one-door-expired]
     text: |
-      Install a new certificate for `shop.test` on both servers. No request may fail because of it.
+      Install a new certificate on both servers. The shop is getting a second name, so the certificate must be valid for
+      `shop.test` and for `www.shop.test`. `ddsctl lab exec certs /ddsctl node certs issue --help` shows how to issue one.
     do:
       all: true
       checks:
-        - text: tls-1 presents a certificate that the authority has signed
+        - text: tls-1 presents a valid certificate for www.shop.test
           command: &fetch
             node: certs
-            run: [/ddsctl, node, fetch, --ca, /data/ca.pem, --server-name, shop.test, --print, status, "https://tls-1:8443/42"]
+            run: [/ddsctl, node, fetch, --ca, /data/ca.pem, --server-name, www.shop.test, --print, status, "https://tls-1:8443/42"]
             match: "^200"
-          within: 5s
+          within: 2s
         - text: tls-2 presents one, too
-          command: {<<: *fetch, run: [/ddsctl, node, fetch, --ca, /data/ca.pem, --server-name, shop.test, --print, status, "https://tls-2:8443/42"]}
-          within: 5s
-        - text: requests succeed again
+          command: {<<: *fetch, run: [/ddsctl, node, fetch, --ca, /data/ca.pem, --server-name, www.shop.test, --print, status, "https://tls-2:8443/42"]}
+          within: 2s
+        - text: requests for shop.test succeed
           expect: errors < 2%
-          window: 8s
-          within: 15s
+          window: 3s
+          within: 4s
           weight: 2
     hints:
       - text: One command issues the certificate. After that, each nginx server has to reload it.
-      - text: "`ddsctl lab exec certs /ddsctl node certs issue --host shop.test`, then `ddsctl lab exec tls-1 nginx -s reload`, and the same for `tls-2`"
+      - text: "`ddsctl lab exec certs /ddsctl node certs issue --host shop.test --host www.shop.test`, then `ddsctl lab exec tls-1 nginx -s reload`, and the same for `tls-2`"
         cost: 1
 
   - id: who-reads
