@@ -7,10 +7,9 @@ the-other-door:
 
 price-of-a-handshake:
   explanation: |
-    About sixteen: three to open the TCP connection, about eight for the handshake and its acknowledgements, two or three for the request itself, and the rest
-    to close the connection. A handshake also costs two more round trips and a signature, which takes most of the CPU time. Compare nginx's CPU in both cases.
-    So TLS is cheap for clients that reuse their connections and expensive for the others. It is also why a sidecar that terminates TLS should keep
-    connections open on both sides, as `keepalive` does here.
+    About sixteen, five times as many as on an open connection. A new connection also costs two more round trips, and a signature, which takes
+    most of the CPU time. So TLS is cheap for clients that reuse their connections and expensive for the others. It is also why a sidecar that
+    terminates TLS should keep connections open on both sides, as `keepalive` in `nginx.conf` does.
 
 who-notices:
   explanation: |
@@ -21,10 +20,9 @@ who-notices:
 
 rotate:
   explanation: |
-    On a reload, nginx starts new worker processes with the new certificate on the same listening socket, and lets the old ones finish their requests. At
-    every moment, a process is accepting connections. A new container would also have installed the certificate, but every request that arrived while nothing
-    was listening would have failed. The lab's scenario compares the two. Meanwhile the old service knows nothing about certificates, which is the point of
-    the sidecar.
+    On a reload, nginx starts new worker processes with the new certificate on the same listening socket, and lets the old ones finish their
+    requests. At every moment, a process is accepting connections. A restart would also have installed the certificate, but every request that
+    arrived while nothing was listening would have failed. The old service has noticed none of this.
 
 strict:
   explanation: |

@@ -17,11 +17,6 @@ services:
     security_opt: ["no-new-privileges:true"]
     mem_limit: 64m
     pids_limit: 50
-    healthcheck:
-      test: [CMD, /ddsctl, node, certs, show]
-      interval: 5s
-      timeout: 10s
-      retries: 6
 
   # A legacy service that nobody dares to change. It listens on the loopback interface only.
   legacy:
@@ -38,15 +33,15 @@ services:
 
   nginx:
     image: ddsctl/nginx
+    # Waits for the first certificate. A health check of certs would also fail while the certificate is expired.
+    entrypoint: [sh, -c, "until [ -f /tls/server.pem ] && [ -f /tls/server-key.pem ]; do sleep 0.1; done; exec sh /usr/local/bin/start.sh"]
     network_mode: service:legacy
     configs:
       - source: nginx
         target: /etc/nginx/conf.d/default.conf
     volumes: [tls:/tls:ro]
     tmpfs: [/tmp, /run]
-    depends_on:
-      certs: {condition: service_healthy}
-      legacy: {condition: service_started}
+    depends_on: [certs, legacy]
     read_only: true
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]

@@ -63,6 +63,26 @@ try:
   - run: ddsctl lab show https-sidecar
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: One request, two hops
+    needs: &valid
+      - run: {node: certs, run: [/ddsctl, node, certs, issue, --host, legacy, --host, localhost]}
+      - run: {node: nginx, run: [nginx, -s, reload]}
+    claims:
+      - {text: the old service wrote the response, prints: legacy v1 /hello}
+      - {text: plain HTTP requests from nginx to the service, expect: "rate{from=nginx,to=legacy} > 90/s", and: "rate{from=nginx,to=legacy} < 120/s"}
+      - {text: HTTPS requests that fail, expect: "errors < 1%"}
+  - exercise: the-other-door
+  - show: The only way in
+    needs: *valid
+    claims:
+      - {text: "port 8443 returns the page, with a valid certificate", prints: legacy v1 /hello}
+      - {text: port 8080 refuses the connection, prints: ":8080: connect: connection refused"}
+  - exercise: strict
+  - exercise: price-of-a-handshake
+  - exercise: who-notices
+  - exercise: rotate
+
 answers: answers.yaml
 exercises:
   - id: the-other-door
@@ -77,7 +97,7 @@ exercises:
         - {key: c, text: "no response, until it times out"}
         - {key: d, text: a redirect to HTTPS from nginx}
     hints:
-      - text: Which address does the service listen on? Read its `command` in `compose.yaml`.
+      - text: The service listens on `127.0.0.1:8080`. Which containers can reach that address?
       - text: "Try it: `ddsctl lab exec certs /ddsctl node fetch http://legacy:8080/`"
         cost: 1
 
@@ -85,9 +105,11 @@ exercises:
     title: The cost of a handshake
     points: 3
     text: |
-      A request on an open connection takes about three packets on the link: the request, the response, and sometimes an acknowledgement. Now every request
-      opens a new connection, does a full TLS 1.3 handshake, and closes the connection again. How many packets does one request take, in both directions
-      together? The check pauses the other workloads, lets `strangers` send 50 requests per second, and counts the packets.
+      A request on an open connection takes about three packets: the request, the response, and an acknowledgement. Now a client opens a new
+      connection for every request. TCP needs three packets to open it, and about four to close it. The TLS 1.3 handshake adds three messages,
+      and each of them is acknowledged. How many packets does one request take now, in both directions together?
+
+      The check lets only such clients send, 50 requests per second, and counts the packets.
     predict:
       number:
         unit: packets
@@ -98,22 +120,29 @@ exercises:
             - traffic: {workload: visitors, rate: 0}
             - traffic: {workload: robots, rate: 0}
             - traffic: {workload: strangers, rate: 50}
-          settle: 5s
-          window: 10s
+            - until: succeeded{workload=strangers} > 45/s
+          settle: 1s
+          window: 5s
           value: link_packets{from=client,to=legacy}
           scale: 0.02
         tolerance: {absolute: 5}
     hints:
-      - text: Count them. TCP uses three packets to open a connection and three or four to close it, and most packets with data are acknowledged.
-      - text: Or measure it. Run `ddsctl traffic set https-sidecar visitors --pause`, do the same for `robots`, and read PACKETS and ACHIEVED in `ddsctl lab watch --once`. Afterwards, `--resume` starts them again.
+      - text: "Add up four parts: opening the connection, the handshake with its acknowledgements, the request, and closing."
+      - text: 3 + 2 × 3 + 3 + 4
         cost: 1
 
   - id: who-notices
     title: Who notices an expired certificate?
     points: 3
     text: |
-      Nobody renewed the certificate, and it expires. What percentage of all requests fails? Look at the three workloads (`ddsctl traffic show`) before you answer. The
-      check installs an expired certificate and measures. It leaves the certificate in place, because fixing it is the next exercise.
+      The lab has three kinds of clients:
+
+      - `visitors` send 60 requests per second. They are browsers that know the lab's authority.
+      - `robots` send 40. They are scripts that work like `curl --insecure`.
+      - `strangers` send 5. They are like visitors, but open a new connection for each request.
+
+      Nobody renews the certificate, and it expires. What percentage of all requests fails once the clients have reconnected? The check installs an
+      expired certificate, and leaves it in place for you to fix.
     predict:
       number:
         unit: "%"
@@ -123,8 +152,8 @@ exercises:
           steps:
             - run: {node: certs, run: [/ddsctl, node, certs, issue, --host, legacy, "--valid=-1h"]}
             - run: {node: nginx, run: [nginx, -s, reload]}
-          settle: 5s
-          window: 10s
+          settle: 2s
+          window: 5s
           value: errors
           scale: 100
         tolerance: {absolute: 8}
@@ -138,7 +167,12 @@ exercises:
     points: 2
     needs: [who-notices]
     text: |
-      The certificate has expired. Install a new one in the way you would do it under load: no request may fail because of it.
+      An expired certificate must be replaced, and `robots` must not notice. This command writes a new one to the volume that nginx reads:
+
+          ddsctl lab exec certs /ddsctl node certs issue --host legacy
+
+      But nginx keeps the old certificate in memory. Make it use the new one without a restart. `ddsctl lab exec nginx nginx -h` lists what you can
+      tell a running nginx.
     do:
       all: true
       checks:
@@ -149,11 +183,14 @@ exercises:
             match: "^200"
         - text: requests succeed again
           expect: errors < 2%
-          window: 8s
-          within: 40s
+          window: 4s
+          within: 6s
           weight: 2
+        # nginx writes the file with its PID when it starts, but not when it reloads.
+        - text: the certificate is new, and nginx has not restarted since it was issued
+          command: {node: nginx, run: [test, /tls/server.pem, -nt, /tmp/nginx.pid]}
     hints:
-      - text: You need two commands in two containers. One issues the certificate, and the other tells nginx to load it.
+      - text: "`nginx -s SIGNAL` sends a signal to the running nginx. If you have restarted nginx, issue another certificate first."
       - text: "`ddsctl lab exec certs /ddsctl node certs issue --host legacy`, then `ddsctl lab exec nginx nginx -s reload`"
         cost: 1
 
@@ -162,26 +199,31 @@ exercises:
     points: 2
     needs: [the-other-door]
     text: |
-      The security team wants every response to have the header `Strict-Transport-Security` with a `max-age` of at least one day (86400 seconds), so that
-      browsers never use plain HTTP again. You cannot change the old service. Make a copy of the lab (`ddsctl lab init https-sidecar ./my-https-sidecar`), change
-      `nginx.conf`, and run the copy in the lab's place (`ddsctl lab up ./my-https-sidecar`).
+      The security team wants the header `Strict-Transport-Security: max-age=86400` on every response, even on error pages. It tells browsers not
+      to use plain HTTP for a day (86400 seconds). You cannot change the old service, but nginx has a directive for it:
+      `add_header NAME VALUE [always];`
+
+      1. Make a copy of the lab: `ddsctl lab init https-sidecar ./my-https-sidecar`
+      2. Add the header in `my-https-sidecar/nginx.conf`.
+      3. Apply the change: `ddsctl lab apply ./my-https-sidecar`
     edit:
       files: [nginx.conf]
       all: true
       checks:
-        - text: responses have the header
+        - text: even an error page has the header, with a max-age of at least a day
           command:
             node: certs
-            run: [/ddsctl, node, fetch, --insecure, --print, "header:Strict-Transport-Security", "https://legacy:8443/"]
+            # The service rejects this duration.
+            run: [/ddsctl, node, fetch, --insecure, --any-status, --method, POST, --print, "header:Strict-Transport-Security", "https://legacy:8443/hog?for=never"]
             match: 'max-age=(\d+)'
             number: {min: 86400}
-          within: 5s
+          within: 2s
         - text: the old service still writes the response
           command:
             node: certs
             run: [/ddsctl, node, fetch, --insecure, --print, "header:X-Served-By", "https://legacy:8443/"]
             match: "^legacy"
     hints:
-      - text: "`add_header NAME VALUE always;`"
-      - text: "In the `location` block: `add_header Strict-Transport-Security max-age=31536000 always;`"
+      - text: The directive belongs in the `location` block. Without `always`, nginx adds the header only to successful responses and redirects.
+      - text: "In the `location` block: `add_header Strict-Transport-Security max-age=86400 always;`"
         cost: 1
