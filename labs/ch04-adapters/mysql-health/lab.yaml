@@ -12,8 +12,9 @@ services:
   health:
     kind: mysql-health
     role: adapter
+    # The adapter is ready as soon as it runs, also while it reports that the database is not.
     ready:
-      - http: {port: 8080, path: /healthz}
+      - http: {port: 8080, path: /livez}
         within: 30s
 
 links:
@@ -61,6 +62,35 @@ variants:
     about: the check runs SELECT 1 and does not use any table
     files: {health.sql: health-shallow.sql}
 
+lesson:
+  - show: A healthy database
+    needs:
+      - &unlock {run: {node: mysql, run: [sh, /etc/lab/lock.sh, orders, end]}}
+      - &working {until: "errors{workload=shop} < 2%"}
+    window: 2s
+    claims:
+      - {text: the page reports a healthy database, prints: '"result":"ok"'}
+      - {text: requests of the shop that fail, expect: "errors{workload=shop} < 2%"}
+  - exercise: who-notices
+  - show: Lock the table
+    claims:
+      - {text: the ping reports no problem, prints: is alive}
+      - {text: the adapter's check reaches its timeout, prints: '"result":"deadline"'}
+      - {text: requests of the shop that fail, expect: "errors{workload=shop} > 90%"}
+      - {text: probes of the adapter that fail, expect: "errors{workload=adapter} > 90%"}
+      - {text: probes of the port that fail, expect: "errors{workload=port} < 5%"}
+  - exercise: backup
+  - exercise: end-it
+  - exercise: full-disk
+  - exercise: second-table
+  - show: A shallow check
+    variant: shallow
+    needs: [*unlock, *working]
+    claims:
+      - {text: the page reports a healthy database, prints: '"result":"ok"'}
+      - {text: requests of the shop that fail, expect: "errors{workload=shop} > 90%"}
+      - {text: probes of the adapter that fail, expect: "errors{workload=adapter} < 5%"}
+
 answers: answers.yaml
 exercises:
   - id: who-notices
@@ -83,8 +113,8 @@ exercises:
     title: The cost of a backup
     points: 3
     text: |
-      A backup locks `orders` with `READ`, so everyone can read the table but nobody can write to it. What percentage of the shop's requests fails? The check
-      locks the table and measures. It leaves the lock in place, because ending it is the next exercise.
+      A backup locks `orders` with `READ`, so everyone can read the table but nobody can write to it. Of every four requests of the shop, three read an order and one
+      places an order. A request fails if it takes more than a second. What percentage of them fails? The measurement leaves the lock in place, for you to end.
     predict:
       number:
         unit: "%"
@@ -93,14 +123,14 @@ exercises:
         measure:
           steps:
             - run: {node: mysql, run: [sh, /etc/lab/lock.sh, orders, READ, "900"]}
-          settle: 4s
-          window: 15s
+          settle: 3s
+          window: 10s
           value: errors{workload=shop}
           scale: 100
         tolerance: {absolute: 8}
     hints:
-      - text: "`ddsctl lab show mysql-health -o json` shows the `mix` of the workload `shop`."
-      - text: Three of four requests only read.
+      - text: Which requests have to wait for the lock, and for how long?
+      - text: Reads go on as before. Every write waits until its timeout.
         cost: 1
 
   - id: end-it
@@ -108,8 +138,12 @@ exercises:
     points: 2
     needs: [backup]
     text: |
-      The backup still holds its lock, and will do so for a quarter of an hour. Find the session that holds the lock, and end only that session. Do not restart
-      the database: its orders are in memory.
+      The backup holds its lock for a quarter of an hour. Find its session, and end only that one. Do not restart the database: its orders are in memory.
+      This command counts the sessions by their state. You can run any other SQL statement in the same way:
+
+          ddsctl lab exec mysql mariadb --user=root --execute 'SELECT state, COUNT(*), MIN(id) FROM information_schema.processlist GROUP BY state'
+
+      If no session holds a lock, start the backup first: `ddsctl lab exec mysql sh /etc/lab/lock.sh orders READ 900`.
     do:
       all: true
       checks:
@@ -118,20 +152,20 @@ exercises:
             node: health
             run: [/ddsctl, node, fetch, --any-status, --print, status, "http://127.0.0.1:8080/healthz"]
             match: "^200"
-          within: 5s
-        - text: the shop's requests succeed again, and its orders are still there
+          within: 2s
+        - text: the shop's requests succeed again
           expect: errors{workload=shop} < 5%
-          window: 8s
-          within: 30s
+          window: 3s
+          within: 4s
           weight: 2
-        - text: the database was not restarted
+        - text: a session was ended, and the database was not restarted
           command:
             node: mysql
-            run: [mariadb, --user=root, --skip-column-names, --execute, "SELECT COUNT(*) FROM information_schema.global_status WHERE variable_name = 'UPTIME' AND variable_value > 30"]
+            run: [mariadb, --user=root, --skip-column-names, --execute, "SELECT variable_value FROM information_schema.global_status WHERE variable_name = 'COM_KILL'"]
             number: {min: 1}
     hints:
-      - text: "The database can list its sessions: `ddsctl lab exec mysql mariadb --user=root --execute 'SHOW PROCESSLIST'`. Which session is sleeping, and which ones are waiting for a lock?"
-      - text: Run `KILL ID` for the session that runs `SELECT SLEEP`, for example with `mariadb --user=root --execute 'KILL 42'` in the container `mysql`.
+      - text: Which session in the list is sleeping, and which ones are waiting for a lock? The statement `KILL` ends a session.
+      - text: Run `KILL ID` for the session in the state `User sleep`, for example `ddsctl lab exec mysql mariadb --user=root --execute 'KILL 42'`.
         cost: 1
 
   - id: full-disk
@@ -161,20 +195,27 @@ exercises:
       all: true
       checks:
         - text: if nothing is locked, the page reports healthy
-          command: &page
+          steps:
+            - *unlock
+            - run: {node: mysql, run: [sh, /etc/lab/lock.sh, stock, end]}
+          command:
             node: health
             run: [/ddsctl, node, fetch, --any-status, --print, status, "http://127.0.0.1:8080/healthz"]
             match: "^200"
-          within: 15s
+          within: 6s
         - text: if orders is locked, the page reports unhealthy
           steps:
-            - run: {node: mysql, run: [sh, /etc/lab/lock.sh, orders, WRITE, "4"]}
-          command: {<<: *page, match: "^503"}
+            - run: {node: mysql, run: [sh, /etc/lab/lock.sh, orders, WRITE, "10"]}
+          command: &timeout
+            node: health
+            run: [/ddsctl, node, fetch, --any-status, "http://127.0.0.1:8080/healthz"]
+            match: '"result":"deadline"'
         - text: if stock is locked, the page reports unhealthy
           steps:
-            - wait: 5s
+            - *unlock
+            - *working
             - run: {node: mysql, run: [sh, /etc/lab/lock.sh, stock, WRITE, "4"]}
-          command: {<<: *page, match: "^503"}
+          command: *timeout
           weight: 2
     hints:
       - text: Any statement that uses the table has to wait for its lock.
