@@ -6,7 +6,7 @@ slow-hop:
 
 head:
   explanation: |
-    Two percent of 30 are 0.6. When the gateway decides, it does not know what will happen. So a slow request has the same small chance as any other one, and the traces that you need for your search are missing in most half minutes. This is
+    Two percent of ten are 0.2. When the gateway decides, it does not know what will happen. So a slow request has the same small chance as any other one, and the traces that you need for your search are usually missing. This is
     called *head sampling*. It is good enough for the question "how does a typical request look?", and cheap, because nothing is sent for the other 98%.
 
 tail:
@@ -20,4 +20,4 @@ tail:
 cost:
   explanation: |
     250: all of them. The collector can only decide after it has received everything. So tail sampling saves storage, but the services do the same work as with full tracing, the network carries the same spans, and the collector needs memory for all traces of the
-    last seconds. Head sampling saves all of that, because a request that is not chosen creates no spans at all. Large systems combine them: first the head chooses as many as they can afford to send, and then the tail keeps the interesting ones.
+    last seconds. Head sampling saves all of that, because a request that is not chosen creates no spans at all.

@@ -71,13 +71,32 @@ variants:
     about: all requests are traced, and the collector decides at their end which traces are stored
     files: {collector.yaml: collector-tail.yaml}
 
+lesson:
+  - show: A slow request
+    needs:
+      - run: {node: jaeger, run: [sh, -c, 'until [ "$(traces --count slow --last 20s)" -ge 2 ]; do sleep 0.5; done'], timeout: 1m}
+    claims:
+      # The text must not name the slow service, because the next step asks for it.
+      - text: the request passed through all five services, and took more than two seconds
+        prints: '(?m)^gateway .* [2-9]\d{3} ms.*\ncart .*\norders .*\npricing .* [2-9]\d{3} ms.*\nstock .* \d{1,3} ms'
+      - {text: requests that take more than a second, expect: "slower{workload=users,than=1s} > 1%", and: "slower{workload=users,than=1s} < 4%"}
+  - exercise: slow-hop
+  - show: A failed request
+    needs:
+      - run: {node: jaeger, run: [sh, -c, 'until [ "$(traces --count failed --last 20s)" -ge 2 ]; do sleep 0.5; done'], timeout: 1m}
+    claims:
+      - {text: "the request failed in all five services, down to stock", prints: '(?m)^gateway .*failed\n(.*failed\n){3}stock .*failed$'}
+  - exercise: head
+  - exercise: tail
+  - exercise: cost
+
 answers: answers.yaml
 exercises:
   - id: slow-hop
     title: The slow service
     points: 2
     text: |
-      One in 50 requests takes more than two seconds. Each request passes through all five services, and each service waits for the next one. Which service takes the time?
+      Read the trace of the slowest request (`ddsctl lab exec tracing jaeger traces slowest`). Each service waits for the next one. Which service takes the time?
     predict:
       choices:
         - {key: a, text: "`gateway`"}
@@ -86,7 +105,7 @@ exercises:
         - {key: d, text: "`pricing`"}
         - {key: e, text: "`stock`"}
     hints:
-      - text: "Look at a slow request: `ddsctl lab exec tracing jaeger traces slowest`."
+      - text: Compare the duration of each span with that of the span below it.
       - text: The time of a service contains the time of those that it calls. Which service is slow although the next one is fast?
         cost: 1
 
@@ -97,21 +116,20 @@ exercises:
     variant: head
     text: |
       To trace every request is expensive. In the variant `head`, the gateway traces only 2% of the requests. It chooses them at random when they arrive, and the other services obey. There are 50 requests per second, and one of
-      them is slow. In half a minute, that makes 30 slow requests. How many of them have a trace?
+      them is slow. In ten seconds, that makes ten slow requests. How many of them have a trace?
     predict:
       number:
         unit: slow requests
         min: 0
         max: 30
         measure:
-          steps:
-            - wait: 32s
-          settle: 0s
-          command: {node: jaeger, run: [traces, --count, slow, --last, 30s], timeout: 30s}
-        tolerance: {absolute: 3}
+          # A slow request is stored two seconds after its start.
+          settle: 12s
+          command: {node: jaeger, run: [traces, --count, slow, --last, 12s], timeout: 30s}
+        tolerance: {absolute: 2.5}
     hints:
       - text: Does the gateway know, when a request arrives, that it will be slow?
-      - text: 2% of 30.
+      - text: 2% of 10.
         cost: 1
 
   - id: tail
@@ -137,14 +155,14 @@ exercises:
       files: [collector.yaml]
       all: true
       checks:
-        - text: Jaeger stores at most one in five of the requests of half a minute
+        - text: Jaeger stores at most one in five of the requests of 20 seconds
           steps:
-            - wait: 36s
-          command: {node: jaeger, run: [traces, --count, all, --last, 30s], timeout: 30s, number: {min: 1, max: 300}}
+            - wait: 20s
+          command: {node: jaeger, run: [traces, --count, all, --last, 20s], timeout: 30s, number: {min: 1, max: 200}}
         - text: it stores the slow ones
-          command: {node: jaeger, run: [traces, --count, slow, --last, 30s], timeout: 30s, number: {min: 15}}
+          command: {node: jaeger, run: [traces, --count, slow, --last, 20s], timeout: 30s, number: {min: 7}}
         - text: it stores the failed ones
-          command: {node: jaeger, run: [traces, --count, failed, --last, 30s], timeout: 30s, number: {min: 6}}
+          command: {node: jaeger, run: [traces, --count, failed, --last, 20s], timeout: 30s, number: {min: 4}}
     hints:
       - text: A slow request takes more than two seconds, and the others less than a tenth of a second. Which threshold lies between them? And a failed request has the status `ERROR`.
       - text: "Write `- {name: slow, type: latency, latency: {threshold_ms: 1000}}` and `- {name: failed, type: status_code, status_code: {status_codes: [ERROR]}}` under `policies`, and `processors: [tail_sampling]` in the pipeline."
@@ -165,8 +183,8 @@ exercises:
         min: 0
         max: 1000
         measure:
-          settle: 5s
-          window: 10s
+          settle: 3s
+          window: 6s
           value: avg(stat:spans_per_second{node=collector})
         tolerance: {relative: 0.15}
     hints:
