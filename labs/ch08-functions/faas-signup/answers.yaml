@@ -2,7 +2,7 @@ slow-stage:
   answer: d
   explanation: |
     The user waits only until the event is on disk. Letters and subscriptions have separate queues, so one stage does not hold up the
-    other. But six processes complete only four requests per second, while about five are needed, including the retries. So the queue
+    other. But six processes complete only two requests per second, while five are needed, including the retries. So the queue
     grows for as long as the service is slow.
 
     The pipeline takes the work out of the user's waiting time, but the work itself stays the same. A stage that is too slow on average

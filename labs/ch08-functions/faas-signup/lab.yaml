@@ -68,23 +68,39 @@ variants:
     about: letters and subscriptions use the event's ID as their key, and the name is optional
     files: {welcome.py: welcome_careful.py, subscribe.py: subscribe_careful.py}
 
+lesson:
+  - show: One sign-up
+    claims:
+      - {text: Ada has a letter, prints: 'Dear Ada'}
+      - {text: all three services know her, prints: '(?s)(ada@example\.com.*){3}'}
+      - {text: sign-ups through events that fail, expect: "errors{workload=sign-ups} < 1%"}
+  - exercise: at-once-errors
+  - exercise: slow-stage
+  - show: A slow newsletter
+    claims:
+      - {text: pending events, expect: "last(stat:event_pending{node=functions}) > 15"}
+      - {text: few of them are letters, prints: '(?m)^welcome( +\d+){4} +\d '}
+      - {text: median latency of a sign-up through an event, expect: "p50{workload=sign-ups} < 200ms"}
+      - {text: median latency of at-once, expect: "p50{workload=at-once} > 2500ms", and: "p50{workload=at-once} < 4s"}
+  - exercise: name-missing
+  - exercise: once-each
+
 answers: answers.yaml
 exercises:
   - id: slow-stage
     title: A slow stage
     text: |
-      The newsletter service now takes 1.5 s per request instead of 0.3 s
-      (`curl --request POST 'http://127.0.0.1:20823/behave?latency=1500ms'`). Up to six processes of `subscribe` work at the same time. Four
-      users per second sign up through an event. What do they notice?
+      A request to the newsletter service now takes 3 s instead of 0.3 s. Up to six processes of `subscribe` work at the same time, each on
+      one event. Four users per second sign up through an event. What do they notice?
     predict:
       choices:
         - {key: a, text: their sign-up takes more than a second}
         - {key: b, text: "nothing at first, but their letters are late as well, because they queue behind the newsletter"}
-        - {key: c, text: "their letters arrive as before; their subscriptions are late, but never by more than half a second"}
+        - {key: c, text: "their letters arrive as before; their subscriptions are late, always by about three seconds"}
         - {key: d, text: "their letters arrive as before; their subscriptions are late, and the delay grows every second"}
     hints:
-      - text: Each function has its own queue. How many subscriptions per second can six processes complete if each one takes 1.5 s?
-      - text: One attempt in five fails, so about five subscription requests are needed per second. `ddsctl traffic show`, and `pending` in the output of `curl http://127.0.0.1:20820/functions.txt`, show you the rest.
+      - text: Each function has its own queue. How many subscriptions per second can six processes complete if each one takes 3 s?
+      - text: Six processes complete two requests per second, and four new subscriptions arrive.
         cost: 1
 
   - id: at-once-errors
@@ -104,7 +120,7 @@ exercises:
         measure:
           steps:
             - traffic: {workload: at-once, rate: 12}
-          settle: 4s
+          settle: 2s
           window: 20s
           value: errors{workload=at-once}
           scale: 100
@@ -119,11 +135,12 @@ exercises:
     title: Users without a name
     points: 3
     text: |
-      Some users never got their letter. `curl http://127.0.0.1:20820/dead` shows events that failed five times and were set aside.
+      Some users never got their letter. `curl -s http://127.0.0.1:20820/dead.txt | tail -n 3` shows the latest events that failed five
+      times and were set aside.
 
-      Make a copy of the lab (`ddsctl lab init faas-signup ./my-faas-signup`) and start it (`ddsctl lab up ./my-faas-signup`). Change `welcome.py` so that users
-      without a name also get a letter, and apply the change (`ddsctl lab apply ./my-faas-signup`). Then make the host retry the events that were set
-      aside, so that nobody's letter is missing.
+      1. Make a copy of the lab: `ddsctl lab init faas-signup ./my-faas-signup`.
+      2. Change its `welcome.py` so that these users also get a letter, and apply it: `ddsctl lab apply ./my-faas-signup`.
+      3. Make the host retry the events that it has set aside: `curl -s -X POST http://127.0.0.1:20820/dead/retry`.
     edit:
       files: [welcome.py]
       all: true
@@ -132,7 +149,7 @@ exercises:
           steps:
             - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, --body, '{"email":"check@example.com"}', "http://functions:8080/events/sign-up"]}
           command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/letters?email=check@example.com"], match: "check@example.com"}
-          within: 15s
+          within: 6s
         - text: no event is set aside any more, and no new one will be
           steps:
             - traffic: {workload: sign-ups, rate: 0}
@@ -140,7 +157,7 @@ exercises:
           command: {node: mail, run: [/ddsctl, node, fetch, --timeout, 40s, "http://functions:8080/settled?within=35s"], match: '"dead":0', timeout: 45s}
     hints:
       - text: "The error names the problem: `KeyError: 'name'`. `user.get(\"name\", ...)` returns a default value if there is no name."
-      - text: Run `curl --request POST http://127.0.0.1:20820/dead/retry` after you have fixed the function.
+      - text: 'Use `user.get("name", "reader")`. Retry the events only after you have applied that, or they fail again.'
         cost: 1
 
   - id: once-each
@@ -148,40 +165,43 @@ exercises:
     points: 4
     needs: [slow-stage]
     text: |
-      The host dies in the middle of its work and comes back. It repeats whatever it was working on, and the newsletter has some people on
-      its list twice.
+      If the host dies in the middle of its work, it repeats whatever it was working on when it comes back. Some users then get two letters,
+      or are on the newsletter's list twice.
 
-      Change your copy so that each user gets exactly one letter and one subscription, even if the host is killed. All three services
-      support the header `Idempotency-Key`, and `account.py` shows how to use it. Apply your change, and let the check kill the host twice.
+      Change your copy so that each user gets exactly one letter and one subscription. All three services recognize a repeated request by
+      its header `Idempotency-Key`, and `account.py` shows how to send it. Apply your change (`ddsctl lab apply ./my-faas-signup`).
     edit:
       files: [subscribe.py, welcome.py]
       all: true
       checks:
-        - text: the host is killed twice, and all work is finished in the end
+        - text: the host is killed, and all work is finished in the end
           steps:
+            # The services count since their start, so finish the earlier work and reset them.
             - traffic: {workload: at-once, rate: 0}
-            - traffic: {workload: sign-ups, rate: 12}
-            - run: {node: newsletter, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?latency=1s"]}
-            - wait: 3s
-            - inject: [kill, functions]
-            - wait: 2s
-            - heal: true
-            - wait: 3s
-            - inject: [kill, functions]
-            - wait: 2s
-            - heal: true
-            - run: {node: newsletter, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?latency=300ms"]}
             - traffic: {workload: sign-ups, rate: 0}
-          command: {node: newsletter, run: [/ddsctl, node, fetch, --timeout, 55s, "http://functions:8080/settled?within=50s"], match: '"settled":true', timeout: 60s}
+            - run: &settled {node: newsletter, run: [/ddsctl, node, fetch, --until, '"settled":true', --timeout, 55s, "http://functions:8080/settled?within=1s"], timeout: 60s}
+            - run: {node: newsletter, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
+            - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
+            # With slow services, the kill interrupts requests to both.
+            - run: {node: newsletter, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?latency=1s"]}
+            - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?latency=1s"]}
+            - traffic: {workload: sign-ups, rate: 12}
+            - wait: 3s
+            - inject: [kill, functions]
+            - traffic: {workload: sign-ups, rate: 0}
+            - run: {node: newsletter, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?latency=300ms"]}
+            - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?latency=20ms"]}
+            - heal: true
+          command: *settled
         - text: nobody is on the list twice
-          command: {node: newsletter, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":0,'}
-        - text: the host repeated at least one request that had already been handled
-          command: {node: newsletter, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1}}
+          command: {node: newsletter, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":([0-9]+)', number: {max: 0}}
+        - text: the newsletter recognized the repeated requests, and took no others for repeats
+          command: {node: newsletter, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1, max: 12}}
         - text: nobody gets two letters
-          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":0,'}
-        - text: letters also have a key
-          file: {path: welcome.py, match: 'Idempotency-Key'}
+          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":([0-9]+)', number: {max: 0}}
+        - text: the mail service recognized the repeated requests, and took no others for repeats
+          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1, max: 12}}
     hints:
-      - text: The services count since their start. After you have fixed your functions, reset the counts with `curl --request POST http://127.0.0.1:20823/forget`, and use port 20822 for the mail service.
-      - text: "The fourth argument of `call` is a dictionary of headers: `{\"Idempotency-Key\": request[\"id\"]}`. Which ID does an event get if a function publishes it?"
+      - text: A repeated request needs the same key as the first attempt, and each user needs a different one. What stays the same when the host repeats an event?
+      - text: "The fourth argument of `call` is a dictionary of headers: `{\"Idempotency-Key\": request[\"id\"]}`. Add it in `welcome.py` and in `subscribe.py`."
         cost: 1
