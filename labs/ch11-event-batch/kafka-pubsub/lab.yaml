@@ -76,6 +76,27 @@ try:
   - run: ddsctl lab show kafka-pubsub
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: Two topics
+    window: 1s
+    claims:
+      - {text: a partition of orders has three copies, prints: 'orders\s+Partition: 5\s+Leader: \d\s+Replicas: \d,\d,\d\s'}
+      - {text: a partition of clicks has one, prints: 'clicks\s+Partition: 5\s+Leader: \d\s+Replicas: \d\s'}
+      - {text: partitions that billing-1 reads, expect: "last(stat:consumer_partitions{node=billing-1}) == 3"}
+  - exercise: reader-dies
+  - show: Kill a reader
+    needs:
+      - until: min(stat:consumer_partitions{node=billing-1}) == 3
+      # Only orders from now on are counted.
+      - run: {node: counter, run: [/ddsctl, node, fetch, --method, POST, "http://orders:8080/begin"]}
+      - wait: 2s
+    claims:
+      - {text: the other reader has read every order, prints: 'orders: [1-9]\d* acknowledged, 0 lost'}
+  - exercise: each-its-own
+  - exercise: no-leader
+  - exercise: one-disk
+  - exercise: three-copies
+
 answers: answers.yaml
 exercises:
   - id: no-leader
@@ -83,7 +104,9 @@ exercises:
     points: 2
     text: |
       `kafka-2` dies without warning. It was the leader of two of the six partitions of `orders`. The other copies of these partitions are
-      still there. A new order for one of them has to wait until another broker becomes the leader. What is the longest wait, in seconds?
+      still there. A new order for one of them has to wait until another broker becomes the leader. Brokers send a heartbeat
+      every half second, and count as dead after five seconds of silence. The publisher waits for its acknowledgement as long as it takes. What is
+      the longest wait, in seconds?
 
       The check kills the broker and asks the publisher.
     predict:
@@ -94,15 +117,17 @@ exercises:
         measure:
           steps:
             # Waits until every broker leads its own partitions again.
-            - run: &rest {node: counter, run: [/ddsctl, node, kafka, topics, "orders:6:3:2"], timeout: 40s}
+            - run: &rest {node: counter, run: [/ddsctl, node, kafka, topics, "orders:6:3:2"], timeout: 60s}
             - run: {node: counter, run: [/ddsctl, node, fetch, --method, POST, "http://orders:8080/begin"]}
             - inject: [kill, kafka-2]
-          settle: 2s
-          window: 11s
+            - wait: 4s
+            - until: max(stat:producer_waiting_seconds{node=orders}) < 1
+          settle: 1s
+          window: 4s
           value: max(stat:producer_longest_seconds{node=orders})
         tolerance: {absolute: 3}
     hints:
-      - text: Someone has to decide that the broker is dead, and its silence is the only sign. After how many seconds of silence? Look in `compose.yaml`.
+      - text: No new leader is elected before the old one counts as dead, and its silence is the only sign.
       - text: "`KAFKA_BROKER_SESSION_TIMEOUT_MS` is 5 seconds. Electing new leaders and telling the publishers takes another moment. If the dead broker was also the active controller, a new controller has to be elected first."
         cost: 1
 
@@ -111,9 +136,9 @@ exercises:
     points: 2
     needs: [no-leader]
     text: |
-      The topic `clicks` has only one copy. Its reader is stopped. For four seconds, 50 clicks per second are sent and acknowledged. Then
-      `kafka-2` dies, and comes back with an empty disk. The reader starts again and reads everything that is there. What percentage of the
-      acknowledged clicks is never read?
+      The topic `clicks` has one copy of each of its six partitions, on three brokers. Its reader is stopped.
+      For four seconds, 50 clicks per second are sent and acknowledged. Then `kafka-2` dies, and comes back with an empty disk. The reader
+      starts again and reads everything that is there. What percentage of the acknowledged clicks is never read?
 
       The check counts the records one by one.
     predict:
@@ -131,10 +156,11 @@ exercises:
             - inject: [kill, kafka-2]
             - wait: 1s
             - heal: true
-          settle: 8s
+            - run: *rest
+          settle: 1s
           command:
             node: counter
-            run: [/ddsctl, node, kafka, audit, --producer, "http://clicks:8080", --within, 15s, --resume]
+            run: [/ddsctl, node, kafka, audit, --producer, "http://clicks:8080", --within, 6s, --resume]
             timeout: 60s
             match: 'lost \((\S+) %\)'
             number: {min: 0, max: 100}
@@ -157,24 +183,28 @@ exercises:
         - {key: d, text: "they wait until the dead reader is back, because it owns these partitions"}
     hints:
       - text: Who knows the position of a group in a partition, and who told them?
-      - text: "Try it: kill `billing-1`, wait ten seconds, and run the audit."
+      - text: The brokers know only the position that was saved last. Where does the next reader start?
         cost: 1
 
   - id: each-its-own
     title: One partition per reader
     text: |
-      Make sure that each partition of `orders` has its own reader in the group `billing`.
+      Make sure that each partition of `orders` has its own reader in the group `billing`, and that no reader is idle.
     do:
       all: true
       checks:
         - text: the first reader has one partition
           expect: last(stat:consumer_partitions{node=billing-1}) == 1
           window: 3s
-          within: 12s
+          within: 10s
         - text: the sixth reader has one partition
           expect: last(stat:consumer_partitions{node=billing-6}) == 1
           window: 3s
-          within: 12s
+          within: 6s
+        - text: there are as many readers as partitions
+          expect: last(nodes_ready{service=billing}) == 6
+          window: 2s
+          within: 4s
     hints:
       - text: How many partitions are there? `ddsctl lab scale` changes the number of nodes of a service.
       - text: Run `ddsctl lab scale kafka-pubsub billing=6`. A seventh reader would have nothing to do.
@@ -192,6 +222,7 @@ exercises:
       The check kills `kafka-2`. As soon as another broker leads its partitions, almost no click may fail.
     edit:
       files: [compose.yaml]
+      all: true
       checks:
         - text: clicks still succeed without kafka-2
           steps:
@@ -200,7 +231,8 @@ exercises:
             - wait: 10s
           expect: errors{workload=clicks} < 12%
           window: 5s
-          within: 6s
+        - text: a click counts only when two brokers have it
+          command: {node: kafka-1, run: [kafka-topics, --bootstrap-server, "kafka-1:9092", --describe, --topic, clicks], timeout: 60s, match: 'min\.insync\.replicas=(\d+)', number: {min: 2, max: 2}}
     hints:
       - text: The service `topics` creates the topics. Each one is described as NAME:PARTITIONS:COPIES:IN SYNC.
       - text: Use `clicks:6:3:2`, like `orders`.
