@@ -99,9 +99,11 @@ func (m *Model) learn() tea.Cmd {
 // lessonPage implements LessonScreen for the goroutine of a lesson.
 type lessonPage struct {
 	*lesson
-	ctx      context.Context //nolint:containedctx // of the lesson, whose other methods have none
-	home     Home            // nil unless the lesson chooses the lab on display
-	followed string
+	ctx  context.Context //nolint:containedctx // of the lesson, whose other methods have none
+	home Home            // nil unless the lesson chooses the lab on display
+
+	following sync.Mutex // a lesson may change the lab in the background
+	followed  string
 
 	mu       sync.Mutex // the commands of a pipeline write concurrently
 	lines    lineWriter
@@ -202,6 +204,8 @@ func (p *lessonPage) Ask(ctx context.Context, prompt string) (string, error) {
 }
 
 func (p *lessonPage) Follow(ctx context.Context, project, version string) error {
+	p.following.Lock()
+	defer p.following.Unlock()
 	if p.home == nil || p.followed == project+" "+version {
 		return nil
 	}

@@ -237,7 +237,7 @@ func TestTheDashboardAndLessonsUseTheEngineThatHostNames(t *testing.T) {
 		return !slices.ContainsFunc(u.state().Containers, func(c engine.Container) bool { return c.Phase == engine.PhasePaused })
 	}, time.Minute, 50*time.Millisecond, "so does the process that heals it")
 
-	s = u.screen(40, 120, elsewhere, append(flags, "learn", "--plain", folder)...)
+	s = u.screen(40, 120, elsewhere, append(flags, "learn", "--plain", "--trust", folder)...)
 	s.finishLesson("Enter: continue")
 	require.NotContains(t, s.all(), "The command failed")
 	require.Regexp(t, `store +running`, ansi.Strip(s.all()), "the output of the guide's `lab status`")

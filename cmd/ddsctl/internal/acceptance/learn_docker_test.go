@@ -78,7 +78,7 @@ func TestALessonOnOneScreen(t *testing.T) {
 	}
 	measures("{inject: [pause, store]}, {wait: 50s}")
 
-	s := u.screen(24, 80, noColor, "learn", folder)
+	s := u.screen(24, 80, noColor, "learn", "--trust", folder)
 	s.sees(`step 1 of 4`, `A shop\.`, `● web`, `Enter: continue`)
 	s.press("!test -t 0 && test -t 1 && echo a $((1+1))nd program has the terminal && head -n 1 && sleep 1\r")
 	s.sees(`a 2nd program has the terminal`)
@@ -108,7 +108,7 @@ func TestALessonOnOneScreen(t *testing.T) {
 		s.press("\r")
 		s.sees(last)
 	}
-	s = u.screen(24, 80, noColor, "learn", folder)
+	s = u.screen(24, 80, noColor, "learn", "--trust", folder)
 	s.sees(`step 3 of 4`, `your answer`)
 	s.press("0\r")
 	s.sees(`measured, in %`, `you: 0 %`, `1 of 1 points`, `Enter: continue`)
@@ -118,14 +118,14 @@ func TestALessonOnOneScreen(t *testing.T) {
 	require.Zero(t, s.end())
 	require.False(t, u.state().Empty(), "this lesson did not start the lab")
 
-	s = u.screen(24, 80, noColor, "learn", folder, "--restart")
+	s = u.screen(24, 80, noColor, "learn", "--trust", folder, "--restart")
 	s.sees(`step 1 of 4`, `Enter: (continue, q|read on)`)
 	s.sees(`is already running`)
 	s.press("q\r")
 	require.Zero(t, s.end())
 
 	u.run("lab", "down", u.name)
-	s = u.screen(24, 80, noColor, "learn", folder)
+	s = u.screen(24, 80, noColor, "learn", "--trust", folder)
 	for _, step := range []struct{ shown, typed string }{
 		{`step 1 of 4(?s).*Enter: continue`, "\r"}, {`step 2 of 4(?s).*Enter: run it`, "s\r"}, {`step 2 of 4(?s).*Enter: continue`, "\r"},
 		{`step 3 of 4(?s).*your answer`, "s\r"}, {`step 3 of 4(?s).*Enter: continue`, "\r"},

@@ -103,7 +103,10 @@ func (t *teacher) anticipated(ctx context.Context, ex format.Exercise) *exercise
 	if l, err := t.exercises(ctx); err != nil || a.identity == "" || l.running == nil || l.identity(ex) != a.identity {
 		a.cancel() // the lab was changed in another terminal
 	} else {
-		defer chart(t.ws)()
+		// The present does not show what an earlier measurement found after its steps.
+		if _, earlier := l.storedMeasurement(ex); !earlier || len(ex.Predict.Number.Measure.Steps) == 0 {
+			defer chart(t.ws)()
+		}
 		close(a.answered)
 	}
 	<-a.done
