@@ -28,6 +28,7 @@ x-worker: &worker
     - {source: finish, target: /etc/lab/finish.sh}
     - {source: alone, target: /etc/lab/alone.sh}
     - {source: read, target: /etc/lab/read.sh}
+    - {source: compare, target: /etc/lab/compare.sh}
   volumes: ["program:/program:ro", "work:/work", "orders:/orders:ro"]
   tmpfs: [/tmp]
   depends_on:
@@ -119,6 +120,7 @@ configs:
   total: {file: ./total.sh}
   alone: {file: ./alone.sh}
   read: {file: ./read.sh}
+  compare: {file: ./compare.sh}
 
 volumes:
   program: {}

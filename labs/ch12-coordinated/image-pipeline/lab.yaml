@@ -74,6 +74,27 @@ variants:
     about: the total also contains the number of pictures
     files: {total.sh: total_pictures.sh}
 
+lesson:
+  - show: The total
+    needs:
+      - until: max(stat:reduce_seconds{node=coordinator}) > 0 # there is a total
+    claims:
+      - {text: the first pictures have reached the total, prints: '(?m)^[A-Z]{3} \d+$'}
+  - exercise: original
+  - exercise: lane
+  - show: A closed lane
+    claims:
+      - {text: a picture waits for counted-1, prints: 'waiting .*counted-1'}
+      - {text: seconds that the oldest picture has waited by now, expect: "last(stat:join_oldest_seconds{node=join}) > 4"}
+    window: 2s
+  - show: Nothing is lost
+    claims:
+      - {text: the total is the same as on a single machine, prints: 'equal: [1-9]\d* cars'}
+      - {text: no plate is left in the blurred pictures, prints: '[1-9]\d* pictures blurred, 0 plates left'}
+      - {text: all originals are deleted, prints: '; 0 originals left'}
+  - exercise: how-well
+  - exercise: pictures
+
 answers: answers.yaml
 exercises:
   - id: original
@@ -112,18 +133,19 @@ exercises:
   - id: how-well
     title: How well are the plates read?
     text: |
-      Tesseract reads the plates. What percentage of them does it read correctly? The check lets it read all eight pictures, and compares
-      the results with the plates that were drawn.
+      The plates have straight black letters on white, which are easy for Tesseract. But one plate in seven has mud that covers a digit. What
+      percentage of the plates does Tesseract read correctly? The check lets it read all eight pictures.
     predict:
       number:
         unit: "%"
         min: 0
         max: 100
         measure:
+          settle: 100ms
           command: {node: find, run: [sh, /etc/lab/read.sh], match: 'are read, (\d+) %', timeout: 100s}
         tolerance: {absolute: 12}
     hints:
-      - text: The plates have straight black letters on white. But some of them are dirty. Look at `studio.sh`.
+      - text: A plate counts only if all its letters and digits are right.
       - text: Run `ddsctl lab exec find sh /etc/lab/read.sh`.
         cost: 1
 
@@ -146,10 +168,10 @@ exercises:
             - run: {node: join, run: [/ddsctl, node, fetch, --timeout, 95s, "http://127.0.0.1:8080/settled?within=90s"], timeout: 100s}
             - run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 95s, --method, POST, "http://127.0.0.1:8080/runs?within=90s"], timeout: 100s}
             - run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 95s, --method, POST, "http://127.0.0.1:8080/runs?within=90s"], match: '"state":"done"', timeout: 100s}
-          command: {node: find, run: [sh, -c, '[ "$(/program/ddsctl node fetch http://coordinator:8080/result | sed -n "s/^pictures //p")" = "$(wc -l < /work/counts)" ] && echo right'], match: right}
+          command: {node: find, run: [sh, /etc/lab/compare.sh, pictures], match: right, timeout: 40s}
         - text: the cars are counted as before
           steps: *added-up
-          command: {node: find, run: [sh, /etc/lab/alone.sh], match: 'equal: \d+ cars', timeout: 2m}
+          command: {node: find, run: [sh, /etc/lab/compare.sh, cars], match: 'equal: \d+ cars', timeout: 40s}
     hints:
       - text: "`merge` adds up the numbers for each name. What does `map` have to write?"
       - text: Start with `awk '{ cars["pictures"]++; ...`.
