@@ -5,17 +5,17 @@ visitors:
 
 timeout:
   explanation: |
-    Still nearly all of them. 15 payments per second × 1 s = 15 workers (Little's law), and there are ten. The ambassador has seen hundreds of payments time out, and still lets each
+    Still nearly all of them. 15 payments per second × 1 s = 15 workers (Little's law), and there are ten. The ambassador has seen dozens of payments time out, and still lets each
     new one wait for a second. An even shorter timeout would help the visitors, but it would also cancel payments that are only a little slow.
 
 breaker:
   explanation: |
-    After ten failed payments in a row, the breaker is *open*: the server is marked as down, and each payment gets an error within milliseconds. So no worker waits, and visitors do not
+    After enough failed payments in a row, the breaker is *open*: the server is marked as down, and each payment gets an error within milliseconds. So no worker waits, and visitors do not
     notice anything. The health checks are the *half-open* state: they find out whether the payment service is well again, without risking a payment. After two good checks, the breaker is
     *closed*, and payments flow. In a row matters: if one payment in twenty fails, ten failures in a row practically never happen.
 
 hasty:
   explanation: |
-    More than half, instead of 5 %. At 15 payments per second, one fails every 1.3 seconds on average. Then the breaker rejects all payments for one to two seconds, although 19 of 20 would
+    About 55%, instead of 5%. At 15 payments per second, one fails every 1.3 seconds on average. Then the breaker rejects all payments for one to two seconds, although 19 of 20 would
     succeed. So a breaker that opens too early causes the outage that it should prevent. It must tell a service that is down from one that sometimes fails: by errors in a row, or
     by a high percentage of errors.

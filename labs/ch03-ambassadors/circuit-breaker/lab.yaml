@@ -68,14 +68,31 @@ variants:
     about: the circuit breaker opens after a single failed payment
     files: {haproxy.cfg: haproxy-hasty.cfg}
 
+lesson:
+  - show: A good day
+    claims:
+      - {text: a visitor gets a page, prints: "shop.*: ok"}
+      - {text: requests of visitors that fail, expect: "errors{workload=visitors} < 1%"}
+      - {text: requests of buyers that fail, expect: "errors{workload=buyers} > 0", and: "errors{workload=buyers} < 15%"}
+  - exercise: visitors
+  - exercise: timeout
+  - exercise: breaker
+  - show: What a buyer sees
+    variant: breaker
+    claims:
+      - {text: the buyer gets an error in less than half a second, prints: 'status 5\d\d after 0[.,][0-4]'}
+      - {text: requests of buyers that fail, expect: "errors{workload=buyers} > 95%"}
+      - {text: requests of visitors that fail, expect: "errors{workload=visitors} < 5%"}
+  - exercise: hasty
+
 answers: answers.yaml
 exercises:
   - id: visitors
     title: Those who do not pay
     points: 2
     text: |
-      Each response of the payment service takes four seconds longer. Half of the shop's users are `buyers`, who pay. The others are `visitors`, who only look at products and wait for up to two seconds. What
-      percentage of the visitors' requests fails?
+      Each response of the payment service now takes four seconds longer. The shop has ten workers, and gets 15 buyers and 15 visitors per second.
+      Visitors need no payment, and wait for up to two seconds. What percentage of the *visitors'* requests fails after a few seconds?
     predict:
       number:
         unit: "%"
@@ -84,13 +101,13 @@ exercises:
         measure:
           steps:
             - inject: [delay, "payments->ambassador", --delay, 4s]
-          settle: 12s
-          window: 8s
+          settle: 4s
+          window: 4s
           value: errors{workload=visitors}
           scale: 100
         tolerance: {absolute: 15}
     hints:
-      - text: What do buyers and visitors share? Look at `shop.yaml` (`ddsctl lab show circuit-breaker shop.yaml`).
+      - text: What do buyers and visitors share?
       - text: 15 buyers per second each occupy a worker for more than four seconds, and there are ten workers.
         cost: 1
 
@@ -100,8 +117,9 @@ exercises:
     needs: [visitors]
     variant: timeout
     text: |
-      In the variant `timeout`, the ambassador waits for the payment service for only one second instead of ten, and then returns an error to the shop. There are 15 buyers per second, and the shop has ten
-      workers. The payment service is slow again. What percentage of the visitors' requests fails?
+      In the variant `timeout`, the ambassador waits for the payment service for only one second instead of ten, and then returns an error to the
+      shop. There are still 15 buyers per second and ten workers, and the payment service is slow again. What percentage of the visitors' requests
+      fails after ten seconds?
     predict:
       number:
         unit: "%"
@@ -110,8 +128,8 @@ exercises:
         measure:
           steps:
             - inject: [delay, "payments->ambassador", --delay, 4s]
-          settle: 12s
-          window: 8s
+          settle: 8s
+          window: 4s
           value: errors{workload=visitors}
           scale: 100
         tolerance: {absolute: 15}
@@ -123,37 +141,37 @@ exercises:
     points: 5
     needs: [timeout]
     text: |
-      Make a copy of the lab (`ddsctl lab init circuit-breaker ./my-circuit-breaker`) and run it in the lab's place (`ddsctl lab up ./my-circuit-breaker`). Change `haproxy.cfg` so that the
-      ambassador stops sending payments to a slow payment service, and starts again when it is fast. Apply the change (`ddsctl lab apply ./my-circuit-breaker`). One payment in twenty
-      fails even on a good day: that must not open the breaker.
+      Make the ambassador stop sending payments to a slow payment service, and start again when it is fast. That is a *circuit breaker*. One payment in
+      twenty fails even on a good day: that must not open it. HAProxy has these parts:
 
-      HAProxy can watch the responses of a server: `observe layer7 error-limit N on-error mark-down` at the end of its line marks it as down after N errors in a row. To find out when it is
-      well again, HAProxy needs `check`, and the lines `option httpchk GET /readyz` and `timeout check 500ms`. A response that does not come in time is an error, too.
+      - `timeout connect` and `timeout server` turn a slow response into an error. They are ten seconds now.
+      - `observe layer7 error-limit N on-error mark-down`, on the line of a server, marks it as down after N errors in a row.
+      - `check`, on the same line, finds out when it is healthy again. It needs the lines `option httpchk GET /readyz` and `timeout check 500ms`.
+
+      Make a copy of the lab (`ddsctl lab init circuit-breaker ./my-circuit-breaker`), change its `haproxy.cfg`, and apply the change
+      (`ddsctl lab apply ./my-circuit-breaker`). The checks take about half a minute.
     edit:
       files: [haproxy.cfg]
       all: true
       checks:
         - text: buyers can pay on a good day
           steps:
-            - heal: true
-            - wait: 5s
+            - until: max(stat:in_queue{node=shop}) < 1
           expect: errors{workload=buyers} < 20%
-          window: 15s
+          window: 10s
         - text: visitors get their pages while the payment service is slow
           steps:
             - inject: [delay, "payments->ambassador", --delay, 4s]
-            - wait: 8s
+            - wait: 5s
           expect: errors{workload=visitors} < 5%
-          window: 8s
+          window: 4s
           weight: 2
         - text: buyers can pay again when it is fast again
-          steps:
-            - heal: true
-            - wait: 8s
           expect: errors{workload=buyers} < 20%
-          window: 10s
+          window: 3s
+          within: 12s
     hints:
-      - text: How soon does the ambassador notice that a response is late? Look at `timeout connect` and `timeout server`.
+      - text: Visitors wait for only two seconds, so the ambassador must notice sooner. Set both timeouts to `1s`.
       - text: "Add this to the line `server payments`: `check inter 1s rise 2 observe layer7 error-limit 10 on-error mark-down`"
         cost: 1
       - text: The command `ddsctl lab show circuit-breaker haproxy-breaker.cfg` prints a solution.
@@ -164,15 +182,16 @@ exercises:
     points: 2
     variant: hasty
     text: |
-      A circuit breaker in the ambassador stops all payments when the payment service fails, and lets them through again after two good health checks, which takes one to two seconds. In the variant
-      `hasty`, a single failed payment opens it. The payment service is fast, and one payment in twenty fails, as always. There are 15 per second. What percentage of the buyers' requests fails?
+      In the variant `hasty`, a single failed payment opens the breaker. It closes again after two good health checks, which takes one to two seconds.
+      The payment service is fast, and one payment in twenty fails, as always. There are 15 per second. What percentage of the buyers' requests fails?
+      The check measures for 30 seconds, because the errors come in bursts.
     predict:
       number:
         unit: "%"
         min: 0
         max: 100
         measure:
-          settle: 5s
+          settle: 1s
           window: 30s
           value: errors{workload=buyers}
           scale: 100
