@@ -22,7 +22,7 @@ nervous:
     The number of items that wait right now says little about how many will arrive. If three are waiting, the scaler provides three slots.
     A second later none are waiting, so it provides one slot, and another second later three are waiting again.
 
-    `scaler.yaml` contains two remedies. First, look at numbers that change slowly: the arrival rate and the processing time, averaged
+    The normal `scaler.yaml` contains two remedies. First, look at numbers that change slowly: the arrival rate and the processing time, averaged
     over several seconds. Second, add slots quickly but remove them slowly (`cool`), because too many slots cost a little, and too few
     make everyone wait.
 

@@ -54,14 +54,28 @@ variants:
     about: one slot for each item that is waiting at the moment
     files: {scaler.yaml: scaler_nervous.yaml}
 
+lesson:
+  - show: One order per second
+    claims:
+      - {text: seconds that an order takes, expect: "last(stat:workqueue_processing_seconds{node=queue}) > 0.6", and: "last(stat:workqueue_processing_seconds{node=queue}) < 2"}
+      - {text: slots that the scaler provides, expect: "last(stat:scaler_slots{node=scaler}) <= 4"}
+  - exercise: utilisation
+  - exercise: zero
+  - exercise: hundred-percent
+  - show: A rush
+    window: 2s
+    claims:
+      - {text: slots just after the rush, expect: "min(stat:scaler_slots{node=scaler}) >= 5"}
+  - exercise: nervous
+
 answers: answers.yaml
 exercises:
   - id: utilisation
     title: How busy are the slots?
     points: 2
     text: |
-      The scaler is stopped, and the worker has 12 slots. Orders arrive at random, 3 per second on average. `processing_seconds` in the
-      output of `curl http://127.0.0.1:21021/stats.txt` tells you how long an order takes. What percentage of the time are the slots busy?
+      The scaler is stopped, and the worker has 12 slots. Orders arrive at random, 3 per second on average, and each takes about
+      one second. What percentage of the time are the slots busy?
 
       The check stops the scaler and measures.
     predict:
@@ -74,8 +88,9 @@ exercises:
             - inject: [pause, scaler]
             - run: {node: queue, run: [/ddsctl, node, fetch, --method, PUT, "http://worker:8080/slots?n=12"]}
             - traffic: {workload: orders, rate: 3}
-          settle: 18s
-          window: 12s
+          # The queue reports an average over ten seconds.
+          settle: 11s
+          window: 5s
           value: avg(stat:workqueue_utilisation{node=queue})
           scale: 100
         tolerance: {absolute: 11}
@@ -88,7 +103,8 @@ exercises:
     title: Why not 100 %?
     text: |
       Idle slots are wasted. So suppose there is only one slot, with random arrivals and work of constant length. Its utilisation rises from
-      80 % to 95 %. How much longer does an item wait on average before its work starts?
+      80 % to 95 %. An item waits while the slot works off earlier items, and the slot can only catch up in the time that is left over. How
+      much longer does an item wait on average before its work starts?
     predict:
       choices:
         - {key: a, text: "a fifth longer, like the utilisation"}
@@ -104,18 +120,19 @@ exercises:
     title: A nervous scaler
     points: 2
     text: |
-      A scaler can also make things worse. Find a variant of this lab in which the number of slots keeps going up and down, although the
-      orders stay the same. The check sends three orders per second, and counts how many times the scaler changes direction.
+      A scaler can also make things worse. Start the variant of this lab in which the number of slots keeps going up and down, although the
+      orders stay the same. `ddsctl lab show queue-autoscaling` lists the variants. The check sends three orders per second, and
+      counts how many times the scaler changes direction.
     do:
       checks:
-        - text: within 30 seconds, the scaler changes direction at least six times
+        - text: within 12 seconds, the scaler changes direction at least three times
           steps:
             - traffic: {workload: orders, rate: 3}
-            - wait: 3s
-          expect: increase(stat:scaler_turns{node=scaler}) >= 6
-          window: 30s
+            - wait: 1s
+          expect: increase(stat:scaler_turns{node=scaler}) >= 3
+          window: 12s
     hints:
-      - text: The lab has variants. `ddsctl lab show queue-autoscaling` lists them.
+      - text: "`ddsctl lab up` has the option `--variant`."
       - text: Run `ddsctl lab up queue-autoscaling --variant nervous`.
         cost: 1
 
@@ -125,8 +142,10 @@ exercises:
     needs: [utilisation]
     text: |
       At night, nobody orders anything, and one slot is idle. Make a copy of the lab (`ddsctl lab init queue-autoscaling ./my-queue-autoscaling`) and change
-      `scaler.yaml` so that there are no slots while there is no work. Apply it with `ddsctl lab apply ./my-queue-autoscaling`. The first order in the
+      `scaler.yaml` so that there are no slots while there is no work. Start the copy with `ddsctl lab up ./my-queue-autoscaling`. The first order in the
       morning must still be processed.
+
+      The check stops the orders, and waits up to half a minute for the scaler.
     edit:
       files: [scaler.yaml]
       all: true
@@ -134,10 +153,21 @@ exercises:
         - text: without orders, there are no slots
           steps:
             - traffic: {workload: orders, rate: 0}
-          command: {node: queue, run: [/ddsctl, node, fetch, "http://worker:8080/slots"], match: '"slots":0\b'}
-          within: 40s
+          # The queue's averages need ten seconds to fall, and the scaler waits for ten more.
+          command:
+            node: worker
+            run:
+              - sh
+              - -c
+              - |
+                slots() { /program/ddsctl node fetch "$@" http://127.0.0.1:8080/slots; }
+                slots --until '"slots":0\b' --timeout 30s 2> /dev/null || slots
+            timeout: 45s
+            match: '"slots":(\d+)'
+            number: {max: 0}
         - text: a new order is processed
           steps:
+            - traffic: {workload: orders, rate: 0}
             - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, camera-0, "http://source:8080/api/v1/items"]}
           command: {node: queue, run: [/ddsctl, node, fetch, --timeout, 45s, "http://127.0.0.1:8080/settled?within=40s"], match: '"settled":true,"unaccounted":0,"waiting":0', timeout: 50s}
         - text: the scaler is still running
