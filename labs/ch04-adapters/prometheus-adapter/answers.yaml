@@ -5,20 +5,18 @@ who-is-down:
     is the shorter one. With the default timeout of 15 s, Prometheus would give up on the adapter first. Then `up` would be 0, which only tells you that
     something is wrong, but not what.
 
-    You need two alerts. If the adapter itself is dead, `redis_up` has *no* value, and an alert on `redis_up == 0` never fires.
-
 hit-ratio:
   explanation: |
     Redis counts hits and misses since its start, and returns the two numbers only to clients that speak its protocol and send `INFO`. The adapter translates
-    them, and Prometheus stores them over time. Only together can they give you the hit ratio *of the last minute*. The ratio since the start is a different
+    them, and Prometheus stores them over time. Only together can they give you the hit ratio *of the last 30 seconds*. The ratio since the start is a different
     number, and it would hardly change if something broke now.
 
     The products are not equally popular. So although the cache has room for only a little more than a third of them, about seven in ten reads find their
-    product.
+    product. In the lab's first minute, it is a little less.
 
 price-of-watching:
   explanation: |
-    For each page, the adapter asks Redis for its configuration, its statistics, its latencies, its slow log and more. With one scrape per second, that is a
+    About seven. For each page, the adapter asks Redis for its configuration, its statistics, its latencies, its slow log and more. With one scrape per second, that is a
     noticeable load for a quiet Redis server. ddsctl and the container's health check send commands too. With one scrape every 15 s, the load would be
     negligible, but a problem that lasts ten seconds could fall between two scrapes. A single setting, the interval, controls both the resolution and the
     cost. And because Prometheus pulls the data, two Prometheus servers cost twice as much.

@@ -13,7 +13,7 @@ services:
     role: adapter
     ready:
       - http: {port: 9121, path: /health}
-    # ddsctl does not check whether the adapter is ready, because each page costs Redis a dozen commands. Clients reach the adapter through
+    # ddsctl does not check whether the adapter is ready, because each page costs Redis several commands. Clients reach the adapter through
     # the network namespace of redis.
     stats: {off: true}
   prometheus:
@@ -66,13 +66,51 @@ try:
   - run: ddsctl lab show prometheus-adapter
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: One figure in two formats
+    # Wait until Prometheus has scraped both jobs.
+    needs:
+      - run:
+          node: prometheus
+          run: [sh, -c, &poll 'until promtool query instant http://localhost:9090 "$0" | grep -q "=>"; do sleep 0.5; done', "count(up) == 2 and on() redis_up == 1"]
+          timeout: 40s
+    claims:
+      - {text: Redis and the adapter report the figure in their own formats, prints: '(?s)keyspace_hits:\d+.*redis_keyspace_hits_total \d+'}
+      - {text: the scrape of the adapter succeeds, prints: '(?m)^up\{.*job="redis"\} => 1 '}
+      - {text: the scrape without an adapter fails, prints: 'job="without-adapter"\} => 0 '}
+  - exercise: who-is-down
+  - show: Freeze Redis
+    window: 2s
+    claims:
+      - {text: Prometheus still reaches the adapter, prints: '(?m)^up\{.*\} => 1 '}
+      - {text: the adapter reports that Redis is down, prints: '(?m)^redis_up\{.*\} => 0 '}
+      - {text: the alert RedisDown fires, prints: 'alertname="RedisDown", alertstate="firing"'}
+      - {text: requests of the shop that fail now that Redis runs again, expect: "errors{workload=shop} < 2%"}
+  - exercise: count-the-orders
+  - show: Rates in PromQL
+    # A rate needs several scrapes.
+    needs:
+      - run: {node: prometheus, run: [sh, -c, *poll, "count_over_time(redis_keyspace_hits_total[10s]) >= 5"], timeout: 40s}
+    claims:
+      - {text: Prometheus calculates the hits per second, prints: 'job="redis"\} => [1-9]'}
+      - {text: it calculates the rate of each command, prints: '(?s)(cmd="[gs]et"\} => [1-9].*){2}'}
+  - exercise: hit-ratio
+  - exercise: price-of-watching
+  - show: Kill the adapter
+    window: 2s
+    claims:
+      - {text: the alert NothingIsKnown fires, prints: 'alertname="NothingIsKnown", alertstate="firing"'}
+      - {text: the scrape fails, prints: '(?m)^up\{.*\} => 0 '}
+      - {text: redis_up does not exist, prints: '(?m)^\{\} => 1 '}
+      - {text: requests of the shop that fail, expect: "errors{workload=shop} < 1%"}
+
 answers: answers.yaml
 exercises:
   - id: who-is-down
     title: Two kinds of down
     text: |
-      Redis freezes (`ddsctl fault inject pause redis`): its port is open, but it does not respond. The adapter is running. What does Prometheus show a few
-      seconds later?
+      Redis freezes: its port is open, but it does not respond. The adapter is running. It waits 500 ms for Redis, and Prometheus waits one second for the
+      adapter. What does Prometheus show a few seconds later?
     predict:
       choices:
         - {key: a, text: '`up{job="redis"}` is 0, and `redis_up` is 0'}
@@ -81,29 +119,32 @@ exercises:
         - {key: d, text: '`up{job="redis"}` is 1, and `redis_up` is 1, because the port is open'}
     hints:
       - text: "`up` comes from Prometheus: did the last scrape succeed? `redis_up` comes from the adapter: did Redis respond?"
-      - text: The adapter waits 500 ms for Redis, and Prometheus waits one second for the adapter.
+      - text: The adapter gives up on Redis first, and still has time to answer Prometheus.
         cost: 1
 
   - id: hit-ratio
     title: What is the cache worth?
     points: 2
     text: |
-      The shop has 2,000 products, and its cache has room for only some of them. After the lab has run for at least two minutes, what percentage of the reads
-      finds its product in the cache? Query Prometheus. The check does the same, for the last minute.
+      The shop has 2,000 products, and its cache has room for only some of them. What percentage of the reads has found its product in the last 30 seconds? Ask
+      Prometheus: besides `redis_keyspace_hits_total`, there is `redis_keyspace_misses_total`. Type your query here, like this:
+
+          ddsctl lab exec prometheus promtool query instant http://localhost:9090 'rate(redis_keyspace_hits_total[30s])'
     predict:
       number:
         unit: "%"
         min: 0
         max: 100
         measure:
-          settle: 1s
+          settle: 100ms
           command:
             node: prometheus
-            run: [promtool, query, instant, "http://localhost:9090", '100 * rate(redis_keyspace_hits_total[1m]) / (rate(redis_keyspace_hits_total[1m]) + rate(redis_keyspace_misses_total[1m]))']
+            run: [promtool, query, instant, "http://localhost:9090", '100 * rate(redis_keyspace_hits_total[30s]) / (rate(redis_keyspace_hits_total[30s]) + rate(redis_keyspace_misses_total[30s]))']
             match: '=> ([0-9.]+) @'
-        tolerance: {absolute: 5}
+        # The ratio still rises in the lab's first minutes.
+        tolerance: {absolute: 10}
     hints:
-      - text: The adapter exports the counters `redis_keyspace_hits_total` and `redis_keyspace_misses_total`. Use `rate` to see how fast a counter grows.
+      - text: Every read is a hit or a miss. Divide the rate of the hits by the sum of both rates.
       - text: "There is already a rule for this: `ddsctl lab exec prometheus promtool query instant http://localhost:9090 shop:hit_ratio`"
         cost: 1
 
@@ -112,22 +153,22 @@ exercises:
     points: 3
     needs: [hit-ratio]
     text: |
-      The shop sends `GET` and `SET`, and the orders use `RPUSH`, `LPOP` and `LTRIM`. How many *other* commands does Redis execute per second? The check asks
-      Prometheus for the last minute.
+      The shop sends `GET` and `SET`, and the orders use `RPUSH`, `LPOP` and `LTRIM`. How many *other* commands does Redis execute per second? Ask Prometheus
+      for the last ten seconds. The counter `redis_commands_total` has the name of the command in its label `cmd`, in lower case.
     predict:
       number:
         unit: "/s"
         min: 0
         max: 10000
         measure:
-          settle: 1s
+          settle: 100ms
           command:
             node: prometheus
-            run: [promtool, query, instant, "http://localhost:9090", 'sum(rate(redis_commands_total{cmd!~"get|set|rpush|lpop|ltrim"}[1m]))']
+            run: [promtool, query, instant, "http://localhost:9090", 'sum(rate(redis_commands_total{cmd!~"get|set|rpush|lpop|ltrim"}[10s]))']
             match: '=> ([0-9.]+) @'
         tolerance: {absolute: 2, relative: 0.25}
     hints:
-      - text: "`redis_commands_total` has a label `cmd`. `sum by (cmd) (rate(redis_commands_total[1m]))` lists all commands."
+      - text: "`sum by (cmd) (rate(redis_commands_total[10s]))` lists all commands."
       - text: In PromQL, `{cmd!~"get|set"}` matches everything except these two.
         cost: 1
 
@@ -138,7 +179,8 @@ exercises:
     text: |
       Orders wait in the list `orders`, and if nothing takes them out, the list grows. Neither `INFO` nor the adapter reports its length. Make a copy of the lab
       (`ddsctl lab init prometheus-adapter ./my-prometheus-adapter`). Change the *adapter* so that it exports the length of this key, and Prometheus has it as
-      `redis_key_size{key="orders"}`. Do not change Redis or Prometheus.
+      `redis_key_size{key="orders"}`. Its options are in `compose.yaml`, and `ddsctl lab exec exporter prometheus-redis-exporter -help` explains them.
+      Do not change Redis or Prometheus. Apply the change (`ddsctl lab apply ./my-prometheus-adapter`).
     edit:
       files: [compose.yaml]
       checks:
@@ -148,15 +190,15 @@ exercises:
             run: [promtool, query, instant, "http://localhost:9090", 'redis_key_size{key="orders"}']
             match: '=> ([0-9.]+) @'
             number: {min: 1}
-          within: 20s
+          within: 5s
           weight: 2
-        - text: Redis is still monitored as before
+        - text: the same adapter also reports that Redis is up
           command:
             node: prometheus
             run: [promtool, query, instant, "http://localhost:9090", 'redis_up and on() redis_key_size{key="orders"}']
             match: '=> (1) @'
-          within: 20s
+          within: 3s
     hints:
-      - text: The adapter has an option for single keys. See `ddsctl lab exec exporter prometheus-redis-exporter -help`.
+      - text: The adapter has an option for single keys. Its name starts with `-check`.
       - text: Add `-check-single-keys, db0=orders` to its `command` in `compose.yaml`, then run `ddsctl lab apply ./my-prometheus-adapter`.
         cost: 2
