@@ -61,13 +61,37 @@ variants:
     about: a broken film is set aside after the first attempt
     files: {thumbnail.sh: thumbnail_checked.sh}
 
+lesson:
+  - show: Order a thumbnail
+    # Without other orders, the latest item is the learner's.
+    needs: &quiet
+      - traffic: {workload: orders, rate: 0}
+      - run: &settled {node: queue, run: [/ddsctl, node, fetch, --timeout, 115s, "http://127.0.0.1:8080/settled?within=110s"], match: '"settled":true', timeout: 2m}
+    claims:
+      - {text: a worker has made the thumbnail, prints: 'film-3, \d+ bytes'}
+      - {text: every item is accounted for, prints: 'unaccounted +0\s'}
+  - exercise: poison
+  - exercise: hopeless
+  - exercise: dead-worker
+  - show: Be a worker that dies
+    needs: *quiet
+    claims:
+      - {text: you got an item for six seconds, prints: 'lease_seconds +6\s'}
+      - {text: another worker finished it at the second attempt, prints: ' done +2 .*worker-\d'}
+  - exercise: late-worker
+  - show: Kill the manager
+    claims:
+      - {text: the source accepted the order without the manager, prints: '(?m)^item +item-\d+'}
+      - {text: no order is lost, prints: '(?m)^lost +0\s'}
+      - {text: no item is invented or counted twice, prints: '(?m)^invented +0\s+twice +0\s'}
+
 answers: answers.yaml
 exercises:
   - id: dead-worker
     title: A worker dies in the middle of its work
     text: |
-      A worker has taken an item, and is killed while ffmpeg works on it. It is not restarted for a minute. The lease is 6 s. What happens
-      to the item?
+      A worker has taken an item, and is killed while ffmpeg works on it. It is not restarted for a minute. The manager gave it the item
+      with a *lease* of 6 s, which a worker renews while it works. What happens to the item?
     predict:
       choices:
         - {key: a, text: it is lost together with the worker}
@@ -76,7 +100,7 @@ exercises:
         - {key: d, text: "another worker starts it a few seconds later, when the lease has expired"}
     hints:
       - text: The manager hears from workers only when they send a request. How can it tell a busy worker from a dead one?
-      - text: Kill a worker while there is a lot to do (`ddsctl fault inject kill worker-2`), and look at `curl 'http://127.0.0.1:21011/items.txt?attempts=2&state=done'`.
+      - text: Kill a worker while there is a lot to do (`ddsctl fault inject kill video-thumbnailer worker-2 --for 10s`), and look at `curl 'http://127.0.0.1:21011/items.txt?attempts=2&state=done'`.
         cost: 1
 
   - id: poison
@@ -86,7 +110,7 @@ exercises:
       One order in eight is for a broken film (`film-7`). An item is tried three times before it is set aside. What percentage of all
       attempts fails?
 
-      The check orders more thumbnails and measures.
+      The check orders a thumbnail of each of the eight films, and counts.
     predict:
       number:
         unit: "%"
@@ -96,12 +120,25 @@ exercises:
           steps:
             # The guide repairs the film.
             - run: {node: worker-1, run: [sh, -c, "head -c 20000 /work/films/film-0.mp4 > /work/films/film-7.mp4"]}
-            - traffic: {workload: orders, rate: 1.8}
-          settle: 20s
-          window: 10s
-          value: avg(stat:workqueue_failed_share{node=queue})
-          scale: 100
-        tolerance: {absolute: 9}
+            - traffic: {workload: orders, rate: 0}
+            - run: *settled
+          settle: 100ms
+          # Counts complete items. An average over time would be too low while retries wait behind a backlog.
+          command:
+            node: worker-1
+            run:
+              - sh
+              - -ec
+              - |
+                fetch() { /program/ddsctl node fetch --timeout 100s "$@"; }
+                count() { fetch http://queue:8080/metrics | sed -n "s/^workqueue_$1_total //p"; }
+                attempts=$(count attempts) failed=$(count failed_attempts)
+                for n in 7 0 1 2 3 4 5 6; do fetch --method POST --body "film-$n" http://source:8080/api/v1/items > /dev/null; done
+                fetch 'http://queue:8080/settled?within=90s' > /dev/null
+                echo $((100 * ($(count failed_attempts) - failed) / ($(count attempts) - attempts)))
+            timeout: 2m
+            number: {min: 0, max: 100}
+        tolerance: {absolute: 5}
     hints:
       - text: Count attempts, not items. How many attempts do eight orders need?
       - text: Seven attempts succeed, and three fail.
@@ -115,22 +152,23 @@ exercises:
       A worker that only seems dead is worse than a dead one. Freeze a worker while it has an item, for so long that the item goes to
       another worker, and then let it continue. The manager has to reject the late result, and every item must still be counted correctly.
 
-      First make sure that the workers are busy: run `ddsctl traffic set video-thumbnailer --rate 8` for a few seconds.
+      First make sure that the workers are busy: `ddsctl traffic set video-thumbnailer --rate 3` is a little more than they can handle.
+      `ddsctl fault inject --help` lists the kinds of faults.
     do:
       all: true
       checks:
         - text: the manager has rejected a worker whose lease had expired
           command: {node: queue, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/stats"], match: '"stale":([0-9]+)', number: {min: 1}}
-          within: 15s
+          within: 10s
         - text: every item is done or set aside
           steps:
             - traffic: {workload: orders, rate: 0}
-          command: &settled {node: queue, run: [/ddsctl, node, fetch, --timeout, 115s, "http://127.0.0.1:8080/settled?within=110s"], match: '"settled":true', timeout: 2m}
+          command: *settled
         - text: every finished item has exactly one thumbnail, and no other item has one
           command: &audit {node: worker-1, run: [/program/ddsctl, node, workqueue, audit, --results, /work/thumbs, --ending, .jpg], match: '"lost":0,"invented":0,"twice":0,.*"without":0,"unexpected":0'}
     hints:
       - text: What happens to the processes in a virtual machine while it is moved to another host?
-      - text: Run `ddsctl fault inject pause worker-2 --for 10s` while there is enough to do, and wait until the fault is over.
+      - text: Run `ddsctl fault inject pause video-thumbnailer worker-2 --for 8s` while there is enough to do, and wait until the fault is over.
         cost: 1
 
   - id: hopeless
@@ -149,24 +187,26 @@ exercises:
       files: [thumbnail.sh]
       all: true
       checks:
+        # Each check orders a new item, so that the results of an earlier attempt do not count.
         - text: a broken film is tried once
           steps:
             - traffic: {workload: orders, rate: 0}
             - run: {node: worker-1, run: [sh, -c, "head -c 20000 /work/films/film-0.mp4 > /work/films/film-check.mp4"]}
-            - run: {node: queue, run: [/ddsctl, node, fetch, --any-status, --method, POST, --body, film-check, "http://source:8080/api/v1/items?name=check-broken"]}
-            - run: {node: queue, run: [/ddsctl, node, fetch, --any-status, --method, POST, --body, film-late, "http://source:8080/api/v1/items?name=check-late"]}
-            - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/dead/retry"]}
-            - wait: 1s
+            - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, film-check, "http://source:8080/api/v1/items"]}
             - run: *settled
-          command: {node: queue, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/items?name=check-broken"], match: '"state":"dead","attempts":1,'}
+          command: {node: queue, run: &latest [/ddsctl, node, fetch, "http://127.0.0.1:8080/items?limit=1"], match: '"state":"dead","attempts":(\d+),', number: {min: 1, max: 1}}
         - text: a missing film is tried three times
-          command: {node: queue, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/items?name=check-late"], match: '"state":"dead","attempts":3,'}
+          steps:
+            - traffic: {workload: orders, rate: 0}
+            - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, film-late, "http://source:8080/api/v1/items"]}
+            - run: *settled
+          command: {node: queue, run: *latest, match: '"state":"dead","attempts":(\d+),', number: {min: 3, max: 3}}
         - text: an intact film gets its thumbnail
           steps:
             - traffic: {workload: orders, rate: 0}
-            - run: {node: queue, run: [/ddsctl, node, fetch, --any-status, --method, POST, --body, film-0, "http://source:8080/api/v1/items?name=check-fine"]}
+            - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, film-0, "http://source:8080/api/v1/items"]}
             - run: *settled
-          command: {node: queue, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/items?name=check-fine"], match: '"state":"done"'}
+          command: {node: queue, run: *latest, match: '"state":"done"'}
     hints:
       - text: "`ffprobe -v error FILE` fails if the file is not a valid film. `[ -f FILE ]` tests whether the file exists."
       - text: "`if [ -f \"/work/films/$film.mp4\" ] && ! ffprobe -v error \"/work/films/$film.mp4\"; then exit 65; fi`"
