@@ -11,7 +11,7 @@ afterwards:
 
 short-queue:
   explanation: |
-    With a queue of 40, a request waits for one second at most, and its user is still there. The server rejects about 500 old requests within a moment, which is almost no work, and then
+    With a queue of 40, a request waits for one second at most, and its user is still there. The server rejects hundreds of old requests within a moment, which is almost no work, and then
     handles only requests that somebody waits for. This is called *load shedding*.
 
 backoff:

@@ -45,14 +45,30 @@ variants:
     about: the web server has a short queue, and browsers wait for a random time before they reload a page
     files: {web.yaml: web-limited.yaml, browsers.yaml: browsers-backoff.yaml}
 
+lesson:
+  - show: A quiet day
+    needs: &drained
+      # The herd of an earlier outage has left.
+      - traffic: {workload: users, rate: 0}
+      - until: max(stat:in_queue{node=web}) < 1
+      - traffic: {workload: users, rate: 10}
+    claims:
+      - {text: the server returns a page, prints: "web: ok"}
+      - {text: requests that the server gets, expect: "rate{from=browsers,to=web} > 8/s", and: "rate{from=browsers,to=web} < 12/s"}
+      - {text: users who get no page, expect: "errors{workload=users} < 1%"}
+  - exercise: herd
+  - exercise: afterwards
+  - exercise: short-queue
+  - exercise: backoff
+
 answers: answers.yaml
 exercises:
   - id: herd
     title: The herd at the door
     points: 2
     text: |
-      The web server does not respond for 20 seconds. During that time, 10 new users per second want a page. Each waits for two seconds, reloads the page twice, and then gives up. How many requests wait for the web
-      server when it is back?
+      The web server does not respond for 20 seconds. During that time, 10 new users per second want a page. Each waits for two seconds, reloads the page twice, and then gives up. The server does not notice
+      that a user has left. How many requests wait for it when it is back?
     predict:
       number:
         unit: requests
@@ -63,16 +79,15 @@ exercises:
             - traffic: {workload: users, rate: 0}
             - until: max(stat:in_queue{node=web}) < 1
             - traffic: {workload: users, rate: 10}
-            - wait: 3s
             - inject: [pause, web]
             - wait: 20s
             - heal: true
           settle: 1s
-          window: 4s
+          window: 3s
           value: max(stat:in_queue{node=web})
         tolerance: {relative: 0.25}
     hints:
-      - text: Does a request disappear from the web server when its user reloads the page?
+      - text: How many users come during the outage, and how many requests does each of them send?
       - text: 200 users came during the outage. Most of them have sent three requests.
         cost: 1
 
@@ -81,7 +96,7 @@ exercises:
     points: 3
     needs: [herd]
     text: |
-      The web server can handle 40 requests per second, and there are 10 users per second. It was away for 20 seconds, and has been back for more than ten seconds. What percentage of the users still gets no page?
+      The web server can handle 40 requests per second, and there are 10 users per second. It was away for 20 seconds, and has been back for ten seconds. What percentage of the users still gets no page?
     predict:
       number:
         unit: "%"
@@ -92,12 +107,11 @@ exercises:
             - traffic: {workload: users, rate: 0}
             - until: max(stat:in_queue{node=web}) < 1
             - traffic: {workload: users, rate: 10}
-            - wait: 3s
             - inject: [pause, web]
             - wait: 20s
             - heal: true
-          settle: 11s
-          window: 10s
+          settle: 9s
+          window: 3s
           value: errors{workload=users}
           scale: 100
         tolerance: {absolute: 15}
@@ -119,21 +133,23 @@ exercises:
       all: true
       checks:
         - text: each page takes as long as before
-          file: {path: web.yaml, match: '^work: 100ms'}
-        - text: there are as many workers as before
-          file: {path: web.yaml, match: '^workers: 4\b'}
-        - text: users get pages five seconds after an outage of 20 seconds
+          steps: *drained
+          expect: p50{workload=users} > 95ms
+          window: 2s
+        - text: the server handles no more than 40 pages per second, if 60 are requested
           steps:
-            - traffic: {workload: users, rate: 0}
-            - until: max(stat:in_queue{node=web}) < 1
-            - traffic: {workload: users, rate: 10}
-            - wait: 3s
+            - traffic: {workload: users, rate: 60}
+            - wait: 1s
+          expect: succeeded{workload=users} < 47/s
+          window: 3s
+        - text: users get pages five seconds after an outage of 10 seconds
+          steps:
             - inject: [pause, web]
-            - wait: 20s
+            - wait: 10s
             - heal: true
             - wait: 5s
           expect: errors{workload=users} < 10%
-          window: 8s
+          window: 3s
     hints:
       - text: A user waits for two seconds. How many requests can the server handle in that time?
       - text: "Write the line `queue: 40` into `web.yaml`."
@@ -151,17 +167,21 @@ exercises:
       files: [browsers.yaml]
       all: true
       checks:
-        - text: a browser waits for as long as before
-          file: {path: browsers.yaml, match: 'web:8080.*timeout:\s*2s\b'}
-        - text: a browser sends as many requests as before
-          file: {path: browsers.yaml, match: 'web:8080.*attempts:\s*3\b'}
+        - text: a browser still ends an attempt after about two seconds
+          steps:
+            - inject: [pause, web]
+            - wait: 3s
+          expect: max(stat:calls_per_second{node=browsers}) > 5
+          window: 2s
+        - text: while the server fails, the browsers send no more than three requests per user
+          steps:
+            - inject: [reset, "browsers->web"]
+            - wait: 3s
+          expect: avg(stat:calls_per_second{node=browsers}) < 38
+          window: 2s
         # 10 new users per second, and half of the 200 users who came during the outage.
         - text: within 15 seconds after an outage of 20 seconds, at least 15 users per second get a page, although only 10 per second are new
           steps:
-            - traffic: {workload: users, rate: 0}
-            - until: max(stat:in_queue{node=web}) < 1
-            - traffic: {workload: users, rate: 10}
-            - wait: 3s
             - inject: [pause, web]
             - wait: 20s
             - heal: true
