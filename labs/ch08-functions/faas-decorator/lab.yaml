@@ -90,6 +90,32 @@ variants:
     about: keeps a process of the rarely used function running, even without requests
     files: {functions.yaml: functions-warm.yaml}
 
+lesson:
+  - show: An incomplete order
+    claims:
+      - {text: the API rejected the order that came directly, prints: '"missing":\["quantity","shipping"\]'}
+      - {text: it stored the one that came through the function, prints: shipping standard}
+      - {text: orders of the lab's shoppers that fail, expect: "errors{workload=shoppers} < 2%"}
+    window: 2s
+  - exercise: currency
+  - exercise: rare-is-cold
+  - show: Cold and warm
+    claims:
+      - {text: the response says how the time was spent, prints: 'Server-Timing: .*start'}
+      - {text: requests of rare that start cold, expect: "share{workload=rare,by=cold} > 90%"}
+      - {text: their median latency, expect: "p50{workload=rare} > 10ms"}
+      - {text: requests of shoppers that start cold, expect: "share{workload=shoppers,by=cold} < 10%"}
+      - {text: their median latency, expect: "p50{workload=shoppers} < 50ms"}
+    window: 4s
+  - exercise: how-many-processes
+  - exercise: six-at-a-time
+  - show: No traffic
+    claims:
+      - {text: no process of defaults is left, prints: '(?m)^defaults +0 '}
+      - {text: no process of price is left, prints: '(?m)^price +0 '}
+      - {text: no process of cancel is left, prints: '(?m)^cancel +0 '}
+  - exercise: keep-one-warm
+
 answers: answers.yaml
 exercises:
   - id: rare-is-cold
@@ -116,7 +142,7 @@ exercises:
       A process works on one request at a time. The function `price` needs half a second per request, because it asks the service `stock`.
       The workload `prices` rises to 8 requests per second. How many processes are busy at the same time, on average?
 
-      The check raises the rate for a few seconds and measures. Meanwhile it slows `shoppers` down to 1 request per second.
+      The check raises the rate and measures.
     predict:
       number:
         unit: processes
@@ -126,7 +152,7 @@ exercises:
           steps:
             - traffic: {workload: shoppers, rate: 1}
             - traffic: {workload: prices, rate: 8}
-          settle: 6s
+          settle: 3s
           window: 12s
           value: avg(stat:function_work_seconds_total_per_second{node=functions})
         tolerance: {absolute: 1.2}
@@ -140,21 +166,27 @@ exercises:
     points: 2
     needs: [how-many-processes]
     text: |
-      Now solve it the other way round. Set the rate of the workload `prices` so that six processes are busy on average; 4.5 to 7.5 is close
-      enough. Use `ddsctl traffic set faas-decorator prices --rate N`, and slow `shoppers` down meanwhile (`--rate 1`).
+      Now solve it the other way round. Set the rate of the workload `prices` so that six processes are busy on average:
+      `ddsctl traffic set faas-decorator prices --rate N`.
     do:
       all: true
       checks:
         - text: more than 4.5 processes are busy on average
           expect: avg(stat:function_work_seconds_total_per_second{node=functions}) > 4.5
-          window: 10s
-          within: 30s
+          window: 5s
+          within: 9s
         - text: fewer than 7.5 processes are busy on average
           expect: avg(stat:function_work_seconds_total_per_second{node=functions}) < 7.5
-          window: 10s
+          window: 5s
+          within: 12s
         - text: fewer than 2 % of the requests fail
           expect: errors{workload=prices} < 2%
-          window: 10s
+          window: 3s
+        # The first two checks count all functions, and a stalled machine keeps processes busy as well.
+        - text: the work comes from requests for prices
+          expect: achieved{workload=prices} > 6/s
+          window: 4s
+          within: 8s
     hints:
       - text: Use the same law, and solve it for the rate.
       - text: Divide six by half a second.
@@ -167,19 +199,21 @@ exercises:
       The API has always required a `currency`, and clients have always sent one. A new client does not. It sends a `country` instead, or
       nothing at all, so its order `{"item":"tea"}` is rejected with status 422.
 
-      Make a copy of the lab (`ddsctl lab init faas-decorator ./my-faas-decorator`) and start it (`ddsctl lab up ./my-faas-decorator`). Change `defaults.py`: if an
-      order has no currency, use `USD` for the country `US`, and `EUR` otherwise. A value that the client sends always wins. Apply your
-      change with `ddsctl lab apply ./my-faas-decorator`; the API stays as it is.
+      Make a copy of the lab (`ddsctl lab init faas-decorator ./my-faas-decorator`) and change its `defaults.py`: if an order has no
+      currency, use `USD` for the country `US`, and `EUR` otherwise. A value that the client sends always wins. Apply your change
+      (`ddsctl lab apply ./my-faas-decorator`); the API stays as it is.
     edit:
       files: [defaults.py]
       all: true
       checks:
         - text: an order without a currency is accepted
-          command: &order
+          steps: # orders of an earlier attempt must not count
+            - run: {node: api, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
+          command:
             node: api
             run: [/ddsctl, node, fetch, --body, '{"item":"check-none"}', --method, POST, "http://functions:8080/orders"]
             match: number
-          within: 5s
+          within: 2s
         - text: its currency is EUR
           command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-none&limit=1"], match: '"currency":"EUR"'}
         - text: an order from the country US gets USD
@@ -192,7 +226,7 @@ exercises:
           command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-yen&limit=1"], match: '"currency":"JPY"'}
         - text: the other clients' orders still succeed
           expect: errors{workload=shoppers} < 2%
-          window: 6s
+          window: 2s
     hints:
       - text: "`DEFAULTS` is a dictionary. In `{**DEFAULTS, **request[\"data\"]}`, the client's values overwrite the defaults."
       - text: "`{**DEFAULTS, \"currency\": \"USD\" if request[\"data\"].get(\"country\") == \"US\" else \"EUR\", **request[\"data\"]}`"
@@ -203,27 +237,29 @@ exercises:
     points: 3
     needs: [rare-is-cold]
     text: |
-      Users complain that cancelling an order is slow. In your copy's `functions.yaml`, make sure that no request of the workload `rare`
-      waits for a process to start. But when all traffic stops, at most one process may be left a few seconds later, for all functions
-      together.
+      Users complain that cancelling an order is slow. Make sure that no request of the workload `rare` waits for a process to start. But
+      when all traffic stops, at most one process may be left a few seconds later, for all functions together.
+
+      In `my-faas-decorator/functions.yaml`, each function can have `idle`, the time after which a process without work stops, and `keep`,
+      the number of processes that never stop. Apply your change with `ddsctl lab apply ./my-faas-decorator`.
     edit:
       files: [functions.yaml]
       all: true
       checks:
         - text: no request of rare waits for a cold start
           expect: share{workload=rare,by=cold} == 0
-          window: 15s
-          within: 45s
+          window: 5s
+          within: 7s
           weight: 2
         - text: without traffic, at most one process is left
           steps:
             - traffic: {workload: shoppers, rate: 0}
             - traffic: {workload: prices, rate: 0}
             - traffic: {workload: rare, rate: 0}
-            - wait: 5s
+            - wait: 4s
           expect: max(stat:function_processes{node=functions}) <= 1
-          window: 4s
+          window: 2s
     hints:
-      - text: "Two keys decide when a process stops: `idle` and `keep`. You find all keys in `images/node/functions/README.md`."
+      - text: Which function does `rare` call, and how much time passes between two of its requests?
       - text: "Give `cancel` either `keep: 1` or an `idle` of more than two seconds. Leave the other functions unchanged."
         cost: 2
