@@ -16,11 +16,11 @@ the-other-way:
 hedge:
   explanation: |
     A part is now slow only if both of its leaves are slow: one time in ten thousand. With fifty parts, 1 - (1 - 0.0001)^50 of the queries
-    are slow: half a percent instead of 39.5 %. You measure more than that, because a busy machine has slow moments in which all leaves
+    are slow: half a percent instead of 39.5 %. You may measure more, because a busy machine has slow moments in which all leaves
     are slow together. Hedging helps only against delays that are independent of each other.
 
     It costs one extra request per slow answer, so one in a hundred, and a few more at moments when nothing was really slow. Asking both
-    leaves from the start would save another 150 ms, and double the number of requests.
+    leaves from the start would also save the time `after`, and double the number of requests.
 
 fewer:
   explanation: |

@@ -44,6 +44,20 @@ try:
   - run: ddsctl lab show leaf-count
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: Fifty leaves
+    claims:
+      - {text: fifty leaves find 235 verses, prints: 'total +235\s+asked +50\s'}
+      - {text: five leaves find as many, prints: 'total +235\s+asked +5\s'}
+  - exercise: fifty
+  - exercise: the-other-way
+  - exercise: hedge
+  - show: Fast and slow queries
+    claims:
+      - {text: some of the twelve were fast, prints: 'seconds 0[.,][0-3]'}
+      - {text: "90th percentile of the lab's own queries", expect: "p90{workload=readers} > 500ms"}
+  - exercise: fewer
+
 answers: answers.yaml
 exercises:
   - id: fifty
@@ -61,7 +75,7 @@ exercises:
           steps:
             - traffic: {workload: readers, rate: 15}
           settle: 2s
-          window: 20s
+          window: 16s
           value: slower{workload=readers,than=400ms}
           scale: 100
         tolerance: {absolute: 11}
@@ -100,15 +114,16 @@ exercises:
       files: [root.yaml]
       checks:
         - text: the root asks a second leaf if the first one takes long
-          file: {path: root.yaml, match: '^hedge:\s*\{\s*after:\s*[1-9][0-9]*ms'}
+          command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_hedges_total (\S+)$', number: {min: 1}}
+          within: 4s
         - text: fewer than one query in five is slow
           expect: slower{workload=readers,than=400ms} < 20%
-          window: 16s
-          within: 20s
+          window: 8s
+          within: 10s
           weight: 2
         - text: it costs fewer than fifteen extra requests per hundred
           expect: avg(stat:search_extra_load{node=root}) < 0.15
-          window: 10s
+          window: 3s
     hints:
       - text: Look at `hedge` in `root.yaml`. Most answers arrive after 5 ms, the slow ones after 500 ms or more. After how many milliseconds is an answer late?
       - text: If you choose a time that is too short, every hiccup of the machine causes an extra request until the budget is used up. If it is too long, the query is already slow.
@@ -120,21 +135,20 @@ exercises:
     title: Fewer leaves
     points: 2
     text: |
-      Now try the opposite: fewer leaves, each with more documents. Choose the number of leaves so that about one query in ten is slow
-      without any hedging, and set it with `ddsctl lab scale leaf=N`. The check passes if fewer than one query in five is slow and there are
-      fewer than sixteen leaves.
+      There is another cure: fewer leaves, each with more documents. Choose the number of leaves so that about one query in ten is slow
+      without any hedging, and set it with `ddsctl lab scale leaf=N`. Use the original lab, not your copy.
     do:
       all: true
       checks:
         - text: there are fewer than sixteen leaves
           expect: last(nodes_ready{service=leaf}) < 16
-          window: 6s
+          window: 2s
         - text: fewer than one query in five is slow
           expect: slower{workload=readers,than=400ms} < 20%
-          window: 16s
-          within: 20s
-        - text: together, the leaves hold all documents
-          command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=light&limit=0"], match: '"total":235,.*"complete":true'}
+          window: 10s
+          within: 40s # the root first has to divide the documents again
+        - text: more than five leaves hold all documents together
+          command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=light&limit=0"], match: '"total":235,.*"complete":true,"asked":([0-9]+)', number: {min: 6}}
           within: 20s
     hints:
       - text: "1 - 0.99^n is about n percent."
