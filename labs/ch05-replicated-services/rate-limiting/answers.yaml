@@ -1,11 +1,11 @@
 refused:
   explanation: |
-    80%, and slightly more, because this limiter counts only whole tokens. The size of the bucket matters only during the first second. After that, the client
-    gets exactly as many requests through as tokens are added. A rejection costs the limiter half a millisecond, and costs the replicas nothing.
+    About 80%. It can be slightly more, because this limiter counts only whole tokens. The size of the bucket matters only during the first second. After that, the client
+    gets about as many requests through as tokens are added. A rejection costs the limiter half a millisecond, and costs the replicas nothing.
 
 as-allowed:
   explanation: |
-    At 14 requests per second, the client gets nearly as many responses as before, without 86 pointless attempts every second. Why not 20? A client should
+    At about 14 requests per second, the client gets nearly as many responses as before, without all the pointless attempts. Why not 20? A client should
     never use a limit to the last request. Clocks differ, and requests bunch up on their way. This limiter also counts only whole tokens, and drops the
     remaining fraction each time it accepts a request.
 
@@ -22,7 +22,7 @@ burst:
 two-limiters:
   answer: b
   explanation: |
-    40 per second, because the buckets are in each limiter's memory. With N limiters there are several solutions. You can give each of them 1/N of the limit,
+    Up to 40 per second, because the buckets are in each limiter's memory. With N limiters there are several solutions. You can give each of them 1/N of the limit,
     which is too little for a client that always uses the same one. You can send each client to a fixed limiter, chosen by a hash of its key. Or the limiters
     can share their counters, which adds another request to every request. Most people accept a limit that is not exact. Its purpose is to stop a client that
     sends ten times too much, not to write a bill.

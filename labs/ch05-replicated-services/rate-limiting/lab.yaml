@@ -82,6 +82,33 @@ variants:
       - {<<: *greedy, target: ["http://limiter:8080/", "http://limiter-2:8080/"]}
       - {<<: *batch, target: ["http://limiter:8080/", "http://limiter-2:8080/"]}
 
+lesson:
+  - show: A limit for each client
+    claims:
+      - {text: your request is accepted, prints: 'HTTP/1.1 200'}
+      - {text: the response names your limit, prints: '(?i)ratelimit-policy: 20;w=1'}
+      - {text: it also says how many tokens are left, prints: '(?i)ratelimit-remaining: [1-9]'}
+      - {text: median latency of the polite client, expect: "p50{workload=polite} < 150ms"}
+  - exercise: refused
+  - show: A rejected request
+    claims:
+      - {text: the status is 429, prints: 'HTTP/1.1 429'}
+      - text: the response names the limit, and no token is left
+        prints: '(?i)ratelimit-limit: 20\s+ratelimit-remaining: 0\s+ratelimit-reset: 1\s+ratelimit-policy: 20;w=1\s'
+      - {text: the client should try again in one second, prints: '(?i)retry-after: 1\s'}
+  - exercise: as-allowed
+  - exercise: burst
+  - exercise: two-limiters
+  - show: Two limiters at work
+    variant: two-limiters
+    needs: [{wait: 1s}] # the buckets of new limiters are full
+    claims:
+      - {text: requests of the greedy client that get through, expect: "succeeded{workload=greedy} > 25/s", and: "succeeded{workload=greedy} < 42/s"}
+  - show: Without a limit
+    variant: open
+    claims:
+      - {text: median latency of the polite client, expect: "p50{workload=polite} > 250ms"}
+
 answers: answers.yaml
 exercises:
   - id: refused
@@ -89,7 +116,7 @@ exercises:
     points: 2
     text: |
       The workload `greedy` sends 100 requests per second. Every client has a bucket that holds 20 tokens and is refilled with 20 tokens per second. What
-      percentage of its requests is rejected? The check measures for ten seconds.
+      percentage of its requests is rejected?
     predict:
       number:
         unit: "%"
@@ -97,7 +124,7 @@ exercises:
         max: 100
         measure:
           settle: 1s
-          window: 10s
+          window: 5s
           value: errors{workload=greedy}
           scale: 100
         tolerance: {absolute: 5}
@@ -111,18 +138,18 @@ exercises:
     points: 2
     needs: [refused]
     text: |
-      You are the author of the greedy client. None of its requests should be rejected, and it should still get at least ten responses per second. Read the
-      headers of a response (`curl -i`) and set the client's rate accordingly (`ddsctl traffic set rate-limiting greedy --rate N`).
+      You are the author of the greedy client. None of its requests should be rejected, and it should still get at least ten responses per second. The
+      responses contain `RateLimit-Policy: 20;w=1`. Choose a rate with a safety margin, and set it (`ddsctl traffic set rate-limiting greedy --rate N`).
     do:
       all: true
       checks:
-        - text: none of greedy's requests is rejected
+        - text: hardly any of greedy's requests is rejected
           expect: errors{workload=greedy} < 4%
-          window: 8s
-          within: 30s
+          window: 4s
+          within: 6s
         - text: greedy gets at least ten responses per second
           expect: succeeded{workload=greedy} > 9.5/s
-          window: 8s
+          window: 4s
     hints:
       - text: "`RateLimit-Policy: 20;w=1` is a quota of 20 requests in a window of one second. Stay a little below it."
       - text: "`ddsctl traffic set rate-limiting greedy --rate 14`"
@@ -138,23 +165,22 @@ exercises:
 
       Make a copy of the lab (`ddsctl lab init rate-limiting ./my-rate-limiting`) and run it in the lab's place (`ddsctl lab up ./my-rate-limiting`). Change `limiter.vcl` so that the
       job's requests are no longer rejected. No client may get more than the current average of 20 requests per second. Apply the change
-      (`ddsctl lab apply ./my-rate-limiting`). In the copy, the greedy client is back at its original rate.
+      (`ddsctl lab apply ./my-rate-limiting`). The check sets the greedy client back to its original rate.
     edit:
       files: [limiter.vcl]
       all: true
       checks:
         - text: hardly any of the job's requests is rejected
           expect: errors{workload=batch} < 4%
-          window: 12s
-          within: 60s
+          window: 5s
+          within: 6s
           weight: 2
         - text: the greedy client does not get more than before
           expect: succeeded{workload=greedy} < 23/s
-          window: 10s
-          within: 40s
+          window: 5s
         - text: the greedy client does not get less than before
           expect: succeeded{workload=greedy} > 12/s
-          window: 10s
+          window: 3s
     hints:
       - text: In half a second, at most 10 tokens are added to the bucket. How many must already be in it for 40 requests?
       - text: 20 in 1 s and 40 in 2 s are the same rate, but not the same bucket size.
@@ -170,8 +196,8 @@ exercises:
       `two-limiters`). How many requests per second does the greedy client get through?
     predict:
       choices:
-        - {key: a, text: "20 per second, because it uses the same key for both"}
-        - {key: b, text: "40 per second, because each limiter has its own counters"}
+        - {key: a, text: "up to 20 per second, because it uses the same key for both"}
+        - {key: b, text: "up to 40 per second, because each limiter has its own counters"}
         - {key: c, text: "10 per second, because each limiter sees half of the requests but rejects as if it saw all of them"}
         - {key: d, text: "100 per second, because neither limiter sees enough requests to reject any"}
     hints:
