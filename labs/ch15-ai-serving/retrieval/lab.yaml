@@ -68,12 +68,29 @@ variants:
     about: each part of the index is on two servers
     compose: compose.copies.yaml
 
+lesson:
+  - show: A question
+    claims:
+      - {text: the answer contains the verse about the three days and three nights, prints: '"document": "Jonah1:17"'}
+      - {text: percentage of the users who find their verse, expect: "last(stat:found_percent{node=answers}) > 85"}
+    window: 2s
+  - exercise: errors
+  - exercise: found
+  - show: A removed document
+    claims:
+      - {text: the library no longer had the verse, prints: 'no longer in the library\nno such document'}
+      - {text: the answer still quoted it, prints: '"document": "Jonah1:17"'}
+  - exercise: fresh
+  - exercise: copies
+  - exercise: passages
+
 answers: exercise-answers.yaml
 exercises:
   - id: errors
     title: A third of the index is missing
     text: |
-      The library has three parts, and each of the three index servers holds the vectors of one. `index-2` dies. What percentage of the users' requests fails?
+      The library has three parts, and each of the three index servers holds the vectors of one. `answers` chooses the best passages from the index servers that respond, and needs at least one
+      (`required: 1`). `index-2` dies. What percentage of the users' requests fails?
     predict:
       number:
         unit: "%"
@@ -82,13 +99,13 @@ exercises:
         measure:
           steps:
             - inject: [kill, index-2]
-          settle: 4s
-          window: 10s
+          settle: 2s
+          window: 6s
           value: errors{workload=users}
           scale: 100
         tolerance: {absolute: 5}
     hints:
-      - text: What does the server `answers` do if an index server does not respond? Look at `answers.yaml` (`ddsctl lab show retrieval answers.yaml`).
+      - text: Each question goes to all three index servers. How many of them respond?
 
   - id: found
     title: Answers without errors
@@ -104,8 +121,10 @@ exercises:
         measure:
           steps:
             - inject: [kill, index-2]
-          settle: 18s
-          window: 16s
+            # More users, because the figure covers the last 30 of them.
+            - &crowd {traffic: {workload: users, rate: 6}}
+          settle: 5s
+          window: 12s
           value: avg(stat:found_percent{node=answers})
         tolerance: {absolute: 14}
     hints:
@@ -118,29 +137,49 @@ exercises:
     points: 3
     needs: [found]
     text: |
-      Make a copy of the lab (`ddsctl lab init retrieval ./my-retrieval`) and run it in the lab's place (`ddsctl lab up ./my-retrieval`). Change `compose.yaml` so that users still find their verses if any one of the three index servers dies. Do not add
+      Change `compose.yaml` in your copy of the lab so that users still find their verses if any one of the three index servers dies. Do not add
       servers, and let none of them hold the whole library, because a larger one would not fit into their memory. Apply the change with `ddsctl lab apply ./my-retrieval`.
     edit:
       files: [compose.yaml]
       all: true
       checks:
-        - text: no index server holds the whole library
-          expect: max(stat:documents{service=index-1}) < 25000
-          window: 5s
+        - text: index-1 does not hold the whole library
+          steps:
+            - until: min(stat:documents{node=index-1}) > 0
+          expect: max(stat:documents{node=index-1}) < 25000
+          window: 1s
         - text: users find their verses without index-1
           steps:
             - inject: [kill, index-1]
-            - wait: 18s
-          expect: avg(stat:found_percent{node=answers}) > 90
-          window: 8s
+            - *crowd
+            - wait: 5s
+          expect: avg(stat:found_percent{node=answers}) > 88
+          window: 3s
         - text: users find their verses without index-3
           steps:
-            - heal: true
-            - wait: 4s
+            - until: min(stat:documents{node=index-1}) > 0
             - inject: [kill, index-3]
-            - wait: 18s
-          expect: avg(stat:found_percent{node=answers}) > 90
-          window: 8s
+            - *crowd
+            - wait: 5s
+          expect: avg(stat:found_percent{node=answers}) > 88
+          window: 3s
+        - text: index-3 does not hold the whole library
+          steps:
+            - until: min(stat:documents{node=index-3}) > 0
+          expect: max(stat:documents{node=index-3}) < 25000
+          window: 1s
+        - text: index-2 does not hold the whole library
+          steps:
+            - until: min(stat:documents{node=index-2}) > 0
+          expect: max(stat:documents{node=index-2}) < 25000
+          window: 1s
+        - text: users find their verses without index-2
+          steps:
+            - inject: [kill, index-2]
+            - *crowd
+            - wait: 5s
+          expect: avg(stat:found_percent{node=answers}) > 88
+          window: 3s
     hints:
       - text: An index server can hold several parts. Look at the comment in `compose.yaml`.
       - text: If each part is on two servers, one of them can die. Three parts with two copies are six, and there are three servers.
@@ -152,8 +191,8 @@ exercises:
     title: Quotes from a document that is gone
     points: 3
     text: |
-      An index is a copy, and it can be older than the library. In this lab, an index server reads the library only when it starts. So answers quote documents that were removed, and do not know new ones.
-      Change `index.yaml` in your copy (`ddsctl lab init retrieval ./my-retrieval`, `ddsctl lab up ./my-retrieval`) so that answers show each change of the library within 15 seconds. Apply it with `ddsctl lab apply ./my-retrieval`.
+      Make a copy of the lab (`ddsctl lab init retrieval ./my-retrieval`) and run it in the lab's place (`ddsctl lab up ./my-retrieval`). Change `index.yaml` so that
+      answers show each change of the library within 15 seconds, and apply the change (`ddsctl lab apply ./my-retrieval`).
       The check adds a document, asks for it, and removes it again.
     edit:
       files: [index.yaml]
@@ -169,9 +208,9 @@ exercises:
     title: How many passages
     points: 3
     text: |
-      `ddsctl lab exec answers retrieval examine` asks 40 questions in other words than those of the text. Five passages contain the right verse for fewer than 70 % of them. Change `answers.yaml` in your copy (`ddsctl lab init retrieval ./my-retrieval`,
-      `ddsctl lab up ./my-retrieval`) so that it is at least 70 %. But a language model that writes an answer has to read all passages, and each word costs money: stay below 400 words per question. Apply the change with
-      `ddsctl lab apply ./my-retrieval`.
+      `ddsctl lab exec answers retrieval examine` asks 40 questions in other words than those of the text. A language model wrote them and chose the right verses.
+      Five passages contain the right verse for fewer than 70 % of them. Change `answers.yaml` in your copy so that it is at least 70 %. But a language model that
+      writes an answer has to read all passages, and each word costs money: stay below 400 words per question. Apply the change with `ddsctl lab apply ./my-retrieval`.
     edit:
       files: [answers.yaml]
       all: true
