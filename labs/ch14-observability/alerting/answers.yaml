@@ -3,7 +3,7 @@ average:
     None. All payments fail, and these are 5 % of all requests. The rule compares the average of all services with 10 %, so it stays silent for as long as the payment service is down.
 
     A lower threshold does not solve this. With 1 %, the alert would arrive. But it would also arrive if the shop had a few errors on a busy day, and it would still miss a service with one request in 200. The
-    smaller a group of users is, the less an average shows of it. That is also true for the average response time. So measure each service, or each kind of request, on its own.
+    smaller a group of users is, the less an average shows of it. So measure each service, or each kind of request, on its own.
 
 by-service:
   explanation: |
@@ -16,7 +16,7 @@ by-service:
 no-traffic:
   answer: c
   explanation: |
-    Zero errors divided by zero responses is `NaN`, "not a number". `NaN > 0.1` is false, so no alert fires, although the shop is completely down. The guide shows this after it has blocked the port.
+    Zero errors divided by zero responses is `NaN`, "not a number". `NaN > 0.1` is false, so no alert fires, although the shop is completely down.
 
     The proxy only counts what reaches it. A wrong entry in the DNS, an expired certificate or a broken network of a provider all look the same: the servers are idle, and all their figures are good.
 

@@ -89,13 +89,36 @@ variants:
     about: an alert if a service uses up its error budget too fast, and one if the shop cannot be reached
     files: {rules.yml: rules-budget.yml}
 
+lesson:
+  - show: The only rule
+    claims:
+      - {text: the payment succeeds, prints: "payments: ok"}
+      - {text: requests that fail, expect: "errors{workload=users} < 1%"}
+  - exercise: average
+  - exercise: no-traffic
+  - show: The blocked port
+    needs:
+      # The alerts of earlier incidents are over, so that the pager can forget them.
+      - &calm
+        run: {node: prometheus, run: [sh, -c, 'while promtool query instant http://localhost:9090 ALERTS | grep -q .; do sleep 3; done'], timeout: 1m}
+      - &clear
+        run: {node: pager, run: [/ddsctl, node, fetch, --method, DELETE, "http://localhost:8080/"]}
+    claims:
+      - {text: users get no page, prints: "no page"}
+      - {text: "the shop is down, and no alert has arrived", prints: '(?m)^shop .* so far +none$'}
+      - {text: "the fraction of errors is NaN, not a number", prints: '=> NaN'}
+      - {text: "probe_success is 0: the blackbox exporter gets no page either", prints: 'probe_success\{.*\} => 0 '}
+  - exercise: by-service
+  - exercise: outside
+  - exercise: burn-rate
+
 answers: answers.yaml
 exercises:
   - id: average
     title: One request in twenty
     text: |
-      The payment service freezes, so every payment fails. One request in twenty is a payment. There is one alert rule: `ManyErrors` fires if more than 10 % of all responses are errors
-      (`ddsctl lab show alerting rules.yml`). How many alerts arrive at the pager within 20 seconds?
+      The payment service freezes, so every payment fails. One request in twenty is a payment. There is one alert rule: `ManyErrors` fires if more than 10 % of all responses are errors.
+      How many alerts arrive at the pager within ten seconds?
     predict:
       number:
         unit: alerts
@@ -103,11 +126,10 @@ exercises:
         max: 100
         measure:
           steps:
-            - &clear
-              run: {node: pager, run: [/ddsctl, node, fetch, --method, DELETE, "http://localhost:8080/"]}
+            - *calm
+            - *clear
             - inject: [pause, payments]
-            - wait: 18s
-          settle: 2s
+          settle: 10s
           command: &alerts
             node: pager
             run: [/ddsctl, node, fetch, "http://localhost:8080/metrics"]
@@ -121,38 +143,36 @@ exercises:
     points: 3
     needs: [average]
     text: |
-      Make a copy of the lab (`ddsctl lab init alerting ./my-alerting`) and run it in the lab's place (`ddsctl lab up ./my-alerting`). Change `rules.yml` so that an alert also arrives if only the payments fail, and
+      Make a copy of the lab (`ddsctl lab init alerting ./my-alerting`) and run it in the lab's place (`ddsctl lab up ./my-alerting`). Change `rules.yml` so that each service has an alert of its own, and
       apply the change (`ddsctl lab apply ./my-alerting`). In PromQL, `sum(...)` adds up all series, and `sum by (code) (...)` adds up those with the same label `code`. The label `service` is `shop` or
-      `payments`. The check freezes one service after the other.
+      `payments`. The check freezes one service after the other, each for eight seconds.
     edit:
       files: [rules.yml]
       all: true
       checks:
         - text: no alert arrives while everything works
           steps:
-            - heal: true
-            - wait: 10s
             - *clear
-            - wait: 8s
+            - wait: 5s
+          within: 12s # until the alerts of an earlier check are over
           command: &silent
             <<: *alerts
             number: {max: 0}
         - text: an alert arrives when the payment service freezes
           steps:
             - inject: [pause, payments]
-            - wait: 12s
+            - wait: 8s
           command: &heard
             <<: *alerts
             number: {min: 1}
           weight: 2
-        - text: an alert arrives when the shop freezes
+        - text: a second alert arrives when the shop freezes
           steps:
-            - heal: true
-            - wait: 12s
-            - *clear
             - inject: [pause, shop]
-            - wait: 12s
-          command: *heard
+            - wait: 8s
+          command:
+            <<: *alerts
+            number: {min: 2}
     hints:
       - text: The rule divides two sums. Both of them have to be made for each service.
       - text: "Write `sum by (service) (...)` instead of `sum(...)`, twice."
@@ -179,22 +199,24 @@ exercises:
     text: |
       The blackbox exporter requests a page of the shop every two seconds, in the same way as a user. Its result is the metric `probe_success`: 1 if there was a page, and 0 if not. Add an alert to `rules.yml` in your
       copy, so that the pager rings when port 8080 of the proxy is blocked. A single failed attempt is no reason to wake a person: with the line `for: 8s`, an alert fires only after its condition has been true for 8
-      seconds.
+      seconds. Apply the change with `ddsctl lab apply ./my-alerting`.
     edit:
       files: [rules.yml]
       all: true
       checks:
-        - text: no alert arrives while users reach the shop
+        - text: no alert arrives while users reach the shop, even if the probe fails for three seconds
           steps:
-            - heal: true
-            - wait: 12s
+            - wait: 10s
             - *clear
-            - wait: 8s
+            - inject: [cut, "blackbox->proxy"]
+            - wait: 3s
+            - heal: true
+            - wait: 3s
           command: *silent
         - text: an alert arrives when the port is blocked
           steps:
             - inject: [cut, "client->proxy", "blackbox->proxy", "pager->proxy", "host->proxy", --port, "8080"]
-            - wait: 18s
+            - wait: 15s
           command: *heard
           weight: 2
     hints:
@@ -213,25 +235,20 @@ exercises:
       A service may return errors for 1 % of its requests: that is its error budget. With 14.4 % errors, it uses up the budget 14.4 times too fast. Use two conditions, connected with `and`: more than 14.4 % errors in the last
       minute (`[1m]`), and also in the last 5 seconds. In production, these periods are an hour and five minutes.
 
-      The check takes two minutes: the payment service freezes for 20 seconds, the shop for 3 seconds, and then the payment service for 3 seconds again and again.
+      Apply the change with `ddsctl lab apply ./my-alerting`. The check takes a minute: the payment service freezes for 16 seconds, the shop for about 2 seconds, and then the
+      payment service twice more, for about 2 seconds each.
     edit:
       files: [rules.yml]
       all: true
       checks:
         - text: an alert for the long incident arrives
           steps:
-            - heal: true
-            - wait: 12s
+            - wait: 10s
             - *clear
             - inject: [pause, payments]
-            - wait: 20s
-            - heal: true
-            - wait: 12s
-          command:
-            <<: *alerts
-            match: '(?m)^pager_missed_incidents (\d+)$'
-            number: {max: 0}
-        - text: it is not late
+            - wait: 16s
+          command: *heard
+        - text: no alert is late
           command:
             <<: *alerts
             match: '(?m)^pager_late_alarms (\d+)$'
@@ -246,8 +263,8 @@ exercises:
             <<: *alerts
             match: '(?m)^pager_false_alarms (\d+)$'
             number: {max: 0}
-        - text: an alert arrives when the payment service freezes again and again
-          steps: [*clear, &freeze {inject: [pause, payments]}, *short, *thaw, &break {wait: 5s}, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *break]
+        - text: the alert ends after the incident, and arrives again when the payment service fails again
+          steps: [*clear, {run: *silent}, &freeze {inject: [pause, payments]}, *short, *thaw, &break {wait: 5s}, *freeze, *short, *thaw, *break]
           command: *heard
     hints:
       - text: For how long must a service be down until 14.4 % of a minute are over? Compare this with the limits of the pager.
