@@ -9,14 +9,13 @@ made-twice:
 
 combiner:
   explanation: |
-    About 4,000 of the 50,000 words in a part are different, and their lines are longer than average. So the map steps write almost twelve
-    times fewer bytes. The larger the parts, the more a combiner saves, because new words become rare. If each verse were a part, it would
-    save almost nothing.
+    The map steps write almost twelve times fewer bytes. The larger the parts, the more a combiner saves, because new words become rare. If
+    each verse were a part, it would save almost nothing.
 
     A combiner is nothing new: it is the merge step, done early and close to the data. That is allowed, because the order of an addition
     does not matter.
 
 combine:
   explanation: |
-    You did not have to change the merge step, because it adds up any numbers that it gets. Compare the traffic between the workers and
-    the coordinator in `ddsctl dash` before and after your change.
+    You did not have to change the merge step, because it adds up any numbers that it gets. The map steps wrote 5.6 MB
+    before, which is more than the text that they read.

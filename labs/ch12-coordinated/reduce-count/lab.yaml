@@ -52,6 +52,23 @@ variants:
     about: each map step adds up its own words first
     files: {count.sh: count_combined.sh}
 
+lesson:
+  - show: Map and merge
+    needs:
+      - until: max(stat:reduce_seconds{node=coordinator}) > 0 # there is a result
+    claims:
+      - {text: 'the most frequent word is "the", with 63,919 uses', prints: '(?m)^the 63919\s*\z'}
+  - exercise: combiner
+  - exercise: combine
+  - exercise: made-twice
+  - show: A worker and the queue die
+    needs:
+      # One run has just ended, so the next one has just begun.
+      - until: max(stat:reduce_runs_total_per_second{node=coordinator}) > 0
+    claims:
+      - {text: the run has finished, prints: 'state +done'}
+      - {text: each word has the same count as on a single machine, prints: 'equal: 12544 different words, 791450 in all'}
+
 answers: answers.yaml
 exercises:
   - id: made-twice
@@ -75,19 +92,20 @@ exercises:
     points: 2
     text: |
       A map step writes one line for each word that it reads: `the 1`, `the 1`, `the 1`. It could add up its own words first, and write
-      `the 3912`. This is called a combiner. How many times fewer bytes would the map steps write, with 16 parts of 50,000 words each?
+      `the 3912`. This is called a combiner. A part has 50,000 words, of which 3,100 are different. A line has 7 bytes on average now, and
+      would have 10 bytes then, because rare words are long. How many times fewer bytes would the map steps write?
     predict:
       number:
         unit: times
         min: 1
         max: 1000
         measure:
-          settle: 0s
+          settle: 100ms
           command: {node: worker-1, run: [sh, /etc/lab/saves.sh], match: '([0-9.]+) times fewer', number: {min: 1}, timeout: 1m}
         tolerance: {relative: 0.4}
     hints:
-      - text: How many different words are there in a part with 50,000 words? More than 1,000, and fewer than 10,000.
-      - text: There are about 4,000 different words. Their lines are a little longer, because rare words are long.
+      - text: How many lines does a map step write now, and how many with a combiner?
+      - text: Divide 50,000 × 7 bytes by 3,100 × 10 bytes.
         cost: 1
 
   - id: combine
