@@ -76,13 +76,32 @@ try:
   - run: ddsctl lab show event-patterns
     about: "the guide: what to predict, do and watch, and why it happens"
 
+lesson:
+  - show: Five stages
+    claims:
+      - {text: events per second that the copier reads, expect: "avg(stat:stage_in_total_per_second{node=copier}) > 30", and: "avg(stat:stage_in_total_per_second{node=copier}) < 70"}
+  - exercise: never-arrives
+  - exercise: dead-stage
+  - show: A dead stage
+    claims:
+      - {text: events per second that the filter reads, expect: "avg(stat:stage_in_total_per_second{node=filter}) > 30", and: "avg(stat:stage_in_total_per_second{node=filter}) < 70"}
+      - {text: events per second that the merger reads, expect: "avg(stat:stage_in_total_per_second{node=merger}) < 1"}
+  - show: The stage comes back
+    needs:
+      - inject: [kill, splitter]
+      - wait: 1s
+    claims:
+      - {text: the archive has every visit once, prints: 'archive: [1-9]\d* expected, 0 missing \(0.0 %\), 0 duplicated, 0 unexpected; 0 without'}
+      - {text: the shards have every visit of a person once, prints: 'shard-2: [1-9]\d* expected, 0 missing \(0.0 %\), 0 duplicated, 0 unexpected; 0 without'}
+  - exercise: a-topic-for-asia
+
 answers: answers.yaml
 exercises:
   - id: never-arrives
     title: Events that never arrive
     text: |
-      The visits come in turn from Europe, the Americas, Asia, and from robots. Follow one of each through the stages in `compose.yaml`.
-      What percentage of all visits never reaches any of the three shards?
+      The visits come in turn from Europe, the Americas, Asia, and from robots. Follow one of each through the commands of the five stages.
+      What percentage of these visits never reaches any of the three shards?
 
       The check counts the events one by one.
     predict:
@@ -94,7 +113,7 @@ exercises:
           settle: 1s
           command:
             node: visits
-            run: [/ddsctl, node, events, audit, --within, 15s, "shard-0,shard-1,shard-2"]
+            run: [/ddsctl, node, events, audit, --within, 10s, "shard-0,shard-1,shard-2"]
             timeout: 80s
             match: 'missing \((\S+) %\)'
             number: {min: 0, max: 100}
@@ -107,8 +126,9 @@ exercises:
   - id: dead-stage
     title: Half a batch
     text: |
-      The splitter has read 60 visits and sent 35 of them on when it is killed. Four seconds later it is restarted. Which of these 60 visits
-      does the next stage, the merger, receive?
+      The splitter has read 60 visits and sent 35 of them on when it is killed. Four seconds later it is restarted. A stage writes each batch
+      of events, together with its position in the input, in one transaction of Kafka. Which of these 60 visits does the next stage, the merger,
+      receive?
     predict:
       choices:
         - {key: a, text: "35 immediately, and all 60 when the splitter is back: 35 of them twice"}
@@ -116,8 +136,8 @@ exercises:
         - {key: c, text: "none at first; all 60, each of them once, when the splitter is back"}
         - {key: d, text: "35 immediately; the other 25 are lost, because they were already read"}
     hints:
-      - text: A stage writes its events and its position in one transaction. The next stage reads only committed events.
-      - text: "Try it: kill the splitter a few times, and run the audit for `eu,world`."
+      - text: The next stage reads only committed events. Was the transaction committed?
+      - text: The restarted splitter rolls the open transaction back, and with it the position.
         cost: 1
 
   - id: a-topic-for-asia
@@ -134,15 +154,18 @@ exercises:
       files: [compose.yaml]
       all: true
       checks:
-        - text: visits from Asia are in the topic asia
-          command: {node: kafka-1, run: [kafka-get-offsets, --bootstrap-server, "kafka-1:9092", --topic, asia], timeout: 40s, match: 'asia:0:(\d+)', number: {min: 5}}
-          within: 20s
+        - text: the topic asia gets the visits from Asia, and no others
+          steps:
+            # Only visits from now on are counted.
+            - run: {node: visits, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/begin"]}
+            - wait: 1s
+          command: {node: visits, run: [/ddsctl, node, events, audit, --exact, --within, 20s, "asia=^asia-"], timeout: 60s}
         - text: every visit, except those from robots, reaches the shards exactly once, although the splitter dies
           steps:
             - inject: [kill, splitter]
             - wait: 2s
             - heal: true
-          command: {node: visits, run: [/ddsctl, node, events, audit, --exact, "eu,asia,world=^(eu|us|asia)-", "shard-0,shard-1,shard-2=^(eu|us|asia)-"], timeout: 150s}
+          command: {node: visits, run: [/ddsctl, node, events, audit, --exact, "shard-0,shard-1,shard-2=^(eu|us|asia)-"], timeout: 150s}
     hints:
       - text: "Three services have to know about the topic: `topics` creates it, `splitter` writes to it, and another stage has to read it."
       - text: Use `asia:1:3:2` for `topics`, `--branch "asia=^asia-"` for `splitter` (you can give it more than once), and `--from "eu,asia,world"` for `merger`.
