@@ -60,6 +60,21 @@ variants:
     about: the first stage stores its results, and does not analyse an item twice
     files: {detect.sh: detect_remember.sh}
 
+lesson:
+  - show: One stage alone
+    claims:
+      - {text: "detect finds the black second, and a cut at each end of it", prints: "black 3-4,cut 3,cut 4"}
+  - exercise: whole-item
+  - exercise: in-vain
+  - exercise: which-first
+  - show: One stage is down
+    needs:
+      - traffic: {workload: orders, rate: 2}
+    claims:
+      - {text: items that are finished, expect: "increase(stat:workqueue_done{node=queue}) == 0"}
+      - {text: analyses per second that detect repeats, expect: "avg(stat:stage_redone_total_per_second{node=detect}) > 0.5"}
+  - exercise: remember
+
 answers: answers.yaml
 exercises:
   - id: whole-item
@@ -74,7 +89,7 @@ exercises:
         - {key: d, text: "nothing: the item is set aside"}
     hints:
       - text: What does the queue know about stages?
-      - text: Compare `stage_jobs_total` in `curl http://127.0.0.1:21032/metrics` (detect) and on port 21033 (tag).
+      - text: Run `curl -s http://127.0.0.1:21032/metrics | grep ^stage_redone`. It counts the analyses that `detect` has repeated.
         cost: 1
 
   - id: in-vain
@@ -93,10 +108,10 @@ exercises:
         measure:
           steps:
             - traffic: {workload: orders, rate: 3}
-            - wait: 20s
-            # Lets all started items finish: an item that is still being retried would be missing from the count.
+            - wait: 15s
+            # An item that is still being retried has too few analyses. One such item hardly changes the result.
             - traffic: {workload: orders, rate: 0}
-            - run: &settled {node: queue, run: [/ddsctl, node, fetch, --timeout, 95s, "http://127.0.0.1:8080/settled?within=90s"], match: '"settled":true,"unaccounted":0', timeout: 100s}
+            - until: max(stat:workqueue_backlog{node=queue}) < 2
           settle: 1s
           command: {node: detect, run: [/program/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^stage_jobs_per_item (\S+)$', number: {min: 1}}
           scale: 100
@@ -145,8 +160,10 @@ exercises:
           command: {node: detect, run: [/program/ddsctl, node, fetch, --timeout, 30s, --method, POST, --body, '{"item":"check-2","data":"film-2","attempt":1}', "http://127.0.0.1:8080/work"], match: "black 0-2,cut 2", timeout: 35s}
         - text: items are finished as before
           steps:
-            - traffic: {workload: orders, rate: 0}
-          command: *settled
+            - traffic: {workload: orders, rate: 3}
+          expect: increase(stat:workqueue_done{node=queue}) >= 1
+          window: 4s
+          within: 10s
     hints:
       - text: Store the result in a file with the item's name. If the file exists, `cat` it and `exit`.
       - text: "At the start: `if [ -f \"/work/found/$WORK_ITEM\" ]; then cat \"/work/found/$WORK_ITEM\"; exit; fi`. At the end, write the file under a different name first, and then move it into place with `mv`."
