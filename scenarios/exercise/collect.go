@@ -54,7 +54,7 @@ var ErrNoFolder = errors.New("this exercise checks the files of your own copy of
 func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, options Options) (Evidence, error) {
 	c := newCollector(lab, options)
 	defer c.close()
-	evidence := Evidence{Version: EvidenceVersion, Lab: options.Slug, Exercise: ex.ID, Time: time.Now(), Answer: answer}
+	evidence := Evidence{Version: EvidenceVersion, Lab: options.Slug, Exercise: ex.ID, Criteria: fingerprintOf(ex), Time: time.Now(), Answer: answer}
 	if ex.Predict != nil {
 		var err error
 		if evidence.Answer, err = read(ex, answer); err != nil {

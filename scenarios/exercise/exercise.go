@@ -46,6 +46,8 @@ type Evidence struct {
 	Lab      string    `json:"lab"`
 	Exercise string    `json:"exercise"`
 	Time     time.Time `json:"time"`
+	// Criteria is a fingerprint of the checks or the measurement that the evidence was collected for. Older versions wrote none.
+	Criteria string `json:"criteria,omitempty"`
 	// Answer is the learner's answer to a question: the key of a choice, or a plain number in the question's unit.
 	Answer string `json:"answer,omitempty"`
 	// Measure is the measurement for a number, or nil for other exercises.

@@ -48,8 +48,18 @@ func parseNumber(text, unit string) (float64, error) {
 	return v, err
 }
 
-// Grade grades the evidence for an exercise.
+// Grade grades the evidence for an exercise. Evidence that passed a released version of a built-in exercise still passes.
 func Grade(ex format.Exercise, e Evidence) Result {
+	result := gradeBy(ex, e)
+	if released, ok := earlier(e); ok && !result.Passed() {
+		if then := gradeBy(released, e); then.Passed() {
+			return then
+		}
+	}
+	return result
+}
+
+func gradeBy(ex format.Exercise, e Evidence) Result {
 	result := Result{Exercise: ex.ID, Worth: ex.Worth(), Checks: []Check{}}
 	switch {
 	case ex.Predict != nil && ex.Predict.Number != nil:

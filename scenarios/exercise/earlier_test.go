@@ -1,0 +1,59 @@
+package exercise
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+func today(t *testing.T, name string) format.Exercise {
+	slug, id, _ := strings.Cut(name, "/")
+	lab, err := labs.Open(t.Context(), slug, labs.Options{})
+	require.NoError(t, err)
+	for _, ex := range lab.Format.Exercises {
+		if ex.ID == id {
+			return ex
+		}
+	}
+	require.FailNow(t, "a released exercise is gone", name)
+	return format.Exercise{}
+}
+
+func TestEarlierCriteriaBelongToExercisesThatHaveChanged(t *testing.T) {
+	all, err := earlierCriteria()
+	require.NoError(t, err)
+	require.NotEmpty(t, all)
+	for name, released := range all {
+		ex := today(t, name)
+		require.NotEqual(t, fingerprintOf(released), fingerprintOf(ex), name)
+		require.Equal(t, released.Worth(), ex.Worth(), name)
+	}
+}
+
+// The released task had a pattern in haproxy.cfg as its first check, and a measurement as its second.
+func TestEvidenceForAReleasedTaskStillPasses(t *testing.T) {
+	const name = "replicated-service/probe"
+	measured := func(failed uint64) Sample {
+		readers := telemetry.Traffic{Workload: "readers", Achieved: 120, Succeeded: float64(120 - failed), Completed: 120, Failed: failed}
+		s := telemetry.Snapshot{Time: time.Unix(1, 0), Traffic: []telemetry.Traffic{readers}}
+		return Sample{From: time.Unix(0, 0), To: s.Time, Snapshots: []telemetry.Snapshot{s}}
+	}
+	file := Sample{Read: true, File: "option httpchk GET /readyz"}
+	e := Evidence{Lab: "replicated-service", Exercise: "probe", Checks: []Sample{file, measured(0)}}
+	ex := today(t, name)
+	require.Equal(t, float64(ex.Worth()), Grade(ex, e).Points)
+
+	all, _ := earlierCriteria()
+	e.Criteria = fingerprintOf(all[name])
+	require.True(t, Grade(ex, e).Passed(), "from a learner's old copy of the lab")
+	e.Criteria = fingerprintOf(ex)
+	require.False(t, Grade(ex, e).Passed(), "evidence for today's checks is graded only by them")
+	e.Criteria, e.Checks[1] = "", measured(40)
+	require.False(t, Grade(ex, e).Passed(), "it has never passed")
+}
