@@ -146,7 +146,7 @@ exercises:
   - id: n-plus-one
     title: N + 1
     points: 3
-    needs: [one-less]
+    needs: [probe, one-less]
     text: |
       The service should handle 240 lookups per second even if any one of its replicas dies. Give it as many replicas as that takes, but no more. The check makes the readers
       send 240 lookups per second. Then it looks for the worst failure of a replica, as `ddsctl explore` does.
