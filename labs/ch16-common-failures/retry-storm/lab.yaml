@@ -85,8 +85,8 @@ exercises:
             - until: max(stat:in_queue{node=database}) < 1
             - traffic: {workload: users, rate: 8}
             - inject: [delay, "stock->database", --delay, 300ms]
-          settle: 5s
-          window: 4s
+          settle: 8s # a request needs six seconds for its 27 queries
+          window: 3s
           value: avg(stat:calls_per_second{node=stock})
         tolerance: {relative: 0.2}
     hints:
