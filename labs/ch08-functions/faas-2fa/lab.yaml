@@ -118,7 +118,7 @@ exercises:
         measure:
           steps:
             - traffic: {workload: logins, rate: 10}
-          settle: 2s
+          settle: 1s
           window: 20s
           value: increase(stat:ledger_duplicates{node=sms})
           scale: 0.5
@@ -182,18 +182,15 @@ exercises:
           expect: increase(stat:ledger_duplicates{node=sms}) < 1
           window: 4s
         - text: the host retries when a response is lost
-          steps:
-            - traffic: {workload: logins, rate: 10}
           expect: increase(stat:ledger_replayed{node=sms}) >= 1
-          window: 4s
+          window: 6s
+          within: 12s
         - text: every code that a user gets works
-          steps:
-            - traffic: {workload: logins, rate: 10}
           expect: increase(stat:event_dead{node=phones}) < 1
-          window: 4s
+          window: 6s
         - text: messages are still sent
           expect: increase(stat:ledger_distinct{node=sms}) >= 1
-          window: 3s
+          window: 6s
     hints:
       - text: "`request[\"id\"]` is the same for all attempts at an event, so you can use it as the key. But what about the code?"
       - text: "Pass `{\"Idempotency-Key\": request[\"id\"]}` to `call`. Now only the first message is sent: which code does Redis hold?"
