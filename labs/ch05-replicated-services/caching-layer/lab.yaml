@@ -73,15 +73,43 @@ variants:
     about: every miss fetches the page itself, even if another request is already fetching it
     files: {cache.vcl: stampede.vcl}
 
+lesson:
+  - show: A miss and a hit
+    needs:
+      - run: {node: cache, run: [varnishadm, -n, /var/lib/varnish, ban, "req.url == /2024"], timeout: 30s}
+      - until: errors{workload=readers} < 1%
+    claims:
+      - {text: "the first lookup is a miss, and the second one a hit", prints: '(?is)x-cache: miss.*x-cache: hit'}
+      - {text: the response is valid for 30 seconds, prints: 'max-age=30'}
+      - {text: median latency of all lookups, expect: "p50{workload=readers} < 25ms"}
+  - exercise: hit-rate
+  - exercise: emptied
+  - show: Empty the cache
+    needs: [{until: "p90{workload=readers} < 200ms"}]
+    claims:
+      - {text: lookups that hit, expect: "share{workload=readers,by=hit} < 80%"}
+      - {text: the slowest tenth of the lookups takes at least, expect: "p90{workload=readers} > 200ms"}
+      - {text: lookups that fail, expect: "errors{workload=readers} < 2%"}
+  - show: The cache fills again
+    claims:
+      - {text: lookups that hit, expect: "share{workload=readers,by=hit} > 80%"}
+      - {text: the slowest tenth of the lookups takes at least, expect: "p90{workload=readers} < 150ms"}
+  - exercise: gathered
+  - exercise: grace
+  - show: A stampede
+    variant: stampede
+    window: 5s
+    claims:
+      - {text: requests per second that reach front, expect: "stat:http_requests_total_per_second{node=front} > 4"}
+
 answers: answers.yaml
 exercises:
   - id: hit-rate
     title: The hit rate of the cache
     points: 3
     text: |
-      The workload `readers` looks up a thousand words at a rate of 200 lookups per second. Word number k is requested 1/k times as often as the first. The
-      replicas allow the cache to keep a response for 30 seconds. Once the cache has been running for a while, what percentage of the lookups does it answer?
-      The check waits for that time, then measures.
+      The workload `readers` sends 200 lookups per second. There are a thousand words, and some are much more popular than others: in any 30 seconds, readers
+      ask for about 800 different ones. The cache keeps each response for 30 seconds. What percentage of the lookups does it answer?
     predict:
       number:
         unit: "%"
@@ -89,31 +117,32 @@ exercises:
         max: 100
         measure:
           steps:
-            - wait: 8s
-          settle: 1s
-          window: 14s
+            - until: p90{workload=readers} < 200ms
+          settle: 100ms
+          window: 8s
           value: share{workload=readers,by=hit}
           scale: 100
-        tolerance: {absolute: 5}
+        # All responses of a new cache expire at about the same time, so its hit rate swings around 89% at first.
+        tolerance: {absolute: 9}
     hints:
-      - text: If a word is requested λ times per second, it misses once and then hits λ·T times on average while its response is valid for T seconds.
-      - text: So its hit rate is λT/(1+λT). For word number k, λ = 200 / (7.49·k), because 1 + 1/2 + … + 1/1000 = 7.49. Add up the hit rates for all k, weighted by how often each word is requested.
+      - text: How many lookups arrive in 30 seconds? How often can one word miss in that time?
+      - text: At most 800 of 6,000 lookups miss.
         cost: 1
 
   - id: gathered
     title: Everyone wants the same page
     points: 3
     text: |
-      `/front` takes half a second to generate and may be cached for two seconds. Fifty visitors per second request it. How many requests per second reach the
-      service `front`?
+      `/front` takes half a second to generate and may be cached for two seconds. Fifty visitors per second request it. Varnish never fetches a page twice
+      at the same time. How many requests per second reach the service `front`?
     predict:
       number:
         unit: requests/s
         min: 0
         max: 60
         measure:
-          settle: 1s
-          window: 15s
+          settle: 100ms
+          window: 8s
           value: stat:http_requests_total_per_second{node=front}
         tolerance: {absolute: 0.3}
     hints:
@@ -124,7 +153,8 @@ exercises:
   - id: emptied
     title: An empty cache
     text: |
-      You empty the cache while 200 lookups per second arrive. The three replicas can handle 60 per second. What do readers notice?
+      You empty the cache while 200 lookups per second arrive. The three replicas can handle 60 per second, and up to 150 more can wait there. Half of all
+      lookups are for the 25 most popular words. What do readers notice?
     predict:
       choices:
         - {key: a, text: "nothing, because the popular words are back in the cache immediately"}
@@ -148,16 +178,17 @@ exercises:
       files: [cache.vcl]
       all: true
       checks:
-        - text: the front page is still valid for two seconds
-          file: {path: cache.vcl, match: '^\s*set\s+beresp\.ttl\s*=\s*2s\s*;'}
+        - text: the front page is still fetched every few seconds
+          expect: stat:http_requests_total_per_second{node=front} > 0.27
+          window: 8s
+          within: 10s
         - text: hardly any visitor has to wait for it
           expect: slower{workload=visitors,than=100ms} < 6%
-          window: 12s
-          within: 15s
+          window: 8s # several fetches; a shorter or repeated window could miss them by chance
           weight: 2
         - text: it is not fetched more often than before
           expect: stat:http_requests_total_per_second{node=front} < 0.9
-          window: 12s
+          window: 8s
     hints:
       - text: Varnish can serve an expired response and fetch a new one in the background.
       - text: The setting `beresp.grace` defines for how long. `10s` is enough.
