@@ -79,7 +79,7 @@ exercises:
     predict:
       choices:
         - {key: a, text: "twice: both results are merged"}
-        - {key: b, text: "once: the second result replaces the first"}
+        - {key: b, text: "once: only one of the two results is kept"}
         - {key: c, text: "not at all: the queue was never told that the step is done"}
         - {key: d, text: "once or twice, depending on which result is merged first"}
     hints:
