@@ -10,9 +10,8 @@ how-sure:
 
 failing-part:
   explanation: |
-    A tenth of the requests goes to a version that fails one in five: 2%. The weight limits the damage, whatever the new version does, even if it crashes. But
-    it also hides the problem: a rise from 0 to 2% of all requests is easily mistaken for noise. So count errors by version, as
-    `ddsctl traffic show ten-percent-experiment visitors` does with the help of the header `X-Version`. Nobody overlooks 20%.
+    A tenth of the requests goes to a version that fails one in five: 2%. The weight limits the damage, whatever the new version does, even if it
+    crashes. But it also hides the problem: a rise from 0 to 2% of all requests is easily mistaken for noise.
 
 one-user-one-version:
   explanation: |
@@ -35,8 +34,8 @@ users-are-not-requests:
 
 roll-it-back:
   explanation: |
-    Changing a weight is the smallest possible rollback: no new build, no new container, and you can undo it the same way. If you had written `0%`, nginx
-    would not have started, and *no* user would have got a response. So if you change a component that all requests pass through, test the file first
+    Changing a weight is the smallest possible rollback: no new build, no new container, and you can undo it the same way. With `0%`, nginx
+    does not start, and *no* user gets a response. So if you change a component that all requests pass through, test the file first
     (`nginx -t`).
 
     `ddsctl lab apply` recreates nginx, which causes errors for about a second. In production, you would make nginx reload the file (`nginx -s reload`), which

@@ -78,13 +78,29 @@ variants:
     about: the experiment still runs, but gets no requests
     files: {experiment.conf: rollback.conf}
 
+lesson:
+  - show: One request in ten
+    claims:
+      - {text: responses name their version, prints: "web-v1 v1"}
+      - {text: requests of the lab's visitors that get v2, expect: "share{workload=visitors,by=v2} > 6%", and: "share{workload=visitors,by=v2} < 14%"}
+  - exercise: how-sure
+  - exercise: failing-part
+  - show: Errors by version
+    window: 5s
+    claims:
+      - {text: errors of v1, expect: "errors{by=v1} < 0.5%"}
+      - {text: errors of v2, expect: "errors{by=v2} > 12%", and: "errors{by=v2} < 28%"}
+  - exercise: one-user-one-version
+  - exercise: users-are-not-requests
+  - exercise: roll-it-back
+
 answers: answers.yaml
 exercises:
   - id: how-sure
     title: How close to ten percent?
     text: |
-      In 20 seconds, the workload `visitors` sends about 2,000 requests. nginx chooses the version for each request independently, with a chance of one in ten
-      for v2. You measure the percentage of v2 over 20 seconds, again and again. Which range contains 95 of 100 measurements?
+      nginx chooses the version for each request independently, with a chance of p = 0.1 for v2. Over n requests, the measured fraction has a standard
+      deviation of √(p·(1−p)/n). You measure the percentage of v2 over 2,000 requests, again and again. Which range contains 95 of 100 measurements?
     predict:
       choices:
         - {key: a, text: 9.9% to 10.1%}
@@ -92,29 +108,32 @@ exercises:
         - {key: c, text: 6.5% to 13.5%}
         - {key: d, text: "exactly 10.0%, because nginx counts the requests and sends every tenth one to v2"}
     hints:
-      - text: "Measure it several times: `ddsctl traffic stop ten-percent-experiment visitors` prints a report, and the same command with `start` begins a new measurement."
-      - text: If n independent attempts each succeed with probability p, the standard deviation of the number of successes is √(n·p·(1−p)). 95 of 100 results are within 1.96 standard deviations.
+      - text: 95 of 100 measurements are within about two standard deviations of p.
+      - text: √(0.1 · 0.9 / 2000) = 0.0067
         cost: 1
 
   - id: failing-part
     title: The cost of a bug
     points: 2
     text: |
-      The experiment has a bug: look at its `command` in `compose.yaml`. What percentage of all requests from `visitors` fails? The check measures it for 20
-      seconds.
+      The experiment has a bug: one of its responses in five is an error. The stable version never fails. What percentage of all requests from
+      `visitors` fails?
     predict:
       number:
         unit: "%"
         min: 0
         max: 100
         measure:
+          # About 2,000 requests.
+          steps:
+            - traffic: {workload: visitors, rate: 250}
           settle: 1s
-          window: 20s
+          window: 8s
           value: errors{workload=visitors}
           scale: 100
         tolerance: {absolute: 1.2}
     hints:
-      - text: "`ddsctl traffic show ten-percent-experiment visitors` shows requests and errors by version."
+      - text: How many of 100 requests reach the experiment?
       - text: One request in ten goes to the experiment, and one in five of those fails.
         cost: 1
 
@@ -123,26 +142,31 @@ exercises:
     points: 3
     needs: [how-sure]
     text: |
-      Ann sends ten requests per second, and about one response in ten comes from the new version, so the site keeps changing under her. Make a copy of the lab
-      (`ddsctl lab init ten-percent-experiment ./my-ten-percent-experiment`) and start it (`ddsctl lab up ./my-ten-percent-experiment`). Change `experiment.conf` so that the version depends only on the
-      *user*, whose name is in the cookie `user`. Apply the change (`ddsctl lab apply ./my-ten-percent-experiment`). About a tenth of the users should still get the experiment.
+      Ann is one of the users. About one response in ten comes from the new version, so the site keeps changing under her. Make the version depend on
+      the user's name, and on nothing else. The name is in the cookie `user`, and nginx has a variable `$cookie_NAME` for each cookie.
+
+      1. Make a copy of the lab: `ddsctl lab init ten-percent-experiment ./my-ten-percent-experiment`
+      2. Change `my-ten-percent-experiment/experiment.conf`.
+      3. Apply the change: `ddsctl lab apply ./my-ten-percent-experiment`
     edit:
       files: [experiment.conf]
       all: true
       checks:
         - text: all of Ann's requests get the same version, v1
+          steps:
+            - traffic: {workload: ann, rate: 50}
           expect: share{workload=ann,by=v2} == 0
-          window: 15s
+          window: 3s
           weight: 2
-        - text: about a tenth of the visitors get v2
+        - text: more than 5% of the visitors still get v2
           expect: share{workload=visitors,by=v2} > 5%
-          window: 10s
-        - text: not many more than a tenth get v2
+          window: 4s
+        - text: fewer than 17% of the visitors get v2
           expect: share{workload=visitors,by=v2} < 17%
-          window: 10s
+          window: 4s
     hints:
       - text: "`split_clients` hashes a text. The same text always gives the same version."
-      - text: "nginx has a variable for every cookie: `$cookie_NAME`."
+      - text: "The variable that you need is `$cookie_user`."
         cost: 1
       - text: Write `split_clients "$cookie_user" $version { ... }`, with nothing else in the text.
         cost: 2
@@ -152,23 +176,25 @@ exercises:
     points: 3
     needs: [one-user-one-version]
     text: |
-      Your copy is running and chooses a version for each user. The workload `schools` comes from twenty accounts, `school-0` to `school-19`, and some send many
-      more requests than others. They follow Zipf's law: account number k sends 1/(k+1) times as many requests as account number 0. What percentage of *these*
-      requests does the experiment get now?
+      Your copy chooses a version for each user. The workload `schools` comes from twenty accounts, and the hash of their names puts two of them into
+      the experiment: `school-0` and `school-2`. But the schools differ in size. For each request of `school-0`, `school-1` sends 1/2, `school-2` sends
+      1/3, and so on; all twenty together send 3.6. What percentage of the schools' requests does the experiment get?
     predict:
       number:
         unit: "%"
         min: 0
         max: 100
         measure:
+          steps:
+            - traffic: {workload: schools, rate: 200}
           settle: 1s
-          window: 20s
+          window: 5s
           value: share{workload=schools,by=v2}
           scale: 100
         tolerance: {absolute: 6}
     hints:
-      - text: Which schools are in the experiment? `curl -s -b user=school-4 http://127.0.0.1:20310/` sends a request as one of them.
-      - text: Add up 1/(k+1) for the schools in the experiment, and divide by the sum for all twenty, which is 3.6.
+      - text: Count requests, not accounts. How many of the 3.6 come from the two schools?
+      - text: (1 + 1/3) / 3.6
         cost: 1
 
   - id: roll-it-back
@@ -176,23 +202,23 @@ exercises:
     points: 3
     needs: [failing-part, one-user-one-version]
     text: |
-      The experiment returns errors. Roll it back by changing only its weight: in your copy's `experiment.conf`, stop sending requests to it, and apply the
-      change. Leave the experiment's container running, so that someone can look for the bug. The lab must keep answering, so find a way to test the file before
-      nginx has to start with it.
+      The experiment returns errors, so roll it back. Stop sending requests to it in `my-ten-percent-experiment/experiment.conf`, and apply the change
+      (`ddsctl lab apply ./my-ten-percent-experiment`). Leave the experiment's container running, so that someone can look for the bug.
+
+      If nginx does not start, `ddsctl lab logs nginx` shows which line is wrong.
     edit:
       files: [experiment.conf]
       all: true
       checks:
         - text: the experiment is still running
           expect: nodes_ready{service=web-v2} == 1
-          window: 3s
+          window: 2s
         - text: the experiment gets no requests
           expect: share{workload=visitors,by=v2} == 0
-          window: 10s
+          window: 4s
         - text: no request fails any more
           expect: errors{workload=visitors} < 0.5%
-          window: 10s
-          within: 60s
+          window: 4s
     hints:
       - text: 'Which weight means "no requests"? Be careful: nginx rejects `0%`.'
       - text: Delete the line with `10%`. The line with `*` applies to all remaining requests, which are then all requests.
