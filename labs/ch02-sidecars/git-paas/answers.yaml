@@ -1,7 +1,7 @@
 deploy:
   explanation: |
     You did not copy a file to a server or run a command on one. The site runs what is on the main branch, so `git log` shows what is running, since when, and
-    who changed it. The sidecar keeps working towards that state. It does not matter who moved the branch, or whether the sidecar was running at the time.
+    who changed it.
 
 how-long:
   explanation: |
@@ -13,11 +13,8 @@ how-long:
 bad-commit:
   answer: b
   explanation: |
-    The sidecar changes the link and requests the page. It gets an error three times, half a second apart, and changes the link back. The visitors' requests
-    during that second failed. The sidecar also remembers the rejected commit, because otherwise it would try it again every two seconds.
-
-    The main branch still has the broken commit, so the platform no longer runs what the branch contains. It reports that in its log, and someone has to read
-    it. If a deployment is rejected silently, everyone believes that it succeeded.
+    The sidecar tests the commit on the live site, so the visitors' requests fail for as long as the test takes. It remembers the rejected commit,
+    because otherwise it would try it again every two seconds.
 
 what-the-check-misses:
   explanation: |

@@ -6,9 +6,14 @@ set -eu
 export HOME=/tmp
 trap 'exit 0' TERM INT
 
-push() { # push TEXT: commits the site in /tmp/app with this message
+# clone: replaces /tmp/site with a new clone, in which you can also work by hand.
+clone() {
     rm -rf /tmp/site
-    git clone --quiet "$REMOTE" /tmp/site 2>/dev/null
+    git clone --quiet -c user.name=developer -c user.email=developer@example.com -c core.editor=true "$REMOTE" /tmp/site 2>/dev/null
+}
+
+push() { # push TEXT: commits the site in /tmp/app with this message
+    clone
     cat /tmp/app >/tmp/site/app
     cd /tmp/site
     git add app
@@ -16,7 +21,7 @@ push() { # push TEXT: commits the site in /tmp/app with this message
         echo "nothing to change"
         return
     fi
-    git -c user.name=developer -c user.email=developer@example.com commit --quiet -m "$1"
+    git commit --quiet -m "$1"
     git push --quiet origin HEAD:main
     git log -1 --format='pushed %h: %s'
     cd /tmp
@@ -39,7 +44,7 @@ item)
     ;;
 stay)
     until heads=$(git ls-remote --heads "$REMOTE" 2>/dev/null); do sleep 0.2; done
-    [ -n "$heads" ] || push "The first version"
+    if [ -n "$heads" ]; then clone; else push "The first version"; fi
     while :; do sleep 3600 & wait $!; done
     ;;
 *)

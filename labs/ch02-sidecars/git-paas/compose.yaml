@@ -49,7 +49,7 @@ services:
       - {source: get, target: /etc/lab/get.pl}
       - {source: app, target: /etc/lab/app}
 
-  # A developer who works on the site and has already pushed its first version.
+  # A developer who works on the site and has already pushed its first version. The clone is in /tmp/site.
   developer:
     <<: *git
     entrypoint: [sh, /etc/lab/change.sh, stay]

@@ -42,8 +42,8 @@ urls:
   - {service: web, port: 8080, scheme: http, label: the site}
 
 try:
-  - run: git clone http://127.0.0.1:20220/site.git
-    about: change the file app, commit, push
+  - run: ddsctl lab exec developer sh /etc/lab/change.sh version v2
+    about: push a commit with a new version
   - run: curl http://127.0.0.1:20221/
     about: two seconds later, the site runs it
   - run: ddsctl lab show git-paas
@@ -54,12 +54,43 @@ variants:
     about: each commit is tested before it becomes the current release, on one page of each kind
     compose: compose.careful.yaml
 
+lesson:
+  - show: The site
+    needs: &first
+      - run: {node: developer, run: [sh, /etc/lab/change.sh, version, v1], timeout: 30s}
+      - until: share{workload=visitors,by=v1} > 99%
+    claims:
+      - {text: the site runs the script from the repository, prints: 'the page is blue \(v1\)'}
+      - {text: requests of visitors that fail, expect: "errors{workload=visitors} < 1%"}
+  - exercise: deploy
+  - exercise: how-long
+  - exercise: bad-commit
+  - show: A rollback
+    needs: *first
+    claims:
+      - {text: the sidecar has tested the commit and rejected it, prints: '(?s)returns an error.*rejected \w+; keeping \w+\s*$'}
+      - {text: the site runs the previous commit again, prints: 'the page is blue \(v1\)'}
+  - show: The sidecar misses a push
+    needs: *first
+    claims:
+      - {text: "without the sidecar, the site keeps its version", prints: 'the page is blue \(v1\)'}
+      - {text: "with the sidecar, it catches up", prints: '(?s)\(v1\).*\(v3\)'}
+  - exercise: what-the-check-misses
+  - exercise: take-it-back
+  - exercise: before-not-after
+
 answers: answers.yaml
 exercises:
   - id: deploy
     title: Deploy with a push
     text: |
-      Make the page green permanently: with a commit on the main branch, not with a change inside a container. You can work in your own clone.
+      Make the page green. This command changes the file in the developer's clone:
+
+          ddsctl lab exec developer sed -i s/=blue/=green/ /tmp/site/app
+
+      Then deploy the change. To run Git in that clone, start your command like this one:
+
+          ddsctl lab exec developer git -C /tmp/site status
     do:
       all: true
       checks:
@@ -67,24 +98,28 @@ exercises:
           command: {node: git, run: [git, --git-dir=/git/site.git, show, "main:app"], match: '(?m)^color=green'}
         - text: the site shows the green page
           command: {node: developer, run: [perl, /etc/lab/get.pl, "http://web:8080/"], match: "the page is green"}
-          within: 20s
+          within: 6s
     hints:
-      - text: Run `git clone http://127.0.0.1:20220/site.git`. The color is set on a line of the file `app`.
-      - text: In the clone, run `sed -i 's/^color=.*/color=green/' app`, then `git commit --all` and `git push`.
+      - text: The sidecar sees only commits that have been pushed to the repository.
+      - text: "Run `ddsctl lab exec developer git -C /tmp/site commit -am green`, then `ddsctl lab exec developer git -C /tmp/site push`."
         cost: 1
 
   - id: how-long
     title: From the push to the page
     points: 2
     text: |
-      The sidecar checks for new commits every two seconds (`PERIOD` in `compose.yaml`). On average, how many seconds pass from the end of a push until the site
-      responds with the new version? The check pushes three commits at irregular times and measures.
+      The sidecar checks for new commits every two seconds. Fetching and unpacking a commit takes a few tenths of a second. On average, how many
+      seconds pass from the end of a push until the site responds with the new version? The check pushes three commits at irregular times and
+      measures.
     predict:
       number:
         unit: s
         min: 0
         max: 600
         measure:
+          # Each page starts a process, which would slow down the deployments on a small machine.
+          steps:
+            - traffic: {workload: visitors, rate: 5}
           settle: 1s
           command: {node: developer, run: [sh, /etc/lab/lag.sh], timeout: 120s, match: '([\d.]+) s', number: {min: 0}}
         tolerance: {absolute: 1.5}
@@ -96,8 +131,16 @@ exercises:
   - id: bad-commit
     title: A commit that cannot run
     text: |
-      A developer pushes a program that the shell cannot parse, so every page would be an error. Nobody does anything about it. What do visitors see during the
-      next minute?
+      This is what the sidecar does with a new commit, slightly simplified:
+
+          point current "$commit"            # change the link
+          if ! well http://web:8080; then    # request the page: three tries within a second
+              point current "$before"
+              echo "$commit" >refused        # such a commit no longer counts as new
+          fi
+
+      A developer pushes a program that the shell cannot parse, so every page would be an error. Nobody does anything about it. What do visitors see
+      during the next minute?
     predict:
       choices:
         - {key: a, text: "errors on every page, until someone pushes a commit that works"}
@@ -105,7 +148,7 @@ exercises:
         - {key: c, text: "no errors at all, because a broken commit is never deployed"}
         - {key: d, text: "errors and good pages in turn, switching every two seconds"}
     hints:
-      - text: Read the function `deploy` in `sync.sh`. Does it test the page before it changes the link, or after?
+      - text: Does the sidecar test the page before it changes the link, or after?
       - text: "Try it: `ddsctl lab exec developer sh /etc/lab/change.sh crash`, then `ddsctl traffic show` and `ddsctl lab logs git-sync`."
         cost: 1
 
@@ -114,9 +157,10 @@ exercises:
     points: 3
     needs: [bad-commit]
     text: |
-      This commit has a different kind of bug: the front page still works, but every item page, `/item/NUMBER`, returns an error. What percentage of the
-      visitors' requests fails from then on? The check pushes the commit, waits until the sidecar has processed it, and measures. It leaves the bad commit in
-      the repository, because fixing it is the next exercise.
+      The sidecar tests only the front page, `/`. Visitors request it three times as often as item pages, `/item/NUMBER`. A developer pushes a commit
+      in which the front page still works, but every item page returns an error. What percentage of the visitors' requests fails from then on?
+
+      The check pushes that commit, and leaves it in the repository for you to fix.
     predict:
       number:
         unit: "%"
@@ -127,14 +171,15 @@ exercises:
             # Whatever was pushed earlier, the commit before this one works.
             - run: {node: developer, run: [sh, /etc/lab/change.sh, version, v4], timeout: 30s}
             - run: {node: developer, run: [sh, /etc/lab/change.sh, item], timeout: 30s}
-          settle: 6s
+            - until: errors{workload=visitors} > 0
+          settle: 1s
           window: 10s
           value: errors{workload=visitors}
           scale: 100
         tolerance: {absolute: 9}
     hints:
-      - text: Which page does the sidecar test? Look in `compose.yaml`.
-      - text: The commit stays deployed. `ddsctl lab show git-paas -o json` shows the `mix` of the workload `visitors`.
+      - text: Does the sidecar notice the bug?
+      - text: The commit stays deployed. Of four requests, three go to the front page and one goes to an item.
         cost: 1
 
   - id: take-it-back
@@ -142,7 +187,10 @@ exercises:
     points: 2
     needs: [what-the-check-misses]
     text: |
-      Item pages fail. Undo the last commit the way this platform expects: keep the history, with both the mistake and the correction, and do not force-push.
+      The last commit, "Make items cheaper", breaks the item pages. Revert it the way this platform expects: keep the history, with both the mistake
+      and the correction, and do not force-push. The developer's clone is up to date:
+
+          ddsctl lab exec developer git -C /tmp/site log --oneline -3
     do:
       all: true
       checks:
@@ -150,12 +198,12 @@ exercises:
           command: {node: git, run: [git, --git-dir=/git/site.git, log, "-1", "--format=%B", main], match: "(?i)revert"}
         - text: item pages work again
           expect: errors{workload=visitors} < 2%
-          window: 8s
-          within: 40s
+          window: 3s
+          within: 6s
           weight: 2
     hints:
       - text: Git has a command that creates a new commit with the opposite of an old one.
-      - text: "In an up-to-date clone: `git revert --no-edit HEAD`, then `git push`."
+      - text: "Run `ddsctl lab exec developer git -C /tmp/site revert HEAD`, then `ddsctl lab exec developer git -C /tmp/site push`."
         cost: 1
 
   - id: before-not-after
@@ -163,9 +211,12 @@ exercises:
     points: 3
     needs: [take-it-back]
     text: |
-      The runtime has a second port, 8081, where it runs the *next* release: the one that the link `next` points to. `sync.sh` can use it for tests. Make a copy
-      of the lab (`ddsctl lab init git-paas ./my-git-paas`) and change `compose.yaml` so that neither of the two bad commits causes a single failed request. Run the
-      copy in the lab's place (`ddsctl lab up ./my-git-paas`).
+      The web server has a second port, 8081, where it runs the *next* release. The sidecar can test a commit there before visitors see it. Configure
+      it so that neither of the two bad commits causes a single failed request.
+
+      1. Make a copy of the lab: `ddsctl lab init git-paas ./my-git-paas`
+      2. Change the `environment` of `git-sync` in `my-git-paas/compose.yaml`.
+      3. Apply the change: `ddsctl lab apply ./my-git-paas`
     edit:
       files: [compose.yaml]
       all: true
@@ -176,12 +227,12 @@ exercises:
           steps:
             - run: {node: developer, run: [sh, /etc/lab/change.sh, crash], timeout: 30s}
           expect: errors{workload=visitors} == 0
-          window: 8s
+          window: 6s
         - text: a commit that breaks item pages causes no errors
           steps:
             - run: {node: developer, run: [sh, /etc/lab/change.sh, item], timeout: 30s}
           expect: errors{workload=visitors} == 0
-          window: 8s
+          window: 6s
     hints:
       - text: Change two lines under `environment` of `git-sync`. The comments there explain both.
       - text: "Set `TEST: before`, and list one page of each kind in `CHECK`: `/ /item/1`."

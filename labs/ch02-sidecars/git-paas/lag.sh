@@ -3,12 +3,13 @@
 set -eu
 now() { date +%s%3N; }
 sum=0
-for i in 1 2 3; do
-    sleep "0.$((($(now) / 7 + i * 3) % 9 + 1))"
-    name=t$i-$(now)
+# The second push comes early in the sidecar's period, and the third one late.
+for pause in 0 0.2 1.2; do
+    sleep "$pause"
+    name=t$(now)
     sh /etc/lab/change.sh version "$name" >/dev/null
     start=$(now)
-    until perl /etc/lab/get.pl http://web:8080/ | grep -q "($name)"; do sleep 0.05; done
+    until perl /etc/lab/get.pl http://web:8080/ | grep -q "($name)"; do sleep 0.1; done
     sum=$((sum + $(now) - start))
 done
 perl -e 'printf "%.1f s\n", shift() / 3000' "$sum"

@@ -56,14 +56,14 @@ while :; do
         if [ "$commit" != "$before" ] && [ "$commit" != "$(cat refused 2>/dev/null)" ] && runs; then
             if deploy "$commit" "$before"; then
                 point good "$commit"
-                say "deployed $commit"
+                printf 'deployed %.7s\n' "$commit"
                 # Keep this release and the one to go back to.
                 for old in releases/*; do
                     case "${old#releases/}" in "$commit" | "$before") ;; *) rm -rf "$old" ;; esac
                 done
             else
                 echo "$commit" >refused
-                say "rejected $commit; keeping ${before:-no release}"
+                printf 'rejected %.7s; keeping %.7s\n' "$commit" "${before:-nothing}"
             fi
         fi
     fi
