@@ -6,7 +6,7 @@ without-a-second:
 move:
   explanation: |
     The broker closed the connections to `mysql-1`. The application reconnects when a connection closes, and its new connections went to `mysql-2`. A few
-    requests failed, but none got a wrong answer. You did not restart the application or tell it anything, which works because it never knew the database's
+    requests may have failed at that moment. You did not restart the application or tell it anything, which works because it never knew the database's
     address.
 
     No data was lost, because the two databases replicate each other and the replica had caught up. In a planned move you can wait for that. In an accident
@@ -34,4 +34,4 @@ patience:
   explanation: |
     You can only tell a slow server from a dead one by waiting longer. Every failover system has this number somewhere, and someone has chosen it. With a
     short timeout, gaps are short, but a brief slowdown moves every client, which adds load to a system that is already overloaded. With a long timeout, gaps
-    are long. You chose ten seconds of errors for each real death, and in return fewer unnecessary failovers.
+    are long. You chose more seconds of errors for each real death, and in return fewer unnecessary failovers.

@@ -57,14 +57,48 @@ variants:
       register: {kind: etcdctl, role: one-shot}
       mysql-2: {kind: mysql, role: database, stats: {user: app, password: lab}}
 
+lesson:
+  - show: On a laptop
+    claims:
+      - {text: the broker has found the local database, prints: '(?m)^environment +local\s+current +mysql-1:3306'}
+      - {text: requests of the application that fail, expect: "errors{workload=shop} < 2%"}
+  - exercise: without-a-second
+  - show: In the cloud
+    variant: cloud
+    # These steps move the application to mysql-1. The broker chooses when the list changes, and only among healthy servers.
+    needs:
+      - &list
+        run: {node: broker, run: [/ddsctl, node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-1:3306 mysql-2:3306"]}
+      - &healthy
+        run:
+          node: broker
+          run: [/ddsctl, node, fetch, --timeout, 40s, --until, '("well":true,"failures":0.*){2}', "http://127.0.0.1:8080/status"]
+          timeout: 45s
+      - *list
+      - &moved
+        run: {node: broker, run: [/ddsctl, node, fetch, --until, '"current":"mysql-1:3306"', "http://127.0.0.1:8080/status"], timeout: 15s}
+    claims:
+      - {text: the catalogue lists two databases, prints: "mysql-1:3306 mysql-2:3306"}
+      - {text: the broker uses the first one, prints: '(?m)^environment +cloud\s+current +mysql-1:3306'}
+      - {text: requests of the application that fail, expect: "errors{workload=shop} < 2%"}
+  - exercise: move
+  - exercise: failover
+  - exercise: last-orders
+  - show: The catalogue dies
+    variant: cloud
+    claims:
+      - {text: the broker reports the problem, prints: '(?m)^problem +ask the catalogue'}
+      - {text: it still has a database, prints: '(?m)^current +mysql-\d:3306'}
+      - {text: requests of the application that fail, expect: "errors{workload=shop} < 2%"}
+  - exercise: patience
+
 answers: answers.yaml
 exercises:
   - id: without-a-second
     title: The only database dies
     points: 2
     text: |
-      The lab runs in the environment `local`. Its database dies and stays down. Wait three seconds. What percentage of the application's requests fails in the
-      ten seconds after that?
+      The lab runs in the environment `local`. Its database dies and stays down. What percentage of the application's requests fails from then on?
     predict:
       number:
         unit: "%"
@@ -73,13 +107,13 @@ exercises:
         measure:
           steps:
             - inject: [kill, mysql-1]
-          settle: 3s
-          window: 10s
+          settle: 1s
+          window: 3s
           value: errors{workload=shop}
           scale: 100
         tolerance: {absolute: 8}
     hints:
-      - text: Which other server could the broker use? `curl http://127.0.0.1:20321/status` lists the servers it knows.
+      - text: Which other server could the broker use? `curl http://127.0.0.1:20321/status.txt` lists the servers it knows.
 
   - id: move
     title: Move the application
@@ -87,31 +121,32 @@ exercises:
     needs: [without-a-second]
     variant: cloud
     text: |
-      Move the application to the cloud with `ddsctl lab up service-broker --variant cloud`. There, the broker reads the key `services/mysql` from a catalogue
-      in etcd, at `http://catalogue:2379`.
+      In the variant `cloud`, `mysql-1` needs maintenance. Move the application to `mysql-2`, and keep `mysql-1` as its spare. Do not kill or stop
+      anything, and do not change the application or the broker. This command reads the catalogue, and `put KEY VALUE` writes to it:
 
-      Now `mysql-1` needs maintenance. Move the application to `mysql-2`. Do not kill or stop anything, and do not change the application or the broker.
+          ddsctl lab exec catalogue /ddsctl node etcdctl get services/mysql
     do:
       all: true
       checks:
-        - text: the broker is in the cloud environment, and its current server is mysql-2
+        - text: in the cloud environment, the broker prefers mysql-2 and uses it
           command:
             node: broker
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"]
-            match: '"environment":"cloud","current":"mysql-2:3306"'
-          within: 5s
-        - text: both servers are healthy
+            match: '"environment":"cloud","current":"mysql-2:3306".*"servers":\[\{"address":"mysql-2:3306"'
+          within: 3s
+        - text: the broker knows two healthy servers
           command:
             node: broker
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"]
             match: 'broker_servers_well 2'
-          within: 20s # a server that was killed has to repair its tables first
+          within: 8s # a server that was killed has to repair its tables first
         - text: the application's requests succeed
           expect: errors{workload=shop} < 3%
-          window: 8s
+          window: 3s
+          within: 5s
     hints:
       - text: The catalogue lists the servers in order of preference. If you change the list, every application follows.
-      - text: "You can query etcd from the broker's container: `ddsctl lab exec broker /ddsctl node etcdctl --endpoints http://catalogue:2379 get services/mysql`. To write, use `put KEY VALUE`."
+      - text: '`ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-2:3306 mysql-1:3306"`'
         cost: 1
 
   - id: failover
@@ -130,25 +165,28 @@ exercises:
         max: 600
         measure:
           steps:
-            - run: &first
-                node: broker
-                run: [/ddsctl, node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-1:3306 mysql-2:3306"]
-            - wait: 3s
+            - *list
+            - *healthy
+            - *list
+            - *moved
             - inject: [kill, mysql-1]
-          settle: 8s
-          window: 4s
+            - run: {node: broker, run: [/ddsctl, node, fetch, --timeout, 30s, --until, '"current":"mysql-2:3306"', "http://127.0.0.1:8080/status"], timeout: 35s}
+          settle: 1s
+          window: 3s
           value: last(stat:broker_gap_seconds{service=broker})
         tolerance: {absolute: 2}
     hints:
       - text: How many seconds pass until the fifth check has failed?
-      - text: "Try it: `ddsctl fault inject kill mysql-1 --for 10s`, and a few seconds later `curl http://127.0.0.1:20321/status`."
+      - text: "Try it: `ddsctl fault inject kill mysql-1 --for 10s`, and a few seconds later `curl http://127.0.0.1:20321/status.txt`."
         cost: 1
 
   - id: last-orders
     title: The last orders
     text: |
-      `mysql-1` confirmed an order to the application and died a moment later, before `mysql-2` had received that order. The application now uses `mysql-2`.
-      What happened to the order?
+      In the cloud, each database fetches the other's changes in the background, and continues from its last position after an interruption.
+
+      `mysql-1` confirmed an order to the application and died a moment later, before `mysql-2` had received that order. The application now uses
+      `mysql-2`. What happened to the order?
     predict:
       choices:
         - {key: a, text: "this cannot happen: an order is confirmed only when both databases have it"}
@@ -157,7 +195,7 @@ exercises:
         - {key: d, text: "the broker has kept it, and sends it to mysql-2"}
     hints:
       - text: Which server fetches the missing changes from the other? Does the first server wait for that before it confirms an order?
-      - text: "The guide has an experiment like this: stop replication on one server, and kill the other a few seconds later."
+      - text: The order is on the disk of `mysql-1`, and `mysql-2` keeps trying to connect to that server.
         cost: 1
 
   - id: patience
@@ -166,34 +204,41 @@ exercises:
     needs: [failover]
     variant: cloud
     text: |
-      A database that does not answer for six seconds is not necessarily dead. Its disk may have been busy, and every failover has a cost. Make a copy of the
-      lab (`ddsctl lab init service-broker ./my-service-broker`) and change the broker's `command` in `compose.yaml`. The broker must tolerate a pause of six seconds, but
-      still fail over within sixteen seconds if the database is dead. Run the copy in the lab's place (`ddsctl lab up ./my-service-broker --variant cloud`).
+      A database that does not answer for six seconds is not necessarily dead. Its disk may have been busy, and every failover has a cost. Make the
+      broker tolerate a pause of six seconds, but still fail over within sixteen seconds if the database is dead.
+
+      1. Make a copy of the lab: `ddsctl lab init service-broker ./my-service-broker`
+      2. Change the broker's `command` in `my-service-broker/compose.yaml`.
+      3. Apply the change: `ddsctl lab apply ./my-service-broker --variant cloud`
     edit:
       files: [compose.yaml]
       all: true
       checks:
         - text: a pause of six seconds does not cause a failover
           steps:
-            - run: *first
-            - wait: 4s
+            - *list
+            - *healthy
+            - *list
+            - *moved
             - inject: [pause, mysql-1]
             - wait: 6s
             - heal: true
-            - wait: 3s
+            - wait: 1s
           command:
             node: broker
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"]
             match: '"current":"mysql-1:3306"'
-        - text: a dead database still does, within sixteen seconds
+        - text: a dead database causes a failover within sixteen seconds
           steps:
-            - run: *first
-            - wait: 2s
+            - *list
+            - *healthy
+            - *list
+            - *moved
             - inject: [kill, mysql-1]
-            - wait: 16s
           command:
             node: broker
-            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"]
+            run: [/ddsctl, node, fetch, --timeout, 16s, --until, '"current":"mysql-2:3306"', "http://127.0.0.1:8080/status"]
+            timeout: 25s
             match: '"current":"mysql-2:3306"'
     hints:
       - text: "`--fall` is the number of failed checks in a row after which a server counts as dead. `--check-every` is the time between two checks."
