@@ -18,10 +18,9 @@ malformed-share:
 
 lost-and-found:
   explanation: |
-    The first line starts with a timestamp and a level, so it is well-formed. The second line has neither, and the parser fails. A pipeline that only handles
-    lines it can parse would silently drop this one. This pipeline handles it separately: the record contains the whole line as its message, `malformed`
-    explains why the other fields are empty, and the counts prove that no line is missing. You can also search for malformed lines.
-    `curl --silent 'http://127.0.0.1:20441/records?malformed=true'` lists what the normalizer should learn next.
+    The first line starts with a timestamp and a level, so it is well-formed. The second line has neither, and the parser fails. Its record contains
+    the whole line as its message, and `malformed` explains why the other fields are empty. A search for such records lists what the normalizer
+    should learn next: `curl --silent 'http://127.0.0.1:20441/records.txt?malformed=true'`.
 
 oops:
   explanation: |

@@ -60,6 +60,27 @@ variants:
     about: Fluentd does the same job; you need access to its official image
     compose: compose.fluentd.yaml
 
+lesson:
+  - show: Two formats
+    needs: &crashed
+      - until: stat:log_malformed{node=store} > 0
+    claims:
+      - {text: "Redis writes a date, and then its level", prints: '(?m)^\d+:M \d\d \w{3} \d{4} [\d:.]+ [-.*#] '}
+      - {text: "app writes its level, and then seconds since 1970", prints: '(?m)^[A-Z]+@\d+\.\d+ '}
+  - show: One schema
+    needs: *crashed
+    claims:
+      - {text: the records of both services have the same columns, prints: '(?s) redis +(debug|info|notice|warning) .* app +(debug|info|warning|error) '}
+      - {text: "lines that match no pattern are kept, and marked", prints: ' unknown .* true'}
+  - exercise: lost-and-found
+  - exercise: malformed-share
+  - exercise: normalizer-dies
+  - show: Count the lines
+    claims:
+      - {text: "without the normalizer, records are missing", prints: 'settled +false'}
+      - {text: "with the normalizer, each line has exactly one record", prints: '(?s)settled +false.*settled +true'}
+  - exercise: oops
+
 answers: answers.yaml
 exercises:
   - id: normalizer-dies
@@ -82,8 +103,8 @@ exercises:
     title: The percentage of malformed records
     points: 2
     text: |
-      One request in twenty to `app` crashes, and its log line is followed by a stack trace of four lines that have no format at all. What percentage of the
-      records from `app` is marked as malformed?
+      Each request to `app` writes one line to the log. One request in twenty crashes, and its line is followed by a stack trace of four more lines
+      that have no format at all. What percentage of the records from `app` is marked as malformed?
     predict:
       number:
         unit: "%"
@@ -93,7 +114,7 @@ exercises:
           # Enough requests that the time since the last crash does not matter.
           steps:
             - traffic: {workload: carts, rate: 200}
-          settle: 6s
+          settle: 3s
           command:
             node: store
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"]
@@ -109,8 +130,12 @@ exercises:
     title: An unexpected line
     points: 2
     text: |
-      When Redis reports a crash, it also writes one event as several lines. Make Redis write a line that contains only the words `lost and found`, without a
-      timestamp in front of them. Check that the line becomes a record.
+      When Redis reports a crash, it writes one event as several lines. Provoke the same: make Redis write a line that contains only the words
+      `lost and found`, without a timestamp in front of them. This command makes it log any text:
+
+          ddsctl lab exec redis redis-cli debug log $'some text'
+
+      Between `$'` and `'`, the shell turns `\n` into a line break.
     do:
       all: true
       checks:
@@ -119,7 +144,7 @@ exercises:
             node: store
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/records?source=redis&malformed=true&text=lost+and+found"]
             match: '"message":"lost and found"'
-          within: 5s
+          within: 3s
         - text: there is exactly one record for each line
           steps:
             - traffic: {workload: carts, rate: 0}
@@ -130,8 +155,8 @@ exercises:
             match: '"settled":true'
             timeout: 25s
     hints:
-      - text: "`redis-cli DEBUG LOG TEXT` makes Redis write a text to its log unchanged. What happens if the text contains a line break?"
-      - text: "In bash, `$'...'` turns `\\n` into a line break: `ddsctl lab exec redis redis-cli debug log $'first\\nlost and found'`"
+      - text: Redis puts one timestamp in front of the whole text. What happens if the text contains a line break?
+      - text: "`ddsctl lab exec redis redis-cli debug log $'first\\nlost and found'`"
         cost: 1
 
   - id: oops
@@ -139,11 +164,12 @@ exercises:
     points: 3
     needs: [malformed-share]
     text: |
-      A new version of the service uses the log level `OOPS` for errors. The normalizer does not know this level and marks such lines as malformed. Try it:
-      `curl --silent --request POST 'http://127.0.0.1:20440/log?level=OOPS&text=disk+on+fire'`.
+      A new version of the service uses the log level `OOPS` for errors. The normalizer does not know this level and marks such lines as malformed.
+      Make them well-formed records with the level `error`.
 
-      Make a copy of the lab (`ddsctl lab init log-normalizer ./my-log-normalizer`). Change `syslog-ng.conf` so that these lines become well-formed records with the level
-      `error`, and apply the change (`ddsctl lab apply ./my-log-normalizer`).
+      1. Make a copy of the lab: `ddsctl lab init log-normalizer ./my-log-normalizer`
+      2. Change `my-log-normalizer/syslog-ng.conf`.
+      3. Apply the change: `ddsctl lab apply ./my-log-normalizer`
     edit:
       files: [syslog-ng.conf]
       all: true
@@ -165,7 +191,7 @@ exercises:
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/records?malformed=true&level=unknown&text=checked+whatever"]
             match: checked whatever
           within: 5s
-        - text: a warning is still a warning, and all records match the schema
+        - text: a warning is still a warning
           steps:
             - run: {node: store, run: [/ddsctl, node, fetch, --method, POST, "http://app:8080/log?level=WARN&text=checked+warning"]}
           command:
