@@ -235,8 +235,8 @@ exercises:
       A service may return errors for 1 % of its requests: that is its error budget. With 14.4 % errors, it uses up the budget 14.4 times too fast. Use two conditions, connected with `and`: more than 14.4 % errors in the last
       minute (`[1m]`), and also in the last 5 seconds. In production, these periods are an hour and five minutes.
 
-      Apply the change with `ddsctl lab apply ./my-alerting`. The check takes a minute: the payment service freezes for 16 seconds, the shop for about 2 seconds, and then the
-      payment service twice more, for about 2 seconds each.
+      Apply the change with `ddsctl lab apply ./my-alerting`. The check takes a minute: the payment service freezes for 16 seconds, the shop for 3 seconds, and then the
+      payment service twice more, for 3 seconds each.
     edit:
       files: [rules.yml]
       all: true
@@ -256,7 +256,7 @@ exercises:
         - text: no alert is a false alarm
           steps:
             - inject: [pause, shop]
-            - &short {wait: 1500ms}
+            - &short {wait: 3s}
             - &thaw {heal: true}
             - wait: 12s
           command:
@@ -264,7 +264,7 @@ exercises:
             match: '(?m)^pager_false_alarms (\d+)$'
             number: {max: 0}
         - text: the alert ends after the incident, and arrives again when the payment service fails again
-          steps: [*clear, {run: *silent}, &freeze {inject: [pause, payments]}, *short, *thaw, &break {wait: 5s}, *freeze, *short, *thaw, *break]
+          steps: [*clear, {run: *silent}, &freeze {inject: [pause, payments]}, *short, *thaw, &break {wait: 6s}, *freeze, *short, *thaw, *break]
           command: *heard
     hints:
       - text: For how long must a service be down until 14.4 % of a minute are over? Compare this with the limits of the pager.
