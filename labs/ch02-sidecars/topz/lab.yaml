@@ -98,19 +98,19 @@ exercises:
 
           curl --silent http://127.0.0.1:20230/topz.txt
 
-      On which port does that process listen?
+      What is its process ID (PID)?
     predict:
       number:
         unit: ""
         min: 1
-        max: 65535
+        max: 4194304
         measure:
           settle: 2s
-          command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '--listen :(\d+)', number: {min: 1}}
+          command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?m)^\s*(\d+)\s', number: {min: 1}}
         tolerance: {absolute: 0.4}
     hints:
-      - text: The column `CPU` shows the use of the last five seconds, and the column `COMMAND` has the port.
-      - text: The busiest process is on the first line. Its port follows `--listen`.
+      - text: The column `CPU` shows the use of the last five seconds.
+      - text: The busiest process is on the first line. Its PID is in the first column.
         cost: 1
 
   - id: the-limit

@@ -89,7 +89,7 @@ func TestLabs(t *testing.T) {
 			p.Cmds["guide"] = commands.run
 			p.Cmds["lesson"], p.Cmds["enter"] = player.lesson, player.enter
 			p.Cmds["wrong"], p.Cmds["right"] = player.wrong, player.right
-			p.Cmds["budget"] = budget
+			p.Cmds["budget"], p.Cmds["remember"] = budget, remember
 			p.Cmds["exits"] = exitsInTheEnd
 			var state string
 			p.Setup = func(env *testscript.Env) error {

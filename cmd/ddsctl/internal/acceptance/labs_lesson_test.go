@@ -192,3 +192,12 @@ func (l *learner) enter(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("the command failed: %t, want %t", failed, neg)
 	}
 }
+
+// remember is the script command `remember VARIABLE`: it keeps the output of the last command, for an answer that differs
+// between runs.
+func remember(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 1 {
+		ts.Fatalf("usage: remember VARIABLE")
+	}
+	ts.Setenv(args[0], strings.TrimSpace(ts.ReadFile("stdout")))
+}
