@@ -11,7 +11,6 @@ import (
 	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/chart"
 	"github.com/ddsctl/ddsctl/tui/figure"
-	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -37,9 +36,9 @@ const (
 	longestWindow = 2 * time.Minute
 )
 
-// begin starts to follow the figure.
+// begin starts to follow the figure. If Snapshots do not contain it, there is no chart, and the lab stays in view.
 func (c *measurement) begin(past []telemetry.Snapshot) {
-	if c.Prediction == nil {
+	if c.Prediction == nil || c.Value == nil {
 		return
 	}
 	*c = measurement{Prediction: c.Prediction, begun: true, live: true}
@@ -51,7 +50,7 @@ func (c *measurement) begin(past []telemetry.Snapshot) {
 }
 
 func (c *measurement) add(s telemetry.Snapshot) {
-	if !c.live || c.Value == nil {
+	if !c.live {
 		return
 	}
 	s.Exchanges = nil
@@ -69,23 +68,10 @@ func (c *measurement) add(s telemetry.Snapshot) {
 
 func (c *measurement) withUnit(number string) string { return strings.TrimSpace(number + " " + c.Unit) }
 
-// drawMeasurement draws the figure over time, with the learner's number as a line. If Snapshots do not contain the figure,
-// it draws the traffic meanwhile.
+// drawMeasurement draws the figure over time, with the learner's number as a line.
 func (m *Model) drawMeasurement(r cell.Region, c *measurement) {
 	yours := "you: " + c.withUnit(strconv.FormatFloat(c.Answer, 'g', 7, 64))
 	body := r.Sub(0, 1, r.W, r.H-1)
-	if c.Value == nil {
-		rule(r, yours, "", cell.Warn)
-		switch {
-		case len(m.last.Traffic) > 0:
-			pane.Traffic(body, m.data(), m.workload)
-		case m.graph.W == 0:
-			m.drawLab(body)
-		default:
-			m.drawStrip(body)
-		}
-		return
-	}
 	title, span := "measuring", ""
 	if n := len(c.points); n > 0 {
 		span = figure.Duration(c.points[n-1].time.Sub(c.points[0].time).Round(time.Second))
