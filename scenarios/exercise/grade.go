@@ -208,7 +208,7 @@ func numberIn(command format.Command, s Sample) (float64, string) {
 		}
 		groups := match.FindStringSubmatch(s.Output)
 		if len(groups) < 2 {
-			return 0, fmt.Sprintf("the output does not match %s: %s", command.Match, firstLine(s.Output))
+			return 0, strings.TrimSuffix("no such number in the output: "+firstLine(s.Output), ": ")
 		}
 		text = groups[1]
 	}
@@ -271,7 +271,7 @@ func gradeCommand(command format.Command, s Sample) Check {
 			c.Measured = why
 			return c
 		}
-		c.Measured = strconv.FormatFloat(v, 'g', 6, 64)
+		c.Measured = strconv.FormatFloat(math.Round(v*1e6)/1e6, 'f', -1, 64)
 		if command.Number.Contains(v) {
 			c.Verdict = expect.Holds
 		}

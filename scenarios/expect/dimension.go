@@ -86,7 +86,12 @@ func parseValue(text string, want Dimension) (float64, error) {
 
 // format formats a value of a dimension.
 func (d Dimension) format(v float64) string {
-	short := func(v float64) string { return strconv.FormatFloat(v, 'g', 4, 64) }
+	short := func(v float64) string {
+		if size := math.Abs(v); size >= 1e3 && size < 1e12 { // without an exponent
+			return strconv.FormatFloat(v, 'f', 0, 64)
+		}
+		return strconv.FormatFloat(v, 'g', 4, 64)
+	}
 	switch d {
 	case Duration:
 		if math.Abs(v) < 1e6 {

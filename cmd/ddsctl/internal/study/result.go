@@ -52,9 +52,13 @@ func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Res
 	}
 	r = r.WithoutSolution(ex)
 	con.Tell("%s  %s", con.Mark(r.Verdict), ex.Title)
-	for _, c := range r.Checks {
+	for i, c := range r.Checks {
 		con.Tell("   %s  %s", con.Mark(c.Verdict), c.Text)
-		if c.Verdict != expect.Holds && c.Expected != "" || c.Measured != "" && ex.Predict != nil {
+		switch checks := ex.Checks(); {
+		case ex.Predict == nil && (c.Verdict == expect.Holds || c.Expected == ""), c.Expected == "" && c.Measured == "":
+		case i < len(checks) && checks[i].Command != nil && checks[i].Command.Number == nil:
+			con.Tell("        found: %s", console.OrNothing(c.Measured)) // the pattern or exit code means nothing to a learner
+		default:
 			con.Tell("        expected %s, measured %s", console.OrNothing(c.Expected), console.OrNothing(c.Measured))
 		}
 		if c.Why != "" {
