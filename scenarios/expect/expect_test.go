@@ -73,7 +73,7 @@ func TestWhatAStoryTells(t *testing.T) {
 		{"errors < 0.1% after heal within 2s", Fails, "0%"},
 		{"errors < 0.1% after cut within 30s", Holds, "0%"},
 		{"achieved{workload=default} >= 1000/s during recovery", Holds, "1000/s"},
-		{"sent > 20000", Holds, "2.85e+04"},
+		{"sent > 20000", Holds, "28500"},
 		{"increase(sent) < 10000 during steady", Holds, "9000"},
 		{"stat:keys{node=redis-1} == 66 between cut and heal", Holds, "66"},
 		{"last(stat:keys) == 150", Holds, "150"},
