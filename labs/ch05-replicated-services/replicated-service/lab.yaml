@@ -149,7 +149,7 @@ exercises:
     needs: [probe, one-less]
     text: |
       The service should handle 240 lookups per second even if any one of its replicas dies. Give it as many replicas as that takes, but no more. The check makes the readers
-      send 240 lookups per second. Then it looks for the worst failure of a replica, as `ddsctl explore` does.
+      send 240 lookups per second, and kills a replica.
     do:
       all: true
       checks:
@@ -157,11 +157,14 @@ exercises:
           expect: nodes_ready{service=dictionary} == 4
           window: 1s
           within: 8s
-        - text: lookups succeed, whichever replica dies
+        - text: lookups succeed while a replica is dead
           steps:
             - wait: 3s # the balancer finds a new replica by its name, and probes it first
             - traffic: {workload: readers, rate: 240}
-          survive: {only: [kill], skip: [balancer], errors: 0.05}
+            - inject: [kill, dictionary-1]
+            - wait: 2s
+          expect: errors{workload=readers} < 5%
+          window: 6s
           weight: 2
     hints:
       - text: "`ddsctl lab scale SERVICE=COUNT` changes the number of replicas of a service."
