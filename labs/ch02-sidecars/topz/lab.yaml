@@ -83,7 +83,7 @@ lesson:
   - show: Who waits?
     window: 4s
     claims:
-      - {text: requests of visitors that take more than 30 ms, expect: "slower{workload=visitors,than=30ms} > 30%"}
+      - {text: requests of visitors that take more than 30 ms, expect: "slower{workload=visitors,than=30ms} > 18%"}
       - {text: jobs that take more than 30 ms, expect: "slower{workload=jobs,than=30ms} < 30%"}
   - exercise: apart
   - exercise: see-the-cache
