@@ -200,7 +200,7 @@ exercises:
         - text: users notice neither the death of a shop nor that of a stock
           steps: # an earlier attempt may have started a storm
             - traffic: {workload: users, rate: 0}
-            - until: max(stat:calls_per_second{node=stock}) < 1
+            - until: max(stat:calls_per_second{service=stock}) < 1
             - until: max(stat:in_queue{node=database}) < 1
             - traffic: {workload: users, rate: 8}
           survive: {skip: [gateway, database]}
