@@ -119,11 +119,6 @@ func (c *course) turn() {
 	}
 }
 
-// ask shows a prompt outside a lesson.
-func (c *course) ask(ctx context.Context, prompt string) (string, error) {
-	return (&teacher{ws: c.ws, input: c.input}).Ask(ctx, prompt)
-}
-
 // runningLesson adapts a lesson to its lab if it is running. Otherwise it returns the lab unchanged.
 func runningLesson(ctx context.Context, ws *workspace.Workspace, lab *labs.Lab, steps []lesson.Step) (*labs.Lab, error) {
 	running, err := ws.Running(ctx)

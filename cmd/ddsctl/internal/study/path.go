@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/userfile"
+	"github.com/ddsctl/ddsctl/runtime/wholefile"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
@@ -91,7 +92,7 @@ func loadPath(ctx context.Context, store progress.Store) (path, error) {
 func (p path) save() error {
 	err := os.MkdirAll(filepath.Dir(routeFile()), 0o700)
 	if err == nil {
-		err = os.WriteFile(routeFile(), []byte(string(p.route)+"\n"), 0o600)
+		err = wholefile.Put(routeFile(), 0o600, []byte(string(p.route)+"\n"))
 	}
 	if err != nil {
 		return fmt.Errorf("remember your path: %w", err)
@@ -177,7 +178,7 @@ func (c *course) choose(ctx context.Context) (string, error) {
 		if err := c.ws.Markdown(text); err != nil {
 			return "", err
 		}
-		line, err := c.ask(ctx, prompt)
+		line, err := ask(ctx, c.ws, c.input, prompt)
 		switch line = strings.ToLower(strings.TrimSpace(line)); {
 		case err != nil, line == "q":
 			c.farewell = "`ddsctl learn` continues here."

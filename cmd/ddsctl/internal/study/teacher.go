@@ -60,10 +60,15 @@ func (t *teacher) Show(markdown string) error { return t.ws.Markdown(markdown) }
 
 // Ask implements lesson.Screen.
 func (t *teacher) Ask(ctx context.Context, prompt string) (string, error) {
-	if page, ok := t.ws.Stdout.(tui.LessonPage); ok {
+	return ask(ctx, t.ws, t.input, prompt)
+}
+
+// ask shows a prompt, and returns the line that the learner enters: on the lesson's page, or else from input.
+func ask(ctx context.Context, ws *workspace.Workspace, input *bufio.Reader, prompt string) (string, error) {
+	if page, ok := ws.Stdout.(tui.LessonPage); ok {
 		return page.Ask(ctx, prompt)
 	}
-	if _, err := io.WriteString(t.ws.Stdout, "\n"+prompt); err != nil {
+	if _, err := io.WriteString(ws.Stdout, "\n"+prompt); err != nil {
 		return "", err
 	}
 	type answer struct {
@@ -72,7 +77,7 @@ func (t *teacher) Ask(ctx context.Context, prompt string) (string, error) {
 	}
 	got := make(chan answer, 1)
 	go func() {
-		line, err := t.input.ReadString('\n')
+		line, err := input.ReadString('\n')
 		got <- answer{line, err}
 	}()
 	select {
@@ -90,11 +95,7 @@ func (t *teacher) Start(ctx context.Context) error {
 		return err
 	}
 	t.equip.Do(func() { // now, because the build of an image must not come between a step's faults and its commands
-		var lines []string
-		for _, s := range stepsOf(t.lab) {
-			lines = append(lines, s.Commands...)
-		}
-		_ = t.shell.Prepare(ctx, lines...) // the first line that needs it tries again, and reports the error
+		_ = t.shell.Prepare(ctx, commandsOf(stepsOf(t.lab))...) // the first line that needs it tries again, and reports the error
 	})
 	return nil
 }

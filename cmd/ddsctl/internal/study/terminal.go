@@ -59,7 +59,7 @@ func (h *host) onTerminal(ctx context.Context, line string) error {
 	begin := time.Now()
 	err := h.teacher.Run(ctx, line)
 	if time.Since(begin) < glance && ctx.Err() == nil {
-		_, _ = (&teacher{ws: h.ws, input: bufio.NewReader(terminal.Stdin)}).Ask(ctx, "[Enter: back to the lesson] ")
+		_, _ = ask(ctx, h.ws, bufio.NewReader(terminal.Stdin), "[Enter: back to the lesson] ")
 	}
 	return err
 }
