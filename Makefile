@@ -45,20 +45,17 @@ lab: setup build ## start the first lab and print its state (LAB=... for another
 	@[ "$$(command -v ddsctl)" -ef $(BIN) ] || \
 		printf '\nNext, put ddsctl on your PATH and watch the lab:\n\n    export PATH=%q:$$PATH\n    ddsctl dash\n\n' "$$PWD/bin"
 
-# `make test` and `make slow-test` together run every test once. gotestsum prints a dot for each, and the failures at the end.
+# `make test`, `make slow-test` and `make labs-test` together run every test once. gotestsum prints a dot for each, and the failures at the end.
 GO_TEST = "$$(.ci/tool gotestsum)" --format dots --hide-summary skipped -- -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS)
 SLOW_TESTS = "^($$(grep '^Test' .ci/slow-tests.txt | paste -sd '|' -))$$"
 
 .PHONY: test
 test: setup build ## run the tests, including those with Docker, except the slowest
-	$(GO_TEST) -skip $(SLOW_TESTS) ./...
-
-# The labs that `make slow-test` uses as a learner does (guide, scenario, exercises). `make labs-test` uses all labs.
-TEST_LABS ?= topz
+	$(GO_TEST) -skip $(SLOW_TESTS)'|^TestLabs$$' ./...
 
 .PHONY: slow-test
 slow-test: setup build ## run the tests that `make test` leaves out; they build all images
-	DDSCTL_LABS="$(TEST_LABS)" $(GO_TEST) -run $(SLOW_TESTS) ./...
+	$(GO_TEST) -run $(SLOW_TESTS) ./...
 
 .PHONY: labs-test
 labs-test: setup build ## use every lab as a learner does: lesson, the rest of the guide, scenario (CH=2,3,4 for some chapters)

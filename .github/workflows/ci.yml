@@ -29,7 +29,9 @@ jobs:
           cache: false # root has its own caches
       - name: Let root use this checkout
         run: sudo git config --system --add safe.directory '*'
-      - run: sudo --set-home env "PATH=$PATH" .ci/run
+      - run: sudo --set-home env "PATH=$PATH" "CI_BASE=$CI_BASE" .ci/run
+        env:
+          CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }} # CI plays the labs that changed since then
 
   # These runners have no engine for Linux containers.
   short:

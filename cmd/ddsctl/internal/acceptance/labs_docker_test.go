@@ -2,14 +2,12 @@ package acceptance
 
 import (
 	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/stretchr/testify/require"
@@ -17,7 +15,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -59,7 +56,7 @@ func TestLabs(t *testing.T) {
 	wanted := wantedLabs(t)
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
-	all := atOnce(t)
+	all := atOnce(t, mostlyWaiting)
 	for _, entry := range catalogue {
 		if !wanted(entry) {
 			continue
@@ -93,7 +90,7 @@ func TestLabs(t *testing.T) {
 			p.Cmds["exits"] = exitsInTheEnd
 			var state string
 			p.Setup = func(env *testscript.Env) error {
-				env.Defer(turn(t, needed, all))
+				env.Defer(calmTurn(t, needed, all))
 				state = filepath.Join(t.TempDir(), "state")
 				env.Setenv("DOCKER_HOST", client.Address())
 				env.Setenv("DDSCTL_NODE_BINARY", binary)
@@ -113,71 +110,6 @@ func TestLabs(t *testing.T) {
 				whole(state)
 			}
 		})
-	}
-}
-
-// turns is the number of small labs to run at once on one machine, across all test processes, unless
-// DDSCTL_LABS_AT_ONCE is set. With more labs, the measurements would influence each other.
-const turns = 2
-
-// small is the number of containers up to which a lab needs only one slot. Larger labs need more, and very large ones
-// need the machine for themselves.
-const small = 8
-
-// atOnce returns the total number of slots.
-func atOnce(t *testing.T) int {
-	text, set := os.LookupEnv("DDSCTL_LABS_AT_ONCE")
-	if !set {
-		return turns
-	}
-	n, err := strconv.Atoi(text)
-	require.NoError(t, err, "DDSCTL_LABS_AT_ONCE")
-	require.Positive(t, n, "DDSCTL_LABS_AT_ONCE")
-	return n
-}
-
-// turnsOf returns how many slots a lab needs.
-func turnsOf(t *testing.T, slug string, all int) int {
-	lab, err := labs.Open(t.Context(), slug, labs.Options{})
-	require.NoError(t, err)
-	containers := 0
-	for _, service := range lab.Project.Services {
-		containers += service.GetScale()
-	}
-	return min(all, (containers+small-1)/small)
-}
-
-// turn waits until the needed number of slots is free, takes them, and returns a function that releases them. Only the
-// script itself may call it: a script occupies one of the places of -parallel, and an enclosing test would keep its
-// place while it waits.
-func turn(t *testing.T, needed, all int) func() {
-	// Only one test at a time collects slots, so that small labs cannot delay a large one forever.
-	next, err := lock.Acquire(t.Context(), lock.Dir(), "labs-test next", nil)
-	require.NoError(t, err)
-	defer next.Release()
-	look := time.NewTicker(200 * time.Millisecond) // other processes may hold slots, and do not announce when they release them
-	defer look.Stop()
-	var mine []*lock.Lock
-	for {
-		for nth := range all {
-			held, err := lock.Try(lock.Dir(), fmt.Sprint("labs-test ", nth))
-			require.NoError(t, err)
-			if held != nil {
-				mine = append(mine, held)
-			}
-			if len(mine) == needed {
-				return func() {
-					for _, held := range mine {
-						require.NoError(t, held.Release())
-					}
-				}
-			}
-		}
-		select {
-		case <-look.C:
-		case <-t.Context().Done():
-			t.Fatal("no slot became free in time")
-		}
 	}
 }
 
