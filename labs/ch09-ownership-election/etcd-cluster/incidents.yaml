@@ -4,7 +4,7 @@ cases:
   - seed: 62
     level: medium
     prepare: &lead
-      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, move-leader, etcd-1], timeout: 20s}
+      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
     fault: [io, etcd-2, --on, sync, --delay, 2s]
     cause: The disk of etcd-2 needed two seconds for each sync. A member must save the entries of the log before it applies them, so etcd-2 fell behind, and its clients timed out. The other two members were a majority and did not wait for it.
     sign:

@@ -48,7 +48,7 @@ try:
 lesson:
   - show: Three members
     needs:
-      - run: &lead {node: etcd-2, run: [/ddsctl, node, etcdctl, move-leader, etcd-1], timeout: 20s}
+      - run: &lead {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
     claims:
       - {text: etcd-3 returns what was written through etcd-1, prints: 'color\s+blue'}
       - {text: members that lead, expect: "leaders == 1"}
@@ -57,7 +57,7 @@ lesson:
   - exercise: minority
   - show: Cut off
     needs:
-      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, move-leader, etcd-2], timeout: 20s}
+      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-2], timeout: 25s}
     claims:
       - {text: requests of at-1 that fail, expect: "errors{workload=at-1} > 99%"}
       - {text: requests of at-2 that fail, expect: "errors{workload=at-2} < 2%"}
@@ -102,7 +102,8 @@ exercises:
         max: 60000
         measure:
           steps:
-            - run: {node: etcd-1, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, put, color, blue], timeout: 25s} # until it has caught up
+            # A write through etcd-1 alone succeeds only when that member has caught up with the others.
+            - run: {node: etcd-1, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", --command-timeout, 20s, put, color, blue], timeout: 25s}
             - run: *lead
           settle: 1s
           history: &gap
