@@ -172,8 +172,8 @@ exercises:
       checks:
         - text: hardly any of the job's requests is rejected
           expect: errors{workload=batch} < 4%
-          window: 5s
-          within: 6s
+          window: 9s # two whole bursts: a busy machine can spread one over so much time that it fits the small bucket
+          within: 10s
           weight: 2
         - text: the greedy client does not get more than before
           expect: succeeded{workload=greedy} < 23/s
