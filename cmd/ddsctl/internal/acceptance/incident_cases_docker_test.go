@@ -170,8 +170,8 @@ func TestIncidents(t *testing.T) {
 			}
 			t.Run(fmt.Sprintf("%s/%d", e.Slug, c.Seed), func(t *testing.T) {
 				t.Parallel()
-				all := atOnce(t, mostlyWorking)
-				t.Cleanup(turn(t, turnsOf(t, e.Slug, all), all))
+				slots := atOnce(t, mostlyWorking)
+				t.Cleanup(turn(t, turnsOf(t, e.Slug, slots), slots))
 				newResponder(t, fmt.Sprint("case", c.Seed)).solves(folder, c, all)
 			})
 		}

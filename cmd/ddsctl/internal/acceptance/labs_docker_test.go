@@ -1,12 +1,14 @@
 package acceptance
 
 import (
+	"cmp"
 	"encoding/json"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -15,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -57,59 +60,69 @@ func TestLabs(t *testing.T) {
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
 	all := atOnce(t, mostlyWaiting)
-	for _, entry := range catalogue {
-		if !wanted(entry) {
-			continue
-		}
-		t.Run(entry.Slug, func(t *testing.T) {
-			// Labs that do not run in parallel go first: a lab that needs all slots gets them at once, and no slot
-			// stays unused while it waits for the last one.
-			needed := turnsOf(t, entry.Slug, all)
-			if needed < all {
-				t.Parallel()
-			}
-			script := filepath.Join(labScripts, entry.Slug+".txtar")
-			require.FileExists(t, script, "each lab needs a script that uses it")
-			lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
-			require.NoError(t, err)
-			player, commands := newLearner(lab, binary), &guideCommands{left: beyondTheLesson(lab)}
-			whole := func(state string) { played(t, state, player); explored(t, entry.Slug, state, commands) }
-			switch {
-			case os.Getenv("DDSCTL_GUIDE_FIRST") != "":
-				script, commands.left = guideFirst(t, script), guideLines(lab.Guide())
-				whole = func(state string) { fullPoints(t, lab, state) }
-			case os.Getenv("DDSCTL_LESSON_ONLY") != "":
-				script, whole = lessonOnly(t, script), func(state string) { played(t, state, player) }
-			}
-			p := params("")
-			p.Dir, p.Files = "", []string{script}
-			p.Cmds["guide"] = commands.run
-			p.Cmds["lesson"], p.Cmds["enter"] = player.lesson, player.enter
-			p.Cmds["wrong"], p.Cmds["right"] = player.wrong, player.right
-			p.Cmds["budget"], p.Cmds["remember"] = budget, remember
-			p.Cmds["exits"] = exitsInTheEnd
-			var state string
-			p.Setup = func(env *testscript.Env) error {
-				env.Defer(calmTurn(t, needed, all))
-				state = filepath.Join(t.TempDir(), "state")
-				env.Setenv("DOCKER_HOST", client.Address())
-				env.Setenv("DDSCTL_NODE_BINARY", binary)
-				env.Setenv("HOME", filepath.Join(env.WorkDir, "home"))
-				env.Setenv("XDG_STATE_HOME", state)
-				env.Setenv("SLUG", entry.Slug)
-				env.Setenv(workspace.LabVariable, entry.Slug) // other tests may run their own labs at the same time
-				env.Defer(func() { leftNothing(t, client, entry.Slug) })
-				return os.MkdirAll(filepath.Join(env.WorkDir, "home"), 0o755)
-			}
-			if os.Getenv(rowsVariable) != "" {
-				moveToCluster(t, entry.Slug, &p)
-			}
-			// Scripts run in parallel with the rest of the enclosing test and end together with it, so they need a
-			// subtest of their own.
-			if t.Run("script", func(t *testing.T) { testscript.Run(t, p) }) {
-				whole(state)
-			}
+
+	// Large labs go first, so that few slots stay unused while a lab collects them. The short labs of the first chapters go last.
+	queue := slices.DeleteFunc(slices.Clone(catalogue), func(e labs.Entry) bool { return !wanted(e) })
+	needed := map[string]int{}
+	for _, entry := range queue {
+		needed[entry.Slug] = turnsOf(t, entry.Slug, all)
+	}
+	slices.SortStableFunc(queue, func(a, b labs.Entry) int {
+		return cmp.Or(cmp.Compare(needed[b.Slug], needed[a.Slug]), cmp.Compare(b.Chapter, a.Chapter))
+	})
+
+	var running sync.WaitGroup
+	defer running.Wait()
+	for nth, entry := range queue {
+		release := calmTurn(t, needed[entry.Slug], all)
+		t.Logf("lab %d of %d: %s", nth+1, len(queue), entry.Slug)
+		running.Go(func() {
+			defer release()
+			t.Run(entry.Slug, func(t *testing.T) { useLab(t, client, binary, entry.Slug) })
 		})
+	}
+}
+
+// useLab runs the script of one lab.
+func useLab(t *testing.T, client *docker.Client, binary, slug string) {
+	script := filepath.Join(labScripts, slug+".txtar")
+	lab, err := labs.Open(t.Context(), slug, labs.Options{})
+	require.NoError(t, err)
+	player, commands := newLearner(lab, binary), &guideCommands{left: beyondTheLesson(lab)}
+	whole := func(state string) { played(t, state, player); explored(t, slug, state, commands) }
+	switch {
+	case os.Getenv("DDSCTL_GUIDE_FIRST") != "":
+		script, commands.left = guideFirst(t, script), guideLines(lab.Guide())
+		whole = func(state string) { fullPoints(t, lab, state) }
+	case os.Getenv("DDSCTL_LESSON_ONLY") != "":
+		script, whole = lessonOnly(t, script), func(state string) { played(t, state, player) }
+	}
+	p := params("")
+	p.Dir, p.Files = "", []string{script}
+	p.Cmds["guide"] = commands.run
+	p.Cmds["lesson"], p.Cmds["enter"] = player.lesson, player.enter
+	p.Cmds["wrong"], p.Cmds["right"] = player.wrong, player.right
+	p.Cmds["budget"], p.Cmds["remember"] = budget, remember
+	p.Cmds["exits"] = exitsInTheEnd
+	var state string
+	p.Setup = func(env *testscript.Env) error {
+		state = filepath.Join(t.TempDir(), "state")
+		env.Setenv("DOCKER_HOST", client.Address())
+		env.Setenv("DDSCTL_NODE_BINARY", binary)
+		env.Setenv("HOME", filepath.Join(env.WorkDir, "home"))
+		env.Setenv("XDG_STATE_HOME", state)
+		env.Setenv("SLUG", slug)
+		env.Setenv(workspace.LabVariable, slug) // other tests may run their own labs at the same time
+		env.Defer(func() { leftNothing(t, client, slug) })
+		return os.MkdirAll(filepath.Join(env.WorkDir, "home"), 0o755)
+	}
+	if os.Getenv(rowsVariable) != "" {
+		moveToCluster(t, slug, &p)
+	}
+	// Scripts run in parallel with the rest of the enclosing test and end together with it, so they need a
+	// subtest of their own.
+	if t.Run("script", func(t *testing.T) { testscript.Run(t, p) }) {
+		whole(state)
 	}
 }
 

@@ -112,8 +112,7 @@ func (l *learner) press(ts *testscript.TestScript, line string) string {
 func (l *learner) pressInTheEnd(ts *testscript.TestScript, line, again string, good func(shown string) bool) (string, bool) {
 	shown := l.press(ts, line)
 	for try := 0; try < 2 && !good(shown) && strings.Contains(shown, expect.StrainMark); try++ {
-		ts.Logf("retrying, because the machine was busy: %s", calm())
-		shown = l.press(ts, again)
+		againWhenCalm(ts, func() { shown = l.press(ts, again) })
 	}
 	return shown, good(shown)
 }

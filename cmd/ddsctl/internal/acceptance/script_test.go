@@ -2,15 +2,12 @@ package acceptance
 
 import (
 	"errors"
-	"fmt"
 	"os/exec"
 	"regexp"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
-	"github.com/shirou/gopsutil/v4/cpu"
 
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -53,36 +50,12 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 // exitsInTheEnd is like exits, for commands that measure. If the exit code is different and the output says that the
 // machine was too busy, it waits until the machine is less busy and tries again, at most twice.
 func exitsInTheEnd(ts *testscript.TestScript, neg bool, args []string) {
-	for try := 1; ; try++ {
-		want, got := exitCodes(ts, neg, args)
-		switch {
-		case got == want:
-			return
-		case try > 2 || !strings.Contains(ts.ReadFile("stdout"), expect.StrainMark):
-			ts.Fatalf("exit code %d, want %d", got, want)
-		}
-		ts.Logf("retrying, because the machine was busy: %s", calm())
+	want, got := exitCodes(ts, neg, args)
+	for try := 0; try < 2 && got != want && strings.Contains(ts.ReadFile("stdout"), expect.StrainMark); try++ {
+		againWhenCalm(ts, func() { want, got = exitCodes(ts, neg, args) })
 	}
-}
-
-// calm waits until other labs leave enough processor time for measurements, and returns how long that took. Other labs
-// usually end within minutes, so retrying at once would only measure them again. The wait is limited, because a lab can
-// also be busy by itself.
-func calm() string {
-	const (
-		roomy    = 60.0 // processor usage in percent
-		look     = 5 * time.Second
-		patience = 2 * time.Minute
-	)
-	for began := time.Now(); ; {
-		used, err := cpu.Percent(look, false)
-		waited := time.Since(began).Round(time.Second)
-		switch {
-		case err != nil:
-			return fmt.Sprintf("how busy it is now cannot be read: %v", err)
-		case used[0] < roomy || waited > patience:
-			return fmt.Sprintf("%.0f %% are in use after %s", used[0], waited)
-		}
+	if got != want {
+		ts.Fatalf("exit code %d, want %d", got, want)
 	}
 }
 

@@ -1,12 +1,17 @@
 package acceptance
 
 import (
+	"context"
 	"fmt"
 	"os"
+	"path/filepath"
+	"regexp"
 	"strconv"
 	"testing"
 	"time"
 
+	"github.com/rogpeppe/go-internal/testscript"
+	"github.com/shirou/gopsutil/v4/cpu"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
@@ -36,8 +41,18 @@ func atOnce(t *testing.T, usual int) int {
 	return n
 }
 
+// declaredSlots matches the line with which the script of a small lab that computes a lot asks for more slots.
+var declaredSlots = regexp.MustCompile(`(?m)^# Needs (\d+) slots`)
+
 // turnsOf returns how many slots a lab needs.
 func turnsOf(t *testing.T, slug string, all int) int {
+	script, err := os.ReadFile(filepath.Join(labScripts, slug+".txtar"))
+	require.NoError(t, err, "each lab needs a script that uses it")
+	if declared := declaredSlots.FindSubmatch(script); declared != nil {
+		n, err := strconv.Atoi(string(declared[1]))
+		require.NoError(t, err)
+		return min(all, n)
+	}
 	lab, err := labs.Open(t.Context(), slug, labs.Options{})
 	require.NoError(t, err)
 	containers := 0
@@ -47,9 +62,7 @@ func turnsOf(t *testing.T, slug string, all int) int {
 	return min(all, (containers+small-1)/small)
 }
 
-// turn waits until the needed number of slots is free, takes them, and returns a function that releases them. Only the
-// script itself may call it: a script occupies one of the places of -parallel, and an enclosing test would keep its
-// place while it waits.
+// turn waits until the needed number of slots is free, takes them, and returns a function that releases them.
 func turn(t *testing.T, needed, all int) func() {
 	// Only one test at a time collects slots, so that small labs cannot delay a large one forever.
 	next, err := lock.Acquire(t.Context(), lock.Dir(), "labs-test next", nil)
@@ -81,17 +94,46 @@ func turn(t *testing.T, needed, all int) func() {
 	}
 }
 
+// calmLock is held by the test that waits for a calm machine.
+const calmLock = "labs-test calm"
+
 // calmTurn is like turn, but also waits until the machine is calm, because some small labs compute a lot.
 func calmTurn(t *testing.T, needed, all int) func() {
 	release := turn(t, needed, all)
 	// One lab at a time, so that each sees the load of the one before.
-	next, err := lock.Acquire(t.Context(), lock.Dir(), "labs-test calm", nil)
+	next, err := lock.Acquire(t.Context(), lock.Dir(), calmLock, nil)
 	require.NoError(t, err)
 	defer next.Release()
-	t.Logf("starting: %s", calm())
-	began := time.Now()
-	return func() {
-		t.Logf("finished after %s", time.Since(began).Round(time.Second))
-		release()
+	calm()
+	return release
+}
+
+// againWhenCalm repeats a measurement for which the machine was too busy. No other lab starts in the meantime.
+func againWhenCalm(ts *testscript.TestScript, measure func()) {
+	next, err := lock.Acquire(context.Background(), lock.Dir(), calmLock, nil)
+	ts.Check(err)
+	defer next.Release()
+	ts.Logf("retrying, because the machine was busy: %s", calm())
+	measure()
+}
+
+// calm waits until other labs leave enough processor time for measurements, and returns how long that took. Other labs
+// usually end within minutes, so retrying at once would only measure them again. The wait is limited, because a lab can
+// also be busy by itself.
+func calm() string {
+	const (
+		roomy    = 60.0 // processor usage in percent
+		look     = 5 * time.Second
+		patience = 2 * time.Minute
+	)
+	for began := time.Now(); ; {
+		used, err := cpu.Percent(look, false)
+		waited := time.Since(began).Round(time.Second)
+		switch {
+		case err != nil:
+			return fmt.Sprintf("how busy it is now cannot be read: %v", err)
+		case used[0] < roomy || waited > patience:
+			return fmt.Sprintf("%.0f %% are in use after %s", used[0], waited)
+		}
 	}
 }
