@@ -1,6 +1,6 @@
 version: 1
 title: Which sessions are lost?
-summary: One of four replicas dies and comes back. The scenario counts the readers who are unknown at their next lookup, with a remainder and with a ring.
+summary: One of four replicas dies and comes back. The scenario counts the readers who are unknown at their next lookup, with modulo hashing and with a ring.
 lab: session-tracking
 phases:
   # After three seconds, every reader has come once.
@@ -38,7 +38,7 @@ expect:
   # A lost session is not an error.
   - errors{workload=readers} < 2% during moved
 compare:
-  - name: with a remainder
+  - name: with modulo hashing
     expect:
       # 75% in one of four rounds.
       - share{workload=readers,by=new} > 14% during moved
