@@ -3,7 +3,11 @@ title: Lost responses and a paused reader
 summary: Without keys, each lost response causes exactly one extra letter, and choices go back to older ones while a reader is paused. With keys, every user gets one letter, and the latest choice wins.
 lab: signup-flow
 phases:
-  - {name: steady, for: 6s}
+  - name: steady
+    for: 6s
+    steps:
+      # Earlier sign-ups would count as lost, because the exercises make mail forget its letters.
+      - run: &begin {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://sign-ups:8080/begin"]}
   - name: letters
     for: 14s
     steps:
@@ -13,7 +17,7 @@ phases:
         name: settled
         run: {node: mail, run: [/ddsctl, node, kafka, audit, --exact, --producer, "http://sign-ups:8080", --ledger, "http://mail:8080/letters", --within, 60s], timeout: 130s, match: " 0 lost "}
       - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://mail:8080/forget"]}
-      - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://sign-ups:8080/begin"]}
+      - run: *begin
       - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://sign-ups:8080/resume"]}
   - name: held_up
     for: 9s
