@@ -25,13 +25,21 @@ fact() { printf '{"kind":"fact","name":"%s","text":"%s"}\n' "$1" "${2//[\"\\]/}"
 
 bench/install.sh >&2
 
+# ticks prints how long the processors have been idle, and their total time.
+ticks() { awk '/^cpu / { for (i = 2; i <= 9; i++) total += $i; print $5 + $6, total }' /proc/stat; }
+busy=$({ ticks && sleep 3 && ticks; } | paste -sd ' ' - | awk '{ printf "%.0f", 100 - 100 * ($3 - $1) / ($4 - $2) }')
+if [ "$busy" -gt 20 ] && [ -z "${BENCH_QUICK:-}" ]; then
+	echo "$busy % of the processor time is in use, which would distort the results; stop other programs and labs, and try again" >&2
+	exit 1
+fi
+
 commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
 git diff --quiet HEAD -- . ':!docs' 2>/dev/null || commit+=", with uncommitted changes"
 fact measured "$(date -u +%Y-%m-%d)${BENCH_QUICK:+, a trial run: the values are not meaningful}"
 fact ddsctl "$commit, built with $(go env GOVERSION)"
-fact machine "$(nproc) processors ($(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1)), $(awk '/^MemTotal/ { printf "%.0f GiB", $2 / 1048576 }' /proc/meminfo), Linux $(uname -r)"
+fact machine "$(nproc) processors ($(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1)), $(awk '/^MemTotal/ { printf "%.0f GiB", $2 / 1048576 }' /proc/meminfo), Linux $(uname -r | cut -d . -f 1,2)"
 fact engine "Docker $(docker version --format '{{.Server.Version}}')"
-fact "load average at the start" "$(cut -d ' ' -f 1 /proc/loadavg)"
+fact "processor time in use at the start" "$busy %"
 
 began=$SECONDS
 for script in "${scripts[@]}"; do
