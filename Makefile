@@ -11,8 +11,9 @@ MAKEFLAGS += --no-print-directory
 BIN := bin/ddsctl
 LAB ?= sharded-redis
 
-# How many packages are tested at the same time. Tests with containers mostly wait, but two cores cannot run more of them.
-TEST_PACKAGES ?= 2
+# How many packages are tested at the same time. Most tests wait a lot, but two cores cannot run more than two of the slow ones.
+TEST_PACKAGES ?= 4
+slow-test: TEST_PACKAGES = 2
 TEST_TIMEOUT ?= 45m
 TEST_FLAGS ?=
 
