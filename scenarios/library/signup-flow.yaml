@@ -3,8 +3,9 @@ title: Lost responses and a paused reader
 summary: Without keys, each lost response causes exactly one extra letter, and choices go back to older ones while a reader is paused. With keys, every user gets one letter, and the latest choice wins.
 lab: signup-flow
 phases:
-  - name: steady
-    for: 6s
+  - {name: steady, for: 6s}
+  - name: start
+    for: 1s
     steps:
       # Earlier sign-ups would count as lost, because the exercises make mail forget its letters.
       - run: &begin {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://sign-ups:8080/begin"]}
