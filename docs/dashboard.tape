@@ -1,4 +1,4 @@
-# Records docs/dashboard.gif: a lesson on a real lab. CONTRIBUTING.md says how.
+# Records docs/dashboard.gif: a lesson on a real lab. See CONTRIBUTING.md.
 Output docs/dashboard.gif
 Require ddsctl
 

@@ -111,9 +111,7 @@ func (l *learner) press(ts *testscript.TestScript, line string) string {
 // until the machine is less busy and enters again, at most twice.
 func (l *learner) pressInTheEnd(ts *testscript.TestScript, line, again string, good func(shown string) bool) (string, bool) {
 	shown := l.press(ts, line)
-	for try := 0; try < 2 && !good(shown) && strings.Contains(shown, expect.StrainMark); try++ {
-		againWhenCalm(ts, func() { shown = l.press(ts, again) })
-	}
+	retryIfBusy(ts, func() (string, bool) { return shown, good(shown) }, func() { shown = l.press(ts, again) })
 	return shown, good(shown)
 }
 

@@ -5,11 +5,8 @@ import (
 	"os/exec"
 	"regexp"
 	"strconv"
-	"strings"
 
 	"github.com/rogpeppe/go-internal/testscript"
-
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // normalize is the script command `normal stdout|stderr FILE`: it writes the output of the last command to FILE and
@@ -51,9 +48,7 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 // machine was too busy, it waits until the machine is less busy and tries again, at most twice.
 func exitsInTheEnd(ts *testscript.TestScript, neg bool, args []string) {
 	want, got := exitCodes(ts, neg, args)
-	for try := 0; try < 2 && got != want && strings.Contains(ts.ReadFile("stdout"), expect.StrainMark); try++ {
-		againWhenCalm(ts, func() { want, got = exitCodes(ts, neg, args) })
-	}
+	retryIfBusy(ts, func() (string, bool) { return ts.ReadFile("stdout"), got == want }, func() { want, got = exitCodes(ts, neg, args) })
 	if got != want {
 		ts.Fatalf("exit code %d, want %d", got, want)
 	}

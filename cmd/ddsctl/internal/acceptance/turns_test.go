@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/lock"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // How many small labs run at once on one machine, across all test processes. With more labs, two processors are too busy
@@ -29,7 +31,7 @@ const (
 // need the machine for themselves.
 const small = 8
 
-// atOnce returns the total number of slots: DDSCTL_LABS_AT_ONCE, or else the usual one.
+// atOnce returns the total number of slots: DDSCTL_LABS_AT_ONCE if it is set, and usual otherwise.
 func atOnce(t *testing.T, usual int) int {
 	text, set := os.LookupEnv("DDSCTL_LABS_AT_ONCE")
 	if !set {
@@ -41,7 +43,7 @@ func atOnce(t *testing.T, usual int) int {
 	return n
 }
 
-// declaredSlots matches the line with which the script of a small lab that computes a lot asks for more slots.
+// declaredSlots matches the comment in a script that requests more slots for a small but CPU-heavy lab.
 var declaredSlots = regexp.MustCompile(`(?m)^# Needs (\d+) slots`)
 
 // turnsOf returns how many slots a lab needs.
@@ -97,7 +99,7 @@ func turn(t *testing.T, needed, all int) func() {
 // calmLock is held by the test that waits for a calm machine.
 const calmLock = "labs-test calm"
 
-// calmTurn is like turn, but also waits until the machine is calm, because some small labs compute a lot.
+// calmTurn is like turn, but also waits until the machine is calm, because some small labs are CPU-heavy.
 func calmTurn(t *testing.T, needed, all int) func() {
 	release := turn(t, needed, all)
 	// One lab at a time, so that each sees the load of the one before.
@@ -108,13 +110,22 @@ func calmTurn(t *testing.T, needed, all int) func() {
 	return release
 }
 
-// againWhenCalm repeats a measurement for which the machine was too busy. No other lab starts in the meantime.
-func againWhenCalm(ts *testscript.TestScript, measure func()) {
-	next, err := lock.Acquire(context.Background(), lock.Dir(), calmLock, nil)
-	ts.Check(err)
-	defer next.Release()
-	ts.Logf("retrying, because the machine was busy: %s", calm())
-	measure()
+// retryIfBusy repeats a failed measurement, at most twice, if its output reports that the machine was too busy. It waits
+// until the machine is calm, and no other lab starts in the meantime. result returns the outcome of the latest attempt.
+func retryIfBusy(ts *testscript.TestScript, result func() (output string, ok bool), measure func()) {
+	retry := func() {
+		next, err := lock.Acquire(context.Background(), lock.Dir(), calmLock, nil)
+		ts.Check(err)
+		defer next.Release()
+		ts.Logf("retrying, because the machine was busy: %s", calm())
+		measure()
+	}
+	for range 2 {
+		if output, ok := result(); ok || !strings.Contains(output, expect.StrainMark) {
+			return
+		}
+		retry()
+	}
 }
 
 // calm waits until other labs leave enough processor time for measurements, and returns how long that took. Other labs
