@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
@@ -108,6 +109,9 @@ func (r *scenarioRuns) table() {
 		for _, s := range run.Steps {
 			if s.State != record.Done {
 				ws.Tell("  %s  step %s: %s: %s", ws.Mark(expect.Fails), s.Text, s.State, s.Error)
+				if s.Output != "" {
+					ws.Tell("       its output ends with: %s", output.Plain(s.Output[strings.LastIndexByte(s.Output, '\n')+1:]))
+				}
 			}
 		}
 		if run.Error != "" {
