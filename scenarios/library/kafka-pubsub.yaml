@@ -22,11 +22,18 @@ phases:
     until: errors{workload=clicks} < 5% for 8s
     steps:
       - {name: back, heal: all}
+  - name: reading
+    for: 30s
+    until: stat:consumer_records_total_per_second{node=billing-1} > 5 for 2s
+  # A reader that dies just after it has saved its position repeats nothing. This one gets no more responses from the counter, so it dies
+  # with records that are counted, but whose position is not saved.
   - name: reader_lost
-    for: 12s
+    for: 15s
     steps:
-      - {name: gone, inject: [kill, billing-1]}
-      - {name: alive, at: 11s, heal: gone}
+      - {name: unanswered, inject: [cut, "counter->billing-1"]}
+      - {name: gone, at: 3s, inject: [kill, billing-1]}
+      - heal: unanswered
+      - {name: alive, at: 14s, heal: gone}
   - name: counted
     for: 8s
     steps:
@@ -47,5 +54,6 @@ expect:
   - errors{workload=orders} < 10% during broker_back
   # The partitions of the dead reader go to the other one.
   - max(stat:consumer_partitions{node=billing-2}) == 6 between gone and alive
-  - max(stat:counter_delay_seconds{node=counter}) > 4 between gone and alive
+  # Its records wait for about three seconds before it dies, and then until the group notices that.
+  - max(stat:counter_delay_seconds{node=counter}) > 6 between gone and alive
   - last(stat:consumer_partitions{node=billing-2}) == 3 during counted
