@@ -23,7 +23,7 @@ type run struct {
 
 	workers chan struct{}
 	over    []chan struct{} // by step
-	awaited []bool          // by step: another step waits for it
+	awaited []bool          // by step: a change waits for it, directly or indirectly
 
 	mu       sync.Mutex
 	failed   []bool               // by step: failed or skipped
@@ -41,8 +41,11 @@ func newRun(l *Lifecycle, p plan.Plan, report *reporter) *run {
 	r := &run{l: l, plan: p, report: report, workers: make(chan struct{}, cmp.Or(l.options.Workers, defaultWorkers())),
 		over: make([]chan struct{}, len(p.Steps)), failed: make([]bool, len(p.Steps)), awaited: make([]bool, len(p.Steps)),
 		ids: map[string]string{}, started: map[string]time.Time{}}
-	for i, step := range p.Steps {
+	for i, step := range slices.Backward(p.Steps) {
 		r.over[i] = make(chan struct{})
+		if step.Kind == plan.WaitReady && !r.awaited[i] {
+			continue // noWait skips it, so it is no reason to wait for others
+		}
 		for _, j := range step.After {
 			r.awaited[j] = true
 		}

@@ -143,9 +143,25 @@ func (b *builder) containerSteps(a *action) {
 	wait.Ends = s.Ends
 	if begin >= 0 {
 		wait.After = []int{begin}
+	} else {
+		wait.After = b.changedDependencies(s)
 	}
 	wait.Revive = begin < 0 && !s.OneShot && !b.provides(s.Name)
 	b.waits[a] = b.plan.add(wait)
+}
+
+// changedDependencies returns the waits of those dependencies that the plan starts, or that depend on such a service.
+// An unchanged container is probed after them: a proxy can be ready before its backends are replaced, but not just after.
+func (b *builder) changedDependencies(s *Service) []int {
+	var waits []int
+	for _, d := range s.DependsOn {
+		for _, dependency := range b.actions[d.Service] {
+			if i, ok := b.waits[dependency]; ok && len(b.plan.Steps[i].After) > 0 {
+				waits = append(waits, i)
+			}
+		}
+	}
+	return waits
 }
 
 // provides reports whether other services share this service's namespaces and would lose them if it is restarted.

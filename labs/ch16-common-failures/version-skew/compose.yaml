@@ -18,6 +18,7 @@ services:
     image: ddsctl/haproxy
     ports: ["127.0.0.1:21640:8080", "127.0.0.1:21641:8404"]
     configs: [{source: haproxy, target: /etc/haproxy/haproxy.cfg}]
+    depends_on: [orders-1, orders-2]
 
   orders-1: &orders
     <<: *hardened
