@@ -130,7 +130,7 @@ func (f Function) check(name string) error {
 func (r Retry) backoff(attempt int, draw float64) time.Duration {
 	wait := r.First
 	for range attempt - 1 {
-		if wait >= r.Most/2 {
+		if wait > r.Most/2 {
 			wait = r.Most
 			break
 		}

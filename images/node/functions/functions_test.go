@@ -303,6 +303,7 @@ func TestAConfigurationIsRefusedByName(t *testing.T) {
 
 // The pause doubles after each attempt up to the maximum, and varies by up to half.
 func TestRetriesWaitLongerEachTime(t *testing.T) {
+	require.EqualValues(t, 2, Retry{First: 1, Most: 3}.backoff(2, 0.5), "an odd maximum")
 	rapid.Check(t, func(t *rapid.T) {
 		r := Retry{First: time.Duration(rapid.Int64Range(0, int64(time.Minute)).Draw(t, "first"))}
 		r.Most = r.First + time.Duration(rapid.Int64Range(0, int64(time.Hour)).Draw(t, "more"))
@@ -313,8 +314,8 @@ func TestRetriesWaitLongerEachTime(t *testing.T) {
 		require.GreaterOrEqual(t, r.backoff(attempt+1, 0.5), wait)
 		if attempt == 1 {
 			require.Equal(t, r.First, wait)
-		} else if before := r.backoff(attempt-1, 0.5); 2*before <= r.Most {
-			require.InDelta(t, float64(min(2*before, r.Most)), float64(wait), float64(r.Most)/2)
+		} else {
+			require.Equal(t, min(2*r.backoff(attempt-1, 0.5), r.Most), wait)
 		}
 		draw := rapid.Float64Range(0, 0.999).Draw(t, "draw")
 		require.InDelta(t, float64(wait), float64(r.backoff(attempt, draw)), float64(wait)/2+1)
