@@ -67,9 +67,8 @@ func TestLabs(t *testing.T) {
 	for _, entry := range queue {
 		needed[entry.Slug] = turnsOf(t, entry.Slug, all)
 	}
-	chapter := func(e labs.Entry) int { return max(e.Chapter, e.SecondEdition) } // some labs are in only one edition
 	slices.SortStableFunc(queue, func(a, b labs.Entry) int {
-		return cmp.Or(cmp.Compare(needed[b.Slug], needed[a.Slug]), cmp.Compare(chapter(b), chapter(a)))
+		return cmp.Or(cmp.Compare(needed[b.Slug], needed[a.Slug]), cmp.Compare(b.SecondEdition, a.SecondEdition))
 	})
 
 	var running sync.WaitGroup
