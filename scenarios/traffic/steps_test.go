@@ -83,6 +83,8 @@ steps:
 					[]any{r.URL.Path, r.Header.Get("X-B"), r.Header.Get("Cookie"), r.FormValue("user"), body.List})
 				used[r.FormValue("user")]++
 			}, func(_ *traffic.Run, r traffic.Report) {
+				mu.Lock()
+				defer mu.Unlock()
 				require.Equal(t, uint64(400), r.TotalSucceeded, "%+v", r.Errors)
 				require.Len(t, r.Operations, 2)
 				require.InDelta(t, 200, r.Operations[0].Count, 8)
