@@ -24,11 +24,16 @@ type DownOptions struct {
 	Unless func(engine.State) bool
 }
 
-// leavers is the minimum number of containers that are stopped and removed concurrently, because most of the time is
-// spent waiting for their programs to end. Higher numbers are not faster (thirty containers on two processors: 2.3 s
-// with 8 and with 16, 2.7 s with 64), and Docker 20.10 miscounts the endpoints of a network if many containers leave it
-// at the same time.
-const leavers = 16
+const (
+	// manyLeavers is the minimum number of containers that are stopped and removed concurrently, because most of the
+	// time is spent waiting for their programs to end. Higher numbers are not faster (thirty containers on two
+	// processors: 2.3 s with 8 and with 16, 2.7 s with 64).
+	manyLeavers = 16
+	// fewLeavers is the maximum for Docker before 28.1. It counts the endpoints of a network, and can lose an update
+	// if many containers leave together. It then refuses to remove the empty network until it is restarted:
+	// https://github.com/moby/moby/issues/42119. A low number makes that rarer, but cannot rule it out.
+	fewLeavers = 4
+)
 
 // rounds is how often Down checks again for objects that appeared while it was working.
 const rounds = 5
@@ -78,13 +83,37 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		run := newRun(l, p, report)
 		run.goOn = true
 		if l.options.Workers == 0 {
-			run.workers = make(chan struct{}, max(leavers, defaultWorkers()))
+			run.workers = make(chan struct{}, l.leavers(ctx))
 		}
 		if err := run.all(ctx); err != nil {
 			result.Outcomes = nil
 			return result, err
 		}
 	}
+}
+
+// leavers returns how many containers may be removed concurrently. An engine that does not say what it is gets few.
+func (l *Lifecycle) leavers(ctx context.Context) int {
+	described, ok := l.engine.(interface {
+		Info(ctx context.Context) (engine.Info, error)
+	})
+	if !ok {
+		return fewLeavers
+	}
+	if info, err := described.Info(ctx); err != nil || countsEndpoints(info) {
+		return fewLeavers
+	}
+	return max(manyLeavers, defaultWorkers())
+}
+
+// countsEndpoints reports whether the engine is Docker before 28.1, or of an unknown version.
+func countsEndpoints(info engine.Info) bool {
+	if info.Name != "docker" {
+		return false
+	}
+	var major, minor int
+	_, err := fmt.Sscanf(info.Version, "%d.%d", &major, &minor)
+	return err != nil || major < 28 || major == 28 && minor < 1
 }
 
 func teardown(state engine.State, options DownOptions) plan.Plan {

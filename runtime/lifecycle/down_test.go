@@ -9,38 +9,78 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 )
 
-func TestContainersThatTakeTheirTimeToStopDoSoTogether(t *testing.T) {
-	const together = 16
-	sandbox := newSandbox()
+// sixteenIn starts the project "lab" with 16 containers in an engine that describes itself with info.
+func sixteenIn(t *testing.T, info engine.Info) (*lifecycle.Lifecycle, *fake.Engine) {
+	t.Helper()
+	sandbox := fake.New(fake.Options{Program: sandboxProgram, Info: info})
 	l := lifecycle.New(sandbox, lifecycle.Options{Clock: &quick{}, LockDir: t.TempDir()})
 	_, err := l.Up(t.Context(), spec(t, "services: {web: {image: ok, scale: 16}}"), lifecycle.UpOptions{}, nil)
 	require.NoError(t, err)
+	return l, sandbox
+}
 
-	// No container ends before all of them have received the signal.
-	var mu sync.Mutex
-	asked, all := 0, make(chan struct{})
-	sandbox.SetIntercept(func(ctx context.Context, call fake.Call) (before, after error) {
-		if !strings.HasPrefix(call.Name, "stop ") {
-			return nil, nil
-		}
-		mu.Lock()
-		if asked++; asked == together {
-			close(all)
-		}
-		mu.Unlock()
-		select {
-		case <-all:
-			return nil, nil
-		case <-ctx.Done():
-			return ctx.Err(), nil
-		}
-	})
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second) // reached only if they wait for each other
-	defer cancel()
-	_, err = l.Down(ctx, "lab", lifecycle.DownOptions{}, nil)
-	require.NoError(t, err)
+func TestContainersThatTakeTheirTimeToStopDoSoTogether(t *testing.T) {
+	const together = 16
+	for _, info := range []engine.Info{{Name: "docker", Version: "28.1.0"}, {Name: "docker", Version: "29.0.2"}, {Name: "podman", Version: "4.3.1"}} {
+		t.Run(info.Name+" "+info.Version, func(t *testing.T) {
+			l, sandbox := sixteenIn(t, info)
+
+			// No container ends before all of them have received the signal.
+			var mu sync.Mutex
+			asked, all := 0, make(chan struct{})
+			sandbox.SetIntercept(func(ctx context.Context, call fake.Call) (before, after error) {
+				if !strings.HasPrefix(call.Name, "stop ") {
+					return nil, nil
+				}
+				mu.Lock()
+				if asked++; asked == together {
+					close(all)
+				}
+				mu.Unlock()
+				select {
+				case <-all:
+					return nil, nil
+				case <-ctx.Done():
+					return ctx.Err(), nil
+				}
+			})
+			ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second) // reached only if they wait for each other
+			defer cancel()
+			_, err := l.Down(ctx, "lab", lifecycle.DownOptions{}, nil)
+			require.NoError(t, err)
+		})
+	}
+}
+
+func TestFewContainersLeaveTogetherIfDockerMayMiscountThem(t *testing.T) {
+	for _, version := range []string{"20.10.24+dfsg1", "27.5.1", "28.0.4", "dev"} {
+		t.Run(version, func(t *testing.T) {
+			l, sandbox := sixteenIn(t, engine.Info{Name: "docker", Version: version})
+			var mu sync.Mutex
+			stopping, most := 0, 0
+			count := func(change int) {
+				mu.Lock()
+				defer mu.Unlock()
+				stopping += change
+				most = max(most, stopping)
+			}
+			sandbox.SetIntercept(func(_ context.Context, call fake.Call) (before, after error) {
+				if strings.HasPrefix(call.Name, "stop ") {
+					count(1)
+					defer count(-1)
+					time.Sleep(20 * time.Millisecond) // gives the others time to join
+				}
+				return nil, nil
+			})
+			_, err := l.Down(t.Context(), "lab", lifecycle.DownOptions{}, nil)
+			require.NoError(t, err)
+			require.Positive(t, most)
+			require.LessOrEqual(t, most, 4)
+		})
+	}
 }
