@@ -43,7 +43,7 @@ func atOnce(t *testing.T, usual int) int {
 	return n
 }
 
-// declaredSlots matches the comment in a script that requests more slots for a small but CPU-heavy lab.
+// declaredSlots matches the comment in a script that requests more slots for a small lab that others would disturb.
 var declaredSlots = regexp.MustCompile(`(?m)^# Needs (\d+) slots`)
 
 // turnsOf returns how many slots a lab needs.
