@@ -92,7 +92,7 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 	}
 }
 
-// leavers returns how many containers may be removed concurrently. An engine that does not say what it is gets few.
+// leavers returns how many containers may be removed concurrently. It returns fewLeavers for an unknown engine.
 func (l *Lifecycle) leavers(ctx context.Context) int {
 	described, ok := l.engine.(interface {
 		Info(ctx context.Context) (engine.Info, error)

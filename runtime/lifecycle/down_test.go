@@ -14,14 +14,15 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 )
 
-// sixteenIn starts the project "lab" with 16 containers in an engine that describes itself with info.
+// sixteenIn starts the project "lab" with 16 containers in an engine that reports info. It starts them one at a time,
+// so the engine's Peak is 1.
 func sixteenIn(t *testing.T, info engine.Info) (*lifecycle.Lifecycle, *fake.Engine) {
 	t.Helper()
 	sandbox := fake.New(fake.Options{Program: sandboxProgram, Info: info})
-	l := lifecycle.New(sandbox, lifecycle.Options{Clock: &quick{}, LockDir: t.TempDir()})
-	_, err := l.Up(t.Context(), spec(t, "services: {web: {image: ok, scale: 16}}"), lifecycle.UpOptions{}, nil)
+	serial := lifecycle.New(sandbox, lifecycle.Options{Clock: &quick{}, LockDir: t.TempDir(), Workers: 1})
+	_, err := serial.Up(t.Context(), spec(t, "services: {web: {image: ok, scale: 16}}"), lifecycle.UpOptions{}, nil)
 	require.NoError(t, err)
-	return l, sandbox
+	return lifecycle.New(sandbox, lifecycle.Options{Clock: &quick{}, LockDir: t.TempDir()}), sandbox
 }
 
 func TestContainersThatTakeTheirTimeToStopDoSoTogether(t *testing.T) {
@@ -61,26 +62,16 @@ func TestFewContainersLeaveTogetherIfDockerMayMiscountThem(t *testing.T) {
 	for _, version := range []string{"20.10.24+dfsg1", "27.5.1", "28.0.4", "dev"} {
 		t.Run(version, func(t *testing.T) {
 			l, sandbox := sixteenIn(t, engine.Info{Name: "docker", Version: version})
-			var mu sync.Mutex
-			stopping, most := 0, 0
-			count := func(change int) {
-				mu.Lock()
-				defer mu.Unlock()
-				stopping += change
-				most = max(most, stopping)
-			}
 			sandbox.SetIntercept(func(_ context.Context, call fake.Call) (before, after error) {
 				if strings.HasPrefix(call.Name, "stop ") {
-					count(1)
-					defer count(-1)
-					time.Sleep(20 * time.Millisecond) // gives the others time to join
+					time.Sleep(20 * time.Millisecond) // so that the calls overlap
 				}
 				return nil, nil
 			})
 			_, err := l.Down(t.Context(), "lab", lifecycle.DownOptions{}, nil)
 			require.NoError(t, err)
-			require.Positive(t, most)
-			require.LessOrEqual(t, most, 4)
+			require.Greater(t, sandbox.Peak(), 1)
+			require.LessOrEqual(t, sandbox.Peak(), 4)
 		})
 	}
 }

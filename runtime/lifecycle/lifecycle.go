@@ -70,7 +70,7 @@ type Options struct {
 	// Dialer connects to containers for probes if this machine cannot reach them directly.
 	Dialer ready.Dialer
 	// Workers is the maximum number of concurrent changes in the engine. 0 means twice the number of CPUs, at least 4.
-	// While a project is being removed, the number then depends on the engine.
+	// For Down, the default depends on the engine.
 	Workers int
 	// LockDir is the folder for locks. "" means lock.Dir().
 	LockDir string
