@@ -21,6 +21,7 @@ import (
 )
 
 // dualStack has IPv4 and IPv6, and its IPv4 subnet has no gateway, which some engines then do not report.
+// The subnet is outside 172.16.0.0/12 and 192.168.0.0/16, which Docker hands out to the labs of other tests.
 const dualStack = `
 services:
   a: &web {image: ddsctl/node, command: [node, web, --name, a], ports: ["127.0.0.1::8080"], networks: [net]}
@@ -29,7 +30,7 @@ services:
 networks:
   net:
     enable_ipv6: true
-    ipam: {config: [{subnet: 172.27.93.0/24}, {subnet: "fd93:27::/64"}]}
+    ipam: {config: [{subnet: 10.213.93.0/24}, {subnet: "fd93:27::/64"}]}
 `
 
 // A fault affects the node that it names, on all its addresses, from other nodes and from the host, and follows the node when another tool

@@ -32,7 +32,7 @@ import (
 )
 
 // mesh has two networks, one with IPv6 and one with a subnet but no gateway, a service with replicas, and a node in the
-// network namespace of another one.
+// network namespace of another one. As in dualStack, the subnets are none that Docker hands out by itself.
 const mesh = `
 services:
   a: &web {image: ddsctl/node, command: [node, web], networks: [front]}
@@ -41,8 +41,8 @@ services:
   w: {<<: *web, networks: [back], deploy: {replicas: 2}}
   side: {image: ddsctl/node, command: [node, web, --listen, ":8081"], network_mode: "service:b"}
 networks:
-  front: {ipam: {config: [{subnet: 172.27.94.0/24}]}}
-  back: {enable_ipv6: true, ipam: {config: [{subnet: 172.27.95.0/24}, {subnet: "fd95:27::/64"}]}}
+  front: {ipam: {config: [{subnet: 10.213.94.0/24}]}}
+  back: {enable_ipv6: true, ipam: {config: [{subnet: 10.213.95.0/24}, {subnet: "fd95:27::/64"}]}}
 `
 
 // Random sequences of faults, restarts, recreations and scalings, by ddsctl and by other tools. After each step, the
