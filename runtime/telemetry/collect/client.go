@@ -12,12 +12,50 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
+// maxReportWait is how long a report may wait for a Snapshot if there is a newer one: the half second between two
+// reports, and half as much for their jitter.
+const maxReportWait = 750 * time.Millisecond
+
+// report is what the workloads did since the previous report.
+type report struct {
+	at      time.Time // when it arrived
+	traffic []telemetry.Traffic
+}
+
+// reports gives each report of the traffic client to a Snapshot of its own. Reports and Snapshots have the same period
+// but not the same clock, so two reports can arrive between two Snapshots. If only the newer one counted, measurements
+// would miss the requests of the other.
+type reports struct {
+	shown   report
+	waiting []report // the oldest is first
+}
+
+func (r *reports) add(newest report) {
+	r.waiting = append(r.waiting, newest)
+	r.expire(newest.at)
+}
+
+// next returns the report for a Snapshot. It is the previous one again if none is waiting.
+func (r *reports) next(now time.Time) report {
+	if r.expire(now); len(r.waiting) > 0 {
+		r.shown, r.waiting = r.waiting[0], r.waiting[1:]
+	}
+	return r.shown
+}
+
+// expire drops the reports that have waited too long, except the newest.
+func (r *reports) expire(now time.Time) {
+	for len(r.waiting) > 1 && now.Sub(r.waiting[0].at) > maxReportWait {
+		r.waiting = r.waiting[1:]
+	}
+}
+
 // followClient maintains a connection to the traffic client.
 func (c *collector) followClient(ctx context.Context) {
 	for ctx.Err() == nil {
 		state, changed := c.latest.current()
 		err := c.traffic(ctx, state)
-		c.latest.set(func() { c.latest.traffic = nil })
+		c.latest.set(func() { c.latest.reports = reports{} })
 		if ctx.Err() != nil {
 			return
 		}
@@ -50,7 +88,7 @@ func (c *collector) traffic(ctx context.Context, state engine.State) error {
 			traffic[i].Client, traffic[i].Since = name, before
 		}
 		before = time.Now()
-		c.latest.set(func() { c.latest.traffic, c.latest.trafficAt = traffic, before })
+		c.latest.set(func() { c.latest.reports.add(report{before, traffic}) })
 		c.latest.source(sourceTraffic, stateOK, "")
 	}
 	return errors.New("the stream of traffic ended")

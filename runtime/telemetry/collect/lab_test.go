@@ -36,6 +36,7 @@ type lab struct {
 	cgroups  bool
 	records  []wire.Record
 	requests *control.Handler // nil for an older wire
+	reports  *control.Handler // nil for reports without jitter
 	sessions sync.WaitGroup
 }
 
@@ -180,6 +181,9 @@ func repeat(ctx context.Context, interval time.Duration, emit func(any) error, i
 }
 
 func (l *lab) client() control.Handlers {
+	if l.reports != nil {
+		return control.Handlers{telemetry.MethodTraffic: *l.reports}
+	}
 	return control.Handlers{telemetry.MethodTraffic: control.Stream(func(ctx context.Context, _ struct{}, emit func(any) error) error {
 		return repeat(ctx, 500*time.Millisecond, emit, func() any {
 			return []telemetry.Traffic{{Workload: "redis", Target: "redis://redis:6379", Achieved: 100, Succeeded: 100}}

@@ -44,8 +44,7 @@ type latest struct {
 	states     []wire.State
 	sample     *probe.Sample
 	sampleAt   time.Time
-	traffic    []telemetry.Traffic
-	trafficAt  time.Time
+	reports    reports
 	requests   map[string]*requestStream // by node; "" for the lab's wire
 
 	usage    map[string]engine.Usage // from the engine's statistics
@@ -106,8 +105,8 @@ func (l *latest) inputs(now time.Time, options Options) assemble.Inputs {
 	if l.counters != nil && now.Sub(l.countersAt) < bound {
 		in.Counters = l.counters
 	}
-	if l.traffic != nil && now.Sub(l.trafficAt) < bound {
-		in.Traffic = l.traffic
+	if r := l.reports.next(now); now.Sub(r.at) < bound {
+		in.Traffic = r.traffic
 	}
 	sample := l.sample
 	if sample != nil && now.Sub(l.sampleAt) >= bound {
@@ -166,7 +165,7 @@ func (l *latest) told(in assemble.Inputs, sample *probe.Sample, options Options)
 	if s := sources[sourceWire]; s.State == stateOK && in.Counters == nil && !l.countersAt.IsZero() {
 		sources[sourceWire] = telemetry.Source{Name: sourceWire, State: stateAbsent, Text: "the wire helper is not responding"}
 	}
-	if s := sources[sourceTraffic]; s.State == stateOK && in.Traffic == nil && !l.trafficAt.IsZero() {
+	if s := sources[sourceTraffic]; s.State == stateOK && in.Traffic == nil && !l.reports.shown.at.IsZero() {
 		sources[sourceTraffic] = telemetry.Source{Name: sourceTraffic, State: stateAbsent, Text: "the traffic client is not responding"}
 	}
 	cgroup := telemetry.Source{Name: sourceCgroup, State: stateAbsent, Text: "not being read"}
