@@ -248,8 +248,8 @@ exercises:
       checks:
         - text: no request of rare waits for a cold start
           expect: share{workload=rare,by=cold} == 0
-          window: 5s
-          within: 7s
+          window: 6s # more than two requests, because the one after a slow start finds its process still running
+          within: 8s
           weight: 2
         - text: without traffic, at most one process is left
           steps:
