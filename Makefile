@@ -60,7 +60,7 @@ slow-test: setup build ## run the tests that `make test` leaves out; they build 
 
 .PHONY: labs-test
 labs-test: setup build ## use every lab as a learner does: lesson, the rest of the guide, scenario (CH=2,3,4 for some chapters)
-	DDSCTL_CHAPTERS="$(CH)" go test ./cmd/ddsctl/internal/acceptance -run '^TestLabs$$' -count=1 -timeout 120m -parallel 100 -v
+	DDSCTL_CHAPTERS="$(CH)" go test ./cmd/ddsctl/internal/acceptance -run '^TestLabs$$' -count=1 -timeout 180m -parallel 100 -v
 
 .PHONY: lessons-test
 lessons-test: setup build ## play only the lesson of each lab, and check its claims (CH=2,3,4 for some chapters)

@@ -170,7 +170,7 @@ func TestIncidents(t *testing.T) {
 			}
 			t.Run(fmt.Sprintf("%s/%d", e.Slug, c.Seed), func(t *testing.T) {
 				t.Parallel()
-				slots := atOnce(t, mostlyWorking)
+				slots := atOnce(t)
 				t.Cleanup(turn(t, turnsOf(t, e.Slug, slots), slots))
 				newResponder(t, fmt.Sprint("case", c.Seed)).solves(folder, c, all)
 			})

@@ -59,7 +59,7 @@ func TestLabs(t *testing.T) {
 	wanted := wantedLabs(t)
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
-	all := atOnce(t, mostlyWaiting)
+	all := atOnce(t)
 
 	// Large labs go first, so that few slots stay unused while a lab collects them. The short labs of the first chapters go last.
 	queue := slices.DeleteFunc(slices.Clone(catalogue), func(e labs.Entry) bool { return !wanted(e) })

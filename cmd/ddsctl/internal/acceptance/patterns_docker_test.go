@@ -118,7 +118,7 @@ func TestPatterns(t *testing.T) {
 			t.Skip("not in DDSCTL_PATTERNS")
 		}
 		t.Parallel()
-		t.Cleanup(turn(t, 1, atOnce(t, mostlyWorking)))
+		t.Cleanup(turn(t, 1, atOnce(t)))
 		u := newUser(t, "")
 		u.name = p.Slug
 		t.Cleanup(func() { leftNothing(t, u.client, p.Slug) })

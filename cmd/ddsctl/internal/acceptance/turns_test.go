@@ -20,22 +20,19 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-// How many small labs run at once on one machine, across all test processes. With more labs, two processors are too busy
-// to measure.
-const (
-	mostlyWaiting = 4 // lessons and scenarios
-	mostlyWorking = 2 // tests that build programs, or that compare latencies
-)
+// usualSlots is how many small labs run at once on one machine, across all test processes. With more labs, two processors
+// are often too busy to measure.
+const usualSlots = 2
 
 // small is the number of containers up to which a lab needs only one slot. Larger labs need more, and very large ones
 // need the machine for themselves.
 const small = 8
 
-// atOnce returns the total number of slots: DDSCTL_LABS_AT_ONCE if it is set, and usual otherwise.
-func atOnce(t *testing.T, usual int) int {
+// atOnce returns the total number of slots: DDSCTL_LABS_AT_ONCE if it is set, and usualSlots otherwise.
+func atOnce(t *testing.T) int {
 	text, set := os.LookupEnv("DDSCTL_LABS_AT_ONCE")
 	if !set {
-		return usual
+		return usualSlots
 	}
 	n, err := strconv.Atoi(text)
 	require.NoError(t, err, "DDSCTL_LABS_AT_ONCE")
