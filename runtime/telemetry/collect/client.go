@@ -12,22 +12,22 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-// maxReportWait is how long a report may wait for a Snapshot if there is a newer one: the half second between two
-// reports, and half as much for their jitter.
+// maxReportWait is how long a report may wait for a Snapshot if there is a newer one: the 500 ms between two
+// reports, plus 250 ms for jitter.
 const maxReportWait = 750 * time.Millisecond
 
-// report is what the workloads did since the previous report.
+// report describes the traffic of all workloads since the previous report.
 type report struct {
 	at      time.Time // when it arrived
 	traffic []telemetry.Traffic
 }
 
-// reports gives each report of the traffic client to a Snapshot of its own. Reports and Snapshots have the same period
-// but not the same clock, so two reports can arrive between two Snapshots. If only the newer one counted, measurements
-// would miss the requests of the other.
+// reports queues the traffic client's reports, so that each appears in a Snapshot. Reports and Snapshots have the same
+// period but different clocks, so two reports can arrive between two Snapshots. Without the queue, measurements would
+// miss the requests in the older one.
 type reports struct {
 	shown   report
-	waiting []report // the oldest is first
+	waiting []report // oldest first
 }
 
 func (r *reports) add(newest report) {
@@ -35,7 +35,7 @@ func (r *reports) add(newest report) {
 	r.expire(newest.at)
 }
 
-// next returns the report for a Snapshot. It is the previous one again if none is waiting.
+// next returns the report for a Snapshot. If none is waiting, it returns the previous one again.
 func (r *reports) next(now time.Time) report {
 	if r.expire(now); len(r.waiting) > 0 {
 		r.shown, r.waiting = r.waiting[0], r.waiting[1:]

@@ -14,7 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
 )
 
-// reportsSeen returns the numbers of the reports in ten Snapshots. Report n arrives after n half seconds and lateBy(n).
+// reportsSeen returns the numbers of the reports in ten Snapshots. Report n arrives at n*500ms + lateBy(n).
 func reportsSeen(t *testing.T, interval time.Duration, lateBy func(n uint64) time.Duration) (seen []uint64) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
