@@ -28,30 +28,20 @@ linters:
       # Each rule is lax: anything it does not deny is allowed. Without any rules, depguard allows only the standard library. Files are matched by
       # absolute path, hence ${config-path}: "**/labs/**" would match everything in a checkout below a folder called labs.
       rules:
-        leaves-import-only-leaves: # so that every layer may import them; both lists name the same packages
+        shared-code-imports-no-layer:
           list-mode: lax
-          files:
-            - "${config-path}/runtime/wholefile/*.go"
-            - "${config-path}/tui/cell/*.go"
-            - "${config-path}/tui/figure/*.go"
-            - "${config-path}/tui/layout/*.go"
-            - "${config-path}/tui/picture/*.go"
-            - "${config-path}/tui/sequence/*.go"
-            - "${config-path}/tui/theme/*.go"
-          allow: &leaves
-            - github.com/ddsctl/ddsctl/runtime/wholefile
-            - github.com/ddsctl/ddsctl/tui/cell
-            - github.com/ddsctl/ddsctl/tui/figure
-            - github.com/ddsctl/ddsctl/tui/layout
-            - github.com/ddsctl/ddsctl/tui/picture
-            - github.com/ddsctl/ddsctl/tui/sequence
-            - github.com/ddsctl/ddsctl/tui/theme
+          files: ["${config-path}/internal/**", "!${config-path}/internal/judge/**"]
+          allow: [github.com/ddsctl/ddsctl/internal]
           deny:
-            - { pkg: github.com/ddsctl/ddsctl, desc: "a leaf imports nothing of the project except other leaves" }
+            - { pkg: github.com/ddsctl/ddsctl, desc: "internal is below every layer" }
+        judge-is-part-of-scenarios:
+          list-mode: lax
+          files: ["${config-path}/images/**", "${config-path}/runtime/**", "${config-path}/labs/**", "${config-path}/internal/**", "!${config-path}/internal/judge/**"]
+          deny:
+            - { pkg: github.com/ddsctl/ddsctl/internal/judge, desc: "internal/judge is in the layer of scenarios" }
         images-import-nothing-of-the-house:
           list-mode: lax
           files: ["${config-path}/images/**"]
-          allow: *leaves
           deny:
             - { pkg: github.com/ddsctl/ddsctl/runtime, desc: "images is the lowest layer" }
             - { pkg: github.com/ddsctl/ddsctl/labs, desc: "images is the lowest layer" }
@@ -61,7 +51,6 @@ linters:
         runtime-imports-nothing-above:
           list-mode: lax
           files: ["${config-path}/runtime/**"]
-          allow: *leaves
           deny:
             - { pkg: github.com/ddsctl/ddsctl/labs, desc: "runtime is below labs" }
             - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "runtime is below scenarios" }
@@ -70,15 +59,13 @@ linters:
         labs-import-nothing-above:
           list-mode: lax
           files: ["${config-path}/labs/**"]
-          allow: *leaves
           deny:
             - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "labs is below scenarios" }
             - { pkg: github.com/ddsctl/ddsctl/tui, desc: "labs is below tui" }
             - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "labs is below cmd" }
         scenarios-import-nothing-above:
           list-mode: lax
-          files: ["${config-path}/scenarios/**"]
-          allow: *leaves
+          files: ["${config-path}/scenarios/**", "${config-path}/internal/judge/**"]
           deny:
             - { pkg: github.com/ddsctl/ddsctl/tui, desc: "scenarios is below tui" }
             - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "scenarios is below cmd" }

@@ -6,8 +6,8 @@ import (
 	"errors"
 	"io/fs"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // ChangedFiles returns the files in which a copy of a lab differs from the original in the catalogue or the class.

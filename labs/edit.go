@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs/mark"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // The functions of this file edit YAML line by line, which keeps the comments and the layout of everything else.

@@ -8,9 +8,9 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
-	"github.com/ddsctl/ddsctl/runtime/wholefile"
 )
 
 // Seal hides the answers and explanations of a lab's exercises, in its lab.yaml and in its answers file, so that nobody

@@ -3,8 +3,8 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/tui/act"
-	"github.com/ddsctl/ddsctl/tui/cell"
 )
 
 // drawGuide draws the guide, in which one of the visible commands is marked.

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/synth"
-	"github.com/ddsctl/ddsctl/tui/theme"
 )
 
 func TestTextsFromALabNeverReachTheTerminalAsEscapeSequences(t *testing.T) {

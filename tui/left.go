@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/figure"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )

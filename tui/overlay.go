@@ -9,9 +9,9 @@ import (
 	"charm.land/bubbles/v2/textinput"
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/tui/act"
-	"github.com/ddsctl/ddsctl/tui/cell"
-	"github.com/ddsctl/ddsctl/tui/figure"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 

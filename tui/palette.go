@@ -8,9 +8,9 @@ import (
 	"charm.land/bubbles/v2/textinput"
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
+	"github.com/ddsctl/ddsctl/internal/theme"
 	"github.com/ddsctl/ddsctl/tui/act"
-	"github.com/ddsctl/ddsctl/tui/cell"
-	"github.com/ddsctl/ddsctl/tui/theme"
 )
 
 // palette accepts any ddsctl command, and some commands of the dashboard itself.

@@ -9,8 +9,8 @@ import (
 	"charm.land/bubbles/v2/key"
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/tui/act"
-	"github.com/ddsctl/ddsctl/tui/cell"
 )
 
 // picker lets the user choose a lab from the running ones and from the catalogue, which is sorted by chapter.

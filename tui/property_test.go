@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/theme"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/pane"
-	"github.com/ddsctl/ddsctl/tui/theme"
 )
 
 // strange generates arbitrary Snapshots, with names in any script, numbers such as NaN, and links to unknown nodes.

@@ -18,10 +18,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/synth"
-	"github.com/ddsctl/ddsctl/tui/theme"
 )
 
 // flaky repeatedly returns some Snapshots followed by an error.

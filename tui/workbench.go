@@ -3,10 +3,10 @@ package tui
 import (
 	"fmt"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
+	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/pane"
-	"github.com/ddsctl/ddsctl/tui/sequence"
 )
 
 // WorkbenchScreen is a LessonScreen that can also show the stages and the output of a learner's program. The

@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/picture"
+	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/tui/picture"
-	"github.com/ddsctl/ddsctl/tui/sequence"
 )
 
 func TestGoldenFramesOfAWorkbench(t *testing.T) {

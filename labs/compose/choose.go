@@ -16,8 +16,8 @@ import (
 	"github.com/compose-spec/compose-go/v2/loader"
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs/mark"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // envFiles is the variable with which Docker Compose's command line replaces .env. compose-go has no name for it.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs/compose"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 const named = "services: {a: {image: 'a:${TAG:-none}'}, b: {image: b, profiles: [more]}}"

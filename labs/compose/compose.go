@@ -29,12 +29,12 @@ import (
 	"github.com/sirupsen/logrus"
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/images/stoppable"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/internal/yamlsize"
 	"github.com/ddsctl/ddsctl/labs/mark"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/plan"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // Input is the location of a project.

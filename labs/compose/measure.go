@@ -7,10 +7,10 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/internal/spaces"
 	"github.com/ddsctl/ddsctl/labs/internal/yamlsize"
 	"github.com/ddsctl/ddsctl/labs/mark"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // measure adds a file to the size of the project, before compose-go expands anything in it.

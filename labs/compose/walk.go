@@ -13,10 +13,10 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/internal/yamlsize"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/nearest"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // place is a position in a file.

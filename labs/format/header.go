@@ -5,8 +5,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/strict"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // Header is the part of a lab.yaml that lists of labs show.

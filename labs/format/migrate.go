@@ -7,9 +7,9 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/strict"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // steps convert the text of a lab.yaml from the version that is their index to the next one. If a change of the format

@@ -14,10 +14,10 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/internal/spaces"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/nearest"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // Decode reads a YAML file into the struct or map that into points to. name is the prefix of error messages. what describes

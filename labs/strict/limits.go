@@ -10,9 +10,9 @@ import (
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/internal/yamlsize"
 	"github.com/ddsctl/ddsctl/labs/mark"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // Check returns mark.Problems if a YAML file is past a limit. Call it before goccy/go-yaml gets a file that does not go

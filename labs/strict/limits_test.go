@@ -9,8 +9,8 @@ import (
 	"github.com/goccy/go-yaml/parser"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/strict"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 type tree struct {

@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/net/http/httpguts"
 
-	"github.com/ddsctl/ddsctl/runtime/userfile"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 )
 
 // Inputs are the values that a workload takes from outside its file. They can be secret, so they are not encoded with

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/internal/hint"
 )
 
 // bridgeTimeout is how long Bridge waits for the helper's socket. A helper that has just started may not have opened it

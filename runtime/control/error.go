@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/internal/hint"
 )
 
 // Codes of errors that callers may need to distinguish.

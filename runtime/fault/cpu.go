@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/internal/hint"
 )
 
 func TestAStressThatDoesNotStartLeavesNothingBehind(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // Options configure Make. The zero value brings everything to the desired state.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // Engine contains the engine's methods that probing needs.

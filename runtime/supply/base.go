@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // base provides the image that ddsctl's own images start from: present, otherwise pulled, otherwise created from Debian

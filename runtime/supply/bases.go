@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // Bases returns the images for the engine's platform that are needed to build a request's `build` section again.

@@ -12,8 +12,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ddsctl/ddsctl/images/stoppable"
-	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 )
 
 // debootstrap creates the base image's file system with mmdebstrap.

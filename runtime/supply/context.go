@@ -12,7 +12,7 @@ import (
 	"github.com/moby/patternmatcher"
 	"github.com/moby/patternmatcher/ignorefile"
 
-	"github.com/ddsctl/ddsctl/runtime/userfile"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 )
 
 // buildContext is a folder as a build sees it: without ignored files, and with at most one additional file.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // Elsewhere replaces a Supply if containers run on machines that pull images themselves. It assumes that each image

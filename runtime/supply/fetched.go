@@ -10,10 +10,10 @@ import (
 	"path"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/supply/fetch"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // fetchList is the file in an image's folder that lists its downloads. fetchedDir is where its Dockerfile finds them.

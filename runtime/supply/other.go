@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // other provides an image that is not one of ddsctl's own, according to Compose's pull_policy.

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images"
-	"github.com/ddsctl/ddsctl/images/stoppable"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // folder returns the build context of one of ddsctl's own images: its Dockerfile, the folder files and the list of

@@ -14,9 +14,9 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // imageContext is the prefix of an image in `additional_contexts`.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/internal/hint"
 )
 
 // Kind is the effect of a fault on packets.

@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 // explorable adapts a Lab for package explore.

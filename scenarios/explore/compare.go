@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/tui/figure"
+	"github.com/ddsctl/ddsctl/internal/figure"
 )
 
 // Change is a difference between two results for the same fault. Its Trial has the kind "none" if it is about the lab

@@ -7,9 +7,9 @@ import (
 	"io"
 	"sync"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/scenarios/report"
 	"github.com/ddsctl/ddsctl/scenarios/report/scene"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 //go:embed page.html

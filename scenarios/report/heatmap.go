@@ -5,9 +5,9 @@ import (
 	"math"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/report/scene"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 // rowsPerDecade is the number of latency rows per power of ten.

@@ -6,10 +6,10 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/layout"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
-	"github.com/ddsctl/ddsctl/tui/layout"
 )
 
 // linksView is the table of the requests on links, with one row per link and phase.

@@ -16,11 +16,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/report/scene"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 //go:embed page.html

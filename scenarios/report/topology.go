@@ -6,12 +6,12 @@ import (
 	"math"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/layout"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/report/scene"
-	"github.com/ddsctl/ddsctl/tui/figure"
-	"github.com/ddsctl/ddsctl/tui/layout"
 )
 
 // edge is the traffic between two nodes during the run.

@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 // unit formats a value for display.

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 

@@ -21,9 +21,9 @@ import (
 
 	"github.com/adrg/xdg"
 
-	"github.com/ddsctl/ddsctl/runtime/hint"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
-	"github.com/ddsctl/ddsctl/runtime/wholefile"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/userfile"
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
 

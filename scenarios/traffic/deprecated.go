@@ -1,6 +1,6 @@
 package traffic
 
-import "github.com/ddsctl/ddsctl/tui/figure"
+import "github.com/ddsctl/ddsctl/internal/figure"
 
 // Seconds formats a duration in seconds with three significant digits.
 //

@@ -15,10 +15,10 @@ import (
 
 	"github.com/clipperhouse/displaywidth"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
+	"github.com/ddsctl/ddsctl/internal/layout"
+	"github.com/ddsctl/ddsctl/internal/picture"
 	"github.com/ddsctl/ddsctl/labs/export"
-	"github.com/ddsctl/ddsctl/tui/cell"
-	"github.com/ddsctl/ddsctl/tui/layout"
-	"github.com/ddsctl/ddsctl/tui/picture"
 )
 
 // Sizes in pixels of a cell in the layout's grid, and of its contents.

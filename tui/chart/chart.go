@@ -5,7 +5,7 @@ package chart
 import (
 	"math"
 
-	"github.com/ddsctl/ddsctl/tui/cell"
+	"github.com/ddsctl/ddsctl/internal/cell"
 )
 
 var blocks = []rune("▁▂▃▄▅▆▇█")

@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/chart"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 func draw(w, h int, f func(cell.Region)) string {

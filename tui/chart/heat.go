@@ -3,8 +3,8 @@ package chart
 import (
 	"math"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/cell"
 )
 
 // Heat is a heat map of latencies, with time on the horizontal axis and latency on a logarithmic vertical axis. The

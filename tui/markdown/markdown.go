@@ -14,7 +14,7 @@ import (
 	tables "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/text"
 
-	"github.com/ddsctl/ddsctl/tui/cell"
+	"github.com/ddsctl/ddsctl/internal/cell"
 )
 
 // Span is text with one style, without control characters.

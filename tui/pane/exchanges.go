@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
+	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/cell"
-	"github.com/ddsctl/ddsctl/tui/figure"
 	"github.com/ddsctl/ddsctl/tui/history"
-	"github.com/ddsctl/ddsctl/tui/sequence"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 

@@ -5,8 +5,8 @@ package pane
 import (
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/cell"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )

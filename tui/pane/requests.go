@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/cell"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 // requestFigure is one figure of the requests on a link, as a column of a table and as a part of a line.

@@ -14,10 +14,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/images/stoppable"
-	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // header is the first line of an asciicast: https://docs.asciinema.org/manual/asciicast/v2/.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/ddsctl/ddsctl/tui/figure"
+	"github.com/ddsctl/ddsctl/internal/figure"
 )
 
 // call is a link as the diagnosis sees it.

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/tui/cell"
-	"github.com/ddsctl/ddsctl/tui/layout"
+	"github.com/ddsctl/ddsctl/internal/cell"
+	"github.com/ddsctl/ddsctl/internal/layout"
 )
 
 // item is a box: a node, or a family of nodes that are folded into one box.

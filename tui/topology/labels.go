@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/cell"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 // part is one figure of a label.

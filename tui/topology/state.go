@@ -1,9 +1,9 @@
 package topology
 
 import (
+	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/cell"
 )
 
 // Mark shows a state as a symbol, a colour and a word. Each is sufficient on its own.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/cell"
 )
 
 // View is a window on the topology. It stores the selection, the zoom level and the visible part, which change with the

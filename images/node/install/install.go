@@ -10,7 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/runtime/wholefile"
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 )
 
 // To copies the running program to the folder, under its own name. An existing file is replaced atomically: processes

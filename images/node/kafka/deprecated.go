@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/ddsctl/ddsctl/images/stoppable"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 )
 
 // Wait waits for the given time, and returns false if ctx ends first.

@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/ddsctl/ddsctl/images/stoppable"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 )
 
 const (

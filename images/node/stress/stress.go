@@ -16,7 +16,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ddsctl/ddsctl/images/stoppable"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 )
 
 // Load is the load that Run puts on a node.

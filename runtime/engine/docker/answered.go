@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // answerTimeout bounds how long the engine may take to answer a simple request. On a slow machine, it can be busy for tens of seconds while many

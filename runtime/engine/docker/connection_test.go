@@ -24,8 +24,8 @@ import (
 	"github.com/moby/moby/api/types/registry"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // dialStdio names the socket that this test program connects to its standard input and output, as `docker system dial-stdio` does.

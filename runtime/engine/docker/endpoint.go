@@ -13,8 +13,8 @@ import (
 	"github.com/docker/cli/opts"
 	"github.com/moby/moby/client"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // endpoint is the address of an engine, with its certificates, and the setting that it comes from.

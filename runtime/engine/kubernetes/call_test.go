@@ -13,9 +13,9 @@ import (
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes/kubetest"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // served returns a client with a token for an API server that the handler implements.

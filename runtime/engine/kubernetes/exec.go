@@ -20,8 +20,8 @@ import (
 	upgrade "k8s.io/client-go/transport/websocket"
 	"k8s.io/streaming/pkg/httpstream"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // execProtocol defines how the streams of a command are sent over one WebSocket: the first byte of each message is the

@@ -8,12 +8,12 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/contract"
 	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes"
 	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes/kubetest"
 	"github.com/ddsctl/ddsctl/runtime/fault"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 

@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/runtime/kube"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )

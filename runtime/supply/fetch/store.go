@@ -15,8 +15,8 @@ import (
 	"github.com/adrg/xdg"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ddsctl/ddsctl/images/stoppable"
-	"github.com/ddsctl/ddsctl/runtime/wholefile"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 )
 
 // Limits of a download, so that a silent or endless server does not block a build.

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/wholefile"
 )
 
 // kept is how many programs the cache keeps: each takes about 65 MB.

@@ -19,8 +19,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 )
 

@@ -18,8 +18,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/runtime/lock"
-	"github.com/ddsctl/ddsctl/runtime/wholefile"
 	"github.com/ddsctl/ddsctl/runtime/wire/netlab"
 )
 

@@ -6,9 +6,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/attach"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/class"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/dash"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/doctor"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/exercise"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/explore"
@@ -18,13 +19,12 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/incident"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/lab"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/learn"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/node"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/scenario"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/tap"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/traffic"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dash"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/node"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 

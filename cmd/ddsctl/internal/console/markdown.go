@@ -6,9 +6,9 @@ import (
 	"charm.land/lipgloss/v2"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/theme"
 	"github.com/ddsctl/ddsctl/tui"
 	"github.com/ddsctl/ddsctl/tui/markdown"
-	"github.com/ddsctl/ddsctl/tui/theme"
 )
 
 // maxTextWidth is the maximum width of text in columns, because longer lines are hard to read.

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 const (

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/history"
-	"github.com/ddsctl/ddsctl/tui/figure"
-	"github.com/ddsctl/ddsctl/tui/sequence"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 

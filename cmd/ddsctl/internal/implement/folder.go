@@ -14,9 +14,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/images/stoppable"
-	"github.com/ddsctl/ddsctl/runtime/hint"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 )
 
 const (

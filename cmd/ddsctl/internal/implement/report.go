@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/sequence"
+	"github.com/ddsctl/ddsctl/internal/theme"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/tui/sequence"
-	"github.com/ddsctl/ddsctl/tui/theme"
 )
 
 const (

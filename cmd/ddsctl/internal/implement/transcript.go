@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/tui/cell"
+	"github.com/ddsctl/ddsctl/internal/cell"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/tui/act"
 )

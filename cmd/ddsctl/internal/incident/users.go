@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 // history contains the Snapshots of an incident, oldest first.

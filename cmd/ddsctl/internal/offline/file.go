@@ -10,7 +10,7 @@ import (
 	"io"
 	"math"
 
-	"github.com/ddsctl/ddsctl/runtime/hint"
+	"github.com/ddsctl/ddsctl/internal/hint"
 )
 
 // The file is what `docker save` writes, compressed with gzip. Its Contents are in an extra field of the gzip header (RFC

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/runtime/userfile"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 )
 
 // TestTheReferenceListsTheLimitsOfTheCode compares the tables in docs/reference.md with the code, in both directions.

@@ -20,7 +20,7 @@ const module = "github.com/ddsctl/ddsctl"
 const root = "../../../.."
 
 // layers lists the top-level folders with Go code. The rules for imports between them are in .golangci.yml.
-var layers = []string{"images", "runtime", "labs", "scenarios", "tui", "cmd", "bench"}
+var layers = []string{"internal", "images", "runtime", "labs", "scenarios", "tui", "cmd", "bench"}
 
 // leftovers lists package names that do not describe what a package contains.
 var leftovers = []string{"common", "context", "helpers", "manager", "misc", "types", "util", "utils"}

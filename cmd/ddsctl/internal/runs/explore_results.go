@@ -9,8 +9,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 func tellTrials(con *console.Console, trials []explore.Trial, fit int, length time.Duration) error {

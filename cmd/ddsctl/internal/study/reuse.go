@@ -14,9 +14,9 @@ import (
 
 	"github.com/adrg/xdg"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
-	"github.com/ddsctl/ddsctl/runtime/wholefile"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )

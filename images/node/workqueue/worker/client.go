@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
-	"github.com/ddsctl/ddsctl/images/stoppable"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 )
 
 // errGone means that the lease has expired.

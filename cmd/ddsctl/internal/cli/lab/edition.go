@@ -11,7 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/runtime/wholefile"
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 )
 
 // editionFile contains the edition of the book that the user has.

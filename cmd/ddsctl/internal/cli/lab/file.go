@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 // fileOf returns a file of a lab. If the lab has none of that name, it looks in those of ddsctl's images that the lab

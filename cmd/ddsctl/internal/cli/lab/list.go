@@ -11,8 +11,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/runtime/hint"
 )
 
 func newListCommand(con *console.Console) *cobra.Command {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 // trafficAdvice names the cause if requests waited or failed because something could not keep up with the rate.

@@ -8,11 +8,11 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/runtime/hint"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
+	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/scenarios/report"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
-	"github.com/ddsctl/ddsctl/tui/figure"
 )
 
 func newCompareCommand(con *console.Console) *cobra.Command {

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/runtime/userfile"
 )
 
 // rateValue is a flag for a rate in requests per second, such as 100 or 100/1m.

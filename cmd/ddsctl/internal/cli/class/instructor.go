@@ -1,0 +1,159 @@
+package class
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/wholefile"
+	"github.com/ddsctl/ddsctl/scenarios/class/board"
+	"github.com/ddsctl/ddsctl/scenarios/class/client"
+	"github.com/ddsctl/ddsctl/scenarios/class/host"
+	"github.com/ddsctl/ddsctl/scenarios/class/store"
+)
+
+// classLinkVariable is the environment variable with the instructor's link, for use on a machine other than the server.
+// It is not a flag because other users can read command lines.
+const classLinkVariable = "DDSCTL_CLASS_LINK"
+
+const instructorWords = `The command uses the class served from this machine (--data), or the one whose
+instructor link is in DDSCTL_CLASS_LINK.`
+
+// instructor returns a client with the instructor's token.
+func instructor(con *console.Console, data string) (*client.Client, error) {
+	text := os.Getenv(classLinkVariable)
+	if text == "" {
+		links, err := host.LoadLinks(data)
+		switch {
+		case errors.Is(err, fs.ErrNotExist):
+			return nil, hint.Wrap(fmt.Errorf("no class is being served from %s", data), "start it with `ddsctl class serve`, or set %s to your instructor link", classLinkVariable)
+		case err != nil:
+			return nil, err
+		case links.Instructor == "":
+			return nil, hint.Wrap(errors.New("the instructor token is not stored on this machine"), "set %s to your instructor link", classLinkVariable)
+		}
+		text = links.Instructor
+	}
+	link, err := client.ParseLink(text)
+	if err != nil {
+		return nil, fmt.Errorf("instructor link: %w", err)
+	}
+	return client.New(link, link.Token)
+}
+
+func dataFlag(cmd *cobra.Command, data *string) {
+	*data = classData()
+	cmd.Flags().StringVar(data, "data", *data, "data folder of the server")
+}
+
+func printRoster(con *console.Console, view board.View) error {
+	rows := [][]string{}
+	for _, s := range view.Students {
+		last := "-"
+		switch {
+		case s.Last != nil:
+			last = output.Age(time.Since(*s.Last))
+		case s.Joined.IsZero():
+			last = "not joined"
+		}
+		var progress []string
+		for _, l := range s.Labs {
+			progress = append(progress, fmt.Sprintf("%s %d/%d", l.Lab, l.Passed, l.Of))
+		}
+		passed := fmt.Sprint(s.Passed)
+		if s.Doubtful > 0 {
+			passed += fmt.Sprintf(" (%d doubtful)", s.Doubtful)
+		}
+		rows = append(rows, []string{s.Name, fmt.Sprintf("%s of %d", console.Points(s.Points), s.Worth), passed, last, console.OrNothing(strings.Join(progress, ", "))})
+	}
+	if err := con.Print(view, []string{"STUDENT", "POINTS", "PASSED", "LAST", "LABS"}, rows); err != nil || con.Format != output.Table {
+		return err
+	}
+	sayStuck(con, view.Stuck)
+	for _, h := range view.Hardest[:min(3, len(view.Hardest))] {
+		if h.FirstTry < h.Tried {
+			con.Say("difficult: %s of %s, passed by %d of %d, and by %d at the first try", h.Exercise, h.Lab, h.Passed, h.Tried, h.FirstTry)
+		}
+	}
+	return nil
+}
+
+func newBackupCommand(con *console.Console) *cobra.Command {
+	var data string
+	cmd := &cobra.Command{
+		Use:   "backup FILE",
+		Short: "Back up the database of a class while it is being served",
+		Long: `Copies the whole database to a file, as "etcdctl snapshot save" does. The copy
+contains hashes of secrets and tokens, not the secrets and tokens themselves, but
+also the key of the personal links: keep it private.
+The certificate authority and the links are not in the database: back up
+DATA/tls and DATA/links.json too.
+
+` + instructorWords,
+		Example: `  ddsctl class backup class.db
+  ddsctl class restore class.db --data ./restored`,
+		Args: command.Positional(cobra.ExactArgs(1)),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, err := instructor(con, data)
+			if err != nil {
+				return err
+			}
+			defer c.Close()
+			return classBackup(cmd.Context(), con, c, args[0])
+		},
+	}
+	dataFlag(cmd, &data)
+	return cmd
+}
+
+func classBackup(ctx context.Context, con *console.Console, c *client.Client, file string) error {
+	var n int64
+	err := wholefile.Write(file, 0o600, func(w io.Writer) (err error) {
+		n, err = c.Backup(ctx, w)
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("write the backup: %w", err)
+	}
+	con.Say("%s: %s", file, figure.Bytes(float64(n)))
+	return nil
+}
+
+func newRestoreCommand(con *console.Console) *cobra.Command {
+	var data string
+	cmd := &cobra.Command{
+		Use:   "restore FILE",
+		Short: "Create a data folder from a backup",
+		Long: `Restores a class into a new or empty data folder, ready for
+"ddsctl class serve --data".
+
+To keep the old links working, also copy DATA/tls and DATA/links.json from the
+old folder. Without them, students have to join again with new links
+("ddsctl class serve --new-tokens").
+
+To restore a backup into an etcd cluster, use etcd's own etcdutl.`,
+		Example: `  ddsctl class restore class.db --data ./restored`,
+		Args:    command.Positional(cobra.ExactArgs(1)),
+		RunE: func(_ *cobra.Command, args []string) error {
+			if err := store.Restore(data, args[0]); err != nil {
+				return err
+			}
+			con.Say("restored; serve it with: ddsctl class serve --data %s", data)
+			return nil
+		},
+	}
+	dataFlag(cmd, &data)
+	return cmd
+}

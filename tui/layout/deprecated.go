@@ -1,0 +1,47 @@
+// Package layout keeps the released names of internal/layout.
+//
+// Deprecated: this package is a detail of ddsctl. Its names keep working, but it gets no new ones.
+package layout
+
+import (
+	"github.com/ddsctl/ddsctl/internal/layout"
+)
+
+// Deprecated: see the package comment.
+type (
+	Node    = layout.Node
+	Edge    = layout.Edge
+	Options = layout.Options
+	Plan    = layout.Plan
+	Box     = layout.Box
+	Route   = layout.Route
+	Step    = layout.Step
+)
+
+// Arrange forwards to the private package.
+//
+// Deprecated: see the package comment.
+func Arrange(nodes []Node, edges []Edge, o Options) Plan {
+	return layout.Arrange(nodes, edges, o)
+}
+
+// Layers forwards to the private package.
+//
+// Deprecated: see the package comment.
+func Layers(nodes []Node, edges []Edge) []int {
+	return layout.Layers(nodes, edges)
+}
+
+// MinSize forwards to the private package.
+//
+// Deprecated: see the package comment.
+func MinSize(nodes []Node, layers []int, o Options) (w, h int) {
+	return layout.MinSize(nodes, layers, o)
+}
+
+// Least forwards to the private package.
+//
+// Deprecated: see the package comment.
+func Least(nodes []Node, layers []int, o Options) (w, h int) {
+	return layout.Least(nodes, layers, o)
+}

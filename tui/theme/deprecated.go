@@ -1,0 +1,22 @@
+// Package theme keeps the released names of internal/theme.
+//
+// Deprecated: this package is a detail of ddsctl. Its names keep working, but it gets no new ones.
+package theme
+
+import (
+	"github.com/ddsctl/ddsctl/internal/theme"
+)
+
+// Deprecated: see the package comment.
+type (
+	Theme   = theme.Theme
+	RGB     = theme.RGB
+	Options = theme.Options
+)
+
+// New forwards to the private package.
+//
+// Deprecated: see the package comment.
+func New(o Options) *Theme {
+	return theme.New(o)
+}
