@@ -12,11 +12,11 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
 // Pattern is a lab in which the learner writes a service.
@@ -25,7 +25,7 @@ type Pattern struct {
 	Name string // as the learner has typed it
 
 	ref   string
-	store progress.Store
+	sheet score.Sheet
 }
 
 // Open opens the pattern of a lab of the catalogue or of a folder.
@@ -39,7 +39,7 @@ func Open(ctx context.Context, name string) (*Pattern, error) {
 
 // Of opens the pattern of a lab. name is what the learner would type for that lab.
 func Of(ctx context.Context, outer *labs.Lab, name string) (p *Pattern, err error) {
-	p = &Pattern{Name: name, ref: outer.Implementation(), store: progress.New("", nil)}
+	p = &Pattern{Name: name, ref: outer.Implementation()}
 	if p.ref == "" {
 		return nil, hint.Wrap(fmt.Errorf("%s has no program to write", name), "`ddsctl implement` lists the labs that have one")
 	}
@@ -49,6 +49,7 @@ func Of(ctx context.Context, outer *labs.Lab, name string) (p *Pattern, err erro
 	if p.Format.Implement == nil {
 		return nil, hint.Wrap(fmt.Errorf("the lab.yaml in %s has no key implement", p.ref), "docs/implement.md explains how to add a pattern")
 	}
+	p.sheet = score.For(p.Slug, p.ClassVersion())
 	return p, nil
 }
 
@@ -73,21 +74,14 @@ type Score struct {
 
 // Score returns the learner's progress.
 func (p *Pattern) Score() (Score, error) {
-	done, err := p.store.Load(p.Slug)
-	score := Score{Stages: len(p.Stages())}
-	for _, stage := range p.Stages() {
-		state := done.Of(stage.ID)
-		score.Points, score.Worth = score.Points+state.Best, score.Worth+stage.Worth()
-		if state.Passed != nil {
-			score.Passed++
-		}
-	}
-	return score, err
+	done, err := p.sheet.Load()
+	total := score.Sum(p.Stages(), done)
+	return Score{Passed: total.Passed, Stages: len(p.Stages()), Points: total.Points, Worth: total.Worth}, err
 }
 
 // Checklist returns the stages with the learner's points, in Markdown.
 func (p *Pattern) Checklist() (string, error) {
-	done, err := p.store.Load(p.Slug)
+	done, err := p.sheet.Load()
 	var b strings.Builder
 	for i, stage := range p.Stages() {
 		points := console.Count(stage.Worth(), "point")
@@ -116,7 +110,7 @@ func (p *Pattern) Contract() string {
 // Reference returns the reference solution in a language. The learner must have passed all stages, or given up their
 // points.
 func (p *Pattern) Reference(l Language) (string, error) {
-	done, err := p.store.Load(p.Slug)
+	done, err := p.sheet.Load()
 	if err != nil {
 		return "", err
 	}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui"
@@ -110,14 +109,14 @@ func (v screenView) answer(ctx context.Context, line string, stage int) {
 // hint takes the next hint of a stage, and returns it together with the earlier ones.
 func (v screenView) hint(ctx context.Context, stage int) (string, error) {
 	p, s := v.pattern, v.pattern.Stages()[stage]
-	taken, _, err := p.store.Hint(p.Slug, s)
+	taken, _, err := p.sheet.Hint(s)
 	if errors.Is(err, progress.ErrNoHint) {
 		taken, err = len(s.Hints), nil
 	}
 	if err != nil {
 		return "", err
 	}
-	defer member.SubmitTries(ctx, v.ws.Console, p.Slug, false)
+	defer p.sheet.Submit(ctx, v.ws.Console, false)
 	var b strings.Builder
 	for i, h := range s.Hints[:taken] {
 		fmt.Fprintf(&b, "**Hint %d.** %s\n\n", i+1, h.Text)

@@ -2,23 +2,19 @@ package implement
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"io/fs"
 	"os"
 	"slices"
 	"unicode/utf8"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/internal/userfile"
-	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
-const (
-	tooLarge = "too large"
-	// forRest is the part of the limit that stays free for the line about the files that do not fit.
-	forRest = 64
-)
+// forRest is the part of the limit that stays free for the line about the files that do not fit.
+const forRest = 64
 
 // source returns the program as an instructor gets it, with the main file first. Files that are not text, or do not fit
 // into the limits, are only named.
@@ -46,7 +42,7 @@ func (f Folder) source() (files []exercise.SourceFile) {
 func (f Folder) sourceFile(name string, room int) exercise.SourceFile {
 	file, dir := exercise.SourceFile{Name: name}, os.DirFS(f.absolute)
 	if info, err := fs.Stat(dir, name); err == nil && info.Size() > int64(room-len(name)) {
-		file.Omitted = tooLarge
+		file.Omitted = score.TooLarge
 		return file
 	}
 	switch text, err := userfile.ReadIn(dir, name, userfile.Text); {
@@ -58,21 +54,4 @@ func (f Folder) sourceFile(name string, room int) exercise.SourceFile {
 		file.Text = string(text)
 	}
 	return file
-}
-
-// withSource encodes evidence with as many of the files as fit into a submission.
-func withSource(evidence exercise.Evidence, files []exercise.SourceFile) ([]byte, error) {
-	evidence.Source = slices.Clone(files)
-	for last := len(files) - 1; ; last-- {
-		text, err := json.Marshal(evidence)
-		if err != nil {
-			return nil, err
-		}
-		if _, err := class.Pack(text); err == nil || last < 0 {
-			return text, nil
-		}
-		if file := &evidence.Source[last]; len(file.Text) > len(tooLarge) {
-			file.Text, file.Omitted = "", tooLarge
-		}
-	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -25,7 +26,8 @@ func submitted(t *testing.T, evidence exercise.Evidence, files map[string]string
 	}
 	f, err := OpenFolder(dir, Language{})
 	require.NoError(t, err)
-	text, err := withSource(evidence, f.source())
+	evidence.Source = f.source()
+	text, err := score.Encode(evidence)
 	require.NoError(t, err)
 	_, err = class.Pack(text)
 	require.NoError(t, err)
@@ -38,7 +40,7 @@ func TestOnlyVisibleTextIsSubmitted(t *testing.T) {
 	require.Equal(t, []exercise.SourceFile{
 		{Name: "Dockerfile", Text: "FROM scratch"},
 		{Name: "App.js", Text: "app"},
-		{Name: "big.txt", Omitted: tooLarge},
+		{Name: "big.txt", Omitted: score.TooLarge},
 		{Name: "logo.png", Omitted: "not UTF-8 text"},
 		{Name: "src/more.js", Text: "more"},
 	}, submitted(t, exercise.Evidence{}, map[string]string{
@@ -67,6 +69,6 @@ func TestTheSourceNeverMakesEvidenceTooLarge(t *testing.T) {
 		return base64.StdEncoding.EncodeToString(raw)
 	}
 	evidence := exercise.Evidence{Checks: []exercise.Sample{{Output: noise(40 << 10)}}}
-	require.Equal(t, []exercise.SourceFile{{Name: "main.py", Text: "print('the program')"}, {Name: "table.py", Omitted: tooLarge}},
+	require.Equal(t, []exercise.SourceFile{{Name: "main.py", Text: "print('the program')"}, {Name: "table.py", Omitted: score.TooLarge}},
 		submitted(t, evidence, map[string]string{"main.py": "print('the program')", "table.py": noise(40 << 10)}))
 }

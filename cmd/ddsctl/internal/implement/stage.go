@@ -7,11 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -98,20 +96,12 @@ func (r *rig) counterexample(ctx context.Context, o outcome) sequence.Diagram {
 
 // record stores the first pass of a stage. A save that fails is no attempt: it costs nothing, and no class sees it.
 func (r *rig) record(stage format.Exercise, evidence exercise.Evidence) error {
-	p := r.pattern
-	evidence.LabVersion = p.ClassVersion()
-	before, _ := p.store.Evidence(p.Slug, stage.ID) // a pass in another version of a class's lab may not count
-	if done, err := p.store.Load(p.Slug); err != nil || done.Of(stage.ID).Passed != nil && (p.ClassVersion() == "" || exercise.LabVersionOf(before) == p.ClassVersion()) {
+	sheet := r.pattern.sheet
+	if passed, err := sheet.Passed(stage); passed || err != nil {
 		return err
 	}
-	text, err := withSource(evidence, r.source)
-	if err != nil {
-		return err
-	}
-	if err := p.store.KeepEvidence(p.Slug, stage.ID, text); err != nil {
-		return err
-	}
-	_, err = p.store.Attempt(p.Slug, stage.ID, progress.Attempt{Passed: true, Points: float64(stage.Worth()), Verdict: string(expect.Holds)})
+	evidence.Source = r.source
+	_, err := sheet.Record(stage, evidence, exercise.Result{Verdict: expect.Holds, Points: float64(stage.Worth())})
 	r.unsubmitted = true
 	return err
 }
@@ -120,6 +110,6 @@ func (r *rig) record(stage format.Exercise, evidence exercise.Evidence) error {
 func (r *rig) submit(ctx context.Context) {
 	if r.unsubmitted && ctx.Err() == nil {
 		r.unsubmitted = false
-		member.SubmitPassed(ctx, r.ws.Console, r.pattern.Slug, false)
+		r.pattern.sheet.Submit(ctx, r.ws.Console, true)
 	}
 }

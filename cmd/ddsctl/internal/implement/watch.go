@@ -75,7 +75,7 @@ func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, s
 
 // resume continues at the first stage that the learner has not passed. A new starter begins at the first stage.
 func (s *session) resume() error {
-	done, err := s.pattern.store.Load(s.pattern.Slug)
+	done, err := s.pattern.sheet.Load()
 	for _, stage := range s.pattern.Stages() {
 		row := tui.Stage{Title: stage.Title}
 		if done.Of(stage.ID).Passed != nil && !s.folder.New {

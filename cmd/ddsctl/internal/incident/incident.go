@@ -12,9 +12,9 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
-	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/tui/act"
 )
 
@@ -39,7 +39,7 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 	if err := ws.RequireContainerEngine("incident", "use Docker or Podman on this machine: --runtime docker"); err != nil {
 		return outcome, err
 	}
-	p := &picker{Options: o, seed: 1000 + rand.Uint64N(9000), done: progress.New("", nil)}
+	p := &picker{Options: o, seed: 1000 + rand.Uint64N(9000)}
 	if o.Seed != nil {
 		p.seed = *o.Seed
 	}
@@ -55,7 +55,8 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 	if err != nil {
 		return outcome, err
 	}
-	s := &session{stage: st, Case: c, exercise: c.Exercise(), done: p.done, again: p.command(c)}
+	s := &session{stage: st, Case: c, exercise: c.Exercise(), again: p.command(c)}
+	s.sheet = score.For(c.Progress(), c.LabVersion)
 	return s.run(ctx)
 }
 
@@ -72,7 +73,6 @@ func MachineOf(ctx context.Context, ws *workspace.Workspace) (m cases.Machine, e
 type picker struct {
 	Options
 	seed    uint64
-	done    progress.Store
 	machine cases.Machine
 	curated []cases.Case // in the order in which to try them; nil if the lab has none
 }
@@ -126,7 +126,7 @@ func (p *picker) source(variant string) (source workspace.Source) {
 func (p *picker) unseenFirst(all []cases.Case) []cases.Case {
 	var unseen, seen []cases.Case
 	for _, c := range all {
-		done, _ := p.done.Load(c.Progress()) // the session reports progress that cannot be read
+		done, _ := score.For(c.Progress(), c.LabVersion).Load() // the session reports progress that cannot be read
 		if state := done.Of(c.Exercise().ID); state.Passed != nil || state.Revealed != nil {
 			seen = append(seen, c)
 		} else {

@@ -3,7 +3,6 @@ package incident
 import (
 	"bufio"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -12,13 +11,13 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui/act"
 )
@@ -37,7 +36,7 @@ type session struct {
 	*stage
 	cases.Case
 	exercise format.Exercise
-	done     progress.Store
+	sheet    score.Sheet
 	again    string // the command that poses the same case
 
 	posed     time.Time
@@ -214,13 +213,13 @@ func (s *session) hint(ctx context.Context) (Reply, error) {
 	if s.advised {
 		taken++
 	}
-	done, err := s.done.Load(s.Progress())
+	done, err := s.sheet.Load()
 	if err != nil || done.Of(s.exercise.ID).Hints >= taken {
 		return Reply{Text: "**Hint.** " + text}, err
 	}
 	s.note("you take a hint")
-	_, _, err = s.done.Hint(s.Progress(), s.exercise)
-	member.SubmitTries(ctx, s.ws.Console, s.Progress(), false)
+	_, _, err = s.sheet.Hint(s.exercise)
+	s.sheet.Submit(ctx, s.ws.Console, false)
 	return Reply{Text: "**Hint (1 point).** " + text}, err
 }
 
@@ -254,9 +253,9 @@ func (s *session) answer(ctx context.Context, line string) (Reply, error) {
 	} else if j.Kind {
 		why = "the kind is right, but not the place"
 	}
-	state, err := s.done.Attempt(s.Progress(), s.exercise.ID, progress.Attempt{Answer: said.String(), Verdict: string(expect.Fails)})
-	member.SubmitTries(ctx, s.ws.Console, s.Progress(), false)
-	left := max(0, float64(s.exercise.Worth())*progress.Share(state.Wrong(""))-float64(state.Paid))
+	state, err := s.sheet.Record(s.exercise, exercise.Evidence{Answer: said.String()}, exercise.Result{Verdict: expect.Fails})
+	s.sheet.Submit(ctx, s.ws.Console, false)
+	left := score.NextAnswer(s.exercise, state)
 	return Reply{Text: fmt.Sprintf("✗ `%s`: %s. You can still get %s of %d points.", said, why, console.Points(left), s.exercise.Worth()), Wrong: true}, err
 }
 
@@ -280,21 +279,14 @@ func (s *session) conclude(ctx context.Context) (string, error) {
 
 // score records the end of the case, and returns the learner's points. Whoever has read the debriefing gets no more.
 func (s *session) score(ctx context.Context) (string, error) {
-	lab, id := s.Progress(), s.exercise.ID
-	defer member.SubmitResults(ctx, s.ws.Console, lab, s.outcome.Solved, false)
+	defer s.sheet.Submit(ctx, s.ws.Console, s.outcome.Solved)
 	if !s.outcome.Solved {
-		state, err := s.done.Reveal(lab, id)
+		state, err := s.sheet.Reveal(s.exercise)
 		return console.Points(state.Best), err
 	}
-	now, answer := s.history.last().Time, s.Truth().String()
-	text, err := json.Marshal(exercise.Evidence{Version: exercise.EvidenceVersion, Lab: lab, Exercise: id, Time: time.Now(), Answer: answer,
-		Measure: &exercise.Sample{From: s.posed, To: now, Snapshots: history{s.healthy, s.history.last()}}})
-	if err == nil {
-		err = s.done.KeepEvidence(lab, id, text)
-	}
-	if err != nil {
-		return "", err
-	}
-	state, err := s.done.Attempt(lab, id, progress.Attempt{Answer: answer, Passed: true, Points: float64(s.exercise.Worth()), Verdict: string(expect.Holds)})
+	last := s.history.last()
+	evidence := exercise.Evidence{Time: time.Now(), Answer: s.Truth().String(),
+		Measure: &exercise.Sample{From: s.posed, To: last.Time, Snapshots: []telemetry.Snapshot{s.healthy, last}}}
+	state, err := s.sheet.Record(s.exercise, evidence, s.sheet.Grade(s.exercise, evidence))
 	return console.Points(state.Best), err
 }

@@ -118,7 +118,7 @@ func queueUp(ctx context.Context, con *console.Console, q queue.Queue, names []s
 			return err
 		}
 	}
-	queued, err := gather.Into(q, done, names, worths(ctx), time.Now())
+	queued, err := gather.Into(q, done, names, Worths(ctx), time.Now())
 	if err != nil {
 		return err
 	}
@@ -147,8 +147,8 @@ func Explain(err error) error {
 	return err
 }
 
-// worths returns how many points the exercises of labs are worth, 0 for a lab that is not available here.
-func worths(ctx context.Context) func(lab, id string) int {
+// Worths returns how many points the exercises of labs are worth, 0 for a lab that is not available here.
+func Worths(ctx context.Context) func(lab, id string) int {
 	known := map[string]map[string]int{}
 	return func(name, id string) int {
 		if known[name] == nil {

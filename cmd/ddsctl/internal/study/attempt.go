@@ -3,17 +3,14 @@ package study
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -87,22 +84,13 @@ func collectLive(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format
 
 // record grades evidence, and stores the attempt if it counts.
 func (l *Lab) record(ex format.Exercise, evidence exercise.Evidence) (exercise.Result, error) {
-	evidence.LabVersion = l.ClassVersion()
-	result := exercise.Grade(ex, evidence)
+	result := l.Sheet().Grade(ex, evidence)
 	l.keepMeasurement(ex, evidence, result.Verdict)
-	counts := result.Verdict != expect.Unknown // a check that could not be evaluated does not count as an attempt
 	if failedByStrain(evidence, result) {
-		// The checks of a task that held still earn their points.
-		result, counts = excused(ex, result), result.Points-float64(l.Done.Of(ex.ID).Paid) > l.Done.Of(ex.ID).Best
+		result = excused(ex, result)
 	}
-	if !counts {
-		return result, nil
-	}
-	attempt := progress.Attempt{Answer: evidence.Answer, Passed: result.Passed(), Points: result.Points, Verdict: string(result.Verdict)}
-	if _, err := l.store.Attempt(l.Slug, ex.ID, attempt); err != nil || !result.Passed() {
-		return result, err
-	}
-	return result, keepEvidence(l.store, evidence)
+	_, err := l.Sheet().Record(ex, evidence, result)
+	return result, err
 }
 
 // failedByStrain reports whether an attempt has failed, and the machine was busy during everything that failed.
@@ -128,15 +116,6 @@ func excused(ex format.Exercise, r exercise.Result) exercise.Result {
 	return r
 }
 
-// keepEvidence stores the evidence of a passed attempt for `ddsctl class submit`.
-func keepEvidence(store progress.Store, e exercise.Evidence) error {
-	text, err := json.Marshal(e)
-	if err != nil {
-		return err
-	}
-	return store.KeepEvidence(e.Lab, e.Exercise, text)
-}
-
 // needsLab reports whether an exercise measures the running lab.
 func needsLab(ex format.Exercise) bool {
 	if ex.Predict != nil {
@@ -147,10 +126,12 @@ func needsLab(ex format.Exercise) bool {
 
 // Reveal prints the answer and the explanation. With keep, it does not tell the learner's class.
 func Reveal(ctx context.Context, con *console.Console, l *Lab, ex format.Exercise, keep bool) error {
-	if _, err := l.store.Reveal(l.Slug, ex.ID); err != nil {
+	if _, err := l.Sheet().Reveal(ex); err != nil {
 		return err
 	}
-	defer member.SubmitTries(ctx, con, l.Slug, keep)
+	if !keep {
+		defer l.Sheet().Submit(ctx, con, false)
+	}
 	if p := ex.Predict; p != nil && p.Number == nil {
 		if choice, ok := p.Answer.Reveal(ex.ID, p.Choices); ok {
 			con.Tell("%s: %s", choice.Key, choice.Text)
@@ -161,7 +142,7 @@ func Reveal(ctx context.Context, con *console.Console, l *Lab, ex format.Exercis
 
 // Hint takes the next hint of an exercise and prints it.
 func Hint(ctx context.Context, con *console.Console, l *Lab, ex format.Exercise) error {
-	number, state, err := l.store.Hint(l.Slug, ex)
+	number, state, err := l.Sheet().Hint(ex)
 	if err != nil {
 		return fmt.Errorf("%s: %w", ex.ID, err)
 	}
@@ -170,6 +151,6 @@ func Hint(ctx context.Context, con *console.Console, l *Lab, ex format.Exercise)
 		return err
 	}
 	con.Say("hint %d of %d%s", number, len(ex.Hints), paidWords(state))
-	member.SubmitTries(ctx, con, l.Slug, false)
+	l.Sheet().Submit(ctx, con, false)
 	return nil
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -32,7 +31,7 @@ func runningLab(t *testing.T) (*Lab, format.Exercise) {
 		Measure: format.Measure{Command: &format.Command{}}, Tolerance: format.Tolerance{Absolute: 10}}}}
 	state := engine.State{Containers: []engine.Container{{Service: "web", ConfigHash: "a"}}}
 	return &Lab{Lab: &labs.Lab{Slug: "shop", Source: labs.SourceCatalogue, Format: &format.Lab{Exercises: []format.Exercise{ex}}},
-		running: &workspace.Lab{Name: "shop", State: state}, store: progress.New("", nil)}, ex
+		running: &workspace.Lab{Name: "shop", State: state}}, ex
 }
 
 func printed(output string, load float64) *exercise.Sample {
@@ -47,7 +46,7 @@ func verdict(t *testing.T, l *Lab, ex format.Exercise, evidence exercise.Evidenc
 	require.NoError(t, err)
 	var shown strings.Builder
 	require.NoError(t, SayResult(console.New(nil, &shown, &shown), l, ex, result))
-	l.Done, err = l.store.Load(l.Slug)
+	l.Done, err = l.Sheet().Load()
 	require.NoError(t, err)
 	return shown.String()
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs"
@@ -23,10 +24,12 @@ import (
 type Lab struct {
 	*labs.Lab
 	running *workspace.Lab // nil if it is not running
-	store   progress.Store
 	Done    progress.Lab
 	unseen  []string // questions that the learner's class has just changed
 }
+
+// Sheet returns the learner's record in the lab.
+func (l *Lab) Sheet() score.Sheet { return score.For(l.Slug, l.ClassVersion()) }
 
 // Open opens the named lab or, without a name, the running one. The lab must have exercises.
 func Open(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, error) {
@@ -38,7 +41,7 @@ func Open(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, erro
 }
 
 func openLab(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, error) {
-	found := &Lab{store: progress.New("", nil)}
+	found := &Lab{}
 	running, runErr := ws.Running(ctx)
 	l, pickErr := workspace.Pick(running, name)
 	switch {
@@ -64,7 +67,7 @@ func openLab(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, e
 	if found.Lab, err = personal(ctx, found.Lab); err != nil {
 		return nil, err
 	}
-	found.Done, err = found.store.Load(found.Slug)
+	found.Done, err = found.Sheet().Load()
 	return found, err
 }
 

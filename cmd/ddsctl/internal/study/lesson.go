@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/implement"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -218,17 +219,16 @@ func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	earned, worth := 0.0, 0
+	var total score.Total
 	if t.lab.Format != nil {
-		for _, ex := range t.lab.Format.Exercises {
-			earned, worth = earned+done.Of(ex.ID).Best, worth+ex.Worth()
-		}
+		total = score.Sum(t.lab.Format.Exercises, done)
 	}
 	p, err := loadPath(ctx, c.store)
 	if err != nil {
 		return "", err
 	}
-	text := fmt.Sprintf("\n## %s is finished\n\nYou have %s of %d points.", t.lab.Title, console.Points(earned), worth)
+	text := fmt.Sprintf("\n## %s is finished\n\nYou have %s of %d points.",
+		t.lab.Title, console.Points(total.Points), total.Worth)
 	next := p.next(t.lab.Slug)
 	if next == "" {
 		text += fmt.Sprintf(" That was the last lab of %s.\n", p.route)

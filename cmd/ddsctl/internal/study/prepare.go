@@ -54,7 +54,7 @@ func (l *Lab) wrongVariant(ex format.Exercise, running string) error {
 
 // requireSolution returns an error if the learner's copy has changed since it passed a task.
 func (l *Lab) requireSolution(ex format.Exercise, solution string) error {
-	text, err := l.store.Evidence(l.Slug, solution)
+	text, err := l.Sheet().Evidence(solution)
 	if err != nil || text == nil {
 		return err
 	}

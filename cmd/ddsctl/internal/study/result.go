@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -13,7 +14,7 @@ import (
 
 // SayResult prints the result of an attempt.
 func SayResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Result) error {
-	done, err := l.store.Load(l.Slug)
+	done, err := l.Sheet().Load()
 	if err != nil {
 		return err
 	}
@@ -45,7 +46,7 @@ func SayResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Resu
 
 // tellResult prints the result of an attempt, and the explanation if it passed. It returns the learner's progress in the exercise.
 func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Result) (progress.Exercise, error) {
-	done, err := l.store.Load(l.Slug)
+	done, err := l.Sheet().Load()
 	state := done.Of(ex.ID)
 	if err != nil {
 		return state, err
@@ -93,7 +94,7 @@ func sayWorth(con *console.Console, ex format.Exercise, r exercise.Result, state
 	if ex.Predict == nil || r.Verdict != expect.Fails || state.Passed != nil || state.Revealed != nil {
 		return
 	}
-	if worth := float64(r.Worth)*progress.Share(state.Wrong("")) - float64(state.Paid); worth > 0 {
+	if worth := score.NextAnswer(ex, state); worth > 0 {
 		con.Say("your next answer can earn %s of %d points", console.Points(worth), r.Worth)
 	} else {
 		con.Say("further answers earn no points: %s", otherwise)

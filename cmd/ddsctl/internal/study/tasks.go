@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
@@ -77,11 +76,9 @@ func (t *teacher) Attempt(ctx context.Context, ex format.Exercise, answer string
 	}
 	if !result.Passed() {
 		sayWorth(t.ws.Console, ex, result, state, "s shows the explanation")
-		member.SubmitTries(ctx, t.ws.Console, l.Slug, false)
-		return false, nil
 	}
-	member.SubmitPassed(ctx, t.ws.Console, l.Slug, false)
-	return true, nil
+	l.Sheet().Submit(ctx, t.ws.Console, result.Passed())
+	return result.Passed(), nil
 }
 
 // Hint implements lesson.Tasks.

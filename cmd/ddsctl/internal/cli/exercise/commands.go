@@ -9,7 +9,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
@@ -104,7 +103,9 @@ answer and its explanation, but then the exercise earns no more points.`,
 			if err := study.SayResult(ws.Console, l, ex, result); err != nil {
 				return err
 			}
-			member.SubmitResults(cmd.Context(), ws.Console, l.Slug, result.Passed(), keep)
+			if !keep {
+				l.Sheet().Submit(cmd.Context(), ws.Console, result.Passed())
+			}
 			return exit.UnmetUnless(result.Passed())
 		},
 	}
@@ -149,7 +150,9 @@ fails.`,
 				}
 				passed, some = passed && result.Passed(), some || result.Passed()
 			}
-			member.SubmitResults(cmd.Context(), ws.Console, l.Slug, some, keep)
+			if !keep {
+				l.Sheet().Submit(cmd.Context(), ws.Console, some)
+			}
 			return exit.UnmetUnless(passed)
 		},
 	}

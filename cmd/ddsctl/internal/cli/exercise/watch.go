@@ -12,7 +12,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
@@ -76,12 +75,9 @@ func exerciseWatch(ctx context.Context, ws *workspace.Workspace, name string, ar
 				if err := study.SayResult(ws.Console, l, ex, result); err != nil {
 					return err
 				}
-				if result.Passed() {
-					member.SubmitPassed(ctx, ws.Console, l.Slug, keep)
-				}
 			}
-			if !result.Passed() && reports.due(time.Now()) {
-				member.SubmitTries(ctx, ws.Console, l.Slug, keep)
+			if !keep && (result.Passed() || reports.due(time.Now())) {
+				l.Sheet().Submit(ctx, ws.Console, result.Passed())
 			}
 		}
 		if unlocked {

@@ -48,6 +48,8 @@ type Case struct {
 
 	// Lab is the slug of the lab.
 	Lab string `yaml:"-"`
+	// LabVersion is the version of a class's lab, unless the catalogue has the same case.
+	LabVersion string `yaml:"-"`
 	// Generated is set if no author has written the case. It then has no Sign.
 	Generated bool `yaml:"-"`
 }
@@ -67,7 +69,25 @@ type Remedy struct {
 }
 
 // Of returns the cases in the folder of a lab.
-func Of(lab *labs.Lab) ([]Case, error) { return read(lab.Slug, lab.Incidents) }
+func Of(lab *labs.Lab) ([]Case, error) {
+	own, err := read(lab.Slug, lab.Incidents)
+	if err != nil || lab.ClassVersion() == "" {
+		return own, err
+	}
+	known, err := Catalogue()
+	for i, c := range own {
+		if !slices.ContainsFunc(known, c.gradedLike) { // a class's server grades by the catalogue
+			own[i].LabVersion = lab.ClassVersion()
+		}
+	}
+	return own, err
+}
+
+// gradedLike reports whether two cases have the same name, worth and answer.
+func (c Case) gradedLike(other Case) bool {
+	sameName := c.Lab == other.Lab && c.Seed == other.Seed
+	return sameName && c.Level == other.Level && c.Truth().String() == other.Truth().String()
+}
 
 // Catalogue returns the cases of all labs of the catalogue.
 func Catalogue() ([]Case, error) {

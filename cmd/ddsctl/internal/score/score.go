@@ -1,0 +1,143 @@
+// Package score turns a verdict into points, evidence and a submission. Exercises, the stages of a program and
+// incidents all count through it.
+//
+//	sheet := score.For(lab.Slug, lab.ClassVersion())
+//	result := sheet.Grade(ex, evidence)
+//	state, err := sheet.Record(ex, evidence, result)
+//	sheet.Submit(ctx, con, result.Passed())
+package score
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// Sheet is the learner's record in one lab.
+type Sheet struct {
+	store   progress.Store
+	lab     string
+	version string
+}
+
+// For returns the sheet of a lab. version is that of a class's own lab, and "" for other labs.
+func For(lab, version string) Sheet {
+	return Sheet{store: progress.New("", nil), lab: lab, version: version}
+}
+
+// Load returns the progress in the lab.
+func (s Sheet) Load() (progress.Lab, error) { return s.store.Load(s.lab) }
+
+// Hint takes the next hint of an exercise, and returns its number, starting at 1.
+func (s Sheet) Hint(ex format.Exercise) (int, progress.Exercise, error) {
+	return s.store.Hint(s.lab, ex)
+}
+
+// Reveal records that the learner has seen the answer. The exercise then earns no more points.
+func (s Sheet) Reveal(ex format.Exercise) (progress.Exercise, error) {
+	return s.store.Reveal(s.lab, ex.ID)
+}
+
+// Grade grades evidence as the class's server will.
+func (s Sheet) Grade(ex format.Exercise, evidence exercise.Evidence) exercise.Result {
+	return exercise.Grade(ex, s.label(ex, evidence))
+}
+
+// label adds to evidence what it is about.
+func (s Sheet) label(ex format.Exercise, e exercise.Evidence) exercise.Evidence {
+	e.Version = exercise.EvidenceVersion
+	e.Lab, e.LabVersion = s.lab, s.version
+	e.Exercise = ex.ID
+	return e
+}
+
+// Record stores an attempt, with its evidence if it has passed, and returns the progress in the exercise. An attempt
+// with the verdict unknown costs nothing: it is only stored if the checks that held earn more than the best one.
+func (s Sheet) Record(ex format.Exercise, e exercise.Evidence, r exercise.Result) (progress.Exercise, error) {
+	done, err := s.Load()
+	state := done.Of(ex.ID)
+	if err != nil || r.Verdict == expect.Unknown && !improves(r, state) {
+		return state, err
+	}
+	if r.Passed() { // first, so that there is never a pass without evidence
+		text, err := Encode(s.label(ex, e))
+		if err != nil {
+			return state, err
+		}
+		if err := s.store.KeepEvidence(s.lab, ex.ID, text); err != nil {
+			return state, err
+		}
+	}
+	attempt := progress.Attempt{Answer: e.Answer, Passed: r.Passed(), Points: r.Points, Verdict: string(r.Verdict)}
+	return s.store.Attempt(s.lab, ex.ID, attempt)
+}
+
+func improves(r exercise.Result, state progress.Exercise) bool {
+	return r.Points-float64(state.Paid) > state.Best
+}
+
+// Evidence returns the JSON of the evidence with which an exercise was passed, or nil if there is none.
+func (s Sheet) Evidence(id string) ([]byte, error) { return s.store.Evidence(s.lab, id) }
+
+// Passed reports whether an exercise was passed. In a class's own lab, a pass in another version does not count.
+func (s Sheet) Passed(ex format.Exercise) (bool, error) {
+	done, err := s.Load()
+	if err != nil || done.Of(ex.ID).Passed == nil {
+		return false, err
+	}
+	evidence, _ := s.Evidence(ex.ID) // the next pass replaces evidence that cannot be read
+	return s.version == "" || exercise.LabVersionOf(evidence) == s.version, nil
+}
+
+// TooLarge is the reason why the text of a source file is left out.
+const TooLarge = "too large"
+
+// Encode returns evidence as JSON, with as many of its source files as fit into a submission.
+func Encode(e exercise.Evidence) ([]byte, error) {
+	e.Source = slices.Clone(e.Source)
+	for last := len(e.Source) - 1; ; last-- {
+		text, err := json.Marshal(e)
+		if err != nil || last < 0 {
+			return text, err
+		}
+		if _, err := class.Pack(text); err == nil {
+			return text, nil
+		}
+		if file := &e.Source[last]; len(file.Text) > len(TooLarge) {
+			file.Text, file.Omitted = "", TooLarge
+		}
+	}
+}
+
+// NextAnswer returns the points that the next answer to a question can earn.
+func NextAnswer(ex format.Exercise, state progress.Exercise) float64 {
+	if state.Revealed != nil {
+		return 0
+	}
+	return max(0, float64(ex.Worth())*progress.Share(state.Wrong(""))-float64(state.Paid))
+}
+
+// Total is the progress in several exercises.
+type Total struct {
+	Passed int
+	Points float64
+	Worth  int
+}
+
+// Sum adds up the progress in exercises.
+func Sum(exercises []format.Exercise, done progress.Lab) (total Total) {
+	for _, ex := range exercises {
+		state := done.Of(ex.ID)
+		total.Points += state.Best
+		total.Worth += ex.Worth()
+		if state.Passed != nil {
+			total.Passed++
+		}
+	}
+	return total
+}

@@ -1,0 +1,85 @@
+package score
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
+	"github.com/ddsctl/ddsctl/scenarios/class/client"
+	"github.com/ddsctl/ddsctl/scenarios/class/gather"
+)
+
+// How long a command waits for the class server: for a pass, and for tries, whose report the learner does not see.
+const (
+	passTimeout  = 3 * time.Second
+	triesTimeout = time.Second
+)
+
+// Submit tells the learner's class, if there is one, what they have just done: passed exercises with their evidence,
+// or else tries, hints and revealed answers. The calling command succeeds in any case.
+func (s Sheet) Submit(ctx context.Context, con *console.Console, passed bool) {
+	m, err := client.LoadMember(member.File())
+	switch {
+	case errors.Is(err, client.ErrNoMember), err == nil && m.ByHand:
+	case err != nil && passed:
+		con.Say("not submitted: %v", err)
+	case passed:
+		s.submitPassed(ctx, con, m)
+	case err == nil:
+		s.submitTries(ctx, m)
+	}
+}
+
+// submitPassed leaves a submission on disk if the server does not accept it now.
+func (s Sheet) submitPassed(ctx context.Context, con *console.Console, m client.Member) {
+	q, err := member.OpenQueue(m)
+	if err != nil {
+		con.Say("not submitted: %v", err)
+		return
+	}
+	sent, failure := member.SubmitChanges(ctx, con, m, q, []string{s.lab}, passTimeout, 0)
+	accepted := false
+	for _, one := range sent {
+		if one.Refused != nil {
+			con.Say("%s rejected a submission: %v (kept in %s)", m.Class, one.Refused, one.File)
+		} else {
+			accepted = true
+		}
+	}
+	if accepted {
+		con.Say("submitted to %s", m.Class)
+	}
+	switch waiting, err := q.Len(); {
+	case failure == nil, err == nil && waiting == 0 && errors.As(failure, new(member.UnreachedError)):
+	case err != nil || waiting == 0:
+		con.Say("not submitted: %v", failure)
+	default:
+		con.Say("could not submit to %s: %v", m.Class, failure)
+		con.Say("%d %s on this disk; the next submission or `ddsctl class submit` sends them",
+			waiting, console.Plural(waiting, "submission is waiting", "submissions are waiting"))
+	}
+}
+
+// submitTries lets the instructor see who is stuck. It prints nothing. If the server does not respond at once, the
+// next submission contains the tries.
+func (s Sheet) submitTries(ctx context.Context, m client.Member) {
+	done, err := s.Load()
+	if err != nil {
+		return
+	}
+	worth := member.Worths(ctx)
+	tries, some := gather.Tries(done, func(id string) int { return worth(s.lab, id) }, time.Now())
+	if !some {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, triesTimeout)
+	defer cancel()
+	_, c, _, err := m.Reach(ctx, "") // at the address that the class has now; the next submission saves it
+	if err != nil {
+		return
+	}
+	defer c.Close()
+	_, _ = c.Submit(ctx, m.ID, tries)
+}
