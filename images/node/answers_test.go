@@ -1,16 +1,20 @@
 package node_test
 
 import (
+	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/images/node/ledger"
+	"github.com/ddsctl/ddsctl/images/node/serving"
 	"github.com/ddsctl/ddsctl/images/node/web"
 )
 
@@ -70,32 +74,43 @@ func TestServicesAnswerThatTheyAreHealthy(t *testing.T) {
 	}
 }
 
-// The guides and the lab.yaml files use these routes.
-func TestTheRoutesOfTheLabsAreAvailableAsText(t *testing.T) {
-	served := services(t)
-	for name, routes := range map[string][]string{
-		"functions":          {"GET /functions", "GET /dead", "GET /settled"},
-		"join":               {"GET /stats", "GET /settled", "GET /joins", "POST /joins", "PUT /policy"},
-		"kafka/consumer":     {"GET /status"},
-		"kafka/counter":      {"GET /counts"},
-		"kafka/producer":     {"GET /status"},
-		"kafka/stage":        {"GET /status"},
-		"ledger":             {"GET /counts"},
-		"logstore":           {"GET /counts", "GET /records"},
-		"reduce":             {"POST /runs"},
-		"search/root":        {"GET /search", "GET /leaves"},
-		"servicebroker":      {"GET /status"},
-		"topz":               {"GET /topz"},
-		"vault":              {"GET /owners"},
-		"workqueue/dispatch": {"GET /stats", "GET /items", "GET /settled", "POST /tasks", "POST /dead/retry"},
-		"workqueue/job":      {"POST /work"},
-		"workqueue/scaler":   {"GET /state"},
-		"workqueue/source":   {"POST /api/v1/items"},
+// serve runs a service as its program does, and returns a function that sends it a request.
+func serve(t *testing.T, service http.Handler) func(route, body string) (int, string) {
+	t.Helper()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	var wait sync.WaitGroup
+	t.Cleanup(wait.Wait)
+	wait.Go(func() { _ = serving.HTTP(t.Context(), listener, service, serving.Options{}) })
+	return func(route, body string) (int, string) {
+		method, path, _ := strings.Cut(route, " ")
+		url := "http://" + listener.Addr().String() + path
+		request, err := http.NewRequestWithContext(t.Context(), method, url, strings.NewReader(body))
+		require.NoError(t, err)
+		response, err := http.DefaultClient.Do(request)
+		require.NoError(t, err)
+		defer func() { _ = response.Body.Close() }()
+		text, err := io.ReadAll(response.Body)
+		require.NoError(t, err)
+		return response.StatusCode, string(text)
+	}
+}
+
+func TestRoutesThatChangeSomethingAnswerAsText(t *testing.T) {
+	all := services(t)
+	all["ledger"] = ledger.New(ledger.Options{}).Handler()
+	for _, c := range []struct{ service, route, body, want string }{
+		{"functions", "POST /events/uploaded.txt", "{}", `^id  \w+\n$`},
+		{"functions", "POST /dead/retry.txt", "", `^\w+  0\n$`},
+		{"functions", "POST /call/missing.txt", "", `^error  no function "missing"\n$`},
+		{"ledger", "POST /notes.txt", `{"item": "pen"}`, ``},
+		{"ledger", "GET /notes.txt", "", `"item": ?"pen"`}, // a collection with this very name
+		{"ledger", "POST /forget.txt", "", `(?m)^records +0$`},
+		{"reduce", "GET /api/v1/items/missing.txt", "", `^error  `},
+		{"workqueue/dispatch", "POST /tasks/unknown/renew.txt", "", `^error  `},
+		{"workqueue/source", "GET /api/v1/items/missing.txt", "", `^error  there is no item "missing"\n$`},
 	} {
-		for _, route := range routes {
-			method, path, _ := strings.Cut(route+".txt", " ")
-			_, pattern := served[name].(*http.ServeMux).Handler(httptest.NewRequest(method, path, nil))
-			require.Equal(t, route+".txt", pattern, name)
-		}
+		_, text := serve(t, all[c.service])(c.route, c.body)
+		require.Regexp(t, c.want, text, "%s: %s", c.service, c.route)
 	}
 }

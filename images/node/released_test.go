@@ -92,7 +92,14 @@ func services(t *testing.T) map[string]http.Handler {
 // variable is a part of a route that the client chooses, for example {name}.
 var variable = regexp.MustCompile(`\{[^$}]*\}`)
 
-func TestEveryReleasedRouteIsServed(t *testing.T) {
+// router looks up routes, like http.ServeMux.
+type router interface {
+	Handler(*http.Request) (handler http.Handler, pattern string)
+}
+
+// eachReleasedRoute calls check with every released route, its service, and the method and path of a request for it.
+func eachReleasedRoute(t *testing.T, check func(name string, service router, pattern, method, path string)) {
+	t.Helper()
 	lists, err := filepath.Glob("../../testdata/released/*/routes.json")
 	require.NoError(t, err)
 	require.NotEmpty(t, lists)
@@ -107,22 +114,51 @@ func TestEveryReleasedRouteIsServed(t *testing.T) {
 			if !ours {
 				continue // scenarios/class/server has its own test
 			}
-			mux, ok := served[name].(interface {
-				Handler(*http.Request) (http.Handler, string) // the way http.ServeMux writes it
-			})
+			service, ok := served[name].(router)
 			require.True(t, ok, "%s has no routes", folder)
 			for _, pattern := range patterns {
 				method, path, found := strings.Cut(pattern, " ")
 				if !found {
 					method, path = http.MethodGet, pattern
 				}
-				request := httptest.NewRequest(method, variable.ReplaceAllString(strings.ReplaceAll(path, "{$}", ""), "x"), nil)
-				// A catch-all route would also match a path whose own route is gone, so the test compares the patterns.
-				// Their variables may be renamed.
-				if _, now := mux.Handler(request); variable.ReplaceAllString(now, "{}") != variable.ReplaceAllString(pattern, "{}") {
-					t.Errorf("%s: the released route %s is gone (%q answers now): keep it beside its successor", folder, pattern, now)
-				}
+				path = variable.ReplaceAllString(strings.ReplaceAll(path, "{$}", ""), "x")
+				check(name, service, pattern, method, path)
 			}
 		}
 	}
+}
+
+func TestEveryReleasedRouteIsServed(t *testing.T) {
+	eachReleasedRoute(t, func(name string, service router, pattern, method, path string) {
+		// A catch-all route would also match a path whose own route is gone, so the test compares the patterns.
+		// Their variables may be renamed.
+		_, now := service.Handler(httptest.NewRequest(method, path, nil))
+		if variable.ReplaceAllString(now, "{}") != variable.ReplaceAllString(pattern, "{}") {
+			t.Errorf("%s: the released route %s is gone (%q answers now): keep it beside its successor",
+				name, pattern, now)
+		}
+	})
+}
+
+// routeNames has the routes of a service, but each of them only responds with its own pattern, as JSON.
+type routeNames struct{ router }
+
+func (s routeNames) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	_, pattern := s.Handler(r)
+	_ = json.NewEncoder(w).Encode(map[string]string{"route": pattern})
+}
+
+func TestEveryReleasedRouteIsAvailableAsText(t *testing.T) {
+	checked := 0
+	eachReleasedRoute(t, func(name string, service router, pattern, method, path string) {
+		endsWithName := strings.HasSuffix(pattern, "}") || strings.HasSuffix(pattern, "/")
+		if endsWithName || pattern == "GET /topz" { // topz has its own text
+			return
+		}
+		_, now := service.Handler(httptest.NewRequest(method, path, nil))
+		_, text := serve(t, routeNames{service})(method+" "+path+".txt", "")
+		require.Equal(t, "route  "+now+"\n", text, name)
+		checked++
+	})
+	require.Greater(t, checked, 100)
 }

@@ -11,6 +11,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 )
 
 // Handler returns the contender's HTTP pages.
@@ -31,7 +33,7 @@ func (c *Contender) Handler() http.Handler {
 func (c *Contender) Serve(ctx context.Context, listener net.Listener) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	server := &http.Server{Handler: c.Handler(), ReadHeaderTimeout: 5 * time.Second}
+	server := &http.Server{Handler: readable.Routes(c.Handler()), ReadHeaderTimeout: 5 * time.Second}
 	ended := make(chan error, 1)
 	go func() { ended <- c.Run(ctx) }()
 	stop := context.AfterFunc(ctx, func() { _ = server.Close() })

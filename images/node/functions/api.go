@@ -29,15 +29,16 @@ func (h *Host) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
 	mux.Handle("GET /metrics", promhttp.HandlerFor(h.metrics.registry, promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /functions", func(w http.ResponseWriter, _ *http.Request) { say(w, http.StatusOK, h.states()) })
-	mux.HandleFunc("/call/{function}", func(w http.ResponseWriter, r *http.Request) {
+	mux.HandleFunc("GET /functions", func(w http.ResponseWriter, _ *http.Request) { say(w, http.StatusOK, h.states()) })
+	isFunction := func(r *http.Request) bool { return h.functions[r.PathValue("function")] != nil }
+	readable.HandleNamed(mux, "/call/{function}", func(w http.ResponseWriter, r *http.Request) {
 		f := h.functions[r.PathValue("function")]
 		if f == nil {
 			problem(w, http.StatusNotFound, fmt.Errorf("no function %q", r.PathValue("function")))
 			return
 		}
 		h.call(w, r, f)
-	})
+	}, isFunction)
 	for _, f := range h.functions {
 		if f.Route != "" {
 			call := func(w http.ResponseWriter, r *http.Request) { h.call(w, r, f) }
@@ -46,10 +47,12 @@ func (h *Host) Handler() http.Handler {
 		}
 	}
 	if h.queue != nil {
-		mux.HandleFunc("POST /events/{type}", h.serveEvent)
-		readable.Handle(mux, "GET /dead", h.serveDead)
+		readable.HandleNamed(mux, "POST /events/{type}", h.serveEvent, func(r *http.Request) bool {
+			return len(h.listeners[r.PathValue("type")]) > 0
+		})
+		mux.HandleFunc("GET /dead", h.serveDead)
 		mux.HandleFunc("POST /dead/retry", h.serveRevive)
-		readable.Handle(mux, "GET /settled", h.serveSettled)
+		mux.HandleFunc("GET /settled", h.serveSettled)
 	}
 	return mux
 }

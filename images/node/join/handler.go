@@ -33,16 +33,19 @@ func (s *Server) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", api.Healthy)
 	mux.Handle("GET /metrics", promhttp.HandlerFor(registry, promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /stats", func(w http.ResponseWriter, _ *http.Request) { api.Say(w, http.StatusOK, s.Stats()) })
-	readable.Handle(mux, "PUT /policy", s.servePolicy)
-	readable.Handle(mux, "GET /settled", s.serveSettled)
-	readable.Handle(mux, "POST /joins", s.serveBegin)
-	readable.Handle(mux, "GET /joins", s.serveJoins)
-	readable.HandleNamed(mux, "GET /joins/{join}", s.serveJoin, func(_ context.Context, name string) bool {
-		_, known := s.barrier.Join(name)
+	mux.HandleFunc("GET /stats", func(w http.ResponseWriter, _ *http.Request) { api.Say(w, http.StatusOK, s.Stats()) })
+	mux.HandleFunc("PUT /policy", s.servePolicy)
+	mux.HandleFunc("GET /settled", s.serveSettled)
+	mux.HandleFunc("POST /joins", s.serveBegin)
+	mux.HandleFunc("GET /joins", s.serveJoins)
+	readable.HandleNamed(mux, "GET /joins/{join}", s.serveJoin, func(r *http.Request) bool {
+		_, known := s.barrier.Join(r.PathValue("join"))
 		return known
 	})
-	mux.HandleFunc("PUT /joins/{join}/parts/{part}", s.servePart)
+	readable.HandleNamed(mux, "PUT /joins/{join}/parts/{part}", s.servePart, func(r *http.Request) bool {
+		j, _ := s.barrier.Join(r.PathValue("join"))
+		return slices.Contains(j.Needs, r.PathValue("part"))
+	})
 	return mux
 }
 

@@ -225,11 +225,13 @@ func (l *Ledger) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
 	mux.Handle("GET /metrics", promhttp.HandlerFor(l.registry, promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /counts", func(w http.ResponseWriter, _ *http.Request) { say(w, http.StatusOK, l.Counts()) })
+	mux.HandleFunc("GET /counts", func(w http.ResponseWriter, _ *http.Request) { say(w, http.StatusOK, l.Counts()) })
 	mux.HandleFunc("POST /behave", l.serveBehave)
 	mux.HandleFunc("POST /forget", func(w http.ResponseWriter, _ *http.Request) { l.Forget(); say(w, http.StatusOK, l.Counts()) })
 	mux.HandleFunc("POST /{collection}", l.servePost)
-	readable.HandleNamed(mux, "GET /{collection}", l.serveGet, nil)
+	readable.HandleNamed(mux, "GET /{collection}", l.serveGet, func(r *http.Request) bool {
+		return len(l.find(r.PathValue("collection"), nil, 1)) > 0
+	})
 	return mux
 }
 

@@ -29,7 +29,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/serving"
 )
 
@@ -263,8 +262,8 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 func (s *Store) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
-	readable.Handle(mux, "GET /counts", s.serveCounts)
-	readable.Handle(mux, "GET /records", s.serveRecords)
+	mux.HandleFunc("GET /counts", s.serveCounts)
+	mux.HandleFunc("GET /records", s.serveRecords)
 	mux.Handle("GET /metrics", promhttp.HandlerFor(s.registry, promhttp.HandlerOpts{}))
 	return mux
 }

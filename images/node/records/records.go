@@ -66,10 +66,10 @@ func (s *Service) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ready") })
 	mux.Handle("GET /metrics", promhttp.HandlerFor(s.registry, promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /names", s.names)
+	mux.HandleFunc("GET /names", s.names)
 	mux.HandleFunc("POST /rewrite", s.rewrite)
-	readable.HandleNamed(mux, "GET /{key...}", s.counted(s.read), func(ctx context.Context, key string) bool {
-		_, err := s.store.get(ctx, key)
+	readable.HandleNamed(mux, "GET /{key...}", s.counted(s.read), func(r *http.Request) bool {
+		_, err := s.store.get(r.Context(), r.PathValue("key"))
 		return err == nil
 	})
 	mux.HandleFunc("PUT /{key...}", s.counted(s.write))

@@ -35,17 +35,17 @@ func (c *Coordinator) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", api.Healthy)
 	mux.Handle("GET /metrics", promhttp.HandlerFor(c.metrics(), promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /api/v1/items", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("GET /api/v1/items", func(w http.ResponseWriter, _ *http.Request) {
 		api.Say(w, http.StatusOK, api.ItemList{Kind: "ItemList", Items: c.items()})
 	})
-	mux.HandleFunc("GET /api/v1/items/{name}", c.serveItem)
-	readable.Handle(mux, "POST /runs", c.serveOrder)
-	readable.Handle(mux, "GET /runs", c.serveRuns)
+	readable.HandleNamed(mux, "GET /api/v1/items/{name}", c.serveItem, nil)
+	mux.HandleFunc("POST /runs", c.serveOrder)
+	mux.HandleFunc("GET /runs", c.serveRuns)
 	readable.HandleNamed(mux, "GET /runs/{run}", func(w http.ResponseWriter, r *http.Request) { c.serveStatus(w, r, r.PathValue("run")) }, nil)
-	mux.HandleFunc("GET /runs/{run}/shards/{shard}", c.serveShard)
-	mux.HandleFunc("GET /runs/{run}/parts/{part}", c.servePart)
-	mux.HandleFunc("PUT /runs/{run}/parts/{part}", c.servePut)
-	readable.Handle(mux, "GET /result", c.serveResult)
+	readable.HandleNamed(mux, "GET /runs/{run}/shards/{shard}", c.serveShard, nil)
+	readable.HandleNamed(mux, "GET /runs/{run}/parts/{part}", c.servePart, nil)
+	readable.HandleNamed(mux, "PUT /runs/{run}/parts/{part}", c.servePut, nil)
+	mux.HandleFunc("GET /result", c.serveResult)
 	return mux
 }
 

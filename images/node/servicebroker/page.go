@@ -6,8 +6,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
-
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 )
 
 // Handler returns the broker's HTTP pages: /status as JSON, /healthz (200 if there is a current server, and 503
@@ -31,7 +29,7 @@ func (b *Broker) Handler(environment string) http.Handler {
 			return well
 		}))
 	mux := http.NewServeMux()
-	readable.Handle(mux, "GET /status", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("GET /status", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		_ = json.NewEncoder(w).Encode(struct {
 			Environment string `json:"environment"`

@@ -1,4 +1,5 @@
 // Package serving runs the HTTP server of a lab's program, and stops it gracefully: active requests are completed.
+// It also offers each JSON response as text for people: /stats.txt for /stats.
 //
 //	err := serving.HTTP(ctx, listener, handler, serving.Options{}, s.notify)
 package serving
@@ -11,6 +12,8 @@ import (
 	"net/http"
 	"sync"
 	"time"
+
+	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 )
 
 // Options configures how the server stops. With the zero value, it completes active requests within the default of
@@ -35,7 +38,7 @@ func HTTP(ctx context.Context, listener net.Listener, handler http.Handler, o Op
 		o.Drain = drain
 	}
 	running, stop := context.WithCancel(ctx)
-	server := &http.Server{Handler: handler, ReadHeaderTimeout: 5 * time.Second}
+	server := &http.Server{Handler: readable.Routes(handler), ReadHeaderTimeout: 5 * time.Second}
 	if o.Cancel {
 		server.BaseContext = func(net.Listener) context.Context { return running }
 	}
@@ -61,3 +64,6 @@ func HTTP(ctx context.Context, listener net.Listener, handler http.Handler, o Op
 	}
 	return nil
 }
+
+// Text formats a JSON value as text for people.
+func Text(data []byte) (string, error) { return readable.Text(data) }

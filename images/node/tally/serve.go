@@ -29,10 +29,13 @@ func (t *Tally) Handler() http.Handler {
 	registry := prometheus.NewRegistry()
 	registry.MustRegister((*collector)(t))
 	mux := http.NewServeMux()
-	mux.HandleFunc("GET /numbers/{name}", t.serveRead)
+	readable.HandleNamed(mux, "GET /numbers/{name}", t.serveRead, func(r *http.Request) bool {
+		_, err := t.Read(r.Context(), r.PathValue("name"))
+		return !errors.Is(err, ErrNone)
+	})
 	mux.HandleFunc("PUT /numbers/{name}", t.serveWrite)
 	mux.HandleFunc("POST /numbers/{name}/add", t.serveAdd)
-	readable.Handle(mux, "GET /figures", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("GET /figures", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		_ = json.NewEncoder(w).Encode(t.Figures())
 	})

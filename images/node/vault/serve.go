@@ -11,7 +11,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/serving"
 )
 
@@ -23,13 +22,13 @@ func (v *Vault) Handler() http.Handler {
 		v.Reset()
 		_, _ = fmt.Fprintln(w, "ok")
 	})
-	readable.Handle(mux, "GET /owners", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("GET /owners", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		out := json.NewEncoder(w)
 		out.SetIndent("", "  ")
 		_ = out.Encode(v.Summary())
 	})
-	readable.Handle(mux, "GET /history", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("GET /history", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/x-ndjson")
 		_ = v.WriteHistory(w)
 	})

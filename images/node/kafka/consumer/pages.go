@@ -10,7 +10,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/kafka"
 	"github.com/ddsctl/ddsctl/images/node/kafka/counter"
 )
@@ -46,7 +45,7 @@ func HTTP(address string) func(context.Context, []kafka.Record) error {
 // Handler returns the consumer's HTTP pages.
 func (c *Consumer) Handler() http.Handler {
 	mux := kafka.Pages(c.collect)
-	readable.Handle(mux, "GET /status", func(w http.ResponseWriter, _ *http.Request) { kafka.Say(w, c.Figures()) })
+	mux.HandleFunc("GET /status", func(w http.ResponseWriter, _ *http.Request) { kafka.Say(w, c.Figures()) })
 	return mux
 }
 

@@ -17,7 +17,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/kafka"
 	"github.com/ddsctl/ddsctl/images/node/kafka/numbers"
 )
@@ -163,8 +162,8 @@ func (c *Counter) Handler() http.Handler {
 		}
 		w.WriteHeader(http.StatusNoContent)
 	})
-	readable.Handle(mux, "GET /seen", func(w http.ResponseWriter, r *http.Request) { kafka.Say(w, c.Seen(r.URL.Query().Get("source"))) })
-	readable.Handle(mux, "GET /counts", func(w http.ResponseWriter, _ *http.Request) { kafka.Say(w, c.Counts()) })
+	mux.HandleFunc("GET /seen", func(w http.ResponseWriter, r *http.Request) { kafka.Say(w, c.Seen(r.URL.Query().Get("source"))) })
+	mux.HandleFunc("GET /counts", func(w http.ResponseWriter, _ *http.Request) { kafka.Say(w, c.Counts()) })
 	return mux
 }
 

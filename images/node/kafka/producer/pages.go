@@ -7,7 +7,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/kafka"
 )
 
@@ -20,7 +19,7 @@ func (p *Producer) Handler() http.Handler {
 			kafka.Say(w, p.Status())
 		}
 	}
-	readable.Handle(mux, "GET /status", status(func() {}))
+	mux.HandleFunc("GET /status", status(func() {}))
 	mux.HandleFunc("POST /pause", status(func() { p.Pause(true) }))
 	mux.HandleFunc("POST /resume", status(func() { p.Pause(false) }))
 	mux.HandleFunc("POST /begin", status(p.Begin))
@@ -35,7 +34,7 @@ func (p *Producer) Handler() http.Handler {
 		}
 		kafka.Say(w, p.Status())
 	})
-	readable.Handle(mux, "GET /acked", func(w http.ResponseWriter, r *http.Request) {
+	mux.HandleFunc("GET /acked", func(w http.ResponseWriter, r *http.Request) {
 		var match *regexp.Regexp
 		if text := r.URL.Query().Get("match"); text != "" {
 			var err error

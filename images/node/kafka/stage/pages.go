@@ -6,14 +6,13 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/kafka"
 )
 
 // Handler returns the stage's HTTP pages.
 func (s *Stage) Handler() http.Handler {
 	mux := kafka.Pages(s.collect)
-	readable.Handle(mux, "GET /status", func(w http.ResponseWriter, _ *http.Request) { kafka.Say(w, s.Figures()) })
+	mux.HandleFunc("GET /status", func(w http.ResponseWriter, _ *http.Request) { kafka.Say(w, s.Figures()) })
 	mux.HandleFunc("POST /work", func(w http.ResponseWriter, r *http.Request) {
 		each, err := time.ParseDuration(r.URL.Query().Get("each"))
 		if err == nil {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/search/index"
 )
 
@@ -40,9 +39,9 @@ func (l *Leaf) Handler() http.Handler {
 	mux.Handle("GET /metrics", promhttp.HandlerFor(l.registry, promhttp.HandlerOpts{}))
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) { l.reply(w, l.status(l.index.Load())) })
 	mux.HandleFunc("PUT /hold", l.hold)
-	readable.Handle(mux, "GET /search", l.search)
-	readable.Handle(mux, "GET /postings", l.word)
-	readable.Handle(mux, "GET /documents", l.documents)
+	mux.HandleFunc("GET /search", l.search)
+	mux.HandleFunc("GET /postings", l.word)
+	mux.HandleFunc("GET /documents", l.documents)
 	return mux
 }
 

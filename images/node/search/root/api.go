@@ -12,7 +12,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/search/index"
 	"github.com/ddsctl/ddsctl/images/node/search/leaf"
 )
@@ -43,8 +42,8 @@ func (r *Root) Handler() http.Handler {
 		_, _ = fmt.Fprintln(w, "ready")
 	})
 	mux.Handle("GET /metrics", promhttp.HandlerFor(r.registry, promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /leaves", r.showLeaves)
-	readable.Handle(mux, "GET /search", r.search)
+	mux.HandleFunc("GET /leaves", r.showLeaves)
+	mux.HandleFunc("GET /search", r.search)
 	return mux
 }
 

@@ -12,7 +12,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/queue"
 )
@@ -22,11 +21,11 @@ func (m *Manager) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", api.Healthy)
 	mux.Handle("GET /metrics", promhttp.HandlerFor(m.metrics.registry, promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /stats", func(w http.ResponseWriter, _ *http.Request) { api.Say(w, http.StatusOK, m.Stats()) })
-	readable.Handle(mux, "GET /items", m.serveItems)
-	readable.Handle(mux, "POST /dead/retry", m.serveRevive)
-	readable.Handle(mux, "GET /settled", m.serveSettled)
-	readable.Handle(mux, "POST /tasks", m.serveTake)
+	mux.HandleFunc("GET /stats", func(w http.ResponseWriter, _ *http.Request) { api.Say(w, http.StatusOK, m.Stats()) })
+	mux.HandleFunc("GET /items", m.serveItems)
+	mux.HandleFunc("POST /dead/retry", m.serveRevive)
+	mux.HandleFunc("GET /settled", m.serveSettled)
+	mux.HandleFunc("POST /tasks", m.serveTake)
 	mux.HandleFunc("POST /tasks/{token}/renew", m.serveRenew)
 	mux.HandleFunc("POST /tasks/{token}/done", m.serveDone)
 	mux.HandleFunc("POST /tasks/{token}/fail", m.serveFail)

@@ -17,7 +17,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
 )
 
@@ -69,7 +68,7 @@ func (s *Scaler) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", api.Healthy)
 	mux.Handle("GET /metrics", promhttp.HandlerFor(s.registry, promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /state", func(w http.ResponseWriter, _ *http.Request) { api.Say(w, http.StatusOK, s.State()) })
+	mux.HandleFunc("GET /state", func(w http.ResponseWriter, _ *http.Request) { api.Say(w, http.StatusOK, s.State()) })
 	return mux
 }
 

@@ -122,7 +122,7 @@ func (s *Source) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", api.Healthy)
 	mux.Handle("GET /metrics", promhttp.HandlerFor(registry, promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /api/v1/items", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("GET /api/v1/items", func(w http.ResponseWriter, _ *http.Request) {
 		asked.Inc()
 		all, err := s.list()
 		if err != nil {
@@ -132,9 +132,19 @@ func (s *Source) Handler() http.Handler {
 		slices.Sort(all)
 		api.Say(w, http.StatusOK, api.ItemList{Kind: "ItemList", Items: all})
 	})
-	mux.HandleFunc("GET /api/v1/items/{name}", s.serveItem)
-	readable.Handle(mux, "POST /api/v1/items", s.serveAdd)
+	readable.HandleNamed(mux, "GET /api/v1/items/{name}", s.serveItem, s.hasItem)
+	mux.HandleFunc("POST /api/v1/items", s.serveAdd)
 	return mux
+}
+
+// hasItem reports whether the item that a request names exists.
+func (s *Source) hasItem(r *http.Request) bool {
+	name := r.PathValue("name")
+	if !names.MatchString(name) {
+		return false
+	}
+	_, err := os.Stat(filepath.Join(s.folder, name)) //nolint:gosec // names has no separators
+	return err == nil
 }
 
 func (s *Source) serveItem(w http.ResponseWriter, r *http.Request) {

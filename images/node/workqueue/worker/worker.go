@@ -20,7 +20,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/job"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
@@ -117,7 +116,7 @@ func (w *Worker) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /healthz", api.Healthy)
 	mux.Handle("GET /metrics", promhttp.HandlerFor(w.registry, promhttp.HandlerOpts{}))
-	readable.Handle(mux, "GET /slots", func(rw http.ResponseWriter, _ *http.Request) { w.saySlots(rw) })
+	mux.HandleFunc("GET /slots", func(rw http.ResponseWriter, _ *http.Request) { w.saySlots(rw) })
 	mux.HandleFunc("PUT /slots", func(rw http.ResponseWriter, r *http.Request) {
 		n, err := strconv.Atoi(r.URL.Query().Get("n"))
 		if err == nil {

@@ -1,4 +1,4 @@
-package serving
+package readable
 
 import (
 	"encoding/json"
