@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
+	"github.com/ddsctl/ddsctl/scenarios/class/gradebook"
 	"github.com/ddsctl/ddsctl/scenarios/class/host"
 	"github.com/ddsctl/ddsctl/scenarios/class/queue"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
@@ -93,7 +95,8 @@ func TestAReleasedClassIsServedToItsStudents(t *testing.T) {
 		state := filepath.Join(unpack(t, filepath.Join(filepath.Dir(path), "student-home.tar.gz")), ".local", "state", "ddsctl", "class")
 		member, err := client.LoadMember(filepath.Join(state, "member.json"))
 		require.NoError(t, err)
-		require.Equal(t, map[string]string{"cf081d7": "Released class", "77363af": "Class"}[filepath.Base(filepath.Dir(path))], member.Class)
+		names := map[string]string{"cf081d7": "Released class", "77363af": "Class", "bd52bdf": "Class"}
+		require.Equal(t, names[filepath.Base(filepath.Dir(path))], member.Class)
 		member.Server = server // the port differs; the secret and the certificate authority are the released ones
 		student, err := member.Open()
 		require.NoError(t, err)
@@ -114,5 +117,25 @@ func TestAReleasedBackupMakesTheClassAgain(t *testing.T) {
 		require.NoError(t, store.Restore(data, path))
 		_, instructor := serveReleased(t, data, true) // a backup has no tokens
 		requireReleasedMarks(t, instructor, releasedMarks(t, path))
+	})
+}
+
+func TestAReleasedClassWithOwnLabsKeepsItsGrades(t *testing.T) {
+	eachRelease(t, "class-with-own-labs.tar.gz", func(t *testing.T, path string) {
+		_, instructor := serveReleased(t, filepath.Join(unpack(t, path), "class"), false)
+		marks, err := instructor.Export(t.Context())
+		require.NoError(t, err)
+		require.NotEmpty(t, marks.Marks)
+		for _, mark := range marks.Marks {
+			if mark.Lab == "lect-stale" && mark.Passed != nil {
+				require.True(t, mark.Counts, "%s: %s/%s: %s", mark.Name, mark.Lab, mark.Exercise, mark.Why)
+			}
+		}
+		moodle, _ := gradebook.Find("moodle")
+		var grades strings.Builder
+		_, err = moodle.Write(&grades, marks)
+		require.NoError(t, err)
+		released := contents(t, strings.TrimSuffix(path, ".tar.gz")+".moodle.csv")
+		require.Equal(t, string(released), grades.String())
 	})
 }

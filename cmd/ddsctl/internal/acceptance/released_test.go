@@ -161,6 +161,19 @@ func TestAReleasedCopyOfALabOpens(t *testing.T) {
 	})
 }
 
+func TestAReleasedLabOfALecturerOpens(t *testing.T) {
+	eachRelease(t, "own-lab.tar.gz", func(t *testing.T, path string) {
+		dir := filepath.Join(unpack(t, path), "lect-stale")
+		lab, err := labs.Open(t.Context(), dir, labs.Options{})
+		require.NoError(t, err)
+		require.Len(t, lab.Format.Exercises, 3)
+		require.Len(t, lab.Format.Lesson, 4)
+		require.True(t, lab.Format.Exercises[0].Predict.Answer.Is("what-is-read", "b"), "the answer in answers.yaml")
+		code, out, words := called(t.Context(), "", "lab", "lint", dir) // also reads incidents.yaml
+		require.Zero(t, code, out+words)
+	})
+}
+
 func TestAReleasedScenarioIsRead(t *testing.T) {
 	eachRelease(t, "shard-loss.yaml", func(t *testing.T, path string) {
 		scenario, err := script.Decode("shard-loss.yaml", contents(t, path))
