@@ -52,6 +52,9 @@ type ExploreOptions struct {
 
 // Explore tries one fault after another on the lab that ref names, and prints its weak points.
 func Explore(ctx context.Context, ws *workspace.Workspace, o ExploreOptions, ref string) (err error) {
+	if o.FailIfWorse && (o.Compare == "" || o.DryRun) { // an error, because this gate could never fail
+		return exit.Usagef("--fail-if-worse needs --compare, and cannot be used with --dry-run")
+	}
 	var before explore.Result
 	if o.Compare != "" {
 		if before, err = stoppable.Call(ctx, func() (explore.Result, error) { return readExplored(o.Compare) }); err != nil {

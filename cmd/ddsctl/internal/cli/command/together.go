@@ -6,37 +6,37 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 )
 
-// Excludes makes it a usage error to give a flag together with one of the others.
+// Excludes makes a command warn about the others if they are given together with flag, because they have no effect.
 func Excludes(cmd *cobra.Command, flag string, others ...string) {
-	before(cmd, func() error {
-		if !given(cmd, flag) {
-			return nil
+	before(cmd, func() {
+		if given(cmd, flag) {
+			Unused(cmd, "with --"+flag, others...)
 		}
-		return Unused(cmd, "with --"+flag, others...)
 	})
 }
 
-// Needs makes it a usage error to give a flag without at least one of the others.
+// Needs makes a command warn that a flag has no effect if it is given without at least one of the others.
 func Needs(cmd *cobra.Command, flag string, others ...string) {
-	before(cmd, func() error {
-		if !given(cmd, flag) || slices.ContainsFunc(others, cmd.Flags().Changed) {
-			return nil
+	before(cmd, func() {
+		if !slices.ContainsFunc(others, cmd.Flags().Changed) {
+			Unused(cmd, "without --"+strings.Join(others, " or --"), flag)
 		}
-		return exit.Usagef("--%s needs --%s (see `%s --help`)", flag, strings.Join(others, " or --"), cmd.CommandPath())
 	})
 }
 
-// Unused returns a usage error if one of the flags was given. when describes the case in which they have no effect.
-func Unused(cmd *cobra.Command, when string, flags ...string) error {
+// Unused warns about each of the flags that was given. when describes the case in which they have no effect.
+// It is not an error, because the command lines of released versions must keep working.
+func Unused(cmd *cobra.Command, when string, flags ...string) {
+	con := console.New(cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr())
+	con.NoColor, _ = cmd.Flags().GetBool("no-color") // false if the command has no such flag
 	for _, flag := range flags {
 		if given(cmd, flag) {
-			return exit.Usagef("--%s has no effect %s: leave it out (see `%s --help`)", flag, when, cmd.CommandPath())
+			con.Warn("--" + flag + " has no effect " + when)
 		}
 	}
-	return nil
 }
 
 // given reports whether a flag asks for something. One with its default value, such as -o table, does not.
@@ -46,14 +46,12 @@ func given(cmd *cobra.Command, name string) bool {
 }
 
 // before adds a check that runs before the command.
-func before(cmd *cobra.Command, check func() error) {
-	earlier := cmd.PreRunE
-	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+func before(cmd *cobra.Command, check func()) {
+	earlier := cmd.PreRun
+	cmd.PreRun = func(cmd *cobra.Command, args []string) {
 		if earlier != nil {
-			if err := earlier(cmd, args); err != nil {
-				return err
-			}
+			earlier(cmd, args)
 		}
-		return check()
+		check()
 	}
 }

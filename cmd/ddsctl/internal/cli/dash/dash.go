@@ -67,11 +67,9 @@ If no lab is running, the dashboard opens the catalogue.`,
 		ValidArgsFunction: command.CompleteLab(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if gif := filepath.Ext(o.snapshot) == ".gif"; !gif && (o.replay == "" || o.snapshot != "") {
-				if err := command.Unused(cmd, "on a running lab or a single frame", "speed"); err != nil {
-					return err
-				}
+				command.Unused(cmd, "on a running lab or a single frame", "speed")
 			}
-			o.cut = cmd.Flags().Changed("after")
+			o.cut = cmd.Flags().Changed("after") && o.snapshot != ""
 			return dash(cmd.Context(), ws, o, execute, args)
 		},
 	}
@@ -221,7 +219,7 @@ func dashReplay(ctx context.Context, con *console.Console, o dashOptions, option
 			return exit.Usagef("--snapshot needs a recording of the data, not of the screen: record one with --record FILE.jsonl")
 		}
 		if o.record != "" || o.theme != "auto" || o.ascii || o.still {
-			return exit.Usagef("a recording of the screen is played as it is: leave out --record, --theme, --ascii and --still")
+			con.Warn("--record, --theme, --ascii and --still have no effect on a recording of the screen")
 		}
 		return playCast(ctx, con, cast, o.speed)
 	}

@@ -66,7 +66,6 @@ repeats it.`,
 	flags.Uint64Var(&o.Seed, "seed", 1, "with --simulated: seed of the traffic")
 	flags.VarP(format{&ws.Format, &o.JUnit}, "output", "o", "output format: table, json, yaml or junit")
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions([]string{"table", "json", "yaml", junit}, cobra.ShellCompDirectiveNoFileComp))
-	command.Needs(cmd, "fail-if-worse", "compare")
 	command.Excludes(cmd, "dry-run", "html", "save", "compare")
 	command.Excludes(cmd, "simulated", "keep")
 	command.Needs(cmd, "seed", "simulated")

@@ -50,9 +50,10 @@ With --once, the exit code is 4 if a stage fails.`,
 				return err
 			}
 			if len(args) == 0 {
-				if err := command.Unused(cmd, "without a lab", "language", "once", "solution", "plain", "seed"); err != nil {
-					return err
+				if o.once { // a script must not take the list for passed stages
+					return exit.Usagef("--once cannot run without a lab: `ddsctl implement` lists them")
 				}
+				command.Unused(cmd, "without a lab", "language", "solution", "plain", "seed")
 				return list(cmd.Context(), ws, o.format)
 			}
 			if !cmd.Flags().Changed("seed") {
@@ -91,7 +92,7 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 	if err != nil {
 		return err
 	}
-	if o.format != "table" && !o.once {
+	if o.format != "table" && !o.once && !o.solution {
 		return exit.Usagef("--output %s needs --once", o.format)
 	}
 	p, err := implement.Open(ctx, args[0])

@@ -92,7 +92,8 @@ func described(ctx context.Context, ws *workspace.Workspace, o workspace.Source,
 	for _, l := range running {
 		if l.Name == ref && l.Attached() {
 			if lab, ok := ws.Definition(ctx, l); ok {
-				return lab, refuseOtherFiles(l, o)
+				warnOfOtherFiles(ws, l, o)
+				return lab, nil
 			}
 		}
 	}

@@ -81,8 +81,8 @@ lab's questions, because they contain the answers. --all shows them at once.`,
 			return list, directive
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := command.Unused(cmd, "with a FILE, which is printed as it is", "output"); err != nil && len(args) == 2 {
-				return err
+			if len(args) == 2 {
+				command.Unused(cmd, "with a FILE, which is printed as it is", "output")
 			}
 			return labShow(cmd.Context(), ws, source, args, all)
 		},
@@ -131,7 +131,7 @@ func opened(ctx context.Context, ws *workspace.Workspace, source workspace.Sourc
 		if notRunning != nil {
 			return nil, err
 		}
-		return asStarted(ctx, l, source)
+		return asStarted(ctx, ws, l, source)
 	}
 	if len(source.Files) > 0 {
 		return source.Open(ctx, "")
@@ -144,25 +144,24 @@ func opened(ctx context.Context, ws *workspace.Workspace, source workspace.Sourc
 	if err != nil {
 		return nil, err
 	}
-	return asStarted(ctx, l, source)
+	return asStarted(ctx, ws, l, source)
 }
 
 // asStarted opens a running lab with the options that it was started with.
-func asStarted(ctx context.Context, l workspace.Lab, flags workspace.Source) (*labs.Lab, error) {
-	if err := refuseOtherFiles(l, flags); err != nil {
-		return nil, err
-	}
+func asStarted(ctx context.Context, ws *workspace.Workspace, l workspace.Lab, flags workspace.Source) (*labs.Lab, error) {
+	warnOfOtherFiles(ws, l, flags)
 	return l.Asked().Open(ctx, l.Ref())
 }
 
-// refuseOtherFiles returns a usage error if flags choose other files or options than a running lab has.
-func refuseOtherFiles(l workspace.Lab, flags workspace.Source) error {
+// warnOfOtherFiles warns if flags choose other files or options than a running lab has.
+func warnOfOtherFiles(ws *workspace.Workspace, l workspace.Lab, flags workspace.Source) {
 	was := l.Asked()
 	if len(flags.Files)+len(flags.EnvFiles) == 0 && flags.Directory == "" &&
 		(flags.Variant == "" || flags.Variant == was.Variant) && (flags.Profiles == nil || slices.Equal(flags.Profiles, was.Profiles)) {
-		return nil
+		return
 	}
-	return exit.Usagef("%s is read as it is running: to use --variant, --profile, --file, --env-file or --project-directory, name a lab of the catalogue or a folder", l.Name)
+	ws.Warn(l.Name + " is read as it is running: to use --variant, --profile, --file, --env-file or " +
+		"--project-directory, name a lab of the catalogue or a folder")
 }
 
 func shown(lab *labs.Lab) labShown {

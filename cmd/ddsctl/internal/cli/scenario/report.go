@@ -49,9 +49,7 @@ RUN, the command lists all runs.`,
 			if len(args) > 0 {
 				return scenarioReport(con, o, args)
 			}
-			if err := command.Unused(cmd, "without a RUN", "html", "pictures"); err != nil {
-				return err
-			}
+			command.Unused(cmd, "without a RUN", "html", "pictures")
 			return listRuns(con, store.New(""))
 		},
 	}

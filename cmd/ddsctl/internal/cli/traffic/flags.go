@@ -27,6 +27,8 @@ type changed interface{ Changed(name string) bool }
 
 // workloadFlags are the flags that describe a workload.
 type workloadFlags struct {
+	cmd *cobra.Command // that has the flags
+
 	file                                 string
 	rate                                 float64
 	arrival                              string
@@ -87,6 +89,7 @@ func (f *workloadFlags) add(cmd *cobra.Command) {
 
 // addChanges adds the flags that can also change a running workload.
 func (f *workloadFlags) addChanges(cmd *cobra.Command) {
+	f.cmd = cmd
 	flags := cmd.Flags()
 	flags.VarP(rateValue{&f.rate}, "rate", "r", "requests per second, or with a unit, such as 100/1m (default 100)")
 	flags.StringVar(&f.arrival, "arrival", "", "spacing of requests: constant or poisson (default constant)")
@@ -116,18 +119,15 @@ func (f *workloadFlags) addChanges(cmd *cobra.Command) {
 	}
 }
 
-// given returns the name of one flag that was set, or "" if there is none.
-func (f *workloadFlags) given(flags changed) string {
-	for _, name := range []string{"rate", "arrival", "ramp-to", "steps", "for", "closed", "connections", "streams", "timeout", "keys", "mix", "method", "header", "body",
-		"command", "statement", "value-size", "preload", "name", "requests", "unix-socket", "max-connections", "requests-per-connection",
-		"no-resend", "max-in-flight", "seed", "setup", "follow-redirects", "answered-by", "ca-file", "cert-file", "key-file", "server-name",
-		"insecure", "key-count", "key-prefix", "zipf", "hot-fraction", "hot-share", "expect-status", "expect-body"} {
-		if flags.Changed(name) {
-			return name
-		}
-	}
-	return ""
-}
+// loadFlags describe the load of a new workload, so it is an error to give them without its target.
+var loadFlags = []string{"rate", "arrival", "ramp-to", "steps", "for", "closed", "connections", "streams", "timeout",
+	"keys", "mix", "method", "header", "body", "command", "statement", "value-size", "preload", "name"}
+
+// detailFlags are the other flags of a new workload.
+var detailFlags = []string{"requests", "unix-socket", "max-connections", "requests-per-connection", "no-resend",
+	"max-in-flight", "seed", "setup", "follow-redirects", "answered-by", "ca-file", "cert-file", "key-file",
+	"server-name", "insecure", "key-count", "key-prefix", "zipf", "hot-fraction", "hot-share", "expect-status",
+	"expect-body"}
 
 // spec returns the workload described by the file, the arguments and the flags.
 func (f *workloadFlags) spec(stdin io.Reader, flags changed, targets []string) (workload.Spec, error) {
@@ -316,9 +316,14 @@ func (f *workloadFlags) load(spec *workload.Spec, flags changed) error {
 		[2]string{"steps", "rate"}, [2]string{"steps", "ramp-to"}); err != nil {
 		return err
 	}
+	if f.arrival != "" && f.arrival != "constant" && f.arrival != "poisson" {
+		if !flags.Changed("steps") && !flags.Changed("ramp-to") {
+			return exit.Usagef("--arrival %s: use constant or poisson; --ramp-to and --steps change the rate over time",
+				f.arrival)
+		}
+		command.Unused(f.cmd, "with the value "+f.arrival+": use constant or poisson", "arrival")
+	}
 	switch {
-	case f.arrival != "" && f.arrival != "constant" && f.arrival != "poisson":
-		return exit.Usagef("--arrival %s: use constant or poisson; --ramp-to and --steps change the rate over time", f.arrival)
 	case f.closed:
 		spec.Loop, spec.Arrival = workload.LoopClosed, workload.Arrival{}
 	case flags.Changed("steps"):
@@ -377,8 +382,10 @@ func (f *workloadFlags) operations(spec *workload.Spec, flags changed) error {
 		return nil
 	case !http && len(given) > 1:
 		return exit.Usagef("use only one of --%s", strings.Join(given, " and --"))
-	case http && slices.Contains([]string{"mix", "command", "statement"}, given[0]):
-		return exit.Usagef("--%s and --%s cannot be used together", given[0], given[len(given)-1])
+	case slices.Contains([]string{"mix", "command", "statement"}, given[0]):
+		command.Unused(f.cmd, "with --"+given[0], given[1:]...)
+	}
+	switch {
 	case given[0] == "mix":
 		mix, err := parseMix(f.mix)
 		spec.Mix = mix

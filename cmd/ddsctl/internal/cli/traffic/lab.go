@@ -116,10 +116,11 @@ func trafficStart(ctx context.Context, ws *workspace.Workspace, flags changed, o
 			"give it with --target: ddsctl traffic start %s", strings.Join(append(slices.Clone(args[:i]), "--target", "'"+address+"'"), " ")))
 	}
 	if len(o.targets) == 0 && o.workload.file == "" {
-		if name := o.workload.given(flags); name != "" {
-			return exit.AsUsage(hint.Wrap(fmt.Errorf("--%s is for a new workload, which needs a --target", name),
+		if i := slices.IndexFunc(loadFlags, flags.Changed); i >= 0 {
+			return exit.AsUsage(hint.Wrap(fmt.Errorf("--%s is for a new workload, which needs a --target", loadFlags[i]),
 				"add an address, such as --target redis://twemproxy:22121, or change a running workload with `ddsctl traffic set`"))
 		}
+		command.Unused(o.workload.cmd, "without --target or --file", detailFlags...)
 		return withTraffic(ctx, ws, args, func(c *trafficclient.Client, names []string) error { return startOwn(ctx, ws.Console, c, names) })
 	}
 	if !flags.Changed("for") {
