@@ -41,6 +41,8 @@ type Options struct {
 	Directory string
 	// Lenient is compose.Options.Lenient.
 	Lenient bool
+	// Inspect is compose.Options.Inspect: the lab is only read, and not started.
+	Inspect bool
 
 	strict bool // also validate embedded files against the schema
 	plain  bool // ignore a lab.yaml in the folder, because it belongs to another project
@@ -135,6 +137,7 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 		}
 	}
 	settings := compose.Options{Name: options.Name, Profiles: options.Profiles, Trust: options.Trust && p.inside == nil, Strict: options.strict, Lenient: options.Lenient}
+	settings.Inspect = options.Inspect
 	if p.inside == nil {
 		settings.Environment, settings.EnvFiles, settings.Directory = options.Environment, options.EnvFiles, options.Directory
 	} else if len(options.EnvFiles) > 0 || options.Directory != "" {

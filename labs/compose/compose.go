@@ -78,6 +78,9 @@ type Options struct {
 	Lenient bool
 	// Trust allows the project to reach beyond its folder and its containers.
 	Trust bool
+	// Inspect accepts a project that needs Trust, if it can be parsed without the files outside its folder. Such a
+	// project lacks the contents of files, and must not be started.
+	Inspect bool
 }
 
 // Loaded is a loaded project with additional data.
@@ -275,6 +278,9 @@ func (l *loading) reference(service string, found []string) string {
 func (l *loading) finish(project *types.Project) (*Loaded, error) {
 	c := &confining{loading: l, project: project}
 	c.all()
+	if c.trustful && l.options.Inspect {
+		return &Loaded{Project: project, OwnName: l.own}, nil
+	}
 	if err := c.problems.Err(); err != nil {
 		return nil, hint.Wrap(err, "%s", c.next())
 	}

@@ -80,17 +80,21 @@ func (p Player) perform(ctx context.Context, s Step) error {
 // performOnce reports whether the commands of a step succeeded. It establishes the step's state only now, so that neither
 // the time spent reading nor the learner's own commands change the result.
 func (p Player) performOnce(ctx context.Context, s Step) (bool, error) {
-	err := p.establish(ctx, s)
-	if err == nil {
-		err = p.Stage.Perform(ctx, s)
-	}
-	switch {
+	switch err := p.Perform(ctx, s); {
 	case ctx.Err() != nil:
 		return false, ctx.Err()
 	case err != nil:
 		return false, p.Screen.Show(fmt.Sprintf("The step failed: %v. Press Enter to run it again, or enter `s` to skip it.\n", err))
 	}
 	return true, p.conclude(ctx, s)
+}
+
+// Perform plays a step without an exercise as a learner would, but asks nothing. It needs only the Stage.
+func (p Player) Perform(ctx context.Context, s Step) error {
+	if err := p.establish(ctx, s); err != nil {
+		return err
+	}
+	return p.Stage.Perform(ctx, s)
 }
 
 func (p Player) establish(ctx context.Context, s Step) error {

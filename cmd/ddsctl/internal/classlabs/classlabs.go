@@ -140,7 +140,7 @@ func Implementable(ctx context.Context) ([]labs.Entry, error) {
 		if e.ClassVersion == "" {
 			return !slices.Contains(ours, e)
 		}
-		lab, err := labs.Open(ctx, e.Path, labs.Options{Trust: true}) // nothing in it is run
+		lab, err := labs.Open(ctx, e.Path, labs.Options{Inspect: true})
 		return err != nil || lab.Implementation() == ""
 	}), err
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/tui"
 )
 
@@ -25,16 +26,34 @@ type Console struct {
 	Stdin          io.Reader
 	Stdout, Stderr io.Writer
 
+	// Page is the page of the dashboard that the streams lead to, or nil for scrolling text.
+	Page Page
+
 	Format  output.Format
 	NoColor bool
 
 	asked sync.Once // for the background
 	dark  bool
+	lines *bufio.Reader // of Stdin; nil until a line is read
+}
+
+// Page is the dashboard's page for a lesson, a program or an incident.
+type Page interface {
+	tui.WorkbenchScreen
+	// OnCall makes the page that of an incident, and brings it to the front.
+	OnCall()
 }
 
 // New returns a console that prints tables.
 func New(stdin io.Reader, stdout, stderr io.Writer) *Console {
 	return &Console{Stdin: stdin, Stdout: stdout, Stderr: stderr, Format: output.Table}
+}
+
+// Muted returns a console that prints results, but no messages and no progress.
+func (c *Console) Muted() *Console {
+	muted := New(nil, c.Stdout, io.Discard)
+	muted.Page = c.Page
+	return muted
 }
 
 // Warn prints warnings to stderr.
@@ -83,8 +102,8 @@ func (c *Console) ASCII() bool {
 // Progress opens a progress display on stderr.
 func (c *Console) Progress() *output.Progress {
 	w := c.Stderr
-	if page, ok := w.(tui.LessonScreen); ok {
-		w = page.Progress()
+	if c.Page != nil && w != io.Discard {
+		w = c.Page.Progress()
 	}
 	_, live := Terminal(w)
 	return output.NewProgress(w, output.Terminal{
@@ -122,23 +141,34 @@ func (c *Console) Height(w any) int {
 	return 24
 }
 
+// Ask shows a prompt, and returns the line that the user enters.
+func (c *Console) Ask(ctx context.Context, prompt string) (string, error) {
+	if c.Page != nil {
+		return c.Page.Ask(ctx, prompt)
+	}
+	if _, err := io.WriteString(c.Stdout, "\n"+prompt); err != nil {
+		return "", err
+	}
+	return c.ReadLine(ctx)
+}
+
+// ReadLine reads a line from Stdin. Once ctx has ended a call, the rest of the input is lost.
+func (c *Console) ReadLine(ctx context.Context) (string, error) {
+	if c.lines == nil {
+		c.lines = bufio.NewReader(c.Stdin)
+	}
+	return stoppable.Call(ctx, func() (string, error) { return c.lines.ReadString('\n') })
+}
+
 // Confirm asks the user for confirmation on the terminal. Anything but "y" or "yes" means no.
 func (c *Console) Confirm(ctx context.Context, question string) (agreed bool, err error) {
 	if _, ok := Terminal(c.Stdin); !ok {
 		return false, exit.AsUsage(hint.Wrap(errors.New("nothing was removed: cannot ask for confirmation without a terminal"), "add --yes to remove everything listed"))
 	}
 	_, _ = fmt.Fprintf(c.Stderr, "%s [y/N] ", question)
-	answered := make(chan string, 1)
-	go func() { // ends with the answer or with the process, because a read from a terminal cannot be cancelled
-		line, _ := bufio.NewReader(c.Stdin).ReadString('\n')
-		answered <- strings.ToLower(strings.TrimSpace(line))
-	}()
-	select {
-	case answer := <-answered:
-		return answer == "y" || answer == "yes", nil
-	case <-ctx.Done():
-		return false, ctx.Err()
-	}
+	line, _ := c.ReadLine(ctx) // the end of the input means no
+	answer := strings.ToLower(strings.TrimSpace(line))
+	return answer == "y" || answer == "yes", ctx.Err()
 }
 
 // Paint colours text for standard output, if it supports colours.

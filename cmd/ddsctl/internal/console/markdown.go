@@ -7,7 +7,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/theme"
-	"github.com/ddsctl/ddsctl/tui"
 	"github.com/ddsctl/ddsctl/tui/markdown"
 )
 
@@ -17,8 +16,8 @@ const maxTextWidth = 100
 // Markdown prints a Markdown text: formatted on a terminal, unchanged otherwise.
 func (c *Console) Markdown(text string) error {
 	text = output.Plain(text) // remove escape sequences in the text before adding colours
-	if page, ok := c.Stdout.(tui.LessonPage); ok {
-		return page.Markdown(text)
+	if c.Page != nil {
+		return c.Page.Markdown(text)
 	}
 	if _, ok := Terminal(c.Stdout); !ok {
 		_, err := io.WriteString(c.Stdout, text)

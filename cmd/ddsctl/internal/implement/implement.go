@@ -30,7 +30,7 @@ type Pattern struct {
 
 // Open opens the pattern of a lab of the catalogue or of a folder.
 func Open(ctx context.Context, name string) (*Pattern, error) {
-	outer, err := workspace.Source{}.Open(ctx, name)
+	outer, err := workspace.Read(ctx, name)
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +43,7 @@ func Of(ctx context.Context, outer *labs.Lab, name string) (p *Pattern, err erro
 	if p.ref == "" {
 		return nil, hint.Wrap(fmt.Errorf("%s has no program to write", name), "`ddsctl implement` lists the labs that have one")
 	}
-	if p.Lab, err = (workspace.Source{}).Open(ctx, p.ref); err != nil {
+	if p.Lab, err = workspace.Read(ctx, p.ref); err != nil {
 		return nil, err
 	}
 	if p.Format.Implement == nil {

@@ -43,7 +43,7 @@ type session struct {
 // Watch tests the program now and after each save, until ctx ends or the learner quits. If ws prints to a page of the
 // dashboard, it uses the whole page.
 func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64) (err error) {
-	page, onScreen := ws.Stdout.(tui.WorkbenchScreen)
+	page, onScreen := ws.Page, ws.Page != nil
 	if onScreen {
 		introduce(page, p, f)
 	}

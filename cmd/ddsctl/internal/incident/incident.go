@@ -47,7 +47,8 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 		return outcome, err
 	}
 	st := &stage{ws: ws}
-	if st.screen, _ = ws.Stdout.(screen); st.screen != nil {
+	if ws.Page != nil {
+		st.screen = ws.Page
 		st.screen.OnCall()
 	}
 	defer func() { err = errors.Join(err, st.close(ctx)) }()
@@ -107,7 +108,7 @@ func (p *picker) read(ctx context.Context, ws *workspace.Workspace) ([]cases.Cas
 	if p.Ref == "" {
 		return cases.Catalogue()
 	}
-	lab, err := p.source("").Open(ctx, p.Ref)
+	lab, err := p.source("").Read(ctx, p.Ref)
 	if err == nil {
 		return cases.Of(lab)
 	}

@@ -57,18 +57,18 @@ func KeepSeeds(m client.Member, assignments []board.Due) error {
 func FetchSeeds(ctx context.Context) error {
 	m, err := client.LoadMember(File())
 	if err != nil || m.ByHand {
-		return nil //nolint:nilerr // a submission reports a damaged membership
+		return nil // a submission reports a damaged membership
 	}
 	ctx, cancel := context.WithTimeout(ctx, seedsTimeout)
 	defer cancel()
 	_, c, _, err := m.Reach(ctx, "")
 	if err != nil {
-		return nil //nolint:nilerr // students also work without the server
+		return nil // students also work without the server
 	}
 	defer c.Close()
 	assignments, err := c.Due(ctx, m.ID)
 	if err != nil {
-		return nil //nolint:nilerr // an older server has no assignments
+		return nil // an older server has no assignments
 	}
 	return KeepSeeds(m, assignments)
 }

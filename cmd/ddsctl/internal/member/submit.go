@@ -163,7 +163,7 @@ func Worths(ctx context.Context) func(lab, id string) int {
 
 // exercisesOf returns the exercises that count under a name: those of a lab, or its cases of `ddsctl incident`.
 func exercisesOf(ctx context.Context, name string) []format.Exercise {
-	if lab, err := (workspace.Source{}).Open(ctx, name); err == nil && lab.Format != nil {
+	if lab, err := workspace.Read(ctx, name); err == nil && lab.Format != nil {
 		return lab.Format.Exercises
 	}
 	incidents, _ := cases.Exercises() // they are embedded

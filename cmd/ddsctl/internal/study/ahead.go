@@ -30,7 +30,7 @@ func imagesAhead(ctx context.Context, ws *workspace.Workspace, slug string) *ahe
 		return &ahead{}
 	}
 	return &ahead{delay: reading, job: func(ctx context.Context) {
-		if lab, err := (workspace.Source{}).Open(ctx, slug); err == nil {
+		if lab, err := (workspace.Source{}).Open(ctx, slug); err == nil { // a build needs the permission to start it
 			_, _ = images.Ensure(ctx, supply.Requests(lab.Project), func(engine.ImageProgress) {})
 		}
 	}}

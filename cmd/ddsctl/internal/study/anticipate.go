@@ -2,11 +2,8 @@ package study
 
 import (
 	"context"
-	"io"
 	"sync/atomic"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -26,16 +23,15 @@ type anticipation struct {
 }
 
 // Anticipate implements lesson.Anticipator. It reports no errors: the attempt does the same again, and reports them.
-func (t *teacher) Anticipate(ctx context.Context, ex format.Exercise) (stop func()) {
+func (t *tutor) Anticipate(ctx context.Context, ex format.Exercise) (stop func()) {
 	l, err := t.exercises(ctx)
-	if err != nil || l.running == nil || l.running.Attached() || l.requireUnlocked(ex) != nil || !needsLab(ex) && ex.Variant == "" {
+	if err != nil || !l.isOurs() || l.requireUnlocked(ex) != nil || !needsLab(ex) && ex.Variant == "" {
 		return func() {}
 	}
 	if note := l.noteFor(ex); note != "" {
-		t.ws.Say("%s", note)
+		t.env.Say("%s", note)
 	}
-	quiet := *t.ws
-	quiet.Console = console.New(nil, t.ws.Stdout, io.Discard) // messages and progress would overwrite the prompt
+	quiet := environment{t.env.Muted(), t.env.runner} // messages and progress would overwrite the prompt
 	measuring, cancel := context.WithCancel(ctx)
 	a := &anticipation{cancel: cancel, restored: make(chan struct{}), answered: make(chan struct{}), done: make(chan struct{})}
 	a.latest.Store("restoring the lab")
@@ -43,13 +39,13 @@ func (t *teacher) Anticipate(ctx context.Context, ex format.Exercise) (stop func
 	go func() {
 		defer close(a.done)
 		// Only the end of the lesson interrupts this, because the learner's next command needs a whole lab.
-		ready := establish(ctx, &quiet, l, ex) == nil && needsLab(ex) && l.requireSetting(ex) == nil
+		ready := establish(ctx, quiet, l, ex) == nil && needsLab(ex) && l.requireSetting(ex) == nil
 		if ready {
 			a.identity = l.identity(ex)
 		}
 		close(a.restored)
 		if ready {
-			a.measure(measuring, &quiet, l, ex)
+			a.measure(measuring, quiet, l, ex)
 		}
 	}()
 	return func() {
@@ -59,11 +55,11 @@ func (t *teacher) Anticipate(ctx context.Context, ex format.Exercise) (stop func
 	}
 }
 
-func (a *anticipation) measure(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise) {
+func (a *anticipation) measure(ctx context.Context, env environment, l *Lab, ex format.Exercise) {
 	if _, ok := l.storedMeasurement(ex); ok {
 		return
 	}
-	opened, err := ws.OpenLive(ctx, *l.running)
+	opened, err := env.connect(ctx, *l.running)
 	if err != nil {
 		return
 	}
@@ -89,12 +85,12 @@ func (a *anticipation) tell(ex format.Exercise, text string) {
 
 // anticipated lets the work on a question continue after the answer. It returns the measurement, or nil if the attempt
 // must get one itself.
-func (t *teacher) anticipated(ctx context.Context, ex format.Exercise) *exercise.Sample {
+func (t *tutor) anticipated(ctx context.Context, ex format.Exercise) *exercise.Sample {
 	a := t.early
 	if t.early = nil; a == nil {
 		return nil
 	}
-	show := t.ws.Progress()
+	show := t.env.Progress()
 	defer show.Close()
 	defer show.Drop(ex.ID)
 	a.show.Store(show)
@@ -105,7 +101,7 @@ func (t *teacher) anticipated(ctx context.Context, ex format.Exercise) *exercise
 	} else {
 		// The present does not show what an earlier measurement found after its steps.
 		if _, earlier := l.storedMeasurement(ex); !earlier || len(ex.Predict.Number.Measure.Steps) == 0 {
-			defer chart(t.ws)()
+			defer chart(t.env.Console)()
 		}
 		close(a.answered)
 	}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -16,11 +15,11 @@ import (
 
 // Attempt collects evidence, grades it and stores the attempt.
 func Attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string) (exercise.Result, error) {
-	return attempt(ctx, ws, l, ex, answer, nil)
+	return attempt(ctx, environmentOf(ws), l, ex, answer, nil)
 }
 
 // attempt is like Attempt. If measured is not nil, it is the measurement for this answer.
-func attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Result, error) {
+func attempt(ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Result, error) {
 	if l.Format.Implement != nil {
 		return exercise.Result{}, hint.Wrap(fmt.Errorf("%s is a stage of a program, which has to be started for it", ex.ID),
 			"`ddsctl implement %s DIR` runs it", l.Implementation())
@@ -28,7 +27,7 @@ func attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 	if err := cmp.Or(l.requireUnlocked(ex), l.requireSeen(ex)); err != nil {
 		return exercise.Result{}, err
 	}
-	evidence, err := collect(ctx, ws, l, ex, answer, measured)
+	evidence, err := collect(ctx, env, l, ex, answer, measured)
 	if err != nil {
 		return exercise.Result{}, err
 	}
@@ -37,13 +36,13 @@ func attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 	}
 	result, err := l.record(ex, evidence)
 	if !result.Passed() {
-		result.Obstacles = obstacles(ctx, ws, l, ex)
+		result.Obstacles = obstacles(ctx, env, l, ex)
 	}
 	return result, err
 }
 
 // collect returns the evidence for an attempt. For a number, it reuses an earlier measurement of the same lab if it can.
-func collect(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Evidence, error) {
+func collect(ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Evidence, error) {
 	if !needsLab(ex) || measured != nil {
 		return exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: measured})
 	}
@@ -58,28 +57,25 @@ func collect(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 	if evidence, ok := l.reuse(ctx, ex, answer); ok {
 		return evidence, nil
 	}
-	if err := prepare(ctx, ws, l, ex); err != nil {
+	if err := prepare(ctx, env, l, ex); err != nil {
 		return exercise.Evidence{}, err
 	}
 	if evidence, ok := l.reuse(ctx, ex, answer); ok { // the lab is the same again
 		return evidence, nil
 	}
-	return collectLive(ctx, ws, l, ex, answer)
+	return collectLive(ctx, env, l, ex, answer)
 }
 
 // collectLive collects evidence from the running lab as it is.
-func collectLive(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string) (exercise.Evidence, error) {
-	opened, err := ws.OpenLive(ctx, *l.running)
-	if err != nil {
-		return exercise.Evidence{}, err
-	}
-	defer func() { _ = opened.Close() }()
-	defer chart(ws)()
-	show := ws.Progress()
-	defer show.Close()
-	defer show.Drop(ex.ID)
-	tell := func(text string) { show.Update(ex.ID, ex.ID, output.Working, text) }
-	return exercise.Collect(ctx, opened, ex, answer, exercise.Options{Slug: l.Slug, Folder: l.Folder(), Workloads: l.Workloads(), Progress: tell})
+func collectLive(ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string) (exercise.Evidence, error) {
+	var evidence exercise.Evidence
+	err := env.using(ctx, *l.running, ex.ID, func(lab liveLab, doing func(string)) (err error) {
+		defer chart(env.Console)()
+		options := exercise.Options{Slug: l.Slug, Folder: l.Folder(), Workloads: l.Workloads(), Progress: doing}
+		evidence, err = exercise.Collect(ctx, lab, ex, answer, options)
+		return err
+	})
+	return evidence, err
 }
 
 // record grades evidence, and stores the attempt if it counts.

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -66,26 +65,26 @@ func (l *Lab) noteFor(ex format.Exercise) string {
 }
 
 // establish heals the lab, and starts the files and the variant that an exercise of a lesson is about.
-func establish(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise) error {
+func establish(ctx context.Context, env environment, l *Lab, ex format.Exercise) error {
 	if !l.keepsCopy(ex) {
-		return restoreLab(ctx, ws, l, ex.ID, ex.Variant)
+		return restoreLab(ctx, env, l, ex.ID, ex.Variant)
 	}
-	if err := ws.HealAll(ctx, *l.running); err != nil {
+	if err := env.heal(ctx, *l.running); err != nil {
 		return err
 	}
-	return runCopy(ctx, ws, l, ex)
+	return runCopy(ctx, env, l, ex)
 }
 
 // runCopy starts the learner's copy with the variant of an exercise, unless it is running like that.
-func runCopy(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise) error {
+func runCopy(ctx context.Context, env environment, l *Lab, ex format.Exercise) error {
 	note, again := l.noteFor(ex), l.running.Again()
 	if note == "" {
 		return nil
 	}
-	ws.Say("%s", note)
+	env.Say("%s", note)
 	if l.Folder() == nil {
 		again = l.running.AgainFrom(l.copyDir())
 	}
 	again.Source.Variant = ex.Variant
-	return l.restart(ctx, ws, again, ex.ID)
+	return l.restart(ctx, env, again, ex.ID)
 }

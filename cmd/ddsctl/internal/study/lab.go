@@ -31,33 +31,40 @@ type Lab struct {
 // Sheet returns the learner's record in the lab.
 func (l *Lab) Sheet() score.Sheet { return score.For(l.Slug, l.ClassVersion()) }
 
+// isOurs reports whether the lab is running, and ddsctl may change its containers.
+func (l *Lab) isOurs() bool { return l.running != nil && !l.running.Attached() }
+
 // Open opens the named lab or, without a name, the running one. The lab must have exercises.
 func Open(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, error) {
-	l, err := openLab(ctx, ws, name)
+	return openExercises(ctx, environmentOf(ws), name)
+}
+
+func openExercises(ctx context.Context, env environment, name string) (*Lab, error) {
+	l, err := openLab(ctx, env, name)
 	if err == nil && (l.Format == nil || len(l.Format.Exercises) == 0) {
 		return nil, fmt.Errorf("%s has no exercises", l.Slug)
 	}
 	return l, err
 }
 
-func openLab(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, error) {
+func openLab(ctx context.Context, env environment, name string) (*Lab, error) {
 	found := &Lab{}
-	running, runErr := ws.Running(ctx)
+	running, runErr := env.Running(ctx)
 	l, pickErr := workspace.Pick(running, name)
 	switch {
 	case runErr == nil && pickErr == nil:
-		definition, ok := ws.Definition(ctx, l)
+		definition, ok := env.Definition(ctx, l)
 		if !ok {
 			return nil, fmt.Errorf("cannot read the files of %s any more: they were moved or changed since it started", l.Name)
 		}
 		found.Lab, found.running = definition, &l
-		sayIfOutdated(ws, l, definition)
+		sayIfOutdated(env, l, definition)
 	case name == "" && runErr != nil:
 		return nil, runErr
 	case name == "":
 		return nil, hint.Wrap(pickErr, "choose the lab with --lab, for example --lab sharded-redis")
 	default:
-		definition, err := workspace.Source{}.Open(ctx, name)
+		definition, err := workspace.Read(ctx, name)
 		if err != nil {
 			return nil, err
 		}
@@ -72,7 +79,7 @@ func openLab(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, e
 }
 
 // sayIfOutdated tells a student whose running lab is not the version that the class offers now.
-func sayIfOutdated(ws *workspace.Workspace, running workspace.Lab, lab *labs.Lab) {
+func sayIfOutdated(env environment, running workspace.Lab, lab *labs.Lab) {
 	current := classlabs.Resolve(lab.Slug)
 	counts := "This one still earns marks."
 	if lab.ClassVersion() == "" {
@@ -81,9 +88,9 @@ func sayIfOutdated(ws *workspace.Workspace, running workspace.Lab, lab *labs.Lab
 	switch {
 	case current == lab.Slug || current == running.Source || current == lab.Original() || running.Attached():
 	case lab.IsOriginal():
-		ws.Say("%s was started before your class changed it: `ddsctl lab up %s` starts the current version. %s", running.Name, lab.Slug, counts)
+		env.Say("%s was started before your class changed it: `ddsctl lab up %s` starts the current version. %s", running.Name, lab.Slug, counts)
 	default:
-		ws.Say("%s is not a copy of the current version of your class's lab: `ddsctl lab init %s DIR` makes one. %s", lab.Source, lab.Slug, counts)
+		env.Say("%s is not a copy of the current version of your class's lab: `ddsctl lab init %s DIR` makes one. %s", lab.Source, lab.Slug, counts)
 	}
 }
 
@@ -103,7 +110,7 @@ func (l *Lab) Find(id string) (format.Exercise, error) {
 	return format.Exercise{}, hint.Wrap(err, "available: %s", strings.Join(ids, ", "))
 }
 
-// OpenExercise opens a lab as exercises does, and returns one of its exercises.
+// OpenExercise opens a lab as Open does, and returns one of its exercises.
 func OpenExercise(ctx context.Context, ws *workspace.Workspace, name, id string) (*Lab, format.Exercise, error) {
 	l, err := Open(ctx, ws, name)
 	if err != nil {

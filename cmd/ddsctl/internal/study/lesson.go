@@ -1,7 +1,6 @@
 package study
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -18,7 +17,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
-	"github.com/ddsctl/ddsctl/tui"
 )
 
 // Screen opens the dashboard for a lesson. play gets a workspace that prints to the lesson's page.
@@ -28,15 +26,12 @@ type Screen func(ctx context.Context, play func(context.Context, *workspace.Work
 type course struct {
 	ws       *workspace.Workspace
 	terminal *console.Console // that of ws, unless that is a page
-	page     tui.LessonScreen // nil for scrolling text
-	input    *bufio.Reader
 	store    progress.Store
 	farewell string // how to continue; it is printed after the screen has closed
 }
 
 func newCourse(ws *workspace.Workspace, terminal *console.Console) *course {
-	page, _ := ws.Stdout.(tui.LessonScreen)
-	return &course{ws: ws, terminal: terminal, page: page, input: bufio.NewReader(ws.Stdin), store: progress.New("", nil)}
+	return &course{ws: ws, terminal: terminal, store: progress.New("", nil)}
 }
 
 // Learn plays lessons, starting with the lab that ref names or, without one, the next lab of the learner's path. Without
@@ -124,8 +119,8 @@ func (c *course) play(ctx context.Context, ref string, restart, trust bool) (err
 
 // turn starts a page that is not a step.
 func (c *course) turn() {
-	if c.page != nil {
-		c.page.Turn(0, 0)
+	if c.ws.Page != nil {
+		c.ws.Page.Turn(0, 0)
 	}
 }
 
@@ -137,7 +132,7 @@ func runningLesson(ctx context.Context, ws *workspace.Workspace, lab *labs.Lab, 
 	}
 	l, err := workspace.Pick(running, lab.Slug)
 	if err != nil || l.Source != lab.Source || l.Attached() {
-		return lab, nil //nolint:nilerr // it is not running, or more than once
+		return lab, nil // it is not running, or more than once
 	}
 	return lessonOf(ctx, ws, l, lab, steps)
 }
@@ -151,7 +146,7 @@ func lessonOf(ctx context.Context, ws *workspace.Workspace, l workspace.Lab, lab
 	if l.Name == lab.Project.Name {
 		return lab, nil
 	}
-	return l.Asked().Open(ctx, l.Ref())
+	return l.Asked().Read(ctx, l.Ref())
 }
 
 // usePorts replaces the lab's own ports in the commands of the steps with the ports at which it can be reached.
@@ -193,14 +188,15 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 		return "", err
 	}
 	defer func() { err = errors.Join(err, t.close()) }()
-	t.input, t.trusted = c.input, trusted
+	t.trusted = trusted
 	h := &host{teacher: t, course: c, steps: steps, ahead: imagesAhead(ctx, c.ws, p.next(lab.Slug))}
 	defer h.ahead.pause()
-	if c.page != nil {
-		c.page.Place(p.place(lab.Slug))
+	if c.ws.Page != nil {
+		c.ws.Page.Place(p.place(lab.Slug))
 		follow(ctx, c.ws, lab.Project.Name)
 	}
-	player := lesson.Player{Screen: h, Lab: h, Tasks: h, Bookmark: bookmark{c.store, lab.Slug, steps}, Stage: hostStage{stage{t}, h.ahead}, Turn: h.turn}
+	player := lesson.Player{Screen: h, Lab: h, Tasks: h, Bookmark: bookmark{c.store, lab.Slug, steps}, Turn: h.turn,
+		Stage: hostStage{stage{t.env, t.project, t}, h.ahead}}
 	err = player.Play(ctx, steps)
 	if ctx.Err() != nil || errors.Is(err, lesson.ErrStopped) || errors.Is(err, io.EOF) {
 		c.farewell = fmt.Sprintf("\nyour progress is saved. `ddsctl learn %s` continues here, and `ddsctl lab down %s` removes the lab.", classlabs.Ref(t.lab), lab.Project.Name)
@@ -240,7 +236,7 @@ func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
 		return "", err
 	}
 	text += offer
-	if c.page != nil {
+	if c.ws.Page != nil {
 		text += p.overview(next)
 	}
 	c.turn()
@@ -270,7 +266,7 @@ func (c *course) leave(ctx context.Context, t *teacher, next string, program *im
 		return c.write(ctx, t, next, program)
 	case err != nil, line != "" && line != "d", line == "" && next == "" && t.started == nil:
 		c.farewell = fmt.Sprintf("%s, and `ddsctl lab down %s` removes this lab.", onward, name)
-		return "", nil //nolint:nilerr // the learner has closed the input, or pressed Ctrl-C
+		return "", nil // the learner has closed the input, or pressed Ctrl-C
 	case t.started != nil:
 		follow(ctx, c.ws, "")
 		err = t.started.Cleanup(ctx)

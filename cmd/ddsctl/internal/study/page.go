@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -31,14 +32,14 @@ func (h *host) turn(number, steps int) {
 	if h.question = ex != nil && ex.Predict != nil && ex.Predict.Number != nil; h.question {
 		h.ahead.pause()
 	}
-	if page := h.course.page; page != nil {
+	if page := h.ws.Page; page != nil {
 		page.Turn(number, steps)
 	}
 }
 
 // Ask implements lesson.Screen. On a screen, the lab starts while the learner reads the first step.
 func (h *host) Ask(ctx context.Context, prompt string) (string, error) {
-	if h.course.page != nil && !h.prepared {
+	if h.ws.Page != nil && !h.prepared {
 		if err := h.Start(ctx); err != nil {
 			return "", err
 		}
@@ -61,7 +62,7 @@ func (h *host) Start(ctx context.Context) error {
 
 // showUp shows that a lab has started or changed: beside the lesson if that is on a screen, otherwise in words.
 func showUp(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured) {
-	if _, ok := ws.Stdout.(tui.LessonScreen); !ok {
+	if ws.Page == nil {
 		up.SayUp()
 	}
 	follow(ctx, ws, up.Lab.Name)
@@ -69,8 +70,7 @@ func showUp(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured)
 
 // follow shows a lab beside the lesson, if the lesson is on a screen. A lab that cannot be opened does not end the lesson.
 func follow(ctx context.Context, ws *workspace.Workspace, project string) {
-	page, ok := ws.Stdout.(tui.LessonScreen)
-	if !ok {
+	if ws.Page == nil {
 		return
 	}
 	running, err := ws.Running(ctx)
@@ -87,7 +87,7 @@ func follow(ctx context.Context, ws *workspace.Workspace, project string) {
 			version += " " + l.State.Containers[i].ID // another one if the lab was removed and started again
 		}
 	}
-	if err := page.Follow(ctx, name, version); err != nil && ctx.Err() == nil {
+	if err := ws.Page.Follow(ctx, name, version); err != nil && ctx.Err() == nil {
 		ws.Warn("cannot show the lab: " + err.Error())
 	}
 }
@@ -95,17 +95,17 @@ func follow(ctx context.Context, ws *workspace.Workspace, project string) {
 // Attempt implements lesson.Tasks.
 func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
 	h.ahead.pause()
-	if number, ok := lesson.Predicted(ex, answer); ok && h.course.page != nil {
+	if number, ok := lesson.Predicted(ex, answer); ok && h.ws.Page != nil {
 		n := ex.Predict.Number
-		h.course.page.Predict(tui.Prediction{Answer: number, Unit: n.Unit, Value: figureOf(n.Measure)})
+		h.ws.Page.Predict(tui.Prediction{Answer: number, Unit: n.Unit, Value: figureOf(n.Measure)})
 	}
 	return h.teacher.Attempt(ctx, ex, answer)
 }
 
 // chart lets the learner watch a measurement until done is called, if the lesson is on a screen.
-func chart(ws *workspace.Workspace) (done func()) {
-	if page, ok := ws.Stdout.(tui.LessonScreen); ok {
-		return page.Measure()
+func chart(con *console.Console) (done func()) {
+	if con.Page != nil {
+		return con.Page.Measure()
 	}
 	return func() {}
 }
@@ -134,7 +134,7 @@ func figureOf(m format.Measure) func([]telemetry.Snapshot) (float64, bool) {
 // Run implements lesson.Lab. On a screen, Ctrl-C stops only the command, and a program that needs the terminal gets it.
 func (h *host) Run(ctx context.Context, command string) error {
 	h.ahead.pause()
-	page := h.course.page
+	page := h.ws.Page
 	if page == nil {
 		return h.teacher.Run(ctx, command)
 	}

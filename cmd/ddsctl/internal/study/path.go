@@ -71,12 +71,10 @@ func loadPath(ctx context.Context, store progress.Store) (path, error) {
 			return p, err
 		}
 		if len(done.Steps) > 0 {
-			lab, err := workspace.Source{}.Open(ctx, e.Slug)
-			if err != nil {
-				return p, err
+			if lab, err := workspace.Read(ctx, e.Slug); err == nil { // its own lesson reports the error
+				steps := stepsOf(lab)
+				s.done, s.steps = len(steps)-len(stepsLeft(steps, done)), len(steps)
 			}
-			steps := stepsOf(lab)
-			s.done, s.steps = len(steps)-len(stepsLeft(steps, done)), len(steps)
 			if !e.ShortPath {
 				p.route = wholeBook
 			}
@@ -87,7 +85,7 @@ func loadPath(ctx context.Context, store progress.Store) (path, error) {
 	if r := route(strings.TrimSpace(string(text))); r == shortPath || r == wholeBook {
 		p.route, p.chosen = r, true
 	}
-	return p, nil
+	return p, ctx.Err()
 }
 
 func (p path) save() error {
@@ -179,11 +177,11 @@ func (c *course) choose(ctx context.Context) (string, error) {
 		if err := c.ws.Markdown(text); err != nil {
 			return "", err
 		}
-		line, err := ask(ctx, c.ws, c.input, prompt)
+		line, err := c.ws.Ask(ctx, prompt)
 		switch line = strings.ToLower(strings.TrimSpace(line)); {
 		case err != nil, line == "q":
 			c.farewell = "`ddsctl learn` continues here."
-			return "", nil //nolint:nilerr // the learner has closed the input, or pressed Ctrl-C
+			return "", nil // the learner has closed the input, or pressed Ctrl-C
 		case line == "":
 			return next, p.save()
 		case line == "p":

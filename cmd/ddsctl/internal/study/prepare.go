@@ -16,14 +16,14 @@ import (
 )
 
 // prepare brings the running lab into the state that an exercise is about, or returns an error that names what is in the way.
-func prepare(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise) error {
+func prepare(ctx context.Context, env environment, l *Lab, ex format.Exercise) error {
 	if l.running.Attached() || ex.Do != nil { // the state of the lab is the solution of a task
 		return nil
 	}
 	if l.aboutCopy(ex) {
 		return l.requireSetting(ex)
 	}
-	return restoreLab(ctx, ws, l, ex.ID, ex.Variant)
+	return restoreLab(ctx, env, l, ex.ID, ex.Variant)
 }
 
 // requireSetting returns an error if an exercise is about the learner's copy, and that is not running as it must.
@@ -60,7 +60,7 @@ func (l *Lab) requireSolution(ex format.Exercise, solution string) error {
 	}
 	var passed exercise.Evidence
 	if err := json.Unmarshal(text, &passed); err != nil {
-		return nil //nolint:nilerr // evidence of another version cannot be compared
+		return nil // evidence of another version cannot be compared
 	}
 	if changed := passed.SolutionChanged(l.Folder()); len(changed) > 0 {
 		return hint.Wrap(fmt.Errorf("%s is about your solution of %s, but %s has changed since then", ex.ID, solution, strings.Join(changed, ", ")),
@@ -71,8 +71,8 @@ func (l *Lab) requireSolution(ex format.Exercise, solution string) error {
 
 // restoreLab heals the lab and starts it with its original files and the variant that what, an exercise or a step, is about. It also replaces stopped, removed and
 // additional nodes.
-func restoreLab(ctx context.Context, ws *workspace.Workspace, l *Lab, what, variant string) error {
-	if err := ws.HealAll(ctx, *l.running); err != nil {
+func restoreLab(ctx context.Context, env environment, l *Lab, what, variant string) error {
+	if err := env.heal(ctx, *l.running); err != nil {
 		return err
 	}
 	again := l.running.Again()
@@ -81,14 +81,14 @@ func restoreLab(ctx context.Context, ws *workspace.Workspace, l *Lab, what, vari
 		return err
 	}
 	if note := l.restoreNote(what, variant, len(changed) > 0); note != "" {
-		ws.Say("%s", note)
+		env.Say("%s", note)
 	}
 	if len(changed) > 0 {
 		l.rememberCopy()
 		again = l.running.AgainFrom(l.Original())
 	}
 	again.Source.Variant = variant
-	return l.restart(ctx, ws, again, what)
+	return l.restart(ctx, env, again, what)
 }
 
 // restoreNote returns a line about the files or the variant that restoreLab replaces, or "" if they stay.
@@ -105,14 +105,14 @@ func (l *Lab) restoreNote(what, variant string, edited bool) string {
 }
 
 // restart brings the running lab back to a request, and reads it again.
-func (l *Lab) restart(ctx context.Context, ws *workspace.Workspace, again workspace.Request, what string) error {
+func (l *Lab) restart(ctx context.Context, env environment, again workspace.Request, what string) error {
 	var late *ready.TimeoutError
-	if err := upAgain(ctx, ws, again); errors.As(err, &late) { // perhaps because of what the learner did, such as a locked table
-		ws.Say("%s is still not ready: %s is measured on the lab as it is now", late.Service, what)
+	if err := env.update(ctx, env.Console, again); errors.As(err, &late) { // perhaps because of what the learner did, such as a locked table
+		env.Say("%s is still not ready: %s is measured on the lab as it is now", late.Service, what)
 	} else if err != nil {
 		return fmt.Errorf("restore the lab for %s: %w", what, err)
 	}
-	restored, err := openLab(ctx, ws, l.running.Name)
+	restored, err := openLab(ctx, env, l.running.Name)
 	if err != nil {
 		return err
 	}
@@ -120,22 +120,12 @@ func (l *Lab) restart(ctx context.Context, ws *workspace.Workspace, again worksp
 	return nil
 }
 
-// upAgain brings a running lab back to a request. It also starts stopped nodes, and prints only what has changed.
-func upAgain(ctx context.Context, ws *workspace.Workspace, r workspace.Request) error {
-	r.Quiet = true
-	up, err := ws.Ensure(ctx, r)
-	if err == nil && up.Result.Changed() {
-		showUp(ctx, ws, up)
-	}
-	return err
-}
-
 // obstacles returns what may be in the way of a task that failed.
-func obstacles(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise) []string {
-	if ex.Do == nil || l.running == nil || l.Source == "" || l.running.Attached() {
+func obstacles(ctx context.Context, env environment, l *Lab, ex format.Exercise) []string {
+	if ex.Do == nil || l.Source == "" || !l.isOurs() {
 		return nil
 	}
-	opened, err := ws.OpenLive(ctx, *l.running)
+	opened, err := env.connect(ctx, *l.running)
 	if err != nil {
 		return nil
 	}

@@ -43,7 +43,7 @@ func (c *course) write(ctx context.Context, t *teacher, next string, p *implemen
 		return "", err
 	}
 	if line, err := t.Ask(ctx, "[Enter: continue, q: stop] "); err != nil || strings.TrimSpace(line) != "" {
-		return "", nil //nolint:nilerr // the learner has closed the input, or pressed Ctrl-C
+		return "", nil // the learner has closed the input, or pressed Ctrl-C
 	}
 	c.farewell = ""
 	return next, nil

@@ -10,87 +10,94 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 	"github.com/ddsctl/ddsctl/scenarios/library"
-	"github.com/ddsctl/ddsctl/scenarios/live"
 )
 
-// stage carries out the steps of a lesson that declare a state and claims, or that depend on timing.
-type stage struct{ *teacher }
+// stage carries out the steps of a lesson that declare a state and claims, or that depend on timing. It is the same
+// for a learner and for `lab test`.
+type stage struct {
+	env     environment
+	project string
+	performer
+}
+
+// performer is what differs between a learner's lesson and `lab test`.
+type performer interface {
+	// restoreFiles heals the lab, and starts its original files with a variant.
+	restoreFiles(ctx context.Context, variant string) error
+	// run runs a command line, and writes a copy of its output to printed.
+	run(ctx context.Context, line string, printed io.Writer) error
+	showClaims(checked checkedClaims)
+}
+
+func (t *tutor) restoreFiles(ctx context.Context, variant string) error {
+	l, err := openLab(ctx, t.env, t.project)
+	if err != nil || !l.isOurs() {
+		return err
+	}
+	return restoreLab(ctx, t.env, l, "this step", variant)
+}
+
+func (t *tutor) showClaims(checked checkedClaims) { checked.say(t.env.Console) }
 
 // Establish implements lesson.Stage.
-func (t stage) Establish(ctx context.Context, declared format.LessonStep) error {
-	l, err := openLab(ctx, t.ws, t.lab.Project.Name)
-	if err != nil || l.running == nil || l.running.Attached() {
+func (s stage) Establish(ctx context.Context, declared format.LessonStep) error {
+	if err := s.restoreFiles(ctx, declared.Variant); err != nil {
 		return err
 	}
-	if err := restoreLab(ctx, t.ws, l, "this step", declared.Variant); err != nil {
-		return err
-	}
-	return arrange(ctx, t.ws, l.running.Name, declared.Needs)
+	return s.arrange(ctx, declared.Needs)
 }
 
-// arrange heals a running lab, restores its traffic, and carries out what a step needs.
-func arrange(ctx context.Context, ws *workspace.Workspace, project string, needs []format.Step) error {
-	opened, err := openLive(ctx, ws, project)
-	if err != nil {
+// arrange heals the lab, restores its traffic, and carries out what a step needs.
+func (s stage) arrange(ctx context.Context, needs []format.Step) error {
+	l, err := s.env.find(ctx, s.project)
+	if err != nil || l.Attached() {
 		return err
 	}
-	defer func() { _ = opened.Close() }()
-	show := ws.Progress()
-	defer show.Close()
-	defer show.Drop("step")
-	tell := func(text string) { show.Update("step", "preparing", output.Working, text) }
-	return exercise.Arrange(ctx, opened, needs, exercise.Options{Progress: tell})
-}
-
-func openLive(ctx context.Context, ws *workspace.Workspace, project string) (*live.Lab, error) {
-	l, err := ws.Find(ctx, project)
-	if err != nil {
-		return nil, err
-	}
-	return ws.OpenLive(ctx, l)
+	return s.env.using(ctx, l, "preparing", func(lab liveLab, doing func(string)) error {
+		return exercise.Arrange(ctx, lab, needs, exercise.Options{Progress: doing})
+	})
 }
 
 // Perform implements lesson.Stage.
-func (t stage) Perform(ctx context.Context, s lesson.Step) error {
-	var printed strings.Builder
+func (s stage) Perform(ctx context.Context, step lesson.Step) error {
+	if step.Declared == nil || len(step.Declared.Claims) == 0 {
+		return s.runAll(ctx, step.Commands, io.Discard)
+	}
+	var printed tail
 	keep := io.Discard
-	if s.Declared != nil && slices.ContainsFunc(s.Declared.Claims, func(c format.Claim) bool { return c.Prints != "" }) {
+	if slices.ContainsFunc(step.Declared.Claims, func(c format.Claim) bool { return c.Prints != "" }) {
 		keep = &printed
 	}
-	for _, command := range s.Commands {
-		if err := t.run(ctx, command, keep); err != nil {
-			return fmt.Errorf("`%s`: %w", command, err)
-		}
+	if err := s.runAll(ctx, step.Commands, keep); err != nil {
+		return err
 	}
-	if s.Declared == nil || len(s.Declared.Claims) == 0 {
-		return nil
+	l, err := s.env.find(ctx, s.project)
+	if err != nil {
+		return err
 	}
-	checked, err := measureClaims(ctx, t.ws, t.lab.Project.Name, *s.Declared, printed.String())
+	var checked checkedClaims
+	err = s.env.using(ctx, l, "measuring", func(lab liveLab, doing func(string)) (err error) {
+		doing("until the lab shows it")
+		checked, err = checkClaims(*step.Declared, printed.take(), lab.Snapshots(ctx))
+		return cmp.Or(err, ctx.Err())
+	})
 	if err == nil {
-		checked.say(t.ws.Console)
+		s.showClaims(checked)
 	}
 	return err
 }
 
-// measureClaims checks the claims of a step in a running lab.
-func measureClaims(ctx context.Context, ws *workspace.Workspace, project string, step format.LessonStep, printed string) (checkedClaims, error) {
-	opened, err := openLive(ctx, ws, project)
-	if err != nil {
-		return checkedClaims{}, err
+func (s stage) runAll(ctx context.Context, lines []string, printed io.Writer) error {
+	for _, line := range lines {
+		if err := s.run(ctx, line, printed); err != nil {
+			return fmt.Errorf("`%s`: %w", line, err)
+		}
 	}
-	defer func() { _ = opened.Close() }()
-	show := ws.Progress()
-	defer show.Close()
-	defer show.Drop("step")
-	show.Update("step", "measuring", output.Working, "until the lab shows it")
-	checked, err := checkClaims(step, printed, opened.Snapshots(ctx))
-	return checked, cmp.Or(err, ctx.Err())
+	return nil
 }
 
 var scenarioRun = regexp.MustCompile(`ddsctl scenario run ([a-z0-9-]+)`)

@@ -10,35 +10,47 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
-// exercises opens the lab in its current state.
-func (t *teacher) exercises(ctx context.Context) (*Lab, error) {
-	return Open(ctx, t.ws, t.lab.Project.Name)
+// tutor sets the exercises of a lesson.
+type tutor struct {
+	env      environment
+	project  string
+	measured map[string]string // by exercise: what the lab measured after the last answer
+	early    *anticipation     // nil unless a question is shown
 }
 
-var _ lesson.Anticipator = (*teacher)(nil)
+func newTutor(env environment, project string) *tutor {
+	return &tutor{env: env, project: project, measured: map[string]string{}}
+}
+
+// exercises opens the lab in its current state.
+func (t *tutor) exercises(ctx context.Context) (*Lab, error) {
+	return openExercises(ctx, t.env, t.project)
+}
+
+var _ lesson.Anticipator = (*tutor)(nil)
 
 // Prepare implements lesson.Tasks. A task with files goes on after an error, which may be in the learner's files.
-func (t *teacher) Prepare(ctx context.Context, ex format.Exercise) error {
+func (t *tutor) Prepare(ctx context.Context, ex format.Exercise) error {
 	err := t.prepare(ctx, ex)
 	if err != nil && ex.Edit != nil && ctx.Err() == nil {
-		t.ws.Report(ctx, err)
+		t.env.Report(ctx, err)
 		return nil
 	}
 	return err
 }
 
-func (t *teacher) prepare(ctx context.Context, ex format.Exercise) error {
+func (t *tutor) prepare(ctx context.Context, ex format.Exercise) error {
 	l, err := t.exercises(ctx)
-	if err != nil || l.running == nil || l.running.Attached() {
+	if err != nil || !l.isOurs() {
 		return err
 	}
-	if err := establish(ctx, t.ws, l, ex); err != nil {
+	if err := establish(ctx, t.env, l, ex); err != nil {
 		return err
 	}
 	if back := l.backToCopy(); ex.Edit != nil && back != "" {
-		t.ws.Say("%s", back)
+		t.env.Say("%s", back)
 	}
-	opened, err := t.ws.OpenLive(ctx, *l.running)
+	opened, err := t.env.connect(ctx, *l.running)
 	if err != nil {
 		return err
 	}
@@ -47,27 +59,27 @@ func (t *teacher) prepare(ctx context.Context, ex format.Exercise) error {
 }
 
 // Attempt implements lesson.Tasks.
-func (t *teacher) Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
+func (t *tutor) Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
 	measured := t.anticipated(ctx, ex)
 	l, err := t.exercises(ctx)
 	if err != nil {
 		return false, err
 	}
-	if ex.Do == nil && needsLab(ex) && l.running != nil && !l.running.Attached() && l.keepsCopy(ex) {
-		err = runCopy(ctx, t.ws, l, ex) // `lab apply` ends the variant if it replaces the original lab
+	if ex.Do == nil && needsLab(ex) && l.isOurs() && l.keepsCopy(ex) {
+		err = runCopy(ctx, t.env, l, ex) // `lab apply` ends the variant if it replaces the original lab
 	}
 	var result exercise.Result
 	if err == nil {
-		result, err = attempt(ctx, t.ws, l, ex, answer, measured)
+		result, err = attempt(ctx, t.env, l, ex, answer, measured)
 	}
 	if err != nil {
 		if ctx.Err() != nil {
 			return false, err
 		}
-		t.ws.Report(ctx, err) // for example, the task needs a copy of the lab
+		t.env.Report(ctx, err) // for example, the task needs a copy of the lab
 		return false, nil
 	}
-	state, err := tellResult(t.ws.Console, l, ex, result)
+	state, err := tellResult(t.env.Console, l, ex, result)
 	if err != nil {
 		return false, err
 	}
@@ -75,34 +87,34 @@ func (t *teacher) Attempt(ctx context.Context, ex format.Exercise, answer string
 		t.measured[ex.ID] = result.Checks[0].Measured
 	}
 	if !result.Passed() {
-		sayWorth(t.ws.Console, ex, result, state, "s shows the explanation")
+		sayWorth(t.env.Console, ex, result, state, "s shows the explanation")
 	}
-	l.Sheet().Submit(ctx, t.ws.Console, result.Passed())
+	l.Sheet().Submit(ctx, t.env.Console, result.Passed())
 	return result.Passed(), nil
 }
 
 // Hint implements lesson.Tasks.
-func (t *teacher) Hint(ctx context.Context, ex format.Exercise) error {
+func (t *tutor) Hint(ctx context.Context, ex format.Exercise) error {
 	l, err := t.exercises(ctx)
 	if err != nil {
 		return err
 	}
-	err = Hint(ctx, t.ws.Console, l, ex)
+	err = Hint(ctx, t.env.Console, l, ex)
 	if errors.Is(err, progress.ErrNoHint) {
-		t.ws.Say("%v; s shows the explanation", progress.ErrNoHint)
+		t.env.Say("%v; s shows the explanation", progress.ErrNoHint)
 		return nil
 	}
 	return err
 }
 
 // Reveal implements lesson.Tasks.
-func (t *teacher) Reveal(ctx context.Context, ex format.Exercise) error {
+func (t *tutor) Reveal(ctx context.Context, ex format.Exercise) error {
 	l, err := t.exercises(ctx)
 	if err != nil {
 		return err
 	}
 	if measured := t.measured[ex.ID]; measured != "" {
-		t.ws.Tell("the lab measured %s", measured)
+		t.env.Tell("the lab measured %s", measured)
 	}
-	return Reveal(ctx, t.ws.Console, l, ex, false)
+	return Reveal(ctx, t.env.Console, l, ex, false)
 }

@@ -1,7 +1,6 @@
 package study
 
 import (
-	"bufio"
 	"context"
 	"fmt"
 	"io"
@@ -17,23 +16,19 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
-	"github.com/ddsctl/ddsctl/tui"
 )
 
 // teacher connects a lesson with the terminal, the running lab and the learner's progress.
 type teacher struct {
+	*tutor
 	ws       *workspace.Workspace
 	lab      *labs.Lab
-	store    progress.Store
-	input    *bufio.Reader
 	shell    *shell.Shell
 	equip    sync.Once          // starts the tool container
 	trusted  bool               // the lab is started with --trust
 	prepared bool               // the lab was started or repaired for this lesson
 	started  *workspace.Ensured // the lab, if this lesson started it
 	begun    bool               // the learner has worked on this lesson before
-	measured map[string]string  // by exercise: what the lab measured after the last answer
-	early    *anticipation      // nil unless a question is shown
 }
 
 func newTeacher(ws *workspace.Workspace, lab *labs.Lab, store progress.Store) (*teacher, error) {
@@ -41,7 +36,7 @@ func newTeacher(ws *workspace.Workspace, lab *labs.Lab, store progress.Store) (*
 	if err != nil {
 		return nil, err
 	}
-	t := &teacher{begun: len(done.Steps) > 0, ws: ws, lab: lab, store: store, input: bufio.NewReader(ws.Stdin), measured: map[string]string{}}
+	t := &teacher{begun: len(done.Steps) > 0, ws: ws, lab: lab, tutor: newTutor(environmentOf(ws), lab.Project.Name)}
 	t.shell, err = shell.New(ws, lab.Project.Name)
 	return t, err
 }
@@ -53,32 +48,7 @@ func (t *teacher) Show(markdown string) error { return t.ws.Markdown(markdown) }
 
 // Ask implements lesson.Screen.
 func (t *teacher) Ask(ctx context.Context, prompt string) (string, error) {
-	return ask(ctx, t.ws, t.input, prompt)
-}
-
-// ask shows a prompt, and returns the line that the learner enters: on the lesson's page, or else from input.
-func ask(ctx context.Context, ws *workspace.Workspace, input *bufio.Reader, prompt string) (string, error) {
-	if page, ok := ws.Stdout.(tui.LessonPage); ok {
-		return page.Ask(ctx, prompt)
-	}
-	if _, err := io.WriteString(ws.Stdout, "\n"+prompt); err != nil {
-		return "", err
-	}
-	type answer struct {
-		line string
-		err  error
-	}
-	got := make(chan answer, 1)
-	go func() {
-		line, err := input.ReadString('\n')
-		got <- answer{line, err}
-	}()
-	select {
-	case a := <-got:
-		return a.line, a.err
-	case <-ctx.Done(): // the process ends, and the read with it
-		return "", ctx.Err()
-	}
+	return t.ws.Ask(ctx, prompt)
 }
 
 // Start implements lesson.Lab. The first call also repairs a running lab: it heals its faults and restarts its nodes. It asks before it does that to a
@@ -110,7 +80,7 @@ func (t *teacher) startLab(ctx context.Context) error {
 	if err := t.ws.HealAll(ctx, l); err != nil {
 		return err
 	}
-	return upAgain(ctx, t.ws, l.Again())
+	return t.env.update(ctx, t.ws.Console, l.Again())
 }
 
 // running returns the lab of the lesson, and reports whether it has containers.

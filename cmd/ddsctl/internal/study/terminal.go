@@ -1,7 +1,6 @@
 package study
 
 import (
-	"bufio"
 	"context"
 	"os"
 	"path/filepath"
@@ -53,13 +52,17 @@ const glance = time.Second
 // onTerminal runs a command line on the terminal itself, while the screen is suspended.
 func (h *host) onTerminal(ctx context.Context, line string) error {
 	con, terminal := h.ws.Console, h.course.terminal
-	in, out, messages := con.Stdin, con.Stdout, con.Stderr
-	con.Stdin, con.Stdout, con.Stderr = terminal.Stdin, terminal.Stdout, terminal.Stderr
-	defer func() { con.Stdin, con.Stdout, con.Stderr = in, out, messages }()
+	page, in := con.Page, con.Stdin
+	con.Page, con.Stdin = nil, terminal.Stdin
+	con.Stdout, con.Stderr = terminal.Stdout, terminal.Stderr
+	defer func() {
+		con.Page, con.Stdin = page, in
+		con.Stdout, con.Stderr = page, page
+	}()
 	begin := time.Now()
 	err := h.teacher.Run(ctx, line)
 	if time.Since(begin) < glance && ctx.Err() == nil {
-		_, _ = ask(ctx, h.ws, bufio.NewReader(terminal.Stdin), "[Enter: back to the lesson] ")
+		_, _ = terminal.Ask(ctx, "[Enter: back to the lesson] ")
 	}
 	return err
 }

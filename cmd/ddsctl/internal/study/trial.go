@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -48,9 +50,9 @@ const (
 const (
 	// busyRetries is how often something is tried again that has failed while the machine was busy.
 	busyRetries = 2
-	// commandsTimeout ends commands that never finish.
-	commandsTimeout = 10 * time.Minute
-	needsTrust      = "the commands would run on this machine: add --trust if you trust the lab's author"
+	// commandTimeout ends a command that never finishes.
+	commandTimeout = 10 * time.Minute
+	needsTrust     = "the commands would run on this machine: add --trust if you trust the lab's author"
 )
 
 // trial is the test of a lab. It works on copies of the lab's folder, and never opens a learner's progress.
@@ -61,8 +63,11 @@ type trial struct {
 	lab     *labs.Lab
 	trusted bool
 	shell   *shell.Shell
+	stage   stage
+	checked checkedClaims // of the last step
 
 	original, edited string               // the copies: as the author wrote it, and with the solutions so far
+	current          string               // the copy that a command line starts if it names the lab
 	started          []*workspace.Ensured // to remove at the end
 	solutions        map[string]labs.ModelSolution
 	unsolved         map[string]bool // the tasks whose solution is missing or has failed
@@ -97,6 +102,7 @@ func TestLab(ctx context.Context, ws *workspace.Workspace, dir string, trusted b
 	}
 	quiet := *ws
 	quiet.Console, t.quiet = console.New(nil, &t.output, &t.output), &quiet
+	t.stage = stage{environmentOf(t.quiet), t.lab.Project.Name, t}
 	program, err := t.program(ctx)
 	if err == nil && len(steps) > 0 {
 		err = t.lesson(ctx, steps, filepath.Join(temporary, "home"))
@@ -198,70 +204,89 @@ func (t *trial) request(dir, variant string) workspace.Request {
 	return r
 }
 
-// restore heals the lab, and starts one of the copies. Unlike a lesson, it never starts the catalogue's lab of the same name.
+// restore heals the lab, and starts one of the copies. Unlike a lesson, it never starts the catalogue's lab of the
+// same name.
 func (t *trial) restore(ctx context.Context, dir, variant string) error {
-	if l, err := t.ws.Find(ctx, t.lab.Project.Name); err == nil && l.Name == t.lab.Project.Name { // a command may have removed it
-		if err := t.quiet.HealAll(ctx, l); err != nil {
+	t.current = dir
+	l, err := t.stage.env.find(ctx, t.stage.project)
+	if err == nil && l.Name == t.stage.project { // a command may have removed it
+		if err := t.stage.env.heal(ctx, l); err != nil {
 			return err
 		}
 	}
-	return t.apply(ctx, dir, variant)
+	return unlessLate(t.apply(ctx, variant))
 }
 
-func (t *trial) apply(ctx context.Context, dir, variant string) error {
-	r := t.request(dir, variant)
-	r.Quiet = true
-	_, err := t.quiet.Ensure(ctx, r)
-	if _, late := errors.AsType[*ready.TimeoutError](err); late { // as in a lesson, it is measured as it is
+func (t *trial) restoreFiles(ctx context.Context, variant string) error {
+	return t.restore(ctx, t.original, variant)
+}
+
+// apply starts the current copy.
+func (t *trial) apply(ctx context.Context, variant string) error {
+	return t.stage.env.update(ctx, t.stage.env.Console, t.request(t.current, variant))
+}
+
+// unlessLate returns nil if a node is only not ready. As in a lesson, the lab is then measured as it is.
+func unlessLate(err error) error {
+	if _, late := errors.AsType[*ready.TimeoutError](err); late {
 		return nil
 	}
 	return err
 }
 
-// run runs command lines, and returns their output. dir is the copy that a line starts if it names the lab.
-func (t *trial) run(ctx context.Context, dir string, lines []string) (string, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, commandsTimeout, fmt.Errorf("it did not end within %.0f minutes", commandsTimeout.Minutes()))
+// run runs a command line, unless it needs a terminal. Callers report such lines with notRun.
+func (t *trial) run(ctx context.Context, line string, printed io.Writer) (err error) {
+	tooLong := fmt.Errorf("it did not end within %.0f minutes", commandTimeout.Minutes())
+	ctx, cancel := context.WithTimeoutCause(ctx, commandTimeout, tooLong)
 	context.AfterFunc(ctx, cancel) // not earlier: a line may leave a job in the background
-	var printed tail
-	for _, line := range lines {
-		t.output.take()
-		var err error
-		switch ref, variant, starts := startOf(line); {
-		case starts && (ref == t.lab.Slug || workspace.LooksLikePath(ref)):
-			err = t.apply(ctx, dir, variant)
-		case starts:
-			other := workspace.Request{Ref: ref, IfRunning: workspace.Reuse}
-			other.Source.Variant = variant
-			var up *workspace.Ensured
-			up, err = t.quiet.Ensure(ctx, other)
-			t.started = append(t.started, up)
-		case !needsTerminal(line):
-			err = t.shell.Run(ctx, line, &printed)
-		}
-		if err != nil {
-			return "", fmt.Errorf("`%s`: %w%s", line, err, lastLines(t.output.take()))
-		}
+	t.output.take()
+	switch ref, variant, starts := startOf(line); {
+	case starts && (ref == t.lab.Slug || workspace.LooksLikePath(ref)):
+		err = t.apply(ctx, variant)
+	case starts:
+		other := workspace.Request{Ref: ref, IfRunning: workspace.Reuse}
+		other.Source.Variant = variant
+		var up *workspace.Ensured
+		up, err = t.quiet.Ensure(ctx, other)
+		t.started = append(t.started, up)
+	case !needsTerminal(line):
+		err = t.shell.Run(ctx, line, printed)
 	}
-	return printed.take(), nil
+	if err != nil {
+		return fmt.Errorf("%w%s", err, lastLines(t.output.take()))
+	}
+	return nil
 }
 
-// step tests a step without an exercise. The error is in the findings, too.
-func (t *trial) step(ctx context.Context, s lesson.Step) ([]Finding, error) {
-	commands := Finding{Step: s.Title, Kind: kindCommands, Text: "the step runs", Verdict: expect.Holds}
-	var checked checkedClaims
-	var err error
-	if s.Withheld != "" {
-		commands.Verdict, commands.Detail = expect.Unknown, needsTrust
+// notRun returns why one of the lines cannot be tested, or "" if all can.
+func notRun(lines []string) string {
+	if i := slices.IndexFunc(lines, needsTerminal); i >= 0 {
+		return fmt.Sprintf("not tested: `%s` needs a terminal; write it without one, or only name it in the text", lines[i])
 	}
+	return ""
+}
+
+func (t *trial) showClaims(checked checkedClaims) { t.checked = checked }
+
+// step tests a step without an exercise. The error is in the findings, too.
+func (t *trial) step(ctx context.Context, s lesson.Step) (found []Finding, err error) {
+	t.current = t.original
 	for try := 0; s.Withheld == "" && try <= busyRetries; try++ {
-		if checked, err = t.perform(ctx, s); err != nil {
-			commands.Verdict, commands.Detail = expect.Fails, describe(err)
-		}
-		if err != nil || checked.hold() || checked.strain == "" {
+		t.checked = checkedClaims{}
+		err = lesson.Player{Stage: t.stage}.Perform(ctx, s)
+		if err != nil || t.checked.hold() || t.checked.strain == "" {
 			break
 		}
 	}
-	var found []Finding
+	commands := Finding{Step: s.Title, Kind: kindCommands, Text: "the step runs", Verdict: expect.Holds}
+	switch skipped := notRun(s.Commands); {
+	case s.Withheld != "":
+		commands.Verdict, commands.Detail = expect.Unknown, needsTrust
+	case err != nil:
+		commands.Verdict, commands.Detail = expect.Fails, describe(err)
+	case skipped != "":
+		commands.Verdict, commands.Detail = expect.Unknown, skipped
+	}
 	if len(s.Commands) > 0 || commands.Verdict != expect.Holds {
 		found = append(found, commands)
 	}
@@ -269,35 +294,24 @@ func (t *trial) step(ctx context.Context, s lesson.Step) ([]Finding, error) {
 		return found, err
 	}
 	for i, claim := range s.Declared.Claims {
-		f := Finding{Step: s.Title, Kind: kindClaim, Text: claim.Text, Verdict: expect.Unknown, Detail: "not tested, because the step did not run"}
+		f := Finding{Step: s.Title, Kind: kindClaim, Text: claim.Text}
+		f.Verdict, f.Detail = expect.Unknown, "not tested, because the step did not run"
 		if commands.Verdict == expect.Holds {
-			r := checked.results[i]
-			if f.Verdict, f.Detail = r.Verdict, r.Measured; r.Verdict != expect.Holds {
-				f.Detail = sentence(comparison(r.Expected, r.Measured), r.Why, checked.strain)
-			}
-			if claim.Prints != "" && r.Verdict != expect.Holds {
-				f.Detail = "the output does not match " + claim.Prints + lastLines(checked.printed)
-			}
+			f.Verdict, f.Detail = t.checked.results[i].Verdict, t.claimDetail(claim, t.checked.results[i])
 		}
 		found = append(found, f)
 	}
 	return found, err
 }
 
-func (t *trial) perform(ctx context.Context, s lesson.Step) (checkedClaims, error) {
-	if s.Declared != nil {
-		if err := t.restore(ctx, t.original, s.Declared.Variant); err != nil {
-			return checkedClaims{}, err
-		}
-		if err := arrange(ctx, t.quiet, t.lab.Project.Name, s.Declared.Needs); err != nil {
-			return checkedClaims{}, err
-		}
+func (t *trial) claimDetail(claim format.Claim, r expect.Result) string {
+	switch {
+	case r.Verdict == expect.Holds:
+		return r.Measured
+	case claim.Prints != "":
+		return "the output does not match " + claim.Prints + lastLines(t.checked.printed)
 	}
-	printed, err := t.run(ctx, t.original, s.Commands)
-	if err != nil || s.Declared == nil || len(s.Declared.Claims) == 0 {
-		return checkedClaims{}, err
-	}
-	return measureClaims(ctx, t.quiet, t.lab.Project.Name, *s.Declared, printed)
+	return sentence(comparison(r.Expected, r.Measured), r.Why, t.checked.strain)
 }
 
 // describe returns an error with its hint.

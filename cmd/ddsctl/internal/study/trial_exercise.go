@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"slices"
@@ -73,7 +74,7 @@ func (t *trial) form(ctx context.Context, ex format.Exercise) ([]Finding, error)
 		wrong.Detail = "not tested, because it needs the solution of " + ex.Needs[i]
 		right.Detail = wrong.Detail
 	} else if err = t.restore(ctx, dir, ex.Variant); err == nil {
-		err = test(ctx, ex, dir, &wrong, &right)
+		err = test(ctx, ex, &wrong, &right)
 	}
 	if err != nil {
 		right.Verdict, right.Detail = expect.Fails, describe(err)
@@ -84,15 +85,15 @@ func (t *trial) form(ctx context.Context, ex format.Exercise) ([]Finding, error)
 
 // attempt collects the evidence for an exercise in the running lab. A task with do is checked in the state that the lab is in.
 func (t *trial) attempt(ctx context.Context, ex format.Exercise, answer string) (exercise.Evidence, error) {
-	running, err := t.ws.Find(ctx, t.lab.Project.Name)
+	running, err := t.stage.env.find(ctx, t.stage.project)
 	if err != nil {
 		return exercise.Evidence{}, err
 	}
-	files, ok := t.ws.Definition(ctx, running)
+	files, ok := t.stage.env.Definition(ctx, running)
 	if !ok {
 		return exercise.Evidence{}, fmt.Errorf("cannot read the files of %s any more", running.Name)
 	}
-	return collectLive(ctx, t.quiet, &Lab{Lab: files, running: &running}, ex, answer)
+	return collectLive(ctx, t.stage.env, &Lab{Lab: files, running: &running}, ex, answer)
 }
 
 // pass tries an exercise until it is passed, or has failed on a machine that was not busy.
@@ -114,8 +115,8 @@ func gradeNow(ex format.Exercise, e exercise.Evidence) exercise.Result {
 	return exercise.Grade(ex, e)
 }
 
-func (t *trial) task(ctx context.Context, ex format.Exercise, dir string, wrong, right *Finding) error {
-	if err := arrange(ctx, t.quiet, t.lab.Project.Name, nil); err != nil {
+func (t *trial) task(ctx context.Context, ex format.Exercise, wrong, right *Finding) error {
+	if err := t.stage.arrange(ctx, nil); err != nil {
 		return err
 	}
 	evidence, err := t.attempt(ctx, ex, "")
@@ -137,16 +138,16 @@ func (t *trial) task(ctx context.Context, ex format.Exercise, dir string, wrong,
 		return nil
 	}
 	for _, edit := range solution.Edits {
-		if err := replace(dir, edit); err != nil {
+		if err := replace(t.current, edit); err != nil {
 			return err
 		}
 	}
 	if len(solution.Edits) > 0 {
-		if err := t.apply(ctx, dir, ex.Variant); err != nil {
+		if err := unlessLate(t.apply(ctx, ex.Variant)); err != nil {
 			return err
 		}
 	}
-	if _, err := t.run(ctx, dir, solution.Commands); err != nil {
+	if err := t.stage.runAll(ctx, solution.Commands, io.Discard); err != nil {
 		return err
 	}
 	_, r, err := t.pass(ctx, ex, "")
@@ -160,8 +161,8 @@ func (t *trial) whyNot(ctx context.Context, id string) string {
 	if len(solution.Edits)+len(solution.Commands) == 0 {
 		return "not tested: add a `solution` to " + cmp.Or(t.lab.Format.Answers, "an answers file")
 	}
-	if t.trusted || len(solution.Commands) == 0 {
-		return ""
+	if skipped := notRun(solution.Commands); skipped != "" || t.trusted || len(solution.Commands) == 0 {
+		return skipped
 	}
 	if original, ok := originalOf(ctx, t.lab); ok {
 		if ours, err := original.ModelSolutions(); err == nil && slices.Equal(ours[id].Commands, solution.Commands) {
@@ -193,7 +194,7 @@ func replace(dir string, edit labs.Replacement) error {
 }
 
 // number measures the answer to a question once, and grades several answers by it.
-func (t *trial) number(ctx context.Context, ex format.Exercise, _ string, wrong, right *Finding) error {
+func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Finding) error {
 	given, extremes := t.givenNumber(ex), extremesOf(*ex.Predict.Number)
 	var evidence exercise.Evidence
 	var r exercise.Result

@@ -25,11 +25,11 @@ func runsTrusted(ctx context.Context, ws *workspace.Workspace, ref string) bool 
 	return err == nil && slices.ContainsFunc(running, func(l workspace.Lab) bool { return l.Source == folder && l.Asked().Trust })
 }
 
-// openLesson opens a lab, and returns it with the steps of its lesson.
+// openLesson reads a lab, and returns it with the steps of its lesson.
 func openLesson(ctx context.Context, ref string, trusted bool) (*labs.Lab, []lesson.Step, error) {
 	var source workspace.Source
 	source.Trust = trusted
-	lab, err := source.Open(ctx, ref)
+	lab, err := source.Read(ctx, ref)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -20,10 +20,24 @@ type Source struct {
 	Name string // of the project; "" means the lab's own
 }
 
-// Open reads a lab from the user's class, the catalogue, a folder or a Compose file.
+// Open reads a lab from the user's class, the catalogue, a folder or a Compose file, in order to start or build it. It
+// refuses one that needs more trust than it has.
 func (o Source) Open(ctx context.Context, ref string) (*labs.Lab, error) {
 	return o.Asked.Open(ctx, classlabs.Resolve(ref), o.Name, Variables())
 }
+
+// Read is like Open, but needs no trust, because it is only for a lab's texts, exercises and names.
+func (o Source) Read(ctx context.Context, ref string) (*labs.Lab, error) {
+	options, err := o.LabOptions(o.Name, Variables())
+	if err != nil {
+		return nil, err
+	}
+	options.Inspect = true
+	return labs.Open(ctx, classlabs.Resolve(ref), options)
+}
+
+// Read reads a lab with the default options.
+func Read(ctx context.Context, ref string) (*labs.Lab, error) { return Source{}.Read(ctx, ref) }
 
 // Variables returns the environment variables, which Compose files can use.
 func Variables() map[string]string {
@@ -82,7 +96,7 @@ func (ws *Workspace) SpecOf(ctx context.Context, l Lab) (plan.Spec, bool) {
 
 // projectName returns the project name that a lab would get if it were started.
 func (ws *Workspace) projectName(ctx context.Context, ref string) (string, bool) {
-	lab, err := Source{}.Open(ctx, ref)
+	lab, err := Read(ctx, ref)
 	if err != nil {
 		return "", false
 	}

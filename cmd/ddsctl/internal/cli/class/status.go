@@ -158,7 +158,7 @@ func hintCosts(ctx context.Context) func(lab, id string, hints int) int {
 	return func(name, id string, hints int) (sum int) {
 		if _, ok := known[name]; !ok {
 			known[name] = nil
-			if lab, err := (workspace.Source{}).Open(ctx, name); err == nil && lab.Format != nil {
+			if lab, err := workspace.Read(ctx, name); err == nil && lab.Format != nil {
 				known[name] = lab.Format.Exercises
 			}
 		}

@@ -135,7 +135,7 @@ func CompleteVariants(cmd *cobra.Command, args []string, _ string) ([]cobra.Comp
 	if len(args) == 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	lab, err := workspace.Source{}.Open(cmd.Context(), args[0])
+	lab, err := workspace.Read(cmd.Context(), args[0])
 	if err != nil || lab.Format == nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}

@@ -146,7 +146,7 @@ func (s dashSource) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot,
 
 // catalogueGuide returns the guide of a lab in the catalogue, or "" if it has none.
 func catalogueGuide(ctx context.Context, slug string) string {
-	lab, err := workspace.Source{}.Open(ctx, slug)
+	lab, err := workspace.Read(ctx, slug)
 	if err != nil {
 		return ""
 	}

@@ -11,6 +11,13 @@ import (
 	"github.com/ddsctl/ddsctl/tui"
 )
 
+// pageConsole returns a console that prints to a page of the dashboard.
+func pageConsole(page tui.LessonPage) *console.Console {
+	con := plainConsole(page)
+	con.Page = page.(console.Page) // the dashboard has only one kind of page
+	return con
+}
+
 // dashLesson plays the lesson of a running lab in the dashboard.
 type dashLesson struct {
 	config   workspace.Config
@@ -19,7 +26,7 @@ type dashLesson struct {
 
 // Play leads the learner through the lab.
 func (d dashLesson) Play(ctx context.Context, page tui.LessonPage) (string, error) {
-	ws := workspace.New(d.config, plainConsole(page))
+	ws := workspace.New(d.config, pageConsole(page))
 	defer ws.Close()
 	return study.TeachRunning(ctx, ws, d.terminal, d.config.DefaultLab)
 }
@@ -50,7 +57,7 @@ type dashCourse struct {
 
 // Play leads the learner from lab to lab.
 func (d *dashCourse) Play(ctx context.Context, page tui.LessonPage) (string, error) {
-	ws := workspace.New(d.config, plainConsole(page))
+	ws := workspace.New(d.config, pageConsole(page))
 	defer ws.Close()
 	if err := d.play(ctx, ws); ctx.Err() == nil || !errors.Is(err, context.Canceled) {
 		d.err = err

@@ -59,7 +59,7 @@ func exerciseGrade(ctx context.Context, con *console.Console, files []string, na
 		}
 		ref := cmp.Or(name, evidence.Lab)
 		if opened[ref] == nil {
-			opened[ref], err = workspace.Source{}.Open(ctx, ref)
+			opened[ref], err = workspace.Read(ctx, ref)
 		}
 		if name == "" && evidence.LabVersion != "" && (err != nil || opened[ref].ClassVersion() != evidence.LabVersion) {
 			return hint.Wrap(fmt.Errorf("%s is from version %s of a class's own lab %s", file, evidence.LabVersion, ref), "name the lab's folder with --lab")

@@ -93,7 +93,7 @@ func progressOf(ctx context.Context, store progress.Store, name string) (progres
 		}
 	}
 	entry.Of = len(done.Exercises)
-	if lab, err := (workspace.Source{}).Open(ctx, name); err == nil && lab.Format != nil {
+	if lab, err := workspace.Read(ctx, name); err == nil && lab.Format != nil {
 		entry.Of = len(lab.Format.Exercises)
 		for _, e := range lab.Format.Exercises {
 			entry.Worth += e.Worth()

@@ -72,7 +72,7 @@ func labApply(ws *workspace.Workspace, cmd *cobra.Command, o workspace.Request, 
 
 // replacedBy returns the running lab with the same name as the lab in folder, and the request that replaces it.
 func replacedBy(ctx context.Context, running []workspace.Lab, folder string, source workspace.Source) (workspace.Lab, workspace.Request, bool) {
-	copied, err := source.Open(ctx, folder)
+	copied, err := source.Read(ctx, folder)
 	if err != nil {
 		return workspace.Lab{}, workspace.Request{}, false // not a lab, so nothing that could be running
 	}

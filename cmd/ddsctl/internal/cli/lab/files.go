@@ -146,8 +146,8 @@ func ifCopied(ctx context.Context, err error, ref, dir string) error {
 	if !workspace.LooksLikePath(dir) {
 		dir = "./" + dir
 	}
-	original, originalErr := workspace.Source{}.Open(ctx, ref)
-	copied, copyErr := workspace.Source{}.Open(ctx, dir)
+	original, originalErr := workspace.Read(ctx, ref)
+	copied, copyErr := workspace.Read(ctx, dir)
 	if originalErr != nil || copyErr != nil || copied.Slug != original.Slug || copied.Source == original.Source {
 		return err
 	}

@@ -123,7 +123,7 @@ func labShow(ctx context.Context, ws *workspace.Workspace, source workspace.Sour
 // the running lab.
 func opened(ctx context.Context, ws *workspace.Workspace, source workspace.Source, args []string) (*labs.Lab, error) {
 	if len(args) == 1 {
-		lab, err := source.Open(ctx, args[0])
+		lab, err := source.Read(ctx, args[0])
 		if err == nil || workspace.LooksLikePath(args[0]) {
 			return lab, err
 		}
@@ -134,7 +134,7 @@ func opened(ctx context.Context, ws *workspace.Workspace, source workspace.Sourc
 		return asStarted(ctx, ws, l, source)
 	}
 	if len(source.Files) > 0 {
-		return source.Open(ctx, "")
+		return source.Read(ctx, "")
 	}
 	running, err := ws.Running(ctx)
 	if err != nil {

@@ -1,0 +1,84 @@
+package study
+
+import (
+	"context"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+)
+
+// runner finds and changes the running labs.
+type runner interface {
+	Running(ctx context.Context) ([]workspace.Lab, error)
+	Definition(ctx context.Context, l workspace.Lab) (*labs.Lab, bool)
+	// heal heals all faults of a lab.
+	heal(ctx context.Context, l workspace.Lab) error
+	// connect returns a handle on a lab, which the caller closes.
+	connect(ctx context.Context, l workspace.Lab) (liveLab, error)
+	// update brings a running lab back to a request. It also starts stopped nodes, and prints only what has changed.
+	update(ctx context.Context, con *console.Console, r workspace.Request) error
+}
+
+// liveLab is a handle on a running lab.
+type liveLab interface {
+	exercise.Lab
+	Faults(ctx context.Context) ([]telemetry.Fault, error)
+	Close() error
+}
+
+// environment is all that the rules of exercises and lessons use: a place to print, and the running labs.
+type environment struct {
+	*console.Console
+	runner
+}
+
+func environmentOf(ws *workspace.Workspace) environment {
+	return environment{ws.Console, engineRunner{ws}}
+}
+
+// find returns the running lab with a project name.
+func (env environment) find(ctx context.Context, project string) (workspace.Lab, error) {
+	running, err := env.Running(ctx)
+	if err != nil {
+		return workspace.Lab{}, err
+	}
+	return workspace.Pick(running, project)
+}
+
+// using connects to a lab while use runs. use can show what it is doing in a line of progress with a label.
+func (env environment) using(ctx context.Context, l workspace.Lab, label string, use liveFunc) error {
+	opened, err := env.connect(ctx, l)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = opened.Close() }()
+	show := env.Progress()
+	defer show.Close()
+	defer show.Drop(label)
+	return use(opened, func(text string) { show.Update(label, label, output.Working, text) })
+}
+
+type liveFunc func(lab liveLab, doing func(text string)) error
+
+// engineRunner is the runner for the labs in an engine.
+type engineRunner struct{ *workspace.Workspace }
+
+func (e engineRunner) heal(ctx context.Context, l workspace.Lab) error { return e.HealAll(ctx, l) }
+
+func (e engineRunner) connect(ctx context.Context, l workspace.Lab) (liveLab, error) {
+	return e.OpenLive(ctx, l)
+}
+
+func (e engineRunner) update(ctx context.Context, con *console.Console, r workspace.Request) error {
+	ws := *e.Workspace
+	ws.Console, r.Quiet = con, true
+	up, err := ws.Ensure(ctx, r)
+	if err == nil && up.Result.Changed() {
+		showUp(ctx, &ws, up)
+	}
+	return err
+}

@@ -1,0 +1,86 @@
+package study
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
+)
+
+// newTrial returns the test of a fake lab. Its shell is real.
+func newTrial(t *testing.T, f *fakeLabs) *trial {
+	t.Helper()
+	test := &trial{lab: f.files, trusted: true, unsolved: map[string]bool{}}
+	test.stage = stage{f.env(), f.files.Slug, test}
+	var err error
+	test.shell, err = shell.New(workspace.New(workspace.Config{}, console.New(nil, &test.output, &test.output)), f.files.Slug)
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, test.shell.Close()) })
+	return test
+}
+
+func verdicts(found []Finding) (all []expect.Verdict) {
+	for _, f := range found {
+		all = append(all, f.Verdict)
+	}
+	return all
+}
+
+func TestAStepPassesOnlyIfAllItsLinesRan(t *testing.T) {
+	const holds, fails, unknown = expect.Holds, expect.Fails, expect.Unknown
+	test := newTrial(t, newFakeLabs(t))
+	declared := &format.LessonStep{Claims: []format.Claim{{Text: "it greets", Prints: "hello"}}}
+	for line, want := range map[string][]expect.Verdict{
+		"echo hello":       {holds, holds},
+		"echo goodbye":     {holds, fails},
+		"false":            {fails, unknown},
+		"false | less":     {unknown, unknown},
+		"echo hello; vi x": {unknown, unknown},
+	} {
+		found, _ := test.step(t.Context(), lesson.Step{Commands: []string{line, "true"}, Declared: declared})
+		require.Equal(t, want, verdicts(found), line)
+		if want[0] == unknown {
+			require.Contains(t, found[0].Detail, "`"+line+"` needs a terminal")
+		}
+	}
+}
+
+func TestATaskMustFailUntouchedAndPassWithASolutionThatRan(t *testing.T) {
+	ex := pingTask()
+	f := newFakeLabs(t, ex)
+	f.prints = func() string { return map[string]string{"eject": "PONG"}[f.variant] }
+	test := newTrial(t, f)
+	const solves = "ddsctl lab up sharded-redis --variant eject"
+	for want, commands := range map[expect.Verdict][]string{
+		expect.Holds: {solves}, expect.Fails: {"true"}, expect.Unknown: {solves, "vi x"},
+	} {
+		test.solutions = map[string]labs.ModelSolution{ex.ID: {Commands: commands}}
+		found, err := test.exercise(t.Context(), ex)
+		require.NoError(t, err)
+		require.Equal(t, []expect.Verdict{expect.Holds, want}, verdicts(found))
+	}
+}
+
+func TestAQuestionMustAcceptTheAuthorsAnswerAndNotEveryOther(t *testing.T) {
+	ex := countQuestion()
+	f := newFakeLabs(t, ex)
+	f.prints = func() string { return "216" }
+	test := newTrial(t, f)
+	try := func(answer string) []expect.Verdict {
+		test.solutions = map[string]labs.ModelSolution{ex.ID: {Number: answer}}
+		found, err := test.exercise(t.Context(), ex)
+		require.NoError(t, err)
+		return verdicts(found)
+	}
+	require.Equal(t, []expect.Verdict{expect.Holds, expect.Holds}, try("210"))
+	require.Equal(t, []expect.Verdict{expect.Holds, expect.Fails}, try("100"))
+	ex.Predict.Number.Min, ex.Predict.Number.Max = new(210.0), new(220.0)
+	require.Equal(t, []expect.Verdict{expect.Fails, expect.Holds}, try("216"))
+}
