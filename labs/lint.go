@@ -38,6 +38,8 @@ type LintOptions struct {
 	// Expectation compiles a text in the language of expectations, and Measure one without a comparison. If they are
 	// nil, such texts are not checked.
 	Expectation, Measure func(text string) error
+	// Condition compiles the condition of a step with until. If it is nil, conditions are not checked.
+	Condition func(text string) error
 	// Inject checks the arguments of `ddsctl fault inject`. If it is nil, they are not checked.
 	Inject func(words []string) error
 	// Count checks that the result for a model of a history has a count with this name. If it is nil, names of counts
@@ -279,7 +281,7 @@ func (l *linter) compile(at, text string, compile func(string) error) {
 
 func (l *linter) steps(at string, steps []format.Step) {
 	for i, s := range steps {
-		l.compile(fmt.Sprintf("%s[%d].until", at, i), s.Until, l.options.Expectation)
+		l.compile(fmt.Sprintf("%s[%d].until", at, i), s.Until, l.options.Condition)
 		if s.Inject == nil || l.options.Inject == nil {
 			continue
 		}

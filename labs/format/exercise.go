@@ -147,17 +147,19 @@ type Tolerance struct {
 type Step struct {
 	// Inject are the arguments of `ddsctl fault inject`, such as [kill, redis-2].
 	Inject []string `json:"inject,omitempty" yaml:"inject,omitempty"`
-	// Heal heals all faults.
-	Heal bool `json:"heal,omitempty" yaml:"heal,omitempty"`
+	// Heal heals all faults. It is all or true.
+	Heal bool `json:"heal,omitempty" yaml:"heal,omitempty" true:"all" jsonschema:"oneof_type=boolean;string"`
 	// Traffic changes a running workload.
 	Traffic *TrafficStep `json:"traffic,omitempty" yaml:"traffic,omitempty"`
 	// Run runs a command in a node.
 	Run *Command `json:"run,omitempty" yaml:"run,omitempty"`
 	// Wait is a time to wait.
 	Wait workload.Duration `json:"wait,omitempty" yaml:"wait,omitempty"`
-	// Until is a condition to wait for, in the language of expectations, such as max(stat:queue_waiting) < 2. The
-	// timeout is one minute. Use it if an earlier check leaves something behind that would affect the measurement.
+	// Until is a condition to wait for, such as max(stat:queue_waiting) < 2 or errors < 1% for 3s. Use it if an earlier
+	// check leaves something behind that would affect the measurement.
 	Until string `json:"until,omitempty" yaml:"until,omitempty"`
+	// Within is the timeout of until (default: 1m), or how long run is repeated until it has the expected result.
+	Within workload.Duration `json:"within,omitempty" yaml:"within,omitempty"`
 }
 
 // TrafficStep changes a running workload.
@@ -227,6 +229,8 @@ type Command struct {
 	Node string `json:"node" yaml:"node" jsonschema:"required"`
 	// Run is the command with its arguments. It does not run in a shell.
 	Run []string `json:"run" yaml:"run" jsonschema:"required"`
+	// User is the user that runs the command. Default: the container's user.
+	User string `json:"user,omitempty" yaml:"user,omitempty"`
 	// Timeout is the maximum duration of the command. Default: 10s.
 	Timeout workload.Duration `json:"timeout,omitempty" yaml:"timeout,omitempty"`
 	// Exit is the expected exit code. Default: 0.

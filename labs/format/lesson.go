@@ -1,6 +1,7 @@
 package format
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -25,7 +26,7 @@ type LessonStep struct {
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
 }
 
-// Claim is a statement of a lesson that the lab must confirm. It has exactly one of expect and prints.
+// Claim is a statement of a lesson that the lab must confirm. It has exactly one of expect, command and match.
 type Claim struct {
 	// Text is the statement for the learner.
 	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1"`
@@ -33,7 +34,11 @@ type Claim struct {
 	Expect string `json:"expect,omitempty" yaml:"expect,omitempty"`
 	// And is a second expectation, usually the other bound of the same figure.
 	And string `json:"and,omitempty" yaml:"and,omitempty"`
-	// Prints is a regular expression (RE2) that the output of the step's commands must match.
+	// Command is a command that runs in a node, with the expected result.
+	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
+	// Match is a regular expression (RE2) that the output of the step's commands must match.
+	Match string `json:"match,omitempty" yaml:"match,omitempty"`
+	// Prints is another spelling of match. In a decoded lab, it contains the expression of either key.
 	Prints string `json:"prints,omitempty" yaml:"prints,omitempty"`
 }
 
@@ -92,8 +97,17 @@ func (c *check) showingStep(at string, s LessonStep, variants map[string]Variant
 	c.duration(strict.Join(at, "window"), s.Window, time.Second, time.Minute)
 	for i, claim := range s.Claims {
 		at := fmt.Sprintf("%s.claims[%d]", at, i)
-		c.oneOf(at, "a claim", map[string]bool{"expect": claim.Expect != "", "prints": claim.Prints != ""})
+		keys := map[string]bool{"expect": claim.Expect != "", "command": claim.Command != nil, "match": claim.Match != ""}
+		if claim.Prints != "" {
+			keys["prints"] = true
+		}
+		c.oneOf(at, "a claim", keys)
+		c.pattern(strict.Join(at, "match"), claim.Match)
 		c.pattern(strict.Join(at, "prints"), claim.Prints)
+		s.Claims[i].Prints = cmp.Or(claim.Match, claim.Prints)
+		if claim.Command != nil {
+			c.command(strict.Join(at, "command"), *claim.Command)
+		}
 		if claim.And != "" && claim.Expect == "" {
 			c.add(strict.Join(at, "and"), "needs expect, which it adds to")
 		}

@@ -45,6 +45,9 @@ func (l *Lab) CheckNames(services map[string]ComposeService) error {
 	}
 	for i, s := range l.Lesson {
 		c.stepNames(fmt.Sprintf("lesson[%d].needs", i), s.Needs, l.Workloads)
+		for k, claim := range s.Claims {
+			c.commandNode(fmt.Sprintf("lesson[%d].claims[%d].command", i, k), claim.Command)
+		}
 	}
 	c.implement(l.Implement, l.Workloads)
 	return c.problems.Err()

@@ -227,6 +227,11 @@ func (d *decoder) mapping(node ast.Node, to reflect.Value, path string) {
 			d.refuse(placeOf(e.node), inner, "%s is empty: add a value, or leave it out", e.key)
 			continue
 		}
+		if word, _ := textOf(e.node.Value); word != "" && word == fields[i].truth {
+			d.at[inner] = placeOf(e.node.Value)
+			to.Field(fields[i].index).SetBool(true)
+			continue
+		}
 		before := len(d.problems)
 		d.value(e.node.Value, to.Field(fields[i].index), inner)
 		if len(d.problems) == before {

@@ -19,6 +19,7 @@ type field struct {
 	maximum  *float64
 	length   int
 	pattern  *regexp.Regexp
+	truth    string // a word that a boolean accepts for true
 }
 
 // fieldsOf returns the keys of a struct type.
@@ -30,7 +31,7 @@ func fieldsOf(t reflect.Type) []field {
 		if !f.IsExported() || name == "" || name == "-" {
 			continue
 		}
-		out := field{name: name, index: i, typ: f.Type}
+		out := field{name: name, index: i, typ: f.Type, truth: f.Tag.Get("true")}
 		for word := range strings.SplitSeq(f.Tag.Get("jsonschema"), ",") {
 			key, value, _ := strings.Cut(word, "=")
 			switch key {

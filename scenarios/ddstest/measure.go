@@ -4,18 +4,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
-	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // Expect waits until a condition is true, and fails the test if that takes longer than within. Only what is measured
-// after the call counts. Conditions are written as in scenarios (docs/scenarios.md lists the figures):
+// after the call counts. Conditions are written as in scenarios (docs/checks.md lists the figures):
 //
 //	errors > 90%
 //	p99{from=api,to=db} < 50ms for 2s
@@ -25,12 +25,8 @@ import (
 // traffic. A figure that cannot be measured meets no condition. Neither does any while a fault is known to have no effect.
 func (s *System) Expect(condition string, within time.Duration) {
 	s.t.Helper()
-	compiled, err := expect.CompileCondition(condition)
-	s.must("expect", err)
 	start := time.Now()
-	ctx, cancel := context.WithTimeout(s.ctx, within)
-	defer cancel()
-	s.must(fmt.Sprintf("expect %s within %v", condition, within), await(compiled, start, s.lab.Snapshots(ctx)))
+	s.must(fmt.Sprintf("expect %s within %v", condition, within), await(s.ctx, s.lab, condition, within))
 	s.t.Logf("ddstest: %s, after %v", condition, time.Since(start).Round(100*time.Millisecond))
 }
 
@@ -43,25 +39,21 @@ func (s *System) Figure(figure string, over time.Duration) float64 {
 		err = fmt.Errorf("%q has a window, but a test has no phases or steps: leave it out", figure)
 	}
 	s.must("measure", err)
-	run := expect.Run{Start: time.Now()}
-	ctx, cancel := context.WithTimeout(s.ctx, max(over, minMeasured)+firstSnapshot)
-	defer cancel()
-	var lost error
-	for snapshot, err := range s.lab.Snapshots(ctx) {
-		if lost = err; err != nil {
-			continue
-		}
-		run.Snapshots, run.End = append(run.Snapshots, snapshot), snapshot.Time
-		if run.End.Sub(run.Snapshots[0].Time) >= max(over, minMeasured) {
-			value, ok := compiled.Measure(run)
-			if !ok {
-				s.must("measure "+figure, errUnmeasured)
-			}
-			return value
-		}
+	seen := observe.Watch(s.ctx, s.lab, observe.Options{})
+	defer seen.Close()
+	start := seen.Now()
+	end := start
+	s.must("measure "+figure, seen.Await(s.ctx, start, start.Add(firstSnapshot), func(first telemetry.Snapshot) bool {
+		end = first.Time.Add(max(over, minMeasured))
+		return true
+	}))
+	run, err := seen.Settled(s.ctx, start, end, compiled)
+	s.must("measure "+figure, err)
+	value, ok := compiled.Measure(run)
+	if !ok {
+		s.must("measure "+figure, unmeasured(nil))
 	}
-	s.must("measure "+figure, errors.Join(errors.New("the measurements ended early"), lost))
-	return 0
+	return value
 }
 
 const (
@@ -69,37 +61,26 @@ const (
 	firstSnapshot = time.Minute     // how long a busy engine may take to deliver it
 )
 
-var errUnmeasured = hint.Wrap(errors.New("nothing was measured"), "check the names in its labels; figures of requests need traffic, such as that of System.Traffic")
+// unmeasured returns the error for a figure that has no value. cause may be nil.
+func unmeasured(cause error) error {
+	return hint.Wrap(errors.Join(errors.New("nothing was measured"), cause),
+		"check the names in its labels; figures of requests need traffic, such as that of System.Traffic")
+}
 
-// await returns nil as soon as the Snapshots meet a condition. If they end before, it returns the reason.
-func await(condition expect.Expectation, start time.Time, snapshots iter.Seq2[telemetry.Snapshot, error]) error {
-	var seen []telemetry.Snapshot
-	why := errUnmeasured
-	for snapshot, err := range snapshots {
-		if err != nil {
-			if !errors.Is(err, context.DeadlineExceeded) {
-				why = err
+// await returns nil as soon as a lab meets a condition. If that takes too long, it returns the reason.
+func await(ctx context.Context, lab observe.Source, condition string, within time.Duration) error {
+	seen := observe.Watch(ctx, lab, observe.Options{})
+	defer seen.Close()
+	err := check.Until(ctx, seen, condition, seen.Now().Add(within), func(s telemetry.Snapshot) error {
+		for _, f := range s.Faults {
+			if f.Verified == string(wire.No) {
+				return fmt.Errorf("it is true, but the fault %s %s has no effect", f.Kind, f.Target)
 			}
-			continue
 		}
-		// The first reports of the traffic client contain requests from before the call.
-		snapshot.Traffic = slices.DeleteFunc(slices.Clone(snapshot.Traffic), func(t telemetry.Traffic) bool {
-			return !t.Since.IsZero() && t.Since.Before(start)
-		})
-		seen = append(seen, snapshot)
-		if !condition.Met(seen, snapshot.Time) {
-			if result := condition.Judge(expect.Run{Start: start, End: snapshot.Time, Snapshots: seen}); result.Verdict == expect.Fails {
-				why = fmt.Errorf("measured %s", result.Measured)
-			} else if result.Verdict == expect.Holds {
-				why = fmt.Errorf("measured %s overall, but the condition did not stay true in each measurement", result.Measured)
-			}
-			continue
-		}
-		i := slices.IndexFunc(snapshot.Faults, func(f telemetry.Fault) bool { return f.Verified == string(wire.No) })
-		if i < 0 {
-			return nil
-		}
-		why = fmt.Errorf("it is true, but the fault %s %s has no effect", snapshot.Faults[i].Kind, snapshot.Faults[i].Target)
+		return nil
+	})
+	if check.VerdictOf(err) == expect.Unknown {
+		return unmeasured(err)
 	}
-	return why
+	return err
 }

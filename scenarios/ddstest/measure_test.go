@@ -1,17 +1,19 @@
 package ddstest
 
 import (
+	"context"
+	"iter"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 func TestAConditionIsMetOnlyByWhatWasMeasuredAfterTheCall(t *testing.T) {
-	start := time.Unix(1000, 0)
 	for name, c := range map[string]struct {
 		condition string
 		rates     []float64     // one for each second
@@ -29,22 +31,24 @@ func TestAConditionIsMetOnlyByWhatWasMeasuredAfterTheCall(t *testing.T) {
 		"an effective fault": {condition: "achieved > 5/s", rates: []float64{9}, verified: "yes"},
 		"a blunt fault":      {condition: "achieved > 5/s", rates: []float64{9}, verified: "no", want: "cut api->db has no effect"},
 	} {
-		t.Run(name, func(t *testing.T) {
-			condition, err := expect.CompileCondition(c.condition)
-			require.NoError(t, err)
-			err = await(condition, start, func(yield func(telemetry.Snapshot, error) bool) {
-				for i, rate := range c.rates {
-					since := start.Add(time.Duration(i) * time.Second)
-					s := telemetry.Snapshot{Time: since.Add(time.Second), Window: time.Second,
+		lab := observe.SourceFunc(func(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+			return func(yield func(telemetry.Snapshot, error) bool) {
+				for _, rate := range c.rates {
+					since := time.Now()
+					time.Sleep(time.Second)
+					s := telemetry.Snapshot{Time: time.Now(), Window: time.Second,
 						Traffic: []telemetry.Traffic{{Workload: "api", Since: since.Add(-c.late), Achieved: rate}}}
 					if c.verified != "" {
 						s.Faults = []telemetry.Fault{{Kind: "cut", Target: "api->db", Verified: c.verified}}
 					}
-					if !yield(s, nil) {
-						return
-					}
+					yield(s, nil)
 				}
-			})
+				<-ctx.Done()
+			}
+		})
+		t.Run(name, func(t *testing.T) {
+			var err error
+			synctest.Test(t, func(t *testing.T) { err = await(t.Context(), lab, c.condition, time.Minute) })
 			if c.want == "" {
 				require.NoError(t, err)
 			} else {

@@ -15,6 +15,11 @@ func Arrange(ctx context.Context, lab Lab, steps []format.Step, options Options)
 		return err
 	}
 	c.say.plan(stepsTake(steps...))
+	return c.arrange(ctx, steps)
+}
+
+// arrange carries out steps, and undoes them only if one fails.
+func (c *collector) arrange(ctx context.Context, steps []format.Step) error {
 	undo, err := c.steps(ctx, steps, &Sample{})
 	if err != nil {
 		undo()

@@ -1,7 +1,6 @@
 package exercise
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -10,26 +9,24 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // Default durations.
 const (
-	defaultSettle  = 2 * time.Second
-	defaultWindow  = 10 * time.Second
-	defaultCommand = 10 * time.Second
-	healTimeout    = 30 * time.Second
-	faultExpiry    = 10 * time.Minute // end of a fault if the attempt that injected it was killed
-	keptOutput     = 4000
-	quickCheck     = 2 * time.Second // a check that takes longer is not worth waiting for if the task has failed anyway
-	restWindow     = time.Second
-	maxRestWindow  = 8 * time.Second
-	settleTimeout  = time.Minute // until the condition of a step is met
+	defaultSettle = 2 * time.Second
+	defaultWindow = 10 * time.Second
+	faultExpiry   = 10 * time.Minute // end of a fault if the attempt that injected it was killed
+	keptOutput    = 4000
+	settleTimeout = time.Minute     // until the lab is ready for a check with survive
+	quickCheck    = 2 * time.Second // a check that takes longer is not worth waiting for if the task has failed anyway
 )
 
 // Options configure how evidence is collected.
@@ -93,19 +90,32 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 type collector struct {
 	lab     Lab
 	options Options
-	feed    feed
 	say     *narrator
+	// seen contains the Snapshots since watched. All steps and windows of an attempt read it: a new stream would take a
+	// second to start, and even longer to deliver the metrics of components.
+	seen    *observe.Buffer
+	watched time.Time
 	// shared is the start of the previous check's window if the next check can use it, too. Otherwise it is zero.
 	shared time.Time
 }
 
 func newCollector(lab Lab, options Options) *collector {
-	return &collector{lab: lab, options: options, feed: feed{lab: lab}, say: newNarrator(options.Progress)}
+	return &collector{lab: lab, options: options, say: newNarrator(options.Progress)}
 }
 
 func (c *collector) close() {
 	c.say.stop()
-	c.feed.close()
+	if c.seen != nil {
+		c.seen.Close()
+	}
+}
+
+// observe starts to collect Snapshots, unless that has begun.
+func (c *collector) observe(ctx context.Context) {
+	if c.seen == nil {
+		c.watched = time.Now()
+		c.seen = observe.Watch(ctx, c.lab, observe.Options{})
+	}
 }
 
 // checks takes the samples of a task. If all checks must hold and one has failed, it stops at the next slow one. After
@@ -136,36 +146,40 @@ func onlyReads(check format.Check) bool {
 }
 
 // check takes one sample. If the check has a timeout, it repeats until the check holds. It calls starts before each try.
-func (c *collector) check(ctx context.Context, check format.Check, starts func()) (Sample, expect.Verdict) {
-	if onlyReads(check) { // so the load does not matter
-		sample := c.once(ctx, check)
-		return sample, gradeCheck(check, sample, 1).Verdict
+func (c *collector) check(ctx context.Context, task format.Check, starts func()) (Sample, expect.Verdict) {
+	if onlyReads(task) { // so the load does not matter
+		sample := c.once(ctx, task)
+		return sample, gradeCheck(task, sample, 1).Verdict
 	}
-	c.feed.open(ctx)
-	passive := check.Expect != "" && len(check.Steps) == 0
+	c.observe(ctx)
+	passive := task.Expect != "" && len(task.Steps) == 0
 	if !passive {
 		c.shared = time.Time{}
 	}
-	for begin := time.Now(); ; {
+	var sample Sample
+	var verdict expect.Verdict
+	var tried time.Time
+	try := func() bool {
 		starts()
-		tried, borrowed := time.Now(), !c.shared.IsZero()
-		sample := c.once(ctx, check)
-		verdict := gradeCheck(check, sample, 1).Verdict
-		holds := verdict == expect.Holds
-		if c.shared = (time.Time{}); holds && passive {
+		tried = time.Now()
+		sample = c.once(ctx, task)
+		verdict = gradeCheck(task, sample, 1).Verdict
+		if c.shared = (time.Time{}); verdict == expect.Holds && passive {
 			c.shared = sample.From
 		}
-		if !holds && borrowed && ctx.Err() == nil { // the lab may have needed the time of the previous check, so only its own window fails a check
-			continue
-		}
-		if holds || time.Since(begin) >= check.Within.Std() || wait(ctx, retryPause) != nil {
-			if !holds && c.feed.awaitLoad(ctx).After(sample.To) && passive && ctx.Err() == nil { // the stream was not complete yet
-				continue
-			}
-			sample.Busy = c.feed.load(tried, sample.From)
-			return sample, verdict
+		return verdict == expect.Holds
+	}
+	deadline := time.Now().Add(task.Within.Std())
+	// The lab may have needed the time of the previous check, so only its own window fails a check.
+	for holds := !c.shared.IsZero() && try(); !holds; {
+		holds = c.seen.Repeat(ctx, deadline, check.Pause, try) == nil
+		incomplete := !holds && c.awaitLoad(ctx).After(sample.To) // the stream had only just started
+		if !incomplete || !passive || ctx.Err() != nil {
+			break
 		}
 	}
+	sample.Busy = c.load(tried, sample.From)
+	return sample, verdict
 }
 
 func (c *collector) once(ctx context.Context, check format.Check) (sample Sample) {
@@ -173,7 +187,7 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 	defer undo()
 	sample.From = time.Now()
 	if problem != nil {
-		sample.Problem = problem.Error()
+		sample.note(problem)
 		return sample
 	}
 	c.say.doing("measuring")
@@ -190,9 +204,7 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 	case check.File != nil:
 		text, err := userfile.ReadIn(c.options.Folder, check.File.Path, userfile.Compose)
 		sample.Read, sample.File = true, string(text)
-		if err != nil {
-			sample.Problem = err.Error()
-		}
+		sample.note(err)
 	}
 	sample.To = time.Now()
 	return sample
@@ -209,119 +221,48 @@ func (c *collector) restore(ctx context.Context) error {
 	return nil
 }
 
+// command runs a command. The sample keeps only the beginning of a long output, unless the rest changes the result.
 func (c *collector) command(ctx context.Context, command format.Command, sample *Sample) {
-	timeout := command.Timeout.Std()
-	if timeout == 0 {
-		timeout = defaultCommand
-	}
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	var out bytes.Buffer
-	code, err := c.lab.Run(ctx, command.Node, command.Run, "", &out)
-	text := strings.TrimSpace(strings.ToValidUTF8(out.String(), "?"))
-	sample.Ran, sample.Exit, sample.Output = true, code, text[:min(len(text), keptOutput)]
-	if err != nil {
-		sample.Problem = err.Error()
+	out := check.Run(ctx, c.lab, command)
+	sample.Ran = true
+	sample.Exit = out.Exit
+	sample.Output = strings.ToValidUTF8(out.Text[:min(len(out.Text), keptOutput)], "")
+	sample.note(out.Err)
+	whole, kept := check.Judge(command, out), check.Judge(command, sample.output())
+	if out.Err == nil && (whole.Verdict != kept.Verdict || whole.Measured != kept.Measured) {
+		sample.Output = out.Text
 	}
 }
 
 // steps carries out the steps before a sample, and returns a function that undoes them.
 func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Sample) (undo func(), err error) {
-	var ids []string
-	changed := false
+	if len(steps) > 0 {
+		c.observe(ctx)
+	}
+	runner := &step.Runner{Lab: c.lab, Seen: c.seen, Expiry: func() time.Duration { return faultExpiry }}
 	undo = func() {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), healTimeout)
-		defer cancel()
-		if len(ids) > 0 || changed {
+		if runner.Changed() {
 			c.say.change(func(s *story) { *s = story{check: s.check, doing: "restoring the lab"} })
-		}
-		if len(ids) > 0 {
-			if err := c.lab.Heal(ctx, ids...); err != nil && sample.Problem == "" {
-				sample.Problem = "heal the check's faults: " + err.Error()
-			}
-		}
-		if changed {
-			if err := c.lab.RestoreTraffic(ctx); err != nil && sample.Problem == "" {
-				sample.Problem = "restore the lab's own traffic: " + err.Error()
-			}
+			sample.note(runner.Undo(ctx))
 		}
 	}
-	for _, step := range steps {
-		told := c.say.step(step)
-		switch {
-		case step.Inject != nil:
-			var spec fault.Spec
-			if spec, err = fault.Parse(step.Inject); err != nil {
-				return undo, err
-			}
-			if spec.For == 0 && spec.Kind != "restart" {
-				spec.For = faultExpiry
-			}
-			faults, err := c.lab.Inject(ctx, spec)
-			for _, f := range faults {
-				ids = append(ids, f.ID)
-				if f.Verified == "no" {
-					sample.Blunt = f.Kind + " " + f.Target
-				}
-			}
-			if err != nil {
-				return undo, err
-			}
-		case step.Heal:
-			err = c.lab.HealAll(ctx)
-		case step.Traffic != nil:
-			rate := step.Traffic.Rate
-			changed = true
-			err = c.lab.SetTraffic(ctx, step.Traffic.Workload, workload.Change{Rate: &rate})
-		case step.Run != nil:
-			var done Sample
-			c.command(ctx, *step.Run, &done)
-			if done.Problem != "" {
-				err = errors.New(done.Problem)
-			} else if grade := gradeCommand(*step.Run, done); grade.Verdict != "holds" {
-				err = fmt.Errorf("run in %s: expected %s, got %s", step.Run.Node, grade.Expected, grade.Measured)
-			}
-		case step.Wait > 0:
-			err = wait(ctx, step.Wait.Std())
-		case step.Until != "":
-			err = c.until(ctx, step.Until)
-		}
+	for _, s := range steps {
+		told := c.say.step(s)
+		done := runner.Do(ctx, step.Of(s))
 		told()
-		if err != nil {
-			return undo, err
+		for _, f := range done.Faults {
+			if f.Verified == "no" {
+				sample.Blunt = f.Kind + " " + f.Target
+			}
+		}
+		if done.Err != nil && done.Output != "" && check.VerdictOf(done.Err) == expect.Fails {
+			return undo, fmt.Errorf("run in %s: %w: %s", s.Run.Node, done.Err, check.FirstLine(done.Output))
+		}
+		if done.Err != nil {
+			return undo, done.Err
 		}
 	}
 	return undo, nil
-}
-
-// until waits until an expectation holds over restWindow, or over a longer time if that contains no measurement. On a
-// busy machine, reports arrive late.
-func (c *collector) until(ctx context.Context, expectation string) error {
-	c.feed.open(ctx)
-	watching, cancel := context.WithTimeout(ctx, settleTimeout)
-	defer cancel()
-	grade, begin := Check{Measured: "nothing"}, time.Now()
-	var sample Sample
-	for s, err := range c.feed.after(watching, begin) {
-		if err != nil {
-			grade = Check{Why: err.Error()}
-			continue
-		}
-		sample.To, sample.Snapshots = s.Time, append(sample.Snapshots, s)
-		for window := restWindow; window <= maxRestWindow && window <= s.Time.Sub(begin); window *= 2 {
-			sample.From = s.Time.Add(-window)
-			if grade = gradeCheck(format.Check{Expect: expectation}, sample, 0); grade.Verdict != expect.Unknown {
-				break
-			}
-		}
-		if grade.Verdict == expect.Holds {
-			return nil
-		}
-	}
-	if ctx.Err() != nil {
-		return context.Cause(ctx)
-	}
-	return fmt.Errorf("the lab does not reach %s: measured %s%s", expectation, grade.Measured, grade.Why)
 }
 
 func wait(ctx context.Context, d time.Duration) error {

@@ -19,6 +19,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -104,7 +105,20 @@ type Sample struct {
 	Blunt string `json:"blunt,omitempty"`
 	// Problem is why the sample has no data: a step failed, a node is gone, or the lab was lost.
 	Problem string `json:"problem,omitempty"`
+	// Unmeasured is set if the Problem is one of ddsctl or the engine, and says nothing about the learner's work.
+	Unmeasured bool `json:"unmeasured,omitempty"`
 }
+
+// note keeps the first problem of a sample. err may be nil.
+func (s *Sample) note(err error) {
+	if err != nil && s.Problem == "" {
+		s.Problem = err.Error()
+		s.Unmeasured = check.VerdictOf(err) == expect.Unknown
+	}
+}
+
+// output returns the result of the sample's command.
+func (s Sample) output() check.Output { return check.Output{Exit: s.Exit, Text: s.Output} }
 
 // Strain returns a warning if the machine was too busy for a reliable sample, or "" if it was not.
 func (s Sample) Strain() string {
@@ -146,7 +160,7 @@ func Form(ex format.Exercise) string {
 		text += " (" + n.Unit + ")"
 	}
 	if n.Min != nil && n.Max != nil {
-		text += " " + rangeWords(format.Range{Min: n.Min, Max: n.Max})
+		text += " " + check.RangeWords(format.Range{Min: n.Min, Max: n.Max})
 	}
 	return text + "."
 }

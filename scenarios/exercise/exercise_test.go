@@ -17,6 +17,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -102,7 +103,7 @@ func (s *sandbox) RestoreTraffic(context.Context) error {
 }
 func (s *sandbox) Run(_ context.Context, node string, command []string, _ string, out io.Writer) (int, error) {
 	if node != "redis-1" {
-		return 0, fmt.Errorf("no node %q", node)
+		return 0, fmt.Errorf("no node %q: %w", node, engine.ErrNotFound)
 	}
 	if s.grows {
 		s.keys += 100

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/internal/answer"
@@ -177,8 +178,14 @@ func measuredOf(m format.Measure, s Sample) (float64, string) {
 		scale = 1
 	}
 	if m.Command != nil {
-		v, why := numberIn(*m.Command, s)
-		return v * scale, why
+		r := check.Judge(counting(*m.Command), s.output())
+		if s.Exit != m.Command.Exit {
+			r.Why += ": " + check.FirstLine(s.Output)
+		}
+		if r.Value == nil {
+			return 0, r.Why
+		}
+		return *r.Value * scale, ""
 	}
 	if m.History != nil {
 		v, why := countIn(*m.History, m.Count, s)
@@ -199,95 +206,48 @@ func runOf(s Sample) expect.Run {
 	return expect.Run{Start: s.From, End: s.To, Snapshots: s.Snapshots}
 }
 
-func numberIn(command format.Command, s Sample) (float64, string) {
-	if s.Exit != command.Exit {
-		return 0, fmt.Sprintf("exit code %d instead of %d: %s", s.Exit, command.Exit, firstLine(s.Output))
-	}
-	text := s.Output
-	if command.Match != "" {
-		match, err := regexp.Compile(command.Match)
-		if err != nil {
-			return 0, err.Error()
-		}
-		groups := match.FindStringSubmatch(s.Output)
-		if len(groups) < 2 {
-			return 0, strings.TrimSuffix("no such number in the output: "+firstLine(s.Output), ": ")
-		}
-		text = groups[1]
-	}
-	v, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
-	if err != nil {
-		return 0, "the output is not a number: " + firstLine(text)
-	}
-	return v, ""
+// counting returns the command of a measurement as one that must print any number.
+func counting(command format.Command) format.Command {
+	command.Number = &format.Range{}
+	return command
 }
 
 // gradeCheck grades one check, which is worth the given number of points.
-func gradeCheck(check format.Check, s Sample, points float64) Check {
-	c := Check{Text: check.Text, Verdict: expect.Unknown, Why: spoiled(s)}
+func gradeCheck(task format.Check, s Sample, points float64) Check {
+	c := Check{Text: task.Text, Verdict: expect.Unknown, Why: spoiled(s)}
 	switch {
 	case s.Skipped:
 		c.Why = "not checked, because an earlier check failed"
 	case c.Why != "":
-		// If a step fails or a node is unreachable, the learner can fix it, so the check fails. A fault without effect
-		// leaves the result unknown.
-		if s.Problem != "" {
+		// If a step fails or a node is down, the learner can fix it, so the check fails. A fault without effect or a
+		// failure of ddsctl leaves the result unknown.
+		if s.Problem != "" && !s.Unmeasured {
 			c.Verdict = expect.Fails
 		}
 		return c
-	case check.Expect != "":
-		e, err := expect.Compile(check.Expect)
+	case task.Expect != "":
+		e, err := expect.Compile(task.Expect)
 		if err != nil {
 			c.Why = err.Error()
 			return c
 		}
 		r := e.Judge(runOf(s))
 		c.Verdict, c.Expected, c.Measured, c.Why = r.Verdict, r.Expected, r.Measured, r.Why
-	case check.Command != nil:
-		g := gradeCommand(*check.Command, s)
+	case task.Command != nil:
+		g := check.Judge(*task.Command, s.output())
 		c.Verdict, c.Expected, c.Measured = g.Verdict, g.Expected, g.Measured
-	case check.File != nil:
-		c.Verdict, c.Why = gradeFile(*check.File, s)
-	case check.History != nil:
-		g := gradeHistory(*check.History, s)
+	case task.File != nil:
+		c.Verdict, c.Why = gradeFile(*task.File, s)
+	case task.History != nil:
+		g := gradeHistory(*task.History, s)
 		c.Verdict, c.Expected, c.Measured, c.Why = g.Verdict, g.Expected, g.Measured, g.Why
-	case check.Survive != nil:
-		g := gradeSurvival(*check.Survive, s)
+	case task.Survive != nil:
+		g := gradeSurvival(*task.Survive, s)
 		c.Verdict, c.Expected, c.Measured, c.Why = g.Verdict, g.Expected, g.Measured, g.Why
 	}
 	if c.Verdict == expect.Holds {
 		c.Points = points
 	}
-	return c
-}
-
-func gradeCommand(command format.Command, s Sample) Check {
-	c := Check{Verdict: expect.Fails, Measured: firstLine(s.Output)}
-	switch {
-	case s.Exit != command.Exit:
-		c.Expected, c.Measured = fmt.Sprintf("exit code %d", command.Exit), fmt.Sprintf("exit code %d: %s", s.Exit, firstLine(s.Output))
-		return c
-	case command.Number != nil:
-		v, why := numberIn(command, s)
-		c.Expected = rangeWords(*command.Number)
-		if why != "" {
-			c.Measured = why
-			return c
-		}
-		c.Measured = strconv.FormatFloat(math.Round(v*1e6)/1e6, 'f', -1, 64)
-		if command.Number.Contains(v) {
-			c.Verdict = expect.Holds
-		}
-		return c
-	case command.Match != "":
-		c.Expected = "output that matches " + command.Match
-		match, err := regexp.Compile(command.Match)
-		if err == nil && match.MatchString(s.Output) {
-			c.Verdict = expect.Holds
-		}
-		return c
-	}
-	c.Expected, c.Verdict = fmt.Sprintf("exit code %d", command.Exit), expect.Holds
 	return c
 }
 
@@ -319,31 +279,6 @@ func withUnit(v float64, unit string) string {
 		text += " " + unit
 	}
 	return text
-}
-
-func rangeWords(r format.Range) string {
-	write := func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }
-	switch {
-	case r.Min != nil && r.Max != nil:
-		return "from " + write(*r.Min) + " to " + write(*r.Max)
-	case r.Min != nil:
-		return "at least " + write(*r.Min)
-	case r.Max != nil:
-		return "at most " + write(*r.Max)
-	default:
-		return "any number"
-	}
-}
-
-func firstLine(text string) string {
-	line, _, more := strings.Cut(strings.TrimSpace(text), "\n")
-	if more {
-		line += " …"
-	}
-	if len(line) > 200 {
-		line = strings.ToValidUTF8(line[:200], "") + "…"
-	}
-	return line
 }
 
 func allOrNothing(ex format.Exercise) bool {

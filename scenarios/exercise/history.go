@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -19,7 +20,6 @@ import (
 const (
 	searchTimeout = 20 * time.Second // for the search for a valid order of operations
 	keptEvents    = 8000
-	keptHistory   = 4 << 20 // maximum output of a command in bytes
 	keptWhy       = 2
 )
 
@@ -33,15 +33,15 @@ func (c *collector) history(ctx context.Context, h format.History, sample *Sampl
 		err = c.record(ctx, h, &text, sample)
 	}
 	if err != nil {
-		sample.Problem = err.Error()
+		sample.note(err)
 		return
 	}
 	events, err := history.Decode(&text)
 	switch {
 	case err != nil:
-		sample.Problem = err.Error()
+		sample.note(err)
 	case len(events) > keptEvents:
-		sample.Problem = fmt.Sprintf("the history has %d events; the maximum is %d", len(events), keptEvents)
+		sample.note(fmt.Errorf("the history has %d events; the maximum is %d", len(events), keptEvents))
 	default:
 		sample.Recorded, sample.History = true, events
 	}
@@ -49,20 +49,16 @@ func (c *collector) history(ctx context.Context, h format.History, sample *Sampl
 
 // printed reads the history that a node prints.
 func (c *collector) printed(ctx context.Context, command format.Command, text *bytes.Buffer) error {
-	timeout := command.Timeout.Std()
-	if timeout == 0 {
-		timeout = defaultCommand
-	}
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	code, err := c.lab.Run(ctx, command.Node, command.Run, "", text)
+	out := check.Run(ctx, c.lab, command)
+	text.WriteString(out.Raw)
 	switch {
-	case err != nil:
-		return err
-	case code != command.Exit:
-		return fmt.Errorf("%s in %s exited with code %d: %s", strings.Join(command.Run, " "), command.Node, code, firstLine(text.String()))
-	case text.Len() > keptHistory:
-		return fmt.Errorf("%s printed a history of %d bytes; the maximum is %d", command.Node, text.Len(), keptHistory)
+	case out.Err != nil:
+		return out.Err
+	case out.Exit != command.Exit:
+		line := strings.Join(command.Run, " ")
+		return fmt.Errorf("%s in %s exited with code %d: %s", line, command.Node, out.Exit, check.FirstLine(out.Text))
+	case out.Cut:
+		return fmt.Errorf("%s printed a history of more than %d bytes", command.Node, check.MaxOutput)
 	}
 	return nil
 }
@@ -87,7 +83,7 @@ func (c *collector) record(ctx context.Context, h format.History, text *bytes.Bu
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case err != nil:
-		return fmt.Errorf("the recording stopped early: %w", err)
+		return check.Unmeasured(fmt.Errorf("the recording stopped early: %w", err))
 	}
 	return nil
 }
@@ -164,7 +160,7 @@ func historyWords(h format.History, verdict string) string {
 	words := []string{map[string]string{format.VerdictHolds: "a " + h.Model + " that holds", format.VerdictFails: "a violation of the " + h.Model,
 		format.VerdictAny: "a history of the " + h.Model}[verdict]}
 	for _, name := range slices.Sorted(maps.Keys(h.Counts)) {
-		words = append(words, name+" "+rangeWords(h.Counts[name]))
+		words = append(words, name+" "+check.RangeWords(h.Counts[name]))
 	}
 	return strings.Join(words, ", ")
 }

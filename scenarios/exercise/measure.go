@@ -25,10 +25,10 @@ func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan s
 	m := n.Measure
 	calm := calming(m.Steps, options.Workloads)
 	var sample Sample
-	c.feed.open(ctx)
+	c.observe(ctx)
 	c.say.plan(stepsTake(m.Steps...) + settleOf(m) + sampleTakes(m))
 	begin := time.Now()
-	if !c.calm(ctx, m.Steps[:calm]) {
+	if c.restore(ctx) != nil || c.arrange(ctx, m.Steps[:calm]) != nil {
 		return nil
 	}
 	calmed, settle := time.Now(), settleOf(m)
@@ -54,18 +54,6 @@ func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan s
 	}
 	c.noteLoad(ctx, begin, &sample)
 	return &sample
-}
-
-// calm restores the lab and carries out steps that leave it as it was. It reports whether they succeeded.
-func (c *collector) calm(ctx context.Context, steps []format.Step) bool {
-	if c.restore(ctx) != nil {
-		return false
-	}
-	undo, err := c.steps(ctx, steps, &Sample{})
-	if err != nil {
-		undo()
-	}
-	return err == nil
 }
 
 // calming returns how many of the first steps only calm the lab: they wait, or pause the traffic until a condition
@@ -102,7 +90,7 @@ func ownRate(t format.TrafficStep, workloads []workload.Spec) bool {
 // disturbed reports whether the lab has had a fault, or other traffic than its own, since the given time.
 func (c *collector) disturbed(since time.Time) bool {
 	const together = 8 // Snapshots whose rates are averaged
-	for part := range slices.Chunk(c.feed.sofar(since), together) {
+	for part := range slices.Chunk(c.seen.Since(since), together) {
 		asked := map[string][]float64{}
 		for _, s := range part {
 			if len(s.Faults) > 0 {
@@ -137,7 +125,7 @@ func settleOf(m format.Measure) time.Duration {
 
 // measure measures the number of a question.
 func (c *collector) measure(ctx context.Context, n format.Number) (sample Sample) {
-	c.feed.open(ctx)
+	c.observe(ctx)
 	begin := time.Now()
 	// The number applies to the unchanged lab. Faults and changed traffic from earlier would change the measurement or disturb the steps.
 	if err := c.restore(ctx); err != nil {
@@ -149,8 +137,8 @@ func (c *collector) measure(ctx context.Context, n format.Number) (sample Sample
 }
 
 func (c *collector) noteLoad(ctx context.Context, begin time.Time, sample *Sample) {
-	c.feed.awaitLoad(ctx)
-	sample.Busy = c.feed.load(begin, sample.From)
+	c.awaitLoad(ctx)
+	sample.Busy = c.load(begin, sample.From)
 }
 
 // sample carries out the remaining steps of a measurement, takes the sample, and undoes the steps.
@@ -164,14 +152,14 @@ func (c *collector) sample(ctx context.Context, n format.Number, steps []format.
 		problem = wait(ctx, settle)
 	}
 	if problem != nil {
-		sample.Problem = problem.Error()
+		sample.note(problem)
 		return
 	}
 	c.say.doing("measuring")
 	sample.From = time.Now()
 	switch {
 	case m.Command != nil:
-		c.command(ctx, *m.Command, sample)
+		c.command(ctx, counting(*m.Command), sample)
 	case m.History != nil:
 		c.history(ctx, *m.History, sample)
 	default:

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 )
@@ -52,7 +53,7 @@ func stepsTake(steps ...format.Step) (sum time.Duration) {
 
 // commandTakes assumes that a command with a raised timeout needs a third of it.
 func commandTakes(command format.Command) time.Duration {
-	if timeout := command.Timeout.Std(); timeout > defaultCommand {
+	if timeout := command.Timeout.Std(); timeout > check.CommandTimeout {
 		return timeout / 3
 	}
 	return actionTakes

@@ -38,12 +38,12 @@ func (c *collector) survive(ctx context.Context, s format.Survive, sample *Sampl
 	}
 	seen, err := explore.Look(ctx, lab, settleTimeout)
 	if err != nil {
-		sample.Problem = err.Error()
+		sample.note(err)
 		return
 	}
 	trials, err := explore.Plan(seen, explore.Selection{Only: only, Skip: s.Skip})
 	if err != nil {
-		sample.Problem = err.Error()
+		sample.note(err)
 		return
 	}
 	result, err := explore.Run(ctx, lab, trials, explore.Options{Once: true, Progress: func(e explore.Event) {
@@ -54,7 +54,7 @@ func (c *collector) survive(ctx context.Context, s format.Survive, sample *Sampl
 		}
 	}})
 	if err != nil {
-		sample.Problem = err.Error()
+		sample.note(err)
 		return
 	}
 	sample.Explored = &result

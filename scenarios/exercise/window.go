@@ -3,10 +3,12 @@ package exercise
 import (
 	"cmp"
 	"context"
+	"errors"
 	"math"
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -55,7 +57,7 @@ func (c *collector) watchNumber(ctx context.Context, n format.Number, sample *Sa
 	m, window := n.Measure, windowOf(n.Measure.Window)
 	value, err := expect.CompileValue(m.Value) // grading reports a mistake in the text
 	steady := err == nil && !c.options.Personal && c.steady(m.Steps, settleOf(m), window)
-	c.watch(ctx, time.Now(), window, sample, func(run expect.Run) bool {
+	c.watch(ctx, time.Now(), window, sample, value, func(run expect.Run) bool {
 		if !steady {
 			return false
 		}
@@ -82,20 +84,20 @@ func (c *collector) watchCheck(ctx context.Context, check format.Check, sample *
 	if !c.shared.IsZero() {
 		from = from.Add(-min(window, from.Sub(c.shared)))
 	}
-	c.watch(ctx, from, window, sample, func(run expect.Run) bool { return steady && e.Certain(run, window) })
+	c.watch(ctx, from, window, sample, e, func(run expect.Run) bool { return steady && e.Certain(run, window) })
 	stored.Evidence(sample.Snapshots, e.Reduce)
 }
 
-// watch collects the Snapshots of a window, or of its beginning if that is enough.
-func (c *collector) watch(ctx context.Context, from time.Time, window time.Duration, sample *Sample, enough func(expect.Run) bool) {
-	sample.From, sample.To = from, from.Add(window)
-	watching, cancel := context.WithDeadline(ctx, sample.To.Add(2*time.Second))
-	defer cancel()
-	for s, err := range c.feed.after(watching, from) {
-		if err != nil {
-			sample.Problem = err.Error()
-			return
-		}
+// watch collects the Snapshots of a window, or of its beginning if that is enough, and those that show how its requests
+// have ended.
+func (c *collector) watch(
+	ctx context.Context, from time.Time, window time.Duration, sample *Sample,
+	claim observe.Claim, enough func(expect.Run) bool,
+) {
+	end := from.Add(window)
+	var run expect.Run
+	var lost error
+	err := c.seen.Await(ctx, from, end.Add(expect.SettleLimit), func(s telemetry.Snapshot) bool {
 		for _, f := range s.Faults {
 			if f.Verified == "no" {
 				sample.Blunt = f.Kind + " " + f.Target
@@ -103,13 +105,18 @@ func (c *collector) watch(ctx context.Context, from time.Time, window time.Durat
 				sample.Blunt = ""
 			}
 		}
-		sample.Snapshots = append(sample.Snapshots, s)
-		if !s.Time.Before(sample.To) || sample.Blunt == "" && enough(expect.Run{Start: from, End: s.Time, Snapshots: sample.Snapshots}) {
-			sample.To = s.Time
-			return
+		over := !s.Time.Before(end)
+		if !over && (sample.Blunt != "" || !enough(c.seen.Period(from, s.Time))) {
+			return false
 		}
+		run, lost = c.seen.Settled(ctx, from, s.Time, claim)
+		return over || lost != nil || enough(run)
+	})
+	if errors.Is(err, observe.ErrTimeout) {
+		err = observe.ErrSilent
 	}
-	if len(sample.Snapshots) == 0 && sample.Problem == "" {
-		sample.Problem = "no Snapshot arrived from the lab"
-	}
+	sample.note(cmp.Or(err, lost))
+	sample.From = from
+	sample.To = cmp.Or(run.End, end)
+	sample.Snapshots = slices.Clone(run.Snapshots)
 }

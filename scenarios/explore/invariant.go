@@ -5,25 +5,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"regexp"
-	"strconv"
+	"math"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-// commanded is a Lab that can run commands in its nodes.
-type commanded interface {
-	Run(ctx context.Context, node string, command []string, user string, output io.Writer) (int, error)
-}
-
 // reading is one measurement of an invariant.
 type reading struct {
-	// excess is 0 if the invariant holds. Otherwise it is the distance of a number from its range, or 1.
+	// excess is 0 if the invariant holds. Otherwise it is above 0: for a number, the distance from its range.
 	excess   float64
 	counted  bool // excess is a distance
 	measured string
@@ -37,8 +31,6 @@ func (r reading) worseThan(before reading) bool { return r.excess > before.exces
 const (
 	invariantPause  = time.Second     // between two measurements
 	invariantWindow = 2 * time.Second // of a figure
-	commandTimeout  = 10 * time.Second
-	maxOutput       = 64 << 10
 )
 
 // read measures an invariant once.
@@ -63,57 +55,28 @@ func (e *explorer) read(ctx context.Context, i format.Invariant) reading {
 	}
 }
 
-// head keeps the beginning of what is written to it.
-type head struct{ text strings.Builder }
-
-func (h *head) Write(b []byte) (int, error) {
-	h.text.Write(b[:min(len(b), maxOutput-h.text.Len())])
-	return len(b), nil
-}
-
 func (e *explorer) readCommand(ctx context.Context, c format.Command) reading {
-	lab, ok := e.lab.(commanded)
-	if !ok {
-		return reading{err: errors.New("this lab cannot run commands")}
+	nodes, _ := e.lab.(check.Nodes)
+	out := check.Run(ctx, nodes, c)
+	r := check.Judge(c, out)
+	if r.Value != nil {
+		below, above := *cmp.Or(c.Number.Min, r.Value)-*r.Value, *r.Value-*cmp.Or(c.Number.Max, r.Value)
+		return reading{excess: max(0, below, above), counted: true, measured: r.Measured}
 	}
-	match, err := regexp.Compile(c.Match)
-	if err != nil {
-		return reading{err: err}
-	}
-	ctx, cancel := context.WithTimeout(ctx, cmp.Or(c.Timeout.Std(), commandTimeout))
-	defer cancel()
-	var output head
-	exit, err := lab.Run(ctx, c.Node, c.Run, "", &output)
-	if err != nil {
-		return reading{err: err}
-	}
-	text := output.text.String()
-	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
-	failed := reading{excess: 1, measured: cmp.Or(printable(e.options.Hide(first)), "no output")}
-	groups := match.FindStringSubmatch(text)
+	// Secrets are hidden in the whole line, before it is shortened.
+	first, _, _ := strings.Cut(out.Text, "\n")
+	measured := cmp.Or(printable(e.options.Hide(first)), "no output")
 	switch {
-	case exit != c.Exit:
-		failed.measured = fmt.Sprintf("exit code %d: %s", exit, failed.measured)
-		return failed
-	case groups == nil:
-		return failed
-	case c.Number == nil:
-		return reading{measured: failed.measured}
-	case len(groups) > 1:
-		text = groups[1]
+	case r.Verdict == expect.Unknown:
+		return reading{err: errors.New(r.Why)}
+	case r.Verdict == expect.Holds:
+		return reading{measured: measured}
+	case out.Err != nil:
+		measured = printable(e.options.Hide(r.Why))
+	case out.Exit != c.Exit:
+		measured = fmt.Sprintf("exit code %d: %s", out.Exit, measured)
 	}
-	number, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
-	if err != nil {
-		return reading{err: fmt.Errorf("the output is not a number: %s", failed.measured)}
-	}
-	r := reading{counted: true, measured: strconv.FormatFloat(number, 'f', -1, 64)}
-	if c.Number.Min != nil {
-		r.excess = max(r.excess, *c.Number.Min-number)
-	}
-	if c.Number.Max != nil {
-		r.excess = max(r.excess, number-*c.Number.Max)
-	}
-	return r
+	return reading{excess: math.Inf(1), measured: measured}
 }
 
 // await measures an invariant until it is no worse than before, or its time since from is over.

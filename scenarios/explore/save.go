@@ -144,6 +144,9 @@ func commandStep(i format.Invariant, within time.Duration) string {
 	}
 	c := i.Command
 	keys := []string{fmt.Sprintf("node: %q, run: %s", c.Node, quotedList(c.Run))}
+	if c.User != "" {
+		keys = append(keys, fmt.Sprintf("user: %q", c.User))
+	}
 	if c.Timeout != 0 {
 		keys = append(keys, "timeout: "+c.Timeout.String())
 	}

@@ -8,6 +8,7 @@
 package play
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,10 +17,11 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
 	"github.com/ddsctl/ddsctl/scenarios/internal/stored"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -77,9 +79,9 @@ type Options struct {
 // The kinds of events.
 const (
 	EventSettle = "settle"
-	EventPhase  = "phase"
-	EventStep   = "step"
-	EventWait   = "wait" // a step waits for its condition
+	EventPhase  = step.EventPhase
+	EventStep   = step.EventStep
+	EventWait   = step.EventWait // a step waits for its condition
 	EventSample = "sample"
 	EventEnd    = "end"
 )
@@ -99,8 +101,6 @@ type Event struct {
 const (
 	settleTimeout = time.Minute      // until the lab is steady
 	expiryAfter   = 30 * time.Second // how long after the end of the run its faults expire
-	healTimeout   = 30 * time.Second // for healing at the end
-	lastSample    = 3 * time.Second  // until a Snapshot covers the end of the run
 )
 
 // ErrUnsettled means that the lab did not become steady before the first phase.
@@ -117,26 +117,29 @@ func Run(ctx context.Context, lab Lab, s *script.Scenario, options Options) (rec
 	if options.Seed != 0 {
 		seed = options.Seed
 	}
-	p := &player{lab: lab, script: s, options: options, seed: seed, changed: make(chan struct{}), stepFaults: map[string][]string{}}
+	p := &player{lab: lab, script: s, options: options, seed: seed}
 	if p.options.Progress == nil {
 		p.options.Progress = func(Event) {}
 	}
-	watching, stop := context.WithCancel(context.WithoutCancel(ctx))
-	var watcher sync.WaitGroup
-	watcher.Go(func() { p.watch(watching) })
-	defer watcher.Wait()
-	defer stop()
-
-	if err := p.prepare(ctx); err != nil {
-		p.cleanUp(ctx)
+	seen := observe.Watch(context.WithoutCancel(ctx), lab, observe.Options{Receive: p.receive})
+	defer seen.Close()
+	steps := &step.Runner{Lab: lab, Seen: seen, Seed: seed, Expiry: p.expiry, TrafficChanged: s.Workloads != nil}
+	if err = p.prepare(ctx); err == nil {
+		err = p.settle(ctx, seen)
+	}
+	if err != nil {
+		_ = steps.Undo(ctx) // err is the cause
 		return record.Record{}, err
 	}
 	p.begin()
 	histories := p.startHistories(ctx)
-	p.phases(ctx)
-	p.finish(ctx)
+	steps.Play(ctx, s.Phases, &p.record, func(e step.Event) {
+		p.tell(Event{Kind: e.Kind, Phase: e.Phase, Text: e.Text, Step: e.Step})
+	})
+	p.note(steps.Undo(ctx))
 	p.record.Histories = histories.wait(ctx, p.record.Faults)
-	p.judge(expectations)
+	p.note(p.record.Draw(s.Figures))
+	p.record.Judge(expectations)
 	p.tell(Event{Kind: EventEnd, Text: string(p.record.Verdict)})
 	return p.record, nil
 }
@@ -148,18 +151,8 @@ type player struct {
 	options Options
 	seed    uint64
 
-	mu        sync.Mutex
-	snapshots []telemetry.Snapshot
-	lost      error         // why there are no more Snapshots
-	changed   chan struct{} // closed and replaced with each Snapshot
-
 	telling sync.Mutex
 	record  record.Record
-
-	injected   []string            // IDs of all faults of the run
-	stepFaults map[string][]string // IDs of faults by step
-
-	trafficChanged bool
 }
 
 func (p *player) tell(e Event) {
@@ -172,45 +165,30 @@ func (p *player) tell(e Event) {
 	p.options.Progress(e)
 }
 
-// watch collects the Snapshots.
-func (p *player) watch(ctx context.Context) {
-	for snapshot, err := range p.lab.Snapshots(ctx) {
-		p.mu.Lock()
-		if err != nil {
-			p.lost = err
-		} else {
-			p.snapshots, p.lost = append(p.snapshots, stored.Snapshot(snapshot)), nil
-		}
-		close(p.changed)
-		p.changed = make(chan struct{})
-		p.mu.Unlock()
-		if err == nil {
-			p.tell(Event{Kind: EventSample, Now: &snapshot})
-		}
-	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.lost == nil {
-		p.lost = errors.New("no more Snapshots arrive from the lab")
-	}
-	close(p.changed)
-	p.changed = make(chan struct{})
+// receive reports a Snapshot, and returns what the record keeps of it.
+func (p *player) receive(s telemetry.Snapshot) telemetry.Snapshot {
+	p.tell(Event{Kind: EventSample, Now: &s})
+	return stored.Snapshot(s)
 }
 
-// seen returns the Snapshots so far, and a channel that is closed when there is a new one.
-func (p *player) seen() ([]telemetry.Snapshot, <-chan struct{}, error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.snapshots, p.changed, p.lost
+// expiry returns the time until shortly after the planned end of the run.
+func (p *player) expiry() time.Duration {
+	return max(p.script.Length()-time.Since(p.record.Start), 0) + expiryAfter
 }
 
-// prepare heals all faults, starts the scenario's own traffic or restores the lab's, and waits until the lab is steady.
+// note keeps the first error of the run.
+func (p *player) note(err error) {
+	if err != nil && p.record.Error == "" {
+		p.record.Error = err.Error()
+	}
+}
+
+// prepare heals all faults, and starts the scenario's own traffic or restores the lab's.
 func (p *player) prepare(ctx context.Context) error {
 	if err := p.lab.HealAll(ctx); err != nil {
 		return fmt.Errorf("heal the lab before the run: %w", err)
 	}
 	if p.script.Workloads != nil {
-		p.trafficChanged = true
 		if err := p.lab.StopTraffic(ctx); err != nil {
 			return fmt.Errorf("stop the lab's own traffic: %w", err)
 		}
@@ -227,44 +205,29 @@ func (p *player) prepare(ctx context.Context) error {
 	} else if err := p.lab.RestoreTraffic(ctx); err != nil {
 		return fmt.Errorf("restore the lab's own traffic: %w", err)
 	}
-	return p.settle(ctx)
+	return nil
 }
 
-func (p *player) settle(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
-	defer cancel()
-	var since time.Time // time at which the lab became steady
+// settle waits until the lab has been steady for the scenario's time.
+func (p *player) settle(ctx context.Context, seen *observe.Buffer) error {
+	var since time.Time // when the lab became steady
 	var why string
-	for {
-		snapshots, changed, lost := p.seen()
-		if n := len(snapshots); n > 0 {
-			last := snapshots[n-1]
-			restless := unrest(last)
-			switch {
-			case restless != "":
-				if restless != why {
-					p.tell(Event{Kind: EventSettle, Text: restless})
-				}
-				why, since = restless, time.Time{}
-			case since.IsZero():
-				since = last.Time
-			}
-			if !since.IsZero() && last.Time.Sub(since) >= p.script.Settle.Std() {
-				return nil
-			}
+	err := seen.Await(ctx, seen.Last().Time.Add(-1), seen.Now().Add(settleTimeout), func(s telemetry.Snapshot) bool {
+		restless := unrest(s)
+		if restless == "" {
+			since = cmp.Or(since, s.Time)
+			return s.Time.Sub(since) >= p.script.Settle.Std()
 		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			if why == "" {
-				why = "no Snapshot arrived"
-				if lost != nil {
-					why = lost.Error()
-				}
-			}
-			return fmt.Errorf("%w: %s: %w", ErrUnsettled, why, context.Cause(ctx))
+		if restless != why {
+			p.tell(Event{Kind: EventSettle, Text: restless})
 		}
+		why, since = restless, time.Time{}
+		return false
+	})
+	if err != nil {
+		return fmt.Errorf("%w: %s: %w", ErrUnsettled, cmp.Or(why, "too few Snapshots arrived"), err)
 	}
+	return nil
 }
 
 // unrest returns why a lab is not steady, or "" if it is.
@@ -299,69 +262,4 @@ func (p *player) begin() {
 	p.telling.Lock()
 	r.Start = time.Now()
 	p.telling.Unlock()
-}
-
-// finish heals the faults, waits for a Snapshot that covers the end, and adds the results to the record.
-func (p *player) finish(ctx context.Context) {
-	p.record.End = time.Now()
-	if ctx.Err() != nil {
-		p.record.Interrupted = true
-		p.record.Error = context.Cause(ctx).Error()
-	} else {
-		p.untilSampled(p.record.End)
-	}
-	p.cleanUp(ctx)
-	snapshots, _, lost := p.seen()
-	if lost != nil && p.record.Error == "" {
-		p.record.Error = "lost the lab: " + lost.Error()
-	}
-	for _, s := range snapshots {
-		// The first Snapshot after the end covers the last moments of the run.
-		if s.Time.After(p.record.Start) && !s.Time.Add(-s.Window).After(p.record.End) {
-			p.record.Snapshots = append(p.record.Snapshots, s)
-		}
-	}
-	if n := len(p.record.Snapshots); n > 0 && p.record.Snapshots[n-1].Time.After(p.record.End) {
-		p.record.End = p.record.Snapshots[n-1].Time
-	}
-	p.record.Faults = record.FaultSpans(p.record.Start, p.record.End, p.record.Snapshots)
-}
-
-func (p *player) untilSampled(at time.Time) {
-	enough := time.NewTimer(lastSample)
-	defer enough.Stop()
-	for {
-		snapshots, changed, lost := p.seen()
-		if n := len(snapshots); lost != nil || (n > 0 && !snapshots[n-1].Time.Before(at)) {
-			return
-		}
-		select {
-		case <-changed:
-		case <-enough.C:
-			return
-		}
-	}
-}
-
-// cleanUp heals the run's faults, even if ctx has ended, and restores the lab's own traffic if the run replaced it.
-func (p *player) cleanUp(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), healTimeout)
-	defer cancel()
-	if len(p.injected) > 0 {
-		if err := p.lab.Heal(ctx, p.injected...); err != nil && p.record.Error == "" {
-			p.record.Error = "heal at the end: " + err.Error()
-		}
-	}
-	if p.trafficChanged {
-		if err := p.lab.RestoreTraffic(ctx); err != nil && p.record.Error == "" {
-			p.record.Error = "restore the lab's own traffic: " + err.Error()
-		}
-	}
-}
-
-func (p *player) judge(expectations []expect.Expectation) {
-	if err := p.record.Draw(p.script.Figures); err != nil && p.record.Error == "" {
-		p.record.Error = err.Error()
-	}
-	p.record.Judge(expectations)
 }

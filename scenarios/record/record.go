@@ -107,7 +107,7 @@ const (
 type Step struct {
 	Name  string        `json:"name,omitempty"`
 	Phase string        `json:"phase"`
-	Kind  string        `json:"kind"` // fault, heal, run, traffic, scale, pause
+	Kind  string        `json:"kind"` // fault, heal, run, traffic, scale, wait
 	Text  string        `json:"text"` // description of the step
 	State string        `json:"state"`
 	At    time.Duration `json:"at_ns"`

@@ -167,7 +167,10 @@ func (c *check) phase(at string, p Phase) {
 		c.traffic(fmt.Sprintf("%s.traffic[%d]", at, i), t)
 	}
 	for i, s := range p.Steps {
-		c.step(fmt.Sprintf("%s.steps[%d]", at, i), s, p)
+		if s.Heal == "true" && !c.names[s.Heal] {
+			p.Steps[i].Heal = "all"
+		}
+		c.step(fmt.Sprintf("%s.steps[%d]", at, i), p.Steps[i], p)
 	}
 }
 
@@ -188,19 +191,25 @@ func (c *check) step(at string, s Step, p Phase) {
 		c.names[s.Name] = true
 	}
 	acts := 0
-	for _, there := range []bool{s.Inject != nil, s.Heal != "", s.Traffic != nil, s.Scale != nil, s.Run != nil} {
+	for _, there := range []bool{
+		s.Inject != nil, s.Heal != "", s.Traffic != nil, s.Scale != nil, s.Run != nil, s.Wait > 0, s.Until != "",
+	} {
 		if there {
 			acts++
 		}
 	}
 	if acts != 1 {
-		c.add(at, "a step needs exactly one of inject, heal, traffic, scale and run; this one has %d", acts)
+		c.add(at, "a step needs exactly one of inject, heal, traffic, scale, run, wait and until; this one has %d", acts)
 	}
 	if s.At < 0 || s.At.Std() > p.For.Std() {
 		c.add(strict.Join(at, "at"), "the phase lasts %s, but the step starts at %s", p.For, s.At)
 	}
 	c.condition(strict.Join(at, "when"), s.When)
-	if s.Within != 0 && s.When == "" && s.Run == nil {
+	c.condition(strict.Join(at, "until"), s.Until)
+	if s.Wait > p.For {
+		c.add(strict.Join(at, "wait"), "the phase lasts %s, but the step waits for %s", p.For, s.Wait)
+	}
+	if s.Within != 0 && s.When == "" && s.Until == "" && s.Run == nil {
 		c.add(strict.Join(at, "within"), "within is the timeout of a condition: add when")
 	}
 	if s.Inject != nil {

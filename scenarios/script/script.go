@@ -83,7 +83,7 @@ type Phase struct {
 	Steps []Step `json:"steps,omitempty" yaml:"steps,omitempty"`
 }
 
-// Step is an action. It has exactly one of inject, heal, traffic, scale and run.
+// Step is an action. It has exactly one of inject, heal, traffic, scale, run, wait and until.
 type Step struct {
 	// Name is the name for the time of the step in expectations.
 	Name string `json:"name,omitempty" yaml:"name,omitempty" jsonschema:"pattern=^[a-z][a-z0-9_-]*$"`
@@ -91,21 +91,25 @@ type Step struct {
 	At workload.Duration `json:"at,omitempty" yaml:"at,omitempty"`
 	// When is a condition to wait for, such as errors > 5% for 3s.
 	When string `json:"when,omitempty" yaml:"when,omitempty"`
-	// Within is the timeout of the condition. After it, the step is skipped, and the verdict of the run is at best
-	// unknown. Default: the end of the phase. Without a condition, it is how long a command is repeated until it has the
-	// expected result.
+	// Within is the timeout of when. After it, the step is skipped, and the verdict of the run is at best unknown.
+	// Default: the end of the phase. It is also the timeout of until (default: 1m). Without when, it is how long a
+	// command is repeated until it has the expected result.
 	Within workload.Duration `json:"within,omitempty" yaml:"within,omitempty"`
 	// Inject contains the arguments of `ddsctl fault inject`, such as [kill, redis-2]. With --random, the run's seed
 	// determines the target.
 	Inject []string `json:"inject,omitempty" yaml:"inject,omitempty"`
-	// Heal is all, or the name of the step whose faults are healed.
-	Heal string `json:"heal,omitempty" yaml:"heal,omitempty"`
+	// Heal is all or true, or the name of the step whose faults are healed.
+	Heal string `json:"heal,omitempty" yaml:"heal,omitempty" jsonschema:"oneof_type=string;boolean"`
 	// Traffic changes a workload.
 	Traffic *Traffic `json:"traffic,omitempty" yaml:"traffic,omitempty"`
 	// Scale changes the number of nodes of services.
 	Scale map[string]int `json:"scale,omitempty" yaml:"scale,omitempty"`
 	// Run runs a command in a node.
 	Run *Command `json:"run,omitempty" yaml:"run,omitempty"`
+	// Wait is a time to wait.
+	Wait workload.Duration `json:"wait,omitempty" yaml:"wait,omitempty"`
+	// Until is a condition to wait for, such as errors < 1% for 3s. The step fails if it is not met in time.
+	Until string `json:"until,omitempty" yaml:"until,omitempty"`
 }
 
 // Traffic changes a running workload.
@@ -132,22 +136,7 @@ func (t Traffic) Change() workload.Change {
 }
 
 // Command is a command that runs in a node.
-type Command struct {
-	// Node is the name of the node, such as redis-1.
-	Node string `json:"node" yaml:"node" jsonschema:"required"`
-	// Run is the command with its arguments. It does not run in a shell.
-	Run []string `json:"run" yaml:"run" jsonschema:"required"`
-	// User is the user that runs the command. Default: the container's user.
-	User string `json:"user,omitempty" yaml:"user,omitempty"`
-	// Timeout is the maximum duration of the command. Default: 10s.
-	Timeout workload.Duration `json:"timeout,omitempty" yaml:"timeout,omitempty"`
-	// Exit is the expected exit code. Default: 0.
-	Exit int `json:"exit,omitempty" yaml:"exit,omitempty" jsonschema:"minimum=0,maximum=255"`
-	// Match is a regular expression (RE2) that the output must match. With number, its first group is the number.
-	Match string `json:"match,omitempty" yaml:"match,omitempty"`
-	// Number is the range in which the output, a number, must be.
-	Number *format.Range `json:"number,omitempty" yaml:"number,omitempty"`
-}
+type Command = format.Command
 
 // Compare is one of several runs to compare.
 type Compare struct {

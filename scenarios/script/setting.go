@@ -114,6 +114,7 @@ var between = regexp.MustCompile(`<->|->|[,|]`)
 
 func (c *settingCheck) step(at string, s Step) {
 	c.condition(strict.Join(at, "when"), s.When)
+	c.condition(strict.Join(at, "until"), s.Until)
 	if s.Inject != nil {
 		if spec, err := fault.Parse(s.Inject); err == nil {
 			for _, target := range spec.Targets {

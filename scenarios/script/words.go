@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Kind returns the kind of a step: fault, heal, traffic, scale or run.
+// Kind returns the kind of a step: fault, heal, traffic, scale, wait or run.
 func (s Step) Kind() string {
 	switch {
 	case s.Inject != nil:
@@ -18,6 +18,8 @@ func (s Step) Kind() string {
 		return "traffic"
 	case s.Scale != nil:
 		return "scale"
+	case s.Wait > 0, s.Until != "":
+		return "wait"
 	default:
 		return "run"
 	}
@@ -38,6 +40,10 @@ func (s Step) Words() string {
 			parts = append(parts, fmt.Sprintf("%s=%d", name, s.Scale[name]))
 		}
 		return "scale " + strings.Join(parts, " ")
+	case s.Wait > 0:
+		return "wait " + s.Wait.String()
+	case s.Until != "":
+		return "wait until " + s.Until
 	case s.Run != nil:
 		return "run in " + s.Run.Node + ": " + strings.Join(s.Run.Run, " ")
 	}

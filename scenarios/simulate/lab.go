@@ -31,15 +31,15 @@ func Open(lab *labs.Lab, m *model.Model, seed uint64, start time.Time) (*Lab, er
 }
 
 // Now returns the simulated time.
-func (l *Lab) Now() time.Time { return l.player.origin.Add(l.player.world.Now()) }
+func (l *Lab) Now() time.Time { return l.player.Now() }
 
 // Snapshots returns the lab's Snapshots from now on. Each one takes the time that has passed until then.
 func (l *Lab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	p := l.player
 	return func(yield func(telemetry.Snapshot, error) bool) {
 		for ctx.Err() == nil {
-			for ; l.read < len(p.snapshots); l.read++ {
-				s := p.snapshots[l.read]
+			for all := p.seen.Since(p.origin); l.read < len(all); l.read++ {
+				s := all[l.read]
 				s.Project = p.lab.Slug
 				s.Links = slices.Clone(p.links[l.read])
 				for i := range s.Links {
@@ -57,12 +57,11 @@ func (l *Lab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error
 
 // Inject injects a fault and returns its records.
 func (l *Lab) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
-	ids, err := l.player.put(spec)
+	faults, err := l.player.Inject(ctx, spec)
 	if err != nil {
 		return nil, fmt.Errorf("simulate %s: %w", spec.Kind, err)
 	}
-	active, err := l.Faults(ctx)
-	return slices.DeleteFunc(active, func(f telemetry.Fault) bool { return !slices.Contains(ids, f.ID) }), err
+	return slices.DeleteFunc(faults, func(f telemetry.Fault) bool { return f.ID == "" }), nil
 }
 
 // Faults returns the active faults.
@@ -75,9 +74,4 @@ func (l *Lab) Faults(context.Context) ([]telemetry.Fault, error) {
 }
 
 // Heal ends faults. Those that have ended already are ignored.
-func (l *Lab) Heal(_ context.Context, ids ...string) error {
-	for _, id := range ids {
-		l.player.heal(id)
-	}
-	return nil
-}
+func (l *Lab) Heal(ctx context.Context, ids ...string) error { return l.player.Heal(ctx, ids...) }

@@ -17,6 +17,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -62,14 +64,16 @@ func Run(ctx context.Context, lab *labs.Lab, m *model.Model, s *script.Scenario,
 		p.record.Title += ": " + options.Entry.Name
 	}
 	p.advance(ctx, p.begin) // let the traffic reach a steady state, like on a running lab
-	p.phases(ctx)
-	p.finish(ctx, expectations)
+	steps := &step.Runner{Lab: p, Seen: p.seen, Seed: p.seed}
+	steps.Play(ctx, s.Phases, &p.record, func(step.Event) {})
+	p.finish(expectations)
 	return p.record, nil
 }
 
 // newPlayer creates the simulated lab with the traffic of a scenario.
 func newPlayer(lab *labs.Lab, m *model.Model, s *script.Scenario, seed uint64, start time.Time) (*player, error) {
-	p := &player{lab: lab, script: s, seed: seed, begin: s.Settle.Std(), next: interval, stepFaults: map[string][]string{}}
+	p := &player{lab: lab, script: s, seed: seed, begin: s.Settle.Std(), next: interval}
+	p.seen = observe.New(p)
 	p.origin = start.Add(-p.begin)
 	workloads := Workloads(lab, s)
 	if len(workloads) == 0 {
@@ -92,18 +96,14 @@ type player struct {
 	begin  time.Duration // start of the record
 	next   time.Duration // time of the next Snapshot
 
-	standing   []*standing
-	faults     int                 // number of faults so far, for their IDs
-	stepFaults map[string][]string // IDs of faults by step
-	events     []telemetry.Event   // events since the last Snapshot
-	snapshots  []telemetry.Snapshot
-	nodes      []telemetry.Node   // nodes of the last Snapshot
-	links      [][]telemetry.Link // links of each Snapshot
-	record     record.Record
+	standing []*standing
+	faults   int               // number of faults so far, for their IDs
+	events   []telemetry.Event // events since the last Snapshot
+	seen     *observe.Buffer
+	nodes    []telemetry.Node   // nodes of the last Snapshot
+	links    [][]telemetry.Link // links of each Snapshot
+	record   record.Record
 }
-
-// since returns the time since the start of the record.
-func (p *player) since() time.Duration { return p.world.Now() - p.begin }
 
 // advance moves the time forward: requests arrive, faults end, and Snapshots are taken. It stops early if ctx ends.
 func (p *player) advance(ctx context.Context, until time.Duration) {
@@ -136,21 +136,8 @@ func (p *player) advance(ctx context.Context, until time.Duration) {
 	}
 }
 
-// finish heals the faults and judges the expectations.
-func (p *player) finish(ctx context.Context, expectations []expect.Expectation) {
-	p.record.End = p.origin.Add(p.world.Now())
-	if ctx.Err() != nil {
-		p.record.Interrupted, p.record.Error = true, context.Cause(ctx).Error()
-	}
-	kept := 0
-	for i, s := range p.snapshots {
-		if s.Time.After(p.record.Start) {
-			kept = i
-			break
-		}
-	}
-	p.record.Snapshots = p.snapshots[kept:]
-	p.record.Faults = record.FaultSpans(p.record.Start, p.record.End, p.record.Snapshots)
+// finish judges the expectations.
+func (p *player) finish(expectations []expect.Expectation) {
 	for _, h := range p.script.Histories {
 		p.record.Histories = append(p.record.Histories, record.History{Name: string(h.Model),
 			Result: history.Result{Model: h.Model, Verdict: expect.Unknown, Why: []string{"a simulation cannot record a history of its clients"}}})
@@ -159,7 +146,7 @@ func (p *player) finish(ctx context.Context, expectations []expect.Expectation) 
 		p.record.Error = err.Error()
 	}
 	p.record.Judge(expectations)
-	p.illustrate(p.links[kept:])
+	p.illustrate(p.links[len(p.links)-len(p.record.Snapshots):])
 }
 
 // Workloads returns the traffic of a scenario: its own workloads, or those that start with the lab.

@@ -17,7 +17,7 @@ const maxListed = 300
 
 // snapshot returns a Snapshot of the simulated lab. It has the fields of a running lab's Snapshot that are simulated.
 func (p *player) snapshot() {
-	now := p.origin.Add(p.world.Now())
+	now := p.Now()
 	s := telemetry.Snapshot{Time: now, Window: interval, Lab: p.lab.Slug, Project: Project, Faults: []telemetry.Fault{}, Events: p.events,
 		Sources: []telemetry.Source{{Name: "simulation", State: "ok", Text: p.world.origins()}}}
 	p.events = nil
@@ -32,7 +32,7 @@ func (p *player) snapshot() {
 		p.nodes = p.world.describe(p.nodes)
 	}
 	s.Nodes = p.nodes
-	p.snapshots = append(p.snapshots, s)
+	p.seen.Add(s)
 	p.links = append(p.links, p.world.describeLinks(p.standing))
 }
 

@@ -4,14 +4,12 @@ import (
 	"context"
 	"errors"
 	"iter"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
-
-// reportTimeout is how long after the end of a period the lab may take to report it.
-const reportTimeout = 3 * time.Second
 
 // Await calls done with each Snapshot that is later than from, in order, until done returns true. Otherwise it returns
 // ErrTimeout at the deadline, an ErrLost, or the cause of ctx. The zero time means no deadline. done may wait, too.
@@ -60,18 +58,47 @@ func (b *Buffer) SleepUntil(ctx context.Context, at time.Time) error {
 	return context.Cause(ctx)
 }
 
-// Settled waits until a period is over and the lab has reported it completely, and returns it. If the reports are too
-// late, it returns what has arrived, or ErrSilent if that is nothing. Every verdict on a period starts here.
-func (b *Buffer) Settled(ctx context.Context, from, to time.Time) (expect.Run, error) {
-	err := b.Await(ctx, to.Add(-1), to.Add(reportTimeout), func(telemetry.Snapshot) bool { return true })
-	run := b.Period(from, to)
-	switch {
-	case !errors.Is(err, ErrTimeout):
-		return run, err
-	case len(run.Snapshots) == 0:
-		return run, ErrSilent
+// Repeat calls try until it returns true, with a pause in between. It returns ErrTimeout if a try that ends after the
+// deadline returns false, and otherwise the errors of SleepUntil.
+func (b *Buffer) Repeat(ctx context.Context, deadline time.Time, pause time.Duration, try func() bool) error {
+	for !try() {
+		if !b.Now().Before(deadline) {
+			return ErrTimeout
+		}
+		if err := b.SleepUntil(ctx, b.Now().Add(pause)); err != nil {
+			return err
+		}
 	}
-	return run, nil
+	return nil
+}
+
+// Claim is an expectation or a value.
+type Claim interface {
+	// Settled reports whether later Snapshots can no longer change the result.
+	Settled(run expect.Run) bool
+}
+
+// Settled waits until a period is over and the requests that were due in it have ended, and returns the period. With
+// claims, it only waits for the requests that they read. Every verdict on a period starts here.
+//
+// After expect.SettleLimit, it returns the period with its open requests, or ErrSilent if no Snapshot covers its end.
+func (b *Buffer) Settled(ctx context.Context, from, to time.Time, claims ...Claim) (expect.Run, error) {
+	covered := false
+	err := b.Await(ctx, to.Add(-1), to.Add(expect.SettleLimit), func(telemetry.Snapshot) bool {
+		covered = true
+		run := b.Period(from, to)
+		if len(claims) == 0 {
+			return run.Settled()
+		}
+		return !slices.ContainsFunc(claims, func(c Claim) bool { return !c.Settled(run) })
+	})
+	if errors.Is(err, ErrTimeout) {
+		err = nil
+		if !covered {
+			err = ErrSilent
+		}
+	}
+	return b.Period(from, to), err
 }
 
 // Snapshots yields the latest Snapshot and then the new ones, so that several readers can share one stream.

@@ -20,7 +20,9 @@ type Source interface {
 type SourceFunc func(ctx context.Context) iter.Seq2[telemetry.Snapshot, error]
 
 // Snapshots calls f.
-func (f SourceFunc) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] { return f(ctx) }
+func (f SourceFunc) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return f(ctx)
+}
 
 // Options configure Watch. The zero value keeps all Snapshots as they are.
 type Options struct {

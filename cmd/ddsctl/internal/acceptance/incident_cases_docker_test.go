@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"regexp"
@@ -20,6 +21,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -130,21 +133,25 @@ func (r *responder) investigate(faults ...[]string) expect.Run {
 
 // observes reports whether the lab shows a sign, and what was measured.
 func (r *responder) observes(sign cases.Sign, run expect.Run) (holds bool, measured string) {
-	holds = true
-	for _, text := range sign.Expect {
-		e, err := expect.Compile(text)
-		require.NoError(r.t, err)
-		result := e.Judge(run)
-		holds = holds && result.Verdict == expect.Holds
-		measured += fmt.Sprintf("\n  %s: %s %s %s", text, result.Verdict, result.Measured, result.Why)
+	lab := check.Lab{Seen: observe.New(observe.RealTime{}), Nodes: r}
+	for _, s := range run.Snapshots {
+		lab.Seen.Add(s)
 	}
 	if sign.Run != nil {
 		out, words, _ := r.try(sign.Run...)
-		printed := regexp.MustCompile(sign.Prints).MatchString(out + words)
-		holds = holds && printed
-		measured += fmt.Sprintf("\n  %s prints %s: %t\n%.600s", sign.Run, sign.Prints, printed, out+words)
+		lab.Printed = out + words
 	}
-	return holds, measured
+	window := check.Window{End: run.End, Length: run.End.Sub(run.Start), Earliest: run.Start}
+	result := lab.Judge(r.t.Context(), sign.Check(), window)
+	return check.Hold(result), fmt.Sprintf(" %s %s %s %s\n%.600s",
+		result.Verdict, result.Expected, result.Measured, result.Why, lab.Printed)
+}
+
+// Run implements check.Nodes.
+func (r *responder) Run(_ context.Context, node string, command []string, _ string, output io.Writer) (int, error) {
+	out, words, code := r.try(append([]string{"lab", "exec", node}, command...)...)
+	_, err := io.WriteString(output, out+words)
+	return code, err
 }
 
 // TestIncidents plays the cases whose labs or seeds are in DDSCTL_INCIDENTS, or all. `make incidents-test` runs it.

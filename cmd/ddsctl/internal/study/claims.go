@@ -2,14 +2,14 @@ package study
 
 import (
 	"cmp"
-	"iter"
-	"regexp"
+	"context"
 	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -34,82 +34,37 @@ type checkedClaims struct {
 	printed string // by the step's commands
 }
 
-// checkClaims compares the claims of a step with the output of its commands and with the lab. It reads Snapshots until
-// all expectations hold in one window, or claimPatience has passed.
-func checkClaims(step format.LessonStep, printed string, snapshots iter.Seq2[telemetry.Snapshot, error]) (checkedClaims, error) {
-	checked := checkedClaims{results: make([]expect.Result, len(step.Claims)), printed: printed}
-	expectations := map[int][]expect.Expectation{}
-	for i, claim := range step.Claims {
-		var err error
-		if claim.Expect != "" {
-			expectations[i], err = expectationsOf(claim)
-			checked.results[i] = expect.Result{Text: claim.Text, Verdict: expect.Unknown}
-		} else {
-			checked.results[i], err = checkPrinted(claim, printed)
-		}
-		if err != nil {
-			return checked, err
+// claimedLab is the running lab that claims are about.
+type claimedLab interface {
+	observe.Source
+	check.Nodes
+}
+
+// checkClaims compares the claims of a step with the output of its commands and with the lab, until all of them hold in
+// one window or claimPatience has passed.
+func checkClaims(ctx context.Context, step format.LessonStep, printed string, lab claimedLab) (checkedClaims, error) {
+	checked := checkedClaims{printed: printed}
+	judge := check.Lab{Nodes: lab, Printed: printed}
+	var checks []check.Check
+	for _, claim := range step.Claims {
+		checks = append(checks, check.OfClaim(claim))
+		if claim.Prints != "" {
+			checked.results = append(checked.results, judge.Judge(ctx, check.OfClaim(claim), check.Window{}))
 		}
 	}
-	if checked.hold() {
+	if len(checked.results) == len(checks) && checked.hold() { // the lab is not needed
 		return checked, nil
 	}
-	window := cmp.Or(claimWindow(step), defaultClaimWindow) // without expectations, it only finds out if the machine is busy
-	var seen []telemetry.Snapshot
-	for s, err := range snapshots {
-		if err != nil {
-			return checked, err
-		}
-		seen = append(seen, s)
-		elapsed := s.Time.Sub(seen[0].Time)
-		if elapsed < window {
-			continue
-		}
-		all := true
-		for i, parts := range expectations {
-			r := judgeAll(parts, expect.Run{Start: s.Time.Add(-window), End: s.Time, Snapshots: seen})
-			r.Text = step.Claims[i].Text
-			checked.results[i], all = r, all && r.Verdict == expect.Holds
-		}
-		if all || elapsed >= window+claimPatience {
-			break
-		}
-	}
-	checked.strain = expect.Strain(seen)
-	return checked, nil
-}
-
-func expectationsOf(claim format.Claim) ([]expect.Expectation, error) {
-	first, err := expect.Compile(claim.Expect)
-	if err != nil || claim.And == "" {
-		return []expect.Expectation{first}, err
-	}
-	second, err := expect.Compile(claim.And)
-	return []expect.Expectation{first, second}, err
-}
-
-// judgeAll returns the result of the first expectation that does not hold, or that of the first one if all hold.
-func judgeAll(parts []expect.Expectation, run expect.Run) expect.Result {
-	for _, e := range parts {
-		if r := e.Judge(run); r.Verdict != expect.Holds {
-			return r
-		}
-	}
-	return parts[0].Judge(run)
-}
-
-func checkPrinted(claim format.Claim, printed string) (expect.Result, error) {
-	found, err := regexp.MatchString(claim.Prints, printed)
-	if found {
-		return expect.Result{Text: claim.Text, Verdict: expect.Holds}, nil
-	}
-	return expect.Result{Text: claim.Text, Verdict: expect.Fails, Why: "the commands printed something else"}, err
+	judge.Seen = observe.Watch(ctx, lab, observe.Options{})
+	defer judge.Seen.Close()
+	var err error
+	checked.results, err = judge.Await(ctx, checks, cmp.Or(claimWindow(step), defaultClaimWindow), claimPatience)
+	checked.strain = expect.Strain(judge.Seen.Since(time.Time{}))
+	return checked, err
 }
 
 // hold reports whether all claims hold.
-func (c checkedClaims) hold() bool {
-	return !slices.ContainsFunc(c.results, func(r expect.Result) bool { return r.Verdict != expect.Holds })
-}
+func (c checkedClaims) hold() bool { return check.Hold(c.results...) }
 
 // say prints each claim with its figure.
 func (c checkedClaims) say(con *console.Console) {

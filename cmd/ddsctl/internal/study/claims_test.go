@@ -1,6 +1,8 @@
 package study
 
 import (
+	"context"
+	"iter"
 	"strings"
 	"testing"
 	"time"
@@ -8,24 +10,41 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-// claimsShown returns what the learner sees if a queue has a length in each second, and the number of seconds that were read.
-func claimsShown(t *testing.T, claim format.Claim, printed string, busy float64, length func(second int) float64) (shown string, seconds int) {
-	checked, err := checkClaims(format.LessonStep{Claims: []format.Claim{claim}}, printed, func(yield func(telemetry.Snapshot, error) bool) {
-		for ; ; seconds++ {
-			node := telemetry.Node{Name: "db", Stats: map[string]float64{"queue": length(seconds)}}
-			if !yield(telemetry.Snapshot{Time: time.Unix(int64(seconds), 0), Busy: &busy, Nodes: []telemetry.Node{node}}, nil) {
+// queueLab is a simulated lab with a queue that has a length in each second.
+type queueLab struct {
+	check.Nodes
+	seconds int
+	busy    float64
+	length  func(second int) float64
+}
+
+func (l *queueLab) Now() time.Time { return time.Unix(int64(l.seconds), 0) }
+
+func (l *queueLab) Snapshots(context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return func(yield func(telemetry.Snapshot, error) bool) {
+		for {
+			l.seconds++
+			node := telemetry.Node{Name: "db", Stats: map[string]float64{"queue": l.length(l.seconds)}}
+			if !yield(telemetry.Snapshot{Time: l.Now(), Busy: &l.busy, Nodes: []telemetry.Node{node}}, nil) {
 				return
 			}
 		}
-	})
+	}
+}
+
+// claimsShown returns what the learner sees of a claim about a queueLab, and the number of seconds that were read.
+func claimsShown(t *testing.T, claim format.Claim, printed string, busy float64, length func(second int) float64) (shown string, seconds int) {
+	lab := &queueLab{busy: busy, length: length}
+	checked, err := checkClaims(t.Context(), format.LessonStep{Claims: []format.Claim{claim}}, printed, lab)
 	require.NoError(t, err)
 	var out strings.Builder
 	checked.say(console.New(nil, &out, &out))
-	return out.String(), seconds
+	return out.String(), lab.seconds
 }
 
 var longQueue = format.Claim{Text: "queries that wait", Expect: "min(stat:queue{node=db}) > 100", And: "max(stat:queue{node=db}) < 500"}

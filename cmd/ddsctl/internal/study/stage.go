@@ -82,7 +82,7 @@ func (s stage) Perform(ctx context.Context, step lesson.Step) error {
 	var checked checkedClaims
 	err = s.env.using(ctx, l, "measuring", func(lab liveLab, doing func(string)) (err error) {
 		doing("until the lab shows it")
-		checked, err = checkClaims(*step.Declared, printed.take(), lab.Snapshots(ctx))
+		checked, err = checkClaims(ctx, *step.Declared, printed.take(), lab)
 		return cmp.Or(err, ctx.Err())
 	})
 	if err == nil {

@@ -190,6 +190,7 @@ func labLint(ctx context.Context, con *console.Console, dirs []string, o workspa
 	}
 	options := labs.LintOptions{Open: asked,
 		Expectation: func(text string) error { _, err := expect.Compile(text); return err },
+		Condition:   func(text string) error { _, err := expect.CompileCondition(text); return err },
 		Measure:     func(text string) error { _, err := expect.CompileValue(text); return err },
 		Inject: func(words []string) error {
 			spec, err := fault.Parse(words)

@@ -15,7 +15,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // Level is the difficulty of a case.
@@ -52,14 +51,6 @@ type Case struct {
 	LabVersion string `yaml:"-"`
 	// Generated is set if no author has written the case. It then has no Sign.
 	Generated bool `yaml:"-"`
-}
-
-// Sign is the observation that tells a case from the other cases of its lab.
-type Sign struct {
-	Text   string   `yaml:"text" jsonschema:"required,minLength=1"`
-	Expect []string `yaml:"expect,omitempty"`
-	Run    []string `yaml:"run,omitempty"` // arguments of ddsctl
-	Prints string   `yaml:"prints,omitempty"`
 }
 
 // Remedy is one way to bring the users' figures back while the fault lasts. ddsctl shows it, but never runs it.
@@ -152,10 +143,8 @@ func (c Case) validate() error {
 			return fmt.Errorf("alike: %w", err)
 		}
 	}
-	for _, text := range c.Sign.Expect {
-		if _, err := expect.Compile(text); err != nil {
-			return fmt.Errorf("sign: %w", err)
-		}
+	if err := c.Sign.validate(); err != nil {
+		return fmt.Errorf("sign: %w", err)
 	}
 	return nil
 }

@@ -1,0 +1,138 @@
+// Package check judges a lab: by its figures, by a command in a node, or by what commands have printed. Scenarios,
+// exercises, lessons, incidents and invariants all get their verdicts here. docs/checks.md describes the keys.
+package check
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// Pause is the time before a check is repeated.
+const Pause = 300 * time.Millisecond
+
+// Check is a statement about a lab. It holds if all of its parts do.
+type Check struct {
+	Text    string
+	Expect  []string // empty texts are ignored
+	Command *format.Command
+	Match   string // a regular expression for Lab.Printed
+}
+
+// OfClaim returns the check of a lesson's claim.
+func OfClaim(c format.Claim) Check {
+	return Check{Text: c.Text, Expect: []string{c.Expect, c.And}, Command: c.Command, Match: c.Prints}
+}
+
+// Lab is what checks are judged by.
+type Lab struct {
+	Seen  *observe.Buffer
+	Nodes Nodes // nil if the lab cannot run commands
+	// Printed is the output of the command lines that the checks are about.
+	Printed string
+}
+
+// Window is the period over which figures are judged.
+type Window struct {
+	End    time.Time
+	Length time.Duration
+	// Earliest is how far back the window may be extended if it contains too little for a verdict.
+	Earliest time.Time
+}
+
+// Judge returns the result of the first part of a check that fails. Without one, it returns that of the first part that
+// is unknown, or else that of the first part. The Text of the result is that of the check.
+func (l Lab) Judge(ctx context.Context, c Check, w Window) Result {
+	var parts []Result
+	for _, text := range c.Expect {
+		if text != "" {
+			parts = append(parts, l.figure(ctx, text, w))
+		}
+	}
+	if c.Command != nil {
+		parts = append(parts, Judge(*c.Command, Run(ctx, l.Nodes, *c.Command)))
+	}
+	if c.Match != "" {
+		parts = append(parts, judgePrinted(c.Match, l.Printed))
+	}
+	worst := unknown(errors.New("there is nothing to check"))
+	for i, r := range parts {
+		if i == 0 || severity[r.Verdict] > severity[worst.Verdict] {
+			worst = r
+		}
+	}
+	worst.Text = c.Text
+	return worst
+}
+
+// judgePrinted matches an output with and without the space around it.
+func judgePrinted(match, printed string) Result {
+	for _, text := range []string{strings.TrimSpace(printed), printed} {
+		if r := Judge(format.Command{Match: match}, Output{Text: text}); r.Verdict != expect.Fails {
+			return Result{Verdict: r.Verdict, Why: r.Why}
+		}
+	}
+	return Result{Verdict: expect.Fails, Why: "the commands printed something else"}
+}
+
+var severity = map[expect.Verdict]int{expect.Holds: 0, expect.Unknown: 1, expect.Fails: 2}
+
+// figure judges an expectation. It doubles the window while the verdict is unknown: reports may be late, and a small
+// fraction needs many requests.
+func (l Lab) figure(ctx context.Context, text string, w Window) Result {
+	e, err := expect.Compile(text)
+	if err != nil {
+		return unknown(err)
+	}
+	for from := w.End.Add(-max(w.Length, time.Second)); ; {
+		run, err := l.Seen.Settled(ctx, from, w.End, e)
+		if err != nil {
+			return unknown(err)
+		}
+		r := e.Judge(run)
+		complete := !from.After(w.Earliest) || len(run.Snapshots) == len(l.Seen.Since(time.Time{}))
+		if r.Verdict != expect.Unknown || complete {
+			return r
+		}
+		if from = from.Add(-w.End.Sub(from)); from.Before(w.Earliest) {
+			from = w.Earliest
+		}
+	}
+}
+
+// Await judges checks until all of them hold over the same window, and returns their last results. The first window
+// starts with the next Snapshot, and patience is how long after its end they may take. Await returns an error if ctx
+// ends or the lab cannot be observed.
+func (l Lab) Await(ctx context.Context, checks []Check, window, patience time.Duration) ([]Result, error) {
+	var first time.Time
+	now := l.Seen.Now()
+	err := l.Seen.Await(ctx, now, now.Add(window+time.Minute), func(s telemetry.Snapshot) bool {
+		first = cmp.Or(first, s.Time)
+		return s.Time.Sub(first) >= window
+	})
+	if errors.Is(err, observe.ErrTimeout) {
+		err = observe.ErrSilent
+	}
+	if err != nil {
+		return nil, err
+	}
+	results := make([]Result, len(checks))
+	// The results show whether the time has run out.
+	_ = l.Seen.Repeat(ctx, l.Seen.Now().Add(patience), Pause, func() bool {
+		w := Window{End: l.Seen.Now(), Length: window, Earliest: first}
+		final := true // the output does not change
+		for i, c := range checks {
+			results[i] = l.Judge(ctx, c, w)
+			final = final && (c.Match != "" && results[i].Verdict == expect.Fails || Hold(results[i]))
+		}
+		return final || l.Seen.Err() != nil
+	})
+	return results, cmp.Or(context.Cause(ctx), l.Seen.Err())
+}

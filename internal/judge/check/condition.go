@@ -1,0 +1,97 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// conditionWindow is the period over which Until judges a condition without a duration.
+const conditionWindow = time.Second
+
+// When waits until the latest Snapshots meet a condition, such as `errors > 5% for 3s`. What happened before the call
+// counts, too. It returns the errors of Buffer.Await.
+func When(ctx context.Context, seen *observe.Buffer, text string, deadline time.Time) error {
+	condition, err := expect.CompileCondition(text)
+	if err != nil {
+		return err
+	}
+	met := func(s telemetry.Snapshot) bool {
+		all := seen.Since(time.Time{})
+		for len(all) > 0 && all[len(all)-1].Time.After(s.Time) {
+			all = all[:len(all)-1]
+		}
+		return condition.Met(all, s.Time)
+	}
+	last := seen.Last()
+	if met(last) {
+		return nil
+	}
+	return seen.Await(ctx, last.Time, deadline, met)
+}
+
+// Until waits until a condition is met by what is measured after the call. Otherwise it returns why it was not met
+// until the deadline. If object is not nil, it can return a reason why a Snapshot that meets it does not count.
+func Until(
+	ctx context.Context, seen *observe.Buffer, text string, deadline time.Time, object func(telemetry.Snapshot) error,
+) error {
+	condition, err := expect.CompileCondition(text)
+	if err != nil {
+		return err
+	}
+	_, err = expect.Compile(text)
+	lasting := err != nil // only a condition can have a duration
+	begin := seen.Now()
+	why := Unmeasured(observe.ErrSilent)
+	var fresh []telemetry.Snapshot
+	err = seen.Await(ctx, begin, deadline, func(s telemetry.Snapshot) bool {
+		fresh = append(fresh, withoutEarlierTraffic(s, begin))
+		var r Result
+		switch {
+		case lasting:
+			r = judgeLasting(condition, expect.Run{Start: begin, End: s.Time, Snapshots: fresh})
+		case s.Time.Sub(begin) < conditionWindow:
+			return false
+		default:
+			r = Lab{Seen: seen}.figure(ctx, text, Window{End: s.Time, Length: conditionWindow, Earliest: begin})
+		}
+		if r.Verdict == expect.Fails {
+			r.Why = "measured " + r.Measured
+		}
+		if why = Err(r); why == nil && object != nil {
+			why = object(s)
+		}
+		return why == nil
+	})
+	if errors.Is(err, observe.ErrTimeout) {
+		return fmt.Errorf("the lab does not reach %s: %w", text, why)
+	}
+	return err
+}
+
+// judgeLasting judges a condition with a duration, which must be true in each Snapshot of that time.
+func judgeLasting(condition expect.Expectation, run expect.Run) Result {
+	if condition.Met(run.Snapshots, run.End) {
+		return Result{Verdict: expect.Holds}
+	}
+	r := condition.Judge(run)
+	if r.Verdict == expect.Holds {
+		r.Verdict = expect.Fails
+		r.Measured += " overall, but the condition did not stay true in each measurement"
+	}
+	return r
+}
+
+// withoutEarlierTraffic removes the reports of the traffic client that contain requests from before a time.
+func withoutEarlierTraffic(s telemetry.Snapshot, begin time.Time) telemetry.Snapshot {
+	s.Traffic = slices.DeleteFunc(slices.Clone(s.Traffic), func(t telemetry.Traffic) bool {
+		return !t.Since.IsZero() && t.Since.Before(begin)
+	})
+	return s
+}

@@ -1,0 +1,169 @@
+// Package step changes a lab: it injects and heals faults, changes traffic, runs commands and waits. Scenarios, their
+// simulations, exercises, lessons and incidents all use its Runner. docs/checks.md describes the keys.
+package step
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/script"
+)
+
+const (
+	untilTimeout = time.Minute // the default for a step with until
+	undoTimeout  = 30 * time.Second
+	commandPause = time.Second
+)
+
+// Step is an action. The step of a scenario has all keys.
+type Step = script.Step
+
+// Of returns the Step for a step in lab.yaml or incidents.yaml.
+func Of(s format.Step) Step {
+	step := Step{Inject: s.Inject, Run: s.Run, Wait: s.Wait, Until: s.Until, Within: s.Within}
+	if s.Heal {
+		step.Heal = "all"
+	}
+	if t := s.Traffic; t != nil {
+		step.Traffic = &script.Traffic{Workload: t.Workload, Rate: &t.Rate}
+	}
+	return step
+}
+
+// Lab is what steps change. For steps with scale, it also needs a method Scale.
+type Lab interface {
+	check.Nodes
+	Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error)
+	Heal(ctx context.Context, ids ...string) error
+	HealAll(ctx context.Context) error
+	SetTraffic(ctx context.Context, name string, change workload.Change) error
+	RestoreTraffic(ctx context.Context) error
+}
+
+type scaler interface {
+	Scale(ctx context.Context, counts map[string]int) error
+}
+
+// Runner carries out steps one after another, and remembers what it has to undo.
+type Runner struct {
+	Lab  Lab
+	Seen *observe.Buffer
+	// Seed determines the targets of random faults. If it is 0, the lab chooses them.
+	Seed uint64
+	// Expiry returns how long a fault lasts if this process is killed. If it is nil, faults do not expire.
+	Expiry func() time.Duration
+	// TrafficChanged makes Undo restore the lab's own traffic.
+	TrafficChanged bool
+
+	number   int                 // of the current step in a scenario
+	injected []string            // IDs of all faults
+	named    map[string][]string // IDs of faults by step
+}
+
+// Outcome is what a step has done.
+type Outcome struct {
+	Faults []telemetry.Fault
+	Drawn  bool   // the targets of the faults were chosen at random
+	Output string // of a command
+	// Err is why the step did not succeed. check.VerdictOf tells whether that is a failure of the lab.
+	Err error
+}
+
+// Do carries out a step now. Its keys at and when are for Play.
+func (r *Runner) Do(ctx context.Context, s Step) Outcome {
+	var err error
+	switch {
+	case s.Inject != nil:
+		return r.inject(ctx, s)
+	case s.Run != nil:
+		return r.run(ctx, s)
+	case s.Heal == "all":
+		err = r.Lab.HealAll(ctx)
+	case s.Heal != "" && len(r.named[s.Heal]) == 0:
+		err = check.Unmeasured(fmt.Errorf("step %s did not inject a fault", s.Heal))
+	case s.Heal != "":
+		err = r.Lab.Heal(ctx, r.named[s.Heal]...)
+	case s.Traffic != nil:
+		r.TrafficChanged = true
+		err = r.Lab.SetTraffic(ctx, s.Traffic.Workload, s.Traffic.Change())
+	case s.Scale != nil:
+		err = errors.ErrUnsupported
+		if lab, ok := r.Lab.(scaler); ok {
+			err = lab.Scale(ctx, s.Scale)
+		}
+	case s.Until != "":
+		err = check.Until(ctx, r.Seen, s.Until, r.Seen.Now().Add(cmp.Or(s.Within.Std(), untilTimeout)), nil)
+	default:
+		err = r.Seen.SleepUntil(ctx, r.Seen.Now().Add(s.Wait.Std()))
+	}
+	return Outcome{Err: err}
+}
+
+func (r *Runner) inject(ctx context.Context, s Step) Outcome {
+	spec, err := fault.Parse(s.Inject)
+	if err != nil {
+		return Outcome{Err: err}
+	}
+	if spec.For == 0 && spec.Kind != "restart" && r.Expiry != nil {
+		spec.For = r.Expiry()
+	}
+	if spec.Random && spec.Seed == 0 && r.Seed != 0 {
+		spec.Seed = rand.New(rand.NewPCG(r.Seed, uint64(r.number))).Uint64()
+	}
+	faults, err := r.Lab.Inject(ctx, spec)
+	if r.named == nil {
+		r.named = map[string][]string{}
+	}
+	for _, f := range faults {
+		r.injected = append(r.injected, f.ID)
+		r.named[s.Name] = append(r.named[s.Name], f.ID)
+	}
+	return Outcome{Faults: faults, Drawn: spec.Random, Err: err}
+}
+
+// run repeats a command until it has the expected result, or the step's time is over.
+func (r *Runner) run(ctx context.Context, s Step) (o Outcome) {
+	deadline := r.Seen.Now()
+	if s.When == "" { // otherwise, within is the timeout of the condition
+		deadline = deadline.Add(s.Within.Std())
+	}
+	// The outcome is that of the last try, whatever has ended them.
+	_ = r.Seen.Repeat(ctx, deadline, commandPause, func() bool {
+		out := check.Run(ctx, r.Lab, *s.Run)
+		o = Outcome{Output: out.Text, Err: check.Err(check.Judge(*s.Run, out))}
+		return o.Err == nil || errors.Is(out.Err, errors.ErrUnsupported)
+	})
+	return o
+}
+
+// Changed reports whether there is anything to undo.
+func (r *Runner) Changed() bool { return len(r.injected) > 0 || r.TrafficChanged }
+
+// Undo heals the faults of the steps and restores the lab's own traffic, even if ctx has ended. Its error is
+// check.Unmeasured.
+func (r *Runner) Undo(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoTimeout)
+	defer cancel()
+	var first error
+	if len(r.injected) > 0 {
+		if err := r.Lab.Heal(ctx, r.injected...); err != nil {
+			first = check.Unmeasured(fmt.Errorf("heal at the end: %w", err))
+		}
+	}
+	if r.TrafficChanged {
+		if err := r.Lab.RestoreTraffic(ctx); err != nil && first == nil {
+			first = check.Unmeasured(fmt.Errorf("restore the lab's own traffic: %w", err))
+		}
+	}
+	return first
+}
