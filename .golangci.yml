@@ -130,6 +130,9 @@ linters:
         - fmt.Fprintf
         - fmt.Fprintln
         - (*text/tabwriter.Writer).Flush
+    lll: # `make lint` enables it for new and changed lines
+      line-length: 120
+      tab-width: 4
     nolintlint:
       require-explanation: true
       require-specific: true

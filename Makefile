@@ -24,6 +24,23 @@ export CGO_ENABLED ?= 0
 
 export GOFLAGS := -trimpath $(GOFLAGS)
 
+# ENGINE=current runs any target on the current Docker, ENGINE=machine on the engine that `docker` uses.
+# The targets that play labs use the current Docker if this machine can run it.
+PLAYING = labs-test lessons-test guides-test patterns-test incidents-test explore-test
+ENGINE ?= $(if $(filter $(PLAYING),$(MAKECMDGOALS)),$(shell .ci/current-docker --default),machine)
+
+ifeq ($(filter current machine,$(ENGINE)),)
+$(error ENGINE is "$(ENGINE)", and must be current or machine)
+else ifeq ($(ENGINE),current)
+
+.PHONY: $(MAKECMDGOALS) on-current-docker
+$(or $(MAKECMDGOALS),help): on-current-docker ; @:
+on-current-docker:
+	@.ci/setup
+	@.ci/current-docker $(MAKE) ENGINE=machine $(MAKECMDGOALS)
+
+else
+
 ##@ Start here
 
 .PHONY: help
@@ -135,9 +152,13 @@ explore-test: setup build ## let `ddsctl explore` find the planted flaws of thre
 author-test: setup ## let `ddsctl lab test` find the planted mistakes of a lab and of a program (a minute)
 	DDSCTL_AUTHOR_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestTheTestOfALab' -count=1 -v
 
+# The test exports from the engine in use, and imports into the dockerd that is first on the PATH.
+OFFLINE_TEST = env DDSCTL_OFFLINE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestACourseStartsFromAFile' -count=1 -timeout 30m -v
+
 .PHONY: offline-test
-offline-test: setup ## start labs from the file of `ddsctl image export`, on a separate engine without a network (needs root)
-	DDSCTL_OFFLINE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestACourseStartsFromAFile' -count=1 -timeout 30m -v
+offline-test: setup ## start labs from the file of `ddsctl image export`, on a separate engine without a network, and from each kind of image store to the other (needs root)
+	.ci/current-docker $(OFFLINE_TEST)
+	PATH="$$(.ci/current-docker --path):$$PATH" $(OFFLINE_TEST)
 
 .PHONY: module-test
 module-test: setup ## use scenarios/ddstest from another Go module, with PostgreSQL and testcontainers-go (a few minutes)
@@ -172,10 +193,15 @@ race: ## run the tests that need no container engine with the race detector (nee
 # The checks also cover the files that are only compiled for these systems.
 OTHER_SYSTEMS ?= darwin windows
 
+# Each line of Go that was added or changed since this commit has at most 120 columns.
+WIDTH_SINCE = bd52bdf2
+
 .PHONY: lint
 lint: ## run golangci-lint, which also checks the import rules, actionlint, shellcheck, ruff and mypy
 	"$$(.ci/tool golangci-lint)" run
 	lint=$$(.ci/tool golangci-lint); for system in $(OTHER_SYSTEMS); do GOOS=$$system "$$lint" run --enable-only depguard; done
+	if git cat-file -e $(WIDTH_SINCE) 2>/dev/null; then "$$(.ci/tool golangci-lint)" run --enable-only lll --new-from-rev $(WIDTH_SINCE); \
+	else echo "the width of lines was not checked, because this checkout lacks the commit $(WIDTH_SINCE)"; fi
 	"$$(.ci/tool actionlint)" .github/workflows/*.yml
 	shellcheck -x $(filter-out %.txt %.toml,$(wildcard .ci/*)) $(wildcard bench/*.sh bench/*/*.sh images/*/files/*-program cmd/ddsctl/internal/*/*.sh)
 	.ci/lint-python
@@ -255,3 +281,5 @@ release: ## publish the tagged commit with goreleaser (RELEASE_FLAGS=--snapshot 
 .PHONY: clean
 clean: ## remove everything that make created in this folder
 	rm -rf bin dist coverage.out
+
+endif

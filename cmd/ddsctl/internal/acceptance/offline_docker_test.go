@@ -3,7 +3,9 @@
 package acceptance
 
 import (
+	"bytes"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 	"time"
@@ -40,6 +42,10 @@ func TestACourseStartsFromAFileWithoutANetwork(t *testing.T) {
 	require.Contains(t, refused("image", "import", "cut.tar.gz"), "incomplete or damaged")
 	require.Empty(t, room.docker("images", "--quiet"))
 
+	store := []string{"info", "--format", "Docker {{.ServerVersion}} with {{.Driver}}"}
+	source, err := exec.CommandContext(t.Context(), "docker", store...).Output()
+	require.NoError(t, err)
+	t.Logf("from %s to %s", bytes.TrimSpace(source), room.docker(store...))
 	room.must("image", "import", file)
 	imported := room.docker("images", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}")
 	room.must("lab", "up", "sharded-redis", "--variant", "eject")
