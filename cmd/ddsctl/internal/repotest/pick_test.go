@@ -94,7 +94,7 @@ func TestCIPlaysTheLabsWhoseFilesChanged(t *testing.T) {
 		"main^":                 {"lab1", "lab2", "lab3"},
 	} {
 		labs, warning := c.pick(since)
-		require.Len(t, labs, len(changed)+3, since)
+		require.Len(t, labs, 3, since)
 		require.ElementsMatch(t, changed, labs[:len(changed)], since)
 		require.Empty(t, warning, since)
 	}
@@ -112,6 +112,6 @@ func TestCINamesTheChangedLabsThatItHasNoTimeFor(t *testing.T) {
 	labs, warning := c.pick()
 	_, rest, _ := strings.Cut(warning, "DDSCTL_LABS=")
 	rest, _, _ = strings.Cut(rest, " ")
-	require.Len(t, labs, 6+3)
-	require.ElementsMatch(t, changed, append(labs[:6], strings.Split(rest, ",")...))
+	require.Len(t, labs, 3)
+	require.ElementsMatch(t, changed, append(labs, strings.Split(rest, ",")...))
 }

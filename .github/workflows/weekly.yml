@@ -1,0 +1,27 @@
+name: Weekly
+
+on:
+  schedule:
+    - cron: "17 3 * * 0"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  linux:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          fetch-depth: 0 # make bench-go needs an earlier commit
+          persist-credentials: false
+      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        with:
+          go-version: 1.26.x
+          check-latest: true
+          cache: false # root has its own caches
+      - name: Let root use this checkout
+        run: sudo git config --system --add safe.directory '*'
+      - run: sudo --set-home env "PATH=$PATH" .ci/run weekly
