@@ -97,7 +97,8 @@ func (c *check) showingStep(at string, s LessonStep, variants map[string]Variant
 	c.duration(strict.Join(at, "window"), s.Window, time.Second, time.Minute)
 	for i, claim := range s.Claims {
 		at := fmt.Sprintf("%s.claims[%d]", at, i)
-		keys := map[string]bool{"expect": claim.Expect != "", "command": claim.Command != nil, "match": claim.Match != ""}
+		keys := map[string]bool{"expect": claim.Expect != "", "command": claim.Command != nil}
+		keys["match"] = claim.Match != ""
 		if claim.Prints != "" {
 			keys["prints"] = true
 		}

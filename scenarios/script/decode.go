@@ -199,7 +199,8 @@ func (c *check) step(at string, s Step, p Phase) {
 		}
 	}
 	if acts != 1 {
-		c.add(at, "a step needs exactly one of inject, heal, traffic, scale, run, wait and until; this one has %d", acts)
+		const keys = "inject, heal, traffic, scale, run, wait and until"
+		c.add(at, "a step needs exactly one of %s; this one has %d", keys, acts)
 	}
 	if s.At < 0 || s.At.Std() > p.For.Std() {
 		c.add(strict.Join(at, "at"), "the phase lasts %s, but the step starts at %s", p.For, s.At)

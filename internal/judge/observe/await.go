@@ -104,7 +104,8 @@ func (b *Buffer) Settled(ctx context.Context, from, to time.Time, claims ...Clai
 // Snapshots yields the latest Snapshot and then the new ones, so that several readers can share one stream.
 func (b *Buffer) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(yield func(telemetry.Snapshot, error) bool) {
-		err := b.Await(ctx, b.Last().Time.Add(-1), time.Time{}, func(s telemetry.Snapshot) bool { return !yield(s, nil) })
+		from := b.Last().Time.Add(-1)
+		err := b.Await(ctx, from, time.Time{}, func(s telemetry.Snapshot) bool { return !yield(s, nil) })
 		if errors.Is(err, ErrLost) {
 			yield(telemetry.Snapshot{}, err)
 		}

@@ -38,7 +38,9 @@ func (l *queueLab) Snapshots(context.Context) iter.Seq2[telemetry.Snapshot, erro
 }
 
 // claimsShown returns what the learner sees of a claim about a queueLab, and the number of seconds that were read.
-func claimsShown(t *testing.T, claim format.Claim, printed string, busy float64, length func(second int) float64) (shown string, seconds int) {
+func claimsShown(
+	t *testing.T, claim format.Claim, printed string, busy float64, length func(second int) float64,
+) (shown string, seconds int) {
 	lab := &queueLab{busy: busy, length: length}
 	checked, err := checkClaims(t.Context(), format.LessonStep{Claims: []format.Claim{claim}}, printed, lab)
 	require.NoError(t, err)

@@ -147,7 +147,7 @@ func TestTheSameCheckHasTheSameVerdictEverywhere(t *testing.T) {
 		"out of the range":  {none, steadyLab{output: "1\n"}, fails},
 		"NaN":               {none, steadyLab{output: "NaN\n"}, fails},
 		"not a number":      {none, steadyLab{output: "error\n"}, fails},
-		"a group":           {"command: {node: db, run: [a], match: 'n=(.)', number: {min: 2}}", printing("n=2"), holds},
+		"a group":           {"command: {node: db, run: [a], match: '=(.)', number: {min: 2}}", printing("=2"), holds},
 		"no group":          {"command: {node: db, run: [a], match: '^2', number: {min: 2}}", printing("2"), holds},
 		"another exit code": {plain, steadyLab{exit: 2}, fails},
 		"its exit code":     {"command: {node: db, run: [ask], exit: 2}", steadyLab{exit: 2}, holds},
