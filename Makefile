@@ -54,7 +54,8 @@ setup: ## prepare this machine: on Debian and Ubuntu as root, install Go, Docker
 
 .PHONY: build
 build: ## build the static binary bin/ddsctl
-	go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(BIN) ./cmd/ddsctl
+	@. .ci/progress; with_progress 'compiling ddsctl' 'the first time, this takes about 5 minutes on two cores' \
+		go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(BIN) ./cmd/ddsctl
 
 .PHONY: lab
 lab: setup build ## start the first lab and print its state (LAB=... for another one)

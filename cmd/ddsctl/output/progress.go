@@ -26,6 +26,12 @@ const (
 // redrawInterval is the time between two updates of the live display.
 const redrawInterval = 100 * time.Millisecond
 
+// Without a live display, up to maxReminders running items are printed if a whole reminderInterval has had no output.
+const (
+	reminderInterval = 20 * time.Second
+	maxReminders     = 5
+)
+
 // Terminal describes what the progress display can use.
 type Terminal struct {
 	Live  bool       // the terminal supports cursor movement; otherwise a line is printed for each item when it ends
@@ -38,7 +44,8 @@ type Terminal struct {
 type Status interface{ Status(text string) }
 
 // Progress shows running and finished items, one per line. On a terminal it updates the lines in place; elsewhere it
-// prints each item once, when it ends. It is safe for concurrent use. Close ends it.
+// prints each item when it ends, and running items if it has been silent for long. It is safe for concurrent use. Close
+// ends it.
 type Progress struct {
 	w    io.Writer
 	term Terminal
@@ -49,6 +56,7 @@ type Progress struct {
 	index map[string]*item
 	drawn int // number of lines in the last live frame
 	tick  int
+	spoke bool // a line was printed since the last reminder was due
 
 	stop chan struct{}
 	done chan struct{}
@@ -79,7 +87,7 @@ func NewProgress(w io.Writer, term Terminal) *Progress {
 func (p *Progress) run() {
 	defer close(p.done)
 	if !p.term.Live {
-		<-p.stop
+		p.remindUntilClosed()
 		return
 	}
 	ticker := time.NewTicker(redrawInterval)
@@ -96,6 +104,38 @@ func (p *Progress) run() {
 			p.tick++
 			p.draw()
 			p.mu.Unlock()
+		}
+	}
+}
+
+func (p *Progress) remindUntilClosed() {
+	ticker := time.NewTicker(reminderInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-p.stop:
+			return
+		case <-ticker.C:
+			p.remind()
+		}
+	}
+}
+
+// remind shows that work goes on, unless other lines have shown it.
+func (p *Progress) remind() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.spoke {
+		p.spoke = false
+		return
+	}
+	running := slices.DeleteFunc(slices.Clone(p.items), func(it *item) bool { return it.state != Working })
+	for _, it := range running[:min(len(running), maxReminders)] {
+		text := fmt.Sprintf("%s  %s (%.0f s so far)", it.label, it.text, p.now().Sub(it.since).Seconds())
+		if shows, ok := p.w.(Status); ok {
+			shows.Status(text)
+		} else {
+			fmt.Fprintln(p.w, "   "+text)
 		}
 	}
 }
@@ -130,6 +170,7 @@ func (p *Progress) Update(key, label string, state State, text string) {
 	it.took = p.now().Sub(it.since)
 	if !p.term.Live && !ended {
 		fmt.Fprintln(p.w, p.line(it))
+		p.spoke = true
 	}
 }
 
@@ -139,6 +180,7 @@ func (p *Progress) Say(text string) {
 	defer p.mu.Unlock()
 	if !p.term.Live {
 		_, _ = fmt.Fprintln(p.w, "   "+Plain(text))
+		p.spoke = true
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -20,6 +22,36 @@ func TestWithoutATerminalEachItemIsPrintedOnceWhenItEnds(t *testing.T) {
 	p.Close()
 
 	require.Equal(t, " + redis-2  ready\n x redis-1  exited with code 1\n", out.String())
+}
+
+// timedLines records when each line is written.
+type timedLines struct {
+	times []time.Time
+	lines []string
+}
+
+func (l *timedLines) Write(b []byte) (int, error) {
+	l.times = append(l.times, time.Now())
+	l.lines = append(l.lines, string(b))
+	return len(b), nil
+}
+
+func TestWithoutATerminalLongWorkIsNeverSilentForAMinute(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var out timedLines
+		p := NewProgress(&out, Terminal{ASCII: true})
+		p.Say("image redis: build ...")
+		p.Update("a", "image redis", Working, "build apt-get install")
+		time.Sleep(5*time.Minute + time.Second)
+		p.Update("a", "image redis", Done, "built")
+		time.Sleep(5 * time.Minute)
+		p.Close()
+		for i := 1; i < len(out.times); i++ {
+			require.Less(t, out.times[i].Sub(out.times[i-1]), time.Minute)
+		}
+		require.Equal(t, "   image redis  build apt-get install (40 s so far)\n", out.lines[1])
+		require.Contains(t, out.lines[len(out.lines)-1], "built", "nothing is said about finished work")
+	})
 }
 
 func TestTheLiveDisplayNeverWrapsAndKeepsWhatEnded(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -29,6 +30,9 @@ func showImage(p *output.Progress, stages map[string]string, i engine.ImageProgr
 	}
 	if stages[i.Image] != i.Stage { // without a live display, a build would print nothing for minutes
 		stages[i.Image] = i.Stage
+		if note := durationNote(i); note != "" {
+			p.Update(note, "first start:", output.Skipped, note) // once, because the note is its own key
+		}
 		p.Say(label + ": " + i.Stage + " ...")
 	}
 	text := strings.TrimSpace(i.Stage + " " + i.Text)
@@ -36,6 +40,20 @@ func showImage(p *output.Progress, stages map[string]string, i engine.ImageProgr
 		text += fmt.Sprintf(" %d%%", min(100, 100*i.Current/i.Total))
 	}
 	p.Update(key, label, output.Working, text)
+}
+
+// durationNote returns how long a stage of one of ddsctl's own images takes, or "" if it is quick or not known.
+func durationNote(i engine.ImageProgress) string {
+	name, own := images.Own(i.Image)
+	switch {
+	case i.Stage == engine.StageBootstrap:
+		return "creating the base image takes a minute or two"
+	case i.Stage != engine.StageBuild || !own:
+		return ""
+	case name == images.Node:
+		return "Go compiles ddsctl for containers, in about 5 minutes"
+	}
+	return "each image takes about a minute, large ones several"
 }
 
 // doing and did describe a step while it is running and after it is done.

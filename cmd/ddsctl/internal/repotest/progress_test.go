@@ -1,0 +1,54 @@
+package repotest
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// slowGo is a compiler that prints nothing, and ends after the output of make has two reminders.
+const slowGo = `for _ in $(seq 6000); do
+	[ "$(grep -c '^still ' "$LOG")" -lt 2 ] || exit "$CODE"
+	/bin/sleep 0.01
+done`
+
+// makeWith runs make with other programs in place of go and sleep, and returns its output.
+func makeWith(t *testing.T, goScript, sleepScript, code string, args ...string) (string, error) {
+	t.Helper()
+	if _, err := exec.LookPath("make"); err != nil || runtime.GOOS == "windows" {
+		t.Skip("needs make and bash")
+	}
+	dir := t.TempDir()
+	for name, script := range map[string]string{"go": goScript, "sleep": sleepScript} {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o755))
+	}
+	log, err := os.Create(filepath.Join(dir, "log"))
+	require.NoError(t, err)
+	defer log.Close()
+	cmd := exec.CommandContext(t.Context(), "make", args...)
+	cmd.Dir = root
+	cmd.Stdout = log
+	cmd.Stderr = log
+	cmd.Env = append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"), "LOG="+log.Name(), "CODE="+code, "MAKEFLAGS=")
+	err = cmd.Run()
+	return read(t, log.Name()), err
+}
+
+func TestALongBuildSaysHowLongItTakesAndThatItGoesOn(t *testing.T) {
+	words, err := makeWith(t, slowGo, "exit 0", "0", "build")
+	require.NoError(t, err, words)
+	require.Regexp(t, `^compiling ddsctl: .*minutes.*\n(still compiling ddsctl \(\d+ s so far\)\n){2,}$`, words)
+
+	words, err = makeWith(t, slowGo, "exit 0", "1", "build")
+	require.Error(t, err, words)
+}
+
+func TestAQuickBuildSaysNothing(t *testing.T) {
+	words, err := makeWith(t, "exit 0", "exec /bin/sleep 2", "0", "build")
+	require.NoError(t, err)
+	require.Empty(t, words)
+}
