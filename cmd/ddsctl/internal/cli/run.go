@@ -6,9 +6,8 @@ import (
 	"context"
 	"io"
 	"os"
-	"os/signal"
 	"slices"
-	"syscall"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -17,11 +16,13 @@ import (
 
 // Main runs ddsctl with the arguments and the streams of this process, and returns its exit code.
 func Main() int {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// The first Ctrl-C cancels the current work cleanly, a second one ends ddsctl immediately. Otherwise stop is not
-	// called, because it would only delay the exit.
-	context.AfterFunc(ctx, stop)
-	return Run(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr)
+	ctx := untilInterrupted()
+	con := console.New(os.Stdin, os.Stdout, os.Stderr)
+	name, run := prepare(workspace.ConfigFromEnv(), con, os.Args[1:])
+	if !strings.HasPrefix(name, "ddsctl node ") { // they have no terminal, and SIGHUP makes some of them reload
+		ctx = untilHangup(ctx)
+	}
+	return runAndReport(ctx, con, name, run)
 }
 
 // Run executes ddsctl once and returns its exit code. If ctx ends, a command that has nothing to clean up may still be
@@ -29,6 +30,11 @@ func Main() int {
 func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	con := console.New(stdin, stdout, stderr)
 	name, run := prepare(workspace.ConfigFromEnv(), con, args)
+	return runAndReport(ctx, con, name, run)
+}
+
+// runAndReport runs a prepared command, prints its error, and returns its exit code.
+func runAndReport(ctx context.Context, con *console.Console, name string, run func(context.Context) error) int {
 	if !slices.Contains(abandonable, name) {
 		return con.Report(ctx, run(ctx))
 	}

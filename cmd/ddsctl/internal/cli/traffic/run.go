@@ -2,6 +2,7 @@ package traffic
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -153,10 +154,8 @@ func trafficRun(ctx context.Context, con *console.Console, flags changed, args [
 	if o.failed {
 		result.FailedResponses = run.FailedResponses()
 	}
-	if err := o.print(con, result, interrupted); err != nil {
-		return err
-	}
-	if err := o.write(result, spec, windows, interrupted); err != nil {
+	unprinted := o.print(con, result, interrupted) // the files are also written if the terminal was closed
+	if err := errors.Join(unprinted, o.write(result, spec, windows, interrupted)); err != nil {
 		return err
 	}
 	if interrupted {
