@@ -19,6 +19,10 @@ type Offer struct {
 	Version string `json:"version"`
 	// Since is when the class began to offer this version.
 	Since time.Time `json:"since"`
+	// Unconfined is set if the lab's containers need --trust, and OwnCommands if the commands of its guide do. They are
+	// not stored: a server finds them out when it starts.
+	Unconfined  bool `json:"unconfined,omitempty"`
+	OwnCommands bool `json:"own_commands,omitempty"`
 }
 
 var versionPattern = regexp.MustCompile(`^[0-9a-f]{16}$`)

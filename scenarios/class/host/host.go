@@ -23,6 +23,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
+	"github.com/ddsctl/ddsctl/scenarios/class/internal/download"
 	"github.com/ddsctl/ddsctl/scenarios/class/judge"
 	"github.com/ddsctl/ddsctl/scenarios/class/server"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
@@ -35,6 +36,8 @@ type Config struct {
 	Listen string // for example :8443
 	// Labs is a folder with the lecturer's own labs. If it is "", the class keeps those that it has.
 	Labs string
+	// Downloads is a folder with the programs and images that the join page offers, or "".
+	Downloads string
 	// Further contains exercises that are in no lab.yaml, by the name under which they count as a lab.
 	Further map[string][]format.Exercise
 	// URL is the address that students use. Default: https:// and an address of this machine.
@@ -79,6 +82,11 @@ func Serve(ctx context.Context, c Config, started func(Links)) (err error) {
 		}
 	}()
 	options := server.Options{Student: c.Student, Address: c.Address, Errors: c.Errors}
+	if c.Downloads != "" {
+		if options.Downloads, err = download.Scan(ctx, c.Downloads, c.say); err != nil {
+			return err
+		}
+	}
 	if err := c.identity(listener, &options); err != nil {
 		return err
 	}
@@ -102,7 +110,8 @@ func Serve(ctx context.Context, c Config, started func(Links)) (err error) {
 	if err != nil {
 		return err
 	}
-	options.Course, options.Offers = course, offered(history)
+	options.Course = course
+	options.Offers = c.withTrust(ctx, kept, offered(history))
 	options.Judge = func(lab, exercise string, compressed []byte, digest string) class.Judgement {
 		version, find := all.of(compressed, digest)
 		j := judge.Evidence(find, lab, exercise, compressed, digest)

@@ -261,7 +261,7 @@ func offered(history []class.Offer) (now []class.Offer) {
 	return now
 }
 
-// say tells the server's operator about the labs.
+// say tells the server's operator about the labs and the downloads.
 func (c Config) say(format string, args ...any) {
 	if c.Errors != nil {
 		_, _ = fmt.Fprintf(c.Errors, format+"\n", args...)

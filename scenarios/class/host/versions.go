@@ -1,8 +1,6 @@
 package host
 
 import (
-	"archive/zip"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -97,11 +95,7 @@ func exercisesOf(ctx context.Context, kept *store.Store, o class.Offer) (map[str
 	if o.Version == "" {
 		return found, nil
 	}
-	archive, err := kept.Archive(ctx, o)
-	if err != nil {
-		return nil, err
-	}
-	files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
+	files, err := filesOf(ctx, kept, o)
 	if err != nil {
 		return nil, err
 	}

@@ -21,6 +21,8 @@ func (s *Server) routes() *http.ServeMux {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", s.home)
 	mux.HandleFunc("GET /join", s.joinPage)
+	mux.HandleFunc("POST /join", s.joinSteps)
+	mux.HandleFunc("GET /download/{key}/{file}", s.sendDownload)
 	mux.HandleFunc("GET /board", s.boardPart)
 	mux.HandleFunc("GET /live", s.onlyInstructor("watch", s.watch(s.instructor)))
 	mux.HandleFunc("GET /student/{student}", s.studentView)

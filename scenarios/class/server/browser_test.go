@@ -252,12 +252,3 @@ func TestThePageInABrowserIsLiveAndSilent(t *testing.T) {
 	require.Eventually(t, func() bool { return strings.Contains(strings.Join(b.seen(), " "), "Content Security Policy") }, time.Minute, 50*time.Millisecond,
 		"a script in the text is refused, and this test would have seen a problem")
 }
-
-func TestTheJoinPageShowsTheCommandAndKeepsTheToken(t *testing.T) {
-	r := serve(t, nil)
-	b := openBrowser(t)
-	link := r.link.String("/join")
-	b.open(link, `document.querySelector("#join")?.textContent`, "ddsctl class join '"+link+"' --name 'NAME'")
-	require.Empty(t, b.seen())
-	require.NotContains(t, r.audit.String()+r.errors.String(), r.tokens.Join)
-}

@@ -32,10 +32,18 @@ func personal(kept store.Class, id string) string {
 	return id + "." + secret.Derive(kept.Tickets, "personal link of "+id)
 }
 
+// isPersonal reports whether a token is that of a student's personal link.
+func isPersonal(kept store.Class, id, token string) bool {
+	return class.StudentID(id) && equalSecrets(token, personal(kept, id))
+}
+
+func equalSecrets(a, b string) bool { return subtle.ConstantTimeCompare([]byte(a), []byte(b)) == 1 }
+
 // Reasons for refusing a link.
 var (
 	errJoined = errors.New("this link has been used already")
 	errLink   = errors.New("the link does not belong to this class, or no longer does")
+	errClosed = errors.New("students join this class with their personal links; ask your instructor for yours")
 )
 
 func (s *Server) join(w http.ResponseWriter, r *http.Request) {
@@ -55,7 +63,7 @@ func (s *Server) join(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if kept.Closed {
-		s.deny(w, r, e, http.StatusForbidden, "students join this class with their personal links; ask your instructor for yours")
+		s.deny(w, r, e, http.StatusForbidden, errClosed.Error())
 		return
 	}
 	name, err := class.Name(asked.Name)
@@ -89,7 +97,7 @@ func (s *Server) joined(w http.ResponseWriter, r *http.Request, student class.St
 // joinPersonally lets a student of the roster join: once, and again with the student's own secret or after a reset.
 func (s *Server) joinPersonally(w http.ResponseWriter, r *http.Request, id string, asked class.JoinRequest) {
 	e := Entry{Action: "join", Actor: nobody}
-	if !class.StudentID(id) || subtle.ConstantTimeCompare([]byte(asked.Token), []byte(personal(s.live.kept(), id))) != 1 {
+	if !isPersonal(s.live.kept(), id, asked.Token) {
 		s.deny(w, r, e, http.StatusUnauthorized, errLink.Error())
 		return
 	}

@@ -13,7 +13,8 @@ import (
 )
 
 // The pages are in several files: page_login.go for who may see them, page_desk.go for the instructor's overview,
-// page_student.go for one student, page_projector.go for the lecture hall, and page_download.go for files.
+// page_student.go for one student, page_projector.go for the lecture hall, page_download.go for the marks as a file,
+// and page_join.go for new students.
 
 //go:embed page
 var files embed.FS
@@ -64,11 +65,6 @@ func unchanged(w http.ResponseWriter, r *http.Request, version uint64) bool {
 	}
 	w.WriteHeader(http.StatusNoContent)
 	return true
-}
-
-// joinPage shows students who open the join link what to type. The token stays in the browser.
-func (s *Server) joinPage(w http.ResponseWriter, _ *http.Request) {
-	s.render(w, http.StatusOK, "join.html", entrance{Class: s.live.kept().Name})
 }
 
 // kinds are the media types of the pages' files. The system's own list may have others, which browsers refuse.

@@ -22,6 +22,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
+	"github.com/ddsctl/ddsctl/scenarios/class/internal/download"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
 )
 
@@ -30,6 +31,8 @@ type Options struct {
 	Course board.Course
 	// Offers are the lecturer's labs that students can fetch. The store has their archives.
 	Offers []class.Offer
+	// Downloads are the programs and images that the join page offers. Package host finds them.
+	Downloads download.Files
 	// Address limits all requests from a client address, and Student the submissions of a student. Failure limits the
 	// requests from an address that are refused for a wrong token; it does not affect clients with a valid one.
 	Address, Student, Failure Rate

@@ -145,3 +145,25 @@ func TestAChangedCopyReplacesTheCataloguesLabInItsClass(t *testing.T) {
 		require.True(t, m.Counts, m.Why)
 	}
 }
+
+func TestJoiningSuggestsTrustOnlyForALabThatNeedsIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the binary")
+	}
+	folder := t.TempDir()
+	writeQuiz(t, folder, "a", 1)
+	for name, keys := range map[string]string{"quiet": "", "privileged": ", privileged: true"} {
+		dir := filepath.Join(folder, name)
+		require.NoError(t, os.Mkdir(dir, 0o755))
+		compose := "services: {cache: {image: ddsctl/redis" + keys + "}}"
+		require.NoError(t, writeFile(filepath.Join(dir, "compose.yaml"), compose))
+		require.NoError(t, writeFile(filepath.Join(dir, "lab.yaml"), "version: 1\ntitle: A lab\n"))
+	}
+	p := startClass(t, "--labs", folder)
+	p.kill()
+	p.start() // the class keeps its labs without the folder
+	said := p.ok(t.TempDir(), "class", "join", p.links().Join, "--name", "Ada")
+	require.Contains(t, said, "`ddsctl learn quiz --trust`")
+	require.Contains(t, said, "`ddsctl learn privileged --trust`")
+	require.Contains(t, said, "`ddsctl learn quiet`")
+}

@@ -18,12 +18,16 @@ import (
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/imagefile"
 	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/supply"
 )
 
 const pullAlways = "always"
+
+// Contents describes a file with images.
+type Contents = imagefile.Contents
 
 // store is a container engine that can save and load images.
 type store interface {
@@ -74,7 +78,7 @@ func Export(ctx context.Context, ws *workspace.Workspace, file string, refs []st
 	if err != nil {
 		return Contents{}, err
 	}
-	c := Contents{Version: fileVersion, Arch: m.arch}
+	c := Contents{Version: imagefile.Version, Arch: m.arch}
 	err = wholefile.Write(file, 0o644, func(w io.Writer) (err error) { // first, so that a wrong folder is noticed before the builds
 		if c.Images, err = m.provide(ctx, requests); err != nil {
 			return err
@@ -87,7 +91,7 @@ func Export(ctx context.Context, ws *workspace.Workspace, file string, refs []st
 		shown := m.show(file, "packing", saved)
 		defer shown.close()
 		buffered := bufio.NewWriterSize(w, 1<<20)
-		if err := pack(buffered, c, shown); err != nil {
+		if err := imagefile.Pack(buffered, c, shown); err != nil {
 			return err
 		}
 		return buffered.Flush()
@@ -147,7 +151,7 @@ func Import(ctx context.Context, ws *workspace.Workspace, file string) (Contents
 		return Contents{}, err
 	}
 	defer m.release()
-	c, saved, err := unpack(opened, m.arch)
+	c, saved, err := imagefile.Unpack(opened, m.arch)
 	if err != nil {
 		return c, fmt.Errorf("import %s: %w", file, err)
 	}

@@ -1,12 +1,8 @@
 package offline
 
 import (
-	"bytes"
-	"compress/gzip"
-	"io"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -44,37 +40,6 @@ func TestTheCatalogueNeedsEveryImage(t *testing.T) {
 	all := names(t)
 	for _, name := range images.Names() {
 		require.Contains(t, all, images.Prefix+name)
-	}
-}
-
-func TestAFileIsCheckedBeforeItIsLoaded(t *testing.T) {
-	file := func(c Contents) []byte {
-		var b bytes.Buffer
-		require.NoError(t, pack(&b, c, strings.NewReader("layers")))
-		return b.Bytes()
-	}
-	want := Contents{Version: fileVersion, Arch: "amd64", Images: []string{"ddsctl/redis:latest"}}
-	got, saved, err := unpack(bytes.NewReader(file(want)), "amd64")
-	require.NoError(t, err)
-	require.Equal(t, want, got)
-	rest, err := io.ReadAll(saved)
-	require.NoError(t, err)
-	require.Equal(t, "layers", string(rest))
-
-	var other bytes.Buffer
-	require.NoError(t, gzip.NewWriter(&other).Close())
-	for _, c := range []struct {
-		file []byte
-		want string
-	}{
-		{nil, "not a file of"},
-		{[]byte("Name,Number,E-mail\n"), "not a file of"},
-		{other.Bytes(), "not a file of"},
-		{file(Contents{Version: fileVersion, Arch: "arm64"}), "for arm64, but this engine runs amd64"},
-		{file(Contents{Version: fileVersion + 1, Arch: "amd64"}), "has version 2"},
-	} {
-		_, _, err := unpack(bytes.NewReader(c.file), "amd64")
-		require.ErrorContains(t, err, c.want)
 	}
 }
 

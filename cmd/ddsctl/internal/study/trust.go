@@ -37,7 +37,7 @@ func openLesson(ctx context.Context, ref string, trusted bool) (*labs.Lab, []les
 		return nil, nil, hint.Wrap(fmt.Errorf("%s has stages instead of a lesson", lab.Slug), "run `ddsctl implement %s`", ref)
 	}
 	steps := stepsOf(lab)
-	if !trusted && isStranger(ctx, lab, steps) {
+	if !trusted && lesson.NeedsTrust(ctx, lab) {
 		for i, s := range steps {
 			if len(s.Commands) > 0 {
 				steps[i].Withheld = fmt.Sprintf("These commands come from a folder, so Enter does not run them. Type those that "+
@@ -46,15 +46,6 @@ func openLesson(ctx context.Context, ref string, trusted bool) (*labs.Lab, []les
 		}
 	}
 	return lab, steps, nil
-}
-
-// isStranger reports whether a lab is from a folder, and has other commands than the catalogue's lab of its name.
-func isStranger(ctx context.Context, lab *labs.Lab, steps []lesson.Step) bool {
-	if lab.Source == labs.SourceCatalogue {
-		return false
-	}
-	original, ok := originalOf(ctx, lab)
-	return !ok || !slices.Equal(commandsOf(steps), commandsOf(stepsOf(original)))
 }
 
 // originalOf returns the lab of the catalogue that has the same name.

@@ -1,4 +1,5 @@
 // The script of all pages. They also work without it, but then they do not update themselves.
+import { startJoin } from "./join.js";
 import { localTimes, startLive } from "./live.js";
 import { startTable } from "./table.js";
 
@@ -19,11 +20,6 @@ function enter(form, token) {
   form.submit();
 }
 
-function showJoinCommand(place) {
-  const hash = history.state?.hash;
-  if (hash) place.textContent = "ddsctl class join '" + location.origin + location.pathname + hash + "' --name 'NAME'";
-}
-
 // send carries out what a button stands for. The page then shows the result, as it shows all changes.
 async function send(event) {
   const button = event.target.closest("button[data-send]");
@@ -37,9 +33,11 @@ async function send(event) {
 const token = takeToken();
 const form = document.querySelector("#login, #enter");
 if (form) enter(form, token);
-const join = document.getElementById("join");
-if (join) showJoinCommand(join);
-else history.replaceState(null, "", location.href);
+const steps = document.getElementById("steps");
+if (!steps) history.replaceState(null, "", location.href);
+else if (history.state?.hash) startJoin(steps, location.origin + location.pathname + history.state.hash);
+// Another link that is opened in the same tab differs only after the #, so the browser does not load the page again.
+if (steps) addEventListener("hashchange", () => location.reload());
 localTimes();
 if (document.getElementById("board")) {
   document.addEventListener("click", send);

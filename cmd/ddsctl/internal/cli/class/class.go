@@ -75,6 +75,7 @@ The links contain the class's tokens. They are printed on the terminal, and
 stored in DATA/links.json; "ddsctl class link" prints them again.`,
 		Example: `  ddsctl class serve --name 'Distributed systems, autumn'
   ddsctl class serve --labs ./labs    also offer your own labs
+  ddsctl class serve --downloads dist/cross   also offer ddsctl and the images
   ddsctl class serve --url https://class.example.org:8443 --cert cert.pem --key key.pem
   ddsctl class serve --etcd-endpoints 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
   ddsctl class serve --new-tokens     revoke the old links; students stay in the class`,
@@ -85,6 +86,8 @@ stored in DATA/links.json; "ddsctl class link" prints them again.`,
 	flags.StringVar(&o.Name, "name", o.Name, "name of the class, used when it is created or gets new tokens (default \"Class\")")
 	flags.StringVar(&o.Data, "data", o.Data, "data folder")
 	flags.StringVar(&o.Labs, "labs", "", "folder with your own labs, which students fetch from the class (default: those of the last start)")
+	flags.StringVar(&o.Downloads, "downloads", "",
+		"folder with the programs of \"make cross\" and the file of \"image export\", for the join page")
 	flags.StringVar(&o.Listen, "listen", o.Listen, "address to listen on")
 	flags.StringVar(&o.URL, "url", "", "URL at which students reach this server (default: an address of this machine)")
 	flags.StringVar(&o.CertFile, "cert", "", "your own certificate with its chain (PEM file)")

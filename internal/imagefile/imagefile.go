@@ -1,4 +1,5 @@
-package offline
+// Package imagefile writes and reads the file of `ddsctl image export`.
+package imagefile
 
 import (
 	"bytes"
@@ -13,10 +14,12 @@ import (
 	"github.com/ddsctl/ddsctl/internal/hint"
 )
 
-// The file is what `docker save` writes, compressed with gzip. Its Contents are in an extra field of the gzip header (RFC
-// 1952, 2.3.1.1), so they can be checked before anything is loaded, and `docker load` still reads the file.
+// Version is the version of the format.
+const Version = 1
+
+// The file is what `docker save` writes, compressed with gzip. Its Contents are in an extra field of the gzip header
+// (RFC 1952, 2.3.1.1), so they can be checked before anything is loaded, and `docker load` still reads the file.
 const (
-	fileVersion = 1
 	fieldID     = "dd"
 	fieldHeader = len(fieldID) + 2 // the ID and the length
 )
@@ -29,8 +32,8 @@ type Contents struct {
 	Images  []string `json:"images"`
 }
 
-// pack writes a file.
-func pack(w io.Writer, c Contents, saved io.Reader) error {
+// Pack writes a file.
+func Pack(w io.Writer, c Contents, saved io.Reader) error {
 	text, err := json.Marshal(c)
 	if err != nil {
 		return err
@@ -49,8 +52,8 @@ func pack(w io.Writer, c Contents, saved io.Reader) error {
 	return packed.Close()
 }
 
-// unpack reads the header of a file, and returns the rest for an engine with the given architecture.
-func unpack(r io.Reader, arch string) (c Contents, saved io.Reader, err error) {
+// Read reads the header of a file, and returns the rest.
+func Read(r io.Reader) (c Contents, saved io.Reader, err error) {
 	packed, err := gzip.NewReader(r)
 	if err != nil && !errors.Is(err, gzip.ErrHeader) && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
 		return c, nil, err
@@ -59,12 +62,21 @@ func unpack(r io.Reader, arch string) (c Contents, saved io.Reader, err error) {
 		return c, nil, hint.Wrap(errors.New("it is not a file of `ddsctl image export`"),
 			"use the file as it was written, without unpacking it; `docker load` reads the files of `docker save`")
 	}
+	return c, packed, nil
+}
+
+// Unpack is like Read, but refuses a file that an engine with the given architecture cannot use.
+func Unpack(r io.Reader, arch string) (c Contents, saved io.Reader, err error) {
+	c, saved, err = Read(r)
 	switch {
-	case c.Version > fileVersion:
-		return c, nil, hint.Wrap(fmt.Errorf("it has version %d, and this ddsctl reads version %d", c.Version, fileVersion), "update ddsctl")
+	case err != nil:
+		return c, nil, err
+	case c.Version > Version:
+		err = fmt.Errorf("it has version %d, and this ddsctl reads version %d", c.Version, Version)
+		return c, nil, hint.Wrap(err, "update ddsctl")
 	case c.Arch != arch:
 		return c, nil, hint.Wrap(fmt.Errorf("its images are for %s, but this engine runs %s", c.Arch, arch),
 			"use a file that `ddsctl image export` wrote on a machine with %s", arch)
 	}
-	return c, packed, nil
+	return c, saved, nil
 }
