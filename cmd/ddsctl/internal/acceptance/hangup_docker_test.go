@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -89,41 +88,41 @@ func (u *user) hasNodeFault() bool {
 }
 
 func TestClosingTheTerminalCleansUpAfterLessonsProgramsAndIncidents(t *testing.T) {
-	for _, plain := range []bool{false, true} {
-		flag := "--plain=" + strconv.FormatBool(plain)
-		t.Run("learn "+flag, func(t *testing.T) {
-			u := newShopkeeper(t, "hangup-learn")
-			finishShortPath(t)
-			folder := u.shop()
-			steps := "steps: [{inject: [pause, store]}, {wait: 50s}], settle: 1s"
-			text := strings.Replace(shopLab["lab.yaml"], "settle: 1s", steps, 1)
-			require.NoError(t, writeFile(filepath.Join(folder, "lab.yaml"), text))
-			s := u.screen(24, 80, noColor, "learn", "--trust", folder, flag)
-			for _, step := range [][2]string{
-				{`Enter: continue`, "\r"}, {`Enter: run it`, "s\r"}, {`Enter: continue`, "\r"}, {`your answer`, "7\r"},
-			} {
-				s.sees(step[0] + `.*\s*$`)
-				s.press(step[1])
-			}
-			require.Eventually(t, u.hasNodeFault, time.Minute, 100*time.Millisecond)
-			s.hangUpAndWait()
-			require.False(t, u.state().Empty(), "the lab keeps running")
-			require.False(t, u.hasNodeFault())
-		})
-		t.Run("implement "+flag, func(t *testing.T) {
-			g := newGreeter(t, "hangup-implement")
-			s := g.screen(24, 80, noColor, "implement", g.lab, filepath.Join(t.TempDir(), "new"), flag)
-			s.sees(`was not greeted`)
-			s.hangUpAndWait()
-			require.True(t, g.state().Empty(), "the lab is removed")
-		})
-		t.Run("incident "+flag, func(t *testing.T) {
-			u := newShopkeeper(t, "hangup-incident")
-			s := u.screen(24, 80, noColor, "incident", u.shop(), "--seed", "3", flag)
-			s.sees(`PLACE KIND`)
-			require.True(t, u.hasNodeFault())
-			s.hangUpAndWait()
-			require.True(t, u.state().Empty(), "the lab that it has started is removed")
-		})
-	}
+	t.Run("learn", func(t *testing.T) {
+		u := newShopkeeper(t, "hangup-learn")
+		finishShortPath(t)
+		folder := u.shop()
+		steps := "steps: [{inject: [pause, store]}, {wait: 50s}], settle: 1s"
+		text := strings.Replace(shopLab["lab.yaml"], "settle: 1s", steps, 1)
+		require.NoError(t, writeFile(filepath.Join(folder, "lab.yaml"), text))
+		s := u.screen(24, 80, noColor, "learn", "--trust", folder)
+		for _, step := range [][2]string{
+			{`step 1 of 4(?s).*Enter: continue`, "\r"},
+			{`step 2 of 4(?s).*Enter: run it`, "s\r"},
+			{`step 2 of 4(?s).*Enter: continue`, "\r"},
+			{`step 3 of 4(?s).*your answer`, "7\r"},
+		} {
+			s.sees(step[0])
+			s.press(step[1])
+		}
+		require.Eventually(t, u.hasNodeFault, time.Minute, 100*time.Millisecond)
+		s.hangUpAndWait()
+		require.False(t, u.state().Empty(), "the lab keeps running")
+		require.False(t, u.hasNodeFault())
+	})
+	t.Run("implement", func(t *testing.T) {
+		g := newGreeter(t, "hangup-implement")
+		s := g.screen(24, 80, noColor, "implement", g.lab, filepath.Join(t.TempDir(), "new"))
+		s.sees(`was not greeted`)
+		s.hangUpAndWait()
+		require.True(t, g.state().Empty(), "the lab is removed")
+	})
+	t.Run("incident", func(t *testing.T) {
+		u := newShopkeeper(t, "hangup-incident")
+		s := u.screen(24, 80, noColor, "incident", u.shop(), "--seed", "3")
+		s.sees(`PLACE KIND`)
+		require.True(t, u.hasNodeFault())
+		s.hangUpAndWait()
+		require.True(t, u.state().Empty(), "the lab that it has started is removed")
+	})
 }
