@@ -104,6 +104,9 @@ func TestTheCommandsWorkInTheStudentsShell(t *testing.T) {
 
 			require.NoError(t, os.WriteFile(part, []byte(echoing[:5]), 0o600))
 			l.resumed.Store(false)
+			if len(programs) > 1 { // it has arrived in an earlier try
+				require.NoError(t, os.WriteFile(l.file(partial(programs[1])), []byte(echoing+"# linux"), 0o600))
+			}
 			const name = "Ada O'Neil’s $HOME `id` \\ !"
 			const link = "https://192.0.2.1:8443/join#token=a%26ca=b%26^_"
 			images := l.files.Images("amd64")

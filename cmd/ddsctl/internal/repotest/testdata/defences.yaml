@@ -102,6 +102,12 @@ Joining as another student:
   - TestAResetOpensThePersonalLinkOnce
   - TestAClosedClassIsJoinedWithPersonalLinksOnly
 
+Downloads:
+  - TestOnlyProgramsAndExportedImagesAreOffered
+  - TestOnlyALinkOfTheClassLeadsToItsDownloads
+  - TestAFileIsSentOnlyAsItWasHashed
+  - TestTheCommandsWorkInTheStudentsShell
+
 Services:
   - TestEveryServiceOfTheCatalogueIsConfined
   - TestEveryImageKeepsTheHouseRules
