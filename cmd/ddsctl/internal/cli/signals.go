@@ -18,7 +18,7 @@ func untilInterrupted() context.Context {
 // untilHangup returns a context that also ends when the terminal is closed, unless nohup has started ddsctl.
 func untilHangup(ctx context.Context) context.Context {
 	if !signal.Ignored(syscall.SIGHUP) {
-		// Both the shell and the kernel send SIGHUP. The handler stays, so that the second one does not end the cleanup.
+		// Both the shell and the kernel send SIGHUP. The handler stays, so that the cleanup survives both.
 		ctx, _ = signal.NotifyContext(ctx, syscall.SIGHUP)
 	}
 	// The same signal ends the other commands of a pipeline. A message to one of them must not end the cleanup either.

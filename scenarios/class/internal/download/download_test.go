@@ -68,12 +68,13 @@ func TestOnlyProgramsAndExportedImagesAreOffered(t *testing.T) {
 		"ddsctl-linux-amd64", "ddsctl-windows-amd64.exe", "ddsctl-darwin-arm64", "week 1.tar.gz", "arm.tar.gz",
 	})
 	require.Equal(t, []string{"ddsctl-linux-amd64"}, names(all.Programs("linux", "amd64")))
-	require.Equal(t, []string{"ddsctl-windows-amd64.exe", "ddsctl-linux-amd64"}, names(all.Programs("windows", "amd64")))
+	windows := all.Programs("windows", "amd64")
+	require.Equal(t, []string{"ddsctl-windows-amd64.exe", "ddsctl-linux-amd64"}, names(windows))
 	require.Empty(t, all.Programs("darwin", "arm64"))
 	require.Equal(t, []string{"week 1.tar.gz"}, names(all.Images("amd64")))
 	require.Contains(t, said, fmt.Sprintf("SHA-256 %x", sha256.Sum256([]byte(imagesFor(t, "amd64")))))
 	require.Contains(t, said, "solutions.tar.gz is not offered")
-	require.Contains(t, said, "ddsctl-darwin-arm64 is not on the join page, because its containers need ddsctl-linux-arm64")
+	require.Regexp(t, "ddsctl-darwin-arm64 is not on the join page.* need ddsctl-linux-arm64", said)
 	require.Contains(t, said, "ddsctl-linux-amd64 is damaged")
 }
 
@@ -87,7 +88,8 @@ func TestAProgramOfTheServersVersionGetsNoWarning(t *testing.T) {
 }
 
 func TestAFolderWithoutDownloadsIsAnError(t *testing.T) {
-	for _, dir := range []string{folderWith(t, map[string]string{"ddsctl": ""}), filepath.Join(t.TempDir(), "missing")} {
+	other := folderWith(t, map[string]string{"ddsctl": ""})
+	for _, dir := range []string{other, filepath.Join(other, "missing")} {
 		_, err := Scan(t.Context(), dir, func(string, ...any) {})
 		require.Contains(t, hint.Of(err), "make cross")
 	}

@@ -90,7 +90,10 @@ func (s Shell) fetch(f download.File) []string {
 	if s.OS == "darwin" {
 		verify = "shasum -a 256 -c"
 	}
-	return []string{"curl " + arguments, fmt.Sprintf("echo '%s  %s' | %s", f.SHA256, partial(f), verify)}
+	return []string{
+		"{ curl " + arguments + " || true; }", // it also fails if the file is complete already, so the checksum decides
+		fmt.Sprintf("echo '%s  %s' | %s", f.SHA256, partial(f), verify),
+	}
 }
 
 // place gives a verified program its name. The one for containers keeps the name under which ddsctl finds it.
