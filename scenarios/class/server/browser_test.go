@@ -4,15 +4,18 @@ import (
 	"bufio"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
 )
 
@@ -55,6 +58,11 @@ func openBrowser(t *testing.T) *browser {
 		"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic",
 		"--host-resolver-rules=MAP class.test 127.0.0.1", "--user-data-dir="+t.TempDir(), "--remote-debugging-pipe", "about:blank")
 	cmd.ExtraFiles = []*os.File{toRead, fromWrite}
+	// Its child processes write to the profile, so they must end before that is removed. They inherit this pipe, and
+	// Wait returns when the last one has closed it.
+	cmd.Stderr = io.Discard
+	cmd.WaitDelay = time.Minute
+	stoppable.Group(cmd)
 	require.NoError(t, cmd.Start())
 	require.NoError(t, toRead.Close())
 	require.NoError(t, fromWrite.Close())
@@ -66,7 +74,7 @@ func openBrowser(t *testing.T) *browser {
 	}()
 	t.Cleanup(func() {
 		_ = toWrite.Close()
-		_ = cmd.Process.Kill()
+		_ = stoppable.Signal(cmd, syscall.SIGKILL)
 		_ = cmd.Wait()
 		_ = fromRead.Close()
 		<-read
