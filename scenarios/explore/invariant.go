@@ -60,8 +60,14 @@ func (e *explorer) readCommand(ctx context.Context, c format.Command) reading {
 	out := check.Run(ctx, nodes, c)
 	r := check.Judge(c, out)
 	if r.Value != nil {
-		below, above := *cmp.Or(c.Number.Min, r.Value)-*r.Value, *r.Value-*cmp.Or(c.Number.Max, r.Value)
-		return reading{excess: max(0, below, above), counted: true, measured: r.Measured}
+		counted := reading{counted: true, measured: r.Measured}
+		if low := c.Number.Min; low != nil && *r.Value < *low {
+			counted.excess = *low - *r.Value
+		}
+		if high := c.Number.Max; high != nil && *r.Value > *high {
+			counted.excess = *r.Value - *high
+		}
+		return counted
 	}
 	// Secrets are hidden in the whole line, before it is shortened.
 	first, _, _ := strings.Cut(out.Text, "\n")

@@ -146,6 +146,7 @@ func TestTheSameCheckHasTheSameVerdictEverywhere(t *testing.T) {
 		"in the range":      {none, steadyLab{output: "0\n"}, holds},
 		"out of the range":  {none, steadyLab{output: "1\n"}, fails},
 		"NaN":               {none, steadyLab{output: "NaN\n"}, fails},
+		"infinity":          {none, steadyLab{output: "+Inf\n"}, fails},
 		"not a number":      {none, steadyLab{output: "error\n"}, fails},
 		"a group":           {"command: {node: db, run: [a], match: '=(.)', number: {min: 2}}", printing("=2"), holds},
 		"no group":          {"command: {node: db, run: [a], match: '^2', number: {min: 2}}", printing("2"), holds},
