@@ -135,8 +135,23 @@ func (t Traffic) Change() workload.Change {
 	return workload.Change{Rate: t.Rate, Arrival: t.Arrival, Pause: t.Pause, Mix: t.Mix, Keys: t.Keys, Variables: t.variables}
 }
 
-// Command is a command that runs in a node.
-type Command = format.Command
+// Command is a command that runs in a node. It has the fields of format.Command, and converts to it.
+type Command struct {
+	// Node is the name of the node, such as redis-1.
+	Node string `json:"node" yaml:"node" jsonschema:"required"`
+	// Run is the command with its arguments. It does not run in a shell.
+	Run []string `json:"run" yaml:"run" jsonschema:"required"`
+	// User is the user that runs the command. Default: the container's user.
+	User string `json:"user,omitempty" yaml:"user,omitempty"`
+	// Timeout is the maximum duration of the command. Default: 10s.
+	Timeout workload.Duration `json:"timeout,omitempty" yaml:"timeout,omitempty"`
+	// Exit is the expected exit code. Default: 0.
+	Exit int `json:"exit,omitempty" yaml:"exit,omitempty" jsonschema:"minimum=0,maximum=255"`
+	// Match is a regular expression (RE2) that the output must match. With number, its first group is the number.
+	Match string `json:"match,omitempty" yaml:"match,omitempty"`
+	// Number is the range in which the output, a number, must be.
+	Number *format.Range `json:"number,omitempty" yaml:"number,omitempty"`
+}
 
 // Compare is one of several runs to compare.
 type Compare struct {

@@ -30,7 +30,7 @@ type Step = script.Step
 
 // Of returns the Step for a step in lab.yaml or incidents.yaml.
 func Of(s format.Step) Step {
-	step := Step{Inject: s.Inject, Run: s.Run, Wait: s.Wait, Until: s.Until, Within: s.Within}
+	step := Step{Inject: s.Inject, Run: (*script.Command)(s.Run), Wait: s.Wait, Until: s.Until, Within: s.Within}
 	if s.Heal {
 		step.Heal = "all"
 	}
@@ -133,14 +133,15 @@ func (r *Runner) inject(ctx context.Context, s Step) Outcome {
 
 // run repeats a command until it has the expected result, or the step's time is over.
 func (r *Runner) run(ctx context.Context, s Step) (o Outcome) {
+	command := format.Command(*s.Run)
 	deadline := r.Seen.Now()
 	if s.When == "" { // otherwise, within is the timeout of the condition
 		deadline = deadline.Add(s.Within.Std())
 	}
 	// The outcome is that of the last try, whatever has ended them.
 	_ = r.Seen.Repeat(ctx, deadline, commandPause, func() bool {
-		out := check.Run(ctx, r.Lab, *s.Run)
-		o = Outcome{Output: out.Text, Err: check.Err(check.Judge(*s.Run, out))}
+		out := check.Run(ctx, r.Lab, command)
+		o = Outcome{Output: out.Text, Err: check.Err(check.Judge(command, out))}
 		return o.Err == nil || errors.Is(out.Err, errors.ErrUnsupported)
 	})
 	return o
