@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -20,6 +21,7 @@ const (
 	kindCurtain = "incident"
 	// curtainLease is how long a curtain stays if nobody holds it.
 	curtainLease = time.Minute
+	renewAfter   = curtainLease / 6
 )
 
 // IsHidden reports whether the fault with this ID is behind a curtain.
@@ -93,18 +95,29 @@ func (c *Curtain) Inject(ctx context.Context, spec Spec) ([]telemetry.Fault, err
 // ErrLifted means that a curtain is gone: it has expired, or all faults were healed.
 var ErrLifted = errors.New("the hidden fault was healed")
 
-// Hold keeps the curtain from expiring. Call it every few seconds.
+// Hold keeps the curtain from expiring. Call it every few seconds. If the curtain is gone and the call is so late that
+// it may have expired, the ErrLifted is also an os.ErrDeadlineExceeded.
 func (c *Curtain) Hold(ctx context.Context) error {
 	records, err := c.injector.wire.Records(ctx)
 	switch {
 	case err != nil:
 		return err
 	case !slices.ContainsFunc(records, func(r wire.Record) bool { return r.ID == c.id && !r.Overdue }):
-		return ErrLifted
-	case time.Since(c.renewed) < curtainLease/6:
+		return c.gone(time.Now())
+	case time.Since(c.renewed) < renewAfter:
 		return nil
 	}
 	return c.renew(ctx)
+}
+
+// gone returns the error for a curtain that is missing. The journal does not tell why, because it forgets an expired
+// one. Both clocks count, since the monotonic one may stop while the machine sleeps.
+func (c *Curtain) gone(now time.Time) error {
+	age := max(now.Sub(c.renewed), now.Round(0).Sub(c.renewed.Round(0)))
+	if age > curtainLease-renewAfter {
+		return fmt.Errorf("%w: %w", ErrLifted, os.ErrDeadlineExceeded)
+	}
+	return ErrLifted
 }
 
 // Lift heals all hidden faults and removes the curtain, even if ctx has ended.

@@ -1,6 +1,7 @@
 package fault
 
 import (
+	"os"
 	"testing"
 	"time"
 
@@ -45,6 +46,7 @@ func TestHealingAllFaultsLiftsACurtain(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, healthy, w.shape())
 	require.ErrorIs(t, c.Hold(t.Context()), ErrLifted)
+	require.NotErrorIs(t, c.Hold(t.Context()), os.ErrDeadlineExceeded)
 }
 
 func TestHiddenFaultsLastOnlyWhileTheirCurtainIsHeld(t *testing.T) {
@@ -65,4 +67,5 @@ func TestHiddenFaultsLastOnlyWhileTheirCurtainIsHeld(t *testing.T) {
 	require.Equal(t, healthy, w.shape())
 	require.Empty(t, w.records)
 	require.ErrorIs(t, c.Hold(t.Context()), ErrLifted)
+	require.ErrorIs(t, c.Hold(t.Context()), os.ErrDeadlineExceeded)
 }

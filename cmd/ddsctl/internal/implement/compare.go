@@ -16,13 +16,13 @@ const (
 )
 
 // compare measures the program and then the real component with the same workload, and returns a table in Markdown.
-func (r *rig) compare(ctx context.Context, doing func(string)) (string, error) {
+func (r *containers) compare(ctx context.Context, doing func(string)) (string, error) {
 	how := r.pattern.Format.Implement.Compare
 	if how == nil {
 		return "", nil
 	}
 	doing("measuring yours")
-	if err := r.restart(ctx, func() { r.output.restart(nil) }); err != nil {
+	if err := r.restart(ctx, false, func() { r.output.restart(nil) }); err != nil {
 		return "", err
 	}
 	yours, err := r.measure(ctx, how.Workload)
@@ -51,7 +51,7 @@ func (r *rig) compare(ctx context.Context, doing func(string)) (string, error) {
 	return table + row(cmp.Or(r.pattern.Format.Variants[how.Variant].About, "the real component"), original), nil
 }
 
-func (r *rig) measure(ctx context.Context, workload string) (*traffic.Report, error) {
+func (r *containers) measure(ctx context.Context, workload string) (*traffic.Report, error) {
 	c, err := r.lab.Traffic(ctx)
 	if err != nil {
 		return nil, err

@@ -32,7 +32,7 @@ const (
 // request returns the request for the pattern's lab as its files describe it.
 func (p *Pattern) request() workspace.Request {
 	r := workspace.Request{Ref: p.ref, IfRunning: workspace.Adapt}
-	r.Source.Name = p.Project.Name
+	r.Source.Name, r.Source.Trust = p.Project.Name, p.Trusted
 	return r
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
@@ -33,8 +34,10 @@ type failed struct {
 }
 
 // explain returns why a check failed, and the calls that show it.
-func (f failed) explain(t testimony) (why string, culprits []sequence.Call) {
+func (f failed) explain(t recording) (why string, culprits []sequence.Call) {
 	switch {
+	case f.grade.Verdict == expect.Unknown:
+		return fmt.Sprintf("the rule \"%s\" could not be checked: %s", f.check.Text, f.grade.Why), nil
 	case t.printed != "":
 		return printedCalls(t.printed)
 	case f.sample.Recorded:
@@ -48,7 +51,7 @@ func (f failed) explain(t testimony) (why string, culprits []sequence.Call) {
 	if f.grade.Measured != "" {
 		why += fmt.Sprintf(": expected %s, measured %s", f.grade.Expected, f.grade.Measured)
 	} else if f.grade.Why != "" {
-		why = fmt.Sprintf("the rule \"%s\" could not be checked: %s", f.check.Text, f.grade.Why)
+		why += ": " + f.grade.Why
 	}
 	return why, culprits
 }
@@ -71,7 +74,7 @@ func printedCalls(text string) (why string, calls []sequence.Call) {
 }
 
 // violation describes the first violation in a history, or returns "" if there is none.
-func (f failed) violation(t testimony) (why string, calls []sequence.Call) {
+func (f failed) violation(t recording) (why string, calls []sequence.Call) {
 	events := f.sample.History
 	result, err := history.Check(events, history.Model(f.check.History.Model), history.Options{})
 	if err != nil || result.First == nil || len(result.First.Calls) == 0 {
@@ -128,7 +131,7 @@ func findingWords(r history.Result) string {
 }
 
 // lastNodeFault returns words such as ", after a was paused", or "".
-func lastNodeFault(t testimony) string {
+func lastNodeFault(t recording) string {
 	verbs := map[string]string{"kill": "killed", "pause": "paused", "restart": "restarted", "stop": "stopped"}
 	for _, f := range slices.Backward(t.faults) {
 		if verb := verbs[f.Kind]; verb != "" {
@@ -139,7 +142,7 @@ func lastNodeFault(t testimony) string {
 }
 
 // worstRequests returns two requests to the program during an expectation's window: those that failed, or else the slowest.
-func (f failed) worstRequests(t testimony) (calls []sequence.Call) {
+func (f failed) worstRequests(t recording) (calls []sequence.Call) {
 	candidates := slices.DeleteFunc(slices.Clone(t.exchanges), func(e telemetry.Exchange) bool {
 		return !slices.Contains(f.program, e.To) || e.Time.Before(f.sample.From) || e.Time.After(f.sample.To)
 	})
@@ -161,7 +164,7 @@ func callOf(e telemetry.Exchange) sequence.Call {
 }
 
 // diagram returns the culprits together with the faults, and with the calls that the program made in the meantime.
-func diagram(culprits []sequence.Call, program []string, t testimony) sequence.Diagram {
+func diagram(culprits []sequence.Call, program []string, t recording) sequence.Diagram {
 	if len(culprits) == 0 {
 		return sequence.Diagram{}
 	}

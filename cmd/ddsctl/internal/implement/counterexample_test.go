@@ -46,7 +46,7 @@ func TestTwoOwnersAreShownWithTheFaultAndTheirOwnCalls(t *testing.T) {
 		operation(0, 1, "b", history.Acquire, nil), operation(20, 1, "b", history.Release, nil),
 		operation(100, 0, "a", history.Acquire, nil), operation(2990, 1, "b", history.Acquire, nil),
 		operation(4200, 0, "a", history.Release, nil), operation(5000, 1, "b", history.Release, nil))
-	seen := testimony{
+	seen := recording{
 		faults: []injected{
 			{Spec: fault.Spec{Kind: "kill", Targets: []string{"etcd"}}, began: at(30), healed: at(50)},
 			{Spec: fault.Spec{Kind: "pause", Targets: []string{"a"}}, began: at(200), healed: at(4000)},
@@ -68,7 +68,7 @@ func TestTwoOwnersAreShownWithTheFaultAndTheirOwnCalls(t *testing.T) {
 func TestOneLostItemStandsForAll(t *testing.T) {
 	f := recorded("queue", operation(0, 0, "source", history.Enqueue, history.Of("x")), operation(20, 0, "source", history.Enqueue, history.Of("y")),
 		operation(40, 0, "source", history.Enqueue, history.Of("z")), operation(60, 1, "a", history.Dequeue, history.Of("x")))
-	why, culprits := f.explain(testimony{})
+	why, culprits := f.explain(recording{})
 	require.Equal(t, "y, and 1 more like it, went in and never came out", why)
 	require.Equal(t, []string{"tester>source enqueue y"}, arrows(culprits))
 }
@@ -79,14 +79,14 @@ func TestAnExpectationIsShownByTheWorstRequestsOfItsWindow(t *testing.T) {
 	request := func(ms int, name string, took time.Duration, failed bool) telemetry.Exchange {
 		return telemetry.Exchange{Time: at(ms), From: "client", To: "a", Operation: name, Duration: took, Failed: failed}
 	}
-	why, culprits := f.explain(testimony{exchanges: []telemetry.Exchange{
+	why, culprits := f.explain(recording{exchanges: []telemetry.Exchange{
 		request(50, "before", 9, true), request(110, "quick", 1, false), request(120, "slow", 5, false), request(130, "failed", 1, true)}})
 	require.Equal(t, `the rule "visits succeed" is broken: expected < 1 %, measured 30 %`, why)
 	require.Equal(t, []string{"client>a failed", "client>a slow"}, arrows(culprits))
 }
 
 func TestACommandPrintsItsReasonAndItsCalls(t *testing.T) {
-	why, culprits := failed{}.explain(testimony{printed: "it is wrong\nno call\n" + `{"from": "tester", "to": "a", "request": "GET /", "start": 1700000000.25, "seconds": 0.5}`})
+	why, culprits := failed{}.explain(recording{printed: "it is wrong\nno call\n" + `{"from": "tester", "to": "a", "request": "GET /", "start": 1700000000.25, "seconds": 0.5}`})
 	require.Equal(t, "it is wrong", why)
 	require.Equal(t, []sequence.Call{{From: "tester", To: "a", Request: "GET /", Start: at(250), Duration: 500 * time.Millisecond}}, culprits)
 }

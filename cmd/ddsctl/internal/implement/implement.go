@@ -1,8 +1,8 @@
 // Package implement tests a learner's program in place of a service of a lab, stage by stage.
 //
-// A Pattern is the lab with its stages, and a Folder contains the program. Once and Watch put both into a rig, the running
-// lab. The rig runs the checks of a stage as those of any exercise, through a witness, which remembers the faults and the
-// requests that a counterexample needs.
+// A Pattern is the lab with its stages, and a Folder contains the program. A tester has the rules: it restarts the
+// program in its containers, and runs the checks of a stage as those of any exercise. They go through a recorder, which
+// remembers the faults and the requests that a counterexample needs.
 package implement
 
 import (
@@ -23,6 +23,8 @@ import (
 type Pattern struct {
 	*labs.Lab
 	Name string // as the learner has typed it
+	// Trusted allows the lab to reach beyond its folder and its containers.
+	Trusted bool
 
 	ref   string
 	sheet score.Sheet

@@ -2,7 +2,6 @@ package implement
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -24,7 +23,7 @@ type Result struct {
 	Stages   []StageResult `json:"stages"`
 }
 
-// StageResult is the result of a stage. One that did not run has the verdict unknown.
+// StageResult is the result of a stage. The verdict is unknown if it did not run, or could not be measured.
 type StageResult struct {
 	ID      string         `json:"id"`
 	Title   string         `json:"title"`
@@ -36,28 +35,27 @@ type StageResult struct {
 	Details string         `json:"details,omitempty"` // the diagram and the program's output
 }
 
-// Once runs the stages in their order until one fails, and prints the results as table, json or junit.
-func Once(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64, format string) (err error) {
-	begin := time.Now()
+// Once runs the stages in their order until one does not pass, and prints the results as table, json or junit.
+func Once(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64, format string) error {
 	member.AnnounceSource(ws.Console, f.Dir)
-	r, err := startRig(ctx, ws, p, f, seed)
-	defer func() { err = errors.Join(r.close(ctx), err) }()
+	return withTester(ctx, ws, p, f, seed, func(t *tester) error { return t.once(ctx, format) })
+}
+
+func (t *tester) once(ctx context.Context, format string) error {
+	begin := time.Now()
+	result, err := t.all(ctx, format == "table")
 	if err != nil {
 		return err
 	}
-	result, err := r.all(ctx, format == "table")
-	if err != nil {
-		return err
-	}
-	r.submit(ctx)
+	t.submit(ctx)
 	switch {
 	case format == "json":
-		err = output.Print(ws.Stdout, output.JSON, result, output.Rows{})
+		err = output.Print(t.con.Stdout, output.JSON, result, output.Rows{})
 	case format == "junit":
-		err = record.JUnit(ws.Stdout, []record.Record{result.record(begin, time.Now())})
+		err = record.JUnit(t.con.Stdout, []record.Record{result.record(begin, time.Now())})
 	case result.Passed:
-		if err = r.sayPass(ctx, func(string) {}); err == nil {
-			r.saySolution()
+		if err = t.sayPass(ctx, func(string) {}); err == nil {
+			t.saySolution()
 		}
 	}
 	if err != nil {
@@ -67,13 +65,14 @@ func Once(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, se
 }
 
 // all runs the stages. With tell, it prints each result at once.
-func (r *rig) all(ctx context.Context, tell bool) (Result, error) {
-	result := Result{Lab: r.pattern.Slug, Language: r.folder.Language.Name, Seed: r.seed, Passed: true}
-	for i, stage := range r.pattern.Stages() {
-		s := StageResult{ID: stage.ID, Title: stage.Title, Worth: stage.Worth(), Verdict: expect.Unknown, Why: "not run, because an earlier stage failed"}
+func (t *tester) all(ctx context.Context, tell bool) (Result, error) {
+	result := Result{Lab: t.pattern.Slug, Language: t.folder.Language.Name, Seed: t.seed, Passed: true}
+	notRun := "not run, because an earlier stage failed"
+	for i, stage := range t.pattern.Stages() {
+		s := StageResult{ID: stage.ID, Title: stage.Title, Worth: stage.Worth(), Verdict: expect.Unknown, Why: notRun}
 		if result.Passed {
 			begin := time.Now()
-			o, err := r.run(ctx, stage, func(string) {})
+			o, err := t.run(ctx, stage, func(string) {})
 			if err != nil {
 				return result, fmt.Errorf("stage %d: %w", i+1, err)
 			}
@@ -81,10 +80,13 @@ func (r *rig) all(ctx context.Context, tell bool) (Result, error) {
 			if result.Passed = o.verdict == expect.Holds; result.Passed {
 				s.Points = s.Worth
 			} else if !tell {
-				s.Details = r.details(ctx, o, false)
+				s.Details = t.details(ctx, o, false)
+			}
+			if o.verdict == expect.Unknown {
+				notRun = "not run, because an earlier stage could not be measured"
 			}
 			if tell {
-				r.sayOutcome(ctx, i, o)
+				t.sayOutcome(ctx, i, o)
 			}
 		}
 		result.Stages = append(result.Stages, s)

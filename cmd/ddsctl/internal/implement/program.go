@@ -14,7 +14,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
+	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -36,26 +38,22 @@ func (f failure) Error() string { return string(f) }
 
 func sleep(ctx context.Context, d time.Duration) { _ = stoppable.Sleep(ctx, d) }
 
-// restart gives a stage its starting point: the lab is restored, and the latest version of the program has just started.
-// It calls starting when the previous run of the program has ended.
-func (r *rig) restart(ctx context.Context, starting func()) error {
+func (r *containers) restart(ctx context.Context, build bool, starting func()) error {
 	if r.original {
 		if _, err := r.ensure(ctx, true); err != nil {
 			return err
 		}
-		r.original, r.loaded = false, false
+		r.original, build = false, true
 	}
-	if !r.loaded {
-		r.source = r.folder.source()
-	}
-	if !r.loaded && r.folder.Language.image == "" {
+	ownImage := r.folder.Language.image == ""
+	if build && ownImage {
 		if err := r.buildImage(ctx); err != nil {
 			return err
 		}
 	}
 	var both errgroup.Group
 	both.Go(func() error { return r.stopAndReset(ctx) })
-	if !r.loaded {
+	if build && !ownImage {
 		both.Go(func() error { return r.compile(ctx) })
 	}
 	if err := both.Wait(); err != nil {
@@ -66,7 +64,7 @@ func (r *rig) restart(ctx context.Context, starting func()) error {
 }
 
 // buildImage builds the learner's Dockerfile, and replaces the program's containers.
-func (r *rig) buildImage(ctx context.Context) error {
+func (r *containers) buildImage(ctx context.Context) error {
 	request := r.pattern.requestWith(r.folder)
 	request.NoWait, request.Quiet = true, true
 	if _, err := r.ws.Ensure(ctx, request); err != nil {
@@ -76,12 +74,11 @@ func (r *rig) buildImage(ctx context.Context) error {
 		r.output.freeze(err.Error())
 		return failure("the Dockerfile does not build, or its program cannot be started")
 	}
-	r.loaded = true
 	return nil
 }
 
 // compile sends the source to the compiler's container.
-func (r *rig) compile(ctx context.Context) error {
+func (r *containers) compile(ctx context.Context) error {
 	source, err := r.folder.archive()
 	if err != nil {
 		r.output.freeze("")
@@ -107,12 +104,11 @@ func (r *rig) compile(ctx context.Context) error {
 		r.output.freeze(strings.TrimPrefix(said.String(), "# program\n"))
 		return failure("your program does not compile")
 	}
-	r.loaded = true
 	return nil
 }
 
 // eachContainer calls do concurrently for the containers of the program.
-func (r *rig) eachContainer(ctx context.Context, do func(engine.Container) error) error {
+func (r *containers) eachContainer(ctx context.Context, do func(engine.Container) error) error {
 	state, err := r.lab.State(ctx)
 	if err != nil {
 		return err
@@ -126,7 +122,7 @@ func (r *rig) eachContainer(ctx context.Context, do func(engine.Container) error
 	return all.Wait()
 }
 
-func (r *rig) stopAndReset(ctx context.Context) error {
+func (r *containers) stopAndReset(ctx context.Context) error {
 	if err := r.lab.HealAll(ctx); err != nil {
 		return err
 	}
@@ -137,7 +133,7 @@ func (r *rig) stopAndReset(ctx context.Context) error {
 }
 
 // kill ends the program. If it has a supervisor, its containers keep running.
-func (r *rig) kill(ctx context.Context) error {
+func (r *containers) kill(ctx context.Context) error {
 	return r.eachContainer(ctx, func(c engine.Container) error {
 		if r.signal(ctx, c, stopSignal) {
 			return nil
@@ -147,22 +143,16 @@ func (r *rig) kill(ctx context.Context) error {
 }
 
 // signal reports whether a container has a running supervisor, which has got the signal.
-func (r *rig) signal(ctx context.Context, c engine.Container, signal string) bool {
+func (r *containers) signal(ctx context.Context, c engine.Container, signal string) bool {
 	return r.folder.Language.image != "" && c.Running() && r.engine.KillContainer(ctx, c.ID, signal) == nil
 }
 
 // reset restores the program's neighbours.
-func (r *rig) reset(ctx context.Context) error {
+func (r *containers) reset(ctx context.Context) error {
 	for _, command := range r.pattern.Format.Implement.Reset {
-		limited, cancel := context.WithTimeout(ctx, cmp.Or(command.Timeout.Std(), resetTimeout))
-		var said bytes.Buffer
-		code, err := r.witness.Run(limited, command.Node, command.Run, "", &said)
-		cancel()
-		if err == nil && code != command.Exit {
-			first, _, _ := strings.Cut(said.String(), "\n")
-			err = fmt.Errorf("exit code %d: %s", code, first)
-		}
-		if err != nil {
+		command.Timeout = cmp.Or(command.Timeout, workload.Duration(resetTimeout))
+		if out := check.Run(ctx, r.lab, command); out.Err != nil || out.Exit != command.Exit {
+			err := cmp.Or(out.Err, errors.New(check.Judge(command, out).Measured))
 			return fmt.Errorf("reset the lab with `%s` in %s: %w", strings.Join(command.Run, " "), command.Node, err)
 		}
 	}
@@ -170,7 +160,7 @@ func (r *rig) reset(ctx context.Context) error {
 }
 
 // start starts the program, and waits until it listens.
-func (r *rig) start(ctx context.Context) error {
+func (r *containers) start(ctx context.Context) error {
 	r.started = time.Now()
 	err := r.eachContainer(ctx, func(c engine.Container) error {
 		if r.signal(ctx, c, startSignal) {
@@ -188,7 +178,7 @@ func (r *rig) start(ctx context.Context) error {
 }
 
 // tellWire gives the wire the addresses, which a start may have changed.
-func (r *rig) tellWire(ctx context.Context) error {
+func (r *containers) tellWire(ctx context.Context) error {
 	wire, err := r.lab.Wire(ctx)
 	if errors.Is(err, helper.ErrAbsent) {
 		return nil
@@ -203,7 +193,7 @@ func (r *rig) tellWire(ctx context.Context) error {
 	return wire.Configure(ctx, helper.Topology(r.project(), state))
 }
 
-func (r *rig) await(ctx context.Context, c engine.Container) error {
+func (r *containers) await(ctx context.Context, c engine.Container) error {
 	port := r.pattern.Format.Implement.Port
 	var probes []ready.Probe
 	if port != 0 {
@@ -225,7 +215,7 @@ func (r *rig) await(ctx context.Context, c engine.Container) error {
 }
 
 // awaitExit gives the engine time to notice a crash, which the program's clients see first.
-func (r *rig) awaitExit(ctx context.Context) error {
+func (r *containers) awaitExit(ctx context.Context) error {
 	waiting, stop := context.WithTimeout(ctx, exitLag)
 	defer stop()
 	return r.eachContainer(ctx, func(c engine.Container) error {
@@ -236,7 +226,7 @@ func (r *rig) awaitExit(ctx context.Context) error {
 }
 
 // crash returns a failure if a container of the program has exited, and then replaces the output with that container's.
-func (r *rig) crash(ctx context.Context) error {
+func (r *containers) crash(ctx context.Context) error {
 	state, err := r.lab.State(ctx)
 	if err != nil {
 		return err

@@ -18,36 +18,39 @@ const (
 )
 
 // sayVerdict prints the line of a stage.
-func (r *rig) sayVerdict(stage int, o outcome) {
+func (t *tester) sayVerdict(stage int, o outcome) {
 	width := 0
-	for _, s := range r.pattern.Stages() {
+	for _, s := range t.pattern.Stages() {
 		width = max(width, len(s.Title))
 	}
-	line := fmt.Sprintf("stage %d of %d: %-*s  %s  %s", stage+1, len(r.pattern.Stages()), width, r.pattern.Stages()[stage].Title, r.ws.Mark(o.verdict), o.why)
-	r.ws.Tell("%s", strings.TrimSpace(line))
+	line := fmt.Sprintf("stage %d of %d: %-*s  %s  %s", stage+1, len(t.pattern.Stages()), width, t.pattern.Stages()[stage].Title, t.con.Mark(o.verdict), o.why)
+	t.con.Tell("%s", strings.TrimSpace(line))
 }
 
 // details returns what follows the line of a stage that failed: the diagram, the program's output, and the seed.
-func (r *rig) details(ctx context.Context, o outcome, color bool) string {
+func (t *tester) details(ctx context.Context, o outcome, color bool) string {
 	var parts []string
-	if d := r.counterexample(ctx, o); len(d.Calls) > 0 {
-		parts = append(parts, diagramText(r.ws.Console, d, color))
+	if d := t.counterexample(ctx, o); len(d.Calls) > 0 {
+		parts = append(parts, diagramText(t.con, d, color))
 	}
-	if lines := r.output.last(); len(lines) > 0 {
+	if lines := t.output.last(); len(lines) > 0 {
 		parts = append(parts, "output:\n    "+strings.Join(lines[max(len(lines)-shownLines, 0):], "\n    "))
 	}
-	if note := r.note(o); note != "" {
+	if note := t.note(o); note != "" {
 		parts = append(parts, note)
 	}
 	return strings.Join(parts, "\n\n")
 }
 
 // note returns how to repeat a failed check, and a warning if the machine may be to blame.
-func (r *rig) note(o outcome) string {
+func (t *tester) note(o outcome) string {
 	if o.broken == nil {
 		return ""
 	}
-	note := fmt.Sprintf("To repeat these requests, use `--seed %d`.", r.seed)
+	note := fmt.Sprintf("To repeat these requests, use `--seed %d`.", t.seed)
+	if o.verdict == expect.Unknown {
+		return "The stage could not be measured, so your program has not failed it. Run it again. " + note
+	}
 	if sample := o.broken.sample; sample.Strain() != "" && sample.To.Sub(sample.From) > time.Second { // a quick failure is not about time
 		note += "\nThe machine was busy, which can make a right program too slow."
 	}
@@ -65,40 +68,40 @@ func diagramText(con *console.Console, d sequence.Diagram, color bool) string {
 }
 
 // sayOutcome prints the line of a stage, and the details of a failure.
-func (r *rig) sayOutcome(ctx context.Context, stage int, o outcome) {
-	r.sayVerdict(stage, o)
+func (t *tester) sayOutcome(ctx context.Context, stage int, o outcome) {
+	t.sayVerdict(stage, o)
 	if o.verdict == expect.Holds {
 		return
 	}
-	if details := r.details(ctx, o, r.ws.Color(r.ws.Stdout)); details != "" {
-		r.ws.Tell("\n%s\n", details)
+	if details := t.details(ctx, o, t.con.Color(t.con.Stdout)); details != "" {
+		t.con.Tell("\n%s\n", details)
 	}
 }
 
 // sayPass prints the points, and how the program compares with the real component.
-func (r *rig) sayPass(ctx context.Context, doing func(string)) error {
-	score, err := r.pattern.Score()
+func (t *tester) sayPass(ctx context.Context, doing func(string)) error {
+	score, err := t.pattern.Score()
 	if err != nil {
 		return err
 	}
-	r.ws.Tell("%s all %d stages pass: you have %s of %d points", r.ws.Mark(expect.Holds), score.Stages, console.Points(score.Points), score.Worth)
-	table, err := r.compare(ctx, doing)
+	t.con.Tell("%s all %d stages pass: you have %s of %d points", t.con.Mark(expect.Holds), score.Stages, console.Points(score.Points), score.Worth)
+	table, err := t.program.compare(ctx, doing)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
 	if err != nil { // the stages have passed anyway
-		r.ws.Warn("the comparison with the real component is incomplete: " + err.Error())
+		t.con.Warn("the comparison with the real component is incomplete: " + err.Error())
 	}
 	if table == "" {
 		return nil
 	}
-	return r.ws.Markdown(fmt.Sprintf("\n%s\nEach was measured for %.0f s on this machine, with the same neighbours.\n", table, compareWindow.Seconds()))
+	return t.con.Markdown(fmt.Sprintf("\n%s\nEach was measured for %.0f s on this machine, with the same neighbours.\n", table, compareWindow.Seconds()))
 }
 
 // saySolution prints how to read the reference solutions.
-func (r *rig) saySolution() {
-	if r.pattern.ClassVersion() != "" { // a class does not hand them out
+func (t *tester) saySolution() {
+	if t.pattern.ClassVersion() != "" { // a class does not hand them out
 		return
 	}
-	r.ws.Say("to read the reference solution: ddsctl implement %s --solution --language python (or go)", r.pattern.Name)
+	t.con.Say("to read the reference solution: ddsctl implement %s --solution --language python (or go)", t.pattern.Name)
 }

@@ -15,7 +15,7 @@ const prompt = "Enter: run again, c: contract, h: hint, o: output, s: solution, 
 
 // screenView shows a session on a page of the dashboard.
 type screenView struct {
-	*rig
+	*tester
 	page tui.WorkbenchScreen
 }
 
@@ -55,7 +55,7 @@ func (v screenView) judged(ctx context.Context, stage int, o outcome) {
 		return
 	}
 	v.page.Clear(v.title(stage))
-	v.ws.Tell("%s %s", v.ws.Mark(o.verdict), o.why)
+	v.con.Tell("%s %s", v.con.Mark(o.verdict), o.why)
 	if d := v.counterexample(ctx, o); len(d.Calls) > 0 {
 		v.page.Diagram(d)
 	}
@@ -100,7 +100,7 @@ func (v screenView) answer(ctx context.Context, line string, stage int) {
 		text = "Enter one of the letters below. To change the program, edit `" + v.folder.Main() + "` in your editor."
 	}
 	if err != nil {
-		v.ws.Report(ctx, err)
+		v.con.Report(ctx, err)
 		return
 	}
 	_ = v.page.Markdown(text)
@@ -116,7 +116,7 @@ func (v screenView) hint(ctx context.Context, stage int) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer p.sheet.Submit(ctx, v.ws.Console, false)
+	defer p.sheet.Submit(ctx, v.con, false)
 	var b strings.Builder
 	for i, h := range s.Hints[:taken] {
 		fmt.Fprintf(&b, "**Hint %d.** %s\n\n", i+1, h.Text)

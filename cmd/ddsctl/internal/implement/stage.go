@@ -7,11 +7,48 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
+
+// program is the learner's program in its lab.
+type program interface {
+	// restart gives a stage its starting point: the lab is restored, and the program has just started. With build, that
+	// is its latest version. It calls starting when the previous run of the program has ended.
+	restart(ctx context.Context, build bool, starting func()) error
+	kill(ctx context.Context) error
+	awaitExit(ctx context.Context) error
+	// crash returns a failure if the program has exited.
+	crash(ctx context.Context) error
+	compare(ctx context.Context, doing func(string)) (table string, err error)
+}
+
+// recordedLab is the lab as the checks of a stage use it.
+type recordedLab interface {
+	exercise.Lab
+	forget()
+	recorded() recording
+	catchUp(ctx context.Context, moment time.Time)
+}
+
+// tester runs the stages of a pattern, and keeps their points.
+type tester struct {
+	con     *console.Console
+	pattern *Pattern
+	folder  Folder
+	seed    uint64
+	output  *transcript
+	program program
+	lab     recordedLab
+
+	trial       bool                  // no learner is at work, so nothing is stored
+	built       bool                  // the lab has the current version of the program
+	source      []exercise.SourceFile // of that version
+	unsubmitted bool                  // a stage was passed since the last submission
+}
 
 // outcome is the result of one run of a stage.
 type outcome struct {
@@ -26,26 +63,32 @@ var errFlood = failure(fmt.Sprintf("your program has printed more than %d lines 
 
 // run restarts the program and runs a stage. It tells doing what happens. It returns an error if ctx ends, or if the lab
 // or the engine fails.
-func (r *rig) run(ctx context.Context, stage format.Exercise, doing func(string)) (outcome, error) {
+func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(string)) (outcome, error) {
 	running, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	doing(map[bool]string{true: "restarting", false: "building"}[r.loaded])
-	err := r.restart(running, func() {
-		r.output.restart(func() { stop(errFlood) })
-		r.witness.forget()
+	if t.built {
+		doing("restarting")
+	} else {
+		doing("building")
+		t.source = t.folder.source()
+	}
+	err := t.program.restart(running, !t.built, func() {
+		t.built = true
+		t.output.restart(func() { stop(errFlood) })
+		t.lab.forget()
 		doing("starting")
 	})
 	result := outcome{verdict: expect.Holds}
 	var evidence exercise.Evidence
 	if err == nil {
 		doing("checking")
-		evidence, result, err = r.check(running, stage)
+		evidence, result, err = t.check(running, stage)
 	}
 	if err == nil {
-		err = r.crash(running)
+		err = t.program.crash(running)
 	}
 	if errors.Is(context.Cause(running), errFlood) {
-		if err := r.kill(ctx); err != nil {
+		if err := t.program.kill(ctx); err != nil {
 			return result, err
 		}
 		err = errFlood
@@ -54,26 +97,27 @@ func (r *rig) run(ctx context.Context, stage format.Exercise, doing func(string)
 		result.verdict, result.why = expect.Fails, string(own)
 		return result, nil
 	}
-	if err == nil && result.verdict == expect.Holds && !r.trial {
-		err = r.record(stage, evidence)
+	if err == nil && result.verdict == expect.Holds && !t.trial {
+		err = t.record(stage, evidence)
 	}
 	return result, errors.Join(err, ctx.Err())
 }
 
 // check runs the checks of a stage until one does not hold.
-func (r *rig) check(ctx context.Context, stage format.Exercise) (evidence exercise.Evidence, result outcome, err error) {
+func (t *tester) check(ctx context.Context, stage format.Exercise) (evidence exercise.Evidence, result outcome, err error) {
 	var samples []exercise.Sample
 	for _, check := range stage.Checks() {
 		single := format.Exercise{ID: stage.ID, Do: &format.Do{Checks: []format.Check{check}}}
-		if evidence, err = exercise.Collect(ctx, r.witness, single, "", exercise.Options{Slug: r.pattern.Slug}); err != nil {
+		if evidence, err = exercise.Collect(ctx, t.lab, single, "", exercise.Options{Slug: t.pattern.Slug}); err != nil {
 			return evidence, result, err
 		}
-		if grade := exercise.Grade(single, evidence); !grade.Passed() {
-			broken := &failed{check: check, sample: evidence.Checks[0], grade: grade.Checks[0], program: r.pattern.Format.Implement.Services}
-			why, culprits := broken.explain(r.witness.testify())
+		if grade := t.pattern.sheet.Grade(single, evidence); !grade.Passed() {
+			broken := &failed{check: check, sample: evidence.Checks[0], grade: grade.Checks[0], program: t.pattern.Format.Implement.Services}
+			why, culprits := broken.explain(t.lab.recorded())
 			result = outcome{verdict: grade.Verdict, why: why, broken: broken, ended: time.Now()}
-			if slices.ContainsFunc(culprits, func(c sequence.Call) bool { return c.Unanswered }) {
-				err = r.awaitExit(ctx)
+			unanswered := slices.ContainsFunc(culprits, func(c sequence.Call) bool { return c.Unanswered })
+			if unanswered || grade.Verdict == expect.Unknown { // the program may have crashed
+				err = t.program.awaitExit(ctx)
 			}
 			return evidence, result, err
 		}
@@ -84,32 +128,32 @@ func (r *rig) check(ctx context.Context, stage format.Exercise) (evidence exerci
 }
 
 // counterexample returns the diagram for a stage that failed. It waits for the wire's last report.
-func (r *rig) counterexample(ctx context.Context, o outcome) sequence.Diagram {
+func (t *tester) counterexample(ctx context.Context, o outcome) sequence.Diagram {
 	if o.broken == nil {
 		return sequence.Diagram{}
 	}
-	r.witness.catchUp(ctx, o.ended)
-	seen := r.witness.testify()
+	t.lab.catchUp(ctx, o.ended)
+	seen := t.lab.recorded()
 	_, culprits := o.broken.explain(seen)
 	return diagram(culprits, o.broken.program, seen)
 }
 
 // record stores the first pass of a stage. A save that fails is no attempt: it costs nothing, and no class sees it.
-func (r *rig) record(stage format.Exercise, evidence exercise.Evidence) error {
-	sheet := r.pattern.sheet
+func (t *tester) record(stage format.Exercise, evidence exercise.Evidence) error {
+	sheet := t.pattern.sheet
 	if passed, err := sheet.Passed(stage); passed || err != nil {
 		return err
 	}
-	evidence.Source = r.source
+	evidence.Source = t.source
 	_, err := sheet.Record(stage, evidence, exercise.Result{Verdict: expect.Holds, Points: float64(stage.Worth())})
-	r.unsubmitted = true
+	t.unsubmitted = true
 	return err
 }
 
 // submit hands in the stages that were passed for the first time, if the learner has joined a class.
-func (r *rig) submit(ctx context.Context) {
-	if r.unsubmitted && ctx.Err() == nil {
-		r.unsubmitted = false
-		r.pattern.sheet.Submit(ctx, r.ws.Console, true)
+func (t *tester) submit(ctx context.Context) {
+	if t.unsubmitted && ctx.Err() == nil {
+		t.unsubmitted = false
+		t.pattern.sheet.Submit(ctx, t.con, true)
 	}
 }

@@ -2,7 +2,6 @@ package implement
 
 import (
 	"context"
-	"errors"
 	"path/filepath"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -19,12 +18,11 @@ func (p *Pattern) Examples(subfolder string) (list []Folder) {
 }
 
 // Trial runs the stages in their order until one fails. It stores and submits nothing.
-func Trial(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder) (_ Result, err error) {
-	r, err := startRig(ctx, ws, p, f, NewSeed())
-	defer func() { err = errors.Join(r.close(ctx), err) }()
-	if err != nil {
-		return Result{}, err
-	}
-	r.trial = true
-	return r.all(ctx, false)
+func Trial(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder) (result Result, err error) {
+	err = withTester(ctx, ws, p, f, NewSeed(), func(t *tester) error {
+		t.trial = true
+		result, err = t.all(ctx, false)
+		return err
+	})
+	return result, err
 }

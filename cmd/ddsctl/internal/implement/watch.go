@@ -32,7 +32,7 @@ type view interface {
 
 // session runs the stages again and again, while the learner works on the program.
 type session struct {
-	*rig
+	*tester
 	view view
 
 	mu      sync.Mutex // the stages run beside the loop that reads the learner's lines
@@ -42,31 +42,31 @@ type session struct {
 
 // Watch tests the program now and after each save, until ctx ends or the learner quits. If ws prints to a page of the
 // dashboard, it uses the whole page.
-func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64) (err error) {
-	page, onScreen := ws.Page, ws.Page != nil
-	if onScreen {
+func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64) error {
+	page := ws.Page
+	if page != nil {
 		introduce(page, p, f)
+		defer page.Workbench(nil)
 	}
 	member.AnnounceSource(ws.Console, f.Dir)
-	r, err := startRig(ctx, ws, p, f, seed)
-	defer func() {
-		if onScreen {
+	return withTester(ctx, ws, p, f, seed, func(t *tester) error {
+		if page == nil {
+			return t.watch(ctx, plainView{t})
+		}
+		defer func() {
 			page.Workbench(nil)
 			page.Clear("")
 			_ = page.Follow(ctx, "", "")
-		}
-		err = errors.Join(r.close(ctx), err)
-	}()
-	if err != nil {
-		return err
-	}
-	s := &session{rig: r, view: plainView{r}}
-	if onScreen {
-		s.view = screenView{r, page}
-		if err := page.Follow(ctx, r.project(), f.absolute); err != nil {
+		}()
+		if err := page.Follow(ctx, p.Project.Name, f.absolute); err != nil {
 			return err
 		}
-	}
+		return t.watch(ctx, screenView{t, page})
+	})
+}
+
+func (t *tester) watch(ctx context.Context, v view) error {
+	s := &session{tester: t, view: v}
 	if err := s.resume(); err != nil {
 		return err
 	}
@@ -122,7 +122,7 @@ func (s *session) round(ctx context.Context, saved <-chan struct{}, lines <-chan
 				return false, err
 			}
 			if err != nil && ctx.Err() == nil { // the next round may work
-				s.ws.Report(ctx, err)
+				s.con.Report(ctx, err)
 			}
 		case line := <-lines:
 			switch line = strings.ToLower(strings.TrimSpace(line)); line {
@@ -142,7 +142,7 @@ func (s *session) round(ctx context.Context, saved <-chan struct{}, lines <-chan
 // advance runs stages from the current one on, until one fails. At the end, it repeats those that only an earlier
 // version of the program has passed.
 func (s *session) advance(ctx context.Context) error {
-	s.loaded = false
+	s.built = false
 	for i := range s.stages {
 		s.stages[i].Stale = true
 	}
@@ -179,7 +179,7 @@ func (s *session) doing(text string) {
 }
 
 // plainView prints scrolling text.
-type plainView struct{ *rig }
+type plainView struct{ *tester }
 
 func (plainView) begin(int)                             {}
 func (plainView) update([]tui.Stage, string)            {}
@@ -188,9 +188,12 @@ func (plainView) answer(context.Context, string, int)   {}
 
 func (v plainView) judged(ctx context.Context, stage int, o outcome) {
 	v.sayOutcome(ctx, stage, o)
-	if o.verdict != expect.Holds {
+	if o.verdict == expect.Unknown {
+		v.con.Say("save %s to run it again", v.folder.Main())
+	}
+	if o.verdict == expect.Fails {
 		s := v.pattern.Stages()[stage]
-		v.ws.Say("%s\nsave %s to try again; for a hint: ddsctl exercise hint %s --lab %s", strings.TrimSpace(s.Text), v.folder.Main(), s.ID, v.pattern.ref)
+		v.con.Say("%s\nsave %s to try again; for a hint: ddsctl exercise hint %s --lab %s", strings.TrimSpace(s.Text), v.folder.Main(), s.ID, v.pattern.ref)
 	}
 }
 
@@ -199,6 +202,6 @@ func (v plainView) passed(ctx context.Context, doing func(string)) error {
 		return err
 	}
 	v.saySolution()
-	v.ws.Say("a save runs all stages again; Ctrl-C stops")
+	v.con.Say("a save runs all stages again; Ctrl-C stops")
 	return nil
 }

@@ -1,14 +1,12 @@
 package incident
 
 import (
-	"context"
 	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/store"
@@ -92,12 +90,13 @@ func (d debriefing) markdown() string {
 }
 
 // save keeps the debriefing as the record of a run, from which `scenario report` makes a page. It returns the name of the run.
-func (d debriefing) save(ctx context.Context, result string) (string, error) {
-	start := d.history[0].Time
+func (d debriefing) save(result string) (string, error) {
+	snapshots := d.seen.Since(d.healthy.Time.Add(-restTime))
+	start := snapshots[0].Time
 	since := func(t time.Time) time.Duration { return t.Sub(start) }
 	r := record.Record{Version: record.Version, Scenario: d.Progress(), Title: fmt.Sprintf("Debriefing: %s in %s", d.exercise.Title, d.Lab),
-		Summary: result, Lab: d.Lab, Project: d.lab.Project, Variant: d.Variant, Seed: d.Seed, Start: start, End: d.ended, Command: d.again,
-		Environment: runs.Environment(ctx, d.ws), Snapshots: d.history, Verdict: expect.Fails,
+		Summary: result, Lab: d.Lab, Project: d.project, Variant: d.Variant, Seed: d.Seed, Start: start, End: d.ended, Command: d.again,
+		Environment: d.environment, Snapshots: snapshots, Verdict: expect.Fails,
 		Phases: []record.Phase{{Name: "healthy", End: since(d.injected)}, {Name: "incident", Start: since(d.injected), End: since(d.ended)}}}
 	if d.outcome.Solved {
 		r.Verdict = expect.Holds
@@ -115,7 +114,7 @@ func (d debriefing) save(ctx context.Context, result string) (string, error) {
 		}
 		r.Faults = append(r.Faults, record.Fault{ID: f.ID, Kind: f.Kind, Target: f.Target, Detail: f.Detail, Start: since(d.injected), End: since(end), Verified: f.Verified})
 	}
-	r.Faults = append(r.Faults, record.FaultSpans(start, d.ended, d.history)...)
+	r.Faults = append(r.Faults, record.FaultSpans(start, d.ended, snapshots)...)
 	folder, err := store.New("").Create(r.Scenario, start)
 	if err != nil {
 		return "", err

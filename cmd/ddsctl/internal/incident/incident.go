@@ -1,7 +1,7 @@
 // Package incident poses a case: it starts a lab, hides a fault in it, and lets a learner find the cause.
 //
-// Play chooses the case. A stage is the running lab with its curtain and its Snapshots; it confirms that users feel the
-// fault. A session takes the learner's lines, from the screen or from other commands (Send), and ends with the debriefing.
+// Play chooses the case. A monitor injects its fault into the running lab, and confirms that users feel it. A session
+// takes the learner's lines, from the screen or from other commands (Send), and ends with the debriefing.
 package incident
 
 import (
@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
@@ -32,6 +33,8 @@ type Outcome struct {
 	// Summary contains the points, and the commands that repeat the case and save its debriefing. It is "" if the learner
 	// has left early.
 	Summary string
+	// Left is why the case has ended early, if the learner has not quit it.
+	Left string
 }
 
 // Play poses a case, and returns when it has ended. If ws prints to a page of the dashboard, the lab is shown beside it.
@@ -46,19 +49,32 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 	if err := p.open(ctx, ws); err != nil {
 		return outcome, err
 	}
-	st := &stage{ws: ws}
 	if ws.Page != nil {
-		st.screen = ws.Page
-		st.screen.OnCall()
+		ws.Page.OnCall()
 	}
-	defer func() { err = errors.Join(err, st.close(ctx)) }()
-	c, err := p.pose(ctx, st)
+	lab := &runningLab{ws: ws}
+	defer func() { err = errors.Join(err, lab.close(ctx)) }()
+	m, err := lab.start(ctx, p.request())
+	if errors.Is(err, errDeclined) {
+		return Outcome{Left: err.Error()}, nil
+	}
 	if err != nil {
 		return outcome, err
 	}
-	s := &session{stage: st, Case: c, exercise: c.Exercise(), again: p.command(c)}
-	s.sheet = score.For(c.Progress(), c.LabVersion)
-	return s.run(ctx)
+	if p.machine.Wire, err = lab.capabilities(ctx); err != nil {
+		return outcome, err
+	}
+	c, err := p.pose(ctx, m, lab.Slug)
+	if err != nil {
+		return outcome, err
+	}
+	s := newSession(m, c, p.command(c))
+	s.environment = runs.Environment(ctx, ws)
+	socket, err := listen(ctx, ws, lab.Project)
+	if err != nil {
+		ws.Warn("other commands cannot answer this incident: " + err.Error())
+	}
+	return s.run(ctx, socket)
 }
 
 // MachineOf returns what the engine tells about its machine.
@@ -147,32 +163,34 @@ func (p *picker) runnable(all []cases.Case) ([]cases.Case, error) {
 // maxTries limits the faults that are tried, because each takes up to half a minute.
 const maxTries = 8
 
-// pose starts the lab, and injects one fault after another until users feel one.
-func (p *picker) pose(ctx context.Context, st *stage) (c cases.Case, err error) {
-	candidates := p.curated
-	request := workspace.Request{Ref: p.Ref, Source: p.source(""), IfRunning: workspace.Reuse}
-	if candidates != nil {
-		request.Source, request.IfRunning = p.source(candidates[0].Variant), workspace.Adapt
+// request returns the request for the lab. Generated cases are about a lab as it is running.
+func (p *picker) request() workspace.Request {
+	if p.curated == nil {
+		return workspace.Request{Ref: p.Ref, Source: p.source(""), IfRunning: workspace.Reuse}
 	}
-	if p.machine.Wire, err = st.start(ctx, request); err != nil {
-		return c, err
-	}
+	return workspace.Request{Ref: p.Ref, Source: p.source(p.curated[0].Variant), IfRunning: workspace.Adapt}
+}
+
+// pose injects one fault after another into the lab with a slug, until users feel one.
+func (p *picker) pose(ctx context.Context, m *monitor, slug string) (c cases.Case, err error) {
+	candidates, variant := p.curated, p.request().Source.Variant
 	if candidates == nil {
-		if err := st.rest(ctx); err != nil {
+		if err := m.rest(ctx); err != nil {
 			return c, err
 		}
-		if candidates = cases.Order(cases.Generate(st.lab.Slug, p.seed, st.healthy), p.Level, p.seed); len(candidates) == 0 {
-			return c, hint.Wrap(fmt.Errorf("the users' requests reach too few nodes of %s for such a case", p.Ref), "choose an easier level")
+		if candidates = cases.Order(cases.Generate(slug, p.seed, m.healthy), p.Level, p.seed); len(candidates) == 0 {
+			tooSmall := fmt.Errorf("the users' requests reach too few nodes of %s for such a case", p.Ref)
+			return c, hint.Wrap(tooSmall, "choose an easier level")
 		}
 	}
 	if candidates, err = p.runnable(candidates); err != nil {
 		return c, err
 	}
 	for _, c := range candidates[:min(len(candidates), maxTries)] {
-		if c.Variant != request.Source.Variant {
+		if c.Variant != variant {
 			continue
 		}
-		if felt, err := st.try(ctx, c); felt || err != nil {
+		if felt, err := m.try(ctx, c); felt || err != nil {
 			return c, err
 		}
 	}

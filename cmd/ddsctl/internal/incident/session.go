@@ -1,24 +1,25 @@
 package incident
 
 import (
-	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"net"
+	"os"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/internal/hint"
-	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/tui/act"
 )
 
@@ -33,13 +34,13 @@ const prompt = "PLACE KIND, h: hint, k: kinds, Enter: users, reveal, q: quit"
 
 // session is a posed case.
 type session struct {
-	*stage
+	*monitor
 	cases.Case
-	exercise format.Exercise
-	sheet    score.Sheet
-	again    string // the command that poses the same case
+	exercise    format.Exercise
+	sheet       score.Sheet
+	again       string // the command that poses the same case
+	environment record.Environment
 
-	posed     time.Time
 	notes     []moment // what the learner has said
 	hints     int      // about the cause
 	advised   bool     // the hint about the remedy was taken
@@ -48,35 +49,40 @@ type session struct {
 	outcome   Outcome
 }
 
+func newSession(m *monitor, c cases.Case, again string) *session {
+	return &session{monitor: m, Case: c, exercise: c.Exercise(), sheet: score.For(c.Progress(), c.LabVersion), again: again}
+}
+
 // request is a line of the learner. Its reply goes to the screen, and also to another command if that has sent it.
 type request struct {
 	line  string
 	reply chan<- Reply
 }
 
-// run takes Snapshots and the learner's lines until the case is over, or the learner leaves.
-func (s *session) run(ctx context.Context) (Outcome, error) {
+// run takes Snapshots and the learner's lines until the case is over, or the learner leaves. socket may be nil.
+func (s *session) run(ctx context.Context, socket net.Listener) (Outcome, error) {
 	listening, stop := context.WithCancel(ctx)
 	var listeners sync.WaitGroup
 	defer listeners.Wait()
 	defer stop()
-	requests := make(chan request)
-	socket, err := listen(ctx, s.ws, s.lab.Project)
-	if err != nil {
-		s.ws.Warn("other commands cannot answer this incident: " + err.Error())
-	} else {
+	requests, ticks := make(chan request), make(chan struct{}, 1)
+	if socket != nil {
 		listeners.Go(func() { serve(listening, socket, requests) })
 	}
 	if err := s.pose(); err != nil {
 		return s.outcome, err
 	}
 	listeners.Go(func() { s.read(listening, requests) })
-	for s.ending == "" {
+	listeners.Go(func() { s.tick(listening, ticks) })
+	for s.ending == "" && s.outcome.Left == "" {
 		var r request
 		var reply Reply
+		var err error
 		select {
-		case snapshot, ok := <-s.arriving:
-			err = s.observe(s.take(ctx, snapshot, ok))
+		case <-ctx.Done():
+			err = ctx.Err()
+		case <-ticks:
+			err = s.observe(ctx)
 		case r = <-requests:
 			if r.line == quit {
 				return s.outcome, nil
@@ -98,20 +104,29 @@ func (s *session) run(ctx context.Context) (Outcome, error) {
 	}
 	stop()
 	listeners.Wait()
-	if s.screen != nil {
-		_, _ = s.screen.Ask(ctx, "Enter: leave") // the case is over either way
+	if s.con.Page != nil && s.ending != "" {
+		_, _ = s.con.Page.Ask(ctx, "Enter: leave") // the case is over either way
 	}
 	return s.outcome, nil
 }
 
+// tick sends to ticks after each Snapshot and if the lab is lost, unless a tick is still waiting.
+func (s *session) tick(ctx context.Context, ticks chan<- struct{}) {
+	for range s.seen.Snapshots(ctx) {
+		select {
+		case ticks <- struct{}{}:
+		default:
+		}
+	}
+}
+
 func (s *session) pose() error {
-	s.posed = s.history.last().Time
 	s.page(s.posed, s.complaints(s.posed, complaining))
 	text := fmt.Sprintf("\nThis is %s, worth %d points. Find the cause, and name its place and its kind, such as `web-2 dead` or `web db slow`. ", s.exercise.Title, s.exercise.Worth())
-	if s.screen != nil {
-		return s.ws.Markdown(text + "Esc opens the dashboard with links, requests, logs and a shell, and 9 leads back here.\n")
+	if s.con.Page != nil {
+		return s.con.Markdown(text + "Esc opens the dashboard with links, requests, logs and a shell, and 9 leads back here.\n")
 	}
-	return s.ws.Markdown(text + "In another terminal, investigate with `ddsctl dash`, or with `lab watch`, `lab logs` and `lab shell`. Answer here, or with `ddsctl incident answer`.\n\n" +
+	return s.con.Markdown(text + "In another terminal, investigate with `ddsctl dash`, or with `lab watch`, `lab logs` and `lab shell`. Answer here, or with `ddsctl incident answer`.\n\n" +
 		kinds() + "\n[" + prompt + "]\n")
 }
 
@@ -126,15 +141,12 @@ func kinds() string {
 
 // read sends the lines that the learner enters. At the end of the input, the case goes on for other commands.
 func (s *session) read(ctx context.Context, requests chan<- request) {
-	input := bufio.NewReader(s.ws.Stdin)
-	ask := func() (string, error) {
-		return stoppable.Call(ctx, func() (string, error) { return input.ReadString('\n') })
-	}
-	if s.screen != nil {
-		ask = func() (string, error) { return s.screen.Ask(ctx, prompt) }
+	ask := s.con.ReadLine
+	if s.con.Page != nil {
+		ask = func(ctx context.Context) (string, error) { return s.con.Ask(ctx, prompt) }
 	}
 	for {
-		line, err := ask()
+		line, err := ask(ctx)
 		if err != nil {
 			return
 		}
@@ -150,26 +162,29 @@ func (s *session) read(ctx context.Context, requests chan<- request) {
 }
 
 func (s *session) show(reply Reply) error {
-	if s.screen != nil && s.ending != "" {
-		s.screen.OnCall()
-		s.screen.Clear("")
+	if s.con.Page != nil && s.ending != "" {
+		s.con.Page.OnCall()
+		s.con.Page.Clear("")
 	}
 	if reply.Text == "" {
 		return nil
 	}
-	return s.ws.Markdown("\n" + reply.Text + "\n")
+	return s.con.Markdown("\n" + reply.Text + "\n")
 }
 
-// observe ends the case if the latest Snapshot, or the error with which it was taken, is a reason for that.
-func (s *session) observe(err error) error {
-	switch {
-	case errors.Is(err, fault.ErrLifted):
-		s.ending = "The case has ended, because all faults were healed, or ddsctl was suspended."
-	case err != nil:
-		return err
-	case s.diagnosed && s.mended(s.history.last().Time):
+// observe holds the hidden fault, and ends the case if the state of the lab is a reason for that.
+func (s *session) observe(ctx context.Context) error {
+	now := s.seen.Last().Time
+	switch err := s.system.Hold(ctx); {
+	case errors.Is(err, fault.ErrLifted) && errors.Is(err, os.ErrDeadlineExceeded): // nothing was given away
+		s.outcome.Left = "ddsctl was suspended, so the fault has ended. That costs no points: `" + s.again + "` poses it again"
+	case errors.Is(err, fault.ErrLifted): // `fault heal --all` has printed the answer
+		s.ending = "The case has ended, because all faults were healed."
+	case s.seen.Err() != nil, err != nil:
+		return cmp.Or(ctx.Err(), s.explain(s.seen.Err()), err)
+	case s.diagnosed && s.confirmed(ctx, now, s.mended):
 		s.solve()
-	case s.history.last().Time.Sub(s.injected) > timeLimit:
+	case now.Sub(s.injected) > timeLimit:
 		s.ending = "The time is up."
 	}
 	return nil
@@ -180,8 +195,8 @@ func (s *session) solve() { s.outcome.Solved, s.ending = true, "Solved." }
 func (s *session) respond(ctx context.Context, line string) (Reply, error) {
 	switch line {
 	case "":
-		now := s.history.last().Time
-		return Reply{Text: now.Local().Format("15:04") + "  " + s.users.report(s.history.before(now, window))}, nil
+		now := s.seen.Last().Time
+		return Reply{Text: now.Local().Format("15:04") + "  " + s.users.report(s.before(now, window))}, nil
 	case "k", "kinds", "?":
 		return Reply{Text: kinds()}, nil
 	case "h", Hint:
@@ -193,7 +208,7 @@ func (s *session) respond(ctx context.Context, line string) (Reply, error) {
 	return s.answer(ctx, line)
 }
 
-func (s *session) note(text string) { s.notes = append(s.notes, moment{at: time.Now(), text: text}) }
+func (s *session) note(text string) { s.notes = append(s.notes, moment{s.seen.Now(), text}) }
 
 // hint returns the next hint. Those that the learner has paid for in an earlier try are free.
 func (s *session) hint(ctx context.Context) (Reply, error) {
@@ -219,7 +234,7 @@ func (s *session) hint(ctx context.Context) (Reply, error) {
 	}
 	s.note("you take a hint")
 	_, _, err = s.sheet.Hint(s.exercise)
-	s.sheet.Submit(ctx, s.ws.Console, false)
+	s.sheet.Submit(ctx, s.con, false)
 	return Reply{Text: "**Hint (1 point).** " + text}, err
 }
 
@@ -228,8 +243,8 @@ func (s *session) answer(ctx context.Context, line string) (Reply, error) {
 	if s.diagnosed {
 		return Reply{Text: "You have found the cause. " + mend}, nil
 	}
-	if err := s.observe(s.curtain.Hold(ctx)); err != nil || s.ending != "" { // `fault heal --all` has printed the answer
-		return Reply{}, err
+	if err := s.observe(ctx); err != nil || s.ending != "" || s.outcome.Left != "" {
+		return Reply{Text: s.outcome.Left}, err
 	}
 	said, err := cases.ParseAnswer(line)
 	var j cases.Judgement
@@ -254,38 +269,39 @@ func (s *session) answer(ctx context.Context, line string) (Reply, error) {
 		why = "the kind is right, but not the place"
 	}
 	state, err := s.sheet.Record(s.exercise, exercise.Evidence{Answer: said.String()}, exercise.Result{Verdict: expect.Fails})
-	s.sheet.Submit(ctx, s.ws.Console, false)
+	s.sheet.Submit(ctx, s.con, false)
 	left := score.NextAnswer(s.exercise, state)
 	return Reply{Text: fmt.Sprintf("✗ `%s`: %s. You can still get %s of %d points.", said, why, console.Points(left), s.exercise.Worth()), Wrong: true}, err
 }
 
 // conclude heals the lab, records the points, and returns the debriefing.
 func (s *session) conclude(ctx context.Context) (string, error) {
-	ended := time.Now()
-	points, err := s.score(ctx)
-	if err = errors.Join(err, s.lift(ctx)); err != nil {
+	ended := s.seen.Now()
+	s.seen.Close() // the healing is no part of the case
+	points, err := s.record(ctx)
+	if err = errors.Join(err, s.system.Lift(ctx)); err != nil {
 		return "", err
 	}
 	d := s.debrief(ended)
 	result := fmt.Sprintf("%s You have %s of %d points after %s.", s.ending, points, s.exercise.Worth(), clock(ended.Sub(s.posed)))
 	s.outcome.Summary = result + " Others get the same case with:\n\n    " + s.again
-	if saved, err := d.save(ctx, result); err != nil {
-		s.ws.Warn("cannot keep the debriefing: " + err.Error())
+	if saved, err := d.save(result); err != nil {
+		s.con.Warn("cannot keep the debriefing: " + err.Error())
 	} else {
 		s.outcome.Summary += "\n\nTo save the debriefing as a page:\n\n    " + act.Command([]string{"scenario", "report", saved, "--html", "debriefing.html"})
 	}
 	return d.markdown() + "\n" + s.outcome.Summary, nil
 }
 
-// score records the end of the case, and returns the learner's points. Whoever has read the debriefing gets no more.
-func (s *session) score(ctx context.Context) (string, error) {
-	defer s.sheet.Submit(ctx, s.ws.Console, s.outcome.Solved)
+// record stores the end of the case, and returns the learner's points. After the debriefing, it earns no more.
+func (s *session) record(ctx context.Context) (string, error) {
+	defer s.sheet.Submit(ctx, s.con, s.outcome.Solved)
 	if !s.outcome.Solved {
 		state, err := s.sheet.Reveal(s.exercise)
 		return console.Points(state.Best), err
 	}
-	last := s.history.last()
-	evidence := exercise.Evidence{Time: time.Now(), Answer: s.Truth().String(),
+	last := s.seen.Last()
+	evidence := exercise.Evidence{Time: s.seen.Now(), Answer: s.Truth().String(),
 		Measure: &exercise.Sample{From: s.posed, To: last.Time, Snapshots: []telemetry.Snapshot{s.healthy, last}}}
 	state, err := s.sheet.Record(s.exercise, evidence, s.sheet.Grade(s.exercise, evidence))
 	return console.Points(state.Best), err

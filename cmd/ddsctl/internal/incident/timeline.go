@@ -27,10 +27,13 @@ const glance = 2 * time.Second
 
 // firstSign returns the figure that changed first, of those that are nearest to the cause.
 func (s *session) firstSign() moment {
-	healthy, posed := s.history.before(s.healthy.Time, restTime), s.history.before(s.posed, glance)
+	healthy, posed := s.before(s.healthy.Time, restTime), s.before(s.posed, glance)
 	first, nearest := moment{s.posed, s.complaints(s.posed, complaining)}, -1.0
 	place := s.Nodes(s.healthy)
-	for _, snapshot := range s.history.between(s.injected, s.posed).Snapshots {
+	for _, snapshot := range s.seen.Since(s.injected) {
+		if snapshot.Time.After(s.posed) {
+			break
+		}
 		consider := func(text string, nodes ...string) {
 			affected := slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return !slices.Contains(place, n) })
 			if near := float64(len(affected)) / float64(len(nodes)); text != "" && near > nearest {
@@ -42,7 +45,7 @@ func (s *session) firstSign() moment {
 		}
 		for _, l := range s.healthy.Links {
 			if linkSign(l, healthy, posed) != "" { // otherwise it has not lasted
-				consider(linkSign(l, healthy, s.history.before(snapshot.Time, glance)), l.From, l.To)
+				consider(linkSign(l, healthy, s.before(snapshot.Time, glance)), l.From, l.To)
 			}
 		}
 	}
@@ -88,7 +91,7 @@ func linkSign(l telemetry.Link, healthy, now expect.Run) string {
 
 // changes returns what has happened to the lab since the case was posed.
 func (s *session) changes() (all []moment) {
-	for _, snapshot := range s.since(s.posed) {
+	for _, snapshot := range s.seen.Since(s.posed) {
 		for _, e := range snapshot.Events {
 			all = append(all, moment{e.Time, e.Text})
 		}
@@ -99,21 +102,17 @@ func (s *session) changes() (all []moment) {
 	return inOrder(all)
 }
 
-func (s *session) since(t time.Time) []telemetry.Snapshot {
-	return s.history.between(t, s.history.last().Time).Snapshots
-}
-
 // loadChanges returns the moments from which a workload asked for clearly more or less, for two windows in a row.
 func (s *session) loadChanges(workload string) (all []moment) {
 	const factor = 1.5
 	asked := func(end time.Time, length time.Duration) float64 {
-		return measure(s.history.before(end, length), "asked{workload=%s}", workload)
+		return measure(s.before(end, length), "asked{workload=%s}", workload)
 	}
 	differ := func(a, b float64) bool {
 		return max(a, b) > factor*min(a, b) && beyondChance(min(a, b)*window.Seconds(), max(a, b)*window.Seconds())
 	}
 	was, next := asked(s.posed, 2*window), s.posed.Add(window)
-	for _, snapshot := range s.since(s.posed) {
+	for _, snapshot := range s.seen.Since(s.posed) {
 		now := snapshot.Time
 		if is, earlier := asked(now, window), asked(now.Add(-window), window); now.After(next) && differ(was, is) && differ(was, earlier) {
 			all = append(all, moment{now.Add(-window - window/2), fmt.Sprintf("%s asks for %s instead of %s", workload, figure.Rate(is), figure.Rate(was))})
@@ -128,7 +127,7 @@ func (s *session) loadChanges(workload string) (all []moment) {
 func (s *session) effects(changes []moment) (all []moment) {
 	const settle = 3 * window
 	complained := true
-	for _, snapshot := range s.since(s.posed) {
+	for _, snapshot := range s.seen.Since(s.posed) {
 		now, settled := snapshot.Time, false
 		for len(changes) > 0 && changes[0].at.Before(now.Add(-settle)) {
 			changes = changes[1:]
@@ -139,7 +138,7 @@ func (s *session) effects(changes []moment) (all []moment) {
 			complained = !complained
 		}
 		if turned || settled && complained && s.felt(now) {
-			all = append(all, moment{now, "→ " + s.users.report(s.history.before(now, window))})
+			all = append(all, moment{now, "→ " + s.users.report(s.before(now, window))})
 		}
 	}
 	return all

@@ -35,6 +35,7 @@ func (c *course) write(ctx context.Context, t *teacher, next string, p *implemen
 			return "", err
 		}
 	}
+	p.Trusted = t.trusted
 	c.farewell = fmt.Sprintf("`ddsctl implement %s %s` continues with your program, and `ddsctl learn` with your path.", p.Name, folder.Dir)
 	if err := implement.Watch(ctx, c.ws, p, folder, implement.NewSeed()); err != nil || next == "" || ctx.Err() != nil {
 		return "", err

@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -22,14 +23,13 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
-// fakeLabs is a runner with one running lab, whose time is virtual. It is also the handle on that lab.
+// fakeLabs is a runner with one running lab, and also the handle on that lab. Use it in a synctest bubble.
 type fakeLabs struct {
 	liveLab // nil: a call of any other method is a mistake
 
 	files   *labs.Lab
 	variant string
 	faults  []telemetry.Fault
-	now     time.Time
 	// prints returns the output of a command in a node.
 	prints func() string
 	// calls are the changes and commands so far.
@@ -47,7 +47,7 @@ func newFakeLabs(t *testing.T, exercises ...format.Exercise) *fakeLabs {
 	files, err := labs.Open(t.Context(), "sharded-redis", labs.Options{})
 	require.NoError(t, err)
 	files.Format.Exercises = exercises
-	return &fakeLabs{files: files, now: time.Now(), prints: func() string { return "" }}
+	return &fakeLabs{files: files, prints: func() string { return "" }}
 }
 
 func (f *fakeLabs) env() environment { return environment{console.New(nil, &f.shown, &f.shown), f} }
@@ -82,8 +82,6 @@ func (f *fakeLabs) connect(context.Context, workspace.Lab) (liveLab, error) { re
 
 func (f *fakeLabs) Close() error { return nil }
 
-func (f *fakeLabs) Now() time.Time { return f.now }
-
 func (f *fakeLabs) RestoreTraffic(context.Context) error { return nil }
 
 func (f *fakeLabs) Faults(context.Context) ([]telemetry.Fault, error) { return f.faults, nil }
@@ -103,9 +101,8 @@ func (f *fakeLabs) Run(_ context.Context, _ string, command []string, _ string, 
 
 func (f *fakeLabs) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(yield func(telemetry.Snapshot, error) bool) {
-		for ctx.Err() == nil {
-			f.now = f.now.Add(time.Second)
-			if !yield(telemetry.Snapshot{Time: f.now, Window: time.Second, Busy: new(0.1)}, nil) {
+		for stoppable.Sleep(ctx, time.Second) == nil {
+			if !yield(telemetry.Snapshot{Time: time.Now(), Window: time.Second, Busy: new(0.1)}, nil) {
 				return
 			}
 		}

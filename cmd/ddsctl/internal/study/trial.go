@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
@@ -33,7 +34,7 @@ type Report struct {
 // Finding is the result of one part of the test. A part that could not be tested has the verdict unknown.
 type Finding struct {
 	Step    string         `json:"step"` // the title of a step, or the ID of an exercise
-	Kind    string         `json:"kind"` // commands, claim, untouched or solution
+	Kind    string         `json:"kind"` // commands, claim, untouched, solution or incident
 	Text    string         `json:"text"`
 	Verdict expect.Verdict `json:"verdict"`
 	Detail  string         `json:"detail,omitempty"`
@@ -45,6 +46,7 @@ const (
 	kindClaim     = "claim"
 	kindUntouched = "untouched"
 	kindSolution  = "solution"
+	kindIncident  = "incident"
 )
 
 const (
@@ -70,14 +72,15 @@ type trial struct {
 	current          string               // the copy that a command line starts if it names the lab
 	started          []*workspace.Ensured // to remove at the end
 	solutions        map[string]labs.ModelSolution
+	cases            []cases.Case
 	unsolved         map[string]bool // the tasks whose solution is missing or has failed
 
 	report Report
 	found  func(Finding)
 }
 
-// TestLab plays the lesson of the lab in a folder, and tries each exercise without and with its solution. It calls found
-// with each result as soon as it is known.
+// TestLab plays the lesson of the lab in a folder, tries each exercise without and with its solution, and poses its
+// incidents. It calls found with each result as soon as it is known.
 func TestLab(ctx context.Context, ws *workspace.Workspace, dir string, trusted bool, found func(Finding)) (_ Report, err error) {
 	t := &trial{ws: ws, trusted: trusted, found: found, unsolved: map[string]bool{}}
 	steps, err := t.open(ctx, dir)
@@ -104,8 +107,8 @@ func TestLab(ctx context.Context, ws *workspace.Workspace, dir string, trusted b
 	quiet.Console, t.quiet = console.New(nil, &t.output, &t.output), &quiet
 	t.stage = stage{environmentOf(t.quiet), t.lab.Project.Name, t}
 	program, err := t.program(ctx)
-	if err == nil && len(steps) > 0 {
-		err = t.lesson(ctx, steps, filepath.Join(temporary, "home"))
+	if err == nil && len(steps)+len(t.cases) > 0 {
+		err = t.play(ctx, steps, filepath.Join(temporary, "home"))
 	}
 	if err == nil && program != nil {
 		err = t.stages(ctx, program)
@@ -131,11 +134,14 @@ func (t *trial) open(ctx context.Context, dir string) (steps []lesson.Step, err 
 	if t.solutions, err = t.lab.ModelSolutions(); err != nil {
 		return nil, err
 	}
+	if t.cases, err = cases.Of(t.lab); err != nil {
+		return nil, err
+	}
 	if _, steps, err = openLesson(ctx, t.lab.Source, t.trusted); err != nil {
 		return nil, err
 	}
 	steps = slices.DeleteFunc(steps, func(s lesson.Step) bool { return s.Exercise == nil && s.Declared == nil && len(s.Commands) == 0 })
-	if len(steps) == 0 && !t.hasProgram() {
+	if len(steps)+len(t.cases) == 0 && !t.hasProgram() {
 		return nil, hint.Wrap(fmt.Errorf("%s has nothing to test: no commands in its guide, no claims and no exercises", dir), "docs/lab-format.md explains how to add them")
 	}
 	return steps, nil
@@ -152,23 +158,36 @@ func (t *trial) requireAbsent(ctx context.Context, lab *labs.Lab) error {
 	return err
 }
 
-// lesson starts the lab, tests the steps, and removes it. Commands run in the folder home.
-func (t *trial) lesson(ctx context.Context, steps []lesson.Step, home string) (err error) {
+// play tests the steps and the incidents. Commands run in the folder home.
+func (t *trial) play(ctx context.Context, steps []lesson.Step, home string) (err error) {
 	if err := t.requireAbsent(ctx, t.lab); err != nil {
 		return err
 	}
 	if t.shell, err = shell.New(t.quiet, t.lab.Project.Name); err != nil {
 		return err
 	}
-	defer func() {
-		err = errors.Join(err, t.shell.Close())
-		for _, up := range t.started {
-			err = errors.Join(err, up.Cleanup(ctx))
-		}
-	}()
+	defer func() { err = errors.Join(err, t.shell.Close(), t.removeLabs(ctx)) }()
 	if err := t.shell.Isolate(home); err != nil {
 		return err
 	}
+	if len(steps) > 0 {
+		if err := errors.Join(t.lesson(ctx, steps), t.removeLabs(ctx)); err != nil {
+			return err
+		}
+	}
+	return t.incidents(ctx)
+}
+
+func (t *trial) removeLabs(ctx context.Context) (err error) {
+	for _, up := range t.started {
+		err = errors.Join(err, up.Cleanup(ctx))
+	}
+	t.started = nil
+	return err
+}
+
+// lesson starts the lab, and tests the steps.
+func (t *trial) lesson(ctx context.Context, steps []lesson.Step) error {
 	up, err := t.ws.Ensure(ctx, t.request(t.original, ""))
 	if t.started = append(t.started, up); err != nil {
 		return err
@@ -253,7 +272,7 @@ func (t *trial) run(ctx context.Context, line string, printed io.Writer) (err er
 		err = t.shell.Run(ctx, line, printed)
 	}
 	if err != nil {
-		return fmt.Errorf("%w%s", err, lastLines(t.output.take()))
+		return fmt.Errorf("%w%s", err, lastLines(t.output.String()))
 	}
 	return nil
 }

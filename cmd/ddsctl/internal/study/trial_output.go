@@ -25,6 +25,12 @@ func (t *tail) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
+func (t *tail) String() string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return string(t.text)
+}
+
 // take returns the text and forgets it.
 func (t *tail) take() string {
 	t.mu.Lock()

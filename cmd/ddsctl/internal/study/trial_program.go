@@ -25,6 +25,7 @@ func (t *trial) program(ctx context.Context) (*implement.Pattern, error) {
 	if err != nil {
 		return nil, err
 	}
+	p.Trusted = t.trusted
 	return p, t.requireAbsent(ctx, p.Lab)
 }
 

@@ -2,6 +2,7 @@ package study
 
 import (
 	"testing"
+	"testing/synctest"
 
 	"github.com/stretchr/testify/require"
 
@@ -34,53 +35,59 @@ func verdicts(found []Finding) (all []expect.Verdict) {
 }
 
 func TestAStepPassesOnlyIfAllItsLinesRan(t *testing.T) {
-	const holds, fails, unknown = expect.Holds, expect.Fails, expect.Unknown
-	test := newTrial(t, newFakeLabs(t))
-	declared := &format.LessonStep{Claims: []format.Claim{{Text: "it greets", Prints: "hello"}}}
-	for line, want := range map[string][]expect.Verdict{
-		"echo hello":       {holds, holds},
-		"echo goodbye":     {holds, fails},
-		"false":            {fails, unknown},
-		"false | less":     {unknown, unknown},
-		"echo hello; vi x": {unknown, unknown},
-	} {
-		found, _ := test.step(t.Context(), lesson.Step{Commands: []string{line, "true"}, Declared: declared})
-		require.Equal(t, want, verdicts(found), line)
-		if want[0] == unknown {
-			require.Contains(t, found[0].Detail, "`"+line+"` needs a terminal")
+	synctest.Test(t, func(t *testing.T) {
+		const holds, fails, unknown = expect.Holds, expect.Fails, expect.Unknown
+		test := newTrial(t, newFakeLabs(t))
+		declared := &format.LessonStep{Claims: []format.Claim{{Text: "it greets", Prints: "hello"}}}
+		for line, want := range map[string][]expect.Verdict{
+			"echo hello":       {holds, holds},
+			"echo goodbye":     {holds, fails},
+			"false":            {fails, unknown},
+			"false | less":     {unknown, unknown},
+			"echo hello; vi x": {unknown, unknown},
+		} {
+			found, _ := test.step(t.Context(), lesson.Step{Commands: []string{line, "true"}, Declared: declared})
+			require.Equal(t, want, verdicts(found), line)
+			if want[0] == unknown {
+				require.Contains(t, found[0].Detail, "`"+line+"` needs a terminal")
+			}
 		}
-	}
+	})
 }
 
 func TestATaskMustFailUntouchedAndPassWithASolutionThatRan(t *testing.T) {
-	ex := pingTask()
-	f := newFakeLabs(t, ex)
-	f.prints = func() string { return map[string]string{"eject": "PONG"}[f.variant] }
-	test := newTrial(t, f)
-	const solves = "ddsctl lab up sharded-redis --variant eject"
-	for want, commands := range map[expect.Verdict][]string{
-		expect.Holds: {solves}, expect.Fails: {"true"}, expect.Unknown: {solves, "vi x"},
-	} {
-		test.solutions = map[string]labs.ModelSolution{ex.ID: {Commands: commands}}
-		found, err := test.exercise(t.Context(), ex)
-		require.NoError(t, err)
-		require.Equal(t, []expect.Verdict{expect.Holds, want}, verdicts(found))
-	}
+	synctest.Test(t, func(t *testing.T) {
+		ex := pingTask()
+		f := newFakeLabs(t, ex)
+		f.prints = func() string { return map[string]string{"eject": "PONG"}[f.variant] }
+		test := newTrial(t, f)
+		const solves = "ddsctl lab up sharded-redis --variant eject"
+		for want, commands := range map[expect.Verdict][]string{
+			expect.Holds: {solves}, expect.Fails: {"true"}, expect.Unknown: {solves, "vi x"},
+		} {
+			test.solutions = map[string]labs.ModelSolution{ex.ID: {Commands: commands}}
+			found, err := test.exercise(t.Context(), ex)
+			require.NoError(t, err)
+			require.Equal(t, []expect.Verdict{expect.Holds, want}, verdicts(found))
+		}
+	})
 }
 
 func TestAQuestionMustAcceptTheAuthorsAnswerAndNotEveryOther(t *testing.T) {
-	ex := countQuestion()
-	f := newFakeLabs(t, ex)
-	f.prints = func() string { return "216" }
-	test := newTrial(t, f)
-	try := func(answer string) []expect.Verdict {
-		test.solutions = map[string]labs.ModelSolution{ex.ID: {Number: answer}}
-		found, err := test.exercise(t.Context(), ex)
-		require.NoError(t, err)
-		return verdicts(found)
-	}
-	require.Equal(t, []expect.Verdict{expect.Holds, expect.Holds}, try("210"))
-	require.Equal(t, []expect.Verdict{expect.Holds, expect.Fails}, try("100"))
-	ex.Predict.Number.Min, ex.Predict.Number.Max = new(210.0), new(220.0)
-	require.Equal(t, []expect.Verdict{expect.Fails, expect.Holds}, try("216"))
+	synctest.Test(t, func(t *testing.T) {
+		ex := countQuestion()
+		f := newFakeLabs(t, ex)
+		f.prints = func() string { return "216" }
+		test := newTrial(t, f)
+		try := func(answer string) []expect.Verdict {
+			test.solutions = map[string]labs.ModelSolution{ex.ID: {Number: answer}}
+			found, err := test.exercise(t.Context(), ex)
+			require.NoError(t, err)
+			return verdicts(found)
+		}
+		require.Equal(t, []expect.Verdict{expect.Holds, expect.Holds}, try("210"))
+		require.Equal(t, []expect.Verdict{expect.Holds, expect.Fails}, try("100"))
+		ex.Predict.Number.Min, ex.Predict.Number.Max = new(210.0), new(220.0)
+		require.Equal(t, []expect.Verdict{expect.Fails, expect.Holds}, try("216"))
+	})
 }

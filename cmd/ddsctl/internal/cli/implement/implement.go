@@ -21,6 +21,7 @@ import (
 type options struct {
 	language, format      string
 	once, solution, plain bool
+	trust                 bool
 	seed                  uint64
 }
 
@@ -53,7 +54,7 @@ With --once, the exit code is 4 if a stage fails.`,
 				if o.once { // a script must not take the list for passed stages
 					return exit.Usagef("--once cannot run without a lab: `ddsctl implement` lists them")
 				}
-				command.Unused(cmd, "without a lab", "language", "solution", "plain", "seed")
+				command.Unused(cmd, "without a lab", "language", "solution", "plain", "seed", "trust")
 				return list(cmd.Context(), ws, o.format)
 			}
 			if !cmd.Flags().Changed("seed") {
@@ -72,6 +73,7 @@ With --once, the exit code is 4 if a stage fails.`,
 	_ = cmd.RegisterFlagCompletionFunc("language", cobra.FixedCompletions(implement.LanguageNames(), cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(runs.ResultFormats, cobra.ShellCompDirectiveNoFileComp))
 	command.Excludes(cmd, "solution", "once", "seed", "plain", "output")
+	command.TrustFlag(cmd, &o.trust)
 	command.LabArgument(cmd)
 	return cmd
 }
@@ -99,6 +101,7 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 	if err != nil {
 		return err
 	}
+	p.Trusted = o.trust
 	dir := p.DefaultDir()
 	if len(args) > 1 {
 		dir = args[1]

@@ -2,6 +2,7 @@
 package incident
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -82,7 +83,7 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, o in
 		return err
 	}
 	if outcome.Summary == "" {
-		ws.Say("you have left the incident, and its fault is healed")
+		ws.Say("%s", cmp.Or(outcome.Left, "you have left the incident, and its fault is healed"))
 		return nil
 	}
 	return exit.UnmetUnless(outcome.Solved)

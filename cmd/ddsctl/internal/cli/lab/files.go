@@ -3,7 +3,9 @@ package lab
 import (
 	"context"
 	"fmt"
+	"os"
 	"path/filepath"
+	"slices"
 
 	"charm.land/lipgloss/v2"
 	"github.com/spf13/cobra"
@@ -12,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
@@ -163,8 +166,8 @@ func newLintCommand(con *console.Console) *cobra.Command {
 		Short: "Check a lab's files, with file, line and column of each problem",
 		Long: `Checks everything that can be checked without running the lab: the Compose file
 against the supported features, lab.yaml against its format, names against each
-other, and the headings of the guide. Without a folder, it checks the labs of
-the catalogue. Exits with code 4 if it finds an error.
+other, the headings of the guide, and incidents.yaml. Without a folder, it
+checks the labs of the catalogue. Exits with code 4 if it finds an error.
 
 All profiles are checked, unless you choose some with --profile.`,
 		Example: `  ddsctl lab lint ./mine
@@ -216,7 +219,7 @@ func labLint(ctx context.Context, con *console.Console, dirs []string, o workspa
 		if err != nil {
 			return err
 		}
-		findings = append(findings, found...)
+		findings = slices.Concat(findings, found, lintIncidents(ctx, dir, asked))
 	}
 	errors, warnings := 0, 0
 	for _, f := range findings {
@@ -239,6 +242,21 @@ func labLint(ctx context.Context, con *console.Console, dirs []string, o workspa
 		con.Say("no problems found")
 	}
 	return nil
+}
+
+// lintIncidents returns the problems of the cases in a lab's folder.
+func lintIncidents(ctx context.Context, dir string, options labs.Options) []labs.Finding {
+	if _, err := os.Stat(filepath.Join(dir, "incidents.yaml")); err != nil {
+		return nil
+	}
+	found := cases.Lint(func(variant string) (*labs.Lab, error) {
+		options.Variant, options.Inspect = variant, true
+		return labs.Open(ctx, dir+string(filepath.Separator), options)
+	})
+	for i, f := range found {
+		found[i].File = filepath.Join(dir, f.File)
+	}
+	return found
 }
 
 // printFindings prints the findings, for people with the line that each one refers to.

@@ -22,10 +22,11 @@ func newTestCommand(ws *workspace.Workspace) *cobra.Command {
 		Long: `Starts a copy of the lab and plays its lesson. Each claim must hold, each task
 must fail on the untouched lab, and the solution in the answers file must pass.
 If the lab has a program, its starters must fail and its solutions must pass.
+Users must feel each incident, its sign must hold, and its remedy must help.
 Your files and your progress stay as they are.
 
-The commands of the guide and of solutions run only with --trust. The exit code
-is 4 if something fails or could not be tested.`,
+The commands of the guide, of solutions and of incidents run only with --trust.
+The exit code is 4 if something fails or could not be tested.`,
 		Example: `  ddsctl lab test ./mine --trust
   ddsctl lab test ./mine --trust -o json`,
 		Args: command.Positional(cobra.ExactArgs(1)),

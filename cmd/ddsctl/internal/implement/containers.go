@@ -15,76 +15,78 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/logs"
 	"github.com/ddsctl/ddsctl/runtime/ready"
-	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/live"
 )
 
-// rig is the running lab of a pattern, with the learner's program in it.
-type rig struct {
+// containers is the running lab of a pattern, with the learner's program in it. It implements program.
+type containers struct {
 	ws      *workspace.Workspace
 	pattern *Pattern
 	folder  Folder
-	seed    uint64
-	output  transcript
+	output  *transcript
 
-	engine  workspace.Engine
-	held    *lock.Lock
-	up      *workspace.Ensured
-	lab     *live.Lab
-	witness *witness
+	engine workspace.Engine
+	held   *lock.Lock
+	up     *workspace.Ensured
+	lab    *recorder
 
-	source []exercise.SourceFile // of the program that was last built
-	trial  bool                  // no learner is at work, so nothing is stored
-
-	loaded      bool      // the containers have the current version of the program
-	original    bool      // the real component runs in place of the program
-	unsubmitted bool      // a stage was passed since the last submission
-	started     time.Time // when the program last started
-	stop        context.CancelFunc
-	watching    sync.WaitGroup
+	original bool      // the real component runs in place of the program
+	started  time.Time // when the program last started
+	stop     context.CancelFunc
+	watching sync.WaitGroup
 }
 
-// startRig starts the lab. Close the rig afterwards, also after an error.
-func startRig(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64) (r *rig, err error) {
-	r = &rig{ws: ws, pattern: p, folder: f, seed: seed}
+// withTester starts the lab, calls use with a tester for it, and removes the lab if it has started it.
+func withTester(
+	ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64, use func(*tester) error,
+) (err error) {
+	r := &containers{ws: ws, pattern: p, folder: f, output: &transcript{}}
+	defer func() { err = errors.Join(r.close(ctx), err) }()
+	if err := r.open(ctx, seed); err != nil {
+		return err
+	}
+	return use(&tester{con: ws.Console, pattern: p, folder: f, seed: seed, output: r.output, program: r, lab: r.lab})
+}
+
+func (r *containers) open(ctx context.Context, seed uint64) (err error) {
+	ws, p := r.ws, r.pattern
 	if err := ws.RequireContainerEngine("implement", "use Docker or Podman on this machine: --runtime docker"); err != nil {
-		return r, err
+		return err
 	}
 	if r.engine, err = ws.Engine(ctx); err != nil {
-		return r, err
+		return err
 	}
 	if r.held, err = lock.Try(lock.Dir(), r.engine.Address()+" "+r.project()+" implement"); err != nil {
-		return r, err
+		return err
 	}
 	if r.held == nil {
-		return r, hint.Wrap(fmt.Errorf("another `ddsctl implement` is using %s", r.project()), "stop it, or wait until it has ended")
+		return hint.Wrap(fmt.Errorf("another `ddsctl implement` is using %s", r.project()), "stop it, or wait until it has ended")
 	}
 	if left, err := ws.Find(ctx, r.project()); err == nil && left.Slug == p.Slug { // by a command that was killed
 		if err := ws.HealAll(ctx, left); err != nil {
-			return r, err
+			return err
 		}
 	}
 	if r.up, err = r.ensure(ctx, false); err != nil {
-		return r, err
+		return err
 	}
 	running, err := ws.Find(ctx, r.project())
 	if err != nil {
-		return r, err
+		return err
 	}
-	if r.lab, err = ws.OpenLive(ctx, running); err != nil {
-		return r, err
+	lab, err := ws.OpenLive(ctx, running)
+	if err != nil {
+		return err
 	}
-	r.witness = newWitness(r.lab, seed)
 	r.watch(ctx)
-	r.witness.awaitLinks(ctx)
-	return r, ctx.Err()
+	r.lab = newRecorder(ctx, lab, seed)
+	return ctx.Err()
 }
 
-func (r *rig) project() string { return r.pattern.Project.Name }
+func (r *containers) project() string { return r.pattern.Project.Name }
 
 // ensure starts the lab, or takes the real component out of it again, and waits for the program's neighbours. A Dockerfile
 // is built later, because a mistake in it is no reason to give up.
-func (r *rig) ensure(ctx context.Context, quiet bool) (*workspace.Ensured, error) {
+func (r *containers) ensure(ctx context.Context, quiet bool) (*workspace.Ensured, error) {
 	request := r.pattern.request()
 	if r.folder.Language.image != "" {
 		request = r.pattern.requestWith(r.folder)
@@ -97,14 +99,13 @@ func (r *rig) ensure(ctx context.Context, quiet bool) (*workspace.Ensured, error
 	return up, err
 }
 
-func (r *rig) runsProgram(c engine.Container) bool {
+func (r *containers) runsProgram(c engine.Container) bool {
 	return slices.Contains(r.pattern.Format.Implement.Services, c.Service)
 }
 
-// watch follows the program's output and the lab's requests until the rig is closed.
-func (r *rig) watch(ctx context.Context) {
+// watch follows the program's output until close is called.
+func (r *containers) watch(ctx context.Context) {
 	ctx, r.stop = context.WithCancel(ctx)
-	r.watching.Go(func() { r.witness.follow(ctx) })
 	r.watching.Go(func() {
 		for ctx.Err() == nil { // it ends if the containers are recreated
 			options := logs.Options{Follow: true, Select: r.runsProgram}
@@ -115,20 +116,19 @@ func (r *rig) watch(ctx context.Context) {
 }
 
 // prefix returns what tells the lines of a container from those of the program's other containers.
-func (r *rig) prefix(c engine.Container) string {
+func (r *containers) prefix(c engine.Container) string {
 	if len(r.pattern.Format.Implement.Services) == 1 {
 		return ""
 	}
 	return c.Service + " | "
 }
 
-// close removes the lab if the rig has started it.
-func (r *rig) close(ctx context.Context) (err error) {
-	if r.stop != nil {
+// close removes the lab if open has started it.
+func (r *containers) close(ctx context.Context) (err error) {
+	if r.lab != nil {
 		r.stop()
 		r.watching.Wait()
-	}
-	if r.lab != nil {
+		r.lab.buffer.Close()
 		err = r.lab.Close()
 	}
 	if r.up != nil {

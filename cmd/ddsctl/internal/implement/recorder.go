@@ -1,0 +1,171 @@
+package implement
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"iter"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/live"
+	"github.com/ddsctl/ddsctl/scenarios/traffic"
+	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
+)
+
+const (
+	// seedVariable gives the seed to the commands of a stage.
+	seedVariable  = "DDSCTL_SEED"
+	tapLimit      = 1000 // requests per second
+	keptExchanges = 20_000
+	// wireLag is how long the wire may take to report a request.
+	wireLag = 700 * time.Millisecond
+)
+
+// recorder is the lab as the checks of a stage use it. It remembers what a counterexample needs. All checks share its
+// stream of Snapshots, because a new one takes a second to start.
+type recorder struct {
+	*live.Lab
+	seed uint64
+
+	buffer *observe.Buffer
+
+	mu   sync.Mutex
+	seen recording
+}
+
+// recording is what happened during a stage.
+type recording struct {
+	faults    []injected
+	exchanges []telemetry.Exchange
+	// printed is the output of the last command if that has failed, and "" otherwise.
+	printed string
+}
+
+// injected is a fault of a stage. healed is zero while it is active.
+type injected struct {
+	fault.Spec
+	began, healed time.Time
+}
+
+// newRecorder starts to record a lab, and waits until its wire reports. Close its buffer afterwards.
+func newRecorder(ctx context.Context, lab *live.Lab, seed uint64) *recorder {
+	w := &recorder{Lab: lab, seed: seed}
+	w.buffer = observe.Watch(ctx, observe.SourceFunc(w.tap), observe.Options{Receive: w.receive, Keep: time.Minute})
+	w.await(ctx, func(s telemetry.Snapshot) bool { return s.Busy != nil })
+	return w
+}
+
+func (w *recorder) note(change func(*recording)) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	change(&w.seen)
+}
+
+func (w *recorder) forget() { w.note(func(t *recording) { *t = recording{} }) }
+
+func (w *recorder) recorded() (copied recording) {
+	w.note(func(t *recording) { copied = recording{slices.Clone(t.faults), slices.Clone(t.exchanges), t.printed} })
+	return copied
+}
+
+// tap yields Snapshots with their requests until ctx ends. A check that needs them reports if none arrive.
+func (w *recorder) tap(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return func(yield func(telemetry.Snapshot, error) bool) {
+		for ; ctx.Err() == nil; sleep(ctx, 300*time.Millisecond) {
+			for s, err := range w.Tap(ctx, telemetry.Tap{Limit: tapLimit}) {
+				if err == nil && !yield(s, nil) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// receive moves the requests of a Snapshot into the recording.
+func (w *recorder) receive(s telemetry.Snapshot) telemetry.Snapshot {
+	w.note(func(t *recording) {
+		t.exchanges = append(t.exchanges[max(len(t.exchanges)-keptExchanges, 0):], s.Exchanges...)
+	})
+	s.Exchanges = nil
+	return s
+}
+
+// Snapshots implements exercise.Lab.
+func (w *recorder) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return w.buffer.Snapshots(ctx)
+}
+
+// await waits for a Snapshot, but only for a few seconds: without it, a diagram merely has fewer requests.
+func (w *recorder) await(ctx context.Context, wanted func(telemetry.Snapshot) bool) {
+	_ = w.buffer.Await(ctx, time.Time{}, w.buffer.Now().Add(5*time.Second), wanted)
+}
+
+// catchUp waits until the wire has reported the requests up to a moment.
+func (w *recorder) catchUp(ctx context.Context, moment time.Time) {
+	w.await(ctx, func(s telemetry.Snapshot) bool { return s.Time.Sub(moment) > wireLag })
+}
+
+// Inject implements exercise.Lab.
+func (w *recorder) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
+	if spec.Random && spec.Seed == 0 {
+		spec.Seed = w.seed
+	}
+	w.note(func(t *recording) { t.faults = append(t.faults, injected{Spec: spec, began: time.Now()}) })
+	return w.Lab.Inject(ctx, spec)
+}
+
+// Heal implements exercise.Lab. A check heals all its faults at once.
+func (w *recorder) Heal(ctx context.Context, _ ...string) error { return w.HealAll(ctx) }
+
+// HealAll implements exercise.Lab.
+func (w *recorder) HealAll(ctx context.Context) error {
+	w.note(func(t *recording) {
+		for i, f := range t.faults {
+			if f.healed.IsZero() {
+				t.faults[i].healed = time.Now()
+			}
+		}
+	})
+	return w.Lab.HealAll(ctx)
+}
+
+// SetTraffic implements exercise.Lab. It starts a workload that is not running, because stages have no traffic of their own.
+func (w *recorder) SetTraffic(ctx context.Context, name string, change workload.Change) error {
+	c, err := w.Traffic(ctx)
+	if err != nil {
+		return err
+	}
+	all, err := c.Show(ctx, false)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(all, func(s client.Status) bool { return name == "" || s.Workload.Name == name })
+	if i < 0 || all[i].State == traffic.Running {
+		return w.Lab.SetTraffic(ctx, name, change)
+	}
+	spec := all[i].Workload
+	spec.Arrival.Rate, spec.Seed = *change.Rate, w.seed
+	_, err = c.Start(ctx, spec)
+	return err
+}
+
+// Run implements exercise.Lab.
+func (w *recorder) Run(ctx context.Context, node string, command []string, user string, output io.Writer) (int, error) {
+	var printed bytes.Buffer
+	both := io.MultiWriter(output, &printed)
+	code, err := w.Exec(ctx, node, engine.ExecSpec{Command: command, User: user, Env: []string{fmt.Sprint(seedVariable, "=", w.seed)}, Stdout: both, Stderr: both})
+	if code == 0 {
+		printed.Reset()
+	}
+	w.note(func(t *recording) { t.printed = strings.TrimSpace(printed.String()) })
+	return code, err
+}

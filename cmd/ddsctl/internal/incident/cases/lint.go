@@ -1,0 +1,83 @@
+package cases
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/runtime/fault"
+)
+
+// Lint returns the problems of the incidents.yaml of a lab, which open reads with a variant. A lab that cannot be
+// opened at all has none.
+func Lint(open func(variant string) (*labs.Lab, error)) (found mark.Problems) {
+	lab, err := open("")
+	if err != nil {
+		return nil
+	}
+	name, _, _ := lab.Incidents()
+	all, err := Of(lab)
+	if errors.As(err, &found) {
+		return found
+	}
+	if err != nil {
+		return mark.Problems{{File: name, Severity: mark.Error, Text: strings.TrimPrefix(err.Error(), name+": ")}}
+	}
+	for _, c := range all {
+		if err := c.lint(open); err != nil {
+			text := fmt.Sprintf("case %d: %v", c.Seed, err)
+			found = append(found, mark.Problem{File: name, Severity: mark.Error, Text: text})
+		}
+	}
+	return found
+}
+
+// lint returns a mistake that only shows when the case is played or tested.
+func (c Case) lint(open func(variant string) (*labs.Lab, error)) error {
+	lab, err := open(c.Variant)
+	if err != nil {
+		return err
+	}
+	if _, err := regexp.Compile(c.Sign.Check().Match); err != nil {
+		return fmt.Errorf("sign: %w", err)
+	}
+	faults := [][]string{c.Fault, c.Decoy}
+	for _, step := range c.Prepare {
+		faults = append(faults, step.Inject)
+	}
+	for _, words := range faults {
+		if words == nil {
+			continue
+		}
+		spec, err := fault.Parse(words)
+		if err = cmp.Or(err, spec.Validate()); err != nil {
+			return err
+		}
+		for _, name := range names(strings.Join(spec.Targets, " ")) {
+			if lacks(lab, name) {
+				return fmt.Errorf("the lab has no node %s", name)
+			}
+		}
+	}
+	return nil
+}
+
+var plainName = regexp.MustCompile(`^[\w.-]+$`)
+
+// lacks reports whether a target is a plain name, and neither that of a lab's service or replica nor one of ddsctl's.
+func lacks(lab *labs.Lab, name string) bool {
+	for service, config := range lab.Project.Services {
+		replica, err := strconv.Atoi(strings.TrimPrefix(name, service+"-"))
+		if strings.EqualFold(name, service) || name == config.ContainerName || err == nil && replica > 0 {
+			return false
+		}
+	}
+	return plainName.MatchString(name) && !slices.Contains([]string{format.ClientName, "host"}, name)
+}

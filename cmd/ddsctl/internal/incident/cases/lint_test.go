@@ -1,0 +1,39 @@
+package cases
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs"
+)
+
+func TestTheCasesOfTheCatalogueHaveNoProblems(t *testing.T) {
+	all, err := Catalogue()
+	require.NoError(t, err)
+	for _, c := range all {
+		require.NoError(t, c.lint(func(variant string) (*labs.Lab, error) {
+			return labs.Open(t.Context(), c.Lab, labs.Options{Variant: variant})
+		}), "case %d", c.Seed)
+	}
+}
+
+func TestEvidenceNamesTheVersionOfAClassOnlyIfItHasChangedTheCase(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "sharded-redis")
+	_, err := labs.Init(t.Context(), "sharded-redis", dir)
+	require.NoError(t, err)
+	const file = "version: 1\ncases:\n- {seed: 1, level: easy, fault: [kill, NODE], cause: x, sign: {text: y}}\n"
+	require.NoError(t, labs.MarkFromClass(dir, "0123456789abcdef"))
+	for node, want := range map[string]string{"redis-2": "", "redis-1": "0123456789abcdef"} {
+		text := strings.Replace(file, "NODE", node, 1)
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "incidents.yaml"), []byte(text), 0o600))
+		lab, err := labs.Open(t.Context(), dir, labs.Options{})
+		require.NoError(t, err)
+		own, err := Of(lab)
+		require.NoError(t, err)
+		require.Equal(t, want, own[0].LabVersion, node)
+	}
+}

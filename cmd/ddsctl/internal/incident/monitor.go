@@ -1,0 +1,228 @@
+package incident
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+const (
+	// timeLimit is how long a learner has for a case.
+	timeLimit = 30 * time.Minute
+	// restTime is the period that shows what is usual. restTimeout is how long the lab may take to be healthy for it.
+	restTime    = 6 * time.Second
+	restTimeout = 90 * time.Second
+	// window is the period over which the users' figures are judged. A fault must be felt in two in a row, within
+	// feelTimeout.
+	window      = 4 * time.Second
+	feelTimeout = 20 * time.Second
+)
+
+// system is a running lab that can hide faults.
+type system interface {
+	// Arrange heals all faults, and carries out steps.
+	Arrange(ctx context.Context, steps []format.Step) error
+	// Inject injects a hidden fault.
+	Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error)
+	Heal(ctx context.Context, ids ...string) error
+	// Hold keeps the hidden faults from expiring. It returns fault.ErrLifted if they are gone.
+	Hold(ctx context.Context) error
+	// Lift heals all hidden faults.
+	Lift(ctx context.Context) error
+}
+
+// monitor injects the fault of a case, and watches what the users of the lab get.
+type monitor struct {
+	con     *console.Console
+	project string
+	system  system
+	seen    *observe.Buffer
+
+	healthy  telemetry.Snapshot // the last one before the fault
+	users    users
+	injected time.Time
+	faults   []telemetry.Fault // the decoy, if any, comes last
+	posed    time.Time         // when the users were found to feel it
+	gone     time.Time         // when a trigger was healed
+}
+
+// before returns the period that ends at a time.
+func (m *monitor) before(end time.Time, length time.Duration) expect.Run {
+	return m.seen.Period(end.Add(-length), end)
+}
+
+// await holds the hidden faults until done reports true for a new Snapshot, or the timeout has passed.
+func (m *monitor) await(ctx context.Context, timeout time.Duration, done func(telemetry.Snapshot) bool) (bool, error) {
+	var lifted error
+	from := m.seen.Now()
+	err := m.seen.Await(ctx, from, from.Add(timeout), func(s telemetry.Snapshot) bool {
+		lifted = m.system.Hold(ctx)
+		return lifted != nil || done(s)
+	})
+	if errors.Is(err, observe.ErrTimeout) {
+		return false, nil
+	}
+	return err == nil && lifted == nil, cmp.Or(m.explain(err), lifted)
+}
+
+// explain adds the next step to an error of waiting.
+func (m *monitor) explain(err error) error {
+	if !errors.Is(err, observe.ErrLost) {
+		return err
+	}
+	lost := fmt.Errorf("%s can no longer be observed", m.project)
+	return hint.Wrap(lost, "`ddsctl lab status` shows whether it is running")
+}
+
+// confirmed reports whether a rule holds at a time, also after the lab has reported all requests up to then.
+func (m *monitor) confirmed(ctx context.Context, at time.Time, rule func(time.Time) bool) bool {
+	if !rule(at) {
+		return false
+	}
+	_, err := m.seen.Settled(ctx, at.Add(-2*window), at)
+	return err == nil && rule(at)
+}
+
+// doing shows an activity until the returned function is called.
+func (m *monitor) doing(text string) (done func()) {
+	show := m.con.Progress()
+	show.Update("incident", m.project, output.Working, text)
+	return func() {
+		show.Drop("incident")
+		show.Close()
+	}
+}
+
+// rest waits until the lab has been healthy for a while, and measures what its users are used to.
+func (m *monitor) rest(ctx context.Context) error {
+	defer m.doing("watching the healthy system")()
+	since := m.seen.Now()
+	healthy, err := m.await(ctx, restTimeout, func(s telemetry.Snapshot) bool {
+		if !serves(s) {
+			since = s.Time
+		}
+		m.healthy = s
+		return s.Time.Sub(since) >= restTime && m.confirmed(ctx, s.Time, m.steady)
+	})
+	if err == nil && !healthy {
+		return hint.Wrap(fmt.Errorf("%s has no users whose requests succeed steadily", m.project),
+			"`ddsctl lab watch` shows its traffic; docs/your-system.md explains how to add some")
+	}
+	m.users = usersOf(m.before(m.healthy.Time, restTime))
+	return err
+}
+
+// serves reports whether all nodes have started, and a request has succeeded.
+func serves(s telemetry.Snapshot) bool {
+	starting := func(n telemetry.Node) bool { return n.Health == telemetry.HealthStarting }
+	served := func(t telemetry.Traffic) bool { return t.TotalSucceeded > 0 }
+	return !slices.ContainsFunc(s.Nodes, starting) && slices.ContainsFunc(s.Traffic, served)
+}
+
+// steady reports whether the lab has users, and the first half of restTime was no worse than the second one.
+func (m *monitor) steady(end time.Time) bool {
+	const half = restTime / 2
+	late := usersOf(m.before(end, half))
+	return len(usersOf(m.before(end, restTime))) > 0 && late.complaints(m.before(end.Add(-half), half), complaining) == ""
+}
+
+// try injects the fault of a case, and reports whether users feel it. If they do not, it heals the fault.
+func (m *monitor) try(ctx context.Context, c cases.Case) (felt bool, err error) {
+	if !c.Generated {
+		done := m.doing("preparing")
+		err := m.system.Arrange(ctx, c.Prepare)
+		if done(); err != nil {
+			return false, err
+		}
+	}
+	if !c.Generated || m.faults != nil { // otherwise it was generated from the lab at rest
+		if err := m.rest(ctx); err != nil {
+			return false, err
+		}
+	}
+	if m.faults == nil {
+		m.page(m.healthy.Time, m.users.report(m.before(m.healthy.Time, restTime)))
+	}
+	defer m.doing("you are on call")()
+	if err := m.inject(ctx, c); err != nil {
+		return false, err
+	}
+	from := m.seen.Now()
+	felt, err = m.await(ctx, feelTimeout, func(s telemetry.Snapshot) bool {
+		m.posed = s.Time
+		return s.Time.Sub(from) >= 2*window && m.confirmed(ctx, s.Time, m.felt)
+	})
+	if err == nil && !felt {
+		err = m.heal(ctx, m.faults)
+	}
+	return felt, err
+}
+
+func (m *monitor) inject(ctx context.Context, c cases.Case) error {
+	m.injected = m.seen.Now()
+	m.faults, m.gone = nil, time.Time{}
+	var trigger []telemetry.Fault
+	for _, words := range [][]string{c.Fault, c.Decoy} {
+		if words == nil {
+			continue
+		}
+		spec, _ := fault.Parse(words) // it was validated
+		spec.For = timeLimit + time.Minute
+		faults, err := m.system.Inject(ctx, spec)
+		if err != nil {
+			return fmt.Errorf("case %d cannot be posed: %w", c.Seed, err)
+		}
+		if m.faults = append(m.faults, faults...); trigger == nil {
+			trigger = faults
+		}
+	}
+	if c.Lasts == 0 {
+		return nil
+	}
+	if _, err := m.await(ctx, c.Lasts.Std(), func(telemetry.Snapshot) bool { return false }); err != nil {
+		return err
+	}
+	m.gone = m.seen.Now()
+	return m.heal(ctx, trigger)
+}
+
+func (m *monitor) heal(ctx context.Context, faults []telemetry.Fault) error {
+	var ids []string
+	for _, f := range faults {
+		ids = append(ids, f.ID)
+	}
+	return m.system.Heal(ctx, ids...)
+}
+
+// complaints returns those of the users in the window that ends at a time, or "".
+func (m *monitor) complaints(end time.Time, share float64) string {
+	return m.users.complaints(m.before(end, window), share)
+}
+
+// felt reports whether the users have complained for the two windows before a time.
+func (m *monitor) felt(now time.Time) bool {
+	return m.complaints(now, complaining) != "" && m.complaints(now.Add(-window), complaining) != ""
+}
+
+// mended reports whether the users have been content for the two windows before a time.
+func (m *monitor) mended(now time.Time) bool {
+	return m.users.complaints(m.before(now, 2*window), content) == "" && m.complaints(now, content) == ""
+}
+
+// page prints a message of the monitoring.
+func (m *monitor) page(at time.Time, text string) {
+	m.con.Tell("%s  %s", at.Local().Format("15:04"), text)
+}

@@ -1,0 +1,214 @@
+package incident
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"iter"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/adrg/xdg"
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// fakeShop is a system in virtual time. Its users send 100 requests per second, half of which fail while db is dead.
+type fakeShop struct {
+	now     time.Time
+	dead    bool
+	bypass  bool  // a remedy is in place
+	lifted  error // what Hold returns
+	printed strings.Builder
+}
+
+var deadDatabase = cases.Case{Lab: "shop", Seed: 7, Level: cases.Easy, Fault: []string{"kill", "db"}, Cause: "db crashed.",
+	Sign:   cases.Sign{Text: "Half of the requests fail.", Expect: []string{"errors > 40%"}},
+	Remedy: &cases.Remedy{Text: "Bypass it.", Run: [][]string{{"bypass"}}}}
+
+func (f *fakeShop) Now() time.Time { return f.now }
+
+func (f *fakeShop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return func(yield func(telemetry.Snapshot, error) bool) {
+		for ctx.Err() == nil && yield(f.next(), nil) {
+		}
+	}
+}
+
+// next lets a second pass.
+func (f *fakeShop) next() telemetry.Snapshot {
+	const requests = 100
+	users := telemetry.Traffic{Workload: "shop", Since: f.now, Achieved: requests, Completed: requests, TotalSucceeded: 1,
+		Latency: telemetry.Latency{Count: requests, P99: 0.01, Max: 0.01}, Histogram: []telemetry.Bucket{{UpTo: 0.01, Count: requests}}}
+	db := telemetry.Node{Name: "db", Phase: engine.PhaseRunning}
+	if f.dead {
+		db.Phase = engine.PhaseExited
+	}
+	if f.dead && !f.bypass {
+		users.Failed = requests / 2
+	}
+	users.Succeeded = float64(requests - users.Failed)
+	f.now = f.now.Add(time.Second)
+	return telemetry.Snapshot{Time: f.now, Window: time.Second, Traffic: []telemetry.Traffic{users},
+		Nodes: []telemetry.Node{{Name: "web", Phase: engine.PhaseRunning}, db}}
+}
+
+func (f *fakeShop) Arrange(ctx context.Context, _ []format.Step) error { return f.Lift(ctx) }
+
+func (f *fakeShop) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
+	f.dead = spec.Targets[0] == "db"
+	return []telemetry.Fault{{ID: "hidden", Kind: spec.Kind, Target: spec.Targets[0]}}, nil
+}
+
+func (f *fakeShop) Heal(ctx context.Context, _ ...string) error { return f.Lift(ctx) }
+
+func (f *fakeShop) Hold(context.Context) error { return f.lifted }
+
+func (f *fakeShop) Lift(context.Context) error {
+	f.dead = false
+	return nil
+}
+
+// newLearner gives the test an empty folder for progress.
+func newLearner(t *testing.T) {
+	t.Cleanup(xdg.Reload)
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	xdg.Reload()
+}
+
+func newShop(t *testing.T) (*fakeShop, *monitor) {
+	f := &fakeShop{now: time.Unix(1_700_000_000, 0)}
+	seen := observe.Watch(t.Context(), f, observe.Options{})
+	t.Cleanup(seen.Close)
+	return f, &monitor{con: console.New(nil, &f.printed, io.Discard), project: "shop", system: f, seen: seen}
+}
+
+// onCall returns the session of a case that the users feel.
+func onCall(t *testing.T, c cases.Case) (*fakeShop, *session) {
+	t.Helper()
+	f, m := newShop(t)
+	felt, err := m.try(t.Context(), c)
+	require.NoError(t, err)
+	require.True(t, felt)
+	return f, newSession(m, c, "ddsctl incident shop --seed 7")
+}
+
+// types plays a session to its end with the lines of a learner. The time of the lab stands still meanwhile.
+func types(t *testing.T, s *session, lines ...string) Outcome {
+	t.Helper()
+	past := s.seen.Since(time.Time{})
+	s.seen = observe.New(stoppedClock{now: s.seen.Now()})
+	for _, snapshot := range past {
+		s.seen.Add(snapshot)
+	}
+	s.con.Stdin = strings.NewReader(strings.Join(lines, "\n") + "\n")
+	outcome, err := s.run(t.Context(), nil)
+	require.NoError(t, err)
+	return outcome
+}
+
+type stoppedClock struct {
+	observe.RealTime
+	now time.Time
+}
+
+func (c stoppedClock) Now() time.Time { return c.now }
+
+// waits lets time pass, as long as the case goes on.
+func waits(t *testing.T, s *session, d time.Duration) {
+	t.Helper()
+	for end := s.seen.Now().Add(d); s.ending == "" && s.seen.Now().Before(end); {
+		require.NoError(t, s.seen.SleepUntil(t.Context(), s.seen.Now().Add(window)))
+		require.NoError(t, s.observe(t.Context()))
+	}
+}
+
+func withoutRemedy() cases.Case {
+	c := deadDatabase
+	c.Remedy = nil
+	return c
+}
+
+func TestWrongAnswersAndHintsCostPointsButOtherLinesDoNot(t *testing.T) {
+	newLearner(t)
+	f, s := onCall(t, withoutRemedy())
+	outcome := types(t, s, "", "k", "cache dead", "web dead", "h", "db killed")
+	require.True(t, outcome.Solved)
+	require.Contains(t, outcome.Summary, "You have 1 of 4 points")
+	require.Regexp(t, `(?s)all is well.*50 % of the requests fail.*That did not count.*the kind is right, but not the place.*`+
+		`still get 2 of 4.*Hint \(1 point\).*db crashed.*the state of db is exited.*you answer web dead: wrong`, f.printed.String())
+	require.False(t, f.dead)
+}
+
+func TestACaseWithARemedyIsSolvedOnlyAfterTheUsersAreContentAgain(t *testing.T) {
+	newLearner(t)
+	f, s := onCall(t, deadDatabase)
+	reply, err := s.respond(t.Context(), "db dead")
+	require.NoError(t, err)
+	require.Contains(t, reply.Text, "is right")
+	waits(t, s, time.Minute)
+	require.False(t, s.outcome.Solved)
+	f.bypass = true
+	waits(t, s, time.Minute)
+	debriefing, err := s.conclude(t.Context())
+	require.NoError(t, err)
+	require.Regexp(t, `(?s)→ all is well.*Solved. You have 4 of 4 points`, debriefing)
+}
+
+func TestContentUsersDoNotSolveACaseWithoutItsCause(t *testing.T) {
+	newLearner(t)
+	f, s := onCall(t, deadDatabase)
+	f.bypass = true
+	waits(t, s, 2*timeLimit)
+	require.Equal(t, "The time is up.", s.ending)
+	require.False(t, s.outcome.Solved)
+}
+
+func TestOnlyAnEndThatGivesTheAnswerAwayCostsThePoints(t *testing.T) {
+	for name, c := range map[string]struct {
+		lifted       error
+		line, points string
+	}{
+		"quit":       {nil, "q", "4 of 4"},
+		"suspended":  {fmt.Errorf("%w: %w", fault.ErrLifted, os.ErrDeadlineExceeded), "db dead", "4 of 4"},
+		"revealed":   {nil, Reveal, "0 of 4"},
+		"healed all": {fault.ErrLifted, "db dead", "0 of 4"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			newLearner(t)
+			f, s := onCall(t, withoutRemedy())
+			f.lifted = c.lifted
+			outcome := types(t, s, c.line)
+			require.False(t, outcome.Solved)
+			require.Equal(t, c.points == "0 of 4", strings.Contains(f.printed.String(), "db crashed"))
+			require.Equal(t, name == "suspended", strings.Contains(outcome.Left, "costs no points"))
+
+			_, s = onCall(t, withoutRemedy())
+			require.Contains(t, types(t, s, "db dead").Summary, c.points)
+		})
+	}
+}
+
+func TestAFaultThatTheUsersDoNotFeelIsNoCase(t *testing.T) {
+	harmless := deadDatabase
+	harmless.Fault = []string{"kill", "web"}
+	_, m := newShop(t)
+	p := &picker{curated: []cases.Case{harmless, deadDatabase}}
+	c, err := p.pose(t.Context(), m, "shop")
+	require.NoError(t, err)
+	require.Equal(t, deadDatabase, c)
+
+	_, m = newShop(t)
+	p.curated = []cases.Case{harmless}
+	_, err = p.pose(t.Context(), m, "shop")
+	require.ErrorContains(t, err, "did not feel a fault")
+}
