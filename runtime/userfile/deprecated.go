@@ -11,11 +11,13 @@ import (
 	"github.com/ddsctl/ddsctl/internal/userfile"
 )
 
+// Limit forwards to the private package.
+//
 // Deprecated: see the package comment.
-type (
-	Limit = userfile.Limit
-)
+type Limit = userfile.Limit
 
+// These names forward to the private package.
+//
 // Deprecated: see the package comment.
 const (
 	Text           = userfile.Text

@@ -9,21 +9,63 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cell"
 )
 
+// Arms forwards to the private package.
+//
 // Deprecated: see the package comment.
-type (
-	Arms      = cell.Arms
-	Weight    = cell.Weight
-	Direction = cell.Direction
-	Ink       = cell.Ink
-	Attr      = cell.Attr
-	Style     = cell.Style
-	Cell      = cell.Cell
-	Canvas    = cell.Canvas
-	Palette   = cell.Palette
-	Rect      = cell.Rect
-	Region    = cell.Region
-)
+type Arms = cell.Arms
 
+// Weight forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Weight = cell.Weight
+
+// Direction forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Direction = cell.Direction
+
+// Ink forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Ink = cell.Ink
+
+// Attr forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Attr = cell.Attr
+
+// Style forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Style = cell.Style
+
+// Cell forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Cell = cell.Cell
+
+// Canvas forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Canvas = cell.Canvas
+
+// Palette forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Palette = cell.Palette
+
+// Rect forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Rect = cell.Rect
+
+// Region forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Region = cell.Region
+
+// These names forward to the private package.
+//
 // Deprecated: see the package comment.
 const (
 	None       = cell.None

@@ -7,16 +7,40 @@ import (
 	"github.com/ddsctl/ddsctl/internal/layout"
 )
 
+// Node forwards to the private package.
+//
 // Deprecated: see the package comment.
-type (
-	Node    = layout.Node
-	Edge    = layout.Edge
-	Options = layout.Options
-	Plan    = layout.Plan
-	Box     = layout.Box
-	Route   = layout.Route
-	Step    = layout.Step
-)
+type Node = layout.Node
+
+// Edge forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Edge = layout.Edge
+
+// Options forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Options = layout.Options
+
+// Plan forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Plan = layout.Plan
+
+// Box forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Box = layout.Box
+
+// Route forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Route = layout.Route
+
+// Step forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Step = layout.Step
 
 // Arrange forwards to the private package.
 //

@@ -13,21 +13,27 @@ import (
 	"golang.org/x/image/font"
 )
 
+// Film forwards to the private package.
+//
 // Deprecated: see the package comment.
-type (
-	Film  = picture.Film
-	Point = picture.Point
-)
+type Film = picture.Film
 
+// Point forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Point = picture.Point
+
+// These names forward to the private package.
+//
 // Deprecated: see the package comment.
 const (
 	LongestFilm = picture.LongestFilm
 )
 
+// ErrFilmTooLong forwards to the private package.
+//
 // Deprecated: see the package comment.
-var (
-	ErrFilmTooLong = picture.ErrFilmTooLong
-)
+var ErrFilmTooLong = picture.ErrFilmTooLong
 
 // Stroke forwards to the private package.
 //

@@ -7,9 +7,17 @@ import (
 	"github.com/ddsctl/ddsctl/internal/sequence"
 )
 
+// Diagram forwards to the private package.
+//
 // Deprecated: see the package comment.
-type (
-	Diagram = sequence.Diagram
-	Call    = sequence.Call
-	Mark    = sequence.Mark
-)
+type Diagram = sequence.Diagram
+
+// Call forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Call = sequence.Call
+
+// Mark forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Mark = sequence.Mark

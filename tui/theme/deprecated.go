@@ -7,12 +7,20 @@ import (
 	"github.com/ddsctl/ddsctl/internal/theme"
 )
 
+// Theme forwards to the private package.
+//
 // Deprecated: see the package comment.
-type (
-	Theme   = theme.Theme
-	RGB     = theme.RGB
-	Options = theme.Options
-)
+type Theme = theme.Theme
+
+// RGB forwards to the private package.
+//
+// Deprecated: see the package comment.
+type RGB = theme.RGB
+
+// Options forwards to the private package.
+//
+// Deprecated: see the package comment.
+type Options = theme.Options
 
 // New forwards to the private package.
 //

@@ -112,7 +112,7 @@ func (s *session) run(ctx context.Context, socket net.Listener) (Outcome, error)
 
 // tick sends to ticks after each Snapshot and if the lab is lost, unless a tick is still waiting.
 func (s *session) tick(ctx context.Context, ticks chan<- struct{}) {
-	for range s.seen.Snapshots(ctx) {
+	for range s.seen.Snapshots(ctx) { //nolint:errcheck // the tick's reader asks the buffer why the lab is lost
 		select {
 		case ticks <- struct{}{}:
 		default:
