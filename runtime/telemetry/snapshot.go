@@ -18,7 +18,10 @@ type Snapshot struct {
 	Project string        `json:"project"`   // name of the running project
 	// Busy is the fraction of the machine's processor time, 0 to 1, that was in use, by this lab or anything else, or
 	// was taken by the hypervisor.
-	Busy    *float64  `json:"busy,omitempty"`
+	Busy *float64 `json:"busy,omitempty"`
+	// Waited is the largest fraction of the last interval, 0 to 1, in which a node had work but no processor. Nodes
+	// with a CPU limit do not count. It is nil if the kernel does not report the pressure of control groups.
+	Waited  *float64  `json:"waited,omitempty"`
 	Nodes   []Node    `json:"nodes"`   // sorted by Name; without the helpers, except for the traffic client
 	Links   []Link    `json:"links"`   // sorted by From, To, Port
 	Traffic []Traffic `json:"traffic"` // one per running workload, sorted by Workload
@@ -135,6 +138,8 @@ type Traffic struct {
 	Completed uint64            `json:"completed,omitempty"`
 	Failed    uint64            `json:"failed,omitempty"`
 	Statuses  map[string]uint64 `json:"statuses,omitempty"`
+	// Late is the longest time in seconds by which the client itself was late with a request of an open loop.
+	Late float64 `json:"late,omitempty"`
 	// Totals since the start of the workload.
 	TotalSent      uint64 `json:"total_sent"`
 	TotalSucceeded uint64 `json:"total_succeeded"`
@@ -203,6 +208,8 @@ type Event struct {
 	Node     string    `json:"node,omitempty"`
 	Text     string    `json:"text"`
 	Fault    string    `json:"fault,omitempty"` // the fault's ID
+	// ExitCode is set if the event is the exit of a container. Older recordings do not have it.
+	ExitCode *int `json:"exit_code,omitempty"`
 }
 
 // Source describes where figures come from, so that a guess is never shown as a measurement.

@@ -31,6 +31,7 @@ func (c *collector) describe(took time.Duration, so totals) telemetry.Traffic {
 	t.InFlight = int(c.engine.inFlight.Load())
 	due := totals{scheduled: so.scheduled - c.seen.scheduled, dropped: so.dropped - c.seen.dropped}
 	c.window.describe(&t, took, due, c.engine.targets, c.engine.options.Exact)
+	t.Late = latencyOf(c.window.lateness).Max
 	t.TotalSent, t.TotalSucceeded, t.TotalFailed = c.whole.sent, c.whole.succeeded, c.whole.failed
 	return t
 }

@@ -64,6 +64,7 @@ type Inputs struct {
 	Readings map[string]Reading
 	Ready    map[string]bool // whether the readiness probes succeed
 	Busy     *float64        // the Snapshot's
+	Waited   *float64        // the Snapshot's
 	Counters *wire.Counters
 	// Requests contains the reports since the previous inputs, by stream. A stream that is being read has an entry.
 	Requests map[string][]requests.Report
@@ -119,6 +120,7 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 	s := telemetry.Snapshot{Time: in.Time, Window: a.window, Lab: a.about.Lab, Project: a.about.Project, Busy: in.Busy, Concealed: a.concealed,
 		Nodes: []telemetry.Node{}, Links: []telemetry.Link{}, Traffic: []telemetry.Traffic{}, Events: []telemetry.Event{},
 		Faults: fault.Standings(in.Records, in.States), Sources: []telemetry.Source{}}
+	s.Waited = in.Waited
 	s.Traffic = append(s.Traffic, in.Traffic...)
 	slices.SortFunc(s.Traffic, func(x, y telemetry.Traffic) int { return cmp.Compare(x.Workload, y.Workload) })
 	s.Sources = append(s.Sources, in.Sources...)

@@ -50,6 +50,7 @@ func (a *Assembler) containerEvents(in Inputs) []telemetry.Event {
 		words := life.words
 		if e.Action == "die" {
 			words = fmt.Sprintf("exited with code %d", e.ExitCode)
+			event.ExitCode = &e.ExitCode
 			if e.ExitCode == 0 {
 				event.Severity = info
 			}

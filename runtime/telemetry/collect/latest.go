@@ -114,7 +114,7 @@ func (l *latest) inputs(now time.Time, options Options) assemble.Inputs {
 	}
 	maps.Copy(in.Readings, l.inside)
 	if sample != nil {
-		in.Busy = sample.Busy
+		in.Busy, in.Waited = sample.Busy, sample.Waited
 		for id, result := range sample.Nodes {
 			if result.Usage != nil {
 				in.Usage[id] = *result.Usage

@@ -67,8 +67,9 @@ type Sample struct {
 	Cgroup    string            `json:"cgroup"`
 	CgroupWhy string            `json:"cgroup_why,omitempty"`
 	Nodes     map[string]Result `json:"nodes"` // by container ID
-	// Busy is the value for telemetry.Snapshot, since the previous Sample.
-	Busy *float64 `json:"busy,omitempty"`
+	// Busy and Waited are the values for telemetry.Snapshot, since the previous Sample.
+	Busy   *float64 `json:"busy,omitempty"`
+	Waited *float64 `json:"waited,omitempty"`
 }
 
 // Result contains what is known about a node. Unknown values are nil.
