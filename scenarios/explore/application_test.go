@@ -29,6 +29,7 @@ type application struct {
 	restartsIt   bool          // the worker's restart policy
 	workerStalls bool          // it keeps running, but takes no jobs after the queue was killed
 	losesJob     bool          // the worker, when it is killed
+	losesData    bool          // db, when it is killed
 	avoids       time.Duration // how long nginx sends nothing to an api that was killed
 	glitches     int           // the number of faults during which requests fail for another reason
 	skewed       bool          // api-2 gets most requests
@@ -135,7 +136,7 @@ func (a *application) snapshot(since time.Time, total *telemetry.Traffic) teleme
 }
 
 func (a *application) exit(node string, code int) {
-	a.events = append(a.events, telemetry.Event{Kind: "container", Node: node, Text: fmt.Sprintf("%s exited with code %d", node, code)})
+	a.events = append(a.events, telemetry.Event{Kind: "container", Node: node, ExitCode: &code})
 	delete(a.disconnected, node)
 	for _, api := range apis {
 		a.disconnected[api] = a.disconnected[api] || node == "db" && a.noReconnect
@@ -170,6 +171,8 @@ func (a *application) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fa
 		a.disconnected["worker"] = true
 	case a.is("kill", "worker") && a.losesJob:
 		a.lost++
+	case a.is("kill", "db") && a.losesData:
+		a.lost = 1000 // all of it, so a second kill loses no more
 	}
 	return []telemetry.Fault{*a.fault}, nil
 }

@@ -72,7 +72,7 @@ const recently = 5 * time.Second
 
 // regular returns the links that were in use all the time at rest, and still were when a fault began.
 func (e *explorer) regular(begin time.Time) []link {
-	periods := []usage{used(between(e.watcher.snapshots, begin.Add(-recently), begin))}
+	periods := []usage{used(between(e.watcher.Since(time.Time{}), begin.Add(-recently), begin))}
 	for i := range parts {
 		periods = append(periods, used(e.usual[i*len(e.usual)/parts:min(len(e.usual), (i+1)*len(e.usual)/parts+1)]))
 	}
@@ -147,11 +147,11 @@ func nodeOf(s telemetry.Snapshot, name string) (telemetry.Node, bool) {
 // resumed reports whether all the links are in use again since a fault was healed.
 func (e *explorer) resumed(links []link, healed time.Time) bool {
 	const minSeconds, expected = 2, 5 // calls at the usual rate
-	now := e.watcher.last()
+	now := e.watcher.Last()
 	return !slices.ContainsFunc(links, func(l link) bool {
 		rate := e.use.rate(l, e.use)
 		seconds := max(minSeconds, expected/rate)
-		latest := between(e.watcher.seen(healed), now.Time.Add(-time.Duration(seconds*float64(time.Second))), now.Time)
+		latest := between(e.watcher.Since(healed), now.Time.Add(-time.Duration(seconds*float64(time.Second))), now.Time)
 		return e.comparable(l, now) && e.use.calls(l, used(latest)) < resumedShare*rate*seconds
 	})
 }

@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -29,9 +28,8 @@ func exits(snapshots []telemetry.Snapshot) map[string][]int {
 	codes := map[string][]int{}
 	for _, s := range snapshots {
 		for _, event := range s.Events {
-			code := 0
-			if _, err := fmt.Sscanf(event.Text, event.Node+" exited with code %d", &code); err == nil && event.Kind == "container" {
-				codes[event.Node] = append(codes[event.Node], code)
+			if event.ExitCode != nil {
+				codes[event.Node] = append(codes[event.Node], *event.ExitCode)
 			}
 		}
 	}
@@ -40,14 +38,14 @@ func exits(snapshots []telemetry.Snapshot) map[string][]int {
 
 // damage returns the nodes that are down at the end of a trial's Snapshots, or have restarted in them.
 func (e *explorer) damage(t Trial, snapshots []telemetry.Snapshot) []Damage {
-	all, codes := e.down(e.watcher.last()), exits(snapshots)
+	all, codes := e.down(e.watcher.Last()), exits(snapshots)
 	for _, n := range e.healthy.Nodes {
 		own := codes[n.Name]
 		killed := t.Fault[0] == "kill" && (slices.Contains(t.nodes(), n.Name) || slices.Contains(t.nodes(), n.NetworkOf))
 		if killed && len(own) > 0 {
 			own = own[1:]
 		}
-		is, _ := nodeOf(e.watcher.last(), n.Name)
+		is, _ := nodeOf(e.watcher.Last(), n.Name)
 		if len(own) == 0 || !isTarget(n) || e.periodic[n.Name] || is.Health == telemetry.HealthCompleted {
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -85,8 +86,9 @@ func TestAStormIsEndedByRestartingAllNodesAtOnce(t *testing.T) {
 	a := new(application)
 	healthy := a.explore(t, Options{}).Healthy
 	synctest.Test(t, func(t *testing.T) {
-		e := explorer{lab: a, watcher: watch(a), healthy: healthy, options: Options{DependsOn: map[string][]string{"api": {"db"}}}.withDefaults()}
-		defer e.watcher.stop()
+		e := explorer{lab: a, watcher: observe.Watch(t.Context(), a, observe.Options{}), healthy: healthy}
+		e.options = Options{DependsOn: map[string][]string{"api": {"db"}}}.withDefaults()
+		defer e.watcher.Close()
 		require.NoError(t, e.rest(t.Context()))
 		require.NoError(t, e.repair(t.Context(), Outcome{Storm: &Storm{Node: "api-1", Factor: 9}}))
 	})
@@ -153,6 +155,32 @@ func TestInvariantsAreCheckedAfterEachRecovery(t *testing.T) {
 	require.Equal(t, []string{"it prints 0"}, r.Outcomes[2].Unchecked)
 	require.Contains(t, r.Broken, `"no job is lost" does not hold (measured: 2)`)
 	require.Empty(t, r.Repair)
+}
+
+func TestALossThatCannotHappenTwiceIsAWeakPoint(t *testing.T) {
+	kept := format.Invariant{Name: "the data is kept", Command: &format.Command{Number: &format.Range{Max: new(0.0)}}}
+	o := Options{Invariants: []format.Invariant{kept}}
+	r := (&application{losesData: true}).explore(t, o, "kill db")
+	require.True(t, r.Outcomes[0].Repeated)
+	require.Contains(t, r.Findings[0].Text, `"the data is kept" does not hold (measured: 1000)`)
+	require.Empty(t, r.Unconfirmed)
+	changes := r.Since(new(application).explore(t, o, "kill db")).Changes
+	require.Len(t, changes, 1)
+	require.True(t, changes[0].Worse)
+}
+
+func TestOnlyARepetitionInWhichAnInvariantHeldRefutesItsViolation(t *testing.T) {
+	effects := []Effect{{Level: None}}
+	lost := Outcome{Effects: effects, Violations: []Violation{{"kept", "0"}}}
+	for name, other := range map[string]Outcome{
+		"it does not recover":   {Effects: effects, Recovered: new(false)},
+		"it is not measured":    {Effects: effects, Unchecked: []string{"kept"}},
+		"another node is tried": {Effects: effects, Trial: Trial{Target: "db-2"}},
+	} {
+		require.Equal(t, lost.Violations, confirmed(lost, other).Violations, name)
+		require.Equal(t, lost.Violations, confirmed(other, lost).Violations, name)
+	}
+	require.Empty(t, confirmed(lost, Outcome{Effects: effects, held: []string{"kept"}}).Violations)
 }
 
 func TestAnInvariantMustHoldWithoutAFault(t *testing.T) {

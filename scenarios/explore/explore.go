@@ -15,6 +15,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -145,10 +147,10 @@ const maxFailing = 0.2
 // not measure the healthy lab.
 func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error) {
 	o = o.withDefaults()
-	w := watch(lab)
-	defer w.stop()
+	w := observe.Watch(ctx, lab, observe.Options{})
+	defer w.Close()
 
-	r := Result{Start: w.now(), Baseline: []Figures{}, Outcomes: []Outcome{}, Findings: []Finding{}, Untried: []Trial{}}
+	r := Result{Start: w.Now(), Baseline: []Figures{}, Outcomes: []Outcome{}, Findings: []Finding{}, Untried: []Trial{}}
 	if _, simulated := lab.(simulation); simulated {
 		o.Once = true
 	}
@@ -157,7 +159,10 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	if err := e.rest(ctx); err != nil {
 		return r, err
 	}
-	r.Lab, r.Project, r.Baseline, r.Healthy = e.healthy.Lab, e.healthy.Project, e.baseline, e.healthy
+	r.Lab, r.Project, r.Healthy = e.healthy.Lab, e.healthy.Project, e.healthy
+	for _, f := range e.baseline {
+		r.Baseline = append(r.Baseline, figuresOf(f))
+	}
 	r.Targets, r.Invariants = e.scope()
 	r.Hold = o.Hold.Seconds()
 	trials = byLoad(trials, loadsOf(e.use.requests)) // more precisely than Plan could
@@ -168,12 +173,12 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 			continue
 		}
 		index := len(r.Outcomes)
-		late := o.Budget > 0 && w.now().Sub(r.Start)+o.Hold+usualRecovery > o.Budget
+		late := o.Budget > 0 && w.Now().Sub(r.Start)+o.Hold+usualRecovery > o.Budget
 		if late || ctx.Err() != nil || r.Stopped != "" {
 			r.Untried = append(r.Untried, t)
 			continue
 		}
-		t = t.now(w.last())
+		t = t.now(w.Last())
 		o.Progress(Event{Trial: t, Index: index, Total: max(fit, index+1)})
 		outcome := e.try(ctx, t)
 		if ctx.Err() != nil {
@@ -188,8 +193,8 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	if ctx.Err() != nil {
 		r.Stopped = "interrupted"
 	}
-	r.Seconds = w.now().Sub(r.Start).Seconds()
-	r.Strain = expect.Strain(w.snapshots)
+	r.Seconds = w.Now().Sub(r.Start).Seconds()
+	r.Strain = expect.Strain(w.Since(time.Time{}))
 	r.Findings = findings(r)
 	return r, nil
 }
@@ -203,7 +208,7 @@ func (e *explorer) conclude(ctx context.Context, r *Result, first Outcome) (Outc
 	if _, weak := r.finding(first); !weak || e.options.Once {
 		return first, nil
 	}
-	second := e.try(ctx, first.now(e.watcher.last()))
+	second := e.try(ctx, first.now(e.watcher.Last()))
 	if ctx.Err() != nil {
 		return first, nil
 	}
@@ -236,10 +241,10 @@ func (e *explorer) resume(ctx context.Context, o Outcome) string {
 // explorer is a Run in progress.
 type explorer struct {
 	lab      Lab
-	watcher  *watcher
+	watcher  *observe.Buffer
 	options  Options
 	healthy  telemetry.Snapshot // at rest
-	baseline []Figures
+	baseline []impact.Figures
 	usual    []telemetry.Snapshot // at rest
 	sent     map[string]float64   // calls or packets per second of each node at rest
 	use      usage                // at rest
@@ -250,11 +255,12 @@ type explorer struct {
 
 // rest measures the healthy lab.
 func (e *explorer) rest(ctx context.Context) error {
-	from := e.watcher.now()
-	if err := e.watcher.until(ctx, from.Add(e.options.Rest)); err != nil {
+	from := e.watcher.Now()
+	period, err := e.watcher.Settled(ctx, from, from.Add(e.options.Rest))
+	if err != nil {
 		return err
 	}
-	last := e.watcher.last()
+	last := e.watcher.Last()
 	if len(last.Traffic) == 0 {
 		return hint.Wrap(fmt.Errorf("%w: it has no traffic", ErrUnfit),
 			"`ddsctl traffic start --target URL` sends some; in an attached project, name the address that its users use")
@@ -265,14 +271,16 @@ func (e *explorer) rest(ctx context.Context) error {
 	if last.Concealed {
 		return hint.Wrap(fmt.Errorf("%w: an incident is under way", ErrUnfit), "solve it, or end it with `ddsctl fault heal --all`")
 	}
-	e.usual = e.watcher.seen(from)
-	e.healthy, e.baseline, e.sent = last, e.watcher.figures(from, e.watcher.now()), sent(e.usual)
+	e.usual = e.watcher.Since(from)
+	e.healthy, e.baseline, e.sent = last, impact.Measure(period), sent(e.usual)
 	for _, f := range e.baseline {
 		if f.Requests == 0 {
 			return fmt.Errorf("%w: no request of %s has been answered", ErrUnfit, f.Workload)
 		}
-		if f.Failed > maxFailing {
-			return hint.Wrap(fmt.Errorf("%w: %s of the requests of %s fail without any fault", ErrUnfit, figure.Percent(f.Failed), f.Workload),
+		if f.FailedShare() > maxFailing {
+			failed := figure.Percent(f.FailedShare())
+			return hint.Wrap(
+				fmt.Errorf("%w: %s of the requests of %s fail without any fault", ErrUnfit, failed, f.Workload),
 				"`ddsctl lab status` and `ddsctl lab logs` show why")
 		}
 	}

@@ -89,6 +89,7 @@ func (s *shop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, erro
 			t := telemetry.Traffic{Since: last, Workload: "visitors", Loop: "open", Asked: 200, Achieved: 200, Succeeded: 200 - 2*float64(bad),
 				Completed: requests, Failed: bad, Errors: map[string]float64{"refused": 2 * float64(bad)},
 				Latency:   telemetry.Latency{Count: requests, Mean: latency, P50: latency, P90: latency, P99: latency, Max: latency},
+				Histogram: []telemetry.Bucket{{UpTo: latency, Count: requests}},
 				TotalSent: sent, TotalSucceeded: sent - failed, TotalFailed: failed}
 			if s.patient {
 				t.Errors = map[string]float64{"timeout": 2 * float64(bad)}

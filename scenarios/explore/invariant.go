@@ -42,9 +42,9 @@ func (e *explorer) read(ctx context.Context, i format.Invariant) reading {
 	if err != nil {
 		return reading{err: err}
 	}
-	end := e.watcher.last().Time
+	end := e.watcher.Last().Time
 	from := end.Add(-invariantWindow)
-	result := expectation.Judge(expect.Run{Start: from, End: end, Snapshots: e.watcher.seen(from)})
+	result := expectation.Judge(expect.Run{Start: from, End: end, Snapshots: e.watcher.Since(from)})
 	switch result.Verdict {
 	case expect.Holds:
 		return reading{measured: result.Measured}
@@ -90,10 +90,10 @@ func (e *explorer) await(ctx context.Context, i format.Invariant, before reading
 	deadline := from.Add(cmp.Or(i.Within.Std(), e.options.Recovery))
 	for {
 		r := e.read(ctx, i)
-		if r.err == nil && !r.worseThan(before) || !e.watcher.now().Before(deadline) {
+		if r.err == nil && !r.worseThan(before) || !e.watcher.Now().Before(deadline) {
 			return r
 		}
-		if err := e.watcher.until(ctx, e.watcher.now().Add(invariantPause)); err != nil {
+		if err := e.until(ctx, e.watcher.Now().Add(invariantPause)); err != nil {
 			return reading{err: err}
 		}
 	}
@@ -101,7 +101,7 @@ func (e *explorer) await(ctx context.Context, i format.Invariant, before reading
 
 // requireInvariants returns an error unless all invariants hold in the healthy lab.
 func (e *explorer) requireInvariants(ctx context.Context) error {
-	from := e.watcher.now()
+	from := e.watcher.Now()
 	for _, i := range e.options.Invariants {
 		const next = "correct it under `invariants` in lab.yaml, or repair the lab"
 		r := e.await(ctx, i, reading{}, from)
@@ -126,7 +126,7 @@ func (e *explorer) readInvariants(ctx context.Context) []reading {
 
 // checkInvariants adds the invariants to an outcome that are worse than before its fault.
 func (e *explorer) checkInvariants(ctx context.Context, o *Outcome, before []reading) {
-	from := e.watcher.now()
+	from := e.watcher.Now()
 	for k, i := range e.options.Invariants {
 		r := before[k]
 		if r.err != nil || r.excess > 0 && !r.counted {
@@ -140,6 +140,8 @@ func (e *explorer) checkInvariants(ctx context.Context, o *Outcome, before []rea
 			o.Violations = append(o.Violations, Violation{i.Name, r.measured + ", and " + before[k].measured + " before the fault"})
 		case r.worseThan(before[k]):
 			o.Violations = append(o.Violations, Violation{i.Name, r.measured})
+		case before[k].excess == 0:
+			o.held = append(o.held, i.Name)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -43,8 +44,8 @@ func loadsIn(s telemetry.Snapshot) loads {
 
 // similar reports whether two numbers of requests differ by at most a quarter, or by no more than chance explains.
 func similar(a, b float64) bool {
-	const factor, deviations = 1.25, 3
-	return max(a, b) <= factor*min(a, b) || math.Abs(a-b) <= deviations*math.Sqrt(a+b)
+	const factor = 1.25
+	return max(a, b) <= factor*min(a, b) || !impact.CountsDiffer(a, b, 1)
 }
 
 // byLoad returns a trial for each group of its targets that carry a similar load, the heaviest first. The shard with the most

@@ -2,62 +2,70 @@ package explore
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
 // twice waits until two Snapshots in a row after from are good. It returns the time until the first of them, or false if the
 // time for a recovery is over.
 func (e *explorer) twice(ctx context.Context, from time.Time, isGood func(telemetry.Snapshot) bool) (time.Duration, bool, error) {
-	deadline := from.Add(e.options.Recovery)
-	for good, since, next := 0, from, 0; ; next++ {
-		for len(e.watcher.seen(from)) <= next {
-			if !e.watcher.now().Before(deadline) {
-				return e.options.Recovery, false, nil
-			}
-			if err := e.watcher.collect(ctx, deadline); err != nil {
-				return 0, false, err
-			}
-		}
-		s := e.watcher.seen(from)[next]
+	good, since := 0, from
+	err := e.watcher.Await(ctx, from, from.Add(e.options.Recovery), func(s telemetry.Snapshot) bool {
 		if good++; !isGood(s) {
 			good = 0
 		} else if good == 1 {
 			since = s.Time
 		}
-		if good >= 2 {
-			return since.Sub(from), true, nil
-		}
+		return good >= 2
+	})
+	if errors.Is(err, observe.ErrTimeout) {
+		return e.options.Recovery, false, nil
 	}
+	return since.Sub(from), err == nil, err
 }
 
 // recovery waits until all workloads and nodes are as healthy as at rest, and returns how long that took. It then waits until
 // the links are in use again: a proxy may avoid a node for a while, and the next fault would hit the only other one.
 func (e *explorer) recovery(ctx context.Context, from time.Time, links []link) (took time.Duration, recovered bool, err error) {
 	took, recovered, err = e.twice(ctx, from, func(s telemetry.Snapshot) bool {
-		return len(e.down(s)) == 0 && e.served([]telemetry.Snapshot{s}, from)
+		return len(e.down(s)) == 0 && e.served(ctx, reportedSince(s, from), s.Time, false)
 	})
 	deadline, half := from.Add(e.options.Recovery), from.Add(e.options.Recovery/2)
-	if err == nil && !recovered && len(e.down(e.watcher.last())) == 0 && e.served(e.watcher.seen(half), half) {
+	if err == nil && !recovered && len(e.down(e.watcher.Last())) == 0 && e.served(ctx, half, deadline, true) {
 		took, recovered = e.options.Recovery/2, true // with few requests, single Snapshots differ by chance
 	}
-	for err == nil && recovered && !e.resumed(links, from) && e.watcher.now().Before(deadline) {
-		err = e.watcher.collect(ctx, deadline)
+	if err == nil && recovered && !e.resumed(links, from) {
+		err = e.watcher.Await(ctx, from, deadline, func(telemetry.Snapshot) bool { return e.resumed(links, from) })
+	}
+	if errors.Is(err, observe.ErrTimeout) {
+		err = nil
 	}
 	return took, recovered, err
 }
 
-// served reports whether all workloads are as healthy as at rest in the Snapshots after a time.
-func (e *explorer) served(snapshots []telemetry.Snapshot, from time.Time) bool {
-	if len(snapshots) == 0 {
-		return false
+// reportedSince returns the start of the period that the traffic in a Snapshot describes, or from if that is later.
+func reportedSince(s telemetry.Snapshot, from time.Time) time.Time {
+	since := s.Time
+	for _, t := range s.Traffic {
+		if t.Since.Before(since) {
+			since = t.Since
+		}
 	}
-	now := measure(snapshots, from, snapshots[len(snapshots)-1].Time)
-	return !slices.ContainsFunc(e.baseline, func(base Figures) bool {
-		f, ok := of(now, base)
-		return !ok || f.Requests == 0 || f.Failed > base.Failed+2*minFailed || level(f, base) != None
+	return slices.MaxFunc([]time.Time{since, from}, time.Time.Compare)
+}
+
+// served reports whether all workloads are as healthy as at rest in a period. If it is lenient, it accepts harm that
+// chance explains.
+func (e *explorer) served(ctx context.Context, from, to time.Time, lenient bool) bool {
+	period, err := e.watcher.Settled(ctx, from, to)
+	return err == nil && !slices.ContainsFunc(e.baseline, func(usual impact.Figures) bool {
+		now, certain := e.compare(usual, period)
+		return now.Requests == 0 || now.Level != None && (certain || !lenient)
 	})
 }
 
@@ -69,18 +77,19 @@ func (e *explorer) aftermath(ctx context.Context, o *Outcome, begin, healed time
 	if err != nil {
 		return err
 	}
-	if recovered && len(e.down(e.watcher.last())) > 0 { // a node that has only just exited may be back in a moment
-		if _, _, err := e.recovery(ctx, e.watcher.now(), nil); err != nil {
+	if recovered && len(e.down(e.watcher.Last())) > 0 { // a node that has only just exited may be back in a moment
+		if _, _, err := e.recovery(ctx, e.watcher.Now(), nil); err != nil {
 			return err
 		}
 	}
-	o.Damage = e.damage(o.Trial, e.watcher.seen(begin))
+	o.Damage = e.damage(o.Trial, e.watcher.Since(begin))
 	if !recovered || !e.resumed(exposed, healed) {
 		half := healed.Add(e.options.Recovery / 2) // by then, programs have connected again if they do at all
-		late := e.watcher.seen(half)
-		after, harmed := used(late), !recovered && !e.served(late, half)
+		late := e.watcher.Since(half)
+		after := used(late)
+		harmed := !recovered && !e.served(ctx, half, healed.Add(e.options.Recovery), true)
 		if harmed {
-			o.Storm = storm(e.sent, sent(e.watcher.seen(healed)))
+			o.Storm = storm(e.sent, sent(e.watcher.Since(healed)))
 			o.Causes = append(o.Causes, e.causes(late, true)...)
 		}
 		lost, replaced := e.silent(exposed, after)

@@ -109,20 +109,20 @@ func (e *explorer) restart(ctx context.Context, waves [][]string) error {
 			return err
 		}
 		// A node that is not ready in time may need one of a later wave.
-		if _, _, err := e.twice(ctx, e.watcher.now(), func(s telemetry.Snapshot) bool {
+		if _, _, err := e.twice(ctx, e.watcher.Now(), func(s telemetry.Snapshot) bool {
 			return !slices.ContainsFunc(e.down(s), func(d Damage) bool { return slices.Contains(wave, d.Node) })
 		}); err != nil {
 			return err
 		}
 	}
-	from, links := e.watcher.now(), e.inUse
+	from, links := e.watcher.Now(), e.inUse
 	_, recovered, err := e.recovery(ctx, from, links)
 	if err != nil {
 		return err
 	}
-	damage := e.down(e.watcher.last())
+	damage := e.down(e.watcher.Last())
 	if recovered && !e.resumed(links, from) {
-		after := used(e.watcher.seen(from.Add(e.options.Recovery / 2)))
+		after := used(e.watcher.Since(from.Add(e.options.Recovery / 2)))
 		lost, _ := e.silent(links, after)
 		damage = append(damage, e.stopped(lost, after, false)...)
 	}
@@ -139,7 +139,7 @@ func (e *explorer) restartTogether(ctx context.Context, nodes []string) error {
 	var running []string
 	for _, name := range nodes {
 		lab, canStart := e.lab.(starter)
-		if n, _ := nodeOf(e.watcher.last(), name); !canStart || n.Phase != engine.PhaseExited {
+		if n, _ := nodeOf(e.watcher.Last(), name); !canStart || n.Phase != engine.PhaseExited {
 			running = append(running, name)
 		} else if err := lab.StartNode(ctx, name); err != nil {
 			return err

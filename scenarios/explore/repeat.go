@@ -10,6 +10,8 @@ func confirmed(first, second Outcome) Outcome {
 	if second.Error != "" || len(second.Effects) != len(first.Effects) || second.Worst() == Unknown && !second.harmful() {
 		return first // the second one proves nothing
 	}
+	violations := commonViolations(first, second)
+	first.Violations, second.Violations = violations, violations
 	if first.Target != second.Target { // another node has the role now, so other workloads and nodes are affected
 		if first.Repeated, second.Repeated = true, true; second.harmful() {
 			return first
@@ -33,10 +35,6 @@ func confirmed(first, second Outcome) Outcome {
 	}
 	o.Damage = common(o.Damage, first.Damage, second.Damage, func(d Damage) string { return d.Node + " " + d.Peer })
 	o.Causes = common(o.Causes, first.Causes, second.Causes, func(c Cause) string { return c.Node + " " + c.Peer })
-	o.Violations = slices.DeleteFunc(slices.Clone(first.Violations), func(v Violation) bool {
-		again := slices.ContainsFunc(second.Violations, func(w Violation) bool { return w.Invariant == v.Invariant })
-		return !again && !slices.Contains(second.Unchecked, v.Invariant)
-	})
 	if !o.noticed() && !o.broken() && len(o.Damage) == 0 {
 		o.Recovered, o.Recovery, o.Causes = nil, 0, nil
 	}
@@ -44,6 +42,20 @@ func confirmed(first, second Outcome) Outcome {
 		o.Logs = nil
 	}
 	return o
+}
+
+// commonViolations returns the violations of each outcome, except those of invariants that held throughout the other
+// one. What the first try has lost cannot be lost again, so it proves nothing if the second one does not make it worse.
+func commonViolations(first, second Outcome) []Violation {
+	var kept []Violation
+	skipped := slices.Concat(first.held, second.held)
+	for _, v := range slices.Concat(first.Violations, second.Violations) {
+		if !slices.Contains(skipped, v.Invariant) {
+			kept = append(kept, v)
+			skipped = append(skipped, v.Invariant)
+		}
+	}
+	return kept
 }
 
 // common returns the items that are in both lists.

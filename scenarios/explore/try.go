@@ -7,8 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
+	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // Outcome is what happened during and after a fault.
@@ -43,6 +46,8 @@ type Outcome struct {
 	Repeated bool `json:"repeated,omitempty"`
 	// Error is the reason why the fault could not be injected.
 	Error string `json:"error,omitempty"`
+
+	held []string // the invariants that held both before the fault and after the recovery
 }
 
 // Level is how much the users of a workload notice a fault.
@@ -50,7 +55,7 @@ type Level string
 
 // The levels, from the best to the worst.
 const (
-	Unknown Level = "unknown" // it could not be measured, or the fault was not effective
+	Unknown Level = "unknown" // it could not be measured, there were too few requests, or the fault was not effective
 	None    Level = "none"
 	Slow    Level = "slow"
 	Errors  Level = "errors" // some requests fail
@@ -105,13 +110,14 @@ func worse(a, b Level) Level {
 
 // Limits for recognizing an effect. Smaller differences happen without a fault, too.
 const (
-	minFailed    = 0.02 // more failed requests than at rest
-	nearlyAll    = 0.9  // failed requests in an outage
-	slowFactor   = 2    // percentile compared with the one at rest
-	slowSeconds  = 0.02 // and this much more
-	missingShare = 0.3  // missing responses, compared with those at rest
-	parts        = 3    // equal parts of a fault's duration
+	minFailed   = 0.02 // more failed requests than at rest
+	nearlyAll   = 0.9  // failed requests in an outage
+	slowFactor  = 2    // percentile compared with the one at rest
+	slowSeconds = 0.02 // and this much more
+	parts       = 3    // equal parts of a fault's duration
 )
+
+var noticeable = impact.Limits{Share: minFailed, Delay: slowSeconds * 1000 * time.Millisecond}
 
 // try injects a fault, measures its effect, heals it and waits until the lab has recovered.
 func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
@@ -121,9 +127,9 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 		o.Error = err.Error()
 		return o
 	}
-	spec.For = e.options.Hold + e.options.Recovery // it ends by itself if this process is killed
+	spec.For = e.options.Hold + expect.SettleLimit + e.options.Recovery // it ends by itself if this process is killed
 	invariants := e.readInvariants(ctx)
-	begin := e.watcher.now()
+	begin := e.watcher.Now()
 	faults, err := e.lab.Inject(ctx, spec)
 	if err != nil {
 		o.Error = err.Error()
@@ -138,21 +144,24 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 			o.Error = err.Error()
 		}
 	}()
-	injected := e.watcher.now()
-	if e.watcher.until(ctx, injected.Add(e.options.Hold)) != nil {
+	injected := e.watcher.Now()
+	period, err := e.watcher.Settled(ctx, injected.Add(e.options.Hold/8), injected.Add(e.options.Hold))
+	if err != nil {
+		o.Error = err.Error()
 		return o
 	}
-	end := e.watcher.now()
 	o.Verified = e.verified(ctx, ids)
-	o.Effects = e.effects(begin, injected, end, o.Verified)
+	for _, usual := range e.baseline {
+		o.Effects = append(o.Effects, e.effect(usual, begin, period, o.Verified))
+	}
 	if o.Worst() == Errors || o.Worst() == Outage {
-		o.Causes = e.causes(e.watcher.seen(injected), false)
+		o.Causes = e.causes(e.watcher.Since(injected), false)
 	}
 	if err := e.lab.Heal(ctx, ids...); err != nil {
 		o.Error = err.Error()
 		return o
 	}
-	if e.aftermath(ctx, &o, begin, e.watcher.now()) != nil {
+	if e.aftermath(ctx, &o, begin, e.watcher.Now()) != nil {
 		return o
 	}
 	if !o.broken() {
@@ -179,44 +188,64 @@ func (e *explorer) verified(ctx context.Context, ids []string) string {
 	return verdict
 }
 
-// effects compares each workload with its figures at rest.
-func (e *explorer) effects(begin, injected, end time.Time, verified string) []Effect {
-	effects := []Effect{}
-	snapshots := e.watcher.seen(begin)
-	settled := injected.Add(e.options.Hold / 8)
-	whole := measure(snapshots, settled, end)
-	part := end.Sub(settled) / parts
-	for _, base := range e.baseline {
-		effect := Effect{Figures: Figures{Workload: base.Workload}, Level: Unknown, Node: called(e.healthy, base.Workload)}
-		now, measured := of(whole, base)
-		if measured {
-			effect.Figures = now
-			effect.Low, effect.High = now.Failed, now.Failed
-			affected := 0
-			for i := range parts {
-				from := settled.Add(time.Duration(i) * part)
-				if f, ok := of(measure(snapshots, from, from.Add(part)), base); ok {
-					effect.Low, effect.High = min(effect.Low, f.Failed), max(effect.High, f.Failed)
-					if level(f, base) != None {
-						affected++
-					}
-				}
-			}
-			if effect.Level = level(now, base); effect.Level == Slow && affected <= parts/2 {
-				effect.Level = None // a single pause of a busy machine makes some requests slow, too
+// effect compares a workload in the period of a fault with its figures at rest. begin is the time of the injection.
+func (e *explorer) effect(usual impact.Figures, begin time.Time, period expect.Run, verified string) Effect {
+	effect, certain := e.compare(usual, period)
+	effect.Node = called(e.healthy, usual.Workload)
+	effect.Low, effect.High = effect.Failed, effect.Failed
+	length, spared := period.End.Sub(period.Start)/parts, 0
+	for i := range parts {
+		from := period.Start.Add(time.Duration(i) * length)
+		if part, _ := e.compare(usual, e.watcher.Period(from, from.Add(length))); part.Level != Unknown {
+			effect.Low, effect.High = min(effect.Low, part.Failed), max(effect.High, part.Failed)
+			if part.Level == None {
+				spared++
 			}
 		}
-		if effect.Level == None && verified != string(wire.Yes) {
-			effect.Level = Unknown
-		}
-		if effect.Level != None && effect.Level != Unknown {
-			effect.Felt = felt(snapshots, begin, base)
-			kinds := errorKinds(snapshots, base.Workload)
-			effect.TimedOut, effect.Errors = kinds["timeout"], strings.Join(errorWords(kinds), ", ")
-		}
-		effects = append(effects, effect)
 	}
-	return effects
+	switch {
+	case effect.Level == Slow && spared > parts/2:
+		effect.Level = None // a single pause of a busy machine makes some requests slow, too
+	case effect.Level != None && !certain:
+		effect.Level = Unknown
+	}
+	if effect.Level == None && verified != string(wire.Yes) {
+		effect.Level = Unknown
+	}
+	if effect.Level != None && effect.Level != Unknown {
+		effect.Felt = e.felt(usual, begin)
+		kinds := errorKinds(e.watcher.Since(begin), usual.Workload)
+		effect.TimedOut, effect.Errors = kinds["timeout"], strings.Join(errorWords(kinds), ", ")
+	}
+	return effect
+}
+
+// compare returns the figures and the level of a workload in a period, and whether that level is beyond chance.
+func (e *explorer) compare(usual impact.Figures, period expect.Run) (effect Effect, certain bool) {
+	now := usual.Compare(period, noticeable)
+	effect = Effect{Figures: figuresOf(now.Figures), Level: None}
+	// Clients in a closed loop send nothing while they wait, so their missing responses count as failed.
+	if now.Fewer > max(now.Failing, now.Slow) && e.closedLoop(usual.Workload) {
+		now.Failing = now.Fewer
+		effect.Failed = max(effect.Failed, 1-now.SuccessRate()/usual.SuccessRate())
+	}
+	switch {
+	case now.Slow > now.Failing:
+		effect.Level = Slow
+	case now.Failing != impact.Absent && effect.Failed >= nearlyAll:
+		effect.Level = Outage
+	case now.Failing != impact.Absent:
+		effect.Level = Errors
+	case now.Requests == 0:
+		effect.Level = Unknown
+	}
+	return effect, max(now.Failing, now.Slow) == impact.Clear
+}
+
+func (e *explorer) closedLoop(name string) bool {
+	return slices.ContainsFunc(e.healthy.Traffic, func(t telemetry.Traffic) bool {
+		return t.Workload == name && t.Loop == string(workload.LoopClosed)
+	})
 }
 
 // called returns the node that a workload's clients call, or "" if their target is not a single node.
@@ -230,39 +259,11 @@ func called(s telemetry.Snapshot, workload string) string {
 	return ""
 }
 
-// of returns the figures of a workload. Responses that are missing compared with those at rest count as failed: clients
-// that wait for a response send nothing else.
-func of(all []Figures, base Figures) (Figures, bool) {
-	i := slices.IndexFunc(all, func(f Figures) bool { return f.Workload == base.Workload })
-	if i < 0 {
-		return Figures{}, false
-	}
-	now := all[i]
-	if missing := 1 - now.Succeeded/base.Succeeded; base.Succeeded > 0 && missing > missingShare {
-		now.Failed = max(now.Failed, missing)
-	}
-	return now, true
-}
-
-func level(now, base Figures) Level {
-	slower := func(now, base float64) bool { return now > slowFactor*base && now > base+slowSeconds }
-	switch {
-	case now.Failed >= nearlyAll:
-		return Outage
-	case now.Failed > base.Failed+minFailed:
-		return Errors
-	case slower(now.P50, base.P50), slower(now.P99, base.P99) && now.P99 > base.P99+5*slowSeconds:
-		return Slow
-	}
-	return None
-}
-
-// felt returns the number of seconds until the first Snapshot in which the users of a workload noticed something.
-func felt(snapshots []telemetry.Snapshot, begin time.Time, base Figures) *float64 {
-	for _, s := range snapshots {
-		if f, ok := of(measure([]telemetry.Snapshot{s}, begin, s.Time), base); ok && f.Requests+f.Failed > 0 && level(f, base) != None {
-			seconds := s.Time.Sub(begin).Seconds()
-			return &seconds
+// felt returns the number of seconds until the first Snapshot by which the users of a workload noticed something.
+func (e *explorer) felt(usual impact.Figures, begin time.Time) *float64 {
+	for _, s := range e.watcher.Since(begin) {
+		if sofar, _ := e.compare(usual, e.watcher.Period(begin, s.Time)); worse(sofar.Level, None) != None {
+			return new(s.Time.Sub(begin).Seconds())
 		}
 	}
 	return nil

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -73,7 +74,7 @@ func nodeSign(n telemetry.Node, healthy telemetry.Snapshot) string {
 // linkSign returns how the requests on a link differ from those in the healthy lab, or "".
 func linkSign(l telemetry.Link, healthy, now expect.Run) string {
 	both := func(metric string) (was, is float64) {
-		return measure(healthy, "%s{from=%s,to=%s}", metric, l.From, l.To), measure(now, "%s{from=%s,to=%s}", metric, l.From, l.To)
+		return impact.Value(healthy, "%s{from=%s,to=%s}", metric, l.From, l.To), measure(now, "%s{from=%s,to=%s}", metric, l.From, l.To)
 	}
 	usualRate, rate := both("rate")
 	requests := rate * glance.Seconds()
@@ -97,7 +98,7 @@ func (s *session) changes() (all []moment) {
 		}
 	}
 	for _, u := range s.users {
-		all = append(all, s.loadChanges(u.workload)...)
+		all = append(all, s.loadChanges(u.Workload)...)
 	}
 	return inOrder(all)
 }
@@ -109,7 +110,7 @@ func (s *session) loadChanges(workload string) (all []moment) {
 		return measure(s.before(end, length), "asked{workload=%s}", workload)
 	}
 	differ := func(a, b float64) bool {
-		return max(a, b) > factor*min(a, b) && beyondChance(min(a, b)*window.Seconds(), max(a, b)*window.Seconds())
+		return max(a, b) > factor*min(a, b) && impact.CountsDiffer(a*window.Seconds(), b*window.Seconds(), 1)
 	}
 	was, next := asked(s.posed, 2*window), s.posed.Add(window)
 	for _, snapshot := range s.seen.Since(s.posed) {
