@@ -7,8 +7,6 @@ type Usage struct {
 	Time time.Time `json:"time"`
 	// CPU is the processor time used since the container was started.
 	CPU time.Duration `json:"cpu_ns"`
-	// Waited is the time since then in which it had work but no processor, or 0 if that is unknown.
-	Waited time.Duration `json:"waited_ns,omitempty"`
 	// Memory is in bytes and excludes memory that the kernel can reclaim immediately (inactive file pages).
 	Memory int64 `json:"memory"`
 	// CPULimit is in cores, MemoryLimit in bytes. nil means no limit or unknown.

@@ -19,9 +19,9 @@ type Snapshot struct {
 	// Busy is the fraction of the machine's processor time, 0 to 1, that was in use, by this lab or anything else, or
 	// was taken by the hypervisor.
 	Busy *float64 `json:"busy,omitempty"`
-	// Waited is the largest fraction of the last interval, 0 to 1, in which a node had work but no processor. Nodes
-	// with a CPU limit do not count. It is nil if the kernel does not report the pressure of control groups.
-	Waited  *float64  `json:"waited,omitempty"`
+	// Waited is the longest time in seconds, since the previous Snapshot, that the wire waited for a processor. It
+	// stands for the nodes on its machine.
+	Waited  float64   `json:"waited,omitempty"`
 	Nodes   []Node    `json:"nodes"`   // sorted by Name; without the helpers, except for the traffic client
 	Links   []Link    `json:"links"`   // sorted by From, To, Port
 	Traffic []Traffic `json:"traffic"` // one per running workload, sorted by Workload

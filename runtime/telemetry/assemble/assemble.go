@@ -64,7 +64,7 @@ type Inputs struct {
 	Readings map[string]Reading
 	Ready    map[string]bool // whether the readiness probes succeed
 	Busy     *float64        // the Snapshot's
-	Waited   *float64        // the Snapshot's
+	Waited   float64         // the Snapshot's
 	Counters *wire.Counters
 	// Requests contains the reports since the previous inputs, by stream. A stream that is being read has an entry.
 	Requests map[string][]requests.Report

@@ -69,7 +69,7 @@ type Sample struct {
 	Nodes     map[string]Result `json:"nodes"` // by container ID
 	// Busy and Waited are the values for telemetry.Snapshot, since the previous Sample.
 	Busy   *float64 `json:"busy,omitempty"`
-	Waited *float64 `json:"waited,omitempty"`
+	Waited float64  `json:"waited,omitempty"`
 }
 
 // Result contains what is known about a node. Unknown values are nil.

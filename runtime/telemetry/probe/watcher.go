@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
-	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe/cgroup"
@@ -78,12 +77,13 @@ func watch(ctx context.Context, options Options, ask Ask, emit func(any) error) 
 	if err != nil {
 		why = err.Error()
 	}
-	machine := &processors{}
+	machine, waited := &processors{}, &waits{}
+	all.Go(func() { waited.measure(ctx) })
 	ticker := time.NewTicker(max(cmp.Or(ask.Interval, defaultInterval), minInterval))
 	defer ticker.Stop()
 	for {
 		s := sample(watchers, groups, why)
-		s.Busy = machine.busy(ctx)
+		s.Busy, s.Waited = machine.busy(ctx), waited.take()
 		if err := emit(s); err != nil {
 			return err
 		}
@@ -117,9 +117,6 @@ func sample(watchers []*watcher, groups *cgroup.Reader, why string) Sample {
 			if usage, err := groups.Read(cmp.Or(w.node.RuntimeID, w.node.ID)); err == nil {
 				seen++
 				result.Usage = &usage
-				if share, ok := w.waitedSince(usage); ok && (s.Waited == nil || share > *s.Waited) {
-					s.Waited = &share
-				}
 			} else if !errors.Is(err, cgroup.ErrNotFound) {
 				s.CgroupWhy = err.Error()
 			}
@@ -140,21 +137,9 @@ func sample(watchers []*watcher, groups *cgroup.Reader, why string) Sample {
 type watcher struct {
 	node   Node
 	dialer ready.Dialer
-	usage  engine.Usage // at the previous Sample
 
 	mu     sync.Mutex
 	result Result
-}
-
-// waitedSince returns the fraction of the time since the previous reading in which the node waited for a processor.
-// It returns false for a node with a CPU limit, because the kernel counts throttling as waiting, too.
-func (w *watcher) waitedSince(now engine.Usage) (float64, bool) {
-	before := w.usage
-	w.usage = now
-	if before.Waited == 0 || now.Waited < before.Waited || before.CPULimit != nil || now.CPULimit != nil {
-		return 0, false
-	}
-	return min(1, (now.Waited-before.Waited).Seconds()/now.Time.Sub(before.Time).Seconds()), true
 }
 
 func (w *watcher) last() Result {

@@ -116,8 +116,8 @@ func mergeSamples(all []probe.Sample) probe.Sample {
 		if s.Busy != nil && len(s.Nodes) > 0 && (merged.Busy == nil || *s.Busy > *merged.Busy) {
 			merged.Busy = s.Busy
 		}
-		if s.Waited != nil && (merged.Waited == nil || *s.Waited > *merged.Waited) {
-			merged.Waited = s.Waited
+		if len(s.Nodes) > 0 {
+			merged.Waited = max(merged.Waited, s.Waited)
 		}
 	}
 	return merged

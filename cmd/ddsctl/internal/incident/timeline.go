@@ -74,17 +74,18 @@ func nodeSign(n telemetry.Node, healthy telemetry.Snapshot) string {
 // linkSign returns how the requests on a link differ from those in the healthy lab, or "".
 func linkSign(l telemetry.Link, healthy, now expect.Run) string {
 	both := func(metric string) (was, is float64) {
-		return impact.Value(healthy, "%s{from=%s,to=%s}", metric, l.From, l.To), measure(now, "%s{from=%s,to=%s}", metric, l.From, l.To)
+		value := fmt.Sprintf("%s{from=%s,to=%s}", metric, l.From, l.To)
+		return impact.Value(healthy, "%s", value), impact.Value(now, "%s", value)
 	}
 	usualRate, rate := both("rate")
-	requests := rate * glance.Seconds()
-	if was, is := both("errors"); is-was >= complaining && beyondChance(is*requests, was*requests) {
+	differ := func(a, b float64) bool { return impact.CountsDiffer(a*glance.Seconds(), b*glance.Seconds(), 1) }
+	if was, is := both("errors"); is-was >= complaining && differ(is*rate, was*rate) {
 		return fmt.Sprintf("%s of the requests from %s to %s fail", figure.Percent(is), l.From, l.To)
 	}
-	if was, is := both("p90"); was > 0 && is > noticeable(was).Seconds() {
+	if was, is := both("p90"); was > 0 && is > max(2*was, was+noticeable.Seconds()) {
 		return fmt.Sprintf("p90 from %s to %s is %s instead of %s", l.From, l.To, figure.Seconds(is), figure.Seconds(was))
 	}
-	if (rate > 2*usualRate || rate < usualRate/2) && usualRate >= 1 && beyondChance(requests, usualRate*glance.Seconds()) {
+	if (rate > 2*usualRate || rate < usualRate/2) && usualRate >= 1 && differ(rate, usualRate) {
 		return fmt.Sprintf("%s sends %s to %s instead of %s", l.From, figure.Rate(rate), l.To, figure.Rate(usualRate))
 	}
 	return ""
@@ -107,7 +108,7 @@ func (s *session) changes() (all []moment) {
 func (s *session) loadChanges(workload string) (all []moment) {
 	const factor = 1.5
 	asked := func(end time.Time, length time.Duration) float64 {
-		return measure(s.before(end, length), "asked{workload=%s}", workload)
+		return impact.Value(s.before(end, length), "asked{workload=%s}", workload)
 	}
 	differ := func(a, b float64) bool {
 		return max(a, b) > factor*min(a, b) && impact.CountsDiffer(a*window.Seconds(), b*window.Seconds(), 1)

@@ -10,7 +10,6 @@ import (
 	"io/fs"
 	"math"
 	"path"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -83,7 +82,6 @@ func (r *Reader) readV2(folder string, usage *engine.Usage) error {
 		return err
 	}
 	usage.CPU = time.Duration(used) * time.Microsecond
-	usage.Waited = r.waited(folder)
 	memory, err := r.number(path.Join(folder, "memory.current"))
 	if err == nil { // the memory controller may be disabled
 		inactive, _ := r.key(path.Join(folder, "memory.stat"), "inactive_file")
@@ -112,7 +110,6 @@ func (r *Reader) readV1(folder string, usage *engine.Usage) error {
 		return err
 	}
 	usage.CPU = time.Duration(used)
-	usage.Waited = r.waited(path.Join("unified", folder)) // most systems mount version 2 there, without controllers
 	if memory, err := r.number(path.Join("memory", folder, "memory.usage_in_bytes")); err == nil {
 		inactive, _ := r.key(path.Join("memory", folder, "memory.stat"), "total_inactive_file")
 		usage.Memory = max(memory-inactive, 0)
@@ -127,20 +124,6 @@ func (r *Reader) readV1(folder string, usage *engine.Usage) error {
 		usage.CPULimit = &cores
 	}
 	return nil
-}
-
-// fullPressure matches the microseconds in which a group had runnable tasks, and none of them was running.
-var fullPressure = regexp.MustCompile(`(?m)^full .* total=(\d+)$`)
-
-// waited returns how long a group of version 2 has waited for a processor, or 0 if the kernel does not report it.
-func (r *Reader) waited(folder string) time.Duration {
-	text, _ := fs.ReadFile(r.root, path.Join(folder, "cpu.pressure"))
-	match := fullPressure.FindSubmatch(text)
-	if match == nil {
-		return 0
-	}
-	waited, _ := time.ParseDuration(string(match[1]) + "us")
-	return waited
 }
 
 // number reads a file that contains a single number. In practice, the kernel's counters fit into 63 bits; larger values
