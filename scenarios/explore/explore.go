@@ -251,6 +251,7 @@ type explorer struct {
 	periodic map[string]bool      // the nodes that exit at rest, too
 	logged   map[string]bool      // the kinds of log lines at rest, after the name of their service
 	inUse    []link               // before the last fault
+	steady   time.Time            // since when no fault has affected the lab
 }
 
 // rest measures the healthy lab.
@@ -271,7 +272,7 @@ func (e *explorer) rest(ctx context.Context) error {
 	if last.Concealed {
 		return hint.Wrap(fmt.Errorf("%w: an incident is under way", ErrUnfit), "solve it, or end it with `ddsctl fault heal --all`")
 	}
-	e.usual = e.watcher.Since(from)
+	e.usual, e.steady = e.watcher.Since(from), from
 	e.healthy, e.baseline, e.sent = last, impact.Measure(period), sent(e.usual)
 	for _, f := range e.baseline {
 		if f.Requests == 0 {

@@ -33,18 +33,14 @@ const (
 	invariantWindow = 2 * time.Second // of a figure
 )
 
-// read measures an invariant once.
-func (e *explorer) read(ctx context.Context, i format.Invariant) reading {
+// read measures an invariant once. If a figure has too few requests, its window may reach back to earliest.
+func (e *explorer) read(ctx context.Context, i format.Invariant, earliest time.Time) reading {
 	if i.Command != nil {
 		return e.readCommand(ctx, *i.Command)
 	}
-	expectation, err := expect.Compile(i.Expect)
-	if err != nil {
-		return reading{err: err}
-	}
-	end := e.watcher.Last().Time
-	from := end.Add(-invariantWindow)
-	result := expectation.Judge(expect.Run{Start: from, End: end, Snapshots: e.watcher.Since(from)})
+	length := cmp.Or(i.Window.Std(), invariantWindow)
+	window := check.Window{End: e.watcher.Last().Time, Length: length, Earliest: earliest}
+	result := check.Lab{Seen: e.watcher}.Judge(ctx, check.Check{Expect: []string{i.Expect}}, window)
 	switch result.Verdict {
 	case expect.Holds:
 		return reading{measured: result.Measured}
@@ -87,16 +83,14 @@ func (e *explorer) readCommand(ctx context.Context, c format.Command) reading {
 
 // await measures an invariant until it is no worse than before, or its time since from is over.
 func (e *explorer) await(ctx context.Context, i format.Invariant, before reading, from time.Time) reading {
-	deadline := from.Add(cmp.Or(i.Within.Std(), e.options.Recovery))
-	for {
-		r := e.read(ctx, i)
-		if r.err == nil && !r.worseThan(before) || !e.watcher.Now().Before(deadline) {
-			return r
-		}
-		if err := e.until(ctx, e.watcher.Now().Add(invariantPause)); err != nil {
-			return reading{err: err}
-		}
-	}
+	var r reading
+	// The reading shows whether the time has run out.
+	_ = e.watcher.Repeat(ctx, from.Add(cmp.Or(i.Within.Std(), e.options.Recovery)), invariantPause, func() bool {
+		r = e.read(ctx, i, from)
+		return r.err == nil && !r.worseThan(before)
+	})
+	r.err = cmp.Or(context.Cause(ctx), r.err)
+	return r
 }
 
 // requireInvariants returns an error unless all invariants hold in the healthy lab.
@@ -119,7 +113,7 @@ func (e *explorer) requireInvariants(ctx context.Context) error {
 func (e *explorer) readInvariants(ctx context.Context) []reading {
 	all := make([]reading, len(e.options.Invariants))
 	for k, i := range e.options.Invariants {
-		all[k] = e.read(ctx, i)
+		all[k] = e.read(ctx, i, e.steady)
 	}
 	return all
 }

@@ -45,6 +45,7 @@ func (e *explorer) recovery(ctx context.Context, from time.Time, links []link) (
 	if errors.Is(err, observe.ErrTimeout) {
 		err = nil
 	}
+	e.steady = from.Add(took)
 	return took, recovered, err
 }
 

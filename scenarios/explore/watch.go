@@ -12,11 +12,6 @@ import (
 // simulation is a lab whose time only passes while its Snapshots are read.
 type simulation interface{ Now() time.Time }
 
-// until waits for a Snapshot that is later than the given time.
-func (e *explorer) until(ctx context.Context, at time.Time) error {
-	return e.watcher.Await(ctx, at, time.Time{}, func(telemetry.Snapshot) bool { return true })
-}
-
 // Figures are what the users of one workload notice in a period. Latencies are in seconds.
 type Figures struct {
 	Workload  string  `json:"workload"`
