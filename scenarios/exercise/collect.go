@@ -5,17 +5,20 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -24,6 +27,7 @@ const (
 	defaultSettle = 2 * time.Second
 	defaultWindow = 10 * time.Second
 	faultExpiry   = 10 * time.Minute // end of a fault if the attempt that injected it was killed
+	wireTimeout   = 15 * time.Second // until a new stream has the wire's first report, on a very busy machine
 	keptOutput    = 4000
 	settleTimeout = time.Minute     // until the lab is ready for a check with survive
 	quickCheck    = 2 * time.Second // a check that takes longer is not worth waiting for if the task has failed anyway
@@ -39,7 +43,8 @@ type Options struct {
 	Workloads []workload.Spec
 	// Progress is called with what is happening and the time that is left, one call at a time. It may be nil.
 	Progress func(text string)
-	// Measured is an earlier measurement for the same question. If it is not nil, Collect does not use the lab.
+	// Measured is an earlier measurement for the same question. If it is not nil, Collect only uses the lab to
+	// repeat a measurement that was disturbed, and the lab may be nil.
 	Measured *Sample
 	// Personal makes Anticipate measure for a personal question: over the whole window, and with the traffic that shows
 	// the parameters. Collect sets it itself.
@@ -64,11 +69,8 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 		if evidence.Answer, err = read(ex, answer); err != nil {
 			return evidence, err
 		}
-		if n := ex.Predict.Number; n != nil && options.Measured != nil {
-			evidence.Measure = options.Measured
-		} else if n != nil {
-			sample := c.measure(ctx, *n)
-			evidence.Measure = &sample
+		if ex.Predict.Number != nil {
+			c.measureFor(ctx, ex, &evidence)
 		}
 		return evidence, ctx.Err()
 	}
@@ -145,9 +147,10 @@ func onlyReads(check format.Check) bool {
 	return check.File != nil && len(check.Steps) == 0 && check.Within == 0
 }
 
-// check takes one sample. If the check has a timeout, it repeats until the check holds. It calls starts before each try.
+// check takes one sample. If the check has a timeout, it repeats until the check holds. It also repeats a sample that
+// was disturbed. It calls starts before each try.
 func (c *collector) check(ctx context.Context, task format.Check, starts func()) (Sample, expect.Verdict) {
-	if onlyReads(task) { // so the load does not matter
+	if onlyReads(task) {
 		sample := c.once(ctx, task)
 		return sample, gradeCheck(task, sample, 1).Verdict
 	}
@@ -157,34 +160,46 @@ func (c *collector) check(ctx context.Context, task format.Check, starts func())
 		c.shared = time.Time{}
 	}
 	var sample Sample
-	var verdict expect.Verdict
-	var tried time.Time
+	var grade Check
 	try := func() bool {
 		starts()
-		tried = time.Now()
 		sample = c.once(ctx, task)
-		verdict = gradeCheck(task, sample, 1).Verdict
-		if c.shared = (time.Time{}); verdict == expect.Holds && passive {
+		grade = gradeCheck(task, sample, 1)
+		if c.shared = (time.Time{}); grade.Verdict == expect.Holds && passive {
 			c.shared = sample.From
 		}
-		return verdict == expect.Holds
+		return grade.Verdict == expect.Holds
 	}
 	deadline := time.Now().Add(task.Within.Std())
 	// The lab may have needed the time of the previous check, so only its own window fails a check.
-	for holds := !c.shared.IsZero() && try(); !holds; {
-		holds = c.seen.Repeat(ctx, deadline, check.Pause, try) == nil
-		incomplete := !holds && c.awaitLoad(ctx).After(sample.To) // the stream had only just started
-		if !incomplete || !passive || ctx.Err() != nil {
+	holds := !c.shared.IsZero() && try()
+	for tries := 1; !holds && c.seen.Repeat(ctx, deadline, check.Pause, try) != nil && ctx.Err() == nil; tries++ {
+		incomplete := passive && c.awaitWire(ctx).After(sample.To) // the stream had only just started
+		if !incomplete && (!grade.disturbed() || tries >= load.Tries) {
 			break
 		}
 	}
-	sample.Busy = c.load(tried, sample.From)
-	return sample, verdict
+	return sample, grade.Verdict
+}
+
+// awaitWire waits for the first report of the lab's wire, which has the figures of the nodes. It returns its time, or
+// zero if there is none.
+func (c *collector) awaitWire(ctx context.Context) (first time.Time) {
+	noWire := func(s telemetry.Source) bool { return s.Name == "wire" && s.State == telemetry.SourceAbsent }
+	_ = c.seen.Await(ctx, time.Time{}, c.watched.Add(wireTimeout), func(s telemetry.Snapshot) bool {
+		if s.Busy != nil {
+			first = s.Time
+		}
+		return s.Busy != nil || slices.ContainsFunc(s.Sources, noWire)
+	})
+	return first
 }
 
 func (c *collector) once(ctx context.Context, check format.Check) (sample Sample) {
+	begin := time.Now()
 	undo, problem := c.steps(ctx, check.Steps, &sample)
 	defer undo()
+	defer c.noteDisturbance(begin, &sample)
 	sample.From = time.Now()
 	if problem != nil {
 		sample.note(problem)

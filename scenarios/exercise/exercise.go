@@ -10,7 +10,6 @@
 package exercise
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"io"
@@ -20,6 +19,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -96,8 +96,9 @@ type Sample struct {
 	History  []history.Event `json:"history,omitempty"`
 	// Explored is what happened during each fault of a check with survive.
 	Explored *explore.Result `json:"explored,omitempty"`
-	// Busy is the fraction of the machine's processor time that was in use: during the steps or during the sample,
-	// whichever is higher. It is nil if it is unknown or does not matter, and in older evidence.
+	// Disturbance describes how the lab's programs waited for a processor. It is zero in older evidence.
+	Disturbance load.Disturbance `json:"disturbance,omitzero"`
+	// Busy is the fraction of the machine's processor time that was in use. Only older evidence has it.
 	Busy *float64 `json:"busy,omitempty"`
 	// Skipped is set if the check was left out, because the task had already failed.
 	Skipped bool `json:"skipped,omitempty"`
@@ -120,11 +121,6 @@ func (s *Sample) note(err error) {
 // output returns the result of the sample's command.
 func (s Sample) output() check.Output { return check.Output{Exit: s.Exit, Text: s.Output} }
 
-// Strain returns a warning if the machine was too busy for a reliable sample, or "" if it was not.
-func (s Sample) Strain() string {
-	return cmp.Or(expect.Strain([]telemetry.Snapshot{{Busy: s.Busy}}), expect.Strain(s.Snapshots))
-}
-
 // Result is the grade of one attempt.
 type Result struct {
 	Exercise string         `json:"exercise"`
@@ -133,7 +129,7 @@ type Result struct {
 	Points float64 `json:"points"`
 	Worth  int     `json:"worth"`
 	Checks []Check `json:"checks"`
-	// Strain warns that the machine was too busy for reliable measurements. It is "" if it was not.
+	// Strain is a warning if a check is unknown because the machine was busy, and "" otherwise.
 	Strain string `json:"strain,omitempty"`
 	// Obstacles describe the state of the lab if it may be the reason why a task failed, such as a fault that is still active.
 	Obstacles []string `json:"obstacles,omitempty"`

@@ -185,14 +185,6 @@ func TestAFaultThatDidNotBiteGradesNobody(t *testing.T) {
 	require.Contains(t, result.Checks[0].Why, "had no effect")
 }
 
-func TestABusyMachineIsToldWithTheGrade(t *testing.T) {
-	busy := 0.97
-	strained := Evidence{Answer: "33", Measure: &Sample{Snapshots: []telemetry.Snapshot{{Busy: &busy}}}}
-	require.Contains(t, Grade(number(), strained).Strain, "97 %")
-	require.Contains(t, Grade(task(), Evidence{Checks: []Sample{{}, *strained.Measure}}).Strain, "97 %")
-	require.Empty(t, attempt(t, &sandbox{}, number(), "33", Options{}).Strain)
-}
-
 func TestALostLabGradesNobody(t *testing.T) {
 	result := attempt(t, &sandbox{lost: true}, number(), "33", Options{})
 	require.Equal(t, expect.Unknown, result.Verdict)

@@ -1,7 +1,6 @@
 package exercise
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -68,6 +67,9 @@ func gradeBy(ex format.Exercise, e Evidence) Result {
 	switch {
 	case ex.Predict != nil && ex.Predict.Number != nil:
 		result.Checks = append(result.Checks, gradeNumber(ex, e))
+		if result.Checks[0].disturbed() {
+			result.Strain = e.Measure.Disturbance.Warning()
+		}
 	case ex.Predict != nil:
 		result.Checks = append(result.Checks, gradeChoice(ex, e))
 	default:
@@ -84,13 +86,10 @@ func gradeBy(ex format.Exercise, e Evidence) Result {
 				sample.Problem = "it was not evaluated"
 			}
 			result.Checks = append(result.Checks, gradeCheck(c, sample, float64(ex.Worth())*float64(max(1, c.Weight))/float64(total)))
+			if result.Checks[i].disturbed() {
+				result.Strain = sample.Disturbance.Warning()
+			}
 		}
-	}
-	for _, s := range e.Checks {
-		result.Strain = cmp.Or(result.Strain, s.Strain())
-	}
-	if e.Measure != nil {
-		result.Strain = e.Measure.Strain()
 	}
 	result.Verdict = expect.Holds
 	for _, c := range result.Checks {
@@ -145,6 +144,8 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 	}
 	c.Expected = fmt.Sprintf("%s to %s", withUnit(low, n.Unit), withUnit(high, n.Unit))
 	switch {
+	case predictionInDoubt(*n, e.Measure.Disturbance, guess, measured):
+		c.Why = whyDisturbed
 	case math.Abs(guess-measured) <= allowed:
 		c.Verdict, c.Points = expect.Holds, float64(ex.Worth())
 	case guess < measured:
@@ -215,6 +216,7 @@ func counting(command format.Command) format.Command {
 // gradeCheck grades one check, which is worth the given number of points.
 func gradeCheck(task format.Check, s Sample, points float64) Check {
 	c := Check{Text: task.Text, Verdict: expect.Unknown, Why: spoiled(s)}
+	inDoubt := false
 	switch {
 	case s.Skipped:
 		c.Why = "not checked, because an earlier check failed"
@@ -223,8 +225,8 @@ func gradeCheck(task format.Check, s Sample, points float64) Check {
 		// failure of ddsctl leaves the result unknown.
 		if s.Problem != "" && !s.Unmeasured {
 			c.Verdict = expect.Fails
+			inDoubt = s.Disturbance.ExplainsFailure()
 		}
-		return c
 	case task.Expect != "":
 		e, err := expect.Compile(task.Expect)
 		if err != nil {
@@ -233,9 +235,11 @@ func gradeCheck(task format.Check, s Sample, points float64) Check {
 		}
 		r := e.Judge(runOf(s))
 		c.Verdict, c.Expected, c.Measured, c.Why = r.Verdict, r.Expected, r.Measured, r.Why
+		inDoubt = e.InDoubt(r, s.Disturbance)
 	case task.Command != nil:
 		g := check.Judge(*task.Command, s.output())
 		c.Verdict, c.Expected, c.Measured = g.Verdict, g.Expected, g.Measured
+		inDoubt = commandInDoubt(*task.Command, g, s.Disturbance)
 	case task.File != nil:
 		c.Verdict, c.Why = gradeFile(*task.File, s)
 	case task.History != nil:
@@ -244,6 +248,9 @@ func gradeCheck(task format.Check, s Sample, points float64) Check {
 	case task.Survive != nil:
 		g := gradeSurvival(*task.Survive, s)
 		c.Verdict, c.Expected, c.Measured, c.Why = g.Verdict, g.Expected, g.Measured, g.Why
+	}
+	if inDoubt {
+		c.Verdict, c.Why = expect.Unknown, whyDisturbed
 	}
 	if c.Verdict == expect.Holds {
 		c.Points = points

@@ -143,14 +143,20 @@ func gradeHistory(h format.History, s Sample) Check {
 	default:
 		c.Verdict = expect.Fails
 	}
+	inDoubt := false
 	for _, name := range slices.Sorted(maps.Keys(h.Counts)) {
 		if err := history.Model(h.Model).Counted(name); err != nil {
 			c.Verdict, c.Why = expect.Unknown, err.Error()
 			return c
 		}
-		if !h.Counts[name].Contains(float64(result.Counts[name])) {
+		if count := float64(result.Counts[name]); missInDoubt(h.Counts[name], count, s.Disturbance) {
+			inDoubt = true
+		} else if !h.Counts[name].Contains(count) {
 			c.Verdict = expect.Fails
 		}
+	}
+	if inDoubt && c.Verdict == expect.Holds {
+		c.Verdict, c.Why = expect.Unknown, whyDisturbed
 	}
 	return c
 }

@@ -1,65 +1,60 @@
 package exercise
 
 import (
-	"context"
-	"slices"
+	"cmp"
+	"math"
 	"time"
 
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-const (
-	// loadTimeout is how long after its start a stream may take to report the load of a very busy machine.
-	loadTimeout = 15 * time.Second
-	// minLoadReadings is the number of readings from which a phase counts by itself. A single one may be a spike.
-	minLoadReadings = 4
-)
+// whyDisturbed is the reason of a check whose verdict a busy machine can have changed. It does not give that away.
+const whyDisturbed = "the measurement was disturbed"
 
-// awaitLoad waits for the first reading of the machine's load, and returns its time, or zero if there is none. It comes
-// from the lab's wire, as do the first figures of the nodes. A quick check may end before it.
-func (c *collector) awaitLoad(ctx context.Context) (first time.Time) {
-	noWire := func(s telemetry.Source) bool { return s.Name == "wire" && s.State == telemetry.SourceAbsent }
-	_ = c.seen.Await(ctx, time.Time{}, c.watched.Add(loadTimeout), func(s telemetry.Snapshot) bool {
-		if s.Busy != nil {
-			first = s.Time
-		}
-		return s.Busy != nil || slices.ContainsFunc(s.Sources, noWire)
+func (c Check) disturbed() bool { return c.Why == whyDisturbed }
+
+// noteDisturbance records how the lab's programs have waited for a processor since the steps of a sample began.
+// A figure only depends on its window.
+func (c *collector) noteDisturbance(begin time.Time, sample *Sample) {
+	switch {
+	case len(sample.Snapshots) > 0:
+		begin = sample.From
+	case c.seen == nil || time.Since(begin) < time.Second: // a quick result is not about time
+		return
+	}
+	sample.Disturbance = load.Of(c.seen.Since(begin))
+}
+
+// secondsPer contains the units in which a command or a component may report a latency.
+var secondsPer = map[string]float64{"s": 1, "ms": 1e-3}
+
+// predictionInDoubt reports whether a disturbance can have changed the verdict on a prediction.
+func predictionInDoubt(n format.Number, d load.Disturbance, predicted, measured float64) bool {
+	quantity, scale := load.Other, cmp.Or(n.Measure.Scale, 1)
+	if value, err := expect.CompileValue(n.Measure.Value); err == nil {
+		quantity = value.Quantity()
+	}
+	if seconds, ok := secondsPer[n.Unit]; ok && quantity == load.Other {
+		quantity, scale = load.Latency, 1/seconds
+	}
+	return d.Explains(quantity, measured/scale, predicted/scale, func(v float64) bool {
+		return math.Abs(predicted-v*scale) <= allowed(n.Tolerance, v*scale)
 	})
-	return first
 }
 
-// load returns the mean load of the machine since begin, or that of the part before or after split if it is higher.
-// If there is no reading since begin, it returns the latest one. It returns nil if there is none.
-func (c *collector) load(begin, split time.Time) *float64 {
-	var latest *float64
-	var before, after []float64
-	for _, s := range c.seen.Since(time.Time{}) {
-		switch {
-		case s.Busy == nil:
-			continue
-		case s.Time.After(begin) && s.Time.After(split):
-			after = append(after, *s.Busy)
-		case s.Time.After(begin):
-			before = append(before, *s.Busy)
-		}
-		latest = s.Busy
+// commandInDoubt reports whether a disturbance can have caused the failure of a command.
+func commandInDoubt(command format.Command, r expect.Result, d load.Disturbance) bool {
+	if r.Value == nil {
+		return r.Verdict == expect.Fails && d.ExplainsFailure()
 	}
-	if len(before)+len(after) == 0 {
-		return latest
-	}
-	highest := mean(slices.Concat(before, after))
-	for _, phase := range [][]float64{before, after} {
-		if len(phase) >= minLoadReadings {
-			highest = max(highest, mean(phase))
-		}
-	}
-	return &highest
+	return missInDoubt(*command.Number, *r.Value, d)
 }
 
-func mean(values []float64) float64 {
-	sum := 0.0
-	for _, v := range values {
-		sum += v
-	}
-	return sum / float64(len(values))
+// missInDoubt reports whether a disturbance can have moved a number out of its range.
+func missInDoubt(want format.Range, number float64, d load.Disturbance) bool {
+	nearest := max(number, *cmp.Or(want.Min, &number))
+	nearest = min(nearest, *cmp.Or(want.Max, &nearest))
+	return d.Explains(load.Other, number, nearest, want.Contains)
 }

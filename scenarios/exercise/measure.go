@@ -2,10 +2,12 @@ package exercise
 
 import (
 	"context"
+	"fmt"
 	"math"
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
@@ -27,7 +29,6 @@ func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan s
 	var sample Sample
 	c.observe(ctx)
 	c.say.plan(stepsTake(m.Steps...) + settleOf(m) + sampleTakes(m))
-	begin := time.Now()
 	if c.restore(ctx) != nil || c.arrange(ctx, m.Steps[:calm]) != nil {
 		return nil
 	}
@@ -40,19 +41,17 @@ func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan s
 		case <-time.After(maxAnticipation):
 			return nil
 		}
-		if ctx.Err() != nil || c.disturbed(calmed) || c.restore(ctx) != nil {
+		if ctx.Err() != nil || c.changed(calmed) || c.restore(ctx) != nil {
 			return nil
 		}
-		begin = time.Now() // the load while the learner was reading does not matter
 		if calm == len(m.Steps) {
 			settle = max(0, settle-time.Since(calmed))
 		}
 	}
 	c.sample(ctx, n, m.Steps[calm:], settle, &sample)
-	if ctx.Err() != nil || !visible && c.disturbed(calmed) {
+	if ctx.Err() != nil || !visible && c.changed(calmed) {
 		return nil
 	}
-	c.noteLoad(ctx, begin, &sample)
 	return &sample
 }
 
@@ -87,8 +86,8 @@ func ownRate(t format.TrafficStep, workloads []workload.Spec) bool {
 	return len(named) > 0 && !slices.ContainsFunc(named, func(w workload.Spec) bool { return !even(w) || w.Arrival.Rate != t.Rate })
 }
 
-// disturbed reports whether the lab has had a fault, or other traffic than its own, since the given time.
-func (c *collector) disturbed(since time.Time) bool {
+// changed reports whether the lab has had a fault, or other traffic than its own, since the given time.
+func (c *collector) changed(since time.Time) bool {
 	const together = 8 // Snapshots whose rates are averaged
 	for part := range slices.Chunk(c.seen.Since(since), together) {
 		asked := map[string][]float64{}
@@ -115,6 +114,14 @@ func unlike(rates []float64, rate float64) bool {
 	return math.Abs(mean(rates)-rate) > 0.1*rate+(4*math.Sqrt(rate*seconds)+1)/seconds
 }
 
+func mean(values []float64) float64 {
+	sum := 0.0
+	for _, v := range values {
+		sum += v
+	}
+	return sum / float64(len(values))
+}
+
 // settleOf returns the time between the steps and the sample. There is no default if the steps end with waiting.
 func settleOf(m format.Measure) time.Duration {
 	if last := len(m.Steps) - 1; m.Settle > 0 || last >= 0 && (m.Steps[last].Wait > 0 || m.Steps[last].Until != "") {
@@ -123,30 +130,39 @@ func settleOf(m format.Measure) time.Duration {
 	return defaultSettle
 }
 
-// measure measures the number of a question.
-func (c *collector) measure(ctx context.Context, n format.Number) (sample Sample) {
-	c.observe(ctx)
-	begin := time.Now()
-	// The number applies to the unchanged lab. Faults and changed traffic from earlier would change the measurement or disturb the steps.
-	if err := c.restore(ctx); err != nil {
-		return Sample{Problem: err.Error()}
+// measureFor adds the measurement to the evidence for a prediction. If a busy machine can have changed the verdict, it
+// measures again for the same answer.
+func (c *collector) measureFor(ctx context.Context, ex format.Exercise, evidence *Evidence) {
+	evidence.Measure = c.options.Measured
+	if evidence.Measure == nil {
+		evidence.Measure = c.measure(ctx, *ex.Predict.Number)
 	}
-	c.sample(ctx, n, n.Measure.Steps, settleOf(n.Measure), &sample)
-	c.noteLoad(ctx, begin, &sample)
-	return sample
+	for try := 2; try <= load.Tries && c.lab != nil && gradeNumber(ex, *evidence).disturbed(); try++ {
+		c.say.change(func(s *story) { *s = story{check: fmt.Sprintf("%s, try %d of %d", load.Mark, try, load.Tries)} })
+		evidence.Measure = c.measure(ctx, *ex.Predict.Number)
+	}
 }
 
-func (c *collector) noteLoad(ctx context.Context, begin time.Time, sample *Sample) {
-	c.awaitLoad(ctx)
-	sample.Busy = c.load(begin, sample.From)
+// measure measures the number of a question once.
+func (c *collector) measure(ctx context.Context, n format.Number) *Sample {
+	c.observe(ctx)
+	var sample Sample
+	// The number applies to the unchanged lab. Faults and changed traffic from earlier would change the measurement or disturb the steps.
+	if err := c.restore(ctx); err != nil {
+		return &Sample{Problem: err.Error()}
+	}
+	c.sample(ctx, n, n.Measure.Steps, settleOf(n.Measure), &sample)
+	return &sample
 }
 
 // sample carries out the remaining steps of a measurement, takes the sample, and undoes the steps.
 func (c *collector) sample(ctx context.Context, n format.Number, steps []format.Step, settle time.Duration, sample *Sample) {
 	m := n.Measure
 	c.say.plan(stepsTake(steps...) + settle + sampleTakes(m))
+	begin := time.Now()
 	undo, problem := c.steps(ctx, steps, sample)
 	defer undo()
+	defer c.noteDisturbance(begin, sample)
 	if problem == nil {
 		c.say.doing("waiting")
 		problem = wait(ctx, settle)

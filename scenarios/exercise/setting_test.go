@@ -1,19 +1,13 @@
 package exercise
 
 import (
-	"context"
-	"iter"
 	"testing"
 	"testing/fstest"
-	"testing/synctest"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 func TestAQuestionIsAboutTheSolutionThatItNeeds(t *testing.T) {
@@ -62,58 +56,6 @@ func TestAChangedSolutionIsNoticed(t *testing.T) {
 	folder["proxy.yml"] = &fstest.MapFile{Data: []byte("on ")}
 	require.Equal(t, []string{"proxy.yml"}, evidence.SolutionChanged(folder))
 	require.Equal(t, []string{"proxy.yml"}, evidence.SolutionChanged(fstest.MapFS{}))
-}
-
-// strained is a sandbox on a busy machine.
-type strained struct {
-	sandbox
-	calm time.Time // from when it is idle; zero means never
-}
-
-func (s *strained) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
-	return func(yield func(telemetry.Snapshot, error) bool) {
-		for snapshot, err := range s.sandbox.Snapshots(ctx) {
-			busy := 0.98
-			if !s.calm.IsZero() && snapshot.Time.After(s.calm) {
-				busy = 0.1
-			}
-			snapshot.Busy = &busy
-			if !yield(snapshot, err) {
-				return
-			}
-		}
-	}
-}
-
-func TestABusyMachineIsAlsoNoticedIfACommandMeasures(t *testing.T) {
-	ex := number()
-	ex.Predict.Number.Measure = format.Measure{Settle: workload.Duration(3 * time.Second), Command: &format.Command{Node: "redis-1", Run: []string{"redis-cli", "dbsize"}}}
-	synctest.Test(t, func(t *testing.T) {
-		evidence, err := Collect(t.Context(), &strained{sandbox: sandbox{keys: 20}}, ex, "20", Options{})
-		require.NoError(t, err)
-		result := Grade(ex, evidence)
-		require.Equal(t, expect.Holds, result.Verdict)
-		require.Contains(t, result.Strain, "98 %")
-		require.Empty(t, evidence.Measure.Snapshots, "the evidence stays small")
-	})
-}
-
-func TestABusyMachineIsNoticedDuringStepsAndQuickCommands(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		ex := number()
-		ex.Predict.Number.Measure.Steps = []format.Step{{Wait: workload.Duration(4 * time.Second)}}
-		evidence, err := Collect(t.Context(), &strained{calm: time.Now().Add(6 * time.Second)}, ex, "20", Options{})
-		require.NoError(t, err)
-		require.Empty(t, expect.Strain(evidence.Measure.Snapshots), "the window was quiet")
-		require.Contains(t, Grade(ex, evidence).Strain, expect.StrainMark)
-
-		ex = task()
-		ex.Do.Checks = ex.Do.Checks[1:]
-		evidence, err = Collect(t.Context(), &strained{}, ex, "", Options{})
-		require.NoError(t, err)
-		require.Contains(t, Grade(ex, evidence).Strain, expect.StrainMark)
-		require.Equal(t, expect.Fails, Grade(ex, evidence).Verdict, "the load does not change a grade")
-	})
 }
 
 func TestTheFormOfAnAnswerIsDescribed(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -86,6 +87,10 @@ func gradeSurvival(s format.Survive, sample Sample) Check {
 		case c.Verdict == expect.Holds && (o.Error != "" || o.Worst() == explore.Unknown):
 			c.Verdict, c.Why = expect.Unknown, cmp.Or(o.Error, o.Words()+" could not be measured")
 		}
+	}
+	few := func(failed float64) bool { return failed <= allowed }
+	if sample.Disturbance.Explains(load.FailedShare, worst, allowed, few) {
+		c.Verdict, c.Why = expect.Unknown, whyDisturbed
 	}
 	return c
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 )
 
 // Change is a difference between two results for the same fault. Its Trial has the kind "none" if it is about the lab
@@ -127,7 +128,7 @@ func baselineChanges(before, after Result) []Change {
 		switch {
 		case math.Abs(c.Failed) > max(minChange, math.Hypot(was.scatter(DefaultRest.Seconds()), now.scatter(DefaultRest.Seconds()))):
 			c.Was, c.Now, c.Worse = figure.Percent(was.Failed), figure.Percent(now.Failed), c.Failed > 0
-		case before.Strain != "", after.Strain != "", !c.compareMedians(): // a busy machine makes a healthy lab slow
+		case !c.compareMedians(), after.loadExplains(now.P50, was.P50), before.loadExplains(was.P50, now.P50):
 			continue
 		}
 		changes = append(changes, c)
@@ -137,9 +138,21 @@ func baselineChanges(before, after Result) []Change {
 
 // compareMedians describes a change of the latency, and reports whether there is one. Higher percentiles vary too much.
 func (c *Change) compareMedians() bool {
-	low, high := min(c.Before.P50, c.After.P50), max(c.Before.P50, c.After.P50)
 	c.Was, c.Now, c.Worse = "p50 "+figure.Seconds(c.Before.P50), "p50 "+figure.Seconds(c.After.P50), c.After.P50 > c.Before.P50
-	return high > slowFactor*low && high > low+minSlower
+	return muchSlower(c.After.P50, c.Before.P50) || muchSlower(c.Before.P50, c.After.P50)
+}
+
+func muchSlower(median, other float64) bool {
+	return median > slowFactor*other && median > other+minSlower
+}
+
+// loadExplains reports whether a busy machine can have made a median of the baseline much slower than another one.
+func (r Result) loadExplains(median, other float64) bool {
+	if r.AtRest == nil {
+		return r.Strain != ""
+	}
+	similar := func(v float64) bool { return !muchSlower(v, other) }
+	return r.AtRest.Explains(load.Latency, median, other, similar)
 }
 
 func effectChanges(first, second Result, before, after Outcome) []Change {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/stretchr/testify/require"
 )
 
@@ -70,7 +71,12 @@ func TestAComparisonIgnoresChance(t *testing.T) {
 	require.Empty(t, later.Since(killedDB(unchanged)).Changes)
 
 	busy := killedDB(func(r *Result, _ *Outcome) { r.Strain, r.Baseline[0].P50 = "the machine was busy", 0.2 })
+	require.Empty(t, busy.Since(killedDB(unchanged)).Changes, "an older result does not say how busy")
+	busy.AtRest = &load.Disturbance{Typical: 0.06, Longest: 0.1}
 	require.Empty(t, busy.Since(killedDB(unchanged)).Changes)
+	require.Empty(t, killedDB(unchanged).Since(busy).Changes)
+	busy.AtRest = &load.Disturbance{Typical: 0.01, Longest: 0.1}
+	require.Len(t, busy.Since(killedDB(unchanged)).Changes, 1, "such short waits do not explain 200 ms")
 
 	failing := func(share, rate float64) Result {
 		return killedDB(func(_ *Result, o *Outcome) {

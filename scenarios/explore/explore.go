@@ -16,11 +16,11 @@ import (
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // Lab is the part of a lab that is needed. *live.Lab implements it for running labs, and *simulate.Lab for simulated ones,
@@ -131,8 +131,10 @@ type Result struct {
 	Untried []Trial `json:"untried"`
 	// Stopped is the reason why Run ended early, or "".
 	Stopped string `json:"stopped,omitempty"`
-	// Strain is a warning if the machine was too busy for reliable measurements, or "".
+	// Strain is a warning if the lab's programs had to wait for a processor, or "".
 	Strain string `json:"strain,omitempty"`
+	// AtRest is how they waited while the Baseline was measured. Older results do not have it.
+	AtRest *load.Disturbance `json:"disturbance_at_rest,omitempty"`
 	// Healthy is the lab before the first fault, for the page's picture.
 	Healthy telemetry.Snapshot `json:"-"`
 }
@@ -194,7 +196,8 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 		r.Stopped = "interrupted"
 	}
 	r.Seconds = w.Now().Sub(r.Start).Seconds()
-	r.Strain = expect.Strain(w.Since(time.Time{}))
+	r.Strain = load.Of(w.Since(time.Time{})).Warning()
+	r.AtRest = new(load.Of(e.usual))
 	r.Findings = findings(r)
 	return r, nil
 }

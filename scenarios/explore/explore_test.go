@@ -33,7 +33,7 @@ type shop struct {
 	stuck, broken bool
 	// patient means that the proxy waits longer for a shard than the visitors wait for the proxy.
 	patient bool
-	busy    *float64 // of the machine
+	waited  float64 // seconds, for a processor
 }
 
 func (s *shop) nodes() []telemetry.Node {
@@ -101,7 +101,8 @@ func (s *shop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, erro
 				}
 				return telemetry.Link{From: from, To: to, Port: 6379, Observed: true, Forward: flow}
 			}
-			snapshot := telemetry.Snapshot{Time: time.Now(), Busy: s.busy, Lab: "shop", Project: "shop", Nodes: s.nodes(), Traffic: []telemetry.Traffic{t},
+			snapshot := telemetry.Snapshot{Time: time.Now(), Waited: s.waited, Lab: "shop",
+				Project: "shop", Nodes: s.nodes(), Traffic: []telemetry.Traffic{t},
 				Links: []telemetry.Link{link("client", "proxy"), link("proxy", "shard-1"), link("proxy", "shard-2"), link("proxy", "shard-3"), link("proxy", "recommender")}}
 			if !yield(snapshot, nil) {
 				return
@@ -227,9 +228,8 @@ func TestAServiceThatWaitsLongerThanItsCallersIsNamed(t *testing.T) {
 
 func TestABusyMachineIsMentioned(t *testing.T) {
 	lab := newShop()
-	busy := 0.97
-	lab.busy = &busy
-	require.Contains(t, explored(t, lab, Selection{Only: []string{"kill"}}, Options{}).Strain, "97 % of its processor time")
+	lab.waited = 0.03
+	require.Contains(t, explored(t, lab, Selection{Only: []string{"kill"}}, Options{}).Strain, "waited up to 30ms")
 	require.Empty(t, explored(t, newShop(), Selection{Only: []string{"kill"}}, Options{}).Strain)
 }
 

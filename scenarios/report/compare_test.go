@@ -15,16 +15,16 @@ import (
 
 func TestAPageTellsAColleagueHowTheRunWasMade(t *testing.T) {
 	r := shardLoss("", 0.33)
-	busy := 0.97
 	for i := range r.Snapshots {
-		r.Snapshots[i].Busy = &busy
+		r.Snapshots[i].Waited = 0.03
 	}
 	r.Command, r.Script = "ddsctl scenario run shard-loss --seed 7", "title: A shard is lost"
 	r.SetTraffic([]workload.Spec{{Name: "shop", Target: workload.Targets{"redis://lab:secret@twemproxy:22121"}, Connections: 32,
 		Arrival: workload.Arrival{Process: workload.ProcessPoisson, Rate: 200}}})
 	var out bytes.Buffer
 	require.NoError(t, HTML(&out, r))
-	for _, want := range []string{"the machine was busy: 97 %", "poisson, 200/s", "32, timeout 2s", "9 × read, 1 × write", r.Command, r.Script} {
+	for _, want := range []string{"waited up to 30ms",
+		"poisson, 200/s", "32, timeout 2s", "9 × read, 1 × write", r.Command, r.Script} {
 		require.Contains(t, out.String(), want)
 	}
 	require.NotContains(t, out.String(), "secret")

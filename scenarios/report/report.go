@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -167,7 +168,8 @@ func viewOf(r record.Record, s scales) (runView, error) {
 		name += " (" + r.Variant + ")"
 	}
 	v := runView{Record: r, Name: name, Took: clock(r.Duration()), Began: r.Start.UTC().Format(time.RFC1123), Symbol: symbols[r.Verdict],
-		Figures: headline(r), Strain: expect.Strain(r.Snapshots), Traffic: trafficOf(r), Links: linksOf(r),
+		Figures: headline(r), Strain: load.Of(r.Snapshots).Warning(),
+		Traffic: trafficOf(r), Links: linksOf(r),
 		pictures: map[string]template.HTML{}}
 	for _, e := range r.Expectations {
 		v.Judged = append(v.Judged, judged{e, symbols[e.Verdict], clock(e.From) + " – " + clock(e.To)})

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -85,7 +86,7 @@ func judgePrinted(match, printed string) Result {
 var severity = map[expect.Verdict]int{expect.Holds: 0, expect.Unknown: 1, expect.Fails: 2}
 
 // figure judges an expectation. It doubles the window while the verdict is unknown: reports may be late, and a small
-// fraction needs many requests.
+// fraction needs many requests. A failure that a busy machine explains is unknown, so that callers measure again.
 func (l Lab) figure(ctx context.Context, text string, w Window) Result {
 	e, err := expect.Compile(text)
 	if err != nil {
@@ -97,6 +98,10 @@ func (l Lab) figure(ctx context.Context, text string, w Window) Result {
 			return unknown(err)
 		}
 		r := e.Judge(run)
+		if d := load.Of(run.Snapshots); r.Verdict == expect.Fails && e.InDoubt(r, d) {
+			r.Verdict, r.Why = expect.Unknown, d.Warning()
+			return r
+		}
 		complete := !from.After(w.Earliest) || len(run.Snapshots) == len(l.Seen.Since(time.Time{}))
 		if r.Verdict != expect.Unknown || complete {
 			return r

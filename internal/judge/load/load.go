@@ -26,6 +26,7 @@ const (
 	stall      = 0.25                   // seconds; a wait from which timeouts may expire
 	hops       = 3                      // how often a request may have to wait
 	maxLost    = 0.5                    // the largest fraction of the responses that waiting explains
+	minStalled = 0.05                   // the fraction of the time from which stalls explain a failure without a figure
 )
 
 // Disturbance describes how the lab's programs waited for a processor during a measurement. It is the zero value if
@@ -66,9 +67,9 @@ func (d Disturbance) Warning() string {
 	return fmt.Sprintf("%s: the lab's programs waited up to %s for a processor.", Mark, figure.Seconds(d.Longest))
 }
 
-// ExplainsFailure reports whether the disturbance can have caused a failure that has no figure, such as the wrong
-// output of a command.
-func (d Disturbance) ExplainsFailure() bool { return d.Stalled > 0 }
+// ExplainsFailure reports whether the disturbance can have caused a failure that has no figure, such as a command
+// that times out.
+func (d Disturbance) ExplainsFailure() bool { return d.Stalled >= minStalled }
 
 // Quantity is a kind of figure, by the way in which waiting changes it.
 type Quantity int
@@ -88,10 +89,15 @@ const (
 // that the waits can do explains it, and a pass only if the least does.
 func (d Disturbance) Explains(q Quantity, measured, target float64, holds func(float64) bool) bool {
 	verdict, waits := holds(measured), 1.0
-	if !verdict {
+	switch {
+	case !verdict:
 		waits = hops
-	} else if q == Other {
+	case q == Other:
 		return false
+	case q == TailLatency: // the longest wait need not have hit any request
+		q = Latency
+	case q == SlowShare: // short waits need not have made any request slow
+		q = FailedShare
 	}
 	low, high := d.undisturbed(q, measured, waits)
 	return holds(low) != verdict || holds(high) != verdict || holds(min(max(target, low), high)) != verdict

@@ -25,6 +25,7 @@ func TestOnlyWaitingIsADisturbance(t *testing.T) {
 	assert.Empty(t, Of(period(0.001, 0.02)).Warning(), "the processors were in use, but the lab got its turn")
 	assert.Contains(t, Of(period(0.03, 0)).Warning(), "waited up to 30ms")
 	assert.False(t, Of(period(0.03, 0)).ExplainsFailure())
+	assert.False(t, Of(period(0, 0.3)).ExplainsFailure(), "one short stall in ten seconds")
 	assert.InDelta(t, 0.1, Of(period(0, 1)).Stalled, 1e-9)
 	assert.True(t, Of(period(0, 1)).ExplainsFailure())
 }
@@ -44,6 +45,8 @@ func TestLoadExplainsSomewhatSlowerOrFewerResponses(t *testing.T) {
 		{"faster", busy, Latency, 0.07, 0.1, 0.02, false},
 		{"a pass that only the load has caused", busy, Latency, 0.04, 0.04, 0.01, true},
 		{"a slower tail", busy, TailLatency, 0.3, 0.1, 0.02, true},
+		{"a right tail", busy, TailLatency, 0.3, 0.3, 0.05, false},
+		{"a right share of slow requests", busy, SlowShare, 0.1, 0.1, 0.02, false},
 		{"somewhat fewer", busy, Throughput, 85, 100, 10, true},
 		{"far fewer", busy, Throughput, 40, 100, 10, false},
 		{"more", frozen, Throughput, 115, 100, 10, false},

@@ -18,7 +18,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -162,11 +161,13 @@ func (l *learner) attempt(ts *testscript.TestScript, neg bool, args []string) (i
 
 func (l *learner) wrong(ts *testscript.TestScript, neg bool, args []string) {
 	id, line := l.attempt(ts, neg, args)
-	shown := l.press(ts, line)
+	shown, _ := l.pressInTheEnd(ts, line, line, func(shown string) bool {
+		return l.asked(ts) != id || strings.Contains(shown, "✗")
+	})
 	if l.asked(ts) != id {
 		ts.Fatalf("%s was passed", id)
 	}
-	if !strings.Contains(shown, "✗") && !strings.Contains(shown, expect.StrainMark) {
+	if !strings.Contains(shown, "✗") {
 		ts.Fatalf("%s was not graded", id)
 	}
 	l.failed[id] = true

@@ -15,9 +15,9 @@ import (
 	"github.com/shirou/gopsutil/v4/cpu"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/lock"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // usualSlots is how many small labs run at once on one machine, across all test processes. With more labs, two processors
@@ -118,7 +118,7 @@ func retryIfBusy(ts *testscript.TestScript, result func() (output string, ok boo
 		measure()
 	}
 	for range 2 {
-		if output, ok := result(); ok || !strings.Contains(output, expect.StrainMark) {
+		if output, ok := result(); ok || !strings.Contains(output, load.Mark) {
 			return
 		}
 		retry()

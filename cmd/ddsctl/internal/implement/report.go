@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/sequence"
@@ -49,10 +48,10 @@ func (t *tester) note(o outcome) string {
 	}
 	note := fmt.Sprintf("To repeat these requests, use `--seed %d`.", t.seed)
 	if o.verdict == expect.Unknown {
-		return "The stage could not be measured, so your program has not failed it. Run it again. " + note
-	}
-	if sample := o.broken.sample; sample.Strain() != "" && sample.To.Sub(sample.From) > time.Second { // a quick failure is not about time
-		note += "\nThe machine was busy, which can make a right program too slow."
+		note = "The stage could not be measured, so your program has not failed it. Run it again. " + note
+		if warning := o.broken.sample.Disturbance.Warning(); warning != "" {
+			note += "\nNote that " + warning
+		}
 	}
 	return note
 }

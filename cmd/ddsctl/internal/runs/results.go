@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
@@ -117,8 +118,8 @@ func (r *scenarioRuns) table() {
 		if run.Error != "" {
 			ws.Tell("  %s", run.Error)
 		}
-		if strain := expect.Strain(run.Snapshots); strain != "" {
-			ws.Tell("  %s", strain)
+		if warning := load.Of(run.Snapshots).Warning(); warning != "" {
+			ws.Tell("  %s", warning)
 		}
 		ws.Tell("  %s", r.folders[i].Path)
 	}

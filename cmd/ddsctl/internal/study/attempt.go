@@ -10,7 +10,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // Attempt collects evidence, grades it and stores the attempt.
@@ -27,6 +26,10 @@ func attempt(ctx context.Context, env environment, l *Lab, ex format.Exercise, a
 	if err := cmp.Or(l.requireUnlocked(ex), l.requireSeen(ex)); err != nil {
 		return exercise.Result{}, err
 	}
+	if open := l.openPrediction(ex); open != "" && open != answer {
+		env.Say("your prediction %s has no verdict yet, so it is measured again instead of %s", open, answer)
+		answer = open
+	}
 	evidence, err := collect(ctx, env, l, ex, answer, measured)
 	if err != nil {
 		return exercise.Result{}, err
@@ -35,6 +38,7 @@ func attempt(ctx context.Context, env environment, l *Lab, ex format.Exercise, a
 		l.rememberCopy()
 	}
 	result, err := l.record(ex, evidence)
+	l.keepPrediction(ex, answer, result)
 	if !result.Passed() {
 		result.Obstacles = obstacles(ctx, env, l, ex)
 	}
@@ -44,7 +48,10 @@ func attempt(ctx context.Context, env environment, l *Lab, ex format.Exercise, a
 // collect returns the evidence for an attempt. For a number, it reuses an earlier measurement of the same lab if it can.
 func collect(ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Evidence, error) {
 	if !needsLab(ex) || measured != nil {
-		return exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: measured})
+		evidence, err := exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: measured})
+		if err != nil || exercise.Grade(ex, evidence).Strain == "" {
+			return evidence, err
+		}
 	}
 	if l.running == nil {
 		return exercise.Evidence{}, hint.Wrap(fmt.Errorf("%s needs the running lab, and %s is not running", ex.ID, l.Slug), "start it with `ddsctl lab up %s`", l.Slug)
@@ -82,34 +89,8 @@ func collectLive(ctx context.Context, env environment, l *Lab, ex format.Exercis
 func (l *Lab) record(ex format.Exercise, evidence exercise.Evidence) (exercise.Result, error) {
 	result := l.Sheet().Grade(ex, evidence)
 	l.keepMeasurement(ex, evidence, result.Verdict)
-	if failedByStrain(evidence, result) {
-		result = excused(ex, result)
-	}
 	_, err := l.Sheet().Record(ex, evidence, result)
 	return result, err
-}
-
-// failedByStrain reports whether an attempt has failed, and the machine was busy during everything that failed.
-func failedByStrain(evidence exercise.Evidence, result exercise.Result) bool {
-	if evidence.Measure != nil {
-		return result.Verdict == expect.Fails && result.Strain != ""
-	}
-	for i, c := range result.Checks {
-		if c.Verdict == expect.Fails && (i >= len(evidence.Checks) || evidence.Checks[i].Strain() == "") {
-			return false
-		}
-	}
-	return result.Verdict == expect.Fails
-}
-
-// excused returns the result of an attempt that may have failed only because the machine was busy. A task still shows
-// which checks failed. A number is neither too low nor too high.
-func excused(ex format.Exercise, r exercise.Result) exercise.Result {
-	r.Verdict = expect.Unknown
-	if ex.Predict != nil {
-		r.Checks = []exercise.Check{{Text: r.Checks[0].Text, Verdict: expect.Unknown, Why: "the lab measured something else"}}
-	}
-	return r
 }
 
 // needsLab reports whether an exercise measures the running lab.

@@ -11,14 +11,14 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-const idle, busy = 0.2, 0.97
+var idle, busy = load.Disturbance{}, load.Disturbance{Typical: 0.05, Longest: 1, Stalled: 0.1}
 
 // runningLab returns a lab that seems to run, and a question whose answer a command prints.
 func runningLab(t *testing.T) (*Lab, format.Exercise) {
@@ -34,8 +34,8 @@ func runningLab(t *testing.T) (*Lab, format.Exercise) {
 		running: &workspace.Lab{Name: "shop", State: state}}, ex
 }
 
-func printed(output string, load float64) *exercise.Sample {
-	return &exercise.Sample{To: time.Now(), Ran: true, Output: output, Busy: &load}
+func printed(output string, d load.Disturbance) *exercise.Sample {
+	return &exercise.Sample{To: time.Now(), Ran: true, Output: output, Disturbance: d}
 }
 
 // verdict records an attempt, and returns what the learner sees.
@@ -51,16 +51,33 @@ func verdict(t *testing.T, l *Lab, ex format.Exercise, evidence exercise.Evidenc
 	return shown.String()
 }
 
-func TestAWrongAnswerOnABusyMachineIsNoAttempt(t *testing.T) {
+func TestAClearlyWrongAnswerCountsOnABusyMachine(t *testing.T) {
 	l, ex := runningLab(t)
-	shown := verdict(t, l, ex, exercise.Evidence{Answer: "216", Measure: printed("150", busy)})
-	require.Contains(t, shown, expect.StrainMark)
-	require.Contains(t, shown, "does not count as an attempt")
-	require.Contains(t, shown, "your prediction: 216")
-	require.Contains(t, shown, "--reveal", "the learner can go on")
-	require.NotRegexp(t, "✗|too high|150", shown)
+	shown := verdict(t, l, ex, exercise.Evidence{Answer: "35", Measure: printed("100", busy)})
+	require.Contains(t, shown, "too low")
+	require.NotContains(t, shown, "busy")
+	require.Contains(t, verdict(t, l, ex, exercise.Evidence{Answer: "100", Measure: printed("100", busy)}), "2 of 4")
+}
+
+func TestAPredictionStaysUntilItHasAVerdict(t *testing.T) {
+	l, ex := runningLab(t)
+	evidence := exercise.Evidence{Answer: "216", Measure: printed("200", busy)}
+	shown := verdict(t, l, ex, evidence)
+	require.Regexp(t, "(?s)your prediction: 216.*the machine was busy.*does not count as an attempt.*--reveal", shown)
+	require.NotRegexp(t, "✗|too high|200", shown)
 	require.Empty(t, l.Done.Of(ex.ID).Attempts)
-	require.Contains(t, verdict(t, l, ex, exercise.Evidence{Answer: "215", Measure: printed("216", busy)}), "4 of 4 points")
+
+	l.keepPrediction(ex, evidence.Answer, exercise.Grade(ex, evidence))
+	var said strings.Builder
+	env := environment{Console: console.New(nil, &said, &said)}
+	answer := func(text string) exercise.Result {
+		result, err := attempt(t.Context(), env, l, ex, text, printed("200", idle))
+		require.NoError(t, err)
+		return result
+	}
+	require.Equal(t, "too high", answer("200").Checks[0].Why, "the learner has seen 200, but predicted 216")
+	require.Contains(t, said.String(), "your prediction 216 has no verdict yet")
+	require.True(t, answer("200").Passed())
 }
 
 func TestATaskThatFailsOnABusyMachineShowsItsChecks(t *testing.T) {
@@ -71,7 +88,7 @@ func TestATaskThatFailsOnABusyMachineShowsItsChecks(t *testing.T) {
 		return exercise.Evidence{Checks: []exercise.Sample{*first, *second}}
 	}
 	shown := verdict(t, l, ex, samples(printed("no", busy), printed("no", busy)))
-	require.Regexp(t, `(?s)\?  Task.*✗  first.*✗  second.*does not count`, shown)
+	require.Regexp(t, `(?s)\?  Task.*\?  first.*\?  second.*does not count`, shown)
 	require.Empty(t, l.Done.Of(ex.ID).Attempts)
 	require.Contains(t, verdict(t, l, ex, samples(printed("yes", busy), printed("no", busy))), "1 of 2 points")
 	shown = verdict(t, l, ex, samples(printed("no", idle), printed("no", busy)))
@@ -109,7 +126,7 @@ func TestAMeasurementIsNotReusedIfItMayBeWrong(t *testing.T) {
 			verdict(t, l, *ex, exercise.Evidence{Answer: "27", Measure: &exercise.Sample{To: time.Now(), Blunt: "kill web"}})
 		},
 		"busy": func(l *Lab, ex *format.Exercise, _ *string) {
-			verdict(t, l, *ex, exercise.Evidence{Answer: "27", Measure: printed("150", busy)})
+			verdict(t, l, *ex, exercise.Evidence{Answer: "27", Measure: printed("200", busy)})
 		},
 	} {
 		l, ex := runningLab(t)

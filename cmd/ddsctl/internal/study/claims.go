@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -30,7 +32,6 @@ func claimWindow(step format.LessonStep) time.Duration {
 // checkedClaims contains a result for each claim of a step. The Text of a result is that of the claim.
 type checkedClaims struct {
 	results []expect.Result
-	strain  string
 	printed string // by the step's commands
 }
 
@@ -59,12 +60,16 @@ func checkClaims(ctx context.Context, step format.LessonStep, printed string, la
 	defer judge.Seen.Close()
 	var err error
 	checked.results, err = judge.Await(ctx, checks, cmp.Or(claimWindow(step), defaultClaimWindow), claimPatience)
-	checked.strain = expect.Strain(judge.Seen.Since(time.Time{}))
 	return checked, err
 }
 
 // hold reports whether all claims hold.
 func (c checkedClaims) hold() bool { return check.Hold(c.results...) }
+
+// disturbed reports whether a claim has no verdict because the machine was busy.
+func (c checkedClaims) disturbed() bool {
+	return slices.ContainsFunc(c.results, func(r expect.Result) bool { return strings.HasPrefix(r.Why, load.Mark) })
+}
 
 // say prints each claim with its figure.
 func (c checkedClaims) say(con *console.Console) {
@@ -81,9 +86,6 @@ func (c checkedClaims) say(con *console.Console) {
 	}
 	if !c.hold() {
 		con.Tell("The lab did not show what the text says. Your points are not affected.")
-		if c.strain != "" {
-			con.Tell("A likely reason: %s", c.strain)
-		}
 	}
 	con.Tell("")
 }

@@ -19,7 +19,7 @@ import (
 type queueLab struct {
 	check.Nodes
 	seconds int
-	busy    float64
+	waited  float64
 	length  func(second int) float64
 }
 
@@ -30,7 +30,7 @@ func (l *queueLab) Snapshots(context.Context) iter.Seq2[telemetry.Snapshot, erro
 		for {
 			l.seconds++
 			node := telemetry.Node{Name: "db", Stats: map[string]float64{"queue": l.length(l.seconds)}}
-			if !yield(telemetry.Snapshot{Time: l.Now(), Busy: &l.busy, Nodes: []telemetry.Node{node}}, nil) {
+			if !yield(telemetry.Snapshot{Time: l.Now(), Waited: l.waited, Nodes: []telemetry.Node{node}}, nil) {
 				return
 			}
 		}
@@ -39,9 +39,9 @@ func (l *queueLab) Snapshots(context.Context) iter.Seq2[telemetry.Snapshot, erro
 
 // claimsShown returns what the learner sees of a claim about a queueLab, and the number of seconds that were read.
 func claimsShown(
-	t *testing.T, claim format.Claim, printed string, busy float64, length func(second int) float64,
+	t *testing.T, claim format.Claim, printed string, waited float64, length func(second int) float64,
 ) (shown string, seconds int) {
-	lab := &queueLab{busy: busy, length: length}
+	lab := &queueLab{waited: waited, length: length}
 	checked, err := checkClaims(t.Context(), format.LessonStep{Claims: []format.Claim{claim}}, printed, lab)
 	require.NoError(t, err)
 	var out strings.Builder
@@ -52,19 +52,23 @@ func claimsShown(
 var longQueue = format.Claim{Text: "queries that wait", Expect: "min(stat:queue{node=db}) > 100", And: "max(stat:queue{node=db}) < 500"}
 
 func TestAClaimIsShownWithItsFigureAsSoonAsItHolds(t *testing.T) {
-	shown, seconds := claimsShown(t, longQueue, "", 0.1, func(second int) float64 { return float64(400 * min(1, second/5)) })
+	shown, seconds := claimsShown(t, longQueue, "", 0, func(second int) float64 { return float64(400 * min(1, second/5)) })
 	require.Contains(t, shown, "queries that wait: 400")
 	require.NotContains(t, shown, "did not show")
 	require.InDelta(t, 8, seconds, 1, "five seconds until the queue is long, and one window")
 }
 
 func TestAClaimThatTheLabContradictsIsShownAsSuch(t *testing.T) {
-	shown, _ := claimsShown(t, longQueue, "", 0.1, func(int) float64 { return 0 })
+	shown, _ := claimsShown(t, longQueue, "", 0, func(int) float64 { return 0 })
 	require.Regexp(t, `(?s)queries that wait: 0\s+expected > 100.*did not show what the text says`, shown)
 	require.NotContains(t, shown, "busy")
 
-	shown, _ = claimsShown(t, longQueue, "", 1, func(int) float64 { return 900 })
-	require.Regexp(t, `(?s)queries that wait: 900\s+expected < 500.*the machine was busy`, shown)
+	shown, _ = claimsShown(t, longQueue, "", 0.05, func(int) float64 { return 900 })
+	require.Regexp(t, `queries that wait: 900\s+expected < 500`, shown)
+	require.NotContains(t, shown, "busy", "load does not explain that much")
+
+	shown, _ = claimsShown(t, longQueue, "", 0.05, func(int) float64 { return 510 })
+	require.Regexp(t, `\?  queries that wait: 510\s+the machine was busy`, shown)
 }
 
 func TestAClaimAboutTheOutputNeedsNoMeasurement(t *testing.T) {
@@ -72,6 +76,7 @@ func TestAClaimAboutTheOutputNeedsNoMeasurement(t *testing.T) {
 	shown, seconds := claimsShown(t, claim, "welcome, Ada", 0, nil)
 	require.NotContains(t, shown, "did not show")
 	require.Zero(t, seconds)
-	shown, _ = claimsShown(t, claim, "wrong code", 1, func(int) float64 { return 0 })
-	require.Regexp(t, "(?s)the commands printed something else.*the machine was busy", shown)
+	shown, _ = claimsShown(t, claim, "wrong code", 0.05, func(int) float64 { return 0 })
+	require.Contains(t, shown, "the commands printed something else")
+	require.NotContains(t, shown, "busy")
 }

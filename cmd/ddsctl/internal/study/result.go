@@ -73,11 +73,11 @@ func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Res
 		con.Tell("   %s", r.Strain)
 	}
 	if r.Strain != "" && r.Verdict == expect.Unknown {
-		again := "check"
+		again := "check again"
 		if ex.Predict != nil {
-			again = "answer"
+			again = "repeat your answer: it stays until it has a verdict"
 		}
-		con.Tell("   This does not count as an attempt, and costs no points. Close other programs, and %s again.", again)
+		con.Tell("   This does not count as an attempt, and costs no points. Close other programs, and %s.", again)
 	}
 	con.Tell("   %s of %d points%s", console.Points(state.Best), r.Worth, paidWords(state))
 	if !r.Passed() {

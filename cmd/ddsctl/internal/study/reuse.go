@@ -106,7 +106,7 @@ func (l *Lab) storedMeasurement(ex format.Exercise) (m measurement, ok bool) {
 }
 
 // reuse returns the evidence for an answer with the stored measurement, and false if the lab must be measured. That is
-// also the case if the learner insists on their answer, or if it would fail by a measurement on a busy machine.
+// also the case if the learner insists on their answer, or if the measurement gives no verdict on it.
 func (l *Lab) reuse(ctx context.Context, ex format.Exercise, answer string) (exercise.Evidence, bool) {
 	stored, ok := l.storedMeasurement(ex)
 	if !ok {
@@ -114,5 +114,32 @@ func (l *Lab) reuse(ctx context.Context, ex format.Exercise, answer string) (exe
 	}
 	evidence, err := exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: &stored.Sample})
 	result := exercise.Grade(ex, evidence)
-	return evidence, err == nil && evidence.Answer != stored.Answer && result.Verdict != expect.Unknown && !failedByStrain(evidence, result)
+	return evidence, err == nil && evidence.Answer != stored.Answer && result.Verdict != expect.Unknown
+}
+
+// predictionNote returns the name of the note with an open prediction. It changes with the question.
+func predictionNote(ex format.Exercise) string {
+	sum := sha256.New()
+	_ = json.NewEncoder(sum).Encode([]any{ex.Text, ex.Predict.Number})
+	return ex.ID + ".predicted-" + hex.EncodeToString(sum.Sum(nil)[:4])
+}
+
+// openPrediction returns the answer, as it was typed, that has no verdict yet because the machine was busy, or "".
+// The learner has watched its measurements, so another answer would be no prediction.
+func (l *Lab) openPrediction(ex format.Exercise) string {
+	if ex.Predict == nil {
+		return ""
+	}
+	return string(l.readNote(predictionNote(ex)))
+}
+
+// keepPrediction stores an answer whose measurements were all disturbed, and deletes it once it has a verdict.
+func (l *Lab) keepPrediction(ex format.Exercise, answer string, r exercise.Result) {
+	switch {
+	case ex.Predict == nil:
+	case r.Strain != "":
+		l.writeNote(predictionNote(ex), []byte(answer))
+	case r.Verdict != expect.Unknown:
+		_ = os.Remove(l.noteFile(predictionNote(ex)))
+	}
 }

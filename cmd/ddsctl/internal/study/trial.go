@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -50,8 +51,6 @@ const (
 )
 
 const (
-	// busyRetries is how often something is tried again that has failed while the machine was busy.
-	busyRetries = 2
 	// commandTimeout ends a command that never finishes.
 	commandTimeout = 10 * time.Minute
 	needsTrust     = "the commands would run on this machine: add --trust if you trust the lab's author"
@@ -290,10 +289,10 @@ func (t *trial) showClaims(checked checkedClaims) { t.checked = checked }
 // step tests a step without an exercise. The error is in the findings, too.
 func (t *trial) step(ctx context.Context, s lesson.Step) (found []Finding, err error) {
 	t.current = t.original
-	for try := 0; s.Withheld == "" && try <= busyRetries; try++ {
+	for try := 0; s.Withheld == "" && try < load.Tries; try++ {
 		t.checked = checkedClaims{}
 		err = lesson.Player{Stage: t.stage}.Perform(ctx, s)
-		if err != nil || t.checked.hold() || t.checked.strain == "" {
+		if err != nil || !t.checked.disturbed() {
 			break
 		}
 	}
@@ -330,7 +329,7 @@ func (t *trial) claimDetail(claim format.Claim, r expect.Result) string {
 	case claim.Prints != "":
 		return "the output does not match " + claim.Prints + lastLines(t.checked.printed)
 	}
-	return sentence(comparison(r.Expected, r.Measured), r.Why, t.checked.strain)
+	return sentence(comparison(r.Expected, r.Measured), r.Why)
 }
 
 // describe returns an error with its hint.

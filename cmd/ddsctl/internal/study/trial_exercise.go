@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -96,19 +97,6 @@ func (t *trial) attempt(ctx context.Context, ex format.Exercise, answer string) 
 	return collectLive(ctx, t.stage.env, &Lab{Lab: files, running: &running}, ex, answer)
 }
 
-// pass tries an exercise until it is passed, or has failed on a machine that was not busy.
-func (t *trial) pass(ctx context.Context, ex format.Exercise, answer string) (e exercise.Evidence, r exercise.Result, err error) {
-	for range busyRetries + 1 {
-		if e, err = t.attempt(ctx, ex, answer); err != nil {
-			break
-		}
-		if r = gradeNow(ex, e); r.Passed() || r.Strain == "" {
-			break
-		}
-	}
-	return e, r, err
-}
-
 // gradeNow grades by the exercise as it is written, and not by a released one of the same name.
 func gradeNow(ex format.Exercise, e exercise.Evidence) exercise.Result {
 	e.Lab = ""
@@ -150,9 +138,12 @@ func (t *trial) task(ctx context.Context, ex format.Exercise, wrong, right *Find
 	if err := t.stage.runAll(ctx, solution.Commands, io.Discard); err != nil {
 		return err
 	}
-	_, r, err := t.pass(ctx, ex, "")
+	if evidence, err = t.attempt(ctx, ex, ""); err != nil {
+		return err
+	}
+	r := gradeNow(ex, evidence)
 	right.Verdict, right.Detail = r.Verdict, failures(r)
-	return err
+	return nil
 }
 
 // whyNot returns why the solution of a task cannot be tried, or "" if it can. Its commands are treated like those of the guide.
@@ -196,23 +187,22 @@ func replace(dir string, edit labs.Replacement) error {
 // number measures the answer to a question once, and grades several answers by it.
 func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Finding) error {
 	given, extremes := t.givenNumber(ex), extremesOf(*ex.Predict.Number)
-	var evidence exercise.Evidence
-	var r exercise.Result
-	var err error
-	if given != "" {
-		evidence, r, err = t.pass(ctx, ex, given)
-	} else if evidence, err = t.attempt(ctx, ex, anyAnswer(ex)); err == nil {
-		r = gradeNow(ex, evidence)
-	}
+	evidence, err := t.attempt(ctx, ex, cmp.Or(given, anyAnswer(ex)))
 	if err != nil {
 		return err
 	}
+	if given == "" { // any answer will do, so it does not matter whether its verdict is in doubt
+		evidence.Measure.Disturbance = load.Disturbance{}
+	}
+	r := gradeNow(ex, evidence)
 	c := r.Checks[0]
 	switch {
 	case r.Verdict == expect.Unknown:
 		return errors.New(sentence(c.Why, r.Strain))
 	case given != "" && !r.Passed():
-		right.Verdict, right.Detail = expect.Fails, sentence(fmt.Sprintf("%s is %s: the lab measured %s, and accepts %s", given, c.Why, c.Measured, c.Expected), r.Strain)
+		right.Verdict = expect.Fails
+		right.Detail = fmt.Sprintf("%s is %s: the lab measured %s, and accepts %s",
+			given, c.Why, c.Measured, c.Expected)
 	case t.lab.Format.Answers == "": // it may be a learner's copy
 		right.Verdict = expect.Holds
 	default:

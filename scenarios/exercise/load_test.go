@@ -1,0 +1,115 @@
+package exercise
+
+import (
+	"context"
+	"iter"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// crowded is a lab on a fully used machine. Its requests take 100 ms plus the time that it waits for a processor.
+type crowded struct {
+	sandbox
+	waited float64       // seconds
+	lasts  time.Duration // until it no longer waits
+}
+
+func (c *crowded) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return func(yield func(telemetry.Snapshot, error) bool) {
+		begin := time.Now()
+		for s, err := range c.sandbox.Snapshots(ctx) {
+			s.Busy = new(1.0)
+			if time.Since(begin) < c.lasts {
+				s.Waited = c.waited
+			}
+			s.Traffic[0].Latency = telemetry.Latency{Count: 45, P50: 0.1 + s.Waited}
+			if !yield(s, err) {
+				return
+			}
+		}
+	}
+}
+
+func latency() format.Exercise {
+	ex := number()
+	ex.Predict.Number.Unit = "ms"
+	ex.Predict.Number.Measure.Value, ex.Predict.Number.Measure.Scale = "avg(p50)", 1000
+	return ex
+}
+
+func TestADisturbedMeasurementIsRepeatedForTheSameAnswer(t *testing.T) {
+	const once, ever = 12 * time.Second, time.Hour
+	for name, c := range map[string]struct {
+		ex      format.Exercise
+		waited  float64
+		lasts   time.Duration
+		answer  string
+		verdict expect.Verdict
+		tries   int
+	}{
+		"a right answer":              {latency(), 0.04, once, "100", expect.Holds, 2},
+		"an answer that load matches": {latency(), 0.04, once, "140", expect.Fails, 2},
+		"a machine that stays busy":   {latency(), 0.04, ever, "100", expect.Unknown, load.Tries},
+		"load earns no points":        {latency(), 0.04, ever, "140", expect.Unknown, load.Tries},
+		"load makes nothing faster":   {latency(), 0.04, ever, "200", expect.Fails, 1},
+		"a lab that gets its turn":    {latency(), 0.001, ever, "80", expect.Fails, 1},
+		"the right errors":            {number(), 0.04, ever, "33", expect.Holds, 1},
+		"too few errors":              {number(), 0.04, ever, "20", expect.Fails, 1},
+		"too many errors in stalls":   {number(), 0.3, ever, "70", expect.Fails, 1},
+	} {
+		lab := &crowded{waited: c.waited, lasts: c.lasts}
+		var told []string
+		result, _ := timed(t, lab, c.ex, c.answer, Options{Progress: func(text string) { told = append(told, text) }})
+		require.Equal(t, c.verdict, result.Verdict, name)
+		require.Equal(t, c.tries, strings.Count(strings.Join(lab.said, " "), "inject"), name)
+		require.Equal(t, c.verdict == expect.Unknown, result.Strain != "", name)
+		again := func(text string) bool { return strings.Contains(text, "busy, try 2 of 3") }
+		require.Equal(t, c.tries > 1, slices.ContainsFunc(told, again), name)
+	}
+}
+
+func TestADisturbedCheckIsRepeated(t *testing.T) {
+	for _, c := range []struct {
+		expect  string
+		lasts   time.Duration
+		verdict expect.Verdict
+	}{
+		{"avg(p50) < 110ms", 9 * time.Second, expect.Holds},
+		{"avg(p50) < 110ms", time.Hour, expect.Unknown},
+		{"avg(p50) > 110ms", 9 * time.Second, expect.Fails},
+		{"avg(p50) < 10ms", time.Hour, expect.Fails},
+		{"errors > 10%", time.Hour, expect.Fails},
+	} {
+		result, _ := timed(t, &crowded{waited: 0.02, lasts: c.lasts}, expecting(true, c.expect), "", Options{})
+		require.Equal(t, c.verdict, result.Verdict, "%+v: %+v", c, result)
+	}
+}
+
+func TestLoadExcusesACommandOnlyIfItCanExplainItsResult(t *testing.T) {
+	waits, stalls := load.Disturbance{Typical: 0.03, Longest: 0.1}, load.Disturbance{Longest: 2, Stalled: 0.2}
+	verdict := func(command format.Command, output string, d load.Disturbance) expect.Verdict {
+		ex := format.Exercise{Do: &format.Do{Checks: []format.Check{{Command: &command}}}}
+		return Grade(ex, Evidence{Checks: []Sample{{Ran: true, Output: output, Disturbance: d}}}).Verdict
+	}
+	yes, hundred := format.Command{Match: "yes"}, format.Command{Number: &format.Range{Min: new(100.0)}}
+	require.Equal(t, expect.Fails, verdict(yes, "no", waits))
+	require.Equal(t, expect.Unknown, verdict(yes, "no", stalls))
+	require.Equal(t, expect.Holds, verdict(yes, "yes", stalls))
+	require.Equal(t, expect.Unknown, verdict(hundred, "97", waits))
+	require.Equal(t, expect.Fails, verdict(hundred, "50", waits))
+	require.Equal(t, expect.Holds, verdict(hundred, "100", waits))
+
+	ex := task()
+	ex.Do.Checks = ex.Do.Checks[1:]
+	result, _ := timed(t, &crowded{waited: 0.4, lasts: time.Hour}, ex, "", Options{})
+	require.Equal(t, expect.Fails, result.Verdict, "the command has answered at once")
+}
