@@ -80,7 +80,8 @@ func shareOfLevels(t *testing.T, lab random, seeds uint64) (levels map[Level]flo
 	levels = map[Level]float64{}
 	for seed := range seeds {
 		lab.numbers, lab.now = rand.New(rand.NewPCG(seed, 0)), time.Unix(1_000_000, 0)
-		r, err := Run(t.Context(), &lab, []Trial{{Kind: "kill", Target: "db", Fault: []string{"kill", "db"}}}, Options{})
+		kill := Trial{Kind: "kill", Target: "db", Fault: []string{"kill", "db"}}
+		r, err := Run(t.Context(), &lab, []Trial{kill}, Options{})
 		if errors.Is(err, ErrUnfit) { // too many of the few requests at rest have failed
 			continue
 		}

@@ -17,7 +17,8 @@ type Lost struct {
 func (e *explorer) silent(links []link, after usage) (lost, replaced []link) {
 	for _, l := range links {
 		switch {
-		case after.seconds == 0, !e.comparable(l, e.watcher.Last()), e.use.rate(l, after) >= silentShare*e.use.rate(l, e.use):
+		case after.seconds == 0, !e.comparable(l, e.watcher.Last()),
+			e.use.rate(l, after) >= silentShare*e.use.rate(l, e.use):
 		case e.takenOver(l, after):
 			replaced = append(replaced, l)
 		default:
@@ -80,7 +81,8 @@ func (e *explorer) stopped(lost []link, after usage, explained bool) []Damage {
 
 // waitedFor reports whether callers wait for a node. They may send nothing else meanwhile, although the node has work.
 func (e *explorer) waitedFor(node string) bool {
-	return slices.ContainsFunc(e.watcher.Last().Links, func(l telemetry.Link) bool { return l.To == node && e.waits(l) })
+	waiting := func(l telemetry.Link) bool { return l.To == node && e.waits(l) }
+	return slices.ContainsFunc(e.watcher.Last().Links, waiting)
 }
 
 // mayLackWork reports whether the node of a link asks for work there, or may get its work from another node.

@@ -52,7 +52,8 @@ func claimsShown(
 var longQueue = format.Claim{Text: "queries that wait", Expect: "min(stat:queue{node=db}) > 100", And: "max(stat:queue{node=db}) < 500"}
 
 func TestAClaimIsShownWithItsFigureAsSoonAsItHolds(t *testing.T) {
-	shown, seconds := claimsShown(t, longQueue, "", 0, func(second int) float64 { return float64(400 * min(1, second/5)) })
+	grows := func(second int) float64 { return float64(400 * min(1, second/5)) }
+	shown, seconds := claimsShown(t, longQueue, "", 0, grows)
 	require.Contains(t, shown, "queries that wait: 400")
 	require.NotContains(t, shown, "did not show")
 	require.InDelta(t, 8, seconds, 1, "five seconds until the queue is long, and one window")
