@@ -6,7 +6,6 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -51,7 +50,7 @@ func (p location) answers(lab *format.Lab) (answersFile, error) {
 	if err != nil {
 		return answersFile{}, mark.Problems{lab.Problem("answers", "cannot read the answers: %s", err)}.Err()
 	}
-	return decodeAnswers(filepath.Join(p.shown, lab.Answers), text, lab)
+	return decodeAnswers(p.shownFile(lab.Answers), text, lab)
 }
 
 // decodeAnswers decodes an answers file, and checks it against the exercises of the lab. The error is mark.Problems.

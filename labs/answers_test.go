@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/labs"
 )
 
@@ -148,7 +149,7 @@ func TestNoNameOfTheAnswersFileIsReadable(t *testing.T) {
 	write(t, dir, map[string]string{"other.yaml": "services: {db: {image: redis}}\n"})
 	require.NoError(t, os.Link(filepath.Join(dir, "answers.yaml"), filepath.Join(dir, "hard.txt")))
 	names := []string{"answers.yaml", "ANSWERS.yaml", "hard.txt"}
-	if os.Symlink("..", filepath.Join(dir, "site", "up")) == nil { // Windows may not allow it
+	if ostest.TrySymlink(t, "..", filepath.Join(dir, "site", "up")) {
 		names = append(names, "site/up/answers.yaml")
 	}
 	for _, ref := range []string{dir, filepath.Join(dir, "other.yaml")} {

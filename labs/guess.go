@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs/compose"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
@@ -28,7 +29,8 @@ func CopyForGuess(ctx context.Context, project, dir string, options Options) ([]
 	usual := name == "" || slices.Contains(compose.Names(), name)
 	if usual {
 		if _, err := os.Lstat(filepath.Join(folder, FormatFile)); err == nil {
-			return nil, hint.Wrap(fmt.Errorf("%s already has a %s", folder, FormatFile), "it is already a lab; copy it with: ddsctl lab init %s %s", folder, dir)
+			return nil, hint.Wrap(fmt.Errorf("%s already has a %s", folder, FormatFile),
+				"it is already a lab; copy it with: ddsctl lab init %s %s", quote.Path(folder), quote.Path(dir))
 		}
 	}
 	ref := filepath.Clean(folder) + string(filepath.Separator)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 func writeFiles(t *testing.T, dir string, files map[string]string) {
@@ -35,7 +37,7 @@ func TestStudentsGetNoAnswersAndNoPrivateFiles(t *testing.T) {
 	})
 	for name, target := range map[string]string{"exam.txt": filepath.Join(outside, "exam.txt"), "out": outside, "to-key": "key.yaml", "to-lab": "lab.yaml", "to-env": ".env",
 		"to-solution": "solution/main.py", "to-data": "data.txt"} {
-		require.NoError(t, os.Symlink(target, filepath.Join(from, name)))
+		ostest.Symlink(t, target, filepath.Join(from, name))
 	}
 	dir := filepath.Join(t.TempDir(), "quiz")
 	files, omitted, err := InitForClass(t.Context(), from, dir)

@@ -124,7 +124,7 @@ type linter struct {
 	found   mark.Problems
 }
 
-func (l *linter) file(name string) string { return filepath.Join(l.place.shown, name) }
+func (l *linter) file(name string) string { return l.place.shownFile(name) }
 
 func (l *linter) warn(file, format string, args ...any) {
 	l.found = append(l.found, Finding{File: l.file(file), Severity: mark.Warning, Text: fmt.Sprintf(format, args...)})

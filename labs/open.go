@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -67,6 +68,14 @@ type location struct {
 	files  fs.FS
 	inside fs.FS    // files of a lab in the catalogue
 	names  []string // Compose files; the usual names if empty
+}
+
+// shownFile returns the name of one of the lab's files in messages.
+func (p location) shownFile(name string) string {
+	if p.inside != nil {
+		return path.Join(p.shown, name)
+	}
+	return filepath.Join(p.shown, name)
 }
 
 func locate(ref string, files []string) (location, error) {
@@ -201,7 +210,7 @@ func (p location) formatAlone() (*format.Lab, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the lab in %s: %w", p.shown, err)
 	}
-	lab, err := format.Decode(filepath.Join(p.shown, FormatFile), text)
+	lab, err := format.Decode(p.shownFile(FormatFile), text)
 	if err != nil {
 		return nil, hint.Wrap(err, "docs/lab-format.md explains the keys; with `ddsctl lab schema`, an editor can complete them")
 	}

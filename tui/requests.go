@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
@@ -192,12 +193,5 @@ func (m *Model) missingRequests(snapshots []telemetry.Snapshot) string {
 		return why
 	}
 	return fmt.Sprintf("the dashboard keeps only %s of this lab's requests; for all of them, run: ddsctl tap %s",
-		figure.Percent(float64(kept)/float64(kept+omitted)), quoted(m.requests.target()))
-}
-
-func quoted(target string) string {
-	if strings.Contains(target, ">") {
-		return "'" + target + "'"
-	}
-	return target
+		figure.Percent(float64(kept)/float64(kept+omitted)), quote.Word(m.requests.target()))
 }

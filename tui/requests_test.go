@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/record"
@@ -63,7 +64,7 @@ func TestTheListSaysWhyRequestsAreMissing(t *testing.T) {
 	s := r.lab.Next()
 	s.ExchangesOmitted = 1000
 	r.take(snapshotMsg{r.watch, s})
-	require.Contains(t, r.plain(), "for all of them, run: ddsctl tap 'client->twemproxy'")
+	require.Contains(t, r.plain(), "for all of them, run: ddsctl tap "+quote.Word("client->twemproxy"))
 	s = r.lab.Next()
 	s.Sources = []telemetry.Source{{Name: telemetry.SourceRequests, State: telemetry.SourceAbsent, Text: "no packet sockets"}}
 	r.take(snapshotMsg{r.watch, s})

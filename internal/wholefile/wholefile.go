@@ -13,6 +13,8 @@ import (
 	"regexp"
 	"runtime"
 	"time"
+
+	"github.com/rogpeppe/go-internal/robustio"
 )
 
 // Put replaces the file at path with content. Its folder must exist.
@@ -44,7 +46,7 @@ func Write(path string, perm fs.FileMode, write func(io.Writer) error) error {
 		err = os.Chmod(file.Name(), perm)
 	}
 	if err == nil {
-		err = os.Rename(file.Name(), path)
+		err = robustio.Rename(file.Name(), path) // waits for readers, which block it on Windows
 	}
 	if err != nil {
 		return errors.Join(err, os.Remove(file.Name()))

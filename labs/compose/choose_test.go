@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/labs/compose"
 )
 
@@ -67,7 +68,7 @@ func TestAFolderChoosesNoFilesOutsideIt(t *testing.T) {
 		return
 	}
 	require.NoError(t, os.Remove(filepath.Join(lab, ".env")))
-	require.NoError(t, os.Symlink("../outside/.env", filepath.Join(lab, ".env")))
+	ostest.Symlink(t, "../outside/.env", filepath.Join(lab, ".env"))
 	_, err = load(t, lab, compose.Options{})
 	require.ErrorContains(t, err, "outside the lab's folder")
 }

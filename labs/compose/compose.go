@@ -179,6 +179,9 @@ func (l *loading) details() (types.ConfigDetails, error) {
 	details := types.ConfigDetails{WorkingDir: l.dir, Environment: l.env}
 	names := l.files
 	if l.in.Overlay != "" {
+		if err := l.folder.check(l.in.Overlay); err != nil {
+			return details, fmt.Errorf("read the Compose file: %w", err)
+		}
 		names = append(slices.Clone(names), l.in.Overlay)
 	}
 	for _, name := range names {
@@ -343,6 +346,7 @@ func (l *loading) contents(project *types.Project) (map[string][]byte, error) {
 			return mark.Problems{at.problem(kind+"."+name, "%s", err)}.Err()
 		}
 		contents[kind+"/"+name] = data
+		l.checkLineEndings(l.walker.at(kind+"."+name+".file", kind+"."+name), kind+"."+name, file, data)
 		return nil
 	}
 	for _, name := range slices.Sorted(maps.Keys(project.Configs)) {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/labs/compose"
 	"github.com/ddsctl/ddsctl/labs/mark"
 )
@@ -234,7 +235,7 @@ func TestALabCannotReachBeyondItselfUnlessItIsTrusted(t *testing.T) {
 		"the folder above":        {"volumes: ['..:/host:ro']", "the mount at /host of .. is outside the lab's folder"},
 		"the long way":            {"volumes: [{type: bind, source: /etc, target: /e}]", "outside the lab's folder"},
 		"a link inside":           {"volumes: ['./link:/host']", "outside the lab's folder"},
-		"through a link":          {"volumes: ['./link/passwd:/host']", "outside the lab's folder"},
+		"through a link":          {"volumes: ['./link/outside:/host']", "outside the lab's folder"},
 		"a link to nothing":       {"volumes: ['./dangling:/host']", "outside the lab's folder"},
 		"the engine's socket":     {"volumes: ['/var/run/docker.sock:/var/run/docker.sock']", "the engine's socket"},
 		"podman's socket":         {"volumes: ['/run/podman/podman.sock:/s']", "the engine's socket"},
@@ -278,9 +279,11 @@ func TestALabCannotReachBeyondItselfUnlessItIsTrusted(t *testing.T) {
 				"in.yaml": "services:\n  bad: {image: b, privileged: true}\n  good: {image: c}\n", "Dockerfile": ""})
 			outside := filepath.Join(filepath.Dir(dir), "outside")
 			require.NoError(t, os.WriteFile(outside, []byte("services: {a: {image: x}}"), 0o600))
-			require.NoError(t, os.Symlink("/etc", filepath.Join(dir, "link")))
-			require.NoError(t, os.Symlink("/nowhere/at/all", filepath.Join(dir, "dangling")))
-			require.NoError(t, os.Symlink(outside, filepath.Join(dir, "outside-link")))
+			if strings.Contains(name, "a link") {
+				ostest.Symlink(t, filepath.Dir(dir), filepath.Join(dir, "link"))
+				ostest.Symlink(t, "/nowhere/at/all", filepath.Join(dir, "dangling"))
+				ostest.Symlink(t, outside, filepath.Join(dir, "outside-link"))
+			}
 
 			_, err := load(t, dir, compose.Options{})
 			require.ErrorContains(t, err, test.want)
@@ -333,7 +336,6 @@ volumes: {v: {driver_opts: {type: tmpfs, device: tmpfs, o: "size=10m,uid=5"}}}
 secrets: {pw: {file: ./data/x}}
 networks: {default: {enable_ipv4: true, driver: bridge, driver_opts: {com.docker.network.driver.mtu: 1400}}}
 `})
-	require.NoError(t, os.Symlink("data", filepath.Join(dir, "inner")))
 	loaded, err := load(t, dir, compose.Options{})
 	require.NoError(t, err)
 	require.Equal(t, "127.0.0.1", loaded.Project.Services["b"].Ports[2].HostIP)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/internal/paths"
 	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
@@ -86,7 +87,7 @@ func (c *confining) path(places []string, what, path string) {
 	}
 	shown := path
 	if relative, err := filepath.Rel(c.folder.dir, path); err == nil && len(relative) < len(path) {
-		shown = relative
+		shown = filepath.ToSlash(relative)
 	}
 	if c.folder.fsys != nil {
 		c.refuse(places, "%s %s is not in the lab's folder, and a lab of the catalogue can use no other folder", what, shown)
@@ -239,11 +240,7 @@ func (c *confining) build(at func(...string) []string, s *types.ServiceConfig) {
 	default:
 		c.path(at("build.context", "build"), "the build context", context)
 		if s.Build.Dockerfile != "" && s.Build.DockerfileInline == "" {
-			file := s.Build.Dockerfile
-			if !filepath.IsAbs(file) {
-				file = filepath.Join(context, file)
-			}
-			c.path(at("build.dockerfile", "build"), "the Dockerfile", file)
+			c.path(at("build.dockerfile", "build"), "the Dockerfile", paths.Resolve(context, s.Build.Dockerfile))
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.Build.AdditionalContexts)) {
@@ -304,6 +301,10 @@ func (c *confining) bind(places []string, v *types.ServiceVolumeConfig) {
 		if real, err := filepath.EvalSymlinks(v.Source); err == nil {
 			v.Source = real
 		}
+	}
+	if len(c.problems) == before && isShellScript(v.Source, nil) {
+		text, _ := c.folder.optional(v.Source) // it may be on the engine's machine
+		c.checkLineEndings(c.walker.at(places...), places[len(places)-1], v.Source, text)
 	}
 }
 

@@ -8,12 +8,13 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/paths"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 )
 
 // folder is the project's folder, from which files are read and to which they are confined.
 type folder struct {
-	dir      string // absolute path
+	dir      string // absolute path; for a folder that is not on disk, a name that starts with a separator
 	real     string // dir with symbolic links resolved; "" if it is not on disk
 	fsys     fs.FS
 	trust    bool
@@ -41,21 +42,10 @@ func newFolder(in Input, trust bool) (*folder, error) {
 	return f, nil
 }
 
-func (f *folder) absolute(name string) string {
-	if filepath.IsAbs(name) {
-		return filepath.Clean(name)
-	}
-	return filepath.Join(f.dir, name)
-}
+func (f *folder) absolute(name string) string { return paths.Resolve(f.dir, name) }
 
 // inside returns the slash-separated path within the folder, without resolving symbolic links.
-func (f *folder) inside(name string) (string, bool) {
-	relative, err := filepath.Rel(f.dir, f.absolute(name))
-	if err != nil || relative == ".." || strings.HasPrefix(relative, ".."+string(filepath.Separator)) {
-		return "", false
-	}
-	return filepath.ToSlash(relative), true
-}
+func (f *folder) inside(name string) (string, bool) { return paths.Host.Inside(f.dir, name) }
 
 // contains reports whether a path is in the folder after its symbolic links are resolved. If the path does not exist
 // yet, the existing part of it counts.
@@ -70,7 +60,7 @@ func (f *folder) contains(name string) bool {
 	for {
 		real, err := filepath.EvalSymlinks(target)
 		if err == nil {
-			return real == f.real || strings.HasPrefix(real, strings.TrimSuffix(f.real, string(filepath.Separator))+string(filepath.Separator))
+			return f.holds(real)
 		}
 		if !os.IsNotExist(err) {
 			return false
@@ -84,6 +74,17 @@ func (f *folder) contains(name string) bool {
 		}
 		target = parent
 	}
+}
+
+// holds reports whether a path without symbolic links is in the folder. Its case counts, because some folders on
+// Windows distinguish it. So do junctions, which filepath.EvalSymlinks does not follow.
+func (f *folder) holds(real string) bool {
+	for ; real != f.real; real = filepath.Dir(real) {
+		if _, err := os.Readlink(real); err == nil || real == filepath.Dir(real) {
+			return false
+		}
+	}
+	return true
 }
 
 func (f *folder) exists(name string) bool {
@@ -108,10 +109,18 @@ func (f *folder) optional(name string) ([]byte, error) {
 	return userfile.ReadRegular(f.absolute(name), userfile.Compose)
 }
 
+// check returns an error if a file is outside the folder of a lab that is not trusted.
+func (f *folder) check(name string) error {
+	if !f.trust && f.exists(name) && !f.contains(name) {
+		return fmt.Errorf("%s is %s; ddsctl reads it only if the lab is trusted (--trust)", name, inFolder)
+	}
+	return nil
+}
+
 // read reads a file of the folder.
 func (f *folder) read(name string) ([]byte, error) {
-	if !f.trust && f.exists(name) && !f.contains(name) {
-		return nil, fmt.Errorf("%s is outside the lab's folder", name)
+	if err := f.check(name); err != nil {
+		return nil, err
 	}
 	return f.readAny(name)
 }
@@ -122,6 +131,9 @@ func (f *folder) readAny(name string) ([]byte, error) {
 	if other, ok := f.replace[inside]; ok && within {
 		name = other
 		inside, within = f.inside(name)
+		if err := f.check(name); err != nil {
+			return nil, err
+		}
 	}
 	if text, ok := f.supplied[inside]; ok {
 		return text, nil

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"iter"
 	"maps"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -91,10 +92,15 @@ func (l *loading) walk(name string, data []byte, dir string, role role) error {
 
 // shown returns the name of a file for messages, with the folder as the user wrote it.
 func (l *loading) shown(name string) string {
-	if inside, ok := l.folder.inside(name); ok {
-		return filepath.Join(filepath.FromSlash(cmp.Or(l.in.Shown, l.in.Dir)), filepath.FromSlash(inside))
+	inside, ok := l.folder.inside(name)
+	switch dir := cmp.Or(l.in.Shown, l.in.Dir); {
+	case !ok:
+		return l.folder.absolute(name)
+	case l.folder.fsys != nil:
+		return path.Join(dir, inside)
+	default:
+		return filepath.Join(dir, inside)
 	}
-	return l.folder.absolute(name)
 }
 
 // reference is a file that a Compose file refers to.
@@ -230,7 +236,8 @@ func (l *loading) text(name string) ([]byte, error) {
 	return l.folder.readAny(name)
 }
 
-// within returns a path that is absolute or relative to dir as an absolute one.
+// within returns the file that compose-go reads for a path in `include` or `extends`. Unlike paths.Resolve, it takes /x
+// for a relative path on Windows.
 func within(dir, name string) string {
 	if filepath.IsAbs(name) {
 		return name

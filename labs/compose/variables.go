@@ -111,6 +111,9 @@ func (l *loading) includedEnv(item *yaml.Node, dir, inner string) (types.Mapping
 	}
 	values := map[string]string{}
 	for _, file := range files {
+		if err := l.folder.check(file); err != nil {
+			return nil, err
+		}
 		if err := l.countFile(file); err != nil {
 			return nil, err
 		}

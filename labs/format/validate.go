@@ -4,12 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/paths"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -159,7 +159,7 @@ func (c *check) file(at, name string) {
 	if name == "" {
 		return
 	}
-	if clean := path.Clean(name); path.IsAbs(name) || clean == ".." || strings.HasPrefix(clean, "../") || strings.Contains(name, `\`) {
+	if !paths.Host.Local(name) || strings.Contains(name, `\`) {
 		c.add(at, "%q is not in the lab's folder", name)
 	}
 }

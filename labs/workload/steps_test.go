@@ -9,6 +9,7 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
@@ -142,7 +143,7 @@ func TestACSVFileMustBeValidAndInItsFolder(t *testing.T) {
 		}
 	}
 	names := []string{filepath.Join(outside, "private.csv"), filepath.Join("..", filepath.Base(outside), "private.csv")}
-	if os.Symlink(names[0], filepath.Join(dir, "link.csv")) == nil {
+	if ostest.TrySymlink(t, names[0], filepath.Join(dir, "link.csv")) {
 		names = append(names, "link.csv")
 	}
 	for _, spec.CSV = range names {

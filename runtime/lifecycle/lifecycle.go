@@ -17,7 +17,6 @@ import (
 	"maps"
 	"net"
 	"os"
-	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -26,6 +25,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/ddsctl/ddsctl/internal/paths"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/plan"
@@ -338,11 +338,7 @@ func withFiles(spec Spec) (Spec, error) {
 		if _, ok := contents[key]; ok || object.File == "" {
 			return nil
 		}
-		path := object.File
-		if !filepath.IsAbs(path) {
-			path = filepath.Join(spec.Project.WorkingDir, path)
-		}
-		content, err := os.ReadFile(path)
+		content, err := os.ReadFile(paths.Resolve(spec.Project.WorkingDir, object.File))
 		if err != nil {
 			return fmt.Errorf("%s: %w", key, err)
 		}

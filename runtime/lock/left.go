@@ -20,14 +20,15 @@ type Left struct {
 // Abandoned returns the lock files below dir that are older than before and not held, sorted by path. It returns none
 // if the folder does not exist.
 func Abandoned(dir string, before time.Time) ([]Left, error) {
-	paths, err := filepath.Glob(filepath.Join(dir, "*"+suffix))
+	names, err := fs.Glob(os.DirFS(dir), "*"+suffix)
 	if err != nil {
 		return nil, fmt.Errorf("look for locks: %w", err)
 	}
 	var left []Left
-	for _, path := range paths {
+	for _, name := range names {
+		path := filepath.Join(dir, name)
 		info, err := os.Lstat(path)
-		if err != nil || !info.Mode().IsRegular() || !info.ModTime().Before(before) {
+		if err != nil || !info.Mode().IsRegular() || isDiscarded(info) || !info.ModTime().Before(before) {
 			continue // removed, not a lock, or held by a running process
 		}
 		free, err := whileFree(path, func() error { return nil })
@@ -57,7 +58,7 @@ func Look(dir, key string) (held, interrupted bool, err error) {
 
 // Remove removes the file, unless a process has taken the lock in the meantime.
 func (l Left) Remove() (removed bool, err error) {
-	return whileFree(l.Path, func() error { return os.Remove(l.Path) })
+	return whileFree(l.Path, func() error { return discard(l.Path) })
 }
 
 // whileFree calls a function while no other process can take the lock at that path. It returns false if the lock is

@@ -159,7 +159,7 @@ func try(path, key string) (*Lock, error) {
 	// The holder is recorded only as information for others. If it cannot be written, for example because the disk is
 	// full, the lock is still valid: it must be possible to take a lab down then.
 	if text, err := json.Marshal(Holder{PID: os.Getpid(), Key: key, Since: time.Now().UTC()}); err == nil {
-		_ = os.WriteFile(path, text, 0o600)
+		_ = writeHolder(path, text)
 	}
 	return &Lock{file: file, inherited: inherited}, nil
 }
@@ -182,17 +182,7 @@ func bearsName(file *flock.Flock, path string) (mine fs.FileInfo, named bool, er
 	return mine, true, nil
 }
 
-func readHolder(path string) Holder {
-	var h Holder
-	if text, err := os.ReadFile(path); err == nil {
-		if json.Unmarshal(text, &h) != nil {
-			return Holder{} // it is being written at this moment
-		}
-	}
-	return h
-}
-
-// Release removes the lock's file while no other process holds the lock, and then unlocks it. It is safe to call on
+// Release discards the lock's file while no other process holds the lock, and then unlocks it. It is safe to call on
 // nil, and more than once.
 func (l *Lock) Release() error {
 	if l == nil || !l.file.Locked() && !l.file.RLocked() {
@@ -208,8 +198,7 @@ func (l *Lock) Release() error {
 			return nil
 		}
 	}
-	// Windows does not remove an open file. Leaving the file there does no harm.
-	removed := os.Remove(l.file.Path())
+	removed := discard(l.file.Path())
 	if err := l.file.Close(); err != nil {
 		return fmt.Errorf("release %s: %w", l.file.Path(), err)
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/internal/paths"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -21,7 +21,7 @@ func (w *wanter) mounts(config types.ServiceConfig) ([]engine.Mount, error) {
 		m := engine.Mount{Target: v.Target, ReadOnly: v.ReadOnly}
 		switch v.Type {
 		case types.VolumeTypeBind:
-			m.Kind, m.Source = engine.MountBind, absolute(w.spec.Project.WorkingDir, v.Source)
+			m.Kind, m.Source = engine.MountBind, paths.Resolve(w.spec.Project.WorkingDir, v.Source)
 		case types.VolumeTypeTmpfs:
 			m.Kind = engine.MountTmpfs
 			if v.Tmpfs != nil {
@@ -104,13 +104,6 @@ func tmpfs(line string) (engine.Mount, error) {
 		}
 	}
 	return m, nil
-}
-
-func absolute(folder, name string) string {
-	if filepath.IsAbs(name) {
-		return filepath.Clean(name)
-	}
-	return filepath.Join(folder, name)
 }
 
 // files returns the service's configs and secrets, with the default targets and modes of the Compose specification if

@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -149,7 +150,7 @@ func TestTheHashOfAFolderIsThatOfItsContent(t *testing.T) {
 		dir := t.TempDir()
 		require.NoError(t, os.MkdirAll(filepath.Join(dir, "sub"), 0o750))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "sub", "a"), []byte("1"), 0o600))
-		require.NoError(t, os.Symlink("a", filepath.Join(dir, "sub", "l")))
+		ostest.Symlink(t, "a", filepath.Join(dir, "sub", "l"))
 		change(dir)
 		hash, err := hashOf(os.DirFS(dir))
 		require.NoError(t, err)
@@ -164,7 +165,7 @@ func TestTheHashOfAFolderIsThatOfItsContent(t *testing.T) {
 		"executable": func(dir string) { require.NoError(t, os.Chmod(filepath.Join(dir, "sub", "a"), 0o700)) },
 		"a link": func(dir string) {
 			require.NoError(t, os.Remove(filepath.Join(dir, "sub", "l")))
-			require.NoError(t, os.Symlink("b", filepath.Join(dir, "sub", "l")))
+			ostest.Symlink(t, "b", filepath.Join(dir, "sub", "l"))
 		},
 	} {
 		if name == "executable" && runtime.GOOS == "windows" { // it has no such mode

@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/paths"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/scenarios/script"
@@ -43,7 +44,7 @@ type Found struct {
 func (f Found) Lab() string {
 	lab := f.Scenario.Lab
 	folder := lab == "." || lab == ".." || strings.ContainsAny(lab, `/\`)
-	if f.File == "" || !folder || filepath.IsAbs(lab) {
+	if f.File == "" || !folder || paths.Host.Rooted(lab) {
 		return lab
 	}
 	joined := filepath.Join(filepath.Dir(f.File), lab)

@@ -5,6 +5,8 @@
 //	    20260102-030405/
 //	      record.json  report.html  register.jsonl  register.html
 //	    latest -> 20260102-030405
+//
+// The link is a convenience. Without it, as for most accounts on Windows, SCENARIO/latest is the newest run.
 package store
 
 import (
@@ -15,6 +17,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -22,6 +25,7 @@ import (
 	"github.com/adrg/xdg"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -79,8 +83,12 @@ func (s Store) Create(scenario string, at time.Time) (Folder, error) {
 
 // safe returns a name that cannot refer to a place outside its folder.
 func safe(name string) string {
+	forbidden := `/\:`
+	if runtime.GOOS == "windows" {
+		forbidden += `<>"|?*`
+	}
 	name = strings.Map(func(r rune) rune {
-		if strings.ContainsRune(`/\:`, r) || r < ' ' {
+		if strings.ContainsRune(forbidden, r) || r < ' ' {
 			return '_'
 		}
 		return r
@@ -113,11 +121,11 @@ func (f Folder) Save(r record.Record) error {
 	link := filepath.Join(filepath.Dir(f.Path), latest)
 	fresh := link + ".new"
 	_ = os.Remove(fresh)
-	if err := os.Symlink(f.Name, fresh); err != nil {
-		return nil //nolint:nilerr // a convenience that not every file system has
-	}
-	if err := os.Rename(fresh, link); err != nil {
+	if os.Symlink(f.Name, fresh) != nil || os.Rename(fresh, link) != nil {
 		_ = os.Remove(fresh)
+		if _, err := os.Readlink(link); err == nil { // it names an earlier run
+			_ = os.Remove(link)
+		}
 	}
 	return nil
 }
@@ -126,6 +134,10 @@ func (f Folder) Save(r record.Record) error {
 func (s Store) Load(ref string) (record.Record, Folder, error) {
 	for _, candidate := range []string{ref, filepath.Join(s.dir, filepath.FromSlash(ref))} {
 		info, err := os.Stat(candidate)
+		if err != nil && filepath.Base(candidate) == latest && candidate != latest {
+			candidate = filepath.Dir(filepath.Clean(candidate))
+			info, err = os.Stat(candidate)
+		}
 		if err != nil {
 			continue
 		}
@@ -148,7 +160,8 @@ func (s Store) Load(ref string) (record.Record, Folder, error) {
 		return r, folder, err
 	}
 	return record.Record{}, Folder{}, hint.Wrap(fmt.Errorf("no run %q: %w", ref, fs.ErrNotExist),
-		"`ddsctl scenario report` lists the stored runs; `ddsctl scenario run %s` creates one", strings.Split(ref, "/")[0])
+		"`ddsctl scenario report` lists the stored runs; `ddsctl scenario run %s` creates one",
+		quote.Word(strings.Split(filepath.ToSlash(ref), "/")[0]))
 }
 
 func read(file string) (record.Record, error) {
@@ -183,17 +196,17 @@ func (s Store) newest(parent string) (string, error) {
 
 // List returns the runs of a scenario, newest first. If the scenario is "", it returns the runs of all scenarios.
 func (s Store) List(scenario string) ([]Folder, error) {
-	pattern := filepath.Join(s.dir, "*", "*", RecordFile)
+	dir, pattern := s.dir, "*/*/"+RecordFile
 	if scenario != "" {
-		pattern = filepath.Join(s.dir, safe(scenario), "*", RecordFile)
+		dir, pattern = filepath.Join(s.dir, safe(scenario)), "*/"+RecordFile
 	}
-	files, err := filepath.Glob(pattern)
+	files, err := fs.Glob(os.DirFS(dir), pattern) // the folder's name is no pattern
 	if err != nil {
 		return nil, fmt.Errorf("list the runs: %w", err)
 	}
 	var all []Folder
 	for _, file := range files {
-		path := filepath.Dir(file)
+		path := filepath.Dir(filepath.Join(dir, file))
 		if filepath.Base(path) == latest {
 			continue
 		}

@@ -43,6 +43,18 @@ func TestARunIsFoundByScenarioByNameAndByFolder(t *testing.T) {
 	require.Len(t, one, 1)
 }
 
+func TestTheLatestRunIsFoundWithoutALink(t *testing.T) {
+	s := New(filepath.Join(t.TempDir(), "runs [1]"))
+	save(t, s, "loss", noon, 1)
+	link := filepath.Join(filepath.Dir(save(t, s, "loss", noon.Add(time.Hour), 2).Path), latest)
+	require.NoError(t, os.RemoveAll(link))
+	for _, ref := range []string{"loss/latest", link} {
+		r, _, err := s.Load(ref)
+		require.NoError(t, err, ref)
+		require.Equal(t, uint64(2), r.Seed, ref)
+	}
+}
+
 func TestTwoRunsOfOneSecondHaveTheirOwnFolders(t *testing.T) {
 	s := New(t.TempDir())
 	require.NotEqual(t, save(t, s, "loss", noon, 1).Path, save(t, s, "loss", noon, 2).Path)

@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -46,31 +48,30 @@ func Guided(line string) Act {
 
 // Command returns arguments as a shell command, with quotes where needed.
 func Command(args []string) string {
-	words := []string{"ddsctl"}
-	for _, word := range args {
-		words = append(words, quote(word))
-	}
-	return strings.Join(words, " ")
+	return quote.Words(append([]string{"ddsctl"}, args...)...)
 }
 
-func quote(word string) string {
-	if word != "" && !strings.ContainsAny(word, " \t\n'\"\\$`<>|&;()*?[]{}!#~") {
-		return word
+// isEscape reports whether a backslash before rest is an escape. in is the open quotation mark, or 0.
+func isEscape(rest string, in rune) bool {
+	next, _ := utf8.DecodeRuneInString(rest)
+	if in == '"' {
+		return strings.ContainsRune("\"\\$`", next)
 	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	return in == 0 && quote.Escapes(next)
 }
 
-// Split splits a command line into words, with quotes and backslashes as in a shell. It drops a leading "ddsctl".
+// Split splits a command line into words, with quotes and backslashes as in a shell. On Windows, the backslashes of a
+// path need no quotes. It drops a leading "ddsctl".
 func Split(line string) ([]string, error) {
 	var words []string
 	var word strings.Builder
 	in, started, escaped := rune(0), false, false
-	for _, c := range line {
+	for i, c := range line {
 		switch {
 		case escaped:
 			word.WriteRune(c)
 			escaped = false
-		case c == '\\' && in != '\'':
+		case c == '\\' && isEscape(line[i+1:], in):
 			escaped, started = true, true
 		case in != 0 && c == in:
 			in = 0

@@ -2,6 +2,7 @@ package act_test
 
 import (
 	"math"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -59,11 +60,19 @@ func TestTypedWordsAreTakenApartAsAShellDoes(t *testing.T) {
 	_, err = act.Split("fault 'x")
 	require.ErrorContains(t, err, "missing closing quote")
 	rapid.Check(t, func(t *rapid.T) {
-		args := rapid.SliceOf(rapid.StringMatching(`[a-z '"$>|-]{1,12}`)).Draw(t, "args")
+		args := rapid.SliceOf(rapid.StringMatching(`[a-z '"$>|\\-]{1,12}`)).Draw(t, "args")
 		back, err := act.Split(act.Command(args))
 		require.NoError(t, err)
 		require.Equal(t, append([]string{}, args...), append([]string{}, back...))
 	})
+}
+
+func TestAPathCanBeTypedAsTheSystemWritesIt(t *testing.T) {
+	path := filepath.Join("..", "Users", "ada", "mine")
+	spaced := filepath.Join("My Course", "mine")
+	words, err := act.Split("lab up " + path + ` "` + spaced + `"`)
+	require.NoError(t, err)
+	require.Equal(t, []string{"lab", "up", path, spaced}, words)
 }
 
 func TestNoRateIsStrangeEnoughToHangOn(t *testing.T) {

@@ -19,6 +19,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -109,7 +110,7 @@ func TestAFileKeepsItsModeInTheBuildContext(t *testing.T) {
 		require.NoError(t, os.Chmod(filepath.Join(dir, name), mode))
 	}
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "private"), 0o700))
-	require.NoError(t, os.Symlink("secret", filepath.Join(dir, "link")))
+	ostest.Symlink(t, "secret", filepath.Join(dir, "link"))
 	require.Equal(t, map[string]int64{"secret": 0o600, "program": 0o755, "private/": 0o700, "link": 0o777}, modes(t, os.DirFS(dir), runtime.GOOS))
 }
 

@@ -13,6 +13,7 @@ import (
 	"net/url"
 	"os"
 	"regexp"
+	"runtime"
 	"strings"
 	"sync"
 	"time"
@@ -138,7 +139,8 @@ func (c *Client) wrap(err error, format string, args ...any) error {
 	}
 	if port := takenPort(err.Error()); port != "" {
 		return hint.Wrap(fmt.Errorf("%s: %w: %s", tried, engine.ErrPortTaken, port),
-			"see who listens there with `ss -ltnp 'sport = :%s'`; stop it, or let the lab have free ports: `ddsctl lab up --free-ports`", port)
+			"see who listens there with `%s`; stop it, or let the lab have free ports: `ddsctl lab up --free-ports`",
+			listenersCommand(runtime.GOOS, port))
 	}
 	return fmt.Errorf("%s: %w", tried, err)
 }
@@ -187,10 +189,29 @@ func rootCause(err error) error {
 // hostPort matches an address with a port, at the start of a word: 127.0.0.1:80, [::]:80, :80, 0.0.0.0:80:172.18.0.2:80/tcp.
 var hostPort = regexp.MustCompile(`(?:^|\s)(?:\[[^\]\s]*\]|[^\s:\[]*):(\d+)`)
 
+// portErrors are the words for a port that is in use. The last two are those of Windows, which also reserves ports.
+var portErrors = []string{
+	"port is already allocated",
+	"address already in use",
+	"Only one usage of each socket address",
+	"access a socket in a way forbidden by its access permissions",
+}
+
+// listenersCommand returns the command that shows the program that listens on a port.
+func listenersCommand(goos, port string) string {
+	switch goos {
+	case "windows":
+		return "netstat -ano | findstr :" + port
+	case "darwin":
+		return "lsof -nP -sTCP:LISTEN -iTCP:" + port
+	}
+	return "ss -ltnp 'sport = :" + port + "'"
+}
+
 // takenPort returns the host port from the error for a port that is in use, or "". Docker's proxy, its port allocator and Podman word this
 // error differently.
 func takenPort(message string) string {
-	for _, words := range []string{"port is already allocated", "address already in use"} {
+	for _, words := range portErrors {
 		before, _, found := strings.Cut(message, words)
 		if !found {
 			continue

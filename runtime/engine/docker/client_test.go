@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -142,7 +143,24 @@ func TestATakenPortIsFoundInTheEnginesWords(t *testing.T) {
 	err := (&Client{}).wrap(errors.New("Bind for 127.0.0.1:22121 failed: port is already allocated"), "start container %s", "c")
 	require.ErrorIs(t, err, engine.ErrPortTaken)
 	require.ErrorContains(t, err, "22121")
-	require.Contains(t, hint.Of(err), "sport = :22121")
+	require.Contains(t, hint.Of(err), listenersCommand(runtime.GOOS, "22121"))
+}
+
+func TestATakenPortIsRecognizedInTheWordsOfWindows(t *testing.T) {
+	const start = "Ports are not available: exposing port TCP 127.0.0.1:8080 -> 0.0.0.0:0: " +
+		"listen tcp 127.0.0.1:8080: bind: "
+	for _, cause := range []string{
+		"Only one usage of each socket address (protocol/network address/port) is normally permitted.",
+		"An attempt was made to access a socket in a way forbidden by its access permissions.",
+	} {
+		err := (&Client{}).wrap(errors.New(start+cause), "start container %s", "c")
+		require.ErrorIs(t, err, engine.ErrPortTaken)
+		require.Equal(t, "8080", takenPort(start+cause))
+		require.Contains(t, hint.Of(err), "--free-ports")
+	}
+	for goos, program := range map[string]string{"windows": "netstat ", "darwin": "lsof ", "linux": "ss "} {
+		require.Regexp(t, "^"+program+".*:8080", listenersCommand(goos, "8080"))
+	}
 }
 
 func TestAContainerThatCanNeverStartAgainIsTold(t *testing.T) {

@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"github.com/tonistiigi/fsutil"
+
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 func TestAFrontendCanReadOnlyTheBuildContext(t *testing.T) {
@@ -21,8 +23,8 @@ func TestAFrontendCanReadOnlyTheBuildContext(t *testing.T) {
 		require.NoError(t, os.MkdirAll(filepath.Join(dir, filepath.Dir(name)), 0o700))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(name), 0o600))
 	}
-	require.NoError(t, os.Symlink("../private", filepath.Join(dir, "lab/out")))
-	require.NoError(t, os.Symlink("a/b", filepath.Join(dir, "lab/in")))
+	ostest.Symlink(t, "../private", filepath.Join(dir, "lab/out"))
+	ostest.Symlink(t, "a/b", filepath.Join(dir, "lab/in"))
 	files, err := list(os.DirFS(filepath.Join(dir, "lab")), runtime.GOOS)
 	require.NoError(t, err)
 

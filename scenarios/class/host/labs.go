@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
@@ -233,7 +234,7 @@ func (c Config) sayNew(h handout, version string) {
 		c.say("  it replaces the catalogue's lab in this class; to offer both, change `name` in its Compose file")
 	}
 	if h.needsTrust {
-		c.say("  students must start it with --trust; `ddsctl lab lint %s` shows why", h.folder)
+		c.say("  students must start it with --trust; `ddsctl lab lint %s` shows why", quote.Path(h.folder))
 	}
 }
 

@@ -138,7 +138,7 @@ func TestTheJoinPageShowsTheCommandAndKeepsTheToken(t *testing.T) {
 	}
 	const command = `document.querySelector("#join")?.textContent`
 	enter("name", "<b>O'Neil")
-	b.until(command, "ddsctl class join '"+link+`' --name '<b>O'\''Neil'`)
+	b.until(command, "ddsctl class join '"+link+`' --name '<b>O'"'"'Neil'`)
 	enter("system", "windows-amd64")
 	b.until(command, "ddsctl class join '"+link+`' --name '<b>O''Neil'`)
 	require.Contains(t, b.value(`document.querySelector("#install").textContent`), "curl.exe")

@@ -138,12 +138,12 @@ func (s Store) Load(lab string) (Lab, error) {
 
 // Labs returns the sorted names of the labs with progress.
 func (s Store) Labs() ([]string, error) {
-	files, err := filepath.Glob(filepath.Join(s.dir, "*.json"))
+	files, err := fs.Glob(os.DirFS(s.dir), "*.json")
 	if err != nil {
 		return nil, err
 	}
 	for i := range files {
-		files[i] = strings.TrimSuffix(filepath.Base(files[i]), ".json")
+		files[i] = strings.TrimSuffix(files[i], ".json")
 	}
 	return files, nil
 }

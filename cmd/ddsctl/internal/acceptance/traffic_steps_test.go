@@ -135,5 +135,5 @@ func TestTrafficWritesJUnit(t *testing.T) {
 func TestAnAddressInPlaceOfAWorkloadNeedsTheFlagTarget(t *testing.T) {
 	code, _, words := called(t.Context(), "", "traffic", "start", "shop", "http://nginx/")
 	require.Equal(t, int(exit.Usage), code)
-	require.Contains(t, words, "ddsctl traffic start shop --target 'http://nginx/'")
+	require.Contains(t, words, "ddsctl traffic start shop --target http://nginx/")
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -120,7 +121,7 @@ func (p *Pattern) Reference(l Language) (string, error) {
 		if state := done.Of(stage.ID); state.Passed == nil && state.Revealed == nil {
 			return "", hint.Wrap(fmt.Errorf("the solution is locked until you pass stage %d, %s", i+1, stage.Title),
 				"take a hint with `ddsctl exercise hint %s --lab %s`, or give up the stage's points with `ddsctl exercise answer %[1]s --reveal --lab %[2]s`",
-				stage.ID, p.ref)
+				stage.ID, quote.Path(p.ref))
 		}
 	}
 	text, err := p.Solution(l.main)

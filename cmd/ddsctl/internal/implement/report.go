@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/internal/theme"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -102,5 +103,6 @@ func (t *tester) saySolution() {
 	if t.pattern.ClassVersion() != "" { // a class does not hand them out
 		return
 	}
-	t.con.Say("to read the reference solution: ddsctl implement %s --solution --language python (or go)", t.pattern.Name)
+	t.con.Say("to read the reference solution: ddsctl implement %s --solution --language python (or go)",
+		quote.Path(t.pattern.Name))
 }

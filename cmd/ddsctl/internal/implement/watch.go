@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui"
@@ -193,7 +194,8 @@ func (v plainView) judged(ctx context.Context, stage int, o outcome) {
 	}
 	if o.verdict == expect.Fails {
 		s := v.pattern.Stages()[stage]
-		v.con.Say("%s\nsave %s to try again; for a hint: ddsctl exercise hint %s --lab %s", strings.TrimSpace(s.Text), v.folder.Main(), s.ID, v.pattern.ref)
+		v.con.Say("%s\nsave %s to try again; for a hint: ddsctl exercise hint %s --lab %s",
+			strings.TrimSpace(s.Text), v.folder.Main(), s.ID, quote.Path(v.pattern.ref))
 	}
 }
 

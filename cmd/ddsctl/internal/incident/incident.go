@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/tui/act"
 )
 
@@ -194,7 +195,8 @@ func (p *picker) pose(ctx context.Context, m *monitor, slug string) (c cases.Cas
 			return c, err
 		}
 	}
-	return c, hint.Wrap(errors.New("the users did not feel a fault, so there is no case"), "try another seed or level; `ddsctl explore %s` shows which faults they feel", p.Ref)
+	return c, hint.Wrap(errors.New("the users did not feel a fault, so there is no case"),
+		"try another seed or level; `ddsctl explore %s` shows which faults they feel", quote.Path(p.Ref))
 }
 
 // command returns the command that poses the same case again.

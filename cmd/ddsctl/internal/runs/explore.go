@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs"
@@ -207,7 +208,8 @@ func readExplored(file string) (r explore.Result, err error) {
 		return r, fmt.Errorf("earlier result: %w", err)
 	}
 	if err := json.Unmarshal(raw, &r); err != nil || r.Outcomes == nil {
-		return r, hint.Wrap(fmt.Errorf("%s is not a result of ddsctl explore", file), "`ddsctl explore LAB -o json > %s` writes one", file)
+		return r, hint.Wrap(fmt.Errorf("%s is not a result of ddsctl explore", file),
+			"`ddsctl explore LAB -o json > %s` writes one", quote.Path(file))
 	}
 	return r, nil
 }

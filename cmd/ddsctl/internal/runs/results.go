@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
@@ -123,7 +124,7 @@ func (r *scenarioRuns) table() {
 		}
 		ws.Tell("  %s", r.folders[i].Path)
 	}
-	ws.Say("\nopen the report in a browser: ddsctl scenario report %s", r.folders[0].Scenario)
+	ws.Say("\nopen the report in a browser: ddsctl scenario report %s", quote.Path(r.folders[0].Scenario))
 }
 
 func when(e expect.Result) string {

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/version"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
@@ -143,7 +144,7 @@ func (r *scenarioRuns) command(seed uint64) string {
 			name = "./" + name
 		}
 	}
-	return fmt.Sprintf("ddsctl scenario run %s --seed %d", name, seed)
+	return fmt.Sprintf("ddsctl scenario run %s --seed %d", quote.Path(name), seed)
 }
 
 // up starts the scenario's lab in the required variant, or uses it as it is if it is already running in that variant.

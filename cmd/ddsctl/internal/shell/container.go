@@ -17,6 +17,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/quote"
 )
 
 // container is the connection to a tool container: SSH over its standard input and output. Unlike the engine's exec,
@@ -111,7 +112,7 @@ func (c *container) run(ctx context.Context, call interp.HandlerContext, args []
 	}
 	stdout := &pipeWriter{w: call.Stdout, broke: kill}
 	session.Stdout, session.Stderr = stdout, call.Stderr
-	err = session.Run("exec " + quote(args))
+	err = session.Run("exec " + commandLine(args))
 	var exit *ssh.ExitError
 	switch {
 	case ctx.Err() != nil:
@@ -149,11 +150,11 @@ func passKeys(session *ssh.Session, terminal *os.File) (stop func(), err error) 
 	}, nil
 }
 
-// quote returns a command line for sh.
-func quote(args []string) string {
+// commandLine returns a command line for the container's shell.
+func commandLine(args []string) string {
 	words := make([]string, len(args))
 	for i, arg := range args {
-		words[i] = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
+		words[i] = quote.ForSh(arg)
 	}
 	return strings.Join(words, " ")
 }

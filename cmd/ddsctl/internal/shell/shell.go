@@ -13,12 +13,14 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/interp"
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/quote"
 )
 
 // Shell runs command lines for one lab. Each line starts in the working directory, without the variables of earlier
@@ -128,7 +130,41 @@ func parse(line string) (*syntax.File, error) {
 	if err != nil {
 		return nil, fmt.Errorf("syntax error at %w", err)
 	}
+	syntax.Walk(file, func(node syntax.Node) bool {
+		if word, ok := node.(*syntax.Word); ok {
+			word.Parts = keepSeparators(word.Parts)
+		}
+		return true
+	})
 	return file, nil
+}
+
+// keepSeparators puts the backslashes of a Windows path into quotes. The interpreter would drop them.
+func keepSeparators(parts []syntax.WordPart) []syntax.WordPart {
+	var kept []syntax.WordPart
+	for _, part := range parts {
+		if text, ok := part.(*syntax.Lit); ok {
+			for at := separator(text.Value); at >= 0; at = separator(text.Value) {
+				kept = append(kept, &syntax.Lit{Value: text.Value[:at]}, &syntax.SglQuoted{Value: `\`})
+				text.Value = text.Value[at+1:]
+			}
+		}
+		kept = append(kept, part)
+	}
+	return kept
+}
+
+// separator returns the index of the first backslash that is not an escape, or -1.
+func separator(text string) int {
+	for i, c := range text {
+		if c != '\\' {
+			continue
+		}
+		if next, _ := utf8.DecodeRuneInString(text[i+1:]); !quote.Escapes(next) {
+			return i
+		}
+	}
+	return -1
 }
 
 // stopTimeout is the time that a program of the host has to end after an interrupt.
@@ -176,7 +212,8 @@ func (s *Shell) elsewhere(ctx context.Context, call interp.HandlerContext, args 
 	}
 	err = container.run(ctx, call, args)
 	if file := hostFile(call.Dir, args[1:]); err != nil && file != "" {
-		_, _ = fmt.Fprintf(call.Stderr, "note: %s is not installed on this machine. It ran in a container, which cannot see %s: pass the file with `< %[2]s`.\n", name, file)
+		_, _ = fmt.Fprintf(call.Stderr, "note: %s is not installed on this machine. It ran in a container, "+
+			"which cannot see %s: pass the file with `< %s`.\n", name, file, quote.Path(file))
 	}
 	return err
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
@@ -64,6 +65,24 @@ func TestALineRunsWithoutAnyProgramOfTheHost(t *testing.T) {
 			require.Equal(t, c.prints, printed.String())
 		})
 	}
+}
+
+func TestASuggestedPathCanBePasted(t *testing.T) {
+	s, _ := bare(t)
+	for _, name := range []string{"mine", "My Course", "O'Neil & $ons", "[1] (old);#~"} {
+		file := filepath.Join(t.TempDir(), name, "note")
+		require.NoError(t, os.Mkdir(filepath.Dir(file), 0o700))
+		require.NoError(t, s.Run(t.Context(), "echo a > "+quote.Path(file), io.Discard))
+		require.FileExists(t, file)
+	}
+}
+
+func TestAPathCanBeTypedAsTheSystemWritesIt(t *testing.T) {
+	s, _ := bare(t)
+	path := filepath.Join("..", "Users", "ada", "mine")
+	var printed strings.Builder
+	require.NoError(t, s.Run(t.Context(), "echo "+path+` a\ b \$c`, &printed))
+	require.Equal(t, path+" a b $c\n", printed.String())
 }
 
 // interrupt is a console on which the learner presses Ctrl-C when something appears.

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -21,7 +22,7 @@ func Attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 func attempt(ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Result, error) {
 	if l.Format.Implement != nil {
 		return exercise.Result{}, hint.Wrap(fmt.Errorf("%s is a stage of a program, which has to be started for it", ex.ID),
-			"`ddsctl implement %s DIR` runs it", l.Implementation())
+			"`ddsctl implement %s DIR` runs it", quote.Path(l.Implementation()))
 	}
 	if err := cmp.Or(l.requireUnlocked(ex), l.requireSeen(ex)); err != nil {
 		return exercise.Result{}, err

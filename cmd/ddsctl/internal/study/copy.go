@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -36,7 +37,8 @@ func (l *Lab) backToCopy() string {
 	if dir == "" || l.Folder() != nil {
 		return ""
 	}
-	return fmt.Sprintf("you already have a copy of the lab, but it is not running: edit it, and start it with `ddsctl lab apply %s`", dir)
+	return fmt.Sprintf("you already have a copy of the lab, but it is not running: "+
+		"edit it, and start it with `ddsctl lab apply %s`", quote.Path(dir))
 }
 
 // aboutCopy reports whether an exercise is a task with files, or needs the solution of one.

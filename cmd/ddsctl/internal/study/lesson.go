@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/implement"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -199,7 +200,8 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 		Stage: hostStage{stage{t.env, t.project, t}, h.ahead}}
 	err = player.Play(ctx, steps)
 	if ctx.Err() != nil || errors.Is(err, lesson.ErrStopped) || errors.Is(err, io.EOF) {
-		c.farewell = fmt.Sprintf("\nyour progress is saved. `ddsctl learn %s` continues here, and `ddsctl lab down %s` removes the lab.", classlabs.Ref(t.lab), lab.Project.Name)
+		c.farewell = fmt.Sprintf("\nyour progress is saved. `ddsctl learn %s` continues here, "+
+			"and `ddsctl lab down %s` removes the lab.", quote.Path(classlabs.Ref(t.lab)), lab.Project.Name)
 		return "", nil
 	}
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -37,7 +38,7 @@ func (l *Lab) requireSetting(ex format.Exercise) error {
 		return hint.Wrap(fmt.Errorf("%s: %w", ex.ID, exercise.ErrNoFolder), "%s", l.backToCopy())
 	case need.Solution != "" && folder == nil:
 		return hint.Wrap(fmt.Errorf("%s is about your copy of the lab with the solution of %s, and that copy is not running", ex.ID, need.Solution),
-			"start your copy again: `ddsctl lab up %s`", cmp.Or(l.copyDir(), "DIR"))
+			"start your copy again: `ddsctl lab up %s`", quote.Path(cmp.Or(l.copyDir(), "DIR")))
 	case need.Solution != "":
 		return l.requireSolution(ex, need.Solution)
 	}
@@ -45,7 +46,7 @@ func (l *Lab) requireSetting(ex format.Exercise) error {
 }
 
 func (l *Lab) wrongVariant(ex format.Exercise, running string) error {
-	command := "ddsctl lab up " + l.Source
+	command := "ddsctl lab up " + quote.Path(l.Source)
 	if ex.Variant != "" {
 		return hint.Wrap(fmt.Errorf("%s is about your copy of the lab with the variant %s, which is not running", ex.ID, ex.Variant), "`%s --variant %s`", command, ex.Variant)
 	}
@@ -95,7 +96,8 @@ func restoreLab(ctx context.Context, env environment, l *Lab, what, variant stri
 func (l *Lab) restoreNote(what, variant string, edited bool) string {
 	switch running := l.running.Asked().Variant; {
 	case edited:
-		return fmt.Sprintf("%s is about the original lab, which now replaces your copy. `ddsctl lab up %s` starts your copy again.", what, l.Source)
+		return fmt.Sprintf("%s is about the original lab, which now replaces your copy. "+
+			"`ddsctl lab up %s` starts your copy again.", what, quote.Path(l.Source))
 	case running == variant:
 		return ""
 	case variant == "":

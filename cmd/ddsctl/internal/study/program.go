@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/implement"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 )
 
@@ -20,7 +21,8 @@ func programOf(ctx context.Context, lab *labs.Lab) (p *implement.Pattern, offer 
 		return nil, "", err
 	}
 	stages, err := p.Checklist()
-	return p, fmt.Sprintf("\n## Now write it yourself\n\n%s Use Python, Go or any other language: `ddsctl implement %s`.\n\n%s", p.Format.Summary, p.Name, stages), err
+	return p, fmt.Sprintf("\n## Now write it yourself\n\n%s Use Python, Go or any other language: "+
+		"`ddsctl implement %s`.\n\n%s", p.Format.Summary, quote.Path(p.Name), stages), err
 }
 
 // write lets the learner work on the program, and then returns the lab to continue with, or "" to stop.
@@ -36,7 +38,8 @@ func (c *course) write(ctx context.Context, t *teacher, next string, p *implemen
 		}
 	}
 	p.Trusted = t.trusted
-	c.farewell = fmt.Sprintf("`ddsctl implement %s %s` continues with your program, and `ddsctl learn` with your path.", p.Name, folder.Dir)
+	c.farewell = fmt.Sprintf("`ddsctl implement %s %s` continues with your program, and `ddsctl learn` with your path.",
+		quote.Path(p.Name), quote.Path(folder.Dir))
 	if err := implement.Watch(ctx, c.ws, p, folder, implement.NewSeed()); err != nil || next == "" || ctx.Err() != nil {
 		return "", err
 	}

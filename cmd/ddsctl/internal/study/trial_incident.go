@@ -9,11 +9,10 @@ import (
 	"reflect"
 	"slices"
 
-	"mvdan.cc/sh/v3/syntax"
-
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -44,14 +43,7 @@ func (t *trial) incidents(ctx context.Context) error {
 
 // ddsctl implements incident.Command.
 func (t *trial) ddsctl(ctx context.Context, args []string) (string, error) {
-	line := "ddsctl"
-	for _, arg := range args {
-		word, err := syntax.Quote(arg, syntax.LangBash)
-		if err != nil {
-			return "", err
-		}
-		line += " " + word
-	}
+	line := "ddsctl " + quote.Words(args...)
 	if needsTerminal(line) {
 		return "", errors.New("it needs a terminal")
 	}

@@ -11,6 +11,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/paths"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -22,7 +24,9 @@ import (
 func runsTrusted(ctx context.Context, ws *workspace.Workspace, ref string) bool {
 	folder, err := filepath.Abs(classlabs.Resolve(ref))
 	running, _ := ws.Running(ctx) // without an engine, nothing runs
-	return err == nil && slices.ContainsFunc(running, func(l workspace.Lab) bool { return l.Source == folder && l.Asked().Trust })
+	return err == nil && slices.ContainsFunc(running, func(l workspace.Lab) bool {
+		return paths.Host.Same(l.Source, folder) && l.Asked().Trust
+	})
 }
 
 // openLesson reads a lab, and returns it with the steps of its lesson.
@@ -34,14 +38,16 @@ func openLesson(ctx context.Context, ref string, trusted bool) (*labs.Lab, []les
 		return nil, nil, err
 	}
 	if lab.Format != nil && lab.Format.Implement != nil {
-		return nil, nil, hint.Wrap(fmt.Errorf("%s has stages instead of a lesson", lab.Slug), "run `ddsctl implement %s`", ref)
+		return nil, nil, hint.Wrap(fmt.Errorf("%s has stages instead of a lesson", lab.Slug),
+			"run `ddsctl implement %s`", quote.Path(ref))
 	}
 	steps := stepsOf(lab)
 	if !trusted && lesson.NeedsTrust(ctx, lab) {
 		for i, s := range steps {
 			if len(s.Commands) > 0 {
 				steps[i].Withheld = fmt.Sprintf("These commands come from a folder, so Enter does not run them. Type those that "+
-					"you accept. If you trust the lab's author with this machine, use `ddsctl learn %s --trust`.", classlabs.Ref(lab))
+					"you accept. If you trust the lab's author with this machine, use `ddsctl learn %s --trust`.",
+					quote.Path(classlabs.Ref(lab)))
 			}
 		}
 	}
@@ -78,5 +84,6 @@ func requireAllowed(ctx context.Context, ws *workspace.Workspace, l workspace.La
 		}
 	}
 	return hint.Wrap(errors.New("commands of a lab from a folder run only with --trust"),
-		"read the command and run it yourself, or, if you trust the lab's author with this machine, run `ddsctl lab up %s --trust`", l.Source)
+		"read the command and run it yourself, or, if you trust the lab's author with this machine, "+
+			"run `ddsctl lab up %s --trust`", quote.Path(l.Source))
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -137,7 +138,8 @@ func (ws *Workspace) locate(ctx context.Context, r *Request) (found Lab, asIs bo
 		chosen := l.Name == r.Source.Name
 		if l.Attached() && (chosen || r.Source.Name == "" && l.Matches(r.Ref)) {
 			if variant := r.Source.Variant; variant != "" {
-				err = l.RequireOwn("start the variant "+variant+" of", "start the lab itself instead: ddsctl lab up "+r.Ref)
+				err = l.RequireOwn("start the variant "+variant+" of",
+					"start the lab itself instead: ddsctl lab up "+quote.Path(r.Ref))
 			}
 			return l, true, err
 		}
@@ -159,7 +161,8 @@ func (r Request) mayReplace(project Lab, lab *labs.Lab) error {
 		return nil
 	}
 	return hint.Wrap(fmt.Errorf("%s is already running, but it was started from %s, not from %s", project.Name, project.Ref(), r.Ref),
-		"`ddsctl lab up %s --name %s` updates it to these files, and `ddsctl lab down %[2]s` removes it", r.Ref, project.Name)
+		"`ddsctl lab up %s --name %s` updates it to these files, and `ddsctl lab down %[2]s` removes it",
+		quote.Path(r.Ref), project.Name)
 }
 
 // up makes the engine's state match the lab's files.

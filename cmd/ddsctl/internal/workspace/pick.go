@@ -10,6 +10,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -71,9 +72,10 @@ func notRunning(labs []Lab, word string) error {
 	case near != "":
 		return hint.Wrap(err, "did you mean %s?", near)
 	case len(names) > 0:
-		return hint.Wrap(err, "running: %s; start it with `ddsctl lab up %s`", strings.Join(names, ", "), word)
+		return hint.Wrap(err, "running: %s; start it with `ddsctl lab up %s`",
+			strings.Join(names, ", "), quote.Path(word))
 	}
-	return hint.Wrap(err, "start it with `ddsctl lab up %s`", word)
+	return hint.Wrap(err, "start it with `ddsctl lab up %s`", quote.Path(word))
 }
 
 // Names returns the names of labs.

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/paths"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -68,7 +69,7 @@ func (l Lab) Matches(word string) bool {
 	if err != nil {
 		return false
 	}
-	return l.Source != "" && (path == l.Source || path == filepath.Dir(l.Source))
+	return l.Source != "" && (paths.Host.Same(path, l.Source) || paths.Host.Same(path, filepath.Dir(l.Source)))
 }
 
 // RequireOwn returns an error if ddsctl did not start the project, for commands that would change its containers.

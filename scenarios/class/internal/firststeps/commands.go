@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/scenarios/class/internal/download"
 )
 
@@ -121,12 +122,9 @@ func (s Shell) inFolder(lines []string) string {
 	return "mkdir -p ~/ddsctl && cd ~/ddsctl &&\n" + strings.Join(lines, " &&\n")
 }
 
-// powerShellQuotes doubles the characters that end a string in PowerShell, which include typographic quotes.
-var powerShellQuotes = strings.NewReplacer("'", "''", "‘", "‘‘", "’", "’’", "‚", "‚‚", "‛", "‛‛")
-
 func (s Shell) quote(word string) string {
 	if s.isPowerShell() {
-		return "'" + powerShellQuotes.Replace(word) + "'"
+		return quote.ForPowerShell(word)
 	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	return quote.ForSh(word)
 }

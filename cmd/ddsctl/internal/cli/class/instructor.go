@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
@@ -150,7 +151,7 @@ To restore a backup into an etcd cluster, use etcd's own etcdutl.`,
 			if err := store.Restore(data, args[0]); err != nil {
 				return err
 			}
-			con.Say("restored; serve it with: ddsctl class serve --data %s", data)
+			con.Say("restored; serve it with: ddsctl class serve --data %s", quote.Path(data))
 			return nil
 		},
 	}

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"compress/gzip"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -56,8 +57,9 @@ func (p *dashPast) add(s telemetry.Snapshot) error {
 func (p *dashPast) save(now time.Time) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
-	old, _ := filepath.Glob(p.file("*"))
+	old, _ := fs.Glob(os.DirFS(p.folder), filepath.Base(p.file("*")))
 	for _, name := range old {
+		name = filepath.Join(p.folder, name)
 		if info, err := os.Stat(name); err == nil && now.Sub(info.ModTime()) > pastAge {
 			_ = os.Remove(name)
 		}

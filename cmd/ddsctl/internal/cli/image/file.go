@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/offline"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/quote"
 )
 
 func newExportCommand(ws *workspace.Workspace) *cobra.Command {
@@ -34,7 +35,8 @@ The file is for this version of ddsctl, and for this engine's architecture.`,
 			if err != nil {
 				return err
 			}
-			ws.Say("wrote %s for %s to %s; `ddsctl image import %[3]s` loads them", console.Count(len(c.Images), "image"), c.Arch, file)
+			ws.Say("wrote %s for %s to %s; `ddsctl image import %s` loads them",
+				console.Count(len(c.Images), "image"), c.Arch, file, quote.Path(file))
 			return printContents(ws.Console, c)
 		},
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/quote"
 )
 
 type options struct {
@@ -132,7 +133,8 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 		err = screen(ctx, watch)
 	}
 	if score, failure := p.Score(); err == nil && failure == nil {
-		ws.Say("you have passed %d of %d stages. `ddsctl implement %s %s` continues.", score.Passed, score.Stages, p.Name, dir)
+		ws.Say("you have passed %d of %d stages. `ddsctl implement %s %s` continues.",
+			score.Passed, score.Stages, quote.Path(p.Name), quote.Path(dir))
 	}
 	return err
 }

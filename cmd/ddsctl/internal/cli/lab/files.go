@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
@@ -114,7 +115,8 @@ func labGuess(ctx context.Context, con *console.Console, args []string) error {
 	if !workspace.LooksLikePath(dir) {
 		dir = "./" + dir
 	}
-	con.Say("  %s\n\nread its comments and adjust it, then:\n  ddsctl lab lint %s\n  ddsctl lab up %s", name, dir, dir)
+	con.Say("  %s\n\nread its comments and adjust it, then:\n  ddsctl lab lint %s\n  ddsctl lab up %[2]s",
+		name, quote.Path(dir))
 	return nil
 }
 
@@ -140,7 +142,7 @@ func labInit(ctx context.Context, con *console.Console, ref, dir string, all boo
 	if !workspace.LooksLikePath(dir) {
 		dir = "./" + dir // without a slash it would mean a lab of the catalogue
 	}
-	con.Say("\nedit the files, then:\n  ddsctl lab lint %s\n  ddsctl lab up %s", dir, dir)
+	con.Say("\nedit the files, then:\n  ddsctl lab lint %s\n  ddsctl lab up %[1]s", quote.Path(dir))
 	return nil
 }
 
@@ -155,7 +157,8 @@ func ifCopied(ctx context.Context, err error, ref, dir string) error {
 		return err
 	}
 	return hint.Wrap(fmt.Errorf("%s is not empty: it already contains your copy of %s", dir, copied.Slug),
-		"keep working in it: edit the files, and start them with `ddsctl lab up %s`. For a fresh copy, choose a new folder", dir)
+		"keep working in it: edit the files, and start them with `ddsctl lab up %s`. "+
+			"For a fresh copy, choose a new folder", quote.Path(dir))
 }
 
 func newLintCommand(con *console.Console) *cobra.Command {

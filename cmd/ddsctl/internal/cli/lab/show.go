@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -204,6 +205,6 @@ func outline(lab *labs.Lab) string {
 			fmt.Fprintf(&b, "- %s: `%s`\n", x.Service, x.URL)
 		}
 	}
-	fmt.Fprintf(&b, "\n## Next\n\n    ddsctl lab up %s\n", s.Source)
+	fmt.Fprintf(&b, "\n## Next\n\n    ddsctl lab up %s\n", quote.Path(s.Source))
 	return b.String()
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -170,7 +171,10 @@ func sayTry(con *console.Console, lab *labs.Lab, data upResult) {
 	name := data.Name
 	commands := append([]format.Try(nil), data.Try...)
 	if lab.Format != nil && len(lab.Format.Exercises) > 0 {
-		learn := format.Try{Run: "ddsctl learn " + classlabs.Ref(lab), About: "work through it step by step: questions, commands and explanations"}
+		learn := format.Try{
+			Run:   "ddsctl learn " + quote.Path(classlabs.Ref(lab)),
+			About: "work through it step by step: questions, commands and explanations",
+		}
 		commands = append([]format.Try{learn}, commands...)
 	}
 	guide := format.Try{Run: "ddsctl lab show " + lab.Slug, About: "its guide: what to predict, do and watch"}

@@ -2,6 +2,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/scenarios/library"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 )
@@ -167,7 +169,7 @@ func describe(f library.Found) string {
 		}
 		list(title, entry.Expect)
 	}
-	fmt.Fprintf(&b, "\n    ddsctl scenario run %s\n", f.Name)
+	fmt.Fprintf(&b, "\n    ddsctl scenario run %s\n", quote.Path(cmp.Or(f.File, f.Name)))
 	return b.String()
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/scenarios/report"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
@@ -46,7 +47,8 @@ func trafficCompare(con *console.Console, files []string) error {
 		}
 		var r traffic.Report
 		if err := json.Unmarshal(data, &r); err != nil || r.Loop == "" {
-			return hint.Wrap(fmt.Errorf("%s is not a report of ddsctl traffic run", name), "create one with `ddsctl traffic run URL -o json > %s`", name)
+			return hint.Wrap(fmt.Errorf("%s is not a report of ddsctl traffic run", name),
+				"create one with `ddsctl traffic run URL -o json > %s`", quote.Path(name))
 		}
 		reports = append(reports, r)
 	}

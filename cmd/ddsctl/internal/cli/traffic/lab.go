@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/control"
@@ -113,7 +114,8 @@ func trafficStart(ctx context.Context, ws *workspace.Workspace, flags changed, o
 	if i := slices.IndexFunc(args, func(arg string) bool { return strings.Contains(arg, "://") }); i >= 0 {
 		address := workload.Target{URL: args[i]}.Redacted()
 		return exit.AsUsage(hint.Wrap(fmt.Errorf("%s is an address, not the name of a lab or a workload", address),
-			"give it with --target: ddsctl traffic start %s", strings.Join(append(slices.Clone(args[:i]), "--target", "'"+address+"'"), " ")))
+			"give it with --target: ddsctl traffic start %s",
+			quote.Words(append(slices.Clone(args[:i]), "--target", address)...)))
 	}
 	if len(o.targets) == 0 && o.workload.file == "" {
 		if i := slices.IndexFunc(loadFlags, flags.Changed); i >= 0 {
