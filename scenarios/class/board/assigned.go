@@ -33,19 +33,40 @@ func (list assigned) find(lab, id string) (class.Assignment, bool) {
 	return list[i], true
 }
 
-// total returns the points that every student can earn: those of the assigned exercises, or those of all opened labs if
-// nothing was assigned.
-func (b *Board) total(opened []string) int {
-	sum := 0
-	for _, l := range b.course.Labs {
-		for _, e := range l.Exercises {
-			_, counts := b.assigned.find(l.Slug, e.ID)
-			if counts || len(b.assigned) == 0 && slices.Contains(opened, l.Slug) {
-				sum += e.Worth
-			}
+// counts reports whether an exercise is part of the totals. That is the same for all students.
+func (b *Board) counts(lab, id string) bool {
+	_, current := b.course.exercise(lab, id)
+	_, isAssigned := b.assigned.find(lab, id)
+	return current && (isAssigned || len(b.assigned) == 0)
+}
+
+// worthOf returns the points that can be earned in a lab.
+func (b *Board) worthOf(l Lab) (sum int) {
+	for _, e := range l.Exercises {
+		if b.counts(l.Slug, e.ID) {
+			sum += e.Worth
 		}
 	}
 	return sum
+}
+
+// columns returns the labs that make up the totals, in the order of the course, and the points of each. They are the
+// assigned ones, or the opened ones if nothing is assigned.
+func (b *Board) columns(opened []string) ([]string, map[string]int) {
+	if len(b.course.Labs) == 0 {
+		return opened, nil
+	}
+	labs, worth := []string{}, map[string]int{}
+	for _, l := range b.course.Labs {
+		if len(b.assigned) == 0 && !slices.Contains(opened, l.Slug) {
+			continue
+		}
+		if sum := b.worthOf(l); sum > 0 {
+			labs = append(labs, l.Slug)
+			worth[l.Slug] = sum
+		}
+	}
+	return labs, worth
 }
 
 // Due is an assignment as one student sees it. `class assignments -o json` prints it, so its JSON must stay compatible.
@@ -73,7 +94,7 @@ func (b *Board) Due(id string) []Due {
 	if s == nil {
 		return list
 	}
-	b.shared.update(b.course.Judged)
+	marks := b.Marks(id)
 	for _, a := range b.assigned {
 		d := Due{Name: a.Name, Exercises: a.Exercises, Due: a.DueFor(s.Student), Zone: a.Zone, Late: a.Late, WrongCost: a.WrongCost, Tries: a.Tries}
 		if a.Personal {
@@ -91,10 +112,10 @@ func (b *Board) Due(id string) []Due {
 				d.Of++
 				d.Worth += e.Worth
 			}
-			for id, r := range s.labs[l.Slug] {
-				if by, _ := b.assigned.find(l.Slug, id); by.Name == a.Name {
-					b.addTo(&d, b.mark(s, l.Slug, id, r))
-				}
+		}
+		for _, m := range marks {
+			if m.Assignment == a.Name && b.counts(m.Lab, m.Exercise) {
+				d.add(m)
 			}
 		}
 		d.Points = cents(d.Points)
@@ -106,20 +127,13 @@ func (b *Board) Due(id string) []Due {
 	return list
 }
 
-// addTo adds a mark to the totals of its assignment.
-func (b *Board) addTo(d *Due, m Mark) {
-	if _, current := b.course.exercise(m.Lab, m.Exercise); !current {
-		if !m.Counts {
-			return
-		}
-		d.Of++ // it was earned in an earlier version
-	}
+// add adds a mark to the totals of its assignment.
+func (d *Due) add(m Mark) {
 	if m.Passed != nil {
 		d.Passed++
 	}
 	if m.Counts {
 		d.Points += m.Points
-		d.Worth += b.extraWorth(m)
 	}
 }
 

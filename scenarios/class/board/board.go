@@ -82,6 +82,7 @@ type Board struct {
 	shared      sharing
 	accepted    map[place]bool  // doubtful marks that the instructor has accepted
 	opened      map[string]bool // labs that count as opened, whatever the students have submitted
+	whole       *Board          // of the class, if this is the board of one student
 }
 
 type student struct {
@@ -170,12 +171,19 @@ func (b *Board) Student(id string) (class.Student, bool) {
 	return class.Student{}, false
 }
 
-// Open makes labs count as if a student had opened them. The board of a single student needs this to get the same
-// totals as the board of the class.
+// Open makes labs count as if a student had opened them.
 func (b *Board) Open(labs ...string) {
 	for _, slug := range labs {
 		b.opened[slug] = true
 	}
+}
+
+// Within gives the board of a single student what only the board of the whole class knows: which labs are opened, and
+// who has submitted the same measurements. From then on, reading b also reads whole.
+func (b *Board) Within(whole *Board) {
+	b.Open(whole.Opened()...)
+	whole.shared.update(whole.course.Judged)
+	b.whole = whole
 }
 
 // Opened returns the labs that count as opened, in the order of the course.

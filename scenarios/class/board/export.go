@@ -38,7 +38,7 @@ type Mark struct {
 	// Accepted is whether the instructor has accepted a doubtful mark, which then counts.
 	Accepted bool `json:"accepted,omitempty"`
 	// Claimed are the points that the student's machine reported, if the server gives other ones: the exercise was late,
-	// or the answer was revealed before.
+	// the answer was revealed before, or other rules or points apply.
 	Claimed *float64 `json:"claimed,omitempty"`
 	// Wrong is the number of wrong answers to a question before it was passed.
 	Wrong int `json:"wrong,omitempty"`
@@ -46,6 +46,7 @@ type Mark struct {
 	Assignment string     `json:"assignment,omitempty"`
 	Due        *time.Time `json:"due,omitempty"`
 	// LabVersion is the version of the lecturer's lab that the mark was earned with, or "" for the catalogue's.
+	// Points and Worth are converted to what the exercise is worth now.
 	LabVersion string `json:"lab_version,omitempty"`
 }
 
@@ -56,7 +57,7 @@ type Export struct {
 	Students []Row     `json:"students"`
 	Marks    []Mark    `json:"marks"`
 	Hardest  []Hard    `json:"hardest"`
-	// Labs lists the labs that are assigned or opened, in display order. Worth has the points of each.
+	// Labs lists the labs that make up the totals, in display order. Worth has the points of each.
 	Labs  []string       `json:"labs"`
 	Worth map[string]int `json:"worth,omitempty"`
 	// Submissions lists the keys of all submissions by student.
@@ -71,33 +72,30 @@ func (b *Board) Export(at time.Time) Export {
 		s := b.students[row.ID]
 		out.Submissions[row.ID] = slices.AppendSeq([]string{}, maps.Keys(s.seen))
 		slices.Sort(out.Submissions[row.ID])
-		for _, lab := range ordered(v.Labs, s.labs) {
-			for _, id := range ordered(b.exercises(lab), s.labs[lab]) {
-				out.Marks = append(out.Marks, b.mark(s, lab, id, s.labs[lab][id]))
-			}
-		}
+		out.Marks = append(out.Marks, b.Marks(row.ID)...)
 	}
 	out.Labs, out.Worth = b.columns(v.Labs)
 	return out
 }
 
-// columns returns the labs that are opened or assigned in the order of the course, and the points of each.
-func (b *Board) columns(opened []string) ([]string, map[string]int) {
-	if len(b.course.Labs) == 0 {
-		return opened, nil
+// Marks returns a student's marks in the order of the course. Every total is a sum of those that count.
+func (b *Board) Marks(id string) []Mark {
+	marks := []Mark{}
+	s := b.students[id]
+	if s == nil || !s.there {
+		return marks
 	}
-	labs, worth := []string{}, map[string]int{}
+	b.shared.update(b.course.Judged)
+	var slugs []string
 	for _, l := range b.course.Labs {
-		sum, wanted := 0, slices.Contains(opened, l.Slug)
-		for _, e := range l.Exercises {
-			_, assigned := b.assigned.find(l.Slug, e.ID)
-			sum, wanted = sum+e.Worth, wanted || assigned
-		}
-		if wanted {
-			labs, worth[l.Slug] = append(labs, l.Slug), sum
+		slugs = append(slugs, l.Slug)
+	}
+	for _, lab := range ordered(slugs, s.labs) {
+		for _, id := range ordered(b.exercises(lab), s.labs[lab]) {
+			marks = append(marks, b.mark(s, lab, id, s.labs[lab][id]))
 		}
 	}
-	return labs, worth
+	return marks
 }
 
 // CSV writes the marks, one per line. New columns are added at the end.

@@ -12,7 +12,7 @@ import (
 // mark returns a student's mark for an exercise.
 func (b *Board) mark(s *student, lab, id string, r *result) Mark {
 	x, known := b.course.marked(lab, id, r)
-	a, isAssigned := b.assigned.find(lab, id)
+	a, _ := b.assigned.find(lab, id)
 	m := Mark{Student: s.ID, Name: s.Name, Lab: lab, Exercise: id, Worth: x.Worth, Attempts: r.state.Attempts, Hints: r.state.Hints,
 		Passed: r.state.Passed, Revealed: r.state.Revealed, Assignment: a.Name, LabVersion: x.version}
 	if r.proof.Size == 0 { // otherwise the server does not have it
@@ -27,7 +27,8 @@ func (b *Board) mark(s *student, lab, id string, r *result) Mark {
 	}
 	m.Points, m.Wrong = b.earned(lab, x, a, r, at)
 	if m.Due != nil {
-		m.Points, m.Late = late(r, m.Points, at, *m.Due, a.Late)
+		inTime := b.course.claimed(lab, x, r, *m.Due)
+		m.Points, m.Late = late(r, m.Points, inTime, at, *m.Due, a.Late)
 	}
 	if said := min(r.state.Points, float64(x.Worth)); cents(said) != m.Points {
 		m.Claimed = &said
@@ -38,7 +39,10 @@ func (b *Board) mark(s *student, lab, id string, r *result) Mark {
 		m.Why = reason(r, m)
 	}
 	m.Accepted = j.Verdict.Doubtful() && b.accepted[place{s.ID, lab, id}]
-	m.Counts = known && (isAssigned || len(b.assigned) == 0) && (!j.Verdict.Doubtful() || j.first || m.Accepted)
+	m.Counts = known && b.counts(lab, id) && (!m.doubtful() || j.first)
+	if known {
+		b.course.convert(&m)
+	}
 	return m
 }
 
@@ -87,11 +91,8 @@ func (b *Board) earned(lab string, x versioned, a class.Assignment, r *result, a
 	}
 	if !r.solved(at) {
 		// Points for a part of a task. After the answer was revealed, there are no more.
-		points = r.points.top()
-		if !r.revealed.IsZero() {
-			points = r.points.until(r.revealed)
-		}
-		return cents(min(points, most-x.costOf(lab, r.hints.top()))), 0
+		points = b.course.claimed(lab, x, r, cmp.Or(r.revealed, r.best.received))
+		return cents(max(0, min(points, most-x.costOf(lab, r.hints.top())))), 0
 	}
 	// What the server knows from before the exercise was passed counts, even if the student has deleted it since.
 	hints := r.hints.until(solved.received)
@@ -131,8 +132,9 @@ func (x versioned) costOf(lab string, hints float64) float64 {
 
 // late reduces the points for what was submitted after the due time, by the server's clock. Points for a part of a task
 // that was submitted in time remain.
-func late(r *result, points float64, at, due time.Time, worth int) (float64, bool) {
-	solved, inTime := r.solved(at), min(points, r.points.until(due))
+func late(r *result, points, inTime float64, at, due time.Time, worth int) (float64, bool) {
+	solved := r.solved(at)
+	inTime = min(points, inTime)
 	if solved && !at.After(due) || !solved && inTime == points {
 		return points, false
 	}

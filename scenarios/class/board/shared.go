@@ -108,6 +108,9 @@ func fingerprints(digest string, j class.Judgement) []string {
 // shares explains which other student has submitted the same measurements as a student, or returns "" if there is none.
 // first is set if the student was the first one.
 func (b *Board) shares(s *student, lab, exercise, digest string, j class.Judgement) (why string, first bool) {
+	if b.whole != nil {
+		return b.whole.shares(s, lab, exercise, digest, j)
+	}
 	b.shared.mu.RLock()
 	defer b.shared.mu.RUnlock()
 	if !b.shared.suspects[place{s.ID, lab, exercise}] {

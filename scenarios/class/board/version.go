@@ -1,9 +1,12 @@
 package board
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
@@ -16,6 +19,34 @@ type Version struct {
 	Exercises []Exercise
 	// HintCost is like that of the Course.
 	HintCost func(lab, exercise string, hints int) int
+}
+
+// VersionOf returns a version with the exercises of a lab's file. It has no name and no time.
+func VersionOf(exercises []format.Exercise) Version {
+	var v Version
+	byID := map[string]format.Exercise{}
+	for _, x := range exercises {
+		byID[x.ID] = x
+		v.Exercises = append(v.Exercises, Exercise{ID: x.ID, Worth: x.Worth(), Kind: kindOf(x), Varies: x.Varies()})
+	}
+	v.HintCost = func(_, id string, hints int) (cost int) {
+		all := byID[id].Hints
+		for _, h := range all[:min(hints, len(all))] {
+			cost += h.Cost
+		}
+		return cost
+	}
+	return v
+}
+
+func kindOf(x format.Exercise) Kind {
+	switch {
+	case x.Predict == nil:
+		return Task
+	case x.Predict.Number == nil:
+		return Choice
+	}
+	return Number
 }
 
 // versionAt returns the name of the version that the class offered at a time.
@@ -101,12 +132,34 @@ func (c Course) dropped(lab, id string, r *result) bool {
 	return len(l.Versions) > 0 && !known && !r.best.some() && !r.finished.some()
 }
 
-// extraWorth returns how much more the exercise of a mark was worth in its version than it is now. The student's
-// maximum changes by as much, so that a change of the lab does not change what share of it they have earned.
-func (b *Board) extraWorth(m Mark) int {
-	if l, _ := b.course.lab(m.Lab); len(l.Versions) == 0 || m.doubtful() && !m.Counts {
-		return 0
+// convert gives a mark from an earlier version of its lab the same share of what the exercise is worth now, so that all
+// students have the same maximum.
+func (c Course) convert(m *Mark) {
+	now, current := c.exercise(m.Lab, m.Exercise)
+	switch {
+	case !current:
+		m.Why = cmp.Or(m.Why, "the lab no longer has this exercise")
+	case now.Worth > 0 && m.Points == 0:
+		m.Worth = now.Worth
+	case now.Worth > 0 && now.Worth != m.Worth:
+		m.Why = cmp.Or(m.Why, fmt.Sprintf("it earned %g of %d points before the lab changed", m.Points, m.Worth))
+		m.Claimed = cmp.Or(m.Claimed, new(m.Points))
+		m.Points = cents(m.Points * float64(now.Worth) / float64(m.Worth))
+		m.Worth = now.Worth
 	}
-	now, _ := b.course.exercise(m.Lab, m.Exercise)
-	return m.Worth - now.Worth
+}
+
+// claimed returns the largest share of an exercise that was claimed until a time, in the points of x.
+func (c Course) claimed(lab string, x versioned, r *result, until time.Time) (most float64) {
+	l, _ := c.lab(lab)
+	for _, s := range r.points {
+		if s.at.After(until) {
+			break
+		}
+		if then, _ := c.exerciseIn(lab, l.versionAt(s.at), x.ID); then.Worth > 0 {
+			s.value = min(1, s.value/float64(then.Worth)) * float64(x.Worth)
+		}
+		most = max(most, s.value)
+	}
+	return cents(most)
 }

@@ -31,7 +31,7 @@ func changing() Course {
 		}}
 }
 
-func TestMarksKeepTheirVersion(t *testing.T) {
+func TestMarksKeepTheirVersionAndTheirShare(t *testing.T) {
 	type sent struct {
 		id       string
 		received int64
@@ -48,19 +48,58 @@ func TestMarksKeepTheirVersion(t *testing.T) {
 		personal bool
 		want     string
 	}{
-		"before the change":             {sent: []sent{passed("q", "one@210", 210, 4, 0)}, want: "one confirmed 4/4, total 4/4"},
-		"submitted after it":            {sent: []sent{passed("q", "one@210", 310, 4, 0)}, want: "one confirmed 4/4, total 4/4"},
-		"with the points of today":      {sent: []sent{passed("q", "one@210", 310, 8, 0)}, want: "one confirmed 4/4, total 4/4"},
-		"with a hint at its old price":  {sent: []sent{{"q", 205, class.Exercise{Hints: 1, Worth: 4}}, passed("q", "one@210", 210, 3, 1)}, want: "one confirmed 3/4, total 3/4"},
-		"before it became personal":     {sent: []sent{passed("q", "one@210", 210, 4, 0)}, personal: true, want: "one confirmed 4/4, total 4/4"},
-		"passed again":                  {sent: []sent{passed("q", "one@210", 210, 4, 0), passed("q", "two@310", 310, 8, 0)}, want: "two confirmed 8/8, total 8/8"},
-		"an exercise that was removed":  {sent: []sent{passed("gone", "one@210", 210, 2, 0)}, want: "one confirmed 2/2, total 2/10"},
-		"a part of it":                  {sent: []sent{{"gone", 210, class.Exercise{Attempts: 1, Points: 1, Worth: 2}}}, want: "one  1/2, total 1/10"},
-		"only tried before":             {sent: []sent{{"q", 210, class.Exercise{Attempts: 1, Worth: 4}}}, want: "two  0/8, total 0/8"},
-		"in the catalogue, in time":     {sent: []sent{passed("q", "@150", 250, 3, 0)}, want: " confirmed 3/3, total 3/3"},
-		"in the catalogue, too late":    {sent: []sent{passed("q", "@250", 250, 3, 0)}, want: " unknown 3/3, total 0/8"},
-		"the catalogue's, as the new":   {sent: []sent{mislabelled}, want: "two contradicted 8/8, total 0/8"},
-		"a version that does not exist": {sent: []sent{passed("q", "three@310", 310, 8, 0)}, want: "three unknown 8/8, total 0/8"},
+		"before the change": {
+			sent: []sent{passed("q", "one@210", 210, 4, 0)},
+			want: "one confirmed 8/8, total 8/8",
+		},
+		"submitted after it": {
+			sent: []sent{passed("q", "one@210", 310, 4, 0)},
+			want: "one confirmed 8/8, total 8/8",
+		},
+		"with the points of today": {
+			sent: []sent{passed("q", "one@210", 310, 8, 0)},
+			want: "one confirmed 8/8, total 8/8",
+		},
+		"with a hint at its old price": {
+			sent: []sent{{"q", 205, class.Exercise{Hints: 1, Worth: 4}}, passed("q", "one@210", 210, 3, 1)},
+			want: "one confirmed 6/8, total 6/8",
+		},
+		"before it became personal": {
+			sent: []sent{passed("q", "one@210", 210, 4, 0)}, personal: true,
+			want: "one confirmed 8/8, total 8/8",
+		},
+		"passed again": {
+			sent: []sent{passed("q", "one@210", 210, 4, 0), passed("q", "two@310", 310, 8, 0)},
+			want: "two confirmed 8/8, total 8/8",
+		},
+		"an exercise that was removed": {
+			sent: []sent{passed("gone", "one@210", 210, 2, 0)},
+			want: "one confirmed 2/2, total 0/8",
+		},
+		"a part of it": {
+			sent: []sent{{"gone", 210, class.Exercise{Attempts: 1, Points: 1, Worth: 2}}},
+			want: "one  1/2, total 0/8",
+		},
+		"only tried before": {
+			sent: []sent{{"q", 210, class.Exercise{Attempts: 1, Worth: 4}}},
+			want: "two  0/8, total 0/8",
+		},
+		"in the catalogue, in time": {
+			sent: []sent{passed("q", "@150", 250, 3, 0)},
+			want: " confirmed 8/8, total 8/8",
+		},
+		"in the catalogue, too late": {
+			sent: []sent{passed("q", "@250", 250, 3, 0)},
+			want: " unknown 8/8, total 0/8",
+		},
+		"the catalogue's, as the new": {
+			sent: []sent{mislabelled},
+			want: "two contradicted 8/8, total 0/8",
+		},
+		"a version that does not exist": {
+			sent: []sent{passed("q", "three@310", 310, 8, 0)},
+			want: "three unknown 8/8, total 0/8",
+		},
 	} {
 		for range 2 {
 			slices.Reverse(c.sent)

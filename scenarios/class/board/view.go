@@ -18,8 +18,7 @@ type Row struct {
 	Last        *time.Time `json:"last_submission,omitempty"`
 	Submissions int        `json:"submissions"`
 	Passed      int        `json:"passed"`
-	// Points are the points that count, and Worth the points that every student can earn. An exercise that was
-	// passed in an earlier version of its lab is worth what it was then.
+	// Points are the points that count: the sum of those in Labs. Worth is the maximum, the same for all students.
 	Points float64 `json:"points"`
 	Worth  int     `json:"worth"`
 	// Doubtful is the number of exercises that their evidence does not confirm. Their points are not in Points, but in
@@ -36,7 +35,7 @@ type Row struct {
 	class.Accounts
 }
 
-// Progress is a student's progress in a lab. Doubtful points are left out.
+// Progress is a student's progress in a lab. Points and Worth are its part of the student's total.
 type Progress struct {
 	Lab      string  `json:"lab"`
 	Passed   int     `json:"passed"`
@@ -44,8 +43,9 @@ type Progress struct {
 	Attempts int     `json:"attempts"`
 	Points   float64 `json:"points"`
 	Worth    int     `json:"worth"`
-	// ExtraWorth is how much more the lab is worth for this student than its current version, because of marks that were
-	// earned with earlier ones. It can be negative.
+	// ExtraPoints are the points of its exercises that were not assigned.
+	ExtraPoints float64 `json:"extra_points,omitempty"`
+	// ExtraWorth is 0, except from an older server, which gave students their own maximum after a lab had changed.
 	ExtraWorth int `json:"extra_worth,omitempty"`
 }
 
@@ -68,9 +68,10 @@ func (b *Board) View() View {
 	v := View{Students: []Row{}, Labs: b.labs(), Hardest: b.hardest(), Submissions: b.submissions, Stuck: []Stuck{},
 		Assignments: append([]class.Assignment{}, b.assigned...)}
 	b.shared.update(b.course.Judged)
+	total := b.total(v.Labs)
 	for _, s := range b.students {
 		if s.there {
-			row := b.row(s, v.Labs)
+			row := b.row(s, v.Labs, total)
 			v.Students, v.Stuck = append(v.Students, row), append(v.Stuck, row.Stuck...)
 		}
 	}
@@ -86,12 +87,22 @@ func (b *Board) Row(id string) (Row, bool) {
 		return Row{}, false
 	}
 	b.shared.update(b.course.Judged)
-	return b.row(s, b.labs()), true
+	labs := b.labs()
+	return b.row(s, labs, b.total(labs)), true
 }
 
-func (b *Board) row(s *student, labs []string) Row {
+// total returns the points that every student can earn.
+func (b *Board) total(opened []string) (sum int) {
+	_, worth := b.columns(opened)
+	for _, points := range worth {
+		sum += points
+	}
+	return sum
+}
+
+func (b *Board) row(s *student, labs []string, total int) Row {
 	row := Row{ID: s.ID, Name: s.Name, Family: s.Family, Number: s.Number, Email: s.Email, Group: s.Group, Joined: s.Joined, Submissions: len(s.seen),
-		Accounts: s.Accounts, Worth: b.total(labs), Labs: []Progress{}}
+		Accounts: s.Accounts, Worth: total, Labs: []Progress{}}
 	if !s.last.IsZero() {
 		last := s.last // the student's own value changes later
 		row.Last = &last
@@ -105,10 +116,6 @@ func (b *Board) row(s *student, labs []string) Row {
 				continue
 			}
 			m := b.mark(s, lab, id, r)
-			extra := b.extraWorth(m)
-			if p.ExtraWorth += extra; m.Counts {
-				row.Worth += extra
-			}
 			p.add(m)
 			row.add(m)
 			if stuck, is := b.stuck(s, lab, id, r); is {
@@ -121,14 +128,17 @@ func (b *Board) row(s *student, labs []string) Row {
 		if p == nil {
 			continue
 		}
-		l, _ := b.course.lab(slug)
+		l, known := b.course.lab(slug)
+		if known {
+			p.Worth = b.worthOf(l)
+		}
 		for _, e := range l.Exercises {
 			if s.labs[slug][e.ID] == nil {
 				p.Of++
-				p.Worth += e.Worth
 			}
 		}
 		p.Points = cents(p.Points)
+		p.ExtraPoints = cents(p.ExtraPoints)
 		row.Labs = append(row.Labs, *p)
 	}
 	row.Points, row.DoubtfulPoints, row.ExtraPoints = cents(row.Points), cents(row.DoubtfulPoints), cents(row.ExtraPoints)
@@ -165,7 +175,9 @@ func (p *Progress) add(m Mark) {
 	if m.Passed != nil {
 		p.Passed++
 	}
-	if m.Counts || !m.doubtful() {
+	if m.Counts {
 		p.Points += m.Points
+	} else if !m.doubtful() {
+		p.ExtraPoints += m.Points
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -47,6 +46,9 @@ func Find(name string) (Format, bool) {
 // Write writes the marks. It returns the names of the students who are not in the file, because the program that imports
 // it could not identify them. If that is everyone, it writes nothing and returns ErrNobody.
 func (f Format) Write(w io.Writer, marks board.Export) (missing []string, err error) {
+	if slices.ContainsFunc(marks.Students, hasOwnMaximum) {
+		return nil, errOlderServer
+	}
 	table, missing, err := f.table(marks)
 	if err != nil {
 		return missing, err
@@ -57,33 +59,37 @@ func (f Format) Write(w io.Writer, marks board.Export) (missing []string, err er
 // ErrNobody means that no student could be identified in the program that imports the file.
 var ErrNobody = errors.New("Moodle identifies students by username, e-mail address or ID number, and no student of this class has one") //nolint:staticcheck // Moodle is a name
 
+var errOlderServer = errors.New("the server's ddsctl adds up wrong totals after a lab has changed: " +
+	"start it again with this version")
+
+func hasOwnMaximum(row board.Row) bool {
+	return slices.ContainsFunc(row.Labs, func(p board.Progress) bool { return p.ExtraWorth != 0 })
+}
+
 // lab is a column with the points of a lab.
 type lab struct {
 	name  string
 	worth int
 }
 
-// labs returns the labs of the class in display order. Exports of older servers do not list them, so it also looks at
-// each student's labs.
+// labs returns the labs that make up the totals, in display order. Exports of older servers do not list what they are
+// worth, so that comes from each student's labs.
 func labs(marks board.Export) []lab {
 	var list []lab
-	place := func(name string) int {
-		i := slices.IndexFunc(list, func(l lab) bool { return l.name == name })
-		if i < 0 {
-			i, list = len(list), append(list, lab{name: name})
-		}
-		return i
-	}
 	for _, name := range marks.Labs {
-		i := place(name)
-		list[i].worth = marks.Worth[name]
+		list = append(list, lab{name, marks.Worth[name]})
+	}
+	if marks.Labs != nil && marks.Worth != nil {
+		return list
 	}
 	for _, row := range marks.Students {
 		for _, p := range row.Labs {
-			i := place(p.Lab)
-			if _, listed := marks.Worth[p.Lab]; !listed {
-				list[i].worth = max(list[i].worth, p.Worth)
+			i := slices.IndexFunc(list, func(l lab) bool { return l.name == p.Lab })
+			if i < 0 {
+				i = len(list)
+				list = append(list, lab{name: p.Lab})
 			}
+			list[i].worth = max(list[i].worth, p.Worth)
 		}
 	}
 	return list
@@ -92,13 +98,9 @@ func labs(marks board.Export) []lab {
 // points returns a student's points in a lab, and false if the student has not started it.
 func points(row board.Row, l lab) (float64, bool) {
 	for _, p := range row.Labs {
-		if p.Lab != l.name {
-			continue
+		if p.Lab == l.name {
+			return p.Points, true
 		}
-		if own := l.worth + p.ExtraWorth; p.ExtraWorth != 0 && own > 0 { // a column has one maximum, so the student's share counts
-			return math.Round(p.Points*float64(l.worth)/float64(own)*100) / 100, true
-		}
-		return p.Points, true
 	}
 	return 0, false
 }

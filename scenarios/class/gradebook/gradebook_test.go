@@ -121,3 +121,18 @@ func TestStudentsWhomAPlatformWouldConfuseAreLeftOutAndNamed(t *testing.T) {
 		require.Contains(t, text.String(), "zoe@example.org", format)
 	}
 }
+
+func TestTheColumnsHaveOnlyWhatIsAssigned(t *testing.T) {
+	b := lecture(class.Student{ID: "1", Name: "Ada", Number: "1"}, class.Student{ID: "2", Name: "Émile", Number: "2"})
+	b.Assign(class.Assignment{Name: "one", Exercises: []string{"cache/hit"}})
+	require.Equal(t, [][]string{
+		{"ID number", "Name", "Total (%)", "cache (of 2)"}, {"1", "Ada", "100", "2"}, {"2", "Émile", "0", "0"},
+	}, table(t, "moodle", b.Export(time.Time{})))
+}
+
+func TestTheWrongTotalsOfAnOlderServerAreRefused(t *testing.T) {
+	old := class3()
+	old.Students[0].Labs[0].ExtraWorth = -1
+	_, err := Formats[0].Write(new(bytes.Buffer), old)
+	require.ErrorContains(t, err, "start it again with this version")
+}

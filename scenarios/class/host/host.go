@@ -161,12 +161,14 @@ func course(ctx context.Context, further map[string][]format.Exercise) (board.Co
 	}
 	var course board.Course
 	exercises := map[string]map[string]format.Exercise{}
+	versions := map[string]board.Version{}
 	add := func(slug string, all []format.Exercise) {
+		versions[slug] = board.VersionOf(all)
 		exercises[slug] = map[string]format.Exercise{}
 		for _, x := range all {
 			exercises[slug][x.ID] = x
 		}
-		course.Labs = append(course.Labs, board.Lab{Slug: slug, Exercises: graded(all)})
+		course.Labs = append(course.Labs, board.Lab{Slug: slug, Exercises: versions[slug].Exercises})
 	}
 	var slugs []string
 	for _, e := range entries {
@@ -189,6 +191,11 @@ func course(ctx context.Context, further map[string][]format.Exercise) (board.Co
 		add(slug, further[slug])
 	}
 	find := func(lab, id string) (format.Exercise, bool) { x, ok := exercises[lab][id]; return x, ok }
-	course.HintCost = hintCost(find)
+	course.HintCost = func(lab, id string, hints int) int {
+		if v, known := versions[lab]; known {
+			return v.HintCost(lab, id, hints)
+		}
+		return 0
+	}
 	return course, find, nil
 }

@@ -58,9 +58,11 @@ func addOwn(ctx context.Context, course *board.Course, catalogue judge.Find, kep
 		}
 		all[o.Version] = find
 		for _, slug := range []string{o.Lab, stagesPrefix + o.Lab} {
-			next := board.Version{Since: o.Since, HintCost: hintCost(find)}
-			if own, has := exercises[slug]; has {
-				next.Name, next.Exercises = o.Version, graded(own)
+			own, has := exercises[slug]
+			next := board.VersionOf(own)
+			next.Since = o.Since
+			if has {
+				next.Name = o.Version
 			}
 			addVersion(course, slug, next)
 		}
@@ -114,12 +116,4 @@ func exercisesOf(ctx context.Context, kept *store.Store, o class.Offer) (map[str
 		found[slug] = lab.Exercises
 	}
 	return found, nil
-}
-
-// graded returns exercises as the board sees them.
-func graded(exercises []format.Exercise) (list []board.Exercise) {
-	for _, x := range exercises {
-		list = append(list, board.Exercise{ID: x.ID, Worth: x.Worth(), Kind: kind(x), Varies: x.Varies()})
-	}
-	return list
 }

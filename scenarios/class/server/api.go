@@ -301,25 +301,6 @@ func (s *Server) submit(w http.ResponseWriter, r *http.Request) {
 	s.answer(w, record.Receipt())
 }
 
-func (s *Server) readStudent(w http.ResponseWriter, r *http.Request) {
-	actor := s.owner(w, r, "read", true)
-	if actor == "" {
-		return
-	}
-	// Read from the store, because the watch may be behind: students must see what they have just submitted.
-	one, id := s.alone(), r.PathValue("student")
-	if err := s.store.ReadStudent(r.Context(), id, fold(one)); err != nil {
-		s.broken(w, r, Entry{Action: "read", Actor: actor, About: about(r)}, err)
-		return
-	}
-	row, there := s.latest(one, id)
-	if !there {
-		s.fail(w, http.StatusNotFound, store.ErrNoStudent.Error())
-		return
-	}
-	s.answer(w, row)
-}
-
 func (s *Server) evidence(w http.ResponseWriter, r *http.Request) {
 	actor := s.owner(w, r, "evidence", true)
 	if actor == "" {

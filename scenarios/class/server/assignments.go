@@ -29,25 +29,6 @@ func rule(b *board.Board, c store.Change) {
 	}
 }
 
-// alone returns the board for a single student. Its totals are those of the whole class.
-func (s *Server) alone() *board.Board {
-	one := board.New(s.options.Course)
-	s.live.mu.RLock()
-	defer s.live.mu.RUnlock()
-	one.Open(s.live.board.Opened()...)
-	return one
-}
-
-// latest returns a student's row from the board of the whole class, which knows about copies. If that board is behind,
-// the row comes from the student's own board.
-func (s *Server) latest(own *board.Board, id string) (board.Row, bool) {
-	row, there := own.Row(id)
-	if known, ok := s.live.row(id); there && ok && known.Submissions == row.Submissions {
-		return known, true
-	}
-	return row, there
-}
-
 func (s *Server) assignments(w http.ResponseWriter, r *http.Request) {
 	list, err := s.store.Assignments(r.Context())
 	if err != nil {
@@ -133,18 +114,4 @@ func (s *Server) unassign(w http.ResponseWriter, r *http.Request) {
 		s.audit.add(e)
 		w.WriteHeader(http.StatusNoContent)
 	}
-}
-
-// due responds with the assignments of one student, who does not see the extensions of others.
-func (s *Server) due(w http.ResponseWriter, r *http.Request) {
-	actor := s.owner(w, r, "read", true)
-	if actor == "" {
-		return
-	}
-	one, id := s.alone(), r.PathValue("student")
-	if err := s.store.ReadStudent(r.Context(), id, fold(one)); err != nil {
-		s.broken(w, r, Entry{Action: "read", Actor: actor, About: about(r)}, err)
-		return
-	}
-	s.answer(w, one.Due(id))
 }

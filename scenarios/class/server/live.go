@@ -182,3 +182,14 @@ func (l *live) kept() store.Class {
 	defer l.mu.RUnlock()
 	return l.class
 }
+
+// expected reports whether the roster has a student with this name who has not joined yet.
+func (l *live) expected(name string) bool {
+	view, _, _ := l.view()
+	for _, row := range view.Students {
+		if row.Joined.IsZero() && class.Fold(row.Name) == class.Fold(name) {
+			return true
+		}
+	}
+	return false
+}

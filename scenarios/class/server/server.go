@@ -77,7 +77,6 @@ type Server struct {
 	store    *store.Store
 	live     *live
 	judges   *judges // nil if evidence is not graded
-	recent   recent
 	audit    *audit
 	errors   *log.Logger
 	address  *buckets

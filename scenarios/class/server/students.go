@@ -5,7 +5,6 @@ import (
 	"net/http"
 
 	"github.com/ddsctl/ddsctl/scenarios/class"
-	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/roster"
 	"github.com/ddsctl/ddsctl/scenarios/class/secret"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
@@ -177,31 +176,4 @@ func (s *Server) contact(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s.answer(w, class.Contact{Class: s.live.kept().Name, Name: who.Name, URLs: s.options.URLs, Known: known, Labs: s.options.Offers})
-}
-
-// marks returns a student's marks, including those that were submitted a moment ago.
-func (s *Server) marks(w http.ResponseWriter, r *http.Request) {
-	actor := s.owner(w, r, "read", true)
-	if actor == "" {
-		return
-	}
-	one := board.New(s.options.Course)
-	if err := s.store.ReadStudent(r.Context(), r.PathValue("student"), fold(one)); err != nil {
-		s.broken(w, r, Entry{Action: "read", Actor: actor, About: about(r)}, err)
-		return
-	}
-	marks := one.Export(s.options.Now().UTC()).Marks
-	// Only the whole class shows whether another student has submitted the same.
-	whole := s.recent.export(s.options.Now(), s.live)
-	for i, m := range marks {
-		for _, other := range whole[m.Student] {
-			if other.Lab == m.Lab && other.Exercise == m.Exercise && other.Evidence == m.Evidence {
-				marks[i].Judged, marks[i].Why, marks[i].Counts = other.Judged, other.Why, other.Counts
-			}
-		}
-		if actor != instructor {
-			marks[i] = marks[i].ForStudent()
-		}
-	}
-	s.answer(w, marks)
 }

@@ -80,12 +80,13 @@ func TestALecturersLabChangesDuringTheTerm(t *testing.T) {
 		}
 		return list, versions
 	}
-	want := []string{"Ada confirmed 4/4, total 4/4", "Bob confirmed 2/2, total 2/2"}
+	want := []string{"Ada confirmed 2/2, total 2/2", "Bob confirmed 2/2, total 2/2"}
 	marks, versions := earned()
 	require.Equal(t, want, marks)
 	require.NotEqual(t, versions[0], versions[1])
 	require.Contains(t, p.ok(lecturer, "class", "export", "--data", p.data, "-o", "csv"), versions[0])
-	require.Regexp(t, `"Ada",+4,4,2,.*\s+"Bob",+2,2,2,`, p.ok(lecturer, "class", "export", "--data", p.data, "-o", "gradebook"), "both have the whole column")
+	require.Regexp(t, `"Ada",+2,2,2,.*\s+"Bob",+2,2,2,`,
+		p.ok(lecturer, "class", "export", "--data", p.data, "-o", "gradebook"), "both have the whole column")
 	evidence := t.TempDir()
 	p.ok(lecturer, "class", "export", "--data", p.data, "--evidence", evidence)
 	bobs := filepath.Join(evidence, "quiz", "quorum", p.settled().Marks[1].Student+".json")

@@ -78,7 +78,7 @@ type Score struct {
 // Score returns the learner's progress.
 func (p *Pattern) Score() (Score, error) {
 	done, err := p.sheet.Load()
-	total := score.Sum(p.Stages(), done)
+	total := p.sheet.Sum(p.Stages(), done)
 	return Score{Passed: total.Passed, Stages: len(p.Stages()), Points: total.Points, Worth: total.Worth}, err
 }
 
@@ -89,7 +89,7 @@ func (p *Pattern) Checklist() (string, error) {
 	for i, stage := range p.Stages() {
 		points := console.Count(stage.Worth(), "point")
 		if state := done.Of(stage.ID); state.Passed != nil {
-			points = "✓ " + console.Points(state.Best) + " of " + points
+			points = "✓ " + console.Points(p.sheet.Points(stage, state)) + " of " + points
 		}
 		fmt.Fprintf(&b, "%d. %s (%s)\n", i+1, stage.Title, points)
 	}

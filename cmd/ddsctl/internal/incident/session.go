@@ -270,7 +270,7 @@ func (s *session) answer(ctx context.Context, line string) (Reply, error) {
 	}
 	state, err := s.sheet.Record(s.exercise, exercise.Evidence{Answer: said.String()}, exercise.Result{Verdict: expect.Fails})
 	s.sheet.Submit(ctx, s.con, false)
-	left := score.NextAnswer(s.exercise, state)
+	left := s.sheet.NextAnswer(s.exercise, state)
 	return Reply{Text: fmt.Sprintf("✗ `%s`: %s. You can still get %s of %d points.", said, why, console.Points(left), s.exercise.Worth()), Wrong: true}, err
 }
 
@@ -298,11 +298,11 @@ func (s *session) record(ctx context.Context) (string, error) {
 	defer s.sheet.Submit(ctx, s.con, s.outcome.Solved)
 	if !s.outcome.Solved {
 		state, err := s.sheet.Reveal(s.exercise)
-		return console.Points(state.Best), err
+		return console.Points(s.sheet.Points(s.exercise, state)), err
 	}
 	last := s.seen.Last()
 	evidence := exercise.Evidence{Time: s.seen.Now(), Answer: s.Truth().String(),
 		Measure: &exercise.Sample{From: s.posed, To: last.Time, Snapshots: []telemetry.Snapshot{s.healthy, last}}}
 	state, err := s.sheet.Record(s.exercise, evidence, s.sheet.Grade(s.exercise, evidence))
-	return console.Points(state.Best), err
+	return console.Points(s.sheet.Points(s.exercise, state)), err
 }

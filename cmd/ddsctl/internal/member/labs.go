@@ -22,8 +22,8 @@ const (
 	askPause = 5 * time.Minute
 )
 
-// RefreshLabs fetches the new labs of the student's class before a command uses one. If the class cannot be reached, the
-// labs on this disk are used.
+// RefreshLabs fetches the new labs of the student's class and the student's standing, before a command uses a lab. If
+// the class cannot be reached, those on this disk are used.
 func RefreshLabs(ctx context.Context, con *console.Console) {
 	m, err := client.LoadMember(File())
 	if err != nil || m.ByHand {
@@ -43,6 +43,7 @@ func RefreshLabs(ctx context.Context, con *console.Console) {
 		return
 	}
 	defer c.Close()
+	_, _ = FetchStanding(asking, now, c) // otherwise the last one applies
 	FetchLabs(ctx, con, now, c, contact.Labs)
 }
 

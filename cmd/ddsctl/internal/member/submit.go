@@ -49,7 +49,7 @@ func SubmitChanges(ctx context.Context, con *console.Console, m client.Member, q
 		return nil, err
 	}
 	defer c.Close()
-	return q.SendPatiently(ctx, func(ctx context.Context, s class.Submission) (class.Receipt, error) {
+	sent, err := q.SendPatiently(ctx, func(ctx context.Context, s class.Submission) (class.Receipt, error) {
 		ctx, cancel := context.WithTimeout(ctx, each)
 		defer cancel()
 		receipt, err := c.Submit(ctx, m.ID, s)
@@ -58,6 +58,17 @@ func SubmitChanges(ctx context.Context, con *console.Console, m client.Member, q
 		}
 		return receipt, Explain(err)
 	}, worthRetrying, retryFor)
+	if err != nil {
+		return sent, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, each)
+	defer cancel()
+	if standing, err := FetchStanding(ctx, m, c); err == nil {
+		for i := range sent { // a receipt only repeats what was claimed
+			sent[i].Receipt.Points = standing.pointsIn(sent[i].Receipt.Lab)
+		}
+	}
+	return sent, nil
 }
 
 // reachClass connects to the class wherever it is now, fetches its labs, and queues what the server has lost.
@@ -153,7 +164,7 @@ func Worths(ctx context.Context) func(lab, id string) int {
 	return func(name, id string) int {
 		if known[name] == nil {
 			known[name] = map[string]int{}
-			for _, e := range exercisesOf(ctx, name) {
+			for _, e := range ExercisesOf(ctx, name) {
 				known[name][e.ID] = e.Worth()
 			}
 		}
@@ -161,8 +172,8 @@ func Worths(ctx context.Context) func(lab, id string) int {
 	}
 }
 
-// exercisesOf returns the exercises that count under a name: those of a lab, or its cases of `ddsctl incident`.
-func exercisesOf(ctx context.Context, name string) []format.Exercise {
+// ExercisesOf returns the exercises that count under a name: those of a lab, or its cases of `ddsctl incident`.
+func ExercisesOf(ctx context.Context, name string) []format.Exercise {
 	if lab, err := workspace.Read(ctx, name); err == nil && lab.Format != nil {
 		return lab.Format.Exercises
 	}

@@ -4,13 +4,16 @@
 //	sheet := score.For(lab.Slug, lab.ClassVersion())
 //	result := sheet.Grade(ex, evidence)
 //	state, err := sheet.Record(ex, evidence, result)
+//	points := sheet.Points(ex, state)
 //	sheet.Submit(ctx, con, result.Passed())
 package score
 
 import (
 	"encoding/json"
 	"slices"
+	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -23,11 +26,14 @@ type Sheet struct {
 	store   progress.Store
 	lab     string
 	version string
+	// standing returns the rules and marks of the learner's class, or nil without a class.
+	standing func() *member.Standing
+	now      func() time.Time
 }
 
 // For returns the sheet of a lab. version is that of a class's own lab, and "" for other labs.
 func For(lab, version string) Sheet {
-	return Sheet{store: progress.New("", nil), lab: lab, version: version}
+	return Sheet{store: progress.New("", nil), lab: lab, version: version, standing: member.LastStanding, now: time.Now}
 }
 
 // Load returns the progress in the lab.
@@ -112,32 +118,4 @@ func Encode(e exercise.Evidence) ([]byte, error) {
 			file.Text, file.Omitted = "", TooLarge
 		}
 	}
-}
-
-// NextAnswer returns the points that the next answer to a question can earn.
-func NextAnswer(ex format.Exercise, state progress.Exercise) float64 {
-	if state.Revealed != nil {
-		return 0
-	}
-	return max(0, float64(ex.Worth())*progress.Share(state.Wrong(""))-float64(state.Paid))
-}
-
-// Total is the progress in several exercises.
-type Total struct {
-	Passed int
-	Points float64
-	Worth  int
-}
-
-// Sum adds up the progress in exercises.
-func Sum(exercises []format.Exercise, done progress.Lab) (total Total) {
-	for _, ex := range exercises {
-		state := done.Of(ex.ID)
-		total.Points += state.Best
-		total.Worth += ex.Worth()
-		if state.Passed != nil {
-			total.Passed++
-		}
-	}
-	return total
 }

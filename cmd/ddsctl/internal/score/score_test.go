@@ -33,22 +33,23 @@ func answer(t *testing.T, s Sheet, key string) progress.Exercise {
 
 func TestThePointsThatAreAnnouncedAreEarned(t *testing.T) {
 	s := newSheet(t, "")
-	require.InDelta(t, 2, NextAnswer(question, answer(t, s, "a")), 0)
+	require.InDelta(t, 2, s.NextAnswer(question, answer(t, s, "a")), 0)
 	_, state, err := s.Hint(question)
 	require.NoError(t, err)
-	require.InDelta(t, 1, NextAnswer(question, state), 0)
+	require.InDelta(t, 1, s.NextAnswer(question, state), 0)
 	require.InDelta(t, 1, answer(t, s, "b").Best, 0)
 
 	done, err := s.Load()
 	require.NoError(t, err)
-	require.Equal(t, Total{Passed: 1, Points: 1, Worth: 7}, Sum([]format.Exercise{question, {ID: "x", Points: 3}}, done))
+	exercises := []format.Exercise{question, {ID: "x", Points: 3}}
+	require.Equal(t, Total{Passed: 1, Points: 1, Worth: 7}, s.Sum(exercises, done))
 }
 
 func TestARevealedAnswerEarnsNothing(t *testing.T) {
 	s := newSheet(t, "")
 	state, err := s.Reveal(question)
 	require.NoError(t, err)
-	require.Zero(t, NextAnswer(question, state))
+	require.Zero(t, s.NextAnswer(question, state))
 	require.Zero(t, answer(t, s, "b").Best)
 }
 

@@ -39,6 +39,7 @@ func (s Sheet) submitPassed(ctx context.Context, con *console.Console, m client.
 		con.Say("not submitted: %v", err)
 		return
 	}
+	before := s.standing()
 	sent, failure := member.SubmitChanges(ctx, con, m, q, []string{s.lab}, passTimeout, 0)
 	accepted := false
 	for _, one := range sent {
@@ -50,6 +51,7 @@ func (s Sheet) submitPassed(ctx context.Context, con *console.Console, m client.
 	}
 	if accepted {
 		con.Say("submitted to %s", m.Class)
+		s.sayReasons(con, before)
 	}
 	switch waiting, err := q.Len(); {
 	case failure == nil, err == nil && waiting == 0 && errors.As(failure, new(member.UnreachedError)):
@@ -59,6 +61,20 @@ func (s Sheet) submitPassed(ctx context.Context, con *console.Console, m client.
 		con.Say("could not submit to %s: %v", m.Class, failure)
 		con.Say("%d %s on this disk; the next submission or `ddsctl class submit` sends them",
 			waiting, console.Plural(waiting, "submission is waiting", "submissions are waiting"))
+	}
+}
+
+// sayReasons explains the points of the exercises that the class has just got as passed, if it gives a reason.
+func (s Sheet) sayReasons(con *console.Console, before *member.Standing) {
+	now := s.standing()
+	if before == nil || now == nil {
+		return
+	}
+	for _, m := range now.Marks {
+		isNew := m.Lab == s.lab && m.Passed != nil && before.Mark(m.Lab, m.Exercise).Passed == nil
+		if isNew && m.Why != "" && m.Points < float64(m.Worth) {
+			con.Say("%s has %s of %d points: %s", m.Exercise, console.Points(now.Points(m)), m.Worth, m.Why)
+		}
 	}
 }
 

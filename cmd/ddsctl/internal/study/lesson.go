@@ -219,7 +219,7 @@ func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
 	}
 	var total score.Total
 	if t.lab.Format != nil {
-		total = score.Sum(t.lab.Format.Exercises, done)
+		total = score.For(t.lab.Slug, t.lab.ClassVersion()).Sum(t.lab.Format.Exercises, done)
 	}
 	p, err := loadPath(ctx, c.store)
 	if err != nil {

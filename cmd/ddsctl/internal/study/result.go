@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -25,7 +24,7 @@ func SayResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Resu
 			exercise.Result
 			Best float64 `json:"best"`
 			Paid int     `json:"paid_for_hints"`
-		}{r, state.Best, state.Paid}, nil, nil)
+		}{r, l.Sheet().Points(ex, state), state.Paid}, nil, nil)
 	}
 	state, err = tellResult(con, l, ex, r)
 	if err == nil && r.Passed() {
@@ -36,7 +35,7 @@ func SayResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Resu
 		}
 	}
 	if err == nil && !r.Passed() {
-		sayWorth(con, ex, r, state, fmt.Sprintf("ddsctl exercise answer %s --reveal shows the explanation", ex.ID))
+		l.sayWorth(con, ex, r, state, fmt.Sprintf("ddsctl exercise answer %s --reveal shows the explanation", ex.ID))
 		if state.Hints < len(ex.Hints) {
 			con.Say("need a hint? ddsctl exercise hint %s", ex.ID)
 		}
@@ -79,7 +78,7 @@ func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Res
 		}
 		con.Tell("   This does not count as an attempt, and costs no points. Close other programs, and %s.", again)
 	}
-	con.Tell("   %s of %d points%s", console.Points(state.Best), r.Worth, paidWords(state))
+	con.Tell("   %s of %d points%s", console.Points(l.Sheet().Points(ex, state)), r.Worth, paidWords(state))
 	if !r.Passed() {
 		return state, nil
 	}
@@ -87,14 +86,16 @@ func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Res
 }
 
 // sayWorth prints how many points the next answer to a question can earn, or what to do if it is none.
-func sayWorth(con *console.Console, ex format.Exercise, r exercise.Result, state progress.Exercise, otherwise string) {
+func (l *Lab) sayWorth(con *console.Console, ex format.Exercise, r exercise.Result, state progress.Exercise,
+	otherwise string,
+) {
 	if r.Verdict == expect.Unknown && r.Strain != "" && state.Passed == nil && state.Revealed == nil {
 		con.Say("to go on without the points: %s", otherwise)
 	}
 	if ex.Predict == nil || r.Verdict != expect.Fails || state.Passed != nil || state.Revealed != nil {
 		return
 	}
-	if worth := score.NextAnswer(ex, state); worth > 0 {
+	if worth := l.Sheet().NextAnswer(ex, state); worth > 0 {
 		con.Say("your next answer can earn %s of %d points", console.Points(worth), r.Worth)
 	} else {
 		con.Say("further answers earn no points: %s", otherwise)

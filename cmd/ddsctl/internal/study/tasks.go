@@ -87,7 +87,7 @@ func (t *tutor) Attempt(ctx context.Context, ex format.Exercise, answer string) 
 		t.measured[ex.ID] = result.Checks[0].Measured
 	}
 	if !result.Passed() {
-		sayWorth(t.env.Console, ex, result, state, "s shows the explanation")
+		l.sayWorth(t.env.Console, ex, result, state, "s shows the explanation")
 	}
 	l.Sheet().Submit(ctx, t.env.Console, result.Passed())
 	return result.Passed(), nil

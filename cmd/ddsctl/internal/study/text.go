@@ -39,7 +39,8 @@ func (l *Lab) Entry(e format.Exercise) Entry {
 	case len(done.Attempts) > 0:
 		state = "tried"
 	}
-	return Entry{ID: e.ID, Lab: l.Slug, Title: e.Title, Kind: string(e.Kind()), State: state, Points: done.Best, Worth: e.Worth(),
+	return Entry{ID: e.ID, Lab: l.Slug, Title: e.Title, Kind: string(e.Kind()), State: state,
+		Points: l.Sheet().Points(e, done), Worth: e.Worth(),
 		Attempts: len(done.Attempts), Hints: done.Hints, Needs: append([]string{}, e.Needs...)}
 }
 

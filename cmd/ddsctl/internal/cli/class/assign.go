@@ -239,10 +239,11 @@ func classAssignments(ctx context.Context, con *console.Console) error {
 		return err
 	}
 	defer c.Close()
-	list, err := c.Due(ctx, m.ID)
+	standing, err := member.FetchStanding(ctx, m, c)
 	if err != nil {
 		return forAssignments(member.Explain(err))
 	}
+	list := standing.Assignments
 	if err := member.KeepSeeds(m, list); err != nil {
 		return err
 	}

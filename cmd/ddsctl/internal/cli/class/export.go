@@ -3,6 +3,7 @@ package class
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -111,8 +112,11 @@ func writeMarks(con *console.Console, w io.Writer, format string, marks board.Ex
 	}
 	f, _ := gradebook.Find(format)
 	missing, err := f.Write(w, marks)
-	if err != nil {
+	if errors.Is(err, gradebook.ErrNobody) {
 		return hint.Wrap(err, "import a list of students with `ddsctl class roster --import FILE`, or use -o gradebook")
+	}
+	if err != nil {
+		return err
 	}
 	if len(missing) > 0 {
 		con.Say("left out, because the file would not identify them: %s", strings.Join(missing, ", "))

@@ -250,6 +250,7 @@ func keepMember(ctx context.Context, con *console.Console, link client.Link, joi
 	}
 	if now, c, contact, err := m.Reach(ctx, ""); err == nil { // otherwise the next submission learns the addresses
 		defer c.Close()
+		_, _ = member.FetchStanding(ctx, now, c) // otherwise the next command does
 		member.FetchLabs(ctx, con, now, c, contact.Labs)
 		return member.Follow(con, m, now)
 	}

@@ -3,15 +3,15 @@ package class
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
-	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
@@ -81,16 +81,22 @@ func showStatus(ctx context.Context, con *console.Console, m client.Member) erro
 	}
 	rows := [][]string{}
 	for _, mark := range marks {
-		judged := string(mark.Judged)
-		if mark.Judged.Doubtful() {
-			judged = fmt.Sprintf("doubtful: %s", mark.Judged)
-			if mark.Why != "" {
-				judged += ", " + mark.Why
-			}
-		}
+		judged := remark(mark)
 		rows = append(rows, []string{mark.Lab, mark.Exercise, fmt.Sprintf("%s of %d", console.Points(mark.Points), mark.Worth), yesNo(mark.Passed != nil), judged})
 	}
 	return con.Print(status, []string{"LAB", "EXERCISE", "POINTS", "PASSED", "EVIDENCE"}, rows)
+}
+
+// remark returns the verdict on a mark, with the reason for its points.
+func remark(m board.Mark) string {
+	words := []string{string(m.Judged), m.Why}
+	switch {
+	case m.Accepted:
+		words[0] = "accepted: " + words[0]
+	case m.Judged.Doubtful():
+		words[0] = "doubtful: " + words[0]
+	}
+	return strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "" }), ", ")
 }
 
 // ownMarks returns the student's marks on the server. It also fetches the labs of the class.
@@ -105,9 +111,9 @@ func ownMarks(ctx context.Context, con *console.Console, m client.Member) (clien
 	if err := member.Follow(con, m, now); err != nil {
 		return m, nil, err
 	}
-	marks, err := c.Marks(asking, m.ID)
+	standing, err := member.FetchStanding(asking, now, c)
 	member.FetchLabs(ctx, con, now, c, contact.Labs)
-	return now, marks, member.Explain(err)
+	return now, standing.Marks, member.Explain(err)
 }
 
 // restoreProgress adds what the class server has to the progress on this machine: exercises that need others are then
@@ -154,21 +160,11 @@ func restoreProgress(ctx context.Context, con *console.Console, m client.Member)
 
 // hintCosts returns what the first hints of an exercise cost, or 0 for a lab that is not available here.
 func hintCosts(ctx context.Context) func(lab, id string, hints int) int {
-	known := map[string][]format.Exercise{}
-	return func(name, id string, hints int) (sum int) {
-		if _, ok := known[name]; !ok {
-			known[name] = nil
-			if lab, err := workspace.Read(ctx, name); err == nil && lab.Format != nil {
-				known[name] = lab.Format.Exercises
-			}
+	known := map[string]board.Version{}
+	return func(lab, id string, hints int) int {
+		if _, ok := known[lab]; !ok {
+			known[lab] = board.VersionOf(member.ExercisesOf(ctx, lab))
 		}
-		for _, e := range known[name] {
-			if e.ID == id {
-				for _, h := range e.Hints[:min(hints, len(e.Hints))] {
-					sum += h.Cost
-				}
-			}
-		}
-		return sum
+		return known[lab].HintCost(lab, id, hints)
 	}
 }

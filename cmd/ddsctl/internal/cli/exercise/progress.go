@@ -12,6 +12,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
@@ -93,11 +95,12 @@ func progressOf(ctx context.Context, store progress.Store, name string) (progres
 		}
 	}
 	entry.Of = len(done.Exercises)
-	if lab, err := workspace.Read(ctx, name); err == nil && lab.Format != nil {
-		entry.Of = len(lab.Format.Exercises)
-		for _, e := range lab.Format.Exercises {
-			entry.Worth += e.Worth()
-		}
+	if exercises := member.ExercisesOf(ctx, name); len(exercises) > 0 {
+		total := score.For(name, "").Sum(exercises, done)
+		entry.Of = len(exercises)
+		entry.Passed = total.Passed
+		entry.Points = total.Points
+		entry.Worth = total.Worth
 	}
 	return entry, nil
 }

@@ -15,9 +15,9 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
 // NewCommand returns `ddsctl incident`, which shows its case on the given screen.
@@ -145,16 +145,18 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 				if unreachable == nil && !machine.Runs(c) { // without an engine, all are listed
 					continue
 				}
-				done, err := progress.New("", nil).Load(c.Progress())
+				sheet := score.For(c.Progress(), c.LabVersion)
+				done, err := sheet.Load()
 				if err != nil {
 					return err
 				}
 				ex := c.Exercise()
 				state := done.Of(ex.ID)
-				entries = append(entries, entry{c.Lab, c.Seed, c.Level, state.Passed != nil, state.Best, ex.Worth()})
+				earned := sheet.Points(ex, state)
+				entries = append(entries, entry{c.Lab, c.Seed, c.Level, state.Passed != nil, earned, ex.Worth()})
 				points := "-"
-				if state.Passed != nil || state.Revealed != nil {
-					points = console.Points(state.Best)
+				if state.Passed != nil || state.Revealed != nil || earned > 0 {
+					points = console.Points(earned)
 				}
 				rows = append(rows, []string{c.Lab, fmt.Sprint(c.Seed), string(c.Level), fmt.Sprintf("%s of %d", points, ex.Worth())})
 			}

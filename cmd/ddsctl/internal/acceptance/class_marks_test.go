@@ -1,0 +1,105 @@
+package acceptance
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// course is a class with the labs in testdata/lecturer, and the students Ada and Bob.
+type course struct {
+	*classProcess
+	folder, ada, bob string
+}
+
+// startCourse serves the class after prepare, which may be nil, has changed the labs.
+func startCourse(t *testing.T, prepare func(*course)) *course {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("builds the binary")
+	}
+	c := &course{classProcess: &classProcess{t: t}, folder: t.TempDir(), ada: t.TempDir(), bob: t.TempDir()}
+	require.NoError(t, os.CopyFS(c.folder, os.DirFS(filepath.Join("testdata", "lecturer"))))
+	if prepare != nil {
+		prepare(c)
+	}
+	c.classProcess = startClass(t, "--name", "Autumn", "--labs", c.folder)
+	list := filepath.Join(t.TempDir(), "students.csv")
+	c.ok(c.ada, "class", "join", c.links().Join, "--name", "Ada")
+	c.ok(c.bob, "class", "join", c.links().Join, "--name", "Bob")
+	require.NoError(t, writeFile(list, "Name,Number\nAda,1\nBob,2\n"))
+	c.teach("roster", "--import", list)
+	return c
+}
+
+// teach runs a command of the instructor.
+func (c *course) teach(arguments ...string) string {
+	c.t.Helper()
+	return c.ok(c.folder, slices.Concat([]string{"class"}, arguments, []string{"--data", c.data})...)
+}
+
+// edit replaces a text in a file of the lecturer.
+func (c *course) edit(file, old, with string) {
+	c.t.Helper()
+	file = filepath.Join(c.folder, file)
+	text := string(contents(c.t, file))
+	require.Contains(c.t, text, old)
+	require.NoError(c.t, writeFile(file, strings.Replace(text, old, with, 1)))
+}
+
+func (c *course) restart() {
+	c.kill()
+	c.start("--labs", c.folder)
+}
+
+// answer returns what a student reads after answering a question of the quiz, rightly or wrongly.
+func (c *course) answer(student, id, key string) string {
+	text, words, _ := c.call(student, "exercise", "answer", id, key, "--lab", "lect-quiz")
+	return text + words
+}
+
+func TestATotalIsTheSumOfItsColumnsAfterPointsHaveChanged(t *testing.T) {
+	c := startCourse(t, nil)
+	c.teach("assign", "lect-quiz", "lect-stale/what-is-read")
+	c.answer(c.bob, "bits", "a")
+	c.answer(c.bob, "newest", "b")
+	c.edit("quiz/lab.yaml", "    title: Versions", "    points: 9\n    title: Versions")
+	c.restart()
+	require.Contains(t, c.answer(c.ada, "newest", "b"), "9 of 9 points")
+	c.ok(c.ada, "exercise", "answer", "when-it-dies", "b", "--lab", "sharded-redis") // it is not assigned
+	c.settled()
+
+	moodle := c.teach("export", "-o", "moodle")
+	require.Contains(t, moodle, "Total (%),lect-stale (of 1),lect-quiz (of 10)")
+	require.Regexp(t, `"1","Ada",81.82,0,9\s+"2","Bob",90.91,0,10\s`, moodle)
+	require.Regexp(t, `Ada +9 of 11 .*\nBob +10 of 11 `, c.teach("roster"))
+	require.Regexp(t, `newest +9 of 9 .*it earned 1 of 1 points before the lab changed`, c.ok(c.bob, "class", "status"))
+	require.Contains(t, c.ok(c.bob, "class", "assignments"), "10 of 11")
+	require.Contains(t, c.ok(c.bob, "exercise", "progress", "lect-quiz"), "10 of 10")
+}
+
+func TestStudentsReadThePointsThatTheClassGives(t *testing.T) {
+	c := startCourse(t, nil)
+	c.teach("assign", "lect-quiz", "--tries", "1")
+	require.Contains(t, c.answer(c.ada, "bits", "c"), "further answers earn no points")
+	said := c.answer(c.ada, "bits", "a")
+	require.Contains(t, said, "   0 of 1 points")
+	require.Contains(t, said, "wrong answers before the right one: 1")
+	require.Zero(t, c.settled().Marks[0].Points)
+
+	c.teach("assign", "lect-quiz", "--tries", "any", "--wrong-cost", "20%", "--due", "2001-01-01", "--late", "50%")
+	c.ok(c.bob, "class", "assignments")
+	c.kill() // the rules are on his disk
+	require.Contains(t, c.answer(c.bob, "bits", "c"), "your next answer can earn 0.4 of 1 points")
+	require.Contains(t, c.answer(c.bob, "bits", "a"), "   0.4 of 1 points")
+	c.start()
+	require.Regexp(t, `lect-quiz +1 +0\.4 `, c.ok(c.bob, "class", "submit"))
+	c.teach("assign", "lect-quiz", "--extend", "2126-01-01", "--student", "Ada")
+	rows := c.settled().Students
+	require.Equal(t, []float64{0.8, 0.4}, []float64{rows[0].Points, rows[1].Points})
+	require.Contains(t, c.ok(c.ada, "exercise", "list", "lect-quiz"), "0.8 of 1")
+}

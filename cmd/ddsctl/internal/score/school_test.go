@@ -1,0 +1,147 @@
+package score
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/class/board"
+	"github.com/ddsctl/ddsctl/scenarios/class/gather"
+	"github.com/ddsctl/ddsctl/scenarios/class/judge"
+	"github.com/ddsctl/ddsctl/scenarios/class/queue"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+)
+
+// school is a class with the students' machines, in virtual time and without a network.
+type school struct {
+	t        *testing.T
+	clock    time.Time
+	labs     []board.Lab
+	files    map[string][]format.Exercise // by version
+	events   []func(*board.Board)
+	judged   map[string]class.Judgement // by digest
+	students []*machine
+}
+
+// machine is a student's computer.
+type machine struct {
+	id       string
+	store    progress.Store
+	sent     map[string]queue.Remembered
+	standing member.Standing
+}
+
+func newSchool(t *testing.T, students ...string) *school {
+	s := &school{t: t, clock: time.Unix(1_800_000_000, 0), files: map[string][]format.Exercise{}}
+	s.judged = map[string]class.Judgement{}
+	for _, id := range students {
+		m := &machine{id: id, store: progress.New(t.TempDir(), s.now), sent: map[string]queue.Remembered{}}
+		s.students = append(s.students, m)
+		s.do(func(b *board.Board) { b.Join(class.Student{ID: id, Name: id, Number: id}) })
+	}
+	return s
+}
+
+func (s *school) now() time.Time { return s.clock }
+
+// tick lets a minute pass.
+func (s *school) tick() time.Time {
+	s.clock = s.clock.Add(time.Minute)
+	return s.clock
+}
+
+func (s *school) do(event func(*board.Board)) { s.events = append(s.events, event) }
+
+// board returns the class as a server has it after a restart.
+func (s *school) board() *board.Board {
+	b := board.New(board.Course{Labs: s.labs, Judged: func(_, _, digest string) (class.Judgement, bool) {
+		j, done := s.judged[digest]
+		return j, done
+	}})
+	for _, event := range s.events {
+		event(b)
+	}
+	return b
+}
+
+// offer makes exercises the current version of a lab.
+func (s *school) offer(slug string, exercises []format.Exercise) {
+	v := board.VersionOf(exercises)
+	v.Name = fmt.Sprintf("%016x", len(s.files))
+	v.Since = s.tick()
+	s.files[v.Name] = exercises
+	if s.index(slug) < 0 {
+		s.labs = append(s.labs, board.Lab{Slug: slug})
+	}
+	l := &s.labs[s.index(slug)]
+	l.Exercises = v.Exercises
+	l.Versions = append(l.Versions, v)
+}
+
+func (s *school) index(slug string) int {
+	return slices.IndexFunc(s.labs, func(l board.Lab) bool { return l.Slug == slug })
+}
+
+func (s *school) version(slug string) string {
+	versions := s.labs[s.index(slug)].Versions
+	return versions[len(versions)-1].Name
+}
+
+func (s *school) exercises(slug string) []format.Exercise { return s.files[s.version(slug)] }
+
+func (s *school) find(version, id string) (format.Exercise, bool) {
+	for _, ex := range s.files[version] {
+		if ex.ID == id {
+			return ex, true
+		}
+	}
+	return format.Exercise{}, false
+}
+
+// sheet returns a student's record in the current version of a lab, after a contact with the class.
+func (s *school) sheet(m *machine, slug string) Sheet {
+	b := s.board()
+	m.standing = member.Standing{Assignments: b.Due(m.id), Marks: b.Marks(m.id)}
+	standing := func() *member.Standing { return &m.standing }
+	return Sheet{store: m.store, lab: slug, version: s.version(slug), standing: standing, now: s.now}
+}
+
+// submit sends the changes in a lab.
+func (s *school) submit(m *machine, sheet Sheet) {
+	done, err := sheet.Load()
+	require.NoError(s.t, err)
+	worth := func(id string) int {
+		if ex, known := s.find(sheet.version, id); known {
+			return ex.Worth()
+		}
+		return 0
+	}
+	lab := gather.Lab{Done: done, Worth: worth, Evidence: sheet.Evidence}
+	found, err := gather.Submissions(lab, m.sent[sheet.lab], s.now())
+	require.NoError(s.t, err)
+	m.sent[sheet.lab] = found.Remember
+	for _, submission := range found.Submissions {
+		require.NoError(s.t, submission.Check())
+		record, err := submission.Record(m.id, s.now())
+		require.NoError(s.t, err)
+		s.do(func(b *board.Board) { b.Submit(record) })
+		for id, e := range submission.Evidence {
+			version := submission.Exercises[id].LabVersion
+			find := func(_, id string) (format.Exercise, bool) { return s.find(version, id) }
+			j := judge.Evidence(find, sheet.lab, id, e.Gzip, e.Digest)
+			j.LabVersion = version
+			s.judged[e.Digest] = j
+		}
+	}
+}
+
+// mark returns the server's mark for an exercise.
+func (s *school) mark(m *machine, lab, id string) board.Mark {
+	return member.Standing{Marks: s.board().Marks(m.id)}.Mark(lab, id)
+}

@@ -1,0 +1,237 @@
+package score
+
+import (
+	"encoding/csv"
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/class/board"
+	"github.com/ddsctl/ddsctl/scenarios/class/gradebook"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+)
+
+// term is a school in which a seed decides what happens.
+type term struct {
+	*school
+	random *rand.Rand
+	// began has the version in which a student first worked on an exercise.
+	began map[[3]string]string
+}
+
+var (
+	slugs = []string{"quiz", "drill"}
+	keys  = []string{"a", "b", "c"}
+)
+
+func pick[T any](t *term, list ...T) T { return list[t.random.IntN(len(list))] }
+
+func TestAllViewsOfATermAgree(t *testing.T) {
+	for seed := range uint64(16) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			t.Parallel()
+			term := &term{newSchool(t, "1", "2", "3"), rand.New(rand.NewPCG(seed, 0)), map[[3]string]string{}}
+			for _, slug := range slugs {
+				term.change(slug)
+			}
+			for range 60 {
+				term.step()
+				term.compareViews()
+			}
+			term.compareScreens()
+		})
+	}
+}
+
+func (t *term) step() {
+	t.tick()
+	slug := pick(t, slugs...)
+	switch t.random.IntN(16) {
+	case 0:
+		t.change(slug)
+		t.compareScreens()
+	case 1, 2:
+		t.assign(slug)
+	default:
+		t.work(pick(t, t.students...), slug, pick(t, t.exercises(slug)...))
+	}
+}
+
+// change offers a lab with new points and answer keys, and perhaps without one of its questions.
+func (t *term) change(slug string) {
+	hints := []format.Hint{{Text: "one", Cost: pick(t, 0, 1)}, {Text: "two", Cost: 1}}
+	check := format.Check{File: &format.FileCheck{Match: "done"}}
+	exercises := []format.Exercise{{ID: "task", Do: &format.Do{Checks: []format.Check{check, check, check}}}}
+	for _, id := range []string{"first", "second", "third"}[:pick(t, 2, 3, 3)] {
+		question := &format.Predict{Answer: format.ClearAnswer(pick(t, keys...))}
+		for _, key := range keys {
+			question.Choices = append(question.Choices, format.Choice{Key: key})
+		}
+		exercises = append(exercises, format.Exercise{ID: id, Predict: question})
+	}
+	for i := range exercises {
+		exercises[i].Points = pick(t, 1, 3, 4, 9)
+		exercises[i].Hints = hints
+	}
+	t.offer(slug, exercises)
+}
+
+// assign gives a lab new rules, or none.
+func (t *term) assign(slug string) {
+	a := class.Assignment{
+		Name: slug, Exercises: pick(t, []string{slug}, []string{slug}, []string{slug + "/task", slug + "/third"}),
+		WrongCost: pick(t, nil, new(0), new(30)), Tries: pick(t, 0, 0, 1, 2), Late: pick(t, 0, 50, 100),
+	}
+	if t.random.IntN(3) > 0 {
+		a.Due = t.now().Add(time.Duration(t.random.IntN(20)-5)*time.Minute + time.Second)
+		a.Extensions = []class.Extension{{Student: "1", Due: a.Due.Add(10 * time.Minute)}}
+	}
+	if t.random.IntN(5) == 0 {
+		t.do(func(b *board.Board) { b.Unassign(slug) })
+		return
+	}
+	t.do(func(b *board.Board) { b.Assign(a) })
+}
+
+// work lets a student take a hint, reveal the answer or make an attempt. The points that the screen announces and then
+// shows must be those that the server gives afterwards.
+func (t *term) work(m *machine, slug string, ex format.Exercise) {
+	sheet := t.sheet(m, slug)
+	done, err := sheet.Load()
+	require.NoError(t.t, err)
+	state, announced := done.Of(ex.ID), -1.0
+	switch action := t.random.IntN(12); {
+	case action == 0:
+		state, err = sheet.Reveal(ex)
+	case action < 3 && state.Hints < len(ex.Hints):
+		_, state, err = sheet.Hint(ex)
+	default:
+		evidence := t.attempt(m, ex)
+		result := sheet.Grade(ex, evidence)
+		isNew := evidence.Answer != "" && state.Wrong(evidence.Answer) == state.Wrong("")
+		if result.Passed() && isNew {
+			announced = sheet.NextAnswer(ex, state)
+		}
+		state, err = sheet.Record(ex, evidence, result)
+	}
+	require.NoError(t.t, err)
+	shown := sheet.Points(ex, state)
+	t.submit(m, sheet)
+
+	place := [3]string{m.id, slug, ex.ID}
+	if t.began[place] == "" {
+		t.began[place] = sheet.version
+	}
+	if ex.Predict == nil && t.began[place] != sheet.version {
+		return // the machine does not know what the parts of a task and its hints were worth in the earlier version
+	}
+	mark := t.mark(m, slug, ex.ID)
+	require.Equal(t.t, mark.Points, shown, "%+v", mark)
+	if announced >= 0 {
+		require.Equal(t.t, mark.Points, announced, "%+v", mark)
+	}
+}
+
+func (t *term) attempt(m *machine, ex format.Exercise) exercise.Evidence {
+	e := exercise.Evidence{Time: t.now().Add(time.Duration(m.id[0]))}
+	if ex.Predict != nil {
+		e.Answer = pick(t, keys...)
+	}
+	for range ex.Checks() {
+		e.Checks = append(e.Checks, exercise.Sample{Read: true, File: pick(t, "done", "done", "open")})
+	}
+	return e
+}
+
+// compareScreens checks what each student's machine shows for each exercise.
+func (t *term) compareScreens() {
+	for _, m := range t.students {
+		for _, slug := range slugs {
+			sheet := t.sheet(m, slug)
+			done, err := sheet.Load()
+			require.NoError(t.t, err)
+			for _, ex := range t.exercises(slug) {
+				mark := m.standing.Mark(slug, ex.ID)
+				require.Equal(t.t, mark.Points, sheet.Points(ex, done.Of(ex.ID)), "%+v", mark)
+			}
+		}
+	}
+}
+
+// compareViews checks that the marks add up to the same totals in the roster, the assignments and all exports.
+func (t *term) compareViews() {
+	b := t.board()
+	export := b.Export(t.now())
+	require.Equal(t.t, b.View().Students, export.Students)
+	book, moodle, canvas := t.table("gradebook", export), t.table("moodle", export), t.table("canvas", export)
+	columns := len(export.Labs)
+	worth := t.sum(canvas[1][5:]...)
+	require.Equal(t.t, worth, t.sum(regexp.MustCompile(`\d+`).FindAllString(strings.Join(moodle[0], " "), -1)...))
+	for i, row := range export.Students {
+		require.Equal(t.t, []float64{worth, worth}, []float64{float64(row.Worth), t.sum(book[i+1][5])})
+		totals := map[string]float64{
+			"gradebook": t.sum(book[i+1][4]), "its columns": t.sum(book[i+1][6 : 6+columns]...),
+			"Moodle's columns": t.sum(moodle[i+1][3:]...), "Canvas's columns": t.sum(canvas[i+2][5:]...),
+			"marks": t.counted(b.Marks(row.ID)),
+		}
+		for _, p := range row.Labs {
+			totals["labs"] += p.Points
+		}
+		for _, d := range b.Due(row.ID) {
+			totals["assignments"] += d.Points
+		}
+		for view, total := range totals {
+			require.Equal(t.t, row.Points, cents(total), "%s of student %s", view, row.ID)
+		}
+		grade := t.sum(moodle[i+1][2])
+		require.InDelta(t.t, 100*row.Points/max(1, worth), grade, 0.0051)
+		for k, other := range export.Students {
+			if other.Points < row.Points {
+				require.LessOrEqual(t.t, t.sum(moodle[k+1][2]), grade)
+			}
+		}
+	}
+}
+
+// counted returns the sum of the marks that count. The students of a term are honest, so none may be doubtful.
+func (t *term) counted(marks []board.Mark) (sum float64) {
+	for _, m := range marks {
+		require.False(t.t, m.Judged.Doubtful(), "%+v", m)
+		require.True(t.t, m.Points >= 0 && m.Points <= float64(m.Worth), "%+v", m)
+		if m.Counts {
+			ex, _ := t.find(t.version(m.Lab), m.Exercise)
+			require.Equal(t.t, ex.Worth(), m.Worth)
+			sum += m.Points
+		}
+	}
+	return sum
+}
+
+func (t *term) table(name string, export board.Export) [][]string {
+	f, _ := gradebook.Find(name)
+	var text strings.Builder
+	_, err := f.Write(&text, export)
+	require.NoError(t.t, err)
+	lines, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(text.String(), "\ufeff"))).ReadAll()
+	require.NoError(t.t, err)
+	return lines
+}
+
+// sum adds up the cells of a table that are not empty.
+func (t *term) sum(cells ...string) (sum float64) {
+	for _, cell := range slices.DeleteFunc(slices.Clone(cells), func(cell string) bool { return cell == "" }) {
+		v, err := strconv.ParseFloat(cell, 64)
+		require.NoError(t.t, err)
+		sum += v
+	}
+	return sum
+}
