@@ -109,9 +109,10 @@ func newExportCommand(ws *workspace.Workspace) *cobra.Command {
 	kind := "json"
 	cmd := &cobra.Command{
 		Use:   "export [LAB]",
-		Short: "Export your points in a lab as JSON, CSV, JUnit or for GitHub Classroom",
+		Short: "Export your points in a lab as JSON, CSV or JUnit",
 		Example: `  ddsctl exercise export sharded-redis -o csv
-  ddsctl exercise export -o github     for GitHub Classroom's grading reporter`,
+  ddsctl exercise export -o junit      for a CI job
+  ddsctl exercise export -o github     for the grading reporter of GitHub Classroom, which is being retired`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteFirst(command.CompleteSlugs),
 		RunE: func(cmd *cobra.Command, args []string) error {
