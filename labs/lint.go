@@ -21,7 +21,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/nearest"
-	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 )
@@ -323,8 +322,8 @@ func (l *linter) project(ctx context.Context) {
 		l.found = append(l.found, lab.Warnings...)
 		l.exposure(lab)
 		for i, spec := range lab.Workloads() {
-			if _, err := spec.Bind(nil, lab.ConfinedFile); err != nil && !errors.Is(err, workload.ErrUnset) && variant == "" {
-				l.at(mark.Error, fmt.Sprintf("workloads[%d].csv", i), "%s", err)
+			if variant == "" {
+				l.workload(lab, i, spec)
 			}
 		}
 		if variant == "" {

@@ -13,7 +13,7 @@ const (
 	Text      Limit = iota // lab.yaml, answers, guides, scenarios and models
 	Compose                // Compose files, and the files that they name
 	Workload               // a workload in a file of its own
-	Data                   // evidence, results, progress and request bodies
+	Data                   // evidence, results, progress, request bodies and the CSV file of a workload
 	Recording              // recordings and runs
 	Line                   // one line of a recording
 )
@@ -30,6 +30,13 @@ const (
 	Expansion                              // bytes of text, with aliases and variables expanded
 	Defaults                               // variables with a default in one line
 	Variables                              // lines and uses of variables in a file with variables
+)
+
+// The limits for what the CSV file of a workload contains.
+const (
+	Rows    Limit = iota + Variables + 1 // lines
+	RowSize                              // bytes of one line
+	Columns                              // as many as a sheet of Excel
 )
 
 const (
@@ -58,6 +65,10 @@ var limits = [...]struct {
 	Expansion:      {32 * mib, "has more than %s of text after aliases and variables are expanded: repeat long values less often"},
 	Defaults:       {500, "has more than %s variables with a default in one line: split the line"},
 	Variables:      {100_000, "has more than %s lines and uses of variables: remove some"},
+
+	Rows:    {5_000_000, "has more than %s lines: remove some, because rows are used again after the last one"},
+	RowSize: {1 * mib, "has a line that is longer than %s: check that it is a CSV file"},
+	Columns: {16_384, "has more than %s columns: put each record into a line of its own"},
 }
 
 // Max returns the largest value that is allowed.

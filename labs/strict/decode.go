@@ -24,12 +24,17 @@ import (
 // the contents of the file in messages, such as "a lab". The error lists all problems: mark.Problems. Places finds the
 // positions of keys later.
 func Decode(name string, data []byte, into any, what string) (*Places, error) {
+	return decode(name, data, into, &decoder{what: what, size: userfile.Text})
+}
+
+func decode(name string, data []byte, into any, d *decoder) (*Places, error) {
 	data, notText := mark.Text(name, data)
 	if notText != nil {
 		return nil, notText
 	}
-	d := &decoder{Places: &Places{source: mark.NewSource(name, data), at: map[string]place{"": {line: 1, column: 1, width: 1}}},
-		what: what, anchors: map[string]ast.Node{}, fields: map[reflect.Type][]field{}}
+	d.Places = &Places{source: mark.NewSource(name, data), at: map[string]place{"": {line: 1, column: 1, width: 1}}}
+	d.anchors = map[string]ast.Node{}
+	d.fields = map[reflect.Type][]field{}
 	d.document(data, reflect.ValueOf(into).Elem())
 	if d.problems.Err() != nil {
 		return nil, d.withSpaces(data).Err()
@@ -41,6 +46,8 @@ func Decode(name string, data []byte, into any, what string) (*Places, error) {
 type decoder struct {
 	*Places
 	what     string
+	size     userfile.Limit
+	partial  bool // see DecodePartial
 	problems mark.Problems
 	anchors  map[string]ast.Node
 	fields   map[reflect.Type][]field
@@ -67,7 +74,7 @@ func (d *decoder) withSpaces(data []byte) mark.Problems {
 }
 
 func (d *decoder) document(data []byte, to reflect.Value) {
-	tokens, past := tokenize(data, userfile.Text)
+	tokens, past := tokenize(data, d.size)
 	if past != nil {
 		d.refuse(past.place, "", "%s", past.err)
 		return
@@ -77,7 +84,7 @@ func (d *decoder) document(data []byte, to reflect.Value) {
 		d.syntax(err)
 		return
 	}
-	if past := measure(file, userfile.Text, len(tokens)); past != nil { // from here on, following aliases is safe
+	if past := measure(file, d.size, len(tokens)); past != nil { // from here on, following aliases is safe
 		d.refuse(past.place, "", "%s", past.err)
 		return
 	}
@@ -85,6 +92,7 @@ func (d *decoder) document(data []byte, to reflect.Value) {
 	for _, doc := range file.Docs {
 		switch {
 		case doc.Body == nil || doc.Body.Type() == ast.CommentType:
+		case body != nil && d.partial:
 		case body != nil:
 			d.refuse(placeOf(doc.Body), "", "there is a second YAML document, but %s must be a single one", d.what)
 			return
@@ -95,7 +103,7 @@ func (d *decoder) document(data []byte, to reflect.Value) {
 	switch {
 	case body != nil:
 		d.value(body, to, "")
-	case to.Kind() != reflect.Map: // a map needs no entries
+	case to.Kind() != reflect.Map && !d.partial: // a map needs no entries
 		d.refuse(place{1, 1, 1}, "", "is empty: it needs at least version and title")
 	}
 }
@@ -155,8 +163,9 @@ var (
 // value decodes a node into to.
 func (d *decoder) value(node ast.Node, to reflect.Value, path string) {
 	at := placeOf(node)
+	written := node
 	node, ok := d.resolve(node, path)
-	if !ok {
+	if !ok || d.partial && (binary(written, to) || d.partialValue(node, to, path)) {
 		return
 	}
 	if _, known := d.at[path]; !known || path == "" {
@@ -224,7 +233,9 @@ func (d *decoder) mapping(node ast.Node, to reflect.Value, path string) {
 			continue
 		}
 		if empty(e.node.Value) { // the value has no position, so mark the key
-			d.refuse(placeOf(e.node), inner, "%s is empty: add a value, or leave it out", e.key)
+			if !d.partial {
+				d.refuse(placeOf(e.node), inner, "%s is empty: add a value, or leave it out", e.key)
+			}
 			continue
 		}
 		if word, _ := textOf(e.node.Value); word != "" && word == fields[i].truth {
@@ -234,12 +245,12 @@ func (d *decoder) mapping(node ast.Node, to reflect.Value, path string) {
 		}
 		before := len(d.problems)
 		d.value(e.node.Value, to.Field(fields[i].index), inner)
-		if len(d.problems) == before {
+		if len(d.problems) == before && !d.partial {
 			d.bounds(to.Field(fields[i].index), fields[i], inner)
 		}
 	}
 	for _, f := range fields {
-		if f.required && !seen[f.name] {
+		if f.required && !seen[f.name] && !d.partial {
 			d.problems = append(d.problems, d.Problem(Join(path, f.name), "%s needs %s", d.called(path), f.name))
 		}
 	}

@@ -61,6 +61,9 @@ func (d *decoder) mismatch(at place, path, want string, node ast.Node) {
 // shown refuses invisible control characters. A terminal would execute them, and a copied command could contain more
 // than is visible.
 func (d *decoder) shown(at place, path, text string) bool {
+	if d.partial { // a request may contain them, and nothing prints it
+		return true
+	}
 	for _, r := range text {
 		if unicode.IsControl(r) && r != '\n' && r != '\r' && r != '\t' || unicode.Is(unicode.Bidi_Control, r) {
 			d.refuse(at, path, "%s contains the invisible character %U", Last(path), r)

@@ -2,7 +2,6 @@ package workload
 
 import (
 	"cmp"
-	"encoding/csv"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,6 +15,7 @@ import (
 
 	"golang.org/x/net/http/httpguts"
 
+	"github.com/ddsctl/ddsctl/internal/braces"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 )
 
@@ -24,32 +24,10 @@ import (
 type Inputs struct {
 	// Variables are the values of the environment variables that the workload uses.
 	Variables map[string]string `json:"variables,omitempty"`
-	// CSV is the text of the workload's CSV file.
+	// CSV is the text of the workload's CSV file, in UTF-8. Its first row has the headings.
 	CSV string `json:"csv,omitempty"`
-}
 
-// Table returns the names of the columns and the rows of the CSV file, or nothing if there is no file.
-func (in Inputs) Table() (columns []string, rows [][]string, err error) {
-	if in.CSV == "" {
-		return nil, nil, nil
-	}
-	rows, err = csv.NewReader(strings.NewReader(strings.TrimPrefix(in.CSV, "\ufeff"))).ReadAll()
-	if err != nil {
-		return nil, nil, fmt.Errorf("is not valid CSV: %w", err)
-	}
-	if len(rows) < 2 {
-		return nil, nil, errors.New("needs a line with the names of the columns, and at least one row")
-	}
-	for i, name := range rows[0] { // errors do not quote a name, because the line may be a row with a password
-		switch name = strings.TrimSpace(name); {
-		case !identifier.MatchString(name):
-			return nil, nil, fmt.Errorf("has no valid name for column %d: the first line must have names of letters, digits and _, separated by commas", i+1)
-		case slices.Contains(Placeholders(), name), slices.Contains(columns, name):
-			return nil, nil, fmt.Errorf("has a column %s, which is already a placeholder: rename the column", name)
-		}
-		columns = append(columns, name)
-	}
-	return columns, rows[1:], nil
+	guessedEncoding string // of the CSV file, if it was not Unicode
 }
 
 // Packed is a Spec that is encoded as JSON together with its Inputs, for the traffic client of a lab.
@@ -112,7 +90,9 @@ func (s Spec) Bind(environment map[string]string, read func(name string) ([]byte
 		if err != nil {
 			return s, fmt.Errorf("read the CSV file: %w", err)
 		}
-		s.Inputs.CSV = string(text) + "\n" // an empty file differs from one that was not read
+		if s, err = s.withRows(text); err != nil {
+			return s, fmt.Errorf("csv: %s %w", s.CSV, err)
+		}
 		if err := s.Validate(); err != nil {
 			return s, err
 		}
@@ -133,7 +113,7 @@ func Folder(dir string) func(name string) ([]byte, error) {
 			return nil, err
 		}
 		defer func() { _ = root.Close() }()
-		text, err := userfile.ReadIn(root.FS(), filepath.ToSlash(filepath.Clean(name)), userfile.Text)
+		text, err := userfile.ReadIn(root.FS(), filepath.ToSlash(filepath.Clean(name)), userfile.Data)
 		if err != nil {
 			return nil, fmt.Errorf("in the folder %s: %w", dir, err)
 		}
@@ -151,7 +131,7 @@ func (c Change) WithMix(s Spec) Spec {
 		}
 		s.Inputs.Variables = all
 	}
-	return s
+	return s.withColumnNames()
 }
 
 // Expand returns the Spec with the values of its variables, each escaped for its place. The result is only for sending
@@ -196,6 +176,7 @@ type place struct {
 	header    string // name of the header
 	url, json bool
 	password  bool // an argument of the Redis command AUTH
+	expected  bool // a text in the response, which has no placeholders
 }
 
 // rewrite returns a copy of the Spec in which change has replaced each text that can contain a variable or a secret.
@@ -212,8 +193,10 @@ func (s Spec) rewrite(change func(in place, text string) string) Spec {
 	for _, ops := range [][]Operation{s.Mix, s.Steps} {
 		for i := range ops {
 			op := &ops[i]
-			op.Path, op.Body = change(place{url: true}, op.Path), change(place{url: op.FormBody(), json: op.JSONBody()}, op.Body)
-			op.Statement, op.ExpectBody = change(place{}, op.Statement), change(place{}, op.ExpectBody)
+			op.Path = change(place{url: true}, op.Path)
+			op.Body = change(place{url: op.FormBody(), json: braces.JSONValues(op.Body) > 0}, op.Body)
+			op.Statement = change(place{}, op.Statement)
+			op.ExpectBody = change(place{expected: true}, op.ExpectBody)
 			if last := len(op.Command) - 1; last > 0 && strings.EqualFold(op.Command[0], "AUTH") {
 				op.Command = append(each(place{}, op.Command[:last]), change(place{password: true}, op.Command[last]))
 			} else {

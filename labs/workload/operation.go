@@ -31,7 +31,8 @@ type Operation struct {
 	Weight float64 `json:"weight,omitempty" yaml:"weight,omitempty" jsonschema:"minimum=0"`
 	// Method is the HTTP method. Default: GET, or POST if there is a body.
 	Method string `json:"method,omitempty" yaml:"method,omitempty"`
-	// Path is the HTTP path with its query. Default: the target's.
+	// Path is the HTTP path with its query. In a step, it can start with a captured address on the same target, such as
+	// `{location}`. Default: the target's.
 	Path string `json:"path,omitempty" yaml:"path,omitempty"`
 	// Headers are HTTP headers.
 	Headers map[string]string `json:"headers,omitempty" yaml:"headers,omitempty"`

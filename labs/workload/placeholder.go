@@ -1,12 +1,12 @@
 package workload
 
 import (
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/braces"
 	"github.com/ddsctl/ddsctl/labs/nearest"
 )
 
@@ -16,17 +16,13 @@ const uuid = "uuid"
 var (
 	braced     = regexp.MustCompile(`\{[A-Za-z_][A-Za-z0-9_]*\}`)
 	identifier = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
-	// filled matches what is replaced before a request is sent.
-	filled = regexp.MustCompile(`\$\{[A-Z_][A-Z0-9_]*\}|\{[A-Za-z_][A-Za-z0-9_]*\}`)
+	filled     = braces.Filled
 	// queryField matches the start of a field with a query, whose language may have braces of its own.
 	queryField = regexp.MustCompile(`("query"\s*:\s*"|\bquery=)$`)
 )
 
 // JSONBody reports whether the body is a JSON object or array after its placeholders are replaced.
-func (o Operation) JSONBody() bool {
-	body := strings.TrimSpace(filled.ReplaceAllString(o.Body, "0"))
-	return body != "" && (body[0] == '{' || body[0] == '[') && json.Valid([]byte(body))
-}
+func (o Operation) JSONBody() bool { return braces.JSONValues(o.Body) == 1 }
 
 // FormBody reports whether the operation's Content-Type is that of an HTML form.
 func (o Operation) FormBody() bool {
@@ -46,6 +42,30 @@ type scope struct {
 	// strict means that the workload has names of its own, so a word in braces is likely to be one.
 	strict bool
 	later  []string // the names that any step captures
+	// captured are the names that earlier steps capture.
+	captured []string
+}
+
+// list returns the first placeholders, for a message.
+func (s scope) list() string {
+	const maxListed = 30
+	text := "{" + strings.Join(s.names[:min(len(s.names), maxListed)], "}, {") + "}"
+	if len(s.names) > maxListed {
+		text += fmt.Sprintf(" and %d more", len(s.names)-maxListed)
+	}
+	return text
+}
+
+// validPath reports whether a path can be sent. It starts with a slash, or with a captured address.
+func (s scope) validPath(path string) bool {
+	follows := func(name string) bool { return strings.HasPrefix(path, "{"+name+"}") }
+	if path[0] != '/' && !slices.ContainsFunc(s.captured, follows) {
+		return false
+	}
+	if s.open { // a heading may have spaces
+		path = inBraces.ReplaceAllString(path, "")
+	}
+	return !strings.ContainsFunc(path, func(r rune) bool { return r <= ' ' || r > '~' })
 }
 
 // Braces also occur in JSON, GraphQL, templates, regular expressions, SQL arrays and the hash tags of Redis. Each of
@@ -109,12 +129,16 @@ func (c *check) unknown(field, text string, s scope, meant func(before, name, af
 	if s.open {
 		return
 	}
+	literals := braces.Literals(text)
 	for _, at := range filled.FindAllStringIndex(text, -1) {
 		before, name := text[:at[0]], text[at[0]+1:at[1]-1]
-		if text[at[0]] == '$' || slices.Contains(s.names, name) || !meant(before, name, text[at[1]:]) {
+		if text[at[0]] == '$' || literals[at[0]] != 0 || slices.Contains(s.names, name) {
 			continue
 		}
-		next := fmt.Sprintf(`use one of {%s}, or write a literal { as %%7B in a URL and as \u007b in JSON`, strings.Join(s.names, "}, {"))
+		if !meant(before, name, text[at[1]:]) {
+			continue
+		}
+		next := fmt.Sprintf(`use one of %s, or write a literal { as %%7B in a URL and as \u007b in JSON`, s.list())
 		switch near := nearest.Word(name, s.names); {
 		case strings.HasSuffix(before, "$"):
 			next = "the name of an environment variable must be in upper case"

@@ -30,8 +30,8 @@ func captured(steps []Operation) []string {
 // Names returns the placeholders of the workload besides key, number and value: uuid, then the columns of its CSV file,
 // then the names that its steps capture.
 func (s Spec) Names() []string {
-	columns, _, _ := s.Inputs.Table() // Validate reports the error
-	names := append([]string{uuid}, columns...)
+	t, _ := tableOf(s.Inputs.CSV) // Validate reports the error
+	names := append([]string{uuid}, t.columns...)
 	for _, name := range captured(s.Steps) {
 		if !slices.Contains(names, name) {
 			names = append(names, name)
@@ -41,18 +41,20 @@ func (s Spec) Names() []string {
 }
 
 // scopeOf returns the placeholders that the first request of a workload can use.
-func (c *check) scopeOf(s Spec) scope {
-	columns, _, err := s.Inputs.Table()
-	if err != nil {
-		c.add("csv", s.CSV+" "+err.Error())
-	}
-	return scope{names: append(Placeholders(), columns...), open: s.CSV != "" && len(columns) == 0,
+func scopeOf(s Spec) scope {
+	t, _ := tableOf(s.Inputs.CSV) // check.rows reports the error
+	return scope{names: append(Placeholders(), t.columns...), open: s.CSV != "" && len(t.columns) == 0,
 		strict: s.CSV != "" || len(s.Steps) > 0, later: captured(s.Steps)}
 }
 
 // requests checks the mix or the steps of a workload, and the placeholders in its targets.
 func (c *check) requests(s Spec, protocol Protocol) {
-	known := c.scopeOf(s)
+	known := scopeOf(s)
+	if len(s.Steps) > 0 {
+		c.rows(s, "steps", s.Steps)
+	} else {
+		c.rows(s, "mix", s.Mix)
+	}
 	for _, address := range s.Target {
 		if target, err := ParseTarget(address); err == nil && (protocol == HTTP || protocol == HTTP2) {
 			c.unknown("target", target.Path, known, inPath)
@@ -81,7 +83,7 @@ func (c *check) sequence(steps []Operation, known scope) {
 			c.add(at+".weight", "can be used only in a mix: every step is sent once")
 		}
 		c.fields(at, step)
-		c.request(at, step)
+		c.request(at, step, known)
 		c.placeholders(at, step, known)
 		for _, name := range slices.Sorted(maps.Keys(step.Capture)) {
 			from, what, _ := strings.Cut(step.Capture[name], ".")
@@ -97,6 +99,7 @@ func (c *check) sequence(steps []Operation, known scope) {
 			}
 			if !slices.Contains(known.names, name) {
 				known.names = append(known.names, name)
+				known.captured = append(known.captured, name)
 			}
 		}
 	}

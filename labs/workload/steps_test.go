@@ -133,7 +133,7 @@ func TestACSVFileMustBeValidAndInItsFolder(t *testing.T) {
 	spec := parsed(t, `{csv: users.csv, mix: [{path: "/{user}"}]}`)
 	for text, want := range map[string]string{
 		"\ufeffuser\r\nada\r\n": "", "": "at least one row", "user\n": "at least one row", "name\nada\n": "unknown placeholder {user}",
-		"user,b\nada\n": "line 2", "user;b\nada;1\n": "separated by commas", "user,key\nada,1\n": "rename the column",
+		"user,b\nada\n": "line 2", "user;b\nada;1\n": "", "user,user\nada,1\n": "rename the column",
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "users.csv"), []byte(text), 0o600))
 		if _, err := spec.Bind(nil, workload.Folder(dir)); want == "" {

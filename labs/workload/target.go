@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -106,10 +107,8 @@ func ParseTarget(text string) (Target, error) {
 	if u.Fragment != "" {
 		return Target{}, fmt.Errorf("%q has a fragment (#%s), which is never sent to a server", text, u.Fragment)
 	}
-	target := Target{URL: text, Protocol: known.protocol, TLS: known.tls, Host: u.Hostname(), Port: known.port, Path: u.EscapedPath()}
-	for _, name := range append(braced.FindAllString(tail, -1), "{key}", "{number}", "{value}") {
-		target.Path = strings.ReplaceAll(target.Path, url.PathEscape(name), name) // url escapes braces, but these are placeholders
-	}
+	target := Target{URL: text, Protocol: known.protocol, TLS: known.tls, Host: u.Hostname(), Port: known.port}
+	target.Path = escapePath(tail[:strings.IndexAny(tail+"?", "?#")])
 	if u.RawQuery != "" {
 		target.Path += "?" + u.RawQuery
 	}
@@ -127,6 +126,19 @@ func ParseTarget(text string) (Target, error) {
 		target.Password, _ = u.User.Password()
 	}
 	return target, nil
+}
+
+// inPathToEscape matches a character that a path cannot contain, or else a word in single or double braces.
+var inPathToEscape = regexp.MustCompile(`\{\{\w+\}\}|` + braced.String() + `|[^\w%/.~!$&'()*+,;=:@\[\]-]`)
+
+// escapePath escapes the characters that a path cannot contain. Escapes that it has already and placeholders stay.
+func escapePath(path string) string {
+	return inPathToEscape.ReplaceAllStringFunc(path, func(found string) string {
+		if strings.HasPrefix(found, "{") && strings.HasSuffix(found, "}") {
+			return found
+		}
+		return url.PathEscape(found)
+	})
 }
 
 // aroundHost splits a URL before and after its host and port.

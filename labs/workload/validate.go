@@ -116,7 +116,9 @@ func (c Change) Validate(s Spec) error {
 		check.arrival("arrival", c.Arrival.WithDefaults())
 	}
 	if c.Mix != nil {
-		check.mix("mix", mixWithDefaults(c.Mix, protocol), protocol, s.Target, check.scopeOf(s))
+		mix := mixWithDefaults(c.WithMix(s).Mix, protocol)
+		check.mix("mix", mix, protocol, s.Target, scopeOf(s))
+		check.rows(s, "mix", mix)
 	}
 	if c.Keys != nil {
 		check.keys("keys", c.Keys.WithDefaults())

@@ -214,7 +214,7 @@ func (c *check) fields(at string, op Operation) {
 func (c *check) operation(at string, op Operation, targets Targets, known scope) {
 	switch op.Operation {
 	case Request:
-		c.request(at, op)
+		c.request(at, op, known)
 	case Command:
 		if len(op.Command) == 0 {
 			c.add(at+".command", `is missing: add the words of a Redis command, such as [GET, "{key}"]`)
@@ -249,8 +249,11 @@ func quoted(statement string, names []string) string {
 		if r == '\'' {
 			inside = !inside
 		}
+		if !inside || r != '{' {
+			continue
+		}
 		for _, name := range names {
-			if inside && strings.HasPrefix(statement[i:], "{"+name+"}") {
+			if strings.HasPrefix(statement[i:], "{"+name+"}") {
 				return "{" + name + "}"
 			}
 		}
@@ -258,15 +261,16 @@ func quoted(statement string, names []string) string {
 	return ""
 }
 
-func (c *check) request(at string, op Operation) {
+func (c *check) request(at string, op Operation, known scope) {
 	if !validToken(op.Method) {
 		c.add(at+".method", fmt.Sprintf("%q is not an HTTP method", op.Method))
 	}
 	if op.Method == http.MethodConnect {
 		c.add(at+".method", "CONNECT opens a tunnel, which traffic cannot use")
 	}
-	if op.Path != "" && (op.Path[0] != '/' || strings.ContainsFunc(op.Path, func(r rune) bool { return r <= ' ' || r == 0x7f || r > 0x7e })) {
-		c.add(at+".path", fmt.Sprintf("%q must start with / and have spaces and non-ASCII characters escaped", hider(masked).text(op.Path)))
+	if op.Path != "" && !known.validPath(op.Path) {
+		c.add(at+".path", fmt.Sprintf("%q must start with / and have spaces and non-ASCII characters escaped; "+
+			"a step can also start with an address that an earlier one captures", hider(masked).text(op.Path)))
 	}
 	for i, status := range op.ExpectStatus {
 		c.between(fmt.Sprintf("%s.expect_status[%d]", at, i), float64(status), 200, 599)

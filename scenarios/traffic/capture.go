@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/braces"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
@@ -23,6 +24,9 @@ type source struct {
 	step, name string
 	slot       int    // index of the name in workload.Spec.Names
 	from, what string // such as header and Location
+	address    bool   // a later step starts its path with the value
+	// unquoted are the values of later JSON bodies that have it without quotes, each as the texts around it.
+	unquoted [][]string
 }
 
 // sourcesOf returns the sources of each step.
@@ -31,21 +35,64 @@ func sourcesOf(steps []workload.Operation, names []string) [][]source {
 	for i, step := range steps {
 		for _, name := range slices.Sorted(maps.Keys(step.Capture)) {
 			from, what, _ := strings.Cut(step.Capture[name], ".")
-			all[i] = append(all[i], source{step: step.Label(), name: name, slot: slices.Index(names, name), from: from, what: what})
+			s := source{step: step.Label(), name: name, slot: slices.Index(names, name), from: from, what: what}
+			all[i] = append(all[i], s.usedIn(steps[i+1:]))
 		}
 	}
 	return all
 }
 
-// capture copies values from a response.
-func capture(sources []source, response *protocol.Response, values [][]byte) error {
+// usedIn notes how steps use the value, until one of them captures it again.
+func (s source) usedIn(steps []workload.Operation) source {
+	placeholder := "{" + s.name + "}"
+	for _, step := range steps {
+		s.address = s.address || strings.HasPrefix(step.Path, placeholder)
+		for _, value := range braces.Unquoted(step.Body, step.Headers) {
+			if around := strings.Split(value, placeholder); len(around) > 1 && !step.FormBody() {
+				for i := range around {
+					around[i] = braces.Filled.ReplaceAllString(around[i], "1")
+				}
+				s.unquoted = append(s.unquoted, around)
+			}
+		}
+		if _, again := step.Capture[s.name]; again {
+			break
+		}
+	}
+	return s
+}
+
+// capture copies values from a response into a pass.
+func capture(sources []source, response *protocol.Response, p *pass) error {
 	for _, s := range sources {
-		value, err := s.find(response)
-		if err != nil {
+		if err := s.copy(response, p); err != nil {
 			return &protocol.Failure{Kind: kindCapture, Text: fmt.Sprintf("%s cannot capture {%s}: %v", s.step, s.name, err)}
 		}
-		values[s.slot] = append(values[s.slot][:0], value...)
 	}
+	return nil
+}
+
+func (s source) copy(response *protocol.Response, p *pass) error {
+	value, err := s.find(response)
+	if err != nil {
+		return err
+	}
+	for _, around := range s.unquoted {
+		if !json.Valid([]byte(strings.Join(around, value))) {
+			return errors.New("it is not a JSON value, but a later body has it without quotes")
+		}
+	}
+	if s.address {
+		path, err := response.Resolve(value)
+		if err != nil {
+			return err
+		}
+		if p.addresses == nil {
+			p.addresses = map[string]string{}
+		}
+		p.addresses[s.name] = path
+	}
+	p.request.Named[s.slot] = append(p.request.Named[s.slot][:0], value...)
 	return nil
 }
 

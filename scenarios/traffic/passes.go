@@ -75,6 +75,8 @@ func appendUUID(b []byte) []byte {
 type pass struct {
 	step    int // index of the next step
 	request protocol.Request
+	// addresses are the paths for the captured values that steps follow, by their names.
+	addresses map[string]string
 }
 
 // passes are those of a target that wait for their next request to become due. A due request continues the oldest one,
@@ -109,13 +111,17 @@ func (d *drawer) nextStep(r *protocol.Request) int {
 	}
 	*r = d.pass.request
 	r.Op, r.Keep = d.ops[d.pass.step], len(d.plan.captures[d.pass.step]) > 0
+	if rest, follows := strings.CutPrefix(d.plan.spec.Steps[d.pass.step].Path, "{"); follows {
+		name, _, _ := strings.Cut(rest, "}")
+		r.Address = d.pass.addresses[name]
+	}
 	return d.pass.step
 }
 
 // stepped captures the values of a step that has succeeded, and lets its pass wait for the next step.
 func (d *drawer) stepped(response *protocol.Response) error {
 	p := d.pass
-	if err := capture(d.plan.captures[p.step], response, p.request.Named); err != nil {
+	if err := capture(d.plan.captures[p.step], response, p); err != nil {
 		return err
 	}
 	if p.step++; p.step < len(d.ops) {

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/text/width"
 
+	"github.com/ddsctl/ddsctl/internal/csvfile"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
@@ -107,8 +108,9 @@ func (l *layout) student(r row) class.Listed {
 
 // turned returns "Ada Lovelace" and the family name for "Lovelace, Ada". Other names stay as they are.
 func turned(whole string) (name, family string) {
+	suffixes := []string{"jr", "sr", "ii", "iii", "iv"}
 	family, rest, _ := strings.Cut(whole, ",")
-	if !filled(rest) || strings.Contains(rest, ",") || slices.Contains([]string{"jr", "sr", "ii", "iii", "iv"}, plain(rest)) {
+	if !csvfile.Filled(rest) || strings.Contains(rest, ",") || slices.Contains(suffixes, plain(rest)) {
 		return whole, ""
 	}
 	return spaced(rest + " " + family), spaced(family)

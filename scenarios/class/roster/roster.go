@@ -4,13 +4,13 @@
 package roster
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/csvfile"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
@@ -67,15 +67,15 @@ func ReadWithNotes(file []byte) (list []class.Listed, notes []string, err error)
 // layouts returns the tables of a file that contain students.
 func (r *reading) layouts(file []byte) ([]*layout, error) {
 	const advice = "save it as .xlsx or CSV"
-	switch start := bytes.TrimLeft(file[:min(len(file), 512)], "\ufeff \r\n\t"); {
-	case bytes.HasPrefix(file, []byte("PK\x03\x04")):
+	switch format := csvfile.FormatOf(file); format {
+	case csvfile.Workbook:
 		return r.ofWorkbook(file)
-	case bytes.HasPrefix(file, []byte("\xd0\xcf\x11\xe0")):
-		return nil, hint.Wrap(errors.New("the file is an old Excel file (.xls), or has a password"), advice)
-	case bytes.HasPrefix(file, []byte("%PDF")):
-		return nil, hint.Wrap(errors.New("the file is a PDF"), "export the list as .xlsx or CSV")
-	case bytes.HasPrefix(start, []byte("<")):
-		return nil, hint.Wrap(errors.New("the file is a web page, although its name may end in .xls"), "open it in a spreadsheet, and "+advice)
+	case csvfile.OldWorkbook:
+		return nil, hint.Wrap(fmt.Errorf("the file is %s", format), advice)
+	case csvfile.PDF:
+		return nil, hint.Wrap(fmt.Errorf("the file is %s", format), "export the list as .xlsx or CSV")
+	case csvfile.WebPage:
+		return nil, hint.Wrap(fmt.Errorf("the file is %s", format), "open it in a spreadsheet, and "+advice)
 	}
 	return r.ofText(file)
 }
@@ -86,12 +86,14 @@ var errHeadings = hint.Wrap(errors.New("no line of the file has the headings of 
 
 // ofText returns the table with the separator that gives most known headings, and then most columns.
 func (r *reading) ofText(file []byte) ([]*layout, error) {
-	text, note, err := decode(file)
+	const saveAsUTF8 = "save it as CSV UTF-8 or .xlsx"
+	text, guessed, err := csvfile.Decode(file)
 	if err != nil {
-		return nil, err
+		return nil, hint.Wrap(err, saveAsUTF8)
 	}
-	if note != "" {
-		r.notes = append(r.notes, note)
+	if len(guessed.Words) > 0 {
+		r.note("the file is not UTF-8, so its encoding was guessed: %s gives %s; if names are wrong, %s",
+			guessed.Encoding, strings.Join(guessed.Words, ", "), saveAsUTF8)
 	}
 	tables, err := separated(text)
 	if err != nil {

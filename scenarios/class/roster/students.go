@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/ddsctl/ddsctl/internal/csvfile"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
@@ -101,8 +102,10 @@ func (l *layout) swallowed(r row) bool {
 func (l *layout) damage(r row, one class.Listed) string {
 	if n := l.width(); l.separator != "" && len(r.cells) > n {
 		// Empty cells at the end do no harm, unless they were pushed there by a name such as "Lovelace, Ada".
-		pushed := slices.ContainsFunc(l.columns[full], func(at int) bool { return strings.HasPrefix(r.cells[at+1], " ") && filled(r.cells[at+1]) })
-		if pushed || slices.ContainsFunc(r.cells[n:], filled) {
+		pushed := slices.ContainsFunc(l.columns[full], func(at int) bool {
+			return strings.HasPrefix(r.cells[at+1], " ") && csvfile.Filled(r.cells[at+1])
+		})
+		if pushed || slices.ContainsFunc(r.cells[n:], csvfile.Filled) {
 			return fmt.Sprintf("it has %d cells, but the headings have %d; put a text that contains %q in quotes, or add a heading", len(r.cells), n, l.separator)
 		}
 	}

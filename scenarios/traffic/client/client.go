@@ -45,6 +45,8 @@ type StartAsk struct {
 	Workloads []workload.Spec `json:"workloads,omitempty"`
 	// Inputs are those of the Workloads, in the same order.
 	Inputs []workload.Inputs `json:"inputs,omitempty"`
+	// Rows are the digests of the CSV files that were sent in pieces, by the index of their workload.
+	Rows map[int]string `json:"rows,omitempty"`
 }
 
 // StopAsk is the argument of MethodStop.
@@ -64,6 +66,7 @@ type SetAsk struct {
 type ShowAsk struct {
 	Series bool `json:"series,omitempty"` // include one point per second in the reports
 	Failed bool `json:"failed,omitempty"` // include the first failed responses
+	Pieces bool `json:"pieces,omitempty"` // replace large CSV files with their digests
 }
 
 // MeasureAsk is the argument of MethodMeasure.
@@ -93,6 +96,7 @@ type Status struct {
 type packedStatus struct {
 	Status
 	Inputs workload.Inputs `json:"inputs,omitzero"`
+	Rows   string          `json:"rows,omitempty"` // digest of a CSV file that is not in Inputs
 }
 
 // Caller is the part of control.Client that the Client uses.
@@ -102,20 +106,31 @@ type Caller interface {
 }
 
 // Client controls a lab's traffic client. It is safe for concurrent use.
-type Client struct{ to Caller }
+type Client struct {
+	to   Caller
+	rows *rowFiles
+}
 
 // Dial returns a Client that uses a connection, usually a *control.Client. The caller still has to close the
 // connection.
-func Dial(to Caller) *Client { return &Client{to: to} }
+func Dial(to Caller) *Client { return &Client{to: to, rows: &rowFiles{}} }
 
 // Start starts new workloads. A new workload replaces a running one with the same name.
 func (c *Client) Start(ctx context.Context, specs ...workload.Spec) ([]Status, error) {
 	if len(specs) == 0 {
 		return nil, nil
 	}
-	ask := StartAsk{Workloads: specs}
+	ask := StartAsk{Workloads: specs, Rows: map[int]string{}}
 	if slices.ContainsFunc(specs, func(s workload.Spec) bool { return s.Inputs.CSV != "" || len(s.Inputs.Variables) > 0 }) {
-		for _, spec := range specs {
+		for i, spec := range specs {
+			if len(spec.Inputs.CSV) > pieceSize {
+				digest, err := c.putRows(ctx, spec.Inputs.CSV)
+				if err != nil {
+					return nil, err
+				}
+				ask.Rows[i] = digest
+				spec.Inputs.CSV = ""
+			}
 			ask.Inputs = append(ask.Inputs, spec.Inputs)
 		}
 	}
@@ -161,11 +176,18 @@ func (c *Client) ShowFailed(ctx context.Context) ([]Status, error) {
 
 func (c *Client) show(ctx context.Context, ask ShowAsk) ([]Status, error) {
 	var packed []packedStatus
+	ask.Pieces = true
 	if err := c.to.Call(ctx, MethodShow, ask, &packed); err != nil {
 		return nil, err
 	}
 	all := make([]Status, len(packed))
 	for i, p := range packed {
+		if p.Rows != "" {
+			var err error
+			if p.Inputs.CSV, err = c.getRows(ctx, p.Rows); err != nil {
+				return nil, err
+			}
+		}
 		all[i] = p.Status
 		all[i].Workload.Inputs = p.Inputs
 	}

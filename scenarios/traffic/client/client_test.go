@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -257,4 +258,30 @@ func TestVariablesAndRowsReachTheClientAndComeBackOnlyAsInputs(t *testing.T) {
 	_, err = c.Start(t.Context(), spec)
 	require.ErrorContains(t, err, "variable A is not set")
 	require.Equal(t, traffic.Running, states(show(t, c))["web"])
+}
+
+func TestRowsThatAreLargerThanAMessageReachTheClientAndComeBack(t *testing.T) {
+	seen := make(chan string, 1)
+	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		select {
+		case seen <- r.URL.Path:
+		default:
+		}
+	}))
+	t.Cleanup(server.Close)
+	rows := "user,note\n" + strings.Repeat("José,"+strings.Repeat("é", 500)+"\n", control.MaxMessage/1000)
+	spec := asks("web", server.URL+"/{user}", 100)
+	spec.CSV = "users.csv"
+	spec, err := spec.Bind(nil, func(string) ([]byte, error) { return []byte(rows), nil })
+	require.NoError(t, err)
+
+	c := joined(t)
+	require.Eventually(t, func() bool { return c.Restore(t.Context()) == nil }, time.Minute, time.Millisecond)
+	_, err = c.Start(t.Context(), spec)
+	require.NoError(t, err)
+	require.Equal(t, "/José", <-seen)
+
+	// This connection has not sent the file, so it has to fetch it.
+	spec.Manual = true
+	require.True(t, show(t, joined(t, spec))[0].Workload.Inputs.CSV == spec.Inputs.CSV)
 }

@@ -21,6 +21,8 @@ func (r *Role) Handlers() control.Handlers {
 		MethodShow:              control.Func(r.show),
 		MethodMeasure:           control.Func(r.measure),
 		MethodRestore:           control.Func(r.restore),
+		methodPutRows:           control.Func(r.rows.putPiece),
+		methodGetRows:           control.Stream(r.rows.sendPieces),
 		telemetry.MethodTraffic: control.Stream(r.watch),
 	}
 }
@@ -41,6 +43,12 @@ func (r *Role) start(_ context.Context, ask StartAsk) ([]Status, error) {
 	for i, spec := range ask.Workloads {
 		if i < len(ask.Inputs) {
 			spec.Inputs = ask.Inputs[i]
+		}
+		if digest := ask.Rows[i]; digest != "" {
+			var found bool
+			if spec.Inputs.CSV, found = r.rows.get(digest); !found {
+				return nil, errUnknownRows()
+			}
 		}
 		if err := spec.Validate(); err != nil {
 			return nil, &control.Error{Code: control.CodeArguments, Text: err.Error()}
@@ -126,12 +134,20 @@ func (r *Role) show(_ context.Context, ask ShowAsk) ([]packedStatus, error) {
 	}
 	slices.Sort(names)
 	all := make([]packedStatus, 0, len(names))
+	var digests []string
 	for _, status := range r.status(names, ask.Series) {
 		if s := r.find(status.Workload.Name); s != nil && ask.Failed {
 			status.FailedResponses = s.run.FailedResponses()
 		}
-		all = append(all, packedStatus{Status: status, Inputs: status.Workload.Inputs})
+		packed := packedStatus{Status: status, Inputs: status.Workload.Inputs}
+		if ask.Pieces && len(packed.Inputs.CSV) > pieceSize {
+			packed.Rows = r.rows.add(packed.Inputs.CSV)
+			packed.Inputs.CSV = ""
+			digests = append(digests, packed.Rows)
+		}
+		all = append(all, packed)
 	}
+	r.rows.keepOnly(digests)
 	return all, nil
 }
 

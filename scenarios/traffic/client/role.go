@@ -42,6 +42,7 @@ const keptSeconds = 3600
 type Role struct {
 	options Options
 	own     map[string]workload.Spec
+	rows    rowFiles
 
 	mu      sync.Mutex
 	context context.Context // the context of Run; nil before it

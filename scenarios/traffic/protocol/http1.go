@@ -40,6 +40,7 @@ type http1Op struct {
 	body    template // nil for none
 	sized   bool     // send a Content-Length
 	head    bool     // the response has no body
+	host    string   // also in headers
 	want    expected
 	again   bool // may be sent again
 }
@@ -47,18 +48,6 @@ type http1Op struct {
 // idempotent lists the methods whose requests a client may repeat automatically (RFC 9110, section 9.2.2).
 var idempotent = map[string]bool{http.MethodGet: true, http.MethodHead: true, http.MethodOptions: true, http.MethodTrace: true,
 	http.MethodPut: true, http.MethodDelete: true}
-
-// requestPath returns the path and query of a request.
-func requestPath(config Config, op workload.Operation) string {
-	path := op.Path
-	if path == "" {
-		path = config.Target.Path
-	}
-	if !strings.HasPrefix(path, "/") {
-		path = "/" + path
-	}
-	return path
-}
 
 // requestHeaders returns the headers except Host, sorted by name.
 func requestHeaders(config Config, op workload.Operation) (host string, headers [][2]string) {
@@ -108,7 +97,8 @@ func (h *http1) Compile(op workload.Operation) (any, error) {
 	}
 	compiled := &http1Op{
 		method:  []byte(op.Method + " "),
-		path:    newTemplate(requestPath(h.config, op), h.config.Names...),
+		path:    pathTemplate(h.config, op),
+		host:    host,
 		headers: headerTemplate(text.String(), h.config.Names),
 		body:    bodyTemplate(op, h.config.Names),
 		head:    op.Method == http.MethodHead,
@@ -158,6 +148,9 @@ func (c *http1Conn) Do(_ context.Context, r *Request, answer *Answer) error {
 	}
 	c.search.begin(&op.want)
 	c.kept.begin(&op.want, r.Keep)
+	if r.Keep {
+		c.kept.to = requested{config: &c.protocol.config, host: op.host, path: string(op.path.appendEscaped(nil, r))}
+	}
 	status, err := c.answer(op.head, answer)
 	if err != nil {
 		return c.told(err, op.again)
@@ -197,7 +190,7 @@ func (c *http1Conn) follow(op *http1Op, r *Request, status int, answer *Answer) 
 	}
 	method := strings.TrimSpace(string(op.method))
 	for range config.Redirects {
-		if at, err = config.next(at, string(c.location)); err != nil {
+		if at, err = nextAddress(at, string(c.location)); err != nil {
 			return 0, err
 		}
 		if c.closing {
@@ -207,7 +200,8 @@ func (c *http1Conn) follow(op *http1Op, r *Request, status int, answer *Answer) 
 		if !again {
 			method = http.MethodGet
 		}
-		out := append(c.out[:0], method+" "+at.RequestURI()...)
+		c.kept.to.path = requestTarget(at)
+		out := append(c.out[:0], method+" "+c.kept.to.path...)
 		out = op.headers.append(out, r)
 		if op.sized && again {
 			out = append(out, "Content-Length: "...)

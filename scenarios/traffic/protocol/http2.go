@@ -65,7 +65,7 @@ func (p *http2Protocol) Compile(op workload.Operation) (any, error) {
 		return nil, unknownOperation(workload.HTTP2, op)
 	}
 	host, headers := requestHeaders(p.config, op)
-	compiled := &http2Op{method: op.Method, host: host, path: newTemplate(requestPath(p.config, op), p.config.Names...),
+	compiled := &http2Op{method: op.Method, host: host, path: pathTemplate(p.config, op),
 		body: bodyTemplate(op, p.config.Names), want: newExpected(op)}
 	if compiled.path.fixed() {
 		fixed, err := p.url(compiled, &Request{})
@@ -89,14 +89,18 @@ func (p *http2Protocol) Compile(op workload.Operation) (any, error) {
 	return compiled, nil
 }
 
-// url returns the URL of a request. A path that is already valid is sent unchanged.
+// url returns the URL of a request. Its path is sent unchanged.
 func (p *http2Protocol) url(op *http2Op, r *Request) (*url.URL, error) {
 	if op.fixed != nil {
 		return op.fixed, nil
 	}
-	u, err := url.ParseRequestURI(string(op.path.appendEscaped(nil, r)))
+	text := string(op.path.appendEscaped(nil, r))
+	u, err := url.ParseRequestURI(text)
 	if err != nil {
 		return nil, fmt.Errorf("request path: %w", err)
+	}
+	if path, _, _ := strings.Cut(text, "?"); path != u.EscapedPath() && !strings.HasPrefix(path, "//") {
+		u.Opaque = path // net/url would escape it again, differently
 	}
 	u.Scheme, u.Host = p.scheme, p.config.Target.Address()
 	return u, nil
@@ -189,6 +193,9 @@ func (c *http2Conn) Do(ctx context.Context, r *Request, answer *Answer) error {
 		answer.By = bounded(response.Header.Get(by))
 	}
 	answer.Status = response.StatusCode
+	if r.Keep {
+		kept.to = requested{config: &c.protocol.config, host: op.host, path: requestTarget(request.URL)}
+	}
 	if r.Keep || missing != nil || !op.want.status(response.StatusCode) {
 		answer.Response = &kept.Response
 	}
@@ -208,7 +215,7 @@ func (c *http2Conn) follow(request *http.Request, response *http.Response, op *h
 	if err != nil {
 		return nil, err
 	}
-	to, err := c.protocol.config.next(request.URL, response.Header.Get("Location"))
+	to, err := nextAddress(request.URL, response.Header.Get("Location"))
 	if err != nil {
 		return nil, err
 	}

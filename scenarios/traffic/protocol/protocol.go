@@ -56,6 +56,8 @@ type Request struct {
 	Now    time.Time // the current time, which the caller already knows
 	// Named are the values of the placeholders in Config.Names.
 	Named [][]byte
+	// Address replaces the named placeholder at the start of an HTTP path. It is a result of Response.Resolve.
+	Address string
 	// Keep asks for Answer.Response.
 	Keep bool
 }

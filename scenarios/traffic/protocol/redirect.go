@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"strconv"
 )
 
 // KindRedirect is the kind of a redirect that should be followed, but cannot be.
@@ -25,17 +24,13 @@ func repeats(status int, method string) bool {
 	return status == http.StatusTemporaryRedirect || status == http.StatusPermanentRedirect || method == http.MethodGet || method == http.MethodHead
 }
 
-// next returns the address that a redirect names. It must be on the same server, because a workload measures one.
-func (c Config) next(from *url.URL, location string) (*url.URL, error) {
+// nextAddress returns the address that a redirect names. It must be on the same server: a workload measures one.
+func nextAddress(from *url.URL, location string) (*url.URL, error) {
 	to, err := from.Parse(location)
 	if err != nil || location == "" {
 		return nil, &Failure{Kind: KindRedirect, Text: fmt.Sprintf("a redirect to %.80q", location)}
 	}
-	port := to.Port()
-	if port == "" {
-		port = strconv.Itoa(map[string]int{"http": 80, "https": 443}[to.Scheme])
-	}
-	if to.Hostname() != from.Hostname() || port != strconv.Itoa(c.Target.Port) || to.Scheme != from.Scheme {
+	if !sameServer(to, from) {
 		return nil, &Failure{Kind: KindRedirect, Text: fmt.Sprintf("a redirect to another server: %.200s", to.Redacted())}
 	}
 	return to, nil

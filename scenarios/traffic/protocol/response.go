@@ -15,6 +15,8 @@ type Response struct {
 	Body   []byte
 	// Cut reports whether the body was longer than Body.
 	Cut bool
+
+	to requested // set if the request asks for its response
 }
 
 // keeper copies the responses that a request asks for, and those that may be failures. It reuses its memory.

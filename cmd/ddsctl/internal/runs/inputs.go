@@ -35,7 +35,7 @@ func (r *scenarioRuns) bind(lab *labs.Lab) error {
 		return hint.Wrap(err, "a scenario on a lab of the catalogue cannot read your environment: run it on a copy, from `ddsctl lab init %s ./mine`", lab.Slug)
 	}
 	if err == nil {
-		r.ws.SayVariables(s.Traffic())
+		workspace.SayTraffic(r.ws.Console, s.Traffic()...)
 	}
 	return err
 }

@@ -189,7 +189,7 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 		return err
 	}
 	if !r.Quiet {
-		ws.SayVariables(workloads)
+		SayTraffic(ws.Console, workloads...)
 	}
 	progress := ws.Progress()
 	steps := console.Steps(progress)

@@ -4,21 +4,25 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
-// SayVariables names the environment variables that workloads send, and where they send them, because their files may be
-// a stranger's.
-func (ws *Workspace) SayVariables(specs []workload.Spec) {
+// SayTraffic says what the user should know before workloads start: their warnings, and which environment variables
+// they send where, because their files may be a stranger's.
+func SayTraffic(con *console.Console, specs ...workload.Spec) {
 	for _, spec := range specs {
-		if note := VariablesNote(spec); note != "" {
-			ws.Say("%s", note)
+		if note := variablesNote(spec); note != "" {
+			con.Say("%s", note)
+		}
+		for _, warning := range spec.Warnings() {
+			con.Warn("workload " + spec.WithDefaults().Name + ": " + warning)
 		}
 	}
 }
 
-// VariablesNote returns the line of SayVariables for one workload, or "" if it has no variables.
-func VariablesNote(spec workload.Spec) string {
+// variablesNote returns "" if the workload has no variables.
+func variablesNote(spec workload.Spec) string {
 	names := slices.DeleteFunc(spec.Variables(), func(name string) bool { return spec.Inputs.Variables[name] == "" })
 	if len(names) == 0 {
 		return ""

@@ -134,7 +134,7 @@ func attach(ctx context.Context, ws *workspace.Workspace, o attachOptions, args 
 	if workloads, err = lab.Bind(workloads); err != nil {
 		return err
 	}
-	ws.SayVariables(workloads)
+	workspace.SayTraffic(ws.Console, workloads...)
 	options.Workloads = workload.Pack(workloads)
 	progress := ws.Progress()
 	result, err := ws.Launcher().Attach(ctx,

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 
-	"github.com/goccy/go-yaml"
 	"github.com/spf13/cobra"
 	"golang.org/x/sync/errgroup"
 
@@ -63,7 +62,7 @@ func nodeClient(ctx context.Context, con *console.Console, o nodeClientOptions) 
 
 // readWorkloads reads a list of workloads. If the file does not exist, the list is empty.
 func readWorkloads(path string) ([]workload.Spec, error) {
-	data, err := userfile.Read(path, userfile.Data)
+	data, err := userfile.Read(path, userfile.Recording) // it contains the CSV files of all workloads
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -78,8 +77,8 @@ func readWorkloads(path string) ([]workload.Spec, error) {
 			p.Inputs = p.With
 			specs = append(specs, p.Spec)
 		}
-	} else if err = strict.Check(path, data, userfile.Workload); err == nil {
-		err = yaml.UnmarshalWithOptions(data, &specs, yaml.Strict())
+	} else {
+		err = strict.DecodePartial(path, data, &specs, "a list of workloads")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("workloads %s: %w", path, err)

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/goccy/go-yaml"
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
@@ -17,7 +16,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/userfile"
-	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
@@ -277,27 +275,13 @@ func completeURL(text string) string {
 	return "http://" + text
 }
 
-// readWorkload does not use strict.Decode unless the file is wrong: arguments and flags can supply what it leaves out.
+// readWorkload reads a workload's file. Arguments and flags can supply what it leaves out.
 func readWorkload(spec *workload.Spec, stdin io.Reader, name string) error {
 	data, err := readInput(stdin, name, userfile.Workload)
 	if err != nil {
 		return fmt.Errorf("read the workload: %w", err)
 	}
-	if data, err = mark.Text(name, data); err != nil {
-		return err
-	}
-	if err := strict.Check(name, data, userfile.Workload); err != nil {
-		return err
-	}
-	if err = yaml.UnmarshalWithOptions(data, spec, yaml.Strict()); err == nil {
-		return nil
-	}
-	if strict.Check(name, data, userfile.Text) == nil {
-		if _, clearer := strict.Decode(name, data, &workload.Spec{}, "a workload"); clearer != nil {
-			return clearer
-		}
-	}
-	return fmt.Errorf("workload %s: %w", name, err)
+	return strict.DecodePartial(name, data, spec, "a workload")
 }
 
 // exclusive returns an error if flags that exclude each other are both set.

@@ -142,7 +142,7 @@ func trafficStart(ctx context.Context, ws *workspace.Workspace, flags changed, o
 		if len(names) > 0 {
 			return exit.Usagef("a new workload gets its name from --name, not from an argument: %s", strings.Join(names, " "))
 		}
-		ws.SayVariables([]workload.Spec{spec})
+		workspace.SayTraffic(ws.Console, spec)
 		started, err := c.Start(ctx, spec)
 		if err != nil {
 			return err

@@ -109,9 +109,7 @@ func trafficRun(ctx context.Context, con *console.Console, flags changed, args [
 		return exit.AsUsage(hint.Wrap(fmt.Errorf("invalid workload:\n%w", err), "see `ddsctl traffic run --help`"))
 	}
 
-	if note := workspace.VariablesNote(spec); note != "" {
-		con.Say("%s", note)
-	}
+	workspace.SayTraffic(con, spec)
 	progress := con.Progress()
 	spec = spec.WithDefaults()
 	label := strings.Join(spec.Redacted().Target, " ")

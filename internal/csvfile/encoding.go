@@ -1,4 +1,4 @@
-package roster
+package csvfile
 
 import (
 	"bytes"
@@ -16,10 +16,29 @@ import (
 	"github.com/ddsctl/ddsctl/internal/hint"
 )
 
-const saveAsUTF8 = "save it as CSV UTF-8 or .xlsx"
+const saveAsUTF8 = "save it as CSV UTF-8"
 
-// decode returns the text of a file, and a note if the encoding was guessed.
-func decode(file []byte) (text, note string, err error) {
+// Guess is the encoding of a file that is not Unicode. The bytes alone cannot prove it, so the user should be told.
+type Guess struct {
+	Encoding string
+	// Words are a few words that depend on the encoding. If there are none, nothing has to be checked.
+	Words []string
+}
+
+// Decode returns the text of a file in UTF-8, without a byte order mark, and with a line feed at the end of each line.
+func Decode(file []byte) (text string, guessed Guess, err error) {
+	if text, guessed, err = decode(file); err != nil {
+		return "", Guess{}, err
+	}
+	text = strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
+	line, rest, found := strings.Cut(text, "\n")
+	if found && len(line) == len("sep=;") && strings.HasPrefix(strings.ToLower(line), "sep=") {
+		text = "\n" + rest // Excel's own note about the separator; the line numbers stay
+	}
+	return text, guessed, nil
+}
+
+func decode(file []byte) (text string, guessed Guess, err error) {
 	stray := min(len(file), zerosWithin) / 64 // zero bytes that do not make a file UTF-16
 	switch {
 	case bytes.HasPrefix(file, []byte("\xff\xfe")), bytes.HasPrefix(file, []byte("\xfe\xff")):
@@ -33,7 +52,7 @@ func decode(file []byte) (text, note string, err error) {
 	default:
 		return guess(file)
 	}
-	return text, "", err
+	return text, Guess{}, err
 }
 
 const zerosWithin = 4096 // bytes
@@ -76,13 +95,15 @@ func latin(languages string) *regexp.Regexp {
 // codePages returns the encodings that spreadsheets use for CSV, in the order of preference.
 func codePages() []codePage {
 	const western = "äöüßé àâçéèêëîïôùûüÿœ áéíóúñüªº áâãàçéêíóôõú àèéìòù àçéèíïóòúü åæøé åäöé äöõüšž"
+	const central = "äöüß ąćęłńóśźż áčďéěíňóřšťúůýž áäčďéíĺľňóôŕšťúýž áéíóöőúüű čćđšž ăâîşţ"
 	none := regexp.MustCompile(`^$`)
+	greek := regexp.MustCompile(`^[α-ρσ-ωϊϋ]*[άέήίόύώΐΰ][α-ρσ-ωϊϋ]*ς?$`)
 	return []codePage{
 		{"Windows-1252", charmap.Windows1252, latin(western), latin("áéíóúýðþæö")},
 		{"Windows-1254", charmap.Windows1254, latin("âçğıîöşûü"), none},
-		{"Windows-1250", charmap.Windows1250, latin("äöüß ąćęłńóśźż áčďéěíňóřšťúůýž áäčďéíĺľňóôŕšťúýž áéíóöőúüű čćđšž ăâîşţ"), none},
+		{"Windows-1250", charmap.Windows1250, latin(central), none},
 		{"Mac Roman", charmap.Macintosh, latin(western), none},
-		{"Windows-1253", charmap.Windows1253, regexp.MustCompile(`^[α-ρσ-ωϊϋ]*[άέήίόύώΐΰ][α-ρσ-ωϊϋ]*ς?$`), regexp.MustCompile(`^[α-ω]{1,2}$`)},
+		{"Windows-1253", charmap.Windows1253, greek, regexp.MustCompile(`^[α-ω]{1,2}$`)},
 		{"Windows-1251", charmap.Windows1251, regexp.MustCompile(`^[а-яёіїєґўјљњћџђ]+$`), none},
 	}
 }
@@ -118,9 +139,8 @@ func (p codePage) spell(file []byte) (s spelling) {
 	return s
 }
 
-// guess decodes a file with the code page in which its words are spelled best. The bytes alone cannot prove that, so the
-// note shows some of the words.
-func guess(file []byte) (text, note string, err error) {
+// guess decodes a file with the code page in which its words are spelled best.
+func guess(file []byte) (string, Guess, error) {
 	const sample = 64 << 10 // bytes
 	first := slices.IndexFunc(file, func(b byte) bool { return b >= utf8.RuneSelf })
 	start := bytes.LastIndexAny(file[:first], "\r\n") + 1
@@ -137,11 +157,8 @@ func guess(file []byte) (text, note string, err error) {
 	decoded, err := page.table.NewDecoder().Bytes(file)
 	if err != nil || bytes.ContainsRune(decoded, utf8.RuneError) || 4*best.wrong > len(best.words) {
 		line := 1 + max(bytes.Count(file[:first], []byte("\n")), bytes.Count(file[:first], []byte("\r")))
-		return "", "", hint.Wrap(fmt.Errorf("the file is not UTF-8, and the encoding of its letters is unknown (the first is in line %d)", line), saveAsUTF8)
+		const unknown = "the file is not UTF-8, and the encoding of its letters is unknown (the first is in line %d)"
+		return "", Guess{}, hint.Wrap(fmt.Errorf(unknown, line), saveAsUTF8)
 	}
-	if len(best.words) > 0 {
-		note = fmt.Sprintf("the file is not UTF-8, so its encoding was guessed: %s gives %s; if names are wrong, %s",
-			page.name, strings.Join(best.words[:min(len(best.words), 4)], ", "), saveAsUTF8)
-	}
-	return string(decoded), note, nil
+	return string(decoded), Guess{Encoding: page.name, Words: best.words[:min(len(best.words), 4)]}, nil
 }

@@ -1,0 +1,73 @@
+package workload
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/braces"
+)
+
+// Warnings describes what a valid workload may send differently than its author means: braces that can be a placeholder
+// or part of the text, and a CSV file whose encoding was guessed. Call it on the result of Bind.
+func (s Spec) Warnings() []string {
+	var all []string
+	if encoding := s.Inputs.guessedEncoding; encoding != "" {
+		all = append(all, fmt.Sprintf("%s is not UTF-8, so it is read as %s: if that is wrong, save it as CSV UTF-8",
+			s.CSV, encoding))
+	}
+	names := append(Placeholders(), s.Names()...)
+	paths := s.paths()
+	texts := slices.Clone(paths)
+	graphQL := strings.Contains(strings.ToLower(strings.Join(paths, " ")), "graphql")
+	for _, op := range s.Requested() {
+		texts = append(append(texts, op.Body), slices.Collect(maps.Values(op.Headers))...)
+	}
+	for _, text := range texts {
+		literals := braces.Literals(text)
+		for _, at := range braced.FindAllStringIndex(text, -1) {
+			word := text[at[0]:at[1]]
+			switch language := literals[at[0]]; {
+			case !slices.Contains(names, word[1:len(word)-1]):
+			case language == braces.Template:
+				all = append(all, fmt.Sprintf("{%s} is sent as it is: write %[1]s for the placeholder", word))
+			case language == braces.GraphQL:
+				all = append(all, word+" is sent as it is where it selects a field of GraphQL")
+			case graphQL && word != "{query}" && queryField.MatchString(text[max(at[0]-64, 0):at[0]]):
+				all = append(all, fmt.Sprintf("the query %s is a placeholder: write { %s } for the field of GraphQL",
+					word, word[1:len(word)-1]))
+			}
+		}
+	}
+	all = append(all, s.escapedLocations()...)
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// paths returns the paths of the HTTP targets and of the operations.
+func (s Spec) paths() (paths []string) {
+	for _, address := range s.Target {
+		if t, err := ParseTarget(address); err == nil && (t.Protocol == HTTP || t.Protocol == HTTP2) {
+			paths = append(paths, t.Path)
+		}
+	}
+	for _, op := range s.Requested() {
+		paths = append(paths, op.Path)
+	}
+	return paths
+}
+
+// escapedLocations warns about each step that probably means to follow a Location, but uses it as a part of its path.
+func (s Spec) escapedLocations() (warnings []string) {
+	for i, step := range s.Steps {
+		for name, source := range step.Capture {
+			escapes := func(later Operation) bool { return strings.HasPrefix(later.Path, "/{"+name+"}") }
+			if strings.EqualFold(source, "header.Location") && slices.ContainsFunc(s.Steps[i+1:], escapes) {
+				warnings = append(warnings,
+					fmt.Sprintf(`/{%s} escapes the slashes of the address: write path: "{%[1]s}" to follow it`, name))
+			}
+		}
+	}
+	return warnings
+}
