@@ -63,6 +63,8 @@ type Lab struct {
 	files   fs.FS
 	answers string // name of the answers file, even if the lab.yaml is not used
 	class   classMark
+
+	composeInputs []string // see compose.Loaded.Files
 }
 
 // FromProject returns a lab for a Compose project, such as one that was read from running containers. source is its
@@ -98,23 +100,6 @@ func (l *Lab) Spec() plan.Spec {
 	return spec
 }
 
-// Guide returns the lab's guide in Markdown, or "" if there is none. Below its title is the lab's chapter of the book.
-func (l *Lab) Guide() string {
-	if l.files == nil {
-		return ""
-	}
-	text, err := readText(l.files, GuideFile)
-	if err != nil {
-		return ""
-	}
-	title, rest, found := strings.Cut(string(text), "\n")
-	if l.Format == nil || l.Format.Chapter == 0 || !found {
-		return string(text)
-	}
-	chapter := format.ChapterWords(format.Chapters(l.Format.Edition, l.Format.Chapter))
-	return fmt.Sprintf("%s\n\n*Designing Distributed Systems*, %s\n%s", title, chapter, rest)
-}
-
 // File returns the contents of a file in the lab's folder. It refuses lab.yaml, which contains the hints of the
 // exercises, and the answers file.
 func (l *Lab) File(name string) ([]byte, error) {
@@ -125,6 +110,11 @@ func (l *Lab) File(name string) ([]byte, error) {
 		return text, nil
 	}
 	text, err := readText(l.files, name)
+	if name == GuideFile && err == nil {
+		var guide string
+		guide, _, err = readGuide(l.files)
+		text = []byte(guide)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("read %s of %s: %w", name, l.Slug, err)
 	}

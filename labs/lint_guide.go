@@ -14,7 +14,7 @@ import (
 func GuideHeadings() []string { return []string{"predict", "do", "watch", "why"} }
 
 func (l *linter) guide() {
-	text, err := readText(l.place.files, GuideFile)
+	text, warning, err := readGuide(l.place.files)
 	if errors.Is(err, fs.ErrNotExist) {
 		if l.lab != nil {
 			l.warn(GuideFile, "is missing: a guide explains what to predict, do and watch, and why it happens")
@@ -25,13 +25,16 @@ func (l *linter) guide() {
 		l.found = append(l.found, Finding{File: l.file(GuideFile), Severity: mark.Error, Text: err.Error()})
 		return
 	}
+	if warning != "" {
+		l.warn(GuideFile, "%s", warning)
+	}
 	if l.lab != nil && l.lab.Implement != nil { // its guide is the contract
 		return
 	}
 	headings := map[string]bool{}
 	var sections []string
 	fenced := false
-	for line := range strings.Lines(string(text)) {
+	for line := range strings.Lines(text) {
 		if strings.HasPrefix(line, "```") {
 			fenced = !fenced
 		}

@@ -160,6 +160,7 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 		return nil, err
 	}
 	lab.Project, lab.Contents, lab.Notes, lab.Warnings = loaded.Project, loaded.Contents, loaded.Notes, loaded.Warnings
+	lab.composeInputs = loaded.Files
 	lab.Slug = cmp.Or(lab.Slug, loaded.OwnName)
 	lab.Title = lab.Slug
 	if lab.Format != nil {

@@ -11,10 +11,23 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/charset"
+	"github.com/ddsctl/ddsctl/internal/hint"
 )
 
 // Separators are the usual separators, in the order of preference.
 const Separators = ";,\t|"
+
+// Decode returns the text of a file, as charset.Decode does.
+func Decode(file []byte) (string, charset.Guess, error) {
+	text, guessed, err := charset.Decode(file)
+	line, rest, found := strings.Cut(text, "\n")
+	if found && len(line) == len("sep=;") && strings.HasPrefix(strings.ToLower(line), "sep=") {
+		text = "\n" + rest // Excel's own note about the separator; the line numbers stay
+	}
+	return text, guessed, hint.Wrap(err, "save it as CSV UTF-8")
+}
 
 // Dialect is how a file separates its cells.
 type Dialect struct {

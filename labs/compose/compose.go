@@ -95,6 +95,8 @@ type Loaded struct {
 	Notes []string
 	// Warnings are about keys and values that are accepted without effect.
 	Warnings mark.Problems
+	// Files are the absolute paths of the files on disk that were read.
+	Files []string
 }
 
 // Names returns the usual names of a Compose file, in the order of the search.
@@ -282,7 +284,7 @@ func (l *loading) finish(project *types.Project) (*Loaded, error) {
 	c := &confining{loading: l, project: project}
 	c.all()
 	if c.trustful && l.options.Inspect {
-		return &Loaded{Project: project, OwnName: l.own}, nil
+		return &Loaded{Project: project, OwnName: l.own, Files: l.folder.opened}, nil
 	}
 	if err := c.problems.Err(); err != nil {
 		return nil, hint.Wrap(err, "%s", c.next())
@@ -310,7 +312,8 @@ func (l *loading) finish(project *types.Project) (*Loaded, error) {
 	l.walker.warnings = append(l.walker.warnings, l.misplacedSpaces(mark.Warning)...)
 	l.noteWarnings()
 	slices.Sort(l.notes)
-	return &Loaded{Project: project, OwnName: l.own, Contents: contents, Notes: l.notes, Warnings: l.walker.warnings}, nil
+	return &Loaded{Project: project, OwnName: l.own, Contents: contents, Notes: l.notes, Warnings: l.walker.warnings,
+		Files: l.folder.opened}, nil
 }
 
 // noteWarnings adds one note for each warning, with all lines that it is about.

@@ -20,6 +20,7 @@ type folder struct {
 	trust    bool
 	replace  map[string]string // by slash-separated path inside the folder
 	supplied map[string][]byte // by the same kind of path
+	opened   []string          // absolute paths of the files that were read from the disk
 }
 
 func newFolder(in Input, trust bool) (*folder, error) {
@@ -106,7 +107,7 @@ func (f *folder) optional(name string) ([]byte, error) {
 	if !f.exists(name) {
 		return nil, nil // whatever needs the file reports that it is missing
 	}
-	return userfile.ReadRegular(f.absolute(name), userfile.Compose)
+	return f.readFromDisk(name)
 }
 
 // check returns an error if a file is outside the folder of a lab that is not trusted.
@@ -144,5 +145,10 @@ func (f *folder) readAny(name string) ([]byte, error) {
 		}
 		return userfile.ReadIn(f.fsys, inside, userfile.Compose)
 	}
+	return f.readFromDisk(name)
+}
+
+func (f *folder) readFromDisk(name string) ([]byte, error) {
+	f.opened = append(f.opened, f.absolute(name))
 	return userfile.ReadRegular(f.absolute(name), userfile.Compose)
 }

@@ -98,7 +98,10 @@ func (p *Pattern) Checklist() (string, error) {
 
 // Contract returns what the program must do, and the stages, in Markdown.
 func (p *Pattern) Contract() string {
-	text, _ := p.File(labs.GuideFile) // `lab lint` reports that it is missing
+	text, err := p.File(labs.GuideFile)
+	if err != nil {
+		text = fmt.Appendf(nil, "The contract cannot be shown: %v.\n", err)
+	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n## The stages\n\n", text)
 	for i, stage := range p.Stages() {

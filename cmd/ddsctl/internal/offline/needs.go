@@ -79,9 +79,7 @@ func (n needs) addLab(ctx context.Context, ref string) error {
 // addVariant adds the images of all services, and those that their Dockerfiles start from, so that a learner can build
 // a changed copy.
 func (n needs) addVariant(ctx context.Context, ref, variant string) (*labs.Lab, error) {
-	var source workspace.Source
-	source.Variant, source.Trust, source.Profiles = variant, n.trust, []string{"*"}
-	lab, err := source.Open(ctx, ref)
+	lab, err := openWhole(ctx, ref, variant, n.trust)
 	if err != nil {
 		return nil, err
 	}
@@ -96,4 +94,36 @@ func (n needs) addVariant(ctx context.Context, ref, variant string) (*labs.Lab, 
 		n.addNames(bases...)
 	}
 	return lab, nil
+}
+
+// openWhole opens a variant of a lab with all its profiles.
+func openWhole(ctx context.Context, ref, variant string, trust bool) (*labs.Lab, error) {
+	var source workspace.Source
+	source.Variant = variant
+	source.Trust = trust
+	source.Profiles = []string{"*"}
+	return source.Open(ctx, ref)
+}
+
+// inputsOf returns the files that requestsOf reads. It leaves errors to that function.
+func inputsOf(ctx context.Context, refs []string, trust bool) (files []string) {
+	for _, ref := range refs {
+		lab, err := openWhole(ctx, ref, "", trust)
+		if err != nil || lab.Source == labs.SourceCatalogue {
+			continue
+		}
+		files = append(files, lab.InputFiles()...)
+		if lab.Format == nil {
+			continue
+		}
+		for variant := range lab.Format.Variants {
+			if varied, err := openWhole(ctx, ref, variant, trust); err == nil {
+				files = append(files, varied.InputFiles()...)
+			}
+		}
+		if stages := lab.Implementation(); stages != "" && lab.Format.Implement == nil {
+			files = append(files, inputsOf(ctx, []string{stages}, trust)...)
+		}
+	}
+	return files
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/distribution/reference"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/images"
@@ -69,6 +70,9 @@ func connect(ctx context.Context, ws *workspace.Workspace) (m machine, err error
 // Export provides the images of some labs, or of the whole catalogue, and writes them into a file. An existing file is
 // replaced only when the new one is complete.
 func Export(ctx context.Context, ws *workspace.Workspace, file string, refs []string, trust bool) (Contents, error) {
+	if err := overwrite.Check("--file", file, inputsOf(ctx, refs, trust)...); err != nil {
+		return Contents{}, err
+	}
 	m, err := connect(ctx, ws)
 	if err != nil {
 		return Contents{}, err

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
@@ -67,6 +69,9 @@ func Explore(ctx context.Context, ws *workspace.Workspace, o ExploreOptions, ref
 			return exit.Usagef("--html %s: the folder %s does not exist", o.HTML, filepath.Dir(o.HTML))
 		}
 	}
+	if err := overwrite.Check("--html", o.HTML, o.Compare, o.Model); err != nil {
+		return err
+	}
 	if o.JUnit && o.DryRun {
 		return exit.Usagef("--dry-run has no results for -o junit: use -o json")
 	}
@@ -77,7 +82,9 @@ func Explore(ctx context.Context, ws *workspace.Workspace, o ExploreOptions, ref
 		return exit.Usagef("--model is for a simulation: add --simulated")
 	}
 	request := workspace.Request{Ref: ref, Source: o.Source, IfRunning: workspace.Reuse, DryRun: o.DryRun}
-	request.Check = func(files *labs.Lab, _ engine.State) error { return o.use(declaredTraffic(files)) }
+	request.Check = func(files *labs.Lab, _ engine.State) error {
+		return cmp.Or(o.checkPage(files), o.use(declaredTraffic(files)))
+	}
 	up, err := ws.Ensure(ctx, request)
 	if !o.Keep {
 		defer func() { err = errors.Join(err, up.Cleanup(ctx)) }()
@@ -148,6 +155,9 @@ func exploreModel(ctx context.Context, con *console.Console, o ExploreOptions, d
 
 // tryFaults plans and tries the faults, and prints and saves the result. definition is nil for an attached project.
 func tryFaults(ctx context.Context, con *console.Console, o ExploreOptions, lab explore.Lab, definition *labs.Lab, before explore.Result) error {
+	if err := o.checkPage(definition); err != nil {
+		return err
+	}
 	patience := 30 * time.Second
 	if o.noTraffic != nil {
 		patience = 0

@@ -12,11 +12,20 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
+
+// checkPage refuses to write the page over a file of the lab. definition may be nil.
+func (o ExploreOptions) checkPage(definition *labs.Lab) error {
+	if definition == nil {
+		return nil
+	}
+	return overwrite.Check("--html", o.HTML, definition.InputFiles()...)
+}
 
 // saveExplored writes the page and the scenarios. It does not replace scenarios, because they may have been edited.
 func saveExplored(con *console.Console, o ExploreOptions, definition *labs.Lab, r explore.Result) error {

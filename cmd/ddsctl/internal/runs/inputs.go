@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs"
@@ -38,6 +39,18 @@ func (r *scenarioRuns) bind(lab *labs.Lab) error {
 		workspace.SayTraffic(r.ws.Console, s.Traffic()...)
 	}
 	return err
+}
+
+// checkModelFile refuses to write a model over a file of the lab, or over the rows of the scenario.
+func (r *scenarioRuns) checkModelFile(lab *labs.Lab) error {
+	inputs := lab.InputFiles()
+	for _, spec := range r.found.Scenario.Workloads {
+		if spec.CSV != "" {
+			beside := filepath.Join(filepath.Dir(r.found.File), spec.CSV)
+			inputs = append(inputs, beside, filepath.Join(lab.Source, spec.CSV))
+		}
+	}
+	return overwrite.Check("--out", r.modelFile, inputs...)
 }
 
 // bindAttached is bind for a project that ddsctl did not start.

@@ -70,10 +70,11 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) er
 
 // scenarioRuns are the runs of one command.
 type scenarioRuns struct {
-	ws      *workspace.Workspace
-	options Options
-	found   library.Found
-	store   store.Store
+	ws        *workspace.Workspace
+	options   Options
+	found     library.Found
+	modelFile string // that Measure will write, or ""
+	store     store.Store
 
 	started *workspace.Ensured // the lab, if it was started for the runs
 	traffic []workload.Spec    // of the last run
@@ -163,7 +164,7 @@ func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab,
 	}
 	r.traffic = r.found.Scenario.Workloads
 	request.Check = func(lab *labs.Lab, state engine.State) error {
-		if err := r.bind(lab); err != nil {
+		if err := cmp.Or(r.checkModelFile(lab), r.bind(lab)); err != nil {
 			return err
 		}
 		r.traffic = simulate.Workloads(lab, r.found.Scenario)

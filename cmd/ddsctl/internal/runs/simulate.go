@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/version"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
@@ -203,7 +205,11 @@ func Measure(ctx context.Context, ws *workspace.Workspace, o Options, ref string
 	if err != nil {
 		return err
 	}
-	runs := &scenarioRuns{ws: ws, options: o, found: found}
+	o.Out = cmp.Or(o.Out, modelFile(found))
+	if err := overwrite.Check("--out", o.Out, found.File); err != nil {
+		return err
+	}
+	runs := &scenarioRuns{ws: ws, options: o, found: found, modelFile: o.Out}
 	defer runs.end(ctx)
 	running, err := runs.up(ctx, script.Compare{})
 	if err != nil {
@@ -212,6 +218,9 @@ func Measure(ctx context.Context, ws *workspace.Workspace, o Options, ref string
 	defer func() { _ = running.Close() }()
 	if running.Definition == nil {
 		return fmt.Errorf("measure %s: %w", running.Project, running.DefinitionError)
+	}
+	if err := runs.checkModelFile(running.Definition); err != nil {
+		return err
 	}
 	client, err := running.Traffic(ctx)
 	if err != nil {
@@ -230,9 +239,6 @@ func Measure(ctx context.Context, ws *workspace.Workspace, o Options, ref string
 	}
 	e := Environment(ctx, ws)
 	m.Measured = fmt.Sprintf("%s on %s/%s, kernel %s, %d CPUs", time.Now().Format(time.DateOnly), e.OS, e.Arch, e.Kernel, e.CPUs)
-	if o.Out == "" {
-		o.Out = modelFile(found)
-	}
 	if err := wholefile.Write(o.Out, 0o644, m.Encode); err != nil {
 		return fmt.Errorf("write the model: %w", err)
 	}

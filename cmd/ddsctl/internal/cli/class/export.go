@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/scenarios/class"
@@ -74,6 +75,9 @@ func classExport(ctx context.Context, con *console.Console, o classExportOptions
 	}
 	if _, terminal := console.Terminal(con.Stdout); terminal && o.format == "xlsx" && o.file == "" {
 		return exit.Usagef("an Excel file cannot be shown in a terminal: add --file grades.xlsx")
+	}
+	if err := overwrite.Check("--file", o.file, serverFiles(o.data)...); err != nil {
+		return err
 	}
 	c, err := instructor(con, o.data)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/hint"
@@ -52,6 +54,16 @@ func instructor(con *console.Console, data string) (*client.Client, error) {
 		return nil, fmt.Errorf("instructor link: %w", err)
 	}
 	return client.New(link, link.Token)
+}
+
+// serverFiles returns the files and folders that a server keeps in its data folder. Users may keep others there, such
+// as backups.
+func serverFiles(data string) []string {
+	files := []string{host.LinksFile(data)}
+	for _, name := range []string{"etcd", "tls", "audit.jsonl"} {
+		files = append(files, filepath.Join(data, name))
+	}
+	return files
 }
 
 func dataFlag(cmd *cobra.Command, data *string) {
@@ -107,6 +119,9 @@ DATA/tls and DATA/links.json too.
   ddsctl class restore class.db --data ./restored`,
 		Args: command.Positional(cobra.ExactArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := overwrite.Check("the backup", args[0], serverFiles(data)...); err != nil {
+				return err
+			}
 			c, err := instructor(con, data)
 			if err != nil {
 				return err

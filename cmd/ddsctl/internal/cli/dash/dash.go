@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/internal/hint"
@@ -110,9 +111,12 @@ func dash(ctx context.Context, ws *workspace.Workspace, o dashOptions, execute E
 		return exit.Usagef("--replay does not use a running lab: leave out %q", args[0])
 	}
 	if o.replay != "" {
+		if err := o.checkOutputs(o.replay); err != nil {
+			return err
+		}
 		return dashReplay(ctx, ws.Console, o, options, width, height)
 	}
-	home := &dashHome{ws: ws, interval: o.interval, past: newDashPast()}
+	home := &dashHome{ws: ws, interval: o.interval, past: newDashPast(), checkOutputs: o.checkOutputs}
 	options.Heard = home.past.add
 	options.Home, options.Commander = home, dashCommander{ws.Config, execute}
 	if options.Session, err = home.first(ctx, args); err != nil {
@@ -131,6 +135,14 @@ func dash(ctx context.Context, ws *workspace.Workspace, o dashOptions, execute E
 	}
 	defer func() { _ = options.Session.Close() }()
 	return dashStill(ctx, ws.Console, o, options, width, height, max(int(o.after/o.interval), 2))
+}
+
+// checkOutputs refuses to write a recording or a picture over a file that the dashboard reads.
+func (o dashOptions) checkOutputs(inputs ...string) error {
+	if o.snapshot != "" {
+		return overwrite.Check("--snapshot", o.snapshot, inputs...)
+	}
+	return overwrite.Check("--record", o.record, inputs...)
 }
 
 // dashLook chooses the theme based on flags and environment variables.

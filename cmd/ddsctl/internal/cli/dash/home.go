@@ -27,6 +27,9 @@ import (
 
 // dashHome gives the dashboard access to the catalogue and to the running labs.
 type dashHome struct {
+	// checkOutputs is called with the files of each lab that the dashboard opens. It may be nil.
+	checkOutputs func(inputs ...string) error
+
 	ws       *workspace.Workspace
 	interval time.Duration
 	past     *dashPast
@@ -112,6 +115,11 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 	handle, err := h.ws.OpenLive(ctx, lab)
 	if err != nil {
 		return nil, err
+	}
+	if handle.Definition != nil && h.checkOutputs != nil {
+		if err := h.checkOutputs(handle.Definition.InputFiles()...); err != nil {
+			return nil, errors.Join(err, handle.Close())
+		}
 	}
 	handle.SetInterval(h.interval)
 	client, err := h.ws.Engine(ctx)

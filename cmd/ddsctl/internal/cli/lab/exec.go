@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
@@ -26,7 +27,7 @@ type execOptions struct {
 func newExecCommand(ws *workspace.Workspace) *cobra.Command {
 	var o execOptions
 	cmd := &cobra.Command{
-		Use:   "exec [LAB] NODE COMMAND [ARG...]",
+		Use:   "exec [LAB] NODE [--] COMMAND [ARG...]",
 		Short: "Run a command in a node of a running lab",
 		Long: `Runs a command in a node and exits with the command's exit code. On a terminal,
 the command gets a terminal too; piped input is passed on to it.`,
@@ -79,10 +80,26 @@ func labExec(ctx context.Context, ws *workspace.Workspace, o execOptions, args [
 	if err != nil {
 		return err
 	}
-	if len(words) == 1 {
-		return exit.AsUsage(hint.Wrap(fmt.Errorf("which command should run in %s?", words[0]), "to open a shell, use `ddsctl lab shell %s`", words[0]))
+	line, err := commandFor(words[0], words[1:])
+	if err != nil {
+		return exit.AsUsage(err)
 	}
-	return exec(ctx, ws, o, words[0], node, words[1:])
+	return exec(ctx, ws, o, words[0], node, line)
+}
+
+// commandFor returns the command among the words that follow a node. Flags end at the node, so a -- after it is still
+// there.
+func commandFor(node string, words []string) ([]string, error) {
+	if len(words) > 0 && words[0] == "--" {
+		words = words[1:]
+	} else if len(words) > 0 && strings.HasPrefix(words[0], "-") {
+		return nil, hint.Wrap(fmt.Errorf("%s is not a command", words[0]), "put the flags of ddsctl before %s", node)
+	}
+	if len(words) == 0 {
+		return nil, hint.Wrap(fmt.Errorf("which command should run in %s?", node),
+			"to open a shell, use `ddsctl lab shell %s`", node)
+	}
+	return words, nil
 }
 
 func labShell(ctx context.Context, ws *workspace.Workspace, o execOptions, args []string) error {

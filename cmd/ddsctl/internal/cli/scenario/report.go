@@ -12,7 +12,9 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/report"
@@ -87,12 +89,14 @@ func scenarioReport(con *console.Console, o reportOptions, args []string) error 
 	runs := store.New("")
 	var records []record.Record
 	var folders []store.Folder
+	var inputs []string
 	for _, ref := range args {
 		r, folder, err := runs.Load(ref)
 		if err != nil {
 			return err
 		}
 		records, folders = append(records, r), append(folders, folder)
+		inputs = append(inputs, recordFile(ref, folder))
 	}
 	wrote := con.Tell
 	if con.Format != output.Table {
@@ -101,9 +105,12 @@ func scenarioReport(con *console.Console, o reportOptions, args []string) error 
 		o.html = filepath.Join(folders[0].Path, store.ReportFile)
 	}
 	if o.html != "" {
-		folder, name := store.Folder{Path: filepath.Dir(o.html)}, filepath.Base(o.html)
-		if err := folder.Write(name, func(w io.Writer) error { return report.HTML(w, records...) }); err != nil {
+		if err := overwrite.Check("--html", o.html, inputs...); err != nil {
 			return err
+		}
+		page := func(w io.Writer) error { return report.HTML(w, records...) }
+		if err := wholefile.Write(o.html, 0o644, page); err != nil {
+			return fmt.Errorf("write %s: %w", o.html, err)
 		}
 		if len(records) > 1 {
 			compareRuns(con, records)
@@ -111,7 +118,7 @@ func scenarioReport(con *console.Console, o reportOptions, args []string) error 
 		wrote("%s", o.html)
 	}
 	if o.pictures != "" {
-		if err := writePictures(o, records, wrote); err != nil {
+		if err := writePictures(o, records, inputs, wrote); err != nil {
 			return err
 		}
 	}
@@ -119,6 +126,15 @@ func scenarioReport(con *console.Console, o reportOptions, args []string) error 
 		return con.Print(records, nil, nil)
 	}
 	return nil
+}
+
+// recordFile returns the file from which store.Load has read the run in a folder.
+func recordFile(ref string, folder store.Folder) string {
+	named := filepath.Join(folder.Path, filepath.Base(ref))
+	if info, err := os.Stat(named); err == nil && !info.IsDir() {
+		return named
+	}
+	return filepath.Join(folder.Path, store.RecordFile)
 }
 
 // compareRuns shows the most important differences. They go to standard error, because standard output has the path of
@@ -158,7 +174,7 @@ func listRuns(con *console.Console, runs store.Store) error {
 	return con.Print(entries, []string{"RUN", "VERDICT", "STARTED", "VARIANT"}, rows)
 }
 
-func writePictures(o reportOptions, records []record.Record, wrote func(format string, args ...any)) error {
+func writePictures(o reportOptions, records []record.Record, inputs []string, wrote func(string, ...any)) error {
 	if err := os.MkdirAll(o.pictures, 0o755); err != nil {
 		return fmt.Errorf("create the folder for charts: %w", err)
 	}
@@ -172,6 +188,9 @@ func writePictures(o reportOptions, records []record.Record, wrote func(format s
 			}
 			if len(records) > 1 {
 				name = fmt.Sprintf("%d-%s", i+1, name)
+			}
+			if err := overwrite.Check("--pictures", filepath.Join(o.pictures, name), inputs...); err != nil {
+				return err
 			}
 			if err := (store.Folder{Path: o.pictures}).Write(name, draw(piece.Scene)); err != nil {
 				return err

@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -94,6 +95,11 @@ func run(ctx context.Context, ws *workspace.Workspace, o options, args []string)
 		return err
 	}
 	defer lab.Close() // read-only connections
+	if lab.Definition != nil {
+		if err := overwrite.Check("--diagram", o.diagram, lab.Definition.InputFiles()...); err != nil {
+			return err
+		}
+	}
 	err = follow(ctx, ws.Console, lab, o, selected, nodes, drawing)
 	if err != nil && !errors.Is(err, syscall.EPIPE) && ctx.Err() == nil {
 		return err

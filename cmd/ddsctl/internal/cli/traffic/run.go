@@ -1,10 +1,12 @@
 package traffic
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,17 +17,18 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
+	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/report"
-	"github.com/ddsctl/ddsctl/scenarios/store"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
 )
 
@@ -90,8 +93,12 @@ type trafficResult struct {
 }
 
 func trafficRun(ctx context.Context, con *console.Console, flags changed, args []string, o trafficRunOptions) error {
-	spec, err := stoppable.Call(ctx, func() (workload.Spec, error) { return o.workload.spec(con.Stdin, flags, args) })
+	described := o.workload // spec replaces the name of the body's file with its text
+	spec, err := stoppable.Call(ctx, func() (workload.Spec, error) { return described.spec(con.Stdin, flags, args) })
 	if err != nil {
+		return err
+	}
+	if err := o.checkOutputs(spec, con.Stdin); err != nil {
 		return err
 	}
 	var expectations []expect.Expectation
@@ -186,11 +193,28 @@ func endOf(windows []telemetry.Snapshot) time.Time {
 // pageWidth is the width in letters of the text report on a page.
 const pageWidth = 100
 
+// checkOutputs refuses to write results over the files that the workload comes from.
+func (o trafficRunOptions) checkOutputs(spec workload.Spec, stdin io.Reader) error {
+	inputs := []string{o.workload.file, spec.TLS.CAFile, spec.TLS.CertFile, spec.TLS.KeyFile}
+	if spec.CSV != "" {
+		inputs = append(inputs, filepath.Join(filepath.Dir(o.workload.file), spec.CSV))
+	}
+	if body, named := strings.CutPrefix(o.workload.body, "@"); named {
+		inputs = append(inputs, body)
+	}
+	if file, redirected := stdin.(*os.File); redirected && slices.Contains(inputs, "-") {
+		inputs = append(inputs, file.Name()) // /dev/stdin, which leads to the file
+	}
+	return cmp.Or(overwrite.Check("--csv", o.csv, inputs...), overwrite.Check("--html", o.html, inputs...))
+}
+
 // write writes the files that the flags ask for.
 func (o trafficRunOptions) write(result trafficResult, spec workload.Spec, windows []telemetry.Snapshot, interrupted bool) error {
 	file := func(path string, write func(io.Writer) error) error {
-		dir, name := filepath.Split(path)
-		return (store.Folder{Path: filepath.Clean(dir)}).Write(name, write)
+		if err := wholefile.Write(path, 0o644, write); err != nil {
+			return fmt.Errorf("write %s: %w", path, err)
+		}
+		return nil
 	}
 	if o.csv != "" {
 		if err := file(o.csv, result.CSV); err != nil {

@@ -1,4 +1,6 @@
-package csvfile
+// Package charset decodes text files as editors and spreadsheets save them: in UTF-8 or UTF-16, or in a code page that
+// it guesses.
+package charset
 
 import (
 	"bytes"
@@ -12,11 +14,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
-
-	"github.com/ddsctl/ddsctl/internal/hint"
 )
-
-const saveAsUTF8 = "save it as CSV UTF-8"
 
 // Guess is the encoding of a file that is not Unicode. The bytes alone cannot prove it, so the user should be told.
 type Guess struct {
@@ -31,10 +29,6 @@ func Decode(file []byte) (text string, guessed Guess, err error) {
 		return "", Guess{}, err
 	}
 	text = strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
-	line, rest, found := strings.Cut(text, "\n")
-	if found && len(line) == len("sep=;") && strings.HasPrefix(strings.ToLower(line), "sep=") {
-		text = "\n" + rest // Excel's own note about the separator; the line numbers stay
-	}
 	return text, guessed, nil
 }
 
@@ -70,7 +64,7 @@ func zeros(file []byte, place int) (n int) {
 func wide(file []byte, order unicode.Endianness) (string, error) {
 	text, err := unicode.UTF16(order, unicode.UseBOM).NewDecoder().Bytes(file)
 	if err != nil || bytes.ContainsRune(text, utf8.RuneError) {
-		return "", hint.Wrap(errors.New("the file is not valid UTF-16"), saveAsUTF8)
+		return "", errors.New("the file is not valid UTF-16")
 	}
 	return string(text), nil
 }
@@ -158,7 +152,7 @@ func guess(file []byte) (string, Guess, error) {
 	if err != nil || bytes.ContainsRune(decoded, utf8.RuneError) || 4*best.wrong > len(best.words) {
 		line := 1 + max(bytes.Count(file[:first], []byte("\n")), bytes.Count(file[:first], []byte("\r")))
 		const unknown = "the file is not UTF-8, and the encoding of its letters is unknown (the first is in line %d)"
-		return "", Guess{}, hint.Wrap(fmt.Errorf(unknown, line), saveAsUTF8)
+		return "", Guess{}, fmt.Errorf(unknown, line)
 	}
 	return string(decoded), Guess{Encoding: page.name, Words: best.words[:min(len(best.words), 4)]}, nil
 }

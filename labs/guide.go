@@ -1,0 +1,50 @@
+package labs
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/charset"
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+// Guide returns the lab's guide in Markdown, or "" if there is none. Below its title is the lab's chapter of the book.
+// If the guide cannot be read, the text is the reason.
+func (l *Lab) Guide() string {
+	if l.files == nil {
+		return ""
+	}
+	text, _, err := readGuide(l.files)
+	if errors.Is(err, fs.ErrNotExist) {
+		return ""
+	}
+	if err != nil {
+		return fmt.Sprintf("# %s\n\nThe guide cannot be shown: %v.\n", l.Title, err)
+	}
+	title, rest, found := strings.Cut(text, "\n")
+	if l.Format == nil || l.Format.Chapter == 0 || !found {
+		return text
+	}
+	chapter := format.ChapterWords(format.Chapters(l.Format.Edition, l.Format.Chapter))
+	return fmt.Sprintf("%s\n\n*Designing Distributed Systems*, %s\n%s", title, chapter, rest)
+}
+
+// readGuide returns the guide of a folder in UTF-8, and a warning if its letters may be wrong.
+func readGuide(files fs.FS) (text, warning string, err error) {
+	file, err := readText(files, GuideFile)
+	if err != nil {
+		return "", "", err
+	}
+	const remedy = ": save the file with the encoding UTF-8"
+	text, guessed, unknown := charset.Decode(file)
+	if unknown != nil { // its commands and most of its text can still be used
+		text, _, err = charset.Decode([]byte(strings.ToValidUTF8(string(file), "\ufffd")))
+		return text, "is not UTF-8, so some of its letters cannot be shown" + remedy, err
+	}
+	if guessed.Encoding != "" {
+		warning = "is not UTF-8, so it is read as " + guessed.Encoding + remedy
+	}
+	return text, warning, nil
+}
