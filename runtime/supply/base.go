@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"runtime"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -41,7 +42,9 @@ func (c *call) base(ctx context.Context, r Request) (id, how string, err error) 
 			return id, present, err
 		}
 	}
-	pullErr := c.pull(ctx, Base, true)
+	canBootstrap := c.canBootstrap()
+	_, found, _ := there() // an error is returned below
+	pullErr := c.pull(ctx, Base, canBootstrap || found)
 	if pullErr == nil {
 		return c.presentAs(ctx, Base, pulled)
 	}
@@ -51,15 +54,38 @@ func (c *call) base(ctx context.Context, r Request) (id, how string, err error) 
 	if id, found, err := there(); found || err != nil {
 		return id, present, err
 	}
-	c.say(engine.ImageProgress{Image: Base, Stage: engine.StageBootstrap, Text: fmt.Sprintf("cannot be pulled (%v); creating it from Debian packages", pullErr)})
-	if err := c.bootstrap(ctx); err != nil {
-		next := hint.Of(err)
-		if next == "" {
-			next = "transfer the image from a machine with network access: run `docker save debian:trixie-slim` there and `docker load` here"
-		}
-		return "", "", hint.Wrap(fmt.Errorf("image %s cannot be created from Debian packages: %w (and it cannot be pulled: %w)", Base, err, pullErr), "%s", next)
+	if !canBootstrap {
+		return "", "", baseFailure(fmt.Errorf("image %s cannot be pulled: %w", Base, pullErr), withoutBootstrap())
 	}
-	return c.presentAs(ctx, Base, bootstrapped)
+	c.say(engine.ImageProgress{Image: Base, Stage: engine.StageBootstrap, Text: fmt.Sprintf("cannot be pulled (%v); creating it from Debian packages", pullErr)})
+	err = c.bootstrap(ctx)
+	if err == nil {
+		return c.presentAs(ctx, Base, bootstrapped)
+	}
+	if ctx.Err() == nil && worthRetrying(pullErr, c.registryTimeout(false)) { // it is the only source after all
+		if pullErr = c.pull(ctx, Base, false); pullErr == nil {
+			return c.presentAs(ctx, Base, pulled)
+		}
+	}
+	both := fmt.Errorf("image %s cannot be created from Debian packages: %w (and it cannot be pulled: %w)",
+		Base, err, pullErr)
+	return "", "", baseFailure(both, hint.Of(err))
+}
+
+// baseFailure adds the next steps to the error of the base image: the pull, and another one unless it is "".
+func baseFailure(err error, otherwise string) error {
+	if otherwise == "" {
+		return hint.Wrap(err, "%s", pullHint(Base))
+	}
+	return hint.Wrap(err, "%s; or %s", pullHint(Base), otherwise)
+}
+
+// withoutBootstrap returns how to get the tool that creates the base image, or "" if this system has none.
+func withoutBootstrap() string {
+	if runtime.GOOS != "linux" {
+		return ""
+	}
+	return "install " + bootstrapTool + " (`make setup` on Debian and Ubuntu), which creates it from Debian packages"
 }
 
 // bootstrap streams the file system into the engine while it is being created.

@@ -76,8 +76,10 @@ func (c *call) prepareBases(ctx context.Context, t *task, spec *engine.BuildSpec
 	}
 	spec.Pull = false
 	for _, base := range remote {
-		if err := c.pullFor(ctx, base.ref, base.platform, false); err != nil {
-			return needs(base, err)
+		err := c.pullFor(ctx, base.ref, base.platform, false)
+		c.endProgress(base.ref)
+		if err != nil {
+			return hint.Wrap(needs(base, err), "%s", pullHint(base.ref))
 		}
 	}
 	return nil

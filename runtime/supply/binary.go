@@ -108,8 +108,10 @@ func (c *call) released(ctx context.Context, ref string, read func(saved io.Read
 		return err
 	}
 	if !found {
-		if err := c.pull(ctx, ref, true); err != nil {
-			return err
+		err := c.pull(ctx, ref, installed("go")) // the other source is a build
+		c.endProgress(ref)
+		if err != nil {
+			return fmt.Errorf("%w (try `docker pull %s`)", err, ref)
 		}
 		defer func() { _ = c.engine.RemoveImage(context.WithoutCancel(ctx), ref) }() // it would only use disk space
 	}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/supply"
 )
@@ -29,6 +30,7 @@ type shelf struct {
 	inUse  map[string]bool         // IDs
 	remote map[string]bool
 	silent []string
+	slow   time.Duration // until a registry first responds
 	arch   string
 	calls  []string
 	next   int
@@ -158,6 +160,9 @@ func (s *shelf) PullImage(ctx context.Context, ref string, progress func(engine.
 			<-ctx.Done()
 			return ctx.Err()
 		}
+	}
+	if err := stoppable.Sleep(ctx, s.slow); err != nil {
+		return err
 	}
 	if !has {
 		return fmt.Errorf("pull image %s: %w: manifest unknown", ref, engine.ErrNotFound)

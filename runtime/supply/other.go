@@ -16,7 +16,9 @@ func (c *call) other(ctx context.Context, t *task, r Request) (id, how string, e
 	case "always":
 		if err := c.pullSlot(ctx, r.Ref, r.Build != nil); err != nil {
 			if r.Build == nil || ctx.Err() != nil {
-				return "", "", hint.Wrap(fmt.Errorf("image %s: %w", r.Ref, err), "`pull_policy: missing` uses the image on this machine if there is one")
+				return "", "", hint.Wrap(fmt.Errorf("image %s: %w", r.Ref, err),
+					"try `docker pull %s`; `pull_policy: missing` uses the image on this machine if there is one",
+					r.Ref)
 			}
 			return c.buildSection(ctx, t, r)
 		}
@@ -58,7 +60,8 @@ func (c *call) missing(ctx context.Context, t *task, r Request) (id, how string,
 		return "", "", pullErr
 	case r.Build == nil:
 		return "", "", hint.Wrap(fmt.Errorf("image %s is not on this machine and cannot be pulled: %w", r.Ref, pullErr),
-			"transfer it from a machine with network access (`docker save` there, `docker load` here), add a `build` section to the service, or use one of ddsctl's own images: `ddsctl image list`")
+			"%s; or add a `build` section to the service, or use one of ddsctl's own images: `ddsctl image list`",
+			pullHint(r.Ref))
 	}
 	id, how, err = c.buildSection(ctx, t, r)
 	if err != nil {

@@ -52,6 +52,9 @@ func (c *call) ownFolder(ctx context.Context, t *task, r Request, name string) (
 	}
 	id, err = c.build(ctx, t, engine.BuildSpec{Tag: r.Ref, Context: whole, NoCache: r.Force,
 		Labels: map[string]string{engine.LabelImageHash: hash, engine.LabelImage: name}}, func() (string, bool, error) { return c.current(ctx, r, hash) })
+	if hint.Of(err) != "" { // for example about its base image
+		return "", "", err
+	}
 	if err != nil {
 		return "", "", hint.Wrap(err, "the lines above are the last ones of the build; `ddsctl image build %s` tries again. Packages come from Debian's mirror: check whether it is reachable", name)
 	}

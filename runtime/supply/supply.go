@@ -13,7 +13,7 @@
 //   - debian:trixie-slim is pulled if a registry responds, and otherwise created from Debian packages with mmdebstrap.
 //   - Any other image follows its service's pull_policy and `build` section.
 //
-// If a registry does not respond within seconds, it is not contacted again during the same call.
+// A registry gets seconds to respond if the image has another source, and minutes if it has none.
 package supply
 
 import (
@@ -24,6 +24,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"os/exec"
 	"runtime"
 	"slices"
 	"sync/atomic"
@@ -80,7 +81,7 @@ type Options struct {
 	// Fetched downloads and keeps files for images. The zero value uses the user's cache folder.
 	Fetched fetch.Store
 	// RegistryTimeout is the timeout for a registry's first response. 0 means 5 s if there is another source for the
-	// image, and 15 s otherwise.
+	// image, and 2 min otherwise.
 	RegistryTimeout time.Duration
 	// Patience is the old name of RegistryTimeout.
 	//
@@ -102,6 +103,8 @@ type Supply struct {
 	engine  Engine
 	options Options
 	arch    atomic.Pointer[string] // the engine's architecture, if it is known
+	// canBootstrap reports whether this machine can create the base image.
+	canBootstrap func() bool
 }
 
 // New returns a Supply for an engine.
@@ -118,10 +121,18 @@ func New(e Engine, options Options) *Supply {
 	if options.Workers <= 0 {
 		options.Workers = max(2, runtime.NumCPU())
 	}
+	canBootstrap := func() bool { return true }
 	if options.Bootstrap == nil {
+		canBootstrap = func() bool { return installed(bootstrapTool) }
 		options.Bootstrap = debootstrap{environment: options.Environment}.run
 	}
-	return &Supply{engine: e, options: options}
+	return &Supply{engine: e, options: options, canBootstrap: canBootstrap}
+}
+
+// installed reports whether a program is on the PATH.
+func installed(name string) bool {
+	_, err := exec.LookPath(name)
+	return err == nil
 }
 
 // Request requests an image.

@@ -11,6 +11,7 @@ import (
 	"github.com/moby/moby/client"
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -73,7 +74,8 @@ func (c *Client) PullImage(ctx context.Context, ref string, progress func(engine
 // PullPlatform pulls an image for a platform, such as linux/amd64. "" means the engine's.
 func (c *Client) PullPlatform(ctx context.Context, ref, os string, progress func(engine.ImageProgress)) error {
 	logins := c.logins()
-	auth, err := logins.header(ref)
+	// The program that stores logins may wait for the user, and cannot be cancelled.
+	auth, err := stoppable.Call(ctx, func() (string, error) { return logins.header(ref) })
 	if err != nil {
 		return fmt.Errorf("pull image %s: %w", ref, err)
 	}
