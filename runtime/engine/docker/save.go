@@ -2,6 +2,7 @@ package docker
 
 import (
 	"context"
+	"errors"
 	"io"
 	"strings"
 
@@ -29,6 +30,15 @@ func (c *Client) LoadImages(ctx context.Context, saved io.Reader) error {
 		return c.wrap(err, "load images")
 	}
 	defer func() { _ = stream.Close() }()
-	_, err = follow(stream, "", engine.StageImport, nil)
-	return c.wrap(err, "load images")
+	var failures []error
+	_, err = follow(stream, "", engine.StageImport, func(p engine.ImageProgress) {
+		if strings.HasPrefix(p.Text, unpackFailure) {
+			failures = append(failures, errors.New(p.Text))
+		}
+	})
+	return c.wrap(errors.Join(append(failures, err)...), "load images")
 }
+
+// unpackFailure starts the line with which the containerd store reports an image that it has named but cannot run.
+// It sends that as ordinary output.
+const unpackFailure = "Error unpacking image"

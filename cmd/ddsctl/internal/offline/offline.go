@@ -3,6 +3,7 @@ package offline
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -92,7 +93,7 @@ func Export(ctx context.Context, ws *workspace.Workspace, file string, refs []st
 			return err
 		}
 		defer func() { _ = saved.Close() }()
-		shown := m.show(file, "packing", saved)
+		shown := m.show(file, "packing", newCompleteReader(saved, c.Images))
 		defer shown.close()
 		buffered := bufio.NewWriterSize(w, 1<<20)
 		if err := imagefile.Pack(buffered, c, shown); err != nil {
@@ -100,6 +101,10 @@ func Export(ctx context.Context, ws *workspace.Workspace, file string, refs []st
 		}
 		return buffered.Flush()
 	})
+	if errors.Is(err, errIncomplete) {
+		err = hint.Wrap(err, "the engine has not kept them: remove that image and its base with `docker image rm`, "+
+			"and export again")
+	}
 	if err != nil {
 		return c, fmt.Errorf("export the images to %s: %w", file, err)
 	}
@@ -163,11 +168,18 @@ func Import(ctx context.Context, ws *workspace.Workspace, file string) (Contents
 	if err != nil {
 		return c, err
 	}
-	shown := m.show(file, "loading", saved)
+	shown := m.show(file, "loading", newCompleteReader(saved, c.Images))
 	err = m.LoadImages(ctx, shown)
 	shown.close()
 	if damage := shown.failure.Load(); damage != nil {
-		return c, hint.Wrap(fmt.Errorf("import %s: the file is incomplete or damaged: %w", file, *damage), "copy it again")
+		next := "copy it again"
+		if errors.Is(*damage, errIncomplete) {
+			next = "export it again"
+		}
+		return c, hint.Wrap(fmt.Errorf("import %s: the file is incomplete or damaged: %w", file, *damage), "%s", next)
+	}
+	if err != nil && strings.Contains(err.Error(), "no space left on device") {
+		err = hint.Wrap(err, "free some of the engine's disk space (see `docker system df`), and import the file again")
 	}
 	if err != nil {
 		return c, fmt.Errorf("import %s: %w", file, err)
