@@ -3,6 +3,7 @@ package ready
 import (
 	"bufio"
 	"context"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -204,8 +205,12 @@ func (r *reach) inside(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if !listens(table, r.probe.Port) {
+		addresses := listeners(table, r.probe.Port)
+		if len(addresses) == 0 {
 			return fmt.Errorf("nothing is listening on port %s", port)
+		}
+		if !r.target.HostNetwork && !slices.ContainsFunc(addresses, reachable) {
+			return fmt.Errorf("port %s is open only on localhost, where other containers cannot reach it", port)
 		}
 		return nil
 	}
@@ -256,17 +261,34 @@ const (
 	notFound      = 127
 )
 
-// listens reads the table of proc(5), net/tcp: local address as HEX:PORT in the second column, 0A (LISTEN) in the fourth.
-func listens(table string, port uint16) bool {
+// listeners returns the addresses that listen on a port. It reads the table of proc(5), net/tcp: local address as
+// HEX:PORT in the second column, 0A (LISTEN) in the fourth.
+func listeners(table string, port uint16) (addresses []netip.Addr) {
 	suffix := fmt.Sprintf(":%04X", port)
 	for line := range strings.Lines(table) {
 		columns := strings.Fields(line)
-		if len(columns) > 3 && columns[3] == "0A" && strings.HasSuffix(columns[1], suffix) {
-			return true
+		if len(columns) < 4 || columns[3] != "0A" {
+			continue
+		}
+		if digits, ok := strings.CutSuffix(columns[1], suffix); ok {
+			addresses = append(addresses, kernelAddress(digits))
 		}
 	}
-	return false
+	return addresses
 }
+
+// kernelAddress parses an address as a little-endian kernel prints it, in words of four bytes.
+func kernelAddress(digits string) netip.Addr {
+	raw, _ := hex.DecodeString(digits) // other text gives the zero address
+	for word := range slices.Chunk(raw, 4) {
+		slices.Reverse(word)
+	}
+	address, _ := netip.AddrFromSlice(raw)
+	return address
+}
+
+// reachable reports whether other containers can connect to a socket that listens on an address.
+func reachable(address netip.Addr) bool { return !address.Unmap().IsLoopback() }
 
 // parseAnswer extracts the last status line and the body from the output of curl or wget.
 func parseAnswer(text string) (status int, body string, ok bool) {

@@ -404,6 +404,6 @@ func FuzzAnswers(f *testing.F) {
 		if len(body) > len(text) {
 			t.Fatal("the body is longer than the answer")
 		}
-		listens(text, 80)
+		listeners(text, 80)
 	})
 }
