@@ -30,9 +30,10 @@ type http1 struct {
 	call       httpCall
 	unreported bool
 
-	status  int    // of the response that is being read
-	pending bool   // that response belongs to the oldest open request, and ends it
-	next    Parser // reads the connection after an upgrade
+	status     int    // of the response that is being read
+	pending    bool   // that response belongs to the oldest open request, and ends it
+	untilClose bool   // its body ends with the connection, and is no stream
+	next       Parser // reads the connection after an upgrade
 }
 
 // httpCall is what a request says about its response.
@@ -177,6 +178,7 @@ func (p *http1) endHeaders() error {
 	case p.status < 200, p.status == http.StatusNoContent, p.status == http.StatusNotModified, call.head:
 		m.part = httpFirstLine
 	case !m.chunked && m.length < 0: // a Parser does not see the end of the connection
+		p.untilClose = !m.events && !call.endless
 		p.reportResponse()
 		m.part = httpUntilClose
 	default:
@@ -191,7 +193,9 @@ func (p *http1) endHeaders() error {
 func (p *http1) reportResponse() {
 	if p.pending {
 		p.pending = false
-		p.observer.Response(p.open.pop(), httpResponse(p.status))
+		r := httpResponse(p.status)
+		r.UntilClose = p.untilClose
+		p.observer.Response(p.open.pop(), r)
 	}
 }
 

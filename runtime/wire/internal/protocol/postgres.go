@@ -55,7 +55,7 @@ const fullPacket = 500
 type postgresCall struct {
 	kind      byte   // Q for Query and FunctionCall, E for Execute, S for Sync, U for the startup
 	open      bool   // it was reported as a request, and has not ended
-	complete  bool   // its statement has succeeded, but the commit may still fail
+	complete  bool   // its statement has succeeded, but the commit or further statements may still fail
 	statement uint32 // of an Execute whose verb is unknown; otherwise 0
 }
 
@@ -237,7 +237,7 @@ func (p *postgres) end(r Response) {
 	}
 }
 
-// another reports a further statement of a Query. It has no latency, because the server responds to all at once.
+// another reports a further statement of a Query. It has no latency: the first one has that of the whole Query.
 func (p *postgres) another(v verb, r Response) {
 	p.observer.Request(0, Request{Operation: v.String(), Blocking: true})
 	p.observer.Response(0, r)
@@ -246,12 +246,12 @@ func (p *postgres) another(v verb, r Response) {
 func (p *postgres) completed(tag []byte) {
 	call := p.calls.oldest()
 	switch {
-	case call == nil || call.complete:
-	case call.kind == 'Q' && call.open:
-		p.end(Response{Status: "ok"})
+	case call == nil:
+	case call.kind == 'Q' && call.open && !call.complete:
+		call.complete = true // it ends with the whole Query, for which the client waits
 	case call.kind == 'Q':
 		p.another(postgresDialect.verb(tag), Response{Status: "ok"})
-	case call.kind == 'E':
+	case call.kind == 'E' && !call.complete:
 		if _, known := p.statements[call.statement]; call.statement != 0 && !known && len(tag) > 0 {
 			if v := postgresDialect.verb(tag); v.String() != "ROLLBACK" { // also the tag of a COMMIT after an error
 				p.statements.add(call.statement, v)
@@ -268,7 +268,8 @@ func (p *postgres) completed(tag []byte) {
 
 func (p *postgres) failed(state string) {
 	p.failure = state
-	if call := p.calls.oldest(); call != nil && call.kind == 'Q' && !call.open {
+	if call := p.calls.oldest(); call != nil && call.kind == 'Q' && (call.complete || !call.open) {
+		p.end(Response{Status: "ok"})
 		p.another(verbQuery, Response{Status: state, Failed: true})
 	} else if call != nil && call.open {
 		p.end(Response{Status: state, Failed: true})

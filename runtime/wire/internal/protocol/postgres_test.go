@@ -42,7 +42,11 @@ func postgresConversations() []conversation {
 			[]string{"> connect auxiliary", "< connect: 28P01 failed"}},
 		{"several statements in a query", []packet{
 			ask(&pg.Query{String: "begin; update t; oops"}), reply(done("BEGIN"), done("UPDATE 1"), fail("42601"), ready),
-		}, []string{"> BEGIN", "< BEGIN: ok", "> UPDATE blocking", "< UPDATE: ok", "> QUERY blocking", "< QUERY: 42601 failed"}},
+		}, []string{"> BEGIN", "> UPDATE blocking", "< UPDATE: ok",
+			"< BEGIN: ok", "> QUERY blocking", "< QUERY: 42601 failed"}},
+		{"a query lasts until its last statement has ended", []packet{
+			ask(&pg.Query{String: "select a; update t"}), reply(done("SELECT 9000")), reply(done("UPDATE 1"), ready),
+		}, []string{"> SELECT", "> UPDATE blocking", "< UPDATE: ok", "< SELECT: ok"}},
 		{"a statement that was prepared before gets its name from the first response", []packet{
 			ask(bind("s1"), execute, sync), reply(bound, done("INSERT 0 1"), ready),
 			ask(bind("s1"), execute, sync), reply(bound, fail("23505"), ready),

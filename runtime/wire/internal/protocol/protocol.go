@@ -53,6 +53,8 @@ type Response struct {
 	Status   string // telemetry.StatusUnanswered if the client has cancelled the request
 	Failed   bool
 	Blocking bool // like Request.Blocking, if only the response shows it
+	// UntilClose means that the response has only begun, and ends when the server closes the connection.
+	UntilClose bool
 }
 
 // Messages describes one partition of a topic. Offsets are nil unless they were seen.

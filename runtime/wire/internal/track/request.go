@@ -20,6 +20,7 @@ type request struct {
 	at                         time.Time
 	operation, protocol, trace string
 	blocking, auxiliary        bool
+	begun                      *outcome // of a response that ends with the connection
 }
 
 // outcome is how a request ended.
@@ -50,9 +51,29 @@ func (c *connection) Request(id uint64, r protocol.Request) {
 func (c *connection) Response(id uint64, r protocol.Response) {
 	cancelled := r.Status == telemetry.StatusUnanswered
 	o := outcome{status: printable(r.Status), failed: r.Failed || cancelled, unanswered: cancelled, blocking: r.Blocking}
-	if c.respond(id, o) && !c.asked {
+	respond := c.respond
+	if r.UntilClose {
+		respond = c.beginResponse
+	}
+	if respond(id, o) && !c.asked {
 		c.proven, c.link.answered = true, c.tracker.now
 	}
+}
+
+// beginResponse notes how a request will end when the connection does, and reports whether it was open.
+func (c *connection) beginResponse(id uint64, o outcome) bool {
+	i := slices.IndexFunc(c.open, func(r request) bool { return r.id == id })
+	if i >= 0 {
+		c.open[i].begun = &o
+	}
+	return i >= 0
+}
+
+// endBegun ends a request whose response has begun. If the server has not closed the connection, it was a stream.
+func (c *connection) endBegun(r request) {
+	o := *r.begun
+	o.blocking = !c.server.closed()
+	c.end(r, o)
 }
 
 // respond ends a request, and reports whether it was open.
@@ -94,6 +115,8 @@ func (c *connection) doubtful() bool { return c.parser != nil && c.joined && !c.
 func (c *connection) abandon(byClient bool) {
 	for _, r := range c.open {
 		switch {
+		case r.begun != nil:
+			c.endBegun(r)
 		case c.doubtful():
 		case r.blocking && byClient:
 			c.end(r, stoppedWaiting)
@@ -114,7 +137,9 @@ func (c *connection) timeOut(before time.Time) {
 			return false
 		}
 		c.tracker.open--
-		if !c.doubtful() {
+		if r.begun != nil {
+			c.endBegun(r)
+		} else if !c.doubtful() {
 			c.end(r, unanswered)
 		}
 		return true

@@ -137,3 +137,25 @@ func TestLagIsWhatASubscriberHasNotProcessed(t *testing.T) {
 	o.Messages(protocol.Messages{Topic: "orders", End: offset(100)})
 	require.Equal(t, offset(33), topic().Lag, "a delayed response does not move the end back")
 }
+
+func TestABodyWithoutALengthLastsUntilTheServerCloses(t *testing.T) {
+	const finBit, begun = 0x01, "HTTP/1.0 200 OK\r\n\r\nsome"
+	serverCloses := segment(40000, false, ackBit|finBit, uint32(len(begun)), getSize, "more")
+	clientCloses := segment(40000, true, ackBit|finBit, getSize, uint32(len(begun)), "")
+	exchange := func(wait time.Duration, last []byte) telemetry.Exchange {
+		b := newBench(protocol.All())
+		b.send(true, 0, 0, get)
+		b.send(false, 0, getSize, begun)
+		b.wait(wait)
+		b.Packet(b.at, last, len(last))
+		require.Len(t, b.exchanges, 1)
+		require.Equal(t, "200", b.exchanges[0].Status)
+		require.False(t, b.exchanges[0].Failed)
+		return b.exchanges[0]
+	}
+	whole := exchange(time.Second, serverCloses)
+	require.Equal(t, time.Second, whole.Duration)
+	require.False(t, whole.Blocking)
+	require.True(t, exchange(time.Second, clientCloses).Blocking, "a body that the client leaves has no latency")
+	require.True(t, exchange(2*responseTimeout, serverCloses).Blocking, "nor has a stream")
+}
