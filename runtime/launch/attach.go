@@ -113,11 +113,13 @@ func beside(to Attachment, state engine.State) (plan.Spec, error) {
 	if err != nil || to.Network == "" {
 		return spec, err
 	}
+	labels := testcontainersLabels(state.Outer)
+	labels[engine.LabelAttachedNetwork] = to.Network
 	for _, s := range spec.Project.Services {
-		s.Labels[engine.LabelAttachedNetwork] = to.Network
+		maps.Copy(s.Labels, labels)
 	}
 	if journal, ok := spec.Project.Volumes[helper.JournalVolume]; ok { // it outlasts the helpers
-		journal.Labels[engine.LabelAttachedNetwork] = to.Network
+		maps.Copy(journal.Labels, labels)
 	}
 	return spec, nil
 }

@@ -32,7 +32,8 @@ func (l *Launcher) OnNetwork(ctx context.Context, network string) (project strin
 	found, _, err := e.OnNetwork(ctx, "", network)
 	switch {
 	case errors.Is(err, engine.ErrNotFound):
-		return fail(engine.ErrNotFound, "`docker network ls` lists the networks")
+		return fail(engine.ErrNotFound, "`docker network ls` lists the networks; if it is on another engine, "+
+			"set DOCKER_HOST: ddsctl follows Docker's context, and Testcontainers may not")
 	case err != nil:
 		return "", state, err
 	case found.Labels[engine.LabelLab] != "":
@@ -58,6 +59,20 @@ func (l *Launcher) OnNetwork(ctx context.Context, network string) (project strin
 	}
 	state.Outer = []engine.Network{found} // the client joins no other network of these containers
 	return project, state, nil
+}
+
+// testcontainersLabels returns the labels by which Testcontainers removes networks after a test was killed. The helpers
+// get them too: otherwise they would stay, and keep the network in use.
+func testcontainersLabels(networks []engine.Network) map[string]string {
+	labels := map[string]string{}
+	for _, n := range networks {
+		for key, value := range n.Labels {
+			if strings.HasPrefix(key, "org.testcontainers") {
+				labels[key] = value
+			}
+		}
+	}
+	return labels
 }
 
 // stateOf returns the state of what ddsctl attaches to. For a network, it sets to.Network to the network's name.
