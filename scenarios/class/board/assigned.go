@@ -35,9 +35,9 @@ func (list assigned) find(lab, id string) (class.Assignment, bool) {
 
 // counts reports whether an exercise is part of the totals. That is the same for all students.
 func (b *Board) counts(lab, id string) bool {
-	_, current := b.course.exercise(lab, id)
+	e, current := b.course.exercise(lab, id)
 	_, isAssigned := b.assigned.find(lab, id)
-	return current && (isAssigned || len(b.assigned) == 0)
+	return current && !e.Optional && (isAssigned || len(b.assigned) == 0)
 }
 
 // worthOf returns the points that can be earned in a lab.
@@ -109,8 +109,10 @@ func (b *Board) Due(id string) []Due {
 				if b.personal(l.Slug, e.ID) {
 					d.Seeds[l.Slug+"/"+e.ID] = seedOf(place{id, l.Slug, e.ID})
 				}
-				d.Of++
-				d.Worth += e.Worth
+				if b.counts(l.Slug, e.ID) {
+					d.Of++
+					d.Worth += e.Worth
+				}
 			}
 		}
 		for _, m := range marks {

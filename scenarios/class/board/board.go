@@ -40,6 +40,8 @@ type Exercise struct {
 	Kind Kind
 	// Varies is set if students get different forms of the exercise in a personal assignment.
 	Varies bool
+	// Optional is set if not every machine can run the exercise. Its points are extra points.
+	Optional bool
 }
 
 // Kind is the kind of an exercise.

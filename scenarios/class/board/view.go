@@ -25,7 +25,7 @@ type Row struct {
 	// DoubtfulPoints.
 	Doubtful       int     `json:"doubtful,omitempty"`
 	DoubtfulPoints float64 `json:"doubtful_points,omitempty"`
-	// ExtraPoints are the points of exercises that were not assigned. They are not in Points either.
+	// ExtraPoints are the points of exercises that are optional or not assigned. They are not in Points either.
 	ExtraPoints float64 `json:"extra_points,omitempty"`
 	// Late is the number of exercises that were submitted late.
 	Late int `json:"late,omitempty"`
@@ -43,7 +43,7 @@ type Progress struct {
 	Attempts int     `json:"attempts"`
 	Points   float64 `json:"points"`
 	Worth    int     `json:"worth"`
-	// ExtraPoints are the points of its exercises that were not assigned.
+	// ExtraPoints are the points of its exercises that are optional or not assigned.
 	ExtraPoints float64 `json:"extra_points,omitempty"`
 	// ExtraWorth is 0, except from an older server, which gave students their own maximum after a lab had changed.
 	ExtraWorth int `json:"extra_worth,omitempty"`
@@ -133,7 +133,7 @@ func (b *Board) row(s *student, labs []string, total int) Row {
 			p.Worth = b.worthOf(l)
 		}
 		for _, e := range l.Exercises {
-			if s.labs[slug][e.ID] == nil {
+			if s.labs[slug][e.ID] == nil && !e.Optional {
 				p.Of++
 			}
 		}

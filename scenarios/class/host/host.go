@@ -40,6 +40,8 @@ type Config struct {
 	Downloads string
 	// Further contains exercises that are in no lab.yaml, by the name under which they count as a lab.
 	Further map[string][]format.Exercise
+	// Optional lists the exercises, as LAB/EXERCISE, that count only for students who have worked on them.
+	Optional []string
 	// URL is the address that students use. Default: https:// and an address of this machine.
 	URL string
 	// CertFile and KeyFile are the host's own certificate. Without them, the server creates one (package certificate).
@@ -67,6 +69,7 @@ func Serve(ctx context.Context, c Config, started func(Links)) (err error) {
 	if err != nil {
 		return err
 	}
+	markOptional(course, c.Optional)
 	handouts, err := c.handouts(ctx)
 	if err != nil {
 		return err
@@ -198,4 +201,13 @@ func course(ctx context.Context, further map[string][]format.Exercise) (board.Co
 		return 0
 	}
 	return course, find, nil
+}
+
+// markOptional makes exercises optional, which are named as LAB/EXERCISE.
+func markOptional(course board.Course, names []string) {
+	for _, lab := range course.Labs {
+		for i, e := range lab.Exercises {
+			lab.Exercises[i].Optional = slices.Contains(names, lab.Slug+"/"+e.ID)
+		}
+	}
 }

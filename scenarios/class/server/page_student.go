@@ -115,7 +115,8 @@ func (s *Server) studentLabs(now summary, row board.Row) []studentLab {
 			one.Marks = append(one.Marks, mark)
 		}
 		for _, x := range s.exercises(name) {
-			if !slices.ContainsFunc(marks[name], func(m board.Mark) bool { return m.Exercise == x.ID }) {
+			tried := slices.ContainsFunc(marks[name], func(m board.Mark) bool { return m.Exercise == x.ID })
+			if !tried && !x.Optional {
 				one.Marks = append(one.Marks, studentMark{Mark: board.Mark{Exercise: x.ID, Worth: x.Worth}, Result: "Not tried", Tone: "none"})
 			}
 		}

@@ -2,6 +2,7 @@ package acceptance
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/host"
@@ -83,4 +85,29 @@ func TestAClassWithAssignmentsAndStudentsWhoNeedHelp(t *testing.T) {
 	_, words, code = p.call(t.TempDir(), "class", "assign", "no-such-lab", "--data", p.data)
 	require.Equal(t, exit.Failed, code)
 	require.Contains(t, words, "the server's catalogue has no no-such-lab")
+}
+
+func TestAClassExpectsNoCaseThatNeedsAnotherProcessor(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the binary")
+	}
+	p := startClass(t)
+	links, err := host.LoadLinks(p.data)
+	require.NoError(t, err)
+	ada := t.TempDir()
+	call := func(args ...string) string {
+		text, words, code := p.call(ada, append([]string{"class"}, args...)...)
+		require.Zero(t, code, words)
+		return text + words
+	}
+	call("join", links.Join, "--name", "Ada")
+	require.NotContains(t, call("assign", "incident-sharded-redis/case-1", "--data", p.data), "x86-64")
+
+	const note = "incident-etcd-cluster/case-62 needs an x86-64 processor"
+	require.Contains(t, call("assign", "incident-etcd-cluster", "--data", p.data), note)
+	due := call("assignments")
+	require.Contains(t, due, note)
+	all, err := cases.Exercises()
+	require.NoError(t, err)
+	require.Regexp(t, fmt.Sprintf(`incident-etcd-cluster +- +0 of %d `, len(all["incident-etcd-cluster"])-1), due)
 }

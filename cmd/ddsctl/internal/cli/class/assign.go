@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
@@ -192,6 +193,9 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 			con.Tell("   due %s (%s); late work %s", assign.Words(one.Due, zone), assign.From(time.Now(), one.Due), assign.Late(one.Late))
 		}
 		con.Tell("   %s", assign.Wrong(one.WrongCost, one.Tries))
+		for _, note := range optionalNotes(one.Exercises) {
+			con.Tell("   %s", note)
+		}
 		if one.Personal {
 			con.Tell("   personal: each student gets their own form of the questions; answers to the common form do not count")
 		}
@@ -204,6 +208,17 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 		}
 	}
 	return nil
+}
+
+// optionalNotes describes the cases among assigned labs and exercises that not every machine can run.
+func optionalNotes(assigned []string) (notes []string) {
+	for _, name := range cases.Optional() {
+		lab, id, _ := strings.Cut(name, "/")
+		if (class.Assignment{Exercises: assigned}).Has(lab, id) {
+			notes = append(notes, name+" needs an x86-64 processor, so it gives only extra points")
+		}
+	}
+	return notes
 }
 
 // forAssignments explains why a server without assignments refuses a request about them.
@@ -271,6 +286,9 @@ func classAssignments(ctx context.Context, con *console.Console) error {
 			con.Say("%s: late work %s", d.Name, assign.Late(d.Late))
 		}
 		sayPrograms(con, d.Name, d.Exercises)
+		for _, note := range optionalNotes(d.Exercises) {
+			con.Say("%s: %s", d.Name, note)
+		}
 		if d.WrongCost != nil || d.Tries > 0 {
 			con.Say("%s: %s", d.Name, assign.Wrong(d.WrongCost, d.Tries))
 		}

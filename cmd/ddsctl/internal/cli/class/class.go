@@ -126,6 +126,7 @@ func classServe(ctx context.Context, con *console.Console, o classServeOptions) 
 	if o.Further, err = cases.Exercises(); err != nil {
 		return err
 	}
+	o.Optional = cases.Optional()
 	began := time.Now()
 	return host.Serve(ctx, o.Config, func(links host.Links) {
 		con.Say("serving the class at %s (started in %.1f s)", links.Server, time.Since(began).Seconds())

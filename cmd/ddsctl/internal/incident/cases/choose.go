@@ -39,6 +39,18 @@ func (m Machine) Runs(c Case) bool {
 	return m.injects(c.Fault) && (c.Decoy == nil || m.injects(c.Decoy))
 }
 
+// Optional returns the cases of the catalogue that need an x86-64 processor, as LAB/EXERCISE in a class.
+func Optional() (names []string) {
+	all, _ := Catalogue() // it is embedded
+	arm := Machine{Info: engine.Info{Arch: "aarch64"}}
+	for _, c := range all {
+		if !arm.Runs(c) {
+			names = append(names, c.Progress()+"/"+c.Exercise().ID)
+		}
+	}
+	return names
+}
+
 func (m Machine) injects(words []string) bool {
 	spec, _ := fault.Parse(words) // it was validated
 	switch spec.Kind {
