@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -256,8 +257,17 @@ func TestTooManyCallsAtOnceAreRefused(t *testing.T) {
 	all.Wait()
 }
 
+// socketDir returns a temporary folder for sockets. On macOS, the path from t.TempDir is too long for them.
+func socketDir(t *testing.T) string {
+	t.Helper()
+	dir, err := os.MkdirTemp("", "") //nolint:usetesting // see above
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	return dir
+}
+
 func TestManyClientsReachOneHelperThroughItsSocketAndBridges(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "run", "control.sock")
+	path := filepath.Join(socketDir(t), "run", "control.sock")
 	ctx, cancel := context.WithCancel(t.Context())
 	served := make(chan error, 1)
 	bridged := make(chan error, 5)
@@ -291,7 +301,7 @@ func TestManyClientsReachOneHelperThroughItsSocketAndBridges(t *testing.T) {
 }
 
 func TestABridgeWithoutAHelperSaysWhereToLook(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "none.sock")
+	path := filepath.Join(socketDir(t), "none.sock")
 	synctest.Test(t, func(t *testing.T) { // the bubble's fake clock makes the timeout pass at once
 		err := Bridge(t.Context(), path, strings.NewReader(""), io.Discard)
 		require.ErrorContains(t, err, "no helper is listening")
@@ -300,7 +310,7 @@ func TestABridgeWithoutAHelperSaysWhereToLook(t *testing.T) {
 }
 
 func TestListenTakesThePlaceOfASocketLeftBehind(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "control.sock")
+	path := filepath.Join(socketDir(t), "control.sock")
 	first, err := Listen(path)
 	require.NoError(t, err)
 	first.(*net.UnixListener).SetUnlinkOnClose(false) // the state after a SIGKILL

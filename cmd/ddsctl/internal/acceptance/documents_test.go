@@ -216,7 +216,7 @@ func TestCheapCommandLinesOfTheDocumentsWork(t *testing.T) {
 		require.NoError(t, err)
 		t.Run(strings.TrimPrefix(name, repository), func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			t.Setenv("DOCKER_HOST", "unix://"+filepath.Join(t.TempDir(), "none.sock"))
+			t.Setenv("DOCKER_HOST", noEngine(t))
 			t.Setenv("XDG_STATE_HOME", t.TempDir())
 			for _, c := range callsOf(t, string(text)) {
 				cmd, err := resolve(c)

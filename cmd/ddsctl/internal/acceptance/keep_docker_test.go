@@ -222,7 +222,7 @@ func TestTheDashboardAndLessonsUseTheEngineThatHostNames(t *testing.T) {
 	u := newShopkeeper(t, "host")
 	folder := u.shop()
 	u.run("lab", "up", folder)
-	elsewhere := []string{"DOCKER_HOST=unix://" + filepath.Join(t.TempDir(), "none.sock"), "DDSCTL_RUNTIME=neither", noColor[0]}
+	elsewhere := []string{"DOCKER_HOST=" + noEngine(t), "DDSCTL_RUNTIME=neither", noColor[0]}
 	flags := []string{"--host", u.client.Address(), "--runtime", "docker"}
 
 	s := u.screen(40, 120, elsewhere, append(flags, "dash", u.name)...)

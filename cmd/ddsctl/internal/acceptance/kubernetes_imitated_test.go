@@ -35,7 +35,7 @@ func TestScriptsInAnImitatedCluster(t *testing.T) {
 		env.Setenv("SERVER", front.URL)
 		env.Setenv("KUBECONFIG", kubetest.Config(t, front.URL, ""))
 		env.Setenv("ARCH", runtime.GOARCH)
-		env.Setenv("DOCKER_HOST", "unix://"+filepath.Join(env.WorkDir, "no-engine.sock"))
+		env.Setenv("DOCKER_HOST", noEngine(t))
 		env.Setenv("PATH", filepath.Join(env.WorkDir, "bin")+string(os.PathListSeparator)+env.Getenv("PATH"))
 		env.Setenv(workspace.RuntimeVariable, workspace.RuntimeKubernetes)
 		for _, name := range []string{"HOME", "XDG_RUNTIME_DIR"} {

@@ -63,13 +63,22 @@ func params(folder string) testscript.Params {
 	}
 }
 
+// noEngine returns the address of a socket that does not exist. On macOS, one in t.TempDir would be too long.
+func noEngine(t *testing.T) string {
+	t.Helper()
+	dir, err := os.MkdirTemp("", "") //nolint:usetesting // the path of a socket must be short
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	return "unix://" + filepath.Join(dir, "no-engine.sock")
+}
+
 // TestScripts runs the scripts that need no engine, and makes sure that they find none.
 func TestScripts(t *testing.T) {
 	for _, folder := range suites(t, false) {
 		t.Run(filepath.Base(folder), func(t *testing.T) {
 			p := params(folder)
 			p.Setup = func(env *testscript.Env) error {
-				env.Setenv("DOCKER_HOST", "unix://"+filepath.Join(env.WorkDir, "no-engine.sock"))
+				env.Setenv("DOCKER_HOST", noEngine(t))
 				return nil
 			}
 			testscript.Run(t, p)
