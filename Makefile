@@ -1,7 +1,7 @@
 # All tasks of the project, for people and for CI. `make help` lists them.
 
-SHELL := bash
-.SHELLFLAGS := -euo pipefail -c
+# macOS has make 3.81, which ignores .SHELLFLAGS.
+SHELL := bash -euo pipefail
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 
@@ -161,6 +161,10 @@ offline-test: setup ## start labs from the file of `ddsctl image export`, on a s
 	.ci/current-docker $(OFFLINE_TEST)
 	PATH="$$(.ci/current-docker --path):$$PATH" $(OFFLINE_TEST)
 
+.PHONY: arm64-test
+arm64-test: setup ## run the short tests of the packages that depend on the processor for arm64, under qemu-user (PKG=./runtime/wire/nft for some)
+	.ci/arm64 $(PKG)
+
 .PHONY: module-test
 module-test: setup ## use scenarios/ddstest from another Go module, with PostgreSQL and testcontainers-go (a few minutes)
 	DDSCTL_MODULE_TEST=1 go test ./scenarios/ddstest -run '^TestAnotherModuleChecksARecovery$$' -count=1 -timeout 30m -v
@@ -220,7 +224,7 @@ fmt-check: ## fail if make fmt would change a file
 vet: ## go vet for Linux, macOS and Windows (OTHER_SYSTEMS= for Linux only)
 	for system in linux $(OTHER_SYSTEMS); do GOOS=$$system go vet ./...; done
 
-# The packages that `make compat` compares. Default: all.
+# The packages for `make compat` and `make arm64-test`. Default: all.
 PKG ?=
 
 .PHONY: compat

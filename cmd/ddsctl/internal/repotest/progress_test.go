@@ -52,3 +52,12 @@ func TestAQuickBuildSaysNothing(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, words)
 }
+
+func TestALoopFailsAtItsFirstErrorWithTheMakeOfMacOS(t *testing.T) {
+	const oldMake = ".SHELLFLAGS=-c" // make 3.81 always passes this
+	const failsOnce = `[ "$GOOS" != linux ] || exit "$CODE"`
+	words, err := makeWith(t, failsOnce, "", "0", oldMake, "vet")
+	require.NoError(t, err, words)
+	words, err = makeWith(t, failsOnce, "", "1", oldMake, "vet")
+	require.Error(t, err, words)
+}
