@@ -14,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
-	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -278,11 +277,4 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 		}
 	}
 	return undo, nil
-}
-
-func wait(ctx context.Context, d time.Duration) error {
-	if stoppable.Sleep(ctx, d) != nil {
-		return context.Cause(ctx)
-	}
-	return nil
 }

@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -94,9 +95,7 @@ func gradeBy(ex format.Exercise, e Evidence) Result {
 	result.Verdict = expect.Holds
 	for _, c := range result.Checks {
 		result.Points += c.Points
-		if c.Verdict == expect.Fails || (c.Verdict == expect.Unknown && result.Verdict == expect.Holds) {
-			result.Verdict = c.Verdict
-		}
+		result.Verdict = check.Worse(result.Verdict, c.Verdict)
 	}
 	if allOrNothing(ex) && result.Verdict != expect.Holds {
 		result.Points = 0
@@ -174,10 +173,7 @@ func spoiled(s Sample) string {
 
 // measuredOf returns the measured value of a sample, or the reason why there is none.
 func measuredOf(m format.Measure, s Sample) (float64, string) {
-	scale := m.Scale
-	if scale == 0 {
-		scale = 1
-	}
+	scale := cmp.Or(m.Scale, 1)
 	if m.Command != nil {
 		r := check.Judge(counting(*m.Command), s.output())
 		if s.Exit != m.Command.Exit {

@@ -2,6 +2,7 @@ package exercise
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -118,10 +119,7 @@ func countIn(h format.History, name string, s Sample) (float64, string) {
 
 // gradeHistory compares a history with the requirements of the exercise.
 func gradeHistory(h format.History, s Sample) Check {
-	want := h.Verdict
-	if want == "" {
-		want = format.VerdictHolds
-	}
+	want := cmp.Or(h.Verdict, format.VerdictHolds)
 	c := Check{Verdict: expect.Unknown, Expected: historyWords(h, want)}
 	if !s.Recorded {
 		c.Why = "no history was recorded"

@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -54,7 +55,5 @@ func commandInDoubt(command format.Command, r expect.Result, d load.Disturbance)
 
 // missInDoubt reports whether a disturbance can have moved a number out of its range.
 func missInDoubt(want format.Range, number float64, d load.Disturbance) bool {
-	nearest := max(number, *cmp.Or(want.Min, &number))
-	nearest = min(nearest, *cmp.Or(want.Max, &nearest))
-	return d.Explains(load.Other, number, nearest, want.Contains)
+	return d.Explains(load.Other, number, check.Nearest(want, number), want.Contains)
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -108,10 +109,11 @@ func (c *collector) changed(since time.Time) bool {
 	return false
 }
 
-// unlike reports whether rates, each of half a second, differ from the given one by more than chance explains.
+// unlike reports whether rates, each of half a second, differ from the given one by more than a tenth, and by
+// more than chance explains.
 func unlike(rates []float64, rate float64) bool {
 	seconds := float64(len(rates)) / 2
-	return math.Abs(mean(rates)-rate) > 0.1*rate+(4*math.Sqrt(rate*seconds)+1)/seconds
+	return math.Abs(mean(rates)-rate) > 0.1*rate && impact.CountsDiffer(mean(rates)*seconds, rate*seconds, 1)
 }
 
 func mean(values []float64) float64 {
@@ -165,7 +167,7 @@ func (c *collector) sample(ctx context.Context, n format.Number, steps []format.
 	defer c.noteDisturbance(begin, sample)
 	if problem == nil {
 		c.say.doing("waiting")
-		problem = wait(ctx, settle)
+		problem = c.seen.SleepUntil(ctx, c.seen.Now().Add(settle))
 	}
 	if problem != nil {
 		sample.note(problem)

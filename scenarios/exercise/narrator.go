@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 )
@@ -127,7 +128,7 @@ func newNarrator(tell func(string)) *narrator {
 	var counting sync.WaitGroup
 	n.stop = func() { cancel(); counting.Wait() }
 	counting.Go(func() {
-		for wait(ctx, time.Second/4) == nil {
+		for stoppable.Sleep(ctx, time.Second/4) == nil {
 			n.change(func(*story) {})
 		}
 	})

@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -36,7 +37,7 @@ func (s *shop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, erro
 	s.streams++
 	return func(yield func(telemetry.Snapshot, error) bool) {
 		random, idle := rand.New(rand.NewPCG(s.seed, 1)), 0.1
-		for begin := time.Now(); wait(ctx, time.Second/2) == nil; {
+		for begin := time.Now(); stoppable.Sleep(ctx, time.Second/2) == nil; {
 			t := telemetry.Traffic{Workload: "shop", Since: time.Now().Add(-time.Second / 2), Asked: s.rate, Achieved: s.rate, Completed: uint64(s.rate / 2)}
 			for range t.Completed {
 				if random.Float64() < s.failing(time.Since(begin).Seconds()) {

@@ -72,20 +72,13 @@ const recently = 5 * time.Second
 
 // regular returns the links that were in use all the time at rest, and still were when a fault began.
 func (e *explorer) regular(begin time.Time) []link {
-	periods := []usage{used(between(e.watcher.Since(time.Time{}), begin.Add(-recently), begin))}
+	periods := []usage{used(e.watcher.Between(begin.Add(-recently-1), begin))}
 	for i := range parts {
 		periods = append(periods, used(e.usual[i*len(e.usual)/parts:min(len(e.usual), (i+1)*len(e.usual)/parts+1)]))
 	}
 	return slices.DeleteFunc(e.use.links(), func(l link) bool {
 		return e.use.rate(l, e.use) < minRate || slices.ContainsFunc(periods, func(p usage) bool { return e.use.calls(l, p) == 0 })
 	})
-}
-
-func between(snapshots []telemetry.Snapshot, from, to time.Time) []telemetry.Snapshot {
-	after := func(s telemetry.Snapshot, t time.Time) int { return s.Time.Compare(t) }
-	first, _ := slices.BinarySearchFunc(snapshots, from, after)
-	end, _ := slices.BinarySearchFunc(snapshots, to.Add(1), after)
-	return snapshots[first:max(first, end)]
 }
 
 // nodes returns the nodes of a trial's target: one node, a pair, or both ends of a link.
@@ -151,7 +144,8 @@ func (e *explorer) resumed(links []link, healed time.Time) bool {
 	return !slices.ContainsFunc(links, func(l link) bool {
 		rate := e.use.rate(l, e.use)
 		seconds := max(minSeconds, expected/rate)
-		latest := between(e.watcher.Since(healed), now.Time.Add(-time.Duration(seconds*float64(time.Second))), now.Time)
+		length := min(time.Duration(seconds*float64(time.Second))+1, now.Time.Sub(healed))
+		latest := e.watcher.Between(now.Time.Add(-length), now.Time)
 		return e.comparable(l, now) && e.use.calls(l, used(latest)) < resumedShare*rate*seconds
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 )
 
@@ -126,7 +127,7 @@ func baselineChanges(before, after Result) []Change {
 		c := Change{Trial: Trial{Kind: noFault, Fault: []string{}}, About: now.Workload, Workload: now.Workload,
 			Before: Effect{Figures: was, Level: None}, After: Effect{Figures: now, Level: None}, Failed: now.Failed - was.Failed}
 		switch {
-		case math.Abs(c.Failed) > max(minChange, math.Hypot(was.scatter(DefaultRest.Seconds()), now.scatter(DefaultRest.Seconds()))):
+		case c.failuresDiffer(DefaultRest.Seconds(), DefaultRest.Seconds()):
 			c.Was, c.Now, c.Worse = figure.Percent(was.Failed), figure.Percent(now.Failed), c.Failed > 0
 		case !c.compareMedians(), after.loadExplains(now.P50, was.P50), before.loadExplains(was.P50, now.P50):
 			continue
@@ -134,6 +135,13 @@ func baselineChanges(before, after Result) []Change {
 		changes = append(changes, c)
 	}
 	return changes
+}
+
+// failuresDiffer reports whether the share of failed requests has changed, which was measured for these seconds.
+func (c *Change) failuresDiffer(before, after float64) bool {
+	was, now := c.Before, c.After
+	return math.Abs(c.Failed) > max(minChange, was.uncertainty(), now.uncertainty()) &&
+		impact.FailuresDiffer(was.Failed, was.Requests*before, now.Failed, now.Requests*after)
 }
 
 // compareMedians describes a change of the latency, and reports whether there is one. Higher percentiles vary too much.
@@ -166,7 +174,7 @@ func effectChanges(first, second Result, before, after Outcome) []Change {
 		}
 		c := Change{Trial: after.Trial, About: e.Workload, Was: was.Cell(), Now: e.Cell(), Workload: e.Workload, Before: was, After: e, Failed: e.Failed - was.Failed}
 		switch {
-		case math.Abs(c.Failed) > max(minChange, e.uncertainty(), was.uncertainty(), math.Hypot(was.scatter(first.hold()), e.scatter(second.hold()))):
+		case c.failuresDiffer(first.hold(), second.hold()):
 			c.Worse = c.Failed > 0
 		case e.Level == Slow && was.Level == None, e.Level == None && was.Level == Slow:
 			c.Worse = e.Level == Slow
@@ -271,15 +279,6 @@ func (r Result) invariantState(o Outcome, name string) string {
 // uncertainty returns how much the share of failed requests may differ by chance. If users only notice the beginning of a
 // fault, such as an election, the share depends on how long that happened to take.
 func (e Effect) uncertainty() float64 { return (e.High - e.Low) / 4 }
-
-// scatter returns how far the share of failed requests may be off, because only those of some seconds were counted.
-func (f Figures) scatter(seconds float64) float64 {
-	const deviations = 2.5
-	if f.Requests == 0 {
-		return 0
-	}
-	return deviations * math.Sqrt(max(0, f.Failed*(1-f.Failed))/(f.Requests*seconds))
-}
 
 func (r Result) hold() float64 { return cmp.Or(r.Hold, DefaultHold.Seconds()) }
 

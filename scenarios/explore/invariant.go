@@ -57,11 +57,8 @@ func (e *explorer) readCommand(ctx context.Context, c format.Command) reading {
 	r := check.Judge(c, out)
 	if r.Value != nil {
 		counted := reading{counted: true, measured: r.Measured}
-		if low := c.Number.Min; low != nil && *r.Value < *low {
-			counted.excess = *low - *r.Value
-		}
-		if high := c.Number.Max; high != nil && *r.Value > *high {
-			counted.excess = *r.Value - *high
+		if r.Verdict == expect.Fails {
+			counted.excess = math.Abs(*r.Value - check.Nearest(*c.Number, *r.Value))
 		}
 		return counted
 	}

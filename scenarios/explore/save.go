@@ -186,3 +186,12 @@ func (r Result) highest(tried Outcome, workload int) float64 {
 func ceiling(share float64) int { return min(100, int(math.Ceil(share*130))+3) }
 
 func capital(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+
+// scatter returns how far the share of failed requests may be off, because only those of some seconds were counted.
+func (f Figures) scatter(seconds float64) float64 {
+	const deviations = 2.5
+	if f.Requests == 0 {
+		return 0
+	}
+	return deviations * math.Sqrt(max(0, f.Failed*(1-f.Failed))/(f.Requests*seconds))
+}

@@ -65,7 +65,7 @@ func (l Lab) Judge(ctx context.Context, c Check, w Window) Result {
 	}
 	worst := unknown(errors.New("there is nothing to check"))
 	for i, r := range parts {
-		if i == 0 || severity[r.Verdict] > severity[worst.Verdict] {
+		if i == 0 || Worse(worst.Verdict, r.Verdict) != worst.Verdict {
 			worst = r
 		}
 	}
@@ -82,8 +82,6 @@ func judgePrinted(match, printed string) Result {
 	}
 	return Result{Verdict: expect.Fails, Why: "the commands printed something else"}
 }
-
-var severity = map[expect.Verdict]int{expect.Holds: 0, expect.Unknown: 1, expect.Fails: 2}
 
 // figure judges an expectation. It doubles the window while the verdict is unknown: reports may be late, and a small
 // fraction needs many requests. A failure that a busy machine explains is unknown, so that callers measure again.

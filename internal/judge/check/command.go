@@ -141,6 +141,12 @@ func judgeNumber(want format.Range, text string, groups []string) Result {
 	return r
 }
 
+// Nearest returns the number in a range that is nearest to v.
+func Nearest(r format.Range, v float64) float64 {
+	v = max(v, *cmp.Or(r.Min, &v))
+	return min(v, *cmp.Or(r.Max, &v))
+}
+
 // RangeWords describes a range, such as "at least 10".
 func RangeWords(r format.Range) string {
 	switch {

@@ -22,13 +22,7 @@ func When(ctx context.Context, seen *observe.Buffer, text string, deadline time.
 	if err != nil {
 		return err
 	}
-	met := func(s telemetry.Snapshot) bool {
-		all := seen.Since(time.Time{})
-		for len(all) > 0 && all[len(all)-1].Time.After(s.Time) {
-			all = all[:len(all)-1]
-		}
-		return condition.Met(all, s.Time)
-	}
+	met := func(s telemetry.Snapshot) bool { return condition.Met(seen.Between(time.Time{}, s.Time), s.Time) }
 	last := seen.Last()
 	if met(last) {
 		return nil

@@ -20,6 +20,14 @@ func Hold(results ...Result) bool {
 	return !slices.ContainsFunc(results, func(r Result) bool { return r.Verdict != expect.Holds })
 }
 
+// Worse returns the verdict on two things together: a failure outweighs the unknown, which outweighs a pass.
+func Worse(a, b expect.Verdict) expect.Verdict {
+	if a == expect.Holds || b == expect.Fails {
+		return b
+	}
+	return a
+}
+
 // unmeasured is an error that says nothing about the lab.
 type unmeasured struct{ error }
 

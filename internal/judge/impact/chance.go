@@ -35,3 +35,14 @@ func CountsDiffer(count, other, ratio float64) bool {
 	const deviations = 3
 	return math.Abs(count-ratio*other) > deviations*math.Sqrt(ratio*(count+other))
 }
+
+// FailuresDiffer reports whether two shares of failed requests differ by more than chance explains. Each comes with
+// the number of its requests. A share without any is exact: it stands for clients that got no response at all.
+func FailuresDiffer(share, total, other, otherTotal float64) bool {
+	if share < other {
+		return FailuresDiffer(other, otherTotal, share, total)
+	}
+	total, otherTotal = math.Round(total), math.Round(otherTotal)
+	return total == 0 || otherTotal == 0 ||
+		moreOften(math.Round(share*total), total, math.Round(other*otherTotal), otherTotal, failurePrior)
+}

@@ -101,6 +101,12 @@ func (b *Buffer) Since(from time.Time) []telemetry.Snapshot {
 	return slices.Clip(b.snapshots[firstAfter(b.snapshots, from):])
 }
 
+// Between returns the Snapshots that are later than from, but not later than to.
+func (b *Buffer) Between(from, to time.Time) []telemetry.Snapshot {
+	since := b.Since(from)
+	return slices.Clip(since[:firstAfter(since, to)])
+}
+
 // Last returns the latest Snapshot, or the zero value if none has arrived.
 func (b *Buffer) Last() telemetry.Snapshot {
 	b.mu.Lock()

@@ -31,10 +31,7 @@ func (s *session) firstSign() moment {
 	healthy, posed := s.before(s.healthy.Time, restTime), s.before(s.posed, glance)
 	first, nearest := moment{s.posed, s.complaints(s.posed, complaining)}, -1.0
 	place := s.Nodes(s.healthy)
-	for _, snapshot := range s.seen.Since(s.injected) {
-		if snapshot.Time.After(s.posed) {
-			break
-		}
+	for _, snapshot := range s.seen.Between(s.injected, s.posed) {
 		consider := func(text string, nodes ...string) {
 			affected := slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return !slices.Contains(place, n) })
 			if near := float64(len(affected)) / float64(len(nodes)); text != "" && near > nearest {

@@ -8,28 +8,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
-
-// history contains the Snapshots of an incident, oldest first.
-type history []telemetry.Snapshot
-
-func (h history) last() telemetry.Snapshot { return h[len(h)-1] }
-
-// between returns the Snapshots of a period.
-func (h history) between(from, to time.Time) expect.Run {
-	after := func(t time.Time) int {
-		i, _ := slices.BinarySearchFunc(h, t.Add(1), func(s telemetry.Snapshot, t time.Time) int { return s.Time.Compare(t) })
-		return i
-	}
-	return expect.Run{Start: from, End: to, Snapshots: h[after(from):after(to)]}
-}
-
-// before returns the Snapshots of the period that ends at a time.
-func (h history) before(end time.Time, length time.Duration) expect.Run {
-	return h.between(end.Add(-length), end)
-}
 
 // users are the usual figures of all workloads that succeed in the healthy lab.
 type users []impact.Figures

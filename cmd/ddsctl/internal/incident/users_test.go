@@ -13,15 +13,19 @@ import (
 // served returns a window in which each second has these requests. The slow ones take a second, the others 10 ms.
 func served(fast, slow, failed uint64) expect.Run {
 	begin := time.Unix(1_000_000, 0)
-	var h history
+	run := expect.Run{Start: begin, End: begin.Add(window)}
 	for i := range window / time.Second {
 		at, all := begin.Add((i+1)*time.Second), fast+slow+failed
 		p99 := map[bool]float64{true: 1, false: 0.01}[slow*100 > all]
-		h = append(h, telemetry.Snapshot{Time: at, Window: time.Second, Traffic: []telemetry.Traffic{{Workload: "shop", Since: at.Add(-time.Second),
+		s := telemetry.Snapshot{Time: at, Window: time.Second}
+		s.Traffic = []telemetry.Traffic{{Workload: "shop", Since: at.Add(-time.Second),
 			Achieved: float64(all), Succeeded: float64(fast + slow), Completed: all, Failed: failed, Latency: telemetry.Latency{Count: all, P99: p99, Max: p99},
-			Histogram: []telemetry.Bucket{{UpTo: 0.0099}, {UpTo: 0.01, Count: fast + failed}, {UpTo: 0.99}, {UpTo: 1, Count: slow}}}}})
+			Histogram: []telemetry.Bucket{
+				{UpTo: 0.0099}, {UpTo: 0.01, Count: fast + failed}, {UpTo: 0.99}, {UpTo: 1, Count: slow},
+			}}}
+		run.Snapshots = append(run.Snapshots, s)
 	}
-	return h.before(h.last().Time, window)
+	return run
 }
 
 func TestUsersComplainAboutWhatIsWorseThanUsualBeyondChance(t *testing.T) {
