@@ -11,6 +11,7 @@ import (
 
 // anticipation is the work on a question that goes on while the learner reads it.
 type anticipation struct {
+	lab      *Lab
 	cancel   func()
 	restored chan struct{} // closed after identity is set
 	answered chan struct{}
@@ -34,6 +35,7 @@ func (t *tutor) Anticipate(ctx context.Context, ex format.Exercise) (stop func()
 	quiet := environment{t.env.Muted(), t.env.runner} // messages and progress would overwrite the prompt
 	measuring, cancel := context.WithCancel(ctx)
 	a := &anticipation{cancel: cancel, restored: make(chan struct{}), answered: make(chan struct{}), done: make(chan struct{})}
+	a.lab = l
 	a.latest.Store("restoring the lab")
 	t.early = a
 	go func() {
@@ -85,7 +87,7 @@ func (a *anticipation) tell(ex format.Exercise, text string) {
 
 // anticipated lets the work on a question continue after the answer. It returns the measurement, or nil if the attempt
 // must get one itself.
-func (t *tutor) anticipated(ctx context.Context, ex format.Exercise) *exercise.Sample {
+func (t *tutor) anticipated(ctx context.Context, ex format.Exercise, answer string) *exercise.Sample {
 	a := t.early
 	if t.early = nil; a == nil {
 		return nil
@@ -106,5 +108,6 @@ func (t *tutor) anticipated(ctx context.Context, ex format.Exercise) *exercise.S
 		close(a.answered)
 	}
 	<-a.done
+	a.lab.keepInterrupted(ctx, ex, answer)
 	return a.sample
 }

@@ -33,6 +33,7 @@ func attempt(ctx context.Context, env environment, l *Lab, ex format.Exercise, a
 	}
 	evidence, err := collect(ctx, env, l, ex, answer, measured)
 	if err != nil {
+		l.keepInterrupted(ctx, ex, answer)
 		return exercise.Result{}, err
 	}
 	if ex.Edit != nil {

@@ -124,7 +124,7 @@ func predictionNote(ex format.Exercise) string {
 	return ex.ID + ".predicted-" + hex.EncodeToString(sum.Sum(nil)[:4])
 }
 
-// openPrediction returns the answer, as it was typed, that has no verdict yet because the machine was busy, or "".
+// openPrediction returns the answer, as it was typed, that has no verdict yet, or "".
 // The learner has watched its measurements, so another answer would be no prediction.
 func (l *Lab) openPrediction(ex format.Exercise) string {
 	if ex.Predict == nil {
@@ -141,5 +141,13 @@ func (l *Lab) keepPrediction(ex format.Exercise, answer string, r exercise.Resul
 		l.writeNote(predictionNote(ex), []byte(answer))
 	case r.Verdict != expect.Unknown:
 		_ = os.Remove(l.noteFile(predictionNote(ex)))
+	}
+}
+
+// keepInterrupted stores a number if ctx has ended before its verdict: the chart may have shown the right one.
+func (l *Lab) keepInterrupted(ctx context.Context, ex format.Exercise, answer string) {
+	isNumber := ex.Predict != nil && ex.Predict.Number != nil && exercise.CheckAnswer(ex, answer) == nil
+	if ctx.Err() != nil && isNumber && l.openPrediction(ex) == "" {
+		l.writeNote(predictionNote(ex), []byte(answer))
 	}
 }

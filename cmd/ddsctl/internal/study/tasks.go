@@ -60,7 +60,7 @@ func (t *tutor) prepare(ctx context.Context, ex format.Exercise) error {
 
 // Attempt implements lesson.Tasks.
 func (t *tutor) Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
-	measured := t.anticipated(ctx, ex)
+	measured := t.anticipated(ctx, ex, answer)
 	l, err := t.exercises(ctx)
 	if err != nil {
 		return false, err

@@ -1,6 +1,7 @@
 package study
 
 import (
+	"context"
 	"testing"
 	"testing/synctest"
 
@@ -61,6 +62,33 @@ func TestWrongAnswersAndHintsCostPointsButALineWithoutANumberDoesNot(t *testing.
 		require.True(t, tries(t, tutor, ex, "216"))
 		require.InDelta(t, 1, f.progress(t, ex).Best, 0)
 	})
+}
+
+func TestAnInterruptionDoesNotWithdrawAPrediction(t *testing.T) {
+	for _, inLesson := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			ex := countQuestion()
+			f := newFakeLabs(t, ex)
+			ctx, interrupt := context.WithCancel(t.Context())
+			defer interrupt()
+			f.prints = func() string {
+				interrupt()
+				return "216"
+			}
+			tutor := f.tutor()
+			if inLesson {
+				defer tutor.Anticipate(ctx, ex)()
+			}
+			_, err := tutor.Attempt(ctx, ex, "20")
+			require.ErrorIs(t, err, context.Canceled)
+			require.Empty(t, f.progress(t, ex).Attempts)
+
+			require.False(t, tries(t, f.tutor(), ex, "216"))
+			require.Contains(t, f.shown.String(), "your prediction 20 has no verdict yet")
+			require.True(t, tries(t, f.tutor(), ex, "216"))
+			require.InDelta(t, 2, f.progress(t, ex).Best, 0)
+		})
+	}
 }
 
 func TestSkippingAQuestionShowsTheMeasurementAndUnlocksTheNextExercise(t *testing.T) {
