@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -43,4 +44,11 @@ func TestMissingSnapshotsNeitherFailNorPassATask(t *testing.T) {
 func TestAProblemInOlderEvidenceStillFailsItsCheck(t *testing.T) {
 	evidence := Evidence{Checks: []Sample{{Problem: `there is no node "redis-4"`}}}
 	require.Equal(t, expect.Fails, Grade(expecting(true, "errors < 5%"), evidence).Verdict)
+}
+
+func TestMissingSnapshotsLeaveSurvivalUnknown(t *testing.T) {
+	ex := format.Exercise{Do: &format.Do{Checks: []format.Check{{Survive: &format.Survive{}}}}}
+	result, _ := timed(t, &stalling{}, ex, "", Options{})
+	require.Equal(t, expect.Unknown, result.Verdict)
+	require.Contains(t, result.Checks[0].Why, "no Snapshot arrived")
 }

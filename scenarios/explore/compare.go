@@ -59,6 +59,9 @@ func (r Result) Since(before Result) Comparison {
 			matched[i], c.Compared = true, append(c.Compared, o.Trial)
 			was := before.Outcomes[i]
 			c.Changes = slices.Concat(c.Changes, effectChanges(before, r, was, o), recoveryChanges(was, o), damageChanges(was, o), invariantChanges(before, r, was, o))
+		case i >= 0 && len(o.Violations) > 0: // they do not depend on what users noticed
+			c.Compared = append(c.Compared, o.Trial)
+			c.Changes = append(c.Changes, invariantChanges(before, r, before.Outcomes[i], o)...)
 		case before.lacks(o.Trial):
 			c.Compared = append(c.Compared, o.Trial)
 			if _, weak := r.finding(o); weak {

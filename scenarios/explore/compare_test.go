@@ -93,6 +93,15 @@ func TestAnInvariantThatWasNotCheckedIsNotFixed(t *testing.T) {
 	require.Empty(t, killedDB(func(r *Result, _ *Outcome) { r.Invariants = nil }).Since(before).Changes)
 }
 
+func TestAViolationIsWorseEvenIfTheEarlierEffectOnUsersIsUnknown(t *testing.T) {
+	before := killedDB(func(_ *Result, o *Outcome) { o.Effects[0].Level = Unknown })
+	lost := killedDB(func(_ *Result, o *Outcome) { o.Violations = []Violation{{Invariant: "no order is lost"}} })
+	changes := lost.Since(before).Changes
+	require.Len(t, changes, 1)
+	require.True(t, changes[0].Worse)
+	require.Empty(t, killedDB(unchanged).Since(before).Changes)
+}
+
 func TestAFaultThatOnlyOneResultHasIsNamed(t *testing.T) {
 	outage := func(target string, like ...string) Result {
 		return killedDB(func(_ *Result, o *Outcome) {

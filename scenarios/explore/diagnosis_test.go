@@ -169,6 +169,14 @@ func TestALossThatCannotHappenTwiceIsAWeakPoint(t *testing.T) {
 	require.True(t, changes[0].Worse)
 }
 
+func TestALossIsAWeakPointIfTheLabNeedsARestartToo(t *testing.T) {
+	kept := format.Invariant{Name: "the data is kept", Command: &format.Command{Number: &format.Range{Max: new(0.0)}}}
+	o := Options{Invariants: []format.Invariant{kept}, Restart: true}
+	r := (&application{losesData: true, noReconnect: true}).explore(t, o, "kill db")
+	require.Contains(t, r.Findings[0].Text, `"the data is kept" does not hold (measured: 1000)`)
+	require.Empty(t, (&application{noReconnect: true}).explore(t, o, "kill db").Outcomes[0].Violations)
+}
+
 func TestOnlyARepetitionInWhichAnInvariantHeldRefutesItsViolation(t *testing.T) {
 	effects := []Effect{{Level: None}}
 	lost := Outcome{Effects: effects, Violations: []Violation{{"kept", "0"}}}

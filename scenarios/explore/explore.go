@@ -205,7 +205,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 // conclude repairs the lab after a trial, and repeats a trial that has shown a weak point. It returns the confirmed outcome, and
 // the one that the lab has not recovered from, or nil.
 func (e *explorer) conclude(ctx context.Context, r *Result, first Outcome) (Outcome, *Outcome) {
-	if r.Stopped = e.resume(ctx, first); r.Stopped != "" {
+	if r.Stopped = e.resume(ctx, &first); r.Stopped != "" {
 		return first, &first
 	}
 	if _, weak := r.finding(first); !weak || e.options.Once {
@@ -215,29 +215,32 @@ func (e *explorer) conclude(ctx context.Context, r *Result, first Outcome) (Outc
 	if ctx.Err() != nil {
 		return first, nil
 	}
+	r.Stopped = e.resume(ctx, &second)
 	both := confirmed(first, second)
 	for _, o := range []Outcome{first, second} {
 		if f, weak := r.finding(o); weak && o.exceeds(both) {
 			r.Unconfirmed = append(r.Unconfirmed, f)
 		}
 	}
-	if r.Stopped = e.resume(ctx, second); r.Stopped != "" {
+	if r.Stopped != "" {
 		return both, &second
 	}
 	return both, nil
 }
 
 // resume makes the lab ready for the next trial. It returns the reason if that is not possible, and otherwise "".
-func (e *explorer) resume(ctx context.Context, o Outcome) string {
+// After a repair, it checks the invariants: later trials would take what is lost by then for granted.
+func (e *explorer) resume(ctx context.Context, o *Outcome) string {
 	if !o.broken() {
 		return ""
 	}
 	if !e.options.Restart {
 		return "the lab did not recover from " + o.Words()
 	}
-	if err := e.repair(ctx, o); err != nil {
+	if err := e.repair(ctx, *o); err != nil {
 		return fmt.Sprintf("the lab did not recover from %s, and restarting its nodes did not help: %v", o.Words(), err)
 	}
+	e.checkInvariants(ctx, o)
 	return ""
 }
 

@@ -116,8 +116,8 @@ func (e *explorer) readInvariants(ctx context.Context) []reading {
 }
 
 // checkInvariants adds the invariants to an outcome that are worse than before its fault.
-func (e *explorer) checkInvariants(ctx context.Context, o *Outcome, before []reading) {
-	from := e.watcher.Now()
+func (e *explorer) checkInvariants(ctx context.Context, o *Outcome) {
+	from, before := e.watcher.Now(), o.before
 	for k, i := range e.options.Invariants {
 		r := before[k]
 		if r.err != nil || r.excess > 0 && !r.counted {

@@ -47,7 +47,8 @@ type Outcome struct {
 	// Error is the reason why the fault could not be injected.
 	Error string `json:"error,omitempty"`
 
-	held []string // the invariants that held both before the fault and after the recovery
+	before []reading // of each invariant, before the fault
+	held   []string  // the invariants that held both before the fault and after the recovery
 }
 
 // Level is how much the users of a workload notice a fault.
@@ -128,7 +129,7 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 		return o
 	}
 	spec.For = e.options.Hold + expect.SettleLimit + e.options.Recovery // it ends by itself if this process is killed
-	invariants := e.readInvariants(ctx)
+	o.before = e.readInvariants(ctx)
 	begin := e.watcher.Now()
 	faults, err := e.lab.Inject(ctx, spec)
 	if err != nil {
@@ -165,7 +166,7 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 		return o
 	}
 	if !o.broken() {
-		e.checkInvariants(ctx, &o, invariants)
+		e.checkInvariants(ctx, &o)
 	}
 	if o.harmful() {
 		o.Logs = e.newLogs(ctx, o, begin)

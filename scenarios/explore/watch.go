@@ -2,6 +2,7 @@ package explore
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
@@ -30,18 +31,21 @@ func figuresOf(f impact.Figures) Figures {
 }
 
 // Look waits until the lab's nodes are ready and its traffic is answered, and returns a Snapshot for Plan. After the
-// timeout it returns the last one in any case.
+// timeout it returns the last one in any case, or an error if none arrives.
 func Look(ctx context.Context, lab Lab, timeout time.Duration) (telemetry.Snapshot, error) {
 	const steady = 3 // Snapshots in a row, so that the links with little traffic are seen, too
 	seen := observe.Watch(ctx, lab, observe.Options{})
 	defer seen.Close()
 	begin, good := seen.Now(), 0
-	err := seen.Await(ctx, begin, time.Time{}, func(s telemetry.Snapshot) bool {
+	err := seen.Await(ctx, begin, begin.Add(timeout+time.Minute), func(s telemetry.Snapshot) bool {
 		if good++; !answered(s) {
 			good = 0
 		}
 		return good >= steady || s.Time.Sub(begin) > timeout
 	})
+	if errors.Is(err, observe.ErrTimeout) {
+		err = observe.ErrSilent
+	}
 	return seen.Last(), err
 }
 

@@ -97,7 +97,10 @@ func weakPointCases(r explore.Result) record.Record {
 		if e.Measured, e.Why = weakPointOf(r, o.Trial); e.Measured != "" {
 			e.Verdict = expect.Fails
 		} else if o.Error != "" || o.Worst() == explore.Unknown {
-			e.Verdict, e.Why = expect.Unknown, cmp.Or(o.Error, "the fault was not effective")
+			e.Verdict = expect.Unknown
+			e.Why = cmp.Or(o.Error, "the fault was not effective, or there were too few requests")
+		} else if len(o.Unchecked) > 0 {
+			e.Verdict, e.Why = expect.Unknown, "not checked: "+strings.Join(o.Unchecked, ", ")
 		}
 		run.Expectations = append(run.Expectations, e)
 	}

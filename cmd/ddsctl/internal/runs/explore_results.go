@@ -83,7 +83,7 @@ func tellExplored(con *console.Console, r explore.Result) error {
 	}
 	con.Tell("\nPercentages are failed requests, and p99 is shown if requests are only slower.")
 	if len(r.Findings) == 0 {
-		con.Tell("Users noticed none of these faults.")
+		con.Tell("No weak point was found in what could be measured.")
 	}
 	tellFindings(con, r.Project, r.Findings)
 	return nil
