@@ -30,6 +30,8 @@ type source struct {
 	file    string // path in the repository, with slashes
 	pkg     string
 	imports []string
+	// forwards is set if the file's package is deprecated.
+	forwards bool
 }
 
 func (s source) dir() string { return path.Dir(s.file) }
@@ -57,11 +59,12 @@ func sources(t *testing.T) []source {
 		case entry.IsDir() || filepath.Ext(name) != ".go":
 			return nil
 		}
-		parsed, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ImportsOnly)
+		parsed, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ImportsOnly|parser.ParseComments)
 		if err != nil {
 			return err
 		}
 		s := source{file: filepath.ToSlash(name), pkg: parsed.Name.Name}
+		s.forwards = strings.Contains(parsed.Doc.Text(), "\nDeprecated: ")
 		for _, spec := range parsed.Imports {
 			imported, err := strconv.Unquote(spec.Path.Value)
 			if err != nil {
@@ -133,7 +136,8 @@ func TestPublicPackagesAreListed(t *testing.T) {
 }
 
 // ARCHITECTURE.md names the packages directly below a layer, as LAYER/NAME or LAYER/internal/NAME. It may name
-// deeper ones, and each path that it names must exist. The programs in the labs' folders are no packages of ddsctl.
+// deeper ones, and each path that it names must exist. The programs in the labs' folders are no packages of ddsctl,
+// and deprecated packages need no place.
 func TestArchitectureNamesEveryPackage(t *testing.T) {
 	t.Chdir(root)
 	// top returns LAYER/NAME or LAYER/internal/NAME for a path at or below it, and "" for a layer itself.
@@ -148,7 +152,13 @@ func TestArchitectureNamesEveryPackage(t *testing.T) {
 			t.Errorf("ARCHITECTURE.md names %s, which does not exist", name)
 		}
 	}
-	for _, s := range sources(t) {
+	all := sources(t)
+	for _, s := range all {
+		if s.forwards && s.dir() == top(s.dir()) {
+			named[s.dir()] = true
+		}
+	}
+	for _, s := range all {
 		if name := top(s.dir()); name != "" && !named[name] && !strings.HasPrefix(name, "bench/") && !strings.HasPrefix(name, "labs/ch") {
 			t.Errorf("ARCHITECTURE.md does not name %s", name)
 			named[name] = true

@@ -45,7 +45,7 @@ func (c Case) lint(open func(variant string) (*labs.Lab, error)) error {
 	if err != nil {
 		return err
 	}
-	if _, err := regexp.Compile(c.Sign.Check().Match); err != nil {
+	if err := c.Sign.lint(); err != nil {
 		return fmt.Errorf("sign: %w", err)
 	}
 	faults := [][]string{c.Fault, c.Decoy}

@@ -34,6 +34,11 @@ func (s Sign) validate() error {
 			return err
 		}
 	}
+	return nil
+}
+
+// lint returns a mistake in a regular expression. It does not keep the file's cases from being played.
+func (s Sign) lint() error {
 	_, err := regexp.Compile(s.Check().Match)
 	if err == nil && s.Command != nil {
 		_, err = regexp.Compile(s.Command.Match)
