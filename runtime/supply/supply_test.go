@@ -183,7 +183,8 @@ func TestAnImageThatCannotBeHadSaysWhatWasTried(t *testing.T) {
 		b.silent = []string{"docker.io/"}
 		begin := time.Now()
 		_, err := b.ensure(t.Context(), refs("redis:7")...)
-		require.EqualError(t, err, "image redis:7 is not on this machine and cannot be pulled: registry docker.io: no response within 2m0s")
+		require.EqualError(t, err,
+			"image redis:7 is not on this machine and cannot be pulled: registry docker.io: no response within 2m0s")
 		require.Contains(t, hint.Of(err), "`docker pull redis:7`")
 		require.Contains(t, hint.Of(err), "docker load")
 		require.Equal(t, 2*time.Minute, time.Since(begin), "more patience where there is no other way")

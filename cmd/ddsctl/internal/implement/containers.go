@@ -59,7 +59,8 @@ func (r *containers) open(ctx context.Context, seed uint64) (err error) {
 		return err
 	}
 	if r.held == nil {
-		return hint.Wrap(fmt.Errorf("another `ddsctl implement` is using %s", r.project()), "stop it, or wait until it has ended")
+		return hint.Wrap(fmt.Errorf("another `ddsctl implement` is using %s", r.project()),
+			"stop it, or wait until it has ended")
 	}
 	if left, err := ws.Find(ctx, r.project()); err == nil && left.Slug == p.Slug { // by a command that was killed
 		if err := ws.HealAll(ctx, left); err != nil {

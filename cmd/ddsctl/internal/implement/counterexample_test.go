@@ -86,7 +86,8 @@ func TestAnExpectationIsShownByTheWorstRequestsOfItsWindow(t *testing.T) {
 }
 
 func TestACommandPrintsItsReasonAndItsCalls(t *testing.T) {
-	why, culprits := failed{}.explain(recording{printed: "it is wrong\nno call\n" + `{"from": "tester", "to": "a", "request": "GET /", "start": 1700000000.25, "seconds": 0.5}`})
+	why, culprits := failed{}.explain(recording{printed: "it is wrong\nno call\n" +
+		`{"from": "tester", "to": "a", "request": "GET /", "start": 1700000000.25, "seconds": 0.5}`})
 	require.Equal(t, "it is wrong", why)
 	require.Equal(t, []sequence.Call{{From: "tester", To: "a", Request: "GET /", Start: at(250), Duration: 500 * time.Millisecond}}, culprits)
 }

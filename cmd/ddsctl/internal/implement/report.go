@@ -23,7 +23,8 @@ func (t *tester) sayVerdict(stage int, o outcome) {
 	for _, s := range t.pattern.Stages() {
 		width = max(width, len(s.Title))
 	}
-	line := fmt.Sprintf("stage %d of %d: %-*s  %s  %s", stage+1, len(t.pattern.Stages()), width, t.pattern.Stages()[stage].Title, t.con.Mark(o.verdict), o.why)
+	line := fmt.Sprintf("stage %d of %d: %-*s  %s  %s", stage+1, len(t.pattern.Stages()), width,
+		t.pattern.Stages()[stage].Title, t.con.Mark(o.verdict), o.why)
 	t.con.Tell("%s", strings.TrimSpace(line))
 }
 
@@ -84,7 +85,8 @@ func (t *tester) sayPass(ctx context.Context, doing func(string)) error {
 	if err != nil {
 		return err
 	}
-	t.con.Tell("%s all %d stages pass: you have %s of %d points", t.con.Mark(expect.Holds), score.Stages, console.Points(score.Points), score.Worth)
+	t.con.Tell("%s all %d stages pass: you have %s of %d points", t.con.Mark(expect.Holds), score.Stages,
+		console.Points(score.Points), score.Worth)
 	table, err := t.program.compare(ctx, doing)
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -95,7 +97,8 @@ func (t *tester) sayPass(ctx context.Context, doing func(string)) error {
 	if table == "" {
 		return nil
 	}
-	return t.con.Markdown(fmt.Sprintf("\n%s\nEach was measured for %.0f s on this machine, with the same neighbours.\n", table, compareWindow.Seconds()))
+	return t.con.Markdown(fmt.Sprintf("\n%s\nEach was measured for %.0f s on this machine, with the same neighbours.\n",
+		table, compareWindow.Seconds()))
 }
 
 // saySolution prints how to read the reference solutions.

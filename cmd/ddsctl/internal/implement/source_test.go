@@ -69,6 +69,7 @@ func TestTheSourceNeverMakesEvidenceTooLarge(t *testing.T) {
 		return base64.StdEncoding.EncodeToString(raw)
 	}
 	evidence := exercise.Evidence{Checks: []exercise.Sample{{Output: noise(40 << 10)}}}
-	require.Equal(t, []exercise.SourceFile{{Name: "main.py", Text: "print('the program')"}, {Name: "table.py", Omitted: score.TooLarge}},
+	require.Equal(t, []exercise.SourceFile{{Name: "main.py", Text: "print('the program')"},
+		{Name: "table.py", Omitted: score.TooLarge}},
 		submitted(t, evidence, map[string]string{"main.py": "print('the program')", "table.py": noise(40 << 10)}))
 }

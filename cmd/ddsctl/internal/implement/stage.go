@@ -104,15 +104,19 @@ func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(stri
 }
 
 // check runs the checks of a stage until one does not hold.
-func (t *tester) check(ctx context.Context, stage format.Exercise) (evidence exercise.Evidence, result outcome, err error) {
+func (t *tester) check(
+	ctx context.Context, stage format.Exercise,
+) (evidence exercise.Evidence, result outcome, err error) {
 	var samples []exercise.Sample
 	for _, check := range stage.Checks() {
 		single := format.Exercise{ID: stage.ID, Do: &format.Do{Checks: []format.Check{check}}}
-		if evidence, err = exercise.Collect(ctx, t.lab, single, "", exercise.Options{Slug: t.pattern.Slug}); err != nil {
+		evidence, err = exercise.Collect(ctx, t.lab, single, "", exercise.Options{Slug: t.pattern.Slug})
+		if err != nil {
 			return evidence, result, err
 		}
 		if grade := t.pattern.sheet.Grade(single, evidence); !grade.Passed() {
-			broken := &failed{check: check, sample: evidence.Checks[0], grade: grade.Checks[0], program: t.pattern.Format.Implement.Services}
+			broken := &failed{check: check, sample: evidence.Checks[0], grade: grade.Checks[0],
+				program: t.pattern.Format.Implement.Services}
 			why, culprits := broken.explain(t.lab.recorded())
 			result = outcome{verdict: grade.Verdict, why: why, broken: broken, ended: time.Now()}
 			unanswered := slices.ContainsFunc(culprits, func(c sequence.Call) bool { return c.Unanswered })

@@ -75,7 +75,8 @@ const programFails, testerCrashes = 1, 2
 func (f *fakeProgram) Run(_ context.Context, _ string, command []string, _ string, out io.Writer) (int, error) {
 	f.ran = append(f.ran, command[1])
 	code := f.exits[command[1]]
-	f.printed = map[int]string{programFails: "the lock has two owners", testerCrashes: "the tester failed: KeyError"}[code]
+	f.printed = map[int]string{programFails: "the lock has two owners",
+		testerCrashes: "the tester failed: KeyError"}[code]
 	_, err := io.WriteString(out, f.printed)
 	return code, err
 }

@@ -95,7 +95,8 @@ func (d debriefing) save(result string) (string, error) {
 	start := snapshots[0].Time
 	since := func(t time.Time) time.Duration { return t.Sub(start) }
 	r := record.Record{Version: record.Version, Scenario: d.Progress(), Title: fmt.Sprintf("Debriefing: %s in %s", d.exercise.Title, d.Lab),
-		Summary: result, Lab: d.Lab, Project: d.project, Variant: d.Variant, Seed: d.Seed, Start: start, End: d.ended, Command: d.again,
+		Summary: result, Lab: d.Lab, Project: d.project, Variant: d.Variant, Seed: d.Seed,
+		Start: start, End: d.ended, Command: d.again,
 		Environment: d.environment, Snapshots: snapshots, Verdict: expect.Fails,
 		Phases: []record.Phase{{Name: "healthy", End: since(d.injected)}, {Name: "incident", Start: since(d.injected), End: since(d.ended)}}}
 	if d.outcome.Solved {

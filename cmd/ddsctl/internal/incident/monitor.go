@@ -136,7 +136,8 @@ func serves(s telemetry.Snapshot) bool {
 func (m *monitor) steady(end time.Time) bool {
 	const half = restTime / 2
 	late := usersOf(m.before(end, half))
-	return len(usersOf(m.before(end, restTime))) > 0 && late.complaints(m.before(end.Add(-half), half), complaining) == ""
+	return len(usersOf(m.before(end, restTime))) > 0 &&
+		late.complaints(m.before(end.Add(-half), half), complaining) == ""
 }
 
 // try injects the fault of a case, and reports whether users feel it. If they do not, it heals the fault.

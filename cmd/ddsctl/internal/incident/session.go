@@ -50,7 +50,8 @@ type session struct {
 }
 
 func newSession(m *monitor, c cases.Case, again string) *session {
-	return &session{monitor: m, Case: c, exercise: c.Exercise(), sheet: score.For(c.Progress(), c.LabVersion), again: again}
+	return &session{monitor: m, Case: c, exercise: c.Exercise(), sheet: score.For(c.Progress(), c.LabVersion),
+		again: again}
 }
 
 // request is a line of the learner. Its reply goes to the screen, and also to another command if that has sent it.
@@ -124,9 +125,11 @@ func (s *session) pose() error {
 	s.page(s.posed, s.complaints(s.posed, complaining))
 	text := fmt.Sprintf("\nThis is %s, worth %d points. Find the cause, and name its place and its kind, such as `web-2 dead` or `web db slow`. ", s.exercise.Title, s.exercise.Worth())
 	if s.con.Page != nil {
-		return s.con.Markdown(text + "Esc opens the dashboard with links, requests, logs and a shell, and 9 leads back here.\n")
+		return s.con.Markdown(text + "Esc opens the dashboard with links, requests, logs and a shell, and 9 leads " +
+			"back here.\n")
 	}
-	return s.con.Markdown(text + "In another terminal, investigate with `ddsctl dash`, or with `lab watch`, `lab logs` and `lab shell`. Answer here, or with `ddsctl incident answer`.\n\n" +
+	return s.con.Markdown(text + "In another terminal, investigate with `ddsctl dash`, " +
+		"or with `lab watch`, `lab logs` and `lab shell`. Answer here, or with `ddsctl incident answer`.\n\n" +
 		kinds() + "\n[" + prompt + "]\n")
 }
 
@@ -177,7 +180,8 @@ func (s *session) observe(ctx context.Context) error {
 	now := s.seen.Last().Time
 	switch err := s.system.Hold(ctx); {
 	case errors.Is(err, fault.ErrLifted) && errors.Is(err, os.ErrDeadlineExceeded): // nothing was given away
-		s.outcome.Left = "ddsctl was suspended, so the fault has ended. That costs no points: `" + s.again + "` poses it again"
+		s.outcome.Left = "ddsctl was suspended, so the fault has ended. That costs no points: `" + s.again +
+			"` poses it again"
 	case errors.Is(err, fault.ErrLifted): // `fault heal --all` has printed the answer
 		s.ending = "The case has ended, because all faults were healed."
 	case s.seen.Err() != nil, err != nil:
@@ -268,7 +272,8 @@ func (s *session) answer(ctx context.Context, line string) (Reply, error) {
 	} else if j.Kind {
 		why = "the kind is right, but not the place"
 	}
-	state, err := s.sheet.Record(s.exercise, exercise.Evidence{Answer: said.String()}, exercise.Result{Verdict: expect.Fails})
+	state, err := s.sheet.Record(s.exercise, exercise.Evidence{Answer: said.String()},
+		exercise.Result{Verdict: expect.Fails})
 	s.sheet.Submit(ctx, s.con, false)
 	left := s.sheet.NextAnswer(s.exercise, state)
 	return Reply{Text: fmt.Sprintf("✗ `%s`: %s. You can still get %s of %d points.", said, why, console.Points(left), s.exercise.Worth()), Wrong: true}, err

@@ -31,7 +31,8 @@ type fakeShop struct {
 	printed strings.Builder
 }
 
-var deadDatabase = cases.Case{Lab: "shop", Seed: 7, Level: cases.Easy, Fault: []string{"kill", "db"}, Cause: "db crashed.",
+var deadDatabase = cases.Case{Lab: "shop", Seed: 7, Level: cases.Easy, Fault: []string{"kill", "db"},
+	Cause:  "db crashed.",
 	Sign:   cases.Sign{Text: "Half of the requests fail.", Expect: []string{"errors > 40%"}},
 	Remedy: &cases.Remedy{Text: "Bypass it.", Run: [][]string{{"bypass"}}}}
 
@@ -47,8 +48,10 @@ func (f *fakeShop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, 
 // next lets a second pass.
 func (f *fakeShop) next() telemetry.Snapshot {
 	const requests = 100
-	users := telemetry.Traffic{Workload: "shop", Since: f.now, Achieved: requests, Completed: requests, TotalSucceeded: 1,
-		Latency: telemetry.Latency{Count: requests, P99: 0.01, Max: 0.01}, Histogram: []telemetry.Bucket{{UpTo: 0.01, Count: requests}}}
+	users := telemetry.Traffic{Workload: "shop", Since: f.now, Achieved: requests, Completed: requests,
+		TotalSucceeded: 1,
+		Latency:        telemetry.Latency{Count: requests, P99: 0.01, Max: 0.01},
+		Histogram:      []telemetry.Bucket{{UpTo: 0.01, Count: requests}}}
 	db := telemetry.Node{Name: "db", Phase: engine.PhaseRunning}
 	if f.dead {
 		db.Phase = engine.PhaseExited
@@ -144,8 +147,10 @@ func TestWrongAnswersAndHintsCostPointsButOtherLinesDoNot(t *testing.T) {
 	outcome := types(t, s, "", "k", "cache dead", "web dead", "h", "db killed")
 	require.True(t, outcome.Solved)
 	require.Contains(t, outcome.Summary, "You have 1 of 4 points")
-	require.Regexp(t, `(?s)all is well.*50 % of the requests fail.*That did not count.*the kind is right, but not the place.*`+
-		`still get 2 of 4.*Hint \(1 point\).*db crashed.*the state of db is exited.*you answer web dead: wrong`, f.printed.String())
+	require.Regexp(t,
+		`(?s)all is well.*50 % of the requests fail.*That did not count.*the kind is right, but not the place.*`+
+			`still get 2 of 4.*Hint \(1 point\).*db crashed.*the state of db is exited.*you answer web dead: wrong`,
+		f.printed.String())
 	require.False(t, f.dead)
 }
 

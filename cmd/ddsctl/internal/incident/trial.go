@@ -61,7 +61,9 @@ func (m *monitor) test(ctx context.Context, c cases.Case, nodes check.Nodes, dds
 
 var untrusted = expect.Result{Verdict: expect.Unknown, Why: "not tested: its commands run only with --trust"}
 
-func (m *monitor) testSign(ctx context.Context, sign cases.Sign, nodes check.Nodes, ddsctl Command) (expect.Result, error) {
+func (m *monitor) testSign(
+	ctx context.Context, sign cases.Sign, nodes check.Nodes, ddsctl Command,
+) (expect.Result, error) {
 	defer m.hold(ctx)()
 	lab := check.Lab{Seen: m.seen, Nodes: nodes}
 	if len(sign.Run) > 0 {
@@ -91,7 +93,9 @@ func (m *monitor) testRemedy(ctx context.Context, remedy cases.Remedy, ddsctl Co
 			return expect.Result{Verdict: expect.Fails, Why: fmt.Sprintf("`%s`: %v", act.Command(args), err)}, nil
 		}
 	}
-	mended, err := m.await(ctx, remedyTimeout, func(s telemetry.Snapshot) bool { return m.confirmed(ctx, s.Time, m.mended) })
+	mended, err := m.await(ctx, remedyTimeout, func(s telemetry.Snapshot) bool {
+		return m.confirmed(ctx, s.Time, m.mended)
+	})
 	if !mended {
 		return expect.Result{Verdict: expect.Fails, Why: m.users.report(m.before(m.seen.Last().Time, window))}, err
 	}

@@ -12,10 +12,12 @@ import (
 
 func TestTheTrialOfACaseNamesWhatIsWrongWithIt(t *testing.T) {
 	for want, change := range map[string]func(*cases.Case){
-		"holds holds holds":   func(c *cases.Case) { c.Sign.Run, c.Sign.Prints = []string{"logs"}, "refused" },
-		"fails":               func(c *cases.Case) { c.Fault = []string{"kill", "web"} },
-		"holds fails holds":   func(c *cases.Case) { c.Sign.Expect = []string{"errors < 1%"} },
-		"holds fails":         func(c *cases.Case) { c.Sign, c.Remedy = cases.Sign{Run: []string{"logs"}, Prints: "full"}, nil },
+		"holds holds holds": func(c *cases.Case) { c.Sign.Run, c.Sign.Prints = []string{"logs"}, "refused" },
+		"fails":             func(c *cases.Case) { c.Fault = []string{"kill", "web"} },
+		"holds fails holds": func(c *cases.Case) { c.Sign.Expect = []string{"errors < 1%"} },
+		"holds fails": func(c *cases.Case) {
+			c.Sign, c.Remedy = cases.Sign{Run: []string{"logs"}, Prints: "full"}, nil
+		},
 		"holds unknown holds": func(c *cases.Case) { c.Sign.Expect = nil },
 		"holds holds fails":   func(c *cases.Case) { c.Remedy = &cases.Remedy{Run: [][]string{{"logs"}}} },
 		"holds holds unknown": func(*cases.Case) {},

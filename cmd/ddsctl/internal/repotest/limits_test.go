@@ -24,6 +24,7 @@ func TestTheReferenceListsTheLimitsOfTheCode(t *testing.T) {
 		userfile.Documents: "documents", userfile.Entries: "entries, with", userfile.ComposeEntries: "entries of a Compose",
 		userfile.Symbols: "symbols such as", userfile.Expansion: "text of",
 		userfile.Defaults: "variables with a default", userfile.Variables: "lines and `$`",
+		userfile.Rows: "lines of the file", userfile.RowSize: "length of a line", userfile.Columns: "cells of a line",
 	}
 	require.Panics(t, func() { userfile.Limit(len(shared)).Max() }, "a limit of package userfile is missing above")
 	want := map[string]int64{

@@ -19,7 +19,9 @@ func Attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 }
 
 // attempt is like Attempt. If measured is not nil, it is the measurement for this answer.
-func attempt(ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Result, error) {
+func attempt(
+	ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample,
+) (exercise.Result, error) {
 	if l.Format.Implement != nil {
 		return exercise.Result{}, hint.Wrap(fmt.Errorf("%s is a stage of a program, which has to be started for it", ex.ID),
 			"`ddsctl implement %s DIR` runs it", quote.Path(l.Implementation()))
@@ -48,7 +50,9 @@ func attempt(ctx context.Context, env environment, l *Lab, ex format.Exercise, a
 }
 
 // collect returns the evidence for an attempt. For a number, it reuses an earlier measurement of the same lab if it can.
-func collect(ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample) (exercise.Evidence, error) {
+func collect(
+	ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample,
+) (exercise.Evidence, error) {
 	if !needsLab(ex) || measured != nil {
 		evidence, err := exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: measured})
 		if err != nil || exercise.Grade(ex, evidence).Strain == "" {
@@ -76,7 +80,9 @@ func collect(ctx context.Context, env environment, l *Lab, ex format.Exercise, a
 }
 
 // collectLive collects evidence from the running lab as it is.
-func collectLive(ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string) (exercise.Evidence, error) {
+func collectLive(
+	ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string,
+) (exercise.Evidence, error) {
 	var evidence exercise.Evidence
 	err := env.using(ctx, *l.running, ex.ID, func(lab liveLab, doing func(string)) (err error) {
 		defer chart(env.Console)()

@@ -104,7 +104,8 @@ func TestASecondAnswerNeedsNoMeasurement(t *testing.T) {
 	require.NotContains(t, string(stored), "216.4")
 
 	for answer, want := range map[string]string{"500": "too high", "216": ""} {
-		evidence, err := collect(t.Context(), environment{}, l, ex, answer, nil) // without a runner, nothing can be measured
+		// Without a runner, nothing can be measured.
+		evidence, err := collect(t.Context(), environment{}, l, ex, answer, nil)
 		require.NoError(t, err)
 		require.Equal(t, want, exercise.Grade(ex, evidence).Checks[0].Why)
 		require.Equal(t, exercise.EvidenceVersion, evidence.Version)

@@ -88,9 +88,11 @@ func sayIfOutdated(env environment, running workspace.Lab, lab *labs.Lab) {
 	switch {
 	case current == lab.Slug || current == running.Source || current == lab.Original() || running.Attached():
 	case lab.IsOriginal():
-		env.Say("%s was started before your class changed it: `ddsctl lab up %s` starts the current version. %s", running.Name, lab.Slug, counts)
+		env.Say("%s was started before your class changed it: `ddsctl lab up %s` starts the current version. %s",
+			running.Name, lab.Slug, counts)
 	default:
-		env.Say("%s is not a copy of the current version of your class's lab: `ddsctl lab init %s DIR` makes one. %s", lab.Source, lab.Slug, counts)
+		env.Say("%s is not a copy of the current version of your class's lab: `ddsctl lab init %s DIR` makes one. %s",
+			lab.Source, lab.Slug, counts)
 	}
 }
 

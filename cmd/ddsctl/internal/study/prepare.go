@@ -109,7 +109,8 @@ func (l *Lab) restoreNote(what, variant string, edited bool) string {
 // restart brings the running lab back to a request, and reads it again.
 func (l *Lab) restart(ctx context.Context, env environment, again workspace.Request, what string) error {
 	var late *ready.TimeoutError
-	if err := env.update(ctx, env.Console, again); errors.As(err, &late) { // perhaps because of what the learner did, such as a locked table
+	if err := env.update(ctx, env.Console, again); errors.As(err, &late) {
+		// The learner may have caused it, for example by locking a table.
 		env.Say("%s is still not ready: %s is measured on the lab as it is now", late.Service, what)
 	} else if err != nil {
 		return fmt.Errorf("restore the lab for %s: %w", what, err)

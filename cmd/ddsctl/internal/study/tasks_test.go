@@ -18,7 +18,8 @@ func countQuestion() format.Exercise {
 }
 
 func pingTask() format.Exercise {
-	ping := format.Check{Text: "it responds", Command: &format.Command{Node: "web", Run: []string{"ping"}, Match: "PONG"}}
+	ping := format.Check{Text: "it responds",
+		Command: &format.Command{Node: "web", Run: []string{"ping"}, Match: "PONG"}}
 	return format.Exercise{ID: "ping", Title: "Ping", Points: 2, Do: &format.Do{Checks: []format.Check{ping}}}
 }
 

@@ -279,7 +279,8 @@ func (t *trial) run(ctx context.Context, line string, printed io.Writer) (err er
 // notRun returns why one of the lines cannot be tested, or "" if all can.
 func notRun(lines []string) string {
 	if i := slices.IndexFunc(lines, needsTerminal); i >= 0 {
-		return fmt.Sprintf("not tested: `%s` needs a terminal; write it without one, or only name it in the text", lines[i])
+		return fmt.Sprintf("not tested: `%s` needs a terminal; write it without one, or only name it in the text",
+			lines[i])
 	}
 	return ""
 }

@@ -21,7 +21,8 @@ func newTrial(t *testing.T, f *fakeLabs) *trial {
 	test := &trial{lab: f.files, trusted: true, unsolved: map[string]bool{}}
 	test.stage = stage{f.env(), f.files.Slug, test}
 	var err error
-	test.shell, err = shell.New(workspace.New(workspace.Config{}, console.New(nil, &test.output, &test.output)), f.files.Slug)
+	test.shell, err = shell.New(workspace.New(workspace.Config{}, console.New(nil, &test.output, &test.output)),
+		f.files.Slug)
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, test.shell.Close()) })
 	return test

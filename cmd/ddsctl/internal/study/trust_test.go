@@ -92,7 +92,8 @@ func TestAClassLabThatNeedsTrustCanBeReadButNotStarted(t *testing.T) {
 	require.NoError(t, os.WriteFile(secret, []byte("private"), 0o600))
 	offer := class.Offer{Lab: "admin", Version: "0123456789abcdef"}
 	require.NoError(t, classlabs.Add(offer, fstest.MapFS{
-		"compose.yaml": {Data: []byte("name: admin\nservices: {web: {image: web, cap_add: [SYS_ADMIN], configs: [key]}}\n" +
+		"compose.yaml": {Data: []byte("name: admin\n" +
+			"services: {web: {image: web, cap_add: [SYS_ADMIN], configs: [key]}}\n" +
 			"configs: {key: {file: '" + secret + "'}}\n")},
 		labs.FormatFile: {Data: []byte("version: 1\ntitle: Admin\n")},
 		labs.GuideFile:  {Data: []byte("# Admin\n\nIt mounts things.\n")},

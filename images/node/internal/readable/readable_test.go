@@ -25,7 +25,9 @@ func TestEveryRouteIsAvailableAsTextAndRunsOnce(t *testing.T) {
 	mux.HandleFunc("GET /page", say(200, "text/plain", "hello%s"))
 	mux.HandleFunc("GET /gone", say(404, "application/json", `{"error":"gone%s"}`))
 	mux.HandleFunc("GET /lines", say(200, "application/x-ndjson", "\"a%s\"\n\"b\"\n"))
-	HandleNamed(mux, "GET /keys/{key...}", stats, func(r *http.Request) bool { return r.PathValue("key") == "notes.txt" })
+	HandleNamed(mux, "GET /keys/{key...}", stats, func(r *http.Request) bool {
+		return r.PathValue("key") == "notes.txt"
+	})
 	mux.HandleFunc("POST /stats", stats)
 	mux.HandleFunc("GET /page.txt", say(200, "application/json", `{"own":%q}`))
 	mux.HandleFunc("GET /plain", say(200, "text/plain", "hello%s"))

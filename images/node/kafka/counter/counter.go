@@ -162,7 +162,9 @@ func (c *Counter) Handler() http.Handler {
 		}
 		w.WriteHeader(http.StatusNoContent)
 	})
-	mux.HandleFunc("GET /seen", func(w http.ResponseWriter, r *http.Request) { kafka.Say(w, c.Seen(r.URL.Query().Get("source"))) })
+	mux.HandleFunc("GET /seen", func(w http.ResponseWriter, r *http.Request) {
+		kafka.Say(w, c.Seen(r.URL.Query().Get("source")))
+	})
 	mux.HandleFunc("GET /counts", func(w http.ResponseWriter, _ *http.Request) { kafka.Say(w, c.Counts()) })
 	return mux
 }

@@ -149,7 +149,9 @@ func opened(ctx context.Context, ws *workspace.Workspace, source workspace.Sourc
 }
 
 // asStarted opens a running lab with the options that it was started with.
-func asStarted(ctx context.Context, ws *workspace.Workspace, l workspace.Lab, flags workspace.Source) (*labs.Lab, error) {
+func asStarted(
+	ctx context.Context, ws *workspace.Workspace, l workspace.Lab, flags workspace.Source,
+) (*labs.Lab, error) {
 	warnOfOtherFiles(ws, l, flags)
 	return l.Asked().Open(ctx, l.Ref())
 }

@@ -119,7 +119,8 @@ func trafficStart(ctx context.Context, ws *workspace.Workspace, flags changed, o
 	}
 	if len(o.targets) == 0 && o.workload.file == "" {
 		if i := slices.IndexFunc(loadFlags, flags.Changed); i >= 0 {
-			return exit.AsUsage(hint.Wrap(fmt.Errorf("--%s is for a new workload, which needs a --target", loadFlags[i]),
+			err := fmt.Errorf("--%s is for a new workload, which needs a --target", loadFlags[i])
+			return exit.AsUsage(hint.Wrap(err,
 				"add an address, such as --target redis://twemproxy:22121, or change a running workload with `ddsctl traffic set`"))
 		}
 		command.Unused(o.workload.cmd, "without --target or --file", detailFlags...)
