@@ -5,8 +5,10 @@ package charset
 import (
 	"bytes"
 	"cmp"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -33,20 +35,57 @@ func Decode(file []byte) (text string, guessed Guess, err error) {
 }
 
 func decode(file []byte) (text string, guessed Guess, err error) {
+	if order, isWide := byteOrder(file); isWide {
+		text, err = wide(file, order)
+		return text, Guess{}, err
+	}
+	if utf8.Valid(file) {
+		return strings.TrimPrefix(string(file), "\ufeff"), Guess{}, nil
+	}
+	return guess(file)
+}
+
+// LineEnds yields the offset after each line of a file, without decoding it. These are the lines that Decode returns.
+func LineEnds(file []byte) iter.Seq[int] {
+	width := 1 // of a character of ASCII
+	at := func(i int) uint16 { return uint16(file[i]) }
+	if order, isWide := byteOrder(file); isWide {
+		width = 2
+		at = func(i int) uint16 { return binary.BigEndian.Uint16(file[i:]) }
+		if order == unicode.LittleEndian {
+			at = func(i int) uint16 { return binary.LittleEndian.Uint16(file[i:]) }
+		}
+	}
+	return func(yield func(int) bool) {
+		done := 0
+		for end := width; end <= len(file); end += width {
+			if file[end-1] > '\r' || file[end-width] > '\r' { // most characters
+				continue
+			}
+			c := at(end - width)
+			beforeLineFeed := end+width <= len(file) && at(end) == '\n'
+			if c == '\n' || c == '\r' && !beforeLineFeed {
+				if done = end; !yield(end) {
+					return
+				}
+			}
+		}
+		if done < len(file) {
+			yield(len(file))
+		}
+	}
+}
+
+// byteOrder reports whether a file is UTF-16, and the order of its bytes.
+func byteOrder(file []byte) (order unicode.Endianness, isWide bool) {
 	stray := min(len(file), zerosWithin) / 64 // zero bytes that do not make a file UTF-16
 	switch {
-	case bytes.HasPrefix(file, []byte("\xff\xfe")), bytes.HasPrefix(file, []byte("\xfe\xff")):
-		text, err = wide(file, unicode.BigEndian) // the byte order mark decides
-	case zeros(file, 1) > max(zeros(file, 0), stray):
-		text, err = wide(file, unicode.LittleEndian)
-	case zeros(file, 0) > stray:
-		text, err = wide(file, unicode.BigEndian)
-	case utf8.Valid(file):
-		text = strings.TrimPrefix(string(file), "\ufeff")
-	default:
-		return guess(file)
+	case bytes.HasPrefix(file, []byte("\xfe\xff")):
+		return unicode.BigEndian, true
+	case bytes.HasPrefix(file, []byte("\xff\xfe")), zeros(file, 1) > max(zeros(file, 0), stray):
+		return unicode.LittleEndian, true
 	}
-	return text, Guess{}, err
+	return unicode.BigEndian, zeros(file, 0) > stray
 }
 
 const zerosWithin = 4096 // bytes

@@ -73,7 +73,11 @@ func ReadIn(fsys fs.FS, name string, limit Limit) ([]byte, error) {
 		return nil, err
 	}
 	defer func() { _ = file.Close() }()
-	return io.ReadAll(Reader(name, file, limit))
+	text := bytes.NewBuffer(make([]byte, 0, info.Size()+bytes.MinRead)) // a large file is not copied while it is read
+	if _, err := text.ReadFrom(Reader(name, file, limit)); err != nil {
+		return nil, err
+	}
+	return text.Bytes(), nil
 }
 
 // system opens paths of the operating system.

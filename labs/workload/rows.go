@@ -13,6 +13,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/ddsctl/ddsctl/internal/braces"
+	"github.com/ddsctl/ddsctl/internal/charset"
 	"github.com/ddsctl/ddsctl/internal/csvfile"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 )
@@ -25,6 +26,10 @@ func (s Spec) withRows(file []byte) (Spec, error) {
 	if format := csvfile.FormatOf(file); format != "" {
 		return s, fmt.Errorf("is %s: save it as CSV", format)
 	}
+	used := s.wordsInBraces()
+	if err := checkLimits(file, used); err != nil {
+		return s, err
+	}
 	text, guessed, err := csvfile.Decode(file)
 	if err != nil {
 		return s, fmt.Errorf("cannot be read: %w", err)
@@ -32,32 +37,42 @@ func (s Spec) withRows(file []byte) (Spec, error) {
 	if len(guessed.Words) > 0 {
 		s.Inputs.guessedEncoding = guessed.Encoding
 	}
-	if err := checkLines(text); err != nil {
-		return s, err
-	}
-	t, err := tableOf(text)
+	t, err := tableBelowTitle(text, used)
 	if err != nil {
 		return s, err
 	}
-	used := s.wordsInBraces()
-	s.Inputs.CSV = t.withoutTitle(used) + "\n"
-	t, err = tableOf(s.Inputs.CSV)
-	if err != nil {
-		return s, err
-	}
+	s.Inputs.CSV = t.text + "\n"
 	return s.withColumnNames(), t.checkHeadings(used)
 }
 
-// checkLines checks the limits for the number and the length of lines.
-func checkLines(text string) error {
-	number := int64(0)
-	for line := range strings.Lines(text) {
-		number++
-		if err := cmp.Or(userfile.Rows.Check(number), userfile.RowSize.Check(int64(len(line)))); err != nil {
+// checkLimits checks the number and the length of the lines, and the number of columns. It decodes only the start of
+// the file, so that a huge one is refused at once.
+func checkLimits(file []byte, used words) error {
+	var lines int64
+	var done, start int
+	for end := range charset.LineEnds(file) {
+		lines++
+		if err := cmp.Or(userfile.Rows.Check(lines), userfile.RowSize.Check(int64(end-done))); err != nil {
 			return err
 		}
+		if int64(done) < userfile.RowSize.Max() {
+			start = end
+		}
+		done = end
+	}
+	text, _, _ := csvfile.Decode(file[:start]) // withRows reports the error
+	if _, err := tableBelowTitle(text, used); !errors.Is(err, errNoRows) {
+		return err
 	}
 	return nil
+}
+
+func tableBelowTitle(text string, used words) (table, error) {
+	t, err := tableOf(text)
+	if err != nil {
+		return t, err
+	}
+	return tableOf(t.withoutTitle(used))
 }
 
 // words is a set of headings, in the form that folded returns.

@@ -72,19 +72,26 @@ func meanSeconds(work func(), times int) float64 {
 	return time.Since(start).Seconds() / float64(times)
 }
 
-func TestRowsPastALimitAreRefusedBeforeTheyAreParsed(t *testing.T) {
+// Decoding a file of 100 MiB takes seconds, and allocates several times its size.
+func TestRowsPastALimitAreRefusedBeforeTheyAreDecoded(t *testing.T) {
+	const row = "Jos\xe9 Smith,36\r\n"
 	for want, rows := range map[string]string{
-		"more than 5000000 lines": "user,age\n" + strings.Repeat("a,1\n", int(userfile.Rows.Max())),
-		"more than 16384 columns": "user,age" + strings.Repeat(",a", 100_000) + "\na,1\n",
-		"longer than 1 MiB":       "user,age\n" + strings.Repeat(",", 20<<20),
+		"more than 5000000 lines": "user,age\r\n" + strings.Repeat(row, int(userfile.Rows.Max())),
+		"more than 16384 columns": "user,age" + strings.Repeat(",a", 100_000) + "\r\n" + strings.Repeat(row, 4_900_000),
+		"longer than 1 MiB":       "user,age\r\n" + row + strings.Repeat(",", 70<<20),
 	} {
 		file := []byte(rows)
 		bytes := allocated(func() {
 			_, err := bound(t, file)
 			require.ErrorContains(t, err, want)
 		})
-		require.Less(t, bytes, float64(2*len(file)+64<<20), want)
+		require.Less(t, bytes, float64(len(file)), want)
 	}
+}
+
+func TestAFileWithAsManyLinesAsAllowedIsRead(t *testing.T) {
+	_, err := bound(t, []byte("user,age\r\nada,1"+strings.Repeat("\r\n", int(userfile.Rows.Max())-1)))
+	require.NoError(t, err)
 }
 
 func TestAWideFileIsRead(t *testing.T) {
