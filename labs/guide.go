@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"regexp"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/charset"
@@ -31,6 +32,10 @@ func (l *Lab) Guide() string {
 	return fmt.Sprintf("%s\n\n*Designing Distributed Systems*, %s\n%s", title, chapter, rest)
 }
 
+// noBreakSpace matches one after the marker of a heading or a command. On many keyboards of a Mac, # needs the Option
+// key, which also turns the next space into such a one.
+var noBreakSpace = regexp.MustCompile(`(?m)^(#+|\$)\x{a0}`)
+
 // readGuide returns the guide of a folder in UTF-8, and a warning if its letters may be wrong.
 func readGuide(files fs.FS) (text, warning string, err error) {
 	file, err := readText(files, GuideFile)
@@ -39,12 +44,12 @@ func readGuide(files fs.FS) (text, warning string, err error) {
 	}
 	const remedy = ": save the file with the encoding UTF-8"
 	text, guessed, unknown := charset.Decode(file)
-	if unknown != nil { // its commands and most of its text can still be used
-		text, _, err = charset.Decode([]byte(strings.ToValidUTF8(string(file), "\ufffd")))
-		return text, "is not UTF-8, so some of its letters cannot be shown" + remedy, err
-	}
 	if guessed.Encoding != "" {
 		warning = "is not UTF-8, so it is read as " + guessed.Encoding + remedy
 	}
-	return text, warning, nil
+	if unknown != nil { // its commands and most of its text can still be used
+		text, _, err = charset.Decode([]byte(strings.ToValidUTF8(string(file), "\ufffd")))
+		warning = "is not UTF-8, so some of its letters cannot be shown" + remedy
+	}
+	return noBreakSpace.ReplaceAllString(text, "$1 "), warning, err
 }

@@ -17,6 +17,7 @@ func TestAGuideIsReadAsEditorsSaveIt(t *testing.T) {
 	for name, test := range map[string]struct{ file, want, finding string }{
 		"byte order mark": {"\ufeff" + guide, guide, ""},
 		"CRLF":            {strings.ReplaceAll(guide, "\n", "\r\n"), guide, ""},
+		"no-break spaces": {strings.NewReplacer("# ", "#\u00a0", "$ ", "$\u00a0").Replace(guide), guide, ""},
 		"UTF-16":          {wide, guide, ""},
 		"Windows-1252":    {strings.Replace(guide, "é", "\xe9", 1), guide, "is read as Windows-1252"},
 		"unknown encoding": {strings.Replace(guide, "é", "\x81\x90\x8f", 1), strings.Replace(guide, "é", "\ufffd", 1),

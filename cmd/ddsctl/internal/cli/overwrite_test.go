@@ -138,7 +138,7 @@ func TestEveryFlagForAnOutputIsAmongTheWriters(t *testing.T) {
 		"explore --save",             // never replaces a file
 		"class export --evidence",    // writes LAB/EXERCISE/STUDENT.json, and reads no such file
 		"scenario report --pictures", // checks each picture
-		"tap --diagram",              // needs a running lab: see the script overwrite.txtar
+		"tap --diagram",              // needs a running lab: see the script lifecycle.txtar
 	}
 	const verbFirst = `\b(write|save|record)\b.*\b(file|folder|diagram)\b`
 	output := regexp.MustCompile(verbFirst + `|^(file|folder) (to write|to save|for scenarios)`)
