@@ -10,7 +10,15 @@ var (
 	// Filled matches what is replaced before a request is sent: variables and placeholders.
 	Filled = regexp.MustCompile(`\$\{[A-Z_][A-Z0-9_]*\}|\{[A-Za-z_][A-Za-z0-9_]*\}`)
 	// token matches a string of JSON, or a number or word that may contain placeholders.
-	token = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|(?:` + Filled.String() + `|[\w.+-])+`)
+	token = regexp.MustCompile(quotes + `|(?:` + Filled.String() + `|[\w.+-])+`)
+	// startOfJSON matches the start of an object up to its first colon, or of an array up to its first comma.
+	startOfJSON = regexp.MustCompile(`^(?:` + gap + `\[)*` + gap + `\{` + gap + quotes + gap + `:` +
+		`|^` + gap + `\[` + gap + quotes + gap + `,`)
+)
+
+const (
+	quotes = `"(?:[^"\\]|\\.)*"`
+	gap    = `[\s\pZ\x{feff}]*`
 )
 
 // JSONValues returns how many JSON objects and arrays a body consists of after its placeholders are replaced. It is 0
@@ -26,7 +34,8 @@ func JSONValues(body string) (n int) {
 	return n
 }
 
-// IsJSON reports whether a body is JSON, by its text or by the Content-Type among its headers.
+// IsJSON reports whether a body is meant as JSON, by its text or by the Content-Type among its headers. The text need
+// not be valid: many servers accept a comment or a comma too many.
 func IsJSON(body string, headers map[string]string) bool {
 	for name, value := range headers {
 		media, _, _ := strings.Cut(strings.ToLower(value), ";")
@@ -34,7 +43,7 @@ func IsJSON(body string, headers map[string]string) bool {
 			return true
 		}
 	}
-	return JSONValues(body) > 0
+	return startOfJSON.MatchString(body) || JSONValues(body) > 0
 }
 
 // Unquoted returns the values of a JSON body that have a placeholder outside of quotes, such as `{count}` or
@@ -44,14 +53,33 @@ func Unquoted(body string, headers map[string]string) (values []string) {
 		return nil
 	}
 	valid := JSONValues(body) > 0 // otherwise a placeholder can be meant as the whole body, or as several fields
+	var open []byte               // the brackets around a token
+	done := 0
 	for _, at := range token.FindAllStringIndex(body, -1) {
+		before := body[done:at[0]]
+		open = nested(open, before)
+		done = at[1]
 		text := body[at[0]:at[1]]
 		if text[0] == '"' || !strings.Contains(text, "{") {
 			continue
 		}
-		if valid || strings.HasSuffix(strings.TrimRight(body[:at[0]], " \t\r\n"), ":") {
+		inArray := len(open) > 0 && open[len(open)-1] == '['
+		if valid || inArray || strings.HasSuffix(strings.TrimSpace(before), ":") {
 			values = append(values, text)
 		}
 	}
 	return values
+}
+
+// nested returns the brackets that are open after some punctuation of JSON.
+func nested(open []byte, punctuation string) []byte {
+	for _, c := range []byte(punctuation) {
+		switch c {
+		case '[', '{':
+			open = append(open, c)
+		case ']', '}':
+			open = open[:max(len(open)-1, 0)]
+		}
+	}
+	return open
 }

@@ -50,6 +50,10 @@ type Row struct {
 // Filled reports whether a cell contains more than spaces.
 func Filled(cell string) bool { return strings.TrimSpace(cell) != "" }
 
+// Summary matches the label of a last row that sums up the others, such as "Total", in several languages.
+var Summary = regexp.MustCompile(`(?i)^(?:(?:grand )?totale?|sum|summe|count|average|mean|anzahl|gesamt|insgesamt|` +
+	`totaal|razem|toplam)(?: students)?[ :=\d]*$`)
+
 // Rows yields the rows of a text from Decode, except for empty ones. It allows quotes inside a cell, as in
 // `Robert "Bob" Kahn`.
 func (d Dialect) Rows(text string) iter.Seq[Row] {

@@ -7,10 +7,12 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/braces"
+	"github.com/ddsctl/ddsctl/internal/csvfile"
 )
 
 // Warnings describes what a valid workload may send differently than its author means: braces that can be a placeholder
-// or part of the text, and a CSV file whose encoding was guessed. Call it on the result of Bind.
+// or part of the text, and a CSV file whose encoding was guessed or whose last row may be a total. Call it on the
+// result of Bind.
 func (s Spec) Warnings() []string {
 	var all []string
 	if encoding := s.Inputs.guessedEncoding; encoding != "" {
@@ -40,7 +42,7 @@ func (s Spec) Warnings() []string {
 			}
 		}
 	}
-	all = append(all, s.escapedLocations()...)
+	all = slices.Concat(all, s.escapedLocations(), s.columnsInOtherCase(), s.totalRow())
 	slices.Sort(all)
 	return slices.Compact(all)
 }
@@ -70,4 +72,49 @@ func (s Spec) escapedLocations() (warnings []string) {
 		}
 	}
 	return warnings
+}
+
+// columnsInOtherCase warns about each column that the workload does not use, although it has the name in braces with
+// other capitals. That is no error if it can be a hash tag of Redis, or is a placeholder such as {key}.
+func (s Spec) columnsInOtherCase() (warnings []string) {
+	t, _ := tableOf(s.Inputs.CSV) // Validate reports the error
+	written := map[string]bool{}
+	s.rewrite(func(in place, text string) string {
+		for _, word := range filled.FindAllString(text, -1) {
+			if word[0] == '{' && !in.expected {
+				written[word] = true
+			}
+		}
+		return text
+	})
+	unused := map[string]string{} // by the name in lower case
+	for _, column := range t.columns {
+		if word := "{" + column + "}"; !written[word] {
+			unused[strings.ToLower(word)] = word
+		}
+	}
+	for word := range written {
+		if column := unused[strings.ToLower(word)]; column != "" && !slices.Contains(t.columns, word[1:len(word)-1]) {
+			warnings = append(warnings, fmt.Sprintf("%s is not a column of %s: write %s for that", word, s.CSV, column))
+		}
+	}
+	return warnings
+}
+
+// totalRow warns if the last row looks like the total of a spreadsheet. It can also be data, so it is still sent.
+func (s Spec) totalRow() []string {
+	t, err := tableOf(s.Inputs.CSV)
+	if err != nil || len(t.columns) < 2 {
+		return nil
+	}
+	text := strings.TrimRight(t.text, " \n"+csvfile.Separators)
+	start := strings.LastIndexByte(text, '\n') + 1
+	cells := t.dialect.First(text[start:])
+	label := slices.IndexFunc(cells, csvfile.Filled)
+	if label < 0 || !csvfile.Summary.MatchString(strings.TrimSpace(cells[label])) {
+		return nil
+	}
+	line := strings.Count(text[:start], "\n") + 1
+	return []string{fmt.Sprintf("line %d of %s looks like a total, but is sent like the other rows: "+
+		"remove it if it is not data", line, s.CSV)}
 }

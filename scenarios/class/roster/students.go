@@ -136,8 +136,9 @@ func (l *layout) decoration(r row, one class.Listed) bool {
 }
 
 // summary matches what people write below a list, in the languages of the headings.
-var summary = regexp.MustCompile(`(?i)^(?:(?:grand )?total[e]?|sum|summe|count|average|mean|anzahl|gesamt|insgesamt|totaal|razem|toplam)(?: students)?[ :=\d]*$` +
-	`|^\d+ (?:students?|participants?|rows|records|studierende|teilnehmer|étudiants|estudiantes|alumnos)$|^(?:page|seite) \d`)
+var summary = regexp.MustCompile(csvfile.Summary.String() +
+	`|^\d+ (?:students?|participants?|rows|records|studierende|teilnehmer|étudiants|estudiantes|alumnos)$` +
+	`|^(?:page|seite) \d`)
 
 // remark reports whether a row has a text such as "Total: 30" in place of a name, and nothing that identifies a student.
 func remark(one class.Listed) bool {
