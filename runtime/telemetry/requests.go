@@ -3,6 +3,8 @@ package telemetry
 import (
 	"slices"
 	"time"
+
+	"github.com/ddsctl/ddsctl/internal/due"
 )
 
 // The values of Requests.Protocol for connections whose content cannot be read. A request is then whatever the caller
@@ -47,6 +49,8 @@ type Requests struct {
 	Total uint64 `json:"total"`
 	// Latest contains what happened since the previous Snapshot, so that it can be added up over any period.
 	Latest Counts `json:"latest"`
+	// Due groups these requests by the time at which they were sent. Older recordings do not have it.
+	Due *due.Report `json:"due,omitempty"`
 }
 
 // Counts are the numbers of requests in a period.

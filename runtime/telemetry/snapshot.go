@@ -6,6 +6,7 @@ package telemetry
 import (
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -144,6 +145,9 @@ type Traffic struct {
 	TotalSent      uint64 `json:"total_sent"`
 	TotalSucceeded uint64 `json:"total_succeeded"`
 	TotalFailed    uint64 `json:"total_failed"`
+	// Due groups the requests by the time at which they were due, while the other figures count them when they end.
+	// Verdicts and charts use it. Older recordings do not have it.
+	Due *due.Report `json:"due,omitempty"`
 	// Steady covers a longer period than the other figures. Older recordings do not have it.
 	Steady *Steady `json:"steady,omitempty"`
 }

@@ -30,7 +30,7 @@ func (v Value) Margin(run Run, planned time.Duration) (float64, bool) {
 // whole window. It has the same limits as Value.Margin, but a fraction can fail earlier.
 func (e Expectation) Certain(run Run, planned time.Duration) bool {
 	r := e.Judge(run)
-	if r.Value == nil || e.window.kind != wholeRun {
+	if r.Verdict == Unknown || e.window.kind != wholeRun {
 		return false
 	}
 	if r.Verdict == Fails && e.beyondRescue(run, planned, *r.Value) {

@@ -2,11 +2,10 @@ package expect
 
 import (
 	"fmt"
-	"maps"
-	"math"
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -14,7 +13,7 @@ import (
 type Run struct {
 	Start     time.Time
 	End       time.Time
-	Snapshots []telemetry.Snapshot // sorted by time
+	Snapshots []telemetry.Snapshot // sorted by time; those after End show how the last requests ended
 	// Phases and Steps are the named parts and times of the run. The time of a step is its Start.
 	Phases map[string]Span
 	Steps  map[string]time.Time
@@ -23,7 +22,8 @@ type Run struct {
 	Totals []telemetry.Traffic
 }
 
-// Judge evaluates the expectation over the run.
+// Judge evaluates the expectation over the run. A request belongs to the window in which it was due. The verdict is
+// Unknown if it depends on open requests (see Settled), or if it would hold for too few requests.
 func (e Expectation) Judge(run Run) Result {
 	result := Result{Text: e.text, Verdict: Unknown, Expected: e.op + " " + e.Dimension().format(e.bound)}
 	from, to, err := e.window.bounds(run)
@@ -32,7 +32,13 @@ func (e Expectation) Judge(run Run) Result {
 		return result
 	}
 	result.From, result.To = from.Sub(run.Start), to.Sub(run.Start)
-	samples := e.call.samples(run, from, to)
+	if p, ok := e.call.period(run, e.window); ok {
+		return e.judgePeriod(result, run, p)
+	}
+	return e.judgeSamples(result, run, e.call.samples(run, from, to), from)
+}
+
+func (e Expectation) judgeSamples(result Result, run Run, samples []telemetry.Snapshot, from time.Time) Result {
 	if e.window.kind == after && e.window.within > 0 {
 		return e.judgeRecovery(result, run, samples, from)
 	}
@@ -275,38 +281,15 @@ func (c call) mergedPercentile(samples []telemetry.Snapshot) (float64, bool) {
 			all, highest = append(all, t.Histogram...), max(highest, t.Latency.Max)
 		}
 	}
-	v, ok := percentile(all, q)
+	v, ok := period.Percentile(all, q)
 	if highest > 0 { // the bound of a bucket can be above it
 		v = min(v, highest)
 	}
 	return v, ok
 }
 
-// percentile returns the upper bound of the bucket with the percentile q, from 0 to 1. Several buckets may have the same
-// bound. It returns false if they are empty.
-func percentile(buckets []telemetry.Bucket, q float64) (float64, bool) {
-	counts := map[float64]uint64{}
-	var total uint64
-	for _, b := range buckets {
-		counts[b.UpTo] += b.Count
-		total += b.Count
-	}
-	if total == 0 {
-		return 0, false
-	}
-	bounds := slices.Sorted(maps.Keys(counts))
-	rank := uint64(math.Ceil(q * float64(total)))
-	var seen uint64
-	for _, b := range bounds {
-		if seen += counts[b]; seen >= rank {
-			return b, true
-		}
-	}
-	return bounds[len(bounds)-1], true
-}
-
 // Met reports whether a condition is true now. It must hold in every sample of its duration, and the samples must cover
-// that duration.
+// that duration. Requests that are overdue count against it.
 func (e Expectation) Met(snapshots []telemetry.Snapshot, now time.Time) bool {
 	if len(snapshots) == 0 {
 		return false
@@ -326,5 +309,5 @@ func (e Expectation) Met(snapshots []telemetry.Snapshot, now time.Time) bool {
 		}
 		met = true
 	}
-	return met
+	return met && !e.overdue(snapshots, now)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -20,7 +21,7 @@ func onLinks(m metric, labels map[string]string) (metric, error) {
 	m.labels, m.sampled, m.ofLinks = linkLabels, true, true
 	if q, ok := percentiles[m.name]; ok {
 		m.read = func(s telemetry.Snapshot, labels map[string]string) (float64, bool) {
-			return percentile(linkLatencies(s, labels), q)
+			return period.Percentile(linkLatencies(s, labels), q)
 		}
 	} else {
 		m.of, m.read = failedOnLinks, ofRequests(failedOnLinks).read
@@ -44,6 +45,22 @@ func linkRequests(s telemetry.Snapshot, labels map[string]string) []*telemetry.R
 		if l.Requests != nil && selects(labels, s, l) {
 			all = append(all, l.Requests)
 		}
+	}
+	return all
+}
+
+// links returns the selected links of a Snapshot. Requests with unreadable responses have a latency, but no outcome.
+func (c call) links(s telemetry.Snapshot) (all []period.Stream) {
+	for _, l := range s.Links {
+		if l.Requests == nil || !selects(c.labels, s, l) {
+			continue
+		}
+		report := l.Requests.Due
+		if report != nil && l.Requests.ErrorRate == nil {
+			report = new(*report)
+			report.Ended = nil
+		}
+		all = append(all, period.Stream{Link: fmt.Sprint(l.From, " ", l.To, " ", l.Port), Report: report})
 	}
 	return all
 }

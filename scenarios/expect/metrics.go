@@ -8,6 +8,7 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -225,7 +226,7 @@ func latency(name string) func(telemetry.Snapshot, map[string]string) (float64, 
 			}
 			value := pick(t.Latency)
 			if value == 0 && name == "p95" { // an older recording
-				value, _ = percentile(t.Histogram, percentiles[name])
+				value, _ = period.Percentile(t.Histogram, percentiles[name])
 			}
 			worst, found = max(worst, value), true
 		}

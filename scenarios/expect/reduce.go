@@ -3,6 +3,7 @@ package expect
 import (
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -18,7 +19,14 @@ func (c call) reduce(s telemetry.Snapshot) telemetry.Snapshot {
 	less.Traffic, less.Nodes, less.Links = nil, nil, nil
 	switch {
 	case slices.Contains(c.metric.labels, "workload"):
-		less.Traffic = s.Traffic
+		less.Traffic = slices.Clone(s.Traffic)
+		for i, t := range less.Traffic {
+			chosen := c.labels["workload"] == "" || c.labels["workload"] == t.Workload
+			if t.Due != nil && (!chosen || !c.ofLatencies()) {
+				less.Traffic[i].Due = withoutLatencies(t.Due)
+				less.Traffic[i].Histogram = nil
+			}
+		}
 	case slices.Contains(c.metric.labels, "node"):
 		less.Nodes = slices.DeleteFunc(slices.Clone(s.Nodes), func(n telemetry.Node) bool { return !chosenNode(n, c.labels) })
 	case slices.Contains(c.metric.labels, "from"):
@@ -28,6 +36,9 @@ func (c call) reduce(s telemetry.Snapshot) telemetry.Snapshot {
 		for _, l := range s.Links {
 			if !c.metric.ofLinks {
 				l.Requests = nil
+			} else if l.Requests != nil && l.Requests.Due != nil && !c.ofLatencies() {
+				l.Requests = new(*l.Requests)
+				l.Requests.Due = withoutLatencies(l.Requests.Due)
 			}
 			if !c.metric.ofLinks || selects(c.labels, s, l) {
 				less.Links = append(less.Links, l)
@@ -35,4 +46,13 @@ func (c call) reduce(s telemetry.Snapshot) telemetry.Snapshot {
 		}
 	}
 	return less
+}
+
+func (c call) ofLatencies() bool { return c.metric.dimension == Duration || c.metric.name == "slower" }
+
+// withoutLatencies returns a copy of a report without most of its size.
+func withoutLatencies(r *due.Report) *due.Report {
+	less := *r
+	less.Timed = nil
+	return &less
 }

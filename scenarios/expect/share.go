@@ -22,13 +22,18 @@ func (of ofRequests) read(s telemetry.Snapshot, labels map[string]string) (float
 	return part / whole, true
 }
 
-// overWindow returns the fraction over all requests of the samples, not the mean of the fractions.
-func (of ofRequests) overWindow(samples []telemetry.Snapshot, labels map[string]string) (float64, time.Time, bool) {
-	var part, whole float64
+// sum adds up the samples.
+func (of ofRequests) sum(samples []telemetry.Snapshot, labels map[string]string) (part, whole float64) {
 	for _, s := range samples {
 		p, w := of(s, labels)
 		part, whole = part+p, whole+w
 	}
+	return part, whole
+}
+
+// overWindow returns the fraction over all requests of the samples, not the mean of the fractions.
+func (of ofRequests) overWindow(samples []telemetry.Snapshot, labels map[string]string) (float64, time.Time, bool) {
+	part, whole := of.sum(samples, labels)
 	if whole <= 0 {
 		return 0, time.Time{}, false
 	}

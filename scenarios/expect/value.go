@@ -36,7 +36,8 @@ func (v Value) String() string { return v.text }
 // Dimension returns the dimension of the value. Numbers are in its base unit.
 func (v Value) Dimension() Dimension { return v.call.dimension() }
 
-// Measure returns the value over a run, and false if there was no measurement.
+// Measure returns the value over a run, and false if there was no measurement. A request belongs to the window in which
+// it was due. Until that is Settled, the value describes the requests that ended in it, like a live display.
 func (v Value) Measure(run Run) (float64, bool) {
 	from, to, err := v.window.bounds(run)
 	if err != nil || v.window.within > 0 {
@@ -45,7 +46,11 @@ func (v Value) Measure(run Run) (float64, bool) {
 	if value, _, ok := v.call.total(run, v.window); ok {
 		return value, true
 	}
-	value, _, ok := v.call.sumUp(v.call.samples(run, from, to))
+	c, samples := v.call, v.call.samples(run, from, to)
+	if p, ok := c.period(run, v.window); ok && p.Settled && !p.Incomplete {
+		c, samples = c.over(p, nil)
+	}
+	value, _, ok := c.sumUp(samples)
 	return value, ok
 }
 

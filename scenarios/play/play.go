@@ -133,7 +133,7 @@ func Run(ctx context.Context, lab Lab, s *script.Scenario, options Options) (rec
 	}
 	p.begin()
 	histories := p.startHistories(ctx)
-	steps.Play(ctx, s.Phases, &p.record, func(e step.Event) {
+	steps.Play(ctx, s.Phases, expectations, &p.record, func(e step.Event) {
 		p.tell(Event{Kind: e.Kind, Phase: e.Phase, Text: e.Text, Step: e.Step})
 	})
 	p.note(steps.Undo(ctx))

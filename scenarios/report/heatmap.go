@@ -17,6 +17,7 @@ const rowsPerDecade = 8
 // Snapshot is a column. If there are more than maxColumns, several share one.
 func heatMap(run record.Record) *scene.Scene {
 	const maxColumns = 160
+	run = byDueTime(run)
 	type cell struct{ column, row int }
 	counts := map[cell]uint64{}
 	least, most := math.Inf(1), 0.0

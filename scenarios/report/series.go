@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
@@ -35,7 +36,7 @@ const shortestWindow = 100 * time.Millisecond
 // trace reads a metric from each Snapshot.
 func trace(r record.Record, name string, read func(telemetry.Snapshot) (float64, bool)) series {
 	s := series{name: name}
-	for _, snapshot := range r.Snapshots {
+	for _, snapshot := range period.Until(r.Snapshots, r.End) {
 		v, ok := read(snapshot)
 		if !ok || snapshot.Window > 0 && snapshot.Window < shortestWindow {
 			v = math.NaN()
@@ -44,6 +45,12 @@ func trace(r record.Record, name string, read func(telemetry.Snapshot) (float64,
 		s.values = append(s.values, v)
 	}
 	return s
+}
+
+// byDueTime returns the record with Snapshots that show each request when it was due, as verdicts count it.
+func byDueTime(r record.Record) record.Record {
+	r.Snapshots = period.Chart(r.Snapshots, r.Start, r.End)
+	return r
 }
 
 // requests returns a metric of the traffic, summed over all workloads.
@@ -69,6 +76,7 @@ func throughput(r record.Record) []series {
 
 // percentiles returns the latencies of the slowest workload at each time.
 func percentiles(r record.Record) []series {
+	r = byDueTime(r)
 	var all []series
 	for _, p := range []struct {
 		name string
@@ -93,6 +101,7 @@ func percentiles(r record.Record) []series {
 }
 
 func errorsByKind(r record.Record) []series {
+	r = byDueTime(r)
 	kinds := map[string]bool{}
 	for _, s := range r.Snapshots {
 		for _, t := range s.Traffic {

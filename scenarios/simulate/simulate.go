@@ -65,7 +65,7 @@ func Run(ctx context.Context, lab *labs.Lab, m *model.Model, s *script.Scenario,
 	}
 	p.advance(ctx, p.begin) // let the traffic reach a steady state, like on a running lab
 	steps := &step.Runner{Lab: p, Seen: p.seen, Seed: p.seed}
-	steps.Play(ctx, s.Phases, &p.record, func(step.Event) {})
+	steps.Play(ctx, s.Phases, expectations, &p.record, func(step.Event) {})
 	p.finish(expectations)
 	return p.record, nil
 }

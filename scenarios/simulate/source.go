@@ -70,8 +70,8 @@ func (w *world) source(index int, spec workload.Spec, seed uint64) (*source, que
 	}
 	// The nodes behind one address share its connections.
 	each := (connections*len(spec.Target) + len(nodes) - 1) / len(nodes)
-	return s, queueing.Service{Calls: []queueing.Call{{To: nodes, Choose: queueing.Dealt, Connections: each, Wait: spec.Timeout.Std(), Timeout: spec.Timeout.Std(),
-		Patient: true}}}, nil
+	return s, queueing.Service{Calls: []queueing.Call{{To: nodes, Choose: queueing.Dealt, Connections: each,
+		Wait: spec.Timeout.Std(), Timeout: spec.Timeout.Std()}}}, nil
 }
 
 // advance finds the time of the next request.
@@ -97,15 +97,16 @@ func (w *world) arrive(s *source) {
 		return
 	}
 	s.advance()
-	full := s.inFlight >= s.spec.MaxInFlight
-	s.ledger.Due(full)
-	if !full {
+	if s.inFlight >= s.spec.MaxInFlight {
+		s.ledger.DueAt(due, true)
+	} else {
 		w.ask(s, due)
 	}
 }
 
 func (w *world) ask(s *source, due time.Duration) {
 	s.inFlight++
+	s.ledger.DueAt(due, false)
 	w.Ask(s.client, queueing.Request{Source: s.index, Key: s.keys.Next(), Due: due})
 }
 

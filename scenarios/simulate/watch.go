@@ -25,7 +25,9 @@ func (p *player) snapshot() {
 		s.Faults = append(s.Faults, f.Fault)
 	}
 	for _, source := range p.world.sources {
-		s.Traffic = append(s.Traffic, source.ledger.Window(interval, source.inFlight))
+		t := source.ledger.Window(interval, source.inFlight)
+		t.Due.Start = p.origin
+		s.Traffic = append(s.Traffic, t)
 	}
 	slices.SortFunc(s.Traffic, func(a, b telemetry.Traffic) int { return cmp.Compare(a.Workload, b.Workload) })
 	if p.nodes == nil || p.world.clients <= maxListed || p.changed() {

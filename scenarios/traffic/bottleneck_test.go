@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
@@ -70,7 +71,8 @@ func TestPromptRequestsShowTheServersOwnResponseTime(t *testing.T) {
 	ms := time.Millisecond
 	for _, e := range []ending{{due: 0, sent: 0, end: 100 * ms}, {due: 0, sent: 5 * ms, end: 205 * ms}, {due: 0, sent: 500 * ms, end: 900 * ms}} {
 		e.answer = answer
-		tally.add(&e)
+		e.target = &target{}
+		tally.add(&e, new(due.Book))
 	}
 	require.Equal(t, 150*ms, tally.prompt.mean(), "the third request waited for a connection")
 }

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -16,6 +17,7 @@ type collector struct {
 	over      bool       // the last window has ended
 	window    *tally     // results of the last window
 	second    *tally     // results of the current second so far
+	book      due.Book
 
 	mu       sync.Mutex
 	whole    *tally
@@ -71,8 +73,9 @@ func (c *collector) gather(last bool) {
 	e := c.engine
 	c.window.reset()
 	now, so := e.clock.now(), e.totals()
-	for _, r := range e.recorders {
-		r.take(c.window)
+	e.expire(now)
+	for _, r := range e.recorders { // the dispatcher's is the last, so no request ends before it has begun
+		r.take(c.window, &c.book)
 	}
 	c.mu.Lock()
 	c.whole.merge(c.window)
@@ -81,6 +84,7 @@ func (c *collector) gather(last bool) {
 		p.add(c.window, now, so, last)
 	}
 	c.latest = c.describe(now-c.until, so)
+	c.latest.Due = c.book.Report(e.clock.start, now)
 	if e.options.OnDemand {
 		c.steady(now - c.until)
 	}

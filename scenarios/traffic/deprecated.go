@@ -16,3 +16,8 @@ func Rate(perSecond float64) string { return figure.PreciseRate(perSecond) }
 //
 // Deprecated: use [figure.PrecisePercent].
 func Percent(share float64) string { return figure.PrecisePercent(share) }
+
+// Due counts a request that is due in the current window.
+//
+// Deprecated: use DueAt.
+func (l *Ledger) Due(dropped bool) { l.DueAt(l.until, dropped) }

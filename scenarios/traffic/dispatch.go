@@ -48,7 +48,7 @@ func (d *dispatcher) run(ctx context.Context) {
 		case d.due > now:
 			d.sleep(now)
 		default: // also after the end: requests that were due before it are sent, even if this machine is late
-			e.dispatched.late(now - d.due)
+			e.dispatched.begin(d.due, now)
 			d.offer()
 			more = d.advance()
 		}
@@ -130,6 +130,7 @@ func (d *dispatcher) offer() {
 	e.scheduled.Add(1)
 	if e.inFlight.Load() >= int64(e.options.Workload.MaxInFlight) {
 		e.dropped.Add(1)
+		e.dispatched.drop(d.due)
 		return
 	}
 	t := e.targets[d.turn]
@@ -138,5 +139,5 @@ func (d *dispatcher) offer() {
 	if d.turn == len(e.targets) {
 		d.turn = 0
 	}
-	t.queue <- d.due // has room for every request that may be in flight
+	t.queue.put(d.due)
 }

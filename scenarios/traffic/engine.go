@@ -25,7 +25,7 @@ type engine struct {
 	employ     func(*worker) // starts a worker that is added later
 	recorders  []*recorder
 	shared     int       // how many of the recorders the workers share
-	dispatched *recorder // the dispatcher's own recorder, one of recorders; nil in a closed loop
+	dispatched *recorder // the dispatcher's own recorder, the last of recorders; nil in a closed loop
 	collector  *collector
 	stall      stall
 	failed     failedResponses
@@ -181,7 +181,7 @@ func (e *engine) arrive(ctx context.Context) {
 	}
 	defer func() {
 		for _, t := range e.targets {
-			close(t.queue)
+			close(t.queue.ready)
 		}
 	}()
 	newDispatcher(e).run(ctx)

@@ -3,6 +3,7 @@ package traffic
 import (
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
@@ -16,6 +17,8 @@ type Ledger struct {
 	window, whole *tally
 	due           totals
 	answer        protocol.Answer
+	book          due.Book
+	until         time.Duration // the end of the last window
 }
 
 // Result is the result of one request. Times count from the start of the program that makes the requests.
@@ -40,27 +43,33 @@ func NewLedger(spec workload.Spec, client string) *Ledger {
 	return l
 }
 
-// Due counts a request that is due. A dropped request is never sent, because too many are in flight.
-func (l *Ledger) Due(dropped bool) {
+// DueAt counts a request that is due. A dropped request is never sent, because too many are in flight.
+func (l *Ledger) DueAt(at time.Duration, dropped bool) {
 	l.due.scheduled++
+	l.book.Begin(at)
 	if dropped {
 		l.due.dropped++
+		l.book.End(at, due.Outcome{Error: due.Dropped})
 	}
 }
 
 // End counts a request that has ended.
 func (l *Ledger) End(e Result) {
 	l.answer = protocol.Answer{By: e.By, Found: e.Found}
-	l.window.add(&ending{due: e.Due, sent: e.Sent, end: e.End, target: e.Target, kind: e.Kind, answer: &l.answer})
+	l.window.add(&ending{due: e.Due, sent: e.Sent, end: e.End, target: l.targets[e.Target], kind: e.Kind,
+		answer: &l.answer}, &l.book)
 }
 
-// Window ends a window of the given length and returns its traffic.
+// Window ends a window of the given length and returns its traffic. For verdicts by the time at which requests were
+// due, the caller sets its Due.Start to the start of the program.
 func (l *Ledger) Window(took time.Duration, inFlight int) telemetry.Traffic {
 	l.whole.merge(l.window)
 	t := l.about
 	t.InFlight = inFlight
 	l.window.describe(&t, took, l.due, l.targets, false)
 	t.TotalSent, t.TotalSucceeded, t.TotalFailed = l.whole.sent, l.whole.succeeded, l.whole.failed
+	l.until += took
+	t.Due = l.book.Report(time.Time{}, l.until)
 	l.window.reset()
 	l.due = totals{}
 	return t

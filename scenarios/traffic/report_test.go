@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -117,8 +118,8 @@ func TestATallyIsWhatItWasMergedFrom(t *testing.T) {
 		whole, parts := newTally(s), []*tally{newTally(s), newTally(s)}
 		for range rapid.IntRange(0, 50).Draw(t, "endings") {
 			e := anEnding(t)
-			whole.add(e)
-			parts[rapid.IntRange(0, 1).Draw(t, "part")].add(e)
+			whole.add(e, new(due.Book))
+			parts[rapid.IntRange(0, 1).Draw(t, "part")].add(e, new(due.Book))
 		}
 		merged := newTally(s)
 		for _, p := range parts {

@@ -4,6 +4,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
@@ -47,7 +48,10 @@ func (s *stall) gather(t telemetry.Traffic) (telemetry.Traffic, bool) {
 		return t, false
 	}
 	t.Since, t.Errors = s.since, map[string]float64{}
+	t.Due = &due.Report{Start: s.began, From: s.since.Sub(s.began).Milliseconds(), To: now.Sub(s.began).Milliseconds()}
 	for kind, n := range s.failures {
+		t.Due.Ended = append(t.Due.Ended, due.Group{First: t.Due.From, Last: t.Due.To, Count: n,
+			Outcome: due.Outcome{Error: kind}})
 		t.Errors[kind] = float64(n) / took.Seconds()
 		t.Failed += n
 	}

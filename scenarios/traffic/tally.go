@@ -6,6 +6,7 @@ import (
 
 	"github.com/HdrHistogram/hdrhistogram-go"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
@@ -80,7 +81,7 @@ type shape struct {
 
 func shapeOf(spec workload.Spec) shape {
 	return shape{
-		// A request may wait for the timeout, and then take the timeout plus an eighth.
+		// A request may wait for the timeout, and then take the timeout and a little more.
 		highest: int64(3*spec.Timeout.Std() + time.Second), delays: spec.Loop == workload.LoopOpen, targets: len(spec.Target), answerers: spec.AnsweredBy != "",
 		statuses: overHTTP(spec),
 	}
@@ -131,7 +132,7 @@ func newTally(s shape) *tally {
 // ending describes how one request ended.
 type ending struct {
 	due, sent, end time.Duration // since the start of the run; sent is negative if the request was never sent
-	target         int
+	target         *target
 	operation      int // its number as in plan.numbers, or 0 if it is unknown or the only one
 	resent         bool
 	err            error
@@ -139,7 +140,9 @@ type ending struct {
 	answer         *protocol.Answer
 }
 
-func (t *tally) add(e *ending) {
+// add counts a request, also in the book.
+func (t *tally) add(e *ending, book *due.Book) {
+	outcome := due.Outcome{Error: e.kind}
 	if e.sent >= 0 {
 		t.sent++
 		if t.delay != nil {
@@ -151,6 +154,7 @@ func (t *tally) add(e *ending) {
 	}
 	if status := e.answer.Status; status > 0 && status < len(t.statuses) {
 		t.statuses[status]++
+		outcome.Status = status
 	}
 	switch e.answer.Found {
 	case protocol.FoundHit:
@@ -168,20 +172,28 @@ func (t *tally) add(e *ending) {
 	timed := !failed || e.kind == protocol.KindTimeout || e.kind == KindWaited
 	if timed {
 		t.record(t.latency, e.end-e.due)
+		book.Time(e.due, e.end-e.due)
 		if e.sent >= 0 {
 			t.record(t.service, e.end-e.sent)
 			t.prompt.add(e.sent-e.due, e.end-e.sent)
 		}
 	}
 	if len(t.targets) > 0 {
-		t.targets[e.target].add(t, e, failed, timed)
+		t.targets[e.target.index].add(t, e, failed, timed)
+		if t.answerers == nil {
+			outcome.By = e.target.name
+		}
 	}
 	if e.operation > 0 {
 		t.operation(e.operation).add(t, e, failed, timed)
 	}
 	if t.answerers != nil && e.answer.By != "" {
 		t.answerer(e.answer.By).add(t, e, failed, timed)
+		if outcome.By = e.answer.By; t.answerers[outcome.By] == nil {
+			outcome.By = others
+		}
 	}
+	book.End(e.due, outcome)
 }
 
 func (s *split) add(t *tally, e *ending, failed, timed bool) {
@@ -331,6 +343,7 @@ type recorder struct {
 	mu   sync.Mutex
 	now  *tally
 	next *tally // empty
+	book due.Book
 	_    [64]byte
 }
 
@@ -338,26 +351,37 @@ func newRecorder(s shape) *recorder { return &recorder{now: newTally(s), next: n
 
 func (r *recorder) add(e *ending) {
 	r.mu.Lock()
-	r.now.add(e)
+	r.now.add(e, &r.book)
 	r.mu.Unlock()
 }
 
-// late records how late the dispatcher handed over a request.
-func (r *recorder) late(d time.Duration) {
+// begin records a request that has become due, and how late the dispatcher has noticed that.
+func (r *recorder) begin(at, now time.Duration) {
 	r.mu.Lock()
-	r.now.record(r.now.lateness, d)
+	r.book.Begin(at)
+	if r.now.lateness != nil {
+		r.now.record(r.now.lateness, now-at)
+	}
 	r.mu.Unlock()
 }
 
-func (r *recorder) cancel() {
+func (r *recorder) drop(at time.Duration) {
+	r.mu.Lock()
+	r.book.End(at, due.Outcome{Error: due.Dropped})
+	r.mu.Unlock()
+}
+
+func (r *recorder) cancel(at time.Duration) {
 	r.mu.Lock()
 	r.now.canceled++
+	r.book.End(at, due.Outcome{Error: due.Abandoned})
 	r.mu.Unlock()
 }
 
-// take moves everything recorded since the last call into t. Only one goroutine may call it.
-func (r *recorder) take(t *tally) {
+// take moves everything recorded since the last call into t and book. Only one goroutine may call it.
+func (r *recorder) take(t *tally, book *due.Book) {
 	r.mu.Lock()
+	book.Move(&r.book)
 	full := r.now
 	r.now, r.next = r.next, full
 	r.mu.Unlock()

@@ -9,7 +9,6 @@ import (
 	"net"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
@@ -20,11 +19,12 @@ type target struct {
 	index     int
 	name      string // the address as given, without secrets
 	spoken    protocol.Protocol
-	queue     chan time.Duration // times at which waiting requests were due; open loop only
-	links     []*link            // only the dispatcher adds links
-	size      atomic.Int64       // number of links
+	queue     queue        // open loop only
+	links     []*link      // only the dispatcher adds links
+	size      atomic.Int64 // number of links
 	connected atomic.Int64
-	growth    *growth // nil if the number of links is fixed
+	failure   atomic.Pointer[error] // of the last attempt to connect
+	growth    *growth               // nil if the number of links is fixed
 }
 
 func newTargets(options Options) ([]*target, error) {
@@ -62,7 +62,7 @@ func newTargets(options Options) ([]*target, error) {
 		}
 		t := &target{index: i, name: workload.Target{URL: spec.Target[i]}.Redacted(), spoken: spoken}
 		if spec.Loop == workload.LoopOpen {
-			t.queue = make(chan time.Duration, spec.MaxInFlight)
+			t.queue.ready = make(chan struct{}, spec.MaxInFlight)
 		}
 		for range spec.Connections {
 			t.add(spec)
@@ -189,6 +189,7 @@ func (l *link) open(ctx context.Context) (fresh bool, err error) {
 		return false, nil
 	}
 	conn, err := l.target.spoken.Open(ctx)
+	l.target.failure.Store(&err)
 	if l.due { // it was counted as connected
 		l.due = false
 		l.target.connected.Add(-1)

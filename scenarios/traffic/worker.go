@@ -42,11 +42,10 @@ func (w *worker) open(ctx context.Context) {
 		if !w.link.standing() && !w.reconnect(ctx) {
 			return
 		}
-		due, ok := <-w.target.queue
-		if !ok {
+		if _, ok := <-w.target.queue.ready; !ok {
 			return
 		}
-		w.serve(ctx, due)
+		w.serve(ctx, w.target.queue.take())
 		w.engine.leave(w.target)
 	}
 }
@@ -61,10 +60,11 @@ const (
 )
 
 // reconnect opens the link's connection, and retries until it succeeds. While the target has no connection at all, due
-// requests fail with the reason. It returns false if there is nothing left to do.
+// requests fail with the reason: at once, or at their own timeout if the target does not respond. It returns false if
+// there is nothing left to do.
 func (w *worker) reconnect(ctx context.Context) bool {
 	for ctx.Err() == nil {
-		if w.engine.over.Load() && len(w.target.queue) == 0 {
+		if w.engine.over.Load() && len(w.target.queue.ready) == 0 {
 			return false
 		}
 		err := w.link.connect(ctx)
@@ -77,8 +77,8 @@ func (w *worker) reconnect(ctx context.Context) bool {
 		}
 	}
 	// The run was cancelled or the queue closed. The remaining requests are not sent.
-	for range w.target.queue {
-		w.recorder.cancel()
+	for range w.target.queue.ready {
+		w.recorder.cancel(w.target.queue.take())
 		w.engine.leave(w.target)
 	}
 	return false
@@ -89,21 +89,21 @@ func (w *worker) linger(ctx context.Context, why error) bool {
 	timer := time.NewTimer(w.nextBackoff())
 	defer timer.Stop()
 	for {
-		var queue chan time.Duration
-		if w.target.connected.Load() == 0 {
-			queue = w.target.queue
+		var queue chan struct{}
+		if w.target.connected.Load() == 0 && (protocol.KindOf(why) != protocol.KindTimeout || w.engine.over.Load()) {
+			queue = w.target.queue.ready
 		}
 		select {
 		case <-timer.C:
 			return true
 		case <-ctx.Done():
 			return true
-		case due, ok := <-queue:
+		case _, ok := <-queue:
 			if !ok {
 				return false
 			}
-			if w.engine.discard.Load() {
-				w.recorder.cancel()
+			if due := w.target.queue.take(); w.engine.discard.Load() {
+				w.recorder.cancel(due)
 			} else {
 				w.record(due, -1, w.engine.clock.now(), why)
 			}
@@ -125,16 +125,13 @@ func (w *worker) serve(ctx context.Context, due time.Duration) {
 	now := e.clock.now()
 	switch {
 	case e.discard.Load():
-		w.recorder.cancel()
+		w.recorder.cancel(due)
 	case now-due > e.timeout:
-		w.ending.kind = KindWaited
-		w.record(due, -1, now, errWaited)
+		w.recorder.add(e.expired(w.target, due))
 	default:
 		_, _ = w.send(ctx, due, now)
 	}
 }
-
-var errWaited = errors.New("no connection became free before the timeout")
 
 // send sends one request and records how it ended. It returns the time at which it ended and the error.
 func (w *worker) send(ctx context.Context, due, now time.Duration) (time.Duration, error) {
@@ -185,16 +182,14 @@ func (w *worker) send(ctx context.Context, due, now time.Duration) (time.Duratio
 func (w *worker) record(due, sent, end time.Duration, err error) {
 	if err != nil {
 		if w.engine.discard.Load() && protocol.KindOf(err) == protocol.KindCanceled || errors.Is(err, errLinkClosed) {
-			w.recorder.cancel()
-			w.ending.kind, w.ending.operation, w.ending.resent = "", 0, false
+			w.recorder.cancel(due)
+			w.ending.operation, w.ending.resent = 0, false
 			return
 		}
-		if w.ending.kind == "" {
-			w.ending.kind = protocol.KindOf(err)
-		}
+		w.ending.kind = protocol.KindOf(err)
 	}
 	w.ending.due, w.ending.sent, w.ending.end = due, sent, end
-	w.ending.target, w.ending.err, w.ending.answer = w.target.index, err, &w.answer
+	w.ending.target, w.ending.err, w.ending.answer = w.target, err, &w.answer
 	if sent < 0 {
 		w.answer = protocol.Answer{}
 	}
@@ -219,6 +214,7 @@ func (w *worker) closed(ctx context.Context) {
 		if !e.claim() {
 			return
 		}
+		w.recorder.begin(now, now)
 		end, err := w.send(ctx, now, now)
 		e.inFlight.Add(-1)
 		now = end

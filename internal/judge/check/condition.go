@@ -49,7 +49,7 @@ func Until(
 		var r Result
 		switch {
 		case lasting:
-			r = judgeLasting(condition, expect.Run{Start: begin, End: s.Time, Snapshots: fresh})
+			r = judgeLasting(ctx, seen, condition, expect.Run{Start: begin, End: s.Time, Snapshots: fresh})
 		case s.Time.Sub(begin) < conditionWindow:
 			return false
 		default:
@@ -69,10 +69,18 @@ func Until(
 	return err
 }
 
-// judgeLasting judges a condition with a duration, which must be true in each Snapshot of that time.
-func judgeLasting(condition expect.Expectation, run expect.Run) Result {
+// judgeLasting judges a condition with a duration, which must be true in each Snapshot of that time, and for
+// the requests that were due in it.
+func judgeLasting(ctx context.Context, seen *observe.Buffer, condition expect.Expectation, run expect.Run) Result {
 	if condition.Met(run.Snapshots, run.End) {
-		return Result{Verdict: expect.Holds}
+		if !ofOutcomes(condition) {
+			return Result{Verdict: expect.Holds}
+		}
+		settled, err := seen.Settled(ctx, run.Start, run.End, condition)
+		if err != nil {
+			return unknown(err)
+		}
+		return condition.Judge(settled)
 	}
 	r := condition.Judge(run)
 	if r.Verdict == expect.Holds {
@@ -80,6 +88,11 @@ func judgeLasting(condition expect.Expectation, run expect.Run) Result {
 		r.Measured += " overall, but the condition did not stay true in each measurement"
 	}
 	return r
+}
+
+// ofOutcomes reports whether a condition is about a fraction of requests or their latency.
+func ofOutcomes(condition expect.Expectation) bool {
+	return condition.Dimension() == expect.Ratio || condition.Dimension() == expect.Duration
 }
 
 // withoutEarlierTraffic removes the reports of the traffic client that contain requests from before a time.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -35,15 +36,19 @@ type Event struct {
 // timeline is a scenario in progress.
 type timeline struct {
 	*Runner
+	claims []expect.Expectation
 	record *record.Record
 	tell   func(Event)
 	phase  string
 }
 
-// Play plays the phases of a scenario, and waits until the lab has reported them. It adds the phases, steps, Snapshots
-// and faults to a record that has its Start. It does not undo the steps.
-func (r *Runner) Play(ctx context.Context, phases []script.Phase, into *record.Record, tell func(Event)) {
-	t := &timeline{Runner: r, record: into, tell: tell}
+// Play plays the phases of a scenario, and waits until the lab has reported them, with all requests that the
+// expectations read. It adds the phases, steps, Snapshots and faults to a record that has its Start. It does not undo
+// the steps.
+func (r *Runner) Play(
+	ctx context.Context, phases []script.Phase, claims []expect.Expectation, into *record.Record, tell func(Event),
+) {
+	t := &timeline{Runner: r, claims: claims, record: into, tell: tell}
 	for _, phase := range phases {
 		if ctx.Err() == nil {
 			t.play(ctx, phase)
@@ -145,7 +150,12 @@ func (t *timeline) keep(ctx context.Context, s record.Step, err error) {
 func (t *timeline) finish(ctx context.Context) {
 	r := t.record
 	r.End = t.Seen.Now()
-	run, err := t.Seen.Settled(ctx, r.Start, r.End)
+	// The first Snapshot after the end covers the last moments of the run. Settled reports if there is none.
+	_ = t.Seen.Await(ctx, r.End.Add(-1), r.End.Add(expect.SettleLimit), func(s telemetry.Snapshot) bool {
+		r.End = s.Time
+		return true
+	})
+	run, err := t.Seen.Settled(ctx, r.Start, r.End, t)
 	switch {
 	case ctx.Err() != nil:
 		r.Interrupted = true
@@ -154,11 +164,12 @@ func (t *timeline) finish(ctx context.Context) {
 		r.Error = "lost the lab: " + err.Error()
 	}
 	r.Snapshots = run.Snapshots
-	during := r.Snapshots
-	// The first Snapshot after the end covers the last moments of the run.
-	if i := slices.IndexFunc(during, func(s telemetry.Snapshot) bool { return !s.Time.Before(r.End) }); i >= 0 {
-		r.End = during[i].Time
-		during = during[:i+1]
-	}
-	r.Faults = record.FaultSpans(r.Start, r.End, during)
+	r.Faults = record.FaultSpans(r.Start, r.End, period.Until(r.Snapshots, r.End))
+}
+
+// Settled implements observe.Claim for all workloads and expectations.
+func (t *timeline) Settled(seen expect.Run) bool {
+	run := t.record.Run()
+	run.Snapshots = seen.Snapshots
+	return run.Settled() && !slices.ContainsFunc(t.claims, func(e expect.Expectation) bool { return !e.Settled(run) })
 }

@@ -33,6 +33,7 @@ func (r Report) Then(next Report) Report {
 	for i := range r.Links {
 		l := &r.Links[i]
 		l.Waiting, l.LongestWait, l.Connections = 0, 0, 0
+		l.Open = nil
 	}
 	return r.with(next, next.Time, r.Period+next.Period)
 }
@@ -46,7 +47,7 @@ func (r Report) Beside(other Report) Report {
 }
 
 func (r Report) with(other Report, end time.Time, period time.Duration) Report {
-	sum := Report{Time: end, Period: period, Omitted: r.Omitted + other.Omitted}
+	sum := Report{Time: end, Period: period, Omitted: r.Omitted + other.Omitted, Ahead: other.Ahead}
 	sum.Exchanges = slices.Concat(r.Exchanges, other.Exchanges)
 	SortByEnd(sum.Exchanges)
 	all := slices.Concat(r.Links, other.Links)
@@ -65,6 +66,9 @@ func (l Link) plus(m Link) Link {
 	l.Protocol, l.Sampled = m.Protocol, cmp.Or(m.Sampled, l.Sampled)
 	l.Counts = Sum(l.Counts, m.Counts)
 	l.Seconds += m.Seconds
+	l.Ended = slices.Concat(l.Ended, m.Ended)
+	l.Timed = slices.Concat(l.Timed, m.Timed)
+	l.Open = slices.Concat(l.Open, m.Open)
 	l.Waiting, l.LongestWait = l.Waiting+m.Waiting, max(l.LongestWait, m.LongestWait)
 	l.Connections, l.Opened, l.Resets = l.Connections+m.Connections, l.Opened+m.Opened, l.Resets+m.Resets
 	l.Statuses = add(l.Statuses, m.Statuses, func(a, b uint64) uint64 { return a + b })

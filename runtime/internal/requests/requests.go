@@ -6,6 +6,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -27,6 +28,8 @@ type Report struct {
 	Links     []Link               `json:"links"`
 	Exchanges []telemetry.Exchange `json:"exchanges,omitempty"` // in the order of their ends
 	Omitted   uint64               `json:"omitted,omitempty"`   // selected Exchanges beyond the Tap's Limit
+	// Ahead is how far the receiver's clock is ahead of the wire's.
+	Ahead time.Duration `json:"-"`
 }
 
 // Link contains the counts of one link. The fields mean the same as those of telemetry.Requests. If Sampled is not 0,
@@ -45,6 +48,10 @@ type Link struct {
 	Operations  map[string]Operation `json:"operations,omitempty"`
 	Statuses    map[string]uint64    `json:"statuses,omitempty"`
 	Topics      map[string]Topic     `json:"topics,omitempty"`
+	// Ended, Timed and Open are those of a due.Report, with times in Unix milliseconds. An older wire sends none.
+	Ended []due.Group `json:"ended,omitempty"`
+	Timed []due.Group `json:"timed,omitempty"`
+	Open  []due.Group `json:"open,omitempty"`
 }
 
 // Operation counts the ended requests of one kind.

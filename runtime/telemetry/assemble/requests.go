@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/internal/steady"
@@ -34,6 +36,9 @@ type readLink struct {
 	topics map[string]requests.Topic
 	total  uint64
 	latest telemetry.Counts // since the previous Snapshot
+	due    due.Report       // likewise
+	origin time.Time        // of its times, by the wire's clock
+	older  bool             // the wire does not report when requests were sent
 }
 
 // read adds the reports of all streams to the links, and their Exchanges to the Snapshot.
@@ -65,7 +70,8 @@ func (a *Assembler) report(stream string, r requests.Report) {
 	for _, l := range r.Links {
 		reported[l.Link] = l
 		if a.requests[l.Link] == nil {
-			a.requests[l.Link] = &readLink{stream: stream, topics: map[string]requests.Topic{}}
+			a.requests[l.Link] = &readLink{stream: stream, topics: map[string]requests.Topic{},
+				origin: r.Time.Add(-r.Period).Truncate(time.Millisecond)}
 		}
 	}
 	for key, l := range a.requests {
@@ -73,8 +79,25 @@ func (a *Assembler) report(stream string, r requests.Report) {
 			now := reported[key] // a link without packets has counts of 0
 			now.Counts.Period = r.Period
 			l.add(now)
+			l.addDue(now, r)
 		}
 	}
+}
+
+// addDue adds the requests of a link by the time at which they were sent.
+func (l *readLink) addDue(link requests.Link, r requests.Report) {
+	sinceOrigin := func(all, groups []due.Group) []due.Group {
+		for _, g := range groups {
+			g.First -= l.origin.UnixMilli()
+			g.Last -= l.origin.UnixMilli()
+			all = append(all, g)
+		}
+		return all
+	}
+	l.older = l.older || link.Counts.Ended > 0 && len(link.Ended) == 0 && link.Sampled == 0
+	l.due = due.Report{Start: l.origin.Add(r.Ahead), From: l.due.From, To: r.Time.Sub(l.origin).Milliseconds(),
+		Ended: sinceOrigin(l.due.Ended, link.Ended), Timed: sinceOrigin(l.due.Timed, link.Timed),
+		Open: sinceOrigin(nil, link.Open)}
 }
 
 func (l *readLink) add(r requests.Link) {
@@ -132,6 +155,10 @@ func (l *readLink) take(names topicNames) *telemetry.Requests {
 		Connections: l.now.Connections, Opened: rate(countOpened, ""), Resets: rate(countResets, ""), Sampled: l.now.Sampled,
 		Statuses: sum.Rates(countStatus), Total: l.total, Latest: l.latest}
 	l.latest = telemetry.Counts{}
+	if !l.older {
+		r.Due = new(l.due)
+	}
+	l.due = due.Report{Start: l.due.Start, From: l.due.To, To: l.due.To, Open: l.due.Open}
 	// Without a readable response, a failure is only certain if no request was answered.
 	opaque := r.Protocol == telemetry.ProtocolTLS || r.Protocol == telemetry.ProtocolUnknown
 	if sum.Ended > 0 && (!opaque || sum.Failed == sum.Ended) {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -43,11 +44,31 @@ func (r *reports) next(now time.Time) report {
 	return r.shown
 }
 
-// expire drops the reports that have waited too long, except the newest.
+// expire drops the reports that have waited too long, except the newest. The next one takes over their requests.
 func (r *reports) expire(now time.Time) {
 	for len(r.waiting) > 1 && now.Sub(r.waiting[0].at) > maxReportWait {
+		next := &r.waiting[1]
+		for _, t := range r.waiting[0].traffic {
+			i := slices.IndexFunc(next.traffic, func(n telemetry.Traffic) bool { return n.Workload == t.Workload })
+			if i >= 0 {
+				next.traffic[i].Due = t.Due.Then(next.traffic[i].Due)
+			} else if t.Due != nil { // its workload has ended
+				next.traffic = append(next.traffic, t)
+			}
+		}
 		r.waiting = r.waiting[1:]
 	}
+}
+
+// remoteClock estimates how far this machine's clock is ahead of a helper's, which may be in a virtual machine. The
+// recent report that arrived fastest shows it best.
+type remoteClock []time.Duration
+
+// ahead adds a report that has just arrived and was made at the given time, by the helper's clock.
+func (c *remoteClock) ahead(made time.Time) time.Duration {
+	const remembered = 60
+	*c = append((*c)[max(0, len(*c)+1-remembered):], time.Since(made))
+	return slices.Min(*c)
 }
 
 // followClient maintains a connection to the traffic client.
@@ -76,6 +97,7 @@ func (c *collector) traffic(ctx context.Context, state engine.State) error {
 	defer func() { _ = connection.Close() }()
 	name := clientName(state)
 	var before time.Time // when the client last reported, by this machine's clock, which also sets the marks in a run
+	var clock remoteClock
 	for item, err := range connection.Stream(ctx, telemetry.MethodTraffic, nil) {
 		if err != nil {
 			return err
@@ -86,6 +108,9 @@ func (c *collector) traffic(ctx context.Context, state engine.State) error {
 		}
 		for i := range traffic {
 			traffic[i].Client, traffic[i].Since = name, before
+			if r := traffic[i].Due; r != nil {
+				r.Start = r.Start.Add(clock.ahead(r.At(r.To)))
+			}
 		}
 		before = time.Now()
 		c.latest.set(func() { c.latest.reports.add(report{before, traffic}) })

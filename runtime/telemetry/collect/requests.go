@@ -52,6 +52,7 @@ func (c *collector) keepRequests(ctx context.Context, node string, connection pr
 }
 
 func (c *collector) readRequests(ctx context.Context, s *requestStream, connection probe.Streamer, tap *telemetry.Tap) error {
+	var clock remoteClock
 	for item, err := range connection.Stream(ctx, requests.Method, requests.Ask{Interval: c.options.Interval, Tap: tap}) {
 		if err != nil {
 			return err
@@ -60,6 +61,7 @@ func (c *collector) readRequests(ctx context.Context, s *requestStream, connecti
 		if err := json.Unmarshal(item, &report); err != nil {
 			return fmt.Errorf("requests: %w", err)
 		}
+		report.Ahead = clock.ahead(report.Time)
 		sampled := 0.0
 		for _, l := range report.Links {
 			if l.Sampled > 0 && (sampled == 0 || l.Sampled < sampled) {

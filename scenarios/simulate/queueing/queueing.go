@@ -72,7 +72,7 @@ type Call struct {
 	// the maximum time that a request waits for a free connection. 0 means no limit.
 	Connections int
 	Wait        time.Duration
-	// Patient checks the waiting time of a request only when its turn comes, like ddsctl's traffic client.
+	// Patient checks the waiting time of a request only when its turn comes.
 	Patient bool
 	// Shared sends all requests to a node over one connection, in order. If a request times out, the connection is
 	// closed with all requests on it. The next request opens a new one, which takes a round trip.

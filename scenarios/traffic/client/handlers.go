@@ -254,7 +254,7 @@ func (r *Role) status(names []string, series bool) []Status {
 			}
 			if report.State == traffic.Running || report.State == traffic.Paused {
 				now := s.run.Traffic()
-				now.Histogram = nil
+				now.Histogram, now.Due = nil, nil
 				status.Now = &now
 			}
 			if report.State == traffic.Failed || report.State == traffic.Preparing {

@@ -139,6 +139,9 @@ func (r *Role) launch(spec workload.Spec) error {
 		return &control.Error{Code: control.CodeBusy, Text: fmt.Sprintf("another command started workload %s at the same time", name)}
 	}
 	s := &started{}
+	if before := r.running[name]; before != nil {
+		s.pending = before.pending // they show how its last requests have ended
+	}
 	run, err := traffic.Start(r.context, traffic.Options{
 		Workload: spec, Client: r.options.Node, Window: r.options.Window, OnDemand: true, Seconds: keptSeconds, PrepareTimeout: prepareTimeout,
 		Observe: func(t telemetry.Traffic) {
@@ -189,7 +192,9 @@ func (r *Role) publish() {
 	r.mu.Lock()
 	runs := make([]*traffic.Run, 0, len(r.running))
 	for _, s := range r.running {
-		runs = append(runs, s.run)
+		if len(s.pending) == 0 { // otherwise all later windows would be sent late
+			runs = append(runs, s.run)
+		}
 	}
 	r.mu.Unlock()
 	for _, run := range runs {

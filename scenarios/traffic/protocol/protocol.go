@@ -35,7 +35,7 @@ type Protocol interface {
 // Conn is one connection. Only one goroutine may use it at a time, unless the protocol lets requests share a connection
 // (HTTP/2, etcd).
 type Conn interface {
-	// Do sends one request and reads the whole response. It returns within the timeout plus an eighth. If Broken
+	// Do sends one request and reads the whole response. It returns at most 10 ms after the timeout. If Broken
 	// reports true for the error, the connection cannot be used again. ErrStale means that nothing was sent, and
 	// ErrUnanswered that the request may be sent again. ctx should last as long as the run: the topology of a Redis
 	// Cluster is followed until it ends.

@@ -43,6 +43,8 @@ const (
 	// idle is how long a connection must be unused before it is worth a system call to check whether the server has
 	// closed it.
 	idle = 50 * time.Millisecond
+	// tolerance is how much later than its timeout a request may end.
+	tolerance = 10 * time.Millisecond
 )
 
 func newStream(ctx context.Context, config Config) (*stream, error) {
@@ -62,7 +64,7 @@ func streamOver(conn net.Conn, timeout time.Duration) *stream {
 	return s
 }
 
-// send writes the contents of out. Setting a deadline costs a lock and a timer. So send sets it an eighth later than
+// send writes the contents of out. Setting a deadline costs a lock and a timer. So send sets it a little later than
 // needed, and does not change it as long as it leaves a request its whole timeout.
 func (s *stream) send(now time.Time) error {
 	first, last := s.used.IsZero(), s.used
@@ -80,7 +82,7 @@ func (s *stream) send(now time.Time) error {
 	}
 	s.used, s.from.heard = now, false
 	if s.deadline.Sub(now) < s.timeout {
-		s.deadline = now.Add(s.timeout + s.timeout/8)
+		s.deadline = now.Add(s.timeout + min(s.timeout/8, tolerance))
 		if err := s.conn.SetDeadline(s.deadline); err != nil {
 			return err
 		}

@@ -3,6 +3,7 @@ package track
 import (
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -228,6 +229,7 @@ func (c *connection) survey(now time.Time) {
 	wait := func(since time.Time, blocking bool) {
 		counts.Waiting++
 		if !blocking {
+			c.link.open.Add(due.One(sinceEpoch(since)))
 			counts.LongestWait = max(counts.LongestWait, now.Sub(since).Seconds())
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -24,6 +25,8 @@ type link struct {
 
 	counts    requests.Link // since the last report
 	latencies map[float64]uint64
+	book      due.Book
+	open      due.Counter
 	topics    map[string]*topic
 	routes    protocol.Routes
 	sampling
@@ -61,7 +64,9 @@ func (l *link) ended(e *telemetry.Exchange, o outcome) {
 	operation := c.Operations[name]
 	operation.Ended++
 	c.Counts.Ended++
+	var result due.Outcome
 	if o.failed {
+		result.Error = "failed"
 		operation.Failed++
 		c.Counts.Failed++
 	}
@@ -70,11 +75,15 @@ func (l *link) ended(e *telemetry.Exchange, o outcome) {
 	}
 	c.Operations[name] = operation
 	c.Statuses[requests.Name(c.Statuses, e.Status)]++
+	l.book.End(sinceEpoch(e.Time), result)
 	if !e.Blocking && !o.untimed {
+		l.book.Time(sinceEpoch(e.Time), e.Duration)
 		l.latencies[requests.BucketLimit(e.Duration)]++
 		c.Seconds += e.Duration.Seconds()
 	}
 }
+
+func sinceEpoch(t time.Time) time.Duration { return time.Duration(t.UnixNano()) }
 
 // active reports whether the link has something to report.
 func (l *link) active() bool {
@@ -90,7 +99,19 @@ func (l *link) report() requests.Link {
 	clear(l.latencies)
 	r = l.estimate(r)
 	r.Link, r.Protocol, r.Topics = l.name, l.protocol(), l.reportTopics(r.Topics)
+	read := l.book.Report(time.Time{}, 0)
+	r.Ended = estimated(read.Ended, r.Sampled)
+	r.Timed = estimated(read.Timed, r.Sampled)
+	r.Open = estimated(l.open.Take(), r.Sampled)
 	return r
+}
+
+// estimated scales the counts up from the share of the connections that was read, in place.
+func estimated(groups []due.Group, sampled float64) []due.Group {
+	for i, g := range groups {
+		groups[i].Count = uint64(math.Round(float64(g.Count) / cmp.Or(sampled, 1)))
+	}
+	return groups
 }
 
 // scaled returns a copy of r whose counts are multiplied by a factor.
