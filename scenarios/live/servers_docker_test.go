@@ -3,6 +3,7 @@
 package live_test
 
 import (
+	"bytes"
 	"context"
 	"iter"
 	"os"
@@ -139,18 +140,24 @@ func TestRequestsAgreeWithRealServers(t *testing.T) {
 	}
 }
 
-// start starts the server and its workload, and pauses the workload after a while. Its connections stay open.
-func (v server) start(t *testing.T) stage {
+// up starts the server and a traffic client. others are further services, as lines of a Compose file.
+func (v server) up(t *testing.T, others string) stage {
 	t.Helper()
 	engine, name := prepare(t)
 	compose, err := os.ReadFile(filepath.Join("testdata", "servers", v.name+".yaml"))
 	require.NoError(t, err)
+	compose = bytes.Replace(compose, []byte("services:\n"), []byte("services:\n"+others), 1)
 	folder := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "compose.yaml"), compose, 0o600))
 	opened, err := labs.Open(t.Context(), folder, labs.Options{Name: name})
 	require.NoError(t, err)
-	s := run(t, engine, opened, helper.Options{})
+	return run(t, engine, opened, helper.Options{})
+}
 
+// start starts the server and its workload, and pauses the workload after a while. Its connections stay open.
+func (v server) start(t *testing.T) stage {
+	t.Helper()
+	s := v.up(t, "")
 	spec := workload.Spec{Target: workload.Targets{v.target}, Mix: v.mix, Arrival: workload.Arrival{Rate: 400},
 		Connections: 8, Timeout: workload.Duration(20 * time.Second)}
 	if v.operation == "SELECT" {

@@ -68,6 +68,24 @@ func played(t *testing.T, s *script, spec workload.Spec) (*traffic.Run, traffic.
 	return run, run.Wait()
 }
 
+func TestWaitingRequestsTimeOutWhileAllConnectionsAreBlocked(t *testing.T) {
+	blocked := make(chan struct{})
+	defer close(blocked)
+	s := &script{do: func(int, int, string) error { <-blocked; return nil }}
+	var table protocol.Table
+	require.NoError(t, table.Register(workload.MySQL, func(protocol.Config) (protocol.Protocol, error) {
+		return s, nil
+	}))
+	spec := workload.Spec{Target: target("mysql://x"), Connections: 1, Arrival: workload.Arrival{Rate: 100},
+		Timeout: lasting(50 * time.Millisecond),
+		Mix:     []workload.Operation{{Operation: workload.Statement, Statement: "ask"}}}
+	run := start(t, spec, func(o *traffic.Options) { o.Protocols = &table })
+	waitFor(t, run, func(r traffic.Report) bool { return r.TotalFailed >= 5 })
+	r := run.Report()
+	require.Equal(t, traffic.KindWaited, r.Errors[0].Kind)
+	require.InEpsilon(t, 0.05, r.Latency.Max, 0.01, "each has ended at its own timeout")
+}
+
 func TestTheSetupRunsOnceInItsOrderBeforeTheFirstRequest(t *testing.T) {
 	tries := 0
 	s := &script{}

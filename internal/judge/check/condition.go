@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"time"
 
@@ -14,6 +15,9 @@ import (
 
 // conditionWindow is the period over which Until judges a condition without a duration.
 const conditionWindow = time.Second
+
+// durationPart matches the end of a condition such as `errors < 1% for 3s`.
+var durationPart = regexp.MustCompile(`\s+for\s+\S+\s*$`)
 
 // When waits until the latest Snapshots meet a condition, such as `errors > 5% for 3s`. What happened before the call
 // counts, too. It returns the errors of Buffer.Await.
@@ -70,7 +74,7 @@ func Until(
 }
 
 // judgeLasting judges a condition with a duration, which must be true in each Snapshot of that time, and for
-// the requests that were due in it.
+// the requests that were due in it. If these are too few, it adds earlier ones.
 func judgeLasting(ctx context.Context, seen *observe.Buffer, condition expect.Expectation, run expect.Run) Result {
 	if condition.Met(run.Snapshots, run.End) {
 		if !ofOutcomes(condition) {
@@ -80,7 +84,12 @@ func judgeLasting(ctx context.Context, seen *observe.Buffer, condition expect.Ex
 		if err != nil {
 			return unknown(err)
 		}
-		return condition.Judge(settled)
+		r := condition.Judge(settled)
+		if r.Verdict != expect.Unknown {
+			return r
+		}
+		longer := Window{End: run.End, Length: r.To - r.From, Earliest: run.Start}
+		return Lab{Seen: seen}.figure(ctx, durationPart.ReplaceAllString(r.Text, ""), longer)
 	}
 	r := condition.Judge(run)
 	if r.Verdict == expect.Holds {

@@ -119,7 +119,7 @@ func TestNoResultOfTrafficContainsASecret(t *testing.T) {
 }
 
 func TestTrafficWritesJUnit(t *testing.T) {
-	run := []string{"traffic", "run", "-n", "3", "-o", "junit"}
+	run := []string{"traffic", "run", "-n", "30", "-o", "junit"}
 	code, out, _ := called(t.Context(), "", append(run, shop(t), "--expect", "errors < 1%", "--expect", "errors > 50%")...)
 	require.Equal(t, int(exit.Unmet), code)
 	require.Contains(t, out, `<testsuites tests="2" failures="1" errors="0">`)

@@ -228,3 +228,12 @@ func TestWrongTrafficIsExitCode2(t *testing.T) {
 		require.Contains(t, words, test.words, test.args)
 	}
 }
+
+func TestTooFewRequestsDoNotPassAnExpectation(t *testing.T) {
+	run := []string{"traffic", "run", shop(t), "--rate", "1000", "--expect", "errors < 1%", "--requests"}
+	code, out, _ := called(t.Context(), "", append(run, "28")...)
+	require.Equal(t, 4, code, out)
+	require.Contains(t, out, "too few requests: 28 of the 29")
+	code, out, _ = called(t.Context(), "", append(run, "29")...)
+	require.Zero(t, code, out)
+}

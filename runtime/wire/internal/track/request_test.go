@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/due"
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
@@ -43,6 +44,21 @@ func TestOnlyRequestsThatDoNotBlockTimeOut(t *testing.T) {
 	require.Equal(t, map[string]uint64{telemetry.StatusUnanswered: 1}, l.Statuses)
 	require.Equal(t, 1, l.Waiting)
 	require.Zero(t, l.LongestWait)
+}
+
+func TestAnUnansweredRequestIsReportedForTheTimeAtWhichItWasSent(t *testing.T) {
+	b, o := observed()
+	sent := due.One(sinceEpoch(b.at))
+	o.Request(1, protocol.Request{Operation: "GET"})
+	b.wait(responseTimeout - time.Second)
+	l := b.link()
+	require.Equal(t, []due.Group{sent}, l.Open)
+	require.Empty(t, l.Ended)
+	b.wait(2 * time.Second)
+	l = b.link()
+	sent.Error = "failed"
+	require.Equal(t, []due.Group{sent}, l.Ended)
+	require.Empty(t, l.Open)
 }
 
 func TestAnAttemptToConnectTimesOutOnce(t *testing.T) {
