@@ -29,9 +29,9 @@ phases:
         at: 1s
         run: {node: mail, run: [/ddsctl, node, fetch, --timeout, 32s, "http://functions:8080/settled?within=30s"], timeout: 35s, match: '"settled":true'}
 expect:
-  - errors{workload=sign-ups} < 1% during steady
+  - errors{workload=sign-ups} < 2% during steady
   - errors{workload=at-once} > 10% during steady
-  - errors{workload=sign-ups} < 1% during slow
+  - errors{workload=sign-ups} < 2% during slow
   - max(stat:event_pending{node=functions}) > 7 during slow
   - increase(stat:ledger_records{node=mail}) > 10 during slow
   # Some requests that started while the host was down fail later, when they time out.

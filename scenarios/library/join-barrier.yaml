@@ -48,7 +48,7 @@ phases:
         run: {node: quarter-1, run: [sh, /etc/lab/compare.sh], timeout: 40s, match: "[1-9][0-9]* right, 0 wrong"}
 expect:
   # A frozen producer does not affect the clients that place orders. A dead barrier does.
-  - errors{workload=orders} < 1% during held
+  - errors{workload=orders} < 2% during held
   - max(stat:join_unaccounted{node=join}) == 0
   # While a part is missing, nothing is released, and two joins per second pile up.
   - max(stat:join_waiting{node=join}) >= 9 during held

@@ -5,9 +5,9 @@ lab: retrieval
 phases:
   - {name: healthy, for: 12s}
   - name: dead
-    for: 18s
+    for: 19s
     steps:
-      - {name: kill, inject: [kill, index-2]}
+      - {name: kill, at: 1s, inject: [kill, index-2]}
   - {name: missing, for: 10s}
 expect:
   - errors < 2% during healthy

@@ -5,9 +5,9 @@ lab: thundering-herd
 phases:
   - {name: healthy, for: 5s}
   - name: outage
-    for: 20s
+    for: 21s
     steps:
-      - {name: freeze, inject: [pause, web]}
+      - {name: freeze, at: 1s, inject: [pause, web]}
   - name: afterwards
     for: 16s
     steps:

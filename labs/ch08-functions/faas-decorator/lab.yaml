@@ -181,7 +181,7 @@ exercises:
           within: 12s
         - text: fewer than 2 % of the requests fail
           expect: errors{workload=prices} < 2%
-          window: 3s
+          window: 4s
         # The first two checks count all functions, and a stalled machine keeps processes busy as well.
         - text: the work comes from requests for prices
           expect: achieved{workload=prices} > 6/s
@@ -226,7 +226,7 @@ exercises:
           command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-yen&limit=1"], match: '"currency":"JPY"'}
         - text: the other clients' orders still succeed
           expect: errors{workload=shoppers} < 2%
-          window: 2s
+          window: 4s
     hints:
       - text: "`DEFAULTS` is a dictionary. In `{**DEFAULTS, **request[\"data\"]}`, the client's values overwrite the defaults."
       - text: "`{**DEFAULTS, \"currency\": \"USD\" if request[\"data\"].get(\"country\") == \"US\" else \"EUR\", **request[\"data\"]}`"
@@ -248,8 +248,8 @@ exercises:
       checks:
         - text: no request of rare waits for a cold start
           expect: share{workload=rare,by=cold} == 0
-          window: 6s # more than two requests, because the one after a slow start finds its process still running
-          within: 8s
+          window: 11s # at least five requests
+          within: 13s
           weight: 2
         - text: without traffic, at most one process is left
           steps:

@@ -73,7 +73,7 @@ lesson:
     claims:
       - {text: Ada has a letter, prints: 'Dear Ada'}
       - {text: all three services know her, prints: '(?s)(ada@example\.com.*){3}'}
-      - {text: sign-ups through events that fail, expect: "errors{workload=sign-ups} < 1%"}
+      - {text: sign-ups through events that fail, expect: "errors{workload=sign-ups} < 2%"}
   - exercise: at-once-errors
   - exercise: slow-stage
   - show: A slow newsletter

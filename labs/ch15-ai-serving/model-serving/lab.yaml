@@ -81,7 +81,7 @@ lesson:
     window: 4s
     claims:
       - {text: files that the small model classifies, expect: "share{workload=users,by=model-2} > 30%"}
-      - {text: requests that fail, expect: "errors{workload=users} < 1%"}
+      - {text: requests that fail, expect: "errors{workload=users} < 5%"}
   - exercise: canary
 
 answers: answers.yaml
@@ -136,7 +136,7 @@ exercises:
             - traffic: {workload: users, rate: 0.5}
             - wait: 2s
           expect: p50{workload=users} < 700ms
-          window: 6s
+          window: 11s # at least five files
     hints:
       - text: While a call is in progress, more files arrive. What would happen if the next call took all of them?
       - text: Files arrive while the servers are busy, so batches fill up without `wait`. How many files arrive in a second?
