@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"slices"
 	"time"
 )
 
@@ -17,6 +18,7 @@ const (
 	MaxBody          = 768 << 10 // size of a submission as JSON, in bytes
 	MaxExercises     = 100       // exercises per submission
 	MaxEvidence      = 20        // pieces of evidence per submission
+	MaxAnswers       = 200       // answers per submission
 	MaxEvidenceBytes = 64 << 10  // compressed size of a piece of evidence, in bytes
 	MaxName          = 64        // characters in a student's name
 	maxCount         = 100_000   // attempts or hints per exercise
@@ -77,6 +79,17 @@ func (s Submission) Check() error {
 			return bad("%s: the digest of the evidence must have 64 hexadecimal digits", id)
 		}
 	}
+	answers := 0
+	for id, list := range s.Answers {
+		_, known := s.Exercises[id]
+		if !known || slices.ContainsFunc(list, func(a Answer) bool { return !a.valid() }) {
+			return bad("the answers to %.80q are invalid", id)
+		}
+		answers += len(list)
+	}
+	if answers > MaxAnswers {
+		return bad("%d answers; the maximum is %d", answers, MaxAnswers)
+	}
 	for id, e := range s.Evidence {
 		state, known := s.Exercises[id]
 		switch {
@@ -98,7 +111,10 @@ func (s Submission) Record(student string, received time.Time) (Record, error) {
 		return Record{}, err
 	}
 	sum := sha256.Sum256(text)
-	return Record{Student: student, Received: received, Digest: hex.EncodeToString(sum[:]), Key: s.Key, Lab: s.Lab, Time: s.Time, Exercises: s.Exercises}, nil
+	return Record{
+		Student: student, Received: received, Digest: hex.EncodeToString(sum[:]),
+		Key: s.Key, Lab: s.Lab, Time: s.Time, Exercises: s.Exercises, Answers: s.Answers,
+	}, nil
 }
 
 func round(v float64) float64 { return math.Round(v*100) / 100 }

@@ -52,6 +52,8 @@ type Submission struct {
 	Exercises map[string]Exercise `json:"exercises"`
 	// Evidence is the data collected from the lab when an exercise was passed, by exercise.
 	Evidence map[string]Evidence `json:"evidence,omitempty"`
+	// Answers are those to questions with choices, by exercise and in their order. Older versions leave them out.
+	Answers map[string][]Answer `json:"answers,omitempty"`
 }
 
 // Exercise is a student's state in one exercise.
@@ -93,6 +95,7 @@ type Record struct {
 	Lab       string              `json:"lab"`
 	Time      time.Time           `json:"time"`
 	Exercises map[string]Exercise `json:"exercises"`
+	Answers   map[string][]Answer `json:"answers,omitempty"`
 }
 
 // Receipt is the response that the student gets. It depends only on the Record, so sending a submission again returns

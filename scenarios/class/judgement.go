@@ -37,6 +37,8 @@ type Judgement struct {
 	Why string `json:"why,omitempty"`
 	// Time is when the evidence was collected, by the student's clock.
 	Time time.Time `json:"time,omitzero"`
+	// Answer is the key of the choice in the evidence, or "" for other exercises.
+	Answer string `json:"answer,omitempty"`
 	// Seed is that of the personal question which the evidence is for, or "" for the common form.
 	Seed string `json:"seed,omitempty"`
 	// LabVersion is the version of the lecturer's lab that the evidence was graded by, or "" for the catalogue's.

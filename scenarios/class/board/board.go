@@ -21,6 +21,8 @@ type Course struct {
 	Judged func(lab, exercise, digest string) (class.Judgement, bool)
 	// HintCost returns the points that a number of hints cost. If it is nil, hints are free.
 	HintCost func(lab, exercise string, hints int) int
+	// Right reports whether a key is the right choice in the form of a question that a seed gives. Regrading needs it.
+	Right func(lab, exercise, seed, key string) bool
 }
 
 // Lab is one lab of the course.
@@ -84,7 +86,8 @@ type Board struct {
 	shared      sharing
 	accepted    map[place]bool  // doubtful marks that the instructor has accepted
 	opened      map[string]bool // labs that count as opened, whatever the students have submitted
-	whole       *Board          // of the class, if this is the board of one student
+	regrades    map[exerciseID]class.Regrade
+	whole       *Board // of the class, if this is the board of one student
 }
 
 type student struct {
@@ -97,6 +100,7 @@ type student struct {
 	labs  map[string]map[string]*result
 	// digests contains those of all evidence that was announced, for Size.
 	digests map[string]bool
+	set     map[exerciseID]class.SetMark
 }
 
 // New returns the board of a class without students.
@@ -159,7 +163,7 @@ func (b *Board) Submit(r class.Record) {
 		if s.labs[r.Lab][id] == nil {
 			s.labs[r.Lab][id] = &result{}
 		}
-		if s.labs[r.Lab][id].add(claim{Exercise: e, received: r.Received, key: r.Key}) {
+		if s.labs[r.Lab][id].add(claim{Exercise: e, received: r.Received, key: r.Key, answers: r.Answers[id]}) {
 			b.shared.add(proof{place{r.Student, r.Lab, id}, evidence{e.Evidence, e.Size > 0}, r.Received})
 		}
 	}
@@ -199,6 +203,9 @@ func (b *Board) labs() []string {
 			for slug := range s.labs {
 				found[slug] = true
 			}
+			for x := range s.set {
+				found[x.lab] = true
+			}
 		}
 	}
 	if len(b.course.Labs) == 0 {
@@ -217,7 +224,7 @@ func cents(v float64) float64 { return math.Round(v*100) / 100 }
 
 // Size is the amount of data that a student has submitted.
 type Size struct {
-	Submissions, Exercises, Evidence int
+	Submissions, Exercises, Evidence, Answers int
 }
 
 // Size returns the amount of data that a student has submitted, or zero for an unknown student.
@@ -229,6 +236,9 @@ func (b *Board) Size(id string) Size {
 	size := Size{Submissions: len(s.seen), Evidence: len(s.digests)}
 	for _, done := range s.labs {
 		size.Exercises += len(done)
+		for _, r := range done {
+			size.Answers += len(r.answers)
+		}
 	}
 	return size
 }

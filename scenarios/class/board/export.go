@@ -48,6 +48,10 @@ type Mark struct {
 	// LabVersion is the version of the lecturer's lab that the mark was earned with, or "" for the catalogue's.
 	// Points and Worth are converted to what the exercise is worth now.
 	LabVersion string `json:"lab_version,omitempty"`
+	// Regraded is whether a corrected answer key has changed the mark, and Set whether the instructor has set its
+	// points. Why then has the reason.
+	Regraded bool `json:"regraded,omitempty"`
+	Set      bool `json:"set,omitempty"`
 }
 
 // Export contains the marks of a class.
@@ -90,9 +94,10 @@ func (b *Board) Marks(id string) []Mark {
 	for _, l := range b.course.Labs {
 		slugs = append(slugs, l.Slug)
 	}
-	for _, lab := range ordered(slugs, s.labs) {
-		for _, id := range ordered(b.exercises(lab), s.labs[lab]) {
-			marks = append(marks, b.mark(s, lab, id, s.labs[lab][id]))
+	results := b.results(s)
+	for _, lab := range ordered(slugs, results) {
+		for _, id := range ordered(b.exercises(lab), results[lab]) {
+			marks = append(marks, b.mark(s, lab, id, results[lab][id]))
 		}
 	}
 	return marks

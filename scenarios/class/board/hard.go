@@ -34,7 +34,7 @@ func (b *Board) hardest() []Hard {
 		if !s.there {
 			continue
 		}
-		for lab, done := range s.labs {
+		for lab, done := range b.results(s) {
 			for id, r := range done {
 				if _, known := b.course.exercise(lab, id); !known || r.state.Attempts == 0 && r.state.Revealed == nil {
 					continue

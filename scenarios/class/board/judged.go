@@ -22,6 +22,10 @@ func verdict(v class.Verdict, words string, args ...any) judgement {
 // evidence is not judged.
 func (b *Board) judged(s *student, lab string, x versioned, known bool, r *result, points float64) judgement {
 	switch {
+	case r.byKey:
+		return judgement{Judgement: class.Judgement{Verdict: class.Confirmed}}
+	case r.regraded && !r.finished.some():
+		return judgement{}
 	case !r.finished.some() && (known && r.state.Points < float64(x.Worth) || r.state.Points == 0):
 		return judgement{}
 	case !known && x.version != "":

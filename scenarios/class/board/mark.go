@@ -25,22 +25,30 @@ func (b *Board) mark(s *student, lab, id string, r *result) Mark {
 	if due := a.DueFor(s.Student); !due.IsZero() {
 		m.Due = &due
 	}
-	m.Points, m.Wrong = b.earned(lab, x, a, r, at)
+	first := x // passing it again in a later version does not change its share
+	if then, _ := b.course.exerciseIn(lab, r.passed.LabVersion, id); known && then.Worth > 0 && r.solved(at) {
+		first = then
+	}
+	m.Worth = first.Worth
+	m.Points, m.Wrong = b.earned(lab, first, a, r, at)
 	if m.Due != nil {
-		inTime := b.course.claimed(lab, x, r, *m.Due)
+		inTime := b.course.claimed(lab, first, r, *m.Due)
 		m.Points, m.Late = late(r, m.Points, inTime, at, *m.Due, a.Late)
 	}
-	if said := min(r.state.Points, float64(x.Worth)); cents(said) != m.Points {
+	if said := min(r.state.Points, float64(m.Worth)); cents(said) != m.Points {
 		m.Claimed = &said
 	}
-	j := b.judged(s, lab, x, known, r, m.Points)
+	j := b.judged(s, lab, x, known, r, m.Points*float64(x.Worth)/float64(max(1, m.Worth)))
 	m.Judged, m.Why = j.Verdict, j.Why
-	if m.Why == "" && m.Claimed != nil {
-		m.Why = reason(r, m)
+	m.Regraded = r.regraded
+	if m.Why == "" {
+		m.Why = explain(r, m)
 	}
 	m.Accepted = j.Verdict.Doubtful() && b.accepted[place{s.ID, lab, id}]
 	m.Counts = known && b.counts(lab, id) && (!m.doubtful() || j.first)
-	if known {
+	if set, is := s.set[exerciseID{lab, id}]; is {
+		b.overrule(&m, set, r)
+	} else if known {
 		b.course.convert(&m)
 	}
 	return m
@@ -66,7 +74,21 @@ func (m Mark) ForStudent() Mark {
 	return m
 }
 
-// reason explains why a mark has other points than the student's machine reported.
+// explain returns why a mark has other points than the student's machine reported, or "" if it has the same.
+func explain(r *result, m Mark) string {
+	const again = "graded again with the corrected answer key"
+	switch {
+	case m.Regraded && m.Passed != nil && m.Points < float64(m.Worth):
+		return again + "; " + reason(r, m)
+	case m.Regraded:
+		return again
+	case m.Claimed != nil:
+		return reason(r, m)
+	}
+	return ""
+}
+
+// reason returns what has cost a mark its points.
 func reason(r *result, m Mark) string {
 	switch {
 	case !r.revealed.IsZero() && !r.solved(*cmp.Or(m.Received, &r.revealed)):
@@ -83,7 +105,7 @@ func reason(r *result, m Mark) string {
 // before the right one. at is when the exercise was passed.
 func (b *Board) earned(lab string, x versioned, a class.Assignment, r *result, at time.Time) (points float64, wrong int) {
 	most, solved := float64(x.Worth), r.passed
-	if solved.some() && solved.LabVersion != x.version { // it was passed again in another version
+	if solved.some() && solved.LabVersion != x.version { // the class does not know that version
 		solved.Points *= most / float64(solved.Worth)
 	}
 	if !r.solved(at) && x.Kind != Task {
@@ -119,7 +141,7 @@ func (b *Board) earned(lab string, x versioned, a class.Assignment, r *result, a
 	if a.WrongCost != nil {
 		share -= float64(wrong**a.WrongCost) / 100
 	}
-	return cents(max(0, most*share-x.costOf(lab, max(hints, float64(solved.Hints))))), wrong
+	return cents(max(0, most*share-x.costOf(lab, max(hints, float64(solved.paidHints()))))), wrong
 }
 
 // costOf returns the points that a number of hints cost.

@@ -29,6 +29,11 @@ type result struct {
 	// received.
 	proof  claim
 	proofs map[evidence]time.Time
+	// answers are those to a question with choices. unstored is the number of wrong ones, if some were only counted.
+	answers  map[asked]answer
+	unstored rise
+	// regraded is set in a result that a corrected answer key has changed, and byKey if only that key has passed it.
+	regraded, byKey bool
 }
 
 // evidence is a piece of evidence. Only the digest was submitted if it is too large.
@@ -42,18 +47,30 @@ type claim struct {
 	class.Exercise
 	received time.Time
 	key      string
+	answers  []class.Answer
 }
 
 func (c claim) some() bool { return !c.received.IsZero() }
 
-func (c claim) before(other claim) bool {
-	return cmp.Or(c.received.Compare(other.received), strings.Compare(c.key, other.key)) < 0
+func (c claim) before(other claim) bool { return c.compare(other) < 0 }
+
+func (c claim) compare(other claim) int {
+	return cmp.Or(c.received.Compare(other.received), strings.Compare(c.key, other.key))
+}
+
+// paidHints returns the number of hints that were taken before the exercise was passed, as far as the claim tells.
+func (c claim) paidHints() int {
+	if i := slices.IndexFunc(c.answers, func(a class.Answer) bool { return a.Right }); i >= 0 {
+		return c.answers[i].Hints
+	}
+	return c.Hints
 }
 
 // add adds a claim. It reports whether the claim has evidence that was not received before, or not that early.
 func (r *result) add(c claim) (proof bool) {
 	r.state = class.Merge(r.state, c.Exercise)
 	r.points.add(c.received, c.Points)
+	r.addAnswers(c)
 	if c.Points > r.best.Points || c.Points > 0 && c.Points == r.best.Points && c.before(r.best) {
 		r.best = c
 	}

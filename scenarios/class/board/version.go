@@ -17,8 +17,9 @@ type Version struct {
 	Name      string
 	Since     time.Time
 	Exercises []Exercise
-	// HintCost is like that of the Course.
+	// HintCost and Right are like those of the Course.
 	HintCost func(lab, exercise string, hints int) int
+	Right    func(lab, exercise, seed, key string) bool
 }
 
 // VersionOf returns a version with the exercises of a lab's file. It has no name and no time.
@@ -35,6 +36,10 @@ func VersionOf(exercises []format.Exercise) Version {
 			cost += h.Cost
 		}
 		return cost
+	}
+	v.Right = func(_, id, seed, key string) bool {
+		x, err := byID[id].For(seed)
+		return err == nil && x.Predict != nil && x.Predict.Answer.Is(id, key)
 	}
 	return v
 }
@@ -64,6 +69,7 @@ type versioned struct {
 	Exercise
 	version  string
 	hintCost func(lab, exercise string, hints int) int
+	right    func(lab, exercise, seed, key string) bool
 }
 
 // exerciseIn returns an exercise as it is in a version of its lab. known is false if that does not have it.
@@ -71,11 +77,11 @@ func (c Course) exerciseIn(lab, version, id string) (x versioned, known bool) {
 	l, _ := c.lab(lab)
 	if len(l.Versions) == 0 && version == "" {
 		e, known := c.exercise(lab, id)
-		return versioned{Exercise: e, hintCost: c.HintCost}, known
+		return versioned{Exercise: e, hintCost: c.HintCost, right: c.Right}, known
 	}
 	for _, v := range l.Versions {
 		if i := slices.IndexFunc(v.Exercises, func(e Exercise) bool { return e.ID == id }); i >= 0 && v.Name == version {
-			return versioned{v.Exercises[i], version, v.HintCost}, true
+			return versioned{v.Exercises[i], version, v.HintCost, v.Right}, true
 		}
 	}
 	return versioned{Exercise: Exercise{ID: id}, version: version}, false

@@ -72,6 +72,13 @@ func TestMarksKeepTheirVersionAndTheirShare(t *testing.T) {
 			sent: []sent{passed("q", "one@210", 210, 4, 0), passed("q", "two@310", 310, 8, 0)},
 			want: "two confirmed 8/8, total 8/8",
 		},
+		"passed again when its hint costs more": {
+			sent: []sent{
+				{"q", 205, class.Exercise{Hints: 1, Worth: 4}},
+				passed("q", "one@210", 210, 3, 1), passed("q", "two@310", 310, 5, 1),
+			},
+			want: "two confirmed 6/8, total 6/8",
+		},
 		"an exercise that was removed": {
 			sent: []sent{passed("gone", "one@210", 210, 2, 0)},
 			want: "one confirmed 2/2, total 0/8",

@@ -108,7 +108,8 @@ func (b *Board) row(s *student, labs []string, total int) Row {
 		row.Last = &last
 	}
 	progress := map[string]*Progress{}
-	for lab, done := range s.labs {
+	results := b.results(s)
+	for lab, done := range results {
 		p := &Progress{Lab: lab}
 		progress[lab] = p
 		for id, r := range done {
@@ -133,7 +134,7 @@ func (b *Board) row(s *student, labs []string, total int) Row {
 			p.Worth = b.worthOf(l)
 		}
 		for _, e := range l.Exercises {
-			if s.labs[slug][e.ID] == nil && !e.Optional {
+			if results[slug][e.ID] == nil && !e.Optional {
 				p.Of++
 			}
 		}

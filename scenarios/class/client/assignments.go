@@ -44,3 +44,22 @@ func (c *Client) Reject(ctx context.Context, a class.Acceptance) error {
 func accepted(a class.Acceptance) string {
 	return student(a.Student) + "/accepted/" + url.PathEscape(a.Lab) + "/" + url.PathEscape(a.Exercise)
 }
+
+// Regrade grades the stored answers to questions again, or takes that back.
+func (c *Client) Regrade(ctx context.Context, asked class.RegradeRequest) (report class.Regraded, err error) {
+	return report, c.get(ctx, http.MethodPost, "/api/regrade", asked, &report)
+}
+
+// SetMark sets a student's mark.
+func (c *Client) SetMark(ctx context.Context, id string, m class.SetMark) error {
+	return c.get(ctx, http.MethodPut, setMark(id, m.Lab, m.Exercise), m, nil)
+}
+
+// UndoMark takes back the last mark that was set for a student's exercise.
+func (c *Client) UndoMark(ctx context.Context, id, lab, exercise string) error {
+	return c.get(ctx, http.MethodDelete, setMark(id, lab, exercise), nil, nil)
+}
+
+func setMark(id, lab, exercise string) string {
+	return student(id) + "/marks/" + url.PathEscape(lab) + "/" + url.PathEscape(exercise)
+}

@@ -162,7 +162,12 @@ func (c *Client) Marks(ctx context.Context, id string) (marks []board.Mark, err 
 // Submit sends a submission. It is safe to send the same submission again.
 func (c *Client) Submit(ctx context.Context, id string, s class.Submission) (receipt class.Receipt, err error) {
 	path := student(id) + "/submissions/" + url.PathEscape(s.Key)
-	if err = c.get(ctx, http.MethodPut, path, s, &receipt); olderServer(err) {
+	err = c.get(ctx, http.MethodPut, path, s, &receipt)
+	if olderServer(err) && len(s.Answers) > 0 {
+		s.Answers = nil
+		err = c.get(ctx, http.MethodPut, path, s, &receipt)
+	}
+	if olderServer(err) {
 		err = c.get(ctx, http.MethodPut, path, forOlderServer(s), &receipt)
 	}
 	return receipt, err

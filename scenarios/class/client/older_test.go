@@ -38,3 +38,23 @@ func TestAnOlderServerGetsWhatItKnows(t *testing.T) {
 	require.Equal(t, map[string]any{"attempts": 1.0, "points": 0.0, "worth": 5.0}, got[1])
 	require.Equal(t, 2, *s.Exercises["share"].Wrong, "the submission itself stays as it is")
 }
+
+func TestAServerThatKnowsNoAnswersGetsEverythingElse(t *testing.T) {
+	var got class.Submission
+	old := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		got = class.Submission{}
+		if err := json.NewDecoder(r.Body).Decode(&got); err != nil || got.Answers != nil {
+			w.WriteHeader(http.StatusBadRequest)
+		}
+		_ = json.NewEncoder(w).Encode(class.Failure{Error: `malformed request: json: unknown field "answers"`})
+	}))
+	defer old.Close()
+	c, err := New(Link{Server: old.URL}, "")
+	require.NoError(t, err)
+	defer c.Close()
+	states := map[string]class.Exercise{"share": {Attempts: 1, Wrong: new(1), LabVersion: "0123456789abcdef"}}
+	answers := map[string][]class.Answer{"share": {{Key: "a"}}}
+	_, err = c.Submit(t.Context(), "ada", class.Submission{Exercises: states, Answers: answers})
+	require.NoError(t, err)
+	require.Equal(t, states, got.Exercises)
+}

@@ -87,7 +87,7 @@ func Submissions(lab Lab, before queue.Remembered, now time.Time) (Gathered, err
 	if len(states) == 0 || out.Remember.State == before.State {
 		return out, nil
 	}
-	out.Submissions = split(lab.Done.Lab, states, fresh, now)
+	out.Submissions = split(lab.Done, states, fresh, now)
 	return out, nil
 }
 
@@ -110,22 +110,58 @@ func wrong(e progress.Exercise) int {
 	return e.Wrong(answer)
 }
 
+// answers returns the different answers to a question with choices, until its answer was revealed.
+func answers(e progress.Exercise) (list []class.Answer) {
+	var keys []string
+	for _, a := range e.Attempts {
+		if a.Answer != "" && !slices.Contains(keys, a.Answer) {
+			keys = append(keys, a.Answer)
+		}
+		if a.Asked == nil || a.Asked.Revealed || !class.ID(a.Answer) {
+			continue
+		}
+		next := class.Answer{
+			Key: a.Answer, Seed: a.Asked.Seed, LabVersion: a.Asked.LabVersion,
+			Right: a.Passed, Before: slices.Index(keys, a.Answer), Hints: a.Asked.Hints,
+		}
+		isRepeated := slices.ContainsFunc(list, func(old class.Answer) bool {
+			return old.Key == next.Key && old.Seed == next.Seed && old.LabVersion == next.LabVersion
+		})
+		if !isRepeated && len(list) < class.MaxAnswers {
+			list = append(list, next)
+		}
+	}
+	return list
+}
+
 // split divides the data into submissions that respect the limits.
-func split(lab string, states map[string]class.Exercise, evidence map[string]class.Evidence, now time.Time) []class.Submission {
-	var list []class.Submission
-	size := 0
+func split(done progress.Lab, states map[string]class.Exercise, evidence map[string]class.Evidence,
+	now time.Time,
+) (list []class.Submission) {
+	var s class.Submission
+	size, answered := 0, 0
 	for _, id := range slices.Sorted(maps.Keys(states)) {
 		packed, with := evidence[id]
-		last := len(list) - 1
-		if last < 0 || len(list[last].Exercises) == class.MaxExercises || with && (len(list[last].Evidence) == class.MaxEvidence || size+len(packed.Gzip) > maxEvidence) {
-			list = append(list, class.Submission{Version: class.Version, Key: secret.Key(), Lab: lab, Time: now.UTC(),
-				Exercises: map[string]class.Exercise{}, Evidence: map[string]class.Evidence{}})
-			last, size = last+1, 0
+		given := answers(done.Of(id))
+		isFull := len(s.Exercises) == class.MaxExercises || answered+len(given) > class.MaxAnswers
+		noRoomForEvidence := len(s.Evidence) == class.MaxEvidence || size+len(packed.Gzip) > maxEvidence
+		if len(list) == 0 || isFull || with && noRoomForEvidence {
+			s = class.Submission{
+				Version: class.Version, Key: secret.Key(), Lab: done.Lab, Time: now.UTC(),
+				Exercises: map[string]class.Exercise{}, Evidence: map[string]class.Evidence{},
+				Answers: map[string][]class.Answer{},
+			}
+			list = append(list, s)
+			size, answered = 0, 0
 		}
-		list[last].Exercises[id] = states[id]
+		s.Exercises[id] = states[id]
 		if with {
-			list[last].Evidence[id] = packed
+			s.Evidence[id] = packed
 			size += len(packed.Gzip)
+		}
+		if len(given) > 0 {
+			s.Answers[id] = given
+			answered += len(given)
 		}
 	}
 	return list

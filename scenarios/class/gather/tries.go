@@ -22,7 +22,7 @@ func Tries(done progress.Lab, worth func(id string) int, now time.Time) (s class
 	if len(states) == 0 {
 		return s, false
 	}
-	return split(done.Lab, states, nil, now)[0], true
+	return split(done, states, nil, now)[0], true
 }
 
 // touched reports whether a learner has done anything about an exercise.

@@ -87,12 +87,15 @@ func without(line []byte, id, folded string) []byte {
 		return line
 	}
 	named := e.Action == "join" && (e.About == id || class.Fold(e.Detail) == folded)
-	if !named && e.Actor != id {
-		return line
-	}
-	e.Address = ""
-	if named {
+	switch {
+	case named:
+		e.Address, e.Detail = "", ""
+	case e.Actor == id:
+		e.Address = ""
+	case e.Action == "mark" && e.About == id: // its reason is about the student
 		e.Detail = ""
+	default:
+		return line
 	}
 	out, err := json.Marshal(e)
 	if err != nil {

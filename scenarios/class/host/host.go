@@ -200,6 +200,10 @@ func course(ctx context.Context, further map[string][]format.Exercise) (board.Co
 		}
 		return 0
 	}
+	course.Right = func(lab, id, seed, key string) bool {
+		v, known := versions[lab]
+		return known && v.Right(lab, id, seed, key)
+	}
 	return course, find, nil
 }
 

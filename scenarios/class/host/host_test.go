@@ -109,6 +109,7 @@ func TestTheAuditLogForgetsAStudent(t *testing.T) {
 		server.Entry{Time: time.Unix(1, 0).UTC(), Action: "join", Actor: id, About: id, Address: "192.0.2.1", Detail: "José García"},
 		server.Entry{Action: "join", Actor: "nobody", Address: "192.0.2.2", Detail: "JOSÉ GARCÍA", Outcome: "refused"},
 		server.Entry{Action: "submit", Actor: id, About: id, Address: "192.0.2.1", Detail: "sharded-redis"},
+		server.Entry{Action: "mark", Actor: "instructor", About: id, Detail: "quiz/bits: Mr García was ill"},
 		server.Entry{Action: "join", Actor: other, About: other, Address: "192.0.2.3", Detail: "Ada"},
 	)
 	require.NoError(t, log.Forget(id, "José García"))

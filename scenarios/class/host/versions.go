@@ -81,10 +81,12 @@ func addVersion(course *board.Course, slug string, next board.Version) {
 	}
 	l := &course.Labs[i]
 	if len(l.Versions) == 0 {
-		l.Versions = []board.Version{{Exercises: l.Exercises, HintCost: course.HintCost}}
+		l.Versions = []board.Version{{Exercises: l.Exercises, HintCost: course.HintCost, Right: course.Right}}
 	}
 	if next.Name == "" {
-		next.Exercises, next.HintCost = l.Versions[0].Exercises, course.HintCost
+		since := next.Since
+		next = l.Versions[0]
+		next.Since = since
 	}
 	if l.Versions = append(l.Versions, next); len(next.Exercises) > 0 {
 		l.Exercises = next.Exercises

@@ -10,6 +10,7 @@ package judge
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -46,6 +47,9 @@ func Evidence(find Find, lab, id string, compressed []byte, digest string) class
 	}
 	result := exercise.Grade(ex, e)
 	out := class.Judgement{Verdict: class.Unclear, Points: result.Points, Time: e.Time, Seed: e.Seed, Measured: fingerprints(e), Source: len(e.Source) > 0}
+	if slices.Contains(ex.Choices(), e.Answer) {
+		out.Answer = e.Answer
+	}
 	switch result.Verdict {
 	case expect.Holds:
 		out.Verdict = class.Confirmed

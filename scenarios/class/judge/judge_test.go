@@ -61,8 +61,10 @@ func TestEvidenceIsGradedAnew(t *testing.T) {
 		evidence exercise.Evidence
 		want     class.Judgement
 	}{
-		"the right answer": {"which", exercise.Evidence{Version: 1, Lab: "cache", Exercise: "which", Answer: "b"}, class.Judgement{Verdict: class.Confirmed, Points: 2}},
-		"the wrong answer": {"which", exercise.Evidence{Version: 1, Lab: "cache", Exercise: "which", Answer: "a"}, class.Judgement{Verdict: class.Contradicted}},
+		"the right answer": {"which", exercise.Evidence{Version: 1, Lab: "cache", Exercise: "which", Answer: "b"},
+			class.Judgement{Verdict: class.Confirmed, Points: 2, Answer: "b"}},
+		"the wrong answer": {"which", exercise.Evidence{Version: 1, Lab: "cache", Exercise: "which", Answer: "a"},
+			class.Judgement{Verdict: class.Contradicted, Answer: "a"}},
 		"both checks": {"do-it", exercise.Evidence{Version: 1, Lab: "cache", Exercise: "do-it", Checks: []exercise.Sample{ran("yes"), ran("yes")}},
 			class.Judgement{Verdict: class.Confirmed, Points: 4}},
 		"one check of two": {"do-it", exercise.Evidence{Version: 1, Lab: "cache", Exercise: "do-it", Checks: []exercise.Sample{ran("yes"), ran("no")}},

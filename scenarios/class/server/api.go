@@ -49,6 +49,9 @@ func (s *Server) routes() *http.ServeMux {
 	mux.HandleFunc("GET /api/students/{student}/assignments", s.due)
 	mux.HandleFunc("PUT /api/students/{student}/accepted/{lab}/{exercise}", s.onlyInstructor("accept", s.accept))
 	mux.HandleFunc("DELETE /api/students/{student}/accepted/{lab}/{exercise}", s.onlyInstructor("reject", s.accept))
+	mux.HandleFunc("POST /api/regrade", s.onlyInstructor("regrade", s.regrade))
+	mux.HandleFunc("PUT /api/students/{student}/marks/{lab}/{exercise}", s.onlyInstructor("mark", s.setMark))
+	mux.HandleFunc("DELETE /api/students/{student}/marks/{lab}/{exercise}", s.onlyInstructor("undo-mark", s.setMark))
 	mux.HandleFunc("GET /api/students/{student}", s.readStudent)
 	mux.HandleFunc("DELETE /api/students/{student}", s.onlyInstructor("remove", s.remove))
 	mux.HandleFunc("POST /api/students/{student}/secret", s.onlyInstructor("reset", s.reset))
@@ -273,7 +276,7 @@ func (s *Server) submit(w http.ResponseWriter, r *http.Request) {
 		s.deny(w, r, e, http.StatusUnprocessableEntity, why)
 		return
 	}
-	if size := s.live.size(id); size.Submissions >= maxSubmissions || size.Exercises+len(submission.Exercises) > maxTouched || size.Evidence+len(submission.Evidence) > maxTouched {
+	if isFull(s.live.size(id), submission) {
 		s.deny(w, r, e, http.StatusForbidden, "your record is full; ask your instructor")
 		return
 	}
@@ -299,6 +302,12 @@ func (s *Server) submit(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s.answer(w, record.Receipt())
+}
+
+// isFull reports whether a student's record has no room for a submission.
+func isFull(size board.Size, next class.Submission) bool {
+	touched := max(size.Exercises+len(next.Exercises), size.Evidence+len(next.Evidence))
+	return size.Submissions >= maxSubmissions || size.Answers >= maxAnswers || touched > maxTouched
 }
 
 func (s *Server) evidence(w http.ResponseWriter, r *http.Request) {

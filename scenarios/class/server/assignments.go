@@ -13,7 +13,7 @@ import (
 
 const maxAssignment = 256 << 10 // size of an assignment as JSON, in bytes
 
-// rule applies a change that concerns the marks of all students to a board.
+// rule applies the class itself and the instructor's decisions to a board.
 func rule(b *board.Board, c store.Change) {
 	switch {
 	case c.Class != nil:
@@ -26,6 +26,10 @@ func rule(b *board.Board, c store.Change) {
 		b.Accept(*c.Accepted, true)
 	case c.Rejected != nil:
 		b.Accept(*c.Rejected, false)
+	case c.Regrades != nil:
+		b.Regrade(*c.Regrades)
+	case c.Set != nil:
+		b.SetMarks(c.Set.Student, c.Set.History)
 	}
 }
 

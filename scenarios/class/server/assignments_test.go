@@ -2,6 +2,7 @@ package server
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -87,4 +88,48 @@ func TestTheInstructorAssignsExercisesAndStudentsSeeWhatIsDue(t *testing.T) {
 	all, err := r.instructor().Assignments(t.Context())
 	require.NoError(t, err)
 	require.Empty(t, all)
+}
+
+func TestOnlyTheInstructorCorrectsMarks(t *testing.T) {
+	r := serve(t, nil)
+	ada := r.join("Ada")
+	mark := class.SetMark{Lab: "cache", Exercise: "share", Points: 2, Reason: "<b>ill</b>"}
+	require.Equal(t, http.StatusUnauthorized, status(t, ada.SetMark(t.Context(), ada.ID, mark)))
+	require.Equal(t, http.StatusUnauthorized, status(t, ada.UndoMark(t.Context(), ada.ID, "cache", "share")))
+	_, err := ada.Regrade(t.Context(), class.RegradeRequest{Exercises: []string{"cache"}})
+	require.Equal(t, http.StatusUnauthorized, status(t, err))
+	require.Equal(t, http.StatusNotFound, status(t, r.instructor().SetMark(t.Context(), "0123456789abcdef", mark)))
+
+	require.NoError(t, r.instructor().SetMark(t.Context(), ada.ID, mark))
+	require.Eventually(t, func() bool {
+		_, page := r.try(r.browser(), r.tokens.Instructor, request{"GET", "/student/" + ada.ID, ""})
+		return strings.Contains(page, "set by the instructor: &lt;b&gt;ill&lt;/b&gt;")
+	}, time.Minute, 10*time.Millisecond)
+}
+
+func TestACopyEarnsNothingInAnyViewOfTheStudent(t *testing.T) {
+	r := serve(t, func(o *Options) {
+		o.Judge = func(string, string, []byte, string) class.Judgement {
+			return class.Judgement{Verdict: class.Confirmed, Points: 5}
+		}
+	})
+	_, err := r.instructor().Assign(t.Context(), class.Assignment{Name: "one", Exercises: []string{"cache"}})
+	require.NoError(t, err)
+	students := []member{r.join("Ada"), r.join("Bob")}
+	for _, s := range students {
+		_, err := s.Submit(t.Context(), s.ID, work(t, 5))
+		require.NoError(t, err)
+	}
+	require.Eventually(t, func() bool {
+		var inRows, inAssignments float64
+		for _, s := range students {
+			row, err := s.Student(t.Context(), s.ID)
+			require.NoError(t, err)
+			due, err := s.Due(t.Context(), s.ID)
+			require.NoError(t, err)
+			inRows += row.Points
+			inAssignments += due[0].Points
+		}
+		return inRows == 5 && inAssignments == 5
+	}, time.Minute, 10*time.Millisecond)
 }

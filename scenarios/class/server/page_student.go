@@ -47,6 +47,8 @@ func describe(m board.Mark, stuck bool) studentMark {
 		out.Reason = verdicts[m.Judged]
 	}
 	switch {
+	case m.Set:
+		out.Result = "Mark set"
 	case m.Accepted:
 		out.Result, out.Tone = "Accepted", "good"
 	case m.Judged.Doubtful():
@@ -109,7 +111,7 @@ func (s *Server) studentLabs(now summary, row board.Row) []studentLab {
 		for _, m := range marks[name] {
 			stuck := slices.ContainsFunc(row.Stuck, func(x board.Stuck) bool { return x.Lab == name && x.Exercise == m.Exercise })
 			mark := describe(m, stuck)
-			mark.Decide = m.Judged.Doubtful() && s.inCourse(name, m.Exercise)
+			mark.Decide = m.Judged.Doubtful() && !m.Set && s.inCourse(name, m.Exercise)
 			judged, _ := s.judges.known(name, m.Exercise, m.Evidence)
 			mark.HasSource = judged.Source
 			one.Marks = append(one.Marks, mark)

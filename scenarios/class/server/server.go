@@ -68,6 +68,7 @@ const (
 	answerTimeout   = 30 * time.Second
 	shutdownTimeout = 10 * time.Second
 	maxSubmissions  = 5_000 // per student
+	maxAnswers      = 5_000 // different answers per student
 	maxTouched      = 1_000 // exercises, and also pieces of evidence, per student
 )
 

@@ -28,6 +28,9 @@ type Change struct {
 	Unassigned string
 	// Accepted and Rejected are the instructor's decisions about a doubtful mark.
 	Accepted, Rejected *class.Acceptance
+	// Regrades is the whole history of regradings, and Set that of the marks that were set for one student.
+	Regrades *[]class.Regrade
+	Set      *SetMarks
 }
 
 const page = 1000 // keys per read
@@ -52,8 +55,8 @@ func (s *Store) read(ctx context.Context, tell func(Change)) (revision int64, er
 
 // rules returns the ranges of the keys that concern every student.
 func (s *Store) rules() [][2]string {
-	one := s.key("class")
-	return [][2]string{{one, one + "\x00"}, prefixed(s.key("assignment") + "/")}
+	one, regrades := s.key("class"), s.key("regrades")
+	return [][2]string{{one, one + "\x00"}, {regrades, regrades + "\x00"}, prefixed(s.key("assignment") + "/")}
 }
 
 // prefixed returns the range of keys with a prefix.
@@ -103,6 +106,10 @@ func (s *Store) tell(kv *mvccpb.KeyValue, deleted bool, tell func(Change)) error
 	case deleted:
 	case kind == "class" && len(parts) == 0:
 		return say(kv, func(c *Class) { tell(Change{Class: c}) })
+	case kind == "regrades" && len(parts) == 0:
+		return say(kv, func(list *[]class.Regrade) { tell(Change{Regrades: list}) })
+	case kind == "submission" && len(parts) == 3:
+		return say(kv, func(list *[]class.SetMark) { tell(Change{Set: &SetMarks{parts[0], *list}}) })
 	case kind == "student" && len(parts) == 1:
 		return say(kv, func(who *class.Student) { tell(Change{Joined: who}) })
 	case kind == "assignment" && len(parts) == 1:

@@ -14,6 +14,8 @@
 //	PREFIX/offer/N                          class.Offer: the history of the lecturer's labs
 //	PREFIX/lab/VERSION/N                    a part of the archive of such a lab
 //	PREFIX/submission/ID/accepted/LAB/EXERCISE  when the instructor accepted a doubtful mark
+//	PREFIX/submission/ID/set/marks          []class.SetMark: the history of the marks that the instructor has set
+//	PREFIX/regrades                         []class.Regrade: the history of regradings
 package store
 
 import (

@@ -35,6 +35,19 @@ type Attempt struct {
 	Passed  bool      `json:"passed"`
 	Points  float64   `json:"points"` // before the deduction for hints
 	Verdict string    `json:"verdict"`
+	// Asked is set for an answer to a question with choices. Older versions left it out.
+	Asked *Asked `json:"asked,omitempty"`
+}
+
+// Asked describes how a question was asked, which a class needs to grade the answer again.
+type Asked struct {
+	// LabVersion is that of a class's lab, and Seed that of a personal question.
+	LabVersion string `json:"lab_version,omitempty"`
+	Seed       string `json:"seed,omitempty"`
+	// Hints is the number of hints that were taken before.
+	Hints int `json:"hints,omitempty"`
+	// Revealed is set if the answer was revealed before.
+	Revealed bool `json:"revealed,omitempty"`
 }
 
 // Exercise is a learner's progress in one exercise.

@@ -103,3 +103,54 @@ func TestStudentsReadThePointsThatTheClassGives(t *testing.T) {
 	require.Equal(t, []float64{0.8, 0.4}, []float64{rows[0].Points, rows[1].Points})
 	require.Contains(t, c.ok(c.ada, "exercise", "list", "lect-quiz"), "0.8 of 1")
 }
+
+func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
+	c := startCourse(t, func(c *course) { c.edit("quiz/answers.yaml", "answer: a", "answer: b") })
+	c.teach("assign", "lect-quiz", "--tries", "1")
+	c.answer(c.ada, "bits", "a")
+	c.answer(c.bob, "bits", "b")
+	c.edit("quiz/answers.yaml", "bits: {answer: b", "bits: {answer: a")
+	c.restart()
+	points := func() []float64 {
+		rows := c.settled().Students
+		return []float64{rows[0].Points, rows[1].Points}
+	}
+	require.Contains(t, c.teach("accept", "Ada", "lect-quiz/bits"), "counts with 0 of 1 points")
+
+	const preview = `Ada +lect-quiz/bits +0 of 1 +1 of 1 +\+1\nBob +lect-quiz/bits +1 of 1 +0 of 1 +-1\n`
+	require.Regexp(t, preview, c.teach("regrade", "lect-quiz", "--dry-run"))
+	require.Equal(t, []float64{0, 1}, points())
+	require.Regexp(t, preview, c.teach("regrade", "lect-quiz/bits"))
+	require.Contains(t, c.teach("regrade", "lect-quiz/bits"), "no mark changes")
+	require.Equal(t, []float64{1, 0}, points())
+	require.Contains(t, c.ok(c.ada, "exercise", "progress", "lect-quiz"), "1 of 2")
+	require.Regexp(t, `bits +0 of 1 +no +graded again`, c.ok(c.bob, "class", "status"))
+
+	c.teach("mark", "Bob", "lect-quiz/newest", "1", "--reason", "a typing mistake")
+	c.teach("mark", "Bob", "lect-quiz/newest", "0.5", "--reason", "answered in the office hour")
+	c.restart()
+	require.Equal(t, []float64{1, 0.5}, points())
+	require.Regexp(t, `newest +0.5 of 1 .*office hour`, c.ok(c.bob, "class", "status"))
+	require.Contains(t, c.teach("mark", "Bob", "lect-quiz/newest", "--undo"), "counts with 1 of 1 points")
+	c.teach("mark", "Bob", "lect-quiz/newest", "--undo")
+	c.teach("regrade", "lect-quiz/bits", "--undo")
+	require.Equal(t, []float64{0, 1}, points())
+
+	log := string(contents(t, filepath.Join(c.data, "audit.jsonl")))
+	for _, entry := range []string{
+		`"regrade".*bits from 0 to 1 of 1`, `"undo-regrade".*bits from 0 to 1 of 1`,
+		`"mark".*newest from 1 to 0.5 of 1 points: answered in the office hour`, `"undo-mark".*from 1 to 0 of 1`,
+	} {
+		require.Regexp(t, entry, log)
+	}
+	for want, arguments := range map[string]string{
+		"was not graded again":  "regrade lect-quiz --undo",
+		"has no answer key":     "regrade lect-stale/failing",
+		"has no lect-quiz/bist": "regrade lect-quiz/bist",
+		"no mark was set":       "mark Bob lect-quiz/bits --undo",
+		"the range is 0 to 1":   "mark Bob lect-quiz/bits 2 --reason generous",
+		"has no exercise":       "mark Bob lect-quiz/bist 1 --reason typo",
+	} {
+		require.Contains(t, c.fails(c.folder, append(strings.Fields("class "+arguments), "--data", c.data)...), want)
+	}
+}

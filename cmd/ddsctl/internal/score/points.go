@@ -25,11 +25,15 @@ func (s Sheet) points(standing *member.Standing, ex format.Exercise, state progr
 		return state.Best
 	}
 	known := s.known(*standing, ex)
+	state = regraded(known, state)
 	if isFinal(known) || hasAll(known, state) {
 		return known.Points
 	}
 	if state.Passed == nil && known.Claimed != nil && state.Best <= *known.Claimed {
 		state.Best = 0 // the mark has these points already, and they may be from another version of the lab
+	}
+	if known.Regraded { // this machine has not charged for hints since it saw the first pass
+		known.Hints = max(known.Hints, state.Hints)
 	}
 	return s.forecast(*standing, ex, known, state)
 }
@@ -44,10 +48,11 @@ func (s Sheet) NextAnswer(ex format.Exercise, state progress.Exercise) float64 {
 	if isFinal(known) {
 		return known.Points
 	}
+	state = regraded(known, state)
 	right := state
 	right.Attempts = append(slices.Clone(state.Attempts), progress.Attempt{Passed: true})
 	right.Passed = new(s.now())
-	right.Best = float64(ex.Worth())
+	right.Best = max(0, float64(ex.Worth())*progress.Share(state.Wrong(""))-float64(state.Paid)) // as it is stored
 	return s.forecast(standing, ex, known, state, right)
 }
 
@@ -62,7 +67,26 @@ func (s Sheet) known(standing member.Standing, ex format.Exercise) board.Mark {
 }
 
 // isFinal reports whether further attempts cannot change a mark.
-func isFinal(m board.Mark) bool { return m.Passed != nil && (m.Counts || !m.Judged.Doubtful()) }
+func isFinal(m board.Mark) bool {
+	return m.Set || m.Passed != nil && (m.Counts || !m.Judged.Doubtful())
+}
+
+// regraded returns the progress in a question without the passes that a corrected answer key has made wrong.
+func regraded(m board.Mark, state progress.Exercise) progress.Exercise {
+	if !m.Regraded || m.Passed != nil {
+		return state
+	}
+	out := progress.Exercise{Hints: state.Hints, Revealed: state.Revealed}
+	for i, a := range state.Attempts {
+		a.Passed = a.Passed && i >= m.Attempts
+		out.Attempts = append(out.Attempts, a)
+		if a.Passed && out.Passed == nil {
+			out.Passed = &a.Time
+			out.Best = a.Points // the calculation deducts for wrong answers and hints
+		}
+	}
+	return out
+}
 
 // hasAll reports whether a mark includes all of the learner's progress.
 func hasAll(m board.Mark, state progress.Exercise) bool {

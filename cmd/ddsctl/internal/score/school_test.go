@@ -27,6 +27,7 @@ type school struct {
 	events   []func(*board.Board)
 	judged   map[string]class.Judgement // by digest
 	students []*machine
+	regrades []class.Regrade
 }
 
 // machine is a student's computer.
@@ -35,6 +36,8 @@ type machine struct {
 	store    progress.Store
 	sent     map[string]queue.Remembered
 	standing member.Standing
+	set      []class.SetMark
+	isOld    bool // it submits no answers
 }
 
 func newSchool(t *testing.T, students ...string) *school {
@@ -127,6 +130,9 @@ func (s *school) submit(m *machine, sheet Sheet) {
 	require.NoError(s.t, err)
 	m.sent[sheet.lab] = found.Remember
 	for _, submission := range found.Submissions {
+		if m.isOld {
+			submission.Answers = nil
+		}
 		require.NoError(s.t, submission.Check())
 		record, err := submission.Record(m.id, s.now())
 		require.NoError(s.t, err)
@@ -144,4 +150,22 @@ func (s *school) submit(m *machine, sheet Sheet) {
 // mark returns the server's mark for an exercise.
 func (s *school) mark(m *machine, lab, id string) board.Mark {
 	return member.Standing{Marks: s.board().Marks(m.id)}.Mark(lab, id)
+}
+
+// regrade grades a lab or a question again, and returns the preview.
+func (s *school) regrade(name string) class.Regraded {
+	questions := board.Course{Labs: s.labs}.Questions(name, s.tick())
+	return s.setRegrades(slices.Concat(s.regrades, questions), questions)
+}
+
+func (s *school) setRegrades(history, questions []class.Regrade) class.Regraded {
+	preview := s.board().Compare(history, questions)
+	s.regrades = history
+	s.do(func(b *board.Board) { b.Regrade(history) })
+	return preview
+}
+
+func (s *school) setMarks(m *machine, history []class.SetMark) {
+	m.set = history
+	s.do(func(b *board.Board) { b.SetMarks(m.id, history) })
 }

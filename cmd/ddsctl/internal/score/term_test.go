@@ -36,7 +36,7 @@ var (
 func pick[T any](t *term, list ...T) T { return list[t.random.IntN(len(list))] }
 
 func TestAllViewsOfATermAgree(t *testing.T) {
-	for seed := range uint64(16) {
+	for seed := range uint64(12) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			term := &term{newSchool(t, "1", "2", "3"), rand.New(rand.NewPCG(seed, 0)), map[[3]string]string{}}
@@ -55,12 +55,18 @@ func TestAllViewsOfATermAgree(t *testing.T) {
 func (t *term) step() {
 	t.tick()
 	slug := pick(t, slugs...)
-	switch t.random.IntN(16) {
+	switch t.random.IntN(18) {
 	case 0:
 		t.change(slug)
 		t.compareScreens()
 	case 1, 2:
 		t.assign(slug)
+	case 3:
+		t.change(slug)
+		t.correct(slug)
+		t.compareScreens()
+	case 4:
+		t.overrule(pick(t, t.students...), slug, pick(t, t.exercises(slug)...))
 	default:
 		t.work(pick(t, t.students...), slug, pick(t, t.exercises(slug)...))
 	}
@@ -100,6 +106,37 @@ func (t *term) assign(slug string) {
 		return
 	}
 	t.do(func(b *board.Board) { b.Assign(a) })
+}
+
+// correct grades a lab again, and sometimes takes that back. The preview must name exactly the marks that change.
+func (t *term) correct(slug string) {
+	old, before := t.regrades, t.board().Export(time.Time{})
+	preview := t.regrade(pick(t, slug, slug+"/first"))
+	changes := []class.MarkChange{}
+	for i, m := range t.board().Export(time.Time{}).Marks {
+		if was := before.Marks[i].Points; was != m.Points {
+			changes = append(changes, class.MarkChange{
+				Student: m.Student, Name: m.Name, Lab: m.Lab, Exercise: m.Exercise,
+				Before: was, After: m.Points, Worth: m.Worth,
+			})
+		}
+	}
+	require.Equal(t.t, changes, preview.Changes)
+	if t.random.IntN(4) == 0 {
+		t.setRegrades(old, nil)
+		require.Equal(t.t, before, t.board().Export(time.Time{}))
+	}
+}
+
+// overrule sets a mark, or takes back the last one.
+func (t *term) overrule(m *machine, slug string, ex format.Exercise) {
+	if len(m.set) > 0 && t.random.IntN(2) == 0 {
+		t.setMarks(m, m.set[:len(m.set)-1])
+		return
+	}
+	set := class.SetMark{Lab: slug, Exercise: ex.ID, Points: pick(t, 0, 0.5, 1), Worth: ex.Worth(), Reason: "why not"}
+	t.setMarks(m, append(slices.Clone(m.set), set))
+	require.Equal(t.t, set.Points, t.mark(m, slug, ex.ID).Points)
 }
 
 // work lets a student take a hint, reveal the answer or make an attempt. The points that the screen announces and then

@@ -2,14 +2,11 @@ package class
 
 import (
 	"context"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
@@ -51,18 +48,28 @@ func classAccept(ctx context.Context, con *console.Console, data, who string, ex
 		return err
 	}
 	for _, name := range exercises {
-		lab, id, single := strings.Cut(name, "/")
-		if !single {
-			return hint.Wrap(exit.Usagef("%q is not an exercise", name), "write it as LAB/EXERCISE, for example join-barrier/straggler")
+		lab, id, err := exerciseName(name)
+		if err != nil {
+			return err
 		}
-		change, words := c.Accept, "counts"
+		change := c.Accept
 		if undo {
-			change, words = c.Reject, "is no longer accepted"
+			change = c.Reject
 		}
 		if err := change(ctx, class.Acceptance{Student: row.ID, Lab: lab, Exercise: id}); err != nil {
-			return forAssignments(err)
+			return forOlderServer(err)
 		}
-		con.Say("%s: %s %s", row.Name, name, words)
+		if undo {
+			con.Say("%s: %s is no longer accepted", row.Name, name)
+			continue
+		}
+		m, err := markOf(ctx, c, row, lab, id)
+		if err != nil {
+			return err
+		}
+		if sayMark(con, m); !m.Judged.Doubtful() {
+			con.Say("it is not doubtful; to change its points, use `ddsctl class mark` or `ddsctl class regrade`")
+		}
 	}
 	return nil
 }

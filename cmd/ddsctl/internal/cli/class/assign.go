@@ -108,14 +108,14 @@ func classAssign(ctx context.Context, con *console.Console, o classAssignOptions
 	defer c.Close()
 	if o.remove != "" {
 		if err := c.Unassign(ctx, o.remove); err != nil {
-			return forAssignments(err)
+			return forOlderServer(err)
 		}
 		con.Say("%s is no longer assigned; what students submitted stays", o.remove)
 		return nil
 	}
 	existing, err := c.Assignments(ctx)
 	if err != nil {
-		return forAssignments(err)
+		return forOlderServer(err)
 	}
 	var changed class.Assignment
 	switch {
@@ -221,11 +221,12 @@ func optionalNotes(assigned []string) (notes []string) {
 	return notes
 }
 
-// forAssignments explains why a server without assignments refuses a request about them.
-func forAssignments(err error) error {
+// forOlderServer explains why a server of an older version refuses a request.
+func forOlderServer(err error) error {
 	var refusal *client.Refusal
 	if errors.As(err, &refusal) && refusal.Status == http.StatusNotFound && strings.Contains(refusal.Text, "404") {
-		return hint.Wrap(errors.New("the class server has no assignments, because it runs an older ddsctl"), "update ddsctl on the server")
+		return hint.Wrap(errors.New("the class server cannot do this, because it runs an older ddsctl"),
+			"update ddsctl on the server")
 	}
 	return err
 }
@@ -256,7 +257,7 @@ func classAssignments(ctx context.Context, con *console.Console) error {
 	defer c.Close()
 	standing, err := member.FetchStanding(ctx, m, c)
 	if err != nil {
-		return forAssignments(member.Explain(err))
+		return forOlderServer(member.Explain(err))
 	}
 	list := standing.Assignments
 	if err := member.KeepSeeds(m, list); err != nil {

@@ -135,6 +135,9 @@ func restoreProgress(ctx context.Context, con *console.Console, m client.Member)
 		if !class.ID(mark.Lab) || !class.ID(mark.Exercise) {
 			continue
 		}
+		if mark.Set && mark.Claimed != nil { // the next submission must not claim what the instructor has given
+			mark.Points = *mark.Claimed
+		}
 		changed, err := store.Restore(mark.Lab, mark.Exercise, progress.Known{Attempts: mark.Attempts, Hints: mark.Hints, Paid: cost(mark.Lab, mark.Exercise, mark.Hints),
 			Points: mark.Points, Passed: mark.Passed, Revealed: mark.Revealed})
 		if err != nil {

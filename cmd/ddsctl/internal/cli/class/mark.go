@@ -1,0 +1,139 @@
+package class
+
+import (
+	"context"
+	"math"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/class/board"
+	"github.com/ddsctl/ddsctl/scenarios/class/client"
+)
+
+type classMarkOptions struct {
+	data string
+	undo bool
+	mark class.SetMark
+}
+
+func newMarkCommand(con *console.Console) *cobra.Command {
+	var o classMarkOptions
+	cmd := &cobra.Command{
+		Use:   "mark STUDENT LAB/EXERCISE [POINTS]",
+		Short: "Set a student's points in an exercise, with a reason",
+		Long: `Replaces the calculated points, whatever the student has submitted or submits
+later. No due time, wrong answer or doubt reduces them. The student sees the
+reason, and it is in the export and the audit log.
+
+--undo brings back the mark that was set before, or else the calculated one.
+
+` + instructorWords,
+		Example: `  ddsctl class mark 'Ada Lovelace' join-barrier/straggler 0.5 --reason 'explained in the office hour'
+  ddsctl class mark 'Ada Lovelace' join-barrier/straggler --undo`,
+		Args: command.Positional(cobra.RangeArgs(2, 3)),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.parse(args[1], args[2:]); err != nil {
+				return err
+			}
+			return classMark(cmd.Context(), con, o, args[0])
+		},
+	}
+	dataFlag(cmd, &o.data)
+	cmd.Flags().StringVar(&o.mark.Reason, "reason", "", "why you set the mark; the student sees it")
+	cmd.Flags().BoolVar(&o.undo, "undo", false, "take back the last mark that you set")
+	command.Excludes(cmd, "undo", "reason")
+	return cmd
+}
+
+// parse reads the exercise and the points.
+func (o *classMarkOptions) parse(name string, points []string) (err error) {
+	o.mark.Lab, o.mark.Exercise, err = exerciseName(name)
+	switch {
+	case err != nil:
+		return err
+	case o.undo && len(points) > 0:
+		return exit.Usagef("--undo takes no points")
+	case o.undo:
+		return nil
+	case len(points) == 0:
+		return exit.Usagef("the points are missing: write them after %s", name)
+	case strings.TrimSpace(o.mark.Reason) == "":
+		return exit.Usagef("a mark needs --reason, for example --reason 'the laptop broke'")
+	}
+	o.mark.Points, err = strconv.ParseFloat(points[0], 64)
+	if err != nil || math.IsNaN(o.mark.Points) || math.IsInf(o.mark.Points, 0) {
+		return exit.Usagef("%q is not a number of points: write it like 2 or 0.5", points[0])
+	}
+	return nil
+}
+
+func exerciseName(name string) (lab, id string, err error) {
+	lab, id, _ = strings.Cut(name, "/")
+	if !class.ID(lab) || !class.ID(id) {
+		err = exit.Usagef("%q is not an exercise", name)
+		return "", "", hint.Wrap(err, "write it as LAB/EXERCISE, for example join-barrier/straggler")
+	}
+	return lab, id, nil
+}
+
+func classMark(ctx context.Context, con *console.Console, o classMarkOptions, who string) error {
+	c, err := instructor(con, o.data)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	view, err := c.Roster(ctx)
+	if err != nil {
+		return err
+	}
+	row, err := named(view, who)
+	if err != nil {
+		return err
+	}
+	if o.undo {
+		err = c.UndoMark(ctx, row.ID, o.mark.Lab, o.mark.Exercise)
+	} else {
+		err = c.SetMark(ctx, row.ID, o.mark)
+	}
+	if err != nil {
+		return forOlderServer(err)
+	}
+	m, err := markOf(ctx, c, row, o.mark.Lab, o.mark.Exercise)
+	if err == nil {
+		sayMark(con, m)
+	}
+	return err
+}
+
+// markOf returns a student's mark. It is worth 0 points if the student has none for the exercise.
+func markOf(ctx context.Context, c *client.Client, row board.Row, lab, id string) (board.Mark, error) {
+	marks, err := c.Marks(ctx, row.ID)
+	m := member.Standing{Marks: marks}.Mark(lab, id)
+	m.Name = row.Name
+	m.Lab, m.Exercise = lab, id
+	return m, err
+}
+
+// sayMark tells the instructor what a mark adds to the student's total.
+func sayMark(con *console.Console, m board.Mark) {
+	name := m.Name + ": " + m.Lab + "/" + m.Exercise
+	points := console.Points(m.Points)
+	switch {
+	case m.Worth == 0:
+		con.Say("%s has no mark, because nothing was submitted", name)
+	case m.Counts:
+		con.Say("%s counts with %s of %d points", name, points, m.Worth)
+	case m.Judged.Doubtful() && !m.Accepted:
+		con.Say("%s has %s of %d points, which do not count while it is doubtful", name, points, m.Worth)
+	default:
+		con.Say("%s has %s of %d points, which do not count, because it is not assigned", name, points, m.Worth)
+	}
+}

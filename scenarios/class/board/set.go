@@ -1,0 +1,58 @@
+package board
+
+import (
+	"maps"
+
+	"github.com/ddsctl/ddsctl/scenarios/class"
+)
+
+// SetMarks replaces the history of the marks that the instructor has set for a student. The last one of each exercise
+// applies.
+func (b *Board) SetMarks(id string, history []class.SetMark) {
+	s := b.student(id)
+	s.set = map[exerciseID]class.SetMark{}
+	for _, m := range history {
+		s.set[exerciseID{m.Lab, m.Exercise}] = m
+	}
+}
+
+// results returns a student's results by lab and exercise, with the instructor's corrections: questions are graded
+// again, and an exercise with a set mark has a result even if it was never tried.
+func (b *Board) results(s *student) map[string]map[string]*result {
+	if len(b.regrades) == 0 && len(s.set) == 0 {
+		return s.labs
+	}
+	all := map[string]map[string]*result{}
+	for lab, done := range s.labs {
+		all[lab] = maps.Clone(done)
+		for id, r := range done {
+			if by, found := b.regrades[exerciseID{lab, id}]; found {
+				all[lab][id] = b.regraded(place{s.ID, lab, id}, by, r)
+			}
+		}
+	}
+	for x := range s.set {
+		if all[x.lab] == nil {
+			all[x.lab] = map[string]*result{}
+		}
+		if all[x.lab][x.id] == nil {
+			all[x.lab][x.id] = &result{}
+		}
+	}
+	return all
+}
+
+// overrule replaces the points of a mark with those that the instructor has set, which no rule or doubt reduces.
+func (b *Board) overrule(m *Mark, set class.SetMark, r *result) {
+	m.Set = true
+	m.Points = set.Points
+	m.Worth = set.Worth
+	m.Why = "set by the instructor: " + set.Reason
+	m.Accepted = m.Judged.Doubtful()
+	m.Counts = b.counts(m.Lab, m.Exercise)
+	b.course.convert(m)
+	m.Claimed = nil
+	if said := r.state.Points; said != m.Points {
+		m.Claimed = &said
+	}
+}

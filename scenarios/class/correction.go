@@ -1,0 +1,95 @@
+package class
+
+import (
+	"fmt"
+	"math"
+	"strings"
+	"time"
+	"unicode/utf8"
+)
+
+// Answer is a student's answer to a question with choices, right or wrong. It is stored, so that the question can be
+// graded again with a corrected answer key.
+type Answer struct {
+	// Key is that of the choice, in the form of the question that Seed and LabVersion name.
+	Key        string `json:"key"`
+	Seed       string `json:"seed,omitempty"`
+	LabVersion string `json:"lab_version,omitempty"`
+	// Right is what the student's machine found.
+	Right bool `json:"right,omitempty"`
+	// Before is the number of other answers, and Hints the number of hints, that came before it.
+	Before int `json:"before,omitempty"`
+	Hints  int `json:"hints,omitempty"`
+}
+
+func (a Answer) valid() bool {
+	isDigest := func(text string) bool { return text == "" || versionPattern.MatchString(text) }
+	inRange := min(a.Before, a.Hints) >= 0 && max(a.Before, a.Hints) <= maxCount
+	return ID(a.Key) && isDigest(a.Seed) && isDigest(a.LabVersion) && inRange
+}
+
+// Regrade is the instructor's decision that the answer key of a version also applies to the answers in all versions
+// that the class has offered until a time.
+type Regrade struct {
+	Lab        string    `json:"lab"`
+	Exercise   string    `json:"exercise"`
+	LabVersion string    `json:"lab_version,omitempty"`
+	Time       time.Time `json:"time"`
+}
+
+// RegradeRequest is the body of POST /api/regrade.
+type RegradeRequest struct {
+	// Exercises lists whole labs (LAB) and single questions (LAB/EXERCISE).
+	Exercises []string `json:"exercises"`
+	// Undo takes the last regrading of them back.
+	Undo bool `json:"undo,omitempty"`
+	// DryRun reports what would change, and changes nothing.
+	DryRun bool `json:"dry_run,omitempty"`
+}
+
+// Regraded is what a regrading changes. `class regrade -o json` prints it, so its JSON must stay compatible.
+type Regraded struct {
+	// Exercises lists the questions as LAB/EXERCISE.
+	Exercises []string     `json:"exercises"`
+	Changes   []MarkChange `json:"changes"`
+	// Unstored lists the students who have given wrong answers that an older ddsctl has only counted.
+	Unstored []string `json:"unstored"`
+}
+
+// MarkChange is a student's points in an exercise before and after a regrading.
+type MarkChange struct {
+	Student  string  `json:"student"` // the ID
+	Name     string  `json:"name"`
+	Lab      string  `json:"lab"`
+	Exercise string  `json:"exercise"`
+	Before   float64 `json:"before"`
+	After    float64 `json:"after"`
+	Worth    int     `json:"worth"`
+}
+
+// SetMark is a mark that the instructor has set. It replaces the calculated points.
+type SetMark struct {
+	Lab      string  `json:"lab"`
+	Exercise string  `json:"exercise"`
+	Points   float64 `json:"points"`
+	// Worth is what the exercise was worth then. The server sets it.
+	Worth  int    `json:"worth,omitempty"`
+	Reason string `json:"reason"`
+}
+
+// maxReason is the maximum number of characters in the reason for a mark.
+const maxReason = 200
+
+// Check returns an error if the points or the reason are invalid.
+func (m SetMark) Check() error {
+	unprintable := func(r rune) bool { return !printable(r) }
+	switch {
+	case math.IsNaN(m.Points) || m.Points < 0 || m.Points > float64(m.Worth):
+		return fmt.Errorf("%s/%s cannot get %g points; the range is 0 to %d", m.Lab, m.Exercise, m.Points, m.Worth)
+	case strings.TrimSpace(m.Reason) == "":
+		return fmt.Errorf("a mark for %s/%s needs a reason", m.Lab, m.Exercise)
+	case utf8.RuneCountInString(m.Reason) > maxReason || strings.ContainsFunc(m.Reason, unprintable):
+		return fmt.Errorf("the reason must be one line of at most %d printable characters", maxReason)
+	}
+	return nil
+}

@@ -1,0 +1,69 @@
+package store
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/ddsctl/ddsctl/scenarios/class"
+)
+
+// SetMarks are the marks that the instructor has set for a student, the oldest first.
+type SetMarks struct {
+	Student string // the ID
+	History []class.SetMark
+}
+
+// ChangeRegrades changes the history of regradings. It may call change several times.
+func (s *Store) ChangeRegrades(ctx context.Context, change func([]class.Regrade) ([]class.Regrade, error)) error {
+	return changeHistory(ctx, s, s.key("regrades"), s.key("class"), change)
+}
+
+// ChangeMarks changes the history of the marks that were set for a student. It may call change several times. The key
+// is beside the student's submissions, so it is removed with them.
+func (s *Store) ChangeMarks(ctx context.Context, id string,
+	change func([]class.SetMark) ([]class.SetMark, error),
+) error {
+	return changeHistory(ctx, s, s.key("submission", id, "set", "marks"), s.key("student", id), change)
+}
+
+// changeHistory changes the list in a key. It returns ErrNoStudent if the key owner does not exist.
+func changeHistory[T any](ctx context.Context, s *Store, key, owner string, change func([]T) ([]T, error)) error {
+	for range attempts {
+		answer, err := s.client.Get(ctx, key)
+		if err != nil {
+			return fmt.Errorf("read the corrections of marks: %w", err)
+		}
+		var list []T
+		var revision int64
+		old := []byte("null")
+		if len(answer.Kvs) > 0 {
+			old, revision = answer.Kvs[0].Value, answer.Kvs[0].ModRevision
+		}
+		if err := json.Unmarshal(old, &list); err != nil {
+			return fmt.Errorf("read %s: %w", key, err)
+		}
+		if list, err = change(list); err != nil {
+			return err
+		}
+		text, err := json.Marshal(list)
+		if err != nil || bytes.Equal(text, old) {
+			return err
+		}
+		unchanged := clientv3.Compare(clientv3.ModRevision(key), "=", revision)
+		done, err := s.client.Txn(ctx).If(unchanged, present(owner)).
+			Then(clientv3.OpPut(key, string(text))).Else(clientv3.OpGet(owner, clientv3.WithCountOnly())).Commit()
+		switch {
+		case err != nil:
+			return fmt.Errorf("save the corrections of marks: %w", err)
+		case done.Succeeded:
+			return nil
+		case done.Responses[0].GetResponseRange().Count == 0:
+			return ErrNoStudent
+		}
+	}
+	return errBusy
+}
