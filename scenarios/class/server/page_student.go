@@ -112,8 +112,10 @@ func (s *Server) studentLabs(now summary, row board.Row) []studentLab {
 			stuck := slices.ContainsFunc(row.Stuck, func(x board.Stuck) bool { return x.Lab == name && x.Exercise == m.Exercise })
 			mark := describe(m, stuck)
 			mark.Decide = m.Judged.Doubtful() && !m.Set && s.inCourse(name, m.Exercise)
-			judged, _ := s.judges.known(name, m.Exercise, m.Evidence)
-			mark.HasSource = judged.Source
+			if s.judges != nil {
+				judged, _ := s.judges.known(name, m.Exercise, m.Evidence)
+				mark.HasSource = judged.Source
+			}
 			one.Marks = append(one.Marks, mark)
 		}
 		for _, x := range s.exercises(name) {
