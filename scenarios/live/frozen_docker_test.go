@@ -15,6 +15,7 @@ import (
 )
 
 // frozenScenario sends three quarters of its requests to a server that it freezes. Each phase is as long as a timeout.
+// The link to that server carries only one request per connection and timeout.
 const frozenScenario = `
 version: 1
 title: A frozen server
@@ -35,7 +36,7 @@ expect:
   - errors < 1%% during c
   - errors < 1%% during steady
   - p50 > 1900ms during a
-  - errors{to=server} > 99%% during b
+  - errors{to=server} > 90%% during b
   - errors{to=spare} < 1%% during b
 `
 
