@@ -177,6 +177,13 @@ func TestALossIsAWeakPointIfTheLabNeedsARestartToo(t *testing.T) {
 	require.Empty(t, (&application{noReconnect: true}).explore(t, o, "kill db").Outcomes[0].Violations)
 }
 
+func TestNoOtherNodeIsKilledInPlaceOfOneThatAnInvariantChecks(t *testing.T) {
+	o := Options{Once: true, Invariants: []format.Invariant{{Command: &format.Command{Node: "api-2"}}}}
+	a := new(application)
+	a.explore(t, o, "kill api-1 api-2", "pause api-1 api-2")
+	require.Equal(t, []string{"kill api-1", "kill api-2", "pause api-1"}, a.injected)
+}
+
 func TestOnlyARepetitionInWhichAnInvariantHeldRefutesItsViolation(t *testing.T) {
 	effects := []Effect{{Level: None}}
 	lost := Outcome{Effects: effects, Violations: []Violation{{"kept", "0"}}}

@@ -167,7 +167,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	}
 	r.Targets, r.Invariants = e.scope()
 	r.Hold = o.Hold.Seconds()
-	trials = byLoad(trials, loadsOf(e.use.requests)) // more precisely than Plan could
+	trials = byLoad(trials, loadsOf(e.use.requests), e.checkedNodes()...) // more precisely than Plan could
 	fit, _ := o.Fit(len(trials))
 	var unrepaired *Outcome
 	for _, t := range trials {

@@ -106,6 +106,16 @@ func (e *explorer) requireInvariants(ctx context.Context) error {
 	return nil
 }
 
+// checkedNodes returns the nodes in which invariants run their commands.
+func (e *explorer) checkedNodes() (nodes []string) {
+	for _, i := range e.options.Invariants {
+		if i.Command != nil {
+			nodes = append(nodes, i.Command.Node)
+		}
+	}
+	return nodes
+}
+
 // readInvariants measures each invariant once.
 func (e *explorer) readInvariants(ctx context.Context) []reading {
 	all := make([]reading, len(e.options.Invariants))

@@ -49,17 +49,21 @@ func similar(a, b float64) bool {
 }
 
 // byLoad returns a trial for each group of its targets that carry a similar load, the heaviest first. The shard with the most
-// popular keys does not stand for the others.
-func (t Trial) byLoad(load loads) []Trial {
+// popular keys does not stand for the others. Each node in checked is killed itself: no other one has its data.
+func (t Trial) byLoad(load loads, checked []string) []Trial {
 	if len(t.Like) == 0 || t.Role != "" || t.Kind == pairKind {
 		return []Trial{t}
 	}
 	targets := append([]string{t.Target}, t.Like...)
 	slices.SortStableFunc(targets, func(a, b string) int { return cmp.Compare(load[b], load[a]) })
+	together := func(a, b string) bool {
+		ownData := t.Kind == "kill" && (slices.Contains(checked, a) || slices.Contains(checked, b))
+		return !ownData && similar(load[a], load[b])
+	}
 	var trials []Trial
 	for len(targets) > 0 {
 		end := 1
-		for end < len(targets) && similar(load[targets[0]], load[targets[end]]) {
+		for end < len(targets) && together(targets[0], targets[end]) {
 			end++
 		}
 		if one := t.on(slices.Sorted(slices.Values(targets[:end]))); t.selection.selects(one) {
@@ -71,10 +75,10 @@ func (t Trial) byLoad(load loads) []Trial {
 }
 
 // byLoad splits all trials.
-func byLoad(trials []Trial, load loads) []Trial {
+func byLoad(trials []Trial, load loads, checked ...string) []Trial {
 	all := make([]Trial, 0, len(trials))
 	for _, t := range trials {
-		all = append(all, t.byLoad(load)...)
+		all = append(all, t.byLoad(load, checked)...)
 	}
 	return all
 }
