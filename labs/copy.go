@@ -26,7 +26,7 @@ type learnerCopy struct {
 func copyForLearner(original location) (learnerCopy, error) {
 	lab, err := original.formatAlone()
 	if lab != nil && markOf(original.files).isOriginal() { // it is sealed already
-		return learnerCopy{omitted: append(solvingFiles(lab), implementFolder)}, nil
+		return learnerCopy{omitted: append(solvingFiles(lab), implementFolder, incidentsFile)}, nil
 	}
 	if original.inside == nil && (lab == nil || lab.Answers == "") {
 		return learnerCopy{}, nil // any other folder is copied as it is, even if it is no valid lab

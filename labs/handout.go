@@ -16,12 +16,13 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/hidden"
+	"github.com/ddsctl/ddsctl/labs/internal/referred"
 )
 
 // InitForClass copies the lab in a folder into a new one, in the form that a lecturer can give to students. Answers,
-// explanations and hints that cost points are sealed. It leaves out answers files and their backups, reference
-// solutions, hidden files that the lab does not need, and what is behind links that leave the folder. The same files
-// always give the same copy. It returns the names of the files in the copy, and of those that it left out.
+// explanations, incidents and hints that cost points are sealed. It leaves out what the lab does not refer to, answers
+// files, reference solutions, backups, and what is behind links that leave the folder. The same files always give the
+// same copy. It returns the names of the files in the copy, and of those that it left out.
 func InitForClass(ctx context.Context, from, dir string) (files, omitted []string, err error) {
 	root, err := filepath.Abs(from)
 	if err == nil {
@@ -43,6 +44,9 @@ func InitForClass(ctx context.Context, from, dir string) (files, omitted []strin
 		return nil, nil, err
 	}
 	if h.needed, err = hidden.Needed(h.files, h.isSecret); err != nil {
+		return nil, nil, err
+	}
+	if err := h.findNeeded(); err != nil {
 		return nil, nil, err
 	}
 	c := &copying{ctx: ctx, dir: dir, rewrite: h.rewrite}
@@ -81,6 +85,8 @@ type handout struct {
 	secret []string          // files and folders with answers or solutions
 	ids    []string          // of all exercises, as regular expressions
 	needed hidden.Needs
+	// mentions has the texts of the files that students get.
+	mentions referred.Index
 }
 
 // seal prepares the lab.yaml of a folder, if it has one.
@@ -159,20 +165,27 @@ func (h *handout) isSecret(name string) bool {
 	})
 }
 
-// hasAnswers reports whether a file looks like a version of the lab's answers file or lab.yaml, whatever its name is.
+// causes matches a version of an incidents.yaml.
+var causes = regexp.MustCompile(`(?s)\bcases"?:.*\bfault"?:.*\bcause"?:|\bcases"?:.*\bcause"?:.*\bfault"?:`)
+
+// hasAnswers reports whether a file looks like a version of the lab's answers file, lab.yaml or incidents.yaml,
+// whatever its name is.
 func (h *handout) hasAnswers(name string) bool {
-	if h.sealed[name] != nil || len(h.ids) == 0 {
+	if h.sealed[name] != nil || h.isIncidents(name) {
 		return false
 	}
-	id := `["']?(` + strings.Join(h.ids, "|") + `)["']?`
 	text, _ := readText(h.files, name) // they are not larger than that
+	if found := causes.Match(text); found || len(h.ids) == 0 {
+		return found
+	}
+	id := `["']?(` + strings.Join(h.ids, "|") + `)["']?`
 	return regexp.MustCompile(`(?ms)^` + id + `:\s*(#[^\n]*\s*)*\{?\s*(answer|explanation|solution):|^exercises:.*\bid: ` + id + `[\s,]`).Match(text)
 }
 
 // admit returns the file or folder that students get under a name, and false if they get none. A link becomes a copy of
 // the file that it points to, if they get that file as it is.
 func (h *handout) admit(name string, entry fs.DirEntry) (fs.DirEntry, bool) {
-	if h.isSecret(name) || !h.needed.Allows(name) {
+	if h.isSecret(name) || !h.isNeeded(name) || !h.needed.Allows(name) {
 		return nil, false
 	}
 	if entry.IsDir() {
@@ -184,7 +197,7 @@ func (h *handout) admit(name string, entry fs.DirEntry) (fs.DirEntry, bool) {
 			return nil, false
 		}
 		inside := filepath.ToSlash(strings.TrimPrefix(target, h.root+string(filepath.Separator)))
-		if h.isSecret(inside) || h.sealed[inside] != nil || hidden.Is(inside) {
+		if h.isSecret(inside) || h.sealed[inside] != nil || h.isIncidents(inside) || hidden.Is(inside) {
 			return nil, false
 		}
 	}
@@ -199,6 +212,9 @@ func (h *handout) admit(name string, entry fs.DirEntry) (fs.DirEntry, bool) {
 func (h *handout) rewrite(name string, content []byte) ([]byte, error) {
 	if text := h.sealed[name]; text != nil {
 		return text, nil
+	}
+	if h.isIncidents(name) {
+		return sealIncidents(content)
 	}
 	text, err := h.needed.Reduce(name, content)
 	if err != nil {

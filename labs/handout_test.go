@@ -1,9 +1,12 @@
 package labs
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -60,6 +63,57 @@ func TestStudentsGetNoAnswersAndNoPrivateFiles(t *testing.T) {
 	require.Equal(t, `a "$b" \ c`, *lab.Project.Services["web"].Environment["WORD"])
 	require.True(t, lab.Format.Exercises[0].Predict.Answer.Is("first", "a"))
 	require.True(t, lab.Format.Exercises[1].Predict.Answer.Is("second", "b"))
+}
+
+func TestStudentsGetOnlyWhatTheLabNeeds(t *testing.T) {
+	for name, service := range map[string]string{"files": "image: ddsctl/nginx", "the whole folder": "build: ."} {
+		t.Run(name, func(t *testing.T) { handOutWithLeftovers(t, service) })
+	}
+}
+
+func handOutWithLeftovers(t *testing.T, service string) {
+	const incidents = "version: 1\ncases:\n  - {seed: 1, fault: [kill, SECRET], cause: SECRET}\n"
+	needed := map[string]string{
+		"compose.yaml": "# see exam.md\nservices:\n  web:\n    " + service + "\n" +
+			"    volumes: [./site:/site, ./db.bak:/db:ro, './web-${MODE:-a}.conf:/web.conf']\n  job: {build: backup}\n",
+		"lab.yaml": "version: 1\ntitle: An old solution\nvariants:\n  old: {compose: compose-old.yaml}\n",
+		"guide.md": "Run `sh restore.sh`, and read my notes.txt.\n", "my notes.txt": "", "LICENSE": "",
+		"restore.sh": "python3 tool.py rows/*.csv", "tool.py": "import shared", "shared.py": "", "rows/1.csv": "",
+		"db.bak": "", "compose-old.yaml": "services: {}\n", "web-a.conf": "", "backup/Dockerfile": "COPY . /",
+		"site/solution.html": "", "site/incidents.csv": "", "site/deep_copy.js": "",
+		"implement/lab.yaml": "version: 1\ntitle: Stages\n", "implement/starter/main.py": "",
+		"incidents.yaml": incidents,
+	}
+	private := []string{
+		"implement/solution/main.py", "implement/solution.bak/main.py", "implement/solution copy/main.py",
+		"implement/solution2/main.py", "implement/Solutions.zip", "implement/starter/main.py~", "implement-old/main.py",
+		"site/solution/main.py", "old/main.py", "solution.md", "compose.yaml.bak", "compose - Copy.yaml",
+		"compose_backup.yaml", "#compose.yaml#", "incidents.yaml.orig", "incidents-2026.yaml", "site/index.html.old",
+		"implement/Musterloesung.py",
+	}
+	if !strings.HasPrefix(service, "build") {
+		private = append(private, "exam.md", "next-year/main.py", "store.sh")
+	}
+	from, dir := t.TempDir(), filepath.Join(t.TempDir(), "lab")
+	writeFiles(t, from, needed)
+	writeFiles(t, from, map[string]string{"site/draft.txt": incidents})
+	for _, name := range private {
+		writeFiles(t, from, map[string]string{name: "SECRET"})
+	}
+	files, _, err := InitForClass(t.Context(), from, dir)
+	require.NoError(t, err)
+	require.ElementsMatch(t, slices.Collect(maps.Keys(needed)), files)
+	sealed, err := os.ReadFile(filepath.Join(dir, incidentsFile))
+	require.NoError(t, err)
+	require.NotContains(t, string(sealed), "SECRET")
+	_, text, err := IncidentsIn(os.DirFS(dir))
+	require.NoError(t, err)
+	require.Equal(t, incidents, string(text))
+
+	require.NoError(t, MarkFromClass(dir, "v1"))
+	files, err = InitForLearner(t.Context(), dir, filepath.Join(t.TempDir(), "mine"))
+	require.NoError(t, err)
+	require.NotContains(t, files, incidentsFile)
 }
 
 // fromClass returns the folder of a changed sharded-redis, as a student gets it from a class.

@@ -87,11 +87,20 @@ func (c Course) exerciseIn(lab, version, id string) (x versioned, known bool) {
 	return versioned{Exercise: Exercise{ID: id}, version: version}, false
 }
 
+// EvidenceVersion returns the version by which evidence is graded: the one that it names, or for an unlabelled lab the
+// one that the class offered when it was collected.
+func (c Course) EvidenceVersion(lab, named string, collected time.Time) string {
+	if l, _ := c.lab(lab); named == "" && l.Unlabelled {
+		return l.versionAt(collected)
+	}
+	return named
+}
+
 // versionOf returns the version of the lab that a submitted exercise is about. Only evidence names one: anything else
 // is about the version that the class offered when it arrived.
 func (c Course) versionOf(lab string, e class.Exercise, received time.Time) string {
 	if e.Evidence != "" {
-		return e.LabVersion
+		return c.EvidenceVersion(lab, e.LabVersion, *cmp.Or(e.Passed, &received))
 	}
 	l, _ := c.lab(lab)
 	return l.versionAt(received)

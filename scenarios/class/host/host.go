@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"maps"
 	"net"
 	"net/url"
@@ -42,6 +43,8 @@ type Config struct {
 	Further map[string][]format.Exercise
 	// Optional lists the exercises, as LAB/EXERCISE, that count only for students who have worked on them.
 	Optional []string
+	// FurtherIn returns Further and Optional for the files of a lecturer's lab: its incidents. It may be nil.
+	FurtherIn func(lab string, files fs.FS) (further map[string][]format.Exercise, optional []string, err error)
 	// URL is the address that students use. Default: https:// and an address of this machine.
 	URL string
 	// CertFile and KeyFile are the host's own certificate. Without them, the server creates one (package certificate).
@@ -69,7 +72,9 @@ func Serve(ctx context.Context, c Config, started func(Links)) (err error) {
 	if err != nil {
 		return err
 	}
-	markOptional(course, c.Optional)
+	for _, lab := range course.Labs {
+		markOptional(lab.Slug, lab.Exercises, c.Optional)
+	}
 	handouts, err := c.handouts(ctx)
 	if err != nil {
 		return err
@@ -109,14 +114,14 @@ func Serve(ctx context.Context, c Config, started func(Links)) (err error) {
 	if err != nil {
 		return err
 	}
-	all, err := addOwn(ctx, &course, find, kept, history)
+	all, err := c.addOwn(ctx, &course, find, kept, history)
 	if err != nil {
 		return err
 	}
 	options.Course = course
 	options.Offers = c.withTrust(ctx, kept, offered(history))
 	options.Judge = func(lab, exercise string, compressed []byte, digest string) class.Judgement {
-		version, find := all.of(compressed, digest)
+		version, find := all.of(course, lab, compressed, digest)
 		j := judge.Evidence(find, lab, exercise, compressed, digest)
 		j.LabVersion = version
 		return j
@@ -207,11 +212,9 @@ func course(ctx context.Context, further map[string][]format.Exercise) (board.Co
 	return course, find, nil
 }
 
-// markOptional makes exercises optional, which are named as LAB/EXERCISE.
-func markOptional(course board.Course, names []string) {
-	for _, lab := range course.Labs {
-		for i, e := range lab.Exercises {
-			lab.Exercises[i].Optional = slices.Contains(names, lab.Slug+"/"+e.ID)
-		}
+// markOptional makes those exercises of a lab optional that are named as LAB/EXERCISE.
+func markOptional(lab string, exercises []board.Exercise, names []string) {
+	for i, e := range exercises {
+		exercises[i].Optional = slices.Contains(names, lab+"/"+e.ID)
 	}
 }

@@ -229,6 +229,9 @@ func (c Config) offer(ctx context.Context, kept *store.Store, handouts []handout
 
 func (c Config) sayNew(h handout, version string) {
 	c.say("offering %s, new version %s, from %s\n  students get: %s\n  left out: %s", h.slug, version, h.folder, listed(h.files), listed(h.omitted))
+	if len(h.omitted) > 0 {
+		c.say("  students get only what the lab refers to; to hand out another file, name it in %s", labs.GuideFile)
+	}
 	catalogue, _ := labs.Catalogue() // the course reports the error
 	if slices.ContainsFunc(catalogue, func(e labs.Entry) bool { return e.Slug == h.slug }) {
 		c.say("  it replaces the catalogue's lab in this class; to offer both, change `name` in its Compose file")

@@ -25,7 +25,8 @@ func TestAStudentFetchesALabAndAnOlderProgramIsToldToUpdate(t *testing.T) {
 	require.NoError(t, err)
 	large := make([]byte, 2<<20) // more than etcd stores in one key
 	_, _ = rand.Read(large)
-	require.NoError(t, os.WriteFile(filepath.Join(c.Labs, "week-1", "locks", "data"), large, 0o600))
+	const name = "implement/starter/data"
+	require.NoError(t, os.WriteFile(filepath.Join(c.Labs, "week-1", "locks", name), large, 0o600))
 	links, stop := serving(t, c)
 	defer stop()
 	link, err := client.ParseLink(links.Join)
@@ -41,7 +42,7 @@ func TestAStudentFetchesALabAndAnOlderProgramIsToldToUpdate(t *testing.T) {
 	require.Len(t, contact.Labs, 1)
 	files, err := ada.Lab(t.Context(), joined.ID, contact.Labs[0])
 	require.NoError(t, err)
-	data, err := fs.ReadFile(files, "data")
+	data, err := fs.ReadFile(files, name)
 	require.NoError(t, err)
 	require.True(t, bytes.Equal(large, data))
 	_, err = stranger.Lab(t.Context(), joined.ID, contact.Labs[0])
@@ -76,7 +77,10 @@ func TestAMistakeInTheLecturersFolderIsNamed(t *testing.T) {
 		"students would get its token": {"lab.yaml": lab, "compose.yaml": compose},
 		"is called quiz":               {"a/lab.yaml": lab, "a/compose.yaml": compose, "a/implement/lab.yaml": lab, "a/implement/compose.yaml": compose},
 		"students' copy does not work": {"a/lab.yaml": lab, "a/compose.yaml": compose + "configs:\n  c: {file: ../shared.conf}\n", "shared.conf": ""},
-		"larger than 8 MiB":            {"a/lab.yaml": lab, "a/compose.yaml": compose, "a/data": string(make([]byte, class.MaxLabBytes))},
+		"larger than 8 MiB": {
+			"a/lab.yaml": lab, "a/compose.yaml": compose, "a/guide.md": "Load the data.",
+			"a/data": string(make([]byte, class.MaxLabBytes)),
+		},
 	} {
 		c := Config{Labs: t.TempDir()}
 		c.Data = filepath.Join(c.Labs, "data")

@@ -2,11 +2,14 @@ package host
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
+	"time"
 
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -14,7 +17,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/judge"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
-	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
 // The stages of a lab's program are a lab of their own, in a subfolder.
@@ -23,14 +25,22 @@ const (
 	stagesPrefix = "implement-" // of its name
 )
 
+// incidentsPrefix starts the name under which the incidents of a lab count.
+const incidentsPrefix = "incident-"
+
 // versions finds the exercises of each version of the lecturer's labs. Those of the catalogue have the version "".
 type versions map[string]judge.Find
 
 // of returns the function that finds the exercises of the version that a piece of evidence was collected in.
-func (v versions) of(compressed []byte, digest string) (version string, find judge.Find) {
+func (v versions) of(course board.Course, lab string, packed []byte, digest string) (version string, find judge.Find) {
 	if len(v) > 1 {
-		text, _ := class.Unpack(compressed, digest) // the judge reports the error
-		version = exercise.LabVersionOf(text)
+		text, _ := class.Unpack(packed, digest) // the judge reports the errors
+		var e struct {
+			LabVersion string    `json:"lab_version"`
+			Time       time.Time `json:"time"`
+		}
+		_ = json.Unmarshal(text, &e)
+		version = course.EvidenceVersion(lab, e.LabVersion, e.Time)
 	}
 	if find = v[version]; find == nil {
 		find = func(string, string) (format.Exercise, bool) { return format.Exercise{}, false }
@@ -39,10 +49,12 @@ func (v versions) of(compressed []byte, digest string) (version string, find jud
 }
 
 // addOwn adds all versions of the lecturer's labs to a course that has those of the catalogue.
-func addOwn(ctx context.Context, course *board.Course, catalogue judge.Find, kept *store.Store, history []class.Offer) (versions, error) {
+func (c Config) addOwn(ctx context.Context, course *board.Course, catalogue judge.Find, kept *store.Store,
+	history []class.Offer,
+) (versions, error) {
 	all := versions{"": catalogue}
 	for _, o := range history {
-		exercises, err := exercisesOf(ctx, kept, o)
+		exercises, optional, err := c.exercisesOf(ctx, kept, o, slices.Contains(offered(history), o))
 		if err != nil {
 			return nil, fmt.Errorf("read version %s of the lab %s: %w", o.Version, o.Lab, err)
 		}
@@ -57,25 +69,33 @@ func addOwn(ctx context.Context, course *board.Course, catalogue judge.Find, kep
 			return other(lab, id)
 		}
 		all[o.Version] = find
-		for _, slug := range []string{o.Lab, stagesPrefix + o.Lab} {
+		slugs, incidents := []string{o.Lab, stagesPrefix + o.Lab}, incidentsPrefix+o.Lab
+		if !slices.ContainsFunc(history, func(other class.Offer) bool { return other.Lab == incidents }) {
+			slugs = append(slugs, incidents)
+		}
+		for _, slug := range slugs {
 			own, has := exercises[slug]
 			next := board.VersionOf(own)
+			markOptional(slug, next.Exercises, optional)
 			next.Since = o.Since
 			if has {
 				next.Name = o.Version
 			}
-			addVersion(course, slug, next)
+			if l := addVersion(course, slug, next); l != nil {
+				l.Unlabelled = slug == incidents
+			}
 		}
 	}
 	return all, nil
 }
 
-// addVersion makes a version the current one of a lab. One without a name brings back the catalogue's.
-func addVersion(course *board.Course, slug string, next board.Version) {
+// addVersion makes a version the current one of a lab. One without a name brings back the catalogue's. It returns
+// the lab, or nil if nothing has changed.
+func addVersion(course *board.Course, slug string, next board.Version) *board.Lab {
 	i := slices.IndexFunc(course.Labs, func(l board.Lab) bool { return l.Slug == slug })
 	switch {
 	case i < 0 && len(next.Exercises) == 0, i >= 0 && next.Name == "" && len(course.Labs[i].Versions) == 0:
-		return
+		return nil
 	case i < 0:
 		i, course.Labs = len(course.Labs), append(course.Labs, board.Lab{Slug: slug})
 	}
@@ -91,31 +111,43 @@ func addVersion(course *board.Course, slug string, next board.Version) {
 	if l.Versions = append(l.Versions, next); len(next.Exercises) > 0 {
 		l.Exercises = next.Exercises
 	}
+	return l
 }
 
-// exercisesOf returns the exercises of a stored lab and of its stages, by the name of the lab.
-func exercisesOf(ctx context.Context, kept *store.Store, o class.Offer) (map[string][]format.Exercise, error) {
-	found := map[string][]format.Exercise{}
+// exercisesOf returns the exercises of a stored lab, of its stages and of its incidents, by the name of the lab, and
+// the names of the optional ones. If the version is the current one, it warns about incidents that cannot be read.
+func (c Config) exercisesOf(ctx context.Context, kept *store.Store, o class.Offer,
+	current bool,
+) (found map[string][]format.Exercise, optional []string, err error) {
 	if o.Version == "" {
-		return found, nil
+		return nil, nil, nil
 	}
 	files, err := filesOf(ctx, kept, o)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	for slug, name := range map[string]string{o.Lab: labs.FormatFile, stagesPrefix + o.Lab: path.Join(stagesFolder, labs.FormatFile)} {
+	found = map[string][]format.Exercise{}
+	if c.FurtherIn != nil {
+		var further map[string][]format.Exercise
+		if further, optional, err = c.FurtherIn(o.Lab, files); err != nil && current {
+			c.say("warning: the incidents of %s cannot be played: %v", o.Lab, err)
+		}
+		maps.Copy(found, further)
+	}
+	for slug, folder := range map[string]string{o.Lab: ".", stagesPrefix + o.Lab: stagesFolder} {
+		name := path.Join(folder, labs.FormatFile)
 		text, err := fs.ReadFile(files, name)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		lab, err := format.Decode(name, text)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		found[slug] = lab.Exercises
 	}
-	return found, nil
+	return found, optional, nil
 }

@@ -132,4 +132,10 @@ func TestACopyEarnsNothingInAnyViewOfTheStudent(t *testing.T) {
 		}
 		return inRows == 5 && inAssignments == 5
 	}, time.Minute, 10*time.Millisecond)
+	var pages string
+	for _, s := range students {
+		_, page := r.try(r.browser(), r.tokens.Instructor, request{"GET", "/student/" + s.ID, ""})
+		pages += page
+	}
+	require.Contains(t, pages, "<b>5</b> points in 1 doubtful mark, not counted")
 }

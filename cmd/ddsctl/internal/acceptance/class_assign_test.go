@@ -107,7 +107,8 @@ func TestAClassExpectsNoCaseThatNeedsAnotherProcessor(t *testing.T) {
 	require.Contains(t, call("assign", "incident-etcd-cluster", "--data", p.data), note)
 	due := call("assignments")
 	require.Contains(t, due, note)
-	all, err := cases.Exercises()
+	incidents, err := cases.Catalogue()
 	require.NoError(t, err)
+	all := cases.Exercises(incidents)
 	require.Regexp(t, fmt.Sprintf(`incident-etcd-cluster +- +0 of %d `, len(all["incident-etcd-cluster"])-1), due)
 }

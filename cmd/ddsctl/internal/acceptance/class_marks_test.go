@@ -1,13 +1,21 @@
 package acceptance
 
 import (
+	"encoding/json"
+	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
 // course is a class with the labs in testdata/lecturer, and the students Ada and Bob.
@@ -153,4 +161,66 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 	} {
 		require.Contains(t, c.fails(c.folder, append(strings.Fields("class "+arguments), "--data", c.data)...), want)
 	}
+}
+
+// solve leaves the progress of a student who has solved case 1 of a lab, and submits it.
+func (c *course) solve(student, lab, version, answer string) {
+	c.t.Helper()
+	store := progress.New(filepath.Join(student, "ddsctl", "progress"), nil)
+	evidence, err := json.Marshal(exercise.Evidence{
+		Version: 1, Lab: lab, LabVersion: version, Exercise: "case-1", Time: time.Now(), Answer: answer,
+	})
+	require.NoError(c.t, err)
+	require.NoError(c.t, store.KeepEvidence(lab, "case-1", evidence))
+	_, err = store.Attempt(lab, "case-1", progress.Attempt{Answer: answer, Passed: true, Points: 4})
+	require.NoError(c.t, err)
+	c.ok(student, "class", "submit")
+}
+
+func TestALecturersIncidentsAreGradedByTheirOwnFile(t *testing.T) {
+	c := startCourse(t, nil)
+	c.teach("assign", "incident-lect-stale", "incident-sharded-redis/case-1")
+	c.ok(c.folder, "lab", "init", "sharded-redis", filepath.Join(c.folder, "ours"), "--all")
+	c.edit("ours/incidents.yaml", "[kill, redis-2]", "[kill, redis-1]")
+	c.restart()
+	require.Regexp(t, `lect-stale +1 +easy`, c.ok(c.ada, "incident", "list"))
+	mine := filepath.Join(c.ada, "mine")
+	c.ok(c.ada, "lab", "init", "lect-stale", mine)
+	require.NoFileExists(t, filepath.Join(mine, "incidents.yaml"))
+	require.NoError(t, filepath.WalkDir(c.ada, func(name string, _ fs.DirEntry, err error) error {
+		text, _ := os.ReadFile(name)
+		require.NotRegexp(t, `replica was frozen|pause, replica|had crashed`, string(text), name)
+		return err
+	}))
+
+	var offers []class.Offer
+	read(t, filepath.Join(c.ada, "ddsctl", "class", "labs", "offered.json"), &offers)
+	versions := map[string]string{}
+	for _, o := range offers {
+		versions[o.Lab] = o.Version
+	}
+	c.solve(c.ada, "incident-lect-stale", versions["lect-stale"], "replica frozen")
+	c.solve(c.ada, "incident-sharded-redis", versions["sharded-redis"], "redis-1 dead")
+	c.solve(c.bob, "incident-lect-stale", "", "replica frozen") // an older ddsctl names no version
+	c.solve(c.bob, "incident-sharded-redis", "", "redis-2 dead")
+	var marks []string
+	for _, m := range c.settled().Marks {
+		marks = append(marks, fmt.Sprint(m.Name, " ", m.Lab, " ", m.Judged, " ", m.Points, " ", m.Counts))
+	}
+	require.ElementsMatch(t, []string{
+		"Ada incident-lect-stale confirmed 4 true", "Ada incident-sharded-redis confirmed 4 true",
+		"Bob incident-lect-stale confirmed 4 true", "Bob incident-sharded-redis contradicted 4 false",
+	}, marks)
+
+	c.edit("lect-stale/incidents.yaml", "level: easy", "level: hard")
+	c.edit("lect-stale/incidents.yaml", "cases:", `cases:
+  - {seed: 2, level: easy, fault: [clock, replica, --offset, 1h], cause: c, sign: {text: t, expect: [errors > 1%]}}`)
+	c.restart()
+	ada := c.settled().Students[0]
+	require.Equal(t, 12.0, ada.Points)
+	require.Equal(t, 12, ada.Worth, "a case that needs an x86-64 processor is optional")
+	require.Regexp(t, `lect-stale +1 +hard +8 of 8`, c.ok(c.ada, "incident", "list"))
+	c.edit("lect-stale/incidents.yaml", "cases:", "garbage: [")
+	c.restart()
+	require.Equal(t, 12.0, c.settled().Students[0].Points, "a mistake in the file stops no class and costs no marks")
 }

@@ -41,7 +41,8 @@ const rootExample = `  ddsctl learn                        work through a lab st
   ddsctl lab down sharded-redis       remove everything again`
 
 // usesClassLabs matches the commands that first fetch new labs from the student's class.
-var usesClassLabs = regexp.MustCompile(`^ddsctl (learn|implement|incident|exercise \w+|lab (up|init|list|show)|class assignments)$`)
+var usesClassLabs = regexp.MustCompile(
+	`^ddsctl (learn|implement|incident( list)?|exercise \w+|lab (up|init|list|show)|class assignments)$`)
 
 // Root returns the tree of commands.
 func Root(ws *workspace.Workspace) *cobra.Command {

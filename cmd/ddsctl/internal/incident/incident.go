@@ -22,7 +22,7 @@ import (
 
 // Options select a case.
 type Options struct {
-	Ref   string      // a lab or a folder; "" means any lab of the catalogue
+	Ref   string      // a lab or a folder; "" means any lab of the catalogue or the class
 	Level cases.Level // "" means any
 	Seed  *uint64     // nil means a case that the learner has not seen
 	Trust bool
@@ -123,7 +123,7 @@ func (p *picker) open(ctx context.Context, ws *workspace.Workspace) error {
 
 func (p *picker) read(ctx context.Context, ws *workspace.Workspace) ([]cases.Case, error) {
 	if p.Ref == "" {
-		return cases.Catalogue()
+		return cases.Offered()
 	}
 	lab, err := p.source("").Read(ctx, p.Ref)
 	if err == nil {

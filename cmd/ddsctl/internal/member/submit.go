@@ -177,6 +177,6 @@ func ExercisesOf(ctx context.Context, name string) []format.Exercise {
 	if lab, err := workspace.Read(ctx, name); err == nil && lab.Format != nil {
 		return lab.Format.Exercises
 	}
-	incidents, _ := cases.Exercises() // they are embedded
-	return incidents[name]
+	all, _ := cases.Offered() // those of the catalogue are embedded
+	return cases.Exercises(all)[name]
 }

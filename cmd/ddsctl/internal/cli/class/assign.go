@@ -212,7 +212,8 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 
 // optionalNotes describes the cases among assigned labs and exercises that not every machine can run.
 func optionalNotes(assigned []string) (notes []string) {
-	for _, name := range cases.Optional() {
+	all, _ := cases.Catalogue() // it is embedded
+	for _, name := range cases.Optional(all) {
 		lab, id, _ := strings.Cut(name, "/")
 		if (class.Assignment{Exercises: assigned}).Has(lab, id) {
 			notes = append(notes, name+" needs an x86-64 processor, so it gives only extra points")

@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -19,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/internal/userfile"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class/host"
 	"github.com/ddsctl/ddsctl/scenarios/class/server"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
@@ -124,10 +126,16 @@ func classServe(ctx context.Context, con *console.Console, o classServeOptions) 
 	if o.Cluster.TLS, err = clusterTLS(o); err != nil {
 		return err
 	}
-	if o.Further, err = cases.Exercises(); err != nil {
+	incidents, err := cases.Catalogue()
+	if err != nil {
 		return err
 	}
-	o.Optional = cases.Optional()
+	o.Further = cases.Exercises(incidents)
+	o.Optional = cases.Optional(incidents)
+	o.FurtherIn = func(lab string, files fs.FS) (map[string][]format.Exercise, []string, error) {
+		own, err := cases.In(lab, files)
+		return cases.Exercises(own), cases.Optional(own), err
+	}
 	began := time.Now()
 	return host.Serve(ctx, o.Config, func(links host.Links) {
 		con.Say("serving the class at %s (started in %.1f s)", links.Server, time.Since(began).Seconds())

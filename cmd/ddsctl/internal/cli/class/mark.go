@@ -134,6 +134,6 @@ func sayMark(con *console.Console, m board.Mark) {
 	case m.Judged.Doubtful() && !m.Accepted:
 		con.Say("%s has %s of %d points, which do not count while it is doubtful", name, points, m.Worth)
 	default:
-		con.Say("%s has %s of %d points, which do not count, because it is not assigned", name, points, m.Worth)
+		con.Say("%s has %s of %d points, which do not count: it is optional or not assigned", name, points, m.Worth)
 	}
 }

@@ -131,11 +131,11 @@ type entry struct {
 func newListCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list",
-		Short:   "List the cases of the catalogue with their seeds, and your points",
+		Short:   "List the cases of the catalogue and your class with their seeds, and your points",
 		Example: "  ddsctl incident list",
 		Args:    command.Positional(cobra.NoArgs),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			all, err := cases.Catalogue()
+			all, err := cases.Offered()
 			if err != nil {
 				return err
 			}

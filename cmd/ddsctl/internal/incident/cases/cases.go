@@ -6,9 +6,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -47,7 +50,7 @@ type Case struct {
 
 	// Lab is the slug of the lab.
 	Lab string `yaml:"-"`
-	// LabVersion is the version of a class's lab, unless the catalogue has the same case.
+	// LabVersion is the version of a class's lab, or "" for other labs.
 	LabVersion string `yaml:"-"`
 	// Generated is set if no author has written the case. It then has no Sign.
 	Generated bool `yaml:"-"`
@@ -62,22 +65,38 @@ type Remedy struct {
 // Of returns the cases in the folder of a lab.
 func Of(lab *labs.Lab) ([]Case, error) {
 	own, err := read(lab.Slug, lab.Incidents)
-	if err != nil || lab.ClassVersion() == "" {
-		return own, err
-	}
-	known, err := Catalogue()
-	for i, c := range own {
-		if !slices.ContainsFunc(known, c.gradedLike) { // a class's server grades by the catalogue
-			own[i].LabVersion = lab.ClassVersion()
-		}
-	}
-	return own, err
+	return inVersion(own, lab.ClassVersion()), err
 }
 
-// gradedLike reports whether two cases have the same name, worth and answer.
-func (c Case) gradedLike(other Case) bool {
-	sameName := c.Lab == other.Lab && c.Seed == other.Seed
-	return sameName && c.Level == other.Level && c.Truth().String() == other.Truth().String()
+func inVersion(all []Case, version string) []Case {
+	for i := range all {
+		all[i].LabVersion = version
+	}
+	return all
+}
+
+// In returns the cases in the files of a lab that is not open.
+func In(slug string, files fs.FS) ([]Case, error) {
+	return read(slug, func() (string, []byte, error) { return labs.IncidentsIn(files) })
+}
+
+// Offered returns the cases of the catalogue and of the learner's class. Those in a class's lab replace the ones that
+// the catalogue has for it.
+func Offered() ([]Case, error) {
+	all, err := Catalogue()
+	for _, o := range classlabs.Offered() {
+		own, _ := In(o.Lab, os.DirFS(classlabs.Resolve(o.Lab))) // the server has warned the lecturer
+		if len(own) == 0 {
+			continue
+		}
+		isReplaced := func(c Case) bool { return c.Lab == o.Lab }
+		at := slices.IndexFunc(all, isReplaced)
+		if all = slices.DeleteFunc(all, isReplaced); at < 0 {
+			at = len(all)
+		}
+		all = slices.Insert(all, at, inVersion(own, o.Version)...)
+	}
+	return all, err
 }
 
 // Catalogue returns the cases of all labs of the catalogue.
@@ -181,14 +200,13 @@ func (c Case) Exercise() format.Exercise {
 		Points: 4 + 2*slices.Index(Levels(), c.Level), Hints: hints, Predict: &format.Predict{Answer: format.ClearAnswer(truth.String())}}
 }
 
-// Exercises returns the cases of the catalogue as exercises, by the names of their labs in a learner's progress.
-func Exercises() (map[string][]format.Exercise, error) {
-	all, err := Catalogue()
+// Exercises returns cases as exercises, by the names of their labs in a learner's progress.
+func Exercises(all []Case) map[string][]format.Exercise {
 	byLab := map[string][]format.Exercise{}
 	for _, c := range all {
 		byLab[c.Progress()] = append(byLab[c.Progress()], c.Exercise())
 	}
-	return byLab, err
+	return byLab
 }
 
 // Lesson returns the lab that teaches the pattern of a case. For a generated case, it is one whose own case has the same

@@ -39,9 +39,8 @@ func (m Machine) Runs(c Case) bool {
 	return m.injects(c.Fault) && (c.Decoy == nil || m.injects(c.Decoy))
 }
 
-// Optional returns the cases of the catalogue that need an x86-64 processor, as LAB/EXERCISE in a class.
-func Optional() (names []string) {
-	all, _ := Catalogue() // it is embedded
+// Optional returns the cases that need an x86-64 processor, as LAB/EXERCISE in a class.
+func Optional(all []Case) (names []string) {
 	arm := Machine{Info: engine.Info{Arch: "aarch64"}}
 	for _, c := range all {
 		if !arm.Runs(c) {
