@@ -229,7 +229,11 @@ func (c Config) offer(ctx context.Context, kept *store.Store, handouts []handout
 
 func (c Config) sayNew(h handout, version string) {
 	c.say("offering %s, new version %s, from %s\n  students get: %s\n  left out: %s", h.slug, version, h.folder, listed(h.files), listed(h.omitted))
-	if len(h.omitted) > 0 {
+	mayBeWanted := func(name string) bool {
+		isKey := strings.Contains(name, "answers") || strings.Contains(name, "solution")
+		return !isKey && !strings.HasPrefix(name, ".")
+	}
+	if slices.ContainsFunc(h.omitted, mayBeWanted) {
 		c.say("  students get only what the lab refers to; to hand out another file, name it in %s", labs.GuideFile)
 	}
 	catalogue, _ := labs.Catalogue() // the course reports the error

@@ -116,7 +116,7 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 	c := startCourse(t, func(c *course) { c.edit("quiz/answers.yaml", "answer: a", "answer: b") })
 	c.teach("assign", "lect-quiz", "--tries", "1")
 	c.answer(c.ada, "bits", "a")
-	c.answer(c.bob, "bits", "b")
+	require.Contains(t, c.answer(c.bob, "bits", "b"), "The middle bits differ.\n")
 	c.edit("quiz/answers.yaml", "bits: {answer: b", "bits: {answer: a")
 	c.restart()
 	points := func() []float64 {
@@ -132,6 +132,8 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 	require.Contains(t, c.teach("regrade", "lect-quiz/bits"), "no mark changes")
 	require.Equal(t, []float64{1, 0}, points())
 	require.Contains(t, c.ok(c.ada, "exercise", "progress", "lect-quiz"), "1 of 2")
+	require.Regexp(t, `bits +predict +passed +1 of 1`, c.ok(c.ada, "exercise", "list", "lect-quiz"))
+	require.Regexp(t, `bits +predict +tried +0 of 1`, c.ok(c.bob, "exercise", "list", "lect-quiz"))
 	require.Regexp(t, `bits +0 of 1 +no +graded again`, c.ok(c.bob, "class", "status"))
 
 	c.teach("mark", "Bob", "lect-quiz/newest", "1", "--reason", "a typing mistake")

@@ -2,6 +2,7 @@ package console
 
 import (
 	"io"
+	"strings"
 
 	"charm.land/lipgloss/v2"
 
@@ -20,6 +21,9 @@ func (c *Console) Markdown(text string) error {
 		return c.Page.Markdown(text)
 	}
 	if _, ok := Terminal(c.Stdout); !ok {
+		if text != "" && !strings.HasSuffix(text, "\n") {
+			text += "\n"
+		}
 		_, err := io.WriteString(c.Stdout, text)
 		return err
 	}

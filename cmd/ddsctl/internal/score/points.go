@@ -1,6 +1,8 @@
 package score
 
 import (
+	"cmp"
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -88,6 +90,24 @@ func regraded(m board.Mark, state progress.Exercise) progress.Exercise {
 	return out
 }
 
+// Corrected returns progress in which the questions that the class has graded again are passed as it has decided. It is
+// for display and for prerequisites: Points and NextAnswer need the stored progress.
+func (s Sheet) Corrected(done progress.Lab) progress.Lab {
+	standing := s.standing()
+	if standing == nil {
+		return done
+	}
+	done.Exercises = maps.Clone(done.Exercises)
+	for id := range done.Exercises {
+		if m := standing.Mark(s.lab, id); m.Regraded {
+			state := regraded(m, done.Of(id))
+			state.Passed = cmp.Or(state.Passed, m.Passed)
+			done.Exercises[id] = &state
+		}
+	}
+	return done
+}
+
 // hasAll reports whether a mark includes all of the learner's progress.
 func hasAll(m board.Mark, state progress.Exercise) bool {
 	samePass := (m.Passed == nil) == (state.Passed == nil)
@@ -150,11 +170,12 @@ type Total struct {
 // Sum adds up the progress in exercises.
 func (s Sheet) Sum(exercises []format.Exercise, done progress.Lab) (total Total) {
 	standing := s.standing()
+	corrected := s.Corrected(done)
 	for _, ex := range exercises {
 		state := done.Of(ex.ID)
 		total.Points = cents(total.Points + s.points(standing, ex, state))
 		total.Worth += ex.Worth()
-		if state.Passed != nil {
+		if corrected.Of(ex.ID).Passed != nil {
 			total.Passed++
 		}
 	}

@@ -145,9 +145,18 @@ func (l *Lab) Folder() fs.FS {
 	return os.DirFS(l.Source)
 }
 
+// missing returns the prerequisites of an exercise that are not passed yet. A corrected answer key can unlock an
+// exercise, but never locks it again.
+func (l *Lab) missing(done progress.Lab, ex format.Exercise) []string {
+	if len(done.Missing(ex)) == 0 {
+		return nil
+	}
+	return l.Sheet().Corrected(done).Missing(ex)
+}
+
 // requireUnlocked returns an error if the exercise has prerequisites that are not passed yet.
 func (l *Lab) requireUnlocked(ex format.Exercise) error {
-	if missing := l.Done.Missing(ex); len(missing) > 0 {
+	if missing := l.missing(l.Done, ex); len(missing) > 0 {
 		return hint.Wrap(fmt.Errorf("%s is locked until you pass %s", ex.ID, strings.Join(missing, ", ")), "start with `ddsctl exercise show %s`", missing[0])
 	}
 	return nil
@@ -155,8 +164,9 @@ func (l *Lab) requireUnlocked(ex format.Exercise) error {
 
 // Next returns the first exercise that is open and not passed yet.
 func (l *Lab) Next(done progress.Lab) (format.Exercise, bool) {
+	corrected := l.Sheet().Corrected(done)
 	for _, ex := range l.Format.Exercises {
-		if state := done.Of(ex.ID); state.Passed == nil && state.Revealed == nil && len(done.Missing(ex)) == 0 {
+		if state := corrected.Of(ex.ID); state.Passed == nil && state.Revealed == nil && len(l.missing(done, ex)) == 0 {
 			return ex, true
 		}
 	}
@@ -176,7 +186,7 @@ func (l *Lab) Tasks(args []string) ([]format.Exercise, error) {
 		return []format.Exercise{ex}, nil
 	}
 	tasks := slices.DeleteFunc(slices.Clone(l.Format.Exercises), func(e format.Exercise) bool {
-		return e.Predict != nil || len(l.Done.Missing(e)) > 0 || (e.Edit != nil && l.Folder() == nil)
+		return e.Predict != nil || len(l.missing(l.Done, e)) > 0 || (e.Edit != nil && l.Folder() == nil)
 	})
 	if len(tasks) == 0 {
 		return nil, fmt.Errorf("%s has no task to check now: `ddsctl exercise list` shows the state of each exercise", l.Slug)

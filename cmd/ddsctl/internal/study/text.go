@@ -32,9 +32,9 @@ func (l *Lab) Entry(e format.Exercise) Entry {
 	done := l.Done.Of(e.ID)
 	state := "open"
 	switch {
-	case done.Passed != nil:
+	case l.Sheet().Corrected(l.Done).Of(e.ID).Passed != nil:
 		state = "passed"
-	case len(l.Done.Missing(e)) > 0:
+	case len(l.missing(l.Done, e)) > 0:
 		state = "locked"
 	case len(done.Attempts) > 0:
 		state = "tried"
