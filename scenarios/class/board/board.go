@@ -32,7 +32,7 @@ type Lab struct {
 	// Versions is the history of a lab that the lecturer has added or replaced, the oldest first. Marks keep the version
 	// that they were earned with.
 	Versions []Version
-	// Unlabelled is set for incidents, whose evidence from an older ddsctl does not name its version.
+	// Unlabelled is set for incidents, whose evidence may not name its version.
 	Unlabelled bool
 }
 

@@ -50,7 +50,7 @@ type Case struct {
 
 	// Lab is the slug of the lab.
 	Lab string `yaml:"-"`
-	// LabVersion is the version of a class's lab, or "" for other labs.
+	// LabVersion is the version of a class's lab, unless the catalogue has the same case.
 	LabVersion string `yaml:"-"`
 	// Generated is set if no author has written the case. It then has no Sign.
 	Generated bool `yaml:"-"`
@@ -65,14 +65,28 @@ type Remedy struct {
 // Of returns the cases in the folder of a lab.
 func Of(lab *labs.Lab) ([]Case, error) {
 	own, err := read(lab.Slug, lab.Incidents)
-	return inVersion(own, lab.ClassVersion()), err
+	if err != nil || lab.ClassVersion() == "" {
+		return own, err
+	}
+	known, err := Catalogue()
+	return inVersion(own, known, lab.ClassVersion()), err
 }
 
-func inVersion(all []Case, version string) []Case {
-	for i := range all {
-		all[i].LabVersion = version
+// inVersion sets the version of the cases in a class's lab. Those that are graded like one of the catalogue get none,
+// because an older server grades only by the catalogue.
+func inVersion(own, catalogue []Case, version string) []Case {
+	for i, c := range own {
+		if !slices.ContainsFunc(catalogue, c.gradedLike) {
+			own[i].LabVersion = version
+		}
 	}
-	return all
+	return own
+}
+
+// gradedLike reports whether two cases have the same name, worth and answer.
+func (c Case) gradedLike(other Case) bool {
+	sameName := c.Lab == other.Lab && c.Seed == other.Seed
+	return sameName && c.Level == other.Level && c.Truth().String() == other.Truth().String()
 }
 
 // In returns the cases in the files of a lab that is not open.
@@ -89,12 +103,13 @@ func Offered() ([]Case, error) {
 		if len(own) == 0 {
 			continue
 		}
+		own = inVersion(own, all, o.Version)
 		isReplaced := func(c Case) bool { return c.Lab == o.Lab }
 		at := slices.IndexFunc(all, isReplaced)
 		if all = slices.DeleteFunc(all, isReplaced); at < 0 {
 			at = len(all)
 		}
-		all = slices.Insert(all, at, inVersion(own, o.Version)...)
+		all = slices.Insert(all, at, own...)
 	}
 	return all, err
 }
