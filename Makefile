@@ -123,6 +123,13 @@ cluster-down: ## remove that cluster
 cluster-test: setup build ## try all labs and their exports in that cluster, and update docs/kubernetes.md (LABS=topz for some)
 	.ci/cluster-labs $(LABS)
 
+# For `make windows-test`: the parts that .ci/windows describes.
+WINDOWS ?= quick engine short
+
+.PHONY: windows-test
+windows-test: setup ## test the Windows program under Wine, also with the engine (WINDOWS=quick, or WINDOWS=short PKG=./labs, for less; needs root)
+	PKG="$(PKG)" .ci/windows $(WINDOWS)
+
 .PHONY: kernels-test
 kernels-test: ## measure the wire on kernels like those of Docker Desktop, and update docs/platforms.md (Debian 12, root; a few minutes)
 	.ci/kernels
@@ -224,7 +231,7 @@ fmt-check: ## fail if make fmt would change a file
 vet: ## go vet for Linux, macOS and Windows (OTHER_SYSTEMS= for Linux only)
 	for system in linux $(OTHER_SYSTEMS); do GOOS=$$system go vet ./...; done
 
-# The packages for `make compat` and `make arm64-test`. Default: all.
+# The packages for `make compat`, `make arm64-test` and `make windows-test`. Default: all.
 PKG ?=
 
 .PHONY: compat

@@ -14,6 +14,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/synth"
@@ -185,7 +186,7 @@ func TestEveryFaultIsInTheMenu(t *testing.T) {
 	frame := m.plain()
 	require.Contains(t, frame, "kill redis-2")
 	typeText(m, "delay twemproxy->redis-2 100ms")
-	require.Contains(t, m.plain(), "$ ddsctl fault inject delay 'twemproxy->redis-2' --delay 100ms")
+	require.Contains(t, m.plain(), "$ ddsctl fault inject delay "+quote.Word("twemproxy->redis-2")+" --delay 100ms")
 	press(m, "enter")
 	require.Equal(t, "fault inject delay twemproxy->redis-2 --delay 100ms", c.last())
 	require.Nil(t, m.overlay)

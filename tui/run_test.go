@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -100,6 +101,9 @@ func has(words ...string) func(string) bool {
 type cooked struct{ io.Writer }
 
 func (c cooked) Write(b []byte) (int, error) {
+	if runtime.GOOS == "windows" { // there, Bubble Tea relies on a line feed keeping the column
+		return c.Writer.Write(b)
+	}
 	_, err := c.Writer.Write(bytes.ReplaceAll(b, []byte("\n"), []byte("\r\n")))
 	return len(b), err
 }

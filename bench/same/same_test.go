@@ -78,7 +78,8 @@ func TestProjectsAreFoundBelowAFolder(t *testing.T) {
 	require.NoError(t, err)
 	var names []string
 	for _, l := range found {
-		names = append(names, strings.TrimPrefix(l.String(), root+"/"))
+		below := strings.TrimPrefix(l.String(), root+string(filepath.Separator))
+		names = append(names, filepath.ToSlash(below))
 	}
 	require.Equal(t, []string{"a --file compose.prod.yml", "a", "b/c", "d --file deploy/compose.yaml"}, names)
 }

@@ -2,7 +2,9 @@
 package node_test
 
 import (
+	"context"
 	"encoding/json"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -45,6 +47,15 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/workqueue/worker"
 )
 
+// closeAtTheEnd makes a service close its files, which it does when it stops serving.
+func closeAtTheEnd(t *testing.T, serve func(context.Context, net.Listener) error) {
+	t.Cleanup(func() {
+		listener, err := net.Listen("tcp", "127.0.0.1:0")
+		require.NoError(t, err)
+		require.NoError(t, serve(t.Context(), listener)) // this context has ended
+	})
+}
+
 // services returns the HTTP handler of each service, by package. The test sends no requests to them, so most need no
 // options.
 func services(t *testing.T) map[string]http.Handler {
@@ -55,6 +66,8 @@ func services(t *testing.T) map[string]http.Handler {
 	require.NoError(t, err)
 	manager, err := dispatch.New(dispatch.Options{Source: "http://127.0.0.1:1", Journal: filepath.Join(t.TempDir(), "queue.db"), Lease: time.Minute, Attempts: 2})
 	require.NoError(t, err)
+	closeAtTheEnd(t, host.Serve)
+	closeAtTheEnd(t, manager.Serve)
 	records, err := producer.New(producer.Options{Brokers: []string{"127.0.0.1:1"}})
 	require.NoError(t, err)
 	return map[string]http.Handler{

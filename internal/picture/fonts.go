@@ -27,6 +27,7 @@ type fonts struct {
 type outline struct {
 	font *sfnt.Font
 	face font.Face
+	file *os.File
 }
 
 // maxFontFiles limits how many files are tried for a letter that no font has.
@@ -54,6 +55,14 @@ func (f *fonts) find(r rune) (font.Face, bool) {
 		}
 	}
 	return nil, false
+}
+
+// close closes the files of the fonts. A later find opens them again.
+func (f *fonts) close() {
+	for _, o := range f.read {
+		_ = o.file.Close() // it was only read, or is nil
+	}
+	clear(f.read)
 }
 
 // has reports whether a font has the outline of a letter. Coloured letters have none.
@@ -119,7 +128,7 @@ func readFont(name string) (o outline, err error) {
 		return o, err
 	}
 	f, err := sized(first, letterSize)
-	return outline{first, f}, err
+	return outline{first, f, file}, err
 }
 
 // inset returns the distance from the left edge at which a letter is in the middle of its cells.

@@ -16,6 +16,7 @@ func TestLettersComeFromTheFontsOfTheMachine(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), content, 0o600))
 	}
 	f := fonts{folders: []string{filepath.Join(folder, "none"), folder}}
+	defer f.close()
 	face, ok := f.find('A')
 	require.True(t, ok)
 	wide, _ := face.GlyphAdvance('W')

@@ -71,6 +71,7 @@ func (f *Film) Write(w io.Writer) error {
 	if len(f.gif.Image) == 0 {
 		return errors.New("the animation has no frames")
 	}
+	f.painter.others.close()
 	f.gif.Config.Width, f.gif.Config.Height = f.before.Rect.Dx(), f.before.Rect.Dy()
 	return gif.EncodeAll(w, &f.gif)
 }

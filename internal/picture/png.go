@@ -36,6 +36,7 @@ func PNG(w io.Writer, c *cell.Canvas, t *theme.Theme) error {
 	if err != nil {
 		return err
 	}
+	defer p.others.close()
 	return png.Encode(w, p.paint(c, t))
 }
 

@@ -365,14 +365,15 @@ func TestVariablesThatAreNotSetAreToldOf(t *testing.T) {
 	dir := folder(t, map[string]string{"compose.yaml": "# ${TAG}\nservices: {a: {image: 'a:${TAG}${OK:-1}${SET}$$NOT', command: ['${TAG}']}}"})
 	loaded, err := load(t, dir, compose.Options{Environment: map[string]string{"SET": ""}})
 	require.NoError(t, err)
-	require.Equal(t, []string{dir + "/compose.yaml:2: the variable TAG is not set and is replaced by an empty text"}, loaded.Notes)
+	note := filepath.Join(dir, "compose.yaml") + ":2: the variable TAG is not set and is replaced by an empty text"
+	require.Equal(t, []string{note}, loaded.Notes)
 	_, err = load(t, folder(t, map[string]string{"compose.yaml": "services:\n  a:\n    image: '${TAG:?say which}'"}), compose.Options{})
 	require.ErrorContains(t, err, "say which")
 }
 
 func TestAFileThatIsNoneDoesNotBlock(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("no such files")
+		t.Skip("needs the devices of /dev, which Windows and Wine lack")
 	}
 	dir := folder(t, map[string]string{"compose.yaml": "services: {a: {image: a, configs: [c]}}\nconfigs: {c: {file: ./folder}}", "folder/x": ""})
 	_, err := load(t, dir, compose.Options{})

@@ -12,6 +12,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/labs/compose"
 	"github.com/ddsctl/ddsctl/labs/mark"
 )
@@ -19,6 +20,7 @@ import (
 // reference returns the folder of the specification's reference implementation, whose module contains examples.
 func reference(t *testing.T) string {
 	t.Helper()
+	ostest.NeedsGo(t)
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Dir}}", "github.com/compose-spec/compose-go/v2").Output()
 	require.NoError(t, err)
 	return strings.TrimSpace(string(out))

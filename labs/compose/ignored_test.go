@@ -2,6 +2,7 @@ package compose_test
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -73,7 +74,8 @@ func TestWhatHasNoEffectIsToldWithItsLine(t *testing.T) {
 		}), "%s: %v", key.Path, loaded.Warnings)
 	}
 	require.Len(t, loaded.Warnings, checked+2, "pull_policy and deploy.mode")
-	require.Contains(t, loaded.Notes, dir+"/compose.yaml:19: deploy.mode: global means replicated: only Swarm uses it")
+	file := filepath.Join(dir, "compose.yaml")
+	require.Contains(t, loaded.Notes, file+":19: deploy.mode: global means replicated: only Swarm uses it")
 }
 
 func TestOneNoteNamesAllLines(t *testing.T) {
@@ -84,7 +86,7 @@ func TestOneNoteNamesAllLines(t *testing.T) {
 	dir := folder(t, map[string]string{"compose.yaml": text})
 	loaded, err := load(t, dir, compose.Options{})
 	require.NoError(t, err)
-	file := dir + "/compose.yaml:"
+	file := filepath.Join(dir, "compose.yaml") + ":"
 	require.Equal(t, []string{file + "4, " + file + "7, " + file + "10: deploy.placement has no effect: only Swarm uses it"}, loaded.Notes)
 }
 

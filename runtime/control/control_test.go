@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 type sum struct{ A, B int }
@@ -260,6 +261,7 @@ func TestTooManyCallsAtOnceAreRefused(t *testing.T) {
 // socketDir returns a temporary folder for sockets. On macOS, the path from t.TempDir is too long for them.
 func socketDir(t *testing.T) string {
 	t.Helper()
+	ostest.NeedsUnixSockets(t)
 	dir, err := os.MkdirTemp("", "") //nolint:usetesting // see above
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })

@@ -12,6 +12,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -24,6 +25,7 @@ import (
 // build compiles testdata/node. Each version is a different executable.
 func build(t *testing.T, version string) string {
 	t.Helper()
+	ostest.NeedsGo(t)
 	path := filepath.Join(t.TempDir(), "node")
 	cmd := exec.CommandContext(t.Context(), "go", "build", "-o", path, "-ldflags", "-X main.Version="+version, "testdata/node/main.go")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux")

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
@@ -226,7 +227,7 @@ func TestLocksFilesAndTheKernelAreCleaned(t *testing.T) {
 	require.Empty(t, k.left)
 	require.NoFileExists(t, half)
 	require.FileExists(t, whole)
-	locks, err := os.ReadDir(g.place.LockDir)
+	locks, err := ostest.LockFiles(g.place.LockDir)
 	require.NoError(t, err)
 	require.Len(t, locks, 1, "the one that is held")
 	require.NoError(t, held.Release())

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -88,7 +89,7 @@ func (l life) leavesNothing(t require.TestingT) {
 	require.NoError(t, err)
 	require.True(t, state.Empty(), "%+v", state)
 	require.Empty(t, l.engine.Touched())
-	files, err := os.ReadDir(l.locks)
+	files, err := ostest.LockFiles(l.locks)
 	require.NoError(t, err)
 	require.Empty(t, files, "no lock's file either")
 }

@@ -58,6 +58,9 @@ func Look(dir, key string) (held, interrupted bool, err error) {
 
 // Remove removes the file, unless a process has taken the lock in the meantime.
 func (l Left) Remove() (removed bool, err error) {
+	if info, err := os.Stat(l.Path); err == nil && isDiscarded(info) {
+		return false, nil
+	}
 	return whileFree(l.Path, func() error { return discard(l.Path) })
 }
 

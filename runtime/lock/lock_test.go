@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 func TestTheSecondWaitsAndIsToldWhoHoldsTheLock(t *testing.T) {
@@ -36,7 +38,7 @@ func TestTheSecondWaitsAndIsToldWhoHoldsTheLock(t *testing.T) {
 	require.NoError(t, <-got)
 	require.NoError(t, first.Release(), "twice does no harm")
 
-	left, err := os.ReadDir(dir)
+	left, err := ostest.LockFiles(dir)
 	require.NoError(t, err)
 	require.Empty(t, left, "no file stays behind")
 }
@@ -151,7 +153,7 @@ func TestSharersKeepOutWhoWantsTheLockAlone(t *testing.T) {
 	require.NoError(t, err)
 	require.Nil(t, alone, "the second shares it still")
 	require.NoError(t, second.Release())
-	left, err := os.ReadDir(dir)
+	left, err := ostest.LockFiles(dir)
 	require.NoError(t, err)
 	require.Empty(t, left, "the last takes the file along")
 

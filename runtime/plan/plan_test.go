@@ -2,6 +2,7 @@ package plan
 
 import (
 	"context"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -440,7 +441,7 @@ secrets: {key: {file: ./key}}
 		{Network: "backbone", Aliases: []string{"app", "lab-app-2"}, IPv4Address: "10.9.0.7"},
 	}, c.Networks)
 	require.Equal(t, []engine.Mount{
-		{Kind: engine.MountBind, Source: "/lab/site", Target: "/site", ReadOnly: true},
+		{Kind: engine.MountBind, Source: filepath.FromSlash("/lab/site"), Target: "/site", ReadOnly: true},
 		{Kind: engine.MountVolume, Source: "lab_data", Target: "/data"},
 		{Kind: engine.MountTmpfs, Target: "/run", SizeBytes: 1 << 20},
 		{Kind: engine.MountTmpfs, Target: "/tmp", SizeBytes: 2 << 20},

@@ -15,9 +15,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/socket"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -136,7 +136,7 @@ func (r *reach) over(ctx context.Context, dialer Dialer, address netip.AddrPort,
 
 func noWay(err error) bool {
 	var timeout net.Error
-	return errors.Is(err, syscall.EHOSTUNREACH) || errors.Is(err, syscall.ENETUNREACH) ||
+	return socket.Unreachable(err) ||
 		errors.Is(err, context.DeadlineExceeded) || errors.As(err, &timeout) && timeout.Timeout()
 }
 

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -245,7 +246,11 @@ func TestWhereNoWayLeadsInAPublishedPortServes(t *testing.T) {
 	b := newBox()
 	b.container.Addresses = at("172.30.0.2")
 	b.container.Ports = []engine.Port{{HostIP: netip.IPv4Unspecified(), Host: uint16(listener.Addr().(*net.TCPAddr).Port), Container: 6379, Protocol: "tcp"}}
-	noRoute := &dialer{err: &net.OpError{Op: "dial", Err: syscall.EHOSTUNREACH}}
+	unreachable := syscall.EHOSTUNREACH
+	if runtime.GOOS == "windows" {
+		unreachable = 10065 // WSAEHOSTUNREACH
+	}
+	noRoute := &dialer{err: &net.OpError{Op: "dial", Err: unreachable}}
 	require.NoError(t, New(b, Options{Dialer: noRoute}).Wait(t.Context(), target, []Probe{{Kind: TCP, Port: 6379}}))
 	require.Len(t, noRoute.asked, 1)
 }

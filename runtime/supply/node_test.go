@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/supply"
 )
@@ -19,6 +20,7 @@ import (
 // program compiles testdata/node for Linux. flags are linker flags.
 func program(t *testing.T, flags string, env ...string) string {
 	t.Helper()
+	ostest.NeedsGo(t)
 	path := filepath.Join(t.TempDir(), "node")
 	cmd := exec.CommandContext(t.Context(), "go", "build", "-o", path, "-ldflags", flags, "testdata/node/main.go")
 	cmd.Env = append(append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux"), env...)
@@ -109,7 +111,7 @@ func TestOtherImagesAreCalledWhatTheyAreAskedFor(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "ddsctl/redis", ref)
 	_, err = supply.New(b.shelf, b.options).Reference("ddsctl/node:latest")
-	require.ErrorContains(t, err, "no such file")
+	require.ErrorContains(t, err, ostest.NotFound(t, "/no/such/file"))
 }
 
 func TestPruneRemovesTheImageOfAnOlderExecutableThatNothingUses(t *testing.T) {
@@ -183,7 +185,7 @@ func TestAnExecutableThatCannotRunInTheEngineIsRefused(t *testing.T) {
 	require.NoError(t, os.WriteFile(text, []byte("#!/bin/sh\n"), 0o700))
 	for _, c := range []struct{ name, path, arch, want, next string }{
 		{"another architecture", program(t, "", "GOARCH=arm64"), "x86_64", "is for linux/arm64, but the engine runs linux/amd64", "GOARCH=amd64"},
-		{"not there", "/no/such/file", "x86_64", "no such file", ""},
+		{"not there", "/no/such/file", "x86_64", ostest.NotFound(t, "/no/such/file"), ""},
 		{"not an executable", text, "x86_64", "is not a Linux executable", ""},
 		{"linked dynamically", "/bin/sh", engineArch, "is linked dynamically", "CGO_ENABLED=0"},
 	} {

@@ -409,3 +409,16 @@ func TestWhatACounterLostIsAddedUpOverAllCounters(t *testing.T) {
 	require.Equal(t, 4, result.Counts["missing"])
 	require.Equal(t, 3, result.Counts["short reads"])
 }
+
+func TestACoarseClockDoesNotHideAStaleRead(t *testing.T) {
+	var file bytes.Buffer
+	recorder := NewRecorder(&file, func() time.Time { return time.Time{} })
+	value := "new"
+	recorder.Invoke(0, "memory", Operation{Function: Write, Key: "x", Value: &value})(OK, Operation{}, nil)
+	recorder.Invoke(1, "memory", Operation{Function: Read, Key: "x"})(OK, Operation{}, nil)
+	events, err := Decode(&file)
+	require.NoError(t, err)
+	result, err := Check(events, Register, Options{})
+	require.NoError(t, err)
+	require.Equal(t, expect.Fails, result.Verdict, result.Why)
+}

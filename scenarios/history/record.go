@@ -16,6 +16,7 @@ type Recorder struct {
 	mu    sync.Mutex
 	to    *json.Encoder
 	start time.Time
+	next  time.Duration // the earliest time of the next event
 	err   error
 	count int
 }
@@ -49,7 +50,9 @@ func (r *Recorder) write(e Event) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	// The time is read while the lock is held, so that the lines are in the order of their times.
-	e.Time = r.now().Sub(r.start)
+	// These all differ: with a coarse clock, as on Windows, consecutive operations would count as concurrent.
+	e.Time = max(r.now().Sub(r.start), r.next)
+	r.next = e.Time + 1
 	if r.err == nil {
 		if err := r.to.Encode(e); err != nil {
 			r.err = fmt.Errorf("write the history: %w", err)

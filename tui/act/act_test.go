@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/act"
@@ -20,7 +21,10 @@ func TestActsSayTheCommandThatDoesTheSame(t *testing.T) {
 		want string
 	}{
 		{one.Fault("kill", []string{"redis-2"}), "ddsctl fault inject kill redis-2"},
-		{one.Fault("delay", []string{"a->b"}, "--delay", "100ms"), "ddsctl fault inject delay 'a->b' --delay 100ms"},
+		{
+			one.Fault("delay", []string{"a->b"}, "--delay", "100ms"),
+			"ddsctl fault inject delay " + quote.Word("a->b") + " --delay 100ms",
+		},
 		{several.Fault("kill", []string{"redis-2"}), "ddsctl fault inject kill second redis-2"},
 		{one.Rate("kv", 500, 625), "ddsctl traffic set kv --rate 625"},
 		{several.Scale("web", 3, 4), "ddsctl lab scale second web=4"},

@@ -83,12 +83,14 @@ func cluster(t *testing.T) []string {
 	for i, peer := range peers {
 		all = append(all, fmt.Sprintf("etcd-%d=%s", i+1, peer))
 	}
+	dirs := []string{t.TempDir(), t.TempDir(), t.TempDir()} // removed after the members have stopped
 	ctx, cancel := context.WithCancel(t.Context())
 	var wait sync.WaitGroup
 	t.Cleanup(func() { cancel(); wait.Wait() })
 	ready := make(chan struct{}, 3)
 	for i := range 3 {
-		o := etcd.Options{Name: fmt.Sprintf("etcd-%d", i+1), Dir: t.TempDir(), LogLevel: "error", Ready: func() { ready <- struct{}{} }, InitialCluster: strings.Join(all, ","),
+		o := etcd.Options{Name: fmt.Sprintf("etcd-%d", i+1), Dir: dirs[i], LogLevel: "error",
+			Ready: func() { ready <- struct{}{} }, InitialCluster: strings.Join(all, ","),
 			Clients: clients[i : i+1], AdvertiseClients: clients[i : i+1], Peers: peers[i : i+1], AdvertisePeers: peers[i : i+1], Heartbeat: 100 * time.Millisecond, Election: 2 * time.Second}
 		wait.Go(func() { require.NoError(t, etcd.Run(ctx, o)) })
 	}

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 func TestADiskThatTakesEverythingIsNotFull(t *testing.T) {
@@ -17,6 +19,7 @@ func TestADiskThatTakesEverythingIsNotFull(t *testing.T) {
 }
 
 func TestADiskThatIsFullIsToldFromOneThatFails(t *testing.T) {
+	ostest.NeedsUnix(t, "/dev/full")
 	if _, err := os.Stat("/dev/full"); err != nil {
 		t.Skip("needs /dev/full")
 	}

@@ -17,6 +17,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 // behaviour makes this test's own executable act as a function.
@@ -155,6 +157,7 @@ func (r running) notes(t *testing.T) []string {
 }
 
 func TestTheFirstCallStartsAProcessAndTheNextFindsIt(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	r := serve(t, t.TempDir(), how("echo", ", route: /orders"))
 	require.Zero(t, r.host.states()[0].Processes)
 	answer := r.ask(t, http.MethodPost, "/call/echo", `{"a":1}`, "Idempotency-Key", "k1")
@@ -177,6 +180,7 @@ func TestTheFirstCallStartsAProcessAndTheNextFindsIt(t *testing.T) {
 }
 
 func TestASimpleFunctionMaySayAWord(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	r := serve(t, t.TempDir(), how("text", ""))
 	answer := r.ask(t, http.MethodGet, "/call/text", "")
 	require.Equal(t, got{200, "hello", answer.header}, answer)
@@ -184,6 +188,7 @@ func TestASimpleFunctionMaySayAWord(t *testing.T) {
 }
 
 func TestWhatGoesWrongIsToldApart(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	r := serve(t, t.TempDir(), how("broken", ""), how("hard", ""), how("flaky", ""),
 		strings.Replace(how("hang", ", concurrency: 1, waiting: 0"), "timeout: 1m", "timeout: 1s", 1))
 	require.Equal(t, http.StatusNotFound, r.ask(t, http.MethodGet, "/call/none", "").code)
@@ -205,6 +210,7 @@ func TestWhatGoesWrongIsToldApart(t *testing.T) {
 }
 
 func TestAnEventIsTriedUntilItIsDoneAndItsIdentityStays(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	r := serve(t, t.TempDir(), how("flaky", ", on: [signup]"))
 	require.Equal(t, http.StatusNotFound, r.ask(t, http.MethodPost, "/events/sign-up", "{}").code)
 	answer := r.ask(t, http.MethodPost, "/events/signup", `{"n":1}`, "Event-Id", "e1")
@@ -216,6 +222,7 @@ func TestAnEventIsTriedUntilItIsDoneAndItsIdentityStays(t *testing.T) {
 }
 
 func TestWhatFollowsFromAnEventHasAnIdentityOfItsOwn(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	r := serve(t, t.TempDir(), how("first", ", on: [begin]"), how("note", ", on: [second], concurrency: 1"))
 	r.ask(t, http.MethodPost, "/events/begin", `0`, "Event-Id", "e1")
 	r.settled(t)
@@ -226,6 +233,7 @@ func TestWhatFollowsFromAnEventHasAnIdentityOfItsOwn(t *testing.T) {
 }
 
 func TestAnEventThatNobodyCanDoIsSetAsideAndTriedAgainWhenItIsAskedFor(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	r := serve(t, t.TempDir(), how("stuck", ", on: [signup]"), how("hard", ", on: [signup]"))
 	r.ask(t, http.MethodPost, "/events/signup", `{}`, "Event-Id", "e1")
 	r.settled(t)
@@ -253,6 +261,7 @@ func TestAnEventThatNobodyCanDoIsSetAsideAndTriedAgainWhenItIsAskedFor(t *testin
 }
 
 func TestAnEventOutlivesTheHost(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	dir := t.TempDir()
 	function := strings.Replace(how("slow", ", on: [signup]"), "timeout: 1m", "timeout: 2s", 1)
 	r := serve(t, dir, function)

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/images/node/workqueue/job"
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 // letters counts letters: `LETTER NUMBER`, sorted.
@@ -52,6 +53,7 @@ func ask(t *testing.T, method, address string) (int, string) {
 // do processes an item as a worker of the queue would.
 func do(t *testing.T, server *httptest.Server, item string) error {
 	t.Helper()
+	ostest.NeedsUnix(t, "a Unix shell")
 	code, data := ask(t, http.MethodGet, server.URL+"/api/v1/items/"+item)
 	require.Equal(t, http.StatusOK, code, data)
 	steps := Steps{Coordinator: server.URL, Client: server.Client(),

@@ -91,7 +91,7 @@ func TestTheEngineIsLookedForAsDockersOwnClientDoes(t *testing.T) {
 func socketDir(t *testing.T) string {
 	t.Helper()
 	if runtime.GOOS == "windows" {
-		t.Skip("engines on Windows listen on named pipes")
+		t.Skip("needs Unix sockets, which Wine lacks and engines on Windows do not use")
 	}
 	dir, err := os.MkdirTemp("", "") //nolint:usetesting // the path of a socket must be short
 	require.NoError(t, err)

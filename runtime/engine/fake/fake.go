@@ -94,7 +94,7 @@ func New(options Options) *Engine {
 		options.Program = Shell
 	}
 	if options.Now == nil {
-		options.Now = time.Now
+		options.Now = risingClock()
 	}
 	if options.Info == (engine.Info{}) {
 		options.Info = engine.Info{Name: "docker", Version: "28.0.0", APIVersion: "1.48", OS: "linux", Arch: "x86_64", KernelVersion: "6.12.0",
@@ -202,3 +202,18 @@ func (e *Engine) guard(kind, name string, labels map[string]string) {
 func short(id string) string { return id[:min(12, len(id))] }
 
 var anywhere = netip.IPv4Unspecified()
+
+// risingClock is like time.Now, but never returns the same time twice, as the coarse clock of Windows does.
+func risingClock() func() time.Time {
+	var mu sync.Mutex
+	var last time.Time
+	return func() time.Time {
+		mu.Lock()
+		defer mu.Unlock()
+		last = last.Add(time.Nanosecond)
+		if now := time.Now(); now.After(last) {
+			last = now
+		}
+		return last
+	}
+}

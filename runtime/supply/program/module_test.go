@@ -7,10 +7,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 // The tests use a small module in ddsctl's place, served by a module proxy in a folder.
@@ -47,7 +50,7 @@ func proxy(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(folder, v+".info"), []byte(`{"Version":"`+v+`"}`), 0o600))
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "list"), []byte(version+"\n"+later+"\n"), 0o600))
-	t.Setenv("GOPROXY", "file://"+filepath.ToSlash(dir))
+	t.Setenv("GOPROXY", "file:///"+strings.TrimPrefix(filepath.ToSlash(dir), "/"))
 	t.Setenv("GOSUMDB", "off")
 	t.Setenv("GOMODCACHE", filepath.Join(dir, "cache"))
 	t.Setenv("GOFLAGS", "-modcacherw") // so that the test's folder can be removed
@@ -59,6 +62,7 @@ var builds sync.Map
 // release returns the content of the module's program for an architecture, as shipped in a release of that version.
 func release(t *testing.T, v, arch string) []byte {
 	t.Helper()
+	ostest.NeedsGo(t)
 	if known, ok := builds.Load(v + arch); ok {
 		return known.([]byte)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -134,7 +135,8 @@ func TestTheSourcesAreTriedInOrder(t *testing.T) {
 	}
 
 	_, err := f.Get(t.Context(), "arm64", nil)
-	for _, reason := range []string{"for darwin/arm64", "ddsctl-linux-arm64.gz: no such file", "ghcr.io: no answer", "Go is not installed"} {
+	missing := "ddsctl-linux-arm64.gz: " + ostest.NotFound(t, filepath.Join(folder, "ddsctl-linux-arm64.gz"))
+	for _, reason := range []string{"for darwin/arm64", missing, "ghcr.io: no answer", "Go is not installed"} {
 		require.ErrorContains(t, err, reason)
 	}
 	require.Contains(t, hint.Of(err), "install Go")

@@ -46,38 +46,37 @@ func (l *auditLog) Close() error {
 func (l *auditLog) Forget(id, name string) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	old, err := os.Open(l.path)
+	closed := l.file.Close() // Windows cannot replace an open file
+	written := wholefile.Write(l.path, 0o600, func(w io.Writer) error { return copyWithout(w, l.path, id, name) })
+	reopened, err := openAudit(l.path)
+	if err == nil {
+		l.file = reopened.file
+	}
+	return errors.Join(closed, written, err)
+}
+
+// copyWithout copies the log at a path without a student's name and addresses.
+func copyWithout(w io.Writer, path, id, name string) error {
+	old, err := os.Open(path)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = old.Close() }()
-	err = wholefile.Write(l.path, 0o600, func(w io.Writer) error {
-		in := bufio.NewReader(old)
-		for {
-			line, err := in.ReadBytes('\n')
-			if len(line) > 0 {
-				if _, err := w.Write(without(line, id, class.Fold(name))); err != nil {
-					return err
-				}
-			}
-			if errors.Is(err, io.EOF) {
-				return nil
-			}
-			if err != nil {
+	in := bufio.NewReader(old)
+	for {
+		line, err := in.ReadBytes('\n')
+		if len(line) > 0 {
+			if _, err := w.Write(without(line, id, class.Fold(name))); err != nil {
 				return err
 			}
 		}
-	})
-	if err != nil {
-		return err
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
 	}
-	file, err := os.OpenFile(l.path, os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
-		return err
-	}
-	err = l.file.Close()
-	l.file = file
-	return err
 }
 
 // without returns a line of the log without a student's name and addresses.

@@ -57,16 +57,17 @@ func Embedded(ctx context.Context, dir string) (*Store, error) {
 
 // start starts etcd in a folder that this process has locked. It calls unlock at the end, or if it fails.
 func start(ctx context.Context, dir string, unlock func() error) (*Store, error) {
-	log, err := logger(filepath.Join(dir, "etcd.log"))
+	log, err := os.OpenFile(filepath.Join(dir, "etcd.log"), os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
-		return nil, errors.Join(err, unlock())
+		return nil, errors.Join(fmt.Errorf("open etcd's log: %w", err), unlock())
 	}
+	release := func() error { return errors.Join(log.Close(), unlock()) }
 	config := embed.NewConfig()
 	config.Name, config.Dir = memberName, filepath.Join(dir, "etcd")
 	config.ListenPeerUrls, config.ListenClientUrls = nil, nil
 	address, err := url.Parse(memberURL)
 	if err != nil {
-		return nil, errors.Join(err, unlock())
+		return nil, errors.Join(err, release())
 	}
 	config.AdvertisePeerUrls, config.AdvertiseClientUrls = []url.URL{*address}, []url.URL{*address}
 	config.InitialCluster = config.InitialClusterFromName(memberName)
@@ -75,15 +76,14 @@ func start(ctx context.Context, dir string, unlock func() error) (*Store, error)
 	config.AutoCompactionMode, config.AutoCompactionRetention = embed.CompactorModePeriodic, compactAfter
 	config.EnableGRPCGateway = false
 	config.MaxTxnOps, config.MaxRequestBytes = 4*class.MaxListed, 16<<20 // a whole roster is one transaction
-	config.ZapLoggerBuilder = embed.NewZapLoggerBuilder(log)
+	config.ZapLoggerBuilder = embed.NewZapLoggerBuilder(logger(log))
 	server, err := embed.StartEtcd(config)
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("start etcd in %s: %w", config.Dir, err), unlock())
+		return nil, errors.Join(fmt.Errorf("start etcd in %s: %w", config.Dir, err), release())
 	}
 	shut := func() error {
 		server.Close()
-		_ = log.Sync()
-		return unlock()
+		return release()
 	}
 	ready := time.NewTimer(startTimeout)
 	defer ready.Stop()
@@ -120,15 +120,12 @@ func hold(dir string) (*flock.Flock, error) {
 }
 
 // logger returns a logger that writes etcd's errors to a file.
-func logger(path string) (*zap.Logger, error) {
-	config := zap.NewProductionConfig()
-	config.Level = zap.NewAtomicLevelAt(zapcore.ErrorLevel)
-	config.OutputPaths, config.ErrorOutputPaths = []string{path}, []string{path}
-	log, err := config.Build()
-	if err != nil {
-		return nil, fmt.Errorf("open etcd's log: %w", err)
-	}
-	return log, nil
+func logger(file *os.File) *zap.Logger {
+	out := zapcore.Lock(file)
+	core := zapcore.NewCore(zapcore.NewJSONEncoder(zap.NewProductionEncoderConfig()), out, zapcore.ErrorLevel)
+	const burst = 100 // of equal errors in one second; after that, it keeps one in so many
+	return zap.New(zapcore.NewSamplerWithOptions(core, time.Second, burst, burst),
+		zap.ErrorOutput(out), zap.AddCaller(), zap.AddStacktrace(zapcore.ErrorLevel))
 }
 
 // Cluster describes how to connect to an etcd cluster.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -48,14 +48,16 @@ func openEtcd(target workload.Target, client int, timeout time.Duration) (*etcdS
 
 func (s *etcdStore) close() { _ = s.client.Close() }
 
+// notConnected matches the errors of a failed connect, of which gRPC keeps only the text. Windows calls it connectex.
+var notConnected = regexp.MustCompile(`connection refused|no route to host|connectex: `)
+
 // certain marks errors after which the operation certainly did not happen.
 func (s *etcdStore) certain(err error) error {
 	if err == nil {
 		return nil
 	}
 	refusal := errors.Is(rpctypes.Error(err), rpctypes.ErrNoLeader) || errors.Is(rpctypes.Error(err), rpctypes.ErrTooManyRequests)
-	if st, ok := status.FromError(err); ok && st.Code() == codes.Unavailable &&
-		(strings.Contains(st.Message(), "connection refused") || strings.Contains(st.Message(), "no route to host")) {
+	if st, ok := status.FromError(err); ok && st.Code() == codes.Unavailable && notConnected.MatchString(st.Message()) {
 		refusal = true
 	}
 	if refusal {

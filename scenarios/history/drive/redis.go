@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"net"
 	"strconv"
-	"syscall"
 	"time"
 
 	"github.com/gomodule/redigo/redis"
 
+	"github.com/ddsctl/ddsctl/internal/socket"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 )
@@ -30,18 +30,23 @@ func openRedis(target workload.Target, client int, timeout time.Duration) *redis
 	options := []redis.DialOption{redis.DialConnectTimeout(timeout), redis.DialReadTimeout(timeout), redis.DialWriteTimeout(timeout),
 		redis.DialUsername(target.User), redis.DialPassword(target.Password), redis.DialUseTLS(target.TLS),
 		redis.DialTLSConfig(&tls.Config{ServerName: target.Host, MinVersion: tls.VersionTLS12})}
-	var socket net.Conn // of the only connection
+	var only net.Conn
 	options = append(options, redis.DialContextFunc(func(ctx context.Context, network, address string) (net.Conn, error) {
 		var err error
-		socket, err = (&net.Dialer{Timeout: timeout}).DialContext(ctx, network, address)
-		return socket, err
+		only, err = (&net.Dialer{Timeout: timeout}).DialContext(ctx, network, address)
+		return only, err
 	}))
 	return &redisStore{holder: fmt.Sprintf("client-%d", client), pool: &redis.Pool{MaxIdle: 1, MaxActive: 1, Wait: true,
 		DialContext: func(ctx context.Context) (redis.Conn, error) {
 			return redis.DialContext(ctx, "tcp", target.Address(), options...)
 		},
 		// A command over a connection that the server has closed would have an unknown result.
-		TestOnBorrow: func(redis.Conn, time.Time) error { return closedByPeer(socket) },
+		TestOnBorrow: func(redis.Conn, time.Time) error {
+			if ended, _ := socket.Peek(only); ended {
+				return net.ErrClosed
+			}
+			return nil
+		},
 	}}
 }
 
@@ -71,7 +76,7 @@ func (s *redisStore) certain(err error) error {
 	switch {
 	case err == nil, errors.Is(err, redis.ErrNil):
 		return nil
-	case errors.Is(err, syscall.ECONNREFUSED), errors.Is(err, syscall.EHOSTUNREACH):
+	case socket.Refused(err), socket.Unreachable(err):
 		return fmt.Errorf("%w: %w", history.ErrRefused, err)
 	}
 	return refused(err, "READONLY", "LOADING", "MOVED", "ASK", "CLUSTERDOWN", "WRONGTYPE", "OOM", "NOAUTH", "MISCONF")

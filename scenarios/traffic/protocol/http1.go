@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/socket"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
@@ -152,6 +153,9 @@ func (c *http1Conn) Do(_ context.Context, r *Request, answer *Answer) error {
 		c.kept.to = requested{config: &c.protocol.config, host: op.host, path: string(op.path.appendEscaped(nil, r))}
 	}
 	status, err := c.answer(op.head, answer)
+	if c.early && socket.Reset(err) { // on Windows, a reset discards the 408 below
+		return ErrStale
+	}
 	if err != nil {
 		return c.told(err, op.again)
 	}

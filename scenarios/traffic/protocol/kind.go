@@ -10,6 +10,8 @@ import (
 	"net"
 	"os"
 	"syscall"
+
+	"github.com/ddsctl/ddsctl/internal/socket"
 )
 
 // The kinds of errors. Every HTTP status of 400 or above has its own kind, such as status_404 or status_503.
@@ -88,13 +90,13 @@ func KindOf(err error) string {
 		return KindCanceled
 	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
 		return KindFiles
-	case isAny(err, noPort):
+	case socket.NoPort(err):
 		return KindPorts
-	case isAny(err, refused):
+	case socket.Refused(err):
 		return KindRefused
-	case isAny(err, reset):
+	case socket.Reset(err):
 		return KindReset
-	case isAny(err, unreachable):
+	case socket.Unreachable(err):
 		return KindUnreachable
 	case isTLS(err):
 		return KindTLS
@@ -119,15 +121,6 @@ func Text(err error) string {
 		return "this machine has no free port for another connection, because ended connections keep theirs for a minute (" + text + ")"
 	}
 	return text
-}
-
-func isAny(err error, codes func() []syscall.Errno) bool {
-	for _, code := range codes() {
-		if errors.Is(err, code) {
-			return true
-		}
-	}
-	return false
 }
 
 func isTLS(err error) bool {

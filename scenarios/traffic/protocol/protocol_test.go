@@ -7,7 +7,9 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"runtime"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -176,7 +178,11 @@ func TestEveryProtocolOfAWorkloadIsSpoken(t *testing.T) {
 }
 
 func TestAMachineWithoutFreePortsIsTheCause(t *testing.T) {
-	err := &net.OpError{Op: "dial", Net: "tcp", Err: os.NewSyscallError("connect", noPort()[0])}
+	noPort := syscall.EADDRNOTAVAIL
+	if runtime.GOOS == "windows" {
+		noPort = 10049 // WSAEADDRNOTAVAIL
+	}
+	err := &net.OpError{Op: "dial", Net: "tcp", Err: os.NewSyscallError("connect", noPort)}
 	require.Equal(t, KindPorts, KindOf(err))
 	require.Contains(t, Text(err), "no free port")
 }

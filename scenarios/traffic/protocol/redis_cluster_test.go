@@ -64,6 +64,8 @@ func TestARequestGoesToTheMemberOfAClusterThatHasItsKey(t *testing.T) {
 	first := listen(t, words(func(w []string) string {
 		slot := slotOf([]byte(w[1]))
 		switch {
+		case w[0] == "CLUSTER": // only redirections teach the client, and it stays with this member
+			return "-NOPERM this user has no permissions\r\n"
 		case w[1] == "moving":
 			return fmt.Sprintf("-ASK %d %s\r\n", slot, second)
 		case slot%2 == 1:

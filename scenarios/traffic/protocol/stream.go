@@ -3,11 +3,14 @@ package protocol
 import (
 	"bufio"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
 	"net"
 	"time"
+
+	"github.com/ddsctl/ddsctl/internal/socket"
 )
 
 // stream is a connection with its buffers and deadline, for the protocols that are implemented here.
@@ -64,6 +67,9 @@ func streamOver(conn net.Conn, timeout time.Duration) *stream {
 	return s
 }
 
+// waiting reports whether an idle connection has been closed or has received data without a request. It does not block.
+func (s *stream) waiting() (ended, unasked bool) { return socket.Peek(s.conn) }
+
 // send writes the contents of out. Setting a deadline costs a lock and a timer. So send sets it a little later than
 // needed, and does not change it as long as it leaves a request its whole timeout.
 func (s *stream) send(now time.Time) error {
@@ -78,7 +84,8 @@ func (s *stream) send(now time.Time) error {
 		if ended || unasked && !first {
 			return ErrStale
 		}
-		s.early = unasked && s.quick != nil // with TLS, the data can be a part of the handshake
+		_, secured := s.conn.(*tls.Conn)
+		s.early = unasked && !secured // with TLS, the data can be a part of the handshake
 	}
 	s.used, s.from.heard = now, false
 	if s.deadline.Sub(now) < s.timeout {

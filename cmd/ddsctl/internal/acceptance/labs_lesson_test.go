@@ -49,7 +49,7 @@ func newLearner(lab *labs.Lab, program string) *learner {
 const longestStep = 10 * time.Minute
 
 var (
-	lessonPrompt = regexp.MustCompile(`\[[^\[\n]*(\?: help|q: stop)\] $`)
+	lessonPrompt = regexp.MustCompile(`\[[^\[\n]*(\?: help|q: stop)\] ?$`) // Wine's console omits the space
 	stepFailed   = regexp.MustCompile(`The (step|command) failed|The lab did not show`)
 )
 
@@ -101,7 +101,7 @@ func (l *learner) press(ts *testscript.TestScript, line string) string {
 	if l.prompt == "" {
 		ts.Fatalf("the lesson is not at a prompt")
 	}
-	_, err := l.terminal.WriteString(line + "\n")
+	_, err := l.terminal.WriteString(line + "\r") // what the key Enter sends
 	ts.Check(err)
 	return l.read(ts)
 }

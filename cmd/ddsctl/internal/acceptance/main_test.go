@@ -5,6 +5,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -56,16 +57,24 @@ func suites(t *testing.T, docker bool) []string {
 func params(folder string) testscript.Params {
 	return testscript.Params{
 		Dir: folder, RequireExplicitExec: true, RequireUniqueNames: true, UpdateScripts: *update,
-		Cmds: map[string]func(*testscript.TestScript, bool, []string){"normal": normalize, "exits": exits},
+		Cmds: map[string]func(*testscript.TestScript, bool, []string){
+			"normal": normalize, "exits": exits, "unescape": unescape,
+		},
 		Condition: func(condition string) (bool, error) {
 			return false, nil
 		},
 	}
 }
 
+// noEngineOnWindows is a named pipe that does not exist.
+const noEngineOnWindows = "npipe:////./pipe/ddsctl-no-engine"
+
 // noEngine returns the address of a socket that does not exist. On macOS, one in t.TempDir would be too long.
 func noEngine(t *testing.T) string {
 	t.Helper()
+	if runtime.GOOS == "windows" {
+		return noEngineOnWindows
+	}
 	dir, err := os.MkdirTemp("", "") //nolint:usetesting // the path of a socket must be short
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })

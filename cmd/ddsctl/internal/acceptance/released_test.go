@@ -1,13 +1,14 @@
 package acceptance
 
 import (
+	"archive/tar"
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"reflect"
 	"strings"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -67,9 +69,30 @@ func contents(t *testing.T, path string) []byte {
 func unpack(t *testing.T, archive string) string {
 	t.Helper()
 	dir := t.TempDir()
-	out, err := exec.Command("tar", "-xzf", archive, "-C", dir).CombinedOutput()
-	require.NoError(t, err, string(out))
-	return dir
+	packed, err := os.ReadFile(archive)
+	require.NoError(t, err)
+	unpacked, err := gzip.NewReader(bytes.NewReader(packed))
+	require.NoError(t, err)
+	for files := tar.NewReader(unpacked); ; {
+		header, err := files.Next()
+		if errors.Is(err, io.EOF) {
+			return dir
+		}
+		require.NoError(t, err)
+		require.True(t, filepath.IsLocal(header.Name), header.Name)
+		name := filepath.Join(dir, filepath.Clean(header.Name))
+		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o700))
+		switch header.Typeflag {
+		case tar.TypeDir:
+			require.NoError(t, os.MkdirAll(name, 0o700))
+		case tar.TypeSymlink:
+			ostest.TrySymlink(t, header.Linkname, name)
+		default:
+			content, err := io.ReadAll(files)
+			require.NoError(t, err)
+			require.NoError(t, os.WriteFile(name, content, header.FileInfo().Mode().Perm()))
+		}
+	}
 }
 
 // lost lists the places at which a released JSON value has something that today's value does not have, or has otherwise.

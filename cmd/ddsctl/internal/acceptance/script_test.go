@@ -2,6 +2,7 @@ package acceptance
 
 import (
 	"errors"
+	"io"
 	"os/exec"
 	"regexp"
 	"strconv"
@@ -28,6 +29,7 @@ var varying = []struct {
 }{
 	{regexp.MustCompile(`dcli-[a-z0-9_-]+?-\d{3,}`), "NAME"},
 	{regexp.MustCompile(`/\S*/script-[a-z0-9_-]+`), "WORK"},
+	{regexp.MustCompile(`[A-Z]:\\\S*\\script-[a-z0-9_-]+\\+`), "WORK/"},
 	{regexp.MustCompile(`sha256:[0-9a-f]{12,64}`), "sha256:ID"},
 	{regexp.MustCompile(`\b[0-9a-f]{64}\b`), "ID"},
 	{regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)`), "TIME"},
@@ -35,6 +37,17 @@ var varying = []struct {
 	{regexp.MustCompile(`"host": \d{4,5}`), `"host": 0`},
 	{regexp.MustCompile(`"duration_ns": \d+`), `"duration_ns": 0`},
 	{regexp.MustCompile(`\b\d+\.\d+ ?s\b`), "0.0 s"},
+}
+
+// unescape is the script command `unescape TEXT`: it prints a text that has the escapes of a Go string.
+func unescape(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 1 {
+		ts.Fatalf("usage: unescape TEXT")
+	}
+	text, err := strconv.Unquote(`"` + args[0] + `"`)
+	ts.Check(err)
+	_, err = io.WriteString(ts.Stdout(), text)
+	ts.Check(err)
 }
 
 // exits is the script command `exits CODE PROGRAM ARG...`: the program must end with exactly that exit code.

@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/internal/ostest"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
 )
 
@@ -43,6 +44,7 @@ func TestARunEndsAfterANumberOfRequests(t *testing.T) {
 }
 
 func TestABodyIsReadFromAFileAndSentThroughASocket(t *testing.T) {
+	ostest.NeedsUnixSockets(t)
 	dir, err := os.MkdirTemp("", "") //nolint:usetesting // the path of a socket must be short
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })

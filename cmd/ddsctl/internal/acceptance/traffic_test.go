@@ -181,7 +181,7 @@ func TestATargetThatRefusesIsExitCode1WithAReport(t *testing.T) {
 	require.Equal(t, exit.Failed, code)
 	require.Contains(t, out, "refused")
 	require.Contains(t, words, "none of 10 requests succeeded")
-	require.Contains(t, words, "connection refused")
+	require.Contains(t, words, "refused") // each system has its own words around it
 }
 
 func TestInterruptedTrafficStillReports(t *testing.T) {

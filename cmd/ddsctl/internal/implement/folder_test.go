@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 func folderWith(t *testing.T, files ...string) Folder {
@@ -33,9 +35,7 @@ func TestTheFilesDetermineTheLanguage(t *testing.T) {
 func TestOnlyRegularSourceFilesLeaveTheFolder(t *testing.T) {
 	f := folderWith(t, "main.py", "ring/hash.py", "notes.txt", ".env", ".#main.py", ".venv/lib.py", "venv/lib.py", "__pycache__/main.py")
 	secret := folderWith(t, "main.py")
-	if err := os.Symlink(secret.Main(), filepath.Join(f.Dir, "secret.py")); err != nil {
-		t.Skip("this system has no symbolic links:", err)
-	}
+	ostest.Symlink(t, secret.Main(), filepath.Join(f.Dir, "secret.py"))
 	require.NoError(t, os.Symlink(secret.Dir, filepath.Join(f.Dir, "outside")))
 	archive, err := f.archive()
 	require.NoError(t, err)

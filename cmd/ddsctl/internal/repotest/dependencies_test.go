@@ -6,11 +6,14 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 // direct asks the go command for the modules that go.mod requires by itself.
 func direct(t *testing.T) map[string]bool {
 	t.Helper()
+	ostest.NeedsGo(t)
 	out, err := exec.CommandContext(t.Context(), "go", "mod", "edit", "-json").Output()
 	if err != nil {
 		t.Fatalf("read go.mod: %v", err)

@@ -45,7 +45,7 @@ func fill(t *testing.T, text string, values map[string]string) string {
 
 func TestArchivesForOtherSystemsHaveTheLinuxPrograms(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("runs a shell script")
+		t.Skip("needs a Unix shell, which Windows and Wine lack")
 	}
 	t.Chdir(root)
 	text, err := os.ReadFile(".goreleaser.yaml")

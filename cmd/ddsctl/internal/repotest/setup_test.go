@@ -20,7 +20,7 @@ import (
 func setUp(t *testing.T, programs map[string]string, env ...string) (words string, err error) {
 	t.Helper()
 	if runtime.GOOS == "windows" {
-		t.Skip("a shell script")
+		t.Skip("needs a Unix shell, which Windows and Wine lack")
 	}
 	bash, err := exec.LookPath("bash")
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -27,7 +28,7 @@ func TestALearnerGetsBackToTheirCopy(t *testing.T) {
 	l.rememberCopy()
 
 	l.Source = labs.SourceCatalogue
-	require.Contains(t, hint.Of(l.requireSetting(edit)), "`ddsctl lab apply "+dir+"`")
-	require.Contains(t, hint.Of(l.requireSetting(question)), "`ddsctl lab up "+dir+"`")
+	require.Contains(t, hint.Of(l.requireSetting(edit)), "`ddsctl lab apply "+quote.Path(dir)+"`")
+	require.Contains(t, hint.Of(l.requireSetting(question)), "`ddsctl lab up "+quote.Path(dir)+"`")
 	require.Equal(t, "calls is about your copy in "+dir+", which starts now.", l.noteFor(question))
 }

@@ -15,6 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
 // behaviour makes this test's own executable act as a function, with the behaviour that the variable selects.
@@ -69,6 +71,7 @@ func options(how string) Options {
 
 func started(t *testing.T, o Options) *Process {
 	t.Helper()
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	p, err := Start(t.Context(), o)
 	require.NoError(t, err)
 	t.Cleanup(p.Stop)
@@ -108,6 +111,7 @@ func TestOneThatTakesTooLongIsKilled(t *testing.T) {
 }
 
 func TestAStartThatFailsLeavesNothingBehind(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	for how, want := range map[string]string{"never-ready": "did not become ready", "dies": "did not become ready"} {
 		o := options(how)
 		if how == "never-ready" {
@@ -123,6 +127,7 @@ func TestAStartThatFailsLeavesNothingBehind(t *testing.T) {
 }
 
 func TestStopEndsOneThatDoesNotListen(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	p := started(t, options("deaf"))
 	p.Stop()
 	p.Stop()
@@ -157,6 +162,7 @@ func gone(pid int) bool {
 }
 
 func TestItsLogComesLineByLine(t *testing.T) {
+	ostest.NeedsUnix(t, "the inherited file descriptor 3")
 	var mu sync.Mutex
 	var lines []string
 	o := options("well")
