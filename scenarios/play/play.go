@@ -245,7 +245,22 @@ func unrest(s telemetry.Snapshot) string {
 	if s.Concealed {
 		return "an incident is under way"
 	}
+	if connecting(s.Sources) {
+		return "the measurements have not started"
+	}
 	return ""
+}
+
+// connecting reports whether a source of requests has neither sent a report nor failed yet. On a busy machine that
+// takes seconds, which the first phase would lack. Only labs on an engine have these sources.
+func connecting(sources []telemetry.Source) bool {
+	heard := map[string]bool{}
+	for _, s := range sources {
+		if s.Node == "" {
+			heard[s.Name] = s.State != telemetry.SourceAbsent || s.Text != ""
+		}
+	}
+	return heard[telemetry.SourceEngine] && (!heard["traffic"] || !heard[telemetry.SourceRequests])
 }
 
 func (p *player) begin() {
