@@ -101,7 +101,8 @@ func (r *responder) record(snapshots int) (recording string) {
 // investigate returns a recording of the lab, and fails if any view of it gives a fault away.
 func (r *responder) investigate(faults ...[]string) expect.Run {
 	r.t.Helper()
-	recording := r.record(8)
+	const judged, later = 8, 5 // the later Snapshots show how the last requests have ended
+	recording := r.record(judged + later)
 	shown := []string{r.said(), recording}
 	for _, args := range [][]string{{"fault", "list"}, {"fault", "list", "-o", "json"}, {"lab", "status"}, {"lab", "logs", "--tail", "20"},
 		{"__complete", "fault", "heal", ""}, {"dash", "--snapshot", "-", "--after", "3s", "--size", "200x60"}, {"lab", "watch", "--once"}} {
@@ -125,9 +126,10 @@ func (r *responder) investigate(faults ...[]string) expect.Run {
 		for _, l := range s.Links {
 			assert.Zero(r.t, len(l.Faults)+int(l.Forward.Dropped+l.Backward.Dropped), l)
 		}
-		run.Snapshots, run.End = append(run.Snapshots, s), s.Time
+		run.Snapshots = append(run.Snapshots, s)
 	}
 	run.Start = run.Snapshots[0].Time
+	run.End = run.Snapshots[judged-1].Time
 	return run
 }
 
