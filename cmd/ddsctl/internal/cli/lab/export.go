@@ -2,6 +2,7 @@ package lab
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/export"
+	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/tui/blueprint"
 )
 
@@ -75,8 +77,26 @@ func labExport(ctx context.Context, ws *workspace.Workspace, o workspace.Source,
 	if err != nil {
 		return err
 	}
+	if format := export.Format(as); format == export.Compose || format == export.Kubernetes {
+		warnOfReach(ctx, ws, o, ref)
+	}
 	_, err = ws.Stdout.Write(text)
 	return err
+}
+
+// warnOfReach lists what `lab up` would refuse without trust. The export contains it, with the text of outside files.
+func warnOfReach(ctx context.Context, ws *workspace.Workspace, o workspace.Source, ref string) {
+	o.Trust = false
+	var refused mark.Problems
+	if _, err := o.Open(ctx, ref); !errors.As(err, &refused) {
+		return
+	}
+	ws.Warn("the export reaches beyond the lab, and can contain files from outside its folder: " +
+		"read it before you run or share it")
+	for _, p := range refused {
+		what, _, _ := strings.Cut(p.Text, "; refused")
+		ws.Say("  %s: %s", p.Place(), what)
+	}
 }
 
 // described returns the lab that a word refers to: a lab of the catalogue, a folder or an attached project.
