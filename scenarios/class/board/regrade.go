@@ -172,7 +172,8 @@ func (r *result) passedWith(a answer, x versioned, wrong int) *result {
 	out.hints.add(at, max(float64(a.Hints), r.hints.until(at.Add(-1))))
 	c := a.first
 	c.Exercise = class.Exercise{
-		Attempts: wrong + 1, Points: float64(x.Worth), Worth: x.Worth, Passed: &at, Wrong: &wrong, LabVersion: x.version,
+		Attempts: wrong + 1, Points: float64(x.Worth), Worth: x.Worth, Passed: &at, Wrong: &wrong,
+		LabVersion: x.version,
 	}
 	out.passed, out.finished = c, c
 	if a.Right { // it needs evidence, like any other pass

@@ -11,7 +11,7 @@ import (
 // secret.
 type Entry struct {
 	Time    time.Time `json:"time"`
-	Action  string    `json:"action"`           // such as join, submit, export, assign, accept, regrade, mark, undo-mark
+	Action  string    `json:"action"`           // such as join, submit, assign, regrade, mark, undo-mark
 	Actor   string    `json:"actor"`            // instructor, a student's ID, or nobody
 	Address string    `json:"address"`          // without the port
 	Outcome string    `json:"outcome"`          // done, again, refused, failed
