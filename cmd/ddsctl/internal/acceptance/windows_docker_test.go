@@ -57,10 +57,13 @@ func newLaptop(t *testing.T, variables map[string]string, files ...string) lapto
 }
 
 // scriptStart passes standard error on through a file, unless it is a terminal. Wine leaves it open in detached
-// processes, such as the one that keeps faults, so that a reader of a pipe would wait for them.
+// processes, such as the one that keeps faults, so that a reader of a pipe would wait for them. A terminal
+// must pass keys unchanged from the start, because Wine only sets that up after the first prompt.
 const scriptStart = `#!/bin/sh
 PATH=/usr/bin:/bin
-if [ ! -t 2 ]; then
+if [ -t 2 ]; then
+	stty -icrnl -icanon -echo
+else
 	messages=$(mktemp "$0.XXXXXX")
 	tail --follow --lines=+1 --sleep-interval=0.05 --pid=$$ "$messages" >&2 &
 	exec 2>>"$messages"
@@ -76,8 +79,8 @@ func needsWine(t *testing.T) {
 	}
 }
 
-// run runs ddsctl.exe in the folder of the programs, requires an exit code, and returns the standard output.
-func (l laptop) run(t *testing.T, code int, args ...string) []byte {
+// run runs ddsctl.exe in the folder of the programs, requires an exit code, and returns both outputs.
+func (l laptop) run(t *testing.T, code int, args ...string) (stdout, stderr string) {
 	t.Helper()
 	var messages strings.Builder
 	cmd := exec.CommandContext(t.Context(), l.command, args...)
@@ -85,7 +88,7 @@ func (l laptop) run(t *testing.T, code int, args ...string) []byte {
 	cmd.Stderr = &messages
 	out, err := cmd.Output()
 	require.Equal(t, code, cmd.ProcessState.ExitCode(), "%v: %v\n%s%s", args, err, out, &messages)
-	return out
+	return string(out), messages.String()
 }
 
 func TestOnWindowsEveryLabAndPatternOpens(t *testing.T) {
@@ -94,11 +97,16 @@ func TestOnWindowsEveryLabAndPatternOpens(t *testing.T) {
 	entries, err := labs.Catalogue()
 	require.NoError(t, err)
 	for _, entry := range entries {
-		require.Contains(t, string(l.run(t, 0, "lab", "show", entry.Slug)), entry.Title)
+		shown, _ := l.run(t, 0, "lab", "show", entry.Slug)
+		require.Contains(t, shown, entry.Title)
 	}
+	_, advice := l.run(t, 0, "lab", "init", "sharded-redis", `My Course\mine`)
+	require.Regexp(t, `ddsctl lab up "(\./)?My Course/mine"`, advice)
+	l.run(t, 0, "lab", "lint", "My Course/mine")
 
 	var patterns []struct{ Lab string }
-	require.NoError(t, json.Unmarshal(l.run(t, 0, "implement", "-o", "json"), &patterns))
+	list, _ := l.run(t, 0, "implement", "-o", "json")
+	require.NoError(t, json.Unmarshal([]byte(list), &patterns))
 	folders, err := filepath.Glob(repository + "labs/ch*/*/implement")
 	require.NoError(t, err)
 	require.NotEmpty(t, folders)
