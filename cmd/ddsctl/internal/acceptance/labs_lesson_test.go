@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/charmbracelet/x/ansi"
@@ -34,7 +35,8 @@ type learner struct {
 	program  string // ddsctl, alone in its folder
 	terminal *os.File
 	kill     func()
-	prompt   string // "" when the lesson has ended
+	wait     func() error // for the end of the program
+	prompt   string       // "" when the lesson has ended
 	waited   time.Duration
 
 	finished       bool
@@ -68,10 +70,11 @@ func (l *learner) start(ts *testscript.TestScript) string {
 		cmd.Env = append(cmd.Env, "PATH="+filepath.Dir(l.program))
 	}
 	terminal, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 50, Cols: 120})
+	l.wait = sync.OnceValue(cmd.Wait)
 	ts.Defer(func() {
 		cancel()
 		_ = terminal.Close()
-		_ = cmd.Wait()
+		_ = l.wait()
 	})
 	ts.Check(err)
 	l.terminal, l.kill = terminal, cancel
@@ -146,9 +149,18 @@ func (l *learner) lesson(ts *testscript.TestScript, neg bool, args []string) {
 	if l.finished = len(args) == 0; l.finished {
 		ts.Logf("waiting in the whole lesson: %.0f s", l.waited.Seconds())
 		if l.prompt != "" {
-			l.press(ts, "q")
+			l.quit(ts)
 		}
 	}
+}
+
+// quit ends the lesson at its last prompt. It waits for the program, because Wine keeps the terminal open for longer.
+func (l *learner) quit(ts *testscript.TestScript) {
+	defer time.AfterFunc(longestStep, l.kill).Stop()
+	l.prompt = ""
+	_, err := l.terminal.WriteString("q\r")
+	ts.Check(err)
+	ts.Check(l.wait())
 }
 
 // attempt returns the exercise and the line for `wrong` and `right`.
