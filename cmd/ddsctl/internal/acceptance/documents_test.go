@@ -261,7 +261,7 @@ func needs(args []string) bool {
 func TestEveryTargetOfTheDocumentsIsInTheMakefile(t *testing.T) {
 	makefile, err := os.ReadFile(repository + "Makefile")
 	require.NoError(t, err)
-	target := regexp.MustCompile("(?m)(?:^    (?:\\$ )?|`)make ([a-z][a-z-]*)")
+	target := regexp.MustCompile("(?m)(?:^    (?:\\$ )?|`)make ([a-z][a-z0-9-]*)")
 	for _, name := range documents(t) {
 		text, err := os.ReadFile(name)
 		require.NoError(t, err)

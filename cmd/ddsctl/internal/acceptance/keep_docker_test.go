@@ -209,7 +209,8 @@ func TestADryRunChangesNothing(t *testing.T) {
 	}
 	before := u.lives()
 	eachCommand(func(name string, cmd *cobra.Command) {
-		if cmd.Flag("dry-run") == nil || name == "class roster" { // it needs no engine: see TestTheRosterOfALecturerBecomesAClass
+		// These need no engine: see TestTheRosterOfALecturerBecomesAClass and TestAWrongAnswerKeyIsRepaired.
+		if cmd.Flag("dry-run") == nil || name == "class roster" || name == "class regrade" {
 			return
 		}
 		require.Contains(t, commands, name, "add the command to this test")

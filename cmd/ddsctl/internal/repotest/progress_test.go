@@ -33,7 +33,8 @@ func makeWith(t *testing.T, goScript, sleepScript, code string, args ...string) 
 	cmd.Dir = root
 	cmd.Stdout = log
 	cmd.Stderr = log
-	cmd.Env = append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"), "LOG="+log.Name(), "CODE="+code, "MAKEFLAGS=")
+	cmd.Env = append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"), "LOG="+log.Name(), "CODE="+code)
+	cmd.Env = append(cmd.Env, "MAKEFLAGS=", "MAKELEVEL=0") // as if no other make had started the test
 	err = cmd.Run()
 	return read(t, log.Name()), err
 }
