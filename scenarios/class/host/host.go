@@ -41,7 +41,7 @@ type Config struct {
 	Downloads string
 	// Further contains exercises that are in no lab.yaml, by the name under which they count as a lab.
 	Further map[string][]format.Exercise
-	// Optional lists the exercises, as LAB/EXERCISE, that count only for students who have worked on them.
+	// Optional lists the exercises, as LAB/EXERCISE, that give only extra points.
 	Optional []string
 	// FurtherIn returns Further and Optional for the files of a lecturer's lab: its incidents. It may be nil.
 	FurtherIn func(lab string, files fs.FS) (further map[string][]format.Exercise, optional []string, err error)

@@ -39,11 +39,7 @@ func classAccept(ctx context.Context, con *console.Console, data, who string, ex
 		return err
 	}
 	defer c.Close()
-	view, err := c.Roster(ctx)
-	if err != nil {
-		return err
-	}
-	row, err := named(view, who)
+	row, err := findStudent(ctx, c, who)
 	if err != nil {
 		return err
 	}

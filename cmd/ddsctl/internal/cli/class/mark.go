@@ -90,11 +90,7 @@ func classMark(ctx context.Context, con *console.Console, o classMarkOptions, wh
 		return err
 	}
 	defer c.Close()
-	view, err := c.Roster(ctx)
-	if err != nil {
-		return err
-	}
-	row, err := named(view, who)
+	row, err := findStudent(ctx, c, who)
 	if err != nil {
 		return err
 	}

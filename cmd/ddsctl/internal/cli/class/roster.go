@@ -210,6 +210,15 @@ func identifiers(number string, a class.Accounts) string {
 	return strings.Join(all, ", ")
 }
 
+// findStudent is like named, for the roster that the server has now.
+func findStudent(ctx context.Context, c *client.Client, who string) (board.Row, error) {
+	view, err := c.Roster(ctx)
+	if err != nil {
+		return board.Row{}, err
+	}
+	return named(view, who)
+}
+
 // named returns the student with the given ID or number, or else with that name, e-mail address or account.
 func named(view board.View, who string) (board.Row, error) {
 	var found []board.Row

@@ -58,11 +58,7 @@ func classSource(ctx context.Context, con *console.Console, data, who, what stri
 		return err
 	}
 	defer c.Close()
-	view, err := c.Roster(ctx)
-	if err != nil {
-		return err
-	}
-	row, err := named(view, who)
+	row, err := findStudent(ctx, c, who)
 	if err != nil {
 		return err
 	}
