@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -218,6 +217,3 @@ func (g groups) sorted() [][]string {
 	}
 	return names
 }
-
-// spec returns the fault of a trial.
-func (t Trial) spec() (fault.Spec, error) { return fault.Parse(t.Fault) }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
+	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -123,42 +124,35 @@ var noticeable = impact.Limits{Share: minFailed, Delay: slowSeconds * 1000 * tim
 // try injects a fault, measures its effect, heals it and waits until the lab has recovered.
 func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 	o = Outcome{Trial: t, Verified: string(wire.Unknown), Effects: []Effect{}}
-	spec, err := t.spec()
-	if err != nil {
-		o.Error = err.Error()
-		return o
-	}
-	spec.For = e.options.Hold + expect.SettleLimit + e.options.Recovery // it ends by itself if this process is killed
+	steps := step.Runner{Lab: step.FaultsOnly(e.lab), Expiry: func() time.Duration {
+		return e.options.Hold + expect.SettleLimit + e.options.Recovery
+	}}
 	o.before = e.readInvariants(ctx)
 	begin := e.watcher.Now()
-	faults, err := e.lab.Inject(ctx, spec)
-	if err != nil {
-		o.Error = err.Error()
-		return o
-	}
-	ids := make([]string, len(faults))
-	for i, f := range faults {
-		ids[i] = f.ID
-	}
 	defer func() { // after an interruption, too
-		if err := e.lab.Heal(context.WithoutCancel(ctx), ids...); err != nil && o.Error == "" {
+		if err := steps.Undo(ctx); err != nil && o.Error == "" {
 			o.Error = err.Error()
 		}
 	}()
+	injection := steps.Do(ctx, step.Step{Name: "fault", Inject: t.Fault})
+	if injection.Err != nil {
+		o.Error = injection.Err.Error()
+		return o
+	}
 	injected := e.watcher.Now()
 	period, err := e.watcher.Settled(ctx, injected.Add(e.options.Hold/8), injected.Add(e.options.Hold))
 	if err != nil {
 		o.Error = err.Error()
 		return o
 	}
-	o.Verified = e.verified(ctx, ids)
+	o.Verified = e.verified(ctx, injection.Faults)
 	for _, usual := range e.baseline {
 		o.Effects = append(o.Effects, e.effect(usual, begin, period, o.Verified))
 	}
 	if o.Worst() == Errors || o.Worst() == Outage {
 		o.Causes = e.causes(e.watcher.Since(injected), false)
 	}
-	if err := e.lab.Heal(ctx, ids...); err != nil {
+	if err := steps.Do(ctx, step.Step{Heal: "fault"}).Err; err != nil {
 		o.Error = err.Error()
 		return o
 	}
@@ -175,14 +169,15 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 }
 
 // verified returns what ddsctl measured of the faults.
-func (e *explorer) verified(ctx context.Context, ids []string) string {
+func (e *explorer) verified(ctx context.Context, injected []telemetry.Fault) string {
 	active, err := e.lab.Faults(ctx)
 	if err != nil {
 		return string(wire.Unknown)
 	}
 	verdict := string(wire.Unknown)
 	for _, f := range active {
-		if slices.Contains(ids, f.ID) && f.Verified != string(wire.Unknown) {
+		same := func(other telemetry.Fault) bool { return other.ID == f.ID }
+		if slices.ContainsFunc(injected, same) && f.Verified != string(wire.Unknown) {
 			verdict = f.Verified
 		}
 	}

@@ -11,10 +11,10 @@ package observe
 import (
 	"errors"
 	"slices"
-	"sort"
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -125,5 +125,5 @@ func (b *Buffer) Period(from, to time.Time) expect.Run {
 
 // firstAfter returns the index of the first Snapshot that is later than t.
 func firstAfter(snapshots []telemetry.Snapshot, t time.Time) int {
-	return sort.Search(len(snapshots), func(i int) bool { return snapshots[i].Time.After(t) })
+	return len(period.Until(snapshots, t))
 }

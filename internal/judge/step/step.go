@@ -1,5 +1,5 @@
 // Package step changes a lab: it injects and heals faults, changes traffic, runs commands and waits. Scenarios, their
-// simulations, exercises, lessons and incidents all use its Runner. docs/checks.md describes the keys.
+// simulations, exercises, lessons, incidents and explorations use its Runner. docs/checks.md describes the keys.
 package step
 
 import (
@@ -43,8 +43,7 @@ func Of(s format.Step) Step {
 // Lab is what steps change. For steps with scale, it also needs a method Scale.
 type Lab interface {
 	check.Nodes
-	Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error)
-	Heal(ctx context.Context, ids ...string) error
+	Injector
 	HealAll(ctx context.Context) error
 	SetTraffic(ctx context.Context, name string, change workload.Change) error
 	RestoreTraffic(ctx context.Context) error

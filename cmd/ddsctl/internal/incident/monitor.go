@@ -13,8 +13,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -35,9 +35,8 @@ const (
 type system interface {
 	// Arrange heals all faults, and carries out steps.
 	Arrange(ctx context.Context, steps []format.Step) error
-	// Inject injects a hidden fault.
-	Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error)
-	Heal(ctx context.Context, ids ...string) error
+	// Injector injects hidden faults.
+	step.Injector
 	// Hold keeps the hidden faults from expiring. It returns fault.ErrLifted if they are gone.
 	Hold(ctx context.Context) error
 	// Lift heals all hidden faults.
@@ -54,6 +53,7 @@ type monitor struct {
 	healthy  telemetry.Snapshot // the last one before the fault
 	users    users
 	injected time.Time
+	steps    step.Runner       // has injected the faults
 	faults   []telemetry.Fault // the decoy, if any, comes last
 	posed    time.Time         // when the users were found to feel it
 	gone     time.Time         // when a trigger was healed
@@ -167,7 +167,7 @@ func (m *monitor) try(ctx context.Context, c cases.Case) (felt bool, err error) 
 		return s.Time.Sub(from) >= 2*window && m.confirmed(ctx, s.Time, m.felt)
 	})
 	if err == nil && !felt {
-		err = m.heal(ctx, m.faults)
+		err = m.steps.Undo(ctx)
 	}
 	return felt, err
 }
@@ -175,20 +175,16 @@ func (m *monitor) try(ctx context.Context, c cases.Case) (felt bool, err error) 
 func (m *monitor) inject(ctx context.Context, c cases.Case) error {
 	m.injected = m.seen.Now()
 	m.faults, m.gone = nil, time.Time{}
-	var trigger []telemetry.Fault
-	for _, words := range [][]string{c.Fault, c.Decoy} {
-		if words == nil {
+	m.steps = step.Runner{Lab: step.FaultsOnly(m.system), Expiry: func() time.Duration { return timeLimit + time.Minute }}
+	for _, s := range []step.Step{{Name: "trigger", Inject: c.Fault}, {Inject: c.Decoy}} {
+		if s.Inject == nil {
 			continue
 		}
-		spec, _ := fault.Parse(words) // it was validated
-		spec.For = timeLimit + time.Minute
-		faults, err := m.system.Inject(ctx, spec)
-		if err != nil {
-			return fmt.Errorf("case %d cannot be posed: %w", c.Seed, err)
+		done := m.steps.Do(ctx, s)
+		if done.Err != nil {
+			return fmt.Errorf("case %d cannot be posed: %w", c.Seed, done.Err)
 		}
-		if m.faults = append(m.faults, faults...); trigger == nil {
-			trigger = faults
-		}
+		m.faults = append(m.faults, done.Faults...)
 	}
 	if c.Lasts == 0 {
 		return nil
@@ -197,15 +193,7 @@ func (m *monitor) inject(ctx context.Context, c cases.Case) error {
 		return err
 	}
 	m.gone = m.seen.Now()
-	return m.heal(ctx, trigger)
-}
-
-func (m *monitor) heal(ctx context.Context, faults []telemetry.Fault) error {
-	var ids []string
-	for _, f := range faults {
-		ids = append(ids, f.ID)
-	}
-	return m.system.Heal(ctx, ids...)
+	return m.steps.Do(ctx, step.Step{Heal: "trigger"}).Err
 }
 
 // complaints returns those of the users in the window that ends at a time, or "".

@@ -209,7 +209,7 @@ func tryFaults(ctx context.Context, con *console.Console, o ExploreOptions, lab 
 	if err = errors.Join(err, saveExplored(con, o, definition, result), ctx.Err()); err != nil || o.Compare == "" {
 		return err
 	}
-	return judgeComparison(con, comparison, o.FailIfWorse)
+	return judgeComparison(con, result, comparison, o.FailIfWorse)
 }
 
 func readExplored(file string) (r explore.Result, err error) {

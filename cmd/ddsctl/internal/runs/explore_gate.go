@@ -54,9 +54,24 @@ func worseFor(c explore.Comparison, t explore.Trial) []string {
 
 const nothingCompared = "no fault was measured both times, so nothing could be compared: use the same lab, --only and --skip as for the earlier result"
 
+// unmeasured returns the invariants that could not be measured after a fault. Those that another fault has broken
+// were not checked either, but that is a finding of its own.
+func unmeasured(r explore.Result, t explore.Trial) (names []string) {
+	broken := map[string]bool{}
+	for _, o := range r.Outcomes {
+		for _, v := range o.Violations {
+			broken[v.Invariant] = true
+		}
+		if sameTrial(o.Trial, t) {
+			names = append(names, o.Unchecked...)
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return broken[name] })
+}
+
 // judgeComparison prints what could not be compared. If gate is set, it returns the status Unmet unless the lab is known to be
 // no worse.
-func judgeComparison(con *console.Console, c explore.Comparison, gate bool) error {
+func judgeComparison(con *console.Console, r explore.Result, c explore.Comparison, gate bool) error {
 	if len(c.Compared) == 0 {
 		con.Say(nothingCompared)
 	} else if len(c.Uncompared) > 0 {
@@ -67,7 +82,11 @@ func judgeComparison(con *console.Console, c explore.Comparison, gate bool) erro
 		con.Say("not compared, because only one of the results has them: %s", strings.Join(words, ", "))
 	}
 	worse := slices.ContainsFunc(c.Changes, func(change explore.Change) bool { return change.Worse })
-	return exit.UnmetUnless(!gate || !worse && len(c.Compared) > 0)
+	unknown := slices.ContainsFunc(c.Compared, func(t explore.Trial) bool { return len(unmeasured(r, t)) > 0 })
+	if unknown {
+		con.Say("it is unknown whether the lab got worse, because an invariant could not be measured")
+	}
+	return exit.UnmetUnless(!gate || !worse && !unknown && len(c.Compared) > 0)
 }
 
 // asRun returns an exploration as a run without expectations, for JUnit.
@@ -121,6 +140,8 @@ func changeCases(r explore.Result, c explore.Comparison) record.Record {
 		if worse := worseFor(c, t); len(worse) > 0 {
 			text, evidence := weakPointOf(r, t)
 			e.Verdict, e.Measured, e.Why = expect.Fails, strings.Join(worse, "; "), text+"\n"+evidence
+		} else if names := unmeasured(r, t); len(names) > 0 {
+			e.Verdict, e.Why = expect.Unknown, "not checked: "+strings.Join(names, ", ")
 		}
 		run.Expectations = append(run.Expectations, e)
 	}
