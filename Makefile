@@ -103,6 +103,15 @@ INCIDENTS ?= all
 incidents-test: setup ## play the cases of `ddsctl incident`: felt, hidden, distinct and mended (INCIDENTS=sharded-redis,42 for some)
 	DDSCTL_INCIDENTS="$(INCIDENTS)" go test ./cmd/ddsctl/internal/acceptance -run '^TestIncidents$$' -count=1 -timeout 120m -parallel 100 -v
 
+# For `make marks-test`: a folder in which to save the Snapshots, or one with saved Snapshots to judge without a lab.
+SAVE ?=
+REPLAY ?=
+
+.PHONY: marks-test
+marks-test: setup ## watch each lab for a minute without faults, and expect no mark (CH=2,3,4 for some chapters; SAVE=FOLDER, REPLAY=FOLDER)
+	DDSCTL_MARKS_TEST=1 DDSCTL_CHAPTERS="$(CH)" DDSCTL_SAVE="$(abspath $(SAVE))" DDSCTL_REPLAY="$(abspath $(REPLAY))" \
+		go test ./cmd/ddsctl/internal/acceptance -run '^TestHealthyLabsShowNoMarks$$' -count=1 -timeout 120m -parallel 100 -v
+
 .PHONY: install-test
 install-test: setup ## install ddsctl with `go install` and a C compiler, and start a lab with it (a few minutes)
 	DDSCTL_INSTALL_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestInstall$$' -count=1 -timeout 60m -v
