@@ -68,6 +68,9 @@ type Operation struct {
 	Name      string  `json:"name"` // GET /pages/{id}, SET, SELECT, ...
 	Rate      float64 `json:"rate"`
 	ErrorRate float64 `json:"error_rate"`
+	// Typical is the geometric mean of its latencies, which a few outliers hardly change. It is 0 if the operation asks
+	// the server to wait, and in older recordings.
+	Typical float64 `json:"typical,omitempty"`
 }
 
 // Topic is the flow of messages between a node and one topic of a broker, in messages per second.

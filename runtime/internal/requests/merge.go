@@ -72,9 +72,7 @@ func (l Link) plus(m Link) Link {
 	l.Waiting, l.LongestWait = l.Waiting+m.Waiting, max(l.LongestWait, m.LongestWait)
 	l.Connections, l.Opened, l.Resets = l.Connections+m.Connections, l.Opened+m.Opened, l.Resets+m.Resets
 	l.Statuses = add(l.Statuses, m.Statuses, func(a, b uint64) uint64 { return a + b })
-	l.Operations = add(l.Operations, m.Operations, func(a, b Operation) Operation {
-		return Operation{Ended: a.Ended + b.Ended, Failed: a.Failed + b.Failed}
-	})
+	l.Operations = add(l.Operations, m.Operations, Operation.Plus)
 	l.Topics = add(l.Topics, m.Topics, func(a, b Topic) Topic {
 		return Topic{
 			Publishes: a.Publishes || b.Publishes, Subscribes: a.Subscribes || b.Subscribes,

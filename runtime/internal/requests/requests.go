@@ -58,6 +58,24 @@ type Link struct {
 type Operation struct {
 	Ended  uint64 `json:"ended"`
 	Failed uint64 `json:"failed,omitempty"`
+	// Timed counts those with a latency, and Logs is the sum of the logarithms of their microseconds.
+	Timed uint64  `json:"timed,omitempty"`
+	Logs  float64 `json:"logs,omitempty"`
+}
+
+// Time adds the latency of a request.
+func (o *Operation) Time(latency time.Duration) {
+	o.Timed++
+	o.Logs += math.Log(max(1, float64(latency)/float64(time.Microsecond)))
+}
+
+// Plus returns the sum of two counts.
+func (o Operation) Plus(p Operation) Operation {
+	o.Ended += p.Ended
+	o.Failed += p.Failed
+	o.Timed += p.Timed
+	o.Logs += p.Logs
+	return o
 }
 
 // Topic counts the messages that a node has exchanged with one topic.

@@ -3,6 +3,7 @@ package assemble
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -24,6 +25,8 @@ const (
 	countStatus     = "status"
 	countOperation  = "operation"
 	countFailed     = "failed" // of an operation
+	countTimed      = "timed"  // likewise
+	countLogs       = "logs"   // the sum of the logarithms of their latencies
 	countPublished  = "published"
 	countReceived   = "received"
 )
@@ -124,6 +127,10 @@ func (l *readLink) add(r requests.Link) {
 	for name, o := range r.Operations {
 		count(countOperation, name, o.Ended)
 		count(countFailed, name, o.Failed)
+		count(countTimed, name, o.Timed)
+		if o.Timed > 0 {
+			slot.Counts[steady.Key{Kind: countLogs, Name: name}] = o.Logs
+		}
 	}
 	for name, t := range r.Topics {
 		count(countPublished, name, t.Published)
@@ -165,7 +172,11 @@ func (l *readLink) take(names topicNames) *telemetry.Requests {
 		r.ErrorRate = new(sum.Failed / sum.Ended)
 	}
 	for name, ended := range sum.Rates(countOperation) {
-		r.Operations = append(r.Operations, telemetry.Operation{Name: name, Rate: ended, ErrorRate: rate(countFailed, name) / ended})
+		o := telemetry.Operation{Name: name, Rate: ended, ErrorRate: rate(countFailed, name) / ended}
+		if timed := rate(countTimed, name); timed > 0 {
+			o.Typical = math.Round(math.Exp(rate(countLogs, name)/timed)) / 1e6
+		}
+		r.Operations = append(r.Operations, o)
 	}
 	slices.SortFunc(r.Operations, func(x, y telemetry.Operation) int {
 		return cmp.Or(cmp.Compare(y.Rate, x.Rate), cmp.Compare(x.Name, y.Name))

@@ -94,8 +94,7 @@ func (n topicNames) named(r requests.Report) requests.Report {
 		operations, topics := map[string]requests.Operation{}, map[string]requests.Topic{}
 		for name, o := range l.Operations {
 			name = n.operation(name)
-			sum := operations[name]
-			operations[name] = requests.Operation{Ended: sum.Ended + o.Ended, Failed: sum.Failed + o.Failed}
+			operations[name] = operations[name].Plus(o)
 		}
 		for name, t := range l.Topics {
 			name = cmp.Or(n[name], name)

@@ -186,6 +186,10 @@ func TestRequestsAreReadOnceOnTheLinksOfTheCounters(t *testing.T) {
 	for _, way := range ways {
 		l := w.until(t, way.from, way.to, way.port, ended(16))
 		require.Equal(t, "http", l.Protocol)
+		for name, o := range l.Operations {
+			require.Equal(t, o.Ended, o.Timed, name)
+			l.Operations[name] = requests.Operation{Ended: o.Ended, Failed: o.Failed}
+		}
 		require.Equal(t, map[string]requests.Operation{
 			"GET /big": {Ended: 4}, "GET /pages/{id}": {Ended: 8}, "GET /broken": {Ended: 4, Failed: 4},
 		}, l.Operations, way)

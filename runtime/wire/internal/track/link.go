@@ -73,14 +73,15 @@ func (l *link) ended(e *telemetry.Exchange, o outcome) {
 	if o.unanswered {
 		c.Counts.Unanswered++
 	}
-	c.Operations[name] = operation
 	c.Statuses[requests.Name(c.Statuses, e.Status)]++
 	l.book.End(sinceEpoch(e.Time), result)
 	if !e.Blocking && !o.untimed {
 		l.book.Time(sinceEpoch(e.Time), e.Duration)
 		l.latencies[requests.BucketLimit(e.Duration)]++
 		c.Seconds += e.Duration.Seconds()
+		operation.Time(e.Duration)
 	}
+	c.Operations[name] = operation
 }
 
 func sinceEpoch(t time.Time) time.Duration { return time.Duration(t.UnixNano()) }
@@ -129,7 +130,9 @@ func scaled(r requests.Link, factor float64) requests.Link {
 	r.Seconds, r.Opened, r.Resets = r.Seconds*factor, times(r.Opened), times(r.Resets)
 	r.Statuses = mapped(r.Statuses, times)
 	r.Operations = mapped(r.Operations, func(o requests.Operation) requests.Operation {
-		return requests.Operation{Ended: times(o.Ended), Failed: times(o.Failed)}
+		timed := times(o.Timed)
+		logs := o.Logs / float64(max(o.Timed, 1)) * float64(timed)
+		return requests.Operation{Ended: times(o.Ended), Failed: times(o.Failed), Timed: timed, Logs: logs}
 	})
 	r.Topics = mapped(r.Topics, func(t requests.Topic) requests.Topic {
 		return requests.Topic{Published: times(t.Published), Received: times(t.Received)}

@@ -40,7 +40,9 @@ func TestOnlyRequestsThatDoNotBlockTimeOut(t *testing.T) {
 	require.Equal(t, 2, b.link().Waiting)
 	b.wait(2 * time.Second)
 	l := b.link()
-	require.Equal(t, map[string]requests.Operation{"GET": {Ended: 1, Failed: 1}}, l.Operations)
+	timedOut := requests.Operation{Ended: 1, Failed: 1}
+	timedOut.Time(responseTimeout)
+	require.Equal(t, map[string]requests.Operation{"GET": timedOut}, l.Operations)
 	require.Equal(t, map[string]uint64{telemetry.StatusUnanswered: 1}, l.Statuses)
 	require.Equal(t, 1, l.Waiting)
 	require.Zero(t, l.LongestWait)
@@ -132,7 +134,7 @@ func TestAConnectionCanSwitchToTLS(t *testing.T) {
 	b.wait(2 * responseTimeout)
 	l := b.link()
 	require.Equal(t, telemetry.ProtocolTLS, l.Protocol)
-	require.Equal(t, map[string]requests.Operation{"send": {Ended: 2}}, l.Operations)
+	require.Equal(t, map[string]requests.Operation{"send": {Ended: 2, Timed: 2}}, l.Operations)
 }
 
 func TestLagIsWhatASubscriberHasNotProcessed(t *testing.T) {

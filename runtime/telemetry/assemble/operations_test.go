@@ -1,0 +1,24 @@
+package assemble
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+func TestEachOperationHasItsOwnLatency(t *testing.T) {
+	page := requests.Operation{Ended: 2}
+	page.Time(time.Millisecond)
+	page.Time(4 * time.Millisecond)
+	reports := map[string][]requests.Report{"": {{Period: time.Second, Links: []requests.Link{{
+		Link: toProxy, Protocol: "http", Counts: telemetry.Counts{Sent: 3, Ended: 3},
+		Operations: map[string]requests.Operation{"GET /": page, "GET /events": {Ended: 1}},
+	}}}}}
+	s := New(About{}, time.Second).Next(Inputs{State: state(), Requests: reports})
+	want := []telemetry.Operation{{Name: "GET /", Rate: 2, Typical: 0.002}, {Name: "GET /events", Rate: 1}}
+	require.Equal(t, want, s.Links[0].Requests.Operations)
+}
