@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/ddsctl/ddsctl/internal/printable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -20,10 +21,9 @@ type logged interface {
 
 // Limits for logs.
 const (
-	logTail      = 2000 // lines that are read of each node
-	logTimeout   = 5 * time.Second
-	maxLogLines  = 3   // that an outcome shows
-	maxLogLength = 200 // of a line, in characters
+	logTail     = 2000 // lines that are read of each node
+	logTimeout  = 5 * time.Second
+	maxLogLines = 3 // that an outcome shows
 )
 
 var (
@@ -32,9 +32,6 @@ var (
 	// exception matches the line of a stack trace that names the error, and trouble any line that reports one.
 	exception = regexp.MustCompile(`\w(Error|Exception)\b.*:|^panic:`)
 	trouble   = regexp.MustCompile(`(?i)error|fatal|fail|refused|timed? ?out|cannot|could not|unable|closed|reset`)
-	// credential matches a secret after the text in its first group, and userinfo the password in a URL.
-	credential = regexp.MustCompile(`(?i)(\b(?:bearer|basic) |[?&][\w.-]+=|(?:password|passwd|secret|token|key)["']?\s*[=:]\s*["']?)[^\s&"']+`)
-	userinfo   = regexp.MustCompile(`(://[^\s:/@]*:)[^\s/]+@`)
 )
 
 // lineWriter keeps the beginning of each line. The engine may write both streams at the same time, so each has its own.
@@ -47,7 +44,7 @@ func (w *lineWriter) Write(b []byte) (int, error) {
 	for _, c := range b {
 		if c == '\n' {
 			w.lines, w.open = append(w.lines, string(w.open)), w.open[:0]
-		} else if len(w.open) < 8*maxLogLength {
+		} else if len(w.open) < 8*printable.MaxLength {
 			w.open = append(w.open, c)
 		}
 	}
@@ -97,7 +94,7 @@ func (e *explorer) newLogs(ctx context.Context, o Outcome, begin time.Time) []Lo
 		line := telling(e.logOf(ctx, name, begin), func(kind string) bool { return e.logged[node.Service+kind] })
 		if kind := variable.ReplaceAllString(line, "0"); line != "" && !shown[kind] {
 			shown[kind] = true
-			all = append(all, LogLine{Node: name, Text: printable(e.options.Hide(line))})
+			all = append(all, LogLine{Node: name, Text: printable.Line(e.options.Hide(line))})
 		}
 		if len(all) == maxLogLines {
 			break
@@ -127,22 +124,4 @@ func telling(lines []string, known func(kind string) bool) string {
 		}
 	}
 	return best
-}
-
-var colours = regexp.MustCompile(`\x1b\[[0-9;]*m`)
-
-// printable returns the beginning of a line, without credentials and control characters.
-func printable(line string) string {
-	line = credential.ReplaceAllString(colours.ReplaceAllString(line, ""), "${1}***")
-	line = userinfo.ReplaceAllString(line, "${1}***@")
-	runes := []rune(strings.TrimSpace(strings.Map(func(r rune) rune {
-		if !unicode.IsPrint(r) {
-			return ' '
-		}
-		return r
-	}, line)))
-	if len(runes) > maxLogLength {
-		return string(runes[:maxLogLength]) + "..."
-	}
-	return string(runes)
 }

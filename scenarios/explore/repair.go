@@ -171,8 +171,9 @@ func (e *explorer) leftBehind(ctx context.Context, r *Result, unrepaired *Outcom
 	}
 	if ctx.Err() == nil {
 		for k, now := range e.readInvariants(ctx) {
-			if now.excess > 0 {
-				problems = append(problems, fmt.Sprintf("%q does not hold (measured: %s)", e.options.Invariants[k].Name, now.measured))
+			if now.Excess > 0 {
+				name := e.options.Invariants[k].Name
+				problems = append(problems, fmt.Sprintf("%q does not hold (measured: %s)", name, now.Measured))
 			}
 		}
 	}

@@ -2,17 +2,12 @@ package explore
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"math"
-	"regexp"
-	"slices"
 	"strings"
 	"time"
 
-	"github.com/goccy/go-yaml"
-
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/internal/judge/saved"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -41,19 +36,14 @@ func (r Result) Test(o Outcome, s Setup) (Test, bool) {
 		return Test{}, false
 	}
 	options := s.Options.withDefaults()
-	t := Test{Name: strings.Trim(regexp.MustCompile(`[^a-z0-9]+`).ReplaceAllString(strings.ToLower(o.Words()), "-"), "-"),
-		Fails: o.broken() || len(o.Violations) > 0}
+	t := Test{Name: saved.Name(o.Words()), Fails: o.broken() || len(o.Violations) > 0}
 	var b strings.Builder
 	if t.Fails {
 		b.WriteString("# Made by ddsctl explore. The system did not recover completely then, so this test fails until that is fixed.\n")
 	} else {
 		b.WriteString("# Made by ddsctl explore. The expectations hold for the system as it was then.\n")
 	}
-	fmt.Fprintf(&b, "version: 1\ntitle: %q\nlab: %q\n", capital(situation(o.Trial)), s.Lab)
-	if s.Variant != "" {
-		fmt.Fprintf(&b, "variant: %q\n", s.Variant)
-	}
-	b.WriteString(workloadsText(s.Workloads))
+	b.WriteString(saved.Head(capital(situation(o.Trial)), s.Lab, s.Variant, s.Workloads))
 
 	within := time.Duration(math.Ceil(2*o.Recovery)+5) * time.Second
 	if o.broken() {
@@ -64,13 +54,14 @@ func (r Result) Test(o Outcome, s Setup) (Test, bool) {
 	for _, i := range options.Invariants {
 		patience := cmp.Or(i.Within.Std(), options.Recovery)
 		if i.Command != nil {
-			commands += commandStep(i, patience)
+			commands += saved.CommandStep(i, patience)
 			continue
 		}
 		expectations, length = append(expectations, fmt.Sprintf("%s after heal within %v", i.Expect, within+patience)), max(length, within+patience)
 	}
 	const stays = 3 * time.Second // how long the lab must stay healthy
-	fmt.Fprintf(&b, "phases:\n  - {name: healthy, for: 8s}\n  - name: fault\n    for: %v\n    steps:\n      - {name: break, inject: %s}\n", options.Hold, quotedList(o.Fault))
+	fmt.Fprintf(&b, "phases:\n  - {name: healthy, for: 8s}\n  - name: fault\n    for: %v\n", options.Hold)
+	fmt.Fprintf(&b, "    steps:\n      - {name: break, inject: %s}\n", saved.List(o.Fault))
 	fmt.Fprintf(&b, "  - name: recovery\n    for: %v\n    steps:\n      - {name: heal, heal: break}\n  - name: recovered\n    for: %v\n", length, stays)
 	if strings.Contains(commands, "\n      - ") {
 		b.WriteString("    steps:\n")
@@ -112,62 +103,6 @@ func (r Result) expectations(o Outcome, within time.Duration) []string {
 		}
 	}
 	return all
-}
-
-// workloadsText returns the key workloads of a scenario, without secrets.
-func workloadsText(specs []workload.Spec) string {
-	if len(specs) == 0 {
-		return "# The traffic is that of the lab.\n"
-	}
-	specs = slices.Clone(specs)
-	for i, spec := range specs {
-		spec.Manual, spec.Duration, spec.Requests = false, 0, 0 // it runs as long as the test
-		specs[i] = spec.WithoutSecrets()
-	}
-	exact, _ := json.Marshal(specs) //nolint:errchkjson // they have been sent as JSON
-	// YAML is easier to edit, but its encoder does not preserve every text.
-	var back struct{ Workloads []workload.Spec }
-	text, err := yaml.MarshalWithOptions(map[string]any{"workloads": specs}, yaml.IndentSequence(true))
-	if err == nil && yaml.Unmarshal(text, &back) == nil {
-		if again, err := json.Marshal(back.Workloads); err == nil && slices.Equal(again, exact) {
-			return string(text)
-		}
-	}
-	return "workloads: " + string(exact) + "\n"
-}
-
-// commandStep returns the step that checks an invariant with a command.
-func commandStep(i format.Invariant, within time.Duration) string {
-	name := strings.Join(strings.Fields(i.Name), " ")
-	if line := strings.Join(i.Command.Run, " "); workload.Hide(line) != line {
-		return fmt.Sprintf("      # not checked, because its command contains a secret: %s\n", name)
-	}
-	c := i.Command
-	keys := []string{fmt.Sprintf("node: %q, run: %s", c.Node, quotedList(c.Run))}
-	if c.User != "" {
-		keys = append(keys, fmt.Sprintf("user: %q", c.User))
-	}
-	if c.Timeout != 0 {
-		keys = append(keys, "timeout: "+c.Timeout.String())
-	}
-	if c.Exit != 0 {
-		keys = append(keys, fmt.Sprint("exit: ", c.Exit))
-	}
-	if c.Match != "" {
-		keys = append(keys, fmt.Sprintf("match: %q", c.Match))
-	}
-	if number, err := json.Marshal(c.Number); err == nil && c.Number != nil {
-		keys = append(keys, "number: "+strings.ReplaceAll(string(number), ":", ": "))
-	}
-	return fmt.Sprintf("      # %s\n      - {within: %v, run: {%s}}\n", name, within, strings.Join(keys, ", "))
-}
-
-func quotedList(words []string) string {
-	quoted := make([]string, len(words))
-	for i, word := range words {
-		quoted[i] = fmt.Sprintf("%q", word)
-	}
-	return "[" + strings.Join(quoted, ", ") + "]"
 }
 
 // highest returns the largest share of failed requests of a workload. If a role was tried, the node may have another one

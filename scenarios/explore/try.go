@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
+	"github.com/ddsctl/ddsctl/internal/judge/invariant"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -48,8 +49,8 @@ type Outcome struct {
 	// Error is the reason why the fault could not be injected.
 	Error string `json:"error,omitempty"`
 
-	before []reading // of each invariant, before the fault
-	held   []string  // the invariants that held both before the fault and after the recovery
+	before []invariant.Reading // of each invariant, before the fault
+	held   []string            // the invariants that held both before the fault and after the recovery
 }
 
 // Level is how much the users of a workload notice a fault.

@@ -56,6 +56,16 @@ func (l *Lab) SetTraffic(ctx context.Context, name string, change workload.Chang
 	return err
 }
 
+// SendNext acts as one more user of a workload that is running or paused: it sends one operation of the mix, counted
+// from 1, or all steps. failure is why the user's request failed, or "" if it succeeded.
+func (l *Lab) SendNext(ctx context.Context, name string, operation int) (failure string, err error) {
+	c, err := l.Traffic(ctx)
+	if err != nil {
+		return "", err
+	}
+	return c.SendNext(ctx, name, operation)
+}
+
 // preparationTimeout is how long RestoreTraffic waits for workloads that write their keys first.
 const preparationTimeout = 30 * time.Second
 

@@ -21,6 +21,7 @@ func (r *Role) Handlers() control.Handlers {
 		MethodShow:              control.Func(r.show),
 		MethodMeasure:           control.Func(r.measure),
 		MethodRestore:           control.Func(r.restore),
+		methodSendNext:          control.Func(r.sendNext),
 		methodPutRows:           control.Func(r.rows.putPiece),
 		methodGetRows:           control.Stream(r.rows.sendPieces),
 		telemetry.MethodTraffic: control.Stream(r.watch),

@@ -1,0 +1,130 @@
+// Package invariant measures the invariants of a lab, and tells a new violation from one that an earlier fault has left.
+package invariant
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/internal/printable"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+const (
+	pause  = time.Second     // between two measurements
+	window = 2 * time.Second // of a figure
+)
+
+// Reading is one measurement of an invariant. The zero value is that of one that holds.
+type Reading struct {
+	// Excess is 0 if the invariant holds. Otherwise it is above 0: for a number, the distance from its range.
+	Excess   float64
+	Counted  bool // Excess is a distance
+	Measured string
+	Err      error // why it could not be measured
+}
+
+// WorseThan reports whether a reading shows a violation that an earlier one did not. What a fault has lost stays lost,
+// so the next fault is judged by whether the number gets worse.
+func (r Reading) WorseThan(before Reading) bool { return r.Excess > before.Excess }
+
+// Usable reports whether a later reading can be compared with this one.
+func (r Reading) Usable() bool { return r.Err == nil && (r.Excess == 0 || r.Counted) }
+
+// Since returns what was measured, with the earlier number if that was a violation, too.
+func (r Reading) Since(before Reading) string {
+	if before.Excess > 0 {
+		return r.Measured + ", and " + before.Measured + " before the fault"
+	}
+	return r.Measured
+}
+
+// Lab is what invariants are measured in.
+type Lab struct {
+	Seen  *observe.Buffer
+	Nodes check.Nodes // nil if the lab cannot run commands
+	// Hide removes secrets from the output of commands.
+	Hide func(text string) string
+	// Patience is how long an invariant without the key within may take to come true.
+	Patience time.Duration
+}
+
+// Read measures an invariant once. If a figure has too few requests, its window may reach back to earliest.
+func (l Lab) Read(ctx context.Context, i format.Invariant, earliest time.Time) Reading {
+	if i.Command != nil {
+		return l.readCommand(ctx, *i.Command)
+	}
+	last := check.Window{End: l.Seen.Last().Time, Length: cmp.Or(i.Window.Std(), window), Earliest: earliest}
+	result := check.Lab{Seen: l.Seen}.Judge(ctx, check.Check{Expect: []string{i.Expect}}, last)
+	switch result.Verdict {
+	case expect.Holds:
+		return Reading{Measured: result.Measured}
+	case expect.Fails:
+		return Reading{Excess: 1, Measured: result.Measured}
+	default:
+		return Reading{Err: errors.New(result.Why)}
+	}
+}
+
+func (l Lab) readCommand(ctx context.Context, c format.Command) Reading {
+	out := check.Run(ctx, l.Nodes, c)
+	r := check.Judge(c, out)
+	if r.Value != nil {
+		counted := Reading{Counted: true, Measured: r.Measured}
+		if r.Verdict == expect.Fails {
+			counted.Excess = math.Abs(*r.Value - check.Nearest(*c.Number, *r.Value))
+		}
+		return counted
+	}
+	// Secrets are hidden in the whole line, before it is shortened.
+	first, _, _ := strings.Cut(out.Text, "\n")
+	measured := cmp.Or(printable.Line(l.Hide(first)), "no output")
+	switch {
+	case r.Verdict == expect.Unknown:
+		return Reading{Err: errors.New(r.Why)}
+	case r.Verdict == expect.Holds:
+		return Reading{Measured: measured}
+	case out.Err != nil:
+		measured = printable.Line(l.Hide(r.Why))
+	case out.Exit != c.Exit:
+		measured = fmt.Sprintf("exit code %d: %s", out.Exit, measured)
+	}
+	return Reading{Excess: math.Inf(1), Measured: measured}
+}
+
+// Await measures an invariant until it is no worse than before, or its time since from is over.
+func (l Lab) Await(ctx context.Context, i format.Invariant, before Reading, from time.Time) Reading {
+	var r Reading
+	// The reading shows whether the time has run out.
+	_ = l.Seen.Repeat(ctx, from.Add(cmp.Or(i.Within.Std(), l.Patience)), pause, func() bool {
+		r = l.Read(ctx, i, from)
+		return r.Err == nil && !r.WorseThan(before)
+	})
+	r.Err = cmp.Or(context.Cause(ctx), r.Err)
+	return r
+}
+
+// Require returns an error unless all invariants hold in a lab without faults.
+func (l Lab) Require(ctx context.Context, all []format.Invariant) error {
+	const next = "correct it under `invariants` in lab.yaml, or repair the lab"
+	from := l.Seen.Now()
+	for _, i := range all {
+		r := l.Await(ctx, i, Reading{}, from)
+		if r.Err != nil {
+			return hint.Wrap(fmt.Errorf("the invariant %q cannot be measured: %w", i.Name, r.Err), next)
+		}
+		if r.Excess > 0 {
+			err := fmt.Errorf("the invariant %q does not hold without any fault (measured: %s)", i.Name, r.Measured)
+			return hint.Wrap(err, next)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,92 @@
+// Package saved writes the parts of the scenario files that repeat what an exploration has found.
+package saved
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/goccy/go-yaml"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+)
+
+var separators = regexp.MustCompile(`[^a-z0-9]+`)
+
+// Name returns words as the name of a file.
+func Name(words string) string {
+	return strings.Trim(separators.ReplaceAllString(strings.ToLower(words), "-"), "-")
+}
+
+// Head returns the keys before the phases. Secrets in the workloads become environment variables. Without workloads,
+// the scenario uses those of the lab.
+func Head(title, lab, variant string, workloads []workload.Spec) string {
+	text := fmt.Sprintf("version: 1\ntitle: %q\nlab: %q\n", title, lab)
+	if variant != "" {
+		text += fmt.Sprintf("variant: %q\n", variant)
+	}
+	return text + workloadsText(workloads)
+}
+
+// workloadsText returns the key workloads of a scenario, without secrets.
+func workloadsText(specs []workload.Spec) string {
+	if len(specs) == 0 {
+		return "# The traffic is that of the lab.\n"
+	}
+	specs = slices.Clone(specs)
+	for i, spec := range specs {
+		spec.Manual = false // it runs as long as the test
+		spec.Duration = 0
+		spec.Requests = 0
+		specs[i] = spec.WithoutSecrets()
+	}
+	exact, _ := json.Marshal(specs) //nolint:errchkjson // they have been sent as JSON
+	// YAML is easier to edit, but its encoder does not preserve every text.
+	var back struct{ Workloads []workload.Spec }
+	text, err := yaml.MarshalWithOptions(map[string]any{"workloads": specs}, yaml.IndentSequence(true))
+	if err == nil && yaml.Unmarshal(text, &back) == nil {
+		if again, err := json.Marshal(back.Workloads); err == nil && slices.Equal(again, exact) {
+			return string(text)
+		}
+	}
+	return "workloads: " + string(exact) + "\n"
+}
+
+// CommandStep returns the step that checks an invariant with a command.
+func CommandStep(i format.Invariant, within time.Duration) string {
+	name := strings.Join(strings.Fields(i.Name), " ")
+	if line := strings.Join(i.Command.Run, " "); workload.Hide(line) != line {
+		return fmt.Sprintf("      # not checked, because its command contains a secret: %s\n", name)
+	}
+	c := i.Command
+	keys := []string{fmt.Sprintf("node: %q, run: %s", c.Node, List(c.Run))}
+	if c.User != "" {
+		keys = append(keys, fmt.Sprintf("user: %q", c.User))
+	}
+	if c.Timeout != 0 {
+		keys = append(keys, "timeout: "+c.Timeout.String())
+	}
+	if c.Exit != 0 {
+		keys = append(keys, fmt.Sprint("exit: ", c.Exit))
+	}
+	if c.Match != "" {
+		keys = append(keys, fmt.Sprintf("match: %q", c.Match))
+	}
+	if number, err := json.Marshal(c.Number); err == nil && c.Number != nil {
+		keys = append(keys, "number: "+strings.ReplaceAll(string(number), ":", ": "))
+	}
+	return fmt.Sprintf("      # %s\n      - {within: %v, run: {%s}}\n", name, within, strings.Join(keys, ", "))
+}
+
+// List returns words as a YAML list in one line.
+func List(words []string) string {
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		quoted[i] = fmt.Sprintf("%q", word)
+	}
+	return "[" + strings.Join(quoted, ", ") + "]"
+}
