@@ -138,6 +138,7 @@ func Kinds() []Kind {
 	return []Kind{
 		kill{}, stop{}, restart{}, pause{}, cpu{}, memory{}, disk{}, fileIO{ioRole}, stress{}, dns{dnsRole}, clock{clockRole},
 		cut{}, isolate{}, partition{}, delay{}, loss{}, rate{}, reorder{}, duplicate{}, reset{}, corrupt{}, slowClose{},
+		request{},
 	}
 }
 

@@ -105,6 +105,8 @@ type Exchange struct {
 	Blocking bool `json:"blocking,omitempty"`
 	// Trace is the ID of the trace that the request names, in hexadecimal digits. Nothing else relates two requests.
 	Trace string `json:"trace,omitempty"`
+	// Fault is the action of the fault on requests that hit this one, such as lose-response.
+	Fault string `json:"fault,omitempty"`
 }
 
 // Tap selects the Exchanges that Snapshots contain. All conditions must be true.

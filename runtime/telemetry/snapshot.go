@@ -201,6 +201,12 @@ type Fault struct {
 	Expires *time.Time `json:"expires,omitempty"` // nil means until it is healed
 	// Verified is the result of measuring the fault's effect after its injection: yes, no or unknown.
 	Verified string `json:"verified"`
+	// A fault on requests has affected Hits requests, the last of which came from Caller, and holds Held of them now.
+	// Refused is the reason why it cannot affect the traffic on its links.
+	Hits    int    `json:"hits,omitempty"`
+	Held    int    `json:"held,omitempty"`
+	Caller  string `json:"caller,omitempty"`
+	Refused string `json:"refused,omitempty"`
 }
 
 // Event is something that happened in the lab: a container started or stopped, a fault started or ended, the leader

@@ -61,6 +61,9 @@ func (e Effect) Equal(f Effect) bool {
 
 // Selective reports whether each packet has to be examined to decide whether the fault affects it.
 func (f Fault) Selective() bool {
+	if f.Kind == Request {
+		return false
+	}
 	return f.Selection.selective() || f.Burst > 1 || f.Kind == Corrupt || f.Kind == SlowClose
 }
 
@@ -111,6 +114,9 @@ func (f Fault) distribution() Distribution {
 func Effects(t Topology, faults []Fault) map[Pair]Effect {
 	effects := map[Pair]Effect{}
 	for _, f := range faults {
+		if f.Kind == Request { // it leaves packets as they are
+			continue
+		}
 		for _, pair := range Pairs(t, f) {
 			effects[pair] = effects[pair].with(f)
 		}

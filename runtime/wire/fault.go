@@ -26,7 +26,7 @@ const (
 	SlowClose Kind = "slow-close" // delays the end of TCP connections by Delay
 )
 
-// Kinds returns all kinds in the order in which the help lists them.
+// Kinds returns the kinds that affect packets, in the order in which the help lists them. Request is not among them.
 func Kinds() []Kind {
 	return []Kind{Cut, Delay, Loss, Rate, Reorder, Duplicate, Reset, Corrupt, SlowClose}
 }
@@ -81,6 +81,8 @@ type Fault struct {
 	// wrong data. Otherwise the kernel drops the packet.
 	Unnoticed bool  `json:"unnoticed,omitempty"`
 	Rate      int64 `json:"rate,omitempty"` // bits per second of IP packets, for each link and direction separately
+	// Request is set for the kind Request.
+	Request *RequestFault `json:"request,omitempty"`
 	// For is the duration of the fault, measured by the helper's clock. 0 means until it is healed.
 	For time.Duration `json:"for_ns,omitempty"`
 }
@@ -133,6 +135,8 @@ func (f Fault) validateTarget() error {
 func (f Fault) validateKind() error {
 	switch f.Kind {
 	case Cut, Reset:
+	case Request:
+		return f.validateRequest()
 	case Delay:
 		if f.Delay == 0 && f.Jitter == 0 {
 			return fmt.Errorf("delay: the delay is missing")
@@ -279,6 +283,8 @@ func (f Fault) strength() string {
 			return percent(f.Probability) + " unnoticed"
 		}
 		return percent(f.Probability)
+	case Request:
+		return f.requestStrength()
 	case SlowClose:
 		return f.Delay.String()
 	case Reorder:

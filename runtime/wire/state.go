@@ -25,6 +25,8 @@ type State struct {
 	Verified Verdict  `json:"verified"`
 	Figure   string   `json:"figure"`          // "1204 packets dropped, none passed", "100.3 ms over 512 packets"
 	Nodes    []string `json:"nodes,omitempty"` // the affected nodes, sorted
+	// Hits is set for the kind Request.
+	Hits Hits `json:"hits,omitzero"`
 }
 
 // Record is a fault in the lab's journal, on links or on nodes. It is written before the fault is applied and stays

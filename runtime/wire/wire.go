@@ -203,6 +203,8 @@ type Capabilities struct {
 	Reset     Capability `json:"reset"`
 	Duplicate Capability `json:"duplicate"`
 	Requests  Capability `json:"requests"` // reading them from the packets
+	// Proxy is the fault on requests.
+	Proxy Capability `json:"proxy"`
 }
 
 // Capability is the mechanism for one thing that the wire does. Mechanism is "" if it is not available. Why gives the reason, or the

@@ -76,6 +76,9 @@ func (a *Agent) possible(f wire.Fault) error {
 				"`sudo modprobe br_netfilter` on the engine's machine loads the module, in case it is missing")
 		}
 	}
+	if f.Kind == wire.Request {
+		return errors.New("this wire cannot apply faults on requests")
+	}
 	return a.holdable(f)
 }
 

@@ -15,6 +15,12 @@ var grpcStatuses = strings.Fields(`OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLIN
 	PERMISSION_DENIED RESOURCE_EXHAUSTED FAILED_PRECONDITION ABORTED OUT_OF_RANGE UNIMPLEMENTED INTERNAL UNAVAILABLE
 	DATA_LOSS UNAUTHENTICATED`)
 
+// GRPCCode returns the number of a gRPC status such as UNAVAILABLE.
+func GRPCCode(status string) (code int, ok bool) {
+	code = slices.Index(grpcStatuses, status)
+	return code, code >= 0
+}
+
 // grpcMethod returns the service and method in a path, such as etcdserverpb.KV/Range.
 func grpcMethod(path string) string {
 	name := strings.TrimPrefix(path, "/")

@@ -70,6 +70,8 @@ func (m Machine) injects(words []string) bool {
 // offers returns the capability that a fault on links needs.
 func (m Machine) offers(f wire.Fault) wire.Capability {
 	switch {
+	case f.Kind == wire.Request:
+		return m.Wire.Proxy
 	case f.Selective(), f.Kind == wire.Reset:
 		return m.Wire.Reset
 	case f.Kind == wire.Cut:
