@@ -28,6 +28,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/wholefile"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/capture"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/handover"
 	"github.com/ddsctl/ddsctl/runtime/wire/journal"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )
@@ -249,12 +250,16 @@ func (a *Agent) apply(faults []*standing) error {
 }
 
 // rules returns the rules for the effects. When a chain leaves a hook, the kernel drops the packets in all of its queues, so chains at
-// hooks stay as long as there is a holder.
+// hooks stay as long as this wire or that of another lab has a holder.
 func (a *Agent) rules(effects map[wire.Pair]wire.Effect) nft.Ruleset {
-	if a.holder == nil {
-		return a.found.Build(a.topology.Networks, effects, 0)
+	if a.holder != nil {
+		return a.found.Build(a.topology.Networks, effects, a.holder.number()).Keeping(a.table.Ruleset())
 	}
-	return a.found.Build(a.topology.Networks, effects, a.holder.number()).Keeping(a.table.Ruleset())
+	rules := a.found.Build(a.topology.Networks, effects, 0)
+	if handover.Needed() {
+		return rules.Keeping(a.table.Ruleset())
+	}
+	return rules
 }
 
 func anyQueued(effects map[wire.Pair]wire.Effect) bool {
@@ -323,7 +328,7 @@ func (a *Agent) Close() error {
 		err = errors.Join(err, a.closeHolder())
 	}
 	if a.table != nil {
-		err = errors.Join(err, a.table.Close())
+		err = errors.Join(err, a.table.Retire())
 	}
 	return err
 }

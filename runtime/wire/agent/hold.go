@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/handover"
 	"github.com/ddsctl/ddsctl/runtime/wire/netem"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 	"github.com/ddsctl/ddsctl/runtime/wire/queue"
@@ -25,7 +26,18 @@ type holder interface {
 	Close() error
 }
 
-type inUserSpace struct{ *queue.Queue }
+type inUserSpace struct {
+	*queue.Queue
+	keeper *handover.Keeper // of the chains of labs that end while packets wait here; may be nil
+}
+
+func (h inUserSpace) Close() error {
+	err := h.Queue.Close()
+	if h.keeper != nil {
+		err = errors.Join(err, h.keeper.Close())
+	}
+	return err
+}
 
 func (h inUserSpace) set(_ wire.Topology, d directory, effects map[wire.Pair]wire.Effect) error {
 	return h.Set(effects, d.subnets)
@@ -92,7 +104,11 @@ func (a *Agent) openHolder() error {
 	if err != nil {
 		return err
 	}
-	a.holder = inUserSpace{q}
+	keeper, err := handover.Listen()
+	if err != nil {
+		a.log.Warn("removing another lab will drop the packets that wait", "why", err)
+	}
+	a.holder = inUserSpace{q, keeper}
 	return nil
 }
 

@@ -26,6 +26,8 @@ type Flow struct {
 	ToPort   int
 	// Patience is how long to wait for the next datagram after all have been sent. Default: 300 ms.
 	Patience time.Duration
+	// Sent is called after the last datagram has been sent, before Patience applies. It may be nil.
+	Sent func()
 }
 
 // Arrival is a datagram that arrived.
@@ -96,6 +98,10 @@ func (f Flow) Run(t testing.TB) []Arrival {
 		if _, err := out.Write(payload); !errors.Is(err, unix.EPERM) { // dropped by a rule in the sender's own namespace
 			require.NoError(t, err)
 		}
+	}
+	if f.Sent != nil {
+		f.Sent()
+		time.Sleep(f.Patience) // the current deadline of the reader may be about to end
 	}
 	done.Store(true)
 	return <-arrived

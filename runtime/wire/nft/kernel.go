@@ -46,7 +46,7 @@ func TableName(project string) string { return "ddsctl-" + project }
 
 // Open creates a project's table in the bridge family, without rules. It fails if another process holds a table with that name.
 func Open(project string) (*Table, error) {
-	return open(TableName(project), Bridge, refusedByEnvironment())
+	return open(currentName(project, Bridge), Bridge, refusedByEnvironment())
 }
 
 // Open creates a project's table on the kernel that was probed, without rules. It fails if another process holds a table with that
@@ -59,7 +59,7 @@ func (f Found) Open(project string) (*Table, error) {
 	if f.Place == InRouting || f.Place == AmongPods {
 		first = IP4
 	}
-	return open(TableName(project), first, f.refused)
+	return open(currentName(project, first), first, f.refused)
 }
 
 func open(name string, first Layer, refused refusal) (*Table, error) {
@@ -89,9 +89,7 @@ func open(name string, first Layer, refused refusal) (*Table, error) {
 
 // create makes the layer's table.
 func (t *Table) create(layer Layer) error {
-	table := &nftables.Table{Name: t.name, Family: map[Layer]nftables.TableFamily{
-		Bridge: nftables.TableFamilyBridge, IP4: nftables.TableFamilyIPv4, IP6: nftables.TableFamilyIPv6, Netdev: nftables.TableFamilyNetdev,
-	}[layer]}
+	table := &nftables.Table{Name: t.name, Family: layer.tableFamily()}
 	err := t.refused.layer(layer)
 	if err == nil {
 		err = createOwned(t.socket, table)
@@ -101,6 +99,13 @@ func (t *Table) create(layer Layer) error {
 	}
 	t.layers[layer] = table
 	return nil
+}
+
+func (l Layer) tableFamily() nftables.TableFamily {
+	return map[Layer]nftables.TableFamily{
+		Bridge: nftables.TableFamilyBridge, Netdev: nftables.TableFamilyNetdev,
+		IP4: nftables.TableFamilyIPv4, IP6: nftables.TableFamilyIPv6,
+	}[l]
 }
 
 // word returns the layer's name in nft(8).
