@@ -29,6 +29,9 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/capture"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/handover"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/proxy"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/takeover"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/track"
 	"github.com/ddsctl/ddsctl/runtime/wire/journal"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )
@@ -52,12 +55,17 @@ type Agent struct {
 	reader  *capture.Reader
 	changed chan struct{} // signals Run that another fault may expire next
 
+	canProxy func() error  // probes the kernel at the first call
+	marks    track.Marks   // from the proxy to the reader
+	stale    chan struct{} // signals Run that the proxy needs other rules
+
 	mu        sync.Mutex // guards the fields below
 	topology  *wire.Topology
 	directory directory
 	table     *nft.Table
-	holder    holder      // nil if no fault needs it
-	faults    []*standing // oldest first
+	holder    holder          // nil if no fault needs it
+	proxy     *takeover.Proxy // nil if neither a fault nor a connection needs it
+	faults    []*standing     // oldest first
 	effects   map[wire.Pair]wire.Effect
 	since     time.Time // when counting started
 	tallies   map[string]*tally
@@ -71,6 +79,7 @@ type standing struct {
 	pairs  []wire.Pair
 	before reading                   // taken when the fault was applied, or when the effects on its pairs last changed
 	stood  map[wire.Pair]wire.Effect // the effects on its pairs at that time
+	rule   *proxy.Rule               // of a fault on requests, once it has been applied
 }
 
 // Files in the folder.
@@ -98,6 +107,9 @@ func New(options Options) (*Agent, error) {
 		return nil, err
 	}
 	a.found = probe(options.Machine)
+	found := a.found
+	a.canProxy = sync.OnceValue(func() error { return checkProxy(found) })
+	a.stale = make(chan struct{}, 1)
 	for _, r := range a.journal.Records() {
 		if r.Link != nil && !r.Overdue {
 			r.Link.ID = r.ID
@@ -226,11 +238,15 @@ func (a *Agent) apply(faults []*standing) error {
 			return err
 		}
 	}
+	diversion, err := a.setProxy(faults)
+	if err != nil {
+		return err
+	}
 	// The holder first: it releases packets that no longer have to wait, and drops those of links that are cut now.
 	if err := a.setHolder(effects); err != nil {
 		return err
 	}
-	if err := a.table.Apply(a.rules(effects)); err != nil {
+	if err := a.table.Apply(a.rules(effects, diversion)); err != nil {
 		err = errors.Join(err, a.setHolder(a.effects))
 		if a.holder != nil && !anyQueued(a.effects) {
 			err = errors.Join(err, a.closeHolder())
@@ -242,21 +258,25 @@ func (a *Agent) apply(faults []*standing) error {
 		if err := a.closeHolder(); err != nil {
 			return err
 		}
-		if err := a.table.Apply(a.rules(effects)); err != nil {
+		if err := a.table.Apply(a.rules(effects, diversion)); err != nil {
 			return err
 		}
 	}
-	return a.mark(faults)
+	return errors.Join(a.closeIdleProxy(diversion), a.mark(faults))
 }
 
 // rules returns the rules for the effects. When a chain leaves a hook, the kernel drops the packets in all of its queues, so chains at
 // hooks stay as long as this wire or that of another lab has a holder.
-func (a *Agent) rules(effects map[wire.Pair]wire.Effect) nft.Ruleset {
+func (a *Agent) rules(effects map[wire.Pair]wire.Effect, diversion nft.Diversion) nft.Ruleset {
+	var queue uint16
 	if a.holder != nil {
-		return a.found.Build(a.topology.Networks, effects, a.holder.number()).Keeping(a.table.Ruleset())
+		queue = a.holder.number()
 	}
-	rules := a.found.Build(a.topology.Networks, effects, 0)
-	if handover.Needed() {
+	rules := a.found.Build(a.topology.Networks, effects, queue)
+	if len(diversion.Pairs) > 0 {
+		rules = a.found.Diverting(rules, diversion)
+	}
+	if a.holder != nil || len(diversion.Pairs) > 0 || handover.Needed() {
 		return rules.Keeping(a.table.Ruleset())
 	}
 	return rules
@@ -321,7 +341,11 @@ func (a *Agent) Close() error {
 	}
 	a.closed = true
 	var err error
-	if a.holder != nil {
+	if a.proxy != nil {
+		release(a.faults)
+		a.proxy.Leave()
+	}
+	if a.holder != nil || a.proxy != nil {
 		err = a.apply(nil) // releases the packets that it holds
 	}
 	if a.holder != nil {

@@ -77,7 +77,7 @@ func (a *Agent) possible(f wire.Fault) error {
 		}
 	}
 	if f.Kind == wire.Request {
-		return errors.New("this wire cannot apply faults on requests")
+		return a.proxiable(f)
 	}
 	return a.holdable(f)
 }
@@ -143,6 +143,7 @@ func (a *Agent) heal(which func(*standing) bool) ([]wire.State, error) {
 			return []wire.State{}, err
 		}
 	}
+	release(over)
 	a.faults = stay
 	a.wake()
 	return healed, nil
@@ -177,6 +178,11 @@ func (a *Agent) state(s *standing, now reading) wire.State {
 		Verified: wire.Unknown, Figure: "no traffic since", Nodes: s.record.Nodes}
 	if a.topology != nil {
 		state.Nodes = a.nodes(s.pairs)
+	}
+	if s.rule != nil {
+		state.Hits = s.rule.Hits()
+		state.Verified, state.Figure = judgeRequests(state.Hits)
+		return state
 	}
 	if now == nil {
 		return state
@@ -222,6 +228,10 @@ func (a *Agent) Run(ctx context.Context) error {
 		case <-ctx.Done():
 			return nil
 		case <-a.changed:
+		case <-a.stale:
+			if err := a.renewRules(); err != nil {
+				a.log.Warn("take the proxy out of the links", "why", err)
+			}
 		case <-due.C:
 			pause = 0
 			if err := a.expire(); err != nil {

@@ -97,7 +97,7 @@ func (a *Agent) Capabilities(context.Context, struct{}) (wire.Capabilities, erro
 	return wire.Capabilities{
 		Kernel:   unix.ByteSliceToString(name.Release[:]),
 		Counters: rules, Cut: rules, Loss: rules, Delay: delay, Reset: reset, Duplicate: duplicate,
-		Requests: readingRequests(),
+		Requests: readingRequests(), Proxy: a.proxyCapability(),
 	}, nil
 }
 

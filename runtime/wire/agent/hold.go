@@ -81,6 +81,18 @@ func (a *Agent) cannotHold() error {
 // queueNumbers is how many of the kernel's queue numbers are tried to find a free one.
 const queueNumbers = 64
 
+// queues returns the numbers of the kernel's queues that this lab tries.
+func (a *Agent) queues() []uint16 {
+	hash := fnv.New32a()
+	_, _ = hash.Write([]byte(a.topology.Project))
+	first := 1 + hash.Sum32()%(1<<16-1-queueNumbers)
+	var numbers []uint16
+	for i := range uint32(queueNumbers) {
+		numbers = append(numbers, uint16(first+i))
+	}
+	return numbers
+}
+
 func (a *Agent) openHolder() error {
 	switch a.found.Means {
 	case nft.NoMeans:
@@ -93,14 +105,7 @@ func (a *Agent) openHolder() error {
 		a.holder = inKernel{lanes}
 		return nil
 	}
-	hash := fnv.New32a()
-	_, _ = hash.Write([]byte(a.topology.Project))
-	first := 1 + hash.Sum32()%(1<<16-1-queueNumbers)
-	var numbers []uint16
-	for i := range uint32(queueNumbers) {
-		numbers = append(numbers, uint16(first+i))
-	}
-	q, err := queue.Open(numbers, a.options.Seed)
+	q, err := queue.Open(a.queues(), a.options.Seed)
 	if err != nil {
 		return err
 	}

@@ -53,6 +53,7 @@ func measureCapabilities(t *testing.T) {
 	for _, v6 := range []bool{false, true} {
 		c.measureLoss(t, v6, figure)
 		c.measureDelay(t, v6, figure)
+		c.measureProxy(t, v6, figure)
 	}
 	c.measureRequests(t, offers, figure)
 	c.measureRate(t, figure)

@@ -75,6 +75,8 @@ func (t *Table) set(s Set) *nftables.Set {
 	case kindLinks:
 		parts = append(parts, nftables.TypeInetService, nftables.TypeInetProto, nftables.TypeMark)
 		set.Dynamic, set.Size, set.HasTimeout = true, s.size, true
+	case kindConnections:
+		parts = append(parts, nftables.TypeInetService, nftables.TypeInetService)
 	case kindPassed:
 		set.Dynamic, set.Size, set.HasTimeout = true, s.size, true
 	case kindFaults:

@@ -83,6 +83,8 @@ const (
 	kindWatched setKind = "watched" // saddr . daddr
 	kindOut     setKind = "out"     // saddr : chain
 	kindIn      setKind = "in"      // daddr : chain
+
+	kindConnections setKind = "connections" // saddr . daddr . sport . dport; Table.Divert sets the elements
 )
 
 // LinksSet returns the name of the set that counts the packets of each link.

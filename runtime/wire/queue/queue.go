@@ -77,16 +77,7 @@ type Queue struct {
 // Open binds to the first of the given kernel queues that no other process uses, in the network namespace of the
 // calling thread. Rules send packets to the queue. Until the first call of Set, packets pass immediately.
 func Open(numbers []uint16, seed uint64) (*Queue, error) {
-	var bound *socket
-	err := errors.New("no queue to choose from")
-	for _, number := range numbers {
-		if bound, err = bind(number); err == nil || !errors.Is(err, errTaken) {
-			break
-		}
-	}
-	if errors.Is(err, errTaken) {
-		err = hint.Wrap(err, "another lab on this host delays packets: heal its faults first")
-	}
+	bound, err := bindAny(numbers)
 	if err != nil {
 		return nil, err
 	}
@@ -100,6 +91,21 @@ func Open(numbers []uint16, seed uint64) (*Queue, error) {
 	}
 	go q.loop()
 	return q, nil
+}
+
+// bindAny opens the first of the kernel's queues that no other process uses.
+func bindAny(numbers []uint16) (*socket, error) {
+	var bound *socket
+	err := errors.New("no queue to choose from")
+	for _, number := range numbers {
+		if bound, err = bind(number); err == nil || !errors.Is(err, errTaken) {
+			break
+		}
+	}
+	if errors.Is(err, errTaken) {
+		err = hint.Wrap(err, "another lab on this host delays packets: heal its faults first")
+	}
+	return bound, err
 }
 
 // Number returns the number of the kernel queue.

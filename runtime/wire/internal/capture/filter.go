@@ -166,7 +166,7 @@ func (p *program) view(f family, scope Scope, drop label) {
 	p.jump(incoming)
 
 	p.place(node)
-	p.at(scope.Bridges, drop)
+	p.at(append([]int{loopbackIndex}, scope.Bridges...), drop) // the wire's proxy gets its packets over loopback
 	p.add(load(isRequest))
 	p.jumpIf(bpf.JumpEqual, 0, outgoing)
 

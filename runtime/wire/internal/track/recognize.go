@@ -173,6 +173,9 @@ const (
 	tlsMaxLength    = 1<<14 + 2048
 )
 
+// IsTLS reports whether a packet begins with a record of TLS.
+func IsTLS(data []byte) bool { return isTLSRecord(data) }
+
 func isTLSRecord(data []byte) bool {
 	return len(data) > tlsHeader && data[0] >= tlsCipherChange && data[0] <= tlsData &&
 		data[1] == 3 && data[2] >= 1 && data[2] <= 3 && tlsLength(data) <= tlsMaxLength

@@ -1,0 +1,300 @@
+package proxy
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/stoppable"
+	"github.com/ddsctl/ddsctl/runtime/wire"
+)
+
+// http1 is HTTP/1.0 and HTTP/1.1. It changes no header, so the two ends see what they would see without it.
+type http1 struct {
+	*ordered
+	tunnel atomic.Bool // the server has switched to another protocol
+}
+
+func newHTTP1(ctx context.Context, c *Connection) directions {
+	p := &http1{ordered: newOrdered(ctx, c)}
+	return directions{
+		requests:  func() error { return p.requests.run(p.request) },
+		responses: func() error { return p.responses.run(p.response) },
+	}
+}
+
+// head is the first line and the headers of a message.
+type head struct {
+	words            [3]string // of the first line
+	size             int
+	length           int64 // of the body, or -1
+	chunked, expects bool
+}
+
+// peekHead reads the next head without passing it.
+func peekHead(f *flow) (head, error) {
+	h := head{length: -1}
+	line, next, err := f.line(0)
+	if err != nil {
+		return h, err
+	}
+	h.words[0], h.words[1], _ = strings.Cut(string(line), " ")
+	h.words[1], h.words[2], _ = strings.Cut(h.words[1], " ")
+	if !strings.HasPrefix(h.words[0], "HTTP/1.") && !strings.HasPrefix(h.words[2], "HTTP/1.") {
+		return h, errMalformed
+	}
+	for {
+		if line, next, err = f.line(next); err != nil || len(line) == 0 {
+			h.size = next
+			return h, err
+		}
+		name, value, _ := bytes.Cut(line, []byte(":"))
+		switch value = bytes.TrimSpace(value); {
+		case isWord(name, "content-length"):
+			if h.length, err = strconv.ParseInt(string(value), 10, 64); err != nil || h.length < 0 {
+				return h, errMalformed
+			}
+		case isWord(name, "transfer-encoding"):
+			h.chunked = bytes.HasSuffix(bytes.ToLower(value), []byte("chunked"))
+		case isWord(name, "expect"):
+			h.expects = true
+		}
+	}
+}
+
+func isWord(text []byte, word string) bool {
+	return len(text) == len(word) && bytes.EqualFold(text, []byte(word))
+}
+
+// passBody passes a body that has a length or chunks.
+func (h head) passBody(f *flow) error {
+	if !h.chunked {
+		return f.pass(max(0, h.length))
+	}
+	for trailers := false; ; {
+		line, next, err := f.line(0)
+		if err != nil {
+			return err
+		}
+		if trailers && len(line) == 0 {
+			return f.pass(int64(next))
+		}
+		if !trailers {
+			digits, _, _ := bytes.Cut(line, []byte(";"))
+			size, err := strconv.ParseUint(string(bytes.TrimSpace(digits)), 16, 31)
+			if err != nil {
+				return errMalformed
+			}
+			if trailers = size == 0; !trailers {
+				next += int(size) + len("\r\n")
+			}
+		}
+		if err := f.pass(int64(next)); err != nil {
+			return err
+		}
+	}
+}
+
+// httpOperation returns the method and the path of a request.
+func httpOperation(method, target string) string {
+	target, _, _ = strings.Cut(target, "?")
+	if _, address, absolute := strings.Cut(target, "://"); absolute && !strings.HasPrefix(target, "/") {
+		_, path, _ := strings.Cut(address, "/")
+		target = "/" + path
+	}
+	return method + " " + target
+}
+
+func (p *http1) request() error {
+	f := p.requests
+	first, err := f.peek(1)
+	switch {
+	case err != nil:
+		return err
+	case p.tunnel.Load():
+		return errMalformed
+	case first[0] == '\r' || first[0] == '\n':
+		return f.pass(1)
+	case first[0] < 'A' || first[0] > 'Z':
+		return errMalformed
+	}
+	h, err := peekHead(f)
+	if err != nil {
+		return err
+	}
+	method := h.words[0]
+	q := request{protocol: "http", operation: httpOperation(method, h.words[1]), offset: f.offset}
+	if h.expects {
+		q.refuses = refuseDuplicate("a request with the header Expect cannot be duplicated")
+	}
+	c := call{hit: p.choose(q)}
+	if method == http.MethodHead || method == http.MethodConnect {
+		c.method = method
+	}
+	if c.hit.action() == wire.ActionError {
+		return p.answer(c.hit, method)
+	}
+	if err := cmp.Or(p.holdRequest(c.hit), p.calls.send(c)); err != nil {
+		return err
+	}
+	pass := func() error {
+		if err := f.pass(int64(h.size)); err != nil {
+			return err
+		}
+		return h.passBody(f)
+	}
+	if c.hit.action() == wire.ActionDuplicate {
+		return p.duplicate(c.hit, method, pass)
+	}
+	return pass()
+}
+
+func refuseDuplicate(reason string) func(string) string {
+	return func(action string) string {
+		if action == wire.ActionDuplicate {
+			return reason
+		}
+		return ""
+	}
+}
+
+// errorStatus returns the HTTP status of an error.
+func (h *hit) errorStatus() int {
+	if status, err := strconv.Atoi(h.fault.Status); err == nil {
+		return status
+	}
+	return http.StatusServiceUnavailable
+}
+
+// errorBody returns the body of an error, and its type.
+func (h *hit) errorBody() (body, contentType string) {
+	if !hasBody(h.errorStatus()) {
+		return "", "text/plain"
+	}
+	if json.Valid([]byte(h.fault.Body)) {
+		return h.fault.Body, "application/json"
+	}
+	return h.fault.Body, "text/plain; charset=utf-8"
+}
+
+func hasBody(status int) bool {
+	return status >= http.StatusOK && status != http.StatusNoContent && status != http.StatusNotModified
+}
+
+// answer sends an error after the earlier responses, and ends the connection, which can no longer be handed back.
+func (p *http1) answer(h *hit, method string) error {
+	p.altered.Store(true)
+	if err := p.requests.divert(io.Discard); err != nil {
+		return err
+	}
+	for !p.calls.empty() {
+		if err := stoppable.Sleep(p.ctx, time.Millisecond); err != nil {
+			return err
+		}
+	}
+	status := h.errorStatus()
+	body, contentType := h.errorBody()
+	text := fmt.Sprintf("HTTP/1.1 %d %s\r\nContent-Type: %s\r\nContent-Length: %d\r\nConnection: close\r\n\r\n",
+		status, http.StatusText(status), contentType, len(body))
+	if method != http.MethodHead {
+		text += body
+	}
+	h.count()
+	if _, err := io.WriteString(p.Client, text); err != nil {
+		return err
+	}
+	if err := p.Client.CloseWrite(); err != nil {
+		return err
+	}
+	return p.requests.passAll()
+}
+
+const tooLarge = "the request is too large to be duplicated"
+
+// duplicate sends the request on a connection of its own, and waits for the response before it passes the original.
+func (p *http1) duplicate(h *hit, method string, pass func() error) error {
+	text, err := p.requests.keep(pass)
+	if err != nil {
+		return err
+	}
+	if text == nil {
+		h.refuse(tooLarge)
+		return nil
+	}
+	ctx, cancel := context.WithCancel(p.ctx)
+	defer cancel()
+	defer context.AfterFunc(h.active, cancel)()
+	conn, err := p.Dial(ctx)
+	if err == nil {
+		defer conn.Close()
+		defer context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now()) })()
+		_, err = conn.Write(text)
+	}
+	if err != nil {
+		h.refuse("the server accepts no second connection for the duplicate: " + err.Error())
+		return nil
+	}
+	h.count()
+	if response, err := http.ReadResponse(bufio.NewReader(conn), &http.Request{Method: method}); err == nil {
+		_, _ = io.Copy(io.Discard, response.Body) // the original follows whatever becomes of the copy
+		_ = response.Body.Close()
+	}
+	return nil
+}
+
+func (p *http1) response() error {
+	f := p.responses
+	first, err := f.peek(1)
+	if err != nil {
+		return err
+	}
+	if first[0] != 'H' {
+		return errMalformed
+	}
+	h, err := peekHead(f)
+	if err != nil {
+		return err
+	}
+	status, err := strconv.Atoi(h.words[1])
+	if err != nil {
+		return errMalformed
+	}
+	c := p.calls.oldest()
+	switches := status == http.StatusSwitchingProtocols || c.method == http.MethodConnect && status/100 == 2
+	if status < http.StatusOK && !switches {
+		return f.pass(int64(h.size))
+	}
+	p.tunnel.Store(switches)
+	err = p.respond(c.hit, func() error {
+		if err := f.pass(int64(h.size)); err != nil || switches || !hasBody(status) || c.method == http.MethodHead {
+			return err
+		}
+		if small, ok := f.to.(*pieces); ok { // the body begins with small pieces, too
+			if err := f.flush(); err != nil {
+				return err
+			}
+			small.size = 0
+		}
+		if !h.chunked && h.length < 0 {
+			return f.passAll()
+		}
+		return h.passBody(f)
+	})
+	if err == nil {
+		err = f.flush()
+	}
+	p.calls.answer()
+	if err == nil && switches {
+		return errMalformed
+	}
+	return err
+}

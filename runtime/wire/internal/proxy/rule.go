@@ -1,0 +1,206 @@
+package proxy
+
+import (
+	"context"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/ddsctl/ddsctl/runtime/wire"
+)
+
+// Rule is a fault on requests, with its counts over all connections. Its methods are safe for concurrent use.
+type Rule struct {
+	fault     wire.RequestFault
+	delay     time.Duration
+	share     float64
+	operation *regexp.Regexp // nil selects all
+	active    context.Context
+	heal      context.CancelFunc
+
+	mu       sync.Mutex
+	random   *rand.Rand
+	matched  int  // requests with the operation
+	possible bool // there was a request in a protocol that allows the action
+	unread   string
+	hits     wire.Hits
+}
+
+// NewRule returns the rule for a valid fault of the kind wire.Request.
+func NewRule(f wire.Fault, seed uint64) *Rule {
+	r := &Rule{fault: *f.Request, delay: f.Delay, share: f.Probability, random: rand.New(rand.NewPCG(seed, seed))}
+	r.active, r.heal = context.WithCancel(context.Background())
+	if r.fault.Operation != "" {
+		r.operation = compile(r.fault.Operation)
+	}
+	return r
+}
+
+// placeholders matches the special parts of an operation that regexp.QuoteMeta has quoted.
+var placeholders = regexp.MustCompile(`\\\*|\\\{[^/]*?\\\}|/\\\.\\\.\\\.$`)
+
+// compile turns an operation as `ddsctl tap` prints it into an expression. Its first word may be in lower case.
+func compile(operation string) *regexp.Regexp {
+	operation = strings.ToValidUTF8(operation, "?")
+	if method, path, ok := strings.Cut(operation, " /"); ok {
+		operation = strings.ToUpper(method) + " /" + path
+	}
+	pattern := placeholders.ReplaceAllStringFunc(regexp.QuoteMeta(operation), func(part string) string {
+		switch {
+		case part == `\*`:
+			return ".*"
+		case part[0] == '/':
+			return "/.*"
+		}
+		return "[^/]*"
+	})
+	if !strings.Contains(operation, "/") {
+		pattern = "(?i)" + pattern
+	}
+	return regexp.MustCompile("^(?:" + pattern + ")$")
+}
+
+// Heal ends the rule, and its holds.
+func (r *Rule) Heal() { r.heal() }
+
+// Hits returns what the rule has done.
+func (r *Rule) Hits() wire.Hits {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	hits := r.hits
+	switch {
+	case hits.Count > 0:
+		hits.Refused = ""
+	case hits.Refused == "" && !r.possible:
+		hits.Refused = r.unread
+	}
+	return hits
+}
+
+// Unreadable notes that a connection on the rule's links has a protocol that Speaks does not accept.
+func (r *Rule) Unreadable(protocol string) {
+	if err := r.fault.Check(protocol); err != nil {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.unread = err.Error()
+	}
+}
+
+// request is what a rule needs to know about a request.
+type request struct {
+	protocol  string
+	operation string
+	detailed  string // another name for it, or ""
+	offset    uint32
+	// refuses returns the reason why an action is impossible for this request, or "". It may be nil.
+	refuses func(action string) string
+}
+
+// selects counts a request, and reports whether the rule is to affect it.
+func (r *Rule) selects(q request) bool {
+	matches := r.operation == nil || r.operation.MatchString(q.operation) ||
+		q.detailed != "" && r.operation.MatchString(q.detailed)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.hits.Seen++
+	if !matches {
+		r.possible = true
+		return false
+	}
+	if err := r.fault.Check(q.protocol); err != nil {
+		r.hits.Refused = err.Error()
+		return false
+	}
+	r.possible = true
+	r.matched++
+	f := r.fault
+	if f.Nth > 0 && r.matched != f.Nth || f.First > 0 && r.matched > f.First {
+		return false
+	}
+	if r.share > 0 && r.random.Float64() >= r.share {
+		return false
+	}
+	if q.refuses != nil && q.refuses(f.Action) != "" {
+		r.hits.Refused = q.refuses(f.Action)
+		return false
+	}
+	return true
+}
+
+// hit is a request that a rule has selected. A nil hit has no action.
+type hit struct {
+	*Rule
+	connection *Connection
+	offset     uint32
+}
+
+// choose shows a request to all rules, and returns the hit of the oldest one that selects it, or nil.
+func (c *Connection) choose(q request) *hit {
+	var chosen *hit
+	for _, r := range c.Rules() {
+		if r.active.Err() == nil && r.selects(q) && chosen == nil {
+			chosen = &hit{Rule: r, connection: c, offset: q.offset}
+		}
+	}
+	return chosen
+}
+
+// action returns what is to be done with the request: "" for nothing, also if the fault has been healed meanwhile.
+func (h *hit) action() string {
+	if h == nil || h.active.Err() != nil {
+		return ""
+	}
+	return h.fault.Action
+}
+
+// count records that the action is carried out. Call it before the client can notice.
+func (h *hit) count() { h.record(0) }
+
+func (h *hit) record(held int) {
+	h.connection.Mark(h.offset, h.fault.Action)
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.hits.Count++
+	h.hits.Held += held
+	h.hits.Caller = h.connection.Caller
+}
+
+// refuse records why the action could not be carried out.
+func (h *hit) refuse(reason string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.hits.Refused = reason
+}
+
+// hold counts the hit and waits for the end of its hold. It returns errBroken if what was held is to be dropped.
+func (h *hit) hold(ctx context.Context) error {
+	h.record(1)
+	defer func() {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		h.hits.Held--
+	}()
+	if err := h.wait(ctx, h.delay); err != nil {
+		return err
+	}
+	if h.fault.Drop {
+		return errBroken
+	}
+	return nil
+}
+
+// wait returns after a time, or when the fault is healed. 0 means no limit.
+func (h *hit) wait(ctx context.Context, limit time.Duration) error {
+	var over <-chan time.Time
+	if limit > 0 {
+		over = time.After(limit)
+	}
+	select {
+	case <-over:
+	case <-h.active.Done():
+	case <-ctx.Done():
+	}
+	return ctx.Err()
+}

@@ -1,0 +1,262 @@
+//go:build linux
+
+package takeover
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"log/slog"
+	"maps"
+	"net/netip"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/net/http2"
+
+	"github.com/ddsctl/ddsctl/internal/stoppable"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/proxy"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/track"
+	"github.com/ddsctl/ddsctl/runtime/wire/queue"
+)
+
+// Table diverts the packets of connections to this machine's sockets. *nft.Table implements it.
+type Table interface {
+	Divert(a, b netip.AddrPort, on bool) error
+}
+
+// Options configure a Proxy.
+type Options struct {
+	Queues []uint16 // the numbers of the kernel's queues to choose from
+	Table  Table
+	Marks  *track.Marks // gets the hits
+	// Changed is called when Pairs has changed without a call of Set. It must not block.
+	Changed func()
+	Log     *slog.Logger
+}
+
+// Link is a caller and a server with faults on their requests.
+type Link struct {
+	Caller string
+	Faults []Fault // oldest first
+}
+
+// Fault is a rule for the requests to some ports, or to all.
+type Fault struct {
+	Rule  *proxy.Rule
+	Ports []uint16
+}
+
+// Proxy takes over the connections of some links. Its methods are safe for concurrent use.
+type Proxy struct {
+	table   Table
+	marks   *track.Marks
+	log     *slog.Logger
+	gate    *queue.Gate
+	stop    context.CancelFunc
+	running sync.WaitGroup
+	dialing sync.Map // the addresses of the proxy's own connections
+
+	mu          sync.Mutex // guards the fields below
+	links       map[wire.Pair]Link
+	pairs       map[wire.Pair]bool // the last result of Pairs
+	connections map[ends]*connection
+	senders     senders
+	warned      bool
+}
+
+// Open opens a kernel queue. Rules must send it the packets of the Pairs.
+func Open(o Options) (*Proxy, error) {
+	p := &Proxy{table: o.Table, marks: o.Marks, log: o.Log, connections: map[ends]*connection{}, senders: senders{}}
+	var err error
+	if p.gate, err = queue.OpenGate(o.Queues, p.look); err != nil {
+		return nil, err
+	}
+	ctx, stop := context.WithCancel(context.Background())
+	p.stop = stop
+	p.running.Go(func() {
+		for stoppable.Sleep(ctx, tidyInterval) == nil {
+			if p.tidy(linger) {
+				o.Changed()
+			}
+		}
+	})
+	return p, nil
+}
+
+// Queue returns the number of the kernel queue.
+func (p *Proxy) Queue() uint16 { return p.gate.Number() }
+
+// Set replaces the links.
+func (p *Proxy) Set(links map[wire.Pair]Link) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.links = links
+	for _, c := range p.connections {
+		c.setRules(p.rulesFor(c.ends))
+	}
+}
+
+func (p *Proxy) rulesFor(call ends) []*proxy.Rule {
+	var rules []*proxy.Rule
+	for _, f := range p.links[call.pair()].Faults {
+		if len(f.Ports) == 0 || slices.Contains(f.Ports, call.to.Port()) {
+			rules = append(rules, f.Rule)
+		}
+	}
+	return rules
+}
+
+// Pairs returns the pairs of an nft.Diversion. If there are none, the Proxy can be closed.
+func (p *Proxy) Pairs() map[wire.Pair]bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.pairs = p.needed()
+	maps.DeleteFunc(p.senders, func(e ends, _ *sender) bool { return !p.pairs[e.pair()] && !p.pairs[e.pair().Reverse()] })
+	return p.pairs
+}
+
+func (p *Proxy) needed() map[wire.Pair]bool {
+	pairs := map[wire.Pair]bool{}
+	for _, c := range p.connections {
+		pairs[c.pair()] = pairs[c.pair()] || !c.proxy.Altered() // handing it back needs the queue
+	}
+	for pair := range p.links {
+		pairs[pair] = true
+	}
+	return pairs
+}
+
+// look decides about a packet of a connection that is not diverted.
+func (p *Proxy) look(packet []byte, size int, pass func()) {
+	s, ok := decode(packet, size)
+	if !ok {
+		pass()
+		return
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	c := cmp.Or(p.connections[s.ends], p.connections[s.reversed()])
+	if c != nil && c.returned && c.unused.IsZero() { // the next fault has come
+		c.close()
+		delete(p.connections, c.ends)
+		c = nil
+	}
+	if c == nil {
+		p.consider(s)
+	} else if c.leaving != nil && len(c.leaving) < cap(c.leaving) {
+		c.leaving <- waiting{fromClient: s.ends == c.ends, ack: s.Ack, pass: pass}
+		return
+	}
+	pass()
+}
+
+const (
+	// maxConnections limits the proxy's memory. Further connections are left alone.
+	maxConnections = 4096
+	// maxTurns is how often a caller may send data in no known protocol before its connection counts as unreadable.
+	maxTurns = 3
+)
+
+// consider takes over the segment's connection if it begins a request on a link with a fault.
+func (p *Proxy) consider(s *segment) {
+	call, protocol := s.ends, ""
+	first := p.senders.isFirst(s)
+	switch {
+	case s.length == 0 || s.SYN || s.RST:
+	case p.senders.mayCall(s):
+		protocol = p.recognize(s, first)
+	case first:
+		call, protocol = s.reversed(), proxy.Greeting(s.Payload)
+	}
+	rules := p.rulesFor(call)
+	switch {
+	case protocol == "" || len(rules) == 0:
+	case !proxy.Speaks(protocol):
+		for _, r := range rules {
+			r.Unreadable(protocol)
+		}
+	case p.senders.inStep(s) && len(p.connections) < maxConnections:
+		joined := !first && !bytes.HasPrefix(s.Payload, []byte(http2.ClientPreface))
+		err := p.takeOver(s, call, protocol, joined)
+		if err == nil {
+			return
+		}
+		if !p.warned {
+			p.warned = true
+			p.log.Warn("a connection goes past a fault on requests", "why", err)
+		}
+	}
+	p.senders.passed(s)
+}
+
+// recognize returns the protocol of a caller's data, or "" if it is too early to say.
+func (p *Proxy) recognize(s *segment, first bool) string {
+	if track.IsTLS(s.Payload) {
+		return telemetry.ProtocolTLS
+	}
+	protocol := proxy.Recognize(s.Payload)
+	const asksForEncryption = 8 // the size of PostgreSQL's question; the next packet shows the answer
+	if protocol == "postgresql" && s.length == asksForEncryption {
+		return ""
+	}
+	if own := p.senders[s.ends]; protocol == "" && (first || own != nil && own.turns >= maxTurns) {
+		return telemetry.ProtocolUnknown
+	}
+	return protocol
+}
+
+const (
+	tidyInterval = 100 * time.Millisecond
+	// linger is how long a connection stays in the proxy after its last fault, because another one often follows.
+	linger = time.Second
+)
+
+// tidy hands back the connections that have had no fault for some time. It reports whether Pairs has changed.
+func (p *Proxy) tidy(after time.Duration) bool {
+	var all sync.WaitGroup
+	p.mu.Lock()
+	for _, c := range p.connections {
+		switch {
+		case c.unused.IsZero() || time.Since(c.unused) < after:
+		case c.proxy.Altered():
+			p.running.Go(c.proxy.Retire)
+		case p.pairs[c.pair()]:
+			all.Go(func() { p.handBack(c) })
+		}
+	}
+	p.mu.Unlock()
+	all.Wait()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return !maps.Equal(p.pairs, p.needed())
+}
+
+// closeAttempts is how often Leave tries to hand a busy connection back.
+const closeAttempts = 5
+
+// Leave hands back the connections that it can, and resets the others. The rules must still be in place.
+func (p *Proxy) Leave() {
+	p.Set(nil)
+	for range closeAttempts {
+		p.tidy(0)
+		time.Sleep(2 * strayTime)
+	}
+	p.mu.Lock()
+	for _, c := range p.connections {
+		c.cancel()
+	}
+	p.mu.Unlock()
+	p.stop()
+	p.running.Wait()
+}
+
+// Close closes the queue. Call it when there are no Pairs, after the rules were removed.
+func (p *Proxy) Close() error {
+	p.stop()
+	p.running.Wait()
+	return p.gate.Close()
+}
