@@ -120,21 +120,32 @@ func (c *Client) Start(ctx context.Context, specs ...workload.Spec) ([]Status, e
 	if len(specs) == 0 {
 		return nil, nil
 	}
-	ask := StartAsk{Workloads: specs, Rows: map[int]string{}}
-	if slices.ContainsFunc(specs, func(s workload.Spec) bool { return s.Inputs.CSV != "" || len(s.Inputs.Variables) > 0 }) {
-		for i, spec := range specs {
-			if len(spec.Inputs.CSV) > pieceSize {
-				digest, err := c.putRows(ctx, spec.Inputs.CSV)
-				if err != nil {
-					return nil, err
-				}
-				ask.Rows[i] = digest
-				spec.Inputs.CSV = ""
-			}
-			ask.Inputs = append(ask.Inputs, spec.Inputs)
-		}
+	ask, err := c.pack(ctx, specs)
+	if err != nil {
+		return nil, err
 	}
 	return c.start(ctx, ask)
+}
+
+// pack returns the argument for workloads. It sends large CSV files ahead.
+func (c *Client) pack(ctx context.Context, specs []workload.Spec) (StartAsk, error) {
+	ask := StartAsk{Workloads: specs, Rows: map[int]string{}}
+	hasInputs := func(s workload.Spec) bool { return s.Inputs.CSV != "" || len(s.Inputs.Variables) > 0 }
+	if !slices.ContainsFunc(specs, hasInputs) {
+		return ask, nil
+	}
+	for i, spec := range specs {
+		if len(spec.Inputs.CSV) > pieceSize {
+			digest, err := c.putRows(ctx, spec.Inputs.CSV)
+			if err != nil {
+				return ask, err
+			}
+			ask.Rows[i] = digest
+			spec.Inputs.CSV = ""
+		}
+		ask.Inputs = append(ask.Inputs, spec.Inputs)
+	}
+	return ask, nil
 }
 
 // StartOwn starts workloads of the lab by name, such as manual ones or ones that were stopped. Without names, it starts

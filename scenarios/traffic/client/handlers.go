@@ -16,6 +16,7 @@ import (
 func (r *Role) Handlers() control.Handlers {
 	return control.Handlers{
 		MethodStart:             control.Func(r.start),
+		methodStartDeclared:     control.Func(r.startDeclared),
 		MethodStop:              control.Func(r.stop),
 		MethodSet:               control.Func(r.set),
 		MethodShow:              control.Func(r.show),
@@ -31,16 +32,31 @@ func (r *Role) Handlers() control.Handlers {
 func (r *Role) start(_ context.Context, ask StartAsk) ([]Status, error) {
 	var specs []workload.Spec
 	if len(ask.Names) > 0 || len(ask.Workloads) == 0 {
-		names, err := known(ask.Names, slices.Sorted(maps.Keys(r.own)))
+		own := r.declared()
+		names, err := known(ask.Names, slices.Sorted(maps.Keys(own)))
 		if err != nil {
 			return nil, err
 		}
 		for _, name := range names {
-			if len(ask.Names) > 0 || !r.own[name].Manual && !r.runs(name) {
-				specs = append(specs, r.own[name])
+			if len(ask.Names) > 0 || !own[name].Manual && !r.runs(name) {
+				specs = append(specs, own[name])
 			}
 		}
 	}
+	added, err := r.unpack(ask)
+	if err != nil {
+		return nil, err
+	}
+	specs = append(specs, added...)
+	if err := expandable(specs); err != nil { // before a running workload is replaced
+		return nil, err
+	}
+	return r.launchAll(specs)
+}
+
+// unpack returns the Workloads of an argument with their Inputs.
+func (r *Role) unpack(ask StartAsk) ([]workload.Spec, error) {
+	var specs []workload.Spec
 	for i, spec := range ask.Workloads {
 		if i < len(ask.Inputs) {
 			spec.Inputs = ask.Inputs[i]
@@ -56,12 +72,24 @@ func (r *Role) start(_ context.Context, ask StartAsk) ([]Status, error) {
 		}
 		specs = append(specs, spec)
 	}
-	for _, spec := range specs { // before a running workload is replaced
+	return specs, nil
+}
+
+// expandable returns an error if a workload lacks a variable.
+func expandable(specs []workload.Spec) error {
+	for _, spec := range specs {
 		if _, err := spec.Expand(); err != nil {
-			return nil, &control.Error{Code: control.CodeArguments, Text: "workload " + spec.WithDefaults().Name + ": " + err.Error(),
-				Hint: "the lab's workloads get their variables from `ddsctl lab up` or `ddsctl attach`: run it again with the variable"}
+			return &control.Error{
+				Code: control.CodeArguments,
+				Text: "workload " + spec.WithDefaults().Name + ": " + err.Error(),
+				Hint: "set the variable, and run the command again",
+			}
 		}
 	}
+	return nil
+}
+
+func (r *Role) launchAll(specs []workload.Spec) ([]Status, error) {
 	names := make([]string, 0, len(specs))
 	for _, spec := range specs {
 		if err := r.launch(spec); err != nil {
@@ -128,7 +156,7 @@ func (r *Role) show(_ context.Context, ask ShowAsk) ([]packedStatus, error) {
 	r.mu.Lock()
 	names := slices.Collect(maps.Keys(r.running))
 	r.mu.Unlock()
-	for name := range r.own {
+	for name := range r.declared() {
 		if !slices.Contains(names, name) {
 			names = append(names, name)
 		}
@@ -242,7 +270,7 @@ func (r *Role) runningNames() []string {
 func (r *Role) status(names []string, series bool) []Status {
 	all := make([]Status, 0, len(names))
 	for _, name := range names {
-		spec, own := r.own[name]
+		spec, own := r.declared()[name]
 		status := Status{Workload: spec, State: Idle, Own: own}
 		if s := r.find(name); s != nil {
 			report := s.run.Report()

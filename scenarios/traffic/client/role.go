@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/nearest"
@@ -41,7 +42,7 @@ const keptSeconds = 3600
 // Role generates the traffic of a lab.
 type Role struct {
 	options Options
-	own     map[string]workload.Spec
+	own     atomic.Pointer[map[string]workload.Spec] // the map never changes
 	rows    rowFiles
 
 	mu      sync.Mutex
@@ -65,18 +66,32 @@ func New(options Options) (*Role, error) {
 	if options.Log == nil {
 		options.Log = slog.New(slog.DiscardHandler)
 	}
-	r := &Role{options: options, own: map[string]workload.Spec{}, running: map[string]*started{}, readers: map[*reader]bool{}}
-	for i, spec := range options.Workloads {
+	own, err := byName(options.Workloads)
+	if err != nil {
+		return nil, err
+	}
+	r := &Role{options: options, running: map[string]*started{}, readers: map[*reader]bool{}}
+	r.own.Store(&own)
+	return r, nil
+}
+
+// declared returns the lab's own workloads.
+func (r *Role) declared() map[string]workload.Spec { return *r.own.Load() }
+
+// byName validates workloads, and returns them with their defaults.
+func byName(specs []workload.Spec) (map[string]workload.Spec, error) {
+	named := map[string]workload.Spec{}
+	for i, spec := range specs {
 		if err := spec.Validate(); err != nil {
 			return nil, fmt.Errorf("workload %s: %w", cmp.Or(spec.Name, fmt.Sprint("number ", i+1)), err)
 		}
 		spec = spec.WithDefaults()
-		if _, taken := r.own[spec.Name]; taken {
+		if _, taken := named[spec.Name]; taken {
 			return nil, fmt.Errorf("two workloads are called %s: give each its own name", spec.Name)
 		}
-		r.own[spec.Name] = spec
+		named[spec.Name] = spec
 	}
-	return r, nil
+	return named, nil
 }
 
 // Run starts the lab's own workloads and generates traffic until ctx ends. Then it stops all workloads and waits for
@@ -104,11 +119,12 @@ func (r *Role) Run(ctx context.Context) error {
 
 // startOwn starts the lab's own workloads, except for manual ones and those that already run as declared.
 func (r *Role) startOwn() {
-	for _, name := range slices.Sorted(maps.Keys(r.own)) {
-		if r.own[name].Manual || r.asDeclared(name) {
+	own := r.declared()
+	for _, name := range slices.Sorted(maps.Keys(own)) {
+		if own[name].Manual || r.asDeclared(name) {
 			continue
 		}
-		if err := r.launch(r.own[name]); err != nil {
+		if err := r.launch(own[name]); err != nil {
 			r.options.Log.Error("workload not started", "workload", name, "error", err)
 		}
 	}
@@ -120,7 +136,7 @@ func (r *Role) asDeclared(name string) bool {
 	if s == nil || over(s.run) || s.run.State() == traffic.Paused {
 		return false
 	}
-	own, ok := r.own[name]
+	own, ok := r.declared()[name]
 	return ok && !own.Manual && reflect.DeepEqual(s.run.Workload(), own)
 }
 

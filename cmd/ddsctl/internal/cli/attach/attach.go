@@ -28,6 +28,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/launch"
+	trafficclient "github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 type attachOptions struct {
@@ -143,8 +144,17 @@ func attach(ctx context.Context, ws *workspace.Workspace, o attachOptions, args 
 	if err != nil {
 		return err
 	}
+	before := state
 	if state, err = client.State(ctx, name); err != nil {
 		return err
+	}
+	if o.traffic && !o.noClient && o.network == "" {
+		if len(workloads) == 0 {
+			ws.Warn("--traffic has nothing to start: the project has no lab.yaml with `workloads`")
+		}
+		if err := resumeTraffic(ctx, client, name, before, state, workloads); err != nil {
+			return fmt.Errorf("start the traffic of %s: %w", name, err)
+		}
 	}
 	data := attachResult{Name: name, Source: lab.Source, Changed: result.Changed(), Services: workspace.ServicesOf(lab),
 		Links: append([]labs.FoundLink{}, lab.FoundLinks()...), Notes: append([]string{}, lab.Notes...), Helpers: map[string]string{},
@@ -159,6 +169,24 @@ func attach(ctx context.Context, ws *workspace.Workspace, o attachOptions, args 
 	}
 	sayAttached(ws.Console, data)
 	return nil
+}
+
+// resumeTraffic starts the workloads that are not manual, if the traffic client has been running since an earlier
+// `attach`. A new client does that by itself.
+func resumeTraffic(
+	ctx context.Context, e helper.Engine, project string, before, now engine.State, workloads []workload.Spec,
+) error {
+	old, _ := helper.Find(before, engine.HelperClient)
+	if current, _ := helper.Find(now, engine.HelperClient); !old.Running() || current.ID != old.ID {
+		return nil
+	}
+	connection, err := helper.DialIn(ctx, e, now, project, engine.HelperClient)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = connection.Close() }()
+	_, err = trafficclient.Dial(connection).StartDeclared(ctx, workloads)
+	return err
 }
 
 func tryAttached(name string) []format.Try {

@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"charm.land/lipgloss/v2"
@@ -87,15 +88,7 @@ func showStatus(ctx context.Context, ws *workspace.Workspace, o statusOptions, a
 		return err
 	}
 	var all []labStatus
-	ask := func(lab workspace.Lab) (labStatus, error) {
-		lab.Lenient = true
-		lab, definition, err := ws.HealOverdue(ctx, lab)
-		if err != nil {
-			return labStatus{}, err
-		}
-		lab.Opened = definition
-		return statusOf(ctx, ws, lab, o)
-	}
+	ask := func(lab workspace.Lab) (labStatus, error) { return statusOf(ctx, ws, lab, o) }
 	preferred := slices.IndexFunc(running, func(l workspace.Lab) bool { return l.Preferred })
 	switch {
 	case len(args) == 1 || preferred >= 0:
@@ -152,23 +145,24 @@ func statusOf(ctx context.Context, ws *workspace.Workspace, lab workspace.Lab, o
 	if err != nil {
 		return labStatus{}, err
 	}
-	var options status.Options
-	if spec, ok := ws.SpecOf(ctx, lab); ok {
-		options = lookOptions(spec)
+	lab, options, err := prepare(ctx, ws, lab)
+	if err != nil {
+		return labStatus{}, err
 	}
-	if o.probe || lab.Opened != nil { // healOverdue only opens a lab if faults may be active
+	if o.probe {
 		options.Healthchecks = nil
 	}
 	options.Dialer = dialer(client.Address())
-	nodes, err := status.Of(ctx, client, lab.State.Containers, options)
+	containers := slices.DeleteFunc(slices.Clone(lab.State.Containers), func(c engine.Container) bool {
+		return c.Helper() != "" && !o.all
+	})
+	nodes, err := status.Of(ctx, client, containers, options)
 	if err != nil {
 		return labStatus{}, err
 	}
 	result := labStatus{Name: lab.Name, Lab: lab.Slug, Source: lab.Source, Attached: lab.Attached(), Ready: true, Nodes: []nodeStatus{}, Networks: []string{}, Volumes: []string{}}
 	for _, n := range nodes {
-		if n.Container.Helper() == "" || o.all {
-			result.Nodes = append(result.Nodes, nodeStatusOf(n))
-		}
+		result.Nodes = append(result.Nodes, nodeStatusOf(n))
 		if n.Container.Helper() == "" && n.Health != telemetry.HealthReady && n.Health != telemetry.HealthUnknown && !done(n) {
 			result.Ready = false
 		}
@@ -181,6 +175,25 @@ func statusOf(ctx context.Context, ws *workspace.Workspace, lab workspace.Lab, o
 	}
 	result.Ready = result.Ready && len(nodes) > 0
 	return result, nil
+}
+
+// prepare heals the expired faults of a lab, and reads from its files how to check its nodes. It does both at once,
+// because the first mostly waits for the engine.
+func prepare(ctx context.Context, ws *workspace.Workspace, lab workspace.Lab) (workspace.Lab, status.Options, error) {
+	lab.Lenient = true
+	var options status.Options
+	var reading sync.WaitGroup
+	reading.Go(func() {
+		if spec, ok := ws.SpecOf(ctx, lab); ok {
+			options = lookOptions(spec)
+		}
+	})
+	healed, opened, err := ws.HealOverdue(ctx, lab)
+	reading.Wait()
+	if opened != nil { // a lab is only opened if faults may be active
+		options.Healthchecks = nil
+	}
+	return healed, options, err
 }
 
 // done reports whether a container ended successfully, such as a one-time job.

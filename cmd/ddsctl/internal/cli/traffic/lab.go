@@ -28,9 +28,9 @@ import (
 	trafficclient "github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
-// withTraffic opens the lab that arguments of the form [LAB] WORKLOAD... refer to, and calls do with its traffic client
-// and the remaining arguments.
-func withTraffic(ctx context.Context, ws *workspace.Workspace, args []string, do func(*trafficclient.Client, []string) error) (err error) {
+// withLab opens the lab that arguments of the form [LAB] WORKLOAD... refer to, and calls do with it and the remaining
+// arguments.
+func withLab(ctx context.Context, ws *workspace.Workspace, args []string, do func(*live.Lab, []string) error) error {
 	picked, names, err := ws.Split(ctx, args, pickTraffic)
 	if err != nil {
 		return err
@@ -40,15 +40,24 @@ func withTraffic(ctx context.Context, ws *workspace.Workspace, args []string, do
 		return err
 	}
 	defer lab.Close() // read-only use, so an error in Close does not matter
-	return onLab(ctx, ws.Console, lab, names, do)
+	return forUser(do(lab, names))
 }
 
-func onLab(ctx context.Context, con *console.Console, lab *live.Lab, names []string, do func(*trafficclient.Client, []string) error) error {
-	client, err := lab.Traffic(ctx)
-	if err != nil {
-		return err
-	}
-	err = do(client, names)
+// withTraffic is like withLab, but calls do with the lab's traffic client.
+func withTraffic(
+	ctx context.Context, ws *workspace.Workspace, args []string, do func(*trafficclient.Client, []string) error,
+) error {
+	return withLab(ctx, ws, args, func(lab *live.Lab, names []string) error {
+		client, err := lab.Traffic(ctx)
+		if err != nil {
+			return err
+		}
+		return do(client, names)
+	})
+}
+
+// forUser removes the traffic client's name from an error about the user's arguments.
+func forUser(err error) error {
 	var told *control.Error
 	if errors.As(err, &told) && told.Code == control.CodeArguments { // the user made a mistake, not the program
 		err = errors.New(told.Text)
@@ -87,8 +96,10 @@ func newStartCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "start [LAB] [WORKLOAD...]",
 		Short: "Start traffic in a running lab",
-		Long: `Starts workloads of the lab by name. Without names, it starts all of the lab's
-workloads that are not running yet, except those marked manual.
+		Long: `Starts workloads of the lab by name, as its lab.yaml declares them now. Without
+names, it starts all that are not running yet, except those marked manual. It
+then also restarts those that you have edited, and stops those that you have
+removed from the file.
 
 --target or --file starts a new workload. If a running workload has the same
 name, it is replaced. Addresses use the names of the lab's services.`,
@@ -124,7 +135,9 @@ func trafficStart(ctx context.Context, ws *workspace.Workspace, flags changed, o
 				"add an address, such as --target redis://twemproxy:22121, or change a running workload with `ddsctl traffic set`"))
 		}
 		command.Unused(o.workload.cmd, "without --target or --file", detailFlags...)
-		return withTraffic(ctx, ws, args, func(c *trafficclient.Client, names []string) error { return startOwn(ctx, ws.Console, c, names) })
+		return withLab(ctx, ws, args, func(lab *live.Lab, names []string) error {
+			return startOwn(ctx, ws, lab, names)
+		})
 	}
 	if !flags.Changed("for") {
 		o.workload.duration = 0
@@ -153,14 +166,22 @@ func trafficStart(ctx context.Context, ws *workspace.Workspace, flags changed, o
 }
 
 // startOwn starts workloads of the lab. If there is none to start, it says why.
-func startOwn(ctx context.Context, con *console.Console, c *trafficclient.Client, names []string) error {
-	started, err := c.StartOwn(ctx, names...)
+func startOwn(ctx context.Context, ws *workspace.Workspace, lab *live.Lab, names []string) error {
+	started, err := ws.StartTraffic(ctx, lab, names...)
 	if err != nil {
 		return err
 	}
 	if len(started) > 0 {
-		return printLoads(con, started)
+		return printLoads(ws.Console, started)
 	}
+	c, err := lab.Traffic(ctx)
+	if err != nil {
+		return err
+	}
+	return nothingToStart(ctx, ws.Console, c)
+}
+
+func nothingToStart(ctx context.Context, con *console.Console, c *trafficclient.Client) error {
 	all, err := c.Show(ctx, false)
 	if err != nil {
 		return err
@@ -184,7 +205,7 @@ func startOwn(ctx context.Context, con *console.Console, c *trafficclient.Client
 	if len(manual) > 0 {
 		con.Say("nothing to start without a name; manual workloads start with: ddsctl traffic start %s", strings.Join(manual, " "))
 	}
-	return printLoads(con, started)
+	return printLoads(con, []trafficclient.Status{})
 }
 
 // redacted returns the statuses without the secrets of their workloads.

@@ -30,7 +30,7 @@ func (s showing) Call(_ context.Context, method string, _, reply any) error {
 func TestStartSaysWhyItStartsNothing(t *testing.T) {
 	var out strings.Builder
 	con := console.New(nil, &out, &out)
-	err := startOwn(t.Context(), con, trafficclient.Dial(showing{statuses: `[]`}), nil)
+	err := nothingToStart(t.Context(), con, trafficclient.Dial(showing{statuses: `[]`}))
 	require.ErrorContains(t, err, "has no workloads")
 	require.Contains(t, hint.Of(err), "--target")
 	require.NoError(t, startOwn(t.Context(), con, trafficclient.Dial(showing{statuses: `[
