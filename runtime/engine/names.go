@@ -8,13 +8,16 @@ import (
 )
 
 // NodeNames returns the containers' node names by container ID: SERVICE-NUMBER, or SERVICE if the service has exactly
-// one container. A helper is named after its kind (client, wire), unless a service of the lab has that name. A
+// one replica. A helper is named after its kind (client, wire), unless a service of the lab has that name. A
 // container that was created for a single command keeps its name in the engine.
 func NodeNames(containers []Container) map[string]string {
 	replicas := map[string]int{}
+	counted := map[string]bool{} // while Compose recreates a replica, two containers have its number
 	for _, c := range containers {
-		if !c.OneOff() {
+		name := ReplicaName(c.Service, c.Number)
+		if !c.OneOff() && !counted[name] {
 			replicas[c.Service]++
+			counted[name] = c.Number > 0
 		}
 	}
 	names := make(map[string]string, len(containers))

@@ -25,3 +25,8 @@ func TestAHelperIsCalledByWhatItIs(t *testing.T) {
 	require.Equal(t, map[string]string{"a": "client", "h": "ddsctl-client"},
 		NodeNames([]Container{{ID: "a", Service: "client"}, {ID: "h", Service: "ddsctl-client", Labels: helper}}), "a service of the lab comes first")
 }
+
+func TestAServiceKeepsItsNameWhileComposeRecreatesItsContainer(t *testing.T) {
+	containers := []Container{{ID: "old", Service: "api", Number: 1}, {ID: "new", Service: "api", Number: 1}}
+	require.Equal(t, map[string]string{"old": "api", "new": "api"}, NodeNames(containers))
+}

@@ -1,5 +1,5 @@
 // Package topology draws the topology of a lab: services in layers, from the clients to the last servers, with the
-// declared links and those that carry traffic. It remembers all nodes, so that a node that dies keeps its place.
+// declared links and those that carry traffic. A node that dies keeps its place until it is removed.
 package topology
 
 import (
@@ -10,9 +10,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
-
-// ghostTime is how long a removed node stays visible when new nodes appear.
-const ghostTime = 30 * time.Second
 
 // outsiders are ends of links that are not nodes of the lab.
 var outsiders = []string{"host", "outside"}
@@ -47,6 +44,7 @@ type link struct {
 	bytes, packets     float64 // per second, in both directions
 	load               load
 	habit              habit
+	activity           activity
 	lag                float64 // of a subscriber; negative if unknown
 	faults             []telemetry.Fault
 	present            bool
@@ -56,7 +54,10 @@ func (l *link) active() bool { return l.bytes > 0 || l.packets > 0 || l.load.rat
 
 // reset clears the figures of the last Snapshot.
 func (l *link) reset() {
-	*l = link{from: l.from, to: l.to, declared: l.declared, observed: l.observed, habit: l.habit, lag: -1}
+	*l = link{
+		from: l.from, to: l.to, declared: l.declared, observed: l.observed,
+		habit: l.habit, activity: l.activity, lag: -1,
+	}
 }
 
 // withFaults returns faults with those of more that it does not contain yet.
@@ -71,7 +72,7 @@ func withFaults(faults, more []telemetry.Fault) []telemetry.Fault {
 
 type linkName struct{ from, to string }
 
-// Memory is the structure of a lab: all nodes and links seen so far. Its version changes together with the structure,
+// Memory is the structure of a lab: its nodes and links. Its version changes together with the structure,
 // but not if a node dies or a rate changes.
 type Memory struct {
 	nodes   map[string]*node
@@ -131,8 +132,8 @@ func (m *Memory) Update(s telemetry.Snapshot) {
 		}
 		changed = m.seeLink(seen, s.Faults) || changed
 	}
-	if changed = m.dropRenamed() || changed; changed {
-		m.forget(ghostTime)
+	changed = m.dropRenamed() || changed
+	if m.expire(s) || changed {
 		m.arrange()
 	}
 	m.listen(s.Links)
@@ -225,6 +226,7 @@ func (m *Memory) seeLink(seen telemetry.Link, faults []telemetry.Fault) (fresh b
 		m.links[name] = l
 	}
 	l.present = true
+	l.activity.see(seen, m.clock)
 	l.declared, l.observed = l.declared || seen.Declared || seen.Loopback, l.observed || seen.Observed
 	l.bytes += seen.Forward.BytesPerSecond + seen.Backward.BytesPerSecond
 	l.packets += seen.Forward.PacketsPerSecond + seen.Backward.PacketsPerSecond
@@ -293,34 +295,6 @@ func targetHost(target string) string {
 	return target
 }
 
-// Forget removes nodes and links that no longer exist, and closes the gaps.
-func (m *Memory) Forget() {
-	m.forget(0)
-	m.arrange()
-}
-
-func (m *Memory) forget(after time.Duration) {
-	for name, n := range m.nodes {
-		if !n.present && (after == 0 || m.clock.Sub(n.seen) > after) {
-			delete(m.nodes, name)
-		}
-	}
-	for name := range m.links {
-		if m.nodes[name.from] == nil || m.nodes[name.to] == nil {
-			delete(m.links, name)
-		}
-	}
-	for name := range m.flows {
-		if m.nodes[name.from] == nil && m.nodes[name.to] == nil {
-			delete(m.flows, name)
-		}
-	}
-	if after == 0 { // those that are in use return with the next Snapshot
-		clear(m.topics)
-		clear(m.flows)
-	}
-}
-
 func (m *Memory) arrange() {
 	m.version++
 	m.byNeed = nil
@@ -333,7 +307,9 @@ func (m *Memory) arrange() {
 		return cmp.Or(-compareBool(a.root(), b.root()), cmp.Compare(a.family, b.family), natural(a.Service, b.Service), cmp.Compare(a.Number, b.Number), cmp.Compare(a.Name, b.Name))
 	})
 	for _, l := range m.links {
-		m.edges = append(m.edges, l)
+		if !l.activity.dormant {
+			m.edges = append(m.edges, l)
+		}
 	}
 	slices.SortFunc(m.edges, func(a, b *link) int {
 		return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to))

@@ -112,7 +112,7 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 	containers := helper.Nodes(in.State)
 	names := engine.NodeNames(containers)
 	for _, c := range in.State.Containers {
-		a.names[c.ID] = cmp.Or(names[c.ID], c.Helper(), c.Name)
+		a.names[c.ID] = cmp.Or(names[c.ID], c.Helper(), a.names[c.ID], c.Name)
 	}
 	if in.Records != nil {
 		a.concealed = fault.Concealed(in.Records)

@@ -33,8 +33,8 @@ func TestStartSaysWhyItStartsNothing(t *testing.T) {
 	err := nothingToStart(t.Context(), con, trafficclient.Dial(showing{statuses: `[]`}))
 	require.ErrorContains(t, err, "has no workloads")
 	require.Contains(t, hint.Of(err), "--target")
-	require.NoError(t, startOwn(t.Context(), con, trafficclient.Dial(showing{statuses: `[
-		{"workload": {"name": "a"}, "state": "running"}, {"workload": {"name": "b"}, "state": "idle", "own": true}]`}), nil))
+	require.NoError(t, nothingToStart(t.Context(), con, trafficclient.Dial(showing{statuses: `[
+		{"workload": {"name": "a"}, "state": "running"}, {"workload": {"name": "b"}, "state": "idle", "own": true}]`})))
 	require.Contains(t, out.String(), "already running: a\n")
 	require.Contains(t, out.String(), "ddsctl traffic start b\n")
 }
