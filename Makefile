@@ -26,7 +26,7 @@ export GOFLAGS := -trimpath $(GOFLAGS)
 
 # ENGINE=current runs any target on the current Docker, ENGINE=machine on the engine that `docker` uses.
 # The targets that play labs use the current Docker if this machine can run it.
-PLAYING = labs-test lessons-test guides-test patterns-test incidents-test explore-test
+PLAYING = labs-test lessons-test guides-test patterns-test incidents-test explore-test calls-test
 ENGINE ?= $(if $(filter $(PLAYING),$(MAKECMDGOALS)),$(shell .ci/current-docker --default),machine)
 
 ifeq ($(filter current machine,$(ENGINE)),)
@@ -164,6 +164,10 @@ faults-test: setup ## compare what nodes reach with `ddsctl fault list` during r
 explore-test: setup build ## let `ddsctl explore` find the planted flaws of three projects (40 minutes)
 	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestPlantedFlaws' -count=1 -timeout 90m -v
 	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestDockerScripts$$/docker/gates' -count=1
+
+.PHONY: calls-test
+calls-test: setup ## let `ddsctl explore --calls` find five planted flaws, and repeat each saved scenario ten times (20 minutes)
+	DDSCTL_CALLS_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestCallsOfATicketShop' -count=1 -timeout 90m -v
 
 .PHONY: author-test
 author-test: setup ## let `ddsctl lab test` find the planted mistakes of a lab and of a program (a minute)

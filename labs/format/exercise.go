@@ -143,7 +143,7 @@ type Tolerance struct {
 	Relative float64 `json:"relative,omitempty" yaml:"relative,omitempty" jsonschema:"minimum=0,maximum=1"`
 }
 
-// Step is an action on the running lab. It has exactly one of inject, heal, traffic, run, wait and until.
+// Step is an action on the running lab. It has exactly one key besides within.
 type Step struct {
 	// Inject are the arguments of `ddsctl fault inject`, such as [kill, redis-2].
 	Inject []string `json:"inject,omitempty" yaml:"inject,omitempty"`
@@ -158,8 +158,32 @@ type Step struct {
 	// Until is a condition to wait for, such as max(stat:queue_waiting) < 2 or errors < 1% for 3s. Use it if an earlier
 	// check leaves something behind that would affect the measurement.
 	Until string `json:"until,omitempty" yaml:"until,omitempty"`
-	// Within is the timeout of until (default: 1m), or how long run is repeated until it has the expected result.
+	// Send lets one more user of a workload act, also if it is paused. The step does not wait for the response.
+	Send *Send `json:"send,omitempty" yaml:"send,omitempty"`
+	// Await waits until the latest fault on requests has hit one (hit) or holds one (held), or until all requests of
+	// send have ended (response). In later faults, {caller} stands for the node whose request was hit.
+	Await string `json:"await,omitempty" yaml:"await,omitempty" jsonschema:"enum=hit,enum=held,enum=response"`
+	// Release heals the faults on requests, so that held requests and responses go on. Other faults stay.
+	Release bool `json:"release,omitempty" yaml:"release,omitempty"`
+	// Within is the timeout of until and await (default: 1m), or how long run is repeated until it has the expected
+	// result.
 	Within workload.Duration `json:"within,omitempty" yaml:"within,omitempty"`
+}
+
+// The values of a step's key await, and the target of a fault that stands for the node whose request was hit.
+const (
+	AwaitHit      = "hit"
+	AwaitHeld     = "held"
+	AwaitResponse = "response"
+	Caller        = "{caller}"
+)
+
+// Send is the action of one user: an operation of a workload's mix, or all of its steps.
+type Send struct {
+	// Workload is the name of the workload. Default: the only one.
+	Workload string `json:"workload,omitempty" yaml:"workload,omitempty"`
+	// Operation is the number of the operation in the mix. Default: 1.
+	Operation int `json:"operation,omitempty" yaml:"operation,omitempty" jsonschema:"minimum=1"`
 }
 
 // TrafficStep changes a running workload.

@@ -139,6 +139,9 @@ func (c *namesCheck) stepNames(at string, steps []Step, workloads []workload.Spe
 		if s.Traffic != nil {
 			c.workload(strict.Join(at, "traffic"), s.Traffic.Workload, workloads)
 		}
+		if s.Send != nil {
+			c.workload(strict.Join(at, "send"), s.Send.Workload, workloads)
+		}
 	}
 }
 

@@ -155,11 +155,12 @@ func (c *check) steps(at string, steps []Step) {
 	for i, s := range steps {
 		at := fmt.Sprintf("%s[%d]", at, i)
 		c.oneOf(at, "a step", map[string]bool{"inject": s.Inject != nil, "heal": s.Heal, "traffic": s.Traffic != nil,
-			"run": s.Run != nil, "wait": s.Wait != 0, "until": s.Until != ""})
+			"run": s.Run != nil, "wait": s.Wait != 0, "until": s.Until != "",
+			"send": s.Send != nil, "await": s.Await != "", "release": s.Release})
 		c.duration(strict.Join(at, "wait"), s.Wait, time.Millisecond, 10*time.Minute)
 		c.duration(strict.Join(at, "within"), s.Within, time.Second, 10*time.Minute)
-		if s.Within != 0 && s.Until == "" && s.Run == nil {
-			c.add(strict.Join(at, "within"), "within can only be used with until or run")
+		if s.Within != 0 && s.Until == "" && s.Run == nil && s.Await == "" {
+			c.add(strict.Join(at, "within"), "within can only be used with until, await or run")
 		}
 		if s.Run != nil {
 			c.command(strict.Join(at, "run"), *s.Run)

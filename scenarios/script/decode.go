@@ -193,13 +193,14 @@ func (c *check) step(at string, s Step, p Phase) {
 	acts := 0
 	for _, there := range []bool{
 		s.Inject != nil, s.Heal != "", s.Traffic != nil, s.Scale != nil, s.Run != nil, s.Wait > 0, s.Until != "",
+		s.Send != nil, s.Await != "", s.Release,
 	} {
 		if there {
 			acts++
 		}
 	}
 	if acts != 1 {
-		const keys = "inject, heal, traffic, scale, run, wait and until"
+		const keys = "inject, heal, traffic, scale, run, wait, until, send, await and release"
 		c.add(at, "a step needs exactly one of %s; this one has %d", keys, acts)
 	}
 	if s.At < 0 || s.At.Std() > p.For.Std() {
@@ -210,7 +211,7 @@ func (c *check) step(at string, s Step, p Phase) {
 	if s.Wait > p.For {
 		c.add(strict.Join(at, "wait"), "the phase lasts %s, but the step waits for %s", p.For, s.Wait)
 	}
-	if s.Within != 0 && s.When == "" && s.Until == "" && s.Run == nil {
+	if s.Within != 0 && s.When == "" && s.Until == "" && s.Run == nil && s.Await == "" {
 		c.add(strict.Join(at, "within"), "within is the timeout of a condition: add when")
 	}
 	if s.Inject != nil {

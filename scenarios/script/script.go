@@ -83,7 +83,7 @@ type Phase struct {
 	Steps []Step `json:"steps,omitempty" yaml:"steps,omitempty"`
 }
 
-// Step is an action. It has exactly one of inject, heal, traffic, scale, run, wait and until.
+// Step is an action. It has exactly one key besides name, at, when and within.
 type Step struct {
 	// Name is the name for the time of the step in expectations.
 	Name string `json:"name,omitempty" yaml:"name,omitempty" jsonschema:"pattern=^[a-z][a-z0-9_-]*$"`
@@ -92,8 +92,8 @@ type Step struct {
 	// When is a condition to wait for, such as errors > 5% for 3s.
 	When string `json:"when,omitempty" yaml:"when,omitempty"`
 	// Within is the timeout of when. After it, the step is skipped, and the verdict of the run is at best unknown.
-	// Default: the end of the phase. It is also the timeout of until (default: 1m). Without when, it is how long a
-	// command is repeated until it has the expected result.
+	// Default: the end of the phase. It is also the timeout of until and await (default: 1m). Without when, it is how
+	// long a command is repeated until it has the expected result.
 	Within workload.Duration `json:"within,omitempty" yaml:"within,omitempty"`
 	// Inject contains the arguments of `ddsctl fault inject`, such as [kill, redis-2]. With --random, the run's seed
 	// determines the target.
@@ -110,6 +110,13 @@ type Step struct {
 	Wait workload.Duration `json:"wait,omitempty" yaml:"wait,omitempty"`
 	// Until is a condition to wait for, such as errors < 1% for 3s. The step fails if it is not met in time.
 	Until string `json:"until,omitempty" yaml:"until,omitempty"`
+	// Send lets one more user of a workload act, also if it is paused. The step does not wait for the response.
+	Send *format.Send `json:"send,omitempty" yaml:"send,omitempty"`
+	// Await waits until the latest fault on requests has hit one (hit) or holds one (held), or until all requests of
+	// send have ended (response). In later faults, {caller} stands for the node whose request was hit.
+	Await string `json:"await,omitempty" yaml:"await,omitempty" jsonschema:"enum=hit,enum=held,enum=response"`
+	// Release heals the faults on requests, so that held requests and responses go on. Other faults stay.
+	Release bool `json:"release,omitempty" yaml:"release,omitempty"`
 }
 
 // Traffic changes a running workload.

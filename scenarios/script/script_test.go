@@ -68,6 +68,8 @@ func TestEveryMistakeIsNamedWithItsPlace(t *testing.T) {
 		"heal of nothing":      {"heal: kill}", "heal: cut}", `there is no earlier step "cut"`},
 		"two acts":             {"inject: [kill, redis-2]}", "inject: [kill, redis-2], heal: all}", "exactly one of inject, heal"},
 		"no act":               {", inject: [kill, redis-2]}", "}", "this one has 0"},
+		"unknown await":        {"heal: kill}", "await: hold}", "held"},
+		"operation 0":          {"heal: kill}", "send: {operation: -1}}", "at least 1"},
 		"too late":             {"at: 9s", "at: 11s", "the phase lasts 10s"},
 		"within alone":         {"when: errors > 5% for 3s, ", "", "within is the timeout"},
 		"pattern":              {"match: PONG", `match: "("`, "missing closing"},

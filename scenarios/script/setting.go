@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/labs/strict"
@@ -127,6 +128,9 @@ func (c *settingCheck) step(at string, s Step) {
 	if s.Traffic != nil {
 		c.traffic(strict.Join(at, "traffic"), *s.Traffic)
 	}
+	if s.Send != nil {
+		c.workload(strict.Join(at, "send.workload"), s.Send.Workload)
+	}
 	for name := range s.Scale {
 		c.known(strict.Join(at, "scale."+name), "service", name, slices.Collect(maps.Keys(c.services)))
 	}
@@ -139,6 +143,7 @@ func (c *settingCheck) step(at string, s Step) {
 func (c *settingCheck) target(at, name string) {
 	switch {
 	case strings.HasPrefix(name, "label:"): // only containers have labels
+	case name == format.Caller: // only known during the run
 	case !wire.IsPattern(name):
 		c.known(at, "node or service", name, c.ends)
 	case !slices.ContainsFunc(c.ends, func(end string) bool { ok, err := wire.Match(name, end); return ok || err != nil }):

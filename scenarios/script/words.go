@@ -12,13 +12,13 @@ func (s Step) Kind() string {
 	switch {
 	case s.Inject != nil:
 		return "fault"
-	case s.Heal != "":
+	case s.Heal != "", s.Release:
 		return "heal"
-	case s.Traffic != nil:
+	case s.Traffic != nil, s.Send != nil:
 		return "traffic"
 	case s.Scale != nil:
 		return "scale"
-	case s.Wait > 0, s.Until != "":
+	case s.Wait > 0, s.Until != "", s.Await != "":
 		return "wait"
 	default:
 		return "run"
@@ -46,6 +46,14 @@ func (s Step) Words() string {
 		return "wait until " + s.Until
 	case s.Run != nil:
 		return "run in " + s.Run.Node + ": " + strings.Join(s.Run.Run, " ")
+	case s.Send != nil && s.Send.Operation > 1:
+		return strings.TrimSpace(fmt.Sprintf("send operation %d %s", s.Send.Operation, s.Send.Workload))
+	case s.Send != nil:
+		return strings.TrimSpace("send " + s.Send.Workload)
+	case s.Await != "":
+		return "await " + s.Await
+	case s.Release:
+		return "release"
 	}
 	return ""
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/script"
 )
 
 var separators = regexp.MustCompile(`[^a-z0-9]+`)
@@ -81,6 +82,28 @@ func CommandStep(i format.Invariant, within time.Duration) string {
 	}
 	return fmt.Sprintf("      # %s\n      - {within: %v, run: {%s}}\n", name, within, strings.Join(keys, ", "))
 }
+
+// Step returns a step of a phase.
+func Step(s script.Step) string {
+	var line strings.Builder
+	encoder := json.NewEncoder(&line)
+	encoder.SetEscapeHTML(false)
+	_ = encoder.Encode(s) //nolint:errchkjson // a step contains nothing that JSON lacks
+	// JSON is YAML, and is easier to read with spaces and without quotes around its keys.
+	text := jsonToken.ReplaceAllStringFunc(line.String(), func(token string) string {
+		switch {
+		case token == ",":
+			return ", "
+		case strings.HasSuffix(token, ":"):
+			return strings.Trim(token, `":`) + ": "
+		}
+		return token
+	})
+	return "      - " + text
+}
+
+// jsonToken matches a key with its colon, another string, or a comma.
+var jsonToken = regexp.MustCompile(`"(?:[^"\\]|\\.)*":?|,`)
 
 // List returns words as a YAML list in one line.
 func List(words []string) string {

@@ -1,5 +1,6 @@
-// Package step changes a lab: it injects and heals faults, changes traffic, runs commands and waits. Scenarios, their
-// simulations, exercises, lessons, incidents and explorations use its Runner. docs/checks.md describes the keys.
+// Package step changes a lab: it injects and heals faults, changes traffic, runs commands, waits, and stops at calls.
+// Scenarios, their simulations, exercises, lessons, incidents, explorations and sweeps all use its Runner.
+// docs/checks.md describes the keys.
 package step
 
 import (
@@ -20,7 +21,7 @@ import (
 )
 
 const (
-	untilTimeout = time.Minute // the default for a step with until
+	untilTimeout = time.Minute // the default for a step with until or await
 	undoTimeout  = 30 * time.Second
 	commandPause = time.Second
 )
@@ -30,7 +31,10 @@ type Step = script.Step
 
 // Of returns the Step for a step in lab.yaml or incidents.yaml.
 func Of(s format.Step) Step {
-	step := Step{Inject: s.Inject, Run: (*script.Command)(s.Run), Wait: s.Wait, Until: s.Until, Within: s.Within}
+	step := Step{
+		Inject: s.Inject, Run: (*script.Command)(s.Run), Wait: s.Wait, Until: s.Until, Within: s.Within,
+		Send: s.Send, Await: s.Await, Release: s.Release,
+	}
 	if s.Heal {
 		step.Heal = "all"
 	}
@@ -40,7 +44,8 @@ func Of(s format.Step) Step {
 	return step
 }
 
-// Lab is what steps change. For steps with scale, it also needs a method Scale.
+// Lab is what steps change. For steps with scale, it also needs a method Scale; for send and await, those
+// of Calls.
 type Lab interface {
 	check.Nodes
 	Injector
@@ -67,13 +72,14 @@ type Runner struct {
 	number   int                 // of the current step in a scenario
 	injected []string            // IDs of all faults
 	named    map[string][]string // IDs of faults by step
+	calls    calls
 }
 
 // Outcome is what a step has done.
 type Outcome struct {
 	Faults []telemetry.Fault
 	Drawn  bool   // the targets of the faults were chosen at random
-	Output string // of a command
+	Output string // of a command, or why a request that await has waited for has failed
 	// Err is why the step did not succeed. check.VerdictOf tells whether that is a failure of the lab.
 	Err error
 }
@@ -86,6 +92,12 @@ func (r *Runner) Do(ctx context.Context, s Step) Outcome {
 		return r.inject(ctx, s)
 	case s.Run != nil:
 		return r.run(ctx, s)
+	case s.Send != nil:
+		err = r.send(ctx, *s.Send)
+	case s.Await != "":
+		return r.await(ctx, s)
+	case s.Release:
+		err = r.release(ctx)
 	case s.Heal == "all":
 		err = r.Lab.HealAll(ctx)
 	case s.Heal != "" && len(r.named[s.Heal]) == 0:
@@ -109,7 +121,11 @@ func (r *Runner) Do(ctx context.Context, s Step) Outcome {
 }
 
 func (r *Runner) inject(ctx context.Context, s Step) Outcome {
-	spec, err := fault.Parse(s.Inject)
+	words, err := r.calls.withCaller(s.Inject)
+	if err != nil {
+		return Outcome{Err: err}
+	}
+	spec, err := fault.Parse(words)
 	if err != nil {
 		return Outcome{Err: err}
 	}
@@ -127,6 +143,7 @@ func (r *Runner) inject(ctx context.Context, s Step) Outcome {
 		r.injected = append(r.injected, f.ID)
 		r.named[s.Name] = append(r.named[s.Name], f.ID)
 	}
+	r.calls.note(faults)
 	return Outcome{Faults: faults, Drawn: spec.Random, Err: err}
 }
 
@@ -147,19 +164,23 @@ func (r *Runner) run(ctx context.Context, s Step) (o Outcome) {
 }
 
 // Changed reports whether there is anything to undo.
-func (r *Runner) Changed() bool { return len(r.injected) > 0 || r.TrafficChanged }
+func (r *Runner) Changed() bool {
+	return len(r.injected) > 0 || len(r.calls.users) > 0 || r.TrafficChanged
+}
 
-// Undo heals the faults of the steps and restores the lab's own traffic, even if ctx has ended. Its error is
-// check.Unmeasured.
+// Undo ends the requests of the steps, heals their faults and restores the lab's own traffic, even if ctx has ended.
+// Its error is check.Unmeasured.
 func (r *Runner) Undo(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoTimeout)
 	defer cancel()
+	r.calls.cancel()
 	var first error
 	if len(r.injected) > 0 {
 		if err := r.Lab.Heal(ctx, r.injected...); err != nil {
 			first = check.Unmeasured(fmt.Errorf("heal at the end: %w", err))
 		}
 	}
+	first = cmp.Or(first, r.calls.finish())
 	if r.TrafficChanged {
 		if err := r.Lab.RestoreTraffic(ctx); err != nil && first == nil {
 			first = check.Unmeasured(fmt.Errorf("restore the lab's own traffic: %w", err))

@@ -8,7 +8,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/sequence"
-	"github.com/ddsctl/ddsctl/internal/theme"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -59,13 +58,7 @@ func (t *tester) note(o outcome) string {
 }
 
 func diagramText(con *console.Console, d sequence.Diagram, color bool) string {
-	look := theme.New(theme.Options{NoColor: !color, ASCII: con.ASCII()})
-	look.Palette.Plain = !color
-	width := diagramWidth
-	if _, ok := console.Terminal(con.Stdout); ok {
-		width = min(width, con.Width(con.Stdout))
-	}
-	return strings.TrimRight(d.Canvas(width).Encode(&look.Palette), "\n")
+	return con.Diagram(d, diagramWidth, color)
 }
 
 // sayOutcome prints the line of a stage, and the details of a failure.

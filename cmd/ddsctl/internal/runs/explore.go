@@ -23,6 +23,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
+	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/simulate"
 	"github.com/ddsctl/ddsctl/scenarios/simulate/model"
@@ -34,6 +35,7 @@ type ExploreOptions struct {
 	explore.Selection
 	Source  workspace.Source
 	DryRun  bool
+	Calls   bool // break one call at a time, instead of nodes and links
 	Keep    bool
 	HTML    string
 	Save    string
@@ -57,6 +59,9 @@ type ExploreOptions struct {
 func Explore(ctx context.Context, ws *workspace.Workspace, o ExploreOptions, ref string) (err error) {
 	if o.FailIfWorse && (o.Compare == "" || o.DryRun) { // an error, because this gate could never fail
 		return exit.Usagef("--fail-if-worse needs --compare, and cannot be used with --dry-run")
+	}
+	if err := o.checkCalls(); err != nil {
+		return err
 	}
 	var before explore.Result
 	if o.Compare != "" {
@@ -83,7 +88,7 @@ func Explore(ctx context.Context, ws *workspace.Workspace, o ExploreOptions, ref
 	}
 	request := workspace.Request{Ref: ref, Source: o.Source, IfRunning: workspace.Reuse, DryRun: o.DryRun}
 	request.Check = func(files *labs.Lab, _ engine.State) error {
-		return cmp.Or(o.checkPage(files), o.use(declaredTraffic(files)))
+		return cmp.Or(o.checkPage(files), o.use(declaredTraffic(files)), o.checkInvariants(files))
 	}
 	up, err := ws.Ensure(ctx, request)
 	if !o.Keep {
@@ -110,7 +115,24 @@ func Explore(ctx context.Context, ws *workspace.Workspace, o ExploreOptions, ref
 	o.Hide = func(text string) string { return workload.Hide(text, o.traffic...) }
 	o.describe(up.Lab, lab.Definition)
 	o.stays = o.Keep || !up.Started()
-	return tryFaults(ctx, ws.Console, o, lab, lab.Definition, before)
+	if !o.Calls {
+		return tryFaults(ctx, ws.Console, o, lab, lab.Definition, before)
+	}
+	if !up.Started() { // its data is not ours to remove
+		return sweepCalls(ctx, ws.Console, o, lab, nil)
+	}
+	return sweepCalls(ctx, ws.Console, o, lab, func(ctx context.Context) (*live.Lab, error) {
+		if err := errors.Join(lab.Close(), up.Cleanup(ctx)); err != nil {
+			return nil, err
+		}
+		var err error
+		if up, err = ws.Ensure(ctx, request); err != nil {
+			return nil, err
+		}
+		again, err := ws.OpenLive(ctx, up.Lab)
+		lab = cmp.Or(again, lab)
+		return again, err
+	})
 }
 
 // use notes the traffic of the exploration. A dry run needs none.

@@ -38,15 +38,24 @@ func saveExplored(con *console.Console, o ExploreOptions, definition *labs.Lab, 
 	if o.Save == "" {
 		return nil
 	}
+	setup := o.setup(definition, r.Lab, r.Project)
+	var tests []explore.Test
+	for _, outcome := range r.Outcomes {
+		if test, ok := r.Test(outcome, setup); ok {
+			tests = append(tests, test)
+		}
+	}
+	return o.saveTests(con, setup, tests)
+}
+
+// saveTests writes scenarios into the folder of --save, and prints what else they need.
+func (o ExploreOptions) saveTests(con *console.Console, setup explore.Setup, tests []explore.Test) error {
 	if err := os.MkdirAll(o.Save, 0o755); err != nil {
 		return err
 	}
-	setup := o.setup(definition, r)
-	for _, outcome := range r.Outcomes {
-		if test, ok := r.Test(outcome, setup); ok {
-			if err := writeTest(con, filepath.Join(o.Save, test.Name+".yaml"), test); err != nil {
-				return err
-			}
+	for _, test := range tests {
+		if err := writeTest(con, filepath.Join(o.Save, test.Name+".yaml"), test); err != nil {
+			return err
 		}
 	}
 	for _, spec := range setup.Workloads {
@@ -61,12 +70,12 @@ func saveExplored(con *console.Console, o ExploreOptions, definition *labs.Lab, 
 }
 
 // setup returns what saved tests need. definition may be nil.
-func (o ExploreOptions) setup(definition *labs.Lab, r explore.Result) explore.Setup {
-	s := explore.Setup{Lab: r.Project, Workloads: o.traffic, Options: o.Options}
+func (o ExploreOptions) setup(definition *labs.Lab, slug, project string) explore.Setup {
+	s := explore.Setup{Lab: project, Workloads: o.traffic, Options: o.Options}
 	if definition == nil || definition.Source == "" {
 		return s
 	}
-	if s.Lab, s.Variant = r.Lab, definition.Variant; definition.Source != labs.SourceCatalogue {
+	if s.Lab, s.Variant = slug, definition.Variant; definition.Source != labs.SourceCatalogue {
 		s.Lab = relativeTo(o.Save, definition.Source)
 	}
 	// Tests run without preparation if they leave workloads with a password or a CSV file to the lab that starts them anyway.

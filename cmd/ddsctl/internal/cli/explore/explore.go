@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/judge/sweep"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
 
@@ -29,7 +30,12 @@ recovered. Of several nodes with the same place in the system it tries one. In t
 end, it kills pairs of nodes.
 
 The result lists the weak points, the worst first, each with the command that
-repeats it.`,
+repeats it.
+
+With --calls, it looks for the bugs between two calls instead. It runs one action
+of a user alone, and repeats it with each fault at each call that it causes: the
+response is lost, the request arrives twice, the caller dies before or after it,
+and more. Each time, it checks the invariants of lab.yaml.`,
 		Example: `  ddsctl explore sharded-redis --dry-run          what it would try, and how long that takes
   ddsctl explore sharded-redis --budget 3m
   ddsctl explore sharded-redis --simulated        a simulation, in seconds and without containers
@@ -37,19 +43,25 @@ repeats it.`,
   ddsctl explore ./shop -o json > today.json
   ddsctl explore ./shop --compare today.json      what got better or worse since
   ddsctl explore ./shop --compare today.json --fail-if-worse -o junit > junit.xml
-  ddsctl explore ./shop --save tests              scenarios that fail if it gets worse`,
+  ddsctl explore ./shop --save tests              scenarios that fail if it gets worse
+  ddsctl explore ./shop --calls --save tests      break one call at a time`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteSources,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if o.Simulated && !cmd.Flags().Changed("budget") {
 				o.Budget = 0 // simulated time costs nearly nothing
 			}
+			if o.Calls && !cmd.Flags().Changed("hold") {
+				o.Hold = sweep.DefaultHold
+			}
 			return runs.Explore(cmd.Context(), ws, o, strings.Join(args, ""))
 		},
 	}
 	flags := cmd.Flags()
 	flags.DurationVar(&o.Budget, "budget", 5*time.Minute, "time for everything (with --simulated: simulated time, and no default); the most informative faults come first")
-	flags.DurationVar(&o.Hold, "hold", explore.DefaultHold, "how long each fault lasts")
+	flags.BoolVar(&o.Calls, "calls", false, "break one call of a user's action at a time, and check the invariants")
+	flags.DurationVar(&o.Hold, "hold", explore.DefaultHold,
+		"how long each fault lasts (with --calls: how long a call is held, by default "+sweep.DefaultHold.String()+")")
 	flags.DurationVar(&o.Recovery, "recovery", explore.DefaultRecovery, "how long the lab may need to recover after a fault")
 	flags.StringSliceVar(&o.Only, "only", nil, "try only these: "+strings.Join(explore.Kinds(), ", ")+", nodes or links such as 'redis-*'")
 	flags.StringSliceVar(&o.Skip, "skip", nil, "leave these out")
@@ -68,6 +80,7 @@ repeats it.`,
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions([]string{"table", "json", "yaml", junit}, cobra.ShellCompDirectiveNoFileComp))
 	command.Excludes(cmd, "dry-run", "html", "save", "compare")
 	command.Excludes(cmd, "simulated", "keep")
+	command.Excludes(cmd, "calls", "restart")
 	command.Needs(cmd, "seed", "simulated")
 	command.LabArgument(cmd)
 	return cmd

@@ -1,0 +1,124 @@
+//go:build linux
+
+package acceptance
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/judge/sweep"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/record"
+)
+
+// ticketShop is a copy of testdata/tickets.
+type ticketShop struct {
+	folder, tests string
+	binary, host  string
+}
+
+func newTicketShop(t *testing.T) ticketShop {
+	t.Helper()
+	if os.Getenv("DDSCTL_CALLS_TEST") == "" {
+		t.Skip("takes twenty minutes: make calls-test")
+	}
+	client := dockerEngine(t)
+	binary, err := built()
+	require.NoError(t, err)
+	root := t.TempDir()
+	s := ticketShop{filepath.Join(root, "tickets"), filepath.Join(root, "tests"), binary, client.Address()}
+	require.NoError(t, os.CopyFS(s.folder, os.DirFS(repository+"testdata/tickets")))
+	t.Cleanup(func() { leftNothing(t, client, "tickets") })
+	return s
+}
+
+func (s ticketShop) command(args ...string) *exec.Cmd {
+	cmd := exec.Command(s.binary, args...)
+	cmd.Env = append(os.Environ(), "DOCKER_HOST="+s.host, "DDSCTL_NODE_BINARY="+s.binary)
+	cmd.Dir = filepath.Dir(s.folder)
+	return cmd
+}
+
+func (s ticketShop) run(t *testing.T, args ...string) {
+	t.Helper()
+	out, err := s.command(args...).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+}
+
+// sweep requires a verdict for each fault that its call's protocol allows.
+func (s ticketShop) sweep(t *testing.T) (r sweep.Result) {
+	t.Helper()
+	cmd := s.command("explore", s.folder, "--calls", "--hold=1500ms", "--budget=30m", "--save", s.tests, "-o", "json")
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(out, &r))
+	for _, o := range r.Outcomes {
+		require.NotEqual(t, expect.Unknown, o.Verdict, "%s: %s", o.Words(), o.Why)
+	}
+	for _, u := range r.Untried {
+		require.Contains(t, u.Why, "does not work with PostgreSQL", u.Words())
+	}
+	require.Empty(t, r.Unexplained)
+	require.Greater(t, len(r.Outcomes), 50)
+	return r
+}
+
+// play runs a scenario on the running shop, after removing what earlier runs have broken.
+func (s ticketShop) play(t *testing.T, file string) record.Record {
+	t.Helper()
+	s.run(t, "traffic", "set", "tickets", "--pause")
+	s.run(t, "lab", "exec", "tickets", "redis", "redis-cli", "flushall")
+	s.run(t, "lab", "exec", "tickets", "db", "sh", "-c", "psql -c 'truncate orders' && truncate -s 0 /books/*")
+	out, _ := s.command("scenario", "run", file, "-o", "json").Output() // the verdict is in the output
+	var runs []record.Record
+	require.NoError(t, json.Unmarshal(out, &runs), "%s", out)
+	require.Len(t, runs, 1)
+	return runs[0]
+}
+
+func TestCallsOfATicketShopShowItsFiveFlaws(t *testing.T) {
+	s := newTicketShop(t)
+	findings := s.sweep(t).Findings
+	for invariant, link := range map[string]string{
+		"no seat is held forever":               "api->redis",
+		"no order is charged twice":             "api->payments",
+		"no charge earns points twice":          "payments->loyalty",
+		"no order is stored twice":              "api->db",
+		"every confirmed order gets its ticket": "worker->mail",
+	} {
+		found := slices.ContainsFunc(findings, func(f sweep.Finding) bool {
+			return f.Invariant == invariant && f.Call.Link() == link && f.Repeated
+		})
+		require.True(t, found, "%s, because of %s", invariant, link)
+	}
+
+	s.run(t, "lab", "up", s.folder)
+	t.Cleanup(func() { s.run(t, "lab", "down", "tickets") })
+	for _, f := range findings {
+		t.Log(f.Text)
+		for range 10 {
+			run := s.play(t, filepath.Join(s.tests, f.Name()+".yaml"))
+			require.Equal(t, expect.Fails, run.Verdict, f.Text)
+			for _, step := range run.Steps {
+				if step.Phase != "after" {
+					require.Equal(t, record.Done, step.State, "%s: %s: %s", f.Text, step.Text, step.Error)
+				}
+			}
+		}
+	}
+}
+
+func TestCallsOfATicketShopShowNothingOnceItIsFixed(t *testing.T) {
+	s := newTicketShop(t)
+	for _, file := range []string{"api.py", "loyalty.py", "worker.py"} {
+		require.NoError(t, os.Rename(filepath.Join(s.folder, "fixed", file), filepath.Join(s.folder, file)))
+	}
+	require.Empty(t, s.sweep(t).Findings)
+}

@@ -1,0 +1,144 @@
+package runs
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/judge/sweep"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/explore"
+	"github.com/ddsctl/ddsctl/scenarios/live"
+	"github.com/ddsctl/ddsctl/scenarios/record"
+)
+
+// sweepInterval is the time between Snapshots during a sweep. Each try waits for one.
+const sweepInterval = 250 * time.Millisecond
+
+// checkCalls refuses the flags whose promise a sweep of calls cannot keep.
+func (o ExploreOptions) checkCalls() error {
+	switch {
+	case !o.Calls:
+		return nil
+	case o.Simulated:
+		return exit.Usagef("--calls needs real containers, because a simulation has no calls: leave out --simulated")
+	case o.DryRun:
+		return exit.Usagef("--calls has no --dry-run, because it learns the calls by sending requests")
+	case o.HTML != "" || o.Compare != "":
+		return exit.Usagef("--calls cannot be used with --html or --compare: use --save, -o json or -o junit")
+	}
+	return nil
+}
+
+// checkInvariants refuses a sweep that could not find anything. definition may be nil.
+func (o ExploreOptions) checkInvariants(definition *labs.Lab) error {
+	if o.Calls && (definition == nil || definition.Format == nil || len(definition.Format.Invariants) == 0) {
+		return sweep.ErrNoInvariant
+	}
+	return nil
+}
+
+// recreation replaces a lab with a new one.
+type recreation func(ctx context.Context) (*live.Lab, error)
+
+// sweepCalls breaks one call at a time, and prints and saves the result. recreate may be nil.
+func sweepCalls(ctx context.Context, con *console.Console, o ExploreOptions, lab *live.Lab, recreate recreation) error {
+	if err := o.checkInvariants(lab.Definition); err != nil {
+		return err
+	}
+	con.Say("%s: its traffic is paused, so that each action runs alone", lab.Project)
+	var progress *output.Progress // only between other output
+	closeProgress := func() {
+		if progress != nil {
+			progress.Close()
+			progress = nil
+		}
+	}
+	options := sweep.Options{
+		Actions: sweep.ActionsOf(o.traffic), Invariants: o.Invariants, Recovery: o.Recovery, Budget: o.Budget,
+		Kinds: sweep.Kinds(max(o.Hold, time.Millisecond)), Hide: o.Hide,
+		Planned: func(actions []sweep.Recording, tries int) { tellActions(con, actions, tries) },
+		Select: func(all []sweep.Try) ([]sweep.Try, error) {
+			tries, err := sweep.Selecting(o.Only, o.Skip)(all)
+			if err != nil {
+				return nil, exit.AsUsage(err)
+			}
+			return tries, nil
+		},
+		Progress: func(outcome sweep.Outcome, index, total int) {
+			if progress == nil {
+				progress = con.Progress()
+			}
+			showTry(progress, outcome, index, total)
+		},
+	}
+	if recreate != nil {
+		options.Recreate = func(ctx context.Context) (sweep.Lab, error) {
+			closeProgress()
+			con.Say("recreating %s, because the last fault has left it broken", lab.Project)
+			again, err := recreate(ctx)
+			if err != nil {
+				return nil, err
+			}
+			again.SetInterval(sweepInterval)
+			return again, nil
+		}
+	}
+	lab.SetInterval(sweepInterval)
+	result, err := sweep.Run(ctx, lab, options)
+	closeProgress()
+	if len(result.Outcomes)+len(result.Untried) == 0 && err != nil {
+		return err
+	}
+	return errors.Join(err, reportSweep(con, o, lab.Definition, result, recreate != nil), ctx.Err())
+}
+
+func showTry(p *output.Progress, o sweep.Outcome, index, total int) {
+	label := o.Words()
+	switch o.Verdict {
+	case expect.Holds:
+		p.Update(label, label, output.Done, "the invariants hold")
+	case expect.Fails:
+		p.Update(label, label, output.Failed, brokenWords(o))
+	case expect.Unknown:
+		p.Update(label, label, output.Skipped, o.Why)
+	default:
+		p.Update(label, label, output.Working, fmt.Sprintf("%d of %d", index+1, total))
+	}
+}
+
+// reportSweep prints and saves a result. recreates is whether the sweep was allowed to recreate the lab.
+func reportSweep(con *console.Console, o ExploreOptions, definition *labs.Lab, r sweep.Result, recreates bool) error {
+	var err error
+	switch {
+	case o.JUnit:
+		err = record.JUnit(con.Stdout, []record.Record{tryCases(r)})
+	case con.Format != output.Table:
+		err = con.Print(r, nil, nil)
+	default:
+		err = tellSweep(con, r)
+	}
+	tellGaps(con, r, recreates)
+	if o.stays && len(r.Broken) > 0 {
+		con.Say("\n%s keeps what the faults have done, so this does not hold: %s", r.Project, quoted(r.Broken))
+	}
+	switch {
+	case len(r.Findings) == 0:
+		return err
+	case o.Save == "":
+		con.Say("\nwith --save FOLDER, each finding becomes a scenario that repeats it")
+		return err
+	}
+	setup := o.setup(definition, r.Lab, r.Project)
+	var tests []explore.Test
+	for _, f := range r.Findings {
+		text := f.Scenario(setup.Lab, setup.Variant, setup.Workloads)
+		tests = append(tests, explore.Test{Name: f.Name(), Text: text, Fails: true})
+	}
+	return errors.Join(err, o.saveTests(con, setup, tests))
+}

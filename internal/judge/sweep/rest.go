@@ -1,0 +1,223 @@
+package sweep
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/invariant"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+const (
+	// minQuiet is how long no call must happen until an action counts as finished.
+	minQuiet = time.Second
+	// restLength is how long the lab is watched for the calls that happen without an action.
+	restLength = 3 * time.Second
+	// startTimeout is how long the measurements may take to start, and resumeTimeout the traffic.
+	startTimeout  = time.Minute
+	resumeTimeout = 30 * time.Second
+	keptSnapshots = 10 * time.Minute
+)
+
+// sweeper is a Run in progress.
+type sweeper struct {
+	lab     Lab
+	seen    *observe.Buffer
+	options Options
+	result  Result
+	paused  []string // workloads
+
+	rest       rest
+	quiet      time.Duration
+	invariants []format.Invariant  // those that can be measured
+	before     []invariant.Reading // of each, after the latest run
+	// doubtful is true if the latest run may have left the lab in a state that affects the next one.
+	doubtful bool
+	strays   []stray
+}
+
+// signature is what equal calls have in common. It names services.
+type signature struct{ from, to, operation string }
+
+// rest is what the lab does without an action.
+type rest struct {
+	nodes map[string]telemetry.Node
+	// calls contains the statuses of each call.
+	calls map[signature][]string
+	// waiting contains the links, by their nodes, on which requests wait for a response.
+	waiting map[[2]string]bool
+}
+
+func (r rest) service(node string) string { return cmp.Or(r.nodes[node].Service, node) }
+
+func (r rest) signatureOf(e telemetry.Exchange) signature {
+	return signature{r.service(e.From), r.service(e.To), e.Operation}
+}
+
+func (r rest) background(e telemetry.Exchange) bool { return r.calls[r.signatureOf(e)] != nil }
+
+func (r rest) hasReplicas(node string) bool { return r.service(node) != node }
+
+// open pauses the traffic, and learns what the lab does without it.
+func (s *sweeper) open(ctx context.Context) error {
+	tap := func(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] { return s.lab.Tap(ctx, telemetry.Tap{}) }
+	s.seen = observe.Watch(ctx, observe.SourceFunc(tap), observe.Options{Keep: keptSnapshots})
+	if err := s.awaitMeasurements(ctx); err != nil {
+		return err
+	}
+	for _, a := range s.options.Actions {
+		if slices.Contains(s.paused, a.Workload) {
+			continue
+		}
+		s.paused = append(s.paused, a.Workload)
+		if err := s.lab.SetTraffic(ctx, a.Workload, workload.Change{Pause: new(true)}); err != nil {
+			return fmt.Errorf("pause the workload %s: %w", a.Workload, err)
+		}
+	}
+	if err := s.drain(ctx); err != nil {
+		return err
+	}
+	from := s.seen.Now()
+	over := func(now telemetry.Snapshot) bool { return now.Time.Sub(from) >= restLength }
+	if err := s.seen.Await(ctx, from, from.Add(startTimeout), over); err != nil {
+		return fmt.Errorf("watch the lab at rest: %w", err)
+	}
+	s.learn(s.seen.Since(from))
+	return s.chooseInvariants(ctx, from)
+}
+
+// close resumes the traffic, even if ctx has ended.
+func (s *sweeper) close(ctx context.Context) (err error) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), resumeTimeout)
+	defer cancel()
+	if s.seen != nil {
+		s.seen.Close()
+	}
+	for _, name := range s.paused {
+		if failed := s.lab.SetTraffic(ctx, name, workload.Change{Pause: new(false)}); failed != nil {
+			err = hint.Wrap(fmt.Errorf("resume the workload %s: %w", name, failed), "ddsctl traffic set --resume")
+		}
+	}
+	s.paused = nil
+	return err
+}
+
+// awaitMeasurements waits until the requests of the lab are read, and refuses a lab that is disturbed already.
+func (s *sweeper) awaitMeasurements(ctx context.Context) error {
+	err := s.seen.Await(ctx, time.Time{}, s.seen.Now().Add(startTimeout), func(now telemetry.Snapshot) bool {
+		return now.RequestsMissing() != "" || slices.ContainsFunc(now.Sources, readsRequests)
+	})
+	last := s.seen.Last()
+	s.result.Lab = last.Lab
+	s.result.Project = last.Project
+	switch {
+	case err != nil:
+		return fmt.Errorf("read the requests of the lab: %w", err)
+	case last.RequestsMissing() != "":
+		return fmt.Errorf("%w: %s", ErrUnfit, last.RequestsMissing())
+	case len(last.Faults) > 0 || last.Concealed:
+		return hint.Wrap(fmt.Errorf("%w: it has an active fault", ErrUnfit), "ddsctl fault heal --all")
+	}
+	return nil
+}
+
+func readsRequests(s telemetry.Source) bool {
+	return s.Name == telemetry.SourceRequests && s.Node == "" && s.State != telemetry.SourceAbsent
+}
+
+// drain waits until the work of the paused traffic is done: its requests have ended, and the invariants hold.
+func (s *sweeper) drain(ctx context.Context) error {
+	from := s.seen.Now()
+	active := from
+	err := s.seen.Await(ctx, from, from.Add(s.options.Recovery), func(now telemetry.Snapshot) bool {
+		sent := slices.ContainsFunc(now.Exchanges, func(e telemetry.Exchange) bool { return e.From == s.options.User })
+		open := slices.ContainsFunc(now.Links, func(l telemetry.Link) bool {
+			return l.From == s.options.User && awaitsResponse(l)
+		})
+		if sent || open {
+			active = now.Time
+		}
+		return now.Time.Sub(active) >= minQuiet
+	})
+	if err != nil && !errors.Is(err, observe.ErrTimeout) { // other workloads may go on
+		return err
+	}
+	commands := slices.DeleteFunc(slices.Clone(s.options.Invariants), func(i format.Invariant) bool {
+		return i.Command == nil
+	})
+	return s.require(ctx, commands)
+}
+
+func awaitsResponse(l telemetry.Link) bool { return l.Requests != nil && l.Requests.LongestWait > 0 }
+
+func (s *sweeper) measured() invariant.Lab {
+	return invariant.Lab{Seen: s.seen, Nodes: s.lab, Hide: s.options.Hide, Patience: s.options.Recovery}
+}
+
+func (s *sweeper) require(ctx context.Context, invariants []format.Invariant) error {
+	if err := s.measured().Require(ctx, invariants); err != nil {
+		return cmp.Or(context.Cause(ctx), fmt.Errorf("%w: %w", ErrUnfit, err))
+	}
+	return nil
+}
+
+// learn notes what the lab does at rest.
+func (s *sweeper) learn(snapshots []telemetry.Snapshot) {
+	s.rest = rest{nodes: map[string]telemetry.Node{}, calls: map[signature][]string{}, waiting: map[[2]string]bool{}}
+	for _, n := range s.seen.Last().Nodes {
+		s.rest.nodes[n.Name] = n
+	}
+	for _, now := range snapshots {
+		for _, e := range now.Exchanges {
+			call := s.rest.signatureOf(e)
+			if !slices.Contains(s.rest.calls[call], e.Status) {
+				s.rest.calls[call] = append(s.rest.calls[call], e.Status)
+			}
+			words := Call{From: call.from, To: call.to, Operation: e.Operation}.Words()
+			s.result.Background = append(s.result.Background, words)
+		}
+		for _, l := range now.Links {
+			if awaitsResponse(l) {
+				s.rest.waiting[[2]string{l.From, l.To}] = true
+			}
+		}
+	}
+	slices.Sort(s.result.Background)
+	s.result.Background = slices.Compact(s.result.Background)
+}
+
+// chooseInvariants leaves out the invariants about figures that do not exist while the traffic is paused.
+func (s *sweeper) chooseInvariants(ctx context.Context, paused time.Time) error {
+	s.invariants = nil
+	s.result.Unchecked = nil
+	var figures []format.Invariant
+	for _, i := range s.options.Invariants {
+		switch {
+		case i.Command != nil:
+			s.invariants = append(s.invariants, i)
+		case s.measured().Read(ctx, i, paused).Err == nil:
+			s.invariants = append(s.invariants, i)
+			figures = append(figures, i)
+		default:
+			s.result.Unchecked = append(s.result.Unchecked, i.Name)
+		}
+	}
+	if len(s.invariants) == 0 {
+		return ErrNoInvariant
+	}
+	s.before = make([]invariant.Reading, len(s.invariants))
+	return s.require(ctx, figures)
+}
+
+// ErrNoInvariant is an ErrUnfit for a lab without an invariant that can be measured while its traffic is paused.
+var ErrNoInvariant = hint.Wrap(fmt.Errorf("%w: it has no invariant that can be measured without traffic", ErrUnfit),
+	"add a command that counts what must not happen, such as orders with two charges, under `invariants` in lab.yaml")
