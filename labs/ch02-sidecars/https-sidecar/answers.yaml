@@ -1,7 +1,8 @@
 the-other-door:
   answer: b
   explanation: |
-    The connection is refused. The service listens on 127.0.0.1 of its network namespace, and only two processes are in that namespace: the service and nginx.
+    The connection is refused. The service listens on 127.0.0.1 of its network namespace, and only two programs are in that namespace: the
+    service and nginx.
     This is not a firewall rule that someone can forget to set. No socket is listening on the address that others can reach. Because the sidecar is the only
     way in, nobody can bypass what it adds: encryption here, authentication or rate limits elsewhere.
 

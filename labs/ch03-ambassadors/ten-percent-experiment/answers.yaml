@@ -5,7 +5,7 @@ how-sure:
     halve it, so an experiment that runs for a day tells you much more than one that runs for ten minutes. nginx does not count requests. It hashes a random
     number, so several nginx servers do not need to coordinate.
 
-    To measure the error rate of v2 to a tenth of a percent, you need tens of thousands of requests *to v2*. That is the price of sending it only a tenth of
+    To measure the error rate of v2 to a tenth of a percent, you need about 600,000 requests *to v2*. That is the price of sending it only a tenth of
     the traffic.
 
 failing-part:
@@ -38,5 +38,5 @@ roll-it-back:
     does not start, and *no* user gets a response. So if you change a component that all requests pass through, test the file first
     (`nginx -t`).
 
-    `ddsctl lab apply` recreates nginx, which causes errors for about a second. In production, you would make nginx reload the file (`nginx -s reload`), which
-    does not break a single connection.
+    `ddsctl lab apply` recreates nginx, which causes errors for about a second. In production, you would make nginx reload the file
+    (`nginx -s reload`), which lets every running request finish.

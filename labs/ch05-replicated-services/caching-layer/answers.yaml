@@ -4,7 +4,7 @@ hit-rate:
     around it for a while, because the responses in a new cache expire together.
 
     Popular words nearly always hit: the first one is requested eight hundred times in its thirty seconds. The least popular ones hit less than half the
-    time. With 60 seconds you would get 93%, with 15 seconds 84%. So the first few seconds of caching bring most of the benefit.
+    time. With 60 seconds you would get 94%, with 15 seconds 83%. So the first few seconds of caching bring most of the benefit.
 
 gathered:
   explanation: |

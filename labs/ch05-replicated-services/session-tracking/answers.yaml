@@ -10,7 +10,8 @@ ring:
     another replica, and all other hashes keep theirs. You lose only what the dead replica held, one session in four, and its readers are spread over the
     other three.
 
-    HAProxy gives a replica 16 points per unit of weight. With a weight of 1, that is so few that one replica could have twice as many sessions as another.
+    HAProxy chooses the nearest point instead of the next one, with the same effect. It gives a replica 16 points per unit of weight. With a
+    weight of 1, that is so few that one replica could have twice as many sessions as another.
     With a weight of 100, they are even to within a few percent.
 
 on-return:

@@ -18,8 +18,9 @@ one-door-expired:
 
 renew:
   explanation: |
-    On a reload, nginx starts new worker processes with the new certificate and lets the old ones finish their requests, so nobody has to wait and no connection is cut
-    off. A renewal is complete when every server presents the new serial number, not when the file is on the disk.
+    On a reload, nginx starts new worker processes with the new certificate and lets the old ones finish their requests, so nobody has to
+    wait and no running request is cut off. A renewal is complete when every server presents the new serial number, not when the file is on
+    the disk.
 
 who-reads:
   answer: c

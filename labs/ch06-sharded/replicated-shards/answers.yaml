@@ -15,7 +15,8 @@ cost-of-a-restart:
   explanation: |
     It starts at a sixth (half of a third). After four seconds it is down to about a third of that, because 25 requests per second have brought back two thirds of
     the 100 pages. On average, about 10% are misses. These readers waited 25 ms longer, and the store had to handle 15 requests per second that it normally
-    does not get. So do not restart too fast: if you restart six replicas within a second, you get no errors, but six empty caches.
+    does not get. So do not restart too fast: if you restart each replica as soon as the previous one is ready, you get no errors, but soon
+    six cold caches.
 
 a-third-replica:
   explanation: |

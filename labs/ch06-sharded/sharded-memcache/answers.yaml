@@ -1,7 +1,8 @@
 hit-rate:
   explanation: |
-    564 of 900, which is 63%. If all pages are equally popular, it does not matter which ones the cache holds: the hit rate is the fraction that fits. It is
-    slightly lower if the ring gives one shard more than a third of the keys. That shard is too full, and the free space in the others does not help it.
+    564 of 900, which is 63%. If all pages are equally popular, it does not matter which ones the cache holds: the hit rate is the fraction
+    that fits. An uneven ring does not change that here, because every shard is full. It matters only if one shard has free space, which
+    cannot help another one that is too full.
 
     In reality, pages are seldom equally popular. If a few pages get most of the requests, the same memory gives you a much better hit rate, because the cache
     keeps the pages that are requested often.
@@ -9,8 +10,8 @@ hit-rate:
 working-set:
   explanation: |
     The *working set* is the set of pages that readers request. 450 pages fit into the space for 564.
-    Only the ratio of working set to space matters. The same cache is of little use for one working set and perfect for
-    another, and the range in between is narrow. A service that grows slowly will one day cross that edge, without anyone having changed anything.
+    Only the ratio of working set to space matters. The same cache answers every request for 450 pages, and misses more than a third of
+    those for 900. A service that grows slowly will one day outgrow its cache, without anyone having changed anything.
 
 a-shard-less:
   explanation: |

@@ -3,7 +3,7 @@ missing:
     About 75 %. The hash spreads the verses so that each leaf holds a fair sample of the text. Each leaf therefore has about a quarter of
     the verses with a common word. For a rare word, with only a few verses, the share is a matter of chance.
 
-    Suppose each leaf held whole books instead. Then a single leaf would have all verses with `jesus`. When it dies, a query for that word
+    Suppose one leaf held the whole New Testament instead. Then it would have all verses with `jesus`. When it dies, a query for that word
     finds nothing, and while it lives, it does all the work for that word.
 
 stuck:

@@ -1,12 +1,12 @@
 dead-worker:
   answer: d
   explanation: |
-    A busy worker and a dead one look the same: neither sends anything. So the manager does not try to find out whether the worker is
-    alive. It gives the worker the item for a limited time. A busy worker renews its lease every two seconds, and gets six more.
+    If a worker is silent, the manager cannot tell whether it is busy or dead. So it does not try to find out. It gives the worker the item
+    for a limited time. A busy worker renews its lease every two seconds, and gets six more.
 
-    The dead worker's lease expires four to six seconds after its death. The item then waits another half second, as after every failed
-    attempt, and goes to the next worker that asks. A shorter lease detects dead workers sooner, but it also takes items away from workers
-    that are only slow.
+    The dead worker's lease expires four to six seconds after its death. The item then waits another half second, as after any first attempt
+    that fails, and goes to the next worker that asks. A shorter lease detects dead workers sooner, but it also takes items away from
+    workers that are only slow.
 
 poison:
   explanation: |

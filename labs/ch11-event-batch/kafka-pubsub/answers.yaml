@@ -32,7 +32,7 @@ each-its-own:
 
 three-copies:
   explanation: |
-    Three copies need three times the disk space and network traffic, and each acknowledgement has to wait for the second copy. In return,
+    Three copies need three times the disk space and network traffic, and each acknowledgement has to wait for all copies that are in sync. In return,
     a broker can die together with its disk.
 
     If two of the three copies must have a record, one copy can be missing and writes still succeed. If all three must have it, the first

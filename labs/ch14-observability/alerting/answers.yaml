@@ -35,7 +35,11 @@ burn-rate:
     **Why not `for`?** A rule with a threshold and `for: 9s` is just as fast in the long incident. But `for` starts from zero whenever the errors stop for a moment. If a service fails for 3 seconds again and again, such an
     alert never fires. The minute adds these outages up.
 
-    **Why two windows?** After a long incident, the last minute contains errors for another minute. The 5 seconds make the alert end when the service works again.
+    **Why does the pager list a false alarm now?** It judges each incident alone, and the last one had only 6 seconds of downtime. The rule
+    also counted the 16 seconds earlier in that minute: the payment service had failed again, with its budget already used up.
+
+    **Why two windows?** After a long incident, the last minute contains errors for another minute. The 5 seconds make the alert end when the service
+    works again.
 
     **In production**, the budget is usually for 30 days. With a burn rate of 14.4, a service uses up 2 % of it in one hour. A second alert with a lower burn rate and longer windows,
-    such as 6 in six hours, finds problems that are small but do not end. It can wait until the next morning.
+    such as 6 in six hours, finds problems that are small but do not end. A third one, such as 1 in three days, can wait until the next morning.

@@ -229,8 +229,10 @@ exercises:
     points: 5
     needs: [outside]
     text: |
-      An alert is a false alarm if its service was down for less than 8 seconds, and it is late after 15 seconds of downtime. Change the rules in your copy so that the pager counts no false alarms, and no late or missed
-      ones. All rules count, so remove those that you no longer need.
+      The pager counts an alert as a false alarm if the incident had less than 8 seconds of downtime, and as late after 15 seconds. Change
+      the rules in your copy so that a long incident is reported in time, and a single short one not at all. But if a service fails again
+      soon after a long incident, the alert must arrive again, even for short outages. All rules count, so remove those that you no longer
+      need.
 
       A service may return errors for 1 % of its requests: that is its error budget. With 14.4 % errors, it uses up the budget 14.4 times too fast. Use two conditions, connected with `and`: more than 14.4 % errors in the last
       minute (`[1m]`), and also in the last 5 seconds. In production, these periods are an hour and five minutes.

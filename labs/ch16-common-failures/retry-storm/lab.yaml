@@ -38,7 +38,7 @@ try:
   - run: curl http://127.0.0.1:21600/
     about: one request through all four services
   - run: ddsctl lab watch retry-storm --once
-    about: the column STATS shows how many calls each service makes per second
+    about: the column STATISTICS shows how many calls each service makes per second
   - run: ddsctl lab show retry-storm
     about: "the guide: what to predict, do and watch, and why it happens"
 

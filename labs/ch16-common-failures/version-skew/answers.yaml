@@ -2,7 +2,8 @@ half:
   explanation: |
     About half of them. The balancer sends every second request to `orders-2`. It rejects new orders from the app, because they have no `postcode`, and it cannot read the stored orders for the same reason.
 
-    Both versions passed their tests. The error only exists while they run together. With ten replicas, the first updated one causes 10 % of errors, and each further one adds 10 %.
+    Both versions passed their tests, but each only with requests and orders in its own format. With ten replicas, each updated one would
+    make another 10 % of these requests fail.
 
 complete:
   explanation: |
