@@ -175,6 +175,25 @@ func TestALongStepStartsAtItsTopAndEnterReadsOn(t *testing.T) {
 	require.Contains(t, m.plain(), "Enter: continue", "the learner has seen all of it")
 }
 
+// The first step has the whole screen until its lab appears above it.
+func TestEnterReadsOnIfTheLabPushesTextOffThePage(t *testing.T) {
+	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+		_ = page.Markdown("The beginning.\n" + strings.Repeat("\n- more", 12) + "\n\nThe end.")
+		_, _ = page.Ask(ctx, "[Enter: continue] ")
+	})
+	running := m.watch.session
+	m.watch.session = noLab()
+	require.Contains(t, m.plain(), "The end.")
+	require.Contains(t, m.plain(), "Enter: continue")
+
+	m.watch.session = running
+	require.NotContains(t, m.plain(), "The end.")
+	require.Contains(t, m.plain(), "Enter: read on")
+	press(m, "enter")
+	require.Contains(t, m.plain(), "The end.")
+	require.Contains(t, m.plain(), "Enter: continue")
+}
+
 func TestTablesAndCommandsFitThePageAndProgressStaysOffIt(t *testing.T) {
 	m := playing(t, 80, 40, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
 		_ = page.Markdown("    $ ddsctl fault inject delay model-serving 'queue->model-1' --delay 1s --for 20s --jitter 100ms")

@@ -34,6 +34,9 @@ type Step struct {
 	Withheld string
 }
 
+// onlyText reports whether a step has nothing to run, measure or answer.
+func (s Step) onlyText() bool { return s.Exercise == nil && s.Declared == nil && len(s.Commands) == 0 }
+
 // asking returns the step for an exercise.
 func asking(ex format.Exercise) Step {
 	return Step{ID: "exercise " + ex.ID, Title: ex.Title, Text: strings.TrimSpace(ex.Text), Exercise: &ex}

@@ -175,6 +175,26 @@ func TestALessonContinuesWhereItStopped(t *testing.T) {
 	require.ErrorIs(t, play(c), io.EOF)
 }
 
+func TestStoppingOnTheLastPageOfTextFinishesALesson(t *testing.T) {
+	situation, why := Step{ID: "situation"}, Step{ID: "why"}
+	for name, story := range map[string]struct {
+		last     Step
+		input    []string
+		finished bool
+	}{
+		"q on the last page":         {why, []string{"", "q"}, true},
+		"the input ends there":       {why, []string{""}, true},
+		"q on the page before it":    {why, []string{"q"}, false},
+		"the last page has a task":   {asking(exercises()[0]), []string{"", "q"}, false},
+		"the last page has commands": {Step{ID: "do", Commands: []string{"date"}}, []string{"", "q"}, false},
+	} {
+		c := &classroom{finished: map[string]bool{}, input: story.input}
+		player := Player{Screen: c, Lab: c, Tasks: c, Bookmark: c}
+		require.Error(t, player.Play(t.Context(), []Step{situation, story.last}), name)
+		require.Equal(t, story.finished, c.Finished(situation) && c.Finished(story.last), name)
+	}
+}
+
 func TestCommandsCanBeTypedEverywhere(t *testing.T) {
 	c := &classroom{solved: true, fails: map[string]bool{"ddsctl lab up shop": true}, input: []string{
 		"", "", "", "$ curl http://127.0.0.1/", "date", "", // the first command fails once; the second one is typed

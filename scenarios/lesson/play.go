@@ -87,6 +87,11 @@ func (p Player) Play(ctx context.Context, steps []Step) error {
 		if p.Turn != nil {
 			p.Turn(at+1, len(steps))
 		}
+		if at == len(steps)-1 && step.onlyText() { // nothing is left to do, even if the learner stops here
+			if err := p.Bookmark.Finish(step); err != nil {
+				return err
+			}
+		}
 		err := p.step(ctx, step, fmt.Sprintf("%d/%d", at+1, len(steps)))
 		switch {
 		case errors.Is(err, errBack):

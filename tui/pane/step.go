@@ -93,6 +93,9 @@ func (s *Step) Draw(r cell.Region) {
 	if r.W != s.width {
 		s.width, s.lines, s.unset, s.news, s.seen = r.W, nil, 0, 0, 0
 	}
+	if r.H < s.height { // lines that are cut off now may have been visible only for a moment
+		s.seen = 0
+	}
 	for ; s.unset < len(s.parts); s.unset++ {
 		s.set(&s.parts[s.unset])
 	}

@@ -20,3 +20,14 @@ func TestALessonThatWasFinishedWithAnOlderVersionStaysFinished(t *testing.T) {
 	}
 	require.Empty(t, stepsLeft(stepsOf(lab), done))
 }
+
+func TestALearnerWhoStopsIsToldWhetherTheLessonIsFinished(t *testing.T) {
+	lab, err := labs.Open(t.Context(), "topz", labs.Options{})
+	require.NoError(t, err)
+	c, steps := &course{store: progress.New(t.TempDir(), nil)}, stepsOf(lab)
+	for _, step := range steps {
+		require.Contains(t, c.stopped(lab, steps), "`ddsctl learn topz` continues here")
+		require.NoError(t, bookmark{c.store, lab.Slug, steps}.Finish(step))
+	}
+	require.Contains(t, c.stopped(lab, steps), "You have finished this lesson")
+}

@@ -200,8 +200,7 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 		Stage: hostStage{stage{t.env, t.project, t}, h.ahead}}
 	err = player.Play(ctx, steps)
 	if ctx.Err() != nil || errors.Is(err, lesson.ErrStopped) || errors.Is(err, io.EOF) {
-		c.farewell = fmt.Sprintf("\nyour progress is saved. `ddsctl learn %s` continues here, "+
-			"and `ddsctl lab down %s` removes the lab.", quote.Path(classlabs.Ref(t.lab)), lab.Project.Name)
+		c.farewell = c.stopped(t.lab, steps)
 		return "", nil
 	}
 	if err != nil {
@@ -209,6 +208,16 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 	}
 	h.ahead.resume(ctx)
 	return c.finish(ctx, t)
+}
+
+// stopped returns how to go on after the learner has stopped a lesson.
+func (c *course) stopped(lab *labs.Lab, steps []lesson.Step) string {
+	onward := fmt.Sprintf("`ddsctl learn %s` continues here", quote.Path(classlabs.Ref(lab)))
+	if done, err := c.store.Load(lab.Slug); err == nil && len(stepsLeft(steps, done)) == 0 {
+		onward = "You have finished this lesson: `ddsctl learn` continues your path"
+	}
+	return fmt.Sprintf("\nyour progress is saved. %s, and `ddsctl lab down %s` removes the lab.",
+		onward, lab.Project.Name)
 }
 
 // finish shows the result of a finished lesson, and asks whether to continue with the next lab.
