@@ -120,7 +120,7 @@ func countIn(h format.History, name string, s Sample) (float64, string) {
 // gradeHistory compares a history with the requirements of the exercise.
 func gradeHistory(h format.History, s Sample) Check {
 	want := cmp.Or(h.Verdict, format.VerdictHolds)
-	c := Check{Verdict: expect.Unknown, Expected: historyWords(h, want)}
+	c := Check{Verdict: expect.Unknown, Expected: expectedHistory(h, want)}
 	if !s.Recorded {
 		c.Why = "no history was recorded"
 		return c
@@ -130,7 +130,8 @@ func gradeHistory(h format.History, s Sample) Check {
 		c.Why = err.Error()
 		return c
 	}
-	c.Measured, c.Why = result.String(), strings.Join(result.Why[:min(len(result.Why), keptWhy)], "; ")
+	c.Measured = measuredHistory(h, result)
+	c.Why = strings.Join(result.Why[:min(len(result.Why), keptWhy)], "; ")
 	switch {
 	case want == format.VerdictAny && result.Counts[string(history.OK)] > 0:
 		c.Verdict = expect.Holds
@@ -157,14 +158,4 @@ func gradeHistory(h format.History, s Sample) Check {
 		c.Verdict, c.Why = expect.Unknown, whyDisturbed
 	}
 	return c
-}
-
-// historyWords describes the requirements for a history.
-func historyWords(h format.History, verdict string) string {
-	words := []string{map[string]string{format.VerdictHolds: "a " + h.Model + " that holds", format.VerdictFails: "a violation of the " + h.Model,
-		format.VerdictAny: "a history of the " + h.Model}[verdict]}
-	for _, name := range slices.Sorted(maps.Keys(h.Counts)) {
-		words = append(words, name+" "+check.RangeWords(h.Counts[name]))
-	}
-	return strings.Join(words, ", ")
 }

@@ -150,6 +150,8 @@ func Nearest(r format.Range, v float64) float64 {
 // RangeWords describes a range, such as "at least 10".
 func RangeWords(r format.Range) string {
 	switch {
+	case r.Min != nil && r.Max != nil && *r.Min == *r.Max:
+		return "exactly " + plain(*r.Min)
 	case r.Min != nil && r.Max != nil:
 		return "from " + plain(*r.Min) + " to " + plain(*r.Max)
 	case r.Min != nil:

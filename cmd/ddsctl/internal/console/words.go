@@ -68,3 +68,11 @@ func OrNothing(text string) string {
 	}
 	return text
 }
+
+// Verified returns what the column VERIFIED shows for a fault. Its effect is unknown until traffic has met it.
+func Verified(verdict string) string {
+	if verdict == "unknown" {
+		return "not yet"
+	}
+	return verdict
+}

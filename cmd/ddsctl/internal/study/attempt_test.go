@@ -59,6 +59,15 @@ func TestAClearlyWrongAnswerCountsOnABusyMachine(t *testing.T) {
 	require.Contains(t, verdict(t, l, ex, exercise.Evidence{Answer: "100", Measure: printed("100", busy)}), "2 of 4")
 }
 
+func TestARightPredictionShowsTheMeasurementButNoRangeOfHalfAlerts(t *testing.T) {
+	l, ex := runningLab(t)
+	ex.Predict.Number.Unit, ex.Predict.Number.Tolerance = "alerts", format.Tolerance{Absolute: 0.5}
+	require.NotContains(t, verdict(t, l, ex, exercise.Evidence{Answer: "1", Measure: printed("0", idle)}), "measured")
+	shown := verdict(t, l, ex, exercise.Evidence{Answer: "0", Measure: printed("0", idle)})
+	require.Contains(t, shown, "the lab measured 0 alerts")
+	require.NotContains(t, shown, "0.5")
+}
+
 func TestAPredictionStaysUntilItHasAVerdict(t *testing.T) {
 	l, ex := runningLab(t)
 	evidence := exercise.Evidence{Answer: "216", Measure: printed("200", busy)}

@@ -59,17 +59,17 @@ func (l *Lab) noteFor(ex format.Exercise) string {
 	switch {
 	case !l.keepsCopy(ex):
 		changed, _ := l.ChangedFiles() // establish reports the error
-		return l.restoreNote(ex.ID, ex.Variant, len(changed) > 0)
+		return l.restoreNote(subject(ex), ex.Variant, len(changed) > 0)
 	case l.Folder() == nil:
-		return fmt.Sprintf("%s is about your copy in %s, which starts now.", ex.ID, l.copyDir())
+		return fmt.Sprintf("%s uses your copy in %s, which starts now.", subject(ex), l.copyDir())
 	}
-	return l.restoreNote(ex.ID, ex.Variant, false)
+	return l.restoreNote(subject(ex), ex.Variant, false)
 }
 
 // establish heals the lab, and starts the files and the variant that an exercise of a lesson is about.
 func establish(ctx context.Context, env environment, l *Lab, ex format.Exercise) error {
 	if !l.keepsCopy(ex) {
-		return restoreLab(ctx, env, l, ex.ID, ex.Variant)
+		return restoreLab(ctx, env, l, subject(ex), ex.Variant)
 	}
 	if err := env.heal(ctx, *l.running); err != nil {
 		return err
@@ -88,5 +88,5 @@ func runCopy(ctx context.Context, env environment, l *Lab, ex format.Exercise) e
 		again = l.running.AgainFrom(l.copyDir())
 	}
 	again.Source.Variant = ex.Variant
-	return l.restart(ctx, env, again, ex.ID)
+	return l.restart(ctx, env, again, subject(ex))
 }

@@ -30,5 +30,5 @@ func TestALearnerGetsBackToTheirCopy(t *testing.T) {
 	l.Source = labs.SourceCatalogue
 	require.Contains(t, hint.Of(l.requireSetting(edit)), "`ddsctl lab apply "+quote.Path(dir)+"`")
 	require.Contains(t, hint.Of(l.requireSetting(question)), "`ddsctl lab up "+quote.Path(dir)+"`")
-	require.Equal(t, "calls is about your copy in "+dir+", which starts now.", l.noteFor(question))
+	require.Equal(t, "this question uses your copy in "+dir+", which starts now.", l.noteFor(question))
 }

@@ -24,7 +24,15 @@ func prepare(ctx context.Context, env environment, l *Lab, ex format.Exercise) e
 	if l.aboutCopy(ex) {
 		return l.requireSetting(ex)
 	}
-	return restoreLab(ctx, env, l, ex.ID, ex.Variant)
+	return restoreLab(ctx, env, l, subject(ex), ex.Variant)
+}
+
+// subject returns what a message calls the current exercise. A lesson never shows its ID.
+func subject(ex format.Exercise) string {
+	if ex.Predict != nil {
+		return "this question"
+	}
+	return "this task"
 }
 
 // requireSetting returns an error if an exercise is about the learner's copy, and that is not running as it must.
@@ -37,8 +45,9 @@ func (l *Lab) requireSetting(ex format.Exercise) error {
 	case ex.Edit != nil && l.backToCopy() != "":
 		return hint.Wrap(fmt.Errorf("%s: %w", ex.ID, exercise.ErrNoFolder), "%s", l.backToCopy())
 	case need.Solution != "" && folder == nil:
-		return hint.Wrap(fmt.Errorf("%s is about your copy of the lab with the solution of %s, and that copy is not running", ex.ID, need.Solution),
-			"start your copy again: `ddsctl lab up %s`", quote.Path(cmp.Or(l.copyDir(), "DIR")))
+		err := fmt.Errorf("%s needs your copy of the lab with the solution of %q, and that copy is not running",
+			subject(ex), need.Solution)
+		return hint.Wrap(err, "start your copy again: `ddsctl lab up %s`", quote.Path(cmp.Or(l.copyDir(), "DIR")))
 	case need.Solution != "":
 		return l.requireSolution(ex, need.Solution)
 	}
@@ -48,9 +57,11 @@ func (l *Lab) requireSetting(ex format.Exercise) error {
 func (l *Lab) wrongVariant(ex format.Exercise, running string) error {
 	command := "ddsctl lab up " + quote.Path(l.Source)
 	if ex.Variant != "" {
-		return hint.Wrap(fmt.Errorf("%s is about your copy of the lab with the variant %s, which is not running", ex.ID, ex.Variant), "`%s --variant %s`", command, ex.Variant)
+		err := fmt.Errorf("%s needs your copy with the variant %q, which is not running", subject(ex), ex.Variant)
+		return hint.Wrap(err, "`%s --variant %s`", command, ex.Variant)
 	}
-	return hint.Wrap(fmt.Errorf("%s is about your own files, but the lab is running its variant %s", ex.ID, running), "start your files without it: `%s`", command)
+	err := fmt.Errorf("%s needs your own files, but the lab is running its variant %q", subject(ex), running)
+	return hint.Wrap(err, "start your files without it: `%s`", command)
 }
 
 // requireSolution returns an error if the learner's copy has changed since it passed a task.
@@ -64,8 +75,9 @@ func (l *Lab) requireSolution(ex format.Exercise, solution string) error {
 		return nil // evidence of another version cannot be compared
 	}
 	if changed := passed.SolutionChanged(l.Folder()); len(changed) > 0 {
-		return hint.Wrap(fmt.Errorf("%s is about your solution of %s, but %s has changed since then", ex.ID, solution, strings.Join(changed, ", ")),
-			"restore it, run `ddsctl lab apply`, and pass `ddsctl exercise check %s` again", solution)
+		err := fmt.Errorf("%s needs your solution of %q, but %s has changed since then",
+			subject(ex), solution, strings.Join(changed, ", "))
+		return hint.Wrap(err, "restore it, run `ddsctl lab apply`, and pass `ddsctl exercise check %s` again", solution)
 	}
 	return nil
 }
@@ -96,14 +108,14 @@ func restoreLab(ctx context.Context, env environment, l *Lab, what, variant stri
 func (l *Lab) restoreNote(what, variant string, edited bool) string {
 	switch running := l.running.Asked().Variant; {
 	case edited:
-		return fmt.Sprintf("%s is about the original lab, which now replaces your copy. "+
+		return fmt.Sprintf("%s uses the original lab, which now replaces your copy. "+
 			"`ddsctl lab up %s` starts your copy again.", what, quote.Path(l.Source))
 	case running == variant:
 		return ""
 	case variant == "":
-		return fmt.Sprintf("%s is about the lab without a variant, so the variant %s ends now.", what, running)
+		return fmt.Sprintf("%s uses the lab without a variant, so the variant %q ends now.", what, running)
 	}
-	return fmt.Sprintf("%s is about the variant %s, which starts now.", what, variant)
+	return fmt.Sprintf("%s uses the variant %q, which starts now.", what, variant)
 }
 
 // restart brings the running lab back to a request, and reads it again.

@@ -56,6 +56,8 @@ func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Res
 		con.Tell("   %s  %s", con.Mark(c.Verdict), c.Text)
 		switch checks := ex.Checks(); {
 		case ex.Predict == nil && (c.Verdict == expect.Holds || c.Expected == ""), c.Expected == "" && c.Measured == "":
+		case ex.Predict != nil:
+			con.Tell("        the lab measured %s, so your prediction is close enough", c.Measured)
 		case i < len(checks) && checks[i].Command != nil && checks[i].Command.Number == nil:
 			con.Tell("        found: %s", console.OrNothing(c.Measured)) // the pattern or exit code means nothing to a learner
 		default:

@@ -42,7 +42,8 @@ func TestAQuestionIsMeasuredOnTheHealedLabWithItsVariant(t *testing.T) {
 		}
 		require.True(t, tries(t, f.tutor(), ex, "210"))
 		require.Equal(t, []string{"up eject", "count"}, f.calls)
-		require.Regexp(t, `(?s)the variant eject, which starts now.*✓  Count.*4 of 4 points`, f.shown.String())
+		require.Regexp(t, `(?s)this question uses the variant "eject", which starts now.*✓  Count.*4 of 4 points`,
+			f.shown.String())
 	})
 }
 

@@ -146,3 +146,9 @@ func TestRequestsAreReadableInANarrowTerminalAndBytesStay(t *testing.T) {
 		require.LessOrEqual(t, len(strings.TrimRight(line, "\n")), 80, line)
 	}
 }
+
+func TestAFaultThatNoTrafficHasMetIsNotYetVerified(t *testing.T) {
+	faults := []telemetry.Fault{{ID: "cut-1", Verified: "unknown"}, {ID: "cut-2", Verified: "no"}}
+	text := (&table{zone: time.UTC}).draw(telemetry.Snapshot{Faults: faults})
+	require.Regexp(t, `cut-1 .* not yet\ncut-2 .* no\n`, text)
+}

@@ -37,7 +37,8 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 		Short: "List active faults, and whether they take effect",
 		Long: `Lists the active faults of a running lab, oldest first. VERIFIED shows whether a
 fault has a measurable effect: the engine checks nodes, the wire checks links.
-It is "unknown" until there has been traffic on the affected links.`,
+It is "not yet" until there has been traffic on the affected links, and
+"unknown" in JSON.`,
 		Example:           "  ddsctl fault list\n  ddsctl fault list sharded-redis -o json",
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteLab(ws),
@@ -85,7 +86,8 @@ func printFaults(con *console.Console, faults []telemetry.Fault) error {
 		if f.Expires != nil {
 			ends = "in " + output.Age(f.Expires.Sub(now))
 		}
-		rows = append(rows, []string{f.ID, f.Kind, f.Target, f.Detail, console.ClockTime(f.Start), ends, f.Verified})
+		since := console.ClockTime(f.Start)
+		rows = append(rows, []string{f.ID, f.Kind, f.Target, f.Detail, since, ends, console.Verified(f.Verified)})
 	}
 	return con.Print(faults, []string{"ID", "KIND", "TARGET", "STRENGTH", "SINCE", "ENDS", "VERIFIED"}, rows)
 }

@@ -1,0 +1,33 @@
+package exercise
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/history"
+)
+
+func TestEveryModelAndCountOfAHistoryHasWordsForLearners(t *testing.T) {
+	for _, model := range history.Models() {
+		require.Contains(t, outcomeWords, model)
+		for _, name := range model.CountNames() {
+			require.Contains(t, countLabels, name)
+		}
+	}
+}
+
+func TestTheVerdictOfAHistoryNamesOnlyWhatTheTaskAsksFor(t *testing.T) {
+	lock := format.History{Model: "lock", Command: &format.Command{Node: "vault", Run: []string{"fetch", "/history"}}}
+	lock.Counts = map[string]format.Range{"holders": {Min: new(1.0), Max: new(1.0)}}
+	result, _ := counts(t, &tally{}, historyTask(lock), "")
+	require.Equal(t, "one owner after the other (owners: exactly 1)", result.Checks[0].Expected)
+	require.Equal(t, "one owner after the other (owners: 2)", result.Checks[0].Measured)
+
+	counter := format.History{Model: "counter", Counts: map[string]format.Range{"silence_ms": most(2500)}}
+	result, _ = counts(t, &tally{loses: 5}, historyTask(counter), "")
+	require.Equal(t, "every addition counted once (longest time without a success: at most 2500 ms)",
+		result.Checks[0].Expected)
+	require.Regexp(t, `^a wrong count \(longest time without a success: \d+ ms\)$`, result.Checks[0].Measured)
+}
