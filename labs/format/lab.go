@@ -40,6 +40,8 @@ type Lab struct {
 	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty"`
 	// Links are the expected connections of the lab, which are drawn even before there is traffic.
 	Links []Link `json:"links,omitempty" yaml:"links,omitempty"`
+	// Routes are the requests that are meant to wait, or whose errors are expected.
+	Routes []Route `json:"routes,omitempty" yaml:"routes,omitempty"`
 	// Workloads are the traffic that starts with the lab.
 	Workloads []workload.Spec `json:"workloads,omitempty" yaml:"workloads,omitempty"`
 	// Invariants are the conditions that `ddsctl explore` checks after each recovery from a fault.

@@ -30,6 +30,11 @@ func (l *Lab) CheckNames(services map[string]ComposeService) error {
 		c.end(strict.Join(at, "from"), link.From, ClientName, HostName)
 		c.end(strict.Join(at, "to"), link.To)
 	}
+	for i, route := range l.Routes {
+		if route.To != "" {
+			c.service(fmt.Sprintf("routes[%d].to", i), route.To)
+		}
+	}
 	c.targets("workloads", l.Workloads)
 	for i, invariant := range l.Invariants {
 		c.commandNode(fmt.Sprintf("invariants[%d].command", i), invariant.Command)

@@ -31,6 +31,7 @@ func (l *Lab) validate() error {
 	c := &check{Places: l.places}
 	c.services("services", l.Services)
 	c.links(l.Links)
+	c.routes(l.Routes)
 	c.workloads("workloads", l.Workloads)
 	c.invariants(l.Invariants)
 	c.exercises(l)

@@ -2,13 +2,15 @@ package telemetry
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/due"
 )
 
-// The values of Requests.Protocol for connections whose content cannot be read. A request is then whatever the caller
-// sends before a reply, and its latency is the time until the first reply.
+// The values of Requests.Protocol for connections whose content cannot be read. Such a link has Requests only while
+// TCP proves a failure, or after it has shown that its server answers what its client sends. A request is then whatever
+// the caller sends before a reply, and its latency is the time until the first reply.
 const (
 	ProtocolTLS     = "tls"
 	ProtocolUnknown = "unknown"
@@ -25,13 +27,14 @@ type Requests struct {
 	// Rate counts the requests that were sent, answered or not.
 	Rate float64 `json:"rate"`
 	// ErrorRate is the share of the ended requests that failed or were not answered, 0 to 1. It is nil if none ended,
-	// or if the responses cannot be read.
+	// or if the responses cannot be read and none failed. Health checks count only on a link without other work.
 	ErrorRate *float64 `json:"error_rate,omitempty"`
 	// Latency leaves out requests that ask the server to wait, such as Kafka's Fetch.
 	Latency Latency `json:"latency"`
 	// Unanswered is the rate of requests whose connection ended first, or could not be opened.
 	Unanswered float64 `json:"unanswered"`
-	// Waiting is the number of requests that have no response yet, and LongestWait the age of the oldest one.
+	// Waiting is the number of requests that have no response yet, and LongestWait the age of the oldest one. A
+	// request that asks the server to wait ages only from its own limit on.
 	Waiting     int     `json:"waiting"`
 	LongestWait float64 `json:"longest_wait,omitempty"`
 	// Connections is the number of open connections that carried a packet while the link was read. Opened and Resets
@@ -57,7 +60,7 @@ type Requests struct {
 type Counts struct {
 	Period     time.Duration `json:"period_ns"`
 	Sent       uint64        `json:"sent,omitempty"`
-	Ended      uint64        `json:"ended,omitempty"`  // answered or not
+	Ended      uint64        `json:"ended,omitempty"`  // answered or not; without health checks, like ErrorRate
 	Failed     uint64        `json:"failed,omitempty"` // including Unanswered
 	Unanswered uint64        `json:"unanswered,omitempty"`
 	Histogram  []Bucket      `json:"histogram,omitempty"` // of the latencies, without empty buckets
@@ -89,8 +92,8 @@ const (
 	StatusRefused    = "refused"    // the server has refused the connection; the operation is "connect"
 )
 
-// Exchange is one request with its response. It contains no bodies, headers, query strings or values, and its texts
-// contain only printable characters.
+// Exchange is one request with its response. It contains no bodies, headers or query strings, and no values except
+// for the words in a path. Its texts contain only printable characters.
 type Exchange struct {
 	Time      time.Time     `json:"time"` // when the request was sent
 	Duration  time.Duration `json:"duration_ns"`
@@ -128,6 +131,26 @@ func (t Tap) Selects(e Exchange) bool {
 	among := func(names []string, name string) bool { return len(names) == 0 || slices.Contains(names, name) }
 	return among(t.From, e.From) && among(t.To, e.To) && (among(t.Nodes, e.From) || among(t.Nodes, e.To)) &&
 		(e.Failed || !t.Failed) && (t.Slower == 0 || e.Duration >= t.Slower && !e.Blocking)
+}
+
+// Route is what a project declares about some of its requests.
+type Route struct {
+	// To are the services that receive them. An empty list means all.
+	To []string `json:"to,omitempty"`
+	// Operation is a pattern for Exchange.Operation: * stands for any text, and {id} for one segment of a path. A path
+	// alone stands for all methods.
+	Operation string `json:"operation"`
+	// Waits means that they are Blocking, and Limit for how long at most. 0 means no limit.
+	Waits bool          `json:"waits,omitempty"`
+	Limit time.Duration `json:"limit_ns,omitempty"`
+	// Expected are values of Exchange.Status that are no failures.
+	Expected []string `json:"expected,omitempty"`
+}
+
+// Reaches reports whether a node is one of the services in To, or a replica of one.
+func (r Route) Reaches(node string) bool {
+	service, numbered := strings.CutSuffix(strings.TrimRight(node, "0123456789"), "-")
+	return len(r.To) == 0 || slices.Contains(r.To, node) || numbered && slices.Contains(r.To, service)
 }
 
 // SourceRequests is the name of the Sources of Requests and Exchanges.

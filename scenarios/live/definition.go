@@ -2,9 +2,14 @@ package live
 
 import (
 	"maps"
+	"strings"
 
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/ready"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/assemble"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
@@ -46,8 +51,33 @@ func (l *Lab) watching() collect.Options {
 	for _, link := range l.Definition.Links() {
 		options.About.Links = append(options.About.Links, assemble.Link{From: link.From, To: link.To, Port: link.Port, Protocol: link.Protocol})
 	}
+	options.Routes = routesOf(l.Definition)
 	maps.Copy(options.Probes, spec.Probes)
 	return options
+}
+
+// routesOf returns what a lab declares about its requests.
+func routesOf(lab *labs.Lab) []telemetry.Route {
+	if lab.Format == nil {
+		return nil
+	}
+	var all []telemetry.Route
+	for _, declared := range lab.Format.Routes {
+		route := telemetry.Route{Operation: declared.Operation, Waits: declared.Waits, Limit: declared.Limit.Std()}
+		for _, status := range declared.ExpectStatus {
+			route.Expected = append(route.Expected, string(status))
+		}
+		if declared.To != "" {
+			route.To = []string{declared.To}
+		}
+		// The wire knows a sidecar by the service whose address it shares.
+		mode := lab.Project.Services[declared.To].NetworkMode
+		if owner, shares := strings.CutPrefix(mode, types.ServicePrefix); shares {
+			route.To = append(route.To, owner)
+		}
+		all = append(all, route)
+	}
+	return all
 }
 
 // endings returns the services for which exit code 0 is the normal end and not a failure.

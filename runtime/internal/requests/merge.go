@@ -66,6 +66,7 @@ func (l Link) plus(m Link) Link {
 	l.Protocol, l.Sampled = m.Protocol, cmp.Or(m.Sampled, l.Sampled)
 	l.Counts = Sum(l.Counts, m.Counts)
 	l.Seconds += m.Seconds
+	l.Uncounted = l.Uncounted || m.Uncounted
 	l.Ended = slices.Concat(l.Ended, m.Ended)
 	l.Timed = slices.Concat(l.Timed, m.Timed)
 	l.Open = slices.Concat(l.Open, m.Open)

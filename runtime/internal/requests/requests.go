@@ -16,8 +16,9 @@ const Method = "wire.requests"
 
 // Ask is the argument of Method.
 type Ask struct {
-	Interval time.Duration  `json:"interval_ns"`
-	Tap      *telemetry.Tap `json:"tap,omitempty"` // nil means no Exchanges
+	Interval time.Duration     `json:"interval_ns"`
+	Tap      *telemetry.Tap    `json:"tap,omitempty"` // nil means no Exchanges
+	Routes   []telemetry.Route `json:"routes,omitempty"`
 }
 
 // Report contains what happened since the previous Report of the stream.
@@ -48,6 +49,8 @@ type Link struct {
 	Operations  map[string]Operation `json:"operations,omitempty"`
 	Statuses    map[string]uint64    `json:"statuses,omitempty"`
 	Topics      map[string]Topic     `json:"topics,omitempty"`
+	// Uncounted is true if the link has carried data that could be neither read nor counted as requests.
+	Uncounted bool `json:"uncounted,omitempty"`
 	// Ended, Timed and Open are those of a due.Report, with times in Unix milliseconds. An older wire sends none.
 	Ended []due.Group `json:"ended,omitempty"`
 	Timed []due.Group `json:"timed,omitempty"`

@@ -41,7 +41,9 @@ type readLink struct {
 	latest telemetry.Counts // since the previous Snapshot
 	due    due.Report       // likewise
 	origin time.Time        // of its times, by the wire's clock
-	older  bool             // the wire does not report when requests were sent
+	// uncounted is true while the link's data is not counted as requests, so that any figure would be wrong.
+	uncounted bool
+	older     bool // the wire does not report when requests were sent
 }
 
 // read adds the reports of all streams to the links, and their Exchanges to the Snapshot.
@@ -104,10 +106,12 @@ func (l *readLink) addDue(link requests.Link, r requests.Report) {
 }
 
 func (l *readLink) add(r requests.Link) {
-	if l.now.Protocol != "" && (r.Protocol == "" || r.Protocol == telemetry.ProtocolUnknown && r.Counts.Ended == 0) {
+	c := r.Counts
+	unnamed := r.Protocol == "" || r.Protocol == telemetry.ProtocolUnknown && c.Ended == 0 && !r.Uncounted
+	if l.now.Protocol != "" && unnamed {
 		r.Protocol = l.now.Protocol // an idle link, or one that refuses connections, keeps its protocol
 	}
-	c := r.Counts
+	l.uncounted = isOpaque(r.Protocol) && c.Ended == 0 && (l.uncounted || r.Uncounted)
 	l.now, l.total = r, l.total+c.Sent
 	l.latest = requests.Sum(l.latest, c)
 
@@ -150,9 +154,16 @@ func (l *readLink) add(r requests.Link) {
 		slot.Latency.Add(b.UpTo, b.Count)
 	}
 	l.window.Add(slot)
+	if l.uncounted {
+		l.window = steady.Window{} // the figures start when counting does
+	}
 }
 
-// take returns the link's figures for the next Snapshot.
+func isOpaque(protocol string) bool {
+	return protocol == telemetry.ProtocolTLS || protocol == telemetry.ProtocolUnknown
+}
+
+// take returns the link's figures for the next Snapshot, or nil if it has none.
 func (l *readLink) take(names topicNames) *telemetry.Requests {
 	sum := l.window.Sum()
 	sum.Counts = names.counts(sum.Counts)
@@ -166,9 +177,11 @@ func (l *readLink) take(names topicNames) *telemetry.Requests {
 		r.Due = new(l.due)
 	}
 	l.due = due.Report{Start: l.due.Start, From: l.due.To, To: l.due.To, Open: l.due.Open}
-	// Without a readable response, a failure is only certain if no request was answered.
-	opaque := r.Protocol == telemetry.ProtocolTLS || r.Protocol == telemetry.ProtocolUnknown
-	if sum.Ended > 0 && (!opaque || sum.Failed == sum.Ended) {
+	if l.uncounted && r.LongestWait < 1 {
+		return nil
+	}
+	// A reply that cannot be read may be an error, so a share of 0 would not be measured.
+	if sum.Ended > 0 && (!isOpaque(r.Protocol) || sum.Failed > 0) {
 		r.ErrorRate = new(sum.Failed / sum.Ended)
 	}
 	for name, ended := range sum.Rates(countOperation) {

@@ -52,6 +52,8 @@ type Options struct {
 	Window   time.Duration // for rates; 0 means assemble.DefaultWindow
 	// Tap selects single requests for Snapshot.Exchanges. nil means none.
 	Tap *telemetry.Tap
+	// Routes are what the project declares about its requests.
+	Routes []telemetry.Route
 }
 
 // Watch yields a Snapshot at every interval until the loop ends or ctx is done. It yields an error, and ends, only if

@@ -40,8 +40,9 @@ func (c *collector) keepRequests(ctx context.Context, node string, connection pr
 		}
 	})
 	for ctx.Err() == nil {
-		err := c.readRequests(ctx, s, connection, c.tap(node))
-		if refused, ok := errors.AsType[*control.Error](err); ok && refused.Code == control.CodeMethod {
+		ask := requests.Ask{Interval: c.options.Interval, Tap: c.tap(node), Routes: c.routes(node)}
+		err := c.readRequests(ctx, s, connection, ask)
+		if isTooNew(err) {
 			c.latest.set(func() { s.lost = "an older ddsctl started this lab; run `ddsctl lab up` again" })
 			<-ctx.Done()
 			return
@@ -51,9 +52,31 @@ func (c *collector) keepRequests(ctx context.Context, node string, connection pr
 	}
 }
 
-func (c *collector) readRequests(ctx context.Context, s *requestStream, connection probe.Streamer, tap *telemetry.Tap) error {
+// isTooNew reports whether a helper does not know a method, or one of its arguments.
+func isTooNew(err error) bool {
+	refused, ok := errors.AsType[*control.Error](err)
+	return ok && (refused.Code == control.CodeMethod || refused.Code == control.CodeArguments)
+}
+
+// routes returns the routes for the helper that reads a node's namespace, or for the wire if node is "". Within a
+// namespace, a helper does not know the names of the ends.
+func (c *collector) routes(node string) []telemetry.Route {
+	if node == "" {
+		return c.options.Routes
+	}
+	var within []telemetry.Route
+	for _, route := range c.options.Routes {
+		if route.Reaches(node) {
+			route.To = nil
+			within = append(within, route)
+		}
+	}
+	return within
+}
+
+func (c *collector) readRequests(ctx context.Context, s *requestStream, helper probe.Streamer, ask requests.Ask) error {
 	var clock remoteClock
-	for item, err := range connection.Stream(ctx, requests.Method, requests.Ask{Interval: c.options.Interval, Tap: tap}) {
+	for item, err := range helper.Stream(ctx, requests.Method, ask) {
 		if err != nil {
 			return err
 		}

@@ -70,6 +70,7 @@ type Agent struct {
 	since     time.Time // when counting started
 	tallies   map[string]*tally
 	owners    owners
+	listeners listeners
 	closed    bool
 }
 
@@ -99,6 +100,7 @@ func New(options Options) (*Agent, error) {
 		a.log = slog.New(slog.DiscardHandler)
 	}
 	a.reader = capture.NewReader(a.log)
+	a.listeners = listeners{}
 	var err error
 	a.journal, err = journal.Open(filepath.Join(options.Folder, journalFile), a.clock)
 	if errors.Is(err, journal.ErrDamaged) {

@@ -84,8 +84,11 @@ func (a *Agent) Read(context.Context, struct{}) (wire.Counters, error) {
 	if err := a.count(); err != nil {
 		return wire.Counters{}, err
 	}
+	if a.findListeners() {
+		a.reader.SetScope(a.scope())
+	}
 	counters := wire.Counters{Time: a.clock.Now(), Since: a.since,
-		Links: a.served(linksOf(a.tallied(nft.LinksSet), a.tallied(nft.DroppedSet)))}
+		Links: a.served(linksOf(a.tallied(nft.LinksSet), a.tallied(nft.DroppedSet), a.listeners))}
 	for _, t := range a.tallied(nft.LinksSet) {
 		counters.Full = counters.Full || t.full
 	}

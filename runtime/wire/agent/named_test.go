@@ -40,7 +40,7 @@ func (m *moving) links() (all []string) {
 		now[k] = count
 	}
 	m.tally.add(now, m.directory, m.now)
-	for _, l := range linksOf([]*tally{&m.tally}, nil) {
+	for _, l := range linksOf([]*tally{&m.tally}, nil, nil) {
 		all = append(all, fmt.Sprint(l.From, "->", l.To, " ", l.Forward.Packets))
 	}
 	return all

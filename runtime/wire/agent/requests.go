@@ -31,6 +31,7 @@ func (a *Agent) refreshScope() error {
 		if err := a.count(); err != nil {
 			return err
 		}
+		a.findListeners()
 	}
 	a.reader.SetScope(a.scope())
 	return nil
@@ -70,6 +71,11 @@ func (a *Agent) scope() capture.Scope {
 				scope.Services = append(scope.Services, key.Port)
 			}
 		})
+	}
+	for end, listens := range a.listeners {
+		if listens && !slices.Contains(scope.Services, end.port) {
+			scope.Services = append(scope.Services, end.port)
+		}
 	}
 	return scope
 }

@@ -284,3 +284,29 @@ func (c *town) measureRequests(t *testing.T, offers wire.Capabilities, figure fi
 	l = w.until(t, "a", "b", 81, ended(1))
 	require.Equal(t, map[string]requests.Operation{"connect": {Ended: 1, Failed: 1}}, l.Operations)
 }
+
+// Neither the order of the ports nor the packets show which end of these connections is the server.
+func TestTheListeningPortDecidesTheDirectionOfAnOlderConnection(t *testing.T) {
+	lab := netlab.New(t, "a", "b")
+	web(t, lab.Nodes["b"], 50051)
+	var visitors []*visitor
+	for _, port := range []int{40000, 60000} {
+		visitors = append(visitors, visit(t, lab.Nodes["a"], lab.Nodes["b"].Address, 50051, port))
+	}
+	c := &town{Lab: lab, process: start(t, lab, t.TempDir()), topology: lab.Topology("town")}
+	require.NoError(t, c.Configure(t.Context(), c.topology))
+	for _, v := range visitors {
+		v.get(t, "/big")
+	}
+	w := c.watch(t)
+	for _, v := range visitors {
+		v.get(t, "/")
+	}
+	read := w.until(t, "a", "b", 50051, ended(2))
+	require.Len(t, w.report().Links, 1)
+	counters, err := c.Read(t.Context())
+	require.NoError(t, err)
+	require.Len(t, counters.Links, 1)
+	require.Equal(t, read.Link, counters.Links[0].Link)
+	require.Greater(t, counters.Links[0].Backward.Bytes, uint64(600_000))
+}

@@ -103,9 +103,11 @@ func (d directory) pair(p wire.Pair) wire.Pair {
 }
 
 // linksOf converts the counts of passed and dropped packets to links between named nodes.
-func linksOf(counted, dropped []*tally) []wire.LinkCount {
+func linksOf(counted, dropped []*tally, listening listeners) []wire.LinkCount {
+	direct := listening.director(counted)
 	links := map[wire.Link]*wire.LinkCount{}
 	add := func(key namedKey, flow wire.Flow) {
+		key = direct(key)
 		link := wire.Link{From: key.From, To: key.To, Port: key.Port, Protocol: protocolName(key.Protocol)}
 		answer := key.Class == nft.Reply || key.Class == nft.GuessedReply
 		if answer {

@@ -86,7 +86,7 @@ func TestAddressesOutsideDoNotPileUp(t *testing.T) {
 	}
 	outside.add(nil, town(), time.Time{})
 	require.Len(t, outside.base, 1)
-	links := linksOf([]*tally{&outside}, nil)
+	links := linksOf([]*tally{&outside}, nil, nil)
 	require.Equal(t, []wire.LinkCount{{
 		Link:    wire.Link{From: wire.Outside, To: "proxy", Port: 80, Protocol: "tcp"},
 		Forward: wire.Flow{Packets: 100},
@@ -110,5 +110,5 @@ func TestAskingAndAnsweringAreOneLinkOfBothFamilies(t *testing.T) {
 		{Link: wire.Link{From: "proxy", To: "host", Port: 22121, Protocol: "tcp"}, Guessed: true, Backward: wire.Flow{Packets: 2, Bytes: 20}},
 		{Link: wire.Link{From: "proxy", To: "redis", Port: 6379, Protocol: "tcp"},
 			Forward: wire.Flow{Packets: 16, Bytes: 1600}, Backward: wire.Flow{Packets: 9, Bytes: 9000, Dropped: 4}},
-	}, linksOf([]*tally{&counted}, []*tally{&dropped}))
+	}, linksOf([]*tally{&counted}, []*tally{&dropped}, nil))
 }

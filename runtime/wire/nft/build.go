@@ -194,6 +194,7 @@ func (f family) counting(chain, set string) Chain {
 			Rule{isL4(l4), below(dport, ephemeral), at(dport, GuessedRequest), done()},
 			Rule{isL4(l4), below(sport, ephemeral), at(sport, GuessedReply), done()})
 	}
+	rules = append(rules, Rule{isL4(tcp), at(dport, Undirected), done()})
 	return Chain{Name: f.chain(chain), Rules: append(rules, Rule{at(constant(0), Portless)})}
 }
 

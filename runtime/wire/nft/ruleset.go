@@ -37,6 +37,7 @@ const (
 	GuessedRequest Class = 3 // the opening was not seen; guessed from the port numbers
 	GuessedReply   Class = 4
 	Portless       Class = 5 // no port, or none that identifies the service
+	Undirected     Class = 6 // TCP between two high ports whose opening was not seen; the port is the destination's
 )
 
 // Hook attaches a chain to a point in the kernel's packet path. Chains with a lower priority run first.

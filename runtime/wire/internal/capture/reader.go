@@ -106,6 +106,7 @@ func (r *Reader) join(ask requests.Ask) (*session, *stream, error) {
 	}
 	own := newStream(ask, s.counted)
 	s.streams, s.due = append(s.streams, own), time.Time{}
+	s.declare()
 	return s, own, nil
 }
 
@@ -113,9 +114,19 @@ func (r *Reader) leave(s *session, own *stream) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s.streams = slices.DeleteFunc(s.streams, func(other *stream) bool { return other == own })
+	s.declare()
 	if len(s.streams) == 0 && r.session == s {
 		r.session = nil
 	}
+}
+
+// declare tells the tracker the routes of all streams. They share its counts, and usually have the same routes.
+func (s *session) declare() {
+	var routes []telemetry.Route
+	for _, own := range s.streams {
+		routes = append(routes, own.ask.Routes...)
+	}
+	s.tracker.Declare(routes)
 }
 
 func (r *Reader) failIf(s *session, err error) {

@@ -58,7 +58,15 @@ func (o *transcript) Request(id uint64, r Request) {
 	}
 	o.open[id] = r.Operation
 	o.lines = append(o.lines, "> "+r.Operation+wordIf(r.Protocol != "", "("+r.Protocol+")")+
-		wordIf(r.Auxiliary, "auxiliary")+wordIf(r.Blocking, "blocking")+wordIf(r.Trace != "", "trace="+r.Trace))
+		wordIf(r.Auxiliary, "auxiliary")+wordIf(r.Blocking, "blocking")+
+		wordIf(r.Limit > 0, "limit="+r.Limit.String())+wordIf(r.Trace != "", "trace="+r.Trace))
+}
+
+// Begun writes no line, because it depends on where the packets end.
+func (o *transcript) Begun(id uint64, _ Response, _ Rest) {
+	if _, ok := o.open[id]; !ok {
+		o.t.Fatalf("request %d is not open", id)
+	}
 }
 
 func (o *transcript) Response(id uint64, r Response) {

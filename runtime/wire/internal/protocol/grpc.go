@@ -8,8 +8,13 @@ import (
 	"golang.org/x/net/http2/hpack"
 )
 
-// grpcPrefixSize is the size of what precedes a message: a flag for compression, and the length.
-const grpcPrefixSize = 5
+const (
+	grpcName = "grpc"
+	// grpcPrefixSize is the size of what precedes a message: a flag for compression, and the length.
+	grpcPrefixSize = 5
+	// Indexes of grpcStatuses.
+	grpcCancelled, grpcUnknown = 1, 2
+)
 
 var grpcStatuses = strings.Fields(`OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND ALREADY_EXISTS
 	PERMISSION_DENIED RESOURCE_EXHAUSTED FAILED_PRECONDITION ABORTED OUT_OF_RANGE UNIMPLEMENTED INTERNAL UNAVAILABLE
@@ -19,6 +24,21 @@ var grpcStatuses = strings.Fields(`OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLIN
 func GRPCCode(status string) (code int, ok bool) {
 	code = slices.Index(grpcStatuses, status)
 	return code, code >= 0
+}
+
+// grpcFailures are the statuses that OpenTelemetry counts as errors of a server. The others concern the request.
+var grpcFailures = wordSet("UNKNOWN DEADLINE_EXCEEDED UNIMPLEMENTED INTERNAL UNAVAILABLE DATA_LOSS")
+
+func grpcResponse(code int64) Response {
+	if code >= int64(len(grpcStatuses)) {
+		code = grpcUnknown
+	}
+	return Response{Status: grpcStatuses[code], Failed: grpcFailures[grpcStatuses[code]] != ""}
+}
+
+func grpcRequest(method, trace string) Request {
+	blocking, _ := grpcWaits(method)
+	return Request{Operation: method, Protocol: grpcName, Trace: trace, Blocking: blocking}
 }
 
 // grpcMethod returns the service and method in a path, such as etcdserverpb.KV/Range.
@@ -35,10 +55,17 @@ func grpcMethod(path string) string {
 	return name
 }
 
+// grpcStreamVerbs begin the names of streams by convention. Until its first message, only the name shows that a call
+// is one.
+var grpcStreamVerbs = []string{"Watch", "Subscribe", "Stream", "Streaming", "Listen", "Observe"}
+
 // grpcWaits reports whether a method is known to ask the server to wait, and whether it is a stream without an end.
 func grpcWaits(method string) (blocking, endless bool) {
 	_, name, _ := strings.Cut(method, "/")
-	endless = name == "Watch" || name == "LeaseKeepAlive" || method == "v3electionpb.Election/Observe"
+	endless = name == "LeaseKeepAlive" || slices.ContainsFunc(grpcStreamVerbs, func(verb string) bool {
+		rest, begins := strings.CutPrefix(name, verb)
+		return begins && (rest == "" || isUpper(rest[0]))
+	})
 	return endless || method == "v3lockpb.Lock/Lock" || method == "v3electionpb.Election/Campaign", endless
 }
 
@@ -65,19 +92,20 @@ type grpcOutcomes struct {
 // response returns the result of a call that has ended with the trailers, after a message or without one.
 func (g *grpcOutcomes) response(trailers *headerBlock, message bool) Response {
 	if code, ok := decimal([]byte(trailers.grpcStatus)); ok {
-		if code >= int64(len(grpcStatuses)) {
-			return Response{Status: "UNKNOWN", Failed: true}
-		}
-		return Response{Status: grpcStatuses[code], Failed: code != 0}
+		return grpcResponse(code)
 	}
 	unknown := trailers.unknown[:trailers.unknowns]
+	for _, field := range unknown { // a status that is new to the connection has an unknown name, but its value
+		if code, ok := decimal([]byte(field.Value)); ok && code < int64(len(grpcStatuses)) {
+			return grpcResponse(code)
+		}
+	}
 	if message && len(unknown) > 0 {
 		g.usual = unknown[0]
 	}
 	// Only an error or an empty stream ends without a message, and the stream has the usual status.
-	succeeded := func(f hpack.HeaderField) bool { return f == g.usual || f.Value == "0" }
-	if message || slices.ContainsFunc(unknown, succeeded) {
+	if message || slices.Contains(unknown, g.usual) {
 		return Response{Status: statusAnswered}
 	}
-	return Response{Status: "error", Failed: true}
+	return Response{Status: "not OK"} // it may be NOT_FOUND as well as INTERNAL
 }

@@ -80,8 +80,8 @@ func TestARealGRPCConnection(t *testing.T) {
 	opening := r.recorded()
 	require.True(t, claims(http2Protocol, opening[0]))
 	require.Equal(t, []string{
-		"> " + check + " (grpc)", "< " + check + ": OK", "> " + check + " (grpc)", "< " + check + ": NOT_FOUND failed",
-		"> " + watch + " (grpc) blocking", "< " + watch + ": streaming blocking",
+		"> " + check + " (grpc)", "< " + check + ": OK", "> " + check + " (grpc)", "< " + check + ": NOT_FOUND",
+		"> " + watch + " (grpc) blocking",
 	}, transcribe(t, http2Protocol, opening))
 
 	// Each deadline is a new entry of the header table, so the client soon has to send the method's name again.
@@ -101,7 +101,7 @@ func TestARealGRPCConnection(t *testing.T) {
 		if call[0] == "> "+check+" (grpc)" {
 			name = check
 		}
-		require.Equal(t, []string{"> " + name + " (grpc)", "< " + name + []string{": answered", ": error failed"}[i%2]}, call)
+		require.Equal(t, []string{"> " + name + " (grpc)", "< " + name + []string{": answered", ": not OK"}[i%2]}, call)
 	}
 	require.Equal(t, check, name)
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // This file contains what all versions of HTTP share.
@@ -41,8 +42,33 @@ func appendOperation(operation, method, target []byte) []byte {
 	return appendTemplate(append(operation, ' '), target)
 }
 
-// isEventStream reports whether a content type is that of a response without a foreseeable end.
-func isEventStream(contentType []byte) bool { return beginsWith(contentType, "text/event-stream") }
+// isStream reports whether a content type is that of a response without a foreseeable end.
+func isStream(contentType []byte) bool {
+	return beginsWith(contentType, "text/event-stream") || beginsWith(contentType, "application/x-ndjson") ||
+		beginsWith(contentType, "application/stream+json") || beginsWith(contentType, "multipart/x-mixed-replace")
+}
+
+// asksForStream reports whether a request's header accepts only events. Many servers respond with the first one.
+func asksForStream(name, value []byte) bool {
+	return sameWord(name, "accept") && sameWord(value, "text/event-stream")
+}
+
+// longPoll reports whether the query of a request's target asks the server to wait, and for how long if it says so.
+func longPoll(target []byte) (blocking bool, limit time.Duration) {
+	_, query := cutAt(target, '?')
+	for len(query) > 0 {
+		var parameter []byte
+		parameter, query = cutAt(query, '&')
+		switch name, value := cutAt(parameter, '='); {
+		case string(name) == "wait": // Consul, etcd and work queues
+			limit, _ = time.ParseDuration(string(value))
+			return true, max(0, limit+limit/16) // Consul adds up to this much at random
+		case string(name) == "transport" && (sameWord(value, "polling") || sameWord(value, "longPolling")):
+			return true, 0 // Socket.IO and SignalR
+		}
+	}
+	return false, 0
+}
 
 // traceID returns the ID of the trace that a header names, or "". IDs have 32 digits, so that those of different
 // headers can be compared.

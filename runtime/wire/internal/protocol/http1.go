@@ -30,10 +30,10 @@ type http1 struct {
 	call       httpCall
 	unreported bool
 
-	status     int    // of the response that is being read
-	pending    bool   // that response belongs to the oldest open request, and ends it
-	untilClose bool   // its body ends with the connection, and is no stream
-	next       Parser // reads the connection after an upgrade
+	status  int    // of the response that is being read
+	pending bool   // that response belongs to the oldest open request, and ends it
+	rest    Rest   // its body, until the Observer has been told of it
+	next    Parser // reads the connection after an upgrade
 }
 
 // httpCall is what a request says about its response.
@@ -50,7 +50,12 @@ func (p *http1) Server(data []byte) error {
 	if p.next != nil {
 		return p.next.Server(data)
 	}
-	return p.server.in.read(data, p.readResponse)
+	err := p.server.in.read(data, p.readResponse)
+	if p.pending && p.rest != 0 { // most responses end in their first packet
+		p.observer.Begun(p.open.ended+1, httpResponse(p.status), p.rest)
+	}
+	p.rest = 0
+	return err
 }
 
 // requestLine returns the method and the target of a request's first line.
@@ -80,6 +85,7 @@ func (p *http1) readRequest() error {
 	case len(line) > 0:
 		name, value, err := m.header(line)
 		p.request.Trace = cmp.Or(p.request.Trace, traceID(name, value))
+		p.request.Blocking = p.request.Blocking || asksForStream(name, value)
 		return err
 	}
 	m.beginBody()
@@ -95,8 +101,7 @@ func (p *http1) beginRequest(line []byte) error {
 		return errMalformed
 	}
 	p.request = Request{Operation: p.operations.text(appendOperation(make([]byte, 0, 256), method, target))}
-	// A parameter with this name asks for a long poll, as in the APIs of Consul, etcd and work queues.
-	p.request.Blocking = bytes.Contains(target, []byte("?wait=")) || bytes.Contains(target, []byte("&wait="))
+	p.request.Blocking, p.request.Limit = longPoll(target)
 	p.call = httpCall{
 		head:    string(method) == http.MethodHead,
 		connect: string(method) == http.MethodConnect,
@@ -177,15 +182,17 @@ func (p *http1) endHeaders() error {
 		return errMore
 	case p.status < 200, p.status == http.StatusNoContent, p.status == http.StatusNotModified, call.head:
 		m.part = httpFirstLine
-	case !m.chunked && m.length < 0: // a Parser does not see the end of the connection
-		p.untilClose = !m.events && !call.endless
-		p.reportResponse()
-		m.part = httpUntilClose
+	case !m.chunked && m.length >= 0:
+		p.rest = RestSized
+		m.beginBody()
 	default:
-		if m.chunked && (m.events || call.endless) {
+		if m.events || call.endless {
 			p.reportResponse()
 		}
-		m.beginBody()
+		p.rest, m.part = RestUntilClose, httpUntilClose
+		if m.chunked {
+			p.rest, m.part = RestOpen, httpChunk
+		}
 	}
 	return nil
 }
@@ -193,9 +200,7 @@ func (p *http1) endHeaders() error {
 func (p *http1) reportResponse() {
 	if p.pending {
 		p.pending = false
-		r := httpResponse(p.status)
-		r.UntilClose = p.untilClose
-		p.observer.Response(p.open.pop(), r)
+		p.observer.Response(p.open.pop(), httpResponse(p.status))
 	}
 }
 

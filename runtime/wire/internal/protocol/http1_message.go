@@ -39,7 +39,7 @@ func (m *httpMessage) header(line []byte) (name, value []byte, err error) {
 	case sameWord(name, "transfer-encoding"):
 		m.chunked = sameWord(value[max(0, len(value)-len("chunked")):], "chunked")
 	case sameWord(name, "content-type"):
-		m.events = isEventStream(value)
+		m.events = isStream(value)
 	case sameWord(name, "upgrade"):
 		m.h2c = sameWord(value, "h2c")
 	}

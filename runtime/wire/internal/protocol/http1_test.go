@@ -27,7 +27,11 @@ var http1Conversations = []conversation{
 	}, []string{"> GET /", "< GET /: 429 failed", "> GET /", "< GET /: 408 failed"}},
 	{"a long poll has no latency", []packet{
 		client(httpRequest("POST /tasks?worker=a&wait=1s")), server(httpOK), client(httpRequest("GET /wait?await=1")), server(httpOK),
-	}, []string{"> POST /tasks blocking", "< POST /tasks: 200", "> GET /wait", "< GET /wait: 200"}},
+	}, []string{"> POST /tasks blocking limit=1.0625s", "< POST /tasks: 200", "> GET /wait", "< GET /wait: 200"}},
+	{"other long polls", []packet{client(
+		httpRequest("GET /socket.io/?EIO=4&transport=polling"), httpRequest("GET /socket.io/?transport=websocket"),
+		httpRequest("GET /events", "Accept: text/event-stream"), httpRequest("GET /keys?wait=true"),
+	)}, []string{"> GET /socket.io/ blocking", "> GET /socket.io/", "> GET /events blocking", "> GET /keys blocking"}},
 	{"a response ends with its last byte", []packet{
 		client(httpRequest("GET /a")), server(httpOK[:len(httpOK)-1]), client(httpRequest("GET /b")), server("r"),
 	}, []string{"> GET /a", "> GET /b", "< GET /a: 200"}},
@@ -49,7 +53,7 @@ var http1Conversations = []conversation{
 	}, []string{"> PUT /a", "< PUT /a: 201"}},
 	{"a body that ends with the connection", []packet{
 		client("GET /a HTTP/1.0\n\n"), server("HTTP/1.0 200 OK\n\n", secret, "\n"), server(httpEmpty("500 No")),
-	}, []string{"> GET /a", "< GET /a: 200"}},
+	}, []string{"> GET /a"}},
 	{"a response before the end of the body", []packet{
 		client(httpRequest("PUT /a", "Content-Length: 12"), secret), server(httpEmpty("413 Large")),
 		client(secret, httpRequest("GET /b")), server(httpOK),

@@ -15,8 +15,7 @@ import (
 const (
 	maxStreams = 1024 // that wait for their responses on one connection
 
-	statusAnswered  = "answered"  // the status was sent before the connection was read, and is only referred to
-	statusStreaming = "streaming" // a gRPC stream was accepted
+	statusAnswered = "answered" // the status was sent before the connection was read, and is only referred to
 )
 
 var http2Protocol = Protocol{
@@ -52,13 +51,17 @@ type http2Stream struct {
 	grpc    bool
 	endless bool
 	sent    bool // the request is complete
+	rest    Rest // as last reported
 	status  int  // 0 until it is known
 	// received counts the bytes of the response's body, and message is the size of the first gRPC message in it.
 	received, message int64
 }
 
 // heldRequest is a POST whose content type is unknown. It is reported with its first data, which shows if it is gRPC.
-type heldRequest struct{ operation, grpcMethod, trace string }
+type heldRequest struct {
+	http       Request
+	grpcMethod string
+}
 
 // upgradedHTTP2 returns a Parser for a connection on which the response to an HTTP/1 request follows as stream 1.
 func upgradedHTTP2(o Observer, id uint64) Parser {
@@ -98,11 +101,7 @@ func (p *http2Parser) clientFrame() error {
 		p.release(s, r.frame.Type == http2.FrameData && looksLikeGRPC(r))
 		s.sent = r.endsStream()
 	case http2.FrameRSTStream:
-		if s.status != 0 && !s.grpc { // the client does not need the rest of the body
-			p.end(i, httpResponse(s.status))
-		} else {
-			p.end(i, Response{Status: telemetry.StatusUnanswered, Failed: true})
-		}
+		p.end(i, s.cancelled())
 	}
 	return nil
 }
@@ -116,14 +115,24 @@ func (p *http2Parser) open(r *frameReader) error {
 	p.streams = append(p.streams, http2Stream{number: p.lastStream, id: p.lastID, sent: r.endsStream()})
 	switch s, h := &p.streams[len(p.streams)-1], &r.headers.headerBlock; {
 	case h.isGRPC():
-		p.report(s, true, grpcMethod(h.path), h.trace)
+		p.report(s, grpcRequest(grpcMethod(h.path), h.trace))
 	case h.method == http.MethodPost && h.contentType == "" && h.unknowns > 0 && !s.sent:
-		s.held = &heldRequest{p.operation(h), grpcMethod(h.path), h.trace}
+		s.held = &heldRequest{p.httpRequest(h), grpcMethod(h.path)}
 	default:
 		s.endless = h.method == http.MethodConnect
-		p.report(s, false, p.operation(h), h.trace)
+		p.report(s, p.httpRequest(h))
 	}
 	return nil
+}
+
+func (p *http2Parser) httpRequest(h *headerBlock) Request {
+	r := Request{Operation: p.operation(h), Trace: h.trace}
+	r.Blocking, r.Limit = longPoll([]byte(h.path))
+	r.Blocking = r.Blocking || h.wantsStream
+	if p.upgraded {
+		r.Protocol = "http2"
+	}
+	return r
 }
 
 func (p *http2Parser) operation(h *headerBlock) string {
@@ -142,21 +151,19 @@ func (p *http2Parser) operation(h *headerBlock) string {
 // release reports the stream's request if it was held.
 func (p *http2Parser) release(s *http2Stream, grpc bool) {
 	if held := s.held; held != nil && grpc {
-		p.report(s, true, held.grpcMethod, held.trace)
+		p.report(s, grpcRequest(held.grpcMethod, held.http.Trace))
 	} else if held != nil {
-		p.report(s, false, held.operation, held.trace)
+		p.report(s, held.http)
 	}
 }
 
-func (p *http2Parser) report(s *http2Stream, grpc bool, operation, trace string) {
-	request := Request{Operation: operation, Trace: trace}
-	if grpc {
-		request.Protocol = "grpc"
-		request.Blocking, s.endless = grpcWaits(operation)
-	} else if p.upgraded {
-		request.Protocol = "http2"
+func (p *http2Parser) report(s *http2Stream, request Request) {
+	s.held = nil
+	s.grpc = request.Protocol == grpcName
+	if s.grpc {
+		_, s.endless = grpcWaits(request.Operation)
 	}
-	s.held, s.grpc, p.grpc = nil, grpc, grpc
+	p.grpc = s.grpc
 	p.observer.Request(s.id, request)
 }
 
@@ -205,8 +212,10 @@ func (p *http2Parser) responseHeaders(i int, r *frameReader) {
 	switch {
 	case r.endsStream() && s.grpc && (s.status == http.StatusOK || h.grpcStatus != ""):
 		p.end(i, p.outcomes.response(h, s.received > 0))
-	case r.endsStream(), s.endless, isEventStream([]byte(h.contentType)):
+	case r.endsStream(), !s.grpc && (s.endless || isStream([]byte(h.contentType))):
 		p.end(i, s.response())
+	case s.status != 0:
+		p.begun(s)
 	}
 }
 
@@ -217,10 +226,43 @@ func (p *http2Parser) responseData(i int, r *frameReader) {
 	}
 	s.received += int64(r.size)
 	// A call is a stream if the server sends a second message, or one before the client has finished.
-	s.endless = s.grpc && s.message > 0 && (s.received > s.message || !s.sent)
-	if r.endsStream() || s.endless {
+	s.endless = s.endless || s.grpc && s.message > 0 && (s.received > s.message || !s.sent)
+	if r.endsStream() {
 		p.end(i, s.response())
+	} else {
+		p.release(s, p.grpc)
+		p.begun(s)
 	}
+}
+
+// begun reports what is missing of a response, if that has changed.
+func (p *http2Parser) begun(s *http2Stream) {
+	rest := RestOpen
+	switch {
+	case s.endless:
+		rest = RestStream
+	case s.grpc && s.received == 0:
+		return // the headers of a call do not show whether the server has done anything
+	case s.grpc && s.received == s.message:
+		rest = RestTrailers
+	}
+	if rest != s.rest {
+		s.rest = rest
+		p.observer.Begun(s.id, s.cancelled(), rest)
+	}
+}
+
+// cancelled returns the result of a stream that the client leaves now.
+func (s *http2Stream) cancelled() Response {
+	switch {
+	case s.rest == 0:
+		return Response{Status: telemetry.StatusUnanswered, Failed: true}
+	case s.grpc && s.status <= http.StatusOK:
+		return Response{Status: grpcStatuses[grpcCancelled], Blocking: true}
+	}
+	r := s.response()
+	r.Blocking = true
+	return r
 }
 
 // response returns the result of a stream that ends without the trailers of gRPC.
@@ -230,8 +272,6 @@ func (s *http2Stream) response() Response {
 		return Response{Status: statusAnswered}
 	case s.grpc && s.status != http.StatusOK: // a proxy has responded
 		return Response{Status: httpStatuses[s.status], Failed: true}
-	case s.grpc && s.endless:
-		return Response{Status: statusStreaming, Blocking: true}
 	}
 	return httpResponse(s.status)
 }

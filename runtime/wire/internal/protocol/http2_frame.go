@@ -8,7 +8,8 @@ import (
 
 const (
 	frameHeaderSize = 9
-	maxFrameSize    = 1 << 20 // a larger one is more likely the middle of a body
+	// maxFirstFrame limits the frames by which HTTP/2 is recognized. A larger one is more likely the middle of a body.
+	maxFirstFrame = 1 << 20
 )
 
 // frameHeader parses the beginning of an HTTP/2 frame, and reports whether it is valid.
@@ -37,7 +38,7 @@ func frameHeader(b []byte) (h http2.FrameHeader, ok bool) {
 	default: // the registered extensions
 		ok = h.Type <= http2.FramePriorityUpdate && h.Length >= 2
 	}
-	return h, ok && h.Flags&^flags == 0 && h.Length <= maxFrameSize && h.StreamID < 1<<31
+	return h, ok && h.Flags&^flags == 0 && h.StreamID < 1<<31
 }
 
 // hasFrame reports whether a packet consists of frames on a client's streams, and has a complete one of a type.
@@ -46,7 +47,7 @@ func hasFrame(packet []byte, wanted http2.FrameType) bool {
 	for len(packet) >= frameHeaderSize {
 		h, ok := frameHeader(packet)
 		if !ok || h.Type > http2.FrameContinuation || h.StreamID != 0 && h.StreamID%2 == 0 ||
-			h.Type == http2.FrameContinuation && !found {
+			!found && (h.Type == http2.FrameContinuation || h.Length > maxFirstFrame) {
 			return false
 		}
 		size := frameHeaderSize + int(h.Length)

@@ -15,7 +15,7 @@ const (
 
 // headerBlock contains what a block of HTTP/2 headers says about an exchange. Texts are empty if they are absent or unknown.
 type headerBlock struct {
-	request                          bool
+	request, wantsStream             bool
 	method, path, contentType, trace string
 	status, grpcStatus               string
 	unknown                          [4]hpack.HeaderField // the first fields whose names are unknown
@@ -66,6 +66,8 @@ func (d *headerDecoder) field(f hpack.HeaderField) {
 		d.contentType = f.Value
 	case "grpc-status":
 		d.grpcStatus = f.Value
+	case "accept":
+		d.wantsStream = asksForStream([]byte(f.Name), []byte(f.Value))
 	default:
 		if len(f.Name) == 1 && f.Name[0] >= 0x80 && d.unknowns < len(d.unknown) {
 			d.unknown[d.unknowns] = f

@@ -3,6 +3,7 @@ package protocol
 import (
 	"bytes"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -101,8 +102,32 @@ func http2Conversations() (all []conversation) {
 	add("gRPC streams", []packet{
 		client(http2Preface, c.call(1, "etcdserverpb.Watch/Watch"), c.call(3, "a.B/Chat"), c.call(5, "a.B/List"), grpcMessage(5, ends)),
 		server(s.accept(1), s.accept(3), grpcMessage(3, goesOn), s.accept(5), grpcMessage(5, goesOn), grpcMessage(5, goesOn)),
+		client(frame(http2.FrameRSTStream, 0, 1, "\x00\x00\x00\x08")),
+		server(s.headers(3, ends, "grpc-status 0"), s.headers(5, ends, "grpc-status 13")),
 	}, "> etcdserverpb.Watch/Watch (grpc) blocking", "> a.B/Chat (grpc)", "> a.B/List (grpc)",
-		"< etcdserverpb.Watch/Watch: streaming blocking", "< a.B/Chat: streaming blocking", "< a.B/List: streaming blocking")
+		"< etcdserverpb.Watch/Watch: CANCELLED blocking", "< a.B/Chat: OK", "< a.B/List: INTERNAL failed")
+
+	for code, status := range grpcStatuses {
+		failed := slices.Contains([]int{2, 4, 12, 13, 14, 15}, code)
+		add("the gRPC status "+status, []packet{
+			client(http2Preface, c.call(1, "a.B/C"), grpcMessage(1, ends)),
+			server(s.trailersOnly(1, strconv.Itoa(code))),
+		}, "> a.B/C (grpc)", "< a.B/C: "+status+wordIf(failed, "failed"))
+	}
+
+	c.call(1, "a.B/C")
+	s.trailersOnly(1, "5")
+	add("on an open connection, only a status that can be read is a failure", []packet{
+		client(c.call(3, "a.B/C"), grpcMessage(3, ends), c.call(5, "a.B/C"), grpcMessage(5, ends)),
+		server(s.trailersOnly(3, "5"), s.trailersOnly(5, "13")),
+	}, "> (unknown) (grpc)", "> (unknown) (grpc)", "< (unknown): not OK", "< (unknown): INTERNAL failed")
+
+	const large = 2 << 20
+	add("a frame of megabytes", []packet{
+		client(http2Preface, c.call(1, "a.B/C"), grpcMessage(1, ends), c.call(3, "a.B/C"), grpcMessage(3, ends)),
+		server(s.accept(1), frame(http2.FrameData, goesOn, 1, "\x00\x00\x20\x00\x00"+strings.Repeat("x", large))),
+		server(s.headers(1, ends, "grpc-status 0"), s.trailersOnly(3, "14")),
+	}, "> a.B/C (grpc)", "> a.B/C (grpc)", "< a.B/C: OK", "< a.B/C: UNAVAILABLE failed")
 
 	add("a proxy's response to gRPC", []packet{
 		client(http2Preface, c.call(1, "a.B/C"), grpcMessage(1, ends)), server(s.headers(1, ends, ":status 404")),

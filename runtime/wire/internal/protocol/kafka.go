@@ -3,6 +3,7 @@ package protocol
 import (
 	"encoding/binary"
 	"strconv"
+	"time"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -76,8 +77,9 @@ type kafka struct {
 	window         uint64 // the server's last eight bytes between responses
 	scanned        int
 	calls          queue[kafkaCall]
-	call           kafkaCall // the request that is being read
-	code           int16     // the first error in the response that is being read
+	call           kafkaCall     // the request that is being read
+	maxWait        time.Duration // of that request, if it is a Fetch
+	code           int16         // the first error in the response that is being read
 	kafkaTopics
 }
 
@@ -134,8 +136,13 @@ func (k *kafka) operation(detail string) string {
 func (k *kafka) request(detail string) {
 	id, _ := k.calls.push(k.call) // Client has checked that there is room
 	key := k.call.key
-	k.observer.Request(id, Request{Operation: k.operation(detail),
-		Blocking: key == kmsg.Fetch || key == kmsg.ShareFetch || key == kmsg.JoinGroup || key == kmsg.SyncGroup})
+	r := Request{Operation: k.operation(detail),
+		Blocking: key == kmsg.Fetch || key == kmsg.ShareFetch || key == kmsg.JoinGroup || key == kmsg.SyncGroup}
+	if k.calls.len() == 1 { // otherwise the wait begins when the earlier requests have ended
+		r.Limit = k.maxWait
+	}
+	k.maxWait = 0
+	k.observer.Request(id, r)
 }
 
 // Server searches for the size and the correlation ID of the oldest request's response. So it also finds the response

@@ -54,6 +54,7 @@ func produceExchange(version, acks, code int16) []packet {
 func fetchExchange(version int16, replica int32) []packet {
 	request := kmsg.NewPtrFetchRequest()
 	request.ReplicaID, request.ReplicaState.ID = replica, replica
+	request.MaxWaitMillis = 500
 	request.Topics = []kmsg.FetchRequestTopic{{Topic: "signups", TopicID: signupsID,
 		Partitions: []kmsg.FetchRequestTopicPartition{{Partition: 2, FetchOffset: 5}}}}
 	return kafkaExchange(version, request, &kmsg.FetchResponse{Topics: []kmsg.FetchResponseTopic{{Topic: "signups", TopicID: signupsID,
@@ -78,14 +79,17 @@ func kafkaConversations() (all []conversation) {
 	add("no acknowledgement", 9, "", produceExchange(9, 0, 0), "> Produce signups blocking", "< Produce signups: ok", "signups/2 publishes 7")
 	for v := int16(4); v <= kafkaAPIs[kmsg.Fetch].last; v++ {
 		packets := fetchExchange(v, -1)
-		want := []string{"> Fetch TOPIC blocking", "TOPIC/2 receives 0 fetched=5", "TOPIC/2 receives 3 end=17", "< Fetch TOPIC: ok"}
+		want := []string{"> Fetch TOPIC blocking limit=500ms",
+			"TOPIC/2 receives 0 fetched=5", "TOPIC/2 receives 3 end=17", "< Fetch TOPIC: ok"}
 		if v >= 7 {
 			idle := kmsg.NewPtrFetchRequest()
 			idle.ReplicaID, idle.SessionEpoch = -1, 1
+			idle.MaxWaitMillis = 500
 			packets, want = append(packets, kafkaExchange(v, idle, &kmsg.FetchResponse{})...), append(want, want[0], want[1], want[3])
 		}
 		add("fetch", v, signups(v, 13), packets, want...)
-		add("follower", v, "", fetchExchange(v, 2), "> Fetch (follower) blocking", "< Fetch (follower): ok")
+		add("follower", v, "", fetchExchange(v, 2), "> Fetch (follower) blocking limit=500ms",
+			"< Fetch (follower): ok")
 	}
 	for v := int16(2); v <= kafkaAPIs[kmsg.OffsetCommit].last; v++ {
 		add("commit", v, signups(v, 10), kafkaExchange(v,

@@ -3,6 +3,7 @@ package protocol
 import (
 	"cmp"
 	"slices"
+	"time"
 )
 
 // maxPartitions limits the partitions that a connection remembers, of its fetch session and of its open Produces.
@@ -120,7 +121,8 @@ func (k *kafka) position(p kafkaPartition) *kafkaPosition {
 func (k *kafka) fetch(f *kafkaFields) kafkaStep {
 	f.tags()
 	follower, w := f.version < 15 && f.Int32() >= 0, &k.requests
-	f.Span(8)
+	k.maxWait = time.Duration(max(1, f.Int32())) * time.Millisecond
+	f.Span(4)
 	f.since(3, 4)
 	f.since(4, 1)
 	f.since(7, 4)

@@ -17,6 +17,12 @@ var memcachedProtocol = Protocol{
 		_, _, valid := command.parse(line)
 		return valid && !bytes.ContainsFunc(line, func(r rune) bool { return r < ' ' })
 	},
+	// Commands of one word, delete and touch also exist in other protocols, such as that of beanstalkd.
+	Ambiguous: func(packet []byte) bool {
+		line, _ := cutAt(packet, '\r')
+		name, arguments := cutAt(line, ' ')
+		return len(arguments) == 0 || string(name) == "delete" || string(name) == "touch"
+	},
 	New: func(o Observer) Parser { return &memcached{observer: o} },
 }
 

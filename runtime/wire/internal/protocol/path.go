@@ -65,28 +65,42 @@ const (
 // Routes finds the values in the paths of one link that look like names, such as the word in /dictionary/WORD: many
 // different ones appear at the same position. The zero value is ready for use.
 type Routes struct {
+	// Anyone can make up paths that do not exist, so they have no influence on the others.
+	found, missing tree
+}
+
+type tree struct {
 	root  route
 	count int
 }
 
-// route contains the words that have followed a prefix.
-type route struct {
+// route contains the words that have followed a prefix. Those that end a path are counted apart from those that lead
+// further, so that many pages such as /about-us do not hide /parcels/{id}.
+type route struct{ inner, last words }
+
+type words struct {
 	next   map[string]*route
 	varies bool // there were too many, so only the placeholder follows
 }
 
-// Template returns an HTTP operation with a placeholder at each position that has had many different words. It returns
-// other operations unchanged.
-func (r *Routes) Template(operation string) string {
+// Template returns an HTTP operation with a placeholder at each position that has had many different words. found is
+// false if the server does not know the path. It returns other operations unchanged.
+func (r *Routes) Template(operation string, found bool) string {
 	method, path, ok := strings.Cut(operation, " /")
 	if !ok {
 		return operation
 	}
+	t := &r.found
+	if !found && !t.has(path) {
+		t = &r.missing
+	}
 	template := append(append(make([]byte, 0, 256), method...), ' ')
-	at, limit := &r.root, maxRootNames
-	for word := range strings.SplitSeq(path, "/") {
-		word, at = r.follow(at, word, limit)
-		template, limit = append(append(template, '/'), word...), maxNames
+	at, limit := &t.root, maxRootNames
+	for more := true; more; limit = maxNames {
+		var word string
+		word, path, more = strings.Cut(path, "/")
+		word, at = t.follow(at, word, !more, limit)
+		template = append(append(template, '/'), word...)
 	}
 	if string(template) == operation {
 		return operation
@@ -94,37 +108,61 @@ func (r *Routes) Template(operation string) string {
 	return string(template)
 }
 
+// words returns those among which a word belongs.
+func (r *route) words(word string, last bool) *words {
+	if last && r.inner.next[word] == nil {
+		return &r.last
+	}
+	return &r.inner
+}
+
+// has reports whether a path would add no word.
+func (t *tree) has(path string) bool {
+	at := &t.root
+	for more := true; more && at != nil; {
+		var word string
+		word, path, more = strings.Cut(path, "/")
+		w := at.words(word, !more)
+		if w.varies {
+			word = placeholder
+		}
+		at = w.next[word]
+	}
+	return at != nil
+}
+
 // follow returns the word or the placeholder, and the route after it. The route is nil if there is no room for it.
-func (r *Routes) follow(at *route, word string, limit int) (string, *route) {
+func (t *tree) follow(at *route, word string, last bool, limit int) (string, *route) {
 	if at == nil {
 		return placeholder, nil
 	}
-	if !at.varies && at.next[word] == nil && len(at.next) == limit {
-		r.count -= at.size()
-		*at = route{varies: true}
+	w := at.words(word, last)
+	if !w.varies && w.next[word] == nil && len(w.next) == limit {
+		t.count -= w.size()
+		*w = words{varies: true}
 	}
-	if at.varies {
+	if w.varies {
 		word = placeholder
 	}
-	if next := at.next[word]; next != nil {
+	if next := w.next[word]; next != nil {
 		return word, next
 	}
-	if r.count == maxRoutes {
+	if t.count == maxRoutes {
 		return placeholder, nil
 	}
-	if at.next == nil {
-		at.next = map[string]*route{}
+	if w.next == nil {
+		w.next = map[string]*route{}
 	}
-	r.count++
-	at.next[word] = &route{}
-	return word, at.next[word]
+	t.count++
+	w.next[word] = &route{}
+	return word, w.next[word]
 }
 
-// size returns the number of words below the route.
-func (r *route) size() int {
-	size := len(r.next)
-	for _, next := range r.next {
-		size += next.size()
+// size returns the number of the words, with those that follow them.
+func (w *words) size() int {
+	size := len(w.next)
+	for _, next := range w.next {
+		size += next.inner.size() + next.last.size()
 	}
 	return size
 }

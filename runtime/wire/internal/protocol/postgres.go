@@ -143,6 +143,11 @@ func (p *postgres) sent(kind byte, body []byte) error {
 			return p.request(postgresCall{kind: 'U'}, verbConnect, true)
 		}
 		p.encrypting = true
+	case 'p': // a password, which the server has asked for
+		if call := p.calls.oldest(); call != nil && call.kind == 'U' && !call.open {
+			call.open = true
+			p.observer.Request(p.calls.ended+1, Request{Operation: verbConnect.String(), Auxiliary: true})
+		}
 	case 'Q':
 		return p.request(postgresCall{kind: 'Q'}, postgresDialect.verb(body), false)
 	case 'F':
@@ -197,7 +202,7 @@ func (p *postgres) request(call postgresCall, v verb, auxiliary bool) error {
 
 func (p *postgres) Server(data []byte) error {
 	limit := func(kind byte) int {
-		if kind == 'C' || kind == 'E' {
+		if kind == 'C' || kind == 'E' || kind == 'R' {
 			return 128
 		}
 		return 0
@@ -219,6 +224,10 @@ func (p *postgres) received(kind byte, body []byte) error {
 	switch kind {
 	case 'C', 'I', 's':
 		p.completed(body)
+	case 'R':
+		if asksForPassword(body) { // the client need not go on: pg_isready does not
+			p.end(Response{Status: "ok"})
+		}
 	case 'W': // replication
 		p.end(Response{Status: "ok", Blocking: true})
 	case 'E':
@@ -227,6 +236,12 @@ func (p *postgres) received(kind byte, body []byte) error {
 		p.ready()
 	}
 	return nil
+}
+
+// asksForPassword reports whether a message about authentication makes it the client's turn.
+func asksForPassword(body []byte) bool {
+	const accepted, lastOfGSS, lastOfSASL = 0, 8, 12
+	return len(body) >= 4 && body[3] != accepted && body[3] != lastOfGSS && body[3] != lastOfSASL
 }
 
 // end ends the oldest call's request, if it is open.

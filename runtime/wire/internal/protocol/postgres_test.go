@@ -37,9 +37,15 @@ func postgresConversations() []conversation {
 			ask(&pg.PasswordMessage{Password: secret}), reply(&pg.AuthenticationOk{}, ready),
 			ask(&pg.Query{String: "select '" + strings.Repeat(secret, 1000) + "'"}),
 			reply(&pg.NoticeResponse{Code: "01000"}, row, done("SELECT 1"), ready), ask(&pg.Terminate{}),
-		}, []string{"> connect auxiliary", "< connect: ok", "> SELECT", "< SELECT: ok"}},
-		{"a wrong password", []packet{startup, reply(fail("28P01"))},
-			[]string{"> connect auxiliary", "< connect: 28P01 failed"}},
+		}, []string{"> connect auxiliary", "< connect: ok", "> connect auxiliary", "< connect: ok",
+			"> SELECT", "< SELECT: ok"}},
+		{"pg_isready leaves when it is asked for a password", []packet{
+			startup, reply(&pg.AuthenticationSASL{AuthMechanisms: []string{"SCRAM-SHA-256"}}),
+		}, []string{"> connect auxiliary", "< connect: ok"}},
+		{"a wrong password", []packet{
+			startup, reply(&pg.AuthenticationCleartextPassword{}),
+			ask(&pg.PasswordMessage{Password: secret}), reply(fail("28P01")),
+		}, []string{"> connect auxiliary", "< connect: ok", "> connect auxiliary", "< connect: 28P01 failed"}},
 		{"several statements in a query", []packet{
 			ask(&pg.Query{String: "begin; update t; oops"}), reply(done("BEGIN"), done("UPDATE 1"), fail("42601"), ready),
 		}, []string{"> BEGIN", "> UPDATE blocking", "< UPDATE: ok",

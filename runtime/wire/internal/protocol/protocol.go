@@ -5,12 +5,17 @@
 // headers in memory: those in the connection's compression table.
 package protocol
 
+import "time"
+
 // Protocol is a protocol that can be read.
 type Protocol struct {
 	Name string // as in telemetry.Requests
 	// Starts reports whether a packet from a client begins with a request, or with the opening of a connection. It is
 	// also asked about connections that were opened long before.
 	Starts func(packet []byte) bool
+	// Ambiguous reports whether a packet that Starts has accepted could also belong to another protocol. Its requests
+	// then count only once a response has been found. It may be nil.
+	Ambiguous func(packet []byte) bool
 	// Greets reports whether the first packet from a server is this protocol's greeting. It is nil if clients speak first.
 	Greets func(packet []byte) bool
 	// New returns a Parser whose first bytes are a packet that Starts or Greets has accepted. It ignores responses to
@@ -30,6 +35,9 @@ type Parser interface {
 type Observer interface {
 	// Request reports a request as soon as its operation is known. No other open request of the connection has this id.
 	Request(id uint64, r Request)
+	// Begun reports that a part of the response has arrived, and how the request ends if the client leaves before the
+	// rest. It is not called for every request, and may be called again.
+	Begun(id uint64, r Response, rest Rest)
 	// Response reports that the request has ended: its response is complete, or it needs none. A stream that has no
 	// foreseeable end, such as a WebSocket, ends when it is accepted.
 	Response(id uint64, r Response)
@@ -43,6 +51,8 @@ type Request struct {
 	Protocol  string // if it differs from the Protocol's name: grpc
 	Trace     string // the trace's ID in hexadecimal digits, or ""
 	Blocking  bool   // it asks the server to wait, or gets no response, so it has no meaningful latency
+	// Limit is how long a Blocking request asks the server to wait at most. It is 0 if there is no known limit.
+	Limit time.Duration
 	// Auxiliary is true for a step that servers do not count as a request, such as preparing a statement. It is seen
 	// while it waits, but counts only if it fails or gets no response.
 	Auxiliary bool
@@ -53,9 +63,19 @@ type Response struct {
 	Status   string // telemetry.StatusUnanswered if the client has cancelled the request
 	Failed   bool
 	Blocking bool // like Request.Blocking, if only the response shows it
-	// UntilClose means that the response has only begun, and ends when the server closes the connection.
-	UntilClose bool
 }
+
+// Rest is what is missing of a response that has begun.
+type Rest uint8
+
+// The kinds of Rest.
+const (
+	RestSized      Rest = iota + 1 // a body of a known length
+	RestOpen                       // a body that marks its own end
+	RestUntilClose                 // a body that ends with the connection
+	RestTrailers                   // only the status, unless the response turns out to be a stream
+	RestStream                     // further messages, at any time
+)
 
 // Messages describes one partition of a topic. Offsets are nil unless they were seen.
 type Messages struct {

@@ -31,9 +31,10 @@ func TestNoProtocolClaimsOtherBytes(t *testing.T) {
 // responseCounter is an Observer that counts responses.
 type responseCounter struct{ responses int }
 
-func (*responseCounter) Request(uint64, Request)     {}
-func (o *responseCounter) Response(uint64, Response) { o.responses++ }
-func (*responseCounter) Messages(Messages)           {}
+func (*responseCounter) Request(uint64, Request)      {}
+func (*responseCounter) Begun(uint64, Response, Rest) {}
+func (o *responseCounter) Response(uint64, Response)  { o.responses++ }
+func (*responseCounter) Messages(Messages)            {}
 
 func TestCommonRequestsAllocateNothing(t *testing.T) {
 	for _, c := range []struct {

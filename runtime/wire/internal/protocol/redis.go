@@ -4,12 +4,16 @@ import (
 	"bytes"
 	"cmp"
 	"math"
+	"strconv"
+	"time"
 )
 
 var redisProtocol = Protocol{
 	Name:   "redis",
 	Starts: startsRedis,
-	New:    func(o Observer) Parser { return &redis{observer: o} },
+	// A line such as PING is also a message of NATS.
+	Ambiguous: func(packet []byte) bool { return packet[0] != '*' },
+	New:       func(o Observer) Parser { return &redis{observer: o} },
 }
 
 // redis reads RESP2 and RESP3.
@@ -28,7 +32,8 @@ type redis struct {
 type redisCall struct {
 	confirmations uint16 // that a change of subscriptions still gets, one for each channel
 	subscriber    bool   // a subscriber may send the command, so an array before the reply may be a message
-	sync          bool
+	sync, exec    bool
+	probe         bool // clients send it to find out whether the server has a feature
 }
 
 // redisCommand is the command that is being read.
@@ -37,6 +42,8 @@ type redisCommand struct {
 	mode             string // of CLIENT REPLY
 	read, left       int64  // arguments, including the name
 	blocking, keys   bool   // keys: the options of XREAD have ended
+	limitAt          int64  // the number of the argument with the time limit, or 0
+	limit            time.Duration
 }
 
 // redisReply is the reply or push that is being read.
@@ -92,14 +99,44 @@ func (c *redisCommand) add(argument []byte) {
 	case c.read == 1:
 		c.name = cmp.Or(redisWord(redisCommands, argument), unknownOperation)
 		c.blocking = redisBlocking[c.name] != ""
+		c.limitAt = redisLimitAt(c.name, c.left)
+	case c.read == c.limitAt:
+		c.limit = redisLimit(c.name, argument)
 	case c.read == 2 && redisContainers[c.name] != "":
 		c.subcommand = redisWord(redisSubcommands, argument)
 	case c.subcommand == "REPLY" && c.name == "CLIENT":
 		c.mode = string(bytes.ToUpper(argument))
 	case !c.keys && (c.name == "XREAD" || c.name == "XREADGROUP" && c.read > 4): // after GROUP and two names
-		c.blocking = c.blocking || sameWord(argument, "BLOCK")
+		if sameWord(argument, "BLOCK") {
+			c.blocking = true
+			c.limitAt = c.read + 1
+		}
 		c.keys = sameWord(argument, "STREAMS")
 	}
+}
+
+// redisLimitAt returns the number of the argument that limits how long a command waits, or 0. The name is the first.
+func redisLimitAt(name string, arguments int64) int64 {
+	switch {
+	case name == "BLMPOP", name == "BZMPOP":
+		return 2
+	case name == "PSYNC", name == "SYNC", redisBlocking[name] == "":
+		return 0
+	}
+	return arguments
+}
+
+// redisLimit parses that argument. The commands that begin with B have it in seconds, the others in milliseconds.
+func redisLimit(name string, argument []byte) time.Duration {
+	const longest = 1e9 // of either unit; more would overflow
+	n, err := strconv.ParseFloat(string(argument), 64)
+	if valid := err == nil && n > 0 && n < longest; !valid {
+		return 0
+	}
+	if name[0] == 'B' {
+		n *= 1000
+	}
+	return time.Duration(n * float64(time.Millisecond))
 }
 
 func (p *redis) reportCommand() error {
@@ -119,13 +156,18 @@ func (p *redis) reportCommand() error {
 	call := redisCall{
 		subscriber: c.name == "PING" || c.name == "QUIT" || c.name == "RESET",
 		sync:       c.name == "PSYNC" || c.name == "SYNC",
+		exec:       c.name == "EXEC",
+		probe:      redisProbes[c.name] != "",
 	}
 	if redisSubscriptions[c.name] != "" {
 		call.subscriber, call.confirmations = true, uint16(min(max(1, c.read-1), math.MaxUint16))
 	}
+	if p.open.len() > 0 {
+		c.limit = 0 // it begins when the earlier commands have ended
+	}
 	id, err := p.open.push(call)
 	if err == nil {
-		p.observer.Request(id, Request{Operation: operation, Blocking: c.blocking})
+		p.observer.Request(id, Request{Operation: operation, Blocking: c.blocking, Limit: c.limit})
 	}
 	return err
 }
@@ -150,6 +192,9 @@ func (p *redis) readReply() error {
 	switch r.read++; {
 	case r.read == 1:
 		*r = redisReply{response: v.response(), kind: v.kind, read: 1, left: 1, unasked: v.kind == '>' || v.kind == '|'}
+		r.response.Failed = r.response.Failed && (call == nil || !call.probe || !isRefusedProbe(v.text))
+	case call != nil && call.exec && !r.response.Failed && v.response().Failed: // one of its commands has failed
+		r.response = v.response()
 	case r.read == 2 && (r.kind == '>' || r.kind == '*' && call != nil && call.subscriber):
 		r.confirmation = redisWord(redisSubscriptions, v.text) != ""
 		r.unasked = r.unasked || r.confirmation || bytes.HasSuffix(v.text, []byte("message"))
@@ -200,7 +245,7 @@ func (v respValue) response() Response {
 	case '-', '!':
 		word, _ := cutAt(v.text, ' ')
 		code := cmp.Or(redisErrors[string(word)], "ERR")
-		return Response{Status: code, Failed: code != "MOVED" && code != "ASK"}
+		return Response{Status: code, Failed: redisAdvice[code] == ""}
 	}
 	return Response{Status: "ok"}
 }

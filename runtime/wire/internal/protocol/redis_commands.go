@@ -1,6 +1,9 @@
 package protocol
 
-import "bytes"
+import (
+	"bytes"
+	"slices"
+)
 
 // Only the names in these lists are reported. Any other word could be a value: a password that was typed as a command,
 // or the text of a script's error.
@@ -29,7 +32,12 @@ var (
 		EXISTS FAILOVER FLUSH FORGET GET GET-MASTER-ADDR-BY-NAME GETKEYSINSLOT GETNAME GROUPS HISTOGRAM ID INFO
 		IS-MASTER-DOWN-BY-ADDR KEYSLOT KILL LATEST LEN LIST LOAD MASTER MASTERS MEET MYID NODES NUMSUB PAUSE REPLICAS REPLICATE
 		REPLY RESET RESETSTAT REWRITE SENTINELS SET SETID SETINFO SETNAME SETSLOT SETUSER SHARDS SLAVES SLOTS STATS STREAM
-		TRACKING UNPAUSE USAGE WHOAMI`)
+		MAINT_NOTIFICATIONS TRACKING UNPAUSE USAGE WHOAMI`)
+	// redisAdvice are the errors that tell a client how to go on: at another node, by loading its script, or with the
+	// consumer group that it wanted to create.
+	redisAdvice = wordSet("ASK BUSYGROUP MOVED NOSCRIPT")
+	// redisProbes are the commands with which libraries try out a server. See isRefusedProbe.
+	redisProbes = wordSet("CLIENT CLUSTER COMMAND HELLO READONLY")
 	redisErrors = wordSet(`ASK BUSY BUSYGROUP BUSYKEY CLUSTERDOWN CROSSSLOT DENIED ERR EXECABORT IOERR LOADING MASTERDOWN
 		MISCONF MOVED NOAUTH NOGOODSLAVE NOGROUP NOMASTERLINK NOPERM NOPROTO NOQUORUM NOREPLICAS NOSCRIPT NOTBUSY OOM READONLY
 		TRYAGAIN UNBLOCKED UNKILLABLE WRONGPASS WRONGTYPE`)
@@ -55,6 +63,16 @@ func redisWord(set map[string]string, text []byte) string {
 		}
 	}
 	return set[string(upper)]
+}
+
+// isRefusedProbe reports whether an error says that the server lacks a feature, or does not offer it to this client
+// yet. Others, such as "ERR max number of clients reached", can follow any command.
+func isRefusedProbe(text []byte) bool {
+	return slices.ContainsFunc(redisRefusals, func(prefix string) bool { return beginsWith(text, prefix) })
+}
+
+var redisRefusals = []string{
+	"ERR unknown", "ERR syntax", "ERR This instance has cluster", "NOPROTO", "NOAUTH", "NOPERM",
 }
 
 // startsRedis reports whether a packet begins with a known command.

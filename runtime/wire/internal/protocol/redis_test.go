@@ -37,7 +37,25 @@ var redisConversations = []conversation{
 	{"a transaction with nested replies", []packet{
 		client(resp("MULTI"), resp("SCAN 0"), resp("EXEC")), server("+OK\r\n+QUEUED\r\n*2\r\n*2\r\n:1\r\n*0\r\n"),
 		client(resp("GET ?")), server("-ERR inner\r\n$-1\r\n"),
-	}, []string{"> MULTI", "> SCAN", "> EXEC", "< MULTI: ok", "< SCAN: ok", "> GET", "< EXEC: ok", "< GET: miss"}},
+	}, []string{"> MULTI", "> SCAN", "> EXEC", "< MULTI: ok", "< SCAN: ok", "> GET",
+		"< EXEC: ERR failed", "< GET: miss"}},
+	{"a transaction that succeeds", []packet{client(resp("EXEC")), server("*2\r\n+OK\r\n:1\r\n")},
+		[]string{"> EXEC", "< EXEC: ok"}},
+	{"refusals that clients expect", []packet{
+		client(resp("CLIENT MAINT_NOTIFICATIONS ON"), resp("HELLO 3"), resp("EVALSHA ? 0")),
+		server("-ERR unknown subcommand 'MAINT_NOTIFICATIONS'\r\n-NOPROTO no\r\n-NOSCRIPT No matching script\r\n"),
+	}, []string{
+		"> CLIENT MAINT_NOTIFICATIONS", "> HELLO", "> EVALSHA",
+		"< CLIENT MAINT_NOTIFICATIONS: ERR", "< HELLO: NOPROTO", "< EVALSHA: NOSCRIPT",
+	}},
+	{"a handshake that fails", []packet{
+		client(resp("HELLO 3 AUTH a ?"), resp("CLIENT SETINFO a b")),
+		server("-WRONGPASS no\r\n-ERR max number of clients reached\r\n"),
+	}, []string{"> HELLO", "> CLIENT SETINFO", "< HELLO: WRONGPASS failed", "< CLIENT SETINFO: ERR failed"}},
+	{"a limit in seconds", []packet{client(resp("BLPOP 7 8 1.5"))}, []string{"> BLPOP blocking limit=1.5s"}},
+	{"a limit before the keys", []packet{client(resp("BLMPOP 2 1 7 LEFT"))}, []string{"> BLMPOP blocking limit=2s"}},
+	{"a limit in milliseconds", []packet{client(resp("XREAD BLOCK 250 STREAMS ? 7"), resp("BLPOP ? 1"))},
+		[]string{"> XREAD blocking limit=250ms", "> BLPOP blocking"}},
 	{"RESP3", []packet{
 		client(resp("HELLO 3"), resp("GET ?")), server("%2\r\n+a\r\n~2\r\n#t\r\n,1.5\r\n|1\r\n+k\r\n+v\r\n+b\r\n=5\r\ntxt:x\r\n"),
 		server(">2\r\n$10\r\ninvalidate\r\n", resp("?"), "|1\r\n+k\r\n(1\r\n_\r\n"),

@@ -48,6 +48,9 @@ func (*postgres) Response(uint64, protocol.Response) {}
 // Messages implements protocol.Observer.
 func (*postgres) Messages(protocol.Messages) {}
 
+// Begun implements protocol.Observer.
+func (*postgres) Begun(uint64, protocol.Response, protocol.Rest) {}
+
 // peekMessage returns the type and size of the next message, and the operation that it requests, if any.
 func (p *postgres) peekMessage(f *flow, parse func([]byte) error) (kind byte, size int64, operation string, err error) {
 	header, err := f.peek(postgresHeader)

@@ -12,6 +12,10 @@ const (
 	connectTimeout = 3 * time.Second
 	// responseTimeout is when a request counts as unanswered, unless it is blocking.
 	responseTimeout = 30 * time.Second
+	// limitTimeout is how long after its own limit a blocking request does.
+	limitTimeout = 5 * time.Second
+	// patience is the silence after which a client is taken to be waiting.
+	patience = time.Second
 	// A client that closes its side within halfCloseDelay of a request may still read the response, for halfCloseTimeout.
 	// One that closes later has given up.
 	halfCloseDelay   = 10 * time.Millisecond
@@ -36,13 +40,15 @@ type connection struct {
 	ends
 	tracker        *Tracker
 	link           *link
-	portless       bool // its opening was not seen, and its ports do not show which end is the server
-	guessed        bool // and neither has a request
+	guessed        bool // nothing has shown yet which end is the server
+	aborted        bool // the client has reset it
 	phase          phase
 	client, server half
 	initial        uint32    // the sequence number of the client's SYN
 	sent, seen     time.Time // the client's last data or first SYN, and the last packet
+	spoke, heard   time.Time // the last data of either end, and of the server
 	conversation
+	unread
 }
 
 // openedBy reports whether p repeats the connection's SYN.
@@ -87,13 +93,13 @@ func (c *connection) packet(p *packet) {
 
 // orient swaps the ends if the supposed server sends a request. It reports whether the connection is still read.
 func (c *connection) orient(data []byte) bool {
-	if len(data) == 0 || c.recognize(data) == nil {
+	if len(data) == 0 || len(c.open) > 0 || c.recognize(data) == nil {
 		return true
 	}
 	c.lose()
 	c.tracker.skip(&c.client)
 	c.tracker.skip(&c.server)
-	c.ends, c.client, c.server, c.guessed = c.reversed(), c.server, c.client, false
+	c.ends, c.client, c.server = c.reversed(), c.server, c.client
 	return c.relink()
 }
 
@@ -142,6 +148,9 @@ func (c *connection) segment(p *packet, h *half, fromClient bool) {
 	h.start(p.Seq)
 	end := p.Seq + uint32(len(p.Payload))
 	if !after(end, h.next) || h.finished && after(end, h.highest) {
+		if fromClient {
+			c.repeat(p)
+		}
 		return
 	}
 	if after(end, h.highest) {
@@ -168,6 +177,10 @@ func (c *connection) segment(p *packet, h *half, fromClient bool) {
 func (c *connection) reset(byClient bool) {
 	if c.phase == established {
 		c.link.counts.Resets++
+	}
+	c.aborted = byClient
+	if !byClient {
+		c.rejected()
 	}
 	c.close(byClient)
 }
@@ -215,7 +228,7 @@ func (c *connection) expire() {
 		if c.client.finished && t.now.Sub(c.seen) >= halfCloseTimeout {
 			c.abandon(true)
 		}
-		c.timeOut(t.now.Add(-responseTimeout))
+		c.timeOut()
 	}
 	crowded := len(t.connections) > maxConnections*9/10 && len(c.open) == 0
 	if idle := t.now.Sub(c.seen); idle > idleTimeout || crowded && idle > crowdedTimeout {
@@ -226,20 +239,34 @@ func (c *connection) expire() {
 // survey adds the connection's present state to its link's counts.
 func (c *connection) survey(now time.Time) {
 	counts := &c.link.counts
-	wait := func(since time.Time, blocking bool) {
+	wait := func(since time.Time) {
 		counts.Waiting++
-		if !blocking {
-			c.link.open.Add(due.One(sinceEpoch(since)))
-			counts.LongestWait = max(counts.LongestWait, now.Sub(since).Seconds())
-		}
+		counts.LongestWait = max(counts.LongestWait, now.Sub(since).Seconds())
 	}
 	switch {
 	case c.phase == connecting:
-		wait(c.sent, false)
+		wait(c.sent)
+		c.link.open.Add(due.One(sinceEpoch(c.sent)))
 	case c.phase == established && !c.client.finished && !c.server.finished:
 		counts.Connections++
 	}
+	if c.waits(now) && len(c.open) == 0 {
+		wait(c.turn.since)
+	}
+	if c.tentative() {
+		return
+	}
 	for i := range c.open {
-		wait(c.open[i].at, c.open[i].blocking)
+		r := &c.open[i]
+		switch since, isDue := r.due(now); {
+		case r.streams(now):
+		case !isDue:
+			counts.Waiting++
+		case r.blocking:
+			wait(since)
+		default:
+			wait(since)
+			c.link.open.Add(due.One(sinceEpoch(since)))
+		}
 	}
 }

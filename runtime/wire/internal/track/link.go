@@ -20,8 +20,10 @@ type link struct {
 	name wire.Link
 	// The times of its last connection, its last request, and the last response that a parser found.
 	used, asked, answered time.Time
-	leader                string // the protocol of most of the latest requests
-	votes                 int    // and its lead
+	leader                string    // the protocol of most of the latest requests
+	votes                 int       // and its lead
+	worked                time.Time // its last request that was neither a health check nor blocking
+	dialogue              dialogue
 
 	counts    requests.Link // since the last report
 	latencies map[float64]uint64
@@ -34,6 +36,13 @@ type link struct {
 
 func newLink(name wire.Link) *link {
 	return &link{name: name, latencies: map[float64]uint64{}, sampling: sampling{chosen: Buckets, reading: Buckets}}
+}
+
+// suggest names the protocol of a link that has had no request yet.
+func (l *link) suggest(protocol string) {
+	if l.votes == 0 {
+		l.leader = protocol
+	}
 }
 
 func (l *link) protocol() string { return cmp.Or(l.leader, telemetry.ProtocolUnknown) }
@@ -55,7 +64,17 @@ func (l *link) sent(protocol string, now time.Time) {
 	}
 }
 
-func (l *link) ended(e *telemetry.Exchange, o outcome) {
+// isBesideWork reports whether a health check is left out of the link's share of errors, because users' requests are
+// there to be counted. Failed checks count again sooner: they are why a balancer has stopped sending work.
+func (l *link) isBesideWork(check *telemetry.Exchange) bool {
+	const afterFailure, afterSuccess = 5 * time.Second, 30 * time.Second
+	if check.Failed {
+		return check.Time.Sub(l.worked) < afterFailure
+	}
+	return check.Time.Sub(l.worked) < afterSuccess
+}
+
+func (l *link) ended(e *telemetry.Exchange, o outcome, check bool) {
 	c := &l.counts
 	if c.Operations == nil {
 		c.Operations, c.Statuses = map[string]requests.Operation{}, map[string]uint64{}
@@ -63,18 +82,13 @@ func (l *link) ended(e *telemetry.Exchange, o outcome) {
 	name := requests.Name(c.Operations, e.Operation)
 	operation := c.Operations[name]
 	operation.Ended++
-	c.Counts.Ended++
-	var result due.Outcome
 	if o.failed {
-		result.Error = "failed"
 		operation.Failed++
-		c.Counts.Failed++
 	}
-	if o.unanswered {
-		c.Counts.Unanswered++
+	if !check || !l.isBesideWork(e) {
+		l.judge(e.Time, o)
 	}
 	c.Statuses[requests.Name(c.Statuses, e.Status)]++
-	l.book.End(sinceEpoch(e.Time), result)
 	if !e.Blocking && !o.untimed {
 		l.book.Time(sinceEpoch(e.Time), e.Duration)
 		l.latencies[requests.BucketLimit(e.Duration)]++
@@ -84,12 +98,27 @@ func (l *link) ended(e *telemetry.Exchange, o outcome) {
 	c.Operations[name] = operation
 }
 
+// judge counts a request for the link's share of errors.
+func (l *link) judge(sent time.Time, o outcome) {
+	c := &l.counts.Counts
+	c.Ended++
+	var result due.Outcome
+	if o.failed {
+		result.Error = "failed"
+		c.Failed++
+	}
+	if o.unanswered {
+		c.Unanswered++
+	}
+	l.book.End(sinceEpoch(sent), result)
+}
+
 func sinceEpoch(t time.Time) time.Duration { return time.Duration(t.UnixNano()) }
 
 // active reports whether the link has something to report.
 func (l *link) active() bool {
 	c := &l.counts
-	return l.read+l.unread > 0 || c.Connections > 0 || c.Waiting > 0 || c.Counts.Ended > 0 || l.sampled()
+	return l.read+l.unread > 0 || c.Connections > 0 || c.Waiting > 0 || len(c.Operations) > 0 || l.sampled()
 }
 
 // report returns the counts and starts them again.

@@ -1,7 +1,6 @@
 package track
 
 import (
-	"cmp"
 	"runtime/debug"
 	"time"
 
@@ -20,15 +19,16 @@ const (
 
 // conversation is what the two ends of a connection have said.
 type conversation struct {
-	protocol *protocol.Protocol // that of the last parser
-	parser   protocol.Parser    // nil until a request is recognized
-	open     []request          // oldest first
-	tls      bool
-	fresh    bool // the opening was seen, and no data yet
-	asked    bool // the client spoke last
-	proven   bool // the parser has found a response
-	turns    int  // how often the server has replied since the parser began
-	guesses  int  // parsers that ended without a response
+	protocol  *protocol.Protocol // that of the last parser
+	parser    protocol.Parser    // nil until a request is recognized
+	open      []request          // oldest first
+	tls       bool
+	fresh     bool // the opening was seen, and no data yet
+	asked     bool // the client spoke last
+	proven    bool // the parser has found a response
+	turns     int  // how often the server has replied since the parser began
+	guesses   int  // parsers that ended without a response
+	ambiguous bool // the parser's first packet could belong to another protocol
 
 	joined   bool   // the parser began in the middle of the connection
 	joining  bool   // and has not seen the server's data yet
@@ -38,22 +38,29 @@ type conversation struct {
 // read takes the next data of one direction.
 func (c *connection) read(data []byte, fromClient bool) {
 	defer c.survivePanic()
-	fresh, turn := c.fresh, c.asked != fromClient
+	fresh, turned := c.fresh, c.asked != fromClient
 	c.fresh, c.asked = false, fromClient
+	last := c.spoke
+	c.spoke = c.tracker.now
+	if !fromClient {
+		c.heard = c.tracker.now
+	}
 	switch {
 	case fromClient:
 		c.sent = c.tracker.now
 		c.choose(data, fresh)
 	case fresh:
 		c.greeted(data)
-	case c.parser != nil && turn:
+	case c.parser != nil && turned:
 		c.joining = false
 		if c.turns++; c.joined && !c.proven && c.turns > maxTurns {
 			c.misread()
 		}
 	}
 	if c.parser == nil {
-		c.opaque(data, fromClient, turn)
+		if c.isUnread() {
+			c.readUnread(data, fromClient, last)
+		}
 		return
 	}
 	parse := c.parser.Server
@@ -81,10 +88,11 @@ func (c *connection) choose(data []byte, fresh bool) {
 	case c.tls:
 	case isClientHello(data), c.parser == nil && isTLSRecord(data):
 		c.lose()
-		c.tls, c.guessed = true, false
+		c.tls = true
+		c.link.suggest(telemetry.ProtocolTLS)
 	case c.parser == nil && (c.guesses < maxGuesses || c.link.readable(c.tracker.now)):
 		if p := c.recognize(data); p != nil {
-			c.begin(p)
+			c.parse(p, p.Ambiguous != nil && p.Ambiguous(data))
 			c.joined, c.joining, c.joinedAt = !fresh, !fresh, c.client.next-uint32(len(data))
 		}
 	}
@@ -112,25 +120,59 @@ func (c *connection) recognize(data []byte) *protocol.Protocol {
 func (c *connection) greeted(data []byte) {
 	for i, p := range c.tracker.options.Protocols {
 		if p.Greets != nil && p.Greets(data) {
-			c.begin(&c.tracker.options.Protocols[i])
+			c.parse(&c.tracker.options.Protocols[i], false)
 			return
 		}
 	}
 }
 
-func (c *connection) begin(p *protocol.Protocol) {
+// parse starts a parser.
+func (c *connection) parse(p *protocol.Protocol, ambiguous bool) {
 	c.lose()
 	c.proven = c.proven && p == c.protocol
-	c.protocol, c.parser, c.turns, c.guessed = p, p.New(c), 0, false
-	if c.link.votes == 0 {
-		c.link.leader = p.Name
+	c.protocol, c.parser, c.turns = p, p.New(c), 0
+	c.ambiguous = ambiguous && (c.link.answered.IsZero() || c.link.leader != p.Name)
+	if !c.tentative() {
+		c.link.suggest(p.Name)
 	}
+}
+
+// tentative reports whether the connection's protocol or direction is in doubt. Its requests count only after a
+// response has settled that.
+func (c *connection) tentative() bool { return c.ambiguous || c.guessed }
+
+// doubtful reports whether the open requests may be none: they are tentative, or the server has replied without the
+// parser finding a response.
+func (c *connection) doubtful() bool {
+	return c.tentative() || c.parser != nil && c.joined && !c.proven && c.turns > 0
+}
+
+// prove notes that the parser has found a response.
+func (c *connection) prove() {
+	t, tentative := c.tracker, c.tentative()
+	c.ambiguous = false
+	if c.guessed {
+		c.guessed = false
+		t.Serve(c.toPort)
+		if l := t.linkOf(c); l != nil {
+			c.link = l
+		}
+	}
+	for i := 0; tentative && i < len(c.open); i++ {
+		c.countSent(&c.open[i])
+	}
+	c.proven = true
+	c.link.answered = t.now
 }
 
 // misread ends a parser that does not understand the data.
 func (c *connection) misread() {
 	if !c.proven {
 		c.guesses++
+		if l := c.link; l.answered.IsZero() && c.protocol != nil && l.leader == c.protocol.Name {
+			l.leader = ""
+			l.votes = 0
+		}
 	}
 	c.lose()
 }
@@ -139,28 +181,8 @@ func (c *connection) misread() {
 func (c *connection) lose() {
 	c.tracker.open -= len(c.open)
 	c.parser, c.open, c.fresh, c.joined, c.joining = nil, nil, false, false, false
-}
-
-// opaque reads data that no parser understands. A request is then what the client sends before a reply.
-func (c *connection) opaque(data []byte, fromClient, turn bool) {
-	switch {
-	case !turn:
-	case !fromClient:
-		c.respond(0, outcome{status: "reply"})
-	case c.tls && isClosure(data):
-	case c.tls:
-		c.Request(0, protocol.Request{Operation: "send", Protocol: telemetry.ProtocolTLS})
-	case !c.link.readable(c.tracker.now) && !c.proven:
-		c.Request(0, protocol.Request{Operation: "send", Protocol: telemetry.ProtocolUnknown})
-	}
-}
-
-// protocolName returns the protocol of a request.
-func (c *connection) protocolName(r protocol.Request) string {
-	if c.parser == nil {
-		return r.Protocol
-	}
-	return cmp.Or(r.Protocol, c.protocol.Name)
+	c.ambiguous = false
+	c.turn = turn{}
 }
 
 // The types of TLS records, the size of their header, and their maximum length.

@@ -1,12 +1,14 @@
 package track
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/ddsctl/ddsctl/internal/chatter"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
@@ -14,13 +16,22 @@ import (
 // maxOpenPerConnection limits the requests of a connection that wait for their responses. Others count only as sent.
 const maxOpenPerConnection = 16_384
 
-// request is a request without a response.
+// request is a request whose response has not ended.
 type request struct {
 	id                         uint64
 	at                         time.Time
 	operation, protocol, trace string
 	blocking, auxiliary        bool
-	begun                      *outcome // of a response that ends with the connection
+	limit                      time.Duration // of a blocking request; 0 if it has none
+	expected                   []string      // statuses that are no failures
+	begun                      *begun        // nil until a part of the response has arrived
+}
+
+// begun is the first part of a response.
+type begun struct {
+	at      time.Time
+	rest    protocol.Rest
+	outcome outcome // if the client leaves before the rest
 }
 
 // outcome is how a request ended.
@@ -31,72 +42,128 @@ type outcome struct {
 	untimed            bool // its duration is no latency
 }
 
+// due returns the time from which the client waits for more than it has asked for, and false if there is none.
+func (r *request) due(now time.Time) (time.Time, bool) {
+	switch {
+	case r.begun != nil: // the rest may be late because the client does not read it
+		return r.at, !r.blocking && now.Sub(r.begun.at) < patience
+	case r.blocking:
+		end := r.at.Add(r.limit)
+		return end, r.limit > 0 && now.After(end)
+	}
+	return r.at, true
+}
+
+// lateBy reports whether a request without any response has been due for that long.
+func (r *request) lateBy(d time.Duration, now time.Time) bool {
+	since, due := r.due(now)
+	return due && r.begun == nil && now.Sub(since) >= d
+}
+
+// streams reports whether the response has turned out to be a stream.
+func (r *request) streams(now time.Time) bool {
+	if r.begun == nil {
+		return false
+	}
+	switch lasts := now.Sub(r.begun.at); r.begun.rest {
+	case protocol.RestStream:
+		return true
+	case protocol.RestTrailers:
+		return lasts >= patience
+	default:
+		return lasts >= responseTimeout
+	}
+}
+
 // Request implements protocol.Observer.
 func (c *connection) Request(id uint64, r protocol.Request) {
-	t, name := c.tracker, c.protocolName(r)
-	if !r.Auxiliary {
-		c.link.sent(name, t.now)
+	c.begin(id, request{
+		operation: printable(r.Operation), protocol: cmp.Or(r.Protocol, c.protocol.Name), trace: printable(r.Trace),
+		blocking: r.Blocking, limit: r.Limit, auxiliary: r.Auxiliary,
+	})
+}
+
+// begin counts a request that is sent now.
+func (c *connection) begin(id uint64, r request) {
+	t := c.tracker
+	r.id = id
+	r.at = t.now
+	t.declare(&r, c.link.name.To)
+	if !c.tentative() {
+		c.countSent(&r)
 	}
-	if len(c.open) >= maxOpenPerConnection || t.open >= maxOpen {
+	if len(c.open) < maxOpenPerConnection && t.open < maxOpen {
+		t.open++
+		c.open = append(c.open, r)
+	}
+}
+
+func (c *connection) countSent(r *request) {
+	if r.auxiliary {
 		return
 	}
-	t.open++
-	c.open = append(c.open, request{
-		id: id, at: t.now, operation: printable(r.Operation), protocol: name, trace: printable(r.Trace), blocking: r.Blocking,
-		auxiliary: r.Auxiliary,
-	})
+	c.link.sent(r.protocol, c.tracker.now)
+	if !r.blocking && !chatter.Is(r.operation) {
+		c.link.worked = c.tracker.now
+	}
+}
+
+func outcomeOf(r protocol.Response) outcome {
+	cancelled := r.Status == telemetry.StatusUnanswered
+	return outcome{
+		status: printable(r.Status), failed: r.Failed || cancelled, unanswered: cancelled, blocking: r.Blocking,
+	}
+}
+
+// Begun implements protocol.Observer.
+func (c *connection) Begun(id uint64, r protocol.Response, rest protocol.Rest) {
+	if i := c.find(id); i >= 0 {
+		c.prove()
+		c.open[i].begun = &begun{at: c.tracker.now, rest: rest, outcome: outcomeOf(r)}
+	}
 }
 
 // Response implements protocol.Observer.
 func (c *connection) Response(id uint64, r protocol.Response) {
-	cancelled := r.Status == telemetry.StatusUnanswered
-	o := outcome{status: printable(r.Status), failed: r.Failed || cancelled, unanswered: cancelled, blocking: r.Blocking}
-	respond := c.respond
-	if r.UntilClose {
-		respond = c.beginResponse
+	if !c.asked && c.find(id) >= 0 {
+		c.prove()
 	}
-	if respond(id, o) && !c.asked {
-		c.proven, c.link.answered = true, c.tracker.now
-	}
+	c.respond(id, outcomeOf(r))
 }
 
-// beginResponse notes how a request will end when the connection does, and reports whether it was open.
-func (c *connection) beginResponse(id uint64, o outcome) bool {
-	i := slices.IndexFunc(c.open, func(r request) bool { return r.id == id })
-	if i >= 0 {
-		c.open[i].begun = &o
+// find returns the index of an open request, or -1.
+func (c *connection) find(id uint64) int {
+	for i := range c.open {
+		if c.open[i].id == id {
+			return i
+		}
 	}
-	return i >= 0
-}
-
-// endBegun ends a request whose response has begun. If the server has not closed the connection, it was a stream.
-func (c *connection) endBegun(r request) {
-	o := *r.begun
-	o.blocking = !c.server.closed()
-	c.end(r, o)
+	return -1
 }
 
 // respond ends a request, and reports whether it was open.
 func (c *connection) respond(id uint64, o outcome) bool {
-	for i := range c.open {
-		if r := c.open[i]; r.id == id {
-			if i == 0 && len(c.open) > 1 {
-				c.open[0], c.open = request{}, c.open[1:]
-			} else {
-				c.open = slices.Delete(c.open, i, i+1)
-			}
-			if len(c.open) == 0 && cap(c.open) > keptCapacity {
-				c.open = nil
-			}
-			c.tracker.open--
-			if o.unanswered && (r.blocking || o.blocking) {
-				o = stoppedWaiting
-			}
-			c.end(r, o)
-			return true
-		}
+	i := c.find(id)
+	if i < 0 {
+		return false
 	}
-	return false
+	r := c.open[i]
+	if i == 0 && len(c.open) > 1 {
+		c.open[0], c.open = request{}, c.open[1:]
+	} else {
+		c.open = slices.Delete(c.open, i, i+1)
+	}
+	if len(c.open) == 0 && cap(c.open) > keptCapacity {
+		c.open = nil
+	}
+	c.tracker.open--
+	if o.unanswered {
+		o = c.left(&r)
+	}
+	if !c.tentative() {
+		c.end(r, o)
+	}
+	return true
 }
 
 // keptCapacity is the room for requests that an idle connection keeps.
@@ -108,20 +175,35 @@ var (
 	stoppedWaiting = outcome{status: "cancelled", blocking: true}
 )
 
-// doubtful reports whether the server has replied without the parser finding a response. The protocol may be another one.
-func (c *connection) doubtful() bool { return c.parser != nil && c.joined && !c.proven && c.turns > 0 }
+// left returns the outcome of a request that its client gives up now.
+func (c *connection) left(r *request) outcome {
+	now := c.tracker.now
+	if r.begun == nil {
+		if r.blocking && !r.lateBy(patience, now) {
+			return stoppedWaiting
+		}
+		return unanswered
+	}
+	// A client that closes its socket with unread data sends a reset. Without one, it has waited for the rest.
+	if r.begun.rest == protocol.RestSized && !c.aborted && now.Sub(c.heard) >= patience {
+		return unanswered
+	}
+	o := r.begun.outcome
+	o.blocking = true
+	return o
+}
 
 // abandon ends the open requests, because one end has closed the connection.
 func (c *connection) abandon(byClient bool) {
 	for _, r := range c.open {
 		switch {
-		case r.begun != nil:
-			c.endBegun(r)
 		case c.doubtful():
-		case r.blocking && byClient:
-			c.end(r, stoppedWaiting)
-		case c.parser == nil && byClient && c.client.finished && c.seen.Sub(c.sent) <= halfCloseTimeout && c.server.finished:
-			// Both ends have closed in good order, so the last data was a goodbye.
+		case r.begun != nil && r.begun.rest == protocol.RestUntilClose:
+			o := r.begun.outcome
+			o.blocking = !c.server.closed()
+			c.end(r, o)
+		case byClient:
+			c.end(r, c.left(&r))
 		default:
 			c.end(r, unanswered)
 		}
@@ -130,16 +212,18 @@ func (c *connection) abandon(byClient bool) {
 	c.open = nil
 }
 
-// timeOut ends the requests that were sent before a time and are not blocking.
-func (c *connection) timeOut(before time.Time) {
+// timeOut ends the requests that have had no response for too long.
+func (c *connection) timeOut() {
 	c.open = slices.DeleteFunc(c.open, func(r request) bool {
-		if r.blocking || r.at.After(before) {
+		timeout := responseTimeout
+		if r.blocking {
+			timeout = limitTimeout
+		}
+		if !r.lateBy(timeout, c.tracker.now) {
 			return false
 		}
 		c.tracker.open--
-		if r.begun != nil {
-			c.endBegun(r)
-		} else if !c.doubtful() {
+		if !c.doubtful() {
 			c.end(r, unanswered)
 		}
 		return true
@@ -147,19 +231,24 @@ func (c *connection) timeOut(before time.Time) {
 }
 
 func (c *connection) end(r request, o outcome) {
+	now := c.tracker.now
+	if slices.Contains(r.expected, o.status) {
+		o.failed = false
+		o.unanswered = false
+	}
 	if r.auxiliary {
 		if !o.failed {
 			return
 		}
-		c.link.sent(r.protocol, c.tracker.now)
+		c.link.sent(r.protocol, now)
 	}
 	name := c.link.name
 	e := telemetry.Exchange{
-		Time: r.at, Duration: max(0, c.tracker.now.Sub(r.at)), From: name.From, To: name.To, Port: name.Port,
-		Protocol: r.protocol, Operation: c.link.routes.Template(r.operation), Status: o.status, Failed: o.failed,
-		Blocking: r.blocking || o.blocking, Trace: r.trace,
+		Time: r.at, Duration: max(0, now.Sub(r.at)), From: name.From, To: name.To, Port: name.Port,
+		Protocol: r.protocol, Operation: c.link.routes.Template(r.operation, o.status != "404"), Status: o.status,
+		Failed: o.failed, Blocking: r.blocking || o.blocking || r.streams(now), Trace: r.trace,
 	}
-	c.link.ended(&e, o)
+	c.link.ended(&e, o, chatter.Is(r.operation))
 	if ended := c.tracker.options.Ended; ended != nil {
 		ended(e)
 	}

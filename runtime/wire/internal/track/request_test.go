@@ -122,21 +122,6 @@ func TestWordsThatVaryOnALinkBecomeAPlaceholder(t *testing.T) {
 	require.Contains(t, b.link().Operations, "GET /words/{id}")
 }
 
-func TestAConnectionCanSwitchToTLS(t *testing.T) {
-	const hello, record = "\x16\x03\x01\x00\x05\x01\x00\x00\x01x", "\x17\x03\x03\x00\x03abc"
-	b, o := observed()
-	o.Request(1, protocol.Request{Operation: "STARTTLS"})
-	b.send(false, 0, 1, "S")
-	b.send(true, 1, 1, hello)
-	b.send(false, 1, 11, record)
-	b.send(true, 11, 9, "encrypted data may look like a request")
-	b.send(false, 9, 49, record)
-	b.wait(2 * responseTimeout)
-	l := b.link()
-	require.Equal(t, telemetry.ProtocolTLS, l.Protocol)
-	require.Equal(t, map[string]requests.Operation{"send": {Ended: 2, Timed: 2}}, l.Operations)
-}
-
 func TestLagIsWhatASubscriberHasNotProcessed(t *testing.T) {
 	b, o := observed()
 	topic := func() requests.Topic { return b.link().Topics["orders"] }

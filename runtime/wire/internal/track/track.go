@@ -67,6 +67,7 @@ type Tracker struct {
 	links    map[wire.Link]*link
 	sampled  map[path]*link
 	services []uint16
+	routes   []route
 	offsets  offsets
 	panicked bool
 }
@@ -132,8 +133,7 @@ func (t *Tracker) connect(key ends, p *packet, length int) *connection {
 	if p.SYN && c.toPort >= min(c.fromPort, ephemeral) {
 		t.Serve(c.toPort)
 	}
-	c.portless = !p.SYN && c.toPort >= ephemeral && !slices.Contains(t.services, c.toPort)
-	c.guessed = c.portless
+	c.guessed = !p.SYN && c.toPort >= ephemeral && !slices.Contains(t.services, c.toPort)
 	if c.link = t.linkOf(c); c.link == nil {
 		return nil
 	}
@@ -154,8 +154,14 @@ func (t *Tracker) wasClosed(key ends) bool {
 
 // Serve records that a port accepts connections, although its number does not suggest it.
 func (t *Tracker) Serve(port uint16) {
-	if !slices.Contains(t.services, port) {
-		t.services = append(t.services[max(0, len(t.services)+1-maxServices):], port)
+	if slices.Contains(t.services, port) {
+		return
+	}
+	t.services = append(t.services[max(0, len(t.services)+1-maxServices):], port)
+	for _, c := range t.connections {
+		if c.guessed && (c.toPort == port || c.fromPort == port) {
+			c.forget() // its next packet finds the right link
+		}
 	}
 }
 
@@ -177,8 +183,8 @@ func (t *Tracker) linkOf(c *connection) *link {
 		return nil
 	}
 	name := wire.Link{From: from, To: to, Port: c.toPort, Protocol: "tcp"}
-	if c.portless {
-		name.Port = 0 // as in the counters
+	if c.guessed {
+		name.Port = 0 // such a link is not reported
 	}
 	l := t.links[name]
 	if l == nil {
@@ -248,8 +254,11 @@ func (t *Tracker) Links(now time.Time) []requests.Link {
 	t.offsets.addLags()
 	var all []requests.Link
 	for _, l := range t.links {
-		if l.active() {
-			all = append(all, l.report())
+		if !l.active() {
+			continue
+		}
+		if report := l.report(); l.name.Port != 0 {
+			all = append(all, report)
 		}
 	}
 	return all

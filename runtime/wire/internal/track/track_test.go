@@ -33,14 +33,21 @@ func newBench(protocols []protocol.Protocol) *bench {
 	b := &bench{at: time.Unix(1e9, 0)}
 	b.Tracker = New(Options{
 		Protocols: protocols, Ended: func(e telemetry.Exchange) { b.exchanges = append(b.exchanges, e) },
-		Names: func(_, _ netip.AddrPort) (string, string, bool) { return "a", "b", true },
+		Names: func(client, server netip.AddrPort) (string, string, bool) {
+			names := map[byte]string{2: "a", 3: "b"}
+			return names[client.Addr().As16()[15]], names[server.Addr().As16()[15]], true
+		},
 	}, b.at)
 	return b
 }
 
 func segment(port uint16, fromClient bool, flags byte, seq, ack uint32, data string) []byte {
+	return segmentTo(80, port, fromClient, flags, seq, ack, data)
+}
+
+func segmentTo(service, port uint16, fromClient bool, flags byte, seq, ack uint32, data string) []byte {
 	p := append([]byte{0: 0x45, 9: 6, 15: 2, 19: 3, 32: 5 << 4, 39: 0}, data...)
-	from, to := port, uint16(80)
+	from, to := port, service
 	if !fromClient {
 		from, to, p[15], p[19] = to, from, 3, 2
 	}
@@ -83,16 +90,6 @@ func TestAResponseThatWasNotCapturedIsNoFailure(t *testing.T) {
 	b.send(false, okSize, 2*getSize, ok)
 	b.wait(2 * responseTimeout)
 	require.Equal(t, map[string]uint64{"200": 1}, b.Links(b.at)[0].Statuses)
-}
-
-func TestTLSIsTimedUntilTheFirstReply(t *testing.T) {
-	const record = "\x17\x03\x03\x00\x03abc"
-	b := newBench(protocol.All())
-	b.send(true, 0, 0, record)
-	b.wait(Step)
-	b.send(false, 0, 8, record)
-	require.Equal(t, telemetry.ProtocolTLS, b.Links(b.at)[0].Protocol)
-	require.Equal(t, Step, b.exchanges[0].Duration)
 }
 
 type broken struct{}

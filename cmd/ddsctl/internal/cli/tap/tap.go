@@ -40,7 +40,8 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 		Short: "Print the requests in a lab as they happen",
 		Long: `Prints each request of a running lab when it ends: the time it was sent, its
 caller and callee, operation, status and duration. Faults appear as marks.
-Bodies, headers, query strings and values are never shown.
+Bodies, headers and query strings are never shown. Paths are, with {id} for
+numbers and long tokens; names and short codes in them remain visible.
 
 NODE is a node, a service or a pattern, and selects requests to and from it. A
 LINK is written as for faults: 'a->b' selects the requests that a sends to b,
