@@ -33,6 +33,8 @@ type application struct {
 	avoids       time.Duration // how long nginx sends nothing to an api that was killed
 	glitches     int           // the number of faults during which requests fail for another reason
 	skewed       bool          // api-2 gets most requests
+	buffers      bool          // while the queue is killed, an api keeps its requests until it is back
+	noisy        bool          // the worker always has a long poll at db, and a third of its requests to the queue fail
 
 	mu           sync.Mutex
 	fault        *telemetry.Fault
@@ -87,14 +89,21 @@ func (a *application) snapshot(since time.Time, total *telemetry.Traffic) teleme
 		s.Nodes = append(s.Nodes, n)
 	}
 	call := func(from, to string, sent, failed uint64, wait float64) {
-		s.Links = append(s.Links, telemetry.Link{From: from, To: to, Observed: true, Forward: telemetry.LinkFlow{PacketsPerSecond: 4 * float64(sent)},
-			Requests: &telemetry.Requests{Latest: telemetry.Counts{Sent: sent, Ended: sent, Failed: failed}, LongestWait: wait,
-				Statuses: map[string]float64{"200": 2 * float64(sent-failed), "500": 2 * float64(failed)}}})
+		r := &telemetry.Requests{Period: time.Second / 2, Rate: 2 * float64(sent), LongestWait: wait,
+			ErrorRate: new(float64(failed) / float64(max(sent, 1))),
+			Latest:    telemetry.Counts{Sent: sent, Ended: sent, Failed: failed},
+			Statuses:  map[string]float64{"200": 2 * float64(sent-failed), "500": 2 * float64(failed)}}
+		if wait > 0 {
+			r.Waiting = 5
+			r.Latest.Ended = 0
+		}
+		s.Links = append(s.Links, telemetry.Link{From: from, To: to, Observed: true, Requests: r,
+			Forward: telemetry.LinkFlow{PacketsPerSecond: 4 * float64(sent)}})
 	}
 	const requests = 20
 	serving := slices.DeleteFunc(slices.Clone(apis), func(api string) bool { return !a.up(api) || time.Now().Before(a.avoided[api]) })
 	wait, kind, failed := 0.0, "status_500", uint64(requests)
-	if a.is("pause", "queue") {
+	if a.is("pause", "queue") || a.buffers && a.is("kill", "queue") {
 		wait, kind = time.Since(a.fault.Start).Seconds(), "timeout"
 	}
 	for _, api := range apis {
@@ -115,7 +124,11 @@ func (a *application) snapshot(since time.Time, total *telemetry.Traffic) teleme
 			call("nginx", api, in, in-done, 0)
 		}
 		call(api, "db", done, 0, 0)
-		call(api, "queue", done, 0, wait)
+		if a.up("queue") {
+			call(api, "queue", done, 0, wait)
+		} else {
+			call(api, "queue", 0, 0, 0)
+		}
 	}
 	jobs := requests - failed
 	if !a.up("worker") || a.disconnected["worker"] {
@@ -123,6 +136,15 @@ func (a *application) snapshot(since time.Time, total *telemetry.Traffic) teleme
 	}
 	call("worker", "queue", jobs, 0, 0)
 	call("worker", "db", 5*jobs, 0, 0) // the busiest link to db
+	call("nginx", "db", 0, 0, 0)       // it was used once
+	if a.noisy {
+		s.Links = s.Links[:len(s.Links)-3]
+		call("worker", "queue", 21, 7, 0)
+		call("worker", "db", 5*jobs, 0, 0)
+		poll := s.Links[len(s.Links)-1].Requests
+		poll.Waiting = 1
+		poll.LongestWait = float64(total.TotalSent) / requests / 2
+	}
 	if wait > 0 {
 		call("client", "nginx", requests, 0, wait)
 	} else {

@@ -129,6 +129,8 @@ type Result struct {
 	Hold float64 `json:"hold_seconds,omitempty"`
 	// Untried are the trials for which there was no time, or which came after the lab had not recovered.
 	Untried []Trial `json:"untried"`
+	// Unused are the links that were not tried, because they carried nothing in the healthy lab.
+	Unused []string `json:"unused_links,omitempty"`
 	// Stopped is the reason why Run ended early, or "".
 	Stopped string `json:"stopped,omitempty"`
 	// Strain is a warning if the lab's programs had to wait for a processor, or "".
@@ -168,6 +170,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	r.Targets, r.Invariants = e.scope()
 	r.Hold = o.Hold.Seconds()
 	trials = byLoad(trials, loadsOf(e.use.requests), e.checkedNodes()...) // more precisely than Plan could
+	trials, r.Unused = e.use.busiestFirst(trials)
 	fit, _ := o.Fit(len(trials))
 	var unrepaired *Outcome
 	for _, t := range trials {
@@ -252,6 +255,7 @@ type explorer struct {
 	healthy  telemetry.Snapshot // at rest
 	baseline []impact.Figures
 	usual    []telemetry.Snapshot // at rest
+	lately   []telemetry.Snapshot // just before the last fault
 	sent     map[string]float64   // calls or packets per second of each node at rest
 	use      usage                // at rest
 	periodic map[string]bool      // the nodes that exit at rest, too

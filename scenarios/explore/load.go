@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -82,3 +83,38 @@ func byLoad(trials []Trial, load loads, checked ...string) []Trial {
 	}
 	return all
 }
+
+// minPackets is the number of packets at rest from which a link carries something. Fewer only keep a connection alive.
+const minPackets = 3
+
+// busiestFirst sorts the trials on links by their packets at rest, within each kind. It leaves out the links that carry
+// nothing, because a fault there shows nothing, and returns their names.
+func (u usage) busiestFirst(trials []Trial) (sorted []Trial, unused []string) {
+	packets := func(t Trial) float64 {
+		most := 0.0
+		for _, target := range slices.Concat([]string{t.Target}, t.Like, t.alternatives) {
+			from, to, _ := strings.Cut(target, arrow)
+			most = max(most, u.packets[link{from, to}], minPackets*u.requests[link{from, to}])
+		}
+		return most
+	}
+	counted := slices.ContainsFunc(u.links(), func(l link) bool { return u.packets[l] > 0 })
+	for _, t := range trials {
+		if !counted || !strings.Contains(t.Target, arrow) {
+			sorted = append(sorted, t)
+			continue
+		}
+		if packets(t) < minPackets && !t.selection.names(t) {
+			unused = append(unused, t.Target)
+			continue
+		}
+		at := len(sorted)
+		for at > 0 && sorted[at-1].Kind == t.Kind && clearlyMore(packets(t), packets(sorted[at-1])) {
+			at--
+		}
+		sorted = slices.Insert(sorted, at, t)
+	}
+	return sorted, slices.Compact(slices.Sorted(slices.Values(unused)))
+}
+
+func clearlyMore(a, b float64) bool { return a > b && !similar(a, b) }

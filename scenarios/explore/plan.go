@@ -64,7 +64,7 @@ func Kinds() []string {
 }
 
 // Selection selects trials. Each pattern is a kind, or matches a target or a node of a link, as in kill, redis-* or
-// web->db.
+// web->db. A kind and a target together, as in "kill redis", select only the trials that match both.
 type Selection struct{ Only, Skip []string }
 
 // Check returns an error if a pattern matches nothing in the lab.
@@ -85,10 +85,16 @@ func (s Selection) selects(t Trial) bool {
 	return (len(s.Only) == 0 || slices.ContainsFunc(s.Only, matches)) && !slices.ContainsFunc(s.Skip, matches)
 }
 
+// names reports whether the selection asks for the target of a trial by its name.
+func (s Selection) names(t Trial) bool {
+	return slices.Contains(s.Only, t.Target) || slices.Contains(s.Only, t.Kind+" "+t.Target)
+}
+
 func (t Trial) matches(pattern string) bool {
 	if pattern == t.Kind {
 		return true
 	}
+	pattern = strings.TrimPrefix(pattern, t.Kind+" ")
 	for _, target := range append([]string{t.Target}, t.Like...) {
 		from, to, _ := strings.Cut(strings.Replace(target, and, "->", 1), "->")
 		for _, name := range []string{target, from, to} {

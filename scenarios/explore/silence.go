@@ -3,6 +3,7 @@ package explore
 import (
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -81,8 +82,10 @@ func (e *explorer) stopped(lost []link, after usage, explained bool) []Damage {
 
 // waitedFor reports whether callers wait for a node. They may send nothing else meanwhile, although the node has work.
 func (e *explorer) waitedFor(node string) bool {
-	waiting := func(l telemetry.Link) bool { return l.To == node && e.waits(l) }
-	return slices.ContainsFunc(e.watcher.Last().Links, waiting)
+	now := e.watcher.Last().Time
+	return slices.ContainsFunc(e.changes(e.watcher.Since(now.Add(-recently))), func(c mark.Change) bool {
+		return c.To == node && c.Kind == mark.NoAnswer && !c.Last.Before(now)
+	})
 }
 
 // mayLackWork reports whether the node of a link asks for work there, or may get its work from another node.

@@ -130,6 +130,7 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 	}}
 	o.before = e.readInvariants(ctx)
 	begin := e.watcher.Now()
+	e.noteHealthy(begin)
 	defer func() { // after an interruption, too
 		if err := steps.Undo(ctx); err != nil && o.Error == "" {
 			o.Error = err.Error()

@@ -56,6 +56,12 @@ func Node(r cell.Region, d Data, name string) {
 	}
 	words(r, 1, y, head...)
 	y++
+	if reason := d.Strains[name].Reason; reason != "" {
+		for _, line := range Wrap([]string{reason}, r.W-2) {
+			r.Text(1, y, line, cell.In(cell.Plain), r.W-2)
+			y++
+		}
+	}
 	for _, f := range d.Snapshot.Faults {
 		if slices.Contains(f.Nodes, name) && y < r.H {
 			words(r, 1, y, FaultWords(f, d.Now)...)

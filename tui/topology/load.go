@@ -2,8 +2,8 @@ package topology
 
 import (
 	"cmp"
-	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/chatter"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -51,13 +51,7 @@ func loadOf(r *telemetry.Requests) load {
 }
 
 // IsChatter reports whether an operation checks on a server or keeps a session alive, instead of asking for work.
-func IsChatter(operation string) bool {
-	switch strings.ToLower(operation[strings.LastIndexByte(operation, '/')+1:]) {
-	case "health", "healthz", "healthy", "ready", "readyz", "livez", "metrics", "probing", "ping", "heartbeat", "leasekeepalive":
-		return true
-	}
-	return strings.HasSuffix(operation, "Health/Check")
-}
+func IsChatter(operation string) bool { return chatter.Is(operation) }
 
 // background reports whether there is nothing but chatter.
 func (l load) background() bool { return l.chatter > 0 && l.chatter >= l.rate }
@@ -68,11 +62,6 @@ func (l load) errors() float64 {
 		return 0
 	}
 	return l.failed / l.judged
-}
-
-// timesOut reports whether callers give up, or are about to, instead of getting errors.
-func (l load) timesOut() bool {
-	return l.waiting >= minWaiting || l.errors() >= minErrors && l.lost >= l.failed/2
 }
 
 // add adds the requests of another link. Percentiles cannot be added, so the sum has those of the slowest link that
@@ -102,15 +91,14 @@ func (l *load) add(o load) {
 
 // habit is what a link is normally like.
 type habit struct {
-	usual      float64 // median latency
 	unanswered uint64  // requests that were sent since the last response
 	silence    float64 // seconds since then
 }
 
 const (
-	minStall    = 1     // seconds without any response after which waiting requests are shown
-	minUsual    = 10    // requests that a median needs in order to count
-	usualGrowth = 1.005 // per Snapshot, so that a lasting change becomes normal within minutes
+	minStall   = 1    // seconds without any response after which waiting requests are shown
+	minWaiting = 3    // requests from which their line stands out
+	minErrors  = 0.05 // the fraction of failed requests from which it does
 )
 
 // listen processes the requests on all ports of a link. Requests that wait are only reported while the link does not
@@ -124,8 +112,5 @@ func (l *link) listen(latest telemetry.Counts, waiting int, wait float64) {
 	}
 	if h.silence >= minStall && wait >= minStall && (h.unanswered > 0 || waiting >= minWaiting) {
 		l.load.waiting, l.load.wait = waiting, wait
-	}
-	if p50 := l.load.p50; p50 > 0 && (l.load.rate-l.load.chatter)*l.load.period >= minUsual {
-		h.usual = min(p50, cmp.Or(h.usual*usualGrowth, p50))
 	}
 }

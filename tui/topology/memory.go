@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -26,14 +27,11 @@ type node struct {
 	achieved, errs float64
 	p99            float64
 
-	family   string // the nodes that are placed together and can be folded into one box
-	strain   Strain
-	cpuShare float64 // of the CPU limit, smoothed
-	queue    float64 // requests that wait, averaged over a few Snapshots
-	severity int     // how much attention it needs, from 0 to 3
+	family   string   // the nodes that are placed together and can be folded into one box
+	strains  []Strain // the most important first
+	severity int      // how much attention it needs, from 0 to 3
 
 	inbound load   // the requests that it gets
-	blame   blame  // what the diagnosis holds against it
 	topic   *topic // set if this is the box of a topic
 }
 
@@ -84,7 +82,7 @@ type Memory struct {
 	version int
 	updates int // changes with every Snapshot
 	clock   time.Time
-	busy    float64 // the share of the machine's processor time that is in use, smoothed
+	marks   mark.Tracker
 	strains map[string]Strain
 	byNeed  []telemetry.Node // nil after a change
 
@@ -107,9 +105,6 @@ func (m *Memory) Reset() {
 func (m *Memory) Update(s telemetry.Snapshot) {
 	m.clock, m.byNeed = s.Time, nil
 	m.updates++
-	if s.Busy != nil {
-		m.busy += smoothing * (*s.Busy - m.busy)
-	}
 	for _, n := range m.nodes {
 		n.present = false
 	}
@@ -141,7 +136,7 @@ func (m *Memory) Update(s telemetry.Snapshot) {
 	if m.seeTopics(s) {
 		m.version++
 	}
-	m.judge()
+	m.judge(s)
 }
 
 // dropRenamed forgets links to the owner of a shared address that have turned out to end at one of its sidecars.
@@ -203,8 +198,7 @@ func (m *Memory) see(seen telemetry.Node, s telemetry.Snapshot, outsider bool) (
 		m.nodes[seen.Name] = n
 	}
 	before := *n
-	*n = node{Node: seen, present: true, seen: s.Time, outsider: outsider, family: before.family, blame: before.blame}
-	n.strained(&before)
+	*n = node{Node: seen, present: true, seen: s.Time, outsider: outsider, family: before.family}
 	for _, f := range s.Faults {
 		if slices.Contains(f.Nodes, seen.Name) && !isLinkFault(f) {
 			n.faults = append(n.faults, f)

@@ -124,7 +124,10 @@ func TestTheSlowestReplicaIsNamed(t *testing.T) {
 		s.Nodes = append(s.Nodes, telemetry.Node{Name: "replica-" + string(rune('1'+i)), Service: "replica", Number: i + 1, Phase: "running", Health: telemetry.HealthReady, CPU: &cpu,
 			Stats: map[string]float64{"lookup_seconds_count_per_second": 50, "lookup_seconds_sum_per_second": 50 * seconds}})
 	}
-	m.Update(s)
-	require.Equal(t, map[string]topology.Strain{"replica-3": {Word: "slow", Text: "slow: 900ms"}}, m.Strains())
+	for range 4 {
+		m.Update(s)
+	}
+	require.Equal(t, map[string]topology.Strain{"replica-3": {Word: "slow", Text: "slow: 900ms",
+		Reason: "replica-3 reports 900ms for a request, but its peers 3ms."}}, m.Strains())
 	require.Equal(t, "900ms", topology.Stats(s.Nodes[2])[0].Text())
 }

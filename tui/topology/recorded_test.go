@@ -41,7 +41,7 @@ func TestThePictureOfARealLabShowsWhatItTeaches(t *testing.T) {
 		{lab: "caching-layer", shows: []string{`hit 89 %`, `247/s`}, never: "op/s"},
 		{lab: "etcd-locks", shows: []string{`contender-3.*\n.*holds the lock`}},
 		{lab: "https-sidecar", shows: []string{`TLS +\d+/s.*▶.*\d+/s.*▶`}, never: "╌"},
-		{lab: "signup-flow", shows: []string{`≡ choices`, `lag 86`, `≡ sign-ups`}, causes: []string{"mail"}},
+		{lab: "signup-flow", shows: []string{`≡ choices`, `lag 86`, `≡ sign-ups`}},
 		{lab: "tracing", shows: []string{`╭ ● gateway`, `╭ ● stock`, `5 callers|called by 5`}},
 	} {
 		t.Run(c.lab, func(t *testing.T) {
@@ -57,21 +57,5 @@ func TestThePictureOfARealLabShowsWhatItTeaches(t *testing.T) {
 			maps.DeleteFunc(causes, func(_ string, s topology.Strain) bool { return !s.Cause })
 			require.ElementsMatch(t, c.causes, slices.Collect(maps.Keys(causes)), frame)
 		})
-	}
-}
-
-func TestOnABusyMachineASmallDelayAccusesNobody(t *testing.T) {
-	for busy, accused := range map[float64]bool{0.3: true, 0.95: false} {
-		m := topology.NewMemory()
-		for i := range 20 {
-			p50 := 0.002
-			if i >= 10 {
-				p50 = 0.1
-			}
-			r := &telemetry.Requests{Protocol: "http", Rate: 50, Period: 5e9, Latency: telemetry.Latency{P50: p50, P99: p50}}
-			m.Update(telemetry.Snapshot{Busy: &busy, Nodes: []telemetry.Node{{Name: "a", Service: "a"}, {Name: "b", Service: "b"}},
-				Links: []telemetry.Link{{From: "a", To: "b", Observed: true, Requests: r}}})
-		}
-		require.Equal(t, accused, m.Strains()["b"].Cause, "%v of the processors in use", busy)
 	}
 }

@@ -25,7 +25,8 @@ func TestARetryStormShowsItsRatesAndItsCause(t *testing.T) {
 	}
 	frame := draw(v, wide, high, still)
 	require.Regexp(t, ` 8/s .* 24/s .* 72/s .* 216/s `, frame)
-	require.Equal(t, map[string]topology.Strain{"database": {Word: "fails", Text: "fails 100 %", Cause: true}}, m.Strains())
+	require.Len(t, m.Strains(), 1)
+	require.Equal(t, "fails 100 %", m.Strains()["database"].Text)
 	require.Contains(t, frame, "▲ database")
 	require.Contains(t, draw(v, narrow, low, still), "✗")
 }

@@ -52,7 +52,7 @@ func (n *node) mark() Mark {
 
 // symbol returns the symbol of a node in the picture. One that causes trouble looks like one that is failing.
 func (n *node) symbol() rune {
-	if n.blame.trouble.shown.Cause {
+	if n.isCause() {
 		return '▲'
 	}
 	return n.mark().Symbol

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -96,8 +97,8 @@ func rank(name string) int {
 func Stats(n telemetry.Node) []Stat {
 	out := make([]Stat, 0, len(n.Stats))
 	for name, value := range n.Stats {
-		if base, ok := strings.CutSuffix(name, secondsSum); ok { // of a histogram, of which the mean is useful
-			if count := n.Stats[base+secondsCount]; count > 0 {
+		if base, ok := strings.CutSuffix(name, mark.SecondsSum); ok { // of a histogram, of which the mean is useful
+			if count := n.Stats[base+mark.SecondsCount]; count > 0 {
 				out = append(out, Stat{base + "_seconds", value / count})
 			}
 			continue

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -134,10 +135,7 @@ func (m *Memory) joinTopic(t *topic) (changed bool) {
 	return changed
 }
 
-// A subscriber is behind if its lag is at least minLag, and more than is published in lagSeconds.
-const minLag, lagSeconds = 50, 5
-
-func (t *topic) behind(lag float64) bool { return lag >= max(minLag, t.published*lagSeconds) }
+func (t *topic) behind(lag float64) bool { return mark.IsBacklog(lag, t.published) }
 
 // isBroker reports whether the picture shows topics in place of the links to a node.
 func (m *Memory) isBroker(n *node) bool {

@@ -179,21 +179,27 @@ func TestIncidents(t *testing.T) {
 			}
 			t.Run(fmt.Sprintf("%s/%d", e.Slug, c.Seed), func(t *testing.T) {
 				t.Parallel()
-				slots := atOnce(t)
-				t.Cleanup(turn(t, turnsOf(t, e.Slug, slots), slots))
-				newResponder(t, fmt.Sprint("case", c.Seed)).solves(folder, c, all)
+				name := fmt.Sprint("case", c.Seed)
+				marksOnlyTheAffected(t, c, savedOr(t, name, func() []telemetry.Snapshot {
+					slots := atOnce(t)
+					t.Cleanup(turn(t, turnsOf(t, e.Slug, slots), slots))
+					return newResponder(t, name).solves(folder, c, all)
+				}))
 			})
 		}
 	}
 }
 
-func (r *responder) solves(folder string, c cases.Case, all []cases.Case) {
+// solves plays a case. It returns the Snapshots from the start of the lab to the end of the investigation.
+func (r *responder) solves(folder string, c cases.Case, all []cases.Case) []telemetry.Snapshot {
 	t := r.t
 	defer func() { t.Log(r.said()) }()
 	r.run("lab", "up", folder, "--name", r.name, "--free-ports", "--variant", c.Variant)
+	watched := r.watchMeanwhile()
 	r.page(folder, "--seed", fmt.Sprint(c.Seed))
 
 	run := r.investigate(c.Fault, c.Decoy)
+	snapshots := watched()
 	for _, other := range all {
 		holds, measured := r.observes(other.Sign, run)
 		t.Logf("the sign of case %d:%s", other.Seed, measured)
@@ -219,4 +225,5 @@ func (r *responder) solves(folder string, c cases.Case, all []cases.Case) {
 	assert.Equal(t, c.Remedy != nil, strings.Contains(r.said(), "→ all is well"), "the users complain until there is a remedy")
 	_, words := r.run("fault", "list")
 	assert.NotContains(t, words, "incident")
+	return snapshots
 }

@@ -3,15 +3,17 @@
 package acceptance
 
 import (
-	"bufio"
 	"compress/gzip"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -95,29 +97,53 @@ func marksIn(snapshots []telemetry.Snapshot) map[string]string {
 	return shown
 }
 
-// watchFor returns the Snapshots that `lab watch` prints in a period.
-func (u *user) watchFor(length time.Duration) []telemetry.Snapshot {
-	u.t.Helper()
+// watch runs `lab watch` until done reports true for the Snapshots so far, and returns them.
+func (u *user) watch(done func([]telemetry.Snapshot) bool) ([]telemetry.Snapshot, error) {
 	ctx, stop := context.WithCancel(u.t.Context())
 	defer stop()
 	cmd := u.command(ctx, "lab", "watch", u.name, "-o", "json")
 	out, err := cmd.StdoutPipe()
-	require.NoError(u.t, err)
-	require.NoError(u.t, cmd.Start())
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		return nil, err
+	}
 	defer func() {
 		stop()
 		_ = cmd.Wait()
 	}()
 	var all []telemetry.Snapshot
-	for s, err := range telemetry.Read(bufio.NewReader(out)) {
-		require.NoError(u.t, err)
-		all = append(all, s)
-		if s.Time.Sub(all[0].Time) >= length {
-			return all
+	for s, err := range telemetry.Read(out) {
+		if all = append(all, s); err != nil || done(all) {
+			return all, err
 		}
 	}
-	require.FailNow(u.t, "lab watch ended early")
-	return nil
+	return nil, errors.New("lab watch ended early")
+}
+
+// watchFor returns the Snapshots of a period.
+func (u *user) watchFor(length time.Duration) []telemetry.Snapshot {
+	u.t.Helper()
+	all, err := u.watch(func(all []telemetry.Snapshot) bool { return all[len(all)-1].Time.Sub(all[0].Time) >= length })
+	require.NoError(u.t, err)
+	return all
+}
+
+// watchMeanwhile collects Snapshots in the background, until the returned function is called.
+func (u *user) watchMeanwhile() (stop func() []telemetry.Snapshot) {
+	var stopped atomic.Bool
+	var watcher sync.WaitGroup
+	var all []telemetry.Snapshot
+	var err error
+	watcher.Go(func() { all, err = u.watch(func([]telemetry.Snapshot) bool { return stopped.Load() }) })
+	u.t.Cleanup(watcher.Wait)
+	return func() []telemetry.Snapshot {
+		stopped.Store(true)
+		watcher.Wait()
+		require.NoError(u.t, err)
+		return all
+	}
 }
 
 // savedOr returns the saved Snapshots with a name if the test replays, and otherwise those of watch.

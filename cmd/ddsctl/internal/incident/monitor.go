@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -158,18 +159,48 @@ func (m *monitor) try(ctx context.Context, c cases.Case) (felt bool, err error) 
 		m.page(m.healthy.Time, m.users.report(m.before(m.healthy.Time, restTime)))
 	}
 	defer m.doing("you are on call")()
+	if felt, err = m.provoke(ctx, c); err != nil || !felt || !c.Generated || !m.onlySlow() {
+		return felt, err
+	}
+	// A busy machine makes requests slow, too. The fault is only the cause if they follow it both ways.
+	if err := m.steps.Undo(ctx); err != nil {
+		return false, err
+	}
+	if mended, err := m.awaitTwice(ctx, m.mended); err != nil || !mended {
+		return false, err
+	}
+	return m.provoke(ctx, c)
+}
+
+// provoke injects the fault of a case, and reports whether users complain. If they do not, it heals the fault.
+func (m *monitor) provoke(ctx context.Context, c cases.Case) (felt bool, err error) {
 	if err := m.inject(ctx, c); err != nil {
 		return false, err
 	}
-	from := m.seen.Now()
-	felt, err = m.await(ctx, feelTimeout, func(s telemetry.Snapshot) bool {
-		m.posed = s.Time
-		return s.Time.Sub(from) >= 2*window && m.confirmed(ctx, s.Time, m.felt)
+	felt, err = m.awaitTwice(ctx, func(now time.Time) bool {
+		m.posed = now
+		return m.felt(now)
 	})
 	if err == nil && !felt {
 		err = m.steps.Undo(ctx)
 	}
 	return felt, err
+}
+
+// awaitTwice waits until a rule about two windows holds for some that begin after this moment.
+func (m *monitor) awaitTwice(ctx context.Context, rule func(time.Time) bool) (bool, error) {
+	from := m.seen.Now()
+	return m.await(ctx, feelTimeout, func(s telemetry.Snapshot) bool {
+		return s.Time.Sub(from) >= 2*window && m.confirmed(ctx, s.Time, rule)
+	})
+}
+
+// onlySlow reports whether the users complain, although their requests do not fail.
+func (m *monitor) onlySlow() bool {
+	limits := impact.Limits{Share: complaining, Delay: noticeable}
+	return !slices.ContainsFunc(m.users, func(usual impact.Figures) bool {
+		return usual.Compare(m.before(m.posed, 2*window), limits).Failing == impact.Clear
+	})
 }
 
 func (m *monitor) inject(ctx context.Context, c cases.Case) error {

@@ -26,8 +26,10 @@ import (
 type fakeShop struct {
 	now     time.Time
 	dead    bool
-	bypass  bool  // a remedy is in place
-	lifted  error // what Hold returns
+	bypass  bool        // a remedy is in place
+	lifted  error       // what Hold returns
+	slow    func() bool // reports whether requests take a second; it may be nil
+	faulty  bool
 	printed strings.Builder
 }
 
@@ -52,6 +54,10 @@ func (f *fakeShop) next() telemetry.Snapshot {
 		TotalSucceeded: 1,
 		Latency:        telemetry.Latency{Count: requests, P99: 0.01, Max: 0.01},
 		Histogram:      []telemetry.Bucket{{UpTo: 0.01, Count: requests}}}
+	if f.slow != nil && f.slow() {
+		users.Latency = telemetry.Latency{Count: requests, P50: 1, P99: 1, Max: 1}
+		users.Histogram[0].UpTo = 1
+	}
 	db := telemetry.Node{Name: "db", Phase: engine.PhaseRunning}
 	if f.dead {
 		db.Phase = engine.PhaseExited
@@ -69,6 +75,7 @@ func (f *fakeShop) Arrange(ctx context.Context, _ []format.Step) error { return 
 
 func (f *fakeShop) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
 	f.dead = spec.Targets[0] == "db"
+	f.faulty = true
 	return []telemetry.Fault{{ID: "hidden", Kind: spec.Kind, Target: spec.Targets[0]}}, nil
 }
 
@@ -78,6 +85,7 @@ func (f *fakeShop) Hold(context.Context) error { return f.lifted }
 
 func (f *fakeShop) Lift(context.Context) error {
 	f.dead = false
+	f.faulty = false
 	return nil
 }
 
@@ -216,4 +224,25 @@ func TestAFaultThatTheUsersDoNotFeelIsNoCase(t *testing.T) {
 	p.curated = []cases.Case{harmless}
 	_, err = p.pose(t.Context(), m, "shop")
 	require.ErrorContains(t, err, "did not feel a fault")
+}
+
+func TestSlownessIsOnlyACaseIfItFollowsTheFault(t *testing.T) {
+	loss := cases.Case{Generated: true, Fault: []string{"loss", "web->queue", "--probability", "25%"}}
+	for name, c := range map[string]struct {
+		noise time.Duration // for how long the machine is busy by chance
+		felt  bool
+	}{
+		"the fault":       {0, true},
+		"a busy moment":   {10 * time.Second, false},
+		"a busy half day": {12 * time.Hour, false},
+	} {
+		f, m := newShop(t)
+		require.NoError(t, m.rest(t.Context()))
+		calm := f.now.Add(c.noise)
+		f.slow = func() bool { return f.now.Before(calm) || c.felt && f.faulty }
+		felt, err := m.try(t.Context(), loss)
+		require.NoError(t, err)
+		require.Equal(t, c.felt, felt, name)
+		require.Equal(t, c.felt, f.faulty, name)
+	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
+	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -31,7 +32,9 @@ func (s *session) firstSign() moment {
 	healthy, posed := s.before(s.healthy.Time, restTime), s.before(s.posed, glance)
 	first, nearest := moment{s.posed, s.complaints(s.posed, complaining)}, -1.0
 	place := s.Nodes(s.healthy)
-	for _, snapshot := range s.seen.Between(s.injected, s.posed) {
+	during := s.seen.Between(s.injected, s.posed)
+	changes := mark.Compare(s.seen.Between(healthy.Start, healthy.End), during)
+	for _, snapshot := range during {
 		consider := func(text string, nodes ...string) {
 			affected := slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return !slices.Contains(place, n) })
 			if near := float64(len(affected)) / float64(len(nodes)); text != "" && near > nearest {
@@ -41,9 +44,14 @@ func (s *session) firstSign() moment {
 		for _, n := range snapshot.Nodes {
 			consider(nodeSign(n, s.healthy), n.Name)
 		}
+		for _, c := range changes {
+			if c.First.Equal(snapshot.Time) && c.Last.After(posed.Start) { // otherwise it has not lasted
+				consider(c.String(), c.From, c.To)
+			}
+		}
 		for _, l := range s.healthy.Links {
-			if linkSign(l, healthy, posed) != "" { // otherwise it has not lasted
-				consider(linkSign(l, healthy, s.before(snapshot.Time, glance)), l.From, l.To)
+			if rateSign(l, healthy, posed) != "" {
+				consider(rateSign(l, healthy, s.before(snapshot.Time, glance)), l.From, l.To)
 			}
 		}
 	}
@@ -68,20 +76,11 @@ func nodeSign(n telemetry.Node, healthy telemetry.Snapshot) string {
 	return ""
 }
 
-// linkSign returns how the requests on a link differ from those in the healthy lab, or "".
-func linkSign(l telemetry.Link, healthy, now expect.Run) string {
-	both := func(metric string) (was, is float64) {
-		value := fmt.Sprintf("%s{from=%s,to=%s}", metric, l.From, l.To)
-		return impact.Value(healthy, "%s", value), impact.Value(now, "%s", value)
-	}
-	usualRate, rate := both("rate")
+// rateSign returns how the number of requests on a link differs from that in the healthy lab, or "".
+func rateSign(l telemetry.Link, healthy, now expect.Run) string {
+	const value = "rate{from=%s,to=%s}"
+	usualRate, rate := impact.Value(healthy, value, l.From, l.To), impact.Value(now, value, l.From, l.To)
 	differ := func(a, b float64) bool { return impact.CountsDiffer(a*glance.Seconds(), b*glance.Seconds(), 1) }
-	if was, is := both("errors"); is-was >= complaining && differ(is*rate, was*rate) {
-		return fmt.Sprintf("%s of the requests from %s to %s fail", figure.Percent(is), l.From, l.To)
-	}
-	if was, is := both("p90"); was > 0 && is > max(2*was, was+noticeable.Seconds()) {
-		return fmt.Sprintf("p90 from %s to %s is %s instead of %s", l.From, l.To, figure.Seconds(is), figure.Seconds(was))
-	}
 	if (rate > 2*usualRate || rate < usualRate/2) && usualRate >= 1 && differ(rate, usualRate) {
 		return fmt.Sprintf("%s sends %s to %s instead of %s", l.From, figure.Rate(rate), l.To, figure.Rate(usualRate))
 	}

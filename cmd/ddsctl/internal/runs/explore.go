@@ -196,6 +196,7 @@ func tryFaults(ctx context.Context, con *console.Console, o ExploreOptions, lab 
 	if err != nil {
 		return exit.AsUsage(err)
 	}
+	warnOfUnion(con, o.Only)
 	fit, length := o.Fit(len(trials))
 	if o.DryRun {
 		return tellTrials(con, trials, fit, length)

@@ -2,6 +2,7 @@ package runs
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -113,6 +114,9 @@ func tellLimits(con *console.Console, r explore.Result, restart bool) {
 	if r.Stopped != "" {
 		con.Say("\nended early: %s", r.Stopped)
 	}
+	if len(r.Unused) > 0 {
+		con.Say("not tried, because they carry nothing: %s", strings.Join(r.Unused, ", "))
+	}
 	untried := "not tried: " + console.Count(len(r.Untried), "fault")
 	switch {
 	case len(r.Untried) == 0:
@@ -124,5 +128,15 @@ func tellLimits(con *console.Console, r explore.Result, restart bool) {
 		con.Say("%s; with --restart, the exploration continues after such a fault", untried)
 	default:
 		con.Say("%s; --skip '%s' leaves out the last fault", untried, r.Outcomes[len(r.Outcomes)-1].Target)
+	}
+}
+
+// warnOfUnion explains an --only with a kind and a target, which is easily taken for a single fault.
+func warnOfUnion(con *console.Console, only []string) {
+	isKind := func(pattern string) bool { return slices.Contains(explore.Kinds(), pattern) }
+	isTarget := func(pattern string) bool { return !isKind(pattern) && !strings.Contains(pattern, " ") }
+	if k, t := slices.IndexFunc(only, isKind), slices.IndexFunc(only, isTarget); k >= 0 && t >= 0 {
+		const text = "--only selects every %[1]s and every fault of %[2]s; for one fault, use --only '%[1]s %[2]s'"
+		con.Warn(fmt.Sprintf(text, only[k], only[t]))
 	}
 }

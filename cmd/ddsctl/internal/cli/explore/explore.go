@@ -63,7 +63,8 @@ and more. Each time, it checks the invariants of lab.yaml.`,
 	flags.DurationVar(&o.Hold, "hold", explore.DefaultHold,
 		"how long each fault lasts (with --calls: how long a call is held, by default "+sweep.DefaultHold.String()+")")
 	flags.DurationVar(&o.Recovery, "recovery", explore.DefaultRecovery, "how long the lab may need to recover after a fault")
-	flags.StringSliceVar(&o.Only, "only", nil, "try only these: "+strings.Join(explore.Kinds(), ", ")+", nodes or links such as 'redis-*'")
+	flags.StringSliceVar(&o.Only, "only", nil, "try only these: "+strings.Join(explore.Kinds(), ", ")+
+		", nodes or links such as 'redis-*', or one fault such as 'kill redis'")
 	flags.StringSliceVar(&o.Skip, "skip", nil, "leave these out")
 	flags.BoolVar(&o.Restart, "restart", false, "restart nodes, in the order of depends_on, if the lab does not recover by itself, and continue")
 	flags.BoolVar(&o.DryRun, "dry-run", false, "only print which faults would be tried, and how long that takes")

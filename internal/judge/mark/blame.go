@@ -1,0 +1,171 @@
+package mark
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/figure"
+)
+
+// findings is the result of following all trouble down the links.
+type findings struct {
+	lab     *lab
+	causes  map[*node]Mark
+	cutOff  map[*node]Mark
+	victims map[*node]bool // their own calls explain their trouble
+}
+
+// blame follows each symptom to its cause, starting with those of the users.
+func (l *lab) blame() findings {
+	f := findings{lab: l, causes: map[*node]Mark{}, cutOff: map[*node]Mark{}, victims: map[*node]bool{}}
+	for _, users := range []bool{true, false} {
+		for _, c := range l.links {
+			if c.from.isUser() != users || c.internal() {
+				continue
+			}
+			if s := cmp.Or(c.symptom, l.harmOn(c)); s.Kind != "" {
+				f.follow(c, s, []*node{c.from})
+			}
+		}
+	}
+	return f
+}
+
+// of returns the mark of a node whose trouble is its own.
+func (f findings) of(n *node) Mark {
+	if f.victims[n] {
+		return f.cutOff[n]
+	}
+	return cmp.Or(f.causes[n], f.cutOff[n])
+}
+
+// follow finds the cause of a symptom on a link. A call back to one of the callers explains nothing.
+func (f findings) follow(c *link, s Symptom, callers []*node) {
+	if c.followed {
+		return
+	}
+	c.followed = true
+	if c.broken {
+		return
+	}
+	callers = append(slices.Clip(callers), c.to)
+	explained := false
+	for _, next := range c.to.out {
+		if next.broken {
+			explained = true
+			next.followed = true
+		} else if next.internal() || slices.Contains(callers, next.to) {
+			continue
+		} else if deeper := cmp.Or(next.symptom, f.lab.explains(next, c, s)); deeper.Kind != "" {
+			explained = true
+			f.follow(next, deeper, callers)
+		}
+	}
+	if explained {
+		f.victims[c.to] = true
+		return
+	}
+	if other := f.lab.servedCaller(c, s); other != nil {
+		s.why = ", while " + c.to.Name + " serves " + other.Name + " as usual"
+		f.cutOff[c.from] = cmp.Or(f.cutOff[c.from], callersMark(s))
+		return
+	}
+	f.causes[c.to] = cmp.Or(f.causes[c.to], Mark{Kind: s.Kind, Text: text(s), Reason: sentence(s), Cause: true})
+}
+
+// explains returns the symptom with which a node's call explains the symptom of one of its callers. That is reason
+// enough, so the call needs no past. But what it has always done explains nothing.
+func (l *lab) explains(next, caller *link, s Symptom) Symptom {
+	why := ", which holds up " + caller.to.Name
+	if l.harm != "" {
+		why = ", and " + l.harm
+	}
+	if s.operation == "connect" {
+		return Symptom{}
+	}
+	const (
+		minPart   = 0.1 // of the caller's failures: a node may spread its calls over many others
+		minGrowth = 1.25
+	)
+	failed, worst := next.failures()
+	callersFailed, _ := caller.failures()
+	if s.Kind != Slow && failed > 0 && next.failsAtAll() && failed >= minPart*callersFailed {
+		return next.failing(worst).because(why)
+	}
+	if wait := next.overdue(); wait > 0 && wait >= s.delay/2 {
+		return next.waiting().because(why)
+	}
+	if s.delay < minDelay {
+		return Symptom{}
+	}
+	repeated := 1.0 // how often each request of the caller needs the call
+	if rate, _ := caller.to.work(); s.Kind == Slow && rate > 0 {
+		repeated = max(1, next.work()/rate)
+	}
+	for _, o := range next.operations {
+		usually := next.past.operations[o.Name].knownLatency()
+		added := repeated * (o.Typical - usually)
+		if s.Kind != Slow && o.Typical >= minGrowth*usually { // a timeout counts all of the time
+			added = o.Typical
+		}
+		if !o.check && next.count(o.Rate) >= minFailures && added >= s.delay/2 {
+			return next.slow(o, usually).because(why)
+		}
+	}
+	grown := next.Latency.P90 - next.whole.knownLatency()
+	if next.count(next.work()) >= minKnown && grown >= s.delay/2 {
+		return next.slowTail(grown).because(why)
+	}
+	return Symptom{}
+}
+
+// servedCaller returns another caller that the target of a link serves well, or nil. The trouble is then on the way
+// or in the caller. Errors in responses are always the server's.
+func (l *lab) servedCaller(c *link, s Symptom) *node {
+	if c.from.isUser() || s.Kind == Fails && !s.lost {
+		return nil
+	}
+	for _, other := range c.to.in {
+		if other.from == c.from || other.port != c.port || other.symptom.Kind != "" || !l.works(other) {
+			continue
+		}
+		if other.internal() || other.Latency.P99 > s.delay/2 && s.delay >= minDelay {
+			continue
+		}
+		if _, same := other.operation(s.operation); same || s.Kind != Slow || s.operation == "" {
+			return other.from
+		}
+	}
+	return nil
+}
+
+func text(s Symptom) string {
+	switch s.Kind {
+	case Fails:
+		return "fails " + figure.Percent(s.share)
+	case Slow:
+		return "slow: " + figure.Seconds(s.Seconds)
+	default:
+		return "does not answer"
+	}
+}
+
+// callersMark returns the mark of a caller that has trouble with a healthy server.
+func callersMark(s Symptom) Mark {
+	if s.Kind == Slow {
+		return Mark{Kind: SlowLink, Text: "slow link to " + s.To, Reason: sentence(s), Cause: true}
+	}
+	return Mark{Kind: CutOff, Text: "cannot reach " + s.To, Reason: sentence(s), Cause: true}
+}
+
+// sentence returns a symptom as a sentence. The name of a node or an operation keeps its case.
+func sentence(s Symptom) string {
+	text := s.String() + "."
+	for _, start := range []string{"a tenth ", "requests ", "connections "} {
+		if strings.HasPrefix(text, start) {
+			return strings.ToUpper(text[:1]) + text[1:]
+		}
+	}
+	return text
+}
