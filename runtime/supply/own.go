@@ -52,7 +52,7 @@ func (c *call) ownFolder(ctx context.Context, t *task, r Request, name string) (
 	}
 	id, err = c.build(ctx, t, engine.BuildSpec{Tag: r.Ref, Context: whole, NoCache: r.Force,
 		Labels: map[string]string{engine.LabelImageHash: hash, engine.LabelImage: name}}, func() (string, bool, error) { return c.current(ctx, r, hash) })
-	if hint.Of(err) != "" { // for example about its base image
+	if hint.Of(err) != "" || err != nil && ctx.Err() != nil { // a hint about its base image, or an interruption
 		return "", "", err
 	}
 	if err != nil {

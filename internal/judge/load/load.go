@@ -1,13 +1,14 @@
 // Package load decides whether a busy machine can have changed a verdict.
 //
 // It does not look at how busy the machine was, but at how long the lab's programs had to wait for a processor. That
-// explains somewhat slower or fewer responses, and nothing else. A verdict that it can have changed is unknown, and
-// a caller that can measure again does so, up to Tries times.
+// explains somewhat slower or fewer responses, and more only if requests have piled up. A verdict that it can have
+// changed is unknown, and a caller that can measure again does so, up to Tries times.
 package load
 
 import (
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/figure"
@@ -27,6 +28,8 @@ const (
 	hops       = 3                      // how often a request may have to wait
 	maxLost    = 0.5                    // the largest fraction of the responses that waiting explains
 	minStalled = 0.05                   // the fraction of the time from which stalls explain a failure without a figure
+	starving   = 0.025                  // seconds; with such waits, a lab may get less processor time than it needs
+	minPile    = 10                     // open requests; fewer can be there by chance
 )
 
 // Disturbance describes how the lab's programs waited for a processor during a measurement. It is the zero value if
@@ -37,6 +40,9 @@ type Disturbance struct {
 	Longest float64 `json:"longest"`
 	// Stalled is the fraction of the time that was spent in waits that are long enough to make requests fail.
 	Stalled float64 `json:"stalled,omitempty"`
+	// Backlog is true if the waits were long, and requests piled up without a fault. A lab that lacks processor time
+	// has a queue that grows for ever, so the waits no longer limit how much slower it became.
+	Backlog bool `json:"backlog,omitempty"`
 }
 
 // Of returns the disturbance of the period that the Snapshots cover.
@@ -56,8 +62,18 @@ func Of(snapshots []telemetry.Snapshot) Disturbance {
 	if d.Typical < noticeable && d.Stalled == 0 {
 		return Disturbance{}
 	}
+	d.Backlog = d.Typical >= starving && slices.ContainsFunc(snapshots, piledUp) && !slices.ContainsFunc(snapshots, faulty)
 	return d
 }
+
+// piledUp reports whether the requests of more than a second are open in an open loop.
+func piledUp(s telemetry.Snapshot) bool {
+	return slices.ContainsFunc(s.Traffic, func(t telemetry.Traffic) bool {
+		return t.Asked > 0 && float64(t.InFlight) > max(t.Asked, minPile)
+	})
+}
+
+func faulty(s telemetry.Snapshot) bool { return len(s.Faults) > 0 }
 
 // Warning describes the disturbance in a sentence, or returns "" if there was none.
 func (d Disturbance) Warning() string {
@@ -100,6 +116,11 @@ func (d Disturbance) Explains(q Quantity, measured, target float64, holds func(f
 		q = FailedShare
 	}
 	low, high := d.undisturbed(q, measured, waits)
+	if d.Backlog && q == Throughput {
+		high = math.MaxFloat64
+	} else if d.Backlog && q != Other {
+		low = 0
+	}
 	return holds(low) != verdict || holds(high) != verdict || holds(min(max(target, low), high)) != verdict
 }
 

@@ -65,3 +65,28 @@ func TestLoadExplainsSomewhatSlowerOrFewerResponses(t *testing.T) {
 		assert.Equal(t, c.explained, c.d.Explains(c.q, c.measured, c.predicted, holds), c.name)
 	}
 }
+
+// The figures are those of the lab leaf-count beside a compiler. On an idle machine, 39 % of its queries are slow.
+func TestALabThatLacksProcessorTimeCanBeSlowerWithoutLimit(t *testing.T) {
+	lab := func(waited float64, open int, faults ...telemetry.Fault) Disturbance {
+		all := period(waited, 0)
+		for i := range all {
+			all[i].Traffic, all[i].Faults = []telemetry.Traffic{{Asked: 15, InFlight: open}}, faults
+		}
+		return Of(all)
+	}
+	near := func(predicted float64) func(float64) bool {
+		return func(v float64) bool { return math.Abs(v-predicted) <= 0.11 }
+	}
+	starved := lab(0.038, 60)
+	assert.True(t, starved.Explains(SlowShare, 1, 0.39, near(0.39)), "the right answer does not fail")
+	assert.True(t, starved.Explains(SlowShare, 1, 0.95, near(0.95)), "a wrong one does not pass")
+	assert.False(t, starved.Explains(Latency, 3, 0, func(v float64) bool { return v < 5 }), "it was fast enough anyway")
+	for name, d := range map[string]Disturbance{
+		"the lab keeps up":               lab(0.038, 5),
+		"it is overloaded by its design": lab(0.008, 60),
+		"a fault holds the requests":     lab(0.038, 60, telemetry.Fault{Kind: "pause"}),
+	} {
+		assert.False(t, d.Explains(SlowShare, 1, 0.39, near(0.39)), name)
+	}
+}
