@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures the cost of the wire without active faults: TCP between network namespaces on a bridge, with the wire's rules, without them, and through
-# Toxiproxy, a proxy that is used to inject network faults. Needs root. Usage: bench/wire.sh
+# Toxiproxy, a proxy that is used to inject network faults. Then measures a request that passes an active fault on requests. Needs root. Usage: bench/wire.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=bench/measure.sh
@@ -17,10 +17,20 @@ measure wire/trip "round trip on a link" s less
 measure wire/rate "throughput of ten links" GB/s more
 
 # The test fails if a byte does not arrive, or if the wire did not count it.
-DDSCTL_BENCH_WIRE=$rounds DDSCTL_BENCH_TOXIPROXY=$path go test -v -count=1 -run '^TestTheCostOfTheWire$' ./runtime/wire/agent >"$work/output" 2>&1 ||
+DDSCTL_BENCH_WIRE=$rounds DDSCTL_BENCH_TOXIPROXY=$path go test -v -count=1 -run '^TestTheCostOf(TheWire|AFaultOnRequests)$' ./runtime/wire/agent >"$work/output" 2>&1 ||
 	fail "a round is invalid: $(tail -n 30 "$work/output")"
 grep '^cost ' "$work/output" >"$work/costs" || fail "the links were not measured: $(tail -n 30 "$work/output")"
 while read -r _ way rate trip; do
 	sample wire/trip "${title[$way]}" "$trip"
 	[ "$way" = toxiproxy ] || sample wire/rate "${title[$way]}" "$rate"
 done <"$work/costs"
+
+# The test fails if a request went past the fault, or if the wire's memory grew by 32 MiB.
+grep '^request ' "$work/output" >"$work/requests" || fail "the fault on requests was not measured: $(tail -n 30 "$work/output")"
+explain "Faults on requests" "300 small HTTP requests follow each other on one connection, and the median counts. A fault on requests is active on the link, \
+reads each of them and selects none. Toxiproxy has no toxics. Then a body of 1 GiB passes the fault in each direction, \
+which raised the wire's peak memory by $(sed -n 's/^memory //p' "$work/output") MB."
+measure wire/request "a request that passes an active fault" s less
+while read -r _ way took; do
+	sample wire/request "${title[$way]}" "$took"
+done <"$work/requests"

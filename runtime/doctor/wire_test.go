@@ -15,7 +15,8 @@ func TestEachWayToBreakALinkIsNamed(t *testing.T) {
 	queue := wire.Capability{Mechanism: "user space, by iptables", Why: "nft has no queue"}
 	results := Wire(wire.Capabilities{Counters: nft, Cut: nft, Loss: nft, Delay: queue, Reset: queue, Duplicate: wire.Capability{Why: "no br_netfilter"},
 		Requests: wire.Capability{Why: "no packet sockets"}}, nil)
-	require.Len(t, results, 7)
+	require.Len(t, results, 8)
+	require.Contains(t, results[7].Text, "single requests cannot be broken")
 	require.Equal(t, "links show bytes, but no requests: no packet sockets", results[6].Text)
 	require.Equal(t, Result{"link figures", OK, "nftables, bridge family", ""}, results[0])
 	require.Equal(t, Result{"delay and rate", OK, "user space, by iptables; nft has no queue", ""}, results[3])

@@ -4,6 +4,7 @@
 package telemetry
 
 import (
+	"strconv"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/due"
@@ -207,6 +208,21 @@ type Fault struct {
 	Held    int    `json:"held,omitempty"`
 	Caller  string `json:"caller,omitempty"`
 	Refused string `json:"refused,omitempty"`
+}
+
+// Outcome describes what a fault on requests has done, such as "3 hits, 1 held", or why it can do nothing.
+func (f Fault) Outcome() string {
+	text := strconv.Itoa(f.Hits) + " hits"
+	switch {
+	case f.Refused != "":
+		return f.Refused
+	case f.Hits == 1:
+		text = "1 hit"
+	}
+	if f.Held > 0 {
+		text += ", " + strconv.Itoa(f.Held) + " held"
+	}
+	return text
 }
 
 // Event is something that happened in the lab: a container started or stopped, a fault started or ended, the leader

@@ -21,9 +21,9 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -34,6 +34,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/helper"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
@@ -53,8 +54,10 @@ type System struct {
 //	cut api->db
 //	delay api->db --delay 200ms
 //	kill db --for 5s
+//	request api->payments --action lose-response --operation 'POST /charge' --first 1
 //
-// The fault is active when Inject returns, until heal is called, its time is up, or the test ends.
+// The fault is active when Inject returns, until heal is called, its time is up, or the test ends. For a fault on
+// requests, heal fails the test if the traffic has shown that it cannot work, for example because of TLS.
 func (s *System) Inject(words string) (heal func()) {
 	s.t.Helper()
 	spec, err := parseFault(words)
@@ -69,16 +72,48 @@ func (s *System) Inject(words string) (heal func()) {
 	}
 	return func() {
 		s.t.Helper()
-		s.must("heal "+words, s.lab.Heal(s.ctx, ids...))
+		healed, err := s.lab.Injector().Heal(s.ctx, ids...)
+		s.must("heal "+words, err)
+		s.must("inject "+words, refusal(healed))
 		s.t.Logf("ddstest: healed %s", words)
 	}
 }
 
-// parseFault accepts the quotes of a command line, but does not need them.
+// Hits returns the number of requests that the active faults on requests have affected so far. Check it, because a test
+// whose fault has hit nothing proves nothing.
+func (s *System) Hits() int {
+	s.t.Helper()
+	faults, err := s.lab.Faults(s.ctx)
+	s.must("list the faults", err)
+	s.must("count the hits", refusal(faults))
+	hits := 0
+	for _, f := range faults {
+		hits += f.Hits
+	}
+	return hits
+}
+
+// refusal returns the reason why one of the faults cannot affect its traffic, or nil.
+func refusal(faults []telemetry.Fault) error {
+	for _, f := range faults {
+		if f.Refused != "" {
+			return fmt.Errorf("the fault %s %s has no effect: %s", f.Kind, f.Target, f.Refused)
+		}
+	}
+	return nil
+}
+
+// A word may have parts in quotes, with spaces in them.
+var (
+	quoted = regexp.MustCompile(`"[^"]*"|'[^']*'`)
+	word   = regexp.MustCompile(`(?:` + quoted.String() + `|\S)+`)
+)
+
+// parseFault accepts the quotes of a command line, but needs them only around spaces.
 func parseFault(text string) (fault.Spec, error) {
-	words := strings.Fields(text)
+	words := word.FindAllString(text, -1)
 	for i := range words {
-		words[i] = strings.Trim(words[i], `'"`)
+		words[i] = quoted.ReplaceAllStringFunc(words[i], func(part string) string { return part[1 : len(part)-1] })
 	}
 	return fault.Parse(words)
 }

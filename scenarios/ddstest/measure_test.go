@@ -65,6 +65,10 @@ func TestAFaultCanBeCopiedFromACommandLine(t *testing.T) {
 		require.Equal(t, []string{"api->db"}, spec.Targets)
 		require.Equal(t, "200ms", spec.Params["delay"])
 	}
-	_, err := parseFault("")
+	spec, err := parseFault(`request api->db --action error --operation 'POST /charge' --body='{"why": "full"}'`)
+	require.NoError(t, err)
+	require.Equal(t, "POST /charge", spec.Params["operation"])
+	require.JSONEq(t, `{"why": "full"}`, spec.Params["body"])
+	_, err = parseFault("")
 	require.Error(t, err)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // Act is an action, described by a command line.
@@ -202,6 +203,12 @@ func (l Lab) Faults(node string, links []telemetry.Link) []Act {
 		help := kind.Help()
 		switch {
 		case help.On != fault.OnLinks || help.Name == "partition":
+		case help.Name == string(wire.Request):
+			for _, link := range links {
+				if link.From == node || link.To == node {
+					out = appendNew(out, l.requestFaults(help, link))
+				}
+			}
 		case help.Name == "isolate":
 			out = append(out, l.kind(help, node)...)
 		default:
@@ -217,13 +224,35 @@ func (l Lab) Faults(node string, links []telemetry.Link) []Act {
 func (l Lab) LinkFaults(link telemetry.Link) []Act {
 	var out []Act
 	for _, kind := range fault.Kinds() {
-		if help := kind.Help(); help.On == fault.OnLinks && help.Name != "partition" && help.Name != "isolate" {
+		switch help := kind.Help(); {
+		case help.Name == string(wire.Request):
+			out = append(out, l.requestFaults(help, link)...)
+		case help.On == fault.OnLinks && help.Name != "partition" && help.Name != "isolate":
 			for _, target := range targets(link.From, []telemetry.Link{link}) {
 				out = append(out, l.kind(help, target)...)
 			}
 		}
 	}
 	return out
+}
+
+// requestFaults returns the faults on the requests of a link. They have its direction, and need a node at each end.
+func (l Lab) requestFaults(help fault.Help, link telemetry.Link) []Act {
+	isNode := func(name string) bool { return name != wire.Host && name != wire.Outside }
+	if link.Loopback || !isNode(link.From) || !isNode(link.To) {
+		return nil
+	}
+	return l.kind(help, link.From+"->"+link.To)
+}
+
+// appendNew appends the acts that all does not have yet. Two nodes have a link for each port.
+func appendNew(all, more []Act) []Act {
+	for _, a := range more {
+		if !slices.ContainsFunc(all, func(b Act) bool { return b.Title == a.Title }) {
+			all = append(all, a)
+		}
+	}
+	return all
 }
 
 // targets returns a node's links, with a separate target for each direction.

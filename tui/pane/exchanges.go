@@ -50,7 +50,8 @@ func Requests(r cell.Region, rows []RequestRow, scroll *Scroll) {
 	if !slices.ContainsFunc(rows, func(e RequestRow) bool { return e.Trace != "" }) {
 		columns = columns[:len(columns)-1]
 	}
-	columns = slices.Insert(columns, 3, text("OPERATION", min(max(r.W/3, 9), 44), 0, cell.Plain, func(e RequestRow) string { return e.Operation }))
+	operation := func(e RequestRow) string { return markedOperation(e.Exchange) }
+	columns = slices.Insert(columns, 3, text("OPERATION", min(max(r.W/3, 9), 44), 0, cell.Plain, operation))
 	first, selected := scroll.fromEnd(len(rows), r.H-1), -1
 	if scroll.Row > 0 {
 		selected = len(rows) - scroll.Row
@@ -63,6 +64,14 @@ func Requests(r cell.Region, rows []RequestRow, scroll *Scroll) {
 			r.Text(x, y+1, "↯ "+row.Fault, cell.In(cell.Bad).With(cell.Bold), r.W-x-1)
 		}
 	}
+}
+
+// markedOperation returns the operation of a request, and the action of the fault that hit it.
+func markedOperation(e telemetry.Exchange) string {
+	if e.Fault == "" {
+		return e.Operation
+	}
+	return "↯ " + e.Operation + " (" + e.Fault + ")"
 }
 
 // maxUnfolded is the number of requests that fit a usual terminal together with their responses.
@@ -79,8 +88,10 @@ func Sequence(title string, exchanges []telemetry.Exchange, faults []history.Spa
 	}
 	var first, last time.Time
 	for i, e := range exchanges {
-		d.Calls = append(d.Calls, sequence.Call{From: e.From, To: e.To, Start: e.Time, Duration: e.Duration, Request: e.Operation,
-			Response: e.Status, Failed: e.Failed, Unanswered: e.Status == telemetry.StatusUnanswered})
+		d.Calls = append(d.Calls, sequence.Call{
+			From: e.From, To: e.To, Start: e.Time, Duration: e.Duration, Request: markedOperation(e),
+			Response: e.Status, Failed: e.Failed, Unanswered: e.Status == telemetry.StatusUnanswered,
+		})
 		if i == 0 || e.Time.Before(first) {
 			first = e.Time
 		}

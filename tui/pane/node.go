@@ -128,6 +128,9 @@ func FaultWords(f telemetry.Fault, now time.Time) []piece {
 	if f.Verified == "no" {
 		out = append(out, say(cell.Warn, " has no effect"))
 	}
+	if f.Hits > 0 || f.Refused != "" {
+		out = append(out, say(cell.Warn, ": "+f.Outcome()))
+	}
 	return out
 }
 

@@ -31,7 +31,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/handover"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/proxy"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/takeover"
-	"github.com/ddsctl/ddsctl/runtime/wire/internal/track"
 	"github.com/ddsctl/ddsctl/runtime/wire/journal"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )
@@ -56,7 +55,6 @@ type Agent struct {
 	changed chan struct{} // signals Run that another fault may expire next
 
 	canProxy func() error  // probes the kernel at the first call
-	marks    track.Marks   // from the proxy to the reader
 	stale    chan struct{} // signals Run that the proxy needs other rules
 
 	mu        sync.Mutex // guards the fields below

@@ -238,6 +238,10 @@ func TestTheWireOnRealContainers(t *testing.T) {
 		state = d.heal(t, state.ID)
 		require.Equal(t, wire.Yes, state.Verified, state.Figure)
 	})
+	step("a fault on requests enters and leaves open connections", func(t *testing.T) {
+		d.healthy = d.Rules(t)
+		d.measureProxy(t, false, func(string, string, ...any) {})
+	})
 	step("healed, all is as it was", func(t *testing.T) {
 		require.Equal(t, healthy, d.rules())
 		require.Equal(t, 20, d.arrive(t, "a", "b", 20))

@@ -59,6 +59,7 @@ func TestTheCostOfTheWire(t *testing.T) {
 type course struct {
 	lab     *netlab.Lab
 	servers []net.Listener
+	proxied []string // Toxiproxy's address for each server
 }
 
 func newCourse(t *testing.T, servers int) *course {
@@ -85,36 +86,44 @@ func newCourse(t *testing.T, servers int) *course {
 	return c
 }
 
-// proxied returns the address on which the proxy listens for a server.
-func (c *course) proxied(server int) string {
-	return netip.AddrPortFrom(c.lab.Nodes["proxy"].Address, uint16(servicePort+server)).String()
+func (c *course) startProxy(t *testing.T, program string) {
+	var servers []string
+	for _, s := range c.servers {
+		servers = append(servers, s.Addr().String())
+	}
+	c.proxied = startToxiproxy(t, c.lab, program, servers...)
+	accepted, err := c.servers[len(c.servers)-1].Accept() // the connection that checked whether the server is up
+	require.NoError(t, err)
+	require.NoError(t, accepted.Close())
 }
 
-func (c *course) startProxy(t *testing.T, program string) {
+// startToxiproxy starts Toxiproxy in the node proxy, and returns the address on which it listens for each server.
+func startToxiproxy(t *testing.T, lab *netlab.Lab, program string, servers ...string) (addresses []string) {
 	type proxy struct {
 		Name     string `json:"name"`
 		Listen   string `json:"listen"`
 		Upstream string `json:"upstream"`
 		Enabled  bool   `json:"enabled"`
 	}
+	node := lab.Nodes["proxy"]
 	var proxies []proxy
-	for i, s := range c.servers {
-		proxies = append(proxies, proxy{fmt.Sprint(i), c.proxied(i), s.Addr().String(), true})
+	for i, server := range servers {
+		addresses = append(addresses, netip.AddrPortFrom(node.Address, uint16(servicePort+i)).String())
+		proxies = append(proxies, proxy{fmt.Sprint(i), addresses[i], server, true})
 	}
 	config, err := json.Marshal(proxies)
 	require.NoError(t, err)
 	file := filepath.Join(t.TempDir(), "toxiproxy.json")
 	require.NoError(t, os.WriteFile(file, config, 0o600))
-	node := c.lab.Nodes["proxy"]
 	cmd := exec.Command(program, "-config", file, "-host", node.Address.String())
 	node.Do(t, cmd.Start)
 	t.Cleanup(func() {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 	})
-	last := c.proxied(len(c.servers) - 1)
+	last := addresses[len(addresses)-1]
 	require.Eventually(t, func() bool {
-		return c.lab.Nodes["client"].Run(func() error {
+		return node.Run(func() error {
 			conn, err := net.DialTimeout("tcp", last, time.Second)
 			if err == nil {
 				err = conn.Close()
@@ -122,9 +131,7 @@ func (c *course) startProxy(t *testing.T, program string) {
 			return err
 		}) == nil
 	}, 20*time.Second, 50*time.Millisecond, "toxiproxy does not listen")
-	accepted, err := c.servers[len(c.servers)-1].Accept() // the connection that checked whether the server is up
-	require.NoError(t, err)
-	require.NoError(t, accepted.Close())
+	return addresses
 }
 
 // run returns the time in which size bytes pass over all links together, and the median round trip time over the first
@@ -151,7 +158,7 @@ func (c *course) run(t *testing.T, way string, links, size, trips int) (took, tr
 	for i := range links {
 		address := c.servers[i].Addr().String()
 		if way == toxiproxy {
-			address = c.proxied(i)
+			address = c.proxied[i]
 		}
 		c.lab.Nodes["client"].Do(t, func() error {
 			conn, err := net.Dial("tcp", address)

@@ -7,6 +7,7 @@ import (
 
 	"charm.land/lipgloss/v2"
 
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -75,4 +76,12 @@ func Verified(verdict string) string {
 		return "not yet"
 	}
 	return verdict
+}
+
+// Effect returns the column VERIFIED of an active fault, with the hits or the refusal of a fault on requests.
+func Effect(f telemetry.Fault) string {
+	if f.Hits == 0 && f.Refused == "" {
+		return Verified(f.Verified)
+	}
+	return Verified(f.Verified) + ": " + f.Outcome()
 }

@@ -225,7 +225,7 @@ func (t *table) faults(s telemetry.Snapshot) [][]string {
 		if f.Expires != nil {
 			ends = "in " + output.Age(f.Expires.Sub(s.Time))
 		}
-		rows = append(rows, []string{f.ID, f.Kind, f.Target, f.Detail, ends, console.Verified(f.Verified)})
+		rows = append(rows, []string{f.ID, f.Kind, f.Target, f.Detail, ends, console.Effect(f)})
 	}
 	return rows
 }

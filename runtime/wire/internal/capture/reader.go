@@ -21,6 +21,9 @@ import (
 
 // Reader reads packets while at least one stream is open. Its methods are safe for concurrent use.
 type Reader struct {
+	// Marks are the requests that faults have hit.
+	Marks track.Marks
+
 	log *slog.Logger
 
 	mu      sync.Mutex // guards the fields below, and everything that they refer to
@@ -94,7 +97,8 @@ func (r *Reader) join(ask requests.Ask) (*session, *stream, error) {
 			return nil, nil, err
 		}
 		s = &session{socket: socket, failed: make(chan struct{})}
-		s.tracker = track.New(track.Options{Protocols: protocol.All(), Ended: s.ended, Log: r.log}, time.Now())
+		options := track.Options{Protocols: protocol.All(), Ended: s.ended, Marks: &r.Marks, Log: r.log}
+		s.tracker = track.New(options, time.Now())
 		if err := s.apply(r.scope); err != nil {
 			socket.Close()
 			return nil, nil, err

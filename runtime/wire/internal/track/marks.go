@@ -9,8 +9,8 @@ import (
 
 // The limits of Marks. Older marks are forgotten: nothing asks for them while no packets are read.
 const (
-	maxMarkedConnections = 4096
-	maxMarks             = 1024 // of one connection
+	maxMarkedConnections = 1024
+	maxMarks             = 512 // of one connection
 )
 
 // Marks are the requests that faults have hit, by their places in their connections. The zero value is ready for use,
@@ -18,7 +18,7 @@ const (
 type Marks struct {
 	used           atomic.Bool
 	mu             sync.Mutex
-	recent, former map[[2]netip.AddrPort][]mark
+	recent, former map[ends][]mark
 }
 
 type mark struct {
@@ -32,23 +32,22 @@ func (m *Marks) Add(client, server netip.AddrPort, sequence uint32, action strin
 	defer m.mu.Unlock()
 	m.used.Store(true)
 	if m.recent == nil || len(m.recent) >= maxMarkedConnections {
-		m.recent, m.former = map[[2]netip.AddrPort][]mark{}, m.recent
+		m.recent, m.former = map[ends][]mark{}, m.recent
 	}
-	key := [2]netip.AddrPort{client, server}
+	key := ends{client.Addr().As16(), server.Addr().As16(), client.Port(), server.Port()}
 	marks := m.recent[key]
 	m.recent[key] = append(marks[max(0, len(marks)+1-maxMarks):], mark{sequence, action})
 }
 
 // take removes and returns the action for a request that begins at or after the sequence number from, and before to. It
 // returns "" if there is none.
-func (m *Marks) take(client, server netip.AddrPort, from, to uint32) string {
+func (m *Marks) take(key ends, from, to uint32) string {
 	if m == nil || !m.used.Load() {
 		return ""
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	key := [2]netip.AddrPort{client, server}
-	for _, all := range []map[[2]netip.AddrPort][]mark{m.recent, m.former} {
+	for _, all := range []map[ends][]mark{m.recent, m.former} {
 		if i := slices.IndexFunc(all[key], func(k mark) bool { return k.sequence-from < to-from }); i >= 0 {
 			action := all[key][i].action
 			all[key] = slices.Delete(all[key], i, i+1)

@@ -33,6 +33,7 @@ type conversation struct {
 	joined   bool   // the parser began in the middle of the connection
 	joining  bool   // and has not seen the server's data yet
 	joinedAt uint32 // the sequence number of its first byte
+	placed   uint32 // the client's sequence number at which it has reported the last request
 }
 
 // read takes the next data of one direction.
@@ -51,6 +52,7 @@ func (c *connection) read(data []byte, fromClient bool) {
 		c.choose(data, fresh)
 	case fresh:
 		c.greeted(data)
+		c.placed = c.client.next
 	case c.parser != nil && turned:
 		c.joining = false
 		if c.turns++; c.joined && !c.proven && c.turns > maxTurns {
@@ -94,6 +96,7 @@ func (c *connection) choose(data []byte, fresh bool) {
 		if p := c.recognize(data); p != nil {
 			c.parse(p, p.Ambiguous != nil && p.Ambiguous(data))
 			c.joined, c.joining, c.joinedAt = !fresh, !fresh, c.client.next-uint32(len(data))
+			c.placed = c.joinedAt
 		}
 	}
 }

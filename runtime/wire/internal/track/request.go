@@ -25,6 +25,7 @@ type request struct {
 	limit                      time.Duration // of a blocking request; 0 if it has none
 	expected                   []string      // statuses that are no failures
 	begun                      *begun        // nil until a part of the response has arrived
+	from, to                   uint32        // its first byte is among these sequence numbers, without to
 }
 
 // begun is the first part of a response.
@@ -77,9 +78,13 @@ func (r *request) streams(now time.Time) bool {
 
 // Request implements protocol.Observer.
 func (c *connection) Request(id uint64, r protocol.Request) {
+	from := c.placed
+	if parser, ok := c.parser.(protocol.Placer); ok {
+		c.placed = c.client.next - uint32(parser.Unread())
+	}
 	c.begin(id, request{
 		operation: printable(r.Operation), protocol: cmp.Or(r.Protocol, c.protocol.Name), trace: printable(r.Trace),
-		blocking: r.Blocking, limit: r.Limit, auxiliary: r.Auxiliary,
+		blocking: r.Blocking, limit: r.Limit, auxiliary: r.Auxiliary, from: from, to: c.placed,
 	})
 }
 
@@ -247,6 +252,7 @@ func (c *connection) end(r request, o outcome) {
 		Time: r.at, Duration: max(0, now.Sub(r.at)), From: name.From, To: name.To, Port: name.Port,
 		Protocol: r.protocol, Operation: c.link.routes.Template(r.operation, o.status != "404"), Status: o.status,
 		Failed: o.failed, Blocking: r.blocking || o.blocking || r.streams(now), Trace: r.trace,
+		Fault: c.tracker.options.Marks.take(c.ends, r.from, r.to),
 	}
 	c.link.ended(&e, o, chatter.Is(r.operation))
 	if ended := c.tracker.options.Ended; ended != nil {

@@ -27,6 +27,7 @@ type Options struct {
 	Protocols []protocol.Protocol
 	Names     Names
 	Ended     func(telemetry.Exchange) // called for each request that ends; may be nil
+	Marks     *Marks                   // may be nil
 	Log       *slog.Logger             // nil: no log
 }
 

@@ -19,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // NewCommand returns `ddsctl fault`.
@@ -87,7 +88,7 @@ func printFaults(con *console.Console, faults []telemetry.Fault) error {
 			ends = "in " + output.Age(f.Expires.Sub(now))
 		}
 		since := console.ClockTime(f.Start)
-		rows = append(rows, []string{f.ID, f.Kind, f.Target, f.Detail, since, ends, console.Verified(f.Verified)})
+		rows = append(rows, []string{f.ID, f.Kind, f.Target, f.Detail, since, ends, console.Effect(f)})
 	}
 	return con.Print(faults, []string{"ID", "KIND", "TARGET", "STRENGTH", "SINCE", "ENDS", "VERIFIED"}, rows)
 }
@@ -160,7 +161,11 @@ func faultHeal(ctx context.Context, ws *workspace.Workspace, args []string, all 
 }
 
 func sayHealed(con *console.Console, f telemetry.Fault) {
-	con.Say("healed %s", strings.TrimSpace(strings.Join([]string{f.ID, f.Kind, f.Target, f.Detail}, " ")))
+	text := strings.TrimSpace(strings.Join([]string{f.ID, f.Kind, f.Target, f.Detail}, " "))
+	if f.Kind == string(wire.Request) {
+		text += " (" + f.Outcome() + ")"
+	}
+	con.Say("healed %s", text)
 }
 
 func newKindsCommand(con *console.Console) *cobra.Command {

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // injectOptions are the options that all kinds of faults have.
@@ -115,6 +116,9 @@ func faultInject(ctx context.Context, ws *workspace.Workspace, help fault.Help, 
 	}
 	defer lab.Close()
 	faults, err := lab.Inject(ctx, spec)
+	if err == nil && spec.Kind == string(wire.Request) {
+		faults, err = checkTraffic(ctx, lab, faults)
+	}
 	if err != nil {
 		return err
 	}

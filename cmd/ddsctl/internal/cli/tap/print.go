@@ -89,6 +89,9 @@ func (p *printer) exchange(b *bytes.Buffer, e telemetry.Exchange) error {
 	if e.Failed {
 		line = p.con.Paint(line+"  failed", lipgloss.NewStyle().Foreground(lipgloss.Red))
 	}
+	if e.Fault != "" {
+		line += p.con.Paint(p.plain("  ↯ "+cell.Sanitize(e.Fault)), lipgloss.NewStyle().Foreground(lipgloss.Yellow))
+	}
 	b.WriteString(line + "\n")
 	return nil
 }

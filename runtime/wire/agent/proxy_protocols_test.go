@@ -1,0 +1,174 @@
+//go:build linux
+
+package agent_test
+
+import (
+	"bufio"
+	"context"
+	"crypto/tls"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"testing"
+	"time"
+
+	"github.com/alicebob/miniredis/v2"
+	"github.com/gomodule/redigo/redis"
+	"github.com/stretchr/testify/require"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/health"
+	healthpb "google.golang.org/grpc/health/grpc_health_v1"
+	"google.golang.org/grpc/status"
+
+	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/runtime/wire"
+)
+
+// marked waits for n exchanges, and returns the status and the mark of each.
+func (w *watcher) marked(t *testing.T, n int) (all []string) {
+	t.Helper()
+	require.Eventually(t, func() bool { return len(w.report().Exchanges) >= n }, time.Minute, 10*time.Millisecond)
+	for _, e := range w.report().Exchanges {
+		all = append(all, e.Status+" "+e.Fault)
+	}
+	return all
+}
+
+func TestTapSeesEachRequestOnceAndMarksTheOneThatWasHit(t *testing.T) {
+	c := newTown(t, "a", "b")
+	server := miniredis.NewMiniRedis()
+	c.Nodes["b"].Do(t, func() error { return server.StartAddr(c.Nodes["b"].Address.String() + ":6379") })
+	t.Cleanup(server.Close)
+	conn, err := redis.Dial("tcp", server.Addr(), redis.DialContextFunc(c.dialer("a")))
+	require.NoError(t, err)
+	defer conn.Close()
+	_, err = conn.Do("PING")
+	require.NoError(t, err)
+
+	w := c.watch(t)
+	id := c.onRequests(t, wire.RequestFault{Action: wire.ActionDuplicate, Operation: "INCR", Nth: 2})
+	for range 3 { // in one packet
+		conn.Send("INCR", "n")
+	}
+	values, err := redis.Ints(conn.Do(""))
+	require.NoError(t, err)
+	require.Equal(t, []int{1, 3, 4}, values)
+	require.Equal(t, []string{"ok ", "ok duplicate", "ok "}, w.marked(t, 3))
+
+	c.heal(t, id)
+	value, err := redis.Int(conn.Do("INCR", "n"))
+	require.NoError(t, err)
+	require.Equal(t, 5, value)
+	conn.Close() // it was altered, so it stays in the proxy until it ends
+	c.awaitHealthyRules(t)
+}
+
+func TestAnOpenGRPCChannelComesUnderAFaultAndLeavesIt(t *testing.T) {
+	c := newTown(t, "a", "b")
+	listener, server := c.listen(t, "b", false, 50051), grpc.NewServer()
+	healthpb.RegisterHealthServer(server, health.NewServer())
+	go server.Serve(listener)
+	t.Cleanup(server.Stop)
+	conn, err := grpc.NewClient(listener.Addr().String(), grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
+			return c.dialer("a")(ctx, "tcp", address)
+		}))
+	require.NoError(t, err)
+	defer conn.Close()
+	check := func() codes.Code {
+		_, err := healthpb.NewHealthClient(conn).Check(t.Context(), &healthpb.HealthCheckRequest{})
+		return status.Code(err)
+	}
+	for range 2 {
+		require.Equal(t, codes.OK, check())
+		require.Eventually(t, c.isQuiet(t), time.Minute, 100*time.Millisecond)
+		id := c.onRequests(t, wire.RequestFault{Action: wire.ActionError, Operation: "*/Check", Nth: 2})
+		require.Equal(t, []codes.Code{codes.OK, codes.Unavailable, codes.OK}, []codes.Code{check(), check(), check()})
+		c.heal(t, id)
+		c.awaitHealthyRules(t)
+	}
+	require.Equal(t, codes.OK, check())
+}
+
+// isQuiet returns a function that reports whether no packet has passed since its last call.
+func (c *town) isQuiet(t *testing.T) func() bool {
+	var last string
+	return func() bool {
+		counters, _ := c.Read(t.Context())
+		before := last
+		last = fmt.Sprint(counters.Links)
+		return last == before
+	}
+}
+
+func TestEncryptedAndUnknownLinksAreLeftAloneAndRefused(t *testing.T) {
+	c := newTown(t, "a", "b")
+	server := &httptest.Server{Listener: c.listen(t, "b", false, 443), Config: &http.Server{}}
+	server.StartTLS()
+	defer server.Close()
+	client := &http.Client{Transport: &http.Transport{
+		DialContext: c.dialer("a"), TLSClientConfig: &tls.Config{InsecureSkipVerify: true},
+	}}
+	defer client.CloseIdleConnections()
+	for range 2 { // a new connection, and an open one
+		id := c.onRequests(t, wire.RequestFault{Action: wire.ActionError})
+		response, err := client.Get(server.URL)
+		require.NoError(t, err)
+		io.Copy(io.Discard, response.Body)
+		require.Equal(t, http.StatusNotFound, response.StatusCode)
+		state := c.heal(t, id)
+		require.Equal(t, wire.No, state.Verified)
+		require.Contains(t, state.Hits.Refused, "TLS")
+		require.Equal(t, c.healthy, c.Rules(t))
+	}
+
+	other := c.listen(t, "b", false, 4000)
+	id := c.onRequests(t, wire.RequestFault{Action: wire.ActionError})
+	conn, err := c.dialer("a")(t.Context(), "tcp", other.Addr().String())
+	require.NoError(t, err)
+	fmt.Fprint(conn, "hello")
+	conn.Close()
+	accepted, err := other.Accept()
+	require.NoError(t, err)
+	defer accepted.Close()
+	got, err := io.ReadAll(accepted)
+	require.NoError(t, err)
+	require.Equal(t, "hello", string(got))
+	require.Contains(t, c.state(t, id).Hits.Refused, "an unknown protocol")
+}
+
+func TestAKernelThatCannotDivertConnectionsRefusesAFaultOnRequests(t *testing.T) {
+	t.Setenv(wire.RefuseVariable, "dup")
+	c := newTown(t, "a", "b")
+	offers, err := c.Capabilities(t.Context())
+	require.NoError(t, err)
+	require.False(t, offers.Proxy.Available())
+	_, err = c.Inject(t.Context(), wire.Fault{
+		Kind: wire.Request, From: []string{"a"}, To: []string{"b"}, Request: &wire.RequestFault{Action: wire.ActionError},
+	})
+	require.ErrorContains(t, err, "cannot apply faults on requests: nft dup")
+	require.NotEmpty(t, hint.Of(err))
+	require.Equal(t, c.healthy, c.Rules(t))
+}
+
+func TestTheProxyHasNoPortAndSeesNoOtherLink(t *testing.T) {
+	c := newTown(t, "a", "b", "x")
+	s := c.openShop(t, false)
+	id := c.onRequests(t, wire.RequestFault{Action: wire.ActionError, Operation: "POST /charge"})
+	require.Equal(t, "200 ok", s.connect(t).post("/other"))
+	for _, file := range []string{"tcp", "tcp6"} {
+		sockets, err := os.ReadFile(fmt.Sprintf("/proc/%d/net/%s", c.command.Process.Pid, file))
+		require.NoError(t, err)
+		require.NotRegexp(t, `:0000 0A `, string(sockets), "no socket listens")
+	}
+	conn, err := c.dialer("x")(t.Context(), "tcp", s.address)
+	require.NoError(t, err)
+	defer conn.Close()
+	require.Equal(t, "200 1", (&customer{conn, bufio.NewReader(conn)}).post("/charge"))
+	require.Equal(t, 1, c.state(t, id).Hits.Seen)
+}
