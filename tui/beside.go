@@ -31,13 +31,20 @@ func (m *Model) graphBeside() bool {
 
 func (m *Model) wide() bool { return m.width >= guideWidth+minGraphBeside && m.tier() >= tierGraph }
 
+// lessonBeside reports whether a lesson's lab is next to it, and not above it. It only moves there if the topology
+// loses no names or figures.
+func (m *Model) lessonBeside() bool {
+	columns, _ := m.view.Wishes()
+	return m.wide() && m.width > guideWidth+columns
+}
+
 // drawBeside draws the topology if there is room for it, so that a learner sees the effect of a step while reading. It
 // returns the region for the text.
 func (m *Model) drawBeside(r cell.Region) cell.Region {
 	if !m.graphBeside() {
 		return r
 	}
-	m.drawHalf(r.Sub(guideWidth, 0, r.W-guideWidth, r.H))
+	m.drawPanels(r.Sub(guideWidth, 0, r.W-guideWidth, r.H))
 	return r.Sub(0, 0, guideWidth, r.H)
 }
 
@@ -49,14 +56,14 @@ func (m *Model) drawLive(r cell.Region) cell.Region {
 	}
 	height := r.H * 2 / 5
 	live, text := r.Sub(0, 0, r.W, height), r.Sub(0, height, r.W, r.H-height)
-	if m.wide() {
+	if m.lessonBeside() {
 		live, text = r.Sub(guideWidth+1, 0, r.W-guideWidth-1, r.H), r.Sub(0, 0, guideWidth, r.H)
 	}
 	charted := l != nil && l.measured.begun
 	switch {
 	case m.betweenLabs():
 		drawProgress(live, l)
-	case m.wide():
+	case m.lessonBeside():
 		upper := live.H * 3 / 5
 		m.drawLab(live.Sub(0, 0, live.W, upper))
 		if lower := live.Sub(0, upper, live.W, live.H-upper); charted {

@@ -12,6 +12,9 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
+// headlineWidth is the number of columns that the timeline leaves to the start of the header.
+const headlineWidth = 78
+
 func (m *Model) drawHeader(r cell.Region) {
 	paper, paused := cell.Banner, m.timeline.paused && m.screen == screenLab
 	if paused {
@@ -23,9 +26,13 @@ func (m *Model) drawHeader(r cell.Region) {
 	end := r.W - 1
 	r.Right(end, 0, right, on(ink).With(cell.Bold), r.W/2)
 	end -= cell.Width(right) + 2
-	if width := min(r.W-100, 40); width >= 10 && (paused || m.timeline.replay != nil) {
-		m.drawTimeline(r.Sub(end-width, 0, width, 1))
-		end -= width + 1
+	if paused || m.timeline.replay != nil {
+		if width := min(end-headlineWidth-1, 40); width >= 10 {
+			m.drawTimeline(r.Sub(end-width, 0, width, 1))
+			end -= width + 1
+		} else {
+			end = min(end, headlineWidth)
+		}
 	}
 	x := 1
 	x += r.Text(x, 0, "ddsctl", on(cell.Accent).With(cell.Bold), end-x)
@@ -42,7 +49,10 @@ func (m *Model) drawHeader(r cell.Region) {
 	x += r.Text(x, 0, " ▸ ", on(cell.Faint), end-x)
 	x += r.Text(x, 0, m.watch.session.Project, on(cell.Title).With(cell.Bold), end-x)
 	x += 2
-	pieces := m.headline()
+	pieces := m.headline(true)
+	if x+widthOfPieces(pieces) > end {
+		pieces = m.headline(false)
+	}
 	for i, p := range pieces {
 		need := cell.Width(p.text)
 		if strings.HasSuffix(p.text, " ") && i+1 < len(pieces) { // keep a label together with its value
@@ -61,21 +71,36 @@ type headPiece struct {
 	attr cell.Attr
 }
 
-// headline summarizes the lab: nodes, faults and traffic.
-func (m *Model) headline() []headPiece {
+func widthOfPieces(pieces []headPiece) (width int) {
+	for _, p := range pieces {
+		width += cell.Width(p.text)
+	}
+	return width
+}
+
+// headline summarizes the lab: nodes, faults and traffic. Without words, only symbols say what is counted.
+func (m *Model) headline(words bool) []headPiece {
 	if m.ended && !m.watch.session.Replay && !m.timeline.paused { // the figures of a lab that no longer runs
 		return nil
 	}
 	ready, trouble, rest, _ := m.memory.Summary()
-	out := []headPiece{{fmt.Sprintf(" ● %d", ready), cell.Good, cell.Bold}}
+	var out []headPiece
+	count := func(symbol string, n int, word string, ink cell.Ink) {
+		out = append(out, headPiece{fmt.Sprintf("%s %d", symbol, n), ink, cell.Bold})
+		if words {
+			out = append(out, headPiece{" " + word, cell.Dim, 0})
+		}
+	}
+	count(" ●", ready, "up", cell.Good)
 	if trouble > 0 {
-		out = append(out, headPiece{fmt.Sprintf("  ✗ %d", trouble), cell.Bad, cell.Bold})
+		count("  ✗", trouble, "failed", cell.Bad)
 	}
 	if rest > 0 {
-		out = append(out, headPiece{fmt.Sprintf("  ◐ %d", rest), cell.Warn, cell.Bold})
+		count("  ◐", rest, "not ready", cell.Warn)
 	}
 	if n := len(m.last.Faults); n > 0 {
-		out = append(out, headPiece{fmt.Sprintf("  ↯ %d", n), cell.Bad, cell.Bold})
+		_, noun, _ := strings.Cut(plural(n, "fault"), " ")
+		count("  ↯", n, noun, cell.Bad)
 	}
 	achieved, failed, p99 := 0.0, 0.0, 0.0
 	var period time.Duration

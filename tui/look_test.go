@@ -57,7 +57,7 @@ func TestLook(t *testing.T) {
 			require.NoError(t, w.Write(s))
 		}
 		require.NoError(t, file.Close())
-		for _, size := range [][2]int{{80, 24}, {100, 30}, {120, 40}, {200, 60}} {
+		for _, size := range [][2]int{{80, 24}, {120, 36}, {150, 45}, {170, 50}, {200, 60}} {
 			for _, light := range []bool{false, true} {
 				if light && size[0] != 120 {
 					continue

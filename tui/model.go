@@ -163,7 +163,7 @@ func New(ctx context.Context, o Options) *Model {
 func (m *Model) forget() {
 	m.memory = topology.NewMemory()
 	m.view = topology.NewView(m.memory)
-	m.history = newHistory()
+	m.history = history.New()
 	m.last, m.seen, m.before = telemetry.Snapshot{}, time.Time{}, nil
 	m.timeline, m.requests, m.diagram = timeline{}, requestList{}, diagram{}
 	m.events, m.lines, m.guide = nil, nil, nil
@@ -172,19 +172,6 @@ func (m *Model) forget() {
 	m.filters, m.found = [pages]string{}, [pages]string{}
 	m.scroll, m.strip, m.side = [pages]pane.Scroll{}, pane.Scroll{}, pane.Scroll{}
 	m.acts.undo, m.rates, m.shells = nil, map[string]float64{}, map[string]bool{}
-}
-
-func newHistory() *history.History {
-	h := history.New()
-	h.Main = mainFigure
-	return h
-}
-
-func mainFigure(n telemetry.Node) (string, float64, bool) {
-	if stats := topology.Telling(n, 1); len(stats) > 0 {
-		return stats[0].Name, stats[0].Value, true
-	}
-	return "", 0, false
 }
 
 // show starts watching a lab.

@@ -2,7 +2,6 @@ package tui
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/cell"
@@ -14,80 +13,57 @@ import (
 
 // drawOverview draws the first page: the graph and, depending on the available space, other panels.
 func (m *Model) drawOverview(r cell.Region) {
-	switch m.tier() {
-	case tierFull:
-		m.drawFull(r)
-	case tierGraph:
-		m.drawHalf(r)
-	default:
+	if m.tier() == tierGraph {
+		m.drawPanels(r)
+	} else {
 		m.drawNarrow(r)
 	}
 }
 
-// minBeside is the number of columns that the graph needs to have other panels next to it. In a narrower terminal they
-// are below it, so that a larger terminal never shows less of the graph.
-const minBeside = 100
-
-// drawFull draws the graph with the events below it, and traffic, heat map and node next to it.
-func (m *Model) drawFull(r cell.Region) {
-	side := min(max(r.W*35/100, 44), 76)
-	if r.W-side < minBeside {
-		m.drawHalf(r)
-		return
-	}
-	strip := min(max(r.H/4, 7), 14)
-	left := r.Sub(0, 0, r.W-side, r.H)
-	m.drawGraph(left.Sub(0, 0, left.W, left.H-strip))
-	m.drawStrip(left.Sub(0, left.H-strip, left.W, strip))
-
-	right := r.Sub(r.W-side, 0, side, r.H)
-	d := m.data()
-	node := min(max(right.H*3/10, 9), 18)
-	heat := min(max((right.H-node)*35/100, 6), 16)
-	traffic := right.H - node - heat
-	title, more := m.trafficTitle()
-	pane.Traffic(right.Sub(0, 0, right.W, traffic).Panel(title, more, false), d, m.workload)
-	pane.Heat(right.Sub(0, traffic, right.W, heat).Panel("latency", "log scale", false), d, m.workload)
-	m.drawNode(right.Sub(0, traffic+heat, right.W, node), d)
-}
-
-// Minimum size of the area below the graph for all panels; a smaller one has two. The heat map needs more.
+// The sizes from which the area below the graph has more panels.
 const (
-	minLowerWidth  = 100
-	minLowerHeight = 12
+	minNodesWidth  = 100
+	minNodesHeight = 12
 	minHeatHeight  = 22
+	minLogsHeight  = 12 // of the events and logs together
 )
 
-// drawHalf draws the graph with the other panels below it: traffic, and the node or the events. If there is room, it also
-// draws the heat map, and both the list of nodes and the events.
-func (m *Model) drawHalf(r cell.Region) {
-	below := max(r.H*38/100, 7)
-	m.drawGraph(r.Sub(0, 0, r.W, r.H-below))
-	lower := r.Sub(0, r.H-below, r.W, below)
+// drawPanels draws the graph with the other panels below it. The graph has the whole width at any size, and a panel
+// stays once it has appeared, so that a larger terminal never shows less.
+func (m *Model) drawPanels(r cell.Region) {
+	const aroundGraph = 4 // its frame, the line of faults, and a margin
+	upper := r.H - max(r.H*38/100, 7)
+	if _, rows := m.view.Wishes(); rows < upper-aroundGraph && m.graphShown() {
+		upper = min(upper, max(rows+aroundGraph, r.H*2/5))
+	}
+	m.drawGraph(r.Sub(0, 0, r.W, upper))
+	lower := r.Sub(0, upper, r.W, r.H-upper)
+	left := max(min(lower.W/2, 52), lower.W*45/100)
 	d := m.data()
-	all := lower.W >= minLowerWidth && lower.H >= minLowerHeight
-	left, heat, events := lower.W/2, 0, 0
-	if all {
-		left, events = lower.W*45/100, lower.H*2/5
-	}
-	if all && lower.H >= minHeatHeight {
-		heat = lower.H * 2 / 5
-	}
-	title, more := m.trafficTitle()
-	pane.Traffic(lower.Sub(0, 0, left, lower.H-heat).Panel(title, more, false), d, m.workload)
+	m.drawTraffic(lower.Sub(0, 0, left, lower.H), d)
 	right := lower.Sub(left, 0, lower.W-left, lower.H)
-	if heat > 0 {
-		pane.Heat(lower.Sub(0, lower.H-heat, left, heat).Panel("latency", "log scale", false), d, m.workload)
-	}
 	switch {
 	case m.view.Selected() != "":
 		m.drawNode(right, d)
-	case all:
-		m.drawNode(right.Sub(0, 0, right.W, right.H-events), d)
-		m.drawStrip(right.Sub(0, right.H-events, right.W, events))
+	case lower.W >= minNodesWidth && lower.H >= minNodesHeight:
+		const aroundNodes = 3 // the frame and the titles
+		nodes := min(right.H-right.H*2/5, max(len(d.Snapshot.Nodes), 4)+aroundNodes)
+		m.drawNode(right.Sub(0, 0, right.W, nodes), d)
+		m.drawStrip(right.Sub(0, nodes, right.W, right.H-nodes))
 	default:
 		m.drawStrip(right)
 	}
+}
+
+// drawTraffic draws the results of the selected workload, with a heat map of its latencies if there is room.
+func (m *Model) drawTraffic(r cell.Region, d pane.Data) {
+	heat := 0
+	if r.H >= minHeatHeight {
+		heat = r.H / 3
+		pane.Heat(r.Sub(0, r.H-heat, r.W, heat).Panel("latency", "stronger: more requests", false), d, m.workload)
+	}
+	title, more := m.trafficTitle()
+	pane.Traffic(r.Sub(0, 0, r.W, r.H-heat).Panel(title, more, false), d, m.workload)
 }
 
 // drawNarrow draws a list of nodes above a line of traffic, or only the graph.
@@ -111,7 +87,7 @@ func (m *Model) drawNarrow(r cell.Region) {
 
 func (m *Model) drawGraph(r cell.Region) {
 	ready, trouble, rest, links := m.memory.Summary()
-	right := fmt.Sprintf("%d nodes  %d links", ready+trouble+rest, links)
+	right := plural(ready+trouble+rest, "node") + "  " + plural(links, "link")
 	if m.table != (m.tier() == tierTable) {
 		m.drawNodes(r.Panel("nodes", right, true), m.data())
 		return
@@ -148,16 +124,12 @@ func (m *Model) drawTopology() {
 	m.view.Draw(m.graph, topology.Picture{Phase: m.phase, Still: m.options.Still, Filter: m.filters[m.page], Spark: m.spark})
 }
 
-// spark returns the values for the sparkline in a node's box: its main statistic, or its processor usage.
+// spark returns the processor usage of a node, for the sparkline in its box.
 func (m *Model) spark(node string) []float64 {
-	h := m.history.Nodes[node]
-	if h == nil {
-		return nil
+	if h := m.history.Nodes[node]; h != nil {
+		return h.CPU.Last(sparkLength)
 	}
-	if h.MainName != "" {
-		return h.Main.Last(sparkLength)
-	}
-	return h.CPU.Last(sparkLength)
+	return nil
 }
 
 const sparkLength = 60
@@ -171,11 +143,13 @@ func (m *Model) drawNode(r cell.Region, d pane.Data) {
 	m.drawNodes(r.Panel("nodes", "", false), d)
 }
 
+// drawStrip draws the events, and the logs below them if there is room.
 func (m *Model) drawStrip(r cell.Region) {
-	if r.W >= 120 && m.watch != nil && m.watch.session.Logs != nil {
-		left := r.W / 2
-		pane.Logs(r.Sub(left, 0, r.W-left, r.H).Panel("logs", "", false), pane.FilterLogs(m.lines, "", ""), &m.side)
-		r = r.Sub(0, 0, left, r.H)
+	if r.H >= minLogsHeight && m.watch != nil && m.watch.session.Logs != nil {
+		upper := r.H / 2
+		logs := r.Sub(0, upper, r.W, r.H-upper).Panel("logs", "", false)
+		pane.Logs(logs, pane.FilterLogs(m.lines, "", ""), &m.side)
+		r = r.Sub(0, 0, r.W, upper)
 	}
 	box := r.Panel("events", "", false)
 	pane.Events(box, pane.FilterEvents(m.events, m.filters[m.page]), &m.strip)

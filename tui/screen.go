@@ -19,8 +19,7 @@ type tier int
 const (
 	tierNone  tier = iota // below 20 by 5: only a message
 	tierTable             // below 80 columns: lists
-	tierGraph             // below 120 columns: the graph or a list, with other panels below
-	tierFull              // graph and charts
+	tierGraph             // the graph or a list, with other panels below
 )
 
 // Minimum size of the terminal, in columns and rows.
@@ -35,10 +34,8 @@ func (m *Model) tier() tier {
 		return tierNone
 	case m.width < 80 || m.height < 16:
 		return tierTable
-	case m.width < 120 || m.height < 30:
-		return tierGraph
 	}
-	return tierFull
+	return tierGraph
 }
 
 func (m *Model) graphShown() bool {
@@ -135,10 +132,10 @@ func (m *Model) drawPage(r cell.Region) {
 		title, right := m.trafficTitle()
 		pane.TrafficView(framed(title, right), d, m.workload)
 	case pageNodes:
-		m.drawNodes(framed("nodes", counted(len(m.shownNodes()), m.nodeOrder)), d)
+		m.drawNodes(framed("nodes", counted(len(m.shownNodes()), "node", m.nodeOrder)), d)
 	case pageLinks:
 		links := m.shownLinks()
-		box := framed("links", counted(len(links), m.linkOrder))
+		box := framed("links", counted(len(links), "link", m.linkOrder))
 		s.Sorted = m.linkOrder
 		first := pane.Links(box, d, links, m.linkRow(links), s)
 		m.hittable(box, func(_, y int) tea.Cmd {
@@ -167,11 +164,18 @@ func (m *Model) drawPage(r cell.Region) {
 }
 
 // counted is the title of a table: its number of rows and, if the user has chosen one, the order.
-func counted(rows int, order string) string {
+func counted(rows int, noun, order string) string {
 	if order == "" {
-		return fmt.Sprint(rows)
+		return plural(rows, noun)
 	}
-	return fmt.Sprintf("%d by %s", rows, strings.ToLower(order))
+	return plural(rows, noun) + " by " + strings.ToLower(order)
+}
+
+func plural(count int, noun string) string {
+	if count == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", count, noun)
 }
 
 func (m *Model) follow(s *pane.Scroll) string {

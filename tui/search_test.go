@@ -60,7 +60,7 @@ func TestListsAreSortedByAColumn(t *testing.T) {
 	require.Contains(t, m.plain(), "CPU▾")
 	require.GreaterOrEqual(t, *nodes[0].CPU, *nodes[len(nodes)-1].CPU)
 	press(m, "4 S S S")
-	require.Contains(t, m.plain(), "4 by traffic")
+	require.Contains(t, m.plain(), "4 links by traffic")
 	require.Equal(t, "client", m.shownLinks()[0].From)
 }
 

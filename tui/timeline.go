@@ -155,7 +155,7 @@ func (m *Model) seek(at int) {
 	}
 	at = min(max(at, 0), len(t.all)-1)
 	t.paused, t.shown, m.last = true, t.all[:at+1], t.all[at]
-	m.history = newHistory()
+	m.history = history.New()
 	m.memory.Reset()
 	for i := max(at+1-history.Keep, 0); i <= at; i++ {
 		if t.gapBefore(i) {

@@ -91,8 +91,8 @@ func dark() map[cell.Ink]string {
 		cell.Role: "c9a5ff", cell.First: "5cc8f2", cell.Second: "f0a35e", cell.Third: "d58cf0",
 		cell.Under: "23566b", cell.Wound: "8a343f",
 		cell.Shadow: "2a303c", cell.Chosen: "29405f", cell.Banner: "1e232d", cell.Band: "43232b",
-		cell.Heat0: "20304a", cell.Heat0 + 1: "22507a", cell.Heat0 + 2: "2a7a94", cell.Heat0 + 3: "3fa287",
-		cell.Heat0 + 4: "7fb356", cell.Heat0 + 5: "bdb545", cell.Heat0 + 6: "f0c552", cell.Heat0 + 7: "fff3c4",
+		cell.Heat0: "20304a", cell.Heat0 + 1: "22507a", cell.Heat0 + 2: "276ba0", cell.Heat0 + 3: "3487c2",
+		cell.Heat0 + 4: "4ea5de", cell.Heat0 + 5: "78c2f0", cell.Heat0 + 6: "abdcfa", cell.Heat0 + 7: "e6f6ff",
 	}
 }
 
@@ -103,7 +103,7 @@ func light() map[cell.Ink]string {
 		cell.Role: "7238b8", cell.First: "0b6fa6", cell.Second: "a85000", cell.Third: "8a2fa8",
 		cell.Under: "a5d3ea", cell.Wound: "eb9aa2",
 		cell.Shadow: "e4e6ea", cell.Chosen: "cfe2fb", cell.Banner: "eceef1", cell.Band: "fbdfe1",
-		cell.Heat0: "e6edf5", cell.Heat0 + 1: "c3dbe8", cell.Heat0 + 2: "93c3c9", cell.Heat0 + 3: "6fae8f",
-		cell.Heat0 + 4: "8f9f2f", cell.Heat0 + 5: "b98412", cell.Heat0 + 6: "b24f12", cell.Heat0 + 7: "7d1128",
+		cell.Heat0: "e6edf5", cell.Heat0 + 1: "c3dbe8", cell.Heat0 + 2: "9cc3df", cell.Heat0 + 3: "71a7d2",
+		cell.Heat0 + 4: "4a8ac2", cell.Heat0 + 5: "2b6cab", cell.Heat0 + 6: "174f8c", cell.Heat0 + 7: "0b3163",
 	}
 }

@@ -10,18 +10,20 @@ import (
 
 var blocks = []rune("▁▂▃▄▅▆▇█")
 
-// Spark draws the last values as a row of blocks, with gaps for unknown values.
+// Spark draws the last values as a row of blocks, with gaps for unknown values. It shows how they change: the lowest
+// one is a thin line, and only a value of at least twice as much fills the row.
 func Spark(r cell.Region, x, y, width int, values []float64, s cell.Style) {
 	width = max(width, 0)
 	values = values[max(len(values)-width, 0):]
-	top := highest(values)
+	low, high := extent(values)
+	span := max(high-low, high/2)
 	for i, v := range values {
 		if math.IsNaN(v) {
 			continue
 		}
 		level := 0
-		if top > 0 {
-			level = min(max(int(v/top*float64(len(blocks)-1)+0.5), 0), len(blocks)-1)
+		if span > 0 {
+			level = min(max(int((v-low)/span*float64(len(blocks)-1)+0.5), 0), len(blocks)-1)
 		}
 		r.Set(x+width-len(values)+i, y, blocks[level], s)
 	}
@@ -39,14 +41,16 @@ func Stretch[T any](values []T, n int) []T {
 	return out
 }
 
-func highest(values []float64) float64 {
-	top := 0.0
+// extent returns the lowest and the highest finite value.
+func extent(values []float64) (low, high float64) {
+	low = math.Inf(1)
 	for _, v := range values {
-		if v > top && !math.IsInf(v, 0) {
-			top = v
+		if !math.IsNaN(v) && !math.IsInf(v, 0) {
+			low = min(low, v)
+			high = max(high, v)
 		}
 	}
-	return top
+	return low, high
 }
 
 var eighths = []rune(" ▏▎▍▌▋▊▉█")

@@ -76,3 +76,13 @@ func TestScalesAreRoundedUpToNiceFigures(t *testing.T) {
 		require.InDelta(t, c.want, chart.Nice(c.v), 1e-9, fmt.Sprint(c.v))
 	}
 }
+
+func TestASparklineShowsAShapeAndNoSlab(t *testing.T) {
+	for want, values := range map[string][]float64{
+		"▁▁▁▁": {500, 503, 498, 500},
+		"▄▄▁▁": {500, 500, 400, 400},
+		"▁▁█▁": {10, 10, 90, 10},
+	} {
+		require.Equal(t, want, draw(4, 1, func(r cell.Region) { chart.Spark(r, 0, 0, 4, values, cell.Style{}) }))
+	}
+}

@@ -235,11 +235,15 @@ func (p Plot) names(field cell.Region) {
 		if to <= from || b.Text == "" {
 			continue
 		}
-		w := cell.Width(b.Text)
+		text := b.Text
+		if words := strings.Fields(text); len(words) > 2 && cell.Width(text) > field.W-max(used+1, 0) {
+			text = words[0] + " " + words[1] // its symbol and its kind
+		}
+		w := cell.Width(text)
 		if from+w > field.W {
 			from = max(field.W-w, used+1)
 		}
-		n := field.Text(from, 0, b.Text, cell.In(cell.Bad).With(cell.Bold), field.W-from)
+		n := field.Text(from, 0, text, cell.In(cell.Bad).With(cell.Bold), field.W-from)
 		used = from + n
 	}
 }

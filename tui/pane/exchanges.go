@@ -27,7 +27,12 @@ func Requests(r cell.Region, rows []RequestRow, scroll *Scroll) {
 	for _, row := range rows {
 		from, to, status = max(from, cell.Width(row.From)), max(to, cell.Width(row.To)), max(status, cell.Width(row.Status)+2)
 	}
-	from, to = min(from, r.W/5), min(to, r.W/5)
+	operationOf := func(e RequestRow) string { return markedOperation(e.Exchange) }
+	operation := min(widest(rows, "OPERATION", operationOf), max(r.W/3, 9), 44)
+	const timeAndDuration = 32 // with the gaps between all columns
+	room := r.W - timeAndDuration - min(status, 16)
+	from, to = share(from, to, max(room-operation, r.W*2/5))
+	operation = max(operation, min(room-from-to, r.W/3, 44)) // so that the columns do not move with each request
 	text := func(title string, width, rank int, ink cell.Ink, value func(RequestRow) string) column {
 		return textColumn(title, width, rank, title == "DURATION", func(i int) (string, cell.Style) {
 			switch {
@@ -50,8 +55,7 @@ func Requests(r cell.Region, rows []RequestRow, scroll *Scroll) {
 	if !slices.ContainsFunc(rows, func(e RequestRow) bool { return e.Trace != "" }) {
 		columns = columns[:len(columns)-1]
 	}
-	operation := func(e RequestRow) string { return markedOperation(e.Exchange) }
-	columns = slices.Insert(columns, 3, text("OPERATION", min(max(r.W/3, 9), 44), 0, cell.Plain, operation))
+	columns = slices.Insert(columns, 3, text("OPERATION", operation, 0, cell.Plain, operationOf))
 	first, selected := scroll.fromEnd(len(rows), r.H-1), -1
 	if scroll.Row > 0 {
 		selected = len(rows) - scroll.Row

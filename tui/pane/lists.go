@@ -78,7 +78,7 @@ func FilterLogs(lines []LogLine, node, filter string) []LogLine {
 	return out
 }
 
-var logInks = []cell.Ink{cell.Info, cell.Good, cell.Third, cell.Second, cell.First, cell.Role, cell.Warn}
+var logInks = []cell.Ink{cell.Info, cell.Third, cell.First, cell.Title, cell.Role}
 
 // Logs draws log lines, with the newest at the bottom.
 func Logs(r cell.Region, lines []LogLine, scroll *Scroll) {

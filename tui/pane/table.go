@@ -26,6 +26,21 @@ func textColumn(title string, width, rank int, right bool, value func(row int) (
 	}}
 }
 
+// widest returns the width of a column: that of its title or its longest text.
+func widest[T any](rows []T, title string, text func(T) string) int {
+	width := cell.Width(title)
+	for _, row := range rows {
+		width = max(width, cell.Width(text(row)))
+	}
+	return width
+}
+
+// share returns the widths of two columns in the room for both. A narrow one leaves its half to the other.
+func share(first, second, room int) (int, int) {
+	first = min(first, max(room/2, room-second))
+	return first, min(second, room-first)
+}
+
 // table draws rows below titles, highlights the selected row (-1 for none), and returns the first visible row.
 func table(r cell.Region, columns []column, rows, selected int, scroll *Scroll) (first int) {
 	columns = fit(columns, r.W-2)

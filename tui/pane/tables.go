@@ -37,11 +37,11 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 			faulted[n] = f
 		}
 	}
-	wide := 4
-	for _, n := range nodes {
-		wide = max(wide, cell.Width(n.Name))
-	}
-	wide = min(wide, max(r.W/4, 24)) + 2
+	const stateWidth = 9
+	wide := widest(nodes, "NODE", func(n telemetry.Node) string { return n.Name })
+	wide = min(wide, max(r.W-stateWidth-6, 24)) + 2
+	roles := widest(nodes, "ROLE", func(n telemetry.Node) string { return "★ " + n.Role })
+	kinds := widest(nodes, "KIND", func(n telemetry.Node) string { return n.Kind })
 	mark := func(i int) (rune, string, cell.Style) { // a strained node has the state of its strain
 		m := topology.Of(nodes[i])
 		if strain := d.Strains[nodes[i].Name]; strain.Word != "" && m.Ink != cell.Bad && m.Ink != cell.Warn {
@@ -63,17 +63,19 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 			symbol, _, style := mark(i)
 			return string(symbol) + " " + cell.Middle(nodes[i].Name, min(wide, r.W-2)-2), style.With(cell.Bold)
 		}),
-		textColumn("STATE", 9, 1, false, func(i int) (string, cell.Style) {
+		textColumn("STATE", stateWidth, 1, false, func(i int) (string, cell.Style) {
 			_, word, style := mark(i)
 			return word, style
 		}),
-		textColumn("ROLE", 11, 5, false, func(i int) (string, cell.Style) {
+		textColumn("ROLE", min(roles, 20), 5, false, func(i int) (string, cell.Style) {
 			if s := topology.RoleSymbol(nodes[i].Role); s != 0 {
 				return string(s) + " " + nodes[i].Role, cell.In(cell.Role)
 			}
 			return nodes[i].Role, cell.In(cell.Role)
 		}),
-		textColumn("KIND", 10, 8, false, func(i int) (string, cell.Style) { return nodes[i].Kind, cell.In(cell.Dim) }),
+		textColumn("KIND", min(kinds, 20), 8, false, func(i int) (string, cell.Style) {
+			return nodes[i].Kind, cell.In(cell.Dim)
+		}),
 		textColumn("CPU", 7, 2, true, func(i int) (string, cell.Style) { return optional(nodes[i].CPU, figure.Percent) }),
 		textColumn("MEMORY", 7, 4, true, func(i int) (string, cell.Style) {
 			if nodes[i].Memory == nil {
@@ -83,12 +85,12 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 		}),
 		textColumn("IN", 8, 6, true, func(i int) (string, cell.Style) { return optional(nodes[i].Received, figure.ByteRate) }),
 		textColumn("OUT", 8, 7, true, func(i int) (string, cell.Style) { return optional(nodes[i].Sent, figure.ByteRate) }),
-		{title: "", width: 12, rank: 9, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
+		{title: "CPU TREND", width: 12, rank: 9, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
 			if h := d.History.Nodes[nodes[row].Name]; h != nil {
 				chart.Spark(r, x, y, w, filled(&h.CPU, w), cell.In(cell.First).On(base.BG))
 			}
 		}},
-		{title: "METRICS", width: 8, rank: 3, grow: true, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
+		{title: "METRICS", width: 13, rank: 3, grow: true, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
 			text, style := tells(nodes[row], faulted, w)
 			style.BG = base.BG
 			r.Text(x, y, text, style, w)
@@ -100,7 +102,11 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 
 func tells(n telemetry.Node, faulted map[string]telemetry.Fault, width int) (string, cell.Style) {
 	if f, ok := faulted[n.Name]; ok {
-		return strings.TrimSpace(string(topology.FaultSymbol(f.Kind)) + " " + f.Kind + " " + f.Detail), cell.In(cell.Bad)
+		text := string(topology.FaultSymbol(f.Kind)) + " " + f.Kind
+		if detailed := text + " " + f.Detail; cell.Width(detailed) <= width {
+			text = strings.TrimSpace(detailed)
+		}
+		return text, cell.In(cell.Bad)
 	}
 	if n.ExitCode != nil {
 		return fmt.Sprintf("exit code %d", *n.ExitCode), cell.In(topology.Of(n).Ink)
@@ -134,11 +140,10 @@ func FaultsFirst(links []telemetry.Link) []telemetry.Link {
 
 // Links draws a table of links; selected is a row. It returns the first visible row.
 func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *Scroll) int {
-	from, to := 4, 4
-	for _, l := range links {
-		from, to = max(from, cell.Width(l.From)), max(to, cell.Width(l.To)+6)
-	}
-	from, to = min(from, max(r.W/5, 20)), min(to, max(r.W/5, 26))
+	from := widest(links, "FROM", func(l telemetry.Link) string { return l.From })
+	to := widest(links, "TO", func(l telemetry.Link) string { return fmt.Sprintf("%s:%d", l.To, l.Port) })
+	const rateAndErrors = 21
+	from, to = share(from, to, max(r.W-rateAndErrors, 46))
 	flow := func(pick func(telemetry.Link) telemetry.LinkFlow, value func(telemetry.LinkFlow) string) func(int) (string, cell.Style) {
 		return func(i int) (string, cell.Style) {
 			ink := cell.Plain
@@ -147,6 +152,11 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 			}
 			return value(pick(links[i])), cell.In(ink)
 		}
+	}
+	trend := func(r cell.Region, x, y, w, row int, base cell.Style) {
+		w = min(w, 40)
+		series := d.History.Links[[2]string{links[row].From, links[row].To}]
+		chart.Spark(r, x, y, w, filled(series, w), cell.In(cell.Info).On(base.BG))
 	}
 	forward := func(l telemetry.Link) telemetry.LinkFlow { return l.Forward }
 	backward := func(l telemetry.Link) telemetry.LinkFlow { return l.Backward }
@@ -175,10 +185,7 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 			return figure.Count(float64(n)), cell.In(cell.Bad)
 		}),
 		textColumn("STATE", 10, 4, false, func(i int) (string, cell.Style) { return linkState(links[i], d) }),
-		{title: "", width: 6, rank: behind + 7, grow: true, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
-			w = min(w, 40)
-			chart.Spark(r, x, y, w, filled(d.History.Links[[2]string{links[row].From, links[row].To}], w), cell.In(cell.Info).On(base.BG))
-		}},
+		{title: "BYTES TREND", width: 11, rank: behind + 7, grow: true, draw: trend},
 	}...)
 	if behind > 0 && r.H >= 8 { // the last rows describe the selected link
 		if selected >= 0 && selected < len(links) && links[selected].Requests != nil {

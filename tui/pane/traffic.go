@@ -62,8 +62,8 @@ func Traffic(r cell.Region, d Data, name string) {
 	rows := r.H - y - 1
 	if rows < 3 {
 		y += latencies(r.Sub(1, y, r.W-2, r.H-y), t)
-		chart.Spark(r, 1, y, r.W-2, filled(&w.Achieved, r.W-2), cell.In(cell.First))
-		chart.Spark(r, 1, y+1, r.W-2, filled(&w.P99, r.W-2), cell.In(cell.Third))
+		sparkRow(r.Sub(1, y, r.W-2, 1), "rate ", &w.Achieved, cell.First)
+		sparkRow(r.Sub(1, y+1, r.W-2, 1), "p99  ", &w.P99, cell.Third)
 		return
 	}
 	if rows < 7 {
@@ -80,22 +80,34 @@ func Traffic(r cell.Region, d Data, name string) {
 	r.Right(r.W-1, r.H-1, "now", cell.In(cell.Faint), 3)
 }
 
-func rates(r cell.Region, t telemetry.Traffic) int {
-	ink := cell.Good
-	share := t.ErrorRate()
+func sparkRow(r cell.Region, label string, s *history.Series, ink cell.Ink) {
+	x := r.Text(0, 0, label, cell.In(cell.Dim), r.W)
+	chart.Spark(r, x, 0, r.W-x, filled(s, r.W-x), cell.In(ink))
+}
+
+// errorInk returns the colour for a fraction of failed requests.
+func errorInk(share float64) cell.Ink {
 	switch {
 	case share > 0.01:
-		ink = cell.Bad
+		return cell.Bad
 	case share > 0:
-		ink = cell.Warn
+		return cell.Warn
 	}
+	return cell.Good
+}
+
+// The colours of the percentiles. None is green, yellow or red, which mean a state.
+const inkP50, inkP99, inkP999 = cell.First, cell.Third, cell.Dim
+
+func rates(r cell.Region, t telemetry.Traffic) int {
+	share := t.ErrorRate()
 	pieces := []piece{loud(cell.First, figure.Rate(t.Achieved))}
 	if t.Loop == "closed" {
 		pieces = append(pieces, say(cell.Dim, " closed loop"))
-	} else {
+	} else if t.Asked > 0 {
 		pieces = append(pieces, say(cell.Dim, " of "+figure.Rate(t.Asked)))
 	}
-	pieces = append(pieces, say(cell.Dim, "  errors "), loud(ink, figure.Percent(share)))
+	pieces = append(pieces, say(cell.Dim, "  errors "), loud(errorInk(share), figure.Percent(share)))
 	if t.Steady != nil {
 		pieces = append(pieces, say(cell.Dim, "  last "+figure.Duration(t.Steady.Period)))
 	}
@@ -137,21 +149,24 @@ func latencies(r cell.Region, t telemetry.Traffic) int {
 		words(r, 0, 0, say(cell.Dim, "no successful responses"))
 		return 1
 	}
-	words(r, 0, 0, say(cell.Dim, "p50 "), loud(cell.Good, figure.Seconds(l.P50)), say(cell.Dim, "  p99 "), loud(cell.Third, figure.Seconds(l.P99)),
-		say(cell.Dim, "  p99.9 "), loud(cell.Second, figure.Seconds(l.P999)), say(cell.Dim, "  max "), say(cell.Plain, figure.Seconds(l.Max)))
+	words(r, 0, 0,
+		say(cell.Dim, "p50 "), loud(inkP50, figure.Seconds(l.P50)),
+		say(cell.Dim, "  p99 "), loud(inkP99, figure.Seconds(l.P99)),
+		say(cell.Dim, "  p99.9 "), loud(inkP999, figure.Seconds(l.P999)),
+		say(cell.Dim, "  max "), say(cell.Plain, figure.Seconds(l.Max)))
 	return 1
 }
 
 func ratePlot(r cell.Region, d Data, w *history.Workload) {
-	p := chart.Plot{Braille: d.Braille, Format: figure.Count}
+	p := chart.Plot{Braille: d.Braille, Format: figure.Rate}
 	n := p.Columns(r.W)
 	p.Samples, p.Bands = n, d.bands(n)
-	p.Lines = []chart.Line{
-		{Values: filled(&w.Achieved, n), Style: cell.In(cell.Under), Area: true, Solid: true, Fill: cell.In(cell.Under), Mark: '#'},
-		{Values: filled(&w.Failed, n), Style: cell.In(cell.Bad), Area: true, Solid: d.Color, Fill: cell.In(cell.Under), Mark: 'x'},
+	if r.H < 3 { // the names would hide the line
+		p.Bands = unnamed(p.Bands)
 	}
-	if !d.Braille {
-		p.Lines[1].Fill = cell.In(cell.Wound)
+	p.Lines = []chart.Line{
+		{Values: filled(&w.Achieved, n), Style: cell.In(cell.First), Mark: '*'},
+		{Values: filled(&w.Failed, n), Style: cell.In(cell.Bad), Area: true, Fill: cell.In(cell.Bad), Mark: 'x'},
 	}
 	p.Draw(r)
 }
@@ -161,9 +176,9 @@ func latencyPlot(r cell.Region, d Data, w *history.Workload) {
 	n := p.Columns(r.W)
 	p.Samples, p.Bands = n, unnamed(d.bands(n))
 	p.Lines = []chart.Line{
-		{Values: filled(&w.P999, n), Style: cell.In(cell.Second), Mark: '+'},
-		{Values: filled(&w.P99, n), Style: cell.In(cell.Third), Mark: '*'},
-		{Values: filled(&w.P50, n), Style: cell.In(cell.Good), Mark: '.'},
+		{Values: filled(&w.P999, n), Style: cell.In(inkP999), Mark: '+'},
+		{Values: filled(&w.P99, n), Style: cell.In(inkP99), Mark: '*'},
+		{Values: filled(&w.P50, n), Style: cell.In(inkP50), Mark: '.'},
 	}
 	if r.H < 6 { // too low for three lines
 		p.Lines = p.Lines[1:]
@@ -229,11 +244,11 @@ func Histogram(r cell.Region, d Data, name string) {
 func ink(up float64, l telemetry.Latency) cell.Ink {
 	switch {
 	case up <= l.P50:
-		return cell.Good
+		return inkP50
 	case up <= l.P99:
-		return cell.Third
+		return inkP99
 	}
-	return cell.Second
+	return inkP999
 }
 
 // TrafficView draws the results of a workload on a whole page.
@@ -254,7 +269,7 @@ func TrafficView(r cell.Region, d Data, name string) {
 		left = lower.W / 2
 		side := lower.Sub(left, 0, lower.W-left, lower.H)
 		rows := min(len(t.Histogram), side.H-2-min(len(t.Targets)+2, side.H/3))
-		words(side, 1, 0, say(cell.Dim, "latencies in the last window"))
+		words(side, 1, 0, say(cell.Dim, "requests by latency, in the last window"))
 		Histogram(side.Sub(0, 1, side.W, max(rows, 1)), d, name)
 		targets(side.Sub(0, rows+2, side.W, side.H-rows-2), t)
 	}
@@ -273,6 +288,6 @@ func targets(r cell.Region, t telemetry.Traffic) {
 			break
 		}
 		words(r, 1, 1+i, say(cell.Plain, target.Target), say(cell.First, "  "+figure.Rate(target.Rate)), say(cell.Third, "  p99 "+figure.Seconds(target.P99)),
-			say(cell.Bad, "  "+figure.Percent(target.ErrorRate)+" errors"))
+			say(errorInk(target.ErrorRate), "  "+figure.Percent(target.ErrorRate)+" errors"))
 	}
 }

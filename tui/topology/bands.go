@@ -123,7 +123,8 @@ func (d *draft) shelve(plan layout.Plan, rows, width int) layout.Plan {
 			if it.band != shelf || it.broker != brokers {
 				continue
 			}
-			w := min(cell.Width(it.members[0].Name)+18, max(width/4-1, 12))
+			name := cell.Width(it.members[0].Name)
+			w := min(name+18, max(width/4-1, minFullBox, name+aroundName), width)
 			if x > 0 && x+w > width {
 				x, column, plan.H = 0, 0, plan.H+rows
 			}

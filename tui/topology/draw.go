@@ -1,13 +1,12 @@
 package topology
 
 import (
-	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/internal/figure"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/chart"
 )
 
@@ -19,7 +18,7 @@ type Picture struct {
 	Still bool
 	// Filter dims nodes that do not contain it in their name, service, kind or role.
 	Filter string
-	// Spark returns the values of a node's sparkline, for boxes with enough room; nil disables sparklines.
+	// Spark returns a node's recent processor usage, for boxes with enough room; nil disables sparklines.
 	Spark func(node string) []float64
 }
 
@@ -103,7 +102,7 @@ func (v *View) drawBox(r cell.Region, i int, p Picture) {
 	}
 	b := r.Sub(box.X, box.Y, box.W, box.H)
 	if box.H < 3 {
-		v.drawLine(b, it, n, mark, name, title, chosen)
+		v.drawLine(b, it, n, name, title, chosen)
 		return
 	}
 	border, weight := it.border(n, chosen)
@@ -111,56 +110,91 @@ func (v *View) drawBox(r cell.Region, i int, p Picture) {
 	if border.FG == cell.Bad && !dimmed {
 		b.Tint(1, 1, b.W-2, b.H-2, cell.Band)
 	}
-	x := 2
-	b.Set(x-1, 0, ' ', title)
-	b.Set(x, 0, n.symbol(), ink(n, false).With(cell.Bold))
-	b.Set(x+1, 0, ' ', title)
-	x += 2
-	role, symbol := n.Role, RoleSymbol(n.Role)
-	if role == n.Name {
-		role = ""
-	}
+	drawTitle(b, it, n, name, title, dimmed || mark == ghost)
+	inner := b.Sub(2, 1, b.W-4, b.H-2)
 	if it.folded() {
-		role, symbol = fmt.Sprintf("×%d", len(it.members)), 0
-	}
-	room := b.W - x - 2
-	if it.folded() {
-		room -= cell.Width(role) + 3
-	}
-	used := b.Text(x, 0, cell.Middle(name, room), title, room)
-	room = b.W - x - 2
-	b.Set(x+used, 0, ' ', title)
-	rest := room - used - 2
-	ink := cell.In(cell.Role)
-	if dimmed || mark == ghost {
-		ink = cell.In(cell.Faint)
-	}
-	if role != "" {
-		texts := []string{role}
-		if symbol != 0 {
-			texts = []string{string(symbol) + " " + role, role, string(symbol)}
+		if b.W < it.listWidth()+namePadding {
+			inner = b.Sub(1, 1, b.W-2, b.H-2)
 		}
-		for _, text := range texts {
-			if rest >= cell.Width(text)+1 {
-				b.Right(b.W-2, 0, " "+text+" ", ink, rest+2)
-				break
-			}
-		}
-	}
-	if p.Spark != nil && b.H >= maxBoxHeight && !it.folded() && mark != ghost && !n.outsider {
-		chart.Spark(b, 2, b.H-2, b.W-4, chart.Stretch(p.Spark(n.Name), b.W-4), cell.In(cell.Under))
-	}
-	if it.folded() {
-		v.drawGroup(b.Sub(2, 1, b.W-4, b.H-2), it, dimmed)
+		v.drawGroup(inner, it, dimmed)
 		return
 	}
-	for k, line := range v.lines(it, n, mark, b.W-4, min(b.H, maxBoxHeight-1)-2) {
-		style := line.style
-		if dimmed {
-			style = cell.In(cell.Faint)
-		}
-		b.Text(2, 1+k, line.text, style, b.W-4)
+	rows := inner.H
+	if p.Spark != nil && b.H >= maxBoxHeight && n.present && !n.outsider {
+		rows--
+		drawSpark(inner.Sub(0, rows, inner.W, 1), p.Spark(n.Name))
 	}
+	for y, line := range v.lines(it, n, inner.W, rows) {
+		if dimmed {
+			line.style = cell.In(cell.Faint)
+		}
+		inner.Text(0, y, line.text, line.style, inner.W)
+	}
+}
+
+// drawTitle draws the top edge of a box: the symbol of its worst node, its name, and its role or number of nodes.
+func drawTitle(b cell.Region, it *item, n *node, name string, style cell.Style, faint bool) {
+	roles := []string{}
+	room := b.W - aroundName
+	switch symbol := string(RoleSymbol(n.Role)); {
+	case it.folded():
+		roles = append(roles, it.times())
+		room -= 1 + cell.Width(it.times())
+	case n.Role == "" || n.Role == n.Name:
+	case RoleSymbol(n.Role) != 0:
+		roles = append(roles, symbol+" "+n.Role, n.Role, symbol)
+	default:
+		roles = append(roles, n.Role)
+	}
+	name = cell.Middle(name, room)
+	pad := ""
+	if cell.Width(name)+namePadding <= room {
+		pad = " "
+	}
+	x := 1 + b.Text(1, 0, pad, style, 1)
+	b.Set(x, 0, n.symbol(), ink(n, false).With(cell.Bold))
+	x += 1 + b.Text(x+1, 0, " "+name+pad, style, b.W-x-2)
+	roleStyle := cell.In(cell.Role)
+	if faint {
+		roleStyle = cell.In(cell.Faint)
+	}
+	for _, role := range roles {
+		if cell.Width(role)+3 <= b.W-1-x {
+			b.Right(b.W-2, 0, " "+role+" ", roleStyle, b.W)
+			return
+		}
+	}
+	if it.folded() {
+		b.Text(x-len(pad), 0, " "+it.times()+pad, roleStyle, b.W)
+	}
+}
+
+// drawSpark draws a node's processor usage over time, if anything is known about it.
+func drawSpark(r cell.Region, values []float64) {
+	if !slices.ContainsFunc(values, func(v float64) bool { return !math.IsNaN(v) }) {
+		return
+	}
+	x := r.Text(0, 0, "cpu ", cell.In(cell.Faint), r.W)
+	chart.Spark(r, x, 0, r.W-x, condensed(values, r.W-x), cell.In(cell.First))
+}
+
+// condensed returns n values: the means of equal parts of a series, or NaN for a part without any known value.
+func condensed(values []float64, n int) []float64 {
+	if len(values) <= n || n < 1 {
+		return chart.Stretch(values, n)
+	}
+	means := make([]float64, n)
+	for i := range means {
+		sum, known := 0.0, 0.0
+		for _, v := range values[i*len(values)/n : (i+1)*len(values)/n] {
+			if !math.IsNaN(v) {
+				sum += v
+				known++
+			}
+		}
+		means[i] = sum / known
+	}
+	return means
 }
 
 // border returns the style and weight of the lines of a box. worst is its node that needs the most attention.
@@ -184,23 +218,23 @@ func (it *item) border(worst *node, chosen bool) (cell.Style, cell.Weight) {
 }
 
 // drawLine draws a node without a box: a symbol, its name and, if there is room, a statistic.
-func (v *View) drawLine(b cell.Region, it *item, n *node, mark Mark, name string, title cell.Style, chosen bool) {
+func (v *View) drawLine(b cell.Region, it *item, n *node, name string, title cell.Style, chosen bool) {
 	if chosen {
 		b.Fill(0, 0, b.W, 1, cell.Chosen)
 		title = title.On(cell.Chosen)
 	}
 	b.Set(1, 0, n.symbol(), ink(n, false).With(cell.Bold))
 	if it.folded() {
-		name = fmt.Sprintf("%s ×%d", name, len(it.members))
+		name = cell.Middle(name, b.W-aroundName-1-cell.Width(it.times())) + " " + it.times()
 	}
-	used := b.Text(3, 0, cell.Middle(name, b.W-3), title, b.W-3) + 3
+	used := b.Text(3, 0, cell.Middle(name, b.W-aroundName), title, b.W-3) + 3
 	if it.folded() {
 		if n.severity > 0 {
 			drawCounts(b, used+1, it, b.W-used-1)
 		}
 		return
 	}
-	lines := v.lines(it, n, mark, b.W-used-2, 1)
+	lines := v.lines(it, n, b.W-used-2, 1)
 	if len(lines) > 0 && cell.Width(lines[0].text) <= b.W-used-2 {
 		b.Right(b.W-1, 0, lines[0].text, lines[0].style, b.W-used-2)
 	}
@@ -217,14 +251,15 @@ func drawTopic(b cell.Region, it *item) {
 		lag = "lag " + figure.Count(t.lag)
 	}
 	if b.H < 3 {
-		used := b.Text(0, 0, topicPrefix+" "+cell.Middle(t.name, b.W-2), style.With(cell.Bold), b.W)
+		used := b.Text(0, 0, topicPrefix+" "+cell.Middle(t.name, b.W-aroundName), style.With(cell.Bold), b.W)
 		if cell.Width(lag) < b.W-used {
 			b.Text(used+1, 0, lag, lagStyle, b.W)
 		}
 		return
 	}
 	b.Box(0, 0, b.W, b.H, cell.Light, style)
-	b.Text(1, 0, " "+topicPrefix+" "+cell.Middle(t.name, b.W-6)+" ", style.With(cell.Bold), b.W-2)
+	title := topicPrefix + " " + cell.Middle(t.name, b.W-aroundName)
+	b.Text(1, 0, fitting(b.W-2, " "+title+" ", title), style.With(cell.Bold), b.W-2)
 	rate := fitting(b.W-4, figure.Count(t.published)+" msg/s", figure.Rate(t.published))
 	switch {
 	case it.continues:
@@ -234,112 +269,8 @@ func drawTopic(b cell.Region, it *item) {
 	}
 	b.Text(2, 1, rate, cell.In(cell.Plain), b.W-4)
 	if lag != "" {
-		b.Text(1, 2, " "+lag+" ", lagStyle, b.W-2)
+		b.Text(1, 2, fitting(b.W-2, " "+lag+" ", lag), lagStyle, b.W-2)
 	}
-}
-
-// usage formats the processor usage as a percentage of one core, and the memory usage.
-func usage(width int, cpu, memory float64) string {
-	return fitting(width, fmt.Sprintf("cpu %s  %s", figure.Percent(cpu), figure.Bytes(memory)),
-		fmt.Sprintf("%s  %s", figure.Percent(cpu), figure.Bytes(memory)), "cpu "+figure.Percent(cpu), figure.Percent(cpu))
-}
-
-// fitting returns the first text that fits, or the last one if none does.
-func fitting(width int, texts ...string) string {
-	for _, text := range texts[:len(texts)-1] {
-		if cell.Width(text) <= width {
-			return text
-		}
-	}
-	return texts[len(texts)-1]
-}
-
-type line struct {
-	text  string
-	style cell.Style
-}
-
-// lines returns up to count lines of text for a box, the most important first.
-func (v *View) lines(it *item, n *node, mark Mark, width, count int) []line {
-	var out []line
-	add := func(text string, ink cell.Ink) {
-		if text != "" {
-			out = append(out, line{text, cell.In(ink)})
-		}
-	}
-	switch {
-	case mark == ghost:
-		add("gone", cell.Faint)
-	case mark.Word == "down" && n.ExitCode != nil:
-		add(fitting(width, fmt.Sprintf("down, exit code %d", *n.ExitCode), fmt.Sprintf("down (%d)", *n.ExitCode), "down"), cell.Bad)
-	case mark.Word == "completed":
-		add(mark.Word, mark.Ink)
-	case mark.Ink == cell.Bad || mark.Ink == cell.Warn:
-		add(mark.Word, mark.Ink)
-	}
-	for _, f := range n.faults {
-		if len(out) == 0 || f.Kind != "kill" && f.Kind != "pause" && f.Kind != "stop" {
-			add(fmt.Sprintf("%c %s %s", FaultMark, f.Kind, f.Detail), cell.Warn)
-		}
-	}
-	if !n.out() {
-		for _, reason := range n.reasons() {
-			short, _, _ := strings.Cut(reason.Text, " the ")
-			text := fitting(width, reason.Text, short, strings.Replace(short, " %", "%", 1), reason.Word)
-			if reason.Cause {
-				out = slices.Insert(out, 0, line{text, cell.In(cell.Bad).With(cell.Bold)})
-			} else {
-				add(text, cell.Warn)
-			}
-		}
-	}
-	if it.callers > 0 {
-		add(fitting(width, fmt.Sprintf("called by %d services", it.callers), fmt.Sprintf("%d callers", it.callers)), cell.Role)
-	}
-	if v.scene.size.label == 0 && !it.broker { // the lines have no room for figures
-		add(n.inbound.brief(width))
-	}
-	if n.workloads > 0 && n.present {
-		errs := ""
-		ink := cell.Plain
-		if n.errs > 0 {
-			errs, ink = " "+figure.Percent(telemetry.Traffic{Achieved: n.achieved, Succeeded: n.achieved - n.errs}.ErrorRate())+" fail", cell.Warn
-		}
-		first := figure.Rate(n.achieved)
-		if errs != "" {
-			first = fitting(width, first+errs, strings.TrimSpace(errs), strings.TrimSuffix(strings.TrimSpace(errs), "fail"))
-		}
-		add(first, ink)
-		if n.p99 > 0 {
-			add(fitting(width, "p99 "+figure.Seconds(n.p99), figure.Seconds(n.p99)), cell.Dim)
-		}
-	}
-	if len(out) >= count {
-		return out[:count]
-	}
-	if stats := n.telling(); len(stats) > 0 {
-		text := stats[0].Short()
-		if len(stats) > 1 && len(text)+2+len(stats[1].Short()) <= width {
-			text += "  " + stats[1].Short()
-		}
-		add(text, cell.Plain)
-	}
-	if n.NetworkOf != "" {
-		add(fitting(width, "in "+n.NetworkOf+"'s network", "in "+n.NetworkOf), cell.Dim)
-	}
-	if n.CPU != nil && n.Memory != nil && len(out) < count {
-		add(usage(width, *n.CPU, float64(*n.Memory)), cell.Dim)
-	}
-	if top := n.inbound.top.Name; top != "" && !n.out() {
-		add(top, cell.Dim)
-	} else if n.Received != nil && n.Sent != nil && len(out) < count {
-		add(fitting(width, fmt.Sprintf("↓%s ↑%s", figure.ByteRate(*n.Received), figure.ByteRate(*n.Sent)),
-			fmt.Sprintf("↓%s ↑%s", figure.Count(*n.Received), figure.Count(*n.Sent))), cell.Dim)
-	}
-	if len(out) == 0 && !n.outsider {
-		add(mark.Word, cell.Dim)
-	}
-	return out[:min(len(out), count)]
 }
 
 // count returns how many nodes have at least the given severity.

@@ -76,19 +76,23 @@ func (v *View) drawMember(b cell.Region, n *node, dimmed bool) {
 	} else {
 		if symbol := RoleSymbol(n.Role); symbol == '★' {
 			texts = append(texts, "★ "+n.Role, "★")
+		} else if !n.present {
+			texts = append(texts, ghost.Word)
+		} else if n.Stats[holdsLock] > 0 {
+			texts = append(texts, "◆ lock", "◆")
 		} else if text, _ := n.inbound.brief(b.W - 3 - cell.Width(n.Name)); text != "" {
 			texts = append(texts, text)
 		} else if stats := Telling(n.Node, 1); len(stats) > 0 {
 			texts = append(texts, stats[0].Short())
 		}
-		if n.CPU != nil {
-			texts = append(texts, figure.Percent(*n.CPU))
+		if n.CPU != nil && n.present {
+			texts = append(texts, cpuTexts(*n.CPU)...)
 		}
 		style = cell.In(cell.Dim).On(title.BG)
 	}
 	room := b.W - 2
 	for _, text := range texts {
-		if w := cell.Width(text); w+1+min(cell.Width(n.Name), 9) <= room {
+		if w := cell.Width(text); w+1+cell.Width(n.Name) <= room {
 			b.Right(b.W, 0, text, style, w)
 			room -= w + 1
 			break
@@ -104,7 +108,7 @@ func (n *node) problem() string {
 	case n.severity == 0:
 		return ""
 	case mark.Word == "down" && n.ExitCode != nil:
-		return fmt.Sprintf("down (%d)", *n.ExitCode)
+		return fmt.Sprintf("down, exit %d", *n.ExitCode)
 	case mark.Ink == cell.Bad || mark.Ink == cell.Warn:
 		return mark.Word
 	case len(n.faults) > 0:
@@ -150,6 +154,14 @@ func (it *item) usage(width int) string {
 	if known == 0 {
 		return ""
 	}
-	each := fmt.Sprintf("%s  %s", figure.Percent(cpu/known), figure.Bytes(memory/known))
-	return fitting(width, "mean cpu "+each, "mean "+each, "mean "+figure.Percent(cpu/known), "")
+	texts := cpuTexts(cpu / known)
+	return whole(width, "mean "+texts[0]+"  "+figure.Bytes(memory/known), "mean "+texts[0])
+}
+
+// listWidth returns the width of a folded box that just fits the names of its nodes.
+func (it *item) listWidth() (width int) {
+	for _, n := range it.members {
+		width = max(width, cell.Width(n.Name)+aroundName)
+	}
+	return width
 }

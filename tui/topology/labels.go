@@ -25,20 +25,23 @@ const (
 	rankRate
 	rankKind
 	rankLatency
+	rankOrigin
 )
 
-// parts returns the figures of a load: 60/s  ✗ 26 %  2.1s.
+// parts returns the figures of a load: 60/s  ✗ 26 %  p99 2.1s. The rate leaves out health checks, unless there
+// is nothing else.
 func (l load) parts() (out []part) {
 	ink, about := cell.Plain, ""
 	if l.sampled {
 		about = "~"
 	}
-	rate := []string{about + figure.Rate(l.rate)}
+	rate := []string{about + figure.Rate(l.rate-l.chatter)}
 	switch {
 	case l.messages:
 		rate = []string{about + figure.Count(l.rate) + " msg/s", rate[0]}
 	case l.background():
 		ink = cell.Faint
+		rate = []string{about + figure.Rate(l.rate)}
 		out = append(out, part{[]string{"checks"}, cell.In(ink), rankKind})
 	case l.opaque == telemetry.ProtocolTLS:
 		out = append(out, part{[]string{"TLS"}, cell.In(cell.Role), rankKind})
@@ -51,7 +54,7 @@ func (l load) parts() (out []part) {
 		if share < 0.01 {
 			style = cell.In(cell.Warn)
 		}
-		out = append(out, part{[]string{"✗ " + text, "✗" + strings.ReplaceAll(text, " ", ""), "✗"}, style, rankErrors})
+		out = append(out, part{[]string{"✗ " + text, "✗" + tight(text), "✗"}, style, rankErrors})
 	}
 	switch {
 	case l.waiting > 0:
@@ -61,7 +64,11 @@ func (l load) parts() (out []part) {
 		}
 		out = append(out, part{[]string{count + " waiting " + figure.Seconds(l.wait), count + " waiting", count + " wait", "wait"}, style, rankWaiting})
 	case l.p99 > 0 && !l.background():
-		out = append(out, part{[]string{figure.Seconds(l.p99)}, cell.In(cell.Dim), rankLatency})
+		p99 := figure.Seconds(l.p99)
+		if l.merged {
+			p99 = "≤" + p99
+		}
+		out = append(out, part{[]string{"p99 " + p99, p99}, cell.In(cell.Dim), rankLatency})
 	}
 	return out
 }
@@ -81,7 +88,7 @@ func (s *stroke) parts() (out []part) {
 		if !s.declared {
 			out = append(out, part{[]string{"+"}, cell.In(cell.Role), rankKind})
 		}
-		return append(out, s.load.parts()...)
+		return s.attributed(append(out, s.load.parts()...))
 	case len(out) > 0:
 		return out
 	case !s.observed:
@@ -89,11 +96,37 @@ func (s *stroke) parts() (out []part) {
 	case s.bytes == 0:
 		return []part{word(cell.Faint, "idle")}
 	case !s.declared:
-		return []part{word(cell.Role, "+"+text, text)}
+		return s.attributed([]part{word(cell.Role, "+"+text, text)})
 	case s.load.opaque != "": // a stream without replies
 		out = s.load.parts()[:1]
 	}
-	return append(out, word(cell.Plain, text, strings.TrimSuffix(text, "/s"), figure.Count(s.bytes)))
+	return s.attributed(append(out, word(cell.Plain, text)))
+}
+
+// attributed makes clear whose figures a label has if links share it. The links of different services have only their
+// sum in common. If only one of several replicas uses a line, the label names it.
+func (s *stroke) attributed(parts []part) []part {
+	if len(s.callers) <= 1 {
+		if len(s.working) != 1 {
+			return parts
+		}
+		n := s.working[0]
+		if !slices.ContainsFunc(s.replicas, func(o *node) bool { return o != n && o.family == n.family }) {
+			return parts
+		}
+		texts := []string{"from " + n.Name}
+		if _, number := numbered(n.Name); number != "" {
+			texts = append(texts, "from #"+number)
+		}
+		return append(parts, part{texts, cell.In(cell.Dim), rankOrigin})
+	}
+	parts = slices.DeleteFunc(parts, func(p part) bool { return p.rank == rankLatency || p.rank == rankKind })
+	for i, p := range parts {
+		if p.rank == rankRate {
+			parts[i].texts = []string{"Σ " + p.texts[0], "Σ" + p.texts[len(p.texts)-1]}
+		}
+	}
+	return parts
 }
 
 func (s *stroke) faultTexts() []string {
@@ -167,20 +200,20 @@ func (s *scene) slots() map[[2]int]*slot {
 			take(b.X, b.Y+y, b.W)
 		}
 	}
+	lines := map[[2]int]bool{}
 	for _, r := range s.plan.Routes {
 		for _, step := range r.Steps {
 			take(step.X, step.Y, 1)
+			lines[[2]int{step.X, step.Y}] = true
 		}
 		if at := [2]int{r.LabelX, r.LabelY}; r.LabelW >= 3 && s.room[at] == nil {
 			s.room[at] = &slot{x: r.LabelX, y: r.LabelY, w: r.LabelW}
 			all = append(all, s.room[at])
 		}
 	}
-	for _, o := range all {
-		o.above = take(o.x, o.y-1, o.w)
-	}
-	for _, o := range all {
-		o.below = take(o.x, o.y+1, o.w)
+	for _, o := range all { // a figure between two lines could belong to either
+		o.above = !lines[[2]int{o.x, o.y - 2}] && take(o.x, o.y-1, o.w)
+		o.below = !lines[[2]int{o.x, o.y + 2}] && take(o.x, o.y+1, o.w)
 	}
 	return s.room
 }
@@ -192,31 +225,39 @@ type writing struct {
 }
 
 // usualWidth contains the columns that parts of each rank can need, so that a label keeps its form if a figure gains a digit.
-var usualWidth = [...]int{rankFault: 13, rankErrors: 7, rankWaiting: 14, rankRate: 5, rankKind: 6, rankLatency: 5}
+var usualWidth = [...]int{
+	rankFault: 13, rankErrors: 7, rankWaiting: 14, rankRate: 5, rankKind: 6, rankLatency: 9, rankOrigin: 16,
+}
 
-// write returns a label in one row if there is room. Otherwise the fault or the errors stay on the line, and the other
-// figures move above and below it.
-func (o *slot) write(parts []part) (out []writing) {
-	need := -1
+// rows divides a label among the row above its line, the line, and the row below it. If it does not fit into one row,
+// the most important part stays on the line.
+func (o *slot) rows(parts []part) (rows [3][]part) {
+	const above, on, below = 0, 1, 2
+	need, first := -1, rankOrigin
 	for _, p := range parts {
 		need += usualWidth[p.rank] + 1
+		first = min(first, p.rank)
 	}
-	var rows [3][]part
-	for i, p := range parts {
-		row := 0
+	for _, p := range parts {
+		row := below
 		switch {
-		case need <= o.w || len(parts) == 1 || !o.above && !o.below, p.rank == rankFault, p.rank == rankErrors && parts[0].rank != rankFault:
-			row = 1
-		case p.rank == rankErrors && o.below && usualWidth[rankRate]+1+usualWidth[rankErrors] > o.w: // or it would displace the rate
-			row = 2
-		case !o.above, o.below && i == len(parts)-1 && p.rank != rankRate && need-usualWidth[parts[0].rank]-1 > o.w,
-			o.below && parts[0].rank != rankFault && (p.rank == rankLatency || p.rank == rankWaiting):
-			row = 2
+		case need <= o.w, !o.above && !o.below, p.rank == first, p.rank == rankKind && first == rankRate:
+			row = on
+		case !o.below, o.above && (p.rank == rankRate || p.rank == rankKind || p.rank == rankOrigin):
+			row = above
 		}
 		rows[row] = append(rows[row], p)
 	}
-	for row, parts := range rows {
+	return rows
+}
+
+// write returns the texts of a label at their places.
+func (o *slot) write(parts []part) (out []writing) {
+	for row, parts := range o.rows(parts) {
 		lines := pack(parts, o.w)
+		if row == 1 && len(lines) > 0 && widthOf(lines)+2 <= o.w { // set off from the line
+			lines = slices.Concat([]line{{text: " "}}, lines, []line{{text: " "}})
+		}
 		x := o.x + (o.w-widthOf(lines))/2
 		for _, l := range lines {
 			out = append(out, writing{x, o.y + row - 1, l})
@@ -237,6 +278,9 @@ func widthOf(lines []line) (w int) {
 func (l load) brief(width int) (text string, ink cell.Ink) {
 	if l.rate == 0 && l.waiting == 0 || l.background() {
 		return "", cell.Plain
+	}
+	if l.merged {
+		l.p99 = 0 // it is that of one caller
 	}
 	for _, p := range pack(l.parts(), width) {
 		if text += p.text; p.style.FG == cell.Bad || p.style.FG == cell.Warn {

@@ -14,10 +14,13 @@ type stroke struct {
 	route    *layout.Route
 	bytes    float64
 	load     load
-	busy     float64 // relative to the busiest line, from 0 to 1
-	links    int     // how many links share the line
-	hurt     int     // how many of them have a fault
-	end      string  // state of the node at the end, if the line leads to only one and that is not running normally
+	busy     float64  // relative to the busiest line, from 0 to 1
+	links    int      // how many links share the line
+	callers  []string // the families that have used them
+	replicas []*node  // the nodes at which they start
+	working  []*node  // those that send more than health checks
+	hurt     int      // how many of them have a fault
+	end      string   // state of the node at the end, if the line leads to only one and that is not running normally
 	endInk   cell.Ink
 	declared bool
 	observed bool
@@ -53,8 +56,9 @@ func (v *View) letter(p Picture) *lettering {
 		o := v.scene.slots()[[2]int{s.route.LabelX, s.route.LabelY}]
 		switch {
 		case o == nil:
-		case sums[o] == nil:
+		case sums[o] == nil, s.lit && !sums[o].lit: // the selected node's links have the label to themselves
 			sums[o] = new(*s)
+		case sums[o].lit && !s.lit:
 		default:
 			sums[o].add(s)
 		}
@@ -81,6 +85,7 @@ func (v *View) strokes(p Picture) []*stroke {
 			continue
 		}
 		for _, l := range b.links {
+			s.addCaller(v.memory.nodes[l.from], l)
 			s.bytes += l.bytes
 			s.load.add(l.load)
 			s.links, s.hurt, s.faults = s.links+1, s.hurt+min(len(l.faults), 1), withFaults(s.faults, l.faults)
@@ -88,6 +93,7 @@ func (v *View) strokes(p Picture) []*stroke {
 		}
 		topRate, topBytes = max(topRate, s.load.rate), max(topBytes, s.bytes)
 		from, to := v.scene.items[b.from], v.scene.items[b.to]
+		s.declared = s.declared || from.members[0].workloads > 0 // its workloads name their targets
 		s.lit = selecting && (from == chosen || to == chosen)
 		s.dim = selecting && !s.lit
 		if p.Filter != "" && !selecting {
@@ -109,6 +115,29 @@ func (v *View) strokes(p Picture) []*stroke {
 	// Draw more important links last, on top of the others.
 	slices.SortStableFunc(out, func(a, b *stroke) int { return cmp.Compare(a.rank(), b.rank()) })
 	return out
+}
+
+// addCaller notes where one of the line's links starts. from is nil for a topic.
+func (s *stroke) addCaller(from *node, l *link) {
+	if from == nil {
+		return
+	}
+	s.replicas = union(s.replicas, from)
+	if l.observed {
+		s.callers = union(s.callers, from.family)
+	}
+	if l.load.rate > l.load.chatter || !l.load.known && l.bytes > 0 {
+		s.working = union(s.working, from)
+	}
+}
+
+func union[T comparable](set []T, more ...T) []T {
+	for _, element := range more {
+		if !slices.Contains(set, element) {
+			set = append(slices.Clip(set), element)
+		}
+	}
+	return set
 }
 
 func (s *stroke) rank() float64 {
@@ -175,9 +204,12 @@ const (
 )
 
 func (v *View) drawLinks(r cell.Region, p Picture) {
-	strokes := v.letter(p).strokes
+	strokes, crossings := v.letter(p).strokes, v.scene.crossings()
 	for _, s := range strokes {
 		for k, step := range s.route.Steps {
+			if crossings[[2]int{step.X, step.Y}] && step.Arms.Of(cell.North) != cell.None {
+				continue
+			}
 			first := k == 0 && s.route.Steps[0] != s.route.Head
 			style := s.style
 			r.Stroke(step.X, step.Y, weighted(step.Arms, s.weight), style, !first)
@@ -198,6 +230,34 @@ func (v *View) drawLinks(r cell.Region, p Picture) {
 	}
 }
 
+// crossings returns the cells in which lines cross without being connected. The vertical one is interrupted there, so
+// that a crossing does not look like a junction.
+func (s *scene) crossings() map[[2]int]bool {
+	if s.crossed != nil {
+		return s.crossed
+	}
+	const across, along, turns = 1, 2, 4
+	kinds := map[[2]int]int{}
+	for _, r := range s.plan.Routes {
+		for _, step := range r.Steps {
+			kind := across
+			if !step.Straight() {
+				kind = turns
+			} else if step.Arms.Of(cell.North) != cell.None {
+				kind = along
+			}
+			kinds[[2]int{step.X, step.Y}] |= kind
+		}
+	}
+	s.crossed = map[[2]int]bool{}
+	for at, kind := range kinds {
+		if kind == across|along {
+			s.crossed[at] = true
+		}
+	}
+	return s.crossed
+}
+
 func weighted(arms cell.Arms, w cell.Weight) cell.Arms {
 	if w == cell.Light {
 		return arms
@@ -207,6 +267,9 @@ func weighted(arms cell.Arms, w cell.Weight) cell.Arms {
 
 // add combines links whose lines end in the same row.
 func (s *stroke) add(o *stroke) {
+	s.callers = union(s.callers, o.callers...)
+	s.replicas = union(s.replicas, o.replicas...)
+	s.working = union(s.working, o.working...)
 	s.bytes += o.bytes
 	s.load.add(o.load)
 	s.links, s.hurt, s.faults = s.links+o.links, s.hurt+o.hurt, withFaults(s.faults, o.faults)

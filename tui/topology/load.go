@@ -17,6 +17,7 @@ type load struct {
 	lost     float64 // the part of failed that gets no response
 	period   float64
 	p50, p99 float64 // of the slowest link
+	merged   bool    // several links have latencies, so those of all requests together are at most p50 and p99
 	waiting  int     // requests on links that have stopped answering
 	wait     float64 // the age of the oldest one
 	opaque   string  // telemetry.ProtocolTLS or ProtocolUnknown
@@ -74,9 +75,11 @@ func (l *load) add(o load) {
 		*l = o
 		return
 	case l.background() == o.background() || l.rate == 0:
+		l.merged = l.merged || o.merged || l.p99 > 0 && o.p99 > 0
 		l.p50, l.p99 = max(l.p50, o.p50), max(l.p99, o.p99)
 	case l.background() && o.rate > 0:
 		l.p50, l.p99 = o.p50, o.p99
+		l.merged = o.merged
 	}
 	if o.rate > l.rate {
 		l.opaque, l.period = o.opaque, o.period

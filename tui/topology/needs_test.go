@@ -48,7 +48,7 @@ func TestABoxKeepsItsPlace(t *testing.T) {
 	}
 }
 
-var figureOnLink = regexp.MustCompile(`([━─]|  )[\d.]+k?(/s|ms|B| msg/s)`) // on its line or above it
+var figureOnLink = regexp.MustCompile(`([━─] ?|  )[\d.]+k?(/s|ms|B| msg/s)`) // on its line or above it
 
 func TestALargerWindowKeepsTheFiguresOnLinks(t *testing.T) {
 	for _, shape := range []synth.Shape{synth.ShardedRedis(), synth.ThreeTier(), synth.Kafka(), synth.SignupFlow(), synth.Leaves(50), synth.LongNames(), synth.Thirty()} {

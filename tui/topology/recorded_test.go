@@ -36,7 +36,8 @@ func TestThePictureOfARealLabShowsWhatItTeaches(t *testing.T) {
 		causes, shows []string
 		never         string
 	}{
-		{lab: "hot-shard", causes: []string{"shard-c"}, shows: []string{`▲ shard-c`, `hot: 2\.\d×`, `6\d/s +✗ 4\d % +2\.\ds`}},
+		{lab: "hot-shard", causes: []string{"shard-c"},
+			shows: []string{`▲ shard-c`, `hot: 2\.\d×`, `6\d/s.*\n.*✗ 4\d %.*\n.*p99 2\.\ds`}},
 		{lab: "deadlines", causes: []string{"database"}, shows: []string{`▲ database`, `\d+ in queue`}},
 		{lab: "caching-layer", shows: []string{`hit 89 %`, `247/s`}, never: "op/s"},
 		{lab: "etcd-locks", shows: []string{`contender-3.*\n.*holds the lock`}},

@@ -70,8 +70,11 @@ var shortForms = map[string]string{
 	"pager_alerts": "# alerts", "pager_false_alarms": "# false alarms", "pager_missed_incidents": "# missed",
 	"contender_holds": "◆ holds the lock", "vault_token": "token #", "vault_stale": "# stale uses", "vault_refused": "# refused",
 	"tally_conflicts_total_per_second": "# conflicts", "log_records": "# records", "log_malformed": "# malformed",
-	"dictionary_sessions": "# sessions",
+	"dictionary_sessions": "# sessions", "spans_per_second": "# spans/s",
 }
+
+// holdsLock is the statistic of a node that holds a lock.
+const holdsLock = "contender_holds"
 
 // notableStats come before all others, but only while they are above 0.
 var notableStats = []string{
@@ -121,7 +124,9 @@ func Telling(n telemetry.Node, count int) []Stat {
 		}
 	}
 	for _, s := range Stats(n) {
-		if rank(s.Name) < len(mainStats) {
+		_, hasRequests := n.Stats["requests_per_second"]
+		repeats := hasRequests && s.Name == "ops_per_second" && s.Value == n.Stats["requests_per_second"]
+		if rank(s.Name) < len(mainStats) && !repeats {
 			out = append(out, s)
 		}
 	}

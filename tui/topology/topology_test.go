@@ -70,7 +70,7 @@ func TestReplicasFoldWhereThereIsNoRoom(t *testing.T) {
 	_, _, v := watched(synth.Thirty(), 3)
 	require.NotContains(t, draw(v, 150, 90, topology.Picture{Still: true}), "×")
 	small := draw(v, 70, 12, topology.Picture{Still: true})
-	require.Contains(t, small, "db ×12")
+	require.Regexp(t, `db[ ─]+×12`, small)
 }
 
 // A node that dies, is cut off or disappears keeps its place, and so do all others.

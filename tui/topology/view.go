@@ -24,8 +24,10 @@ type View struct {
 	key       sceneKey
 	scene     *scene
 	lettering lettering
-	last      cell.Rect // position of the window on the screen
-	ox        int       // position of the plan's top left corner in the window
+	wishedKey sceneKey
+	wished    *cell.Rect // the result of Wishes; nil before its first call
+	last      cell.Rect  // position of the window on the screen
+	ox        int        // position of the plan's top left corner in the window
 	oy        int
 }
 
@@ -68,10 +70,10 @@ func (v *View) Zoom(by int) {
 		v.zoom, v.panX, v.panY = 0, 0, 0
 		return
 	}
-	v.zoom = min(max(v.zoom+by, -len(sizes)), len(sizes))
+	v.zoom = min(max(v.zoom+by, -len(zooms)), len(zooms))
 	if v.scene != nil { // limited to the existing levels
-		fit := v.scene.level + v.key.zoom
-		v.zoom = min(max(v.zoom, fit-len(sizes)+1), fit)
+		fit := v.scene.size.zoomLevel() + v.key.zoom
+		v.zoom = min(max(v.zoom, fit-len(zooms)+1), fit)
 	}
 	v.follow = true
 }
@@ -195,7 +197,18 @@ func (v *View) arrange(w, h int) {
 	if v.scene != nil && key == v.key {
 		return
 	}
-	v.scene, v.key = v.memory.build(w, h, v.zoom, v.folds), key
+	v.scene, v.key = v.memory.planner(v.folds).build(w, h, v.zoom), key
+}
+
+// Wishes returns the columns in which the picture has whole names and figures on its links, and the rows beyond which
+// it gains nothing.
+func (v *View) Wishes() (width, height int) {
+	if key := (sceneKey{version: v.memory.version, folds: v.changes}); v.wished == nil || key != v.wishedKey {
+		w, h := v.memory.planner(v.folds).wishes()
+		v.wished = &cell.Rect{W: w, H: h}
+		v.wishedKey = key
+	}
+	return v.wished.W, v.wished.H
 }
 
 // frame positions the plan in a window: centred if it fits, otherwise according to the user's panning.

@@ -1,0 +1,273 @@
+package topology
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+	"sort"
+
+	"github.com/ddsctl/ddsctl/internal/cell"
+)
+
+// A larger window never shows less, because the picture grows in a fixed order, and each step keeps what the earlier
+// ones show:
+//
+//  1. The width goes to whole names, then to the figures on links, then to very long names (essentials).
+//  2. The height goes to boxes, to a row for each caller, to a box for each replica, and to more lines (heights).
+//  3. The remaining width goes to wider boxes and labels (comforts).
+
+// size is a level of detail.
+type size struct {
+	widths
+	heights
+}
+
+// widths is the part of a size that needs columns.
+type widths struct {
+	name   int // the maximum for a name
+	label  int // for the figures on a link
+	box    int // the minimum for a box
+	padded int // the maximum for a box that has spaces around its name, and its role
+}
+
+// heights is the part of a size that needs rows.
+type heights struct {
+	height  int  // of a box
+	lists   bool // folded boxes list their nodes
+	ownRows bool // the lines from different services enter a box in different rows
+	loose   int  // how many of the foldable families are unfolded
+}
+
+// Limits for names, in columns. Up to usualName, they matter more than the figures on links.
+const shortestName, usualName, longestName = 6, 20, 64
+
+const (
+	minLabel   = 6  // columns for a rate or a latency
+	minBox     = 10 // columns for a rate in a box
+	minFullBox = 12 // columns for the processor usage in a box
+	// maxBoxHeight is the height of the most detailed box: three lines of statistics and a sparkline between its edges.
+	maxBoxHeight = 6
+	// maxRowGap is the maximum number of rows between boxes.
+	maxRowGap = 2
+	// smallFamily is the maximum number of nodes of a family that is unfolded before boxes get a second line.
+	smallFamily = 4
+)
+
+// essentials returns the first steps of the width, for a picture whose longest name has the given columns.
+func essentials(longest int) []widths {
+	var steps []widths
+	for name := shortestName; name <= min(longest, usualName); name++ {
+		steps = append(steps, widths{name: name, box: minBox})
+	}
+	steps = append(steps, widths{name: usualName, box: minBox}, widths{name: usualName, box: minFullBox})
+	for name := usualName; name <= max(usualName, min(longest, longestName)); name++ {
+		steps = append(steps, widths{name: name, label: minLabel, box: minFullBox})
+	}
+	return steps
+}
+
+// comforts are the steps of the width after the essentials.
+var comforts = []widths{
+	{name: longestName, label: minLabel, box: minFullBox, padded: 16},
+	{name: longestName, label: 7, box: 15, padded: 18},
+	{name: longestName, label: 9, box: 15, padded: 18},
+	{name: longestName, label: 9, box: 18, padded: 22},
+	{name: longestName, label: 9, box: 20, padded: 24},
+	{name: longestName, label: 15, box: 20, padded: 26},
+	{name: longestName, label: 15, box: 22, padded: 30},
+	{name: longestName, label: 23, box: 24, padded: longestName},
+}
+
+// withoutLabels are the comforts of a picture that has no room for figures on links. Its boxes show them instead.
+var withoutLabels = []widths{
+	{name: usualName, box: 13}, {name: usualName, box: 14}, {name: usualName, box: 15}, {name: usualName, box: 17},
+}
+
+// zooms are the sizes that the user can choose, from most to least detailed.
+var zooms = []size{
+	{comforts[len(comforts)-1], heights{height: maxBoxHeight, lists: true, ownRows: true}},
+	{comforts[5], heights{height: 5, lists: true, ownRows: true}},
+	{comforts[3], heights{height: 4, lists: true, ownRows: true}},
+	{comforts[0], heights{height: 3, lists: true, ownRows: true}},
+	{widths{name: usualName, box: minFullBox}, heights{height: 3}},
+	{comforts[0], heights{height: 1}},
+	{widths{name: shortestName, box: minBox}, heights{height: 1}},
+}
+
+// zoomLevel returns the index of the most detailed zoom that has no more than a size.
+func (z size) zoomLevel() int {
+	return slices.IndexFunc(zooms, func(o size) bool {
+		return o.height <= z.height && o.label <= z.label && o.box <= z.box
+	})
+}
+
+// shape contains the ways in which a picture can be rearranged so that it fits.
+type shape struct {
+	bands int
+	aside sink
+}
+
+// planner finds the size for a window.
+type planner struct {
+	memory     *Memory
+	folds      map[string]bool // the families that are folded in any window
+	foldable   []string        // those that are folded if there is too little room, the smallest first
+	essentials []widths
+	heights    []heights
+	folded     int // the number of heights that unfold nothing
+	drafts     map[draftKey]*draft
+}
+
+type draftKey struct {
+	shape shape
+	loose int
+}
+
+// planner returns a planner. forced contains the families that the user has folded or unfolded.
+func (m *Memory) planner(forced map[string]bool) *planner {
+	p := &planner{memory: m, folds: m.peers(), drafts: map[draftKey]*draft{}}
+	maps.Copy(p.folds, forced)
+	count := map[string]int{}
+	for _, n := range m.order {
+		if _, fixed := p.folds[n.family]; fixed || m.isBroker(n) {
+			continue
+		}
+		if count[n.family]++; count[n.family] == 2 {
+			p.foldable = append(p.foldable, n.family)
+		}
+	}
+	slices.SortStableFunc(p.foldable, func(a, b string) int { return cmp.Compare(count[a], count[b]) })
+	longest := 0
+	nodes, _ := m.drawn()
+	for _, n := range nodes {
+		longest = max(longest, cell.Width(n.title()))
+	}
+	p.essentials = essentials(longest)
+
+	step := heights{height: 3, lists: true, ownRows: true}
+	p.heights = []heights{{height: 1}, {height: 3}, {height: 3, lists: true}, step}
+	for step.loose < len(p.foldable) || step.height < maxBoxHeight {
+		if step.loose < len(p.foldable) && (step.height > 3 || count[p.foldable[step.loose]] <= smallFamily) {
+			step.loose++
+		} else {
+			step.height++
+		}
+		p.heights = append(p.heights, step)
+	}
+	p.folded = sort.Search(len(p.heights), func(i int) bool { return p.heights[i].loose > 0 })
+	return p
+}
+
+func (p *planner) draft(form shape, loose int) *draft {
+	key := draftKey{form, loose}
+	if p.drafts[key] == nil {
+		folds := maps.Clone(p.folds)
+		for _, family := range p.foldable[loose:] {
+			folds[family] = true
+		}
+		p.drafts[key] = p.memory.draft(folds, form)
+	}
+	return p.drafts[key]
+}
+
+// choice is the most detailed size of a shape in a window.
+type choice struct {
+	shape
+	size
+	essential int // index of the last essential step
+	fits      bool
+}
+
+// unlimited is more columns or rows than any picture needs.
+const unlimited = math.MaxInt32
+
+// choose returns the size for a shape, without comforts.
+func (p *planner) choose(form shape, w, h int) choice {
+	fits := func(z size, w, h int) bool { return p.draft(form, z.loose).fits(z, w, h) }
+	tooWide := sort.Search(len(p.essentials), func(i int) bool {
+		return slices.ContainsFunc(p.heights[:p.folded], func(step heights) bool {
+			return !fits(size{p.essentials[i], step}, w, unlimited)
+		})
+	})
+	c := choice{shape: form, essential: max(tooWide-1, 0)}
+	c.size = size{p.essentials[c.essential], p.heights[0]}
+	steps := p.heights
+	if tooWide < len(p.essentials) {
+		steps = steps[:p.folded]
+	}
+	for _, step := range slices.Backward(steps) {
+		if c.fits = fits(size{c.widths, step}, w, h); c.fits {
+			c.heights = step
+			break
+		}
+	}
+	return c
+}
+
+// merit compares the choices for different shapes. More bands are not worth losing the boxes, unless names need them.
+func (c choice) merit() int {
+	switch {
+	case !c.fits:
+		return -1
+	case c.bands > 1 && c.height < 3:
+		return min(c.name, usualName)
+	case c.label == 0:
+		return c.name
+	}
+	return c.name + c.label
+}
+
+// best returns the choice among all shapes, with comforts.
+func (p *planner) best(w, h int) choice {
+	best := p.choose(shape{bands: 1}, w, h)
+	if sink := p.memory.sink(); sink.node != nil && (best.label == 0 || best.height < 3) {
+		best = p.choose(shape{bands: 1, aside: sink}, w, h)
+	}
+	for bands := 2; len(p.memory.topics) > 0 && bands <= maxBands; bands++ {
+		if other := p.choose(shape{bands: bands, aside: best.aside}, w, h); other.merit() > best.merit() {
+			best = other
+		}
+	}
+	var wider []widths
+	switch {
+	case best.essential == len(p.essentials)-1:
+		wider = comforts
+	case best.label == 0 && best.box == minFullBox:
+		wider = withoutLabels
+	}
+	for _, comfort := range slices.Backward(wider) {
+		if p.draft(best.shape, best.loose).fits(size{comfort, best.heights}, w, h) {
+			best.widths = comfort
+			break
+		}
+	}
+	return best
+}
+
+// build returns the most detailed layout that fits, or the one that is zoom levels away from it.
+func (p *planner) build(w, h, zoom int) *scene {
+	c := p.best(w, h)
+	d := p.draft(c.shape, c.loose)
+	level := min(max(c.zoomLevel()-zoom, 0), len(zooms)-1)
+	if level != c.zoomLevel() {
+		return d.scene(zooms[level], min(zooms[level].height-1, 1), w, h)
+	}
+	for gap := maxRowGap; gap >= 0; gap-- {
+		if s := d.scene(c.size, gap, w, h); s.plan.W <= w && s.plan.H <= h {
+			return s
+		}
+	}
+	return d.scene(c.size, 0, w, 0)
+}
+
+// wishes returns the columns for all essentials with all families unfolded, and the rows for the most detailed picture.
+func (p *planner) wishes() (w, h int) {
+	z := size{p.essentials[len(p.essentials)-1], p.heights[len(p.heights)-1]}
+	d := p.draft(shape{bands: 1}, z.loose)
+	if d.bands > 0 { // the picture trades columns for rows
+		return 0, unlimited
+	}
+	plan := d.scene(z, 1, 0, 0).plan
+	return plan.W, plan.H
+}
