@@ -166,8 +166,8 @@ explore-test: setup build ## let `ddsctl explore` find the planted flaws of thre
 	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestDockerScripts$$/docker/gates' -count=1
 
 .PHONY: calls-test
-calls-test: setup ## let `ddsctl explore --calls` find five planted flaws, and repeat each saved scenario ten times (20 minutes)
-	DDSCTL_CALLS_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestCallsOfATicketShop' -count=1 -timeout 90m -v
+calls-test: setup ## let `ddsctl explore --calls` find five planted flaws, and repeat each saved scenario ten times (15 minutes)
+	DDSCTL_CALLS_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestCallsOfATicketShop' -count=1 -parallel 3 -timeout 90m -v
 
 .PHONY: author-test
 author-test: setup ## let `ddsctl lab test` find the planted mistakes of a lab and of a program (a minute)

@@ -23,7 +23,8 @@ type Finding struct {
 	Repeated bool `json:"repeated"`
 	// Also are the later tries on the same link that have broken the same invariant. They were made once.
 	Also []Try `json:"also,omitempty"`
-	// Exchanges are the calls of the try, and Mark is the fault among them.
+	// Exchanges are the calls of the try, and the one in the background that has given the caller its work. Mark is
+	// the fault among them.
 	Exchanges []telemetry.Exchange `json:"exchanges"`
 	Mark      sequence.Mark        `json:"-"`
 
@@ -36,12 +37,14 @@ type Finding struct {
 func (s *sweeper) finding(t Try, v Violation, r run, repeated bool) Finding {
 	f := Finding{
 		Text: fmt.Sprintf("if %s, %q breaks (measured: %s)", t.Situation(), v.Invariant, v.Measured),
-		Try:  t, Violation: v, Repeated: repeated, Exchanges: slices.Concat(r.woken, r.exchanges),
+		Try:  t, Violation: v, Repeated: repeated, Exchanges: r.exchanges,
 		Mark:       sequence.Mark{Time: r.start, Text: "fault: " + t.Situation()},
 		invariants: s.invariants, quiet: s.quiet, aftermath: r.active.Sub(r.stepsEnd), patience: s.options.Recovery,
 	}
 	if at := slices.IndexFunc(r.calls, t.Call.is); at >= 0 {
 		hit := r.exchanges[at]
+		woken := slices.DeleteFunc(slices.Clone(r.woken), func(e telemetry.Exchange) bool { return e.From != hit.From })
+		f.Exchanges = slices.Concat(woken, r.exchanges)
 		f.Mark = sequence.Mark{Time: hit.Time, Text: "fault: " + t.kind.Mark}
 		if t.kind.onResponse() {
 			f.Mark.Time = hit.Time.Add(hit.Duration)

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -57,7 +58,15 @@ type rest struct {
 	waiting map[[2]string]bool
 }
 
-func (r rest) service(node string) string { return cmp.Or(r.nodes[node].Service, node) }
+// service returns the service of a node. The traffic client goes by the name of its node, as in the targets of faults.
+func (r rest) service(node string) string {
+	if isClient(r.nodes[node]) {
+		return node
+	}
+	return cmp.Or(r.nodes[node].Service, node)
+}
+
+func isClient(n telemetry.Node) bool { return n.Kind == engine.HelperClient }
 
 func (r rest) signatureOf(e telemetry.Exchange) signature {
 	return signature{r.service(e.From), r.service(e.To), e.Operation}
@@ -119,6 +128,9 @@ func (s *sweeper) awaitMeasurements(ctx context.Context) error {
 	last := s.seen.Last()
 	s.result.Lab = last.Lab
 	s.result.Project = last.Project
+	if client := slices.IndexFunc(last.Nodes, isClient); client >= 0 {
+		s.options.User = cmp.Or(s.options.User, last.Nodes[client].Name)
+	}
 	switch {
 	case err != nil:
 		return fmt.Errorf("read the requests of the lab: %w", err)

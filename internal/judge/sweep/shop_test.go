@@ -209,7 +209,10 @@ func (s *shop) Tap(ctx context.Context, _ telemetry.Tap) iter.Seq2[telemetry.Sna
 		for stoppable.Sleep(ctx, 250*time.Millisecond) == nil {
 			now := telemetry.Snapshot{Time: time.Now(), Lab: "shop", Project: "shop"}
 			now.Sources = []telemetry.Source{{Name: telemetry.SourceRequests, State: "ok"}}
-			now.Nodes = []telemetry.Node{{Name: s.api, Service: "api", Health: telemetry.HealthReady}}
+			now.Nodes = []telemetry.Node{
+				{Name: s.api, Service: "api", Health: telemetry.HealthReady},
+				{Name: "client", Service: "ddsctl-client", Kind: "client", Health: telemetry.HealthReady},
+			}
 			now.Faults, _ = s.Faults(ctx)
 			s.locked(func() {
 				if s.down {

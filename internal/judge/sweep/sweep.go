@@ -8,7 +8,6 @@
 package sweep
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"iter"
@@ -62,7 +61,6 @@ const (
 )
 
 func (o Options) withDefaults() Options {
-	o.User = cmp.Or(o.User, format.ClientName)
 	if o.Recovery <= 0 {
 		o.Recovery = defaultRecovery
 	}

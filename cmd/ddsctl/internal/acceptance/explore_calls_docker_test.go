@@ -4,6 +4,7 @@ package acceptance
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,22 +20,25 @@ import (
 
 // ticketShop is a copy of testdata/tickets.
 type ticketShop struct {
+	project       string
 	folder, tests string
 	binary, host  string
 }
 
-func newTicketShop(t *testing.T) ticketShop {
+func newTicketShop(t *testing.T, project string) ticketShop {
 	t.Helper()
 	if os.Getenv("DDSCTL_CALLS_TEST") == "" {
-		t.Skip("takes twenty minutes: make calls-test")
+		t.Skip("takes a quarter of an hour: make calls-test")
 	}
+	t.Parallel()
 	client := dockerEngine(t)
 	binary, err := built()
 	require.NoError(t, err)
 	root := t.TempDir()
-	s := ticketShop{filepath.Join(root, "tickets"), filepath.Join(root, "tests"), binary, client.Address()}
+	s := ticketShop{project, filepath.Join(root, "tickets"), filepath.Join(root, "tests"), binary, client.Address()}
 	require.NoError(t, os.CopyFS(s.folder, os.DirFS(repository+"testdata/tickets")))
-	t.Cleanup(func() { leftNothing(t, client, "tickets") })
+	require.NoError(t, os.WriteFile(filepath.Join(s.folder, ".env"), []byte("PROJECT="+project+"\n"), 0o600))
+	t.Cleanup(func() { leftNothing(t, client, project) })
 	return s
 }
 
@@ -73,9 +77,9 @@ func (s ticketShop) sweep(t *testing.T) (r sweep.Result) {
 // play runs a scenario on the running shop, after removing what earlier runs have broken.
 func (s ticketShop) play(t *testing.T, file string) record.Record {
 	t.Helper()
-	s.run(t, "traffic", "set", "tickets", "--pause")
-	s.run(t, "lab", "exec", "tickets", "redis", "redis-cli", "flushall")
-	s.run(t, "lab", "exec", "tickets", "db", "sh", "-c", "psql -c 'truncate orders' && truncate -s 0 /books/*")
+	s.run(t, "traffic", "set", s.project, "--pause")
+	s.run(t, "lab", "exec", s.project, "redis", "redis-cli", "flushall")
+	s.run(t, "lab", "exec", s.project, "db", "sh", "-c", "psql -c 'truncate orders' && truncate -s 0 /books/*")
 	out, _ := s.command("scenario", "run", file, "-o", "json").Output() // the verdict is in the output
 	var runs []record.Record
 	require.NoError(t, json.Unmarshal(out, &runs), "%s", out)
@@ -84,7 +88,7 @@ func (s ticketShop) play(t *testing.T, file string) record.Record {
 }
 
 func TestCallsOfATicketShopShowItsFiveFlaws(t *testing.T) {
-	s := newTicketShop(t)
+	s := newTicketShop(t, "tickets")
 	findings := s.sweep(t).Findings
 	for invariant, link := range map[string]string{
 		"no seat is held forever":               "api->redis",
@@ -98,25 +102,34 @@ func TestCallsOfATicketShopShowItsFiveFlaws(t *testing.T) {
 		})
 		require.True(t, found, "%s, because of %s", invariant, link)
 	}
+	for i, f := range findings {
+		t.Run(f.Name(), func(t *testing.T) {
+			own := newTicketShop(t, fmt.Sprint("tickets-", i+1))
+			require.NoError(t, os.CopyFS(own.tests, os.DirFS(s.tests)))
+			own.requireFailures(t, filepath.Join(own.tests, f.Name()+".yaml"))
+		})
+	}
+}
 
+// requireFailures requires that a scenario fails ten times out of ten, and only in its check after the fault.
+func (s ticketShop) requireFailures(t *testing.T, file string) {
+	t.Helper()
+	t.Cleanup(func() { s.run(t, "lab", "down", s.project) })
 	s.run(t, "lab", "up", s.folder)
-	t.Cleanup(func() { s.run(t, "lab", "down", "tickets") })
-	for _, f := range findings {
-		t.Log(f.Text)
-		for range 10 {
-			run := s.play(t, filepath.Join(s.tests, f.Name()+".yaml"))
-			require.Equal(t, expect.Fails, run.Verdict, f.Text)
-			for _, step := range run.Steps {
-				if step.Phase != "after" {
-					require.Equal(t, record.Done, step.State, "%s: %s: %s", f.Text, step.Text, step.Error)
-				}
+	for n := 1; n <= 10; n++ {
+		run := s.play(t, file)
+		require.Equal(t, expect.Fails, run.Verdict, "run %d: %+v", n, run.Steps)
+		for _, step := range run.Steps {
+			if step.Phase != "after" {
+				require.Equal(t, record.Done, step.State, "run %d: %s: %s", n, step.Text, step.Error)
 			}
 		}
+		t.Logf("run %d fails", n)
 	}
 }
 
 func TestCallsOfATicketShopShowNothingOnceItIsFixed(t *testing.T) {
-	s := newTicketShop(t)
+	s := newTicketShop(t, "tickets-fixed")
 	for _, file := range []string{"api.py", "loyalty.py", "worker.py"} {
 		require.NoError(t, os.Rename(filepath.Join(s.folder, "fixed", file), filepath.Join(s.folder, file)))
 	}
