@@ -3,9 +3,11 @@
 package agent_test
 
 import (
+	"bufio"
 	"fmt"
 	"io"
 	"math"
+	"net"
 	"net/http"
 	"os"
 	"regexp"
@@ -35,17 +37,19 @@ func TestTheCostOfAFaultOnRequests(t *testing.T) {
 	toxic := plain.openShop(t, false)
 	toxic.address = startToxiproxy(t, plain.Lab, os.Getenv("DDSCTL_BENCH_TOXIPROXY"), toxic.address)[0]
 
-	const requests = 300
+	const requests, connections = 300, 20
 	ways, shops := []string{with, toxiproxy}, map[string]*shop{with: s, toxiproxy: toxic}
 	for round := range rounds + 1 { // the first one is a warm-up
 		for i := range ways {
 			way := ways[(round+i)%len(ways)]
-			if took := shops[way].medianRequest(t, requests); round > 0 {
-				fmt.Printf("request %s %.9f\n", way, took.Seconds())
+			open, fresh := shops[way].medianRequest(t, requests), shops[way].medianFirstRequest(t, connections)
+			if round > 0 {
+				fmt.Printf("request %s %.9f %.9f\n", way, open.Seconds(), fresh.Seconds())
 			}
 		}
 	}
-	require.Equal(t, (rounds+1)*requests, c.state(t, id).Hits.Seen, "each request has passed the fault")
+	sent := (rounds + 1) * (requests + connections)
+	require.Equal(t, sent, c.state(t, id).Hits.Seen, "each request has passed the fault")
 
 	const size = 1 << 30
 	before := c.peakMemory(t)
@@ -56,7 +60,7 @@ func TestTheCostOfAFaultOnRequests(t *testing.T) {
 	got, err := io.Copy(io.Discard, response.Body)
 	require.NoError(t, err)
 	require.EqualValues(t, size, got)
-	require.Equal(t, (rounds+1)*requests+1, c.state(t, id).Hits.Seen)
+	require.Equal(t, sent+1, c.state(t, id).Hits.Seen)
 	more := c.peakMemory(t) - before
 	require.Less(t, more, 32<<20)
 	fmt.Printf("memory %.0f\n", math.Ceil(float64(more)/1e6))
@@ -72,6 +76,27 @@ func (s *shop) medianRequest(t *testing.T, n int) time.Duration {
 		took[i] = time.Since(begin)
 		require.Equal(t, "200 ok", got)
 	}
+	slices.Sort(took)
+	return took[n/2]
+}
+
+// medianFirstRequest returns the median time of n requests that each open a connection.
+func (s *shop) medianFirstRequest(t *testing.T, n int) time.Duration {
+	took := make([]time.Duration, n)
+	s.town.Nodes["a"].Do(t, func() error {
+		for i := range took {
+			begin := time.Now()
+			conn, err := net.Dial("tcp", s.address)
+			if err != nil {
+				return err
+			}
+			got := (&customer{conn, bufio.NewReader(conn)}).post("/other")
+			took[i] = time.Since(begin)
+			conn.Close()
+			require.Equal(t, "200 ok", got)
+		}
+		return nil
+	})
 	slices.Sort(took)
 	return took[n/2]
 }

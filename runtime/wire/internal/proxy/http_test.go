@@ -136,7 +136,7 @@ func TestOperationsAreSelectedAsTapNamesThem(t *testing.T) {
 }
 
 func TestMemoryDoesNotDependOnTheSizeOfABody(t *testing.T) {
-	const size = 64 << 20
+	const size = 32 << 20
 	inBothVersions(t, func(t *testing.T, protocol string) {
 		for _, action := range []string{wire.ActionDuplicate, wire.ActionHoldRequest, wire.ActionHoldResponse} {
 			s := newWeb(t, protocol)

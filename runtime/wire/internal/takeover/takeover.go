@@ -203,10 +203,17 @@ func (p *Proxy) recognize(s *segment, first bool) string {
 	if protocol == "postgresql" && s.length == asksForEncryption {
 		return ""
 	}
-	if own := p.senders[s.ends]; protocol == "" && (first || own != nil && own.turns >= maxTurns) {
+	own := p.senders[s.ends]
+	if protocol == "" && (first || own != nil && own.turns >= maxTurns && !isFrame(s)) {
 		return telemetry.ProtocolUnknown
 	}
 	return protocol
+}
+
+// isFrame reports whether a segment may begin with a frame of HTTP/2, such as a ping between two requests.
+func isFrame(s *segment) bool {
+	h, err := http2.ReadFrameHeader(bytes.NewReader(s.Payload))
+	return err == nil && h.Type <= http2.FrameContinuation && h.Length < s.length
 }
 
 const (

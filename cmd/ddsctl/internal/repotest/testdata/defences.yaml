@@ -127,6 +127,13 @@ Reading requests:
   - TestRequestsAreReadOnceOnTheLinksOfTheCounters
   - FuzzPackets
 
+Faults on requests:
+  - TestTheProxyHasNoPortAndSeesNoOtherLink
+  - TestEncryptedAndUnknownLinksAreLeftAloneAndRefused
+  - TestMemoryDoesNotDependOnTheSizeOfABody
+  - FuzzUnselectedBytesPassUnchanged
+  - TestAfterTheWireIsKilledTheLinkWorks
+
 Temporary helpers:
   - TestAProgramBesideANodeHasOnlyTheCapabilitiesThatItNeeds
   - TestTheLoopbackHelperCanOnlyReadPackets
