@@ -19,7 +19,7 @@ func Wire(offers wire.Capabilities, err error) []Result {
 		queues  = "use an engine whose kernel has CONFIG_NFT_QUEUE or CONFIG_NET_SCH_NETEM; the other faults work"
 		bridges = "run `sudo modprobe br_netfilter` on the engine's machine; the other faults work"
 		packets = "use an engine that grants the capability NET_RAW and whose kernel has CONFIG_PACKET; faults work"
-		proxies = "use a container engine whose kernel has CONFIG_NFT_QUEUE and CONFIG_NFT_DUP_IPV4; the other faults work"
+		proxies = "use a container engine whose kernel has CONFIG_NFT_QUEUE and CONFIG_NFT_DUP_IPV4; other faults work"
 	)
 	var results []Result
 	for _, part := range []struct {

@@ -41,8 +41,8 @@ type RequestFault struct {
 	// Operation selects requests by their name in `ddsctl tap`. * stands for any text, and {name} for one segment of a
 	// path. "" selects all.
 	Operation string `json:"operation,omitempty"`
-	// Nth selects only the request with this number, and First those up to this number. They count the requests with the
-	// Operation since the injection, from 1.
+	// Nth selects only the request with this number, and First those up to this number. They count the requests with
+	// the Operation since the injection, from 1.
 	Nth   int `json:"nth,omitempty"`
 	First int `json:"first,omitempty"`
 	// Status and Body are the answer of ActionError. The default status is 503, UNAVAILABLE or ERR.

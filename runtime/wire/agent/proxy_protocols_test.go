@@ -149,7 +149,8 @@ func TestAKernelThatCannotDivertConnectionsRefusesAFaultOnRequests(t *testing.T)
 	require.NoError(t, err)
 	require.False(t, offers.Proxy.Available())
 	_, err = c.Inject(t.Context(), wire.Fault{
-		Kind: wire.Request, From: []string{"a"}, To: []string{"b"}, Request: &wire.RequestFault{Action: wire.ActionError},
+		Kind: wire.Request, From: []string{"a"}, To: []string{"b"},
+		Request: &wire.RequestFault{Action: wire.ActionError},
 	})
 	require.ErrorContains(t, err, "cannot apply faults on requests: nft dup")
 	require.NotEmpty(t, hint.Of(err))

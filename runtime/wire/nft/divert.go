@@ -117,10 +117,15 @@ func (f family) diversion(layer Layer, queue Queue, bridges map[netip.Prefix]net
 	masking := Rule{fromLoopback(), isMark(ProxyMark), f.toggleAddress(), accept()}
 	local := []Rule{masking, {fromLoopback(), accept()}}
 	unmask := at("proxy_unmask", f.layer(), afterRaw, masking)
+	// A SYN is never diverted: it could open a connection to a service of this machine.
+	opening := slices.Concat(tcp, Rule{isOpening(), accept()})
 	if layer != Bridge {
-		local = append(local, slices.Concat(diverted, Rule{setMark(ProxyMark), f.toLoopback(), drop()}))
+		local = append(local, opening,
+			slices.Concat(diverted, Rule{setMark(ProxyMark), f.toLoopback(), drop()}))
 		gate = slices.Insert(gate, 0, Rule{fromLoopback(), accept()})
-		return []Chain{at("proxy_gate", layer, routedGate, gate...), at("proxy_local", layer, routedDivert, local...), unmask}
+		return []Chain{
+			at("proxy_gate", layer, routedGate, gate...), at("proxy_local", layer, routedDivert, local...), unmask,
+		}
 	}
 	// Without br_netfilter, only packets for the bridge itself reach the layer of the family.
 	var up []Rule
@@ -131,6 +136,7 @@ func (f family) diversion(layer Layer, queue Queue, bridges map[netip.Prefix]net
 		}
 	}
 	slices.SortFunc(up, func(a, b Rule) int { return strings.Compare(a.String(), b.String()) })
+	up = slices.Insert(up, 0, opening)
 	local = append(local, Rule{isMark(ProxyMark), f.toLoopback(), drop()})
 	return []Chain{
 		at("proxy_gate", Bridge, bridgeGate, gate...), at("proxy_up", Bridge, bridgeDivert, up...),
@@ -163,7 +169,8 @@ func (f family) toggleAddress() Statement {
 			Mask: slices.Repeat([]byte{0xff}, int(size)), Xor: bit,
 		},
 		&expr.Payload{
-			OperationType: expr.PayloadWrite, SourceRegister: firstRegister, Base: load.Base, Offset: load.Offset, Len: size,
+			OperationType: expr.PayloadWrite, SourceRegister: firstRegister,
+			Base: load.Base, Offset: load.Offset, Len: size,
 		},
 	}}
 }

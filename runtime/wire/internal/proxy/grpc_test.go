@@ -113,7 +113,8 @@ func TestARetiredConnectionEndsAfterItsStreams(t *testing.T) {
 	}
 	next()
 	s.opened()[0].Retire()
-	require.Eventually(t, func() bool { return s.add() == "failed" || len(s.opened()) == 2 }, time.Minute, time.Millisecond)
+	changed := func() bool { return s.add() == "failed" || len(s.opened()) == 2 }
+	require.Eventually(t, changed, time.Minute, time.Millisecond)
 	require.Len(t, s.opened(), 2, "no call fails")
 	next()
 	close(s.events)

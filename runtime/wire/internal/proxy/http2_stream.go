@@ -101,7 +101,8 @@ func (s *stream) answer(complete bool) error {
 	} else {
 		body, contentType := s.hit.errorBody()
 		bare := body == "" || s.head
-		frames = append(frames, headers(bare, ":status", strconv.Itoa(s.hit.errorStatus()), "content-type", contentType))
+		status := strconv.Itoa(s.hit.errorStatus())
+		frames = append(frames, headers(bare, ":status", status, "content-type", contentType))
 		if !bare {
 			frames = append(frames, frame{kind: http2.FrameData, data: []byte(body), last: true})
 			s.owe(s.client, len(body))

@@ -109,7 +109,9 @@ func TestEveryActionInHTTP(t *testing.T) {
 func TestAnErrorHasTheGivenStatusAndBody(t *testing.T) {
 	inBothVersions(t, func(t *testing.T, protocol string) {
 		s := newWeb(t, protocol)
-		s.inject(t, wire.RequestFault{Action: wire.ActionError, Operation: "* /orders/{id}", Status: "409", Body: `{"a":1}`})
+		s.inject(t, wire.RequestFault{
+			Action: wire.ActionError, Operation: "* /orders/{id}", Status: "409", Body: `{"a":1}`,
+		})
 		require.Equal(t, `409 {"a":1}`, s.ask("PUT", "/orders/17", io.LimitReader(zeros{}, 100_000)))
 		require.Equal(t, "409 ", s.ask("HEAD", "/orders/17", nil))
 		require.Equal(t, "200 ", s.ask("HEAD", "/orders", nil))
@@ -147,7 +149,8 @@ func TestMemoryDoesNotDependOnTheSizeOfABody(t *testing.T) {
 			})
 			runtime.GC()
 			before, peak := heapSize(), uint64(0)
-			response, err := s.client.Post("http://"+s.address+"/echo", "", sampled{io.LimitReader(zeros{}, size), &peak})
+			body := sampled{io.LimitReader(zeros{}, size), &peak}
+			response, err := s.client.Post("http://"+s.address+"/echo", "", body)
 			require.NoError(t, err)
 			got, err := io.Copy(io.Discard, sampled{response.Body, &peak})
 			require.NoError(t, err)

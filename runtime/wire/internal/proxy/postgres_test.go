@@ -16,7 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
-// database speaks PostgreSQL's protocol. Each INSERT or COMMIT adds one to a number, and returns it as its count of rows.
+// database speaks PostgreSQL's protocol. Each INSERT or COMMIT adds one to a number, which is its count of rows.
 type database struct{ commits atomic.Int64 }
 
 func (d *database) execute(statement string) *pgproto3.CommandComplete {

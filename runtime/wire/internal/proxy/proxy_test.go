@@ -49,7 +49,9 @@ func newLink(t *testing.T, protocol, server string) *link {
 	return l
 }
 
-func (l *link) serve(ctx context.Context, name string, client *net.TCPConn, dial func(context.Context) (net.Conn, error)) {
+type dialer = func(context.Context) (net.Conn, error)
+
+func (l *link) serve(ctx context.Context, name string, client *net.TCPConn, dial dialer) {
 	defer client.Close()
 	server, err := dial(ctx)
 	if err != nil {
@@ -151,7 +153,8 @@ func checkSharedActions(t *testing.T, start func(*testing.T) counter) {
 	})
 	t.Run("pieces make up the response", func(t *testing.T) {
 		c := start(t)
-		rule := c.inject(t, wire.RequestFault{Action: wire.ActionPieces, Operation: c.operation}, delay(time.Millisecond))
+		rule := c.inject(t, wire.RequestFault{Action: wire.ActionPieces, Operation: c.operation},
+			delay(time.Millisecond))
 		require.Equal(t, []string{"1", "2"}, []string{c.add(), c.add()})
 		require.Equal(t, 2, rule.Hits().Count)
 	})

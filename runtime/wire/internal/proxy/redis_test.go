@@ -42,7 +42,9 @@ func TestEveryActionInRedis(t *testing.T) {
 
 func TestEachReplyOfAPipelineStaysInItsPlace(t *testing.T) {
 	_, l, pool := newRedis(t)
-	l.inject(t, wire.RequestFault{Action: wire.ActionError, Operation: "INCR", Nth: 2, Status: "LOADING", Body: "a\r\nb"})
+	l.inject(t, wire.RequestFault{
+		Action: wire.ActionError, Operation: "INCR", Nth: 2, Status: "LOADING", Body: "a\r\nb",
+	})
 	l.inject(t, wire.RequestFault{Action: wire.ActionDuplicate, Operation: "INCR", Nth: 3})
 	conn := pool.Get()
 	defer conn.Close()

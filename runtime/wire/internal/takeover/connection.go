@@ -150,8 +150,8 @@ const (
 	// ackTimeout is how long packets wait for the last acknowledgements. Linux delays them by 40 ms.
 	ackTimeout = 100 * time.Millisecond
 	maxWaiting = 1024
-	// strayTime is how long the sockets stay for packets that were already on their way to them. The kernel would answer
-	// these with a reset.
+	// strayTime is how long the sockets stay for packets that were already on their way to them. The kernel would
+	// answer these with a reset.
 	strayTime = 20 * time.Millisecond
 )
 
@@ -235,11 +235,12 @@ func (p *Proxy) dialFrom(ctx context.Context, from, to netip.AddrPort) (net.Conn
 		_ = p.table.Divert(from, to, false) // fails only if it was not diverted
 		p.dialing.Delete(from)
 	}
-	dialer := net.Dialer{LocalAddr: net.TCPAddrFromAddrPort(from), Control: func(_, _ string, raw syscall.RawConn) error {
+	dialer := net.Dialer{LocalAddr: net.TCPAddrFromAddrPort(from)}
+	dialer.Control = func(_, _ string, raw syscall.RawConn) error {
 		var failure error
 		err := raw.Control(func(fd uintptr) { failure = disguise(int(fd), from.Addr().Is6()) })
 		return errors.Join(err, failure, p.table.Divert(from, to, true))
-	}}
+	}
 	conn, err := dialer.DialContext(ctx, "tcp", to.String())
 	if err != nil {
 		release()

@@ -149,7 +149,8 @@ func restore(fd int, own, peer side) error {
 	set := func(option int, values ...uint32) error {
 		return unix.SetsockoptString(fd, unix.IPPROTO_TCP, option, words(values...))
 	}
-	if err := errors.Join(disguise(fd, own.address.Addr().Is6()), set(unix.TCP_REPAIR, unix.TCP_REPAIR_ON)); err != nil {
+	v6 := own.address.Addr().Is6()
+	if err := errors.Join(disguise(fd, v6), set(unix.TCP_REPAIR, unix.TCP_REPAIR_ON)); err != nil {
 		return err // connect would send a SYN
 	}
 	if err := errors.Join(

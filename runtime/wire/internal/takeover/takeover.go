@@ -115,7 +115,9 @@ func (p *Proxy) Pairs() map[wire.Pair]bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.pairs = p.needed()
-	maps.DeleteFunc(p.senders, func(e ends, _ *sender) bool { return !p.pairs[e.pair()] && !p.pairs[e.pair().Reverse()] })
+	maps.DeleteFunc(p.senders, func(e ends, _ *sender) bool {
+		return !p.pairs[e.pair()] && !p.pairs[e.pair().Reverse()]
+	})
 	return p.pairs
 }
 
