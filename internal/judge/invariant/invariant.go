@@ -1,4 +1,5 @@
-// Package invariant measures the invariants of a lab, and tells a new violation from one that an earlier fault has left.
+// Package invariant measures the invariants of a lab, and tells a new violation from one that an earlier fault has
+// left.
 package invariant
 
 import (

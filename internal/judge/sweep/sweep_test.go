@@ -122,7 +122,8 @@ func TestEachFlawIsFoundAtItsCallsAndNowhereElse(t *testing.T) {
 			r := sweepOf(t, s, options(counted(chargedTwice), counted(heldForever)))
 			require.Equal(t, []string{
 				`if the response of api → redis SETNX is lost, "no seat is held forever" breaks (measured: 1)`,
-				`if the response of api → payments POST /charge is lost, "no order is charged twice" breaks (measured: 1)`,
+				`if the response of api → payments POST /charge is lost, ` +
+					`"no order is charged twice" breaks (measured: 1)`,
 			}, texts(r))
 			require.ElementsMatch(t, []string{
 				"lose-response api → redis SETNX", "kill-after api → redis SETNX", "kill-before api → redis EXPIRE",
@@ -329,13 +330,18 @@ func TestTheBudgetAndAnInterruptionLeaveTriesOut(t *testing.T) {
 }
 
 func TestALabThatCannotShowAnythingIsRefused(t *testing.T) {
+	failing := func(*process) error { return errBroken }
+	leaking := func(p *process) error {
+		p.add(heldForever, 1)
+		return nil
+	}
 	noTraffic := format.Invariant{Name: "few errors", Expect: "errors < 1%"}
 	for problem, c := range map[string]struct {
 		checkout  func(*process) error
 		invariant format.Invariant
 	}{
-		"POST /checkout: it fails without a fault": {func(*process) error { return errBroken }, counted(heldForever)},
-		"breaks the invariant":                     {func(p *process) error { p.add(heldForever, 1); return nil }, counted(heldForever)},
+		"POST /checkout: it fails without a fault": {failing, counted(heldForever)},
+		"breaks the invariant":                     {leaking, counted(heldForever)},
 		"no invariant that can be measured":        {correct, noTraffic},
 	} {
 		bubble(t, problem, func(t *testing.T) {
