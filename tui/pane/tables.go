@@ -58,6 +58,11 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 		}
 		return write(*v), cell.In(cell.Plain)
 	}
+	metrics := func(r cell.Region, x, y, w, row int, base cell.Style) {
+		text, style := tells(nodes[row], faulted, w)
+		style.BG = base.BG
+		r.Text(x, y, text, style, w)
+	}
 	columns := []column{
 		textColumn("NODE", wide, 0, false, func(i int) (string, cell.Style) {
 			symbol, _, style := mark(i)
@@ -90,11 +95,7 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 				chart.Spark(r, x, y, w, filled(&h.CPU, w), cell.In(cell.First).On(base.BG))
 			}
 		}},
-		{title: "METRICS", width: 13, rank: 3, grow: true, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
-			text, style := tells(nodes[row], faulted, w)
-			style.BG = base.BG
-			r.Text(x, y, text, style, w)
-		}},
+		{title: "METRICS", width: 13, rank: 3, grow: true, draw: metrics},
 	}
 	row := slices.IndexFunc(nodes, func(n telemetry.Node) bool { return n.Name == selected })
 	return table(r, columns, len(nodes), row, scroll)

@@ -33,12 +33,15 @@ func TestARetryStormShowsItsRatesAndItsCause(t *testing.T) {
 
 func TestALinkSaysWhatIsKnownAboutItsRequests(t *testing.T) {
 	for want, r := range map[string]telemetry.Requests{
-		"60/s  ✗ 26 %  p99 2.1s": {Protocol: "http", Rate: 60, ErrorRate: new(0.26), Latency: telemetry.Latency{P99: 2.1}},
-		"TLS  60/s":              {Protocol: telemetry.ProtocolTLS, Rate: 60},
-		"unknown  60/s":          {Protocol: telemetry.ProtocolUnknown, Rate: 60},
-		"~9k/s":                  {Protocol: "redis", Rate: 9000, Sampled: 0.25},
-		"checks  2/s":            {Protocol: "http", Rate: 2, Operations: []telemetry.Operation{{Name: "GET /readyz", Rate: 2}}},
-		"7 waiting 3s":           {Protocol: "http", Waiting: 7, LongestWait: 3, Latest: telemetry.Counts{Period: 2 * synth.Interval}},
+		"60/s  ✗ 26 %  p99 2.1s": {Protocol: "http", Rate: 60, ErrorRate: new(0.26),
+			Latency: telemetry.Latency{P99: 2.1}},
+		"TLS  60/s":     {Protocol: telemetry.ProtocolTLS, Rate: 60},
+		"unknown  60/s": {Protocol: telemetry.ProtocolUnknown, Rate: 60},
+		"~9k/s":         {Protocol: "redis", Rate: 9000, Sampled: 0.25},
+		"checks  2/s": {Protocol: "http", Rate: 2,
+			Operations: []telemetry.Operation{{Name: "GET /readyz", Rate: 2}}},
+		"7 waiting 3s": {Protocol: "http", Waiting: 7, LongestWait: 3,
+			Latest: telemetry.Counts{Period: 2 * synth.Interval}},
 	} {
 		m := topology.NewMemory()
 		m.Update(telemetry.Snapshot{Nodes: []telemetry.Node{{Name: "a", Service: "a"}, {Name: "b", Service: "b"}},
