@@ -167,7 +167,7 @@ explore-test: setup build ## let `ddsctl explore` find the planted flaws of thre
 
 .PHONY: calls-test
 calls-test: setup ## let `ddsctl explore --calls` find five planted flaws, and repeat each saved scenario ten times (15 minutes)
-	DDSCTL_CALLS_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestCallsOfATicketShop' -count=1 -parallel 3 -timeout 90m -v
+	DDSCTL_CALLS_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestCallsOfATicketShop' -count=1 -parallel 2 -timeout 90m -v
 
 .PHONY: author-test
 author-test: setup ## let `ddsctl lab test` find the planted mistakes of a lab and of a program (a minute)
