@@ -66,8 +66,14 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 		f.victims[c.to] = true
 		return
 	}
-	if other := f.lab.servedCaller(c, s); other != nil {
+	other := f.lab.servedCaller(c, s)
+	if other != nil {
 		s.why = ", while " + c.to.Name + " serves " + other.Name + " as usual"
+	}
+	if s.Kind == Slow && f.lab.noise >= busyDelay && !c.faulty {
+		s.why += "; the machine is busy, which may be the cause"
+	}
+	if other != nil {
 		f.cutOff[c.from] = cmp.Or(f.cutOff[c.from], callersMark(s))
 		return
 	}
@@ -77,20 +83,14 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 // explains returns the symptom with which a node's call explains the symptom of one of its callers. That is reason
 // enough, so the call needs no past. But what it has always done explains nothing.
 func (l *lab) explains(next, caller *link, s Symptom) Symptom {
-	why := ", which holds up " + caller.to.Name
+	why := ", which troubles the requests from " + caller.from.Name + " to " + caller.to.Name
 	if l.harm != "" {
 		why = ", and " + l.harm
 	}
 	if s.operation == "connect" {
 		return Symptom{}
 	}
-	const (
-		minPart   = 0.1 // of the caller's failures: a node may spread its calls over many others
-		minGrowth = 1.25
-	)
-	failed, worst := next.failures()
-	callersFailed, _ := caller.failures()
-	if s.Kind != Slow && failed > 0 && next.failsAtAll() && failed >= minPart*callersFailed {
+	if worst, passedOn := next.passesFailuresTo(caller); passedOn && s.Kind != Slow {
 		return next.failing(worst).because(why)
 	}
 	if wait := next.overdue(); wait > 0 && wait >= s.delay/2 {
@@ -99,6 +99,7 @@ func (l *lab) explains(next, caller *link, s Symptom) Symptom {
 	if s.delay < minDelay {
 		return Symptom{}
 	}
+	const minGrowth = 1.25
 	repeated := 1.0 // how often each request of the caller needs the call
 	if rate, _ := caller.to.work(); s.Kind == Slow && rate > 0 {
 		repeated = max(1, next.work()/rate)
@@ -118,6 +119,22 @@ func (l *lab) explains(next, caller *link, s Symptom) Symptom {
 		return next.slowTail(grown).because(why)
 	}
 	return Symptom{}
+}
+
+// passesFailuresTo reports whether the failures on a link can be those of a caller, and which operation has the most.
+// New failures need new ones to explain them.
+func (c *link) passesFailuresTo(caller *link) (operation, bool) {
+	const minPart = 0.1 // of the caller's failures: a node may spread its calls over many others
+	failed, worst := c.newFailures()
+	callers, _ := caller.newFailures()
+	if usual, _ := caller.failures(); callers == 0 && usual > 0 {
+		failed, worst = c.failures()
+		callers = usual
+	}
+	if callers == 0 && c.Unanswered < failed/2 { // the caller only waits, which quick errors do not explain
+		return worst, false
+	}
+	return worst, failed > 0 && c.failsAtAll() && failed >= minPart*callers
 }
 
 // servedCaller returns another caller that the target of a link serves well, or nil. The trouble is then on the way

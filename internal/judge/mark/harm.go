@@ -1,7 +1,6 @@
 package mark
 
 import (
-	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -13,14 +12,15 @@ import (
 // Users are the lab's workloads or, if it has no client, the callers on the host. They are harmed if their requests
 // fail, which includes timeouts. Without a past, nothing tells whether a latency is too long.
 
-// failedShare returns the fraction of a workload's requests that fail, or 0 if these are too few to matter.
+// failedShare returns the fraction of a workload's requests that fail, or 0 unless that is clearly more than minErrors.
 func failedShare(t telemetry.Traffic) float64 {
 	period := 1.0
 	if t.Steady != nil {
 		period = t.Steady.Period.Seconds()
 	}
 	t = t.Steadied()
-	if t.ErrorRate() < minErrors || (t.Achieved-t.Succeeded)*period < minFailures {
+	requests := t.Achieved * period
+	if t.ErrorRate()*requests < minFailures || !clearlyMore(t.ErrorRate(), requests, minErrors, enoughRequests) {
 		return 0
 	}
 	return t.ErrorRate()
@@ -43,12 +43,7 @@ func (l *lab) findHarm() string {
 
 // failsAtAll reports whether enough of a link's work fails to matter, whatever its past.
 func (c *link) failsAtAll() bool {
-	failed := 0.0
-	for _, o := range c.operations {
-		if !o.check {
-			failed += o.Rate * o.ErrorRate
-		}
-	}
+	failed, _ := c.failures()
 	return failed >= minErrors*c.ease()*c.work() && c.count(failed) >= minFailures*c.ease()
 }
 
@@ -61,10 +56,8 @@ func (l *lab) harmOn(c *link) Symptom {
 	case c.silence >= minWait && c.overdue() > 0:
 		return c.waiting().because(", and " + l.harm)
 	case c.failsAtAll():
-		worst := slices.MaxFunc(c.operations, byFailedWork)
-		s := c.failing(worst).because(why)
-		s.share = max(s.share, worst.Rate*worst.ErrorRate/c.work())
-		return s
+		_, worst := c.failures()
+		return c.failing(worst).because(why)
 	case c.ErrorRate != nil && c.Rate > 0: // the server has not failed, even if users dislike its responses
 		return Symptom{}
 	}
@@ -77,16 +70,6 @@ func (l *lab) harmOn(c *link) Symptom {
 		}
 	}
 	return Symptom{}
-}
-
-func byFailedWork(a, b operation) int {
-	failed := func(o operation) float64 {
-		if o.check {
-			return 0
-		}
-		return o.Rate * o.ErrorRate
-	}
-	return cmp.Compare(failed(a), failed(b))
 }
 
 // isOnlyTarget reports whether a workload sends all its requests to a node.

@@ -122,6 +122,7 @@ func (l *lab) add(c *link, seen telemetry.Link) {
 		c.operations = operationsOf(c.Requests)
 	}
 	c.listen(l.seconds)
+	c.countWork(l.seconds)
 	l.links = append(l.links, c)
 	c.from.out = append(c.from.out, c)
 	c.to.in = append(c.to.in, c)
@@ -176,12 +177,13 @@ func (n *node) isClient() bool { return n.Role == "client" || n.Kind == engine.H
 // isUser reports whether a node's requests are those of users.
 func (n *node) isUser() bool { return n.isClient() || n.Name == host }
 
-// work returns the requests per second that a node gets, without checks and without those of its peers.
+// work returns the requests per second that a node gets, without checks and without those of its peers, and for how
+// many seconds they have been counted.
 func (n *node) work() (rate, period float64) {
 	for _, c := range n.in {
-		if r := c.work(); !c.broken && !c.internal() && r > 0 {
-			rate += r
-			period = min(cmp.Or(period, c.Period.Seconds()), c.Period.Seconds())
+		if !c.broken && !c.internal() && c.recentWork > 0 {
+			rate += c.recentWork
+			period = min(cmp.Or(period, c.counted), c.counted)
 		}
 	}
 	return rate, period
@@ -225,13 +227,15 @@ type machine struct {
 // smoothing is the weight of the latest Snapshot in an average over a few.
 const smoothing = 0.4
 
+// busyDelay is the delay in seconds that any request may have on a busy machine.
+const busyDelay = 0.25
+
 // noise returns the delay in seconds that the load explains.
 func (m *machine) noise(s telemetry.Snapshot) float64 {
 	const (
-		busy      = 0.8
-		busyDelay = 0.25
-		fading    = 0.9 // per Snapshot: the figures on links cover several seconds
-		hops      = 3   // how often a request may have to wait
+		busy   = 0.8
+		fading = 0.9 // per Snapshot: the figures on links cover several seconds
+		hops   = 3   // how often a request may have to wait
 	)
 	if s.Busy != nil {
 		m.busy += smoothing * (*s.Busy - m.busy)

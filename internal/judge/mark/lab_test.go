@@ -2,6 +2,7 @@ package mark_test
 
 import (
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -57,7 +58,8 @@ func (c call) link(age int) telemetry.Link {
 		r.Rate += o.Rate
 		failed += o.Rate * o.ErrorRate
 	}
-	r.Latest = telemetry.Counts{Period: interval, Sent: uint64(r.Rate), Ended: uint64(r.Rate), Failed: uint64(failed)}
+	count := func(rate float64) uint64 { return uint64(math.Ceil(rate * interval.Seconds())) }
+	r.Latest = telemetry.Counts{Period: interval, Sent: count(r.Rate), Ended: count(r.Rate), Failed: count(failed)}
 	if r.Operations = c.operations; len(c.operations) > 0 {
 		usual := c.operations[0].Typical
 		r.Latency = telemetry.Latency{P50: usual, P90: max(usual, c.tail), P99: max(usual, c.tail)}

@@ -102,7 +102,7 @@ func (s *settled) see(now Mark) {
 		needed = 0
 	case now.Kind == "":
 		needed = disappearAfter
-	case now.Kind == Slow || now.Kind == SlowLink:
+	case now.Kind == Slow || now.Kind == SlowLink || now.Kind == Hot:
 		needed = appearAfterSlow
 	}
 	if s.dissent++; s.dissent >= needed {

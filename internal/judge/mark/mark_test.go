@@ -37,8 +37,13 @@ func TestAFigureWithoutAReasonIsNoMark(t *testing.T) {
 	optional := op("GET /promotion", 2, 0.7, 0.002)
 	slow := during(10, get("client>web", 20, 0, 0.1), get("web>db", 20, 0, 0.1))
 	for name, phases := range map[string][]phase{
-		"always slow":          {during(60, get("client>web", 20, 0, 2))},
-		"always failing":       {during(60, front, get("web>db", 20, 0.35, 0.002))},
+		"always slow":            {during(60, get("client>web", 20, 0, 2))},
+		"always failing":         {during(60, front, get("web>db", 20, 0.35, 0.002))},
+		"the usual few failures": {during(60, get("client>web", 20, 0.06, 0.004), get("web>db", 20, 0.06, 0.002))},
+		"rates of different periods": {during(10, shardA, shardB, get("web>shard-c", 30, 0, 0.02)),
+			during(3, shardA, shardB, get("web>shard-c", 30, 0, 0.02)).with(func(s *telemetry.Snapshot) {
+				s.Links[2].Requests.Operations = []telemetry.Operation{op("GET", 90, 0, 0.02)}
+			})},
 		"a single error":       {healthy, during(10, front, get("web>db", 2, 0.1, 0.002))},
 		"a short pause":        {healthy, during(1, front, get("web>db", 20, 0, 0.5)), healthy},
 		"a slow start":         {during(5, get("client>web", 20, 0.02, 1)), healthy},
@@ -84,15 +89,20 @@ func TestAMarkNamesTheCauseAndItsReason(t *testing.T) {
 			"web fails 50 %"},
 		"errors beside those that db has always had": {[]phase{during(10, front, get("web>db", 20, 0.35, 0.002)),
 			during(5, get("client>web", 20, 0.5, 0.004), get("web>db", 20, 0.35, 0.002))}, "web fails 50 %"},
+		"more errors than usual": {[]phase{during(10, front, get("web>db", 20, 0.04, 0.002)),
+			during(5, get("client>web", 20, 0.5, 0.004), get("web>db", 20, 0.5, 0.002))}, "db fails 50 %"},
 		"users on the host": {[]phase{during(5, get("host>web", 20, 1, 0.004), get("web>db", 20, 1, 0.002))},
 			"db fails 100 %"},
 		"slower than before": {[]phase{healthy, during(5, get("client>web", 20, 0, 0.3), get("web>db", 20, 0, 0.3))},
 			"db slow: 300ms | GET requests from web to db take 300ms, instead of 2ms before."},
+		"much slower on a busy machine": {[]phase{healthy, during(5, front, get("web>db", 20, 0, 1)).
+			with(func(s *telemetry.Snapshot) { s.Busy = new(0.95) })},
+			"db slow: 1s | GET requests from web to db take 1s, instead of 2ms before; the machine is busy"},
 		"one operation is slower": {[]phase{during(10, calls("web>db", read, op("SET", 5, 0, 0.002))),
 			during(5, calls("web>db", read, op("SET", 5, 0, 0.2)))}, "db slow: 200ms | SET requests"},
 		"many calls are a little slower": {[]phase{during(10, front, get("web>db", 200, 0, 0.0002)),
 			during(5, get("client>web", 20, 0, 0.1), get("web>db", 200, 0, 0.01))},
-			"db slow: 10ms | GET requests from web to db take 10ms, which holds up web."},
+			"db slow: 10ms | GET requests from web to db take 10ms, which troubles the requests from client to web."},
 		"lost packets": {[]phase{healthy, during(5, front, back.with(func(c *call) { c.tail = 0.21 }))},
 			"db slow: 210ms | A tenth of the requests from web to db take more than 210ms, instead of 2ms before."},
 		"timeouts without a past": {[]phase{during(5, timeouts("client>web", 20, 1), get("web>db", 20, 0, 2))},

@@ -1,6 +1,7 @@
 package mark
 
 import (
+	"cmp"
 	"math"
 	"time"
 
@@ -14,6 +15,9 @@ type linkState struct {
 	// In seconds: for how long requests have waited without any response, for how long more of them have waited than
 	// usual, and for how long the link has had a symptom that harms nobody.
 	silence, backlog, harmless float64
+	// recentWork is the rate of the requests that are not checks, over the last counted seconds. The rates in a
+	// Snapshot cannot be compared, because each link has a period of its own.
+	recentWork, counted float64
 }
 
 // past is what a link is like while it is healthy.
@@ -149,6 +153,31 @@ func (c *link) listen(seconds float64) {
 	c.backlog += period
 	if c.Waiting <= c.open {
 		c.backlog = 0
+	}
+}
+
+// countWork updates recentWork.
+func (c *link) countWork(seconds float64) {
+	const within = 8 // seconds
+	if c.counted == 0 {
+		c.recentWork = c.work()
+		c.counted = min(c.Period.Seconds(), within)
+		return
+	}
+	rate := float64(c.Latest.Sent) / cmp.Or(c.Latest.Period.Seconds(), seconds)
+	checks := 0.0
+	for _, o := range c.operations {
+		if o.check {
+			checks += o.Rate
+		}
+	}
+	if checks > 0 {
+		rate *= c.work() / (c.work() + checks)
+	}
+	c.counted = min(c.counted+seconds, within)
+	c.recentWork += min(1, seconds/c.counted) * (rate - c.recentWork)
+	if c.Rate == 0 {
+		c.recentWork = 0
 	}
 }
 

@@ -88,14 +88,14 @@ func (l *lab) differs(c *link, peers map[task]*peerFigures) Symptom {
 
 // works reports whether a link carries work, and gets timely responses.
 func (l *lab) works(c *link) bool {
-	failed, _ := c.failures()
+	failed, _ := c.newFailures()
 	answered := c.count(c.work()) >= minTimed && c.silence == 0 && c.LongestWait < longWait
 	return answered && !c.broken && failed < minErrors*c.work()
 }
 
 // Limits for a node that is hot, as multiples of the mean rate of its peers.
 const (
-	hotShard   = 1.6
+	hotShard   = 1.8
 	hotReplica = 2.5
 	minHotRate = 10
 )
@@ -116,7 +116,7 @@ func (l *lab) heatOf(n *node) Mark {
 		limit = hotShard
 	}
 	if n.heat.shown.Kind != "" {
-		limit = 1 + (limit-1)/2
+		limit *= 0.9
 		deviations = 1
 	}
 	if own < others*limit || (own-others)*period < deviations*math.Sqrt(own*period) {

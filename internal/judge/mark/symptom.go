@@ -91,12 +91,20 @@ func (c *link) failsMore() Symptom {
 
 // failsBeyond reports whether an operation fails clearly more often than a share of some other requests.
 func (c *link) failsBeyond(o operation, share, requests float64) bool {
-	const enough = 1000 // more requests only make the test slow
 	count := c.count(o.Rate)
 	if o.ErrorRate < share+minErrors*c.ease() || o.ErrorRate*count < minFailures*c.ease() {
 		return false
 	}
-	return impact.FailuresDiffer(o.ErrorRate, min(count, enough), share, min(requests, enough))
+	return clearlyMore(o.ErrorRate, count, share, requests)
+}
+
+// enoughRequests limits the counts in a statistical test. More only make it slow.
+const enoughRequests = 1000
+
+// clearlyMore reports whether a share of some requests exceeds another by more than chance explains.
+func clearlyMore(share, requests, other, otherRequests float64) bool {
+	return share > other &&
+		impact.FailuresDiffer(share, min(requests, enoughRequests), other, min(otherRequests, enoughRequests))
 }
 
 func (l *lab) slowerThanBefore(c *link) Symptom {
@@ -185,9 +193,11 @@ func (c *link) failing(o operation) Symptom {
 	}
 	s.operation = o.Name
 	s.lost = c.Unanswered >= max(failed, o.Rate*o.ErrorRate)/2
+	if s.lost || c.Unanswered >= minErrors*c.work() {
+		s.delay = max(c.Latency.P99, c.overdue())
+	}
 	if s.lost {
 		s.what += " without a response"
-		s.delay = max(c.Latency.P99, c.overdue())
 	} else if s.Status = c.newStatus(); s.Status != "" {
 		s.what += " with status " + s.Status
 	}
@@ -210,20 +220,25 @@ func (c *link) slowTail(delay float64) Symptom {
 	return s
 }
 
-// failures returns the rate of the failed requests that are not checks, beyond the usual ones, and the operation that
-// has the most.
+// failures returns the rate of the failed requests that are not checks, and the operation that has the most.
 func (c *link) failures() (rate float64, worst operation) {
-	most := 0.0
+	return c.failuresOf(func(operation) bool { return true })
+}
+
+// newFailures is like failures, but leaves out the operations that fail as often as they always have.
+func (c *link) newFailures() (rate float64, worst operation) {
+	return c.failuresOf(func(o operation) bool {
+		was := c.past.operations[o.Name]
+		return !was.known() || o.ErrorRate >= was.errors+minErrors
+	})
+}
+
+func (c *link) failuresOf(counts func(operation) bool) (rate float64, worst operation) {
 	for _, o := range c.operations {
-		share := o.ErrorRate
-		if was := c.past.operations[o.Name]; was.known() && share < was.errors+minErrors {
-			share = 0
-		}
-		if o.check {
+		if o.check || !counts(o) {
 			continue
 		}
-		if rate += o.Rate * share; o.Rate*share > most {
-			most = o.Rate * share
+		if rate += o.Rate * o.ErrorRate; o.Rate*o.ErrorRate > worst.Rate*worst.ErrorRate {
 			worst = o
 		}
 	}
@@ -247,7 +262,7 @@ func isError(status string) bool {
 	if code, err := strconv.Atoi(status); err == nil && len(status) == len("200") {
 		return code >= 500
 	}
-	harmless := []string{"ok", "OK", "hit", "miss", "cancelled", "NOT_FOUND"}
+	harmless := []string{"ok", "OK", "hit", "miss", "cancelled", "answered", "NOT_FOUND"}
 	withoutResponse := []string{telemetry.StatusUnanswered, telemetry.StatusRefused, "unacknowledged", "reset"}
 	return !slices.Contains(harmless, status) && !slices.Contains(withoutResponse, status)
 }

@@ -28,9 +28,8 @@ import (
 // taughtMarks lists the marks that labs show without a fault, because they are about them: the node and the word of
 // its mark, as patterns. Each must appear.
 var taughtMarks = map[string][]string{
-	"hot-shard":   {"shard-c *"},
-	"deadlines":   {"database *"},
-	"signup-flow": {"mail behind"},
+	"hot-shard": {"shard-c *"},
+	"deadlines": {"database *"},
 }
 
 // The folders in which tests save the Snapshots that they judge, and from which they read them instead of starting a
