@@ -161,7 +161,7 @@ faults-test: setup ## compare what nodes reach with `ddsctl fault list` during r
 	DDSCTL_FAULT_ROUNDS="$(ROUNDS)" DDSCTL_FAULT_FIRST="$(SEED)" go test ./cmd/ddsctl/internal/acceptance -run '^TestRandomFaults' -count=1 -timeout 12h -v
 
 .PHONY: explore-test
-explore-test: setup build ## let `ddsctl explore` find the planted flaws of three projects (40 minutes)
+explore-test: setup build ## let `ddsctl explore` find the planted flaws of four projects (an hour; needs npm)
 	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestPlantedFlaws' -count=1 -timeout 90m -v
 	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestDockerScripts$$/docker/gates' -count=1
 

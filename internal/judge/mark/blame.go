@@ -90,7 +90,7 @@ func (l *lab) explains(next, caller *link, s Symptom) Symptom {
 	if s.operation == "connect" {
 		return Symptom{}
 	}
-	if worst, passedOn := next.passesFailuresTo(caller); passedOn && s.Kind != Slow {
+	if worst, passedOn := next.passesFailuresTo(caller, s); passedOn {
 		return next.failing(worst).because(why)
 	}
 	if wait := next.overdue(); wait > 0 && wait >= s.delay/2 {
@@ -123,7 +123,7 @@ func (l *lab) explains(next, caller *link, s Symptom) Symptom {
 
 // passesFailuresTo reports whether the failures on a link can be those of a caller, and which operation has the most.
 // New failures need new ones to explain them.
-func (c *link) passesFailuresTo(caller *link) (operation, bool) {
+func (c *link) passesFailuresTo(caller *link, s Symptom) (operation, bool) {
 	const minPart = 0.1 // of the caller's failures: a node may spread its calls over many others
 	failed, worst := c.newFailures()
 	callers, _ := caller.newFailures()
@@ -131,7 +131,7 @@ func (c *link) passesFailuresTo(caller *link) (operation, bool) {
 		failed, worst = c.failures()
 		callers = usual
 	}
-	if callers == 0 && c.Unanswered < failed/2 { // the caller only waits, which quick errors do not explain
+	if s.Kind == Slow || s.Kind == NoAnswer && c.Unanswered < failed/2 { // quick errors explain no waiting
 		return worst, false
 	}
 	return worst, failed > 0 && c.failsAtAll() && failed >= minPart*callers

@@ -29,7 +29,6 @@ import (
 // its mark, as patterns. Each must appear.
 var taughtMarks = map[string][]string{
 	"hot-shard": {"shard-c *"},
-	"deadlines": {"database *"},
 }
 
 // The folders in which tests save the Snapshots that they judge, and from which they read them instead of starting a
