@@ -2,7 +2,6 @@ package proxy
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"io"
 	"strings"
@@ -58,9 +57,6 @@ func newHTTP2(ctx context.Context, c *Connection) directions {
 		},
 	}
 }
-
-// orEOF returns the error with which a direction ends after a copy.
-func orEOF(err error) error { return cmp.Or(err, io.EOF) }
 
 // run passes on the frames of one end. At its last one, it waits for those that are held.
 func (p *h2) run(from *end) error {

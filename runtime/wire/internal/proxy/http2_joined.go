@@ -9,13 +9,7 @@ import (
 func moveOn(c *Connection, client, server *end) directions {
 	responses := newFlow(c.Server, c.Client)
 	if silent, err := responses.settle(); !silent || err != nil { // the server may be in the middle of a frame
-		return directions{
-			requests: func() error {
-				_, err := client.in.WriteTo(c.Server)
-				return orEOF(err)
-			},
-			responses: responses.passAll,
-		}
+		return directions{requests: newFlow(c.Client, c.Server).passAll, responses: responses.passAll}
 	}
 	var refused uint32 // the first stream that the server does not see
 	request := func() error {

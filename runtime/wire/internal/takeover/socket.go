@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"math/bits"
 	"net"
 	"net/netip"
@@ -14,6 +15,8 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
+	"unsafe"
 
 	"github.com/gopacket/gopacket/layers"
 	"golang.org/x/sys/unix"
@@ -118,6 +121,7 @@ func (all senders) sides(s *segment) (from, to side) {
 // socket stands in for one end of a connection, and talks to the other one.
 type socket struct {
 	*net.TCPConn
+	raw     syscall.RawConn
 	first   uint32 // the sequence number of the first byte that it sends
 	written atomic.Uint64
 }
@@ -142,7 +146,11 @@ func standIn(own, peer side) (*socket, error) {
 	if err != nil {
 		return nil, fmt.Errorf("use the socket: %w", err)
 	}
-	return &socket{TCPConn: conn.(*net.TCPConn), first: own.next}, nil
+	s := &socket{TCPConn: conn.(*net.TCPConn), first: own.next}
+	if s.raw, err = s.SyscallConn(); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
 }
 
 func restore(fd int, own, peer side) error {
@@ -178,12 +186,9 @@ func restore(fd int, own, peer side) error {
 }
 
 func (s *socket) control(f func(fd int) error) error {
-	raw, err := s.SyscallConn()
-	if err != nil {
-		return err
-	}
 	var failure error
-	return errors.Join(raw.Control(func(fd uintptr) { failure = f(int(fd)) }), failure)
+	err := s.raw.Control(func(fd uintptr) { failure = f(int(fd)) })
+	return errors.Join(err, failure)
 }
 
 // wake lets the socket send and receive.
@@ -221,8 +226,38 @@ func (s *socket) info() unix.TCPInfo {
 	return info
 }
 
-func (s *socket) Write(data []byte) (int, error) {
-	n, err := s.TCPConn.Write(data)
-	s.written.Add(uint64(n))
+func (s *socket) Read(buffer []byte) (int, error) {
+	n, err := s.transfer("read", s.raw.Read, unix.SYS_READ, buffer)
+	if n == 0 && err == nil && len(buffer) > 0 {
+		return 0, io.EOF
+	}
 	return n, err
+}
+
+func (s *socket) Write(data []byte) (written int, err error) {
+	for written < len(data) && err == nil {
+		var n int
+		n, err = s.transfer("write", s.raw.Write, unix.SYS_WRITE, data[written:])
+		s.written.Add(uint64(n))
+		written += n
+	}
+	return written, err
+}
+
+// transfer reads or writes once the socket is ready. The call cannot block, so it does not tell Go's scheduler, which
+// would wake another thread for each request.
+func (s *socket) transfer(name string, ready func(func(uintptr) bool) error, call uintptr, data []byte) (int, error) {
+	var n uintptr
+	var errno unix.Errno
+	err := ready(func(fd uintptr) bool {
+		n, _, errno = unix.RawSyscall(call, fd, uintptr(unsafe.Pointer(unsafe.SliceData(data))), uintptr(len(data)))
+		return errno != unix.EAGAIN
+	})
+	switch {
+	case err != nil:
+		return 0, err
+	case errno != 0:
+		return 0, &net.OpError{Op: name, Net: "tcp", Err: errno}
+	}
+	return int(n), nil
 }
