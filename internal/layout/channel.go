@@ -145,11 +145,13 @@ func (g *graph) sourceOf(n *net) source {
 func (g *graph) settleRows(c *channel) {
 	entering := map[port][]source{} // with back set to false
 	highest := map[source]int{}
+	starts := map[int]source{} // by row
 	for _, n := range c.nets {
 		s := g.sourceOf(n)
 		for _, p := range n.left {
 			y := g.leftRow(p)
 			n.yLeft = append(n.yLeft, y)
+			starts[y] = s
 			if before, ok := highest[s]; !ok || y < before {
 				highest[s] = y
 			}
@@ -172,6 +174,9 @@ func (g *graph) settleRows(c *channel) {
 				row[p][s] = g.top[p.node] + rowFor(g.nodes[p.node].H, i, len(sources))
 			}
 		}
+		if p.lane == nil && len(sources) > 1 {
+			avoid(row[p], starts, g.top[p.node]+1, g.top[p.node]+g.nodes[p.node].H-2)
+		}
 	}
 	for _, n := range c.nets {
 		for _, p := range n.right {
@@ -179,6 +184,25 @@ func (g *graph) settleRows(c *channel) {
 			n.yRight = append(n.yRight, row[p][g.sourceOf(n)])
 		}
 		n.span()
+	}
+}
+
+// avoid moves the lines that enter a box by one row, between first and last, if one of them would otherwise be in the
+// row in which the line of another source starts.
+func avoid(rows map[source]int, starts map[int]source, first, last int) {
+	free := func(by int) bool {
+		for s, y := range rows {
+			if other, taken := starts[y+by]; y+by < first || y+by > last || taken && other != s {
+				return false
+			}
+		}
+		return true
+	}
+	shifts := []int{0, 1, -1}
+	if i := slices.IndexFunc(shifts, free); i > 0 {
+		for s := range rows {
+			rows[s] += shifts[i]
+		}
 	}
 }
 
@@ -210,11 +234,8 @@ func (c *channel) assignTracks() {
 	if len(bent) <= searchLimit {
 		for range 6 {
 			improved := false
-			for i := 0; i+1 < len(bent); i++ {
-				if cost(bent[i+1], bent[i]) < cost(bent[i], bent[i+1]) {
-					bent[i], bent[i+1] = bent[i+1], bent[i]
-					improved = true
-				}
+			for i := range bent {
+				improved = moveLeft(bent[:i+1]) || improved
 			}
 			if !improved {
 				break
@@ -230,6 +251,23 @@ func (c *channel) assignTracks() {
 		}
 		c.tracks = max(c.tracks, n.track)
 	}
+}
+
+// moveLeft moves the last net to the place at which it costs least, and reports whether it has moved. It can pass nets
+// that it does not touch.
+func moveLeft(nets []*net) bool {
+	last := len(nets) - 1
+	moved := nets[last]
+	best, lowest, change := last, 0, 0
+	for i := last - 1; i >= 0; i-- {
+		if change += cost(moved, nets[i]) - cost(nets[i], moved); change < lowest {
+			best = i
+			lowest = change
+		}
+	}
+	copy(nets[best+1:], nets[best:last])
+	nets[best] = moved
+	return best < last
 }
 
 func turn(n *net) float64 {
