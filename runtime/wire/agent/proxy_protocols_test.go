@@ -161,7 +161,9 @@ func TestTheProxyHasNoPortAndSeesNoOtherLink(t *testing.T) {
 	c := newTown(t, "a", "b", "x")
 	s := c.openShop(t, false)
 	id := c.onRequests(t, wire.RequestFault{Action: wire.ActionError, Operation: "POST /charge"})
-	require.Equal(t, "200 ok", s.connect(t).post("/other"))
+	own := s.connect(t)
+	require.Equal(t, "200 ok", own.post("/other"))
+	require.Equal(t, "200 ok", own.post("/other"))
 	for _, file := range []string{"tcp", "tcp6"} {
 		sockets, err := os.ReadFile(fmt.Sprintf("/proc/%d/net/%s", c.command.Process.Pid, file))
 		require.NoError(t, err)
@@ -171,5 +173,6 @@ func TestTheProxyHasNoPortAndSeesNoOtherLink(t *testing.T) {
 	require.NoError(t, err)
 	defer conn.Close()
 	require.Equal(t, "200 1", (&customer{conn, bufio.NewReader(conn)}).post("/charge"))
-	require.Equal(t, 1, c.state(t, id).Hits.Seen)
+	require.Equal(t, "503 ", own.post("/charge"))
+	require.Equal(t, wire.Hits{Seen: 3, Count: 1, Caller: "a"}, c.state(t, id).Hits)
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -112,6 +113,24 @@ func httpOperation(method, target string) string {
 		target = "/" + path
 	}
 	return method + " " + target
+}
+
+// Skip reports whether a whole packet has a single request of HTTP/1, whose operation none of the rules has. The rules
+// have then counted it, and it can go past the proxy.
+func Skip(packet []byte, rules []*Rule) bool {
+	line, rest, _ := bytes.Cut(packet, []byte("\n"))
+	words := strings.Fields(string(line))
+	if len(words) != 3 || !strings.HasPrefix(words[2], "HTTP/1.") || bytes.Contains(rest, []byte(" HTTP/1.")) {
+		return false
+	}
+	q := request{protocol: "http", operation: httpOperation(words[0], words[1])}
+	if slices.ContainsFunc(rules, func(r *Rule) bool { return r.matches(q) }) {
+		return false
+	}
+	for _, r := range rules {
+		r.selects(q)
+	}
+	return true
 }
 
 func (p *http1) request() error {

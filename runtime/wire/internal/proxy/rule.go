@@ -98,10 +98,15 @@ type request struct {
 	refuses func(action string) string
 }
 
+// matches reports whether a request has the rule's operation.
+func (r *Rule) matches(q request) bool {
+	return r.operation == nil || r.operation.MatchString(q.operation) ||
+		q.detailed != "" && r.operation.MatchString(q.detailed)
+}
+
 // selects counts a request, and reports whether the rule is to affect it.
 func (r *Rule) selects(q request) bool {
-	matches := r.operation == nil || r.operation.MatchString(q.operation) ||
-		q.detailed != "" && r.operation.MatchString(q.detailed)
+	matches := r.matches(q)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.hits.Seen++

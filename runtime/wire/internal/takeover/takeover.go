@@ -181,6 +181,8 @@ func (p *Proxy) consider(s *segment) {
 		for _, r := range rules {
 			r.Unreadable(protocol)
 		}
+	case first && int(s.length) == len(s.Payload) && proxy.Skip(s.Payload, rules):
+		// Many connections have only one request, and taking them over would cost more than all the rest.
 	case p.senders.inStep(s) && len(p.connections) < maxConnections:
 		joined := !first && !bytes.HasPrefix(s.Payload, []byte(http2.ClientPreface))
 		err := p.takeOver(s, call, protocol, joined)
