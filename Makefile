@@ -190,8 +190,9 @@ module-test: setup ## use scenarios/ddstest from another Go module, with Postgre
 	DDSCTL_MODULE_TEST=1 go test ./scenarios/ddstest -run '^TestAnotherModuleChecksARecovery$$' -count=1 -timeout 30m -v
 
 .PHONY: servers-test
-servers-test: setup ## compare the requests on links with the counters of eight real servers (a few minutes, on an idle machine)
+servers-test: setup ## compare the requests on links with eight real servers, and watch real client libraries (needs npm and micromamba; a few minutes, on an idle machine)
 	DDSCTL_SERVERS_TEST=1 go test ./scenarios/live -run '^TestRequestsAgreeWithRealServers$$' -count=1 -timeout 30m -v
+	folder=$$(.ci/client-libraries) && DDSCTL_LIBRARIES=$$folder go test ./scenarios/live -run '^TestHealthyLibrariesLookHealthy$$' -count=1 -timeout 30m -v
 
 # How long, or how many times, `make fuzz` runs each fuzz test.
 FUZZTIME ?= 10s
