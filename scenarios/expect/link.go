@@ -56,13 +56,20 @@ func (c call) links(s telemetry.Snapshot) (all []period.Stream) {
 			continue
 		}
 		report := l.Requests.Due
-		if report != nil && l.Requests.ErrorRate == nil {
+		if report != nil && !hasOutcomes(l.Requests) {
 			report = new(*report)
 			report.Ended = nil
 		}
 		all = append(all, period.Stream{Link: fmt.Sprint(l.From, " ", l.To, " ", l.Port), Report: report})
 	}
 	return all
+}
+
+// hasOutcomes reports whether a link's share of errors is known. A reply that cannot be read may be an error, too, so
+// there it is known only if all requests have failed.
+func hasOutcomes(r *telemetry.Requests) bool {
+	unread := r.Protocol == telemetry.ProtocolTLS || r.Protocol == telemetry.ProtocolUnknown
+	return r.ErrorRate != nil && (!unread || *r.ErrorRate == 1)
 }
 
 // countedSince returns the samples without those whose requests on links were partly counted before from.
@@ -80,7 +87,7 @@ func countedSince(samples []telemetry.Snapshot, labels map[string]string, from t
 // failedOnLinks counts failed requests out of those that have ended. It leaves out links with unreadable responses.
 func failedOnLinks(s telemetry.Snapshot, labels map[string]string) (part, whole float64) {
 	for _, r := range linkRequests(s, labels) {
-		if r.ErrorRate != nil {
+		if hasOutcomes(r) {
 			part, whole = part+float64(r.Latest.Failed), whole+float64(r.Latest.Ended)
 		}
 	}

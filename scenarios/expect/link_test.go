@@ -15,15 +15,19 @@ func TestExpectationsAddUpTheRequestsOnLinks(t *testing.T) {
 		return telemetry.Link{From: "root", To: to, Requests: &telemetry.Requests{ErrorRate: errors, Latest: telemetry.Counts{Period: time.Second,
 			Sent: sent, Ended: sent, Failed: failed, Histogram: []telemetry.Bucket{{UpTo: seconds, Count: sent}}}}}
 	}
+	encrypted := link("reset", 500, 1, 0.001, new(0.002))
+	encrypted.Requests.Protocol = telemetry.ProtocolTLS
 	for i, second := range []telemetry.Link{link("shard-2", 10, 0, 0.001, new(0.0)), link("shard-2", 90, 25, 2, new(0.2))} {
 		run.Snapshots = append(run.Snapshots, telemetry.Snapshot{Time: time.Unix(int64(i+1), 0),
 			Nodes: []telemetry.Node{{Name: "shard-1", Service: "shard"}, {Name: "shard-2", Service: "shard"}},
-			Links: []telemetry.Link{link("shard-1", 50, 0, 0.001, new(0.0)), second, link("tls", 5, 0, 0.001, nil), {From: "root", To: "unread"}}})
+			Links: []telemetry.Link{link("shard-1", 50, 0, 0.001, new(0.0)), second, link("tls", 5, 0, 0.001, nil),
+				encrypted, {From: "root", To: "unread"}}})
 	}
 	for text, want := range map[string]Verdict{
 		"errors{from=root,to=shard-2} == 25%": Holds, "errors{to=shard} == 12.5%": Holds, "errors{to=shard-2} < 1%": Fails,
 		"rate{to=shard} == 100/s": Holds, "max(rate{to=shard-2}) == 90/s": Holds, "p99{to=shard} == 2s": Holds, "p50{to=shard} == 1ms": Holds,
-		"errors{to=tls} < 1%": Unknown, "errors{to=unread} < 1%": Unknown, "rate{to=unread} < 1/s": Unknown, "p99{to=unread} < 1s": Unknown,
+		"errors{to=reset} < 1%": Unknown,
+		"errors{to=tls} < 1%":   Unknown, "errors{to=unread} < 1%": Unknown, "rate{to=unread} < 1/s": Unknown, "p99{to=unread} < 1s": Unknown,
 	} {
 		e, err := Compile(text)
 		require.NoError(t, err)

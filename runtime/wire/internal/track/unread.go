@@ -43,7 +43,23 @@ type dialogue struct {
 	// The time that passed before the client spoke, and before the server did. If the server takes longer, it may be
 	// the one that leads, as a broker does whose deliveries are acknowledged.
 	clientTime, serverTime time.Duration
-	sizes                  []int // of the latest messages that got a reply
+	// The sizes of the latest messages that got a reply, and of those after which the client went on without one.
+	answered, unanswered sizes
+}
+
+// sizes is a small set that forgets its oldest elements.
+type sizes []int
+
+func (s *sizes) add(size int) {
+	const maxSizes = 16
+	if !slices.Contains(*s, size) {
+		*s = append((*s)[max(0, len(*s)+1-maxSizes):], size)
+	}
+}
+
+// getsReply reports whether the messages of a size have always had a reply.
+func (d *dialogue) getsReply(size int) bool {
+	return slices.Contains(d.answered, size) && !slices.Contains(d.unanswered, size)
 }
 
 // note takes a prompt reply.
@@ -53,10 +69,7 @@ func (d *dialogue) note(now time.Time, t turn) {
 	}
 	d.clientTime += min(t.pause, patience)
 	d.serverTime += now.Sub(t.since)
-	if !slices.Contains(d.sizes, t.size) {
-		const maxSizes = 16
-		d.sizes = append(d.sizes[max(0, len(d.sizes)+1-maxSizes):], t.size)
-	}
+	d.answered.add(t.size)
 	if now.Sub(d.replied) < minReplyGap {
 		return
 	}
@@ -77,7 +90,8 @@ type turn struct {
 	since time.Time     // zero if it has sent nothing
 	pause time.Duration // before that
 	size  int           // of its last segment
-	asks  bool          // it is like the messages that get a reply
+	own   bool          // it began after ownPause
+	asks  bool          // it did, or it is like the messages that get a reply
 }
 
 // unread is the state of a connection without a parser.
@@ -132,12 +146,16 @@ func (c *connection) clientSpoke(data []byte, pause time.Duration) {
 		c.turn = turn{}
 		return
 	}
-	own := pause >= ownPause
-	if c.turn.since.IsZero() || own && !c.turn.asks {
-		c.turn = turn{since: c.tracker.now, pause: pause}
+	d, own := &c.link.dialogue, pause >= ownPause
+	if !c.turn.since.IsZero() && !c.turn.own && own { // the client was only finishing the previous exchange
+		d.unanswered.add(c.turn.size)
+		c.turn = turn{}
+	}
+	if c.turn.since.IsZero() {
+		c.turn = turn{since: c.tracker.now, pause: pause, own: own}
 	}
 	c.turn.size = len(data)
-	c.turn.asks = c.turn.asks || own || slices.Contains(c.link.dialogue.sizes, len(data))
+	c.turn.asks = c.turn.asks || own || d.getsReply(len(data))
 }
 
 func (c *connection) serverSpoke(pause time.Duration) {

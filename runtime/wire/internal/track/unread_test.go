@@ -96,12 +96,13 @@ func TestSilenceOnAnUnreadLinkIsNoFailureAndNoLatency(t *testing.T) {
 	}
 }
 
-// MySQL closes a prepared statement without a reply.
+// MySQL closes a prepared statement without a reply. The message that resets one has the same size, and gets one.
 func TestAMessageWithoutAReplyIsNotTimedWithTheNextOne(t *testing.T) {
 	c := newTalk()
 	for range 2 * minReplies {
 		c.pass(2 * time.Second)
 		c.ask(60)
+		c.ask(26)
 		c.ask(40)
 		c.client(record(26))
 	}
