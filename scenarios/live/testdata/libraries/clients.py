@@ -33,6 +33,7 @@ def http() -> Rounds:
     while True:
         session.get("http://web:8080/page").raise_for_status()
         session.get("http://web:8080/missing")
+        session.get("http://web:8080/closed")
         requests.get("http://web:8080/large", stream=True).close()
         yield None
 

@@ -18,7 +18,7 @@ class Pages(BaseHTTPRequestHandler):
 
     def do_GET(self) -> None:
         body = b"x" * (500_000 if self.path == "/large" else 100)
-        self.send_response(404 if self.path == "/missing" else 200)
+        self.send_response({"/missing": 404, "/closed": 503}.get(self.path, 200))
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
