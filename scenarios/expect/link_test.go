@@ -26,15 +26,17 @@ func TestExpectationsAddUpTheRequestsOnLinks(t *testing.T) {
 	for text, want := range map[string]Verdict{
 		"errors{from=root,to=shard-2} == 25%": Holds, "errors{to=shard} == 12.5%": Holds, "errors{to=shard-2} < 1%": Fails,
 		"rate{to=shard} == 100/s": Holds, "max(rate{to=shard-2}) == 90/s": Holds, "p99{to=shard} == 2s": Holds, "p50{to=shard} == 1ms": Holds,
-		"errors{to=reset} < 1%": Unknown,
-		"errors{to=tls} < 1%":   Unknown, "errors{to=unread} < 1%": Unknown, "rate{to=unread} < 1/s": Unknown, "p99{to=unread} < 1s": Unknown,
+		"errors{to=tls} < 1%": Unknown, "errors{to=unread} < 1%": Unknown, "rate{to=unread} < 1/s": Unknown, "p99{to=unread} < 1s": Unknown,
 	} {
 		e, err := Compile(text)
 		require.NoError(t, err)
 		require.False(t, e.OfTraffic(), text)
 		require.Equal(t, want, e.Judge(run).Verdict, text)
 	}
-	_, err := Compile("errors{workload=a,to=b} < 1%")
+	e, err := Compile("errors{to=reset} < 1%")
+	require.NoError(t, err)
+	require.Equal(t, Unknown, e.Judge(run).Verdict, "the other replies may be errors")
+	_, err = Compile("errors{workload=a,to=b} < 1%")
 	require.ErrorContains(t, err, "without other labels")
 }
 
