@@ -110,6 +110,8 @@ type Exchange struct {
 	Trace string `json:"trace,omitempty"`
 	// Fault is the action of the fault on requests that hit this one, such as lose-response.
 	Fault string `json:"fault,omitempty"`
+	// Target is the path and the query of an HTTP request as they were sent, if the Tap asks for Targets.
+	Target string `json:"target,omitempty"`
 }
 
 // Tap selects the Exchanges that Snapshots contain. All conditions must be true.
@@ -124,6 +126,8 @@ type Tap struct {
 	// Limit is the maximum number of Exchanges per second. Beyond it, each interval keeps its first requests, and a
 	// few of each link and of the failed ones.
 	Limit int `json:"limit"`
+	// Targets adds the Target to each Exchange. Unlike anything else that the wire reports, it can contain values.
+	Targets bool `json:"targets,omitempty"`
 }
 
 // Selects reports whether an exchange meets the conditions.

@@ -124,9 +124,10 @@ func (r *Reader) leave(s *session, own *stream) {
 	}
 }
 
-// declare tells the tracker the routes of all streams. They share its counts, and usually have the same routes.
+// declare tells the tracker what the streams ask for. They share its counts, and usually have the same routes.
 func (s *session) declare() {
 	var routes []telemetry.Route
+	s.tracker.KeepTargets(slices.ContainsFunc(s.streams, (*stream).wantsTargets))
 	for _, own := range s.streams {
 		routes = append(routes, own.ask.Routes...)
 	}

@@ -36,12 +36,18 @@ func newStream(ask requests.Ask, now time.Time) *stream {
 	}
 }
 
+func (s *stream) wantsTargets() bool { return s.ask.Tap != nil && s.ask.Tap.Targets }
+
 // offer keeps an exchange if the Tap selects it and the report may have room for it.
 func (s *stream) offer(e *telemetry.Exchange) {
 	switch {
 	case s.ask.Tap == nil || !s.ask.Tap.Selects(*e):
 	case s.variety.Needs(*e) || len(s.exchanges) < s.quota:
-		s.exchanges = append(s.exchanges, *e)
+		kept := *e
+		if !s.wantsTargets() { // another stream may
+			kept.Target = ""
+		}
+		s.exchanges = append(s.exchanges, kept)
 	default:
 		s.omitted++
 	}

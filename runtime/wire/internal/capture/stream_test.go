@@ -34,6 +34,14 @@ func (s *session) pass(t *testing.T, exchanges ...telemetry.Exchange) {
 	require.NoError(t, s.advance(now, Scope{}))
 }
 
+func TestOnlyAStreamThatAsksForTargetsGetsThem(t *testing.T) {
+	s := idleSession(requests.Ask{Tap: &telemetry.Tap{Limit: 10, Targets: true}},
+		requests.Ask{Tap: &telemetry.Tap{Limit: 10}})
+	s.pass(t, telemetry.Exchange{Target: "/?key=secret"})
+	require.Equal(t, "/?key=secret", s.streams[0].take().Exchanges[0].Target)
+	require.Empty(t, s.streams[1].take().Exchanges[0].Target)
+}
+
 func TestTheLimitOfATapKeepsRareAndFailedRequests(t *testing.T) {
 	s := idleSession(requests.Ask{Interval: time.Second, Tap: &telemetry.Tap{Limit: 10}})
 	rare, failed := telemetry.Exchange{To: "rare"}, telemetry.Exchange{Failed: true}

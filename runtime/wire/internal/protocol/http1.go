@@ -102,6 +102,9 @@ func (p *http1) beginRequest(line []byte) error {
 	}
 	p.request = Request{Operation: p.operations.text(appendOperation(make([]byte, 0, 256), method, target))}
 	p.request.Blocking, p.request.Limit = longPoll(target)
+	if o, ok := p.observer.(TargetObserver); ok && o.WantsTargets() {
+		p.request.Target = string(target)
+	}
 	p.call = httpCall{
 		head:    string(method) == http.MethodHead,
 		connect: string(method) == http.MethodConnect,

@@ -1,8 +1,8 @@
 // Package protocol finds requests and responses in the bytes of a TCP connection. Each protocol has one file.
 //
 // The bytes come from programs that ddsctl does not control. A Parser usually keeps a few kilobytes, and at most half a
-// megabyte, whatever lengths the bytes claim. It reports no body, header, query string or value. Only HTTP/2 keeps
-// headers in memory: those in the connection's compression table.
+// megabyte, whatever lengths the bytes claim. It reports no body, header, query string or value, except to a
+// TargetObserver. Only HTTP/2 keeps headers in memory: those in the connection's compression table.
 package protocol
 
 import "time"
@@ -45,11 +45,17 @@ type Observer interface {
 	Messages(m Messages)
 }
 
+// TargetObserver is an Observer that may also want the targets of HTTP/1 requests, with the values in them.
+type TargetObserver interface {
+	WantsTargets() bool
+}
+
 // Request is the beginning of an exchange.
 type Request struct {
 	Operation string
 	Protocol  string // if it differs from the Protocol's name: grpc
 	Trace     string // the trace's ID in hexadecimal digits, or ""
+	Target    string // the path and the query; only if a TargetObserver wants it
 	Blocking  bool   // it asks the server to wait, or gets no response, so it has no meaningful latency
 	// Limit is how long a Blocking request asks the server to wait at most. It is 0 if there is no known limit.
 	Limit time.Duration

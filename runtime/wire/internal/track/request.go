@@ -21,6 +21,7 @@ type request struct {
 	id                         uint64
 	at                         time.Time
 	operation, protocol, trace string
+	target                     string
 	blocking, auxiliary        bool
 	limit                      time.Duration // of a blocking request; 0 if it has none
 	expected                   []string      // statuses that are no failures
@@ -76,6 +77,12 @@ func (r *request) streams(now time.Time) bool {
 	}
 }
 
+// KeepTargets determines whether the Exchanges of later requests have a Target.
+func (t *Tracker) KeepTargets(keep bool) { t.targets = keep }
+
+// WantsTargets implements protocol.TargetObserver.
+func (c *connection) WantsTargets() bool { return c.tracker.targets }
+
 // Request implements protocol.Observer.
 func (c *connection) Request(id uint64, r protocol.Request) {
 	from := c.placed
@@ -85,6 +92,7 @@ func (c *connection) Request(id uint64, r protocol.Request) {
 	c.begin(id, request{
 		operation: printable(r.Operation), protocol: cmp.Or(r.Protocol, c.protocol.Name), trace: printable(r.Trace),
 		blocking: r.Blocking, limit: r.Limit, auxiliary: r.Auxiliary, from: from, to: c.placed,
+		target: printable(r.Target),
 	})
 }
 
@@ -252,7 +260,8 @@ func (c *connection) end(r request, o outcome) {
 		Time: r.at, Duration: max(0, now.Sub(r.at)), From: name.From, To: name.To, Port: name.Port,
 		Protocol: r.protocol, Operation: c.link.routes.Template(r.operation, o.status != "404"), Status: o.status,
 		Failed: o.failed, Blocking: r.blocking || o.blocking || r.streams(now), Trace: r.trace,
-		Fault: c.tracker.options.Marks.take(c.ends, r.from, r.to),
+		Fault:  c.tracker.options.Marks.take(c.ends, r.from, r.to),
+		Target: r.target,
 	}
 	c.link.ended(&e, o, chatter.Is(r.operation))
 	if ended := c.tracker.options.Ended; ended != nil {

@@ -53,6 +53,8 @@ const (
 
 // Tracker turns packets into counts of requests. It is not safe for concurrent use.
 type Tracker struct {
+	targets bool // see KeepTargets
+
 	options Options
 	now     time.Time
 	steps   int
