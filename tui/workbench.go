@@ -55,6 +55,7 @@ func (p *lessonPage) Diagram(d sequence.Diagram) {
 const (
 	stagesWidth     = 38
 	minOutputBeside = 150 // width of the terminal
+	textFrame       = 2   // the rows around the text: its title and the prompt
 )
 
 // drawWorkbench draws the stages, the lab and the program's output. It returns the region for the text.
@@ -70,11 +71,17 @@ func (m *Model) drawWorkbench(r cell.Region, l *lesson) cell.Region {
 		drawOutput(r.Sub(left+1, upper, r.W-left-1, r.H-upper), w.Output())
 		return r.Sub(0, top, left, r.H-top)
 	}
-	top := max(len(w.Stages)+1, r.H/3)
-	m.drawStages(r.Sub(0, 0, stagesWidth, top), w)
-	drawLab(r.Sub(stagesWidth+1, 0, r.W-stagesWidth-1, top))
+	// A diagram ends with what went wrong. To show it whole, first the output gives way, and then the lab.
+	top, spare := max(len(w.Stages)+1, r.H/3), r.H-textFrame-l.text.DiagramEnd(r.W)
+	if spare >= top {
+		m.drawStages(r.Sub(0, 0, stagesWidth, top), w)
+		drawLab(r.Sub(stagesWidth+1, 0, r.W-stagesWidth-1, top))
+	} else {
+		top = 1
+		m.drawStagesInRow(r.Sub(0, 0, r.W, top), w)
+	}
 	output := w.Output()
-	height := 1 + min(len(output), (r.H-top)/3)
+	height := max(min(1+min(len(output), (r.H-top)/3), spare-top), 0)
 	drawOutput(r.Sub(0, top, r.W, height), output)
 	return r.Sub(0, top+height, r.W, r.H-top-height)
 }
@@ -82,25 +89,42 @@ func (m *Model) drawWorkbench(r cell.Region, l *lesson) cell.Region {
 func (m *Model) drawStages(r cell.Region, w *Workbench) {
 	rule(r, "stages", w.Doing, cell.Dim)
 	for i, s := range w.Stages {
-		mark, ink, title := "·", cell.Dim, cell.In(cell.Dim)
-		switch {
-		case s.Current && w.Doing != "":
-			mark, ink = string(spinner(m)), cell.Warn
-		case s.Verdict == expect.Holds && s.Stale:
-			mark = "✓"
-		case s.Verdict == expect.Holds:
-			mark, ink, title = "✓", cell.Good, cell.In(cell.Plain)
-		case s.Verdict == expect.Fails:
-			mark, ink = "✗", cell.Bad
-		case s.Verdict == expect.Unknown:
-			mark, ink = "?", cell.Warn
-		}
-		if s.Current {
-			title = cell.In(cell.Title).With(cell.Bold)
-		}
-		r.Text(1, i+1, mark, cell.In(ink).With(cell.Bold), 1)
-		r.Text(3, i+1, fmt.Sprintf("%d %s", i+1, cell.Sanitize(s.Title)), title, r.W-3)
+		m.drawStage(r.Sub(1, i+1, r.W-1, 1), w, s, fmt.Sprintf("%d %s", i+1, cell.Sanitize(s.Title)))
 	}
+}
+
+// drawStagesInRow draws the numbers of the stages, and the title of the current one.
+func (m *Model) drawStagesInRow(r cell.Region, w *Workbench) {
+	x := 1
+	for i, s := range w.Stages {
+		text := fmt.Sprint(i + 1)
+		if s.Current {
+			text += " " + cell.Sanitize(s.Title)
+		}
+		x += m.drawStage(r.Sub(x, 0, max(r.W-x, 0), 1), w, s, text) + 2
+	}
+}
+
+// drawStage draws the mark of a stage and a text, and returns their width.
+func (m *Model) drawStage(r cell.Region, w *Workbench, s Stage, text string) int {
+	mark, ink, title := "·", cell.Dim, cell.In(cell.Dim)
+	switch {
+	case s.Current && w.Doing != "":
+		mark, ink = string(spinner(m)), cell.Warn
+	case s.Verdict == expect.Holds && s.Stale:
+		mark = "✓"
+	case s.Verdict == expect.Holds:
+		mark, ink, title = "✓", cell.Good, cell.In(cell.Plain)
+	case s.Verdict == expect.Fails:
+		mark, ink = "✗", cell.Bad
+	case s.Verdict == expect.Unknown:
+		mark, ink = "?", cell.Warn
+	}
+	if s.Current {
+		title = cell.In(cell.Title).With(cell.Bold)
+	}
+	r.Text(0, 0, mark, cell.In(ink).With(cell.Bold), 1)
+	return 2 + r.Text(2, 0, text, title, r.W-2)
 }
 
 func drawOutput(r cell.Region, lines []string) {

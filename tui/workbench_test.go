@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -14,6 +16,30 @@ import (
 	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
+
+func TestASmallTerminalShowsTheEndOfACounterexample(t *testing.T) {
+	for calls := 1; calls <= 7; calls++ {
+		m := playing(t, 80, 24, recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson LessonScreen) {
+			page := lesson.(WorkbenchScreen)
+			stages := slices.Repeat([]Stage{{Title: "passed", Verdict: expect.Holds}}, 6)
+			stages[4] = Stage{Title: "one probe at a time", Verdict: expect.Fails, Current: true}
+			page.Workbench(&Workbench{Stages: stages, Output: func() []string { return make([]string, 30) }})
+			_, _ = fmt.Fprintln(page, "✗ the reason"+strings.Repeat(" fills three rows", 11))
+			var d sequence.Diagram
+			for i := range calls {
+				d.Calls = append(d.Calls, sequence.Call{From: "tester", To: "a", Start: time.Unix(int64(i), 0),
+					Request: "GET /", Response: fmt.Sprint("response-", i+1), Duration: time.Millisecond})
+			}
+			page.Diagram(d)
+			_ = page.Markdown("The task follows.")
+			_, _ = page.Ask(ctx, "Enter: run again")
+		})
+		for _, text := range []string{"✗ 5 one probe at a time", "✗ the reason", fmt.Sprint("response-", calls)} {
+			require.Contains(t, m.plain(), text)
+		}
+		require.Equal(t, calls <= 3, strings.Contains(m.plain(), "redis-1"), "the lab stays while there is room")
+	}
+}
 
 func TestGoldenFramesOfAWorkbench(t *testing.T) {
 	at := func(ms time.Duration) time.Time { return time.Unix(1_700_000_000, 0).Add(ms * time.Millisecond) }

@@ -88,16 +88,38 @@ func (s *Step) Page(by int) { s.Move(by * max(s.height-1, 1)) }
 // Unread returns the number of lines at the end that no Draw has shown yet.
 func (s *Step) Unread() int { return max(len(s.lines)-s.seen, 0) }
 
-// Draw draws the end of the text, but not less than the beginning of what is new.
-func (s *Step) Draw(r cell.Region) {
-	if r.W != s.width {
-		s.width, s.lines, s.unset, s.news, s.seen = r.W, nil, 0, 0, 0
+// DiagramEnd returns how many rows of a region with this width are needed to show the last diagram, together with all
+// that is new before it. It is 0 if no diagram was added since the last Reply.
+func (s *Step) DiagramEnd(width int) int {
+	s.format(width)
+	end := len(s.lines)
+	for _, p := range slices.Backward(s.parts) {
+		if p.reply {
+			break
+		}
+		if p.diagram != nil {
+			return end - s.news
+		}
+		end = p.at
 	}
-	if r.H < s.height { // lines that are cut off now may have been visible only for a moment
-		s.seen = 0
+	return 0
+}
+
+// format sets the parts that are not in lines yet.
+func (s *Step) format(width int) {
+	if width != s.width {
+		s.width, s.lines, s.unset, s.news, s.seen = width, nil, 0, 0, 0
 	}
 	for ; s.unset < len(s.parts); s.unset++ {
 		s.set(&s.parts[s.unset])
+	}
+}
+
+// Draw draws the end of the text, but not less than the beginning of what is new.
+func (s *Step) Draw(r cell.Region) {
+	s.format(r.W)
+	if r.H < s.height { // lines that are cut off now may have been visible only for a moment
+		s.seen = 0
 	}
 	last := max(len(s.lines)-r.H, 0)
 	if !s.held {
