@@ -26,6 +26,9 @@ func TestEveryImageDoesItsWorkWithoutPrivileges(t *testing.T) {
 	c := dockerClient(t)
 	for _, image := range images.Names() {
 		t.Run(image, func(t *testing.T) {
+			if image == "java" && os.Getenv("DDSCTL_JAVA_TEST") == "" {
+				t.Skip("no lab needs a JDK: make java-test")
+			}
 			ctx, cancel := context.WithTimeout(t.Context(), 30*time.Minute)
 			defer cancel()
 			project := tried(t, image)
