@@ -91,10 +91,19 @@ guides-test: setup build ## follow each lab's guide to its end, and then pass al
 # For `make patterns-test`: the labs, and how often each reference solution must pass in a row.
 PATTERNS ?= all
 PASSES ?= 3
+# Java's image is large, so a run of a few patterns leaves it out.
+LANGUAGES ?= $(if $(filter all,$(PATTERNS)),$(WITH_JAVA),$(WITHOUT_JAVA))
+WITHOUT_JAVA = python,go,javascript
+WITH_JAVA = $(WITHOUT_JAVA),java
 
 .PHONY: patterns-test
 patterns-test: setup ## try the starters, reference solutions and wrong solutions of `ddsctl implement` (PATTERNS=etcd-locks PASSES=1 for less)
-	DDSCTL_PATTERNS="$(PATTERNS)" DDSCTL_PASSES="$(PASSES)" go test ./cmd/ddsctl/internal/acceptance -run '^(TestPatterns|TestAProgramIsAssignedGradedAndRead)$$' -count=1 -timeout 120m -parallel 100 -v
+	DDSCTL_PATTERNS="$(PATTERNS)" DDSCTL_PASSES="$(PASSES)" DDSCTL_LANGUAGES="$(LANGUAGES)" go test ./cmd/ddsctl/internal/acceptance -run '^(TestPatterns|TestAProgramIsAssignedGradedAndRead)$$' -count=1 -timeout 120m -parallel 100 -v
+
+.PHONY: java-test
+java-test: setup ## build the JDK's image, which no other test needs, and solve a pattern of `ddsctl implement` in Java
+	DDSCTL_JAVA_TEST=1 go test ./runtime/supply -run '^TestEveryImageDoesItsWork/^java$$' -count=1 -v
+	DDSCTL_PATTERNS=replicated-service DDSCTL_PASSES=1 DDSCTL_LANGUAGES=java go test ./cmd/ddsctl/internal/acceptance -run '^TestPatterns$$' -count=1 -v
 
 # For `make incidents-test`: labs or seeds.
 INCIDENTS ?= all

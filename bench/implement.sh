@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares the time from saving a file to the verdict of `ddsctl implement` with the time that Docker Compose needs to run the same edit.
-# The program is in Go, because Compose recommends a rebuild only for compiled languages. Usage: bench/implement.sh
+# The programs are in Go and Java, because Compose recommends a rebuild only for compiled languages. Usage: bench/implement.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=bench/measure.sh
@@ -14,16 +14,11 @@ compose+=(-p "$name-compose" -f "$work/compose/compose.yaml" -f "$work/compose/p
 
 clean_up() {
 	[ -z "$watcher" ] || { kill -INT "$watcher" && wait "$watcher"; }
+	watcher=''
 	"${compose[@]}" down --volumes --rmi local >/dev/null 2>&1
 }
 
-# Both programs get the lab and the reference solution. The base image has Go's build cache, and the program stops at once.
-for who in ddsctl compose; do
-	mkdir -p "$work/$who/program"
-	cp "$pattern/solution/main.go" "$work/$who/program"
-done
 cp -r "$pattern/." "$work/compose"
-printf 'FROM ddsctl/go\nCOPY main.go /src/\nRUN go build -ldflags="-s -w" -o /program/main /src/main.go\n' >"$work/compose/program/Dockerfile"
 cat >"$work/compose/program.yaml" <<YAML
 services:
   $service:
@@ -37,8 +32,31 @@ cp -r "$pattern" "$work/lab"
 awk '/^  - id:/ && ++stages == 2 { exit } !/^  compare:/' "$pattern/lab.yaml" >"$work/lab/lab.yaml"
 sed -i "s/^name: .*/name: $name-ddsctl/" "$work/lab/compose.yaml"
 
+# prepare gives both programs a solution in $language. The base image has Go's build cache or the JVM's class archive, and the program stops at once.
+prepare() {
+	local build who
+	for who in ddsctl compose; do
+		rm -rf "$work/$who/program"
+		mkdir -p "$work/$who/program"
+		if [ "$language" = Go ]; then
+			cp "$pattern/solution/main.go" "$work/$who/program"
+			build='FROM ddsctl/go\nCOPY main.go /src/\nRUN go build -ldflags="-s -w" -o /program/main /src/main.go\n'
+		else
+			cp "cmd/ddsctl/internal/acceptance/testdata/implement/programs/$lab/Main.java" cmd/ddsctl/internal/implement/support/java/Http.java "$work/$who/program"
+			build='FROM ddsctl/java\nCOPY *.java /src/\nRUN javac -d /program/classes /src/*.java\n'
+		fi
+	done
+	printf %b "$build" >"$work/compose/program/Dockerfile"
+}
+
 # edit PROGRAM: adds a statement that prints $edit. After a mere comment, Go would not link the program again.
-edit() { echo "func init() { println(\"$edit\") }" >>"$work/$1/program/main.go"; }
+edit() {
+	if [ "$language" = Go ]; then
+		echo "func init() { println(\"$edit\") }" >>"$work/$1/program/main.go"
+	else
+		sed -i "/void main/a System.out.println(\"$edit\");" "$work/$1/program/Main.java"
+	fi
+}
 
 # verdict waits until the first stage has passed, and fails if a stage does not.
 verdict() {
@@ -55,32 +73,36 @@ verdict() {
 
 save() { edit ddsctl && verdict; }
 
-explain Editing "The Go solution of $lab gets one more statement. \`ddsctl implement\` notices that, builds and restarts the program, resets the lab, and checks the first stage. \
+explain Editing "A solution of $lab in Go or Java gets one more statement. \`ddsctl implement\` notices that, builds and restarts the program, resets the lab, warms the program up, and checks the first stage. \
 \`docker compose up --build --no-deps --wait\` builds and restarts only that service, with the same base image and build cache, and waits for a health check that runs ten times per second."
-measure save "from saving a Go program to its verdict" s less
 
-timed "$ddsctl" image build python go node
-timed "${compose[@]}" up --build --wait
+timed "$ddsctl" image build python go java node
 mkfifo "$work/verdicts"
-set -m # a job in the background would otherwise ignore SIGINT
-LC_ALL=C.UTF-8 "$ddsctl" implement "$work/lab" "$work/ddsctl/program" --plain >"$work/verdicts" 2>/dev/null &
-watcher=$!
-set +m
-exec 3<"$work/verdicts"
-verdict
-while another 9; do
-	edit="edit $round of $name"
-	for who in $(in_turn ddsctl compose); do
-		sleep 1 # until the other program is idle
-		if [ "$who" = ddsctl ]; then
-			title=ddsctl
-			timed save
-		else
-			title="Docker Compose"
-			edit compose
-			timed "${compose[@]}" up --build --no-deps --wait "$service"
-		fi
-		valid "$title" "$(docker logs "$name-$who-$service-1" 2>&1 | grep -c "$edit") > 0" "does not run the edited program"
-		sample save "$title" "$wall"
+for language in ${BENCH_LANGUAGES:-Go Java}; do
+	measure "save-$language" "from saving a $language program to its verdict" s less
+	prepare
+	timed "${compose[@]}" up --build --wait
+	set -m # a job in the background would otherwise ignore SIGINT
+	LC_ALL=C.UTF-8 "$ddsctl" implement "$work/lab" "$work/ddsctl/program" --plain >"$work/verdicts" 2>/dev/null &
+	watcher=$!
+	set +m
+	exec 3<"$work/verdicts"
+	verdict
+	while another 9; do
+		edit="edit $round of $name"
+		for who in $(in_turn ddsctl compose); do
+			sleep 1 # until the other program is idle
+			if [ "$who" = ddsctl ]; then
+				title=ddsctl
+				timed save
+			else
+				title="Docker Compose"
+				edit compose
+				timed "${compose[@]}" up --build --no-deps --wait "$service"
+			fi
+			valid "$title" "$(docker logs "$name-$who-$service-1" 2>&1 | grep -c "$edit") > 0" "does not run the edited program"
+			sample "save-$language" "$title" "$wall"
+		done
 	done
+	clean_up || true
 done

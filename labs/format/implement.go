@@ -16,7 +16,10 @@ type Implement struct {
 	Port uint16 `json:"port,omitempty" yaml:"port,omitempty" jsonschema:"minimum=1,maximum=65535"`
 	// Reset are commands that restore the other nodes. They run before each stage, while the program is stopped.
 	Reset []Command `json:"reset,omitempty" yaml:"reset,omitempty"`
-	// Compare is how the program is measured after the last stage.
+	// WarmUp is a command that sends the program its first requests. It runs before each stage, after the program has
+	// started. Its result is not judged.
+	WarmUp *Command `json:"warm_up,omitempty" yaml:"warm_up,omitempty"`
+	// Compare is how the program is measured after the last stage, if the learner asks for that.
 	Compare *Compare `json:"compare,omitempty" yaml:"compare,omitempty"`
 }
 
@@ -48,6 +51,9 @@ func (c *check) implement(l *Lab) {
 			c.add(at+".node", "%s is stopped during the reset: use another node", command.Node)
 		}
 	}
+	if program.WarmUp != nil {
+		c.command("implement.warm_up", *program.WarmUp)
+	}
 	if compare := program.Compare; compare != nil && compare.Variant != "" {
 		if _, known := l.Variants[compare.Variant]; !known {
 			c.add("implement.compare.variant", "there is no variant %q", compare.Variant)
@@ -64,6 +70,9 @@ func (c *namesCheck) implement(program *Implement, workloads []workload.Spec) {
 	}
 	for i, command := range program.Reset {
 		c.commandNode(fmt.Sprintf("implement.reset[%d]", i), &command)
+	}
+	if program.WarmUp != nil {
+		c.commandNode("implement.warm_up", program.WarmUp)
 	}
 	if program.Compare != nil {
 		c.workload("implement.compare", program.Compare.Workload, workloads)

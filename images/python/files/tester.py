@@ -4,6 +4,7 @@ A lab's checks.py marks functions with @step and calls serve(). lab.yaml runs th
 """
 
 import http.client
+import itertools
 import json
 import os
 import random
@@ -25,6 +26,8 @@ Step = TypeVar("Step", bound=Callable[..., None])
 SOCKET = "/tmp/tester.sock"
 MAX_BODY = 4 << 20
 MAX_SHOWN = 8  # calls in a counterexample
+START_LIMIT = 30  # seconds until a program without a port must have called a neighbour
+WARM_UP_LIMIT = 8  # seconds for all rounds of warm(), and so the timeout of its calls
 
 # The only source of random choices, so that the same seed repeats a stage.
 rng = random.Random()
@@ -84,7 +87,8 @@ class Broken(Exception):
 
     def __init__(self, why: str, calls: Iterable[Call]) -> None:
         super().__init__(why)
-        self.calls = list(calls)[:MAX_SHOWN]
+        shown = list(calls)
+        self.calls = shown[:1] + shown[1:][1 - MAX_SHOWN :]  # the last ones break the rule
 
 
 def shorten(text: str, width: int = 48) -> str:
@@ -182,6 +186,25 @@ def together(work: Callable[[T], R], items: Iterable[T], at_once: int = 32) -> l
     """Does the work for several items at the same time, and returns the results in their order."""
     with ThreadPoolExecutor(at_once) as pool:
         return list(pool.map(work, items))
+
+
+def warm(work: Callable[[int], Call], at_once: int = 4) -> None:
+    """Sends rounds of requests that are not judged, until the program has loaded its code and answers quickly.
+
+    work gets a new number each time. It must leave nothing behind that a stage could notice.
+    """
+    deadline, was_slow = time.monotonic() + WARM_UP_LIMIT, False
+    for rounds in itertools.count(1):
+        begin = time.monotonic()
+        calls = together(work, range((rounds - 1) * at_once, rounds * at_once))
+        slow = time.monotonic() - begin > 0.1
+        was_slow = was_slow or slow
+        # A cold program may have run into its own timeouts, and needs some time until it trusts its neighbours again.
+        recovering = was_slow and any(made.status in (502, 503, 504) for made in calls)
+        if time.monotonic() > deadline or not recovering and (not slow or rounds >= 4):
+            return
+        if recovering:
+            time.sleep(0.1)
 
 
 class Load:

@@ -3,6 +3,7 @@
 package acceptance
 
 import (
+	"context"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -74,13 +75,23 @@ func TestAProgramIsWrittenOnOneScreen(t *testing.T) {
 	require.Equal(t, exit.Failed, code)
 	require.Contains(t, words, "another `ddsctl implement` is using")
 
+	s.press("r\r")
+	s.sees(`METHOD NODE/PATH BODY`)
+	s.press("get /Ada\r")
+	s.sees(`HTTP/1.1 200 OK`)
+	s.press("2\r")
+	s.sees(`stage 2 of 2`)
+	s.sees(`✓ 2 it greets without names`, `✗ 1 it greets`)
+
 	save(g.starter + "this is no Python")
 	s.sees(`your program has crashed in app with exit code 1`, `SyntaxError`)
 	save(g.answering(`body = urlopen("http://names:8080" + self.path).read()`))
 	s.sees(`✓ 1 it greets`, `✗ 2 it greets without names`, `visits succeed while names is paused`, `↯ pause names`, `client +app`)
 	right := g.answering(`body = self.path.encode()`)
 	save(right)
-	s.sees(`✓ 1 it greets`, `✓ 2 it greets without names`, `you have 3 of 3 points`, `your program .*\d+ .*s`, `the real greeter .*\d+ .*s`)
+	s.sees(`✓ 1 it greets`, `✓ 2 it greets without names`, `you have 3 of 3 points`)
+	s.press("m\r")
+	s.sees(`your program .*\d+ .*s`, `the real greeter .*\d+ .*s`)
 	s.press("s\r")
 	s.sees(`the reference in Python`, `the reference in Go`)
 	last := right + "\n# the real component has to make room again"
@@ -128,7 +139,9 @@ func TestAProgramThatMisbehavesGetsAClearMessage(t *testing.T) {
 		{"memory", "main.py", `all = b"x" * (1 << 30)`, "needed more than 256 MB", ""},
 		{"rights", "main.py", "import os\nprint(os.getuid(), [os.access(d, os.W_OK) for d in ('/program', '/data', '/tmp')])", "has ended", `65534 \[False, False, True\]`},
 		{"compiler", "main.go", "package main\n\nfunc main() { greet() }\n", "does not compile", `main.go:3:15: undefined: greet`},
-		{"Dockerfile", "Dockerfile", "FROM debian:trixie-slim\nRUN echo no such package && false\n", "the Dockerfile does not build", "no such package"},
+		{"Dockerfile", "Dockerfile", "FROM debian:trixie-slim\nRUN echo no such package && false\n",
+			"the Dockerfile does not build", `\n    no such package\n(?s).*The whole log is in`},
+		{"dependency", "main.py", "import requests", "has crashed", `package requests (?s).* --language docker`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			stages := g.on(t).once(g.lab, folderWith(t, c.file, c.text)).Stages
@@ -145,5 +158,21 @@ func TestAProgramThatMisbehavesGetsAClearMessage(t *testing.T) {
 		out, _, code := g.on(t).try("implement", g.lab, dir, "--once", "--seed", "1", "-o", "junit")
 		require.Equal(t, exit.Unmet, code)
 		require.Regexp(t, `(?s)tests="2" failures="1" errors="1".*name="stage 1: it greets".*`+regexp.QuoteMeta(first.Stages[0].Why)+`.*GET /guest`, out)
+	})
+
+	t.Run("a Dockerfile's program is judged after a slow first request", func(t *testing.T) {
+		dir := folderWith(t, "main.py", "cold = [4]\n"+g.answering(
+			`import time; time.sleep(cold.pop() if cold else 0); body = self.path.encode()`))
+		const dockerfile = "FROM ddsctl/python\nCOPY --chown=65534 main.py /program/source/\n"
+		require.NoError(t, writeFile(filepath.Join(dir, "Dockerfile"), dockerfile))
+		image := g.name + "-program"
+		t.Cleanup(func() {
+			_ = g.command(context.Background(), "lab", "down", g.name).Run()
+			_ = g.client.RemoveImage(context.Background(), image)
+		})
+		out, words, code := g.on(t).try("implement", g.lab, dir, "--once", "--stage", "greets")
+		require.Zero(t, code, out+words)
+		require.Regexp(t, `^stage 1 of 2: it greets +\S+\n$`, out)
+		require.Contains(t, words, "docker image rm "+image)
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/json"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -105,6 +106,7 @@ func TestPatterns(t *testing.T) {
 	}
 	passes, err := strconv.Atoi(cmp.Or(os.Getenv("DDSCTL_PASSES"), "3"))
 	require.NoError(t, err)
+	languages := strings.Split(cmp.Or(os.Getenv("DDSCTL_LANGUAGES"), "python,go"), ",")
 	state := t.TempDir()
 	t.Setenv("XDG_STATE_HOME", state)
 	server := startClass(t, "--name", "Patterns")
@@ -125,24 +127,38 @@ func TestPatterns(t *testing.T) {
 		t.Cleanup(func() { _ = u.command(context.Background(), "lab", "down", p.Slug).Run() })
 		u.run("lab", "up", p.Slug) // it stays for all programs
 
-		for _, w := range m.Wrong {
-			stage := slices.IndexFunc(p.Stages(), func(e format.Exercise) bool { return e.ID == w.Stage })
-			failsAt(t, u.once(p.Name, folderWith(t, "main.py", w.of(t, solutionOf(t, p, "main.py")))), stage, w.Says, w.Mistake)
-		}
-		for _, file := range []string{"main.py", "main.go"} {
-			starter, err := p.File("starter/" + file)
+		for _, name := range languages {
+			language, err := implement.LanguageNamed(name)
 			require.NoError(t, err)
-			failsAt(t, u.once(p.Name, folderWith(t, file, string(starter))), 0, m.Starter, "the starter "+file)
-			dir := folderWith(t, file, solutionOf(t, p, file))
-			for range passes {
-				passesAll(t, u.once(p.Name, dir), file)
+			starter, err := implement.StartFolder(p, t.TempDir(), language)
+			require.NoError(t, err)
+			failsAt(t, u.once(p.Name, starter.Dir), 0, m.Starter, "the starter in "+name)
+			if solution, ok := solutionIn(t, p, filepath.Base(starter.Main())); ok {
+				require.NoError(t, writeFile(starter.Main(), solution))
+				for range passes {
+					passesAll(t, u.once(p.Name, starter.Dir), name)
+				}
 			}
 		}
-		if other := patternData + "/javascript"; p.Name == "etcd-locks" {
-			passesAll(t, u.once(p.Name, other), other)
+		if !slices.Contains(languages, implement.Python.Name) {
+			return
+		}
+		for _, w := range m.Wrong {
+			stage := slices.IndexFunc(p.Stages(), func(e format.Exercise) bool { return e.ID == w.Stage })
+			dir := folderWith(t, "main.py", w.of(t, solutionOf(t, p, "main.py")))
+			failsAt(t, u.once(p.Name, dir), stage, w.Says, w.Mistake)
 		}
 		isConfirmed(t, server, state, p)
 	})
+}
+
+// solutionIn returns the reference solution with a main file, or else that in the folder programs, if there is one.
+func solutionIn(t *testing.T, p *implement.Pattern, file string) (string, bool) {
+	if file == "main.py" || file == "main.go" {
+		return solutionOf(t, p, file), true
+	}
+	text, err := os.ReadFile(filepath.Join(patternData, "programs", p.Name, file))
+	return string(text), err == nil
 }
 
 func failsAt(t *testing.T, result implement.Result, stage int, says, what string) {

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	warmUp        = 500 * time.Millisecond
+	settleTime    = 500 * time.Millisecond
 	compareWindow = 2 * time.Second
 )
 
@@ -60,7 +60,7 @@ func (r *containers) measure(ctx context.Context, workload string) (*traffic.Rep
 		return nil, err
 	}
 	defer func() { _, _ = c.Stop(context.WithoutCancel(ctx), workload) }()
-	sleep(ctx, warmUp)
+	sleep(ctx, settleTime)
 	measured, err := c.Measure(ctx, compareWindow, workload)
 	if err != nil {
 		return nil, err

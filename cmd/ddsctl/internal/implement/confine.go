@@ -18,7 +18,7 @@ const (
 	compilerService = "ddsctl-" + compiler
 )
 
-// supervisor lets signals stop and start a program in Python or Go.
+// supervisor lets signals stop and start a program that has no Dockerfile.
 //
 //go:embed supervise.sh
 var supervisor string
@@ -43,6 +43,9 @@ func (p *Pattern) requestWith(f Folder) workspace.Request {
 	return r
 }
 
+// programImage returns the name of the image that a learner's Dockerfile builds.
+func programImage(project string) string { return project + "-program" }
+
 // withProgram returns the change that makes a lab run the program in a folder. The lab's own files cannot loosen the
 // limits of the program, and its Dockerfile cannot either.
 func withProgram(f Folder) func(*labs.Lab) {
@@ -54,7 +57,9 @@ func withProgram(f Folder) func(*labs.Lab) {
 			s := confined(project.Services[name], memoryLimit)
 			s.Entrypoint, s.Command, s.Image, s.Build, s.CPUS = nil, nil, f.Language.image, nil, 1
 			if f.Language.image == "" {
-				s.Image, s.Build = project.Name+"-program", &types.BuildConfig{Context: f.absolute, Dockerfile: f.Language.main}
+				s.Image = programImage(project.Name)
+				s.Build = &types.BuildConfig{Context: f.absolute, Dockerfile: f.Language.main}
+				s.PullPolicy = types.PullPolicyBuild // an image with this name in a registry is a stranger's
 			} else {
 				s.Command, s.Init, s.Pid = []string{"sh", "-c", supervisor, "supervise", "run-program"}, new(false), ""
 				readOnly := mount

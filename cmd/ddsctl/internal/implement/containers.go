@@ -30,6 +30,7 @@ type containers struct {
 	lab    *recorder
 
 	original bool      // the real component runs in place of the program
+	hasImage bool      // the learner's Dockerfile was built
 	started  time.Time // when the program last started
 	stop     context.CancelFunc
 	watching sync.WaitGroup
@@ -37,14 +38,14 @@ type containers struct {
 
 // withTester starts the lab, calls use with a tester for it, and removes the lab if it has started it.
 func withTester(
-	ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64, use func(*tester) error,
+	ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, o Options, use func(*tester) error,
 ) (err error) {
 	r := &containers{ws: ws, pattern: p, folder: f, output: &transcript{}}
 	defer func() { err = errors.Join(r.close(ctx), err) }()
-	if err := r.open(ctx, seed); err != nil {
+	if err := r.open(ctx, o.Seed); err != nil {
 		return err
 	}
-	return use(&tester{con: ws.Console, pattern: p, folder: f, seed: seed, output: r.output, program: r, lab: r.lab})
+	return use(&tester{Options: o, con: ws.Console, pattern: p, folder: f, output: r.output, program: r, lab: r.lab})
 }
 
 func (r *containers) open(ctx context.Context, seed uint64) (err error) {
@@ -80,6 +81,10 @@ func (r *containers) open(ctx context.Context, seed uint64) (err error) {
 	}
 	r.watch(ctx)
 	r.lab = newRecorder(ctx, lab, seed)
+	if program := p.Format.Implement; program.Port != 0 {
+		r.lab.program = program.Services
+		r.lab.awaitStart = func(ctx context.Context) { _ = r.awaitAll(ctx) } // the check finds out if it is missing
+	}
 	return ctx.Err()
 }
 
@@ -137,6 +142,10 @@ func (r *containers) close(ctx context.Context) (err error) {
 	}
 	if r.lab != nil && !r.up.Started() {
 		r.ws.Say("%s was running before, and keeps running; `ddsctl lab down %[1]s` removes it", r.project())
+	}
+	if r.hasImage {
+		r.ws.Say("the image of your program stays for the next build; `docker image rm %s` removes it",
+			programImage(r.project()))
 	}
 	if r.held != nil {
 		err = errors.Join(err, r.held.Release())

@@ -15,14 +15,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history"
-	"github.com/ddsctl/ddsctl/tui/topology"
-)
-
-// Limits for the calls in a diagram.
-const (
-	maxCulprits = 8 // that broke the rule
-	maxFollowed = 2 // culprits that are shown with the program's calls to its neighbours
-	maxCaused   = 4 // such calls, for each of them
 )
 
 // failed is a check that did not hold, with its evidence.
@@ -65,7 +57,7 @@ func printedCalls(text string) (why string, calls []sequence.Call) {
 			Start, Seconds              float64
 			Failed, Unanswered          bool
 		}
-		if json.Unmarshal([]byte(line), &c) == nil && c.To != "" && len(calls) < maxCulprits {
+		if json.Unmarshal([]byte(line), &c) == nil && c.To != "" {
 			calls = append(calls, sequence.Call{From: c.From, To: c.To, Request: c.Request, Response: c.Response, Failed: c.Failed, Unanswered: c.Unanswered,
 				Start: time.UnixMicro(int64(c.Start * 1e6)), Duration: time.Duration(c.Seconds * float64(time.Second))})
 		}
@@ -87,7 +79,7 @@ func (f failed) violation(t recording) (why string, calls []sequence.Call) {
 	if command := f.check.History.Command; command != nil {
 		caller = command.Node
 	}
-	for _, c := range result.First.Calls[:min(len(result.First.Calls), maxCulprits)] {
+	for _, c := range result.First.Calls {
 		calls = append(calls, sequence.Call{From: cmp.Or(c.By, caller), To: cmp.Or(c.Node, f.program[0]), Start: began.Add(c.Start), Duration: max(c.End-c.Start, 0),
 			Request: strings.TrimSpace(string(c.Asked.Function) + " " + valueOf(c.Asked)), Response: strings.TrimSpace(string(c.Outcome) + " " + valueOf(c.Got)),
 			Failed: c.Outcome == history.Fail, Unanswered: c.Outcome == history.Info})
@@ -154,69 +146,6 @@ func (f failed) worstRequests(t recording) (calls []sequence.Call) {
 	})
 	for _, e := range candidates[:min(len(candidates), 2)] {
 		calls = append(calls, callOf(e))
-	}
-	return calls
-}
-
-func callOf(e telemetry.Exchange) sequence.Call {
-	return sequence.Call{From: e.From, To: e.To, Start: e.Time, Duration: e.Duration, Request: e.Operation, Response: e.Status,
-		Failed: e.Failed, Unanswered: e.Status == telemetry.StatusUnanswered}
-}
-
-// diagram returns the culprits together with the faults, and with the calls that the program made in the meantime.
-func diagram(culprits []sequence.Call, program []string, t recording) sequence.Diagram {
-	if len(culprits) == 0 {
-		return sequence.Diagram{}
-	}
-	d := sequence.Diagram{Calls: slices.Concat(culprits, caused(culprits, program, t.exchanges))}
-	first, last := span(culprits)
-	for _, f := range t.faults {
-		name := f.Kind + " " + strings.Join(f.Targets, " ")
-		over := f.Kind == "restart" || !f.healed.IsZero() && f.healed.Before(first)
-		if f.began.Before(first) && over && !slices.ContainsFunc(f.Targets, func(node string) bool { return slices.Contains(program, node) }) {
-			continue // a fault of the program itself may be the reason for what it does later
-		}
-		d.Marks = append(d.Marks, sequence.Mark{Time: f.began, Text: name})
-		if f.Kind != "restart" && !f.healed.IsZero() && f.healed.Before(last) {
-			d.Marks = append(d.Marks, sequence.Mark{Time: f.healed, Text: name + " is healed"})
-		}
-	}
-	return d
-}
-
-// span returns the time from the first request to the last response.
-func span(calls []sequence.Call) (first, last time.Time) {
-	first = calls[0].Start
-	for _, c := range calls {
-		if c.Start.Before(first) {
-			first = c.Start
-		}
-		if end := c.Start.Add(c.Duration); end.After(last) {
-			last = end
-		}
-	}
-	return first, last
-}
-
-// caused returns a few calls of the program to its neighbours: those that it made while it handled the last culprits, and
-// those that failed between the culprits. It leaves out the links that culprits show already.
-func caused(culprits []sequence.Call, program []string, exchanges []telemetry.Exchange) (calls []sequence.Call) {
-	take := func(most int, from, to time.Time, wanted func(telemetry.Exchange) bool) {
-		for _, e := range exchanges {
-			if most == 0 || e.Time.Before(from) || e.Time.After(to) || !wanted(e) || topology.IsChatter(e.Operation) || slices.Contains(calls, callOf(e)) ||
-				slices.ContainsFunc(culprits, func(c sequence.Call) bool { return c.From == e.From && c.To == e.To }) {
-				continue
-			}
-			calls, most = append(calls, callOf(e)), most-1
-		}
-	}
-	handled := slices.DeleteFunc(slices.Clone(culprits), func(c sequence.Call) bool { return !slices.Contains(program, c.To) })
-	for _, c := range handled[max(len(handled)-maxFollowed, 0):] {
-		take(maxCaused, c.Start, c.Start.Add(c.Duration), func(e telemetry.Exchange) bool { return e.From == c.To })
-	}
-	if !slices.ContainsFunc(calls, func(c sequence.Call) bool { return c.Failed }) {
-		first, last := span(culprits)
-		take(maxFollowed, first, last, func(e telemetry.Exchange) bool { return e.Failed && slices.Contains(program, e.From) })
 	}
 	return calls
 }

@@ -3,10 +3,12 @@ package implement
 import (
 	"archive/tar"
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -29,8 +31,8 @@ const (
 	pollInterval = 40 * time.Millisecond
 )
 
-// generated are folders that tools fill.
-var generated = []string{"__pycache__", "node_modules", "target", "venv"}
+// generated are folders that tools fill, in any language.
+var generated = []string{"__pycache__", "node_modules"}
 
 // Folder contains a learner's program.
 type Folder struct {
@@ -48,40 +50,6 @@ func OpenFolder(dir string, language Language) (Folder, error) {
 		err = hint.Wrap(fmt.Errorf("%s contains no program: %s", dir, missing(language)), "without --once, ddsctl writes a starter there")
 	}
 	return f, err
-}
-
-// StartFolder is like OpenFolder, but it writes the starter if there is no program, and the contract if that is missing.
-// It never overwrites a file.
-func StartFolder(p *Pattern, dir string, language Language) (Folder, error) {
-	f, found, err := inspect(dir, language)
-	if err != nil {
-		return f, err
-	}
-	if found {
-		_ = create(filepath.Join(dir, contractFile), []byte(p.Contract())) // the folder may be read-only, and the screen shows it too
-		return f, nil
-	}
-	starter := []byte(dockerStarter)
-	if f.Language.image != "" {
-		if starter, err = p.File("starter/" + f.Language.main); err != nil {
-			return f, err
-		}
-	}
-	files := map[string][]byte{f.Language.main: starter, contractFile: []byte(p.Contract())}
-	if f.Language.Name == Go.Name { // for the learner's editor
-		files["go.mod"] = []byte("module program\n\ngo 1.24\n")
-	}
-	err = os.MkdirAll(dir, 0o755)
-	for name, content := range files {
-		if err == nil {
-			err = create(filepath.Join(dir, name), content)
-		}
-	}
-	if err != nil {
-		return f, hint.Wrap(fmt.Errorf("write the starter: %w", err), "name a folder that you can write to")
-	}
-	f.New = true
-	return f, nil
 }
 
 // inspect returns a folder with its language, and reports whether it contains a program.
@@ -107,44 +75,59 @@ func inspect(dir string, language Language) (f Folder, found bool, err error) {
 
 func missing(l Language) string {
 	if l.Name == "" {
-		return "it has no main.py, main.go or Dockerfile"
+		return "it has no main.py, main.go, Main.java, main.js or Dockerfile"
 	}
 	return "it has no " + l.main
-}
-
-// create writes a file unless it exists. If that fails, it leaves no part of it.
-func create(name string, content []byte) error {
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
-	if errors.Is(err, fs.ErrExist) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	_, err = file.Write(content)
-	if err = errors.Join(err, file.Close()); err != nil {
-		_ = os.Remove(name)
-	}
-	return err
 }
 
 // Main returns the path of the file that the learner starts with.
 func (f Folder) Main() string { return filepath.Join(f.Dir, f.Language.main) }
 
+// has reports whether the folder contains a file or a folder.
+func (f Folder) has(name string) bool {
+	_, err := os.Lstat(filepath.Join(f.absolute, filepath.FromSlash(name)))
+	return err == nil
+}
+
+// isEnvironment reports whether a subfolder is a virtual environment of Python or conda, which can have any name.
+func (f Folder) isEnvironment(dir string) bool {
+	return f.has(dir+"/pyvenv.cfg") || f.has(dir+"/conda-meta")
+}
+
+func (f Folder) isGenerated(dir string) bool {
+	base := path.Base(dir)
+	return slices.Contains(generated, base) || slices.Contains(f.Language.generated, base) || f.isEnvironment(dir)
+}
+
+// tally adds up an amount for each entry of the folder, with all that is below it.
+type tally map[string]int64
+
+func (t tally) add(name string, amount int64) {
+	top, _, _ := strings.Cut(name, "/")
+	t[top] += amount
+}
+
+// largest returns the entry with the largest amount.
+func (t tally) largest() string {
+	return slices.MaxFunc(slices.Sorted(maps.Keys(t)), func(a, b string) int { return cmp.Compare(t[a], t[b]) })
+}
+
 // walk visits the files of the program. It leaves out hidden files, the backups of editors, and links, which could lead
 // out of the folder.
 func (f Folder) walk(visit func(name string, info fs.FileInfo) error) error {
-	entries := 0
+	entries, counts := 0, tally{}
 	return fs.WalkDir(os.DirFS(f.absolute), ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || name == "." {
 			return err
 		}
+		counts.add(name, 1)
 		if entries++; entries > maxEntries {
-			return fmt.Errorf("%s has more than %d files: give your program a folder of its own", f.Dir, maxEntries)
+			return fmt.Errorf("%s has more than %d files, most of them in %q: give your program a folder of its own",
+				f.Dir, maxEntries, counts.largest())
 		}
 		base := entry.Name()
 		hidden := strings.HasPrefix(base, ".") || strings.HasPrefix(base, "#") || strings.HasSuffix(base, "~")
-		if entry.IsDir() && (hidden || slices.Contains(generated, base)) {
+		if entry.IsDir() && (hidden || f.isGenerated(name)) {
 			return fs.SkipDir
 		}
 		matches := func(pattern string) bool { ok, _ := path.Match(pattern, base); return ok }
@@ -163,9 +146,12 @@ func (f Folder) walk(visit func(name string, info fs.FileInfo) error) error {
 func (f Folder) archive() (*bytes.Buffer, error) {
 	var out bytes.Buffer
 	w, hasMain := tar.NewWriter(&out), false
+	sizes := tally{}
 	err := f.walk(func(name string, info fs.FileInfo) error {
+		sizes.add(name, info.Size())
 		if int64(out.Len())+info.Size() > maxSource {
-			return fmt.Errorf("the source files in %s are larger than %d MB", f.Dir, maxSource>>20)
+			return fmt.Errorf("the source files in %s are larger than %d MB: move the largest part, %q, elsewhere",
+				f.Dir, maxSource>>20, sizes.largest())
 		}
 		content, err := userfile.ReadIn(os.DirFS(f.absolute), name, userfile.Data)
 		if err != nil {

@@ -32,22 +32,42 @@ func TestTheFilesDetermineTheLanguage(t *testing.T) {
 	require.ErrorContains(t, err, "it has no main.go")
 }
 
+// archived returns the names of the files that are sent to the compiler.
+func archived(t *testing.T, f Folder) (names []string) {
+	archive, err := f.archive()
+	require.NoError(t, err)
+	r := tar.NewReader(archive)
+	for header, err := r.Next(); err == nil; header, err = r.Next() {
+		names = append(names, header.Name)
+	}
+	return names
+}
+
+func TestAVirtualEnvironmentIsLeftOutWhateverItsName(t *testing.T) {
+	f := folderWith(t, "main.py", "env/pyvenv.cfg", "env/lib/pip.py", "c/conda-meta/history", "c/a.py", "envs/mine.py")
+	require.Equal(t, []string{"envs/mine.py", "main.py"}, archived(t, f))
+}
+
+func TestAPackageMayBeCalledTarget(t *testing.T) {
+	require.Equal(t, []string{"main.go", "target/target.go"}, archived(t, folderWith(t, "main.go", "target/target.go")))
+}
+
+func TestAProgramThatIsTooLargeNamesItsLargestPart(t *testing.T) {
+	f := folderWith(t, "main.py", "libs/a.py")
+	require.NoError(t, create(filepath.Join(f.Dir, "libs", "b.py"), make([]byte, maxSource)))
+	_, err := f.archive()
+	require.ErrorContains(t, err, `the largest part, "libs"`)
+}
+
 func TestOnlyRegularSourceFilesLeaveTheFolder(t *testing.T) {
 	f := folderWith(t, "main.py", "ring/hash.py", "notes.txt", ".env", ".#main.py", ".venv/lib.py", "venv/lib.py", "__pycache__/main.py")
 	secret := folderWith(t, "main.py")
 	ostest.Symlink(t, secret.Main(), filepath.Join(f.Dir, "secret.py"))
 	require.NoError(t, os.Symlink(secret.Dir, filepath.Join(f.Dir, "outside")))
-	archive, err := f.archive()
-	require.NoError(t, err)
-	var names []string
-	r := tar.NewReader(archive)
-	for header, err := r.Next(); err == nil; header, err = r.Next() {
-		names = append(names, header.Name)
-	}
-	require.Equal(t, []string{"main.py", "ring/hash.py"}, names)
+	require.Equal(t, []string{"main.py", "ring/hash.py"}, archived(t, f))
 
 	require.NoError(t, os.Rename(filepath.Join(f.Dir, "secret.py"), f.Main()))
-	_, err = f.archive()
+	_, err := f.archive()
 	require.ErrorContains(t, err, "is not a regular file")
 }
 

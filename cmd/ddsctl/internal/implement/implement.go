@@ -9,9 +9,11 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
@@ -64,6 +66,31 @@ func (p *Pattern) DefaultDir() string {
 // NewSeed returns a random seed that is short enough to type.
 func NewSeed() uint64 { return 1 + rand.Uint64N(9999) }
 
+// Options are the learner's choices for a run.
+type Options struct {
+	Seed uint64
+	// Stage is the number of the stage to begin with, and for Once the only one. 0 means no choice.
+	Stage int
+	// Compare measures the program and the real component after the last stage, which may build further images.
+	Compare bool
+}
+
+// StageNumber returns the number of the stage that has a number or an ID, or 0 for "".
+func (p *Pattern) StageNumber(name string) (int, error) {
+	var ids []string
+	for i, stage := range p.Stages() {
+		if name == stage.ID || name == strconv.Itoa(i+1) {
+			return i + 1, nil
+		}
+		ids = append(ids, stage.ID)
+	}
+	if name == "" {
+		return 0, nil
+	}
+	return 0, exit.Usagef("%s has no stage %q: use a number from 1 to %d, or one of %s",
+		p.Name, name, len(ids), strings.Join(ids, ", "))
+}
+
 // Stages returns the stages in their order.
 func (p *Pattern) Stages() []format.Exercise { return p.Format.Exercises }
 
@@ -109,6 +136,10 @@ func (p *Pattern) Contract() string {
 	}
 	fmt.Fprintf(&b, "\nYour program starts again before each stage. It runs as the user 65534, with %d MB of memory. "+
 		"It can write to `/tmp`, which a restart empties.\n", memoryLimit>>20)
+	if p.Format.Implement.WarmUp != nil && p.Format.Implement.Port != 0 {
+		b.WriteString("After each start, it gets a few requests that are not judged, so that it can warm up.\n")
+	}
+	b.WriteString("It can use only the standard library, unless a Dockerfile builds it (`--language docker`).\n")
 	b.WriteString("\nIn a class, your instructor gets the source with each stage that you pass, without hidden files.\n")
 	return b.String()
 }

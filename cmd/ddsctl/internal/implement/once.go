@@ -33,12 +33,14 @@ type StageResult struct {
 	Seconds float64        `json:"seconds"`
 	Why     string         `json:"why,omitempty"`
 	Details string         `json:"details,omitempty"` // the diagram and the program's output
+
+	number int
 }
 
 // Once runs the stages in their order until one does not pass, and prints the results as table, json or junit.
-func Once(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64, format string) error {
+func Once(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, o Options, format string) error {
 	member.AnnounceSource(ws.Console, f.Dir)
-	return withTester(ctx, ws, p, f, seed, func(t *tester) error { return t.once(ctx, format) })
+	return withTester(ctx, ws, p, f, o, func(t *tester) error { return t.once(ctx, format) })
 }
 
 func (t *tester) once(ctx context.Context, format string) error {
@@ -53,9 +55,9 @@ func (t *tester) once(ctx context.Context, format string) error {
 		err = output.Print(t.con.Stdout, output.JSON, result, output.Rows{})
 	case format == "junit":
 		err = record.JUnit(t.con.Stdout, []record.Record{result.record(begin, time.Now())})
-	case result.Passed:
+	case result.Passed && t.Stage == 0:
 		if err = t.sayPass(ctx, func(string) {}); err == nil {
-			t.saySolution()
+			t.sayNext()
 		}
 	}
 	if err != nil {
@@ -64,12 +66,16 @@ func (t *tester) once(ctx context.Context, format string) error {
 	return exit.UnmetUnless(result.Passed)
 }
 
-// all runs the stages. With tell, it prints each result at once.
+// all runs the stages, or the chosen one. With tell, it prints each result at once.
 func (t *tester) all(ctx context.Context, tell bool) (Result, error) {
-	result := Result{Lab: t.pattern.Slug, Language: t.folder.Language.Name, Seed: t.seed, Passed: true}
+	result := Result{Lab: t.pattern.Slug, Language: t.folder.Language.Name, Seed: t.Seed, Passed: true}
 	notRun := "not run, because an earlier stage failed"
 	for i, stage := range t.pattern.Stages() {
+		if t.Stage != 0 && t.Stage != i+1 {
+			continue
+		}
 		s := StageResult{ID: stage.ID, Title: stage.Title, Worth: stage.Worth(), Verdict: expect.Unknown, Why: notRun}
+		s.number = i + 1
 		if result.Passed {
 			begin := time.Now()
 			o, err := t.run(ctx, stage, func(string) {})
@@ -77,9 +83,11 @@ func (t *tester) all(ctx context.Context, tell bool) (Result, error) {
 				return result, fmt.Errorf("stage %d: %w", i+1, err)
 			}
 			s.Verdict, s.Why, s.Seconds = o.verdict, o.why, time.Since(begin).Round(time.Millisecond).Seconds()
-			if result.Passed = o.verdict == expect.Holds; result.Passed {
+			result.Passed = o.verdict == expect.Holds
+			if result.Passed && !t.isEarly(stage) {
 				s.Points = s.Worth
-			} else if !tell {
+			}
+			if !result.Passed && !tell {
 				s.Details = t.details(ctx, o, false)
 			}
 			if o.verdict == expect.Unknown {
@@ -97,8 +105,9 @@ func (t *tester) all(ctx context.Context, tell bool) (Result, error) {
 // record returns the result as a run with one expectation per stage.
 func (r Result) record(start, end time.Time) record.Record {
 	run := record.Record{Scenario: "stages", Lab: r.Lab, Start: start, End: end}
-	for i, s := range r.Stages {
-		run.Expectations = append(run.Expectations, expect.Result{Text: fmt.Sprintf("stage %d: %s", i+1, s.Title), Verdict: s.Verdict,
+	for _, s := range r.Stages {
+		text := fmt.Sprintf("stage %d: %s", s.number, s.Title)
+		run.Expectations = append(run.Expectations, expect.Result{Text: text, Verdict: s.Verdict,
 			Expected: s.Title, Measured: s.Why, Why: strings.TrimSpace(s.Details)})
 	}
 	return run

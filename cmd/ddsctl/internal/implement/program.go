@@ -20,11 +20,11 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/ready"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 const (
-	listenTimeout = 10 * time.Second
-	buildTimeout  = 5 * time.Minute
+	warmUpTimeout = 45 * time.Second
 	resetTimeout  = 30 * time.Second
 	exitLag       = 2 * time.Second
 	killedCode    = 137
@@ -60,51 +60,10 @@ func (r *containers) restart(ctx context.Context, build bool, starting func()) e
 		return err
 	}
 	starting()
-	return r.start(ctx)
-}
-
-// buildImage builds the learner's Dockerfile, and replaces the program's containers.
-func (r *containers) buildImage(ctx context.Context) error {
-	request := r.pattern.requestWith(r.folder)
-	request.NoWait, request.Quiet = true, true
-	if _, err := r.ws.Ensure(ctx, request); err != nil {
-		if ctx.Err() != nil || errors.Is(err, engine.ErrUnreachable) {
-			return err
-		}
-		r.output.freeze(err.Error())
-		return failure("the Dockerfile does not build, or its program cannot be started")
-	}
-	return nil
-}
-
-// compile sends the source to the compiler's container.
-func (r *containers) compile(ctx context.Context) error {
-	source, err := r.folder.archive()
-	if err != nil {
-		r.output.freeze("")
-		return failure(err.Error())
-	}
-	state, err := r.lab.State(ctx)
-	if err != nil {
+	if err := r.start(ctx); err != nil {
 		return err
 	}
-	container, err := helper.Find(state, compiler)
-	if err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, buildTimeout)
-	defer cancel()
-	var said bytes.Buffer
-	command := []string{"flock", "/tmp/build.lock", "build-program"} // an abandoned build may still be running
-	code, err := r.engine.Exec(ctx, container.ID, engine.ExecSpec{Command: command, Stdin: source, Stdout: &said, Stderr: &said})
-	if err != nil {
-		return fmt.Errorf("build the program: %w", err)
-	}
-	if code != 0 {
-		r.output.freeze(strings.TrimPrefix(said.String(), "# program\n"))
-		return failure("your program does not compile")
-	}
-	return nil
+	return r.warmUp(ctx)
 }
 
 // eachContainer calls do concurrently for the containers of the program.
@@ -173,8 +132,36 @@ func (r *containers) start(ctx context.Context) error {
 	}
 	var both errgroup.Group
 	both.Go(func() error { return r.tellWire(ctx) })
-	both.Go(func() error { return r.eachContainer(ctx, func(c engine.Container) error { return r.await(ctx, c) }) })
+	both.Go(func() error { return r.awaitAll(ctx) })
 	return both.Wait()
+}
+
+// warmUp runs the pattern's command that lets a program load its code. Whatever the program does is not judged, unless
+// it exits.
+func (r *containers) warmUp(ctx context.Context) error {
+	if r.pattern.Format.Implement.WarmUp == nil {
+		return nil
+	}
+	command := *r.pattern.Format.Implement.WarmUp
+	command.Timeout = cmp.Or(command.Timeout, workload.Duration(warmUpTimeout))
+	warming, stop := context.WithCancel(ctx)
+	var watching errgroup.Group
+	watching.Go(func() error {
+		defer stop()
+		return r.anyExit(warming)
+	})
+	out := check.Run(warming, r.lab.Lab, command)
+	interrupted := warming.Err() != nil
+	stop()
+	err := watching.Wait()
+	switch {
+	case interrupted:
+		return cmp.Or(ctx.Err(), err, r.crash(ctx))
+	case out.Err != nil && check.VerdictOf(out.Err) == expect.Unknown:
+		return fmt.Errorf("warm the program up with `%s` in %s: %w",
+			strings.Join(command.Run, " "), command.Node, out.Err)
+	}
+	return nil
 }
 
 // tellWire gives the wire the addresses, which a start may have changed.
@@ -190,14 +177,21 @@ func (r *containers) tellWire(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return wire.Configure(ctx, helper.Topology(r.project(), state))
+	topology := helper.Topology(r.project(), state)
+	r.lab.remember(topology.Nodes)
+	return wire.Configure(ctx, topology)
+}
+
+// awaitAll waits until the program listens in all its containers.
+func (r *containers) awaitAll(ctx context.Context) error {
+	return r.eachContainer(ctx, func(c engine.Container) error { return r.await(ctx, c) })
 }
 
 func (r *containers) await(ctx context.Context, c engine.Container) error {
-	port := r.pattern.Format.Implement.Port
+	port, timeout := r.pattern.Format.Implement.Port, r.folder.Language.startTimeout
 	var probes []ready.Probe
 	if port != 0 {
-		probes = []ready.Probe{{Kind: ready.TCP, Port: port, Bound: listenTimeout}}
+		probes = []ready.Probe{{Kind: ready.TCP, Port: port, Bound: timeout}}
 	}
 	var options ready.Options
 	if runtime.GOOS == "linux" && strings.HasPrefix(r.engine.Address(), "unix://") {
@@ -206,7 +200,7 @@ func (r *containers) await(ctx context.Context, c engine.Container) error {
 	err := ready.New(r.engine, options).Wait(ctx, ready.Target{ID: c.ID, Name: c.Name, Service: c.Service}, probes)
 	if _, late := errors.AsType[*ready.TimeoutError](err); late {
 		return failure(fmt.Sprintf("your program is running, but after %.0f s nothing listens on port %d; it must listen on all addresses, not only on localhost",
-			listenTimeout.Seconds(), port))
+			timeout.Seconds(), port))
 	}
 	if _, exited := errors.AsType[*ready.ExitError](err); exited {
 		return cmp.Or(r.crash(ctx), err)
@@ -217,6 +211,16 @@ func (r *containers) await(ctx context.Context, c engine.Container) error {
 // awaitExit gives the engine time to notice a crash, which the program's clients see first.
 func (r *containers) awaitExit(ctx context.Context) error {
 	waiting, stop := context.WithTimeout(ctx, exitLag)
+	defer stop()
+	if err := r.anyExit(waiting); waiting.Err() == nil {
+		return err
+	}
+	return nil
+}
+
+// anyExit waits until a container of the program has exited, or ctx ends.
+func (r *containers) anyExit(ctx context.Context) error {
+	waiting, stop := context.WithCancel(ctx)
 	defer stop()
 	return r.eachContainer(ctx, func(c engine.Container) error {
 		_, _ = r.engine.WaitContainer(waiting, c.ID) // crash finds out what happened

@@ -2,10 +2,12 @@ package implement
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"iter"
+	"net/netip"
 	"slices"
 	"strings"
 	"sync"
@@ -35,11 +37,17 @@ const (
 type recorder struct {
 	*live.Lab
 	seed uint64
+	// awaitStart is called after a step has started one of the program's services again. Checks then need not allow for
+	// the time that its runtime takes to start.
+	awaitStart func(context.Context)
+	program    []string
 
 	buffer *observe.Buffer
 
 	mu   sync.Mutex
 	seen recording
+	// names are the nodes by their addresses at the program's start. The wire forgets that of a dead node.
+	names map[string]string
 }
 
 // recording is what happened during a stage.
@@ -54,6 +62,11 @@ type recording struct {
 type injected struct {
 	fault.Spec
 	began, healed time.Time
+}
+
+// hits reports whether one of some nodes is a target of the fault.
+func (f injected) hits(nodes []string) bool {
+	return slices.ContainsFunc(f.Targets, func(node string) bool { return slices.Contains(nodes, node) })
 }
 
 // newRecorder starts to record a lab, and waits until its wire reports. Close its buffer afterwards.
@@ -72,6 +85,17 @@ func (w *recorder) note(change func(*recording)) {
 
 func (w *recorder) forget() { w.note(func(t *recording) { *t = recording{} }) }
 
+// remember notes the addresses of the nodes.
+func (w *recorder) remember(nodes map[string][]netip.Addr) {
+	names := map[string]string{}
+	for name, addresses := range nodes {
+		for _, address := range addresses {
+			names[address.String()] = name
+		}
+	}
+	w.note(func(*recording) { w.names = names })
+}
+
 func (w *recorder) recorded() (copied recording) {
 	w.note(func(t *recording) { copied = recording{slices.Clone(t.faults), slices.Clone(t.exchanges), t.printed} })
 	return copied
@@ -81,7 +105,7 @@ func (w *recorder) recorded() (copied recording) {
 func (w *recorder) tap(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(yield func(telemetry.Snapshot, error) bool) {
 		for ; ctx.Err() == nil; sleep(ctx, 300*time.Millisecond) {
-			for s, err := range w.Tap(ctx, telemetry.Tap{Limit: tapLimit}) {
+			for s, err := range w.Tap(ctx, telemetry.Tap{Limit: tapLimit, Targets: true}) {
 				if err == nil && !yield(s, nil) {
 					return
 				}
@@ -93,7 +117,12 @@ func (w *recorder) tap(ctx context.Context) iter.Seq2[telemetry.Snapshot, error]
 // receive moves the requests of a Snapshot into the recording.
 func (w *recorder) receive(s telemetry.Snapshot) telemetry.Snapshot {
 	w.note(func(t *recording) {
-		t.exchanges = append(t.exchanges[max(len(t.exchanges)-keptExchanges, 0):], s.Exchanges...)
+		t.exchanges = t.exchanges[max(len(t.exchanges)-keptExchanges, 0):]
+		for _, e := range s.Exchanges {
+			e.From = cmp.Or(w.names[e.From], e.From)
+			e.To = cmp.Or(w.names[e.To], e.To)
+			t.exchanges = append(t.exchanges, e)
+		}
 	})
 	s.Exchanges = nil
 	return s
@@ -119,23 +148,42 @@ func (w *recorder) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fau
 	if spec.Random && spec.Seed == 0 {
 		spec.Seed = w.seed
 	}
-	w.note(func(t *recording) { t.faults = append(t.faults, injected{Spec: spec, began: time.Now()}) })
-	return w.Lab.Inject(ctx, spec)
+	f := injected{Spec: spec, began: time.Now()}
+	w.note(func(t *recording) { t.faults = append(t.faults, f) })
+	faults, err := w.Lab.Inject(ctx, spec)
+	if err == nil && f.Kind == "restart" && f.hits(w.program) {
+		w.awaitStart(ctx)
+	}
+	return faults, err
 }
 
 // Heal implements exercise.Lab. A check heals all its faults at once.
-func (w *recorder) Heal(ctx context.Context, _ ...string) error { return w.HealAll(ctx) }
+func (w *recorder) Heal(ctx context.Context, _ ...string) error {
+	w.noteHealing()
+	return w.Lab.HealAll(ctx)
+}
 
 // HealAll implements exercise.Lab.
 func (w *recorder) HealAll(ctx context.Context) error {
+	starts := w.noteHealing()
+	err := w.Lab.HealAll(ctx)
+	if err == nil && starts {
+		w.awaitStart(ctx)
+	}
+	return err
+}
+
+// noteHealing notes the end of all faults. It reports whether that starts the program again.
+func (w *recorder) noteHealing() (starts bool) {
 	w.note(func(t *recording) {
 		for i, f := range t.faults {
 			if f.healed.IsZero() {
 				t.faults[i].healed = time.Now()
+				starts = starts || (f.Kind == "kill" || f.Kind == "stop") && f.hits(w.program)
 			}
 		}
 	})
-	return w.Lab.HealAll(ctx)
+	return starts
 }
 
 // SetTraffic implements exercise.Lab. It starts a workload that is not running, because stages have no traffic of their own.

@@ -3,6 +3,7 @@ package implement
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
@@ -12,8 +13,9 @@ import (
 )
 
 const (
-	shownLines   = 15 // of the program's output, after a failure
-	diagramWidth = 110
+	shownLines    = 15 // of the program's output, after a failure
+	besideDiagram = 5  // fewer, so that a terminal still shows the diagram
+	diagramWidth  = 110
 )
 
 // sayVerdict prints the line of a stage.
@@ -24,22 +26,28 @@ func (t *tester) sayVerdict(stage int, o outcome) {
 	}
 	line := fmt.Sprintf("stage %d of %d: %-*s  %s  %s", stage+1, len(t.pattern.Stages()), width,
 		t.pattern.Stages()[stage].Title, t.con.Mark(o.verdict), o.why)
+	if o.verdict == expect.Holds && t.isEarly(t.pattern.Stages()[stage]) {
+		line += "it counts once the earlier stages pass"
+	}
 	t.con.Tell("%s", strings.TrimSpace(line))
 }
 
 // details returns what follows the line of a stage that failed: the diagram, the program's output, and the seed.
 func (t *tester) details(ctx context.Context, o outcome, color bool) string {
 	var parts []string
+	lines, shown := t.output.last(), shownLines
 	if d := t.counterexample(ctx, o); len(d.Calls) > 0 {
-		parts = append(parts, diagramText(t.con, d, color))
+		parts = append(parts, diagramText(t.con, d, color), d.Title)
+		shown = besideDiagram
 	}
-	if lines := t.output.last(); len(lines) > 0 {
-		parts = append(parts, "output:\n    "+strings.Join(lines[max(len(lines)-shownLines, 0):], "\n    "))
+	if len(o.cause) > 0 {
+		lines = o.cause
 	}
-	if note := t.note(o); note != "" {
-		parts = append(parts, note)
+	if len(lines) > 0 {
+		parts = append(parts, "output:\n    "+strings.Join(lines[max(len(lines)-shown, 0):], "\n    "))
 	}
-	return strings.Join(parts, "\n\n")
+	parts = append(parts, o.advice, t.note(o))
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "\n\n")
 }
 
 // note returns how to repeat a failed check, and a warning if the machine may be to blame.
@@ -47,7 +55,7 @@ func (t *tester) note(o outcome) string {
 	if o.broken == nil {
 		return ""
 	}
-	note := fmt.Sprintf("To repeat these requests, use `--seed %d`.", t.seed)
+	note := fmt.Sprintf("To repeat these requests, use `--seed %d`.", t.Seed)
 	if o.verdict == expect.Unknown {
 		note = "The stage could not be measured, so your program has not failed it. Run it again. " + note
 		if warning := o.broken.sample.Disturbance.Warning(); warning != "" {
@@ -72,7 +80,7 @@ func (t *tester) sayOutcome(ctx context.Context, stage int, o outcome) {
 	}
 }
 
-// sayPass prints the points, and how the program compares with the real component.
+// sayPass prints the points, and the comparison if the learner has asked for it.
 func (t *tester) sayPass(ctx context.Context, doing func(string)) error {
 	score, err := t.pattern.Score()
 	if err != nil {
@@ -80,6 +88,15 @@ func (t *tester) sayPass(ctx context.Context, doing func(string)) error {
 	}
 	t.con.Tell("%s all %d stages pass: you have %s of %d points", t.con.Mark(expect.Holds), score.Stages,
 		console.Points(score.Points), score.Worth)
+	if !t.Compare {
+		return nil
+	}
+	return t.sayComparison(ctx, doing)
+}
+
+// sayComparison measures the program and the real component, and prints the result.
+func (t *tester) sayComparison(ctx context.Context, doing func(string)) error {
+	t.running = false // the real component takes its place
 	table, err := t.program.compare(ctx, doing)
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -94,8 +111,11 @@ func (t *tester) sayPass(ctx context.Context, doing func(string)) error {
 		table, compareWindow.Seconds()))
 }
 
-// saySolution prints how to read the reference solutions.
-func (t *tester) saySolution() {
+// sayNext prints how to compare the program with the real component, and how to read the reference solutions.
+func (t *tester) sayNext() {
+	if !t.Compare && t.pattern.Format.Implement.Compare != nil {
+		t.con.Say("to measure your program against the real component, add --compare")
+	}
 	if t.pattern.ClassVersion() != "" { // a class does not hand them out
 		return
 	}

@@ -6,12 +6,18 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui"
 )
 
-const prompt = "Enter: run again, c: contract, h: hint, o: output, s: solution, q: stop"
+// prompt fills a terminal of 80 columns. Its argument is the number of stages.
+const prompt = "Enter: again, 1-%d: stage, r: request, c: contract, h: hint, o: output, q: stop"
+
+// keys is the answer to a line that means nothing. Its argument is the program's main file.
+const keys = "To change the program, edit `%s` in your editor. Here, enter one of the keys below, or a request " +
+	"such as `GET /`. After the last stage, `s` shows the solutions, and `m` measures your program."
 
 // screenView shows a session on a page of the dashboard.
 type screenView struct {
@@ -47,7 +53,7 @@ func (v screenView) begin(stage int) {
 }
 
 func (v screenView) update(stages []tui.Stage, doing string) {
-	v.page.Workbench(&tui.Workbench{Stages: stages, Doing: doing, Output: v.output.last})
+	v.page.Workbench(&tui.Workbench{Stages: stages, Doing: doing, Output: v.output.ofProgram})
 }
 
 func (v screenView) judged(ctx context.Context, stage int, o outcome) {
@@ -56,23 +62,42 @@ func (v screenView) judged(ctx context.Context, stage int, o outcome) {
 	}
 	v.page.Clear(v.title(stage))
 	v.con.Tell("%s %s", v.con.Mark(o.verdict), o.why)
+	for _, text := range []string{o.advice, strings.Join(o.cause, "\n")} {
+		if text != "" {
+			v.con.Tell("\n%s", text)
+		}
+	}
 	if d := v.counterexample(ctx, o); len(d.Calls) > 0 {
-		v.page.Diagram(d)
+		v.draw(d)
 	}
 	_ = v.page.Markdown(fmt.Sprintf("%s\n\nSave `%s` to try again; `%s` beside it has the rules. %s", v.task(stage), v.folder.Main(), contractFile, v.note(o)))
 }
 
+func (v screenView) draw(d sequence.Diagram) {
+	v.page.Diagram(d)
+	if d.Title != "" {
+		_ = v.page.Markdown(d.Title)
+	}
+}
+
 func (v screenView) passed(ctx context.Context, doing func(string)) error {
 	v.page.Clear("passed")
-	if err := v.sayPass(ctx, doing); err != nil || v.pattern.ClassVersion() != "" { // a class hands out no solutions
+	if err := v.sayPass(ctx, doing); err != nil {
 		return err
 	}
-	return v.page.Markdown("Enter `s` to read the reference solutions in Python and Go.")
+	var next []string
+	if v.pattern.ClassVersion() == "" { // a class hands out no solutions
+		next = append(next, "Enter `s` to read the reference solutions in Python and Go.")
+	}
+	if !v.Compare && v.pattern.Format.Implement.Compare != nil {
+		next = append(next, "Enter `m` to measure your program against the real component, which may be built first.")
+	}
+	return v.page.Markdown(strings.Join(next, " "))
 }
 
 func (v screenView) listen(ctx context.Context, lines chan<- string) {
 	for {
-		line, err := v.page.Ask(ctx, prompt)
+		line, err := v.page.Ask(ctx, fmt.Sprintf(prompt, len(v.pattern.Stages())))
 		if err != nil {
 			return
 		}
@@ -94,10 +119,12 @@ func (v screenView) answer(ctx context.Context, line string, stage int) {
 		text, err = v.hint(ctx, stage)
 	case "o", "output":
 		text = "    " + strings.Join(v.output.last(), "\n    ")
+	case "r", "request":
+		text = v.pattern.requestHelp()
 	case "s", "solution":
 		text, err = v.references()
 	default:
-		text = "Enter one of the letters below. To change the program, edit `" + v.folder.Main() + "` in your editor."
+		text = fmt.Sprintf(keys, v.folder.Main())
 	}
 	if err != nil {
 		v.con.Report(ctx, err)

@@ -1,6 +1,7 @@
 package implement
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,8 +17,8 @@ import (
 
 // program is the learner's program in its lab.
 type program interface {
-	// restart gives a stage its starting point: the lab is restored, and the program has just started. With build, that
-	// is its latest version. It calls starting when the previous run of the program has ended.
+	// restart gives a stage its starting point: the lab is restored, and the program is started and warm. With build,
+	// that is its latest version. It calls starting when the previous run of the program has ended.
 	restart(ctx context.Context, build bool, starting func()) error
 	kill(ctx context.Context) error
 	awaitExit(ctx context.Context) error
@@ -36,18 +37,21 @@ type recordedLab interface {
 
 // tester runs the stages of a pattern, and keeps their points.
 type tester struct {
+	Options
 	con     *console.Console
 	pattern *Pattern
 	folder  Folder
-	seed    uint64
 	output  *transcript
 	program program
 	lab     recordedLab
 
 	trial       bool                  // no learner is at work, so nothing is stored
 	built       bool                  // the lab has the current version of the program
+	running     bool                  // and that has started, and was not interrupted
 	source      []exercise.SourceFile // of that version
 	unsubmitted bool                  // a stage was passed since the last submission
+	// early is the evidence of stages that this version has passed, while an earlier one is not passed yet. By ID.
+	early map[string]exercise.Evidence
 }
 
 // outcome is the result of one run of a stage.
@@ -57,6 +61,8 @@ type outcome struct {
 	// broken is the check that did not hold. It is nil if the program failed in another way.
 	broken *failed
 	ended  time.Time
+	cause  []string // of a failed build
+	advice string
 }
 
 var errFlood = failure(fmt.Sprintf("your program has printed more than %d lines or %d MB during one stage, and was stopped", floodLines, floodLimit>>20))
@@ -66,18 +72,7 @@ var errFlood = failure(fmt.Sprintf("your program has printed more than %d lines 
 func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(string)) (outcome, error) {
 	running, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	if t.built {
-		doing("restarting")
-	} else {
-		doing("building")
-		t.source = t.folder.source()
-	}
-	err := t.program.restart(running, !t.built, func() {
-		t.built = true
-		t.output.restart(func() { stop(errFlood) })
-		t.lab.forget()
-		doing("starting")
-	})
+	err := t.start(running, doing, func() { stop(errFlood) })
 	result := outcome{verdict: expect.Holds}
 	var evidence exercise.Evidence
 	if err == nil {
@@ -94,13 +89,38 @@ func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(stri
 		err = errFlood
 	}
 	if own, ok := errors.AsType[failure](err); ok && ctx.Err() == nil {
+		build, _ := errors.AsType[buildFailure](err)
 		result.verdict, result.why = expect.Fails, string(own)
+		result.cause = build.cause
+		result.advice = cmp.Or(t.dependencyAdvice(), build.advice)
 		return result, nil
+	}
+	t.running = err == nil && ctx.Err() == nil
+	if result.verdict == expect.Fails {
+		result.advice = t.dependencyAdvice()
 	}
 	if err == nil && result.verdict == expect.Holds && !t.trial {
 		err = t.record(stage, evidence)
 	}
 	return result, errors.Join(err, ctx.Err())
+}
+
+// start restarts the program, after building it if it has changed. onFlood may be nil.
+func (t *tester) start(ctx context.Context, doing func(string), onFlood func()) error {
+	t.running = false
+	if t.built {
+		doing("restarting")
+	} else {
+		doing("building")
+		t.source = t.folder.source()
+		t.early = map[string]exercise.Evidence{}
+	}
+	return t.program.restart(ctx, !t.built, func() {
+		t.built = true
+		t.output.restart(onFlood)
+		t.lab.forget()
+		doing("starting")
+	})
 }
 
 // check runs the checks of a stage until one does not hold.
@@ -143,15 +163,45 @@ func (t *tester) counterexample(ctx context.Context, o outcome) sequence.Diagram
 }
 
 // record stores the first pass of a stage. A save that fails is no attempt: it costs nothing, and no class sees it.
+//
+// A stage relies on the earlier ones, without which a program could pass it by doing nothing. Its pass is therefore
+// kept back until they are passed.
 func (t *tester) record(stage format.Exercise, evidence exercise.Evidence) error {
+	evidence.Source = t.source
+	t.early[stage.ID] = evidence
+	done, err := t.pattern.sheet.Load()
+	if err != nil {
+		return err
+	}
+	for _, s := range t.pattern.Stages() {
+		evidence, passed := t.early[s.ID]
+		if !passed && done.Of(s.ID).Passed == nil {
+			break
+		}
+		if passed {
+			delete(t.early, s.ID)
+			if err := t.store(s, evidence); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (t *tester) store(stage format.Exercise, evidence exercise.Evidence) error {
 	sheet := t.pattern.sheet
 	if passed, err := sheet.Passed(stage); passed || err != nil {
 		return err
 	}
-	evidence.Source = t.source
 	_, err := sheet.Record(stage, evidence, exercise.Result{Verdict: expect.Holds, Points: float64(stage.Worth())})
 	t.unsubmitted = true
 	return err
+}
+
+// isEarly reports whether a stage has passed, but does not count yet.
+func (t *tester) isEarly(stage format.Exercise) bool {
+	_, early := t.early[stage.ID]
+	return early
 }
 
 // submit hands in the stages that were passed for the first time, if the learner has joined a class.

@@ -30,12 +30,12 @@ import (
 type fakeProgram struct {
 	recordedLab // nil: a call of any other method is a mistake
 
-	exits           map[string]int // by command; 0 if missing
-	broken, crashed error
-	ran             []string
-	builds          int
-	printed         string
-	shown           strings.Builder
+	exits                       map[string]int // by command; 0 if missing
+	broken, crashed             error
+	ran                         []string
+	builds, starts, comparisons int
+	printed                     string
+	shown                       strings.Builder
 }
 
 func (f *fakeProgram) restart(_ context.Context, build bool, starting func()) error {
@@ -43,21 +43,26 @@ func (f *fakeProgram) restart(_ context.Context, build bool, starting func()) er
 		f.builds++
 	}
 	if f.broken == nil {
+		f.starts++
 		starting()
 	}
 	return f.broken
 }
 
-func (f *fakeProgram) kill(context.Context) error                            { return nil }
-func (f *fakeProgram) awaitExit(context.Context) error                       { return nil }
-func (f *fakeProgram) crash(context.Context) error                           { return f.crashed }
-func (f *fakeProgram) compare(context.Context, func(string)) (string, error) { return "", nil }
-func (f *fakeProgram) forget()                                               {}
-func (f *fakeProgram) recorded() recording                                   { return recording{printed: f.printed} }
-func (f *fakeProgram) catchUp(context.Context, time.Time)                    {}
-func (f *fakeProgram) Heal(context.Context, ...string) error                 { return nil }
-func (f *fakeProgram) HealAll(context.Context) error                         { return nil }
-func (f *fakeProgram) RestoreTraffic(context.Context) error                  { return nil }
+func (f *fakeProgram) kill(context.Context) error            { return nil }
+func (f *fakeProgram) awaitExit(context.Context) error       { return nil }
+func (f *fakeProgram) crash(context.Context) error           { return f.crashed }
+func (f *fakeProgram) forget()                               {}
+func (f *fakeProgram) recorded() recording                   { return recording{printed: f.printed} }
+func (f *fakeProgram) catchUp(context.Context, time.Time)    {}
+func (f *fakeProgram) Heal(context.Context, ...string) error { return nil }
+func (f *fakeProgram) HealAll(context.Context) error         { return nil }
+func (f *fakeProgram) RestoreTraffic(context.Context) error  { return nil }
+
+func (f *fakeProgram) compare(context.Context, func(string)) (string, error) {
+	f.comparisons++
+	return "", nil
+}
 
 func (f *fakeProgram) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(yield func(telemetry.Snapshot, error) bool) {
@@ -192,6 +197,52 @@ func TestANewVersionContinuesAtTheOpenStageAndThenRepeatsTheOthers(t *testing.T)
 		require.Equal(t, 2, f.builds)
 		require.NotContains(t, f.shown.String(), "all 3 stages pass")
 		require.Equal(t, 3, scoreOf(t, test).Passed, "a pass stays")
+	})
+}
+
+func TestAChosenStageRunsAloneAndCountsOnlyAfterTheEarlierOnes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, test := newTester(t)
+		test.Stage = 3
+		require.NoError(t, test.once(t.Context(), "table"))
+		require.Equal(t, []string{"three"}, f.ran)
+		require.Regexp(t, `^stage 3 of 3: three +✓  it counts once the earlier stages pass\n$`, f.shown.String())
+		require.Zero(t, scoreOf(t, test).Passed)
+
+		f.exits["three"] = programFails
+		test.Stage = 0
+		require.NoError(t, newSession(t, test).advance(t.Context()))
+		require.Equal(t, 2, scoreOf(t, test).Passed, "the early pass was that of another version")
+	})
+}
+
+func TestAKeyChoosesTheStageToBeginWith(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, test := newTester(t)
+		s := newSession(t, test)
+		require.Nil(t, s.react(t.Context(), "4"))
+		require.NoError(t, s.react(t.Context(), "3")(t.Context()))
+		require.Equal(t, []string{"three", "one", "two"}, f.ran)
+		require.Contains(t, f.shown.String(), "all 3 stages pass: you have 6 of 6 points")
+
+		test.Stage = 2
+		require.Equal(t, 1, newSession(t, test).current)
+	})
+}
+
+func TestNothingIsComparedUnlessTheLearnerAsks(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, test := newTester(t)
+		s := newSession(t, test)
+		require.Nil(t, s.react(t.Context(), "m"), "not before all stages pass")
+		require.NoError(t, s.advance(t.Context()))
+		require.NoError(t, test.once(t.Context(), "table"))
+		require.Zero(t, f.comparisons)
+
+		require.NoError(t, s.react(t.Context(), "m")(t.Context()))
+		test.Compare = true
+		require.NoError(t, test.once(t.Context(), "table"))
+		require.Equal(t, 2, f.comparisons)
 	})
 }
 

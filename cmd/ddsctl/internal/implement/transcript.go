@@ -24,6 +24,7 @@ type transcript struct {
 	bytes   int
 	count   int
 	frozen  bool
+	ofBuild bool   // the lines are those of a failed build
 	onFlood func() // nil if a flood does not matter
 }
 
@@ -32,13 +33,20 @@ func (o *transcript) restart(onFlood func()) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.lines, o.bytes, o.count, o.frozen, o.onFlood = nil, 0, 0, false, onFlood
+	o.ofBuild = false
 }
 
 // freeze replaces all lines with a text, and ignores new ones until the next restart.
-func (o *transcript) freeze(text string) {
+func (o *transcript) freeze(text string) { o.replace(text, false) }
+
+// freezeBuild is like freeze, for the output of a failed build.
+func (o *transcript) freezeBuild(text string) { o.replace(text, true) }
+
+func (o *transcript) replace(text string, ofBuild bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.lines, o.frozen, o.onFlood = nil, true, nil
+	o.ofBuild = ofBuild
 	o.keep("", text)
 }
 
@@ -54,13 +62,35 @@ func (o *transcript) add(prefix, text string) {
 func (o *transcript) keep(prefix, text string) {
 	for line := range strings.Lines(text) {
 		o.bytes, o.count = o.bytes+len(line), o.count+1
-		line = strings.ReplaceAll(strings.TrimRight(line[:min(len(line), keptColumn)], "\r\n"), "\t", "    ")
-		o.lines = append(o.lines[max(len(o.lines)+1-keptLines, 0):], prefix+cell.Sanitize(line))
+		o.lines = append(o.lines[max(len(o.lines)+1-keptLines, 0):], prefix+cleanLine(line))
 	}
 	if (o.bytes > floodLimit || o.count > floodLines) && o.onFlood != nil {
 		o.onFlood()
 		o.onFlood = nil
 	}
+}
+
+// cleanLine returns a line that is short, and safe to show in a terminal.
+func cleanLine(line string) string {
+	line = strings.TrimRight(line[:min(len(line), keptColumn)], "\r\n")
+	return cell.Sanitize(strings.ReplaceAll(line, "\t", "    "))
+}
+
+func cleanLines(text string) (lines []string) {
+	for line := range strings.Lines(text) {
+		lines = append(lines, cleanLine(line))
+	}
+	return lines
+}
+
+// ofProgram is like last, but it leaves out a failed build, whose end says less than its cause.
+func (o *transcript) ofProgram() []string {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.ofBuild {
+		return nil
+	}
+	return slices.Clone(o.lines)
 }
 
 // last returns the kept lines.

@@ -7,7 +7,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 
-// Examples returns the programs in a subfolder of a pattern that is not in the catalogue, one for each language.
+// Examples returns the programs in a subfolder of a pattern that is not in the catalogue, in Python and in Go.
 func (p *Pattern) Examples(subfolder string) (list []Folder) {
 	for _, language := range []Language{Python, Go} {
 		if f, err := OpenFolder(filepath.Join(p.Source, subfolder), language); err == nil {
@@ -19,7 +19,7 @@ func (p *Pattern) Examples(subfolder string) (list []Folder) {
 
 // Trial runs the stages in their order until one fails. It stores and submits nothing.
 func Trial(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder) (result Result, err error) {
-	err = withTester(ctx, ws, p, f, NewSeed(), func(t *tester) error {
+	err = withTester(ctx, ws, p, f, Options{Seed: NewSeed()}, func(t *tester) error {
 		t.trial = true
 		result, err = t.all(ctx, false)
 		return err

@@ -4,12 +4,15 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/quote"
+	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui"
@@ -25,6 +28,8 @@ type view interface {
 	judged(ctx context.Context, stage int, o outcome)
 	// passed shows that all stages pass.
 	passed(ctx context.Context, doing func(string)) error
+	// draw shows the calls that a request of the learner has caused.
+	draw(d sequence.Diagram)
 	// listen sends the lines that the learner enters, until ctx ends.
 	listen(ctx context.Context, lines chan<- string)
 	// answer reacts to a line that asks for a text.
@@ -39,19 +44,24 @@ type session struct {
 	mu      sync.Mutex // the stages run beside the loop that reads the learner's lines
 	stages  []tui.Stage
 	current int
+	allPass atomic.Bool // this version of the program has passed all stages
 }
+
+// work is what a session does until it has finished, or the learner saves or enters something else.
+type work func(context.Context) error
 
 // Watch tests the program now and after each save, until ctx ends or the learner quits. If ws prints to a page of the
 // dashboard, it uses the whole page.
-func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, seed uint64) error {
+func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, o Options) error {
 	page := ws.Page
 	if page != nil {
 		introduce(page, p, f)
 		defer page.Workbench(nil)
 	}
 	member.AnnounceSource(ws.Console, f.Dir)
-	return withTester(ctx, ws, p, f, seed, func(t *tester) error {
+	return withTester(ctx, ws, p, f, o, func(t *tester) error {
 		if page == nil {
+			ws.Say("to send a request of your own: %s", p.fetchCommand())
 			return t.watch(ctx, plainView{t})
 		}
 		defer func() {
@@ -74,7 +84,8 @@ func (t *tester) watch(ctx context.Context, v view) error {
 	return s.loop(ctx)
 }
 
-// resume continues at the first stage that the learner has not passed. A new starter begins at the first stage.
+// resume continues at the chosen stage, or else at the first one that the learner has not passed. A new starter has
+// passed none.
 func (s *session) resume() error {
 	done, err := s.pattern.sheet.Load()
 	for _, stage := range s.pattern.Stages() {
@@ -85,6 +96,9 @@ func (s *session) resume() error {
 		s.stages = append(s.stages, row)
 	}
 	s.current = max(slices.IndexFunc(s.stages, func(row tui.Stage) bool { return row.Verdict == "" }), 0)
+	if s.Stage != 0 {
+		s.current = s.Stage - 1
+	}
 	return err
 }
 
@@ -96,54 +110,89 @@ func (s *session) loop(ctx context.Context) error {
 	saved, lines, version := make(chan struct{}, 1), make(chan string), s.folder.version()
 	others.Go(func() { s.folder.watch(ctx, version, saved) })
 	others.Go(func() { s.view.listen(ctx, lines) })
-	for {
-		again, err := s.round(ctx, saved, lines)
-		if err != nil || !again {
-			return err
-		}
+	var err error
+	for next := work(s.advance); next != nil; {
+		next, err = s.round(ctx, next, saved, lines)
 	}
+	return err
 }
 
-// round tests one version of the program. It reports whether the learner wants another round.
-func (s *session) round(ctx context.Context, saved <-chan struct{}, lines <-chan string) (again bool, err error) {
+// round does some work, and returns what the learner wants next. That is nil at the end.
+func (s *session) round(ctx context.Context, do work, saved <-chan struct{}, lines <-chan string) (work, error) {
 	running, interrupt := context.WithCancel(ctx)
 	ended := make(chan error, 1)
-	var work sync.WaitGroup
-	defer work.Wait()
+	var working sync.WaitGroup
+	defer working.Wait()
 	defer interrupt()
-	work.Go(func() { ended <- s.advance(running) })
+	working.Go(func() { ended <- do(running) })
 	for {
 		select {
 		case <-ctx.Done():
-			return false, nil
+			return nil, nil
 		case <-saved:
-			return true, nil
+			return s.advance, nil
 		case err := <-ended:
 			if errors.Is(err, engine.ErrUnreachable) {
-				return false, err
+				return nil, err
 			}
 			if err != nil && ctx.Err() == nil { // the next round may work
 				s.con.Report(ctx, err)
 			}
 		case line := <-lines:
-			switch line = strings.ToLower(strings.TrimSpace(line)); line {
-			case "q", "quit":
-				return false, nil
-			case "":
-				return true, nil
+			if word := strings.ToLower(strings.TrimSpace(line)); word == "q" || word == "quit" {
+				return nil, nil
 			}
-			s.mu.Lock()
-			stage := s.current
-			s.mu.Unlock()
-			s.view.answer(ctx, line, stage)
+			if next := s.react(ctx, strings.TrimSpace(line)); next != nil {
+				return next, nil
+			}
 		}
 	}
+}
+
+// react returns the work that a line asks for. If it asks for none, react answers it and returns nil.
+func (s *session) react(ctx context.Context, line string) work {
+	word := strings.ToLower(line)
+	number, _ := strconv.Atoi(word) // 0 is no stage
+	switch {
+	case word == "":
+		return s.advance
+	case number >= 1 && number <= len(s.pattern.Stages()):
+		return func(ctx context.Context) error {
+			s.moveTo(number - 1)
+			return s.advance(ctx)
+		}
+	case (word == "m" || word == "measure") && s.allPass.Load():
+		return func(ctx context.Context) error {
+			defer s.doing("")
+			return s.sayComparison(ctx, s.doing)
+		}
+	case requestLine.MatchString(line):
+		request, err := s.pattern.parseRequest(line)
+		if err != nil {
+			s.con.Report(ctx, err)
+			return nil
+		}
+		return func(ctx context.Context) error {
+			defer s.doing("")
+			d, err := s.send(ctx, request, s.doing)
+			if len(d.Calls) > 1 {
+				s.view.draw(d)
+			}
+			return err
+		}
+	}
+	s.mu.Lock()
+	stage := s.current
+	s.mu.Unlock()
+	s.view.answer(ctx, word, stage)
+	return nil
 }
 
 // advance runs stages from the current one on, until one fails. At the end, it repeats those that only an earlier
 // version of the program has passed.
 func (s *session) advance(ctx context.Context) error {
 	s.built = false
+	s.allPass.Store(false)
 	for i := range s.stages {
 		s.stages[i].Stale = true
 	}
@@ -164,6 +213,7 @@ func (s *session) advance(ctx context.Context) error {
 		s.moveTo((s.current + 1) % len(s.stages))
 	}
 	s.moveTo(0)
+	s.allPass.Store(true)
 	return s.view.passed(ctx, s.doing)
 }
 
@@ -184,6 +234,7 @@ type plainView struct{ *tester }
 
 func (plainView) begin(int)                             {}
 func (plainView) update([]tui.Stage, string)            {}
+func (plainView) draw(sequence.Diagram)                 {}
 func (plainView) listen(context.Context, chan<- string) {}
 func (plainView) answer(context.Context, string, int)   {}
 
@@ -203,7 +254,7 @@ func (v plainView) passed(ctx context.Context, doing func(string)) error {
 	if err := v.sayPass(ctx, doing); err != nil {
 		return err
 	}
-	v.saySolution()
+	v.sayNext()
 	v.con.Say("a save runs all stages again; Ctrl-C stops")
 	return nil
 }

@@ -18,14 +18,17 @@ import (
 
 // needs collects the images of labs.
 type needs struct {
-	supply   *supply.Supply
-	trust    bool
-	requests map[string]supply.Request
+	supply    *supply.Supply
+	trust     bool
+	languages []implement.Language
+	requests  map[string]supply.Request
 }
 
 // requestsOf returns the images of some labs, or of the whole catalogue, sorted by name. They include those of the
 // helpers, and of the tool container, because a student's machine may lack programs that this one has.
-func requestsOf(ctx context.Context, s *supply.Supply, refs []string, trust bool) ([]supply.Request, error) {
+func requestsOf(
+	ctx context.Context, s *supply.Supply, refs []string, trust bool, languages ...implement.Language,
+) ([]supply.Request, error) {
 	if len(refs) == 0 {
 		entries, err := labs.Catalogue()
 		if err != nil {
@@ -35,7 +38,7 @@ func requestsOf(ctx context.Context, s *supply.Supply, refs []string, trust bool
 			refs = append(refs, e.Slug)
 		}
 	}
-	n := needs{supply: s, trust: trust, requests: map[string]supply.Request{}}
+	n := needs{supply: s, trust: trust, languages: languages, requests: map[string]supply.Request{}}
 	n.addNames(supply.Base, helper.DefaultImage, shell.Image)
 	for _, ref := range refs {
 		if err := n.addLab(ctx, ref); err != nil {
@@ -69,7 +72,7 @@ func (n needs) addLab(ctx context.Context, ref string) error {
 		}
 	}
 	if lab.Format.Implement != nil {
-		n.addNames(implement.Images()...)
+		n.addNames(implement.Images(n.languages...)...)
 	} else if stages := lab.Implementation(); stages != "" {
 		return n.addLab(ctx, stages)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/distribution/reference"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/implement"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
@@ -69,8 +70,11 @@ func connect(ctx context.Context, ws *workspace.Workspace) (m machine, err error
 }
 
 // Export provides the images of some labs, or of the whole catalogue, and writes them into a file. An existing file is
-// replaced only when the new one is complete.
-func Export(ctx context.Context, ws *workspace.Workspace, file string, refs []string, trust bool) (Contents, error) {
+// replaced only when the new one is complete. A learner's program can be in Python, Go, or one of the languages.
+func Export(
+	ctx context.Context, ws *workspace.Workspace, file string, refs []string, trust bool,
+	languages ...implement.Language,
+) (Contents, error) {
 	if err := overwrite.Check("--file", file, inputsOf(ctx, refs, trust)...); err != nil {
 		return Contents{}, err
 	}
@@ -79,7 +83,7 @@ func Export(ctx context.Context, ws *workspace.Workspace, file string, refs []st
 		return Contents{}, err
 	}
 	defer m.release()
-	requests, err := requestsOf(ctx, m.supply, refs, trust)
+	requests, err := requestsOf(ctx, m.supply, refs, trust, languages...)
 	if err != nil {
 		return Contents{}, err
 	}

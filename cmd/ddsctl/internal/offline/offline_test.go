@@ -3,10 +3,12 @@ package offline
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/implement"
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/runtime/supply"
 )
@@ -36,11 +38,15 @@ func TestALabNeedsTheImagesOfItsVariantsProfilesBuildsAndProgram(t *testing.T) {
 	require.NotContains(t, names(t, "topz"), "ddsctl/go")
 }
 
-func TestTheCatalogueNeedsEveryImage(t *testing.T) {
+func TestTheCatalogueNeedsEveryImageExceptThoseOfFurtherLanguages(t *testing.T) {
 	all := names(t)
 	for _, name := range images.Names() {
-		require.Contains(t, all, images.Prefix+name)
+		require.Equal(t, name != "java" && name != "javascript", slices.Contains(all, images.Prefix+name), name)
 	}
+	requests, err := requestsOf(t.Context(), supply.New(nil, supply.Options{}), []string{"etcd-locks"}, false,
+		implement.Java)
+	require.NoError(t, err)
+	require.Contains(t, requests, supply.Request{Ref: "ddsctl/java"})
 }
 
 func TestImagesOfAnotherVersionDoNotReplaceCurrentOnes(t *testing.T) {

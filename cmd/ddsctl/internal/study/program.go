@@ -21,8 +21,8 @@ func programOf(ctx context.Context, lab *labs.Lab) (p *implement.Pattern, offer 
 		return nil, "", err
 	}
 	stages, err := p.Checklist()
-	return p, fmt.Sprintf("\n## Now write it yourself\n\n%s Use Python, Go or any other language: "+
-		"`ddsctl implement %s`.\n\n%s", p.Format.Summary, quote.Path(p.Name), stages), err
+	return p, fmt.Sprintf("\n## Now write it yourself\n\n%s Use Python, Go, Java, JavaScript or "+
+		"any other language: `ddsctl implement %s`.\n\n%s", p.Format.Summary, quote.Path(p.Name), stages), err
 }
 
 // write lets the learner work on the program, and then returns the lab to continue with, or "" to stop.
@@ -40,7 +40,8 @@ func (c *course) write(ctx context.Context, t *teacher, next string, p *implemen
 	p.Trusted = t.trusted
 	c.farewell = fmt.Sprintf("`ddsctl implement %s %s` continues with your program, and `ddsctl learn` with your path.",
 		quote.Path(p.Name), quote.Path(folder.Dir))
-	if err := implement.Watch(ctx, c.ws, p, folder, implement.NewSeed()); err != nil || next == "" || ctx.Err() != nil {
+	options := implement.Options{Seed: implement.NewSeed()}
+	if err := implement.Watch(ctx, c.ws, p, folder, options); err != nil || next == "" || ctx.Err() != nil {
 		return "", err
 	}
 	if err := t.Show(fmt.Sprintf("Your program stays in `%s`. The next lab is `%s`.\n", folder.Dir, next)); err != nil {
@@ -58,9 +59,12 @@ func (c *course) folderFor(ctx context.Context, t *teacher, p *implement.Pattern
 	if folder, err := implement.OpenFolder(p.DefaultDir(), implement.Language{}); err == nil {
 		return folder, nil
 	}
-	languages := map[string]implement.Language{"": implement.Python, "p": implement.Python, "g": implement.Go, "d": implement.Docker}
+	languages := map[string]implement.Language{
+		"": implement.Python, "p": implement.Python, "g": implement.Go, "j": implement.Java, "js": implement.JavaScript,
+		"d": implement.Docker,
+	}
 	for {
-		line, err := t.Ask(ctx, "[Enter: Python, g: Go, d: another language, with a Dockerfile] ")
+		line, err := t.Ask(ctx, "[Enter: Python, g: Go, j: Java, js: JavaScript, d: any other, by Dockerfile] ")
 		if err != nil {
 			return implement.Folder{}, err
 		}

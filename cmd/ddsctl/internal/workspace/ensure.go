@@ -38,6 +38,8 @@ type Request struct {
 	Adjust func(*labs.Lab)
 	// Helpers are the kinds of the services that Adjust adds as helpers, by their names.
 	Helpers map[string]string
+	// OnImage, if set, also gets the progress of the images, one call at a time.
+	OnImage func(engine.ImageProgress)
 	// Check, if set, sees the lab's files and its state in the engine, and can refuse before anything changes.
 	Check func(*labs.Lab, engine.State) error
 }
@@ -195,6 +197,12 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	steps := console.Steps(progress)
 	if r.Quiet {
 		steps.Step = func(lifecycle.Progress) { progress.Update(e.Lab.Name, e.Lab.Name, output.Working, "restoring the lab") }
+	}
+	if show := steps.Image; r.OnImage != nil {
+		steps.Image = func(p engine.ImageProgress) {
+			show(p)
+			r.OnImage(p)
+		}
 	}
 	e.Result, err = ws.Launcher().Up(ctx, spec, launch.UpOptions{Scale: r.Scale, Helpers: helpers,
 		UpOptions: lifecycle.UpOptions{ForceRecreate: r.ForceRecreate, NoWait: r.NoWait, DryRun: r.DryRun}}, steps)

@@ -1,6 +1,7 @@
 """The operator who changes the configuration, and the readers of the file."""
 
 import base64
+import re
 import shutil
 import threading
 import time
@@ -8,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import BinaryIO
 
-from tester import Access, Call, call, expect, fail, require, rng, serve, shorten, step, until
+from tester import START_LIMIT, Access, Call, call, expect, fail, require, rng, serve, shorten, step, until
 
 FILE = Path("/data/app.conf")
 COLORS = ["red", "green", "blue", "yellow", "orange", "purple", "white", "black"]
@@ -17,6 +18,7 @@ CATCH_UP_LIMIT = 5  # seconds, also after a start
 LARGE = 2000  # lines; about 30 KB
 
 puts: list[Call] = []  # the body of each is the value that was written
+reads_at_reset: list[str] = []
 
 
 def encode(text: str) -> str:
@@ -102,6 +104,12 @@ def app_follows(seconds: float = CHANGE_LIMIT, since: str = "the key changed") -
     return made
 
 
+def etcd_reads() -> list[str]:
+    """Returns etcd's counters of reads and watches."""
+    page = call("etcd", "GET", "/metrics", port=2379).body
+    return re.findall(r'^grpc_server_started_total{grpc_method="(?:Range|Watch)".*', page, re.MULTILINE)
+
+
 @step
 def reset() -> None:
     # The application must not keep a value from the previous stage, because the same seed repeats that value.
@@ -110,6 +118,13 @@ def reset() -> None:
     expect(until(5, lambda: call("app", "POST", "/reload"), lambda made: made.ok), 200)
     clear()
     change_when_ready()
+    reads_at_reset.extend(etcd_reads())
+
+
+@step
+def warm_up() -> None:
+    """Waits until the program runs. It has no port, so its first request to etcd shows that."""
+    until(START_LIMIT, lambda: etcd_reads() != reads_at_reset)
 
 
 def clear() -> None:

@@ -3,7 +3,7 @@
 import json
 import time
 
-from tester import Call, call, expect, fail, require, rng, serve, step, together, until
+from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, serve, step, together, until, warm
 
 THRESHOLD = 5  # failures in a row
 PAUSE = 2  # seconds
@@ -109,6 +109,13 @@ def reset() -> None:
     until(5, lambda: call("payments", "GET", "/healthz").ok)
     behave()
     expect(call("payments", "POST", "/forget"), 200)
+
+
+@step
+def warm_up() -> None:
+    payment, headers = {"order": 1, "amount": 1}, {"Content-Type": "application/json"}
+    warm(lambda _: call("ambassador", "POST", "/payments", payment, headers=headers, timeout=WARM_UP_LIMIT))
+    call("payments", "POST", "/forget")
 
 
 @step

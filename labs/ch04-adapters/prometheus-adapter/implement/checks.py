@@ -3,7 +3,22 @@
 import re
 import time
 
-from tester import Access, Call, call, expect, fail, redis, require, rng, serve, shorten, step, until
+from tester import (
+    WARM_UP_LIMIT,
+    Access,
+    Call,
+    call,
+    expect,
+    fail,
+    redis,
+    require,
+    rng,
+    serve,
+    shorten,
+    step,
+    until,
+    warm,
+)
 
 UP, HITS, MISSES, KEYS = "redis_up", "redis_keyspace_hits_total", "redis_keyspace_misses_total", "redis_db_keys"
 TYPES = {UP: "gauge", HITS: "counter", MISSES: "counter", KEYS: "gauge"}
@@ -140,6 +155,11 @@ def reset() -> None:
 
 
 @step
+def warm_up() -> None:
+    warm(lambda _: call("exporter", "GET", "/metrics", timeout=WARM_UP_LIMIT), at_once=1)
+
+
+@step
 def first_page() -> None:
     first = scrape()
     require(first[1][UP] == 1, f"the page has {UP} {first[1][UP]:g}, but Redis is running", show(first, UP))
@@ -192,6 +212,7 @@ def use_unobserved() -> None:
 @step
 def exporter_back() -> None:
     until(10, request, lambda made: made.status)
+    warm_up()
     compare("after the exporter restarted")
     compare("after the exporter restarted", read())
 

@@ -4,7 +4,7 @@ import re
 import time
 from collections import Counter
 
-from tester import Call, Load, call, expect, fail, require, rng, serve, step, together, until
+from tester import WARM_UP_LIMIT, Call, Load, call, expect, fail, require, rng, serve, step, together, until, warm
 
 REPLICAS = ["dictionary-1", "dictionary-2", "dictionary-3"]
 
@@ -42,6 +42,11 @@ def wait_until_ready(replica: str) -> Call:
 @step
 def reset() -> None:
     together(wait_until_ready, REPLICAS)
+
+
+@step
+def warm_up() -> None:
+    warm(lambda number: call("balancer", "GET", f"/{number}", timeout=WARM_UP_LIMIT), at_once=6)
 
 
 @step

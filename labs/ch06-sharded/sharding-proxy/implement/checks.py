@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 
-from tester import Call, call, expect, fail, require, rng, serve, step, together, until
+from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, serve, step, together, until, warm
 
 SHARDS = ["shard-1", "shard-2", "shard-3", "shard-4"]
 
@@ -76,6 +76,11 @@ def reset() -> None:
 
 
 @step
+def warm_up() -> None:
+    warm(lambda number: call("proxy", "GET", f"/pages/page-{number}", timeout=WARM_UP_LIMIT), at_once=8)
+
+
+@step
 def forward() -> None:
     for number in rng.sample(range(1000), 3):
         page(f"page-{number}")
@@ -99,6 +104,7 @@ def same_again() -> None:
 @step
 def same_after_restart() -> None:
     wait_for("proxy")
+    warm_up()
     require_unmoved(first, read(first), "went to another shard after the proxy had restarted")
 
 

@@ -4,7 +4,7 @@ import json
 from typing import Any
 from urllib.parse import quote_plus
 
-from tester import Call, call, expect, fail, require, rng, serve, step, together, until
+from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, serve, step, together, until, warm
 
 SHARDS = {"0/2": ["leaf-1", "leaf-2"], "1/2": ["leaf-3", "leaf-4"]}
 COMMON = ["light darkness", "king david", "heaven earth", "moses egypt", "bread", "jerusalem", "sword", "water"]
@@ -74,6 +74,11 @@ def require_in_time(made: Call) -> None:
 def reset() -> None:
     queries.extend(rng.sample(COMMON, 4) + RARE)
     together(load, SHARDS)
+
+
+@step
+def warm_up() -> None:
+    warm(lambda _: call("root", "GET", "/search?q=lamp+oil", timeout=WARM_UP_LIMIT))
 
 
 @step

@@ -3,7 +3,7 @@
 import json
 import re
 
-from tester import Call, call, expect, redis, require, rng, serve, step, together, until
+from tester import WARM_UP_LIMIT, Call, call, expect, redis, require, rng, serve, step, together, until, warm
 
 JSON = {"Content-Type": "application/json"}
 
@@ -95,6 +95,16 @@ def reset() -> None:
     expect(call("sms", "POST", "/forget"), 200)
     redis("codes", "FLUSHALL")
     rng.shuffle(users)
+
+
+@step
+def warm_up() -> None:
+    def log_in_and_mistype(number: int) -> Call:
+        event, attempt = {"id": f"e-{number}", "user": f"guest-{number}"}, {"user": "nobody", "code": "000000"}
+        call("functions", "POST", "/verify", attempt, headers=JSON, timeout=WARM_UP_LIMIT)
+        return call("functions", "POST", "/events/login", event, headers=JSON, timeout=WARM_UP_LIMIT)
+
+    warm(log_in_and_mistype)
 
 
 @step

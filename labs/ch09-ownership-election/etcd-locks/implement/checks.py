@@ -6,7 +6,7 @@ import os
 import time
 from typing import Any
 
-from tester import Call, History, call, expect, require, rng, serve, step, together, until
+from tester import WARM_UP_LIMIT, Call, History, call, expect, require, rng, serve, step, together, until, warm
 
 CONTENDERS = ["a", "b", "c"]
 KEY = base64.b64encode(b"locks/vault").decode()
@@ -42,6 +42,19 @@ def token(name: str) -> int:
 @step
 def reset() -> None:
     etcd("kv/deleterange", {"key": KEY})
+
+
+@step
+def warm_up() -> None:
+    def try_in_vain(number: int) -> Call:
+        name = CONTENDERS[number % len(CONTENDERS)]
+        call(name, "POST", "/acquire", timeout=WARM_UP_LIMIT)
+        return call(name, "POST", "/release", timeout=WARM_UP_LIMIT)
+
+    # The tester holds the lock, so that no contender begins the stage as its owner.
+    etcd("kv/put", {"key": KEY, "value": base64.b64encode(b"tester").decode()})
+    warm(try_in_vain, at_once=len(CONTENDERS))
+    reset()
 
 
 @step

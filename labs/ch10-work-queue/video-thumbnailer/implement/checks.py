@@ -8,7 +8,22 @@ import uuid
 from dataclasses import dataclass
 from pathlib import Path
 
-from tester import Call, History, Load, call, expect, fail, require, rng, serve, step, together, until
+from tester import (
+    WARM_UP_LIMIT,
+    Call,
+    History,
+    Load,
+    call,
+    expect,
+    fail,
+    require,
+    rng,
+    serve,
+    step,
+    together,
+    until,
+    warm,
+)
 
 ORIGINAL = os.environ.get("MANAGER") == "original"
 LEASE = 2  # seconds
@@ -126,6 +141,11 @@ def reset() -> None:
             path.unlink()
     if ORIGINAL:  # it may already have read the deleted items
         call("queue", "GET", "/settled?within=2s")
+
+
+@step
+def warm_up() -> None:
+    warm(lambda _: call("queue", "POST", "/tasks?worker=worker-0", timeout=WARM_UP_LIMIT))  # the source is empty
 
 
 @step

@@ -9,7 +9,23 @@ from datetime import datetime
 from typing import Any
 
 import kafka
-from tester import Access, Call, History, call, expect, fail, redis, require, rng, serve, shorten, step, until
+from tester import (
+    START_LIMIT,
+    WARM_UP_LIMIT,
+    Access,
+    Call,
+    History,
+    call,
+    expect,
+    fail,
+    redis,
+    require,
+    rng,
+    serve,
+    shorten,
+    step,
+    until,
+)
 
 BROKER = os.environ.get("BROKER")  # only in the variant `original`
 USERS = ["ann", "bob", "eve", "ida", "joe", "kim", "leo", "mia", "ned", "pat"]
@@ -105,6 +121,11 @@ def hold_up(user: str, latency: str) -> None:
     behave()
 
 
+def has_read() -> bool:
+    """Reports whether the mailer runs. It has no port, so its first look at the stream shows that."""
+    return "cmdstat_xr" in redis("redis", "INFO", "commandstats")
+
+
 @step
 def reset() -> None:
     until(10, lambda: call("mail", "GET", "/healthz").ok)
@@ -116,12 +137,18 @@ def reset() -> None:
 
 
 @step
+def warm_up() -> None:
+    """Waits until the program runs, and gives its first letter as much extra time as its start has taken."""
+    begin = time.monotonic()
+    if until(START_LIMIT, has_read):
+        missing(min(time.monotonic() - begin, WARM_UP_LIMIT))
+
+
+@step
 def started() -> None:
     """Waits for the letter of the event that is older than the mailer."""
     (first,) = events.values()
-    # The mailer has no port, so its first look at the stream shows that it runs.
-    reads = until(10, lambda: "cmdstat_xr" in redis("redis", "INFO", "commandstats"))
-    require(reads, "the mailer has not read the stream `events` in 10 s", first.published)
+    require(until(3, has_read), "the mailer has not read the stream `events`", first.published)
     if missing(3):
         for record in records():
             found = shorten(json.dumps(record["data"]), 80)

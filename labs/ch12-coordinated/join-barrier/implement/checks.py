@@ -7,7 +7,7 @@ import uuid
 from collections.abc import Sequence
 from pathlib import Path
 
-from tester import Call, call, expect, require, rng, serve, step, together, until
+from tester import WARM_UP_LIMIT, Call, call, expect, require, rng, serve, step, together, until, warm
 
 PARTS = ["north", "south", "west", "east", "centre"]
 
@@ -81,6 +81,18 @@ def reset() -> None:
             path.unlink()
     behave("errors=0&lose=0")
     expect(call("reports", "POST", "/forget"), 200)
+
+
+@step
+def warm_up() -> None:
+    def join_one_part(number: int) -> Call:
+        call("barrier", "POST", f"/joins?name=guest-{number}&parts=north", timeout=WARM_UP_LIMIT)
+        return call("barrier", "PUT", f"/joins/guest-{number}/parts/north", "1", timeout=WARM_UP_LIMIT)
+
+    begin = time.monotonic()
+    warm(join_one_part, at_once=2)
+    # Reports are sent in the background. A program that was slow so far gets as much time again for its first one.
+    until(time.monotonic() - begin, lambda: "guest-" in call("reports", "GET", "/reports").body)
 
 
 @step

@@ -7,7 +7,7 @@ from itertools import pairwise
 from statistics import mean
 from typing import Any
 
-from tester import Call, call, expect, require, rng, serve, step, together, until
+from tester import WARM_UP_LIMIT, Call, call, expect, require, rng, serve, step, together, until, warm
 
 MAX_ATTEMPTS = 4
 LIMITS = [0.2, 0.4, 0.8]  # of the pauses, in seconds
@@ -105,6 +105,11 @@ def browse(count: int) -> None:
 def reset() -> None:
     until(5, lambda: call("stock", "GET", "/attempts").ok)
     plan({})
+
+
+@step
+def warm_up() -> None:
+    warm(lambda number: call("shop", "GET", f"/items/{number}", timeout=WARM_UP_LIMIT))
 
 
 @step

@@ -6,6 +6,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/implement"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/offline"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/quote"
@@ -14,12 +15,13 @@ import (
 func newExportCommand(ws *workspace.Workspace) *cobra.Command {
 	var file string
 	var trust bool
+	var names []string
 	cmd := &cobra.Command{
 		Use:   "export [LAB|DIR...] --file FILE",
 		Short: "Write the images of a course into a file, for a room without internet",
 		Long: `Builds the images that the labs need, also for their variants, lessons, faults,
 traffic and "ddsctl implement", and writes them into one file. Without a lab, it
-exports the whole catalogue.
+exports the whole catalogue. Java and JavaScript are large, and need --language.
 
 The file is for this version of ddsctl, and for this engine's architecture.`,
 		Example: `  ddsctl image export sharded-redis etcd-locks ./my-lab --file course.tar.gz
@@ -31,7 +33,15 @@ The file is for this version of ddsctl, and for this engine's architecture.`,
 			if file == "" {
 				return exit.Usagef("image export needs --file, for example --file course.tar.gz")
 			}
-			c, err := offline.Export(cmd.Context(), ws, file, args, trust)
+			var languages []implement.Language
+			for _, name := range names {
+				language, err := implement.LanguageNamed(name)
+				if err != nil {
+					return err
+				}
+				languages = append(languages, language)
+			}
+			c, err := offline.Export(cmd.Context(), ws, file, args, trust, languages...)
 			if err != nil {
 				return err
 			}
@@ -41,6 +51,7 @@ The file is for this version of ddsctl, and for this engine's architecture.`,
 		},
 	}
 	cmd.Flags().StringVar(&file, "file", "", "file to write")
+	cmd.Flags().StringSliceVar(&names, "language", nil, "add java or javascript for \"ddsctl implement\"")
 	command.TrustFlag(cmd, &trust)
 	command.FormatFlag(cmd, ws.Console)
 	return cmd

@@ -20,10 +20,10 @@ import (
 )
 
 type options struct {
-	language, format      string
-	once, solution, plain bool
-	trust                 bool
-	seed                  uint64
+	implement.Options
+	language, format, stage string
+	once, solution, plain   bool
+	trust                   bool
 }
 
 // NewCommand returns `ddsctl implement`, which shows its stages on the given screen.
@@ -36,13 +36,15 @@ func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
 in place of one service. Each time you save, it restarts the program and runs
 the next stage. A failure shows the requests that broke the rule.
 
-You need no compiler. Python and Go have starters; any other language needs a
-Dockerfile (--language docker). Your files are never overwritten.
+You need no compiler. Python, Go, Java and JavaScript have starters, which use
+only the standard library. Any other language or library needs a Dockerfile
+(--language docker). Your files are never overwritten.
 
 Without a lab, it lists the patterns. The default DIR is ./my-LAB-program.
 With --once, the exit code is 4 if a stage fails.`,
 		Example: `  ddsctl implement                                   list the patterns
   ddsctl implement etcd-locks --language go ./my-lock
+  ddsctl implement etcd-locks ./my-lock --stage 3
   ddsctl implement etcd-locks ./my-lock --once -o junit > junit.xml
   ddsctl implement etcd-locks --solution             after you have passed`,
 		Args:              command.Positional(cobra.MaximumNArgs(2)),
@@ -55,25 +57,29 @@ With --once, the exit code is 4 if a stage fails.`,
 				if o.once { // a script must not take the list for passed stages
 					return exit.Usagef("--once cannot run without a lab: `ddsctl implement` lists them")
 				}
-				command.Unused(cmd, "without a lab", "language", "solution", "plain", "seed", "trust")
+				command.Unused(cmd, "without a lab",
+					"language", "solution", "plain", "seed", "trust", "stage", "compare")
 				return list(cmd.Context(), ws, o.format)
 			}
 			if !cmd.Flags().Changed("seed") {
-				o.seed = implement.NewSeed()
+				o.Seed = implement.NewSeed()
 			}
 			return run(cmd.Context(), ws, screen, args, o)
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.language, "language", "", "python, go, or docker for any other (default: that of DIR, or python)")
+	flags.StringVar(&o.language, "language", "",
+		"python, go, java, javascript, or docker for any other (default: that of DIR, or python)")
+	flags.StringVar(&o.stage, "stage", "", "number or ID of the stage to begin with; with --once, the only one to run")
+	flags.BoolVar(&o.Compare, "compare", false, "after the last stage, measure your program and the real component")
 	flags.BoolVar(&o.once, "once", false, "run the stages once, until one fails, and exit")
 	flags.StringVarP(&o.format, "output", "o", o.format, "output format of --once and of the list: table, json or junit")
-	flags.Uint64Var(&o.seed, "seed", 0, "seed of the stages' random choices (default: a new one)")
+	flags.Uint64Var(&o.Seed, "seed", 0, "seed of the stages' random choices (default: a new one)")
 	flags.BoolVar(&o.solution, "solution", false, "print the reference solution, after you have passed all stages")
 	flags.BoolVar(&o.plain, "plain", false, "print scrolling text, without the live lab")
 	_ = cmd.RegisterFlagCompletionFunc("language", cobra.FixedCompletions(implement.LanguageNames(), cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(runs.ResultFormats, cobra.ShellCompDirectiveNoFileComp))
-	command.Excludes(cmd, "solution", "once", "seed", "plain", "output")
+	command.Excludes(cmd, "solution", "once", "seed", "plain", "output", "stage", "compare")
 	command.TrustFlag(cmd, &o.trust)
 	command.LabArgument(cmd)
 	return cmd
@@ -103,6 +109,9 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 		return err
 	}
 	p.Trusted = o.trust
+	if o.Stage, err = p.StageNumber(o.stage); err != nil {
+		return err
+	}
 	dir := p.DefaultDir()
 	if len(args) > 1 {
 		dir = args[1]
@@ -115,7 +124,10 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 		if err != nil {
 			return err
 		}
-		return implement.Once(ctx, ws, p, folder, o.seed, o.format)
+		if o.Compare && (o.Stage != 0 || o.format != "table") {
+			ws.Warn("--compare has no effect with --once, unless all stages run and the output is a table")
+		}
+		return implement.Once(ctx, ws, p, folder, o.Options, o.format)
 	}
 	folder, err := implement.StartFolder(p, dir, language)
 	if err != nil {
@@ -125,7 +137,7 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 		ws.Say("wrote %s, and the contract beside it", folder.Main())
 	}
 	watch := func(ctx context.Context, on *workspace.Workspace) error {
-		return implement.Watch(ctx, on, p, folder, o.seed)
+		return implement.Watch(ctx, on, p, folder, o.Options)
 	}
 	if o.plain || !ws.FullScreen() {
 		err = watch(ctx, ws)
@@ -141,7 +153,7 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 
 func printSolution(ws *workspace.Workspace, p *implement.Pattern, dir string, language implement.Language) error {
 	switch language.Name {
-	case implement.Docker.Name:
+	case implement.Docker.Name, implement.Java.Name, implement.JavaScript.Name:
 		return exit.Usagef("the reference solutions are in Python and Go: use --language python or --language go")
 	case "":
 		language = implement.Python

@@ -4,6 +4,7 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"log"
 	"net/http"
 	"os"
@@ -40,6 +41,10 @@ func etcd(path string, request object) (result response, err error) {
 		return result, err
 	}
 	defer answer.Body.Close()
+	// 404 is the answer about a lease that has expired.
+	if answer.StatusCode != http.StatusOK && answer.StatusCode != http.StatusNotFound {
+		return result, fmt.Errorf("etcd answered %s with %s", path, answer.Status)
+	}
 	err = json.NewDecoder(answer.Body).Decode(&result)
 	return result, err
 }
@@ -82,12 +87,16 @@ func release(w http.ResponseWriter, _ *http.Request) {
 	}
 }
 
+func keepAlive(own string) {
+	if _, err := etcd("lease/keepalive", object{"ID": own}); err != nil {
+		log.Println("cannot renew the lease:", err)
+	}
+}
+
 func renew() {
 	for range time.Tick(500 * time.Millisecond) {
 		if own := lease.Load(); own != nil {
-			if _, err := etcd("lease/keepalive", object{"ID": *own}); err != nil {
-				log.Println("cannot renew the lease:", err)
-			}
+			go keepAlive(*own) // a renewal that hangs must not hold up the next one
 		}
 	}
 }

@@ -20,11 +20,16 @@ KEY = encode("locks/vault")
 
 
 def etcd(path: str, request: object) -> Any:
-    """Sends a request such as etcd("kv/range", {"key": KEY}), and returns the response."""
+    """Sends a request such as etcd("kv/range", {"key": KEY}), and returns the response. An OSError means a failure."""
     connection = http.client.HTTPConnection("etcd", 2379, timeout=2)
     try:
         connection.request("POST", "/v3/" + path, json.dumps(request))
-        return json.load(connection.getresponse())
+        response = connection.getresponse()
+        if response.status not in (200, 404):  # 404 is the answer about a lease that has expired
+            raise OSError(f"etcd answered {path} with {response.status}")
+        return json.load(response)
+    except (http.client.HTTPException, ValueError) as error:
+        raise OSError(f"etcd broke off its response to {path}") from error
     finally:
         connection.close()
 
@@ -57,19 +62,26 @@ def release() -> tuple[int, object]:
     return 200, "released"
 
 
+def keep_alive(own: str) -> None:
+    try:
+        etcd("lease/keepalive", {"ID": own})
+    except OSError as error:
+        print("cannot renew the lease:", error)
+
+
 def renew() -> None:
     while True:
         time.sleep(0.5)
-        try:
-            if own := lease:
-                etcd("lease/keepalive", {"ID": own})
-        except OSError as error:
-            print("cannot renew the lease:", error)
+        if own := lease:  # a renewal that hangs must not hold up the next one
+            threading.Thread(target=keep_alive, args=(own,)).start()
 
 
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
-        status, result = acquire() if self.path == "/acquire" else release()
+        try:
+            status, result = acquire() if self.path == "/acquire" else release()
+        except OSError as error:
+            status, result = 502, str(error)
         body = json.dumps(result).encode()
         self.send_response_only(status)
         self.send_header("Content-Length", str(len(body)))

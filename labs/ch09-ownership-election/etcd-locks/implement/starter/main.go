@@ -4,6 +4,7 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"log"
 	"net/http"
 	"os"
@@ -39,6 +40,10 @@ func etcd(path string, request object) (result response, err error) {
 		return result, err
 	}
 	defer answer.Body.Close()
+	// 404 is the answer about a lease that has expired.
+	if answer.StatusCode != http.StatusOK && answer.StatusCode != http.StatusNotFound {
+		return result, fmt.Errorf("etcd answered %s with %s", path, answer.Status)
+	}
 	err = json.NewDecoder(answer.Body).Decode(&result)
 	return result, err
 }

@@ -86,6 +86,11 @@ func take(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, err.Error(), http.StatusBadGateway)
 		return
 	}
+	mu.Lock()
+	if leases[item].token == token { // a slow source must not use up the worker's time
+		leases[item] = lease{token, time.Now().Add(leaseTime)}
+	}
+	mu.Unlock()
 	_ = json.NewEncoder(w).Encode(map[string]string{"token": token, "item": item, "data": string(data)})
 }
 

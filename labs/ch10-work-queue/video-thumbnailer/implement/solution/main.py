@@ -62,6 +62,7 @@ def take() -> tuple[int, object]:
         token = secrets.token_hex(8)
         leases[item] = Lease(token, time.monotonic() + LEASE)
     data = source(f"/api/v1/items/{item}")  # if this fails, the lease expires
+    renew(token)  # a slow source must not use up the worker's time
     return 200, {"token": token, "item": item, "data": data}
 
 

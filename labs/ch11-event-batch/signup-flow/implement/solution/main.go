@@ -12,7 +12,6 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 )
 
@@ -22,7 +21,12 @@ type event struct {
 	Number int    `json:"number"`
 }
 
-var client = http.Client{Timeout: 2 * time.Second, Transport: &http.Transport{MaxIdleConnsPerHost: 100}}
+var dialer = net.Dialer{Timeout: 2 * time.Second}
+
+var client = http.Client{
+	Timeout:   6 * time.Second, // longer than mail may need
+	Transport: &http.Transport{MaxIdleConnsPerHost: 100, DialContext: dialer.DialContext},
+}
 
 // must ends the program after an error that the contract rules out.
 func must[T any](value T, err error) T {
@@ -90,14 +94,30 @@ func post(e event, header http.Header) int {
 	return response.StatusCode
 }
 
-// send sends the letters of one user. Each waits for the one before it, so none can overtake.
-func send(events []event) {
-	for _, e := range events {
-		// Without a response, only mail knows whether it has sent the letter. The key lets it recognize a repetition,
-		// also after a restart of the mailer, because an event's ID never changes.
-		for post(e, http.Header{"Idempotency-Key": {e.ID}})/100 != 2 {
-			time.Sleep(200 * time.Millisecond)
-		}
+// letter is an event in progress.
+type letter struct {
+	event
+	sent chan struct{} // closed when mail has confirmed it
+}
+
+// send sends a letter after the same user's previous one, so none can overtake.
+func send(l, previous letter) {
+	if previous.sent != nil {
+		<-previous.sent
+	}
+	// Without a response, only mail knows whether it has sent the letter. The key lets it recognize a repetition,
+	// also after a restart of the mailer, because an event's ID never changes.
+	for post(l.event, http.Header{"Idempotency-Key": {l.ID}})/100 != 2 {
+		time.Sleep(200 * time.Millisecond)
+	}
+	close(l.sent)
+}
+
+// savePositions moves the position only past letters that are sent. A crash repeats some work, but never skips any.
+func savePositions(inOrder <-chan letter) {
+	for l := range inOrder {
+		<-l.sent
+		redis("SET", "position", l.ID)
 	}
 }
 
@@ -106,27 +126,17 @@ func main() {
 	if !stored {
 		position = "0"
 	}
+	latest := map[string]letter{} // of each user
+	inOrder := make(chan letter, 10_000)
+	go savePositions(inOrder)
 	for {
-		batch := read(position)
-		if len(batch) == 0 {
-			continue
+		// Reading never waits for a letter, so a user with many events holds up no other user.
+		for _, e := range read(position) {
+			l := letter{e, make(chan struct{})}
+			go send(l, latest[e.User])
+			latest[e.User] = l
+			inOrder <- l
+			position = e.ID
 		}
-		// Only the letters of the same user have to wait for each other.
-		groups := map[string][]event{}
-		for _, e := range batch {
-			groups[e.User] = append(groups[e.User], e)
-		}
-		var sending sync.WaitGroup
-		for _, group := range groups {
-			sending.Add(1)
-			go func() {
-				defer sending.Done()
-				send(group)
-			}()
-		}
-		sending.Wait()
-		// The position moves only when all letters before it are sent. A crash repeats some work, but never skips any.
-		position = batch[len(batch)-1].ID
-		redis("SET", "position", position)
 	}
 }

@@ -3,7 +3,9 @@
 import http.client
 import json
 import socket
+import threading
 import time
+from collections import deque
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, BinaryIO, NamedTuple
 
@@ -46,6 +48,7 @@ def post(event: Event, headers: dict[str, str]) -> int:
     connection = http.client.HTTPConnection("mail", 8080, timeout=2)
     try:
         connection.request("POST", "/letters", json.dumps(letter).encode(), headers)
+        connection.sock.settimeout(6)  # longer than mail may need
         return connection.getresponse().status
     except (OSError, http.client.HTTPException):
         return 0
@@ -53,26 +56,49 @@ def post(event: Event, headers: dict[str, str]) -> int:
         connection.close()
 
 
-def send(events: list[Event]) -> None:
-    """Sends the letters of one user. Each waits for the one before it, so none can overtake."""
-    for event in events:
-        # Without a response, only mail knows whether it has sent the letter. The key lets it recognize a repetition,
-        # also after a restart of the mailer, because an event's ID never changes.
-        while post(event, {"Idempotency-Key": event.id}) not in (200, 201):
-            time.sleep(0.2)
+def send(event: Event) -> None:
+    # Without a response, only mail knows whether it has sent the letter. The key lets it recognize a repetition,
+    # also after a restart of the mailer, because an event's ID never changes.
+    while post(event, {"Idempotency-Key": event.id}) not in (200, 201):
+        time.sleep(0.2)
 
 
-pool = ThreadPoolExecutor(32)
+lock = threading.Lock()
+queues: dict[str, deque[Event]] = {}  # of each user who waits for letters; the first event is being sent
+unsaved: deque[Event] = deque()  # the events after the stored position
+sent: set[Event] = set()  # those of them that have their letters
+
+
+def save_position() -> None:
+    # The position moves only past letters that are sent. A crash repeats some work, but never skips any.
+    last = None
+    while unsaved and unsaved[0] in sent:
+        sent.remove(last := unsaved.popleft())
+    if last:
+        redis("SET", "position", last.id)
+
+
+def work(name: str) -> None:
+    """Sends the letters of a queue. Each waits for the one before it, so none can overtake."""
+    queue = queues[name]
+    while True:
+        send(queue[0])
+        with lock:
+            sent.add(queue.popleft())
+            save_position()
+            if not queue:
+                del queues[name]
+                return
+
+
+pool = ThreadPoolExecutor(200)
 position = redis("GET", "position") or "0"
 while True:
-    batch = read(position)
-    if not batch:
-        continue
-    # Only the letters of the same user have to wait for each other.
-    groups: dict[str, list[Event]] = {}
-    for event in batch:
-        groups.setdefault(event.user, []).append(event)
-    list(pool.map(send, groups.values()))
-    # The position moves only when all letters before it are sent. A crash repeats some work, but never skips any.
-    position = batch[-1].id
-    redis("SET", "position", position)
+    # Reading never waits for a letter, so a user with many events holds up no other user.
+    for event in read(position):
+        position, name = event.id, event.user
+        with lock:
+            unsaved.append(event)
+            queues.setdefault(name, deque()).append(event)
+            if len(queues[name]) == 1:
+                pool.submit(work, name)

@@ -21,7 +21,12 @@ type event struct {
 	Number int    `json:"number"`
 }
 
-var client = http.Client{Timeout: 2 * time.Second, Transport: &http.Transport{MaxIdleConnsPerHost: 100}}
+var dialer = net.Dialer{Timeout: 2 * time.Second}
+
+var client = http.Client{
+	Timeout:   6 * time.Second, // longer than mail may need
+	Transport: &http.Transport{MaxIdleConnsPerHost: 100, DialContext: dialer.DialContext},
+}
 
 // must ends the program after an error that the contract rules out.
 func must[T any](value T, err error) T {

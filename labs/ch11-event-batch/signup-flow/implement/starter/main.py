@@ -45,6 +45,7 @@ def post(event: Event, headers: dict[str, str]) -> int:
     connection = http.client.HTTPConnection("mail", 8080, timeout=2)
     try:
         connection.request("POST", "/letters", json.dumps(letter).encode(), headers)
+        connection.sock.settimeout(6)  # longer than mail may need
         return connection.getresponse().status
     except (OSError, http.client.HTTPException):
         return 0

@@ -4,7 +4,7 @@ wrong:
     mistake: it gives up after three attempts
     replace:
       - old: 'while post(event, {"Idempotency-Key": event.id}) not in (200, 201):'
-        new: "for _ in range(3):\n            if post(event, {\"Idempotency-Key\": event.id}) in (200, 201):\n                break"
+        new: "for _ in range(3):\n        if post(event, {\"Idempotency-Key\": event.id}) in (200, 201):\n            break"
     says: event \d of \w+.* never came out
   - stage: lost-responses
     mistake: it repeats a request without an idempotency key
@@ -14,7 +14,7 @@ wrong:
   - stage: killed
     mistake: it stores its position before it sends the letters
     replace:
-      - {old: 'list(pool.map(', new: "redis(\"SET\", \"position\", batch[-1].id)\n    list(pool.map("}
+      - {old: 'unsaved.append(event)', new: 'redis("SET", "position", event.id)'}
     says: \d of 44 events have no letter after the mailer's restart
   - stage: killed
     mistake: it keeps its position in memory
@@ -25,15 +25,15 @@ wrong:
     mistake: the idempotency key changes with a restart
     replace:
       - {old: '{"Idempotency-Key": event.id}', new: '{"Idempotency-Key": f"{run}/{event.id}"}'}
-      - {old: 'pool = ThreadPoolExecutor(32)', new: "run = time.time()\npool = ThreadPoolExecutor(32)"}
+      - {old: 'pool = ', new: "run = time.time()\npool = "}
     says: event \d+ of \w+ .*once and came out several times
   - stage: keep-up
     mistake: it sends one letter at a time
     replace:
-      - {old: 'list(pool.map(send, groups.values()))', new: 'send(batch)'}
+      - {old: 'name = event.id, event.user', new: 'name = event.id, "everybody"'}
     says: \d+ of 60 events have no letter after 4 s
   - stage: order
-    mistake: it sends all letters of a batch concurrently
+    mistake: it sends all letters concurrently
     replace:
-      - {old: 'groups.values()', new: '[[event] for event in batch]'}
+      - {old: 'name = event.id, event.user', new: 'name = event.id, event.id'}
     says: \w+ got the letter for event \d+ before the letter for event \d+
