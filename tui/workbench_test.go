@@ -37,7 +37,7 @@ func TestASmallTerminalShowsTheEndOfACounterexample(t *testing.T) {
 		for _, text := range []string{"✗ 5 one probe at a time", "✗ the reason", fmt.Sprint("response-", calls)} {
 			require.Contains(t, m.plain(), text)
 		}
-		require.Equal(t, calls <= 3, strings.Contains(m.plain(), "redis-1"), "the lab stays while there is room")
+		require.Equal(t, calls <= 4, strings.Contains(m.plain(), "redis-1"), "the lab stays while there is room")
 	}
 }
 

@@ -35,7 +35,7 @@ func requestOf(e telemetry.Exchange) string {
 }
 
 // diagram returns the culprits together with the faults, and with the calls that the program made in the meantime. The
-// first culprit sets the scene, and the last ones break the rule. If those between them do not fit, the title says so.
+// first culprit sets the scene, and the last ones break the rule. If other calls do not fit, the title says so.
 func diagram(culprits []sequence.Call, program []string, t recording) sequence.Diagram {
 	if len(culprits) == 0 {
 		return sequence.Diagram{}
@@ -44,12 +44,14 @@ func diagram(culprits []sequence.Call, program []string, t recording) sequence.D
 	d := sequence.Diagram{Marks: marks(culprits, program, t.faults)}
 	d.Marks = d.Marks[max(len(d.Marks)-maxMarks, 0):]
 	room := (maxRows - len(d.Marks)) / rowsPerCall
-	if over := len(culprits) - room; over > 0 {
-		culprits = slices.Concat(culprits[:1], culprits[1+over:])
-		d.Title = "The diagram leaves out " + console.Count(over, "call") + " after the first one."
-	}
+	over := max(len(culprits)-room, 0)
+	culprits = slices.Concat(culprits[:1], culprits[1+over:])
 	others := caused(culprits, program, t.exchanges)
-	d.Calls = slices.Concat(culprits, others[max(len(culprits)+len(others)-room, 0):])
+	othersOver := max(len(culprits)+len(others)-room, 0)
+	d.Calls = slices.Concat(culprits, others[othersOver:])
+	if omitted := over + othersOver; omitted > 0 {
+		d.Title = "The diagram has no room for " + console.Count(omitted, "more call") + "."
+	}
 	return d
 }
 

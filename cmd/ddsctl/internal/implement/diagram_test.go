@@ -49,6 +49,6 @@ func TestALongCounterexampleKeepsItsBeginningAndItsViolation(t *testing.T) {
 		_, height := d.Canvas(78).Size()
 		require.LessOrEqual(t, height, 1+maxRows)
 		require.Subset(t, d.Calls, []sequence.Call{culprits[0], culprits[i]})
-		require.Equal(t, i >= 6, d.Title != "", "it says if something is missing")
+		require.Equal(t, i >= 4, d.Title != "", "it says if something is missing")
 	}
 }

@@ -50,7 +50,7 @@ func etcd(path string, request object) (result response, err error) {
 
 func acquire(w http.ResponseWriter, _ *http.Request) {
 	found, err := etcd("kv/range", object{"key": key})
-	log.Println(name, "asked etcd for the lock's key:", found.Kvs, err)
+	log.Println(name, "asked etcd whether the lock's key exists:", len(found.Kvs) > 0, err)
 	http.Error(w, "acquire is not written yet", http.StatusNotImplemented)
 }
 
