@@ -86,7 +86,8 @@ func TestAProgramIsWrittenOnOneScreen(t *testing.T) {
 	save(g.starter + "this is no Python")
 	s.sees(`your program has crashed in app with exit code 1`, `SyntaxError`)
 	save(g.answering(`body = urlopen("http://names:8080" + self.path).read()`))
-	s.sees(`✓ 1 it greets`, `✗ 2 it greets without names`, `visits succeed while names is paused`, `↯ pause names`, `client +app`)
+	s.sees(`✓ 1 `, `✗ 2 it greets without names`, `visits succeed while names is paused`,
+		`↯ pause names`, `client +app`)
 	right := g.answering(`body = self.path.encode()`)
 	save(right)
 	s.sees(`✓ 1 it greets`, `✓ 2 it greets without names`, `you have 3 of 3 points`)

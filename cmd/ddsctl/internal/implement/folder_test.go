@@ -60,7 +60,8 @@ func TestAProgramThatIsTooLargeNamesItsLargestPart(t *testing.T) {
 }
 
 func TestOnlyRegularSourceFilesLeaveTheFolder(t *testing.T) {
-	f := folderWith(t, "main.py", "ring/hash.py", "notes.txt", ".env", ".#main.py", ".venv/lib.py", "venv/lib.py", "__pycache__/main.py")
+	f := folderWith(t, "main.py", "ring/hash.py", "notes.txt", ".env", ".#main.py", ".venv/lib.py",
+		"venv/lib.py", "__pycache__/main.py")
 	secret := folderWith(t, "main.py")
 	ostest.Symlink(t, secret.Main(), filepath.Join(f.Dir, "secret.py"))
 	require.NoError(t, os.Symlink(secret.Dir, filepath.Join(f.Dir, "outside")))
