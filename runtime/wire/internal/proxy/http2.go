@@ -16,6 +16,8 @@ type h2 struct {
 	*Connection
 	ctx            context.Context
 	client, server *end
+	greeted        chan struct{} // is closed when the server's first frame has been passed on
+	greet          func()
 
 	mu                     sync.Mutex // guards the fields below, and those of the streams; never held while writing
 	byClient, byServer     map[uint32]*stream
@@ -34,9 +36,13 @@ func newHTTP2(ctx context.Context, c *Connection) directions {
 		Connection: c, ctx: ctx, client: client, server: server,
 		byClient: map[uint32]*stream{}, byServer: map[uint32]*stream{}, debt: map[*end]uint32{},
 	}
+	p.greeted = make(chan struct{})
+	p.greet = sync.OnceFunc(func() { close(p.greeted) })
 	c.altered.Store(true)
 	retire := func() {
-		_ = client.say(func(w *http2.Framer) error { return w.WriteGoAway(maxStreamID, http2.ErrCodeNo, nil) })
+		if p.awaitGreeting() == nil {
+			_ = client.say(func(w *http2.Framer) error { return w.WriteGoAway(maxStreamID, http2.ErrCodeNo, nil) })
+		}
 	}
 	c.retire.Store(&retire)
 	return directions{
@@ -58,9 +64,28 @@ func newHTTP2(ctx context.Context, c *Connection) directions {
 	}
 }
 
+// awaitGreeting returns when the proxy may send the client frames of its own. The server's settings must come first.
+func (p *h2) awaitGreeting() error {
+	if err := p.server.flush(); err != nil {
+		return err
+	}
+	select {
+	case <-p.greeted:
+		return nil
+	case <-p.ctx.Done():
+		return p.ctx.Err()
+	}
+}
+
 // run passes on the frames of one end. At its last one, it waits for those that are held.
 func (p *h2) run(from *end) error {
-	err := repeat(func() error { return p.next(from) })()
+	err := p.next(from)
+	if from == p.server {
+		p.greet()
+	}
+	for err == nil {
+		err = p.next(from)
+	}
 	if isEOF(err) {
 		from.other.detours.Wait()
 	}
@@ -89,8 +114,10 @@ func (p *h2) next(from *end) error {
 		}
 	case *http2.DataFrame:
 		f.data, f.last = read.Data(), read.StreamEnded()
-		if err := from.refund(int(read.Length)-len(f.data), 0, id); err != nil { // the padding
-			return err
+		if padding := int(read.Length) - len(f.data); padding > 0 {
+			if err := p.refundPadding(from, id, padding); err != nil {
+				return err
+			}
 		}
 	case *http2.RSTStreamFrame:
 		f.value, f.last = uint32(read.ErrCode), true
@@ -112,6 +139,16 @@ func (p *h2) next(from *end) error {
 		return s.request(f)
 	}
 	return s.response(f)
+}
+
+// refundPadding makes up for padding, which is not passed on.
+func (p *h2) refundPadding(from *end, stream uint32, size int) error {
+	if from == p.client {
+		if err := p.awaitGreeting(); err != nil {
+			return err
+		}
+	}
+	return from.refund(size, 0, stream)
 }
 
 // open adds the stream, if the headers begin a request.

@@ -64,6 +64,11 @@ const maxCopied = 16 << 10
 func (s *stream) request(f frame) error {
 	if !s.up.begun {
 		s.up.begun = true
+		if s.hit != nil {
+			if err := s.awaitGreeting(); err != nil {
+				return err
+			}
+		}
 		switch s.up.action = s.hit.action(); s.up.action {
 		case wire.ActionError:
 			return s.answer(f.last)
