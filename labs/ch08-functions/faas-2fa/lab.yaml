@@ -74,7 +74,14 @@ lesson:
       - {text: "Ada is welcome the first time, and rejected the second time", prints: '(?s)"welcome".*already been used'}
   - exercise: too-many
   - exercise: which-code
+  - show: One lost response
+    claims:
+      - {text: one login has caused two messages, match: '(?m)^records +2\s+duplicates +1\s+replayed +0\s'}
   - exercise: gateway-down
+  - show: The same loss, with an idempotency key
+    variant: careful
+    claims:
+      - {text: "the request was repeated, but Bob has one message", match: '(?m)^records +1\s+duplicates +0\s+replayed +1\s'}
   - exercise: once
 
 answers: answers.yaml

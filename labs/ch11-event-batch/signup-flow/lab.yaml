@@ -90,6 +90,9 @@ lesson:
     claims:
       - {text: every user has a letter, prints: 'sign-ups: [1-9]\d* acknowledged, 0 lost'}
       - {text: some users have more than one, prints: ' [1-9]\d* read more than once'}
+  - show: One lost response
+    claims:
+      - {text: one lost response has caused one extra letter, match: '(?m)^duplicates +1\s+replayed +0\s'}
   - exercise: held-up
   - show: Pause a reader
     needs:
@@ -98,6 +101,10 @@ lesson:
     claims:
       - {text: choices that have overwritten a newer one, expect: "last(stat:ledger_back{node=accounts}) >= 15"}
       - {text: requests to accounts that fail, expect: "errors{from=profiles,to=accounts} < 1%"}
+  - show: The same loss, with an idempotency key
+    variant: careful
+    claims:
+      - {text: "one request was repeated, but no letter", match: '(?m)^duplicates +0\s+replayed +1\s'}
   - exercise: once-each
   - exercise: in-order
 
