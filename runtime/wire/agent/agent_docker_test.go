@@ -239,7 +239,8 @@ func TestTheWireOnRealContainers(t *testing.T) {
 		require.Equal(t, wire.Yes, state.Verified, state.Figure)
 	})
 	step("a fault on requests enters and leaves open connections", func(t *testing.T) {
-		d.healthy = d.Rules(t)
+		d.healthy = healthy
+		d.ownRules = d.rules
 		d.measureProxy(t, false, func(string, string, ...any) {})
 	})
 	step("healed, all is as it was", func(t *testing.T) {

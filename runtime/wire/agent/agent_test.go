@@ -124,6 +124,8 @@ type town struct {
 	*process
 	topology wire.Topology
 	healthy  string // rules
+	// ownRules returns the lab's rules if its host has others, too. It may be nil.
+	ownRules func() string
 }
 
 func newTown(t *testing.T, nodes ...string) *town {

@@ -110,7 +110,11 @@ func (c *town) onRequests(t *testing.T, r wire.RequestFault) string {
 
 func (c *town) awaitHealthyRules(t *testing.T) {
 	t.Helper()
-	require.Eventually(t, func() bool { return c.Rules(t) == c.healthy }, time.Minute, 50*time.Millisecond,
+	rules := c.ownRules
+	if rules == nil {
+		rules = func() string { return c.Rules(t) }
+	}
+	require.Eventually(t, func() bool { return rules() == c.healthy }, time.Minute, 50*time.Millisecond,
 		"the proxy leaves the links")
 }
 
