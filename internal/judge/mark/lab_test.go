@@ -20,6 +20,7 @@ type call struct {
 	operations []telemetry.Operation
 	lost       bool    // the failed ones get no response
 	stuck      int     // requests that wait from the beginning of the phase
+	waited     float64 // seconds that they have waited before
 	tail       float64 // the 90th percentile, if it is not that of the busiest operation
 	protocol   string
 	lag        int64 // is added with each Snapshot
@@ -72,7 +73,7 @@ func (c call) link(age int) telemetry.Link {
 		r.Statuses["503"] = failed
 	}
 	if r.Waiting = c.stuck; c.stuck > 0 {
-		r.LongestWait = float64(age+1) * interval.Seconds()
+		r.LongestWait = c.waited + float64(age+1)*interval.Seconds()
 	}
 	if c.lag != 0 {
 		r.Topics = []telemetry.Topic{{Name: "orders", Lag: new(1000 + c.lag*int64(age))}}

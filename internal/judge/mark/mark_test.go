@@ -110,6 +110,9 @@ func TestAMarkNamesTheCauseAndItsReason(t *testing.T) {
 		"timeouts in front of calls that are as slow as ever": {[]phase{
 			during(10, get("client>web", 20, 0, 0.001), get("web>db", 2, 0, 0.052)),
 			during(5, timeouts("client>web", 20, 1), get("web>db", 2, 0, 0.052))}, "web fails 100 %"},
+		"all users wait for one request": {[]phase{healthy, during(3, front, calls("web>db").with(stuck(1))),
+			during(5, timeouts("client>web", 20, 1), call{ends: "web>db", stuck: 1, waited: 3})},
+			"db does not answer"},
 		"no answers": {[]phase{healthy, during(3, front, calls("web>db").with(stuck(9)))},
 			"db does not answer | web has waited for db for 3s, although it has answered before."},
 		"a server that serves others": {[]phase{during(10, back, others), during(5, timeouts("web>db", 20, 1), others)},

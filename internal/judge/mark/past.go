@@ -50,6 +50,8 @@ const (
 	declineWithin = 60
 	// acceptAfter is the number of seconds after which a change that harms nobody is the new normal.
 	acceptAfter = 300
+	// harmWithin is the number of seconds within which users notice a request that gets no response.
+	harmWithin = 10
 	// maxOperations limits the operations that are remembered for a link.
 	maxOperations = 64
 	// longWait is the age in seconds from which a request is open rather than on its way.
@@ -97,6 +99,7 @@ func (l *lab) learn() {
 		switch {
 		case c.broken, c.followed && l.harm != "":
 			c.harmless = 0
+		case c.symptom.Kind == "" && l.mayBeStuck(c):
 		case c.symptom.Kind == "":
 			c.harmless = 0
 			c.learn(l.seconds)
@@ -106,6 +109,11 @@ func (l *lab) learn() {
 			c.harmless += l.seconds
 		}
 	}
+}
+
+// mayBeStuck reports whether the requests that wait on a silent link cannot be taken for long polls yet.
+func (l *lab) mayBeStuck(c *link) bool {
+	return c.Waiting > c.open && c.silence > 0 && (c.silence < harmWithin || l.harm != "")
 }
 
 func (c *link) learn(seconds float64) {
