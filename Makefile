@@ -232,14 +232,16 @@ OTHER_SYSTEMS ?= darwin windows
 WIDTH_SINCE = bd52bdf2
 
 .PHONY: lint
-lint: ## run golangci-lint, which also checks the import rules, actionlint, shellcheck, ruff and mypy
+lint: ## run golangci-lint, which also checks the import rules, actionlint, shellcheck, ruff, mypy, ESLint and javac
 	"$$(.ci/tool golangci-lint)" run
 	lint=$$(.ci/tool golangci-lint); for system in $(OTHER_SYSTEMS); do GOOS=$$system "$$lint" run --enable-only depguard; done
 	if git cat-file -e $(WIDTH_SINCE) 2>/dev/null; then "$$(.ci/tool golangci-lint)" run --enable-only lll --new-from-rev $(WIDTH_SINCE); \
 	else echo "the width of lines was not checked, because this checkout lacks the commit $(WIDTH_SINCE)"; fi
 	"$$(.ci/tool actionlint)" .github/workflows/*.yml
-	shellcheck -x $(filter-out %.txt %.toml,$(wildcard .ci/*)) $(wildcard bench/*.sh bench/*/*.sh images/*/files/*-program cmd/ddsctl/internal/*/*.sh)
+	shellcheck -x $(filter-out %.txt %.toml %.js,$(wildcard .ci/*)) $(wildcard bench/*.sh bench/*/*.sh images/*/files/*-program cmd/ddsctl/internal/*/*.sh)
 	.ci/lint-python
+	.ci/lint-javascript
+	.ci/lint-java
 
 .PHONY: fmt
 fmt: ## format the code

@@ -1,13 +1,16 @@
 """Runtime for Python functions: python3 -m function FILE runs the file's `handle` function.
 
+    from typing import Any
+
     from function import answer, call
 
-    def handle(request):
+    def handle(request: dict[str, Any]) -> dict[str, str]:
         return {"hello": request["data"]["name"]}
 
-`request` comes from the host. It has id, type, attempt, time and data, plus method, path, query and headers if a caller is waiting for the response.
-`handle` returns the response; use `answer(...)` to add a status, headers or follow-up events. Anything it prints goes to its log. An exception is a
-failure, and the host retries the event. Raise `Refused` if every retry would fail too.
+`request` comes from the host. It has id, type, attempt, time and data, plus method, path, query and headers if a
+caller is waiting for the response. `handle` returns the response; use `answer(...)` to add a status, headers or
+follow-up events. Anything it prints goes to its log. An exception is a failure, and the host retries the event. Raise
+`Refused` if every retry would fail too.
 """
 
 import json
@@ -15,6 +18,11 @@ import os
 import runpy
 import sys
 import traceback
+from collections.abc import Callable, Iterable
+from typing import Any, BinaryIO, TextIO
+
+Headers = dict[str, str]
+Events = list[tuple[str, Any]]
 
 
 class Refused(Exception):
@@ -22,21 +30,27 @@ class Refused(Exception):
 
 
 class Answer:
-    def __init__(self, body=None, status=200, headers=None, emit=None):
+    def __init__(
+        self, body: Any = None, status: int = 200, headers: Headers | None = None, emit: Events | None = None
+    ) -> None:
         self.body, self.status, self.headers, self.emit = body, status, headers or {}, emit or []
 
 
-def answer(body=None, status=200, headers=None, emit=None):
+def answer(body: Any = None, status: int = 200, headers: Headers | None = None, emit: Events | None = None) -> Answer:
     """emit is a list of (type, data): events that are accepted atomically with the completion of this one."""
     return Answer(body, status, headers, emit)
 
 
-def call(method, url, data=None, headers=None, timeout=2.0):
+def call(
+    method: str, url: str, data: Any = None, headers: Headers | None = None, timeout: float = 2.0
+) -> tuple[int, Any]:
     """Calls another service with JSON over HTTP. Returns (status, data); raises OSError if there is no response."""
     import http.client  # imported here so that only functions that make calls pay for it
     from urllib.parse import urlsplit
 
     parts = urlsplit(url)
+    if parts.hostname is None:
+        raise ValueError(f"the URL {url} names no host")
     connection = http.client.HTTPConnection(parts.hostname, parts.port or 80, timeout=timeout)
     try:
         body = None if data is None else json.dumps(data)
@@ -56,7 +70,7 @@ def call(method, url, data=None, headers=None, timeout=2.0):
         return response.status, text
 
 
-def redis(address, *words, timeout=2.0):
+def redis(address: str, *words: object, timeout: float = 2.0) -> Any:
     """Sends one command to the Redis server at HOST:PORT. Returns a str, an int, None or a list of those."""
     import socket
 
@@ -67,7 +81,7 @@ def redis(address, *words, timeout=2.0):
         return _reply(connection.makefile("rb"))
 
 
-def _reply(stream):
+def _reply(stream: BinaryIO) -> Any:
     line = stream.readline()
     if not line.endswith(b"\r\n"):
         raise ConnectionError("redis hung up")
@@ -87,14 +101,18 @@ def _reply(stream):
     raise RuntimeError("redis said " + repr(line))
 
 
-def serve(handle, requests, out):
+def serve(handle: Callable[[dict[str, Any]], object], requests: Iterable[str], out: TextIO) -> None:
     for line in requests:
         try:
             given = handle(json.loads(line))
             if not isinstance(given, Answer):
                 given = Answer(given)
-            said = {"status": given.status, "body": given.body, "headers": given.headers,
-                    "emit": [{"type": kind, "data": data} for kind, data in given.emit]}
+            said = {
+                "status": given.status,
+                "body": given.body,
+                "headers": given.headers,
+                "emit": [{"type": kind, "data": data} for kind, data in given.emit],
+            }
         except Refused as refused:
             said = {"status": 422, "error": str(refused) or "refused", "final": True}
         except Exception as error:
@@ -104,10 +122,10 @@ def serve(handle, requests, out):
         out.flush()
 
 
-def main(path):
+def main(path: str) -> None:
     import function  # import this module as the learner's file does, so that both use the same Refused class
 
-    sys.stdout.reconfigure(line_buffering=True)
+    sys.stdout.reconfigure(line_buffering=True)  # type: ignore[union-attr]  # it is always a TextIOWrapper here
     with os.fdopen(3, "w") as out:
         handle = runpy.run_path(path)["handle"]
         out.write("ready\n")

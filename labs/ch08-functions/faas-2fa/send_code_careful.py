@@ -1,17 +1,19 @@
-# A login has started: generate a code, store it, and send it. All attempts use the same code, and only one message is sent.
+# A login has started: generate a code, store it, and send it.
+# All attempts use the same code, and only one message is sent.
 import hashlib
 import hmac
 import os
+from typing import Any
 
 from function import call, redis
 
 
-def code_of(login):
+def code_of(login: str) -> str:
     digest = hmac.new(os.environ["SECRET"].encode(), login.encode(), hashlib.sha256).digest()
     return f"{int.from_bytes(digest[:8]) % 1_000_000:06d}"
 
 
-def handle(request):
+def handle(request: dict[str, Any]) -> None:
     user = request["data"]["user"]
     code = code_of(request["id"])
     redis(os.environ["CODES"], "SET", "code:" + user, code, "EX", os.environ["CODE_SECONDS"])

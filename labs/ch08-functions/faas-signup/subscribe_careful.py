@@ -1,12 +1,15 @@
 # There is a new account: add its owner to the newsletter, exactly once.
 import os
+from typing import Any
 
 from function import call
 
 
-def handle(request):
+def handle(request: dict[str, Any]) -> None:
     user = request["data"]
     subscriber = {"email": user["email"], "event": request["id"]}
-    status, _ = call("POST", os.environ["NEWSLETTER"] + "/subscribers", subscriber, {"Idempotency-Key": request["id"]}, timeout=5)
+    status, _ = call(
+        "POST", os.environ["NEWSLETTER"] + "/subscribers", subscriber, {"Idempotency-Key": request["id"]}, timeout=5
+    )
     if status >= 400:
         raise OSError(f"the newsletter returned {status}")

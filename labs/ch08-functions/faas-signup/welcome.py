@@ -1,10 +1,11 @@
 # There is a new account: send its owner a letter.
 import os
+from typing import Any
 
 from function import call
 
 
-def handle(request):
+def handle(request: dict[str, Any]) -> None:
     user = request["data"]
     letter = {"email": user["email"], "text": "Dear " + user["name"] + ", welcome!", "event": request["id"]}
     status, _ = call("POST", os.environ["MAIL"] + "/letters", letter)

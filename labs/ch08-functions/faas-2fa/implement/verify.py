@@ -3,7 +3,7 @@
 import os
 from typing import Any
 
-from function import answer, redis  # type: ignore[import-not-found]
+from function import answer, redis
 
 CODES = os.environ["CODES"]
 
