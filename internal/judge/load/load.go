@@ -62,7 +62,8 @@ func Of(snapshots []telemetry.Snapshot) Disturbance {
 	if d.Typical < noticeable && d.Stalled == 0 {
 		return Disturbance{}
 	}
-	d.Backlog = d.Typical >= starving && slices.ContainsFunc(snapshots, piledUp) && !slices.ContainsFunc(snapshots, faulty)
+	unexplained := slices.ContainsFunc(snapshots, piledUp) && !slices.ContainsFunc(snapshots, faulty)
+	d.Backlog = d.Typical >= starving && unexplained
 	return d
 }
 

@@ -186,7 +186,8 @@ func (w *recorder) noteHealing() (starts bool) {
 	return starts
 }
 
-// SetTraffic implements exercise.Lab. It starts a workload that is not running, because stages have no traffic of their own.
+// SetTraffic implements exercise.Lab. It starts a workload that is not running, because stages have no traffic of
+// their own.
 func (w *recorder) SetTraffic(ctx context.Context, name string, change workload.Change) error {
 	c, err := w.Traffic(ctx)
 	if err != nil {
@@ -210,7 +211,8 @@ func (w *recorder) SetTraffic(ctx context.Context, name string, change workload.
 func (w *recorder) Run(ctx context.Context, node string, command []string, user string, output io.Writer) (int, error) {
 	var printed bytes.Buffer
 	both := io.MultiWriter(output, &printed)
-	code, err := w.Exec(ctx, node, engine.ExecSpec{Command: command, User: user, Env: []string{fmt.Sprint(seedVariable, "=", w.seed)}, Stdout: both, Stderr: both})
+	env := []string{fmt.Sprint(seedVariable, "=", w.seed)}
+	code, err := w.Exec(ctx, node, engine.ExecSpec{Command: command, User: user, Env: env, Stdout: both, Stderr: both})
 	if code == 0 {
 		printed.Reset()
 	}

@@ -206,7 +206,8 @@ func (m *monitor) onlySlow() bool {
 func (m *monitor) inject(ctx context.Context, c cases.Case) error {
 	m.injected = m.seen.Now()
 	m.faults, m.gone = nil, time.Time{}
-	m.steps = step.Runner{Lab: step.FaultsOnly(m.system), Expiry: func() time.Duration { return timeLimit + time.Minute }}
+	expiry := func() time.Duration { return timeLimit + time.Minute }
+	m.steps = step.Runner{Lab: step.FaultsOnly(m.system), Expiry: expiry}
 	for _, s := range []step.Step{{Name: "trigger", Inject: c.Fault}, {Inject: c.Decoy}} {
 		if s.Inject == nil {
 			continue

@@ -17,11 +17,18 @@ var memcachedProtocol = Protocol{
 		_, _, valid := command.parse(line)
 		return valid && !bytes.ContainsFunc(line, func(r rune) bool { return r < ' ' })
 	},
-	// Commands of one word, delete and touch also exist in other protocols, such as that of beanstalkd.
+	// Commands of one word, delete and touch also exist in other protocols.
 	Ambiguous: func(packet []byte) bool {
 		line, _ := cutAt(packet, '\r')
 		name, arguments := cutAt(line, ' ')
 		return len(arguments) == 0 || string(name) == "delete" || string(name) == "touch"
+	},
+	// beanstalkd answers "delete 12" with DELETED, too.
+	Shared: func(packet []byte) bool {
+		line, _ := cutAt(packet, '\r')
+		key, deletes := bytes.CutPrefix(line, []byte("delete "))
+		_, number := decimal(key)
+		return deletes && number
 	},
 	New: func(o Observer) Parser { return &memcached{observer: o} },
 }

@@ -16,6 +16,9 @@ type Protocol struct {
 	// Ambiguous reports whether a packet that Starts has accepted could also belong to another protocol. Its requests
 	// then count only once a response has been found. It may be nil.
 	Ambiguous func(packet []byte) bool
+	// Shared reports whether another protocol has both this request and its response. The packet is then only read on
+	// a link that is known to have this protocol. It may be nil.
+	Shared func(packet []byte) bool
 	// Greets reports whether the first packet from a server is this protocol's greeting. It is nil if clients speak first.
 	Greets func(packet []byte) bool
 	// New returns a Parser whose first bytes are a packet that Starts or Greets has accepted. It ignores responses to

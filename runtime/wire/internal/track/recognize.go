@@ -113,7 +113,7 @@ func (c *connection) recognize(data []byte) *protocol.Protocol {
 		}
 	}
 	for i, p := range c.tracker.options.Protocols {
-		if p.Starts(data) {
+		if p.Starts(data) && (p.Shared == nil || !p.Shared(data) || c.link.speaks(p.Name)) {
 			return &c.tracker.options.Protocols[i]
 		}
 	}
@@ -134,11 +134,14 @@ func (c *connection) parse(p *protocol.Protocol, ambiguous bool) {
 	c.lose()
 	c.proven = c.proven && p == c.protocol
 	c.protocol, c.parser, c.turns = p, p.New(c), 0
-	c.ambiguous = ambiguous && (c.link.answered.IsZero() || c.link.leader != p.Name)
+	c.ambiguous = ambiguous && !c.link.speaks(p.Name)
 	if !c.tentative() {
 		c.link.suggest(p.Name)
 	}
 }
+
+// speaks reports whether responses have shown that a link has a protocol.
+func (l *link) speaks(name string) bool { return !l.answered.IsZero() && l.leader == name }
 
 // tentative reports whether the connection's protocol or direction is in doubt. Its requests count only after a
 // response has settled that.

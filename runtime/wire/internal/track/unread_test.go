@@ -225,3 +225,19 @@ func TestAnAmbiguousCommandCountsOnceItIsAnswered(t *testing.T) {
 	c.pass(responseTimeout + time.Second)
 	require.EqualValues(t, 1, c.total().Counts.Failed)
 }
+
+func TestAnExchangeThatTwoProtocolsShareNamesNeither(t *testing.T) {
+	beanstalkd := newTalk()
+	beanstalkd.client("delete 12\r\n")
+	beanstalkd.server("DELETED\r\n")
+	require.Equal(t, telemetry.ProtocolUnknown, beanstalkd.total().Protocol)
+
+	memcached := newTalk()
+	memcached.client("get 12\r\n")
+	memcached.server("END\r\n")
+	other := memcached.another()
+	other.client("delete 12\r\n")
+	other.server("DELETED\r\n")
+	require.Equal(t, "memcached", memcached.total().Protocol)
+	require.EqualValues(t, 2, memcached.total().Counts.Sent)
+}
