@@ -54,6 +54,11 @@ func (l *lab) add(id, service, address, helper string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	c := engine.Container{ID: id, Name: "demo-" + id, Service: service, Number: 1, Phase: engine.PhaseRunning, Labels: map[string]string{}}
+	for _, other := range l.state.Containers {
+		if other.Service == service {
+			c.Number++
+		}
+	}
 	if address != "" {
 		c.Addresses = map[string]netip.Addr{"demo_default": netip.MustParseAddr(address)}
 	}
