@@ -6,14 +6,15 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/due"
+	"github.com/ddsctl/ddsctl/internal/opaque"
 )
 
 // The values of Requests.Protocol for connections whose content cannot be read. Such a link has Requests only while
 // TCP proves a failure, or after it has shown that its server answers what its client sends. A request is then whatever
 // the caller sends before a reply, and its latency is the time until the first reply.
 const (
-	ProtocolTLS     = "tls"
-	ProtocolUnknown = "unknown"
+	ProtocolTLS     = opaque.TLS
+	ProtocolUnknown = opaque.Unknown
 )
 
 // Requests describes the requests on a link, as the caller sees them. The wire reads them from the packets. Rates are

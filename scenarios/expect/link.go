@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/internal/opaque"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -68,8 +69,7 @@ func (c call) links(s telemetry.Snapshot) (all []period.Stream) {
 // hasOutcomes reports whether a link's share of errors is known. A reply that cannot be read may be an error, too, so
 // there it is known only if all requests have failed.
 func hasOutcomes(r *telemetry.Requests) bool {
-	unread := r.Protocol == telemetry.ProtocolTLS || r.Protocol == telemetry.ProtocolUnknown
-	return r.ErrorRate != nil && (!unread || *r.ErrorRate == 1)
+	return r.ErrorRate != nil && (!opaque.Is(r.Protocol) || *r.ErrorRate == 1)
 }
 
 // countedSince returns the samples without those whose requests on links were partly counted before from.

@@ -69,7 +69,7 @@ func (v *View) drawMember(b cell.Region, n *node, dimmed bool) {
 	texts := []string{}
 	if text := n.problem(); text != "" {
 		short := n.mark().Word
-		if reasons := n.reasons(); len(reasons) > 0 && !n.out() {
+		if reasons := n.strains; len(reasons) > 0 && !n.out() {
 			short = reasons[0].Word
 		}
 		texts = append(texts, text, short)
@@ -115,7 +115,7 @@ func (n *node) problem() string {
 		f := n.faults[0]
 		return strings.TrimSpace(string(FaultSymbol(f.Kind)) + " " + f.Kind + " " + f.Detail)
 	}
-	return n.reasons()[0].Text
+	return n.strains[0].Text
 }
 
 // drawCounts writes how many nodes of a folded box are in which state, such as "✗ 1  ● 49", and returns the columns used.

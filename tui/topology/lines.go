@@ -115,7 +115,7 @@ func (n *node) stateLines(width int) (out []line) {
 	if n.out() {
 		return out
 	}
-	for _, reason := range n.reasons() {
+	for _, reason := range n.strains {
 		short, _, _ := strings.Cut(reason.Text, " the ")
 		text := fitting(width, reason.Text, short, tight(short), reason.Word)
 		if reason.Cause {

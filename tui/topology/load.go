@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/ddsctl/ddsctl/internal/chatter"
+	"github.com/ddsctl/ddsctl/internal/opaque"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -28,7 +29,7 @@ type load struct {
 
 func loadOf(r *telemetry.Requests) load {
 	l := load{known: true, rate: r.Rate, period: r.Period.Seconds(), p50: r.Latency.P50, p99: r.Latency.P99, sampled: r.Sampled > 0}
-	if r.Protocol == telemetry.ProtocolTLS || r.Protocol == telemetry.ProtocolUnknown {
+	if opaque.Is(r.Protocol) {
 		l.opaque = r.Protocol
 	}
 	if r.ErrorRate != nil {

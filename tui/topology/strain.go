@@ -54,9 +54,6 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 	}
 }
 
-// reasons returns why a running node needs attention, the most important first.
-func (n *node) reasons() []Strain { return n.strains }
-
 // isCause reports whether others suffer from a node.
 func (n *node) isCause() bool { return len(n.strains) > 0 && n.strains[0].Cause }
 
@@ -76,7 +73,7 @@ func (n *node) need() int {
 		return 3
 	case mark.Ink == cell.Warn || len(n.faults) > 0:
 		return 2
-	case len(n.reasons()) > 0:
+	case len(n.strains) > 0:
 		return 1
 	}
 	return 0

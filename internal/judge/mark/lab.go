@@ -8,14 +8,16 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/chatter"
+	"github.com/ddsctl/ddsctl/internal/opaque"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // The ends of links that are not nodes.
 const (
-	host    = "host"
-	outside = "outside"
+	host    = wire.Host
+	outside = wire.Outside
 )
 
 // lab is one Snapshot, together with what is remembered about its nodes and links.
@@ -192,9 +194,7 @@ func (n *node) work() (rate, period float64) {
 // internal reports whether a link connects members of a cluster, which keep streams open to each other.
 func (c *link) internal() bool { return c.from.group == c.to.group }
 
-func (c *link) opaque() bool {
-	return c.Protocol == telemetry.ProtocolTLS || c.Protocol == telemetry.ProtocolUnknown
-}
+func (c *link) opaque() bool { return opaque.Is(c.Protocol) }
 
 // work returns the rate of the requests that are not checks.
 func (c *link) work() float64 {

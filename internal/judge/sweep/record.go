@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
+	"github.com/ddsctl/ddsctl/internal/opaque"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -198,14 +199,10 @@ func unread(snapshots []telemetry.Snapshot) []string {
 			if _, known := first[name]; !known {
 				first[name] = l.Forward.Packets
 			}
-			if l.Requests != nil && l.Forward.Packets > first[name] && unreadable(l.Requests.Protocol) {
+			if l.Requests != nil && l.Forward.Packets > first[name] && opaque.Is(l.Requests.Protocol) {
 				found[name+" ("+l.Requests.Protocol+")"] = true
 			}
 		}
 	}
 	return slices.Sorted(maps.Keys(found))
-}
-
-func unreadable(protocol string) bool {
-	return protocol == telemetry.ProtocolTLS || protocol == telemetry.ProtocolUnknown
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/due"
+	"github.com/ddsctl/ddsctl/internal/opaque"
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/internal/steady"
@@ -111,7 +112,7 @@ func (l *readLink) add(r requests.Link) {
 	if l.now.Protocol != "" && unnamed {
 		r.Protocol = l.now.Protocol // an idle link, or one that refuses connections, keeps its protocol
 	}
-	l.uncounted = isOpaque(r.Protocol) && c.Ended == 0 && (l.uncounted || r.Uncounted)
+	l.uncounted = opaque.Is(r.Protocol) && c.Ended == 0 && (l.uncounted || r.Uncounted)
 	l.now, l.total = r, l.total+c.Sent
 	l.latest = requests.Sum(l.latest, c)
 
@@ -159,10 +160,6 @@ func (l *readLink) add(r requests.Link) {
 	}
 }
 
-func isOpaque(protocol string) bool {
-	return protocol == telemetry.ProtocolTLS || protocol == telemetry.ProtocolUnknown
-}
-
 // take returns the link's figures for the next Snapshot, or nil if it has none.
 func (l *readLink) take(names topicNames) *telemetry.Requests {
 	sum := l.window.Sum()
@@ -181,7 +178,7 @@ func (l *readLink) take(names topicNames) *telemetry.Requests {
 		return nil
 	}
 	// A reply that cannot be read may be an error, so a share of 0 would not be measured.
-	if sum.Ended > 0 && (!isOpaque(r.Protocol) || sum.Failed > 0) {
+	if sum.Ended > 0 && (!opaque.Is(r.Protocol) || sum.Failed > 0) {
 		r.ErrorRate = new(sum.Failed / sum.Ended)
 	}
 	for name, ended := range sum.Rates(countOperation) {

@@ -127,9 +127,11 @@ func (r *Rule) selects(q request) bool {
 	if r.share > 0 && r.random.Float64() >= r.share {
 		return false
 	}
-	if q.refuses != nil && q.refuses(f.Action) != "" {
-		r.hits.Refused = q.refuses(f.Action)
-		return false
+	if q.refuses != nil {
+		if why := q.refuses(f.Action); why != "" {
+			r.hits.Refused = why
+			return false
+		}
 	}
 	return true
 }

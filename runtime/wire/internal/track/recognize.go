@@ -88,7 +88,7 @@ func (c *connection) survivePanic() {
 func (c *connection) choose(data []byte, fresh bool) {
 	switch {
 	case c.tls:
-	case isClientHello(data), c.parser == nil && isTLSRecord(data):
+	case isClientHello(data), c.parser == nil && IsTLS(data):
 		c.lose()
 		c.tls = true
 		c.link.suggest(telemetry.ProtocolTLS)
@@ -202,9 +202,7 @@ const (
 )
 
 // IsTLS reports whether a packet begins with a record of TLS.
-func IsTLS(data []byte) bool { return isTLSRecord(data) }
-
-func isTLSRecord(data []byte) bool {
+func IsTLS(data []byte) bool {
 	return len(data) > tlsHeader && data[0] >= tlsCipherChange && data[0] <= tlsData &&
 		data[1] == 3 && data[2] >= 1 && data[2] <= 3 && tlsLength(data) <= tlsMaxLength
 }
@@ -213,12 +211,12 @@ func tlsLength(data []byte) int { return int(data[3])<<8 | int(data[4]) }
 
 func isClientHello(data []byte) bool {
 	const header = 4 // of a handshake message: its type, which is 1, and its length
-	return len(data) >= tlsHeader+header && data[0] == tlsHandshake && isTLSRecord(data) &&
+	return len(data) >= tlsHeader+header && data[0] == tlsHandshake && IsTLS(data) &&
 		data[5] == 1 && data[6] == 0 && int(data[7])<<8|int(data[8]) == tlsLength(data)-header
 }
 
 // isClosure reports whether data is an alert, which gets no reply. TLS 1.3 disguises it as 2 bytes of data.
 func isClosure(data []byte) bool {
 	const disguised = 2 + 1 + 16 // the alert, its type and the authentication tag
-	return isTLSRecord(data) && (data[0] == tlsAlert || data[0] == tlsData && tlsLength(data) == disguised)
+	return IsTLS(data) && (data[0] == tlsAlert || data[0] == tlsData && tlsLength(data) == disguised)
 }
