@@ -5,11 +5,11 @@ RUN apt-get update \
  && apt-get install -y --no-install-recommends python3 \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log
 
-COPY files/tester.py /usr/lib/python3/dist-packages/tester.py
+COPY files/tester.py files/contract.py /usr/lib/python3/dist-packages/
 COPY files/check.py /usr/local/bin/check
 COPY files/build-program files/run-program /usr/local/bin/
 RUN chmod 755 /usr/local/bin/* \
- && python3 -m compileall -q /usr/lib/python3/dist-packages/tester.py \
+ && python3 -m compileall -q /usr/lib/python3/dist-packages \
  && mkdir -p /program /data && chown nobody:nogroup /program /data
 
 ENV PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1

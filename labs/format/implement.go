@@ -19,6 +19,11 @@ type Implement struct {
 	// WarmUp is a command that sends the program its first requests. It runs before each stage, after the program has
 	// started. Its result is not judged.
 	WarmUp *Command `json:"warm_up,omitempty" yaml:"warm_up,omitempty"`
+	// Rules is a command that runs during each stage. It is told the faults and the program's calls, and checks the
+	// rules of the contract over them.
+	Rules *Command `json:"rules,omitempty" yaml:"rules,omitempty"`
+	// Search describes the stages in which ddsctl chooses the faults.
+	Search *Search `json:"search,omitempty" yaml:"search,omitempty"`
 	// Compare is how the program is measured after the last stage, if the learner asks for that.
 	Compare *Compare `json:"compare,omitempty" yaml:"compare,omitempty"`
 }
@@ -54,6 +59,12 @@ func (c *check) implement(l *Lab) {
 	if program.WarmUp != nil {
 		c.command("implement.warm_up", *program.WarmUp)
 	}
+	if program.Rules != nil {
+		c.command("implement.rules", *program.Rules)
+	}
+	if program.Search != nil {
+		c.search(l)
+	}
 	if compare := program.Compare; compare != nil && compare.Variant != "" {
 		if _, known := l.Variants[compare.Variant]; !known {
 			c.add("implement.compare.variant", "there is no variant %q", compare.Variant)
@@ -73,6 +84,12 @@ func (c *namesCheck) implement(program *Implement, workloads []workload.Spec) {
 	}
 	if program.WarmUp != nil {
 		c.commandNode("implement.warm_up", program.WarmUp)
+	}
+	if program.Rules != nil {
+		c.commandNode("implement.rules", program.Rules)
+	}
+	if program.Search != nil {
+		c.commandNode("implement.search.users", &program.Search.Users)
 	}
 	if program.Compare != nil {
 		c.workload("implement.compare", program.Compare.Workload, workloads)

@@ -3,6 +3,7 @@
 A lab's checks.py marks functions with @step and calls serve(). lab.yaml runs them with the command `check NAME`.
 """
 
+import contextlib
 import http.client
 import itertools
 import json
@@ -13,7 +14,7 @@ import sys
 import threading
 import time
 import traceback
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -35,6 +36,10 @@ rng = random.Random()
 _steps: dict[str, Callable[..., None]] = {}
 _printed: list[str] = []
 
+# The module contract fills these: the steps that reply to each line of their input, and the observers of calls.
+dialogues: dict[str, Callable[[Iterable[str]], Iterator[str]]] = {}
+observers: list[Callable[["Call"], None]] = []
+
 
 @dataclass
 class Call:
@@ -50,6 +55,8 @@ class Call:
     headers: dict[str, str] = field(default_factory=dict)  # by lower-case name
     error: str = ""
     note: str = ""  # shown in a diagram instead of the body
+    sent: Any = None  # the body of the request, as call() got it
+    open: bool = False  # it has not ended yet
 
     @property
     def ok(self) -> bool:
@@ -89,6 +96,17 @@ class Broken(Exception):
         super().__init__(why)
         shown = list(calls)
         self.calls = shown[:1] + shown[1:][1 - MAX_SHOWN :]  # the last ones break the rule
+        self.rule = 0
+
+
+@contextlib.contextmanager
+def rule(number: int) -> Iterator[None]:
+    """Names the contract's rule that a block or a function checks. A failure quotes the innermost one."""
+    try:
+        yield
+    except Broken as broken:
+        broken.rule = broken.rule or number
+        raise
 
 
 def shorten(text: str, width: int = 48) -> str:
@@ -112,7 +130,9 @@ def call(
 
     by and label replace the sender and the request in diagrams and messages.
     """
-    made = Call(by, to, label or f"{method} {path}", time.time())
+    made = Call(by, to, label or f"{method} {path}", time.time(), sent=body, open=True)
+    for observe in observers:
+        observe(made)
     text = body if body is None or isinstance(body, str) else json.dumps(body)
     connection = http.client.HTTPConnection(to, port, timeout=timeout)
     try:
@@ -129,6 +149,7 @@ def call(
     finally:
         connection.close()
     made.seconds = time.time() - made.start
+    made.open = False
     return made
 
 
@@ -256,17 +277,25 @@ def step(function: Step) -> Step:
     return function
 
 
+def verdict(name: str, work: Callable[[], None]) -> tuple[int, list[str]]:
+    """Does the work of a step. It returns the exit code, and the lines that explain a failure."""
+    try:
+        work()
+    except Broken as broken:
+        named = [json.dumps({"rule": broken.rule})] if broken.rule else []
+        return 1, [str(broken), *named, *(_line(made) for made in broken.calls)]
+    except Exception as error:
+        traceback.print_exc()
+        place = traceback.extract_tb(error.__traceback__)[-1]
+        return 2, [f"the tester failed in its step {name}: {error!r} in {place.name}, line {place.lineno}"]
+    return 0, []
+
+
 def _run(name: str, arguments: list[str]) -> str:
     """Runs a step. It returns an exit code, and the output in the following lines."""
     _printed.clear()
-    try:
-        _steps[name](*arguments)
-    except Broken as broken:
-        return "\n".join(["1", str(broken), *(_line(made) for made in broken.calls)])
-    except Exception as error:
-        traceback.print_exc()
-        return f"2\nthe tester failed in its step {name}: {error!r}"
-    return "\n".join(["0", *_printed])
+    code, lines = verdict(name, lambda: _steps[name](*arguments))
+    return "\n".join([str(code), *(lines if code else _printed)])
 
 
 def _line(made: Call) -> str:
@@ -289,6 +318,10 @@ def _answer(connection: socket.socket) -> None:
         seed, name, *arguments = lines.readline().rstrip("\n").split("\t")
         if name == "exit":
             os._exit(0)
+        if name in dialogues:
+            for reply in dialogues[name](lines):
+                connection.sendall((reply + "\n").encode())
+            return
         if name == "reset":
             rng.seed(seed)
         connection.sendall((_run(name, arguments) + "\n").encode())

@@ -34,6 +34,7 @@ type containers struct {
 	started  time.Time // when the program last started
 	stop     context.CancelFunc
 	watching sync.WaitGroup
+	swapping sync.Mutex // the traffic client is changing its address
 }
 
 // withTester starts the lab, calls use with a tester for it, and removes the lab if it has started it.
@@ -80,10 +81,9 @@ func (r *containers) open(ctx context.Context, seed uint64) (err error) {
 		return err
 	}
 	r.watch(ctx)
-	r.lab = newRecorder(ctx, lab, seed)
-	if program := p.Format.Implement; program.Port != 0 {
-		r.lab.program = program.Services
-		r.lab.awaitStart = func(ctx context.Context) { _ = r.awaitAll(ctx) } // the check finds out if it is missing
+	r.lab = newRecorder(ctx, lab, seed, p.Format.Implement.Services)
+	r.lab.awaitStart = func(ctx context.Context, services []string) {
+		_ = r.awaitAll(ctx, services) // the check finds out if it is missing
 	}
 	return ctx.Err()
 }
@@ -132,6 +132,7 @@ func (r *containers) prefix(c engine.Container) string {
 // close removes the lab if open has started it.
 func (r *containers) close(ctx context.Context) (err error) {
 	if r.lab != nil {
+		r.lab.stopRules()
 		r.stop()
 		r.watching.Wait()
 		r.lab.buffer.Close()

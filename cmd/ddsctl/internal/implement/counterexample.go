@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -23,6 +25,20 @@ type failed struct {
 	sample  exercise.Sample
 	grade   exercise.Check
 	program []string // the services that run the program
+	printed string   // by the rules, if they have failed instead of a check
+}
+
+// ruleNumber finds the rule in the output of a command, or in the text of a check.
+var ruleNumber = regexp.MustCompile(`(?m)^\{"rule": ?(\d+)\}$|\(rule (\d+)\)\z`)
+
+// rule returns the number of the contract's rule that is broken, or 0.
+func (f failed) rule(t recording) int {
+	found := ruleNumber.FindStringSubmatch(cmp.Or(f.printed, t.printed) + "\n" + f.check.Text)
+	if found == nil || f.grade.Verdict == expect.Unknown {
+		return 0
+	}
+	number, _ := strconv.Atoi(found[1] + found[2])
+	return number
 }
 
 // explain returns why a check failed, and the calls that show it.
@@ -30,8 +46,8 @@ func (f failed) explain(t recording) (why string, culprits []sequence.Call) {
 	switch {
 	case f.grade.Verdict == expect.Unknown:
 		return fmt.Sprintf("the rule \"%s\" could not be checked: %s", f.check.Text, f.grade.Why), nil
-	case t.printed != "":
-		return printedCalls(t.printed)
+	case f.printed != "" || t.printed != "":
+		return printedCalls(cmp.Or(f.printed, t.printed))
 	case f.sample.Recorded:
 		if why, culprits = f.violation(t); why != "" {
 			return why, culprits

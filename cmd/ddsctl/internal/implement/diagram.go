@@ -60,6 +60,12 @@ func marks(culprits []sequence.Call, program []string, faults []injected) (list 
 	first, last := span(culprits)
 	for _, f := range faults {
 		name := f.Kind + " " + strings.Join(f.Targets, " ")
+		if action := f.Params["action"]; action != "" {
+			name = strings.TrimSpace(action + " " + strings.Join(f.Targets, " ") + " " + f.Params["operation"])
+		}
+		if f.began.After(last) {
+			continue
+		}
 		over := f.Kind == "restart" || !f.healed.IsZero() && f.healed.Before(first)
 		if f.began.Before(first) && over && !f.hits(program) {
 			continue // a fault of the program itself may be the reason for what it does later

@@ -11,6 +11,7 @@ import (
 	"math/rand/v2"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
@@ -71,6 +72,8 @@ type Options struct {
 	Seed uint64
 	// Stage is the number of the stage to begin with, and for Once the only one. 0 means no choice.
 	Stage int
+	// Search is how long each stage with faults of ddsctl's choice goes on with further seeds.
+	Search time.Duration
 	// Compare measures the program and the real component after the last stage, which may build further images.
 	Compare bool
 }
@@ -144,15 +147,15 @@ func (p *Pattern) Contract() string {
 	return b.String()
 }
 
-// Reference returns the reference solution in a language. The learner must have passed all stages, or given up their
-// points.
+// Reference returns the reference solution in a language. The learner must have passed the stages with fixed faults,
+// or given up their points.
 func (p *Pattern) Reference(l Language) (string, error) {
 	done, err := p.sheet.Load()
 	if err != nil {
 		return "", err
 	}
 	for i, stage := range p.Stages() {
-		if state := done.Of(stage.ID); state.Passed == nil && state.Revealed == nil {
+		if state := done.Of(stage.ID); state.Passed == nil && state.Revealed == nil && !p.Searches(stage) {
 			return "", hint.Wrap(fmt.Errorf("the solution is locked until you pass stage %d, %s", i+1, stage.Title),
 				"take a hint with `ddsctl exercise hint %s --lab %s`, or give up the stage's points with `ddsctl exercise answer %[1]s --reveal --lab %[2]s`",
 				stage.ID, quote.Path(p.ref))

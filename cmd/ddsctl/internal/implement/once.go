@@ -32,6 +32,7 @@ type StageResult struct {
 	Worth   int            `json:"worth"`
 	Seconds float64        `json:"seconds"`
 	Why     string         `json:"why,omitempty"`
+	Rule    int            `json:"rule,omitempty"`    // the number of the contract's rule that is broken
 	Details string         `json:"details,omitempty"` // the diagram and the program's output
 
 	number int
@@ -77,12 +78,16 @@ func (t *tester) all(ctx context.Context, tell bool) (Result, error) {
 		s := StageResult{ID: stage.ID, Title: stage.Title, Worth: stage.Worth(), Verdict: expect.Unknown, Why: notRun}
 		s.number = i + 1
 		if result.Passed {
+			if tell && t.pattern.Searches(stage) {
+				t.saySearch(i)
+			}
 			begin := time.Now()
 			o, err := t.run(ctx, stage, func(string) {})
 			if err != nil {
 				return result, fmt.Errorf("stage %d: %w", i+1, err)
 			}
 			s.Verdict, s.Why, s.Seconds = o.verdict, o.why, time.Since(begin).Round(time.Millisecond).Seconds()
+			s.Rule = o.rule
 			result.Passed = o.verdict == expect.Holds
 			if result.Passed && !t.isEarly(stage) {
 				s.Points = s.Worth

@@ -39,6 +39,7 @@ func (f failure) Error() string { return string(f) }
 func sleep(ctx context.Context, d time.Duration) { _ = stoppable.Sleep(ctx, d) }
 
 func (r *containers) restart(ctx context.Context, build bool, starting func()) error {
+	r.lab.stopRules()
 	if r.original {
 		if _, err := r.ensure(ctx, true); err != nil {
 			return err
@@ -63,7 +64,13 @@ func (r *containers) restart(ctx context.Context, build bool, starting func()) e
 	if err := r.start(ctx); err != nil {
 		return err
 	}
-	return r.warmUp(ctx)
+	if err := r.warmUp(ctx); err != nil {
+		return err
+	}
+	if rules := r.pattern.Format.Implement.Rules; rules != nil {
+		r.lab.follow(ctx, *rules)
+	}
+	return nil
 }
 
 // eachContainer calls do concurrently for the containers of the program.
@@ -132,7 +139,7 @@ func (r *containers) start(ctx context.Context) error {
 	}
 	var both errgroup.Group
 	both.Go(func() error { return r.tellWire(ctx) })
-	both.Go(func() error { return r.awaitAll(ctx) })
+	both.Go(func() error { return r.awaitAll(ctx, r.pattern.Format.Implement.Services) })
 	return both.Wait()
 }
 
@@ -182,9 +189,14 @@ func (r *containers) tellWire(ctx context.Context) error {
 	return wire.Configure(ctx, topology)
 }
 
-// awaitAll waits until the program listens in all its containers.
-func (r *containers) awaitAll(ctx context.Context) error {
-	return r.eachContainer(ctx, func(c engine.Container) error { return r.await(ctx, c) })
+// awaitAll waits until the program listens in the containers of some services.
+func (r *containers) awaitAll(ctx context.Context, services []string) error {
+	return r.eachContainer(ctx, func(c engine.Container) error {
+		if !slices.Contains(services, c.Service) {
+			return nil
+		}
+		return r.await(ctx, c)
+	})
 }
 
 func (r *containers) await(ctx context.Context, c engine.Container) error {

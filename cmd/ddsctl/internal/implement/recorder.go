@@ -13,10 +13,11 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
@@ -39,10 +40,11 @@ type recorder struct {
 	seed uint64
 	// awaitStart is called after a step has started one of the program's services again. Checks then need not allow for
 	// the time that its runtime takes to start.
-	awaitStart func(context.Context)
+	awaitStart func(ctx context.Context, services []string)
 	program    []string
 
 	buffer *observe.Buffer
+	rules  *ruleChecker // nil if the pattern has none
 
 	mu   sync.Mutex
 	seen recording
@@ -56,22 +58,13 @@ type recording struct {
 	exchanges []telemetry.Exchange
 	// printed is the output of the last command if that has failed, and "" otherwise.
 	printed string
-}
-
-// injected is a fault of a stage. healed is zero while it is active.
-type injected struct {
-	fault.Spec
-	began, healed time.Time
-}
-
-// hits reports whether one of some nodes is a target of the fault.
-func (f injected) hits(nodes []string) bool {
-	return slices.ContainsFunc(f.Targets, func(node string) bool { return slices.Contains(nodes, node) })
+	// unjudged is what the rules have not been told yet.
+	unjudged judgeNews
 }
 
 // newRecorder starts to record a lab, and waits until its wire reports. Close its buffer afterwards.
-func newRecorder(ctx context.Context, lab *live.Lab, seed uint64) *recorder {
-	w := &recorder{Lab: lab, seed: seed}
+func newRecorder(ctx context.Context, lab *live.Lab, seed uint64, program []string) *recorder {
+	w := &recorder{Lab: lab, seed: seed, program: program}
 	w.buffer = observe.Watch(ctx, observe.SourceFunc(w.tap), observe.Options{Receive: w.receive, Keep: time.Minute})
 	w.await(ctx, func(s telemetry.Snapshot) bool { return s.Busy != nil })
 	return w
@@ -97,7 +90,9 @@ func (w *recorder) remember(nodes map[string][]netip.Addr) {
 }
 
 func (w *recorder) recorded() (copied recording) {
-	w.note(func(t *recording) { copied = recording{slices.Clone(t.faults), slices.Clone(t.exchanges), t.printed} })
+	w.note(func(t *recording) {
+		copied = recording{faults: slices.Clone(t.faults), exchanges: slices.Clone(t.exchanges), printed: t.printed}
+	})
 	return copied
 }
 
@@ -122,6 +117,12 @@ func (w *recorder) receive(s telemetry.Snapshot) telemetry.Snapshot {
 			e.From = cmp.Or(w.names[e.From], e.From)
 			e.To = cmp.Or(w.names[e.To], e.To)
 			t.exchanges = append(t.exchanges, e)
+			if slices.Contains(w.program, e.From) && len(t.unjudged.Exchanges) < keptExchanges {
+				t.unjudged.Exchanges = append(t.unjudged.Exchanges, e)
+			}
+		}
+		if s.ExchangesOmitted > 0 || s.RequestsMissing() != "" || len(t.unjudged.Exchanges) == keptExchanges {
+			t.unjudged.Gaps = true
 		}
 	})
 	s.Exchanges = nil
@@ -143,47 +144,35 @@ func (w *recorder) catchUp(ctx context.Context, moment time.Time) {
 	w.await(ctx, func(s telemetry.Snapshot) bool { return s.Time.Sub(moment) > wireLag })
 }
 
-// Inject implements exercise.Lab.
-func (w *recorder) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
-	if spec.Random && spec.Seed == 0 {
-		spec.Seed = w.seed
-	}
-	f := injected{Spec: spec, began: time.Now()}
-	w.note(func(t *recording) { t.faults = append(t.faults, f) })
-	faults, err := w.Lab.Inject(ctx, spec)
-	if err == nil && f.Kind == "restart" && f.hits(w.program) {
-		w.awaitStart(ctx)
-	}
-	return faults, err
+func (w *recorder) setSeed(seed uint64) { w.seed = seed }
+
+// follow starts the command that checks the rules, and waits until it records.
+func (w *recorder) follow(ctx context.Context, command format.Command) {
+	w.rules = startRules(ctx, w.Lab, command)
+	_, _ = w.rules.tell(news{}) // if this fails, so does the verdict
 }
 
-// Heal implements exercise.Lab. A check heals all its faults at once.
-func (w *recorder) Heal(ctx context.Context, _ ...string) error {
-	w.noteHealing()
-	return w.Lab.HealAll(ctx)
+func (w *recorder) stopRules() {
+	w.rules.close()
+	w.rules = nil
 }
 
-// HealAll implements exercise.Lab.
-func (w *recorder) HealAll(ctx context.Context) error {
-	starts := w.noteHealing()
-	err := w.Lab.HealAll(ctx)
-	if err == nil && starts {
-		w.awaitStart(ctx)
+// judge checks the rules over the stage so far. If one is broken, it returns the reason as a failed command prints it.
+func (w *recorder) judge() (printed string, err error) {
+	reported := w.buffer.Last().Time.Add(-wireLag)
+	var n judgeNews
+	w.note(func(t *recording) { n, t.unjudged = t.unjudged, judgeNews{} })
+	n.Lag = time.Since(reported).Seconds()
+	r, err := w.rules.tell(news{Judge: &n})
+	if err != nil || r.Exit == 0 {
+		return "", err
 	}
-	return err
+	return cmp.Or(r.Output, "a rule is broken"), nil
 }
 
-// noteHealing notes the end of all faults. It reports whether that starts the program again.
-func (w *recorder) noteHealing() (starts bool) {
-	w.note(func(t *recording) {
-		for i, f := range t.faults {
-			if f.healed.IsZero() {
-				t.faults[i].healed = time.Now()
-				starts = starts || (f.Kind == "kill" || f.Kind == "stop") && f.hits(w.program)
-			}
-		}
-	})
-	return starts
+// disturbance returns how busy the machine was during the time that a rule usually looks back.
+func (w *recorder) disturbance() load.Disturbance {
+	return load.Of(w.buffer.Since(time.Now().Add(-8 * time.Second)))
 }
 
 // SetTraffic implements exercise.Lab. It starts a workload that is not running, because stages have no traffic of

@@ -1,6 +1,7 @@
 package implement
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -27,15 +28,26 @@ func (t *tester) sayVerdict(stage int, o outcome) {
 	line := fmt.Sprintf("stage %d of %d: %-*s  %s  %s", stage+1, len(t.pattern.Stages()), width,
 		t.pattern.Stages()[stage].Title, t.con.Mark(o.verdict), o.why)
 	if o.verdict == expect.Holds && t.isEarly(t.pattern.Stages()[stage]) {
+		if o.why != "" {
+			line += "; "
+		}
 		line += "it counts once the earlier stages pass"
 	}
 	t.con.Tell("%s", strings.TrimSpace(line))
 }
 
-// details returns what follows the line of a stage that failed: the diagram, the program's output, and the seed.
+// saySearch announces a stage that takes much longer than the others.
+func (t *tester) saySearch(stage int) {
+	t.con.Say("stage %d tries many faults, which takes a minute or more ...", stage+1)
+}
+
+// details returns what follows the line of a stage that failed: the rule, the diagram, the program's output, and the seed.
 func (t *tester) details(ctx context.Context, o outcome, color bool) string {
-	var parts []string
+	parts := []string{t.pattern.quote(o.rule), o.faults}
 	lines, shown := t.output.last(), shownLines
+	if o.diagram != nil && o.rule != 0 {
+		lines = o.output
+	}
 	if d := t.counterexample(ctx, o); len(d.Calls) > 0 {
 		parts = append(parts, diagramText(t.con, d, color), d.Title)
 		shown = besideDiagram
@@ -55,7 +67,7 @@ func (t *tester) note(o outcome) string {
 	if o.broken == nil {
 		return ""
 	}
-	note := fmt.Sprintf("To repeat these requests, use `--seed %d`.", t.Seed)
+	note := fmt.Sprintf("To repeat these requests, use `--seed %d`.", cmp.Or(o.seed, t.Seed))
 	if o.verdict == expect.Unknown {
 		note = "The stage could not be measured, so your program has not failed it. Run it again. " + note
 		if warning := o.broken.sample.Disturbance.Warning(); warning != "" {

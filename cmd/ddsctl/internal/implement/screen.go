@@ -70,6 +70,11 @@ func (v screenView) judged(ctx context.Context, stage int, o outcome) {
 	if d := v.counterexample(ctx, o); len(d.Calls) > 0 {
 		v.draw(d)
 	}
+	for _, text := range []string{v.pattern.quote(o.rule), o.faults} {
+		if text != "" {
+			v.con.Tell("\n%s", text)
+		}
+	}
 	_ = v.page.Markdown(fmt.Sprintf("%s\n\nSave `%s` to try again; `%s` beside it has the rules. %s", v.task(stage), v.folder.Main(), contractFile, v.note(o)))
 }
 

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/implement/search"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/sequence"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -24,6 +26,7 @@ type program interface {
 	awaitExit(ctx context.Context) error
 	// crash returns a failure if the program has exited.
 	crash(ctx context.Context) error
+	apply(ctx context.Context, f search.Fault) error
 	compare(ctx context.Context, doing func(string)) (table string, err error)
 }
 
@@ -31,6 +34,9 @@ type program interface {
 type recordedLab interface {
 	exercise.Lab
 	forget()
+	setSeed(seed uint64)
+	judge() (printed string, err error)
+	disturbance() load.Disturbance
 	recorded() recording
 	catchUp(ctx context.Context, moment time.Time)
 }
@@ -57,12 +63,19 @@ type tester struct {
 // outcome is the result of one run of a stage.
 type outcome struct {
 	verdict expect.Verdict
-	why     string // unless it holds
+	why     string // if it holds: what a search has tried, or ""
+	rule    int    // the number of the broken rule, or 0
 	// broken is the check that did not hold. It is nil if the program failed in another way.
 	broken *failed
 	ended  time.Time
 	cause  []string // of a failed build
 	advice string
+
+	// These are set by a search, which has run the program again since.
+	seed    uint64
+	faults  string
+	diagram *sequence.Diagram
+	output  []string
 }
 
 var errFlood = failure(fmt.Sprintf("your program has printed more than %d lines or %d MB during one stage, and was stopped", floodLines, floodLimit>>20))
@@ -72,13 +85,11 @@ var errFlood = failure(fmt.Sprintf("your program has printed more than %d lines 
 func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(string)) (outcome, error) {
 	running, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	err := t.start(running, doing, func() { stop(errFlood) })
-	result := outcome{verdict: expect.Holds}
-	var evidence exercise.Evidence
-	if err == nil {
-		doing("checking")
-		evidence, result, err = t.check(running, stage)
+	play := t.script
+	if t.pattern.Searches(stage) {
+		play = t.search
 	}
+	evidence, result, err := play(running, stage, doing, func() { stop(errFlood) })
 	if err == nil {
 		err = t.program.crash(running)
 	}
@@ -92,6 +103,7 @@ func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(stri
 		build, _ := errors.AsType[buildFailure](err)
 		result.verdict, result.why = expect.Fails, string(own)
 		result.cause = build.cause
+		result.rule = 0
 		result.advice = cmp.Or(t.dependencyAdvice(), build.advice)
 		return result, nil
 	}
@@ -103,6 +115,17 @@ func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(stri
 		err = t.record(stage, evidence)
 	}
 	return result, errors.Join(err, ctx.Err())
+}
+
+// script runs a stage whose faults are written in its checks.
+func (t *tester) script(
+	ctx context.Context, stage format.Exercise, doing func(string), onFlood func(),
+) (exercise.Evidence, outcome, error) {
+	if err := t.start(ctx, doing, onFlood); err != nil {
+		return exercise.Evidence{}, outcome{}, err
+	}
+	doing("checking")
+	return t.check(ctx, stage)
 }
 
 // start restarts the program, after building it if it has changed. onFlood may be nil.
@@ -123,7 +146,7 @@ func (t *tester) start(ctx context.Context, doing func(string), onFlood func()) 
 	})
 }
 
-// check runs the checks of a stage until one does not hold.
+// check runs the checks of a stage until one does not hold, and then checks the rules over the whole stage.
 func (t *tester) check(
 	ctx context.Context, stage format.Exercise,
 ) (evidence exercise.Evidence, result outcome, err error) {
@@ -139,6 +162,7 @@ func (t *tester) check(
 				program: t.pattern.Format.Implement.Services}
 			why, culprits := broken.explain(t.lab.recorded())
 			result = outcome{verdict: grade.Verdict, why: why, broken: broken, ended: time.Now()}
+			result.rule = broken.rule(t.lab.recorded())
 			unanswered := slices.ContainsFunc(culprits, func(c sequence.Call) bool { return c.Unanswered })
 			if unanswered || grade.Verdict == expect.Unknown { // the program may have crashed
 				err = t.program.awaitExit(ctx)
@@ -148,11 +172,41 @@ func (t *tester) check(
 		samples = append(samples, evidence.Checks...)
 	}
 	evidence.Checks, evidence.Criteria = samples, ""
-	return evidence, outcome{verdict: expect.Holds}, nil
+	if t.pattern.Format.Implement.Rules == nil {
+		return evidence, outcome{verdict: expect.Holds}, nil
+	}
+	if t.pattern.Searches(stage) { // the other stages are too short to wait for the wire
+		t.lab.catchUp(ctx, time.Now())
+	}
+	return evidence, t.ruled(t.lab.judge()), nil
+}
+
+// ruled returns the outcome for what the rules have printed, which is "" if they hold.
+func (t *tester) ruled(printed string, err error) outcome {
+	if err == nil && printed == "" {
+		return outcome{verdict: expect.Holds}
+	}
+	broken := &failed{program: t.pattern.Format.Implement.Services}
+	o := outcome{verdict: expect.Unknown, broken: broken, ended: time.Now()}
+	if err != nil {
+		o.why = "the rules could not be checked: " + err.Error()
+		return o
+	}
+	broken.printed = printed
+	broken.sample.Disturbance = t.lab.disturbance()
+	o.why, _ = printedCalls(printed)
+	if !broken.sample.Disturbance.ExplainsFailure() {
+		o.verdict = expect.Fails
+		o.rule = broken.rule(recording{})
+	}
+	return o
 }
 
 // counterexample returns the diagram for a stage that failed. It waits for the wire's last report.
 func (t *tester) counterexample(ctx context.Context, o outcome) sequence.Diagram {
+	if o.diagram != nil {
+		return *o.diagram
+	}
 	if o.broken == nil {
 		return sequence.Diagram{}
 	}

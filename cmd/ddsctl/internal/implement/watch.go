@@ -232,11 +232,16 @@ func (s *session) doing(text string) {
 // plainView prints scrolling text.
 type plainView struct{ *tester }
 
-func (plainView) begin(int)                             {}
 func (plainView) update([]tui.Stage, string)            {}
 func (plainView) draw(sequence.Diagram)                 {}
 func (plainView) listen(context.Context, chan<- string) {}
 func (plainView) answer(context.Context, string, int)   {}
+
+func (v plainView) begin(stage int) {
+	if v.pattern.Searches(v.pattern.Stages()[stage]) {
+		v.saySearch(stage)
+	}
+}
 
 func (v plainView) judged(ctx context.Context, stage int, o outcome) {
 	v.sayOutcome(ctx, stage, o)

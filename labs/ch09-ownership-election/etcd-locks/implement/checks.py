@@ -3,12 +3,14 @@
 import base64
 import json
 import os
+import random
 import time
 from typing import Any
 
-from tester import WARM_UP_LIMIT, Call, History, call, expect, require, rng, serve, step, together, until, warm
+from contract import pause, stage, stop_users, user
+from rules import CONTENDERS, FREE_WITHIN, LEASE, LOOK, owner_in
+from tester import WARM_UP_LIMIT, Call, History, call, expect, require, rng, rule, serve, step, together, until, warm
 
-CONTENDERS = ["a", "b", "c"]
 KEY = base64.b64encode(b"locks/vault").decode()
 
 granted: dict[str, Call] = {}  # the call with which each contender last got the lock
@@ -18,11 +20,18 @@ def etcd(path: str, request: object) -> Any:
     return json.loads(expect(call("etcd", "POST", "/v3/" + path, request, port=2379), 200).body)
 
 
+def look() -> Call:
+    made = call("etcd", "POST", "/v3/kv/range", {"key": KEY}, port=2379, timeout=1, label=LOOK)
+    if made.ok:
+        made.note = owner_in(made) or "no key"
+    return made
+
+
 def owner() -> str:
-    found = etcd("kv/range", {"key": KEY}).get("kvs", [{}])
-    return base64.b64decode(found[0].get("value", "")).decode(errors="replace")
+    return owner_in(expect(look(), 200))
 
 
+@rule(7)
 def try_acquire(name: str) -> Call:
     made = expect(call(name, "POST", "/acquire"), 200, 409)
     if made.ok:
@@ -31,6 +40,7 @@ def try_acquire(name: str) -> Call:
     return made
 
 
+@rule(7)
 def release(name: str) -> Call:
     return expect(call(name, "POST", "/release"), 200)
 
@@ -41,6 +51,7 @@ def token(name: str) -> int:
 
 @step
 def reset() -> None:
+    until(20, lambda: look().ok)
     etcd("kv/deleterange", {"key": KEY})
 
 
@@ -58,6 +69,7 @@ def warm_up() -> None:
 
 
 @step
+@rule(7)
 def acquire(name: str) -> None:
     made = try_acquire(name)
     require(made.ok, f"{name} did not take the lock, although it was free", made)
@@ -126,6 +138,44 @@ def late_release() -> None:
     third = try_acquire("c")
     why = "b and c both own the lock: a was no longer its owner, and has released it anyway"
     require(not third.ok, why, granted["a"], granted["b"], late, third)
+
+
+@user(len(CONTENDERS))
+def application(number: int, choices: random.Random) -> None:
+    def post(path: str) -> Call:
+        return call(CONTENDERS[number], "POST", path, timeout=20)  # longer than any fault, so that no request is left
+
+    grant = post("/acquire")
+    if grant.ok:
+        pause(choices.choice([0.02, 0.05, 0.1, 0.3, 0.7]))
+        # Most turns are short, so that all kinds of calls are frequent. A long one shows whether the lease is renewed.
+        faults = stage.faults_on(f"{grant.to}->etcd", grant.end, time.time())
+        operations = [f.params.get("operation", "") for f in faults]
+        if any("keepalive" in operation for operation in operations) or not operations and choices.random() < 0.2:
+            pause(LEASE + 1.2)
+    if grant.ok or grant.status == 409 and choices.random() < 0.2:
+        post("/release")
+    pause(choices.uniform(0.1, 0.4))
+
+
+@user()
+def auditor(_: int, __: random.Random) -> None:
+    look()
+    pause(0.1)
+
+
+@step
+def calm() -> None:
+    stop_users(after=FREE_WITHIN)
+    with rule(3):
+        last = until(3 * FREE_WITHIN, look, lambda made: made.ok and not owner_in(made))
+        require(last.ok and not owner_in(last), "no application uses the lock any more, but it is not free", last)
+    for number, name in enumerate(rng.sample(CONTENDERS, len(CONTENDERS))):
+        acquire(name)
+        try_acquire(name)
+        time.sleep(LEASE + 1 if number == 0 else 0)
+        look()
+        release(name)
 
 
 def lock_and_unlock() -> None:

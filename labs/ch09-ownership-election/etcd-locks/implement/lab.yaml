@@ -11,6 +11,22 @@ implement:
     - {node: tester, run: [check, reset]}
   warm_up: {node: tester, run: [check, warm-up]}
   compare: {workload: lock-and-unlock, variant: original}
+  rules: {node: tester, run: [check, rules]}
+  search:
+    users: {node: tester, run: [check, users]}
+    sweep:
+      stage: every-call
+      calls:
+        - {link: "[abc]->etcd", kinds: [lose-response, error, hold-request, kill-after]}
+        - {link: "[abc]->etcd", operation: "POST /v3/kv/*", kinds: [hold-response, pieces], hold: 2200ms}
+    schedule:
+      stage: at-once
+      faults:
+        - {inject: [pause, "{node}"], nodes: [a, b, c], lasts: 5s, times: 3}
+        - {inject: [kill, "{node}"], nodes: [a, b, c], lasts: 2s, times: 3}
+        - {inject: [cut, "{node}<->etcd"], nodes: [a, b, c], lasts: 4s, times: 2}
+        - {inject: [pause, etcd], lasts: 7s}
+        - {inject: [kill, etcd], lasts: 1s, new_address: true}
 
 services:
   a: &contender {kind: program, role: contender}
@@ -52,7 +68,7 @@ exercises:
     text: On `POST /acquire`, write your name into the key `locks/vault`. On `POST /release`, give the lock up.
     do:
       checks:
-        - text: a takes the lock, etcd names it as the owner, and a releases it
+        - text: a takes the lock, etcd names it as the owner, and a releases it (rule 1)
           command: {node: tester, run: [check, take]}
     hints:
       - text: The starter's function `etcd` sends one request to etcd. Keys and values are in base64.
@@ -64,7 +80,7 @@ exercises:
     text: Three contenders want the lock at the same moment. One gets it, and the others get 409.
     do:
       checks:
-        - text: the contenders hold the lock one after another, although etcd is slow
+        - text: the contenders hold the lock one after another, although etcd is slow (rule 2)
           steps:
             - inject: [delay, "[abc]->etcd", --delay, 20ms]
           history:
@@ -83,7 +99,7 @@ exercises:
     text: An owner that is killed cannot release anything. Its lock must expire.
     do:
       checks:
-        - text: b gets the lock after a was killed
+        - text: b gets the lock after a was killed (rule 3)
           steps:
             - run: {node: tester, run: [check, acquire, a]}
             - inject: [kill, a]
@@ -98,7 +114,7 @@ exercises:
     text: The lock stays with its owner for as long as that is alive, however long its work takes.
     do:
       checks:
-        - text: b does not get the lock while a holds it for four seconds
+        - text: b does not get the lock while a holds it for four seconds (rule 4)
           history:
             model: lock
             command: {node: tester, run: [check, hold]}
@@ -113,7 +129,7 @@ exercises:
     text: A paused owner loses the lock without noticing. The vault can only refuse it if the next owner's token is larger.
     do:
       checks:
-        - text: the vault accepts b, and refuses a when it wakes up
+        - text: the vault accepts b, and refuses a when it wakes up (rule 5)
           steps:
             - inject: [restart, vault] # it forgets the tokens of earlier runs
             - run: {node: tester, run: [check, acquire, a]}
@@ -133,7 +149,7 @@ exercises:
     text: The paused owner wakes up, finishes its work and releases the lock, which now belongs to another contender.
     do:
       checks:
-        - text: b still owns the lock after a has released it
+        - text: b still owns the lock after a has released it (rule 6)
           steps:
             - run: {node: tester, run: [check, acquire, a]}
             - inject: [pause, a]
@@ -142,3 +158,26 @@ exercises:
           command: {node: tester, run: [check, late-release]}
     hints:
       - text: Whose key does a release delete?
+
+  - id: every-call
+    title: every call can fail
+    points: 2
+    needs: [late-release]
+    text: While the applications compete, each of your calls to etcd fails, loses its response, or arrives late.
+    do:
+      checks:
+        - &calm
+          text: all rules hold, and afterwards each contender can use the lock
+          command: {node: tester, run: [check, calm], timeout: 60s}
+    hints:
+      - text: Go through your calls to etcd. What happens if this one fails, or arrives after your lease has expired?
+
+  - id: at-once
+    title: everything at once
+    points: 2
+    needs: [every-call]
+    text: Contenders and etcd freeze, die and are cut off in a random order. Afterwards, the lock works as at the start.
+    do:
+      checks: [*calm]
+    hints:
+      - text: What does your program remember that may no longer be true, such as a connection, an address or a lease?

@@ -58,7 +58,7 @@ With --once, the exit code is 4 if a stage fails.`,
 					return exit.Usagef("--once cannot run without a lab: `ddsctl implement` lists them")
 				}
 				command.Unused(cmd, "without a lab",
-					"language", "solution", "plain", "seed", "trust", "stage", "compare")
+					"language", "solution", "plain", "seed", "trust", "stage", "compare", "search")
 				return list(cmd.Context(), ws, o.format)
 			}
 			if !cmd.Flags().Changed("seed") {
@@ -72,14 +72,15 @@ With --once, the exit code is 4 if a stage fails.`,
 		"python, go, java, javascript, or docker for any other (default: that of DIR, or python)")
 	flags.StringVar(&o.stage, "stage", "", "number or ID of the stage to begin with; with --once, the only one to run")
 	flags.BoolVar(&o.Compare, "compare", false, "after the last stage, measure your program and the real component")
+	flags.DurationVar(&o.Search, "search", 0, "let each of the last two stages try further seeds for this long")
 	flags.BoolVar(&o.once, "once", false, "run the stages once, until one fails, and exit")
 	flags.StringVarP(&o.format, "output", "o", o.format, "output format of --once and of the list: table, json or junit")
 	flags.Uint64Var(&o.Seed, "seed", 0, "seed of the stages' random choices (default: a new one)")
-	flags.BoolVar(&o.solution, "solution", false, "print the reference solution, after you have passed all stages")
+	flags.BoolVar(&o.solution, "solution", false, "print the reference solution, once you have reached the last two stages")
 	flags.BoolVar(&o.plain, "plain", false, "print scrolling text, without the live lab")
 	_ = cmd.RegisterFlagCompletionFunc("language", cobra.FixedCompletions(implement.LanguageNames(), cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(runs.ResultFormats, cobra.ShellCompDirectiveNoFileComp))
-	command.Excludes(cmd, "solution", "once", "seed", "plain", "output", "stage", "compare")
+	command.Excludes(cmd, "solution", "once", "seed", "plain", "output", "stage", "compare", "search")
 	command.TrustFlag(cmd, &o.trust)
 	command.LabArgument(cmd)
 	return cmd

@@ -30,3 +30,30 @@ wrong:
     replace:
       - {old: 'etcd("lease/revoke", {"ID": own})', new: 'etcd("kv/deleterange", {"key": KEY})'}
     says: b and c both own the lock
+  - stage: every-call
+    mistake: a release checks the owner and deletes the key in two steps
+    replace:
+      - old: |-
+          if own:
+                  etcd("lease/revoke", {"ID": own})
+        new: |-
+          if etcd("kv/range", {"key": KEY}).get("kvs", [{}])[0].get("value") == encode(NAME):
+                  etcd("kv/deleterange", {"key": KEY})
+    says: has taken the lock away|got the lock while
+  - stage: every-call
+    mistake: the renewals end for ever after one error
+    replace:
+      - {old: 'print("cannot renew the lease:", error)', new: 'raise SystemExit from error'}
+      - {old: 'threading.Thread(target=keep_alive, args=(own,)).start()', new: 'keep_alive(own)'}
+    says: has lost the lock after|got the lock while
+  - stage: at-once
+    mistake: an owner that asks again forgets its lease
+    replace:
+      - {old: '    new = etcd("lease/grant"', new: '    lease = new = etcd("lease/grant"'}
+    says: has lost the lock after|did not take the lock
+  - stage: at-once
+    mistake: it looks up the address of etcd only once
+    replace:
+      - {old: 'HTTPConnection("etcd",', new: 'HTTPConnection(ETCD,'}
+      - {old: 'NAME = socket', new: "ETCD = socket.gethostbyname('etcd')\nNAME = socket"}
+    says: answered POST /\w+ with 502

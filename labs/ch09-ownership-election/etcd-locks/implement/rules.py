@@ -1,0 +1,155 @@
+"""The rules of the contract, over everything that happens in a stage."""
+
+import base64
+import itertools
+import json
+from dataclasses import dataclass
+
+from contract import DEADLY, always, stage
+from tester import Call, expect, fail, require
+
+CONTENDERS = ["a", "b", "c"]
+LOOK = "get locks/vault"  # the label of the tester's calls to etcd
+LEASE = 2  # seconds
+FREE_WITHIN = 4
+
+
+def owner_in(look: Call) -> str:
+    found = json.loads(look.body).get("kvs", [{}])
+    return base64.b64decode(found[0].get("value", "")).decode(errors="replace")
+
+
+def looks() -> list[tuple[Call, str]]:
+    return [(look, owner_in(look)) for look in stage.to("etcd") if look.request == LOOK and look.ok]
+
+
+def requests(path: str) -> list[Call]:
+    return [made for made in stage.calls if made.request == "POST " + path]
+
+
+def end_of(made: Call) -> float:
+    return stage.now if made.open else made.end
+
+
+@dataclass
+class Tenure:
+    """The time in which an application believes that it owns the lock."""
+
+    grant: Call
+    release: Call | None
+
+    @property
+    def name(self) -> str:
+        return self.grant.to
+
+    def certain_until(self) -> float:
+        """Returns when it was released, or when a fault has first allowed the lease to expire."""
+        start, end = self.grant.start, self.release.start if self.release else stage.now
+        if self.grant.seconds > LEASE / 4 or stage.cold(self.name, start, start):
+            return start
+        faults = stage.faults_on(f"{self.name}->etcd", start - 1, end)
+        renewals = [f for f in faults if "keepalive" in f.params.get("operation", "")]
+        return min([end, *(f.began for f in faults if f.kind not in ("request", "delay") or f in renewals[1:])])
+
+    def possible_until(self) -> float:
+        end = end_of(self.release) if self.release else stage.now
+        deaths = stage.faults_on(self.name, self.grant.end, end, *DEADLY)
+        return min([end, *(f.active for f in deaths if f.active > self.grant.start)])
+
+
+def tenures() -> list[Tenure]:
+    releases = requests("/release")
+    grants = [made for made in stage.to(*CONTENDERS) if made.request == "POST /acquire" and made.ok]
+    return [Tenure(g, next((r for r in releases if r.to == g.to and r.start >= g.end), None)) for g in grants]
+
+
+def losses() -> list[tuple[Tenure, Call, str]]:
+    """Returns the moments at which etcd did not name a contender that certainly owned the lock."""
+    seen = looks()
+    return [
+        (t, look, name)
+        for t, until in ((t, t.certain_until()) for t in tenures())
+        for look, name in seen
+        if name != t.name and t.grant.end < look.start and look.end < until
+    ]
+
+
+@always(7)
+def responses() -> None:
+    for made in stage.to(*CONTENDERS):
+        if stage.faults_on(made.to, made.start, made.end):
+            continue
+        healthy = not stage.faults_on(f"{made.to}->etcd", made.start - FREE_WITHIN, made.end)
+        if healthy or made.status < 500:
+            expect(made, *((200, 409) if made.request == "POST /acquire" else (200,)))
+        if stage.late(made.start, made.end, 1 if healthy else 5):
+            fail(f"{made.to} needed {made.seconds:.1f} s to answer {made.request}", made)
+
+
+@always(7)
+def failures_are_no_answers() -> None:
+    held = tenures()
+    for failed in (sent for sent in stage.sent if sent.fault == "error" and "/v3/kv/" in sent.request):
+        for made in stage.to(failed.by):
+            if made.request != "POST /acquire" or not made.start < failed.start < made.end < stage.seen_until:
+                continue
+            own = (sent for sent in stage.sent if sent.by == made.to and made.start < sent.start < made.end)
+            knows = any(sent.ok and "/v3/kv/" in sent.request for sent in own)
+            owns = any(t.name == made.to and t.grant.end < made.start < t.possible_until() for t in held)
+            why = f"etcd has failed and said nothing about the lock, but {made.to} answered with {made.status}"
+            require(knows or owns or made.status not in (200, 409), why, made, failed)
+
+
+@always(6)
+def not_taken_away() -> None:
+    for t, look, _ in losses():
+        if look.start - t.grant.start < LEASE:  # too early for an expiry
+            others = [r for r in requests("/release") if r.to != t.name and 0 < look.end - r.start < FREE_WITHIN]
+            guilty = [r for r in others if not r.ok] or [r for r in others if r.end > t.grant.start]
+            if guilty:
+                fail(f"a release by {guilty[-1].to} has taken the lock away from {t.name}", guilty[-1], t.grant, look)
+
+
+@always(1)
+def etcd_names_the_owner() -> None:
+    for t, look, name in losses():
+        why = f"{t.name} says that it owns the lock, but etcd names {name or 'no owner'}"
+        require(look.start - t.grant.start >= LEASE, why, t.grant, look)
+
+
+@always(4)
+def the_owner_keeps_it() -> None:
+    for t, look, _ in losses():
+        again = [a for a in requests("/acquire") if a.to == t.name and t.grant.end < a.start < look.start]
+        why = f"{t.name} is alive and can reach etcd, but has lost the lock after {look.start - t.grant.end:.1f} s"
+        fail(why, t.grant, *again, look)
+
+
+@always(2)
+def one_owner() -> None:
+    for first, second in itertools.pairwise(sorted(tenures(), key=lambda t: t.grant.end)):
+        if second.grant.end < min(first.certain_until(), second.certain_until()):
+            fail(f"{second.name} got the lock while {first.name} owned it", first.grant, second.grant)
+
+
+@always(3)
+def the_lock_is_freed() -> None:
+    claims = [(t.grant, t.possible_until(), t.release) for t in tenures()]
+    claims += [(a, end_of(a), None) for a in requests("/acquire") if a.end > stage.now or a.open or a.status >= 500]
+    claims += [(a, a.end, None) for a in requests("/acquire") if a.error]
+    for look, name in looks():
+        since = look.start - FREE_WITHIN - stage.slack(look.start - FREE_WITHIN, look.start)
+        if not name or since < stage.began or stage.faults_on("etcd", since - LEASE, look.end):
+            continue  # etcd renews all leases when it is back
+        own = sorted((c for c in claims if c[0].to == name and c[0].start < look.end), key=lambda claim: claim[1])
+        if not own or own[-1][1] < since or stage.throughout(name, since, look.start, "pause"):
+            shown = [made for first, _, last in own[-1:] for made in (first, last) if made and not made.open]
+            fail(f"etcd still names {name}, which has not used the lock for {FREE_WITHIN} s", *shown, look)
+
+
+@always(5)
+def tokens_grow() -> None:
+    for old, new in itertools.pairwise(t.grant for t in tenures()):
+        before, after = old.field("token", int), new.field("token", int)
+        why = f"{new.to} got the token {after} after {old.to} had got {before}"
+        require(after > before or new.start < old.end and after != before, why, old, new)
