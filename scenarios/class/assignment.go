@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/ddsctl/ddsctl/scenarios/class/internal/edition"
 )
 
 // Assignment is a set of exercises that count, with the time at which they are due. `class assign -o json` prints it,
@@ -14,6 +16,8 @@ type Assignment struct {
 	Name string `json:"name"`
 	// Exercises lists whole labs (LAB) and single exercises (LAB/EXERCISE).
 	Exercises []string `json:"exercises"`
+	// Edition is that of its whole labs when they were chosen. The server sets it.
+	Edition int `json:"edition,omitempty"`
 	// Due is zero if the exercises can be submitted at any time. Zone is the time zone in which the instructor gave it,
 	// such as Europe/Berlin, or "" for a fixed offset.
 	Due  time.Time `json:"due,omitzero"`
@@ -47,9 +51,18 @@ type Acceptance struct {
 	Exercise string `json:"exercise"`
 }
 
-// Has reports whether an exercise belongs to the assignment.
+// Has reports whether the assignment names an exercise or its lab.
 func (a Assignment) Has(lab, exercise string) bool {
 	return slices.Contains(a.Exercises, lab) || slices.Contains(a.Exercises, lab+"/"+exercise)
+}
+
+// Includes reports whether an exercise belongs to the assignment. One that the catalogue has added to an assigned lab
+// since then does not.
+func (a Assignment) Includes(lab, exercise string) bool {
+	if edition.Of(lab, exercise) > a.Edition {
+		return slices.Contains(a.Exercises, lab+"/"+exercise)
+	}
+	return a.Has(lab, exercise)
 }
 
 // DueFor returns when the assignment is due for a student: the latest time of the student's extensions.

@@ -26,7 +26,7 @@ func (b *Board) Unassign(name string) {
 
 // find returns the assignment that an exercise belongs to.
 func (list assigned) find(lab, id string) (class.Assignment, bool) {
-	i := slices.IndexFunc(list, func(a class.Assignment) bool { return a.Has(lab, id) })
+	i := slices.IndexFunc(list, func(a class.Assignment) bool { return a.Includes(lab, id) })
 	if i < 0 {
 		return class.Assignment{}, false
 	}
@@ -73,6 +73,7 @@ func (b *Board) columns(opened []string) ([]string, map[string]int) {
 type Due struct {
 	Name      string    `json:"name"`
 	Exercises []string  `json:"exercises"`
+	Edition   int       `json:"edition,omitempty"`
 	Due       time.Time `json:"due,omitzero"` // with the student's extension
 	Zone      string    `json:"zone,omitempty"`
 	Extended  bool      `json:"extended,omitempty"`
@@ -100,6 +101,7 @@ func (b *Board) Due(id string) []Due {
 		if a.Personal {
 			d.Seeds = map[string]string{}
 		}
+		d.Edition = a.Edition
 		d.Extended = d.Due.After(a.Due)
 		for _, l := range b.course.Labs {
 			for _, e := range l.Exercises {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
+	"github.com/ddsctl/ddsctl/scenarios/class/internal/edition"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
 )
 
@@ -66,6 +67,7 @@ func (s *Server) assign(w http.ResponseWriter, r *http.Request) {
 		s.fail(w, http.StatusUnprocessableEntity, a.Name+" is personal, and your ddsctl would turn that off: update ddsctl")
 		return
 	}
+	a.Edition = editionOf(a, others)
 	if err := s.assignable(a, others); err != nil {
 		s.fail(w, http.StatusUnprocessableEntity, err.Error())
 		return
@@ -83,6 +85,16 @@ func (s *Server) assign(w http.ResponseWriter, r *http.Request) {
 	s.answer(w, kept)
 }
 
+// editionOf returns the current edition, unless only the rules of an existing assignment change.
+func editionOf(a class.Assignment, existing []class.Assignment) int {
+	for _, old := range existing {
+		if old.Name == a.Name && slices.Equal(old.Exercises, a.Exercises) {
+			return old.Edition
+		}
+	}
+	return edition.Latest(a.Exercises)
+}
+
 // assignable returns an error if the server does not know an exercise of an assignment, or if it belongs to another
 // assignment, which may be due at another time.
 func (s *Server) assignable(a class.Assignment, others []class.Assignment) error {
@@ -97,7 +109,7 @@ func (s *Server) assignable(a class.Assignment, others []class.Assignment) error
 		}
 		for _, lab := range s.options.Course.Labs {
 			for _, x := range lab.Exercises {
-				if a.Has(lab.Slug, x.ID) && other.Has(lab.Slug, x.ID) {
+				if a.Includes(lab.Slug, x.ID) && other.Includes(lab.Slug, x.ID) {
 					return fmt.Errorf("%s/%s already belongs to the assignment %s", lab.Slug, x.ID, other.Name)
 				}
 			}

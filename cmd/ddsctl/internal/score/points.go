@@ -153,7 +153,8 @@ func (s Sheet) forecast(standing member.Standing, ex format.Exercise, known boar
 func (s Sheet) rules(standing member.Standing, id string) class.Assignment {
 	for _, d := range standing.Assignments {
 		a := class.Assignment{Exercises: d.Exercises, Due: d.Due, Late: d.Late, WrongCost: d.WrongCost, Tries: d.Tries}
-		if a.Has(s.lab, id) {
+		a.Edition = d.Edition
+		if a.Includes(s.lab, id) {
 			return a
 		}
 	}

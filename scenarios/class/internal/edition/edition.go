@@ -1,0 +1,38 @@
+// Package edition knows which exercises were added to released labs of the catalogue, so that an update of ddsctl does
+// not change the total of an assignment that names a whole lab.
+package edition
+
+import "slices"
+
+// additions lists them. Once an edition is released, further exercises need a higher number.
+var additions = []struct {
+	edition         int
+	labs, exercises []string
+}{
+	{1, []string{
+		"implement-circuit-breaker", "implement-config-sidecar", "implement-etcd-locks", "implement-faas-2fa",
+		"implement-join-barrier", "implement-prometheus-adapter", "implement-replicated-service",
+		"implement-retry-storm", "implement-sharded-doc-search", "implement-sharding-proxy", "implement-signup-flow",
+		"implement-video-thumbnailer",
+	}, []string{"every-call", "at-once"}},
+}
+
+// Of returns the edition that has added an exercise to its lab, or 0 if the lab has always had it.
+func Of(lab, exercise string) int {
+	for _, added := range additions {
+		if slices.Contains(added.labs, lab) && slices.Contains(added.exercises, exercise) {
+			return added.edition
+		}
+	}
+	return 0
+}
+
+// Latest returns the last edition that has changed one of some labs, or 0.
+func Latest(labs []string) (latest int) {
+	for _, added := range additions {
+		if slices.ContainsFunc(labs, func(lab string) bool { return slices.Contains(added.labs, lab) }) {
+			latest = max(latest, added.edition)
+		}
+	}
+	return latest
+}
