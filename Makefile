@@ -91,6 +91,8 @@ guides-test: setup build ## follow each lab's guide to its end, and then pass al
 # For `make patterns-test`: the labs, and how often each reference solution must pass in a row.
 PATTERNS ?= all
 PASSES ?= 3
+# How many wrong solutions of each pattern are tried in its last two stages. Each takes a minute or two. Default: all.
+SEARCHES ?=
 # Java's image is large, so a run of a few patterns leaves it out.
 LANGUAGES ?= $(if $(filter all,$(PATTERNS)),$(WITH_JAVA),$(WITHOUT_JAVA))
 WITHOUT_JAVA = python,go,javascript
@@ -98,7 +100,7 @@ WITH_JAVA = $(WITHOUT_JAVA),java
 
 .PHONY: patterns-test
 patterns-test: setup ## try the starters, reference solutions and wrong solutions of `ddsctl implement` (PATTERNS=etcd-locks PASSES=1 for less)
-	DDSCTL_PATTERNS="$(PATTERNS)" DDSCTL_PASSES="$(PASSES)" DDSCTL_LANGUAGES="$(LANGUAGES)" go test ./cmd/ddsctl/internal/acceptance -run '^(TestPatterns|TestAProgramIsAssignedGradedAndRead)$$' -count=1 -timeout 120m -parallel 100 -v
+	DDSCTL_PATTERNS="$(PATTERNS)" DDSCTL_PASSES="$(PASSES)" DDSCTL_SEARCHES="$(SEARCHES)" DDSCTL_LANGUAGES="$(LANGUAGES)" go test ./cmd/ddsctl/internal/acceptance -run '^(TestPatterns|TestAProgramIsAssignedGradedAndRead)$$' -count=1 -timeout 300m -parallel 100 -v
 
 .PHONY: java-test
 java-test: setup ## build the JDK's image, which no other test needs, and solve a pattern of `ddsctl implement` in Java

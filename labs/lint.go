@@ -173,6 +173,9 @@ func (l *linter) format() {
 	for i, e := range lab.Exercises {
 		l.exercise(fmt.Sprintf("exercises[%d]", i), e)
 	}
+	if lab.Implement != nil && lab.Implement.Search != nil {
+		l.schedule(lab.Implement.Search.Schedule)
+	}
 	for i, s := range lab.Lesson {
 		l.steps(fmt.Sprintf("lesson[%d].needs", i), s.Needs)
 		for k, claim := range s.Claims {
@@ -281,12 +284,27 @@ func (l *linter) compile(at, text string, compile func(string) error) {
 func (l *linter) steps(at string, steps []format.Step) {
 	for i, s := range steps {
 		l.compile(fmt.Sprintf("%s[%d].until", at, i), s.Until, l.options.Condition)
-		if s.Inject == nil || l.options.Inject == nil {
-			continue
+		l.inject(fmt.Sprintf("%s[%d].inject", at, i), s.Inject)
+	}
+}
+
+func (l *linter) schedule(s format.Schedule) {
+	for i, f := range s.Faults {
+		if len(f.Nodes) > 0 {
+			f = f.On(f.Nodes[0])
 		}
-		if err := l.options.Inject(s.Inject); err != nil {
-			l.at(mark.Error, fmt.Sprintf("%s[%d].inject", at, i), "%s", err)
-		}
+		at := fmt.Sprintf("implement.search.schedule.faults[%d]", i)
+		l.inject(at+".inject", f.Inject)
+		l.inject(at+".then", f.Then)
+	}
+}
+
+func (l *linter) inject(at string, words []string) {
+	if words == nil || l.options.Inject == nil {
+		return
+	}
+	if err := l.options.Inject(words); err != nil {
+		l.at(mark.Error, at, "%s", err)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -78,9 +79,9 @@ func TestEveryPatternIsSmallAndHasItsMistakes(t *testing.T) {
 	eachPattern(t, func(t *testing.T, p *implement.Pattern, m mistakes) {
 		assert.Contains(t, string(manual), "\n| `"+p.Name+"` |")
 		assert.Equal(t, p.Slug, p.Project.Name)
-		assert.InDelta(t, 5, len(p.Stages()), 1)
+		assert.InDelta(t, 7, len(p.Stages()), 1)
 		assert.NotEmpty(t, m.Starter)
-		assert.LessOrEqual(t, strings.Count(p.Contract(), "\n"), 75, "a contract fits on a page")
+		assert.LessOrEqual(t, strings.Count(p.Contract(), "\n"), 78, "a contract fits on a page")
 		for name, network := range p.Project.Networks {
 			assert.True(t, network.Internal, name)
 		}
@@ -98,6 +99,28 @@ func TestEveryPatternIsSmallAndHasItsMistakes(t *testing.T) {
 	})
 }
 
+func TestEveryRuleOfAContractHasACheck(t *testing.T) {
+	eachPattern(t, func(t *testing.T, p *implement.Pattern, _ mistakes) {
+		var written, checked []string
+		for i := range p.Rules() {
+			written = append(written, strconv.Itoa(i+1))
+		}
+		for _, file := range []string{"rules.py", "checks.py"} {
+			text, err := p.File(file)
+			require.NoError(t, err)
+			for _, found := range regexp.MustCompile(`\b(?:always|rule)\((\d+)\)`).FindAllSubmatch(text, -1) {
+				checked = append(checked, string(found[1]))
+			}
+		}
+		slices.Sort(checked)
+		require.NotEmpty(t, written)
+		assert.ElementsMatch(t, written, slices.Compact(checked))
+		for i, stage := range p.Stages() {
+			assert.Equal(t, i >= len(p.Stages())-2, p.Searches(stage), stage.ID)
+		}
+	})
+}
+
 // TestPatterns tries the programs of the patterns in DDSCTL_PATTERNS, or of all. `make patterns-test` runs it.
 func TestPatterns(t *testing.T) {
 	wanted := strings.Split(os.Getenv("DDSCTL_PATTERNS"), ",")
@@ -105,6 +128,8 @@ func TestPatterns(t *testing.T) {
 		t.Skip("takes long: make patterns-test")
 	}
 	passes, err := strconv.Atoi(cmp.Or(os.Getenv("DDSCTL_PASSES"), "3"))
+	require.NoError(t, err)
+	searches, err := strconv.Atoi(cmp.Or(os.Getenv("DDSCTL_SEARCHES"), "100"))
 	require.NoError(t, err)
 	languages := strings.Split(cmp.Or(os.Getenv("DDSCTL_LANGUAGES"), "python,go"), ",")
 	state := t.TempDir()
@@ -143,10 +168,15 @@ func TestPatterns(t *testing.T) {
 		if !slices.Contains(languages, implement.Python.Name) {
 			return
 		}
+		searched := 0
 		for _, w := range m.Wrong {
 			stage := slices.IndexFunc(p.Stages(), func(e format.Exercise) bool { return e.ID == w.Stage })
 			dir := folderWith(t, "main.py", w.of(t, solutionOf(t, p, "main.py")))
-			failsAt(t, u.once(p.Name, dir), stage, w.Says, w.Mistake)
+			if !p.Searches(p.Stages()[stage]) {
+				failsAt(t, u.once(p.Name, dir), stage, w.Says, w.Mistake)
+			} else if searched++; searched <= searches {
+				failsAt(t, u.once(p.Name, dir, "--stage", w.Stage), 0, w.Says, w.Mistake)
+			}
 		}
 		isConfirmed(t, server, state, p)
 	})
@@ -173,6 +203,7 @@ func failsAt(t *testing.T, result implement.Result, stage int, says, what string
 	assert.Regexp(t, says, s.Why, what)
 	if !strings.HasPrefix(s.Why, "your program") { // a crash shows its output instead
 		assert.Regexp(t, `(?m)^ +0 +[|│]`, s.Details, "%s: no counterexample", what)
+		assert.Regexp(t, `(?m)^Rule \d+: `, s.Details, "%s: no rule is quoted", what)
 	}
 }
 

@@ -28,6 +28,7 @@ import (
 
 // fakeProgram is a program with its lab. Each stage has one command, whose argument is its name.
 type fakeProgram struct {
+	program
 	recordedLab // nil: a call of any other method is a mistake
 
 	exits                       map[string]int // by command; 0 if missing
