@@ -16,10 +16,11 @@ import (
 
 // solution is the part of an exercise that the learner must not see in advance.
 type solution struct {
-	Answer      format.Answer  `yaml:"answer"`
-	Explanation format.Secret  `yaml:"explanation"`
-	Personal    format.Secret  `yaml:"personal"` // the explanation of the personal form
-	Model       *ModelSolution `yaml:"solution"`
+	Answer      format.Answer   `yaml:"answer"`
+	Explanation format.Secret   `yaml:"explanation"`
+	Personal    format.Secret   `yaml:"personal"` // the explanation of the personal form
+	Model       *ModelSolution  `yaml:"solution"`
+	Wrong       []WrongSolution `yaml:"wrong"`
 }
 
 // solutionOf returns the answer and the explanation of an exercise.
@@ -83,8 +84,13 @@ func decodeAnswers(name string, text []byte, lab *format.Lab) (answersFile, erro
 				refuse("answer", "the answer is not one of the choices of exercise %q: %s", e.ID, strings.Join(e.Choices(), ", "))
 			}
 		}
-		if key, why := given.Model.mistake(e); why != "" {
+		if key, why := given.Model.mistake("solution", e); why != "" {
 			refuse(key, "exercise %q %s", e.ID, why)
+		}
+		for k, wrong := range given.Wrong {
+			if key, why := wrong.mistake(fmt.Sprintf("wrong[%d]", k), e); why != "" {
+				refuse(key, "exercise %q %s", e.ID, why)
+			}
 		}
 		if _, err := given.Explanation.Open(e.ID); err != nil {
 			refuse("explanation", "%s", err)

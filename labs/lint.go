@@ -87,6 +87,7 @@ func LintCatalogue(ctx context.Context, options LintOptions) ([]Finding, error) 
 func lint(ctx context.Context, place location, options LintOptions) ([]Finding, error) {
 	l := &linter{place: place, options: options}
 	l.format()
+	l.solutions()
 	l.project(ctx)
 	l.guide()
 	if hasImplementation(place.files, ".") {
@@ -228,6 +229,9 @@ func (l *linter) exercise(at string, e format.Exercise) {
 			l.compile(at+".expect", c.Expect, l.options.Expectation)
 			l.steps(at+".steps", c.Steps)
 			l.history(at+".history", c.History)
+			if c.Throughout != nil {
+				l.steps(at+".throughout.reset", c.Throughout.Reset)
+			}
 		}
 	}
 	if e.Do != nil {

@@ -3,6 +3,7 @@ package labs
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -17,6 +18,56 @@ type ModelSolution struct {
 	Edits []Replacement `yaml:"edits"`
 	// Commands are the command lines that a learner types for a task, after the edits.
 	Commands []string `yaml:"commands"`
+	// Then are further rounds, for a task in which the order of the changes matters.
+	Then []Round `yaml:"then"`
+}
+
+// Round is a part of a solution: edits that are applied together, and the command lines after them.
+type Round struct {
+	Edits    []Replacement `yaml:"edits"`
+	Commands []string      `yaml:"commands"`
+}
+
+// Rounds returns all rounds of a solution, in order.
+func (s ModelSolution) Rounds() []Round { return append([]Round{{s.Edits, s.Commands}}, s.Then...) }
+
+// Acts reports whether a solution has an edit or a command.
+func (s ModelSolution) Acts() bool {
+	return slices.ContainsFunc(s.Rounds(), func(r Round) bool { return len(r.Edits)+len(r.Commands) > 0 })
+}
+
+// WrongSolution is a tempting way to do a task without its idea: an entry of the key wrong in the answers file.
+type WrongSolution struct {
+	// About describes it in a few words.
+	About string `yaml:"about"`
+	// Fails is a part of the text of the check that must reject it.
+	Fails string `yaml:"fails"`
+	// Edits, Commands and Then are like those of a ModelSolution.
+	Edits    []Replacement `yaml:"edits"`
+	Commands []string      `yaml:"commands"`
+	Then     []Round       `yaml:"then"`
+}
+
+// Solution returns what the learner does.
+func (w WrongSolution) Solution() ModelSolution {
+	return ModelSolution{Edits: w.Edits, Commands: w.Commands, Then: w.Then}
+}
+
+// Check returns the position of the check that must reject the solution.
+func (w WrongSolution) Check(e format.Exercise) (int, error) {
+	var found []int
+	var texts []string
+	for i, c := range e.Checks() {
+		texts = append(texts, strconv.Quote(c.Text))
+		if strings.Contains(c.Text, w.Fails) {
+			found = append(found, i)
+		}
+	}
+	if len(found) != 1 {
+		return 0, fmt.Errorf("%q is in the text of %d checks: quote exactly one of %s",
+			w.Fails, len(found), strings.Join(texts, ", "))
+	}
+	return found[0], nil
 }
 
 // Replacement replaces every occurrence of a text in a file. If Old is empty, it appends New.
@@ -26,18 +77,21 @@ type Replacement struct {
 	New  string `yaml:"new"`
 }
 
+// Apply returns the text of the file after the replacement.
+func (r Replacement) Apply(text string) (string, error) {
+	switch {
+	case r.Old == "":
+		return text + r.New, nil
+	case !strings.Contains(text, r.Old):
+		return text, fmt.Errorf("%s does not contain %q", r.File, r.Old)
+	}
+	return strings.ReplaceAll(text, r.Old, r.New), nil
+}
+
 // ModelSolutions returns the solutions in the answers file, by exercise.
 func (l *Lab) ModelSolutions() (map[string]ModelSolution, error) {
 	all := map[string]ModelSolution{}
-	if l.Format == nil {
-		return all, nil
-	}
-	place := location{files: l.files, shown: l.Source}
-	declared, err := place.formatAlone() // l.Format contains the answers already
-	if err != nil || declared == nil {
-		return all, err
-	}
-	answers, err := place.answers(declared)
+	answers, err := l.readAnswers()
 	for id, s := range answers.byID {
 		if s.Model != nil {
 			all[id] = *s.Model
@@ -46,22 +100,89 @@ func (l *Lab) ModelSolutions() (map[string]ModelSolution, error) {
 	return all, err
 }
 
-// mistake returns the key of a solution that does not fit its exercise and the reason, or two empty texts.
-func (s *ModelSolution) mistake(e format.Exercise) (key, why string) {
-	switch {
-	case s == nil:
-		return "", ""
-	case s.Number != "" && (e.Predict == nil || e.Predict.Number == nil):
-		return "solution.number", "does not ask for a number: leave out number"
-	case len(s.Commands) > 0 && e.Predict != nil:
-		return "solution.commands", "is a question: leave out commands"
-	case len(s.Edits) > 0 && e.Edit == nil:
-		return "solution.edits", "has no files to edit: leave out edits"
-	}
-	for i, edit := range s.Edits {
-		if !slices.Contains(e.Edit.Files, edit.File) {
-			return fmt.Sprintf("solution.edits[%d]", i), fmt.Sprintf("is about %s, not about %q", strings.Join(e.Edit.Files, ", "), edit.File)
+// WrongSolutions returns the wrong solutions in the answers file, by exercise.
+func (l *Lab) WrongSolutions() (map[string][]WrongSolution, error) {
+	all := map[string][]WrongSolution{}
+	answers, err := l.readAnswers()
+	for id, s := range answers.byID {
+		if len(s.Wrong) > 0 {
+			all[id] = s.Wrong
 		}
+	}
+	return all, err
+}
+
+func (l *Lab) readAnswers() (answersFile, error) {
+	if l.Format == nil {
+		return answersFile{}, nil
+	}
+	return location{files: l.files, shown: l.Source}.answersAlone()
+}
+
+// answersAlone reads the answers file again. The lab.yaml of an open lab contains the answers already.
+func (p location) answersAlone() (answersFile, error) {
+	declared, err := p.formatAlone()
+	if err != nil || declared == nil {
+		return answersFile{}, err
+	}
+	return p.answers(declared)
+}
+
+// roundKey returns the path of a round of the solution at a path.
+func roundKey(at string, round int) string {
+	if round == 0 {
+		return at
+	}
+	return fmt.Sprintf("%s.then[%d]", at, round-1)
+}
+
+// mistake returns the key of a solution that does not fit its exercise and the reason, or two empty texts.
+func (s *ModelSolution) mistake(at string, e format.Exercise) (key, why string) {
+	if s == nil {
+		return "", ""
+	}
+	if s.Number != "" && (e.Predict == nil || e.Predict.Number == nil) {
+		return at + ".number", "does not ask for a number: leave out number"
+	}
+	for i, round := range s.Rounds() {
+		if key, why := round.mistake(roundKey(at, i), e); why != "" {
+			return key, why
+		}
+	}
+	return "", ""
+}
+
+func (r Round) mistake(at string, e format.Exercise) (key, why string) {
+	switch {
+	case len(r.Commands) > 0 && e.Predict != nil:
+		return at + ".commands", "is a question: leave out commands"
+	case len(r.Edits) > 0 && e.Edit == nil:
+		return at + ".edits", "has no files to edit: leave out edits"
+	}
+	for i, edit := range r.Edits {
+		if !slices.Contains(e.Edit.Files, edit.File) {
+			why := fmt.Sprintf("is about %s, not about %q", strings.Join(e.Edit.Files, ", "), edit.File)
+			return fmt.Sprintf("%s.edits[%d]", at, i), why
+		}
+	}
+	return "", ""
+}
+
+// mistake is like that of a solution, except that a wrong one may edit any file, as a learner can.
+func (w WrongSolution) mistake(at string, e format.Exercise) (key, why string) {
+	switch {
+	case e.Predict != nil:
+		return at, "is a question, and only tasks have wrong solutions: leave out wrong"
+	case w.About == "":
+		return at, "has a wrong solution without a description: add about"
+	case w.Fails == "":
+		return at, "has a wrong solution without fails: add the text of the check that must reject it"
+	case !w.Solution().Acts():
+		return at, "has a wrong solution that does nothing: add edits or commands"
+	}
+	edits := func(r Round) bool { return len(r.Edits) > 0 }
+	if i := slices.IndexFunc(w.Solution().Rounds(), edits); i >= 0 && e.Edit == nil {
+		return roundKey(at, i) + ".edits", "has no files to edit: leave out edits"
 	}
 	return "", ""
 }

@@ -212,7 +212,8 @@ type Edit struct {
 	All bool `json:"all,omitempty" yaml:"all,omitempty"`
 }
 
-// Check is a condition that holds or fails. It has exactly one of expect, command, file, history and survive.
+// Check is a condition that holds or fails. It has exactly one of expect, command, file, history, survive and
+// throughout.
 type Check struct {
 	// Text is a description of the check for the learner.
 	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1"`
@@ -230,10 +231,23 @@ type Check struct {
 	History *History `json:"history,omitempty" yaml:"history,omitempty"`
 	// Survive names the failures that users must not notice.
 	Survive *Survive `json:"survive,omitempty" yaml:"survive,omitempty"`
+	// Throughout names a workload whose users must notice nothing while the learner works.
+	Throughout *Throughout `json:"throughout,omitempty" yaml:"throughout,omitempty"`
 	// Within is how long the check is repeated until it holds. Default: it runs once.
 	Within workload.Duration `json:"within,omitempty" yaml:"within,omitempty"`
 	// Weight is the check's share of the points, relative to the sum of all weights. Default: 1.
 	Weight int `json:"weight,omitempty" yaml:"weight,omitempty" jsonschema:"minimum=1,maximum=100"`
+}
+
+// Throughout judges all requests of a workload since it started, also those before the check. It must be the first
+// check of its task, which then leaves the traffic as the learner has set it.
+type Throughout struct {
+	// Workload is the name of the workload.
+	Workload string `json:"workload" yaml:"workload" jsonschema:"required,minLength=1"`
+	// Failed is the number of requests that may fail. Default: 0.
+	Failed int `json:"failed,omitempty" yaml:"failed,omitempty" jsonschema:"minimum=0"`
+	// Reset are steps that undo the learner's work if the check fails, before the count starts again.
+	Reset []Step `json:"reset" yaml:"reset" jsonschema:"required"`
 }
 
 // Survive is a set of faults that `ddsctl explore` tries, one after another. The check holds if users notice none of them.

@@ -165,6 +165,10 @@ func (c *namesCheck) exercise(at string, e Exercise, workloads []workload.Spec) 
 			steps(strict.Join(at, "steps"), check.Steps)
 			c.commandNode(strict.Join(at, "command"), check.Command)
 			history(strict.Join(at, "history"), check.History)
+			if t := check.Throughout; t != nil {
+				c.workload(strict.Join(at, "throughout"), t.Workload, workloads)
+				steps(strict.Join(at, "throughout.reset"), t.Reset)
+			}
 		}
 	}
 	switch {

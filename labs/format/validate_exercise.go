@@ -128,7 +128,13 @@ func (c *check) checks(at string, checks []Check, files bool) {
 	for i, check := range checks {
 		at := fmt.Sprintf("%s[%d]", at, i)
 		c.oneOf(at, "a check", map[string]bool{"expect": check.Expect != "", "command": check.Command != nil, "file": check.File != nil, "history": check.History != nil,
-			"survive": check.Survive != nil})
+			"survive": check.Survive != nil, "throughout": check.Throughout != nil})
+		if check.Throughout != nil {
+			c.throughout(strict.Join(at, "throughout"), check, i)
+		}
+		if checks[0].Throughout != nil && disturbsUsers(check) {
+			c.add(at, "throughout would count the effects of this check: leave out its faults and changes of traffic")
+		}
 		c.steps(strict.Join(at, "steps"), check.Steps)
 		c.duration(strict.Join(at, "window"), check.Window, time.Second, 10*time.Minute)
 		c.duration(strict.Join(at, "within"), check.Within, time.Second, 10*time.Minute)
@@ -149,6 +155,20 @@ func (c *check) checks(at string, checks []Check, files bool) {
 			c.pattern(strict.Join(at, "file.match"), f.Match)
 		}
 	}
+}
+
+func (c *check) throughout(at string, check Check, position int) {
+	if position > 0 || len(check.Steps) > 0 || check.Within != 0 {
+		c.add(at, "throughout judges the time before the checks: make it the first one, without steps and within")
+	}
+	c.steps(strict.Join(at, "reset"), check.Throughout.Reset)
+}
+
+// disturbsUsers reports whether a check injects a fault or changes the traffic.
+func disturbsUsers(check Check) bool {
+	disturbs := func(s Step) bool { return s.Inject != nil || s.Traffic != nil }
+	during := check.History != nil && slices.ContainsFunc(check.History.During, disturbs)
+	return during || check.Survive != nil || slices.ContainsFunc(check.Steps, disturbs)
 }
 
 func (c *check) steps(at string, steps []Step) {

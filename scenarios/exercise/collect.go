@@ -77,14 +77,22 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 	if ex.Edit != nil && options.Folder == nil {
 		return evidence, hint.Wrap(fmt.Errorf("%s: %w", ex.ID, ErrNoFolder), "ddsctl lab init %s ./mine, change the copy, ddsctl lab apply ./mine, and check again", options.Slug)
 	}
+	watched := len(checks) > 0 && checks[0].Throughout != nil
 	if ex.Edit != nil {
 		// The learner's work is in the files. Faults and changed traffic from earlier would only disturb the checks.
-		if err := c.restore(ctx); err != nil {
+		restore := c.restore
+		if watched { // restoring a workload would erase its count
+			restore = lab.HealAll
+		}
+		if err := restore(ctx); err != nil {
 			return evidence, err
 		}
 		evidence.Files = fingerprints(options.Folder, ex.Edit.Files)
 	}
 	evidence.Checks = c.checks(ctx, checks, allOrNothing(ex))
+	if watched && ctx.Err() == nil && gradeCheck(checks[0], evidence.Checks[0], 1).Verdict == expect.Fails {
+		return evidence, c.startAgain(ctx, *checks[0].Throughout)
+	}
 	return evidence, ctx.Err()
 }
 
@@ -215,6 +223,8 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 		c.history(ctx, *check.History, &sample)
 	case check.Survive != nil:
 		c.survive(ctx, *check.Survive, &sample)
+	case check.Throughout != nil:
+		c.throughout(ctx, *check.Throughout, &sample)
 	case check.File != nil:
 		text, err := userfile.ReadIn(c.options.Folder, check.File.Path, userfile.Compose)
 		sample.Read, sample.File = true, string(text)

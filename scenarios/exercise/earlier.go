@@ -5,12 +5,16 @@ import (
 	_ "embed"
 	"encoding/hex"
 	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
 	"sync"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
 // earlierJSON contains, by "LAB/EXERCISE", the criteria of released exercises that are graded differently today.
+// Further versions of an exercise have the key "LAB/EXERCISE@COMMIT".
 //
 //go:embed earlier.json
 var earlierJSON []byte
@@ -22,10 +26,17 @@ var earlierCriteria = sync.OnceValues(func() (all map[string]format.Exercise, er
 
 // earlier returns the released criteria of an exercise if the evidence was collected for them: by a released ddsctl, or
 // from a copy of the lab that one has made. Samples belong to checks by their position, so today's checks do not fit.
-func earlier(e Evidence) (format.Exercise, bool) {
+func earlier(e Evidence) (fitting []format.Exercise) {
 	all, _ := earlierCriteria() // a test reads the file
-	ex, known := all[e.Lab+"/"+e.Exercise]
-	return ex, known && e.LabVersion == "" && (e.Criteria == "" || e.Criteria == fingerprintOf(ex))
+	for _, key := range slices.Sorted(maps.Keys(all)) {
+		if name, _, _ := strings.Cut(key, "@"); name != e.Lab+"/"+e.Exercise || e.LabVersion != "" {
+			continue
+		}
+		if e.Criteria == "" || e.Criteria == fingerprintOf(all[key]) {
+			fitting = append(fitting, all[key])
+		}
+	}
+	return fitting
 }
 
 // criteria returns the part of an exercise that is needed to grade a number or a task.
@@ -46,6 +57,9 @@ func criteria(ex format.Exercise) format.Exercise {
 	kept.Do = &format.Do{All: allOrNothing(ex)}
 	for _, c := range ex.Checks() {
 		c.Steps, c.Window, c.Within, c.Command = nil, 0, 0, judged(c.Command)
+		if t := c.Throughout; t != nil {
+			c.Throughout = &format.Throughout{Workload: t.Workload, Failed: t.Failed}
+		}
 		kept.Do.Checks = append(kept.Do.Checks, c)
 	}
 	return kept

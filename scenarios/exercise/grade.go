@@ -55,7 +55,10 @@ func Grade(ex format.Exercise, e Evidence) Result {
 		return gradePersonal(ex, e)
 	}
 	result := gradeBy(ex, e)
-	if released, ok := earlier(e); ok && !result.Passed() {
+	if result.Passed() {
+		return result
+	}
+	for _, released := range earlier(e) {
 		if then := gradeBy(released, e); then.Passed() {
 			return then
 		}
@@ -238,6 +241,8 @@ func gradeCheck(task format.Check, s Sample, points float64) Check {
 		inDoubt = commandInDoubt(*task.Command, g, s.Disturbance)
 	case task.File != nil:
 		c.Verdict, c.Why = gradeFile(*task.File, s)
+	case task.Throughout != nil:
+		c.Verdict, c.Why = gradeThroughout(*task.Throughout, s)
 	case task.History != nil:
 		g := gradeHistory(*task.History, s)
 		c.Verdict, c.Expected, c.Measured, c.Why = g.Verdict, g.Expected, g.Measured, g.Why

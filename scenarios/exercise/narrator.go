@@ -78,7 +78,7 @@ func checksTake(checks ...format.Check) (sum time.Duration) {
 		sum += stepsTake(c.Steps...)
 		if c.Survive != nil {
 			sum += surviveTakes
-		} else if c.File == nil {
+		} else if c.File == nil && c.Throughout == nil {
 			sum += sampleTakes(format.Measure{Command: c.Command, History: c.History, Window: c.Window})
 		}
 	}

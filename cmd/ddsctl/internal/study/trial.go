@@ -35,7 +35,7 @@ type Report struct {
 // Finding is the result of one part of the test. A part that could not be tested has the verdict unknown.
 type Finding struct {
 	Step    string         `json:"step"` // the title of a step, or the ID of an exercise
-	Kind    string         `json:"kind"` // commands, claim, untouched, solution or incident
+	Kind    string         `json:"kind"` // commands, claim, untouched, wrong, solution or incident
 	Text    string         `json:"text"`
 	Verdict expect.Verdict `json:"verdict"`
 	Detail  string         `json:"detail,omitempty"`
@@ -46,6 +46,7 @@ const (
 	kindCommands  = "commands"
 	kindClaim     = "claim"
 	kindUntouched = "untouched"
+	kindWrong     = "wrong"
 	kindSolution  = "solution"
 	kindIncident  = "incident"
 )
@@ -71,6 +72,7 @@ type trial struct {
 	current          string               // the copy that a command line starts if it names the lab
 	started          []*workspace.Ensured // to remove at the end
 	solutions        map[string]labs.ModelSolution
+	wrong            map[string][]labs.WrongSolution
 	cases            []cases.Case
 	unsolved         map[string]bool // the tasks whose solution is missing or has failed
 
@@ -78,8 +80,8 @@ type trial struct {
 	found  func(Finding)
 }
 
-// TestLab plays the lesson of the lab in a folder, tries each exercise without and with its solution, and poses its
-// incidents. It calls found with each result as soon as it is known.
+// TestLab plays the lesson of the lab in a folder, tries each exercise untouched and with its wrong and right
+// solutions, and poses its incidents. It calls found with each result as soon as it is known.
 func TestLab(ctx context.Context, ws *workspace.Workspace, dir string, trusted bool, found func(Finding)) (_ Report, err error) {
 	t := &trial{ws: ws, trusted: trusted, found: found, unsolved: map[string]bool{}}
 	steps, err := t.open(ctx, dir)
@@ -131,6 +133,9 @@ func (t *trial) open(ctx context.Context, dir string) (steps []lesson.Step, err 
 		return nil, nil
 	}
 	if t.solutions, err = t.lab.ModelSolutions(); err != nil {
+		return nil, err
+	}
+	if t.wrong, err = t.lab.WrongSolutions(); err != nil {
 		return nil, err
 	}
 	if t.cases, err = cases.Of(t.lab); err != nil {

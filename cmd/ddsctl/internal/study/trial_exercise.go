@@ -5,17 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
-	"github.com/ddsctl/ddsctl/internal/userfile"
-	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -59,9 +54,9 @@ func (t *trial) form(ctx context.Context, ex format.Exercise) ([]Finding, error)
 	}
 	wrong := Finding{Step: ex.ID, Kind: kindUntouched, Text: "the untouched lab earns no points", Verdict: expect.Unknown}
 	right := Finding{Step: ex.ID, Kind: kindSolution, Text: "the solution passes", Verdict: expect.Unknown}
-	test := t.task
+	mistakes := t.untriedMistakes(ex)
 	if ex.Predict != nil {
-		wrong.Text, test = "a wrong answer fails", t.number
+		wrong.Text = "a wrong answer fails"
 		if t.givenNumber(ex) == "" {
 			right.Text = "the lab measures an answer"
 		}
@@ -75,13 +70,17 @@ func (t *trial) form(ctx context.Context, ex format.Exercise) ([]Finding, error)
 		wrong.Detail = "not tested, because it needs the solution of " + ex.Needs[i]
 		right.Detail = wrong.Detail
 	} else if err = t.restore(ctx, dir, ex.Variant); err == nil {
-		err = test(ctx, ex, &wrong, &right)
+		if ex.Predict != nil {
+			err = t.number(ctx, ex, &wrong, &right)
+		} else {
+			err = t.task(ctx, ex, &wrong, mistakes, &right)
+		}
 	}
 	if err != nil {
 		right.Verdict, right.Detail = expect.Fails, describe(err)
 	}
 	t.unsolved[ex.ID] = ex.Predict == nil && right.Verdict != expect.Holds
-	return []Finding{wrong, right}, err
+	return slices.Concat([]Finding{wrong}, mistakes, []Finding{right}), err
 }
 
 // attempt collects the evidence for an exercise in the running lab. A task with do is checked in the state that the lab is in.
@@ -101,87 +100,6 @@ func (t *trial) attempt(ctx context.Context, ex format.Exercise, answer string) 
 func gradeNow(ex format.Exercise, e exercise.Evidence) exercise.Result {
 	e.Lab = ""
 	return exercise.Grade(ex, e)
-}
-
-func (t *trial) task(ctx context.Context, ex format.Exercise, wrong, right *Finding) error {
-	if err := t.stage.arrange(ctx, nil); err != nil {
-		return err
-	}
-	evidence, err := t.attempt(ctx, ex, "")
-	if err != nil {
-		return err
-	}
-	switch r := gradeNow(ex, evidence); {
-	case r.Passed():
-		wrong.Verdict, wrong.Detail = expect.Fails, "it passes all checks"
-	case r.Points > 0:
-		wrong.Verdict, wrong.Detail = expect.Fails, fmt.Sprintf("it earns %s of %d points: set `all: true`", console.Points(r.Points), r.Worth)
-	case r.Verdict == expect.Unknown:
-		wrong.Detail = failures(r)
-	default:
-		wrong.Verdict = expect.Holds
-	}
-	solution := t.solutions[ex.ID]
-	if right.Detail = t.whyNot(ctx, ex.ID); right.Detail != "" {
-		return nil
-	}
-	for _, edit := range solution.Edits {
-		if err := replace(t.current, edit); err != nil {
-			return err
-		}
-	}
-	if len(solution.Edits) > 0 {
-		if err := unlessLate(t.apply(ctx, ex.Variant)); err != nil {
-			return err
-		}
-	}
-	if err := t.stage.runAll(ctx, solution.Commands, io.Discard); err != nil {
-		return err
-	}
-	if evidence, err = t.attempt(ctx, ex, ""); err != nil {
-		return err
-	}
-	r := gradeNow(ex, evidence)
-	right.Verdict, right.Detail = r.Verdict, failures(r)
-	return nil
-}
-
-// whyNot returns why the solution of a task cannot be tried, or "" if it can. Its commands are treated like those of the guide.
-func (t *trial) whyNot(ctx context.Context, id string) string {
-	solution := t.solutions[id]
-	if len(solution.Edits)+len(solution.Commands) == 0 {
-		return "not tested: add a `solution` to " + cmp.Or(t.lab.Format.Answers, "an answers file")
-	}
-	if skipped := notRun(solution.Commands); skipped != "" || t.trusted || len(solution.Commands) == 0 {
-		return skipped
-	}
-	if original, ok := originalOf(ctx, t.lab); ok {
-		if ours, err := original.ModelSolutions(); err == nil && slices.Equal(ours[id].Commands, solution.Commands) {
-			return ""
-		}
-	}
-	return needsTrust
-}
-
-// replace changes a file in a copy of the lab.
-func replace(dir string, edit labs.Replacement) error {
-	root, err := os.OpenRoot(dir)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = root.Close() }()
-	text, err := userfile.ReadIn(root.FS(), edit.File, userfile.Compose)
-	if err != nil {
-		return err
-	}
-	changed := string(text) + edit.New
-	if edit.Old != "" {
-		if !strings.Contains(string(text), edit.Old) {
-			return fmt.Errorf("%s does not contain %q", edit.File, edit.Old)
-		}
-		changed = strings.ReplaceAll(string(text), edit.Old, edit.New)
-	}
-	return root.WriteFile(edit.File, []byte(changed), 0o644)
 }
 
 // number measures the answer to a question once, and grades several answers by it.
@@ -237,12 +155,16 @@ func anyAnswer(ex format.Exercise) string {
 	return "0"
 }
 
+func outcomeOf(c exercise.Check) string {
+	return c.Text + ": " + sentence(comparison(c.Expected, c.Measured), c.Why)
+}
+
 // failures describes the checks that do not hold, one on each line.
 func failures(r exercise.Result) string {
 	var lines []string
 	for _, c := range r.Checks {
 		if c.Verdict != expect.Holds {
-			lines = append(lines, c.Text+": "+sentence(comparison(c.Expected, c.Measured), c.Why))
+			lines = append(lines, outcomeOf(c))
 		}
 	}
 	if len(lines) > 0 && r.Strain != "" {

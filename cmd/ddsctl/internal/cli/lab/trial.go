@@ -21,6 +21,7 @@ func newTestCommand(ws *workspace.Workspace) *cobra.Command {
 		Short: "Test a lab that you have written: its claims, exercises and solutions",
 		Long: `Starts a copy of the lab and plays its lesson. Each claim must hold, each task
 must fail on the untouched lab, and the solution in the answers file must pass.
+Each wrong solution there must fail at the check that it names.
 If the lab has a program, its starters must fail and its solutions must pass.
 Users must feel each incident, its sign must hold, and its remedy must help.
 Your files and your progress stay as they are.
