@@ -12,12 +12,9 @@ import (
 // container that was created for a single command keeps its name in the engine.
 func NodeNames(containers []Container) map[string]string {
 	replicas := map[string]int{}
-	counted := map[string]bool{} // while Compose recreates a replica, two containers have its number
-	for _, c := range containers {
-		name := ReplicaName(c.Service, c.Number)
-		if !c.OneOff() && !counted[name] {
+	for _, c := range WithoutReplaced(containers) {
+		if !c.OneOff() {
 			replicas[c.Service]++
-			counted[name] = c.Number > 0
 		}
 	}
 	names := make(map[string]string, len(containers))
@@ -36,6 +33,33 @@ func NodeNames(containers []Container) map[string]string {
 		}
 	}
 	return names
+}
+
+// WithoutReplaced returns one container for each replica, in their order. While Compose recreates a replica, two
+// containers have its number: the running one counts, or else the newer one.
+func WithoutReplaced(containers []Container) []Container {
+	single := make([]Container, 0, len(containers))
+	index := map[string]int{}
+	for _, c := range containers {
+		name := ReplicaName(c.Service, c.Number)
+		switch i, seen := index[name]; {
+		case c.Number == 0 || c.OneOff():
+			single = append(single, c)
+		case !seen:
+			index[name] = len(single)
+			single = append(single, c)
+		case c.supersedes(single[i]):
+			single[i] = c
+		}
+	}
+	return single
+}
+
+func (c Container) supersedes(other Container) bool {
+	if c.Running() != other.Running() {
+		return c.Running()
+	}
+	return c.Created.After(other.Created)
 }
 
 // ReplicaName returns the node name of a service's replica: SERVICE-NUMBER.

@@ -17,30 +17,7 @@ func Nodes(state engine.State) []engine.Container {
 		return c.Helper() != "" && c.Helper() != engine.HelperClient
 	})
 	engine.Sort(nodes)
-	var single []engine.Container
-	for _, c := range nodes {
-		i := slices.IndexFunc(single, func(other engine.Container) bool { return sameReplica(c, other) })
-		switch {
-		case i < 0:
-			single = append(single, c)
-		case supersedes(c, single[i]):
-			single[i] = c
-		}
-	}
-	return single
-}
-
-// sameReplica reports whether one container replaces the other. Compose creates the new one before it removes the old.
-func sameReplica(a, b engine.Container) bool {
-	return a.Number > 0 && a.Number == b.Number && a.Service == b.Service && !a.OneOff() && !b.OneOff()
-}
-
-// supersedes reports whether a container, and not another one of the same replica, is the node.
-func supersedes(c, other engine.Container) bool {
-	if c.Running() != other.Running() {
-		return c.Running()
-	}
-	return c.Created.After(other.Created)
+	return engine.WithoutReplaced(nodes)
 }
 
 // Topology returns what the wire helper needs to know about a project, based on the engine's state. A node that uses
