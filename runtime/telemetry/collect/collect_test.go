@@ -3,6 +3,7 @@ package collect_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -111,6 +112,23 @@ func TestAHelperThatCannotSeeTheCgroupsSaysWhy(t *testing.T) {
 		require.Equal(t, "degraded", source(s, "cgroup").State)
 		require.Contains(t, source(s, "cgroup").Text, "not to be seen")
 		require.Equal(t, "ok", source(s, "wire").State)
+	})
+}
+
+func TestALargeLabHasCPUFiguresAlthoughTheEngineIsSlow(t *testing.T) {
+	prepare := func(l *lab) {
+		l.cgroups = false
+		l.slowness = 3 * time.Second
+		for i := range 50 {
+			l.add(fmt.Sprint("leaf", i), "leaf", fmt.Sprint("10.0.0.", 10+i), "")
+		}
+	}
+	wait := func(*testing.T, *lab, telemetry.Snapshot) {}
+	story(t, prepare, wait, func(t *testing.T, _ *lab, s telemetry.Snapshot) {
+		require.Len(t, s.Nodes, 52)
+		for _, n := range s.Nodes {
+			require.NotNil(t, n.CPU, n.Name)
+		}
 	})
 }
 

@@ -34,6 +34,7 @@ type lab struct {
 	told     []wire.Topology
 	asks     []probe.Ask
 	cgroups  bool
+	slowness time.Duration // of the engine's statistics
 	records  []wire.Record
 	requests *control.Handler // nil for an older wire
 	reports  *control.Handler // nil for reports without jitter
@@ -123,8 +124,13 @@ func (l *lab) heard() ([]wire.Topology, []probe.Ask) {
 	return slices.Clone(l.told), slices.Clone(l.asks)
 }
 
-func (l *lab) Usage(_ context.Context, id string) (engine.Usage, error) {
+func (l *lab) Usage(ctx context.Context, id string) (engine.Usage, error) {
 	l.count("usage " + id)
+	select {
+	case <-time.After(l.slowness):
+	case <-ctx.Done():
+		return engine.Usage{}, ctx.Err()
+	}
 	return engine.Usage{Time: time.Now(), CPU: time.Duration(time.Since(l.since).Seconds()*0.25*1e9) * time.Nanosecond, Memory: 77}, nil
 }
 

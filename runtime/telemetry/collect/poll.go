@@ -17,8 +17,15 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 )
 
-// atOnce is the maximum number of concurrent requests to the engine.
+// atOnce is the maximum number of concurrent commands in containers.
 const atOnce = 4
+
+// Limits for the engine's statistics. Docker 20.10 answers all open requests for them together, once per second, so
+// they must be open at the same time. On a busy machine, that takes seconds.
+const (
+	usageAtOnce  = 64
+	usageTimeout = 10 * time.Second
+)
 
 // headStart is how long to wait for the cgroups before querying the engine instead.
 const headStart = time.Second
@@ -48,7 +55,7 @@ func (c *collector) pollUsage(ctx context.Context) {
 // Otherwise the last containers of a large lab on a busy machine would never have any figures.
 func (c *collector) askUsage(ctx context.Context, state engine.State) {
 	group := errgroup.Group{}
-	group.SetLimit(atOnce)
+	group.SetLimit(usageAtOnce)
 	there := map[string]bool{}
 	for _, container := range helper.Nodes(state) {
 		if container.Phase != engine.PhaseRunning && container.Phase != engine.PhasePaused {
@@ -56,7 +63,7 @@ func (c *collector) askUsage(ctx context.Context, state engine.State) {
 		}
 		there[container.ID] = true
 		group.Go(func() error {
-			ctx, cancel := context.WithTimeout(ctx, usageEvery)
+			ctx, cancel := context.WithTimeout(ctx, usageTimeout)
 			defer cancel()
 			if usage, err := c.engine.Usage(ctx, container.ID); err == nil { // otherwise it has just ended
 				c.latest.set(func() { c.latest.usage[container.ID] = usage })
