@@ -175,6 +175,10 @@ func (p *memcached) readReply() error {
 		_, rest = cutAt(rest, ' ') // the flags
 		p.hit = true
 		return p.skipValue(rest)
+	case "OK":
+		if _, sized := decimal(rest); sized { // beanstalkd's reply to stats
+			return errMalformed
+		}
 	case "VA":
 		if err := p.skipValue(rest); err != nil {
 			return err

@@ -228,6 +228,8 @@ func TestAnAmbiguousCommandCountsOnceItIsAnswered(t *testing.T) {
 
 func TestAnExchangeThatTwoProtocolsShareNamesNeither(t *testing.T) {
 	beanstalkd := newTalk()
+	beanstalkd.client("stats\r\n")
+	beanstalkd.server("OK 12\r\n---\npid: 17\n\r\n")
 	beanstalkd.client("delete 12\r\n")
 	beanstalkd.server("DELETED\r\n")
 	require.Equal(t, telemetry.ProtocolUnknown, beanstalkd.total().Protocol)
