@@ -299,5 +299,7 @@ func mysqlFailure(body []byte) Response {
 	if len(body) < 3 {
 		return Response{Status: "error", Failed: true}
 	}
-	return Response{Status: strconv.Itoa(int(binary.LittleEndian.Uint16(body[1:]))), Failed: true}
+	const duplicateKey = 1062 // like HTTP's 409: clients rely on it to do something only once
+	code := int(binary.LittleEndian.Uint16(body[1:]))
+	return Response{Status: strconv.Itoa(code), Failed: code != duplicateKey}
 }

@@ -29,7 +29,7 @@ const (
 func mysqlConversations() []conversation {
 	ask := func(body string) packet { return client(myPackets(0, body)) }
 	reply := func(bodies ...string) packet { return server(myPackets(1, bodies...)) }
-	const row, failure = "\x06" + secret, "\xff\x26\x04#23000" + secret
+	const row, failure = "\x06" + secret, "\xff\xbd\x04#40001" + secret
 	return []conversation{
 		{"authentication with another plugin", []packet{
 			server(myPackets(0, myGreeting)), client(myPackets(1, "\x8d\xa2\x0a\x00"+secret)), server(myPackets(2, "\xfeplugin\x00")),
@@ -41,16 +41,19 @@ func mysqlConversations() []conversation {
 			ask("\x03select 1"), reply("\x01", myColumn, myEOF, "\x00", row, myEOF),
 			ask("\x03\x00\x01show tables"), reply("\x01", myColumn, row, myEnd),
 			ask("\x03select 2"), reply("\x01", myColumn, myEOF, row, failure),
-		}, []string{"> SELECT", "< SELECT: ok", "> SHOW", "< SHOW: ok", "> SELECT", "< SELECT: 1062 failed"}},
+		}, []string{"> SELECT", "< SELECT: ok", "> SHOW", "< SHOW: ok", "> SELECT", "< SELECT: 1213 failed"}},
+		{"a duplicate key is no failure", []packet{
+			ask("\x03insert into t values (1)"), reply("\xff\x26\x04#23000" + secret),
+		}, []string{"> INSERT", "< INSERT: 1062"}},
 		{"several results", []packet{
 			ask("\x03call p()"), reply("\x01", myColumn, myEOF, row, "\xfe\x00\x00\x0a\x00", "\x00\xfc\x00\x01\x00\x0a\x00\x00\x00", failure),
-		}, []string{"> CALL", "< CALL: 1062 failed"}},
+		}, []string{"> CALL", "< CALL: 1213 failed"}},
 		{"prepared statements", []packet{
 			ask(myExecute), reply("\x01\x00", myEOF, "\x00\x00"+row, myEOF),
 			client(myPackets(0, "\x19\x07\x00\x00\x00"), myPackets(0, "\x16insert into t values (?)")),
 			reply("\x00\x07\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00", myColumn, myEOF),
 			ask("\x18\x07\x00\x00\x00\x00\x00" + secret), ask(myExecute), reply(failure),
-		}, []string{"> EXECUTE", "< EXECUTE: ok", "> PREPARE auxiliary", "< PREPARE: ok", "> INSERT", "< INSERT: 1062 failed"}},
+		}, []string{"> EXECUTE", "< EXECUTE: ok", "> PREPARE auxiliary", "< PREPARE: ok", "> INSERT", "< INSERT: 1213 failed"}},
 		{"a file", []packet{
 			ask("\x03load data local"), reply("\xfb" + secret), client(myPackets(255, secret, secret, "")), server(myPackets(2, myOK)),
 		}, []string{"> LOAD", "< LOAD: ok"}},

@@ -281,13 +281,19 @@ func (p *postgres) completed(tag []byte) {
 	}
 }
 
+// postgresError returns the response for an SQLSTATE. As in MySQL, a duplicate key is no failure.
+func postgresError(state string) Response {
+	const duplicateKey = "23505"
+	return Response{Status: state, Failed: state != duplicateKey}
+}
+
 func (p *postgres) failed(state string) {
 	p.failure = state
 	if call := p.calls.oldest(); call != nil && call.kind == 'Q' && (call.complete || !call.open) {
 		p.end(Response{Status: "ok"})
-		p.another(verbQuery, Response{Status: state, Failed: true})
+		p.another(verbQuery, postgresError(state))
 	} else if call != nil && call.open {
-		p.end(Response{Status: state, Failed: true})
+		p.end(postgresError(state))
 		p.failure = "skipped"
 	}
 }
@@ -297,7 +303,7 @@ func (p *postgres) ready() {
 	for call := p.calls.oldest(); call != nil; call = p.calls.oldest() {
 		switch {
 		case p.failure != "" && (call.kind == 'E' || p.failure != "skipped"):
-			p.end(Response{Status: p.failure, Failed: true})
+			p.end(postgresError(p.failure))
 		case call.kind == 'E' && !call.complete:
 			return // the response to a request that was sent before reading began
 		default:

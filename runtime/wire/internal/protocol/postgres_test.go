@@ -56,7 +56,7 @@ func postgresConversations() []conversation {
 		{"a statement that was prepared before gets its name from the first response", []packet{
 			ask(bind("s1"), execute, sync), reply(bound, done("INSERT 0 1"), ready),
 			ask(bind("s1"), execute, sync), reply(bound, fail("23505"), ready),
-		}, []string{"> EXECUTE", "< EXECUTE: ok", "> INSERT", "< INSERT: 23505 failed"}},
+		}, []string{"> EXECUTE", "< EXECUTE: ok", "> INSERT", "< INSERT: 23505"}},
 		{"an error skips the rest of a pipeline", []packet{
 			ask(&pg.Parse{Name: "a", Query: "delete from t"}, sync), reply(&pg.ParseComplete{}, ready),
 			ask(bind("a"), execute, bind("a"), execute, bind("a"), execute, sync, bind("a"), execute, sync),
