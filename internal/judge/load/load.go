@@ -88,6 +88,9 @@ func (d Disturbance) Warning() string {
 // that times out.
 func (d Disturbance) ExplainsFailure() bool { return d.Stalled >= minStalled }
 
+// Delay returns the most seconds that the waits can have added to a request that was not in a queue.
+func (d Disturbance) Delay() float64 { return hops * d.Longest }
+
 // Quantity is a kind of figure, by the way in which waiting changes it.
 type Quantity int
 

@@ -70,7 +70,7 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 	if other != nil {
 		s.why = ", while " + c.to.Name + " serves " + other.Name + " as usual"
 	}
-	if s.Kind == Slow && f.lab.noise >= busyDelay && !c.faulty {
+	if s.Kind == Slow && s.delay <= slowerBy*f.lab.noiseOn(c) {
 		s.why += "; the machine is busy, which may be the cause"
 	}
 	if other != nil {
@@ -122,12 +122,12 @@ func (l *lab) explains(next, caller *link, s Symptom) Symptom {
 }
 
 // passesFailuresTo reports whether the failures on a link can be those of a caller, and which operation has the most.
-// New failures need new ones to explain them.
+// If the caller has more than before, and not by chance, only new ones explain them.
 func (c *link) passesFailuresTo(caller *link, s Symptom) (operation, bool) {
 	const minPart = 0.1 // of the caller's failures: a node may spread its calls over many others
 	failed, worst := c.newFailures()
 	callers, _ := caller.newFailures()
-	if usual, _ := caller.failures(); callers == 0 && usual > 0 {
+	if usual, _ := caller.failures(); usual > 0 && caller.failsMore().Kind == "" {
 		failed, worst = c.failures()
 		callers = usual
 	}

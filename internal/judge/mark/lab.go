@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/chatter"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/opaque"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -29,7 +30,7 @@ type lab struct {
 	workOf  map[string]groupWork // by group, once it is needed
 	traffic []telemetry.Traffic
 	seconds float64 // since the previous Snapshot
-	// noise is the delay in seconds that the machine's load explains.
+	// noise is the delay in seconds that waiting for a processor explains.
 	noise float64
 	// harm describes how users suffer, or is "" if they do not.
 	harm string
@@ -82,7 +83,7 @@ func (t *Tracker) read(s telemetry.Snapshot) *lab {
 		l.seconds = min(s.Time.Sub(t.clock).Seconds(), maxInterval)
 	}
 	t.clock = s.Time
-	l.noise = t.machine.noise(s)
+	l.noise = t.disturbance(s).Delay()
 	for _, seen := range slices.Concat(s.Nodes, []telemetry.Node{{Name: host}, {Name: outside}}) {
 		n := &node{Node: seen, nodeState: remembered(t.nodes, seen.Name), group: groupOf(seen)}
 		n.seen = s.Time
@@ -218,31 +219,10 @@ func (c *link) operation(name string) (operation, bool) {
 	return c.operations[i], true
 }
 
-// machine follows the load of the lab's machine.
-type machine struct {
-	busy   float64 // the fraction of the processors in use, smoothed
-	waited float64 // the longest recent wait for a processor, in seconds
-}
-
-// smoothing is the weight of the latest Snapshot in an average over a few.
-const smoothing = 0.4
-
-// busyDelay is the delay in seconds that any request may have on a busy machine.
-const busyDelay = 0.25
-
-// noise returns the delay in seconds that the load explains.
-func (m *machine) noise(s telemetry.Snapshot) float64 {
-	const (
-		busy   = 0.8
-		fading = 0.9 // per Snapshot: the figures on links cover several seconds
-		hops   = 3   // how often a request may have to wait
-	)
-	if s.Busy != nil {
-		m.busy += smoothing * (*s.Busy - m.busy)
-	}
-	m.waited = max(s.Waited, fading*m.waited)
-	if m.busy >= busy {
-		return max(busyDelay, hops*m.waited)
-	}
-	return hops * m.waited
+// disturbance returns how the lab has waited for a processor in the seconds that changed figures on links cover.
+func (t *Tracker) disturbance(s telemetry.Snapshot) load.Disturbance {
+	const within, maxSnapshots = 5 * time.Second, 100
+	old := func(earlier telemetry.Snapshot) bool { return s.Time.Sub(earlier.Time).Abs() > within }
+	t.recent = append(slices.DeleteFunc(t.recent[max(0, len(t.recent)-maxSnapshots):], old), s)
+	return load.Of(t.recent)
 }

@@ -47,10 +47,10 @@ type Mark struct {
 // Tracker finds the marks in consecutive Snapshots, and learns what is usual while there are none. The zero value is
 // ready to use.
 type Tracker struct {
-	links   map[key]*linkState
-	nodes   map[string]*nodeState
-	clock   time.Time
-	machine machine
+	links  map[key]*linkState
+	nodes  map[string]*nodeState
+	clock  time.Time
+	recent []telemetry.Snapshot
 }
 
 // Add processes the next Snapshot.
@@ -102,7 +102,7 @@ func (s *settled) see(now Mark) {
 		needed = 0
 	case now.Kind == "":
 		needed = disappearAfter
-	case now.Kind == Slow || now.Kind == SlowLink || now.Kind == Hot:
+	case now.Kind == Slow || now.Kind == SlowLink || now.Kind == Hot || now.Kind == Queue:
 		needed = appearAfterSlow
 	}
 	if s.dissent++; s.dissent >= needed {

@@ -23,6 +23,8 @@ func stuck(requests int) func(*call) { return func(c *call) { c.stuck = requests
 
 func lagging(by int64) func(*call) { return func(c *call) { c.lag = by } }
 
+func withoutTraffic(s *telemetry.Snapshot) { s.Traffic = nil }
+
 func atCPULimit(n *telemetry.Node) {
 	n.CPU = new(0.5)
 	n.CPULimit = new(0.5)
@@ -55,13 +57,16 @@ func TestAFigureWithoutAReasonIsNoMark(t *testing.T) {
 			during(10, calls("edge>web", page).with(stuck(5))), during(20, calls("edge>web").with(stuck(5)))},
 		"an unread link is silent": {during(10, back.with(func(c *call) { c.protocol = telemetry.ProtocolUnknown })),
 			during(10, call{ends: "web>db", protocol: telemetry.ProtocolUnknown, stuck: 5})},
-		"a busy machine": {healthy, slow.with(func(s *telemetry.Snapshot) { s.Busy = new(0.95) })},
+		"a busy machine": {healthy, slow.with(func(s *telemetry.Snapshot) { s.Waited = 0.05 })},
+		"waits add up along the calls": {healthy, during(10, get("client>web", 20, 0, 0.25), get("web>db", 20, 0, 0.1)).
+			with(func(s *telemetry.Snapshot) { s.Waited = 0.05 })},
 		"a dead callee": {healthy, during(10, get("client>web", 20, 1, 0.004), calls("web>db")).
 			onNode("db", func(n *telemetry.Node) { n.Phase = engine.PhaseExited })},
 		"health checks make no node hot": {
 			during(10, shardA, shardB, calls("web>shard-c", op("GET", 30, 0, 0.02), op("GET /healthz", 30, 0, 0.001)))},
 		"a worker uses its processor": {healthy.onNode("web", queue(0)), during(10, back).onNode("web", atCPULimit)},
 		"one request in a queue":      {healthy, healthy.onNode("web", queue(1))},
+		"one burst in a queue":        {healthy, during(1, front, back).onNode("web", queue(40)), healthy},
 		"always a queue":              {healthy.onNode("web", queue(8))},
 		"a subscriber catches up":     {during(10, get("worker>kafka", 5, 0, 0.01).with(lagging(-20)))},
 	} {
@@ -91,13 +96,19 @@ func TestAMarkNamesTheCauseAndItsReason(t *testing.T) {
 			during(5, get("client>web", 20, 0.5, 0.004), get("web>db", 20, 0.35, 0.002))}, "web fails 50 %"},
 		"more errors than usual": {[]phase{during(10, front, get("web>db", 20, 0.04, 0.002)),
 			during(5, get("client>web", 20, 0.5, 0.004), get("web>db", 20, 0.5, 0.002))}, "db fails 50 %"},
+		"errors that are passed on vary by chance": {[]phase{
+			during(10, get("client>web", 10, 0.3, 0.004), get("web>db", 10, 0.3, 0.002)).with(withoutTraffic),
+			during(5, get("client>web", 10, 0.38, 0.004), get("web>db", 10, 0.3, 0.002))}, "db fails 30 %"},
 		"users on the host": {[]phase{during(5, get("host>web", 20, 1, 0.004), get("web>db", 20, 1, 0.002))},
 			"db fails 100 %"},
 		"slower than before": {[]phase{healthy, during(5, get("client>web", 20, 0, 0.3), get("web>db", 20, 0, 0.3))},
 			"db slow: 300ms | GET requests from web to db take 300ms, instead of 2ms before."},
 		"much slower on a busy machine": {[]phase{healthy, during(5, front, get("web>db", 20, 0, 1)).
-			with(func(s *telemetry.Snapshot) { s.Busy = new(0.95) })},
+			with(func(s *telemetry.Snapshot) { s.Waited = 0.1 })},
 			"db slow: 1s | GET requests from web to db take 1s, instead of 2ms before; the machine is busy"},
+		"slower on a full machine on which the lab gets its turn": {[]phase{healthy,
+			during(5, front, get("web>db", 20, 0, 0.1)).with(func(s *telemetry.Snapshot) { s.Busy = new(1.0) })},
+			"db slow: 100ms | GET requests from web to db take 100ms, instead of 2ms before."},
 		"one operation is slower": {[]phase{during(10, calls("web>db", read, op("SET", 5, 0, 0.002))),
 			during(5, calls("web>db", read, op("SET", 5, 0, 0.2)))}, "db slow: 200ms | SET requests"},
 		"many calls are a little slower": {[]phase{during(10, front, get("web>db", 200, 0, 0.0002)),

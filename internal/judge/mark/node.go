@@ -27,6 +27,9 @@ type gauge struct {
 	watched float64 // seconds
 }
 
+// smoothing is the weight of the latest Snapshot in an average over a few.
+const smoothing = 0.4
+
 func (g *gauge) see(value float64, first bool) {
 	if g.now += smoothing * (value - g.now); first {
 		g.now = value
@@ -122,7 +125,8 @@ func (l *lab) strainOf(n *node, blamed bool) Mark {
 		why := reason("uses all the memory that it may", func(n *node) *gauge { return &n.memory }, freeMemory)
 		marks = append(marks, Mark{Kind: Memory, Text: "memory is full", Reason: why})
 	}
-	if n.queue.now >= n.limit(Queue, longQueue, shortQueue) {
+	// The average alone would make one burst last for seconds.
+	if min(n.queue.now, n.Stats["in_queue"]) >= n.limit(Queue, longQueue, shortQueue) {
 		count := figure.Count(math.Round(n.queue.now))
 		short := n.queue.now / slowerBy
 		why := reason("keeps "+count+" requests in its queue", func(n *node) *gauge { return &n.queue }, short)

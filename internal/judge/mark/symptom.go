@@ -136,11 +136,20 @@ func (l *lab) slower(c *link, o operation, than float64) bool {
 }
 
 func (l *lab) exceeds(c *link, seconds, than, least float64) bool {
-	least *= c.ease()
-	if !c.faulty {
-		least = max(least, l.noise)
-	}
+	least = max(least*c.ease(), l.noiseOn(c))
 	return than > 0 && seconds >= than*slowerBy*c.ease() && seconds-than >= least
+}
+
+// noiseOn returns the delay on a link that waiting for a processor explains. If its target calls others, a request
+// waits there again.
+func (l *lab) noiseOn(c *link) float64 {
+	switch {
+	case c.faulty:
+		return 0
+	case slices.ContainsFunc(c.to.out, func(next *link) bool { return next.work() > 0 }):
+		return 2 * l.noise
+	}
+	return l.noise
 }
 
 // overdue returns for how many seconds requests have waited that do not usually wait, or 0 if that is not long.
