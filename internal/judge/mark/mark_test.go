@@ -68,6 +68,7 @@ func TestAFigureWithoutAReasonIsNoMark(t *testing.T) {
 		"one request in a queue":      {healthy, healthy.onNode("web", queue(1))},
 		"one burst in a queue":        {healthy, during(1, front, back).onNode("web", queue(40)), healthy},
 		"always a queue":              {healthy.onNode("web", queue(8))},
+		"a lag rises between commits": {during(3, get("worker>kafka", 5, 0, 0.01).with(lagging(5)))},
 		"a subscriber catches up":     {during(10, get("worker>kafka", 5, 0, 0.01).with(lagging(-20)))},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -158,7 +158,8 @@ func IsBacklog(lag, published float64) bool {
 	return lag >= max(minLag, published*seconds)
 }
 
-// behind returns the mark for a subscriber whose backlog has grown. One that is catching up has none.
+// behind returns the mark for a subscriber whose lag has grown by a backlog. One that is catching up has none,
+// although its lag also rises between two commits.
 func (l *lab) behind(n *node) Mark {
 	lags := map[string]float64{}
 	for _, c := range n.out {
@@ -180,7 +181,7 @@ func (l *lab) behind(n *node) Mark {
 			n.lowestLags[topic] = lag
 		}
 		published := l.published(topic)
-		if lag > most && IsBacklog(lag, published) && lag-lowest >= max(minKnown, published) {
+		if lag > most && IsBacklog(lag-lowest, published) {
 			most = lag
 			reason := fmt.Sprintf("%s is %s messages behind in %s, instead of %s before.",
 				n.Name, figure.Count(lag), topic, figure.Count(lowest))
