@@ -28,7 +28,10 @@ import (
 // taughtMarks lists the marks that labs show without a fault, because they are about them: the node and the word of
 // its mark, as patterns. Each must appear.
 var taughtMarks = map[string][]string{
-	"hot-shard": {"shard-c *"},
+	"hot-shard":              {"shard-c *"},
+	"ten-percent-experiment": {"web-v2 fails"},                   // the experiment fails one request in five
+	"rate-limiting":          {"limiter fails"},                  // it refuses the greedy client
+	"faas-signup":            {"mail fails", "newsletter fails"}, // functions retry these unreliable services
 }
 
 // The folders in which tests save the Snapshots that they judge, and from which they read them instead of starting a
