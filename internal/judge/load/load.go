@@ -88,9 +88,6 @@ func (d Disturbance) Warning() string {
 // that times out.
 func (d Disturbance) ExplainsFailure() bool { return d.Stalled >= minStalled }
 
-// Delay returns the most seconds that the waits can have added to a request that was not in a queue.
-func (d Disturbance) Delay() float64 { return hops * d.Longest }
-
 // Quantity is a kind of figure, by the way in which waiting changes it.
 type Quantity int
 
@@ -126,6 +123,14 @@ func (d Disturbance) Explains(q Quantity, measured, target float64, holds func(f
 		low = 0
 	}
 	return holds(low) != verdict || holds(high) != verdict || holds(min(max(target, low), high)) != verdict
+}
+
+// Delay returns the most seconds that the waits can have added to a Latency or a TailLatency, without a backlog.
+func (d Disturbance) Delay(q Quantity) float64 {
+	if q == TailLatency {
+		return hops * d.Longest
+	}
+	return hops * d.Typical
 }
 
 // undisturbed returns the range in which a figure would have been on an idle machine, if each request has waited

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 )
 
 // findings is the result of following all trouble down the links.
@@ -70,7 +71,7 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 	if other != nil {
 		s.why = ", while " + c.to.Name + " serves " + other.Name + " as usual"
 	}
-	if s.Kind == Slow && s.delay <= slowerBy*f.lab.noiseOn(c) {
+	if s.delay >= minDelay && s.delay <= slowerBy*f.lab.noiseOn(c, load.TailLatency) { // a short timeout expires, too
 		s.why += "; the machine is busy, which may be the cause"
 	}
 	if other != nil {

@@ -30,8 +30,7 @@ type lab struct {
 	workOf  map[string]groupWork // by group, once it is needed
 	traffic []telemetry.Traffic
 	seconds float64 // since the previous Snapshot
-	// noise is the delay in seconds that waiting for a processor explains.
-	noise float64
+	waits   load.Disturbance
 	// harm describes how users suffer, or is "" if they do not.
 	harm string
 }
@@ -83,7 +82,7 @@ func (t *Tracker) read(s telemetry.Snapshot) *lab {
 		l.seconds = min(s.Time.Sub(t.clock).Seconds(), maxInterval)
 	}
 	t.clock = s.Time
-	l.noise = t.disturbance(s).Delay()
+	l.waits = t.disturbance(s)
 	for _, seen := range slices.Concat(s.Nodes, []telemetry.Node{{Name: host}, {Name: outside}}) {
 		n := &node{Node: seen, nodeState: remembered(t.nodes, seen.Name), group: groupOf(seen)}
 		n.seen = s.Time
@@ -224,5 +223,9 @@ func (t *Tracker) disturbance(s telemetry.Snapshot) load.Disturbance {
 	const within, maxSnapshots = 5 * time.Second, 100
 	old := func(earlier telemetry.Snapshot) bool { return s.Time.Sub(earlier.Time).Abs() > within }
 	t.recent = append(slices.DeleteFunc(t.recent[max(0, len(t.recent)-maxSnapshots):], old), s)
-	return load.Of(t.recent)
+	d := load.Of(t.recent)
+	begun := load.Of(t.recent[max(0, len(t.recent)-appearAfterSlow):]) // new load must count before a mark appears
+	d.Typical = max(d.Typical, begun.Typical)
+	d.Longest = max(d.Longest, begun.Longest)
+	return d
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/figure"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -154,7 +155,7 @@ func (n *node) isBroker() bool {
 // slowReplica compares the response time that a node reports itself with those of its peers.
 func (l *lab) slowReplica(n *node) Mark {
 	own, reported := ResponseTime(n.Node)
-	if !reported || own < max(minDelay, l.noise) {
+	if !reported || own < max(minDelay, l.waits.Delay(load.TailLatency)) {
 		return Mark{}
 	}
 	var times []float64

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -124,7 +125,7 @@ func (l *lab) slowerThanBefore(c *link) Symptom {
 		slowest = max(slowest, was.latency)
 	}
 	tail := c.Latency.P90
-	if c.count(c.work()) < minTail || !l.exceeds(c, tail, slowest, minTailDelay) {
+	if c.count(c.work()) < minTail || !l.exceeds(c, load.TailLatency, tail, slowest) {
 		return Symptom{}
 	}
 	return c.slowTail(tail - slowest).because(", instead of " + figure.Seconds(c.whole.latency) + " before")
@@ -132,24 +133,28 @@ func (l *lab) slowerThanBefore(c *link) Symptom {
 
 // slower reports whether an operation takes clearly longer than some seconds.
 func (l *lab) slower(c *link, o operation, than float64) bool {
-	return !o.check && c.count(o.Rate) >= minTimed && l.exceeds(c, o.Typical, than, minDelay)
+	return !o.check && c.count(o.Rate) >= minTimed && l.exceeds(c, load.Latency, o.Typical, than)
 }
 
-func (l *lab) exceeds(c *link, seconds, than, least float64) bool {
-	least = max(least*c.ease(), l.noiseOn(c))
+func (l *lab) exceeds(c *link, q load.Quantity, seconds, than float64) bool {
+	least := minDelay
+	if q == load.TailLatency {
+		least = minTailDelay
+	}
+	least = max(least*c.ease(), l.noiseOn(c, q))
 	return than > 0 && seconds >= than*slowerBy*c.ease() && seconds-than >= least
 }
 
 // noiseOn returns the delay on a link that waiting for a processor explains. If its target calls others, a request
 // waits there again.
-func (l *lab) noiseOn(c *link) float64 {
+func (l *lab) noiseOn(c *link, q load.Quantity) float64 {
 	switch {
 	case c.faulty:
 		return 0
 	case slices.ContainsFunc(c.to.out, func(next *link) bool { return next.work() > 0 }):
-		return 2 * l.noise
+		return 2 * l.waits.Delay(q)
 	}
-	return l.noise
+	return l.waits.Delay(q)
 }
 
 // overdue returns for how many seconds requests have waited that do not usually wait, or 0 if that is not long.

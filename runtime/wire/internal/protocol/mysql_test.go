@@ -53,7 +53,8 @@ func mysqlConversations() []conversation {
 			client(myPackets(0, "\x19\x07\x00\x00\x00"), myPackets(0, "\x16insert into t values (?)")),
 			reply("\x00\x07\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00", myColumn, myEOF),
 			ask("\x18\x07\x00\x00\x00\x00\x00" + secret), ask(myExecute), reply(failure),
-		}, []string{"> EXECUTE", "< EXECUTE: ok", "> PREPARE auxiliary", "< PREPARE: ok", "> INSERT", "< INSERT: 1213 failed"}},
+		}, []string{"> EXECUTE", "< EXECUTE: ok", "> PREPARE auxiliary", "< PREPARE: ok",
+			"> INSERT", "< INSERT: 1213 failed"}},
 		{"a file", []packet{
 			ask("\x03load data local"), reply("\xfb" + secret), client(myPackets(255, secret, secret, "")), server(myPackets(2, myOK)),
 		}, []string{"> LOAD", "< LOAD: ok"}},
