@@ -1,21 +1,47 @@
 """The operator who changes the configuration, and the readers of the file."""
 
 import base64
+import random
 import re
 import shutil
+import sys
 import threading
 import time
 from collections.abc import Callable
-from pathlib import Path
 from typing import BinaryIO
 
-from tester import START_LIMIT, Access, Call, call, expect, fail, require, rng, serve, shorten, step, until
+from contract import COLD, pause, stage, stop_users, user
+from rules import (
+    CATCH_UP_LIMIT,
+    CHANGE_LIMIT,
+    FILE,
+    WITHOUT_APP_LIMIT,
+    Change,
+    changes,
+    describe,
+    loads,
+    not_yet,
+    title,
+)
+from tester import (
+    START_LIMIT,
+    Access,
+    Call,
+    call,
+    expect,
+    fail,
+    observers,
+    require,
+    rng,
+    rule,
+    serve,
+    shorten,
+    step,
+    until,
+)
 
-FILE = Path("/data/app.conf")
 COLORS = ["red", "green", "blue", "yellow", "orange", "purple", "white", "black"]
-CHANGE_LIMIT = 2  # seconds
-CATCH_UP_LIMIT = 5  # seconds, also after a start
-LARGE = 2000  # lines; about 30 KB
+LARGE = 1800  # lines; about 30 KB
 
 puts: list[Call] = []  # the body of each is the value that was written
 reads_at_reset: list[str] = []
@@ -25,10 +51,6 @@ def encode(text: str) -> str:
     return base64.b64encode(text.encode()).decode()
 
 
-def title(value: str) -> str:
-    return shorten(value.partition("\n")[0])
-
-
 def new_value(lines: int = 1) -> str:
     color = f"{rng.choice(COLORS)}-{len(puts) + 1}"
     return f"color: {color}\n" + "".join(f"{n}: {color}\n" for n in range(1, lines))
@@ -36,20 +58,35 @@ def new_value(lines: int = 1) -> str:
 
 def try_put(value: str, key: str = "app/config") -> Call:
     request = {"key": encode(key), "value": encode(value)}
-    made = call("etcd", "POST", "/v3/kv/put", request, port=2379, label=f'put {key} "{title(value)}"')
+    made = call("etcd", "POST", "/v3/kv/put", request, port=2379, timeout=20, label=f'put {key} "{title(value)}"')
     if made.ok:
         made.body, made.note = value, "OK"
     return made
 
 
 def put(value: str) -> None:
-    puts.append(expect(try_put(value), 200))
+    """Writes the key. It outlasts any fault, so that no write can overtake another."""
+    if not changes or changes[-1].value != value:
+        changes.append(Change(value, time.time()))
+    puts.append(expect(until(30, lambda: try_put(value), lambda made: made.ok), 200))
+    changes[-1].put = changes[-1].put or puts[-1]
 
 
-def read_file() -> Call:
+def kept(made: Call) -> Call:
+    """Shows a read of the file to the rules."""
+    made.body = sys.intern(made.body)
+    for observe in observers:
+        observe(made)
+    return made
+
+
+def read_file(meanwhile: Callable[[], object] = lambda: None) -> Call:
     made = Access("tester", FILE.name, "read", time.time(), status=200)
     try:
-        made.body = FILE.read_bytes().decode(errors="replace")
+        with FILE.open("rb", buffering=0) as file:
+            first = file.read(10)
+            meanwhile()
+            made.body = (first + file.readall()).decode(errors="replace")
     except OSError as error:
         made.status, made.note = 500, str(error.strerror).lower()
     made.seconds = time.time() - made.start
@@ -64,42 +101,38 @@ def read_part(file: BinaryIO, label: str, size: int) -> Call:
 
 
 def ask_app() -> Call:
-    return expect(call("app", "GET", "/config"), 200)
+    made = call("app", "GET", "/config")
+    made.body = sys.intern(made.body)
+    return made
+
+
+def is_current(made: Call) -> bool:
+    return made.ok and made.body == puts[-1].body
 
 
 def wait_for_value(seconds: float, read: Callable[[], Call]) -> Call:
     """Reads until it gets the key's value or the time is over. It is faster than until(), so it can measure delays."""
-    begin = time.monotonic()
-    while (made := read()).body != puts[-1].body and (waited := time.monotonic() - begin) < seconds:
-        time.sleep(max(0.001, waited / 50))
-    return made
-
-
-def describe(made: Call) -> str:
-    """Returns how the file differs from the key."""
-    wanted = puts[-1].body
-    if not made.ok:
-        return f"cannot be read ({made.note})" if FILE.exists() else "does not exist, although the key has a value"
-    if not made.body:
-        return "is empty"
-    if title(made.body) == title(wanted):
-        return f"differs from the key: it has {len(made.body)} bytes, and the value has {len(wanted)}"
-    return f'contains "{title(made.body)}" instead of "{title(wanted)}"'
+    begin = time.time()
+    while True:
+        made = read()
+        if is_current(made) or stage.late(begin, made.start, seconds):
+            return made
+        time.sleep(max(0.001, (made.end - begin) / 50))
 
 
 def file_follows(seconds: float = CHANGE_LIMIT, since: str = "the key changed") -> Call:
-    made = wait_for_value(seconds, read_file)
-    require(made.body == puts[-1].body, f"{seconds} s after {since}, {FILE} {describe(made)}", puts[-1], made)
+    made = wait_for_value(seconds, lambda: kept(read_file()))
+    require(is_current(made), f"{seconds} s after {since}, {FILE} {describe(made, puts[-1].body)}", puts[-1], made)
     return made
 
 
 def app_follows(seconds: float = CHANGE_LIMIT, since: str = "the key changed") -> Call:
-    made = wait_for_value(seconds, ask_app)
+    made = expect(wait_for_value(seconds, ask_app), 200)
     if made.body != puts[-1].body:
         file = read_file()
         why = f'{seconds} s after {since}, the file has "{title(file.body)}", but the app uses "{title(made.body)}"'
         if file.body != puts[-1].body:
-            why = f"{seconds} s after {since}, {FILE} {describe(file)}"
+            why = f"{seconds} s after {since}, {FILE} {describe(file, puts[-1].body)}"
         fail(why, puts[-1], file, made)
     return made
 
@@ -137,11 +170,11 @@ def clear() -> None:
 
 @step
 def change_when_ready() -> None:
-    value = new_value()
-    puts.append(expect(until(10, lambda: try_put(value), lambda made: made.ok), 200))
+    put(new_value())
 
 
 @step
+@rule(2)
 def started() -> None:
     app_follows(CATCH_UP_LIMIT, "the sidecar started")
 
@@ -149,20 +182,22 @@ def started() -> None:
 @step
 def change_file() -> None:
     put(new_value())
-    file_follows()
+    file_follows(WITHOUT_APP_LIMIT if stage.faults else CHANGE_LIMIT)
 
 
 @step
 def copy() -> None:
+    not_yet.update({3, 4})
     file_follows(CATCH_UP_LIMIT, "the sidecar started")
     change_file()
 
 
 @step
 def reload() -> None:
+    not_yet.update({3, 4})
     started()
-    for changes in (1, 1, 10):
-        for _ in range(changes):
+    for count in (1, 1, 10):
+        for _ in range(count):
             put(new_value())
         app_follows()
     # An earlier value is a change, too.
@@ -172,14 +207,15 @@ def reload() -> None:
 
 @step
 def quiet() -> None:
+    not_yet.add(4)
     started()
     put(new_value())
     before = app_follows()
     other = expect(try_put(new_value(), "other/config"), 200)
     put(puts[-1].body)
     time.sleep(CHANGE_LIMIT + 0.5)
-    after = ask_app()
-    first, last = (int(made.headers["x-config-loads"]) for made in (before, after))
+    after = expect(ask_app(), 200)
+    first, last = loads(before), loads(after)
     before.note, after.note = f"load number {first}", f"load number {last}"
     count = "once" if last - first == 1 else f"{last - first} times"
     why = f"the app reloaded {count} in {after.end - before.end:.1f} s, although the value stayed the same"
@@ -240,7 +276,112 @@ def without_etcd() -> None:
 
 @step
 def catch_up(since: str) -> None:
-    app_follows(CATCH_UP_LIMIT, since)
+    starting = stage.cold("sidecar", time.time(), time.time())
+    app_follows(CATCH_UP_LIMIT + COLD * starting, since)
+
+
+def series() -> list[list[str]]:
+    """Returns series of values whose differences are easy to miss, or that are easy to damage."""
+    plain, large = new_value(), new_value(LARGE)
+    return [
+        [plain, plain.upper(), plain.upper().strip()],
+        [large + "a", large + "b", ""],
+        [plain + "€" * 10_000, f' {plain}Grüße\r\n\t"100%s" \\n ???>>>~~~\n\n'],
+    ]
+
+
+def burst() -> None:
+    for lines in 1, LARGE, LARGE, LARGE, 1, 1:
+        put(new_value(lines))
+
+
+def no_change() -> None:
+    put(puts[-1].body)
+    for key in "app/config2", "app/config/old", "app/confi":
+        try_put("color: of another key\n", key)
+
+
+def await_current(*reads: Callable[[], Call]) -> None:
+    while not all(is_current(read()) for read in reads) and pause(0.05):
+        pass
+
+
+@user()
+def operator(_: int, choices: random.Random) -> None:
+    """Waits until each change has arrived, because the next one would hide that it was lost."""
+    for value in choices.choice(series()):
+        await_current(read_file, ask_app)
+        if not pause(choices.choice([0, 0.1, 0.3, 0.6])):
+            return
+        before, move = puts[-1].body, choices.random()
+        if move < 0.15:
+            burst()
+        put(value)
+        if move > 0.7:
+            await_current(read_file)
+            put(before)
+        elif move > 0.5:
+            await_current(read_file, ask_app)
+            no_change()
+            pause(1.2)
+
+
+@user()
+def auditor(_: int, __: random.Random) -> None:
+    ask_app()
+    pause(0.15)
+
+
+@user(2)
+def reader(number: int, _: random.Random) -> None:
+    kept(read_file(lambda: pause(1.5 * number)))
+    pause(0.03)
+
+
+@user()
+def monitor(_: int, __: random.Random) -> None:
+    """Shows the rules when etcd is back."""
+    call("etcd", "POST", "/v3/kv/range", {"key": encode("none")}, port=2379)
+    pause(0.3)
+
+
+def follow(value: str) -> None:
+    put(value)
+    recovering = any(fault.ended > time.time() - CATCH_UP_LIMIT - COLD for fault in stage.faults)
+    limit = CATCH_UP_LIMIT + COLD if recovering else CHANGE_LIMIT  # the rules know the exact limit
+    with rule(1):
+        file_follows(limit)
+    app_follows(limit)
+
+
+@step
+def calm() -> None:
+    stop_users(after=1)
+    with rule(5):
+        file_follows(CATCH_UP_LIMIT + COLD, "the last failure ended")
+    with rule(6):
+        app_follows(CATCH_UP_LIMIT + COLD, "the last failure ended")
+    burst()
+    follow(new_value())
+    no_change()
+    time.sleep(1)
+    kept(read_file())
+    ask_app()
+
+
+@step
+def every_value() -> None:
+    calm()
+    for values in series():
+        for value in values:
+            follow(value)
+
+
+@step
+def there_and_back() -> None:
+    for value in new_value(), puts[-1].body:
+        put(value)
+        file_follows(WITHOUT_APP_LIMIT)
 
 
 def change_until_loaded() -> None:

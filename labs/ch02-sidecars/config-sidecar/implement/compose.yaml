@@ -35,12 +35,13 @@ services:
     image: ddsctl/python
     init: true
     command: [python3, /checks/checks.py]
-    configs: [{source: checks, target: /checks/checks.py}]
+    configs: [{source: checks, target: /checks/checks.py}, {source: rules, target: /checks/rules.py}]
     volumes: [config:/data]
     tmpfs: [/tmp]
 
 configs:
   checks: {file: ./checks.py}
+  rules: {file: ./rules.py}
 
 volumes:
   config: {}

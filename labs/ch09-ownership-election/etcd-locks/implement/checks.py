@@ -7,13 +7,14 @@ import random
 import time
 from typing import Any
 
-from contract import pause, stage, stop_users, user
-from rules import CONTENDERS, FREE_WITHIN, LEASE, LOOK, owner_in
+from contract import Fault, pause, stage, stop_users, user
+from rules import CONTENDERS, FREE_WITHIN, LEASE, LOOK, not_yet, owner_in, requests
 from tester import WARM_UP_LIMIT, Call, History, call, expect, require, rng, rule, serve, step, together, until, warm
 
 KEY = base64.b64encode(b"locks/vault").decode()
 
 granted: dict[str, Call] = {}  # the call with which each contender last got the lock
+working: set[str] = set()  # the applications that believe that they own the lock
 
 
 def etcd(path: str, request: object) -> Any:
@@ -77,6 +78,7 @@ def acquire(name: str) -> None:
 
 @step
 def take() -> None:
+    not_yet.add(5)
     for _ in range(2):
         acquire("a")
         found = owner()
@@ -87,6 +89,7 @@ def take() -> None:
 
 @step
 def compete() -> None:
+    not_yet.add(5)
     history = History()
     for _ in range(8):
         tries = together(try_acquire, rng.sample(CONTENDERS, 3))
@@ -100,7 +103,9 @@ def compete() -> None:
 
 
 @step
+@rule(3)
 def take_over(name: str) -> None:
+    not_yet.add(5)
     begin = time.time()
     made = until(5, lambda: try_acquire(name), lambda made: made.ok)
     why = f"{name} still cannot get the lock, although its owner has been silent for {made.end - begin:.0f} s"
@@ -109,6 +114,7 @@ def take_over(name: str) -> None:
 
 @step
 def hold() -> None:
+    not_yet.add(5)
     history = History()
     acquire("a")
     history.add(granted["a"], 0, "acquire", "vault")
@@ -125,6 +131,7 @@ def hold() -> None:
 
 @step
 def late_write() -> None:
+    not_yet.clear()
     why = f"the vault cannot tell that a is the older owner: a has the token {token('a')}, and b has {token('b')}"
     require(token("b") > token("a"), why, granted["a"], granted["b"])
     new, old = (call("vault", "POST", f"/use?owner={name}&token={token(name)}") for name in ("b", "a"))
@@ -134,28 +141,62 @@ def late_write() -> None:
 
 @step
 def late_release() -> None:
+    not_yet.clear()
     late = release("a")
     third = try_acquire("c")
     why = "b and c both own the lock: a was no longer its owner, and has released it anyway"
     require(not third.ok, why, granted["a"], granted["b"], late, third)
 
 
+def faults_on_calls(since: float) -> list[Fault]:
+    return [f for f in stage.faults if f.kind == "request" and f.ended > since]
+
+
+def is_renewal(fault: Fault) -> bool:
+    return "keepalive" in fault.params.get("operation", "")
+
+
+def straggling() -> bool:
+    """Reports whether a slow release may still reach etcd. It can only do harm if the lock has an owner then."""
+    now = time.time()
+    return any(1 < now - r.start < FREE_WITHIN - 0.3 and (r.open or r.seconds > 1) for r in requests("/release"))
+
+
+def keeps_working(grant: Call, seconds: float) -> bool:
+    """Reports whether an owner goes on. It makes the call that a fault waits for, and stays to see the effect."""
+    now, faults = time.time(), faults_on_calls(grant.end)
+    if straggling():
+        return True
+    for fault in filter(is_renewal, faults):
+        return now < fault.ended + (0 if fault.params["action"].startswith("hold") else LEASE)
+    return now < grant.end + (min(seconds, 0.15) if faults else seconds)
+
+
 @user(len(CONTENDERS))
 def application(number: int, choices: random.Random) -> None:
-    def post(path: str) -> Call:
-        return call(CONTENDERS[number], "POST", path, timeout=20)  # longer than any fault, so that no request is left
+    name = CONTENDERS[number]
 
+    def post(path: str) -> Call:
+        return call(name, "POST", path, timeout=20)  # longer than any fault, so that no request is left
+
+    # A new fault should hit a call that takes or frees the lock, and not one of the many that are in vain.
+    while working and any(time.time() < f.active + 2.5 for f in faults_on_calls(time.time())):
+        time.sleep(0.05)
     grant = post("/acquire")
     if grant.ok:
-        pause(choices.choice([0.02, 0.05, 0.1, 0.3, 0.7]))
-        # Most turns are short, so that all kinds of calls are frequent. A long one shows whether the lease is renewed.
-        faults = stage.faults_on(f"{grant.to}->etcd", grant.end, time.time())
-        operations = [f.params.get("operation", "") for f in faults]
-        if any("keepalive" in operation for operation in operations) or not operations and choices.random() < 0.2:
-            pause(LEASE + 1.2)
-    if grant.ok or grant.status == 409 and choices.random() < 0.2:
+        working.add(name)
+        # The first turn is long enough to show how the program renews.
+        seconds = choices.choice([0.02, 0.1, 0.3, 0.7, LEASE + 1.2]) if granted else 1.3
+        granted[name] = grant
+        if choices.random() < 0.3 and not faults_on_calls(stage.began):
+            post("/acquire")
+        while keeps_working(grant, seconds) and pause(0.05):
+            pass
+        working.discard(name)
         post("/release")
-    pause(choices.uniform(0.1, 0.4))
+    elif grant.status == 409 and working and choices.random() < 0.2:
+        post("/release")
+    pause(0.1 if straggling() else choices.uniform(0.15, 0.4))
 
 
 @user()
@@ -164,18 +205,30 @@ def auditor(_: int, __: random.Random) -> None:
     pause(0.1)
 
 
+def lease_of_owner() -> dict[str, str]:
+    lease = etcd("kv/range", {"key": KEY}).get("kvs", [{}])[0].get("lease")
+    return dict(etcd("lease/timetolive", {"ID": lease})) if lease else {}
+
+
 @step
 def calm() -> None:
     stop_users(after=FREE_WITHIN)
     with rule(3):
         last = until(3 * FREE_WITHIN, look, lambda made: made.ok and not owner_in(made))
         require(last.ok and not owner_in(last), "no application uses the lock any more, but it is not free", last)
-    for number, name in enumerate(rng.sample(CONTENDERS, len(CONTENDERS))):
-        acquire(name)
+    for name in rng.sample(CONTENDERS, len(CONTENDERS)):
+        tries = together(try_acquire, [name, name])
+        require(any(made.ok for made in tries), f"{name} did not take the lock, although it was free", *tries)
         try_acquire(name)
-        time.sleep(LEASE + 1 if number == 0 else 0)
+        with rule(3):
+            seconds = int(lease_of_owner().get("grantedTTL", LEASE))
+            require(seconds == LEASE, f"{name} uses a lease of {seconds} s", granted[name])
+        time.sleep(LEASE / 2 + 0.1)
+        if "TTL" not in lease_of_owner():  # less than a second is left, so it has not been renewed yet
+            time.sleep(LEASE)
         look()
         release(name)
+        look()
 
 
 def lock_and_unlock() -> None:

@@ -19,6 +19,7 @@ implement:
       calls:
         - {link: "[abc]->etcd", kinds: [lose-response, error, hold-request, kill-after]}
         - {link: "[abc]->etcd", operation: "POST /v3/kv/*", kinds: [hold-response, pieces], hold: 2200ms}
+        - {link: "[abc]->etcd", operation: POST /v3/lease/keepalive, kinds: [hold-request]}
     schedule:
       stage: at-once
       faults:
@@ -167,7 +168,7 @@ exercises:
     do:
       checks:
         - &calm
-          text: all rules hold, and afterwards each contender can use the lock
+          text: all rules hold, and afterwards each contender can use the lock (rule 7)
           command: {node: tester, run: [check, calm], timeout: 60s}
     hints:
       - text: Go through your calls to etcd. What happens if this one fails, or arrives after your lease has expired?

@@ -3,6 +3,7 @@
 import base64
 import itertools
 import json
+from bisect import bisect
 from dataclasses import dataclass
 
 from contract import DEADLY, always, stage
@@ -13,6 +14,8 @@ LOOK = "get locks/vault"  # the label of the tester's calls to etcd
 LEASE = 2  # seconds
 FREE_WITHIN = 4
 
+not_yet: set[int] = set()  # the rules that only a later stage introduces
+
 
 def owner_in(look: Call) -> str:
     found = json.loads(look.body).get("kvs", [{}])
@@ -21,6 +24,13 @@ def owner_in(look: Call) -> str:
 
 def looks() -> list[tuple[Call, str]]:
     return [(look, owner_in(look)) for look in stage.to("etcd") if look.request == LOOK and look.ok]
+
+
+def last_trouble(moment: float) -> float:
+    """Returns when etcd last failed the tester, or was slow. It needs some time to start after a fault has ended."""
+    seen = (made for made in reversed(stage.calls) if made.request == LOOK and made.start < moment)
+    ends = ((made, end_of(made)) for made in seen)
+    return next((end for made, end in ends if end - made.start > 0.5 or not made.ok and not made.open), 0)
 
 
 def requests(path: str) -> list[Call]:
@@ -49,12 +59,17 @@ class Tenure:
             return start
         faults = stage.faults_on(f"{self.name}->etcd", start - 1, end)
         renewals = [f for f in faults if "keepalive" in f.params.get("operation", "")]
-        return min([end, *(f.began for f in faults if f.kind not in ("request", "delay") or f in renewals[1:])])
+        risks = [f.began for f in faults if f.kind not in ("request", "delay") or f in renewals[1:]]
+        stalls = [until - length for until, length in stage.waits if length > LEASE / 4 and until > start]
+        return min([end, *risks, *stalls])
 
     def possible_until(self) -> float:
         end = end_of(self.release) if self.release else stage.now
         deaths = stage.faults_on(self.name, self.grant.end, end, *DEADLY)
         return min([end, *(f.active for f in deaths if f.active > self.grant.start)])
+
+    def covers(self, made: Call) -> bool:
+        return self.grant.end < made.start < self.possible_until()
 
 
 def tenures() -> list[Tenure]:
@@ -80,6 +95,8 @@ def responses() -> None:
         if stage.faults_on(made.to, made.start, made.end):
             continue
         healthy = not stage.faults_on(f"{made.to}->etcd", made.start - FREE_WITHIN, made.end)
+        if healthy and (made.status >= 500 or made.seconds > 1):
+            healthy = last_trouble(made.end) < made.start - FREE_WITHIN
         if healthy or made.status < 500:
             expect(made, *((200, 409) if made.request == "POST /acquire" else (200,)))
         if stage.late(made.start, made.end, 1 if healthy else 5):
@@ -95,16 +112,46 @@ def failures_are_no_answers() -> None:
                 continue
             own = (sent for sent in stage.sent if sent.by == made.to and made.start < sent.start < made.end)
             knows = any(sent.ok and "/v3/kv/" in sent.request for sent in own)
-            owns = any(t.name == made.to and t.grant.end < made.start < t.possible_until() for t in held)
+            owns = any(t.name == made.to and t.covers(made) for t in held)
             why = f"etcd has failed and said nothing about the lock, but {made.to} answered with {made.status}"
             require(knows or owns or made.status not in (200, 409), why, made, failed)
+
+
+@always(7)
+def a_free_lock_is_granted() -> None:
+    seen, held = [look for look, name in looks() if not name], tenures()
+    for made in (made for made in stage.to(*CONTENDERS) if made.status == 409 and made.seconds < LEASE):
+        first = bisect(seen, made.start, key=lambda look: look.end) - 1
+        last = bisect(seen, made.end, key=lambda look: look.start)
+        if first < 0 or last == len(seen):
+            continue
+        before, after = (look.field("header", dict)["revision"] for look in (seen[first], seen[last]))
+        # A contender needs some time to notice that it has lost the lock.
+        if before == after and not any(t.name == made.to and t.covers(made) for t in held):
+            fail(f"the lock was free all the time, but {made.to} answered with 409", seen[first], made)
+
+
+@always(1)
+def a_release_frees_it() -> None:
+    seen, tries = looks(), requests("/acquire")
+    for t in tenures():
+        freed = t.release
+        if not freed or freed.open or not freed.ok or stage.faults_on(t.name, t.grant.start, freed.end, *DEADLY):
+            continue
+        index = bisect(seen, freed.end, key=lambda entry: entry[0].start)
+        for look in (look for look, name in seen[index : index + 1] if name == t.name):
+            recent = (
+                a for a in tries if a.to == t.name and freed.start - FREE_WITHIN < end_of(a) and a.start < look.end
+            )
+            if not any(a.start > freed.start or a.status not in (200, 409) for a in recent):
+                fail(f"{t.name} has answered a release with 200, but etcd still names it", t.grant, freed, look)
 
 
 @always(6)
 def not_taken_away() -> None:
     for t, look, _ in losses():
         if look.start - t.grant.start < LEASE:  # too early for an expiry
-            others = [r for r in requests("/release") if r.to != t.name and 0 < look.end - r.start < FREE_WITHIN]
+            others = [r for r in requests("/release") if 0 < look.end - r.start < FREE_WITHIN]
             guilty = [r for r in others if not r.ok] or [r for r in others if r.end > t.grant.start]
             if guilty:
                 fail(f"a release by {guilty[-1].to} has taken the lock away from {t.name}", guilty[-1], t.grant, look)
@@ -149,7 +196,7 @@ def the_lock_is_freed() -> None:
 
 @always(5)
 def tokens_grow() -> None:
-    for old, new in itertools.pairwise(t.grant for t in tenures()):
+    for old, new in itertools.pairwise(t.grant for t in tenures() if 5 not in not_yet):
         before, after = old.field("token", int), new.field("token", int)
         why = f"{new.to} got the token {after} after {old.to} had got {before}"
         require(after > before or new.start < old.end and after != before, why, old, new)

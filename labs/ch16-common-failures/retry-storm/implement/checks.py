@@ -1,73 +1,57 @@
 """The users of the shop."""
 
+import itertools
 import json
+import random
 import time
-from dataclasses import dataclass
-from itertools import pairwise
+from http import HTTPStatus
 from statistics import mean
-from typing import Any
 
-from tester import WARM_UP_LIMIT, Call, call, expect, require, rng, serve, step, together, until, warm
+from contract import pause, stage, stop_users, user
+from rules import EARNED, LIMITS, LONGEST, MAX_ATTEMPTS, MAX_BUDGET, RECOVERY, TIMEOUT, TURN, Visit, stock, visited
+from scripted import CLOSE, CLOSE_IN_BODY, FOLDER, HANG, HANG_IN_BODY, Answer, any_answer
+from tester import WARM_UP_LIMIT, call, expect, require, rng, rule, serve, step, together, until, warm
 
-MAX_ATTEMPTS = 4
-LIMITS = [0.2, 0.4, 0.8]  # of the pauses, in seconds
-MAX_BUDGET = 100
 CROWD = 24  # requests whose pauses are compared; the budget must pay for three retries of each
+MAX_OPEN = 100
+VALID = [200, 200, 200, 202, 400, 403, 404, 409, 429]
+FAILURES = [500, 501, 502, 503, 504, 507]
+PATHS = ["/items/{}", "/items/{}", "/items/{}/", "/items/a%2Fb%20{}", "/items/Gr%C3%BC%25+{}", "/shelves/7/items/{}"]
+
+items = itertools.count(10_000)
 
 
-@dataclass
-class Visit:
-    """The request of a user, and the attempts that stock has seen for it."""
-
-    request: Call
-    attempts: list[Call]
-
-    @property
-    def calls(self) -> list[Call]:
-        return [self.request, *self.attempts[: MAX_ATTEMPTS + 1]]
-
-    @property
-    def pauses(self) -> list[float]:
-        return [retry.start - failed.end for failed, retry in pairwise(self.attempts)]
+def play(path: str, answers: list[Answer], crowd: int = 1, timeout: float = LONGEST + 2) -> Visit:
+    """Requests a path. Its attempts get the answers, of which the last one is repeated."""
+    plan = stock.plan(f"GET {path}", answers)
+    seen = Visit(call("shop", "GET", path, timeout=timeout), plan.arrivals, crowd)
+    stock.catch_up()
+    visited.append(seen)
+    return seen
 
 
-def plan(paths: dict[str, list[str]], down: bool = False) -> None:
-    expect(call("stock", "POST", "/plan", {"down": down, "paths": paths}), 200)
+def answer_for(outcome: str, item: int) -> Answer:
+    if outcome in ("200", "slow"):
+        return Answer(200, json.dumps({"item": str(item), "count": item * 37 % 100}), 0.5 * (outcome == "slow"))
+    if outcome in ("hang", "close"):
+        return HANG if outcome == "hang" else CLOSE
+    return Answer(int(outcome), json.dumps({"error": HTTPStatus(int(outcome)).phrase.lower()}))
 
 
-def new_paths(count: int) -> list[str]:
-    return [f"/items/{number}" for number in rng.sample(range(10_000, 100_000), count)]
-
-
-def get(path: str) -> Call:
-    return call("shop", "GET", path, timeout=5)
-
-
-def as_call(path: str, attempt: dict[str, Any]) -> Call:
-    seconds = (attempt["end"] or time.time()) - attempt["start"]
-    made = Call("shop", "stock", f"GET {path}", attempt["start"], seconds, attempt["status"], attempt["body"])
-    made.note = "" if made.ok or not made.body else made.field("error", str)
-    made.error = {"hang": "no response", "close": "connection closed"}.get(attempt["outcome"], "")
-    return made
+def visit(*outcomes: str, crowd: int = 1) -> Visit:
+    """Requests a new item. stock treats the first attempts as the outcomes say."""
+    item = next(items)
+    seen = play(f"/items/{item}", [answer_for(outcome, item) for outcome in (*outcomes, "200")], crowd, timeout=5)
+    if not seen.attempts and seen.request.status != 503:
+        expect(seen.request, 200)
+    with rule(1):
+        why = f"the shop answered {seen.request.request} without asking stock for this path"
+        require(seen.attempts, why, seen.request)
+    return seen
 
 
 def visit_together(count: int, *outcomes: str) -> list[Visit]:
-    """Requests several items at once. stock treats the first attempts for each as the outcomes say."""
-    paths = new_paths(count)
-    plan({path: list(outcomes) for path in paths})
-    requests = together(get, paths, count)
-    seen = json.loads(expect(call("stock", "GET", "/attempts"), 200).body)
-    visits = []
-    for path, request in zip(paths, requests, strict=True):
-        if path not in seen and request.status != 503:
-            expect(request, 200)
-        require(path in seen, f"the shop answered {request.request} without asking stock for this path", request)
-        visits.append(Visit(request, [as_call(path, attempt) for attempt in seen[path]]))
-    return visits
-
-
-def visit(*outcomes: str) -> Visit:
-    return visit_together(1, *outcomes)[0]
+    return together(lambda _: visit(*outcomes, crowd=count), range(count), count)
 
 
 def require_response(seen: Visit, status: int) -> None:
@@ -76,10 +60,11 @@ def require_response(seen: Visit, status: int) -> None:
         why = f"the shop asked again after a {attempt.status}, although stock had given a valid response"
         require(not 0 < attempt.status < 500, why, *seen.calls)
     expect(seen.request, status, before=seen.attempts)
-    same = seen.request.body.strip() == seen.attempts[-1].body
+    same = seen.request.body == seen.attempts[-1].body
     require(same, "the user got another body than the one that stock has sent", *seen.calls)
 
 
+@rule(3)
 def require_hidden(seen: Visit, failure: str) -> None:
     why = f"the shop gave up after {failure}, although the next attempt would have succeeded"
     if seen.request.error:
@@ -96,15 +81,13 @@ def crowd() -> list[Visit]:
 
 
 def browse(count: int) -> None:
-    plan({})
-    for made in together(get, new_paths(count), 4):
-        expect(made, 200)
+    together(lambda _: expect(visit(crowd=4).request, 200), range(count), 4)
 
 
 @step
 def reset() -> None:
-    until(5, lambda: call("stock", "GET", "/attempts").ok)
-    plan({})
+    until(5, lambda: call("stock", "GET", "/items/1").status)
+    stock.reset()
 
 
 @step
@@ -124,7 +107,8 @@ def retry() -> None:
     require_hidden(visit("close"), "a closed connection")
     seen = visit("hang")
     waited = (seen.attempts[1].start if seen.pauses else seen.request.end) - seen.attempts[0].start
-    require(waited < 2.5, f"an attempt hangs, and the shop waited for it for {waited:.1f} s", *seen.calls)
+    with rule(2):
+        require(waited < 2.5, f"an attempt hangs, and the shop waited for it for {waited:.1f} s", *seen.calls)
     require_hidden(seen, "an attempt without a response")
     seen = visit("500", "503", "500")
     require_hidden(seen, f"attempt {len(seen.attempts)} of {MAX_ATTEMPTS}")
@@ -138,8 +122,10 @@ def refrain() -> None:
     require(patient, "the shop did not wait for a response that took only 0.5 s", *seen.calls)
     seen = visit(*["500"] * 8)
     why = f"stock keeps failing, and the shop made {len(seen.attempts)} attempts for one request"
-    require(len(seen.attempts) <= MAX_ATTEMPTS, why, *seen.calls)
-    expect(seen.request, 503, before=seen.attempts)
+    with rule(3):
+        require(len(seen.attempts) <= MAX_ATTEMPTS, why, *seen.calls)
+    with rule(8):
+        expect(seen.request, 503, before=seen.attempts)
 
 
 @step
@@ -170,7 +156,7 @@ def jitter() -> None:
 
 @step
 def outage() -> None:
-    plan({}, down=True)
+    (FOLDER / "down").touch()
 
 
 @step
@@ -194,6 +180,95 @@ def refill() -> None:
         why = f"the outage is over and {good} requests have succeeded, but the shop still gives up after one attempt"
         require(len(seen.attempts) > 1, why, *seen.calls)
         require_response(seen, 200)
+
+
+def any_path(choices: random.Random) -> str:
+    return choices.choice(PATHS).format(next(items))
+
+
+def success(choices: random.Random, delay: float = 0) -> Answer:
+    return any_answer(choices, choices.choice(VALID), delay)
+
+
+def failures(choices: random.Random, count: int, *others: Answer) -> list[Answer]:
+    return [choices.choice([any_answer(choices, choices.choice(FAILURES)), *others]) for _ in range(count)]
+
+
+def play_together(scripts: list[list[Answer]]) -> list[Visit]:
+    paths = [any_path(rng) for _ in scripts]
+
+    def join(number: int) -> Visit:
+        time.sleep(number * TURN)
+        return play(paths[number], scripts[number], len(scripts))
+
+    return together(join, range(len(scripts)), len(scripts))
+
+
+@user(6)
+def customer(_: int, choices: random.Random) -> None:
+    path = any_path(choices)
+    for _ in range(3):
+        count = choices.choice([1, 1, 2, 3, MAX_ATTEMPTS]) if choices.random() < 0.2 else 0
+        flaws = choices.choice([[], [CLOSE, CLOSE_IN_BODY], [HANG, HANG_IN_BODY]])
+        seen = play(path, [*failures(choices, count, *flaws), success(choices)], crowd=6)
+        if not pause(choices.uniform(0.05, 0.3)) or not seen.clear:  # then an attempt can still be on its way
+            return
+
+
+def earn(retries: int) -> None:
+    browse(round(retries / EARNED))
+
+
+def use_up() -> None:
+    """Lets single requests fail, which shows to a tenth when the budget pays for a retry."""
+    for _ in range(25):
+        play(any_path(rng), failures(rng, 1))
+
+
+@rule(1)
+def same_path() -> None:
+    """Comes last: the rules cannot tell whose attempts these are, and stop following the budget."""
+    path, count = any_path(rng), 4
+    plan = stock.plan(f"GET {path}", [Answer(503, delay=0.1)])
+    calls = together(lambda _: call("shop", "GET", path, timeout=LONGEST), range(count))
+    stock.catch_up()
+    why = f"{count} failing requests for the same path got {len(plan.arrivals)} attempts, not {MAX_ATTEMPTS} each"
+    stalled = stage.waited(calls[0].start, time.time()) > TIMEOUT / 2
+    require(len(plan.arrivals) == count * MAX_ATTEMPTS or stalled, why, *calls)
+
+
+@step
+def every_way() -> None:
+    stop_users()
+    earn(MAX_BUDGET + 5)
+    timeouts = [[hang, success(rng)] for hang in [HANG, HANG_IN_BODY, success(rng, 1.3 * TIMEOUT)] * 6]
+    play_together([*timeouts, [HANG], [HANG, HANG, HANG, success(rng, 0.7)]])
+    play_together([[*failures(rng, 3, CLOSE_IN_BODY), success(rng)] for _ in range(CROWD)])
+    use_up()
+    for _ in range(2):  # many third pauses, to judge their distribution
+        earn(80)
+        play_together([[*failures(rng, rng.choice([3, 4])), success(rng)] for _ in range(26)])
+    play_together([[HANG, success(rng, 0.5)] for _ in range(MAX_OPEN)])
+    for answer in CLOSE_IN_BODY, *(any_answer(rng, status) for status in VALID * 3):
+        play(any_path(rng), [answer])
+    use_up()
+    earn(26)
+    same_path()
+
+
+@step
+def refused() -> None:
+    calls = together(lambda _: expect(call("shop", "GET", any_path(rng), timeout=LONGEST), 503), range(4))
+    why = "stock refuses connections, and the shop gave up at once, although its budget pays for retries"
+    require(any(made.seconds > LIMITS[0] for made in calls), why, *calls)
+
+
+@step
+def calm() -> None:
+    stop_users(after=RECOVERY)
+    earn(10)
+    play_together([[*failures(rng, count, CLOSE_IN_BODY), success(rng)] for count in range(MAX_ATTEMPTS + 1)])
+    play_together([[success(rng, 0.6)] for _ in range(MAX_OPEN)])
 
 
 if __name__ == "__main__":

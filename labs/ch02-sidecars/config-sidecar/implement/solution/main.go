@@ -57,12 +57,12 @@ func readKey() ([]byte, error) {
 
 // loaded is the value that the application has loaded, or nil if that is unknown. The file cannot tell: the last run may have died
 // before its reload.
-var loaded []byte
+var loaded *[]byte
 
 // update brings the file and the application up to date with the key.
 func update() error {
 	value, err := readKey()
-	if err != nil || bytes.Equal(value, loaded) {
+	if err != nil || loaded != nil && bytes.Equal(value, *loaded) {
 		return err
 	}
 	loaded = nil // unknown until all steps have succeeded
@@ -78,7 +78,7 @@ func update() error {
 	if err != nil {
 		return err
 	}
-	loaded = value
+	loaded = &value
 	return body.Close()
 }
 

@@ -22,7 +22,7 @@ public class Main {
     static byte[] readKey() throws IOException {
         Object response = Json.parse(post("http://etcd:2379/v3/kv/range", Json.write(Map.of("key", KEY))));
         String value = Json.get(response, "kvs", 0, "value");
-        return Base64.getDecoder().decode(value);
+        return Base64.getDecoder().decode(value == null ? "" : value);
     }
 
     public static void main(String[] args) throws Exception {

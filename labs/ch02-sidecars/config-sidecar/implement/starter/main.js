@@ -16,7 +16,7 @@ async function post(url, body) {
 
 async function readKey() {
   const response = JSON.parse(await post("http://etcd:2379/v3/kv/range", { key: KEY }));
-  return Buffer.from(response.kvs[0].value, "base64");
+  return Buffer.from(response.kvs[0].value ?? "", "base64");
 }
 
 async function main() {

@@ -24,7 +24,7 @@ def post(host: str, path: str, request: object = None) -> Iterator[http.client.H
 
 def read_key() -> bytes:
     with post("etcd:2379", "/v3/kv/range", {"key": KEY}) as response:
-        return base64.b64decode(json.load(response)["kvs"][0]["value"])
+        return base64.b64decode(json.load(response)["kvs"][0].get("value", ""))
 
 
 print("the key contains", read_key())

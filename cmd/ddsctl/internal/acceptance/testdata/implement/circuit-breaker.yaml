@@ -27,3 +27,14 @@ wrong:
       - old: "if self.failures >= THRESHOLD:\n                self.pause_ends"
         new: "if self.failures == THRESHOLD:\n                self.pause_ends"
     says: a payment reached payments only .* s after a probe had failed
+  - stage: every-call
+    mistake: a slow success that began earlier closes the open breaker
+    replace:
+      - {old: 'elif self.failures >= THRESHOLD:', new: 'elif failed and self.failures >= THRESHOLD:'}
+    says: a payment went through only .* s after 5 failures in a row
+  - stage: at-once
+    mistake: it looks up the address of payments only once
+    replace:
+      - {old: 'HTTPConnection("payments",', new: 'HTTPConnection(ADDRESS,'}
+      - {old: 'TIMEOUT = 1', new: "import socket\nADDRESS = socket.gethostbyname('payments')\nTIMEOUT = 1"}
+    says: payments works, but a payment never reached it

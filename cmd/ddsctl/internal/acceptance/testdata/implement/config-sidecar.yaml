@@ -27,3 +27,14 @@ wrong:
     replace:
       - {old: 'loaded = None  # unknown', new: 'loaded = value  # unknown'}
     says: 5 s after the partition ended, the file has .*, but the app uses
+  - stage: every-call
+    mistake: after a failed reload, it believes that the file still has the loaded value
+    replace:
+      - {old: 'loaded = None  # unknown', new: 'pass  # unknown'}
+    says: s after .*, /data/app.conf (contains|differs|is empty)
+  - stage: at-once
+    mistake: it looks up each address only once
+    replace:
+      - {old: 'HTTPConnection(host,', new: 'HTTPConnection(lookup(host[:-5]) + host[-5:],'}
+      - {old: 'import time', new: "import functools, socket, time\nlookup = functools.cache(socket.gethostbyname)"}
+    says: s after the (last failure ended|key changed)

@@ -50,7 +50,7 @@ wrong:
     mistake: an owner that asks again forgets its lease
     replace:
       - {old: '    new = etcd("lease/grant"', new: '    lease = new = etcd("lease/grant"'}
-    says: has lost the lock after|did not take the lock
+    says: has lost the lock after|got the lock while|etcd still names|did not take the lock
   - stage: at-once
     mistake: it looks up the address of etcd only once
     replace:

@@ -25,3 +25,14 @@ wrong:
     replace:
       - {old: 'budget.earn()', new: 'pass'}
     says: the shop still gives up after one attempt
+  - stage: every-call
+    mistake: the last failure takes from the budget, although no retry follows
+    replace:
+      - {old: 'attempt == MAX_ATTEMPTS or not budget.spend()', new: 'not budget.spend() or attempt == MAX_ATTEMPTS'}
+    says: the shop gave up after attempt \d, although its budget was at least
+  - stage: at-once
+    mistake: it looks up the address of stock only once
+    replace:
+      - {old: 'HTTPConnection("stock",', new: 'HTTPConnection(ADDRESS,'}
+      - {old: 'TIMEOUT = 1', new: "import socket\nADDRESS = socket.gethostbyname('stock')\nTIMEOUT = 1"}
+    says: without asking stock for this path|no response within
