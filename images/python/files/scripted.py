@@ -3,8 +3,10 @@
 The two share the volume /data, so plans and records do not depend on the network, and survive a kill.
 """
 
+import bisect
 import contextlib
 import hashlib
+import http.client
 import itertools
 import json
 import random
@@ -16,10 +18,12 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Literal
 
-from tester import Call
+from contract import stage
+from tester import Call, fail, observers
 
 FOLDER = Path("/data")
 RECORDS = FOLDER / "records"
+QUICK = 0.05  # seconds in which the neighbour answers unless the machine is busy
 
 
 @dataclass(frozen=True)
@@ -61,6 +65,18 @@ class Plan:
     arrivals: list[Arrival] = field(default_factory=list)
 
 
+class Delays:
+    """Fails the stage at the second delay of a kind. A single one, or several together, can be the machine's fault."""
+
+    def __init__(self) -> None:
+        self._first: Call | None = None
+
+    def add(self, why: str, request: Call, *calls: Call) -> None:
+        self._first = self._first or request
+        if request.start > self._first.end:
+            fail(why, request, *calls)
+
+
 def _file(request: str, body: bytes) -> Path:
     return FOLDER / hashlib.sha256(request.encode() + b"\n" + body).hexdigest()
 
@@ -78,6 +94,21 @@ class Neighbour:
         for path in FOLDER.iterdir():
             path.unlink()
         RECORDS.touch()
+        threading.Thread(target=self._measure_waits, daemon=True).start()
+
+    def _measure_waits(self) -> None:
+        """Adds to the stage's slack if the way to the neighbour is slow, such as the engine's name server."""
+        while True:
+            time.sleep(2 * QUICK)
+            if not observers:
+                continue
+            start, connection = time.time(), http.client.HTTPConnection(self._name, 8080, timeout=3)
+            with contextlib.closing(connection), contextlib.suppress(OSError, http.client.HTTPException):
+                connection.request("GET", "/healthz")
+                connection.getresponse().read()
+            end = time.time()
+            if end - start > QUICK and not stage.faults_on(self._name, start, end):
+                bisect.insort(stage.waits, (end, end - start))
 
     def plan(self, request: str, answers: list[Answer], body: str = "") -> Plan:
         """Sets the answers to a request such as "GET /items/17" with exactly this body."""

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 
-from contract import pause, stop_users, user
+from contract import pause, stage, stop_users, user
 from rules import PAUSE, RECOVERY, THRESHOLD, TIMEOUT, plans, service
 from scripted import CLOSE, CLOSE_IN_BODY, HANG, HANG_IN_BODY, Answer, any_answer
 from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, rule, serve, step, together, until, warm
@@ -316,9 +316,8 @@ class Shop:
         slow.result()
         for status in SUCCESSES:
             self.almost_open(any_answer(self.choices, status))
-        self.together([self.success(0.7) for _ in range(MAX_OPEN)])
-        for _ in range(5):
-            self.together([self.success() for _ in range(MAX_OPEN)])
+        for delay in 0.7, 0, 0, 0, 0, 0.7:
+            self.together([self.success(delay) for _ in range(MAX_OPEN)])
 
     def episodes(self) -> list[Callable[[], None]]:
         """Returns the episodes in a random order. Each begins and ends with a closed breaker."""
@@ -331,11 +330,12 @@ class Shop:
 def shopper(_: int, choices: random.Random) -> None:
     shop = Shop(choices, pause)
     for episode in shop.episodes():
-        for _ in range(8):  # ordinary payments, so that it is an outage that opens the breaker
+        for _ in range(12):  # ordinary payments, so that it is an outage that opens the breaker
             if not pause(0.2):
                 return
             shop.together([shop.success() for _ in range(choices.randint(1, MAX_OPEN))])
-        episode()
+        if not any(fault.kind == "request" for fault in stage.faults):  # such a fault waits for a call
+            episode()
 
 
 def closed_shop() -> Shop:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import NoReturn
 
 from contract import DEADLY, always, stage
-from scripted import Arrival, Neighbour, Plan
+from scripted import Arrival, Delays, Neighbour, Plan
 from tester import Call, expect, fail, require, rule
 
 THRESHOLD = 5  # failures in a row
@@ -103,6 +103,7 @@ def responses() -> None:
 
 @always(8)
 def nothing_waits() -> None:
+    forwards, answers = Delays(), Delays()
     for p in payments():
         made = p.made
         if stage.cold(made.to, made.start, made.end):
@@ -114,11 +115,11 @@ def nothing_waits() -> None:
         else:
             arrival = p.arrivals[0]
             waited = arrival.start - made.start
-            why = f"a payment waited for {waited:.1f} s before it was forwarded"
-            require(not stage.late(made.start, arrival.start, AT_ONCE), why, made, arrival)
+            if stage.late(made.start, arrival.start, AT_ONCE):
+                forwards.add(f"a payment waited for {waited:.1f} s before it was forwarded", made, arrival)
             limit = waited + AT_ONCE + (TIMEOUT if made.status == 504 else arrival.seconds)
-        why = f"the shop waited for {made.seconds:.1f} s for its {made.status}"
-        require(not stage.late(made.start, made.end, limit), why, *p.arrivals, made)
+        if stage.late(made.start, made.end, limit):
+            answers.add(f"the shop waited for {made.seconds:.1f} s for its {made.status}", made, *p.arrivals)
 
 
 @dataclass(frozen=True)

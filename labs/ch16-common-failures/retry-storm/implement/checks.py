@@ -241,6 +241,7 @@ def same_path() -> None:
 def every_way() -> None:
     stop_users()
     earn(MAX_BUDGET + 5)
+    play(any_path(rng), failures(rng, 1))  # below its cap, the budget does not depend on the order of a crowd
     timeouts = [[hang, success(rng)] for hang in [HANG, HANG_IN_BODY, success(rng, 1.3 * TIMEOUT)] * 6]
     play_together([*timeouts, [HANG], [HANG, HANG, HANG, success(rng, 0.7)]])
     play_together([[*failures(rng, 3, CLOSE_IN_BODY), success(rng)] for _ in range(CROWD)])
@@ -248,7 +249,8 @@ def every_way() -> None:
     for _ in range(2):  # many third pauses, to judge their distribution
         earn(80)
         play_together([[*failures(rng, rng.choice([3, 4])), success(rng)] for _ in range(26)])
-    play_together([[HANG, success(rng, 0.5)] for _ in range(MAX_OPEN)])
+    for _ in range(2):
+        play_together([[HANG, success(rng)] for _ in range(MAX_OPEN)])
     for answer in CLOSE_IN_BODY, *(any_answer(rng, status) for status in VALID * 3):
         play(any_path(rng), [answer])
     use_up()

@@ -8,7 +8,7 @@ from functools import cached_property
 from itertools import pairwise
 
 from contract import DEADLY, always, stage
-from scripted import CLOSE, Arrival, Neighbour
+from scripted import CLOSE, Arrival, Delays, Neighbour
 from tester import Call, expect, fail, require, rule
 
 MAX_ATTEMPTS = 4
@@ -81,6 +81,7 @@ def clear_visits() -> list[Visit]:
 
 @always(8)
 def responses() -> None:
+    delays = Delays()
     for v in list(visited):
         made = v.request
         if stage.faults_on("shop", made.start, made.end):
@@ -96,14 +97,19 @@ def responses() -> None:
         require(same or made.status == 503, "the user got another status or body than stock has sent", *v.calls)
         require(not v.late(made.start, made.end, LONGEST), f"a user waited for {made.seconds:.1f} s", *v.calls)
         if v.clear and v.late(over := v.over_by(v.attempts[-1]), made.end, AT_ONCE):
-            fail(f"the user got the response only {made.end - over:.1f} s after the last attempt was over", *v.calls)
+            delays.add(
+                f"the user got the response only {made.end - over:.1f} s after the last attempt was over", *v.calls
+            )
 
 
 @always(1)
 def first_attempt_at_once() -> None:
+    delays = Delays()
     for v in clear_visits():
         if v.late(v.request.start, v.attempts[0].start, AT_ONCE):
-            fail(f"a request waited for {v.attempts[0].start - v.request.start:.1f} s for its first attempt", *v.calls)
+            delays.add(
+                f"a request waited for {v.attempts[0].start - v.request.start:.1f} s for its first attempt", *v.calls
+            )
 
 
 @always(2)
@@ -159,11 +165,13 @@ def no_accident(hits: int, total: int, chance: float) -> bool:
 
 @always(4)
 def pauses_fit_their_limits() -> None:
+    delays = Delays()
     for v in clear_visits():
+        way = v.attempts[0].start - v.request.start  # a retry may need as long to reach stock
         for (failed, retry), limit in zip(pairwise(v.attempts), LIMITS, strict=False):
-            if v.late(v.over_by(failed), retry.start, limit + AT_ONCE / 3):
+            if v.late(v.over_by(failed), retry.start, limit + 2 * way):
                 why = f"a retry came {retry.start - v.over_by(failed):.1f} s after the attempt before it had failed"
-                fail(f"{why}, but the limit of this pause is {limit} s", v.request, failed, retry)
+                delays.add(f"{why}, but the limit of this pause is {limit} s", v.request, failed, retry)
     groups: dict[str, list[Pause]] = {}
     for p in pauses():
         cause = {"": "an error", "hang": "a timeout", "close": "a broken connection"}
