@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -23,14 +24,28 @@ import (
 type http1 struct {
 	*ordered
 	tunnel atomic.Bool // the server has switched to another protocol
+	held   bool        // a request was held
 }
 
 func newHTTP1(ctx context.Context, c *Connection) directions {
 	p := &http1{ordered: newOrdered(ctx, c)}
 	return directions{
-		requests:  func() error { return p.requests.run(p.request) },
+		requests:  p.passRequests,
 		responses: func() error { return p.responses.run(p.response) },
 	}
+}
+
+// passRequests passes all requests. If the caller has left during a hold, the server gets some time before it learns
+// that: many servers cancel a request whose connection ends, and it would never have its late effect.
+func (p *http1) passRequests() error {
+	err := p.requests.run(p.request)
+	deadline := time.Now().Add(lastWordsTimeout)
+	for p.held && !errors.Is(err, errBroken) && !p.calls.empty() && time.Now().Before(deadline) {
+		if stoppable.Sleep(p.ctx, time.Millisecond) != nil {
+			break
+		}
+	}
+	return err
 }
 
 // head is the first line and the headers of a message.
@@ -162,6 +177,7 @@ func (p *http1) request() error {
 	if c.hit.action() == wire.ActionError {
 		return p.answer(c.hit, method)
 	}
+	p.held = p.held || c.hit.action() == wire.ActionHoldRequest
 	if err := cmp.Or(p.holdRequest(c.hit), p.calls.send(c)); err != nil {
 		return err
 	}

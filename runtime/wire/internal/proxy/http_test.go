@@ -106,6 +106,27 @@ func TestEveryActionInHTTP(t *testing.T) {
 	})
 }
 
+func TestAHeldRequestIsNotCancelledBecauseItsCallerHasLeft(t *testing.T) {
+	cancelled := make(chan error, 1)
+	server := &http.Server{Handler: http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		time.Sleep(20 * time.Millisecond) // its work
+		cancelled <- r.Context().Err()
+	})}
+	listener := listen(t)
+	go server.Serve(listener)
+	t.Cleanup(func() { server.Close() })
+	l := newLink(t, "http", listener.Addr().String())
+	rule := l.inject(t, wire.RequestFault{Action: wire.ActionHoldRequest})
+
+	caller, err := net.Dial("tcp", l.address)
+	require.NoError(t, err)
+	fmt.Fprint(caller, "DELETE /lock HTTP/1.1\r\nHost: b\r\n\r\n")
+	awaitHeld(t, rule)
+	require.NoError(t, caller.Close())
+	rule.Heal()
+	require.NoError(t, <-cancelled)
+}
+
 func TestAnErrorHasTheGivenStatusAndBody(t *testing.T) {
 	inBothVersions(t, func(t *testing.T, protocol string) {
 		s := newWeb(t, protocol)
