@@ -159,7 +159,7 @@ def is_renewal(fault: Fault) -> bool:
 def straggling() -> bool:
     """Reports whether a slow release may still reach etcd. It can only do harm if the lock has an owner then."""
     now = time.time()
-    return any(1 < now - r.start < FREE_WITHIN - 0.3 and (r.open or r.seconds > 1) for r in requests("/release"))
+    return any(1 < now - r.start < FREE_WITHIN and (r.open or r.seconds > 1) for r in requests("/release"))
 
 
 def keeps_working(grant: Call, seconds: float) -> bool:

@@ -19,6 +19,8 @@ implement:
       calls:
         - {link: "[abc]->etcd", kinds: [lose-response, error, hold-request, kill-after]}
         - {link: "[abc]->etcd", operation: "POST /v3/kv/*", kinds: [hold-response, pieces], hold: 2200ms}
+        # The effect of these depends on what the others do meanwhile, so they get a second try.
+        - {link: "[abc]->etcd", operation: POST /v3/kv/deleterange, kinds: [hold-request], hold: 3300ms}
         - {link: "[abc]->etcd", operation: POST /v3/lease/keepalive, kinds: [hold-request]}
     schedule:
       stage: at-once
