@@ -1,11 +1,21 @@
 """The source of the login events, and the users with their phones."""
 
-import json
+import itertools
+import random
 import re
+import time
+from functools import partial
 
-from tester import WARM_UP_LIMIT, Call, call, expect, redis, require, rng, serve, step, together, until, warm
+from contract import pause, stop_users, user
+from rules import RECOVERY, VALID, phones
+from tester import WARM_UP_LIMIT, Call, call, expect, redis, require, rng, rule, serve, step, together, until, warm
 
 JSON = {"Content-Type": "application/json"}
+NAMES = ["ada-{}", "Ada-{}", "Zoë 李 {}", "ada-{}:1", 'o"neil+{}@example.org']
+AGE = """for _, key in ipairs(redis.call('KEYS', '*')) do
+  local left = redis.call('PTTL', key)
+  if left > 0 then redis.call('PEXPIRE', key, left - ARGV[1]) end
+end"""
 
 
 class Login:
@@ -17,15 +27,17 @@ class Login:
         self.calls: list[Call] = []
         self.earlier = earlier  # the number of messages that the phone has received before
         self.code = ""
+        self.began = time.time()
 
     def post(self, path: str, body: object, label: str) -> Call:
-        made = call("functions", "POST", path, body, headers=JSON, timeout=5, label=label)
+        made = call("functions", "POST", path, body, headers=JSON, timeout=8, label=label)
         self.calls.append(made)
         return made
 
     def deliver(self) -> Call:
         return self.post("/events/login", {"id": self.id, "user": self.user}, f"login {self.id} of {self.user}")
 
+    @rule(6)
     def deliver_until_done(self) -> None:
         first = len(self.calls)
         made = until(5, self.deliver, lambda made: made.ok)
@@ -33,8 +45,10 @@ class Login:
         self.require(made.ok, f"the event still fails after 5 s ({made.response}), although the gateway is healthy")
 
     def read_phone(self) -> tuple[list[object], Call]:
-        made = expect(call("sms", "GET", f"/sms?user={self.user}&limit=1000", label=f"read {self.user}'s phone"), 200)
-        return [record["data"]["code"] for record in json.loads(made.body)], made
+        phones.look()
+        made = phones.showing("")
+        made.request = f"read {self.user}'s phone"
+        return [message.data["code"] for message in phones.by("user").get(self.user, [])], made
 
     def receive(self, when: str) -> None:
         """Reads the code, and fails unless the login has caused exactly one message."""
@@ -45,12 +59,16 @@ class Login:
         self.require(codes, f"{self.user} got no message {when}, although the event was confirmed with 2xx")
         self.require(len(codes) == 1, f"{self.user} got {len(codes)} messages for one login {when}")
         self.code = codes[0] if isinstance(codes[0], str) else ""
-        self.require(re.fullmatch("[0-9]{6}", self.code), f"the code {codes[0]!r} is not a string of six digits")
+        with rule(1):
+            self.require(re.fullmatch("[0-9]{6}", self.code), f"the code {codes[0]!r} is not a string of six digits")
 
+    def attempt(self, code: str) -> Call:
+        return self.post("/verify", {"user": self.user, "code": code}, f"verify {code} for {self.user}")
+
+    @rule(6)
     def verify(self, code: str = "") -> bool:
         """Reports whether a code is accepted for this user. By default, it is the one from the message."""
-        code = code or self.code
-        made = self.post("/verify", {"user": self.user, "code": code}, f"verify {code} for {self.user}")
+        made = self.attempt(code or self.code)
         return expect(made, 200, 401, before=self.calls[-5:-1]).ok
 
     def finish(self, when: str) -> None:
@@ -63,12 +81,15 @@ class Login:
 
 users = ["ada", "alan", "barbara", "edsger", "grace", "leslie"]  # those who have not logged in yet
 pending: list[Login] = []  # from one step to the next
+numbers = itertools.count()
+finished: list[Login] = []  # whose users have left, with a used or an unused code
 
 
 def log_in(user: str, earlier: int = 0) -> Login:
     login = Login(user, earlier)
     made = login.deliver()
-    login.require(made.ok, f"a login failed ({made.response}); the contract asks for 2xx and a message with a code")
+    with rule(6):
+        login.require(made.ok, f"a login failed ({made.response}); the contract asks for 2xx and a message with a code")
     login.receive("while the gateway was healthy")
     return login
 
@@ -84,15 +105,12 @@ def await_program() -> None:
     )
 
 
-def behave(settings: str) -> Call:
-    return expect(call("sms", "POST", "/behave?" + settings), 200)
-
-
 @step
 def reset() -> None:
     await_gateway()
-    behave("errors=0&lose=0")
+    phones.behave("errors=0&lose=0&latency=0s")
     expect(call("sms", "POST", "/forget"), 200)
+    phones.look()
     redis("codes", "FLUSHALL")
     rng.shuffle(users)
 
@@ -178,9 +196,9 @@ def simultaneous() -> None:
 def deliver_during(settings: str, label: str) -> Login:
     """Delivers an event while the gateway misbehaves, and again afterwards if it has failed."""
     login = Login(users.pop())
-    begin = behave(settings)
+    begin = phones.behave(settings)
     made = login.deliver()
-    end = behave("errors=0&lose=0")
+    end = phones.behave("errors=0&lose=0")
     begin.request, end.request = label, "work normally again"
     begin.body = end.body = ""
     login.calls = [begin, made, end]
@@ -212,6 +230,104 @@ def after_down() -> None:
 @step
 def lost() -> None:
     deliver_during("lose=1", "send, but lose the response").finish("after the gateway's response was lost")
+
+
+def arrive(login: Login, choices: random.Random) -> bool:
+    """Delivers an event until it succeeds, and reports whether its code has arrived."""
+    known = [message.data["code"] for message in phones.by("user").get(login.user, [])]
+
+    def read() -> bool:
+        login.code = next((str(code) for code in login.read_phone()[0] if code not in known), "")
+        return bool(login.code)
+
+    while not any(made.ok for made in together(Login.deliver, [login] * choices.choice([1, 1, 1, 3]))):
+        if choices.random() < 0.2 and read():  # the message can arrive although the delivery fails
+            login.attempt(login.code)
+        if not pause(0.4):
+            pending.append(login)
+            return False
+    return read()
+
+
+def mistype(login: Login, choices: random.Random) -> None:
+    code = login.code
+    wrong = ["", "*", "used", "1", "null", "ü", code[1:], code[:5], "0" + code, code + "0", code[::-1]]
+    for typed in choices.sample(wrong, choices.choice([1, 1, 2, len(wrong)])):
+        login.attempt(typed)
+    Login(choices.choice([login.user.upper(), login.user[1:]])).attempt(code)
+
+
+@user(5)
+def visitor(_: int, choices: random.Random) -> None:
+    """Logs in up to three times. Between the logins, codes are typed and events are repeated in any order."""
+    number, form = divmod(next(numbers), len(NAMES))
+    logins: list[Login] = []
+    for _ in range(choices.randint(1, 3)):
+        login = Login(NAMES[form].format(number))
+        if not pause(choices.uniform(0.1, 0.6)) or not arrive(login, choices):
+            break
+        logins.append(login)
+        for action in choices.choices(["use", "repeat", "repeat", "mistype", "older", "both"], k=3):
+            some = choices.choice(logins)
+            if action == "use":
+                together(login.attempt, [login.code] * choices.choice([1, 3]))
+            elif action == "repeat":
+                some.deliver()
+            elif action == "mistype":
+                mistype(login, choices)
+            elif action == "older":
+                some.attempt(some.code)
+            else:
+                together(lambda act: act(), [partial(some.deliver), partial(login.attempt, login.code)])
+            pause(choices.uniform(0, 0.5))
+        if choices.random() < 0.5:
+            login.attempt(login.code)
+    finished.extend(logins)
+
+
+def come_back(login: Login, repeated: bool) -> None:
+    if time.time() < login.began + VALID - 10:
+        if repeated:
+            login.deliver()
+        login.attempt(login.code)
+
+
+@user()
+def latecomer(_: int, choices: random.Random) -> None:
+    if pause(0.3) and finished:
+        come_back(choices.choice(finished), choices.random() < 0.5)
+
+
+def log_in_twice_at_once() -> None:
+    first = Login(users.pop())
+    deliveries = together(Login.deliver, [first, Login(first.user)])
+    works = [first.verify(str(code)) for code in first.read_phone()[0]]
+    require(any(works), f"{first.user} has logged in twice at once, and no code works", *deliveries, *first.calls[1:])
+
+
+def outlast_a_minute() -> None:
+    used, unused = log_in(users.pop()), log_in(users.pop())
+    used.verify()
+    redis("codes", "EVAL", AGE, "0", str(int(1000 * (used.began + VALID - 5 - time.time()))))
+    unused.require(unused.verify(), f"{unused.user}'s code no longer works when the keys in Redis are 55 s old")
+    used.deliver()
+    with rule(4):
+        used.require(not used.verify(), "a used code works again when the keys in Redis are 55 s old")
+
+
+@step
+def calm() -> None:
+    stop_users(after=RECOVERY)
+    await_gateway()
+    for login in pending:
+        login.deliver_until_done()
+    for login in finished[::-1]:
+        come_back(login, repeated=False)
+    phones.behave("latency=600ms")
+    together(Login.deliver, [Login(f"crowd-{number}") for number in range(20)])
+    phones.behave("latency=0s")
+    log_in_twice_at_once()
+    outlast_a_minute()
 
 
 if __name__ == "__main__":

@@ -11,6 +11,26 @@ implement:
     - {node: tester, run: [check, reset], timeout: 20s}
   warm_up: {node: tester, run: [check, warm-up]}
   compare: {workload: wrong-codes, variant: original}
+  rules: {node: tester, run: [check, rules]}
+  search:
+    users: {node: tester, run: [check, users]}
+    sweep:
+      stage: every-call
+      calls:
+        - {link: functions->sms, kinds: [lose-response, pieces, kill-before, kill-after]}
+        - {link: functions->sms, kinds: [error], flags: [--status, "500"]}
+        - {link: functions->sms, kinds: [hold-response], hold: 6s}
+        - {link: functions->codes, kinds: [error, lose-response]}
+        - {link: functions->codes, operation: "*", kinds: [pieces, kill-after], times: 2}
+    schedule:
+      stage: at-once
+      faults:
+        - {inject: [request, functions->sms, --action, error], lasts: 6s}
+        - {inject: [kill, sms], lasts: 1s, new_address: true}
+        - {inject: [request, functions->codes, --action, lose-response, --probability, 20%], lasts: 2s}
+        - {inject: [request, functions->codes, --action, error, --probability, 20%], lasts: 2s}
+        - {inject: [request, functions->codes, --action, pieces], lasts: 1s}
+        - {inject: [delay, functions->codes, --delay, 30ms], lasts: 1500ms, then: [kill, functions], times: 3}
 
 services:
   functions: {kind: program, role: login}
@@ -65,7 +85,7 @@ exercises:
     text: For each login, send a new code to the user's phone. Accept this code, and no other.
     do:
       checks:
-        - text: each user gets a code that works, and wrong codes do not
+        - text: each user gets a code that works, and wrong codes do not (rule 1)
           command: {node: tester, run: [check, send]}
     hints:
       - text: What must `login` leave behind, so that `verify` can tell the right code from a wrong one?
@@ -77,9 +97,9 @@ exercises:
     text: An attacker may see a code and type it too, even at the same moment. Only one attempt succeeds.
     do:
       checks:
-        - text: a used code is rejected, and the next login gets a new one
+        - text: a used code is rejected, and the next login gets a new one (rule 2)
           command: {node: tester, run: [check, reuse]}
-        - text: one of several simultaneous attempts succeeds, although Redis is slow
+        - text: one of several simultaneous attempts succeeds, although Redis is slow (rule 2)
           steps:
             - inject: [delay, "functions->codes", --delay, 50ms]
           command: {node: tester, run: [check, race], timeout: 30s}
@@ -95,7 +115,7 @@ exercises:
     text: A function's process can end at any time. Yours is killed between the login and the verification.
     do:
       checks:
-        - text: after a restart, an unused code works and a used one does not
+        - text: after a restart, an unused code works and a used one does not (rule 3)
           steps:
             - run: {node: tester, run: [check, before-restart]}
             - inject: [kill, functions]
@@ -111,9 +131,9 @@ exercises:
     text: Events are delivered at least once. The user still gets one message, and its code works once.
     do:
       checks:
-        - text: a second delivery changes nothing, neither before nor after the code is used
+        - text: a second delivery changes nothing, neither before nor after the code is used (rule 4)
           command: {node: tester, run: [check, repeat], timeout: 20s}
-        - text: simultaneous deliveries send one message, although Redis is slow
+        - text: simultaneous deliveries send one message, although Redis is slow (rule 4)
           steps:
             - inject: [delay, "functions->codes", --delay, 50ms]
           command: {node: tester, run: [check, simultaneous], timeout: 40s}
@@ -129,9 +149,9 @@ exercises:
     text: The gateway returns errors, and later it is down. When it is back, the user gets the message.
     do:
       checks:
-        - text: the message arrives after the gateway has returned 503
+        - text: the message arrives after the gateway has returned 503 (rule 5)
           command: {node: tester, run: [check, refused], timeout: 20s}
-        - text: the message arrives after the gateway was down
+        - text: the message arrives after the gateway was down (rule 5)
           steps:
             - inject: [kill, sms]
             - run: {node: tester, run: [check, while-down]}
@@ -149,9 +169,32 @@ exercises:
     text: The gateway sends the message, but its response never arrives. The user still gets one message, and its code works.
     do:
       checks:
-        - text: the user gets one message, although the gateway's response was lost
+        - text: the user gets one message, although the gateway's response was lost (rule 5)
           command: {node: tester, run: [check, lost], timeout: 20s}
     hints:
       - text: Without a response, you cannot know whether the message was sent. Who does know, and how can it recognize a repeated request?
       - text: Send the event's ID as the `Idempotency-Key`, with the same code each time.
         cost: 1
+
+  - id: every-call
+    title: every call can fail
+    points: 2
+    needs: [lost-response]
+    text: While users log in, each of your calls fails or loses its response, and your process dies between two calls.
+    do:
+      checks:
+        - &calm
+          text: all rules hold, and afterwards a code stays valid for a minute (rule 1)
+          command: {node: tester, run: [check, calm], timeout: 60s}
+    hints:
+      - text: A delivery can end after any of its calls. Does the next one do the rest? What does it do if the user has logged in again?
+
+  - id: at-once
+    title: everything at once
+    points: 2
+    needs: [every-call]
+    text: The gateway and Redis fail, and your process is killed, in a random order. Afterwards, logins work as at the start.
+    do:
+      checks: [*calm]
+    hints:
+      - text: What do you conclude from a command that has failed? What do you remember that may no longer be true, such as an address?

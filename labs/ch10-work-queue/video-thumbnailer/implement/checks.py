@@ -1,13 +1,17 @@
 """The customers who order thumbnails, and the workers that make them."""
 
+import itertools
 import os
-import re
+import random
 import shutil
+import threading
 import time
 import uuid
 from dataclasses import dataclass
 from pathlib import Path
 
+from contract import pause, stage, stop_users, user
+from rules import ASK, LEASE, RECOVERY, added, films, finishing, lease_in, tokens
 from tester import (
     WARM_UP_LIMIT,
     Call,
@@ -18,6 +22,7 @@ from tester import (
     fail,
     require,
     rng,
+    rule,
     serve,
     step,
     together,
@@ -26,7 +31,8 @@ from tester import (
 )
 
 ORIGINAL = os.environ.get("MANAGER") == "original"
-LEASE = 2  # seconds
+TIMEOUT = 10  # seconds
+DATA = ["", "0", ' "Amélie" \\ 東京 🎬\r\n\tsecond line\n', '{"at": 5}', "a%20b+c&d", "é" * 10_000]
 
 
 @dataclass
@@ -41,47 +47,52 @@ class Task:
 
     def send(self, action: str) -> Call:
         label = f"POST /tasks/…/{action} ({self.item})"
-        return call("queue", "POST", f"/tasks/{self.token}/{action}", by=self.taken.by, label=label)
+        made = call("queue", "POST", f"/tasks/{self.token}/{action}", by=self.taken.by, label=label, timeout=TIMEOUT)
+        tokens[id(made)] = self.token
+        return made
 
     def finish(self) -> Call:
         self.done = self.send("done")
         return self.done
 
 
-films: dict[str, str] = {}  # the data of each item
-added: dict[str, Call] = {}
 tasks: list[Task] = []
 load: Load
+orders = itertools.count()
 
 
 def add(item: str = "") -> str:
     while not item:
         # The names are not in order, so that a new item is not always the last one in the list.
         item = name if (name := f"film-{rng.randrange(100, 10_000)}") not in films else ""
-    films[item] = f"{item}.mp4 at {rng.randrange(60)} s"
-    made = call("source", "POST", f"/api/v1/items?name={item}", films[item], by="customer", label=f"add {item}")
-    added[item] = expect(made, 201)
+    expect(order(item, f"{item}.mp4 at {rng.randrange(60)} s"), 201)
     return item
+
+
+def order(item: str, data: str) -> Call:
+    films[item] = data
+    made = call("source", "POST", f"/api/v1/items?name={item}", data, by="customer", label=f"add {item}")
+    if made.ok:
+        added[item] = made
+    return made
 
 
 def ask(worker: int) -> Call:
     query = f"worker=worker-{worker}" + ("&wait=1s" if ORIGINAL else "")
-    return call("queue", "POST", f"/tasks?{query}", by=f"worker-{worker}", label="POST /tasks")
+    return call("queue", "POST", f"/tasks?{query}", by=f"worker-{worker}", label=ASK, timeout=TIMEOUT)
 
 
+@rule(7)
 def accept(worker: int, made: Call) -> Task | None:
     """Returns the task in a response to POST /tasks, or None if no item was waiting."""
     if expect(made, 200, 204).status == 204:
         return None
-    item, data, token = (made.field(name, str) for name in ("item", "data", "token"))
-    require(re.fullmatch(r"[\w.-]+", token, re.ASCII), f"the token {token!r} cannot be part of a path", made)
-    require(item in films, f"queue handed out {item!r}, which is not an item of the source", made)
-    require(data == films[item], f"the data of {item} is {films[item]!r}, but the worker got {data!r}", made)
-    made.note = item
-    tasks.append(task := Task(worker, item, token, made))
+    lease = lease_in(made)
+    tasks.append(task := Task(worker, lease.item, lease.token, made))
     return task
 
 
+@rule(1)
 def take(worker: int) -> Task:
     """Takes an item that has just been added."""
     made = until(2, lambda: ask(worker), lambda made: made.status != 204)
@@ -89,6 +100,7 @@ def take(worker: int) -> Task:
     return accept(worker, made) or fail(why, list(added.values())[-1], made)
 
 
+@rule(2)
 def finish(task: Task) -> Call:
     return expect(task.finish(), 200, before=[task.taken])
 
@@ -194,7 +206,8 @@ def worker_dies() -> None:
     for task in tasks[1:]:
         held = task.taken.end - first.taken.start
         why = f"worker-2 got {task.item} only {held:.1f} s after worker-1, whose lease had not expired"
-        require(task.item != first.item or held > LEASE - 0.5, why, first.taken, task.taken)
+        with rule(2):
+            require(task.item != first.item or held > LEASE - 0.5, why, first.taken, task.taken)
     print_finished()
 
 
@@ -275,6 +288,76 @@ def new_tokens() -> None:
                 each.taken.note = f"{each.item}, token {each.token}"
             why = f"{first.taken.by} and {task.taken.by} got the same token, so one can finish the work of the other"
             fail(why, first.taken, task.taken)
+
+
+@user()
+def customer(_: int, choices: random.Random) -> None:
+    """Orders items whose names contain each other, or differ only in case."""
+    for _ in range(choices.choice([1, 1, 1, 2, 5])):
+        number, form = divmod(next(orders), 5)
+        name = ["film-{}0", "film-{}-b", "Film-{}", "film-{}", "0{}"][form].format(2 * number + 1)
+        order(name, choices.choice(DATA) if choices.random() < 0.4 else f"{name}.mp4")
+    pause(choices.uniform(0.2, 0.6))
+
+
+def process(task: Task, choices: random.Random) -> None:
+    """Plays a worker that is quick, slow or late, or that dies."""
+    kind = choices.choice(["quick"] * 6 + ["slow", "eager", "late", "late", "dead"])
+    if kind == "dead" or task.item == tasks[0].item:  # the first item kills all its workers
+        return
+    waits = {"slow": [1.7, 1.7], "eager": [0.05] * 12, "late": [choices.uniform(2, 3.5)] * choices.randrange(2)}
+    for seconds in waits.get(kind, []):
+        if not pause(seconds):
+            break
+        task.send("renew")
+    pause(choices.uniform(1.5, 3.5) if kind == "late" else choices.uniform(0, 0.4))
+    together(task.send, choices.choice([["done"]] * 4 + [["done", "done"], ["done", "renew"]]))
+
+
+@user(2)
+def team(number: int, choices: random.Random) -> None:
+    """Asks for items, alone or in a burst. Regular breaks let new items and expired leases pile up."""
+
+    def start(worker: int, seed: float) -> None:
+        if (made := ask(worker)).status == 200 and (task := accept(worker, made)):
+            threading.Thread(target=process, args=(task, random.Random(seed)), daemon=True).start()
+
+    now = time.time()
+    if (now - stage.began) % 7 < 5.5 or stage.faults_on("queue", now, now):
+        seeds = [choices.random() for _ in range(choices.choice([1, 1, 1, 1, 8]))]
+        together(lambda i: start(8 * number + i + 1, seeds[i]), range(len(seeds)))
+    pause(choices.uniform(0.1, 0.4))
+
+
+@user()
+def ghost(_: int, choices: random.Random) -> None:
+    """Uses tokens from long ago, and tokens that never existed."""
+    old = [task for task in tasks if task.taken.end < time.time() - 2 * LEASE and task.item != tasks[0].item]
+    if old and pause(0.2):
+        task, action = choices.choice(old), choices.choice(["done", "renew"])
+        task.send(action)
+        made = Task(task.worker, "unknown", "no-such-token", task.taken).send(action)
+        with rule(7):
+            require(not made.ok, "queue accepted a token that it has never handed out", made)
+    pause(0.4)
+
+
+@step
+def calm() -> None:
+    stop_users(after=RECOVERY)
+    for number in range(24):
+        add(f"last-{number}")
+    time.sleep(1.3)  # all of them are waiting now
+    burst = together(ask, range(16))
+    together(Task.finish, [task for worker, made in enumerate(burst) if made.ok and (task := accept(worker, made))])
+    deadline = time.monotonic() + 4 * LEASE
+    while left := added.keys() - finishing().keys():
+        made = ask(1)
+        if made.status == 200 and (task := accept(1, made)):
+            task.finish()
+            continue
+        require(time.monotonic() < deadline, f"{min(left)} is lost: it is not handed out", added[min(left)], made)
+        time.sleep(0.1)
 
 
 def add_take_finish() -> None:

@@ -11,6 +11,26 @@ implement:
     - {node: tester, run: [check, reset]}
   warm_up: {node: tester, run: [check, warm-up]}
   compare: {workload: add-take-finish, variant: original}
+  rules: {node: tester, run: [check, rules]}
+  search:
+    users: {node: tester, run: [check, users]}
+    sweep:
+      stage: every-call
+      calls:
+        - {link: queue->source, operation: GET /api/v1/items, kinds: [error, lose-response, pieces]}
+        - {link: queue->source, operation: GET /api/v1/items/*, kinds: [error, lose-response, pieces, kill-after]}
+        - {link: queue->source, operation: GET /api/v1/items, kinds: [hold-response], hold: 8s}
+        - {link: queue->source, operation: GET /api/v1/items/*, kinds: [hold-response], hold: 6s}
+    schedule:
+      stage: at-once
+      faults:
+        - {inject: [pause, source], lasts: 6s}
+        - {inject: [kill, source], lasts: 1s, new_address: true}
+        - {inject: [request, queue->source, --action, error, --status, "500", --probability, 50%], lasts: 2s}
+        - {inject: [io, queue, --delay, 30ms, --path, /data], lasts: 2s}
+        - {inject: [kill, queue], lasts: 500ms}
+        - {inject: [io, queue, --on, write, --delay, 300ms, --path, /data], lasts: 1s, then: [kill, queue]}
+        - {inject: [io, queue, --on, write, --delay, 5s, --path, /data], lasts: 1500ms, then: [kill, queue]}
 
 services:
   queue: {kind: program, role: manager}
@@ -44,7 +64,7 @@ exercises:
     text: On `POST /tasks`, hand out an item of the source with its data. Once it is done, never hand it out again.
     do:
       checks:
-        - text: a worker gets two items with their data, finishes them, and then gets 204
+        - text: a worker gets two items with their data, finishes them, and then gets 204 (rule 1)
           command: {node: tester, run: [check, hand-out]}
     hints:
       - text: The source lists all items that ever existed. Who has to remember which of them are done?
@@ -56,7 +76,7 @@ exercises:
     text: Four workers ask at the same moment, while new items keep arriving. Each item goes to one of them.
     do:
       checks:
-        - text: each item is handed out exactly once, although the source is slow
+        - text: each item is handed out exactly once, although the source is slow (rule 2)
           steps:
             - inject: [delay, "queue->source", --delay, 10ms]
           history:
@@ -75,7 +95,7 @@ exercises:
     text: A worker takes an item and is never heard from again. Another worker must finish the item.
     do:
       checks:
-        - text: each item is finished exactly once, also the one that worker-1 took before it died
+        - text: each item is finished exactly once, also the one that worker-1 took before it died (rule 3)
           history:
             model: queue
             command: {node: tester, run: [check, worker-dies], timeout: 20s}
@@ -92,7 +112,7 @@ exercises:
     text: A long film takes longer than a lease. Its worker renews the lease, and keeps the item.
     do:
       checks:
-        - text: worker-2 does not get the item for as long as worker-1 renews its lease
+        - text: worker-2 does not get the item for as long as worker-1 renews its lease (rule 4)
           command: {node: tester, run: [check, slow-worker], timeout: 20s}
     hints:
       - text: From which moment do the 2 s of a lease count?
@@ -104,7 +124,7 @@ exercises:
     text: A worker that seemed dead wakes up and reports its result. The item now belongs to another worker.
     do:
       checks:
-        - text: worker-1 gets 409, and worker-2 finishes the item
+        - text: worker-1 gets 409, and worker-2 finishes the item (rule 5)
           command: {node: tester, run: [check, late-worker], timeout: 20s}
     hints:
       - text: Two workers have received the same item. How can you tell their requests apart?
@@ -118,7 +138,7 @@ exercises:
     text: Your program is killed in the middle of the work. After its restart, no item is lost, and no finished item is done again.
     do:
       checks:
-        - text: each item is finished exactly once, although the manager is killed
+        - text: each item is finished exactly once, although the manager is killed (rule 6)
           steps:
             - run: {node: tester, run: [check, start-work]}
             - inject: [kill, queue]
@@ -128,9 +148,32 @@ exercises:
             model: queue
             command: {node: tester, run: [check, resume-work], timeout: 30s}
             counts: {dequeued: {min: 4}}
-        - text: no token from before the restart is used again
+        - text: no token from before the restart is used again (rule 5)
           command: {node: tester, run: [check, new-tokens]}
     hints:
       - text: Which facts can the source give you again after a restart, and which does only the manager know?
       - text: Append the item's name to a file in `/data` before you answer `done`, and read that file when you start.
         cost: 1
+
+  - id: every-call
+    title: every call can fail
+    points: 2
+    needs: [manager-dies]
+    text: While the workers are busy, each of your calls to the source fails, loses its response, or hangs.
+    do:
+      checks:
+        - &calm
+          text: all rules hold, and afterwards each item gets finished (rule 3)
+          command: {node: tester, run: [check, calm], timeout: 60s}
+    hints:
+      - text: What becomes of an item whose data you could not fetch? Which requests wait while one call hangs?
+
+  - id: at-once
+    title: everything at once
+    points: 2
+    needs: [every-call]
+    text: The source freezes and moves, and your program is killed several times, also while it writes. No item is lost or done twice.
+    do:
+      checks: [*calm]
+    hints:
+      - text: What is in your files if you are killed just before a write? What is in them after the second restart?

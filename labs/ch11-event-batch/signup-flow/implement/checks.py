@@ -2,13 +2,16 @@
 
 import json
 import os
+import random
 import time
 from collections import Counter
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
 import kafka
+from contract import pause, stop_users, user
+from outages import deaths, excused
+from rules import Event, letters_are_in_time, outages, outbox, stream
 from tester import (
     START_LIMIT,
     WARM_UP_LIMIT,
@@ -21,6 +24,7 @@ from tester import (
     redis,
     require,
     rng,
+    rule,
     serve,
     shorten,
     step,
@@ -29,18 +33,12 @@ from tester import (
 
 BROKER = os.environ.get("BROKER")  # only in the variant `original`
 USERS = ["ann", "bob", "eve", "ida", "joe", "kim", "leo", "mia", "ned", "pat"]
-
-
-@dataclass
-class Event:
-    id: str
-    user: str
-    number: int
-    published: Call
-
-    def __str__(self) -> str:
-        return f"event {self.number} of {self.user}"
-
+CROWD = [f"{name}{suffix}" for name in USERS for suffix in ("", "1", " Zoë 李")]
+CROWD += ["Ann", "0", "user", "number", "position", "events", 'o"neil\\', "a:b", "$-1", "🙂"]
+# A script adds its events in one step, so that they arrive in one reply and their IDs share a millisecond.
+PUBLISH = """local ids = {}
+for i = 1, #ARGV, 2 do ids[#ids + 1] = redis.call('XADD', KEYS[1], '*', 'user', ARGV[i], 'number', ARGV[i + 1]) end
+return ids"""
 
 events: dict[str, Event] = {}  # by ID, oldest first
 numbers: Counter[str] = Counter()  # of each user's latest event
@@ -51,8 +49,8 @@ def mail(method: str, path: str) -> Any:
     return json.loads(expect(call("mail", method, path), 200).body)
 
 
-def behave(latency: str = "0s", errors: int = 0, lose: int = 0) -> None:
-    mail("POST", f"/behave?latency={latency}&errors={errors}&lose={lose}")
+def behave(latency: float = 0, errors: int = 0, lose: int = 0) -> None:
+    outbox.behave(f"latency={latency}s&errors={errors}&lose={lose}")
 
 
 def count(name: str) -> int:
@@ -60,12 +58,16 @@ def count(name: str) -> int:
 
 
 def publish(*users: str) -> None:
-    for user in users:
-        numbers[user] += 1
-        made = Access("tester", "redis", f"XADD event {numbers[user]} of {user}", time.time(), status=200)
-        made.body = redis("redis", "XADD", "events", "*", "user", user, "number", str(numbers[user]))
-        made.seconds = time.time() - made.start
-        events[made.body] = Event(made.body, user, numbers[user], made)
+    numbered = []
+    for name in users:
+        numbers[name] += 1
+        numbered.append((name, numbers[name]))
+    start = time.time()
+    ids = redis("redis", "EVAL", PUBLISH, "1", "events", *(str(word) for pair in numbered for word in pair))
+    for new, (name, number) in zip(ids, numbered, strict=True):
+        made = Access("tester", "redis", f"XADD event {number} of {name}", start, time.time() - start, 200, new)
+        events[new] = Event(new, name, number, made)
+        stream.append(events[new])
 
 
 def records() -> Any:
@@ -106,6 +108,7 @@ def require_letters(seconds: float, when: str) -> None:
         fail(why, left[0].published, seen(f"no letter for {left[0]}"))
 
 
+@rule(1)
 def disturb(effect: str, *users: str) -> None:
     """Publishes events, and waits until a request for them has had the effect, which is a count of mail."""
     before = count(effect)
@@ -114,7 +117,7 @@ def disturb(effect: str, *users: str) -> None:
     require(tried, "the mailer has not asked for the letter of a new event in 4 s", [*events.values()][-1].published)
 
 
-def hold_up(user: str, latency: str) -> None:
+def hold_up(user: str, latency: float) -> None:
     """Publishes an event whose first request fails slowly, while mail works for later requests."""
     behave(latency, errors=1)
     disturb("failed", user)
@@ -145,6 +148,7 @@ def warm_up() -> None:
 
 
 @step
+@rule(1)
 def started() -> None:
     """Waits for the letter of the event that is older than the mailer."""
     (first,) = events.values()
@@ -162,11 +166,6 @@ def deliver() -> None:
     started()
     publish(*rng.sample(USERS, 2))
     require_letters(3, "after 3 s")
-    for event, record in letters():
-        data = record["data"]
-        right = data.get("user") == event.user and str(data.get("number")) == str(event.number)
-        why = f"the letter for {event} has the user {data.get('user')!r} and the number {data.get('number')!r}"
-        require(right, why, event.published)
 
 
 @step
@@ -177,8 +176,8 @@ def history(seconds: str) -> None:
     until(5, lambda: count("unexplained") >= 0)
     time.sleep(0.3)
     queue = History()
-    for event in events.values():
-        queue.add(event.published, 0, "enqueue", "events", value=str(event))
+    for client, event in enumerate(events.values(), 2):  # events that arrive together overlap
+        queue.add(event.published, client, "enqueue", "events", value=str(event))
     for event, record in letters():
         queue.add(sending(event, record), 1, "dequeue", "events", value=str(event))
     queue.print()
@@ -212,6 +211,15 @@ def lose_responses() -> None:
 
 
 @step
+def get_ahead() -> None:
+    """Lets a later event get its letter while many earlier ones of another user are waiting."""
+    busy, other = rng.sample(USERS, 2)
+    behave(0.1)
+    publish(*[busy] * 12, other)
+    time.sleep(0.2)
+
+
+@step
 def recover() -> None:
     behave()
 
@@ -224,7 +232,7 @@ def get_busy() -> None:
     require_letters(3, "after 3 s")
     time.sleep(1.5)
     slow, *others = rng.sample(USERS, 3)
-    hold_up(slow, "5s")
+    hold_up(slow, 5)
     publish(*others)
     time.sleep(0.3)
 
@@ -247,9 +255,13 @@ def resume() -> None:
 @step
 def keep_up() -> None:
     started()
+    rush()
+
+
+def rush() -> None:
     events.clear()
-    behave("200ms")
-    publish(*rng.sample([f"{user}{suffix}" for user in USERS for suffix in ("", "-2", "-3")] * 2, 60))
+    behave(0.2)
+    publish(*rng.sample(CROWD[:30] * 2, 60))
     if left := missing(4):
         why = f"{len(left)} of 60 events have no letter after 4 s: the mailer falls behind if mail is slow"
         fail(why, *(sending(*letter) for letter in letters()[:4]), seen(f"{60 - len(left)} letters"))
@@ -270,7 +282,7 @@ def require_order() -> None:
 def overtake() -> None:
     started()
     user = rng.choice(USERS)
-    hold_up(user, "700ms")
+    hold_up(user, 0.7)
     publish(user)
     require_order()
 
@@ -280,8 +292,56 @@ def backlog() -> None:
     behave(errors=1)
     disturb("failed", *rng.choices(USERS[:4], k=24))
     time.sleep(0.5)
-    behave("10ms")
+    behave(0.01)
     require_order()
+
+
+@user()
+def crowd(_: int, choices: random.Random) -> None:
+    """Publishes single events, and runs of one user. The first burst is larger than one reply."""
+    if len(stream) == 1:
+        publish(*choices.choices(CROWD, k=130))
+    run = [choices.choice(CROWD)] * choices.choice([0] * 8 + [2, 2, 3, 12])
+    publish(*run, choices.choice(CROWD))
+    pause(choices.uniform(0.05, 0.4))
+
+
+@user()
+def auditor(_: int, __: random.Random) -> None:
+    outbox.look()
+    call("mail", "GET", "/counts")
+    pause(0.2)
+
+
+def settle(seconds: float, awaited: list[Event]) -> None:
+    """Waits for the letters of some events. The rules judge those that are late."""
+
+    def complete() -> bool:
+        time.sleep(0.1)
+        outbox.look()
+        return {event.id for event in awaited} <= outbox.by("event").keys()
+
+    if not until(seconds, complete):
+        letters_are_in_time()
+
+
+@step
+def calm() -> None:
+    stop_users(after=1)
+    mail_is_back()
+    publish(*CROWD)
+    settle(12, stream[-len(CROWD) :])
+    count("replayed")
+    if not deaths("mailer"):  # one round ends with very slow letters for all users
+        until(6, lambda: not excused(time.time() + 2, time.time() + 2, outages()))
+        behave(3.5)
+        publish(*CROWD)
+        settle(8, stream[-len(CROWD) :])
+    rush()
+    if deaths("mailer"):  # and the other with a long queue of one user
+        until(8, lambda: not excused(time.time() + 2, time.time() + 2, outages()))
+        publish(*[CROWD[0]] * 250, CROWD[1])
+        settle(4, stream[-1:])
 
 
 def publish_and_wait() -> None:

@@ -32,11 +32,13 @@ services:
     command: [python3, /checks/checks.py]
     configs:
       - {source: checks, target: /checks/checks.py}
+      - {source: rules, target: /checks/rules.py}
       - {source: kafka, target: /checks/kafka.py}
     tmpfs: [/tmp]
 
 configs:
   checks: {file: ./checks.py}
+  rules: {file: ./rules.py}
   kafka: {file: ./kafka.py}
 
 networks:

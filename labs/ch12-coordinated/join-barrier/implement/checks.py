@@ -1,33 +1,51 @@
 """The customer who orders reports, and the producers of their parts."""
 
+import itertools
 import json
+import random
 import shutil
 import time
 import uuid
 from collections.abc import Sequence
 from pathlib import Path
 
-from tester import WARM_UP_LIMIT, Call, call, expect, require, rng, serve, step, together, until, warm
+from contract import pause, stop_users, user
+from outages import excused
+from rules import outages, parts_of, reports
+from tester import WARM_UP_LIMIT, Call, call, expect, require, rng, rule, serve, step, together, until, warm
 
+TIMEOUT = 8  # seconds
 PARTS = ["north", "south", "west", "east", "centre"]
+ODD_PARTS = ["1", "01", "10", "1-1", "a", "A", "a-1", "parts", "name", "north", "north-west"]
+
+
+def create(name: str, parts: Sequence[str]) -> Call:
+    parts_of.setdefault(name, list(parts))
+    path = f"/joins?name={name}&parts={','.join(parts)}"
+    return call("barrier", "POST", path, by="customer", label=f"POST /joins ({name})", timeout=TIMEOUT)
+
+
+def put(name: str, part: str, value: int) -> Call:
+    path, label = f"/joins/{name}/parts/{part}", f"PUT {name}/{part} = {value}"
+    return call("barrier", "PUT", path, str(value), by="producers", label=label, timeout=TIMEOUT)
 
 
 class Join:
     """A join that the tester has created, with the requests that the barrier has received for it."""
 
+    @rule(7)
     def __init__(self, name: str, size: int = 3) -> None:
         self.name = name
         self.values = dict(zip(PARTS[:size], rng.sample(range(10, 100), size), strict=True))
         self.calls = [expect(self.create(), 201)]
 
     def create(self) -> Call:
-        path = f"/joins?name={self.name}&parts={','.join(self.values)}"
-        return call("barrier", "POST", path, by="customer", label=f"POST /joins ({self.name})")
+        return create(self.name, list(self.values))
 
     def put(self, part: str, value: int | None = None) -> Call:
-        body, path = str(self.values[part] if value is None else value), f"/joins/{self.name}/parts/{part}"
-        return call("barrier", "PUT", path, body, by="producers", label=f"PUT {self.name}/{part} = {body}")
+        return put(self.name, part, self.values[part] if value is None else value)
 
+    @rule(7)
     def send(self, part: str, value: int | None = None) -> Call:
         made = expect(self.put(part, value), 200, before=self.calls[-5:])
         self.calls.append(made)
@@ -52,17 +70,21 @@ class Join:
         sums, made = until(within, self.reports, lambda found: found[0])
         shown, right = [*(story or self.calls[1:][-5:]), made], sum(self.values.values())
         require(sums, f"{self.name} has no report, {within:g} s after {since}", *shown)
-        require(len(sums) == 1, f"{self.name} has {len(sums)} reports instead of one", *shown)
+        with rule(5):
+            require(len(sums) == 1, f"{self.name} has {len(sums)} reports instead of one", *shown)
         terms = " + ".join(map(str, self.values.values()))
         why = f"the report of {self.name} has the sum {json.dumps(sums[0])}, but its parts are {terms} = {right}"
         require(sums[0] == right, why, *shown)
 
 
 joins: dict[str, Join] = {}  # those that must survive the kill
+numbers = itertools.count()
+delivered: list[tuple[str, str]] = []  # joins and parts
+stragglers: list[tuple[str, str]] = []  # parts that arrive only after all faults
 
 
 def switch(settings: str, label: str) -> Call:
-    made = expect(call("reports", "POST", f"/behave?{settings}", by="customer", label=label), 200)
+    made = reports.behave(settings, "customer", label)
     made.note = "OK"
     return made
 
@@ -79,6 +101,7 @@ def reset() -> None:
             shutil.rmtree(path)
         else:
             path.unlink()
+    until(10, lambda: call("reports", "GET", "/healthz").ok)
     behave("errors=0&lose=0")
     expect(call("reports", "POST", "/forget"), 200)
 
@@ -111,8 +134,9 @@ def straggler() -> None:
     for join, part in rng.sample(parts, len(parts)):
         join.deliver(part)
     # A part that the join does not need must not take the place of the missing one.
-    expect(slow.put("centre", 7), 404, before=slow.calls)
-    expect(call("barrier", "PUT", "/joins/unknown/parts/north", "7", by="producers"), 404)
+    with rule(7):
+        expect(slow.put("centre", 7), 404, before=slow.calls)
+        expect(put("unknown", "north", 7), 404)
     sums, made = until(3.5, slow.reports, lambda found: found[0])
     require(not sums, f"{slow.name} was reported while its part {late} was still missing", *slow.calls, made)
     for join in others:
@@ -137,7 +161,8 @@ def repeat() -> None:
 
     other = Join("wine")
     other.deliver("north")
-    other.calls.append(expect(other.create(), 409, before=other.calls))
+    with rule(7):
+        other.calls.append(expect(other.create(), 409, before=other.calls))
     other.deliver("south", "west")
     other.reported()
     time.sleep(0.3)
@@ -216,6 +241,58 @@ def after_kill() -> None:
     time.sleep(2)  # a second report may still be on its way
     for join in joins.values():
         join.reported()
+
+
+@user(3)
+def producers(_: int, choices: random.Random) -> None:
+    """Creates a join and delivers its parts. Names contain each other or differ only in case; sums repeat."""
+    number, form = divmod(next(numbers), 4)
+    name = ["word-{}-1", "word-{}", "Word-{}", "0{}"][form].format(number)
+    parts = choices.sample(ODD_PARTS, choices.choice([1, 1, 2, 2, 3, 4, 10]))
+    values = choices.choice([[0], [1000], [0, 9, 10], list(range(1001)), list(range(1001))])
+    if choices.random() < 0.1:
+        put(name, parts[0], 7)  # too early
+    while not any(made.status for made in together(lambda _: create(name, parts), range(choices.choice([1, 1, 3])))):
+        if not pause(0.3):
+            return
+    left = choices.sample(parts, len(parts))
+    if choices.random() < 0.2:
+        stragglers.append((name, left.pop()))
+    while left and pause(choices.uniform(0.05, 0.3)):
+        burst = choices.choice([left[:1], left[:1] * 3, left, (left * 2)[:10]])
+        calls = together(lambda pair: put(name, *pair), [(part, choices.choice(values)) for part in burst])
+        arrived = [part for part, made in zip(burst, calls, strict=True) if made.ok]
+        delivered.extend((name, part) for part in arrived)
+        left = [part for part in left if part not in arrived]
+    stragglers.extend((name, part) for part in left)
+    pause(choices.uniform(0.3, 0.8))
+
+
+@user()
+def repeater(_: int, choices: random.Random) -> None:
+    """Repeats recent and old requests with other values, and sends parts that do not exist."""
+    if pause(0.3) and delivered:
+        name, part = choices.choice(choices.choice([delivered, delivered[-5:]]))
+        if choices.random() < 0.3:
+            create(name, choices.choice([parts_of[name], ODD_PARTS[:3]]))
+            part = choices.choice([other for other in ODD_PARTS if other not in parts_of[name]])
+        put(name, part, choices.randrange(1001))
+
+
+@user()
+def auditor(_: int, __: random.Random) -> None:
+    reports.look()
+    pause(0.3)
+
+
+@step
+def calm() -> None:
+    stop_users(after=2)
+    until(10, lambda: not excused(time.time(), time.time(), outages()))
+    for name, part in [*stragglers, *dict(delivered).items()]:
+        put(name, part, rng.randrange(1001))
+    three_parts()
+    time.sleep(1.5)  # until the last reports are overdue
 
 
 def join_three_parts() -> None:

@@ -27,13 +27,14 @@ services:
     image: ddsctl/python
     init: true
     command: [python3, /checks/checks.py]
-    configs: [{source: checks, target: /checks/checks.py}]
+    configs: [{source: checks, target: /checks/checks.py}, {source: rules, target: /checks/rules.py}]
     # It empties the volume before each stage.
     volumes: [journal:/data]
     tmpfs: [/tmp]
 
 configs:
   checks: {file: ./checks.py}
+  rules: {file: ./rules.py}
 
 volumes:
   journal: {}

@@ -11,6 +11,26 @@ implement:
     - {node: tester, run: [check, reset]}
   warm_up: {node: tester, run: [check, warm-up]}
   compare: {workload: join-three-parts, variant: original}
+  rules: {node: tester, run: [check, rules]}
+  search:
+    users: {node: tester, run: [check, users]}
+    sweep:
+      stage: every-call
+      calls:
+        - {link: barrier->reports, kinds: [error, lose-response, pieces, kill-before, kill-after]}
+        - {link: barrier->reports, kinds: [error], flags: [--status, "500"]}
+        - {link: barrier->reports, kinds: [hold-request], hold: 7s, flags: [--then, drop]}
+        - {link: barrier->reports, kinds: [hold-response], hold: 1500ms}
+    schedule:
+      stage: at-once
+      faults:
+        - {inject: [request, barrier->reports, --action, error], lasts: 10s}
+        - {inject: [cut, barrier<->reports], lasts: 2s}
+        - {inject: [kill, reports], lasts: 1s, new_address: true}
+        - {inject: [io, barrier, --delay, 10ms, --path, /data], lasts: 2s}
+        - {inject: [request, barrier->reports, --action, lose-response], lasts: 1s, then: [kill, barrier]}
+        - {inject: [io, barrier, --on, write, --delay, 300ms, --path, /data], lasts: 1s, then: [kill, barrier]}
+        - {inject: [io, barrier, --on, write, --delay, 5s, --path, /data], lasts: 1s, then: [kill, barrier]}
 
 services:
   barrier: {kind: program, role: barrier}
@@ -44,7 +64,7 @@ exercises:
     text: Create a join, collect its three parts, and send their sum to `reports`.
     do:
       checks:
-        - text: reports receives the sum of the three parts
+        - text: reports receives the sum of the three parts (rule 1)
           command: {node: tester, run: [check, three-parts]}
     hints:
       - text: What do you have to remember about a join to recognise its last part? The starter's function `post` sends a report.
@@ -56,7 +76,7 @@ exercises:
     text: The parts of several joins arrive in any order, and one part is very late. Only its own join waits for it.
     do:
       checks:
-        - text: each join is reported when its last part has arrived, and not before
+        - text: each join is reported when its last part has arrived, and not before (rule 2)
           command: {node: tester, run: [check, straggler], timeout: 20s}
     hints:
       - text: How many parts does this join need, and is a sum without one of them worth anything?
@@ -68,9 +88,9 @@ exercises:
     text: Producers retry, and backup producers deliver the same part at the same moment. The first value counts.
     do:
       checks:
-        - text: a part that arrives twice is added once
+        - text: a part that arrives twice is added once (rule 3)
           command: {node: tester, run: [check, repeat]}
-        - text: of four producers that deliver the last part at once, one is recorded
+        - text: of four producers that deliver the last part at once, one is recorded (rule 3)
           command: {node: tester, run: [check, race], timeout: 20s}
     hints:
       - text: Three requests have arrived. Does that mean that three parts have arrived?
@@ -84,7 +104,7 @@ exercises:
     text: "`reports` answers with 503 for a while. The producers have done their work, and will not send it again."
     do:
       checks:
-        - text: the reports arrive when the next stage works again
+        - text: the reports arrive when the next stage works again (rule 4)
           command: {node: tester, run: [check, reports-fails], timeout: 20s}
     hints:
       - text: After you have answered the last part with 200, who else knows that a report is due?
@@ -98,7 +118,7 @@ exercises:
     text: "`reports` stores a report, but its response never arrives. The join must still have only one report."
     do:
       checks:
-        - text: the join has one report, although responses were lost
+        - text: the join has one report, although responses were lost (rule 5)
           command: {node: tester, run: [check, lost-response], timeout: 20s}
     hints:
       - text: You cannot tell a lost request from a lost response. Who can, and what does it need from you?
@@ -112,7 +132,7 @@ exercises:
     text: Your program is killed while one join waits for a part, and others wait for `reports`. Each of them gets exactly one report.
     do:
       checks:
-        - text: each join has one report with the right sum, although the barrier is killed
+        - text: each join has one report with the right sum, although the barrier is killed (rule 6)
           steps:
             - run: {node: tester, run: [check, before-kill], timeout: 20s}
             - inject: [kill, barrier]
@@ -123,3 +143,26 @@ exercises:
       - text: What have you promised with each 200? After a restart, what starts the report of a join that needs no more parts?
       - text: Save each change in `/data` before you respond. When you start, load the joins and send the reports that were not confirmed.
         cost: 1
+
+  - id: every-call
+    title: every call can fail
+    points: 2
+    needs: [barrier-dies]
+    text: While the producers deliver, a report fails, loses its response or hangs, and your program dies just before or after sending one.
+    do:
+      checks:
+        - &calm
+          text: all rules hold, and afterwards the oldest joins can still be completed (rule 2)
+          command: {node: tester, run: [check, calm], timeout: 60s}
+    hints:
+      - text: How long do you wait for a response, and which responses prove that a report is stored?
+
+  - id: at-once
+    title: everything at once
+    points: 2
+    needs: [every-call]
+    text: The next stage fails for a long time and moves, and your program is killed several times, also while it writes.
+    do:
+      checks: [*calm]
+    hints:
+      - text: What is in your files if you are killed just before a write? What is in them after the second restart?

@@ -65,7 +65,7 @@ class Handler(BaseHTTPRequestHandler):
                 status, text = login(request["id"], request["user"])
             else:
                 status, text = verify(request["user"], request["code"])
-        except OSError as error:
+        except (OSError, http.client.HTTPException) as error:
             status, text = 502, str(error)
         body = text.encode()
         self.send_response_only(status)

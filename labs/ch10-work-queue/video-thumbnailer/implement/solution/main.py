@@ -92,7 +92,10 @@ class Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         match urlsplit(self.path).path.split("/")[1:]:
             case ["tasks"]:
-                status, result = take()
+                try:
+                    status, result = take()
+                except (OSError, http.client.HTTPException) as error:
+                    status, result = 502, str(error)
             case ["tasks", token, "done"]:
                 status, result = done(token)
             case ["tasks", token, "renew"]:

@@ -32,3 +32,14 @@ wrong:
       - old: '    send_sms(user, code, {"Idempotency-Key": event_id})'
         new: "    try:\n        send_sms(user, code, {})\n    except OSError:\n        redis(\"DEL\", f\"event:{event_id}\")\n        raise"
     says: got 2 messages for one login after the gateway's response was lost
+  - stage: every-call
+    mistake: a repeated old event replaces the code of a newer login
+    replace:
+      - {old: 'f"code:{user}:{code}", "1", "NX",', new: 'f"code:{user}", code,'}
+      - {old: 'if not redis("GET", f"code:{user}:{code}"):', new: 'if redis("GET", f"code:{user}") != code:'}
+    says: the latest code of .* is unused, but does not work
+  - stage: at-once
+    mistake: a code expires after 45 s
+    replace:
+      - {old: 'CODE_SECONDS = "120"', new: 'CODE_SECONDS = "45"'}
+    says: no longer works when the keys in Redis are 55 s old

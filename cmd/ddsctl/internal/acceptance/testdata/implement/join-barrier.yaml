@@ -27,3 +27,14 @@ wrong:
     replace:
       - {old: "    for join in joins.values():\n        release(join)\n", new: ''}
     says: wine has no report, 4 s after the restart
+  - stage: every-call
+    mistake: it waits for a response without a timeout
+    replace:
+      - {old: ', timeout=1', new: ''}
+    says: had no report for \S+ s after reports began to work again
+  - stage: at-once
+    mistake: it rewrites its file in place
+    replace:
+      - old: 'journal.write(json.dumps(asdict(join)).encode() + b"\n")'
+        new: 'JOURNAL.write_text("\n".join(json.dumps(asdict(each)) for each in joins.values()))'
+    says: has forgotten the join|was created twice

@@ -33,7 +33,27 @@ wrong:
       - {old: 'name = event.id, event.user', new: 'name = event.id, "everybody"'}
     says: \d+ of 60 events have no letter after 4 s
   - stage: order
-    mistake: it sends all letters concurrently
+    mistake: a letter that is refused goes to the end of its queue
     replace:
-      - {old: 'name = event.id, event.user', new: 'name = event.id, event.id'}
+      - old: '        send(queue[0])'
+        new: |2-
+                  while (status := post(queue[0], {"Idempotency-Key": queue[0].id})) not in (200, 201):
+                      queue.rotate(-1 if status == 503 else 0)
+                      time.sleep(0.2)
     says: \w+ got the letter for event \d+ before the letter for event \d+
+  - stage: killed
+    mistake: it stores the position of the newest letter, although earlier events are unfinished
+    replace:
+      - {old: "            save_position()\n", new: "            redis(\"SET\", \"position\", max(sent).id)\n"}
+    says: have no letter after the mailer's restart
+  - stage: every-call
+    mistake: it gives a request up after 2 s
+    replace:
+      - {old: 'settimeout(6)', new: 'settimeout(2)'}
+    says: gave a request up after
+  - stage: at-once
+    mistake: it looks up the address of mail only once
+    replace:
+      - {old: 'HTTPConnection("mail",', new: 'HTTPConnection(MAIL,'}
+      - {old: 'pool = ', new: "MAIL = socket.gethostbyname('mail')\npool = "}
+    says: had no letter for \S+ s after mail began to work again

@@ -18,12 +18,28 @@ wrong:
       - {old: "        leases[item].expires = time.monotonic() + LEASE\n", new: ''}
     says: 'worker-1 and worker-2 both work on film-\d+'
   - stage: late-worker
-    mistake: the token is the item's name
+    mistake: each token of an item is valid
     replace:
-      - {old: 'secrets.token_hex(8)', new: 'item'}
+      - {old: 'secrets.token_hex(8)', new: 'f"{item}.{secrets.token_hex(8)}"'}
+      - {old: 'lease.token == token', new: 'token.startswith(item + ".")'}
     says: 'worker-1 could finish film-\d+, although the item now belongs to worker-2'
   - stage: manager-dies
     mistake: the journal stays in a buffer of the process
     replace:
       - {old: ', buffering=0', new: ''}
     says: 'went in once and came out several times, after queue was killed'
+  - stage: every-call
+    mistake: it takes an error of the source for the item's data
+    replace:
+      - {old: 'if response.status != 200:', new: 'if response.status != 200 and path.endswith("/items"):'}
+    says: the data of \S+ is .*but the worker got
+  - stage: at-once
+    mistake: it rewrites its file in place
+    replace:
+      - {old: 'journal.write(f"{item}\n".encode())', new: 'JOURNAL.write_text("\n".join([*finished, item]))'}
+    says: was handed out again after it was done
+  - stage: at-once
+    mistake: it empties its journal after reading it, and so survives only one restart
+    replace:
+      - {old: 'leases: dict', new: "journal.truncate(0)\nleases: dict"}
+    says: was handed out again after it was done
