@@ -24,6 +24,8 @@ wrong:
     mistake: it skips an event that it has seen before
     replace:
       - {old: '    # An earlier delivery', new: "    if code != fresh:\n        return 200, \"seen before\"\n    # An earlier delivery"}
+      - &lock {old: 'import socket', new: "import socket\nimport threading\nlock = threading.Lock()"}
+      - &locked {old: 'status, text = login(', new: 'with lock: status, text = login('}
     says: got no message after the gateway had returned 503
   - stage: lost-response
     mistake: it skips an event that it has seen before, and forgets the event if sending fails
@@ -31,6 +33,8 @@ wrong:
       - {old: '    # An earlier delivery', new: "    if code != fresh:\n        return 200, \"seen before\"\n    # An earlier delivery"}
       - old: '    send_sms(user, code, {"Idempotency-Key": event_id})'
         new: "    try:\n        send_sms(user, code, {})\n    except OSError:\n        redis(\"DEL\", f\"event:{event_id}\")\n        raise"
+      - *lock
+      - *locked
     says: got 2 messages for one login after the gateway's response was lost
   - stage: every-call
     mistake: a repeated old event replaces the code of a newer login
