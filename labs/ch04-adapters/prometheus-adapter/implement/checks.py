@@ -1,8 +1,27 @@
 """Prometheus, which scrapes the exporter, and the users of Redis."""
 
+import contextlib
+import random
 import re
+import threading
 import time
 
+from contract import pause, stage, stop_users, user, users
+from rules import (
+    HITS,
+    KEYS,
+    MISSES,
+    RECOVERY_LIMIT,
+    SCRAPE_TIMEOUT,
+    UP,
+    Change,
+    Page,
+    Samples,
+    changes,
+    parse,
+    sample,
+    show,
+)
 from tester import (
     WARM_UP_LIMIT,
     Access,
@@ -13,113 +32,68 @@ from tester import (
     redis,
     require,
     rng,
+    rule,
     serve,
-    shorten,
     step,
+    together,
     until,
     warm,
 )
 
-UP, HITS, MISSES, KEYS = "redis_up", "redis_keyspace_hits_total", "redis_keyspace_misses_total", "redis_db_keys"
-TYPES = {UP: "gauge", HITS: "counter", MISSES: "counter", KEYS: "gauge"}
-SCRAPE_TIMEOUT = 2  # seconds
-RECOVERY_LIMIT = 3  # seconds
-
-NAME = r"[a-zA-Z_:][a-zA-Z0-9_:]*"
-LABEL = r'([a-zA-Z_]\w*)[ \t]*=[ \t]*"((?:[^"\\]|\\.)*)"'
-NUMBER = r"[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?|[-+]?Inf|NaN"
-TYPE_LINE = re.compile(rf"#[ \t]+TYPE[ \t]+({NAME})[ \t]+(counter|gauge|histogram|summary|untyped)")
-SAMPLE_LINE = re.compile(
-    rf"(?P<name>{NAME})(?:[ \t]*\{{(?P<labels>[ \t]*(?:{LABEL}[ \t]*(?:,[ \t]*|(?=\}})))*)\}}[ \t]*|[ \t]+)"
-    rf"(?P<value>{NUMBER})(?:[ \t]+-?\d+)?"
-)
-
-Samples = dict[str, float]  # by name and labels, such as redis_db_keys{db="db0"}
-Page = tuple[Call, Samples]
-
 pages: list[Page] = []  # those that were right
+changing = threading.Lock()
 
 
-def send(label: str, *commands: list[str]) -> Call:
-    made = Access("tester", "redis", label, time.time(), status=200, note="OK")
-    for words in commands:
-        redis("redis", *words)
-    made.seconds = time.time() - made.start
-    return made
+def send(label: str, db: int, script: str) -> Call:
+    """Changes a database with a Lua script, so that no scrape can see half of the change, and notes the new figures."""
+    with changing:
+        made = Access("tester", "redis", label, time.time(), status=200, note="OK")
+        changes.append(change := Change(made.start, call=made))
+        try:
+            whole = f"redis.call('SELECT', {db}) {script} return redis.call('INFO', 'stats', 'keyspace')"
+            change.figures = figures(redis("redis", "EVAL", whole, "0"))
+        finally:
+            change.end = time.time()
+            made.seconds = change.end - made.start
+        return made
 
 
-def in_database(db: int, label: str, *commands: list[str]) -> Call:
-    # Each command has its own connection, so SELECT would have no effect.
-    swap = ["SWAPDB", "0", str(db)]
-    return send(label, swap, *commands, swap)
-
-
-def fill(db: int) -> Call:
+def fill(db: int, scale: int = 1, choices: random.Random = rng) -> Call:
     """Adds keys to a database. One of them has an expiry."""
-    keys = [f"key-{rng.getrandbits(32)}" for _ in range(rng.randint(3, 40))]
-    pairs = [word for key in keys for word in (key, "x")]
-    return in_database(db, f"add {len(keys)} keys to db{db}", ["MSET", *pairs], ["EXPIRE", keys[0], "3600"])
+    count, prefix = scale * choices.randint(3, 40), f"key-{choices.getrandbits(32)}-"
+    script = (
+        f"for i = 1, {count} do redis.call('SET', '{prefix}' .. i, 'x') end redis.call('EXPIRE', '{prefix}1', 3600)"
+    )
+    return send(f"add {count} keys to db{db}", db, script)
 
 
-def read(scale: int = 1) -> Call:
-    hits, misses = scale * rng.randint(20, 40), scale * rng.randint(5, 15)
-    mget = ["MGET", *["present"] * hits, *["absent"] * misses]
-    return send(f"{hits} hits, {misses} misses", ["SET", "present", "x"], mget)
+def read(scale: int = 1, choices: random.Random = rng) -> Call:
+    hits, misses = choices.randint(20, 40), choices.randint(5, 15)
+    keys = ", ".join(["'present'"] * hits + ["'absent'"] * misses)
+    script = f"redis.call('SET', 'present', 'x') for i = 1, {scale} do redis.call('EXISTS', {keys}) end"
+    return send(f"{scale * hits} hits, {scale * misses} misses", 0, script)
+
+
+def empty(db: int) -> Call:
+    return send(f"flush db{db}", db, "redis.call('FLUSHDB')")
 
 
 def keys_of(db: str) -> str:
     return f'{KEYS}{{db="{db}"}}'
 
 
-def figures() -> Samples:
-    """Returns the samples that a right page has now."""
-    info = redis("redis", "INFO")
+def figures(info: str) -> Samples:
+    """Returns the samples of a right page."""
     fields = dict(re.findall(r"^(\w+):(\d+)\r$", info, re.MULTILINE))
     keys = {keys_of(db): float(count) for db, count in re.findall(r"^(db\d+):keys=(\d+)", info, re.MULTILINE)}
     return {UP: 1, HITS: float(fields["keyspace_hits"]), MISSES: float(fields["keyspace_misses"]), **keys}
 
 
-def parse(made: Call) -> Samples:
-    """Returns the samples of the contract's metrics, and fails the stage if the page is not valid."""
-    content_type = made.headers.get("content-type", "")
-    require(content_type.startswith("text/plain"), f'the page has the content type "{content_type}"', made)
-    require(made.body, "the page is empty", made)
-    require(made.body.endswith("\n"), "the last line of the page does not end with a line feed", made)
-    types: dict[str, str] = {}
-    samples: Samples = {}
-    for number, raw in enumerate(made.body.split("\n"), 1):
-        line = raw.strip(" \t")
-        rejected = f"the page is not valid in line {number} ({shorten(line)}):"
-        require("\r" not in line, f"{rejected} it contains a carriage return", made)
-        if found := TYPE_LINE.fullmatch(line):
-            require(found[1] not in types, f"{rejected} this metric already has a TYPE line", made)
-            types[found[1]] = found[2]
-        elif found := SAMPLE_LINE.fullmatch(line):
-            name = found["name"]
-            labels = ",".join(f'{key}="{value}"' for key, value in sorted(re.findall(LABEL, found["labels"] or "")))
-            series = f"{name}{{{labels}}}" if labels else name
-            require(series not in samples, f"{rejected} this sample appears twice", made)
-            if name in TYPES:
-                why = f"{rejected} no earlier TYPE line declares this metric as a {TYPES[name]}"
-                require(types.get(name) == TYPES[name], why, made)
-            samples[series] = float(found["value"])
-        else:
-            comment = line.startswith("#") and line.split()[1:2] != ["TYPE"]
-            require(comment or not line, f"{rejected} it is neither a sample nor a complete TYPE line", made)
-    return {series: value for series, value in samples.items() if series.partition("{")[0] in TYPES}
+def request(timeout: float = SCRAPE_TIMEOUT, label: str = "") -> Call:
+    return call("exporter", "GET", "/metrics", timeout=timeout, label=label)
 
 
-def request() -> Call:
-    return call("exporter", "GET", "/metrics", timeout=SCRAPE_TIMEOUT)
-
-
-def show(page: Page, series: str) -> Call:
-    """Returns a scrape with only one of its samples as the response."""
-    made, samples = page
-    made.note = f"{series} {samples[series]:.12g}" if series in samples else f"no {series}"
-    return made
-
-
+@rule(7)
 def scrape(*before: Call) -> Page:
     made = expect(request(), 200, before=before)
     page = made, parse(made)
@@ -127,17 +101,17 @@ def scrape(*before: Call) -> Page:
     return page
 
 
-def compare(when: str, *changes: Call, page: Page | None = None) -> None:
+def compare(when: str, *before: Call, page: Page | None = None) -> None:
     """Fails the stage unless a page has the figures of Redis. By default, it scrapes a new one."""
-    page = page or scrape(*changes)
-    samples, wanted = page[1], figures()
+    page = page or scrape(*before)
+    samples, wanted = page[1], figures(redis("redis", "INFO"))
     for series in {**wanted, **samples}:
         value = wanted.get(series, 0)
         if samples.get(series, 0 if series not in wanted else None) != value:
-            found = f"{series} {samples[series]:.12g}" if series in samples else f"no {series}"
+            found = sample(samples, series)
             truth = "is running" if series == UP else f"reports {value:.0f}" if series in wanted else "has no such keys"
             earlier = [show(last, series) for last in pages[-1:]]
-            fail(f"{when}, the page has {found}, but Redis {truth}", *earlier, *changes, show(page, series))
+            fail(f"{when}, the page has {found}, but Redis {truth}", *earlier, *before, show(page, series))
     pages.append(page)
 
 
@@ -151,15 +125,17 @@ def redis_answers() -> bool:
 @step
 def reset() -> None:
     until(10, redis_answers)
-    send("reset", ["FLUSHALL"], ["CONFIG", "RESETSTAT"])
+    redis("redis", "FLUSHALL")
+    redis("redis", "CONFIG", "RESETSTAT")
 
 
 @step
 def warm_up() -> None:
-    warm(lambda _: call("exporter", "GET", "/metrics", timeout=WARM_UP_LIMIT), at_once=1)
+    warm(lambda _: request(WARM_UP_LIMIT, "warm-up"), at_once=1)
 
 
 @step
+@rule(6)
 def first_page() -> None:
     first = scrape()
     require(first[1][UP] == 1, f"the page has {UP} {first[1][UP]:g}, but Redis is running", show(first, UP))
@@ -175,6 +151,7 @@ def values() -> None:
 
 
 @step
+@rule(1)
 def use() -> None:
     compare("before any use")
     compare("right after some reads and writes", fill(0), read(scale=10))
@@ -185,16 +162,18 @@ def flush() -> None:
     use()
     db = rng.randint(1, 15)
     compare("right after a write", fill(db))
-    compare(f"after db{db} was flushed", in_database(db, f"flush db{db}", ["FLUSHDB"]))
+    compare(f"after db{db} was flushed", empty(db))
 
 
 @step
+@rule(3)
 def down(state: str) -> None:
     for _ in range(2):
         made = request()
         if not made.ok:
             why = f"while Redis is {state}, the scrape fails ({made.response}), so the exporter looks dead itself"
-            fail(why, show(pages[-1], UP), made)
+            with rule(5 if made.seconds >= SCRAPE_TIMEOUT else 7):
+                fail(why, show(pages[-1], UP), made)
         samples = parse(made)
         if samples.get(UP) != 0:
             found = f"{UP} {samples[UP]:g}" if UP in samples else f"no {UP}"
@@ -221,14 +200,75 @@ def exporter_back() -> None:
 def redis_back(event: str) -> None:
     until(10, redis_answers)
     # The changes come first, so that a late reply to an earlier scrape cannot have the right figures.
-    changes = fill(0), read()
-    begin = time.monotonic()
+    before = fill(0), read()
+    since = time.monotonic()
     while (latest := scrape())[1][UP] != 1:
         why = f"{RECOVERY_LIMIT} s after {event}, the page still has {UP} 0"
-        require(time.monotonic() - begin < RECOVERY_LIMIT, why, *changes, show(latest, UP))
+        with rule(6):
+            require(time.monotonic() - since < RECOVERY_LIMIT, why, *before, show(latest, UP))
         time.sleep(0.1)
-    compare(f"after {event}", *changes, page=latest)
-    compare(f"after {event}", read())
+    with rule(4 if stage.faults_on("redis", 0, time.time(), "kill") else 1):
+        compare(f"after {event}", *before, page=latest)
+        compare(f"after {event}", read())
+
+
+@step
+def begin() -> None:
+    for _ in range(5):
+        read(scale=10_007)  # over a million hits, which some formats round
+    users()
+
+
+def any_change(choices: random.Random) -> None:
+    if stage.faults_on("redis", time.time(), time.time()):
+        return  # changes would pile up, and happen in an unknown order
+    db, kind = choices.randrange(16), choices.random()
+    with contextlib.suppress(OSError, KeyError):  # a fault has begun in the meantime
+        if kind < 0.5:
+            read(1, choices)
+        elif kind < 0.8:
+            fill(db, choices.choice([1, 1, 1, 50]), choices)
+        elif kind < 0.97:
+            empty(db)
+        else:
+            send("flush all databases", 0, "redis.call('FLUSHALL')")
+
+
+@user()
+def application(_: int, choices: random.Random) -> None:
+    any_change(choices)
+    pause(choices.uniform(0.05, 0.2))
+
+
+@user()
+def developer(_: int, choices: random.Random) -> None:
+    """Looks at the page right after a change."""
+    any_change(choices)
+    request(timeout=5)
+    pause(choices.choice([0, 0.1, 0.3]))
+
+
+@user()
+def prometheus_replicas(_: int, choices: random.Random) -> None:
+    together(lambda _: request(timeout=5), range(3))
+    pause(choices.uniform(0.1, 0.3))
+
+
+@user()
+def impatient_prometheus(_: int, choices: random.Random) -> None:
+    made = request(0.05, "a scrape that may hang up") if choices.random() < 0.4 else request(timeout=5)
+    pause(0.2 if made.status else SCRAPE_TIMEOUT)
+
+
+@step
+def calm() -> None:
+    until(10, redis_answers)
+    since = read().end
+    until(3 * RECOVERY_LIMIT, lambda: stage.late(since, time.time(), RECOVERY_LIMIT + 0.5))
+    stop_users()
+    for db in range(16):
+        fill(db)
+        request(timeout=5)
 
 
 if __name__ == "__main__":

@@ -30,11 +30,12 @@ services:
     image: ddsctl/python
     init: true
     command: [python3, /checks/checks.py]
-    configs: [{source: checks, target: /checks/checks.py}]
+    configs: [{source: checks, target: /checks/checks.py}, {source: rules, target: /checks/rules.py}]
     tmpfs: [/tmp]
 
 configs:
   checks: {file: ./checks.py}
+  rules: {file: ./rules.py}
 
 networks:
   lab: {internal: true}

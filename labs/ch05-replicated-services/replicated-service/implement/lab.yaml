@@ -11,6 +11,28 @@ implement:
     - {node: tester, run: [check, reset], timeout: 20s}
   warm_up: {node: tester, run: [check, warm-up]}
   compare: {workload: busy-readers, variant: original}
+  rules: {node: tester, run: [check, rules]}
+  search:
+    users: {node: tester, run: [check, users]}
+    sweep:
+      stage: every-call
+      calls: # dictionary-2 stays ready. "GET /{id}" would also select the probes.
+        - {link: "balancer->dictionary-1", operation: &lookup "GET /{*}", kinds: [lose-response, error, hold-request, pieces]}
+        - {link: "balancer->dictionary-3", operation: *lookup, kinds: [lose-response, hold-response], hold: 3500ms}
+        - {link: "balancer->dictionary-3", operation: *lookup, kinds: [error], flags: [--status, "500"]}
+        - {link: "balancer->dictionary-[13]", operation: GET /readyz, kinds: [lose-response, error, hold-response, pieces]}
+    schedule:
+      stage: at-once
+      faults: # Most spare dictionary-2, because a lookup may fail if no replica is ready.
+        - {inject: [pause, "{node}"], nodes: &replicas [dictionary-1, dictionary-2, dictionary-3], lasts: 9s}
+        - {inject: [pause, dictionary-1, dictionary-3], lasts: 3500ms}
+        - {inject: [restart, "{node}", --grace, 5s], nodes: *replicas, times: 2}
+        - {inject: [kill, "{node}"], nodes: &others [dictionary-1, dictionary-3], lasts: 1500ms, new_address: true}
+        - {inject: [kill, dictionary-1, dictionary-2, dictionary-3], lasts: 1s}
+        - {inject: [cut, "balancer<->{node}"], nodes: *others, lasts: 3500ms}
+        - {inject: [request, "balancer->{node}", --action, pieces], nodes: *others, lasts: 1s, then: [reset, "balancer->{node}"]}
+        - {inject: [request, "balancer->dictionary-[13]", --action, error, --operation, *lookup], lasts: 1s, times: 3}
+        - {inject: [request, "balancer->dictionary-[13]", --action, hold-response, --delay, 120ms], lasts: 4s}
 
 services:
   balancer: {kind: program, role: balancer}
@@ -63,7 +85,7 @@ exercises:
     text: Send each lookup to a replica, and return the status and the body of its response.
     do:
       checks:
-        - text: a number gets its entry, and an unknown word gets the replica's 404
+        - text: a number gets its entry, and an unknown word gets the replica's 404 (rule 7)
           command: {node: tester, run: [check, forward]}
     hints:
       - text: The starter's function `get` sends one request to a replica. What does the user need from its response?
@@ -75,7 +97,7 @@ exercises:
     text: Three replicas can do three times the work of one, but only if they share it.
     do:
       checks:
-        - text: each replica answers at least 20% of the lookups
+        - text: each replica answers at least 20% of the lookups (rule 2)
           command: {node: tester, run: [check, shares], timeout: 30s}
     hints:
       - text: Any replica can answer any lookup. Whose turn is it?
@@ -87,7 +109,7 @@ exercises:
     text: A replica is killed while lookups are on their way to it. No lookup may fail.
     do:
       checks:
-        - text: no lookup fails when dictionary-2 is killed
+        - text: no lookup fails when dictionary-2 is killed (rule 3)
           steps:
             - inject: [delay, "balancer->dictionary-2", --delay, 50ms] # so that some lookups are always on their way
             - run: {node: tester, run: [check, start-lookups]}
@@ -106,7 +128,7 @@ exercises:
     text: A replica that has just started accepts connections, but cannot answer lookups yet. Keep them away from it.
     do:
       checks:
-        - text: dictionary-3 gets at most 5 lookups while it loads, and no lookup fails
+        - text: dictionary-3 gets at most 5 lookups while it loads, and no lookup fails (rule 4)
           steps:
             - run: {node: tester, run: [check, start-lookups]}
             - inject: [restart, dictionary-3, --grace, 5s]
@@ -123,13 +145,13 @@ exercises:
     text: A frozen replica accepts connections and never answers. No lookup may fail, and soon no lookup may wait for it.
     do:
       checks:
-        - text: no lookup fails when dictionary-1 freezes
+        - text: no lookup fails when dictionary-1 freezes (rule 3)
           steps:
             - run: {node: tester, run: [check, start-lookups]}
             - inject: [pause, dictionary-1]
             - wait: 500ms
           command: {node: tester, run: [check, none-failed, "when dictionary-1 froze"]}
-        - text: few lookups take longer than 400 ms once a replica has been frozen for 2 s
+        - text: few lookups take longer than 400 ms once a replica has been frozen for 2 s (rule 5)
           steps:
             - inject: [pause, dictionary-2]
             - traffic: {workload: readers, rate: 40}
@@ -148,7 +170,7 @@ exercises:
     text: A deployment restarts the replicas one after another. No lookup may fail, and each replica must get lookups again.
     do:
       checks:
-        - text: each replica is used again after its restart, and no lookup fails
+        - text: each replica is used again after its restart, and no lookup fails (rule 6)
           steps:
             - run: {node: tester, run: [check, start-lookups]}
             - inject: [restart, dictionary-1, --grace, 5s]
@@ -160,3 +182,26 @@ exercises:
           command: {node: tester, run: [check, none-failed, "during the rolling restart"]}
     hints:
       - text: A deployment takes every replica down once. How does a replica that you have stopped using get back in?
+
+  - id: every-call
+    title: every call can fail
+    points: 2
+    needs: [rolling-restart]
+    text: While many users look words up, single lookups and probes fail, lose their response, or arrive late.
+    do:
+      checks:
+        - &calm
+          text: all rules hold, and afterwards the replicas share the work
+          command: {node: tester, run: [check, calm], timeout: 60s}
+    hints:
+      - text: Which responses mean that a replica has failed? Does your probe go on after each kind of error?
+
+  - id: at-once
+    title: everything at once
+    points: 2
+    needs: [every-call]
+    text: Replicas freeze, die, restart and are cut off in a random order, also together. Afterwards, they share the work again.
+    do:
+      checks: [*calm]
+    hints:
+      - text: What does your program remember that may no longer be true, such as an address? What if no replica is ready?

@@ -1,34 +1,40 @@
 """The readers of the pages, and the operator who changes the list of shards."""
 
+import itertools
+import math
+import random
+import threading
+import time
 from collections import Counter
 from collections.abc import Iterable
 
-from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, serve, step, together, until, warm
+from contract import COLD, pause, stage, stop_users, user, users
+from rules import NOTICE, SHARDS, back_after, deaths, require_page, shard
+from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, rule, serve, step, together, until, warm
 
-SHARDS = ["shard-1", "shard-2", "shard-3", "shard-4"]
+ODD_KEYS = ["0", "page-1", "page-10", "Page-1", "pages", "shards", "shard-1", "caf%C3%A9", "a%20b", "x" * 200]
 
 Survey = dict[str, Call]  # a request for each key
 
 listed = SHARDS[:3]
 first: Survey = {}  # what later surveys of the stage are compared with
+popular: list[str] = []  # the keys that the users read again and again
+seats = threading.Semaphore(7)  # for the readers; the operator has the eighth
 
 
-def shard(made: Call) -> str:
-    return made.headers.get("x-shard", "")
-
-
-def request(key: str) -> Call:
-    made = call("proxy", "GET", f"/pages/{key}")
+def request(key: str, timeout: float = 3) -> Call:
+    made = call("proxy", "GET", f"/pages/{key}", timeout=timeout)
     if made.ok and shard(made):
         made.note = f"from {shard(made)}"
     return made
 
 
 def page(key: str, *before: Call) -> Call:
-    made = expect(request(key), 200, before=before)
-    require(made.body.strip() == f"this is {key}", f"the body of the response is not the shard's page {key}", made)
-    require(shard(made), "the response has no header X-Shard, so the tester cannot tell which shard answered", made)
-    require(shard(made) in listed, f"{key} came from {shard(made)}, which is not on the list", *before, made)
+    with rule(8):
+        made = expect(request(key), 200, before=before)
+        require_page(made)
+    with rule(1):
+        require(shard(made) in listed, f"{key} came from {shard(made)}, which is not on the list", *before, made)
     return made
 
 
@@ -42,12 +48,16 @@ def read(keys: Iterable[str], *before: Call, at_once: int = 1) -> Survey:
     return dict(zip(order, together(lambda key: page(key, *before), order, at_once), strict=True))
 
 
-def put(shards: list[str]) -> Call:
+def try_put(shards: list[str]) -> Call:
     global listed
     listed = shards
     label = "PUT /shards " + ", ".join(shards)
-    made = call("proxy", "PUT", "/shards", shards, headers={"Content-Type": "application/json"}, label=label)
-    return expect(made, 200, 204)
+    return call("proxy", "PUT", "/shards", shards, headers={"Content-Type": "application/json"}, timeout=8, label=label)
+
+
+@rule(8)
+def put(shards: list[str]) -> Call:
+    return expect(try_put(shards), 200, 204)
 
 
 def require_unmoved(old: Survey, new: Survey, how: str, *change: Call, changed: str = "") -> None:
@@ -57,6 +67,7 @@ def require_unmoved(old: Survey, new: Survey, how: str, *change: Call, changed: 
         fail(f"{len(wrong)} of {len(new)} keys {how}", wrong[0][0], *change, wrong[0][1])
 
 
+@rule(3)
 def require_even(found: Survey, *change: Call) -> None:
     # A ring with 100 random points per shard misses these bounds less than once in 100,000 surveys of 600 keys.
     fair = len(found) / len(listed)
@@ -77,7 +88,9 @@ def reset() -> None:
 
 @step
 def warm_up() -> None:
-    warm(lambda number: call("proxy", "GET", f"/pages/page-{number}", timeout=WARM_UP_LIMIT), at_once=8)
+    warm(
+        lambda number: call("proxy", "GET", f"/pages/page-{number}", timeout=WARM_UP_LIMIT, label="warm-up"), at_once=8
+    )
 
 
 @step
@@ -103,7 +116,7 @@ def same_again() -> None:
 
 @step
 def same_after_restart() -> None:
-    wait_for("proxy")
+    until(10, lambda: call("proxy", "GET", "/pages/test", label="warm-up").status)
     warm_up()
     require_unmoved(first, read(first), "went to another shard after the proxy had restarted")
 
@@ -142,6 +155,7 @@ def without(dead: str) -> None:
 
 
 @step
+@rule(7)
 def back(name: str) -> None:
     alive = wait_for(name)
     key = next(key for key in first if shard(first[key]) == name)
@@ -151,6 +165,95 @@ def back(name: str) -> None:
     )
     after = until(3, lambda: read(first), lambda found: all(shard(found[key]) == shard(first[key]) for key in first))
     require_unmoved(first, after, f"are not on their old shards, although {name} is back", alive)
+
+
+def visit(key: str) -> None:
+    with seats:
+        request(key, timeout=8)
+
+
+def tour() -> None:
+    """Reads the popular keys with each pair of shards, which shows where they belong on any list."""
+    for pair in itertools.combinations(rng.sample(SHARDS, len(SHARDS)), 2):
+        put(list(pair))
+        together(visit, popular, at_once=7)
+
+
+def change_under_load() -> None:
+    def act(task: str | list[str]) -> None:
+        if isinstance(task, str):
+            visit(task)
+        else:
+            put(task)
+
+    for size in [4, 3, 3, 4, 4, 1, 4, 2, 3, 4] * 2:
+        keys = rng.sample(popular, 14)
+        tasks: list[str | list[str]] = [*keys[:4], rng.sample(SHARDS, size), *keys[4:]]
+        together(act, tasks, at_once=8)
+
+
+@step
+def begin() -> None:
+    numbers = rng.sample(range(1_000_000), 14)
+    popular.extend([*ODD_KEYS, *(f"missing-{n}" for n in numbers[:2]), *(f"page-{n}" for n in numbers[2:])])
+    together(visit, popular, at_once=7)
+    tour()
+    change_under_load()
+    users()
+
+
+@user(4)
+def reader(_: int, choices: random.Random) -> None:
+    visit(choices.choice(popular) if choices.random() < 0.8 else f"page-{choices.randrange(1_000_000)}")
+    pause(choices.uniform(0.1, 0.3))
+
+
+@user()
+def crowd(_: int, choices: random.Random) -> None:
+    together(visit, choices.sample(popular, len(popular)), at_once=7)
+    pause(1.5)
+
+
+@user()
+def operator(_: int, choices: random.Random) -> None:
+    """Mostly keeps a shard on the list while it is dead or has just come back, and otherwise chooses any list."""
+    if not pause(choices.uniform(0.4, 1)):
+        return
+    now = time.time()
+    if stage.faults_on("proxy", now - 1, now):
+        return  # the readers find out which list the proxy has started with
+    troubled = [name for name in SHARDS if deaths(name, now - NOTICE - 2, now)]
+    dead = [name for name in troubled if stage.throughout(name, now - 1.5, now, "kill")]
+    shards = choices.sample(SHARDS, choices.choice([1, 2, 3, 3, 4, 4, 4]))
+    if dead and listed != dead:
+        try_put(dead)
+        visit(choices.choice(popular))
+    if choices.random() < 0.9:
+        shards += [name for name in troubled if name not in shards]
+    try_put(shards)
+
+
+@user(len(SHARDS))
+def auditor(number: int, _: random.Random) -> None:
+    name = SHARDS[number]
+    if any(f.ended < back_after(f, name) == math.inf for f in deaths(name, 0, math.inf)):
+        call(name, "GET", "/pages/test", timeout=1)
+    pause(0.2)
+
+
+@step
+def calm() -> None:
+    stop_users()
+    together(visit, popular, at_once=7)
+    together(wait_for, SHARDS)
+    since = put(SHARDS).end
+    while not stage.late(since, time.time(), max(NOTICE, COLD)) and time.time() < since + 3 * NOTICE:
+        visit(rng.choice(popular))
+        time.sleep(0.05)
+    together(visit, popular, at_once=7)
+    change = put(rng.sample(SHARDS, rng.randint(2, 4)))
+    require_even(read((f"page-{number}" for number in rng.sample(range(1_000_000), 600)), at_once=8), change)
+    tour()
 
 
 if __name__ == "__main__":

@@ -1,61 +1,75 @@
 """The users of the search."""
 
 import json
-from typing import Any
-from urllib.parse import quote_plus
+import math
+import random
+import time
+from urllib.parse import quote, quote_plus
 
-from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, serve, step, together, until, warm
+from contract import pause, stage, stop_users, user
+from rules import (
+    DEADLINE,
+    IMPATIENT,
+    LEAVES,
+    LOAD,
+    QUICK,
+    SHARDS,
+    TIME_LIMIT,
+    UNLOAD,
+    compare,
+    empty_periods,
+    results,
+    slows,
+)
+from tester import WARM_UP_LIMIT, Call, call, expect, require, rng, rule, serve, step, together, until, warm
 
-SHARDS = {"0/2": ["leaf-1", "leaf-2"], "1/2": ["leaf-3", "leaf-4"]}
 COMMON = ["light darkness", "king david", "heaven earth", "moses egypt", "bread", "jerusalem", "sword", "water"]
 RARE = ["jesus wept", "telephone"]  # fewer than ten hits, and none
-TIME_LIMIT = 1.5
-QUICK = 0.5
+LOPSIDED = ["the", "and", "LORD", "christ", "goliath", "unicorn"]  # scores with two digits, or most hits in one shard
+ENCODED = [
+    "king's house",
+    "bread & wine",
+    "gold#silver",
+    "day+night",
+    "fire%20water",
+    'why? "lord"',
+    "sun — moon",
+    "café",
+]
+ALL = COMMON + RARE + LOPSIDED + ENCODED
 
 queries: list[str] = []
-results: dict[tuple[str, str], Any] = {}  # by query and shard, from the leaves before any fault
 
 
 def await_leaf(leaf: str) -> None:
     expect(until(10, lambda: call(leaf, "GET", "/healthz"), lambda made: made.ok), 200)
 
 
+def reload(leaf: str) -> Call:
+    """A leaf that already holds its shard responds at once."""
+    return call(leaf, "PUT", "/hold", {"documents": [LEAVES[leaf]]}, timeout=20, label=LOAD)
+
+
+def unload(leaf: str) -> None:
+    call(leaf, "PUT", "/hold", {"documents": ["0/100"]}, timeout=20, label=UNLOAD)
+
+
 def load(shard: str) -> None:
     for leaf in SHARDS[shard]:
         await_leaf(leaf)
-        # A leaf that already holds the shard responds at once.
-        expect(call(leaf, "PUT", "/hold", {"documents": [shard]}, timeout=20), 200)
-    for query in queries:
+        expect(reload(leaf), 200)
+    for query in ALL:
         made = expect(call(SHARDS[shard][0], "GET", f"/search?q={quote_plus(query)}&shard={shard}"), 200)
         results[query, shard] = json.loads(made.body)
 
 
-def search(query: str) -> Call:
-    made = call("root", "GET", "/search?q=" + quote_plus(query))
+@rule(7)
+def search(query: str, plus: bool = True) -> Call:
+    made = call("root", "GET", "/search?q=" + (quote_plus(query) if plus else quote(query)))
     if made.status == 200:
         state = "complete" if made.field("complete", bool) else "incomplete"
         made.note = f"total {made.field('total', int)}, {len(made.field('hits', list))} hits, {state}"
     return made
-
-
-def compare(query: str, made: Call, shards: list[str]) -> None:
-    """Fails unless a response contains the merged results of the shards."""
-    totals = [results[query, shard]["total"] for shard in shards]
-    total = made.field("total", int)
-    found = (
-        f"the shards find {totals[0]} and {totals[1]}" if len(shards) > 1 else f"shard {shards[0]} finds {totals[0]}"
-    )
-    require(total == sum(totals), f'the root reports {total} verses for "{query}", but {found}', made)
-
-    candidates = [hit for shard in shards for hit in results[query, shard]["hits"]]
-    best = sorted(candidates, key=lambda hit: (-hit["score"], hit["number"]))[:10]
-    hits = made.field("hits", list)
-    require(len(hits) == len(best), f'the root returns {len(hits)} hits for "{query}" instead of {len(best)}', made)
-    for place, (hit, wanted) in enumerate(zip(hits, best, strict=True), 1):
-        require(hit in candidates, f'hit {place} for "{query}" is not a hit as a leaf has returned it', made)
-        if hit != wanted:
-            got, better = (f"number {each['number']} with the score {each['score']}" for each in (hit, wanted))
-            fail(f'hit {place} for "{query}" is {got}, but {better} belongs there', made)
 
 
 def require_complete(query: str, made: Call, although: str) -> None:
@@ -64,6 +78,7 @@ def require_complete(query: str, made: Call, although: str) -> None:
     compare(query, made, list(SHARDS))
 
 
+@rule(3)
 def require_in_time(made: Call) -> None:
     waited = f"got {made.status} after" if made.status else "had no response after"
     why = f"a user {waited} {made.seconds:.1f} s; paused leaves must not hold up a query for more than {TIME_LIMIT} s"
@@ -136,6 +151,51 @@ def hedge() -> None:
     # One late response may be the fault of a busy machine.
     why = f"{len(late)} of {len(queries)} queries took {QUICK} s or more, although each shard has a healthy copy"
     require(len(late) <= 1, why, *late[:2])
+
+
+@user(6)
+def reader(number: int, choices: random.Random) -> None:
+    search(choices.choice(ALL), plus=number > 1)
+    pause(choices.uniform(0.2, 0.4))
+
+
+@user()
+def crowd(_: int, choices: random.Random) -> None:
+    together(search, choices.choices(ALL, k=9))
+    pause(choices.uniform(1, 2))
+
+
+@user()
+def impatient_reader(_: int, choices: random.Random) -> None:
+    call("root", "GET", "/search?q=" + quote_plus(choices.choice(ALL)), timeout=0.05, label=IMPATIENT)
+    pause(TIME_LIMIT)
+
+
+@user(len(LEAVES))
+def operator(number: int, _: random.Random) -> None:
+    """Reloads a leaf after its restart. While the leaves are slow, it lets one copy of each shard fail too."""
+    leaf, now = list(LEAVES)[number], time.time()
+    empty = any(end == math.inf for _, end in empty_periods(leaf))
+    if leaf in ("leaf-2", "leaf-3") and any(slows(f) and f.active + 1.5 < now < f.healing for f in stage.faults):
+        if not empty:
+            unload(leaf)
+    elif empty and not stage.faults_on(leaf, now - 1, now):
+        reload(leaf)
+    pause(0.2)
+
+
+@step
+def calm() -> None:
+    stop_users()
+    together(load, SHARDS)
+    time.sleep(DEADLINE)
+    for query in ALL * 2:
+        search(query)
+        time.sleep(0.02)
+    for copies in zip(*SHARDS.values(), strict=True):  # each leaf must still be able to take over
+        together(unload, copies)
+        together(search, queries)
+        together(reload, copies)
 
 
 if __name__ == "__main__":

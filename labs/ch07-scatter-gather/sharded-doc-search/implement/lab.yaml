@@ -11,6 +11,27 @@ implement:
     - {node: tester, run: [check, reset], timeout: 30s}
   warm_up: {node: tester, run: [check, warm-up]}
   compare: {workload: eager-readers, variant: original}
+  rules: {node: tester, run: [check, rules]}
+  search:
+    users: {node: tester, run: [check, users]}
+    sweep:
+      stage: every-call
+      calls:
+        - {link: "root->leaf-[12]", operation: GET /search, kinds: &all [lose-response, error, hold-request, hold-response, pieces], hold: 2s}
+        - {link: "root->leaf-[34]", operation: GET /search, kinds: *all, hold: 2s}
+        - {link: "root->leaf-*", operation: GET /search, kinds: [error], flags: [--status, "500", --body, '{"error": "overloaded"}'], times: 2}
+    schedule:
+      stage: at-once
+      faults:
+        - {inject: [pause, leaf-1, leaf-3], lasts: 8s}
+        - {inject: [pause, leaf-2, leaf-4], lasts: 2s}
+        - {inject: [kill, "{node}"], nodes: [leaf-1, leaf-2, leaf-3, leaf-4], lasts: 1s, times: 2, new_address: true}
+        - {inject: [cut, "root<->{node}"], nodes: &shards ["leaf-[12]", "leaf-[34]"], lasts: 2500ms}
+        - {inject: [request, "root->leaf-[14]", --action, pieces], lasts: 1s, then: [reset, "root->leaf-[14]"]}
+        - {inject: [request, "root->leaf-*", --action, error], lasts: 1s}
+        - {inject: [request, "root->leaf-*", --action, hold-response, --delay, 400ms], lasts: 4s}
+        - {inject: [request, "root->{node}", --action, hold-response, --delay, 1300ms], nodes: *shards, lasts: 2s}
+        - {inject: [request, "root->{node}", --action, pieces, --delay, 150ms], nodes: *shards, lasts: 2s}
 
 services:
   root: {kind: program, role: root}
@@ -63,7 +84,7 @@ exercises:
     text: Send the query to one leaf of each shard. Respond with the total and the best ten hits of both.
     do:
       checks:
-        - text: the root finds what both shards find together
+        - text: the root finds what both shards find together (rule 1)
           command: {node: tester, run: [check, merge]}
     hints:
       - text: Each shard returns its own best ten. Which of these twenty hits are the best ten of the whole text?
@@ -75,11 +96,11 @@ exercises:
     text: One leaf of each shard is killed, and comes back without its index. The results stay complete.
     do:
       checks:
-        - text: the results are complete while leaf-1 and leaf-4 are dead
+        - text: the results are complete while leaf-1 and leaf-4 are dead (rule 2)
           steps:
             - inject: [kill, leaf-1, leaf-4]
           command: {node: tester, run: [check, dead], timeout: 20s}
-        - text: the results are complete while leaf-1 and leaf-4 respond with errors
+        - text: the results are complete while leaf-1 and leaf-4 respond with errors (rule 2)
           command: {node: tester, run: [check, empty, leaf-1, leaf-4], timeout: 30s}
     hints:
       - text: Which other leaf holds the same verses? And in how many ways can a request to a leaf fail?
@@ -93,11 +114,11 @@ exercises:
     text: A paused leaf accepts connections and never responds. Wait for the leaves for 1 s, and then give up.
     do:
       checks:
-        - text: the root responds with 503 in time if all leaves are paused
+        - text: the root responds with 503 in time if all leaves are paused (rule 3)
           steps:
             - inject: [pause, "leaf-*"]
           command: {node: tester, run: [check, give-up]}
-        - text: the root waits for leaves that are slow but meet the deadline
+        - text: the root waits for leaves that are slow but meet the deadline (rule 3)
           steps:
             - inject: [delay, "leaf-*->root", --delay, 200ms]
           command: {node: tester, run: [check, slow]}
@@ -113,11 +134,11 @@ exercises:
     text: Both copies of one shard are paused. Respond with the results of the other shard, and mark them as incomplete.
     do:
       checks:
-        - text: the root returns the results of shard 1/2 while shard 0/2 is paused
+        - text: the root returns the results of shard 1/2 while shard 0/2 is paused (rule 4)
           steps:
             - inject: [pause, leaf-1, leaf-2]
           command: {node: tester, run: [check, partial, 1/2]}
-        - text: the root returns the results of shard 0/2 while shard 1/2 is paused
+        - text: the root returns the results of shard 0/2 while shard 1/2 is paused (rule 4)
           steps:
             - inject: [pause, leaf-3, leaf-4]
           command: {node: tester, run: [check, partial, 0/2]}
@@ -133,11 +154,11 @@ exercises:
     text: One copy of each shard is paused. The results are still complete, and take less than 0.5 s.
     do:
       checks:
-        - text: queries are complete and quick while leaf-1 and leaf-4 are paused
+        - text: queries are complete and quick while leaf-1 and leaf-4 are paused (rule 5)
           steps:
             - inject: [pause, leaf-1, leaf-4]
           command: {node: tester, run: [check, hedge], timeout: 20s}
-        - text: queries are complete and quick while leaf-2 and leaf-3 are paused
+        - text: queries are complete and quick while leaf-2 and leaf-3 are paused (rule 5)
           steps:
             - inject: [pause, leaf-2, leaf-3]
           command: {node: tester, run: [check, hedge], timeout: 20s}
@@ -153,7 +174,7 @@ exercises:
     text: Copies should add capacity. While all leaves are healthy, most queries need only one request for each shard.
     do:
       checks:
-        - text: 30 queries per second cause fewer than 3 requests each while all leaves are healthy
+        - text: 30 queries per second cause fewer than 3 requests each while all leaves are healthy (rule 6)
           steps:
             - traffic: {workload: readers, rate: 30}
             - wait: 1s
@@ -163,3 +184,26 @@ exercises:
       - text: A healthy leaf responds within a few milliseconds. From when on is a second request worth its cost?
       - text: Ask the second copy only if the first one has failed, or has not responded within 100 ms.
         cost: 1
+
+  - id: every-call
+    title: every call can fail
+    points: 2
+    needs: [cheap-hedges]
+    text: While many users search, single calls to leaves fail, lose their response, or arrive late.
+    do:
+      checks:
+        - &calm
+          text: all rules hold, and afterwards the root can use each leaf
+          command: {node: tester, run: [check, calm], timeout: 60s}
+    hints:
+      - text: What do queries that run at the same time share? Does a leaf get exactly the query that the user has sent?
+
+  - id: at-once
+    title: everything at once
+    points: 2
+    needs: [every-call]
+    text: Leaves are paused, killed, cut off, slow and overloaded in a random order. Afterwards, the search works as at the start.
+    do:
+      checks: [*calm]
+    hints:
+      - text: What happens to a request that you no longer wait for? What if the second copy fails while the first is only slow?

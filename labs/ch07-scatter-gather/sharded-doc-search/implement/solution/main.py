@@ -15,7 +15,7 @@ HEDGE_AFTER = 0.1  # much longer than a healthy leaf needs, so hedges are rare
 
 # Tasks for shards wait for tasks for leaves. In a single pool, they could occupy all its threads.
 shard_pool = ThreadPoolExecutor(32)
-leaf_pool = ThreadPoolExecutor(64)
+leaf_pool = ThreadPoolExecutor(256)  # a request to a silent leaf keeps its thread after the query has ended
 
 
 def ask_leaf(leaf: str, shard: str, query: str, timeout: float | None = None) -> Any:

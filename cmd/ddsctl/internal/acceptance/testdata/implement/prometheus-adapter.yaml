@@ -23,3 +23,24 @@ wrong:
     replace:
       - {old: ', TIMEOUT)', new: ')'}
     says: while Redis is frozen, the scrape fails \(no response within 2 s\)
+  - stage: every-call
+    mistake: all scrapes build their page in one list
+    replace:
+      - {old: 'def metrics() -> tuple[int, str]:', new: "lines = []\n\n\ndef metrics():\n    lines.clear()"}
+      - old: 'return 200, page + metric("redis_db_keys", "gauge", keys)'
+        new: |-
+          lines.append(page + metric("redis_db_keys", "gauge", keys))
+              return 200, "".join(lines)
+    says: already has a TYPE line|the page is empty
+  - stage: every-call
+    mistake: it expects the reply in one piece
+    replace:
+      - {old: 'head = reply.readline()', new: 'head, _, text = connection.recv(65536).partition(b"\r\n")'}
+      - {old: 'text = reply.read(size + 2)', new: ''}
+    says: connection closed without a response|although Redis is healthy
+  - stage: at-once
+    mistake: it looks up the address of Redis only once
+    replace:
+      - {old: 'import re', new: "import functools\nimport re"}
+      - {old: 'TIMEOUT = 1', new: "socket.getaddrinfo = functools.cache(socket.getaddrinfo)\nTIMEOUT = 1"}
+    says: redis_up 0, although Redis is healthy

@@ -25,3 +25,16 @@ wrong:
     replace:
       - {old: 'time.sleep(0.2)', new: "time.sleep(0.2)\n        if status == 503:\n            return"}
     says: dictionary-1 has been ready again for 4 s, but has answered none
+  - stage: every-call
+    mistake: it treats a 404 as a failure
+    replace:
+      - {old: 'if status < 500:', new: 'if status == 200:'}
+      - {old: 'return 503, b"no replica can answer"', new: 'return status, body'}
+    says: a lookup also went to dictionary-\d, although dictionary-\d had not failed
+  - stage: at-once
+    mistake: it looks up the addresses only once
+    replace:
+      - {old: 'import time', new: "import socket\nimport time"}
+      - {old: 'HTTPConnection(replica,', new: 'HTTPConnection(ADDRESSES[replica],'}
+      - {old: 'turns = ', new: "ADDRESSES = {name: socket.gethostbyname(name) for name in REPLICAS}\nturns = "}
+    says: has answered none of the|answered 0|although dictionary-\d was ready

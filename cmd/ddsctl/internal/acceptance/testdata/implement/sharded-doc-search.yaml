@@ -26,3 +26,13 @@ wrong:
     replace:
       - {old: 'wait(asked, HEDGE_AFTER)', new: 'set(), None'}
     says: cause fewer than 3 requests each
+  - stage: every-call
+    mistake: it encodes only the spaces of a query
+    replace:
+      - {old: 'urlencode({"q": query, "shard": shard})', new: '"q=" + query.replace(" ", "+") + "&shard=" + shard'}
+    says: the root reports \d+ verses|a query failed
+  - stage: at-once
+    mistake: requests to leaves have no timeout, and fill the pool of threads
+    replace:
+      - {old: ', timeout=timeout)', new: ')'}
+    says: pile up|although a copy of shard|each shard has a healthy copy

@@ -26,3 +26,26 @@ wrong:
     replace:
       - {old: 'if response.status < 500:', new: 'if True:'}
     says: a page of shard-2 is unavailable while that shard is dead
+  - stage: every-call
+    mistake: it ignores a new list of the same length
+    replace:
+      - {old: '    global ring', new: "    global ring\n    if len(ring) == len(shards) * POINTS:\n        return Response(200)"}
+    says: which is not on the list
+  - stage: every-call
+    mistake: it empties the ring and fills it again, while requests use it
+    replace:
+      - {old: 'POINTS = 160', new: 'POINTS = 500'}
+      - old: 'ring = sorted((position(f"{shard}#{n}"), shard) for shard in shards for n in range(POINTS))'
+        new: |-
+          ring.clear()
+              for shard in shards:
+                  for n in range(POINTS):
+                      ring.append((position(f"{shard}#{n}"), shard))
+                      ring.sort()
+    says: has moved from|a request failed|closed without a response
+  - stage: at-once
+    mistake: it looks up the address of each shard only once
+    replace:
+      - {old: 'import json', new: "import functools\nimport json\nimport socket"}
+      - {old: 'POINTS = 160', new: "socket.getaddrinfo = functools.cache(socket.getaddrinfo)\nPOINTS = 160"}
+    says: has moved from|a request failed|not on the list|shares are uneven|went to shard|with 503

@@ -14,7 +14,8 @@ async function page(path) {
     try {
       const response = await fetch(`http://${shard}:8080${path}`, { signal: AbortSignal.timeout(800) });
       const headers = { "X-Shard": response.headers.get("X-Shard") };
-      return { status: response.status, body: await response.text(), headers };
+      const body = await response.text();
+      if (response.status < 500) return { status: response.status, body, headers };
     } catch (error) {
       console.log(shard, "has failed:", error.message);
     }
