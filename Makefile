@@ -277,6 +277,10 @@ licences: ## list the licences of all modules in the program; fail if one is unk
 generate: ## update generated files: schemas, tables, references
 	go generate ./...
 
+.PHONY: examples
+examples: setup ## run the examples of the manual, and update their output and pictures (PAGE=explore for one; needs Chromium)
+	go test ./cmd/ddsctl/internal/acceptance -run '^TestDocuments$$/$(PAGE)' -count=1 -timeout 30m -update
+
 .PHONY: tidy
 tidy: ## go mod tidy
 	go mod tidy

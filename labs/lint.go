@@ -48,9 +48,13 @@ type LintOptions struct {
 
 // Lint returns the problems of a lab's folder or Compose file, and warnings about possible improvements, which do not prevent the lab
 // from running. It checks every file and every variant. It returns an error only if it could not check the lab.
+// If there is no such folder, dir can be the name of a lab in the catalogue.
 func Lint(ctx context.Context, dir string, options LintOptions) ([]Finding, error) {
 	info, err := os.Stat(dir)
 	if err != nil {
+		if folder, unknown := find(dir); unknown == nil {
+			return lintEmbedded(ctx, folder, options)
+		}
 		return nil, fmt.Errorf("check the lab in %s: %w", dir, err)
 	}
 	if info.IsDir() {
@@ -71,17 +75,21 @@ func LintCatalogue(ctx context.Context, options LintOptions) ([]Finding, error) 
 	}
 	var findings []Finding
 	for _, folder := range folders {
-		place, err := inCatalogue(embedded, folder)
-		if err != nil {
-			return nil, err
-		}
-		found, err := lint(ctx, place, options)
+		found, err := lintEmbedded(ctx, folder, options)
 		if err != nil {
 			return nil, err
 		}
 		findings = append(findings, found...)
 	}
 	return findings, nil
+}
+
+func lintEmbedded(ctx context.Context, folder string, options LintOptions) ([]Finding, error) {
+	place, err := inCatalogue(embedded, folder)
+	if err != nil {
+		return nil, err
+	}
+	return lint(ctx, place, options)
 }
 
 func lint(ctx context.Context, place location, options LintOptions) ([]Finding, error) {

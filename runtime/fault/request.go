@@ -33,7 +33,7 @@ func (request) Help() Help {
 			{"--action", wire.ActionError}, {"--action", wire.ActionLoseResponse}, {"--action", wire.ActionDuplicate},
 			{"--action", wire.ActionHoldResponse},
 		},
-		Example: "request 'api->payments' --action lose-response --operation 'POST /charge' --first 1",
+		Example: "request 'twemproxy->redis-2' --action lose-response --operation SET --first 1",
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -36,25 +35,41 @@ func catalogueTable(t *testing.T) string {
 
 <!-- Generated from the labs by: make generate -->
 
-The chapters are those of Brendan Burns' *Designing Distributed Systems*, in its first and second edition. Each link opens the lab's guide.
-` + "`ddsctl lab list` prints what happens in each lab, and `ddsctl scenario list` its scenarios." + `
-
-| chapter | second edition | lab | pattern | title | exercises | points |
-| --- | --- | --- | --- | --- | --- | --- |
+The chapters are those of Brendan Burns' *Designing Distributed Systems*. Each link opens the lab's guide.
+Labs in bold are on the short path. Some labs have a [program](implement.md) to write, or [incidents](incident.md).
 `)
+	chapter := 0
 	for _, entry := range entries {
-		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
-		require.NoError(t, err)
-		points := 0
-		for _, ex := range lab.Format.Exercises {
-			points += ex.Worth()
+		if entry.SecondEdition != chapter {
+			chapter = entry.SecondEdition
+			b.WriteString(chapterHeading(entry))
 		}
-		first := ""
-		if entry.Chapter != 0 {
-			first = strconv.Itoa(entry.Chapter)
+		name := fmt.Sprintf("[%s](../labs/%s/guide.md)", entry.Slug, entry.Path)
+		if entry.ShortPath {
+			name = "**" + name + "**"
 		}
-		fmt.Fprintf(&b, "| %s | %d | [%s](../labs/%s/guide.md) | %s | %s | %d | %d |\n",
-			first, entry.SecondEdition, entry.Slug, entry.Path, entry.Pattern, entry.Title, len(lab.Format.Exercises), points)
+		fmt.Fprintf(&b, "- %s%s: %s\n", name, extras(entry), entry.Summary)
 	}
 	return b.String()
+}
+
+func chapterHeading(entry labs.Entry) string {
+	if entry.Chapter == 0 {
+		return fmt.Sprintf("\n## Chapter %d of the second edition\n\n", entry.SecondEdition)
+	}
+	return fmt.Sprintf("\n## Chapter %d (second edition: %d)\n\n", entry.Chapter, entry.SecondEdition)
+}
+
+// extras names what a lab has besides its lesson.
+func extras(entry labs.Entry) string {
+	var names []string
+	for _, extra := range []struct{ file, name string }{{"implement", "program"}, {"incidents.yaml", "incidents"}} {
+		if _, err := os.Stat("../../labs/" + entry.Path + "/" + extra.file); err == nil {
+			names = append(names, extra.name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return " (" + strings.Join(names, ", ") + ")"
 }

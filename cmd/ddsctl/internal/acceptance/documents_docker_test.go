@@ -9,6 +9,7 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
+	"errors"
 	"math/big"
 	"net"
 	"net/url"
@@ -44,7 +45,7 @@ var elsewhere = regexp.MustCompile(`^(make|go|BENCH_QUICK=1|bench/\S+) `)
 func linesToType(document string) []string {
 	var lines []string
 	fenced := false
-	for line := range strings.Lines(document) {
+	for line := range strings.Lines(sampleBlock.ReplaceAllString(document, "    $$ $1")) {
 		if strings.HasPrefix(line, "```") {
 			fenced = !fenced
 		}
@@ -64,6 +65,8 @@ var drawn = regexp.MustCompile(`(?m)^ *[⠀-⣿━─▬] ?.*\r?\n`)
 type reader struct {
 	t     *testing.T
 	lines []string
+	// text is the document, with the output of the commands that have been typed.
+	text string
 	// own maps words of the document to the reader's own: an address, a file, a tool.
 	own []string
 	// serving is the class server that runs in another terminal.
@@ -71,10 +74,12 @@ type reader struct {
 }
 
 // TestDocuments types every command line of the README and of docs/ on a terminal, in order. TestLabs covers the
-// guides.
+// guides. With -update, it writes the output of the commands and the pictures into the manual.
 func TestDocuments(t *testing.T) {
 	client := dockerEngine(t)
 	binary, err := built()
+	require.NoError(t, err)
+	docs, err := filepath.Abs(repository + "docs")
 	require.NoError(t, err)
 	for _, name := range documents(t) {
 		text, err := os.ReadFile(name)
@@ -91,17 +96,20 @@ func TestDocuments(t *testing.T) {
 			if strings.Contains(string(text), "--runtime kubernetes") {
 				cluster = kubetest.Cluster(t)
 			}
-			r := &reader{t: t, lines: lines, own: []string{"docker compose up -d", "sh by-hand.sh"}}
+			r := &reader{t: t, lines: lines, text: string(text)}
+			r.own = []string{"docker compose up -d", "sh by-hand.sh", "docker compose down", "sh down.sh"}
 			if compose := composetest.Command(t.Context()); compose != nil {
-				r.own[1] = strings.Join(compose, " ") + " up -d"
+				r.own = []string{"docker compose", strings.Join(compose, " ")}
 			}
 			p := params("")
 			p.Dir, p.Files = "", []string{script}
 			p.Cmds["type"], p.Cmds["own"], p.Cmds["cluster"] = r.types, r.has, etcdCluster
+			p.Condition = func(name string) (bool, error) { return name == "update" && *update, nil }
 			p.Setup = func(env *testscript.Env) error {
 				env.Setenv("DOCKER_HOST", client.Address())
 				env.Setenv("DDSCTL_NODE_BINARY", binary)
 				env.Setenv("KUBECONFIG", cluster)
+				env.Setenv("DOCS", docs)
 				env.Setenv("HOME", env.WorkDir)
 				env.Setenv("XDG_STATE_HOME", filepath.Join(env.WorkDir, "state"))
 				env.Setenv("XDG_DATA_HOME", filepath.Join(env.WorkDir, "data"))
@@ -116,15 +124,53 @@ func TestDocuments(t *testing.T) {
 					leftNothing(t, client, "shop")
 					leftNothing(t, client, "sharded-redis")
 				})
-				return os.CopyFS(filepath.Join(env.WorkDir, "shop"), os.DirFS(filepath.Join(documentScripts, "shop")))
+				return provideFiles(env.WorkDir, r.text)
 			}
 			// A script ends together with the test that it belongs to.
 			if t.Run("script", func(t *testing.T) { testscript.Run(t, p) }) {
 				require.Empty(t, r.lines, "the script does not type these lines")
 			}
+			if *update && !t.Failed() {
+				require.NoError(t, os.WriteFile(name, []byte(r.text), 0o644))
+			}
 		})
 	}
 }
+
+// shownFile matches a file that a document shows, with its name after the language of the block.
+var shownFile = regexp.MustCompile("(?s)```\\w+ ([\\w.-]+)\n(.*?)```")
+
+// provideFiles gives the reader the example project, and the files that the document shows.
+func provideFiles(home, document string) error {
+	shop := filepath.Join(home, "shop")
+	err := errors.Join(os.CopyFS(shop, os.DirFS(exampleProject)),
+		os.CopyFS(shop, os.DirFS(filepath.Join(documentScripts, "shop"))))
+	for _, file := range shownFile.FindAllStringSubmatch(document, -1) {
+		err = errors.Join(err, os.WriteFile(filepath.Join(home, file[1]), []byte(file[2]), 0o644))
+	}
+	return err
+}
+
+// compare checks the sample that the document shows for a line, if there is one, and replaces it with the output.
+func (r *reader) compare(ts *testscript.TestScript, line, output string) {
+	for _, block := range sampleBlock.FindAllStringSubmatch(r.text, -1) {
+		if block[1] != line {
+			continue
+		}
+		output := padding.ReplaceAllString(output, "")
+		sample, err := excerpt(block[2], strings.ReplaceAll(output, ts.Getenv("HOME"), "~"))
+		ts.Check(err)
+		r.text = strings.Replace(r.text, block[0], "```console\n$ "+line+"\n"+sample+"```", 1)
+	}
+}
+
+// readerColumns is the width of the reader's terminal.
+const readerColumns = 140
+
+var (
+	padding  = regexp.MustCompile(`(?m) +$`)
+	exitLine = regexp.MustCompile(`exit code \d+\s*$`)
+)
 
 // etcdCluster is the script command `cluster`: it starts an etcd cluster with one member that requires the client
 // certificate me.pem, and sets MEMBERS to its address.
@@ -186,20 +232,20 @@ func (r *reader) types(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	lines := r.lines[:last+1]
 	r.lines = r.lines[last+1:]
-	for _, line := range lines {
-		ts.Logf("$ %s", line)
-		line = strings.NewReplacer(r.own...).Replace(line)
+	for _, written := range lines {
+		ts.Logf("$ %s", written)
+		line := strings.NewReplacer(r.own...).Replace(written)
 		if name, value, is := strings.Cut(strings.TrimPrefix(line, "export "), "="); is && strings.HasPrefix(line, "export ") {
 			ts.Setenv(name, value)
 			continue
 		}
-		r.enter(ts, line)
+		r.compare(ts, written, r.enter(ts, line))
 	}
 }
 
-// enter types a line. Commands that run until the user stops them are stopped, and a class is served in another
-// terminal until the next one starts.
-func (r *reader) enter(ts *testscript.TestScript, line string) {
+// enter types a line, and returns its output. Commands that run until the user stops them are stopped, and a class
+// is served in another terminal until the next one starts.
+func (r *reader) enter(ts *testscript.TestScript, line string) (output string) {
 	if strings.HasPrefix(line, "ddsctl class serve") && r.serving != nil {
 		r.serving.press(ctrlC)
 		r.serving.end()
@@ -207,7 +253,7 @@ func (r *reader) enter(ts *testscript.TestScript, line string) {
 	cmd := exec.Command("bash", "-euo", "pipefail", "-c", `trap 'echo "exit code $?"' EXIT`+"\n"+line)
 	ts.Check(ts.Exec("sh", "-c", "env -0 >.environment")) // everything that the script has set
 	cmd.Dir, cmd.Env = ts.MkAbs("."), strings.FieldsFunc(ts.ReadFile(".environment"), func(r rune) bool { return r == 0 })
-	s := onTerminal(r.t, cmd, 40, 140)
+	s := onTerminal(r.t, cmd, 40, readerColumns)
 	shows := func(pattern string, most time.Duration) {
 		if !s.shows(pattern, most) {
 			ts.Fatalf("%q did not appear:\n%s", pattern, ansi.Strip(s.all()))
@@ -221,12 +267,13 @@ func (r *reader) enter(ts *testscript.TestScript, line string) {
 		if link := regexp.MustCompile(`https://\S+/join#\S+`).FindString(ansi.Strip(s.all())); link != "" {
 			ts.Setenv("LINK", link)
 		}
-		return
+		return ""
 	case dash:
 		shows(`[●○] [a-z]`, time.Minute) // a node
 		s.press("q")
 	case strings.HasPrefix(line, "ddsctl learn"):
 		shows(`Enter: (continue|read on)`, 10*time.Minute) // the lab starts first
+		output = s.frame(40, readerColumns)
 		s.press("q\r")
 	}
 	shows(`exit code \d+`, 10*time.Minute)
@@ -238,4 +285,8 @@ func (r *reader) enter(ts *testscript.TestScript, line string) {
 	if code != exit.Done && (code != exit.Unmet || !asked) { // readers can answer wrong, and so can a simulation on a busy machine
 		ts.Fatalf("exit code %d:\n%s", code, ansi.Strip(s.all()))
 	}
+	if output == "" && !dash {
+		output = exitLine.ReplaceAllString(s.frame(500, readerColumns), "")
+	}
+	return output
 }

@@ -19,8 +19,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/scenarios/library"
 )
 
 // documents are the texts that tell people what to type.
@@ -33,7 +31,8 @@ func documents(t *testing.T) []string {
 		require.NotEmpty(t, found, pattern)
 		all = append(all, found...)
 	}
-	return all
+	// The command reference repeats the help texts, which are checked themselves.
+	return slices.DeleteFunc(all, func(name string) bool { return filepath.Base(name) == "commands.md" })
 }
 
 // call is a ddsctl command line found in a document.
@@ -127,10 +126,9 @@ func resolve(c call) (*cobra.Command, error) {
 }
 
 // TestEveryCommandLineOfTheDocumentsIsReal parses the command lines in documents, guides and help texts with the
-// program's own commands.
+// program's own commands, and looks up the names in them.
 func TestEveryCommandLineOfTheDocumentsIsReal(t *testing.T) {
-	slugs, err := labs.Catalogue()
-	require.NoError(t, err)
+	names := readLabNames(t)
 	checked := 0
 	check := func(where string, c call) {
 		checked++
@@ -139,22 +137,13 @@ func TestEveryCommandLineOfTheDocumentsIsReal(t *testing.T) {
 			t.Errorf("%s: ddsctl %s: %v", where, strings.Join(c.args, " "), err)
 			return
 		}
-		if !c.typed || len(cmd.Flags().Args()) == 0 {
+		// A guide also uses nodes and workloads that its earlier commands create. TestLabs runs those lines.
+		mayBeCreated := strings.HasSuffix(where, "guide.md") && strings.Contains(cmd.Use, "[LAB]")
+		if !c.typed || mayBeCreated {
 			return
 		}
-		first := cmd.Flags().Arg(0)
-		if placeholder.MatchString(first) || workspace.LooksLikePath(first) || strings.Contains(first, "$") {
-			return
-		}
-		switch strings.TrimPrefix(cmd.CommandPath(), "ddsctl ") {
-		case "lab up", "lab show", "lab init":
-			if !slices.ContainsFunc(slugs, func(e labs.Entry) bool { return e.Slug == first }) && !cmd.Flags().Changed("from-compose") {
-				t.Errorf("%s: ddsctl %s: there is no lab %s", where, strings.Join(c.args, " "), first)
-			}
-		case "scenario run", "scenario show":
-			if _, err := library.Open(first); err != nil && !strings.HasSuffix(first, ".yaml") {
-				t.Errorf("%s: ddsctl %s: %v", where, strings.Join(c.args, " "), err)
-			}
+		if err := names.check(cmd); err != nil {
+			t.Errorf("%s: ddsctl %s: %v", where, strings.Join(c.args, " "), err)
 		}
 	}
 	for _, name := range documents(t) {

@@ -30,7 +30,7 @@ func eachCommand(visit func(name string, cmd *cobra.Command)) {
 
 func TestEveryCommandForARunningLabTakesTheLabFlag(t *testing.T) {
 	optionalLab := regexp.MustCompile(`\[(LAB|PROJECT)(\|DIR)?\]`)
-	notRunning := []string{"attach", "scenario list"} // a project that is no lab yet, and a filter
+	notRunning := []string{"attach"} // a project that is no lab yet
 	found := 0
 	eachCommand(func(name string, cmd *cobra.Command) {
 		if optionalLab.MatchString(cmd.Use) && !cmd.HasSubCommands() && !slices.Contains(notRunning, name) {

@@ -142,9 +142,12 @@ func TestALessonOnOneScreen(t *testing.T) {
 func TestThePathIsChosenOnceAndCanBeChanged(t *testing.T) {
 	u := newShopkeeper(t, "path")
 	s := u.screen(24, 80, noColor, "learn")
-	s.sees(`The short path has 8 labs`, `0 of the 8 labs of the short path`, `1\. next: https-sidecar`, `8\. retry-storm`, `p: switch to the whole book`)
+	s.sees(`The short path has 8 labs`, `0 of the 8 labs of the short path`, `1\W+next: https-sidecar`,
+		`8\W+retry-storm`, `p: switch to the whole book`)
 	s.press("P\r")
-	s.sees(`0 of the \d\d labs of the whole book`)
+	s.sees(`0 of the \d\d labs of the whole book`, `2\W+Sidecars`, `16\W+Common failures`, `Enter: continue`)
+	s.press("3\r")
+	s.sees(`labs of chapter 3, Ambassadors`, `circuit-breaker\W+Ambassadors\W+new\W+0/\d+\W+0/\d`)
 	s.press("q\r")
 	require.Zero(t, s.end())
 

@@ -2,13 +2,11 @@ package cli
 
 import (
 	"regexp"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/attach"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/class"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/dash"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/doctor"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/exercise"
@@ -23,7 +21,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/scenario"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/tap"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/traffic"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
@@ -31,14 +28,6 @@ import (
 const rootLong = `ddsctl starts each exercise of the book "Designing Distributed Systems" as
 containers on this machine. It sends real traffic, injects failures, and shows
 everything live in the terminal.`
-
-const rootExample = `  ddsctl learn                        work through a lab step by step
-  ddsctl implement etcd-locks         write a pattern yourself
-  ddsctl incident                     something is broken, and you are on call
-  ddsctl lab list                     list the labs
-  ddsctl lab up sharded-redis         start twemproxy in front of three Redis shards
-  ddsctl lab show sharded-redis       read its guide: what to predict, do and watch
-  ddsctl lab down sharded-redis       remove everything again`
 
 // usesClassLabs matches the commands that first fetch new labs from the student's class.
 var usesClassLabs = regexp.MustCompile(
@@ -50,20 +39,18 @@ func Root(ws *workspace.Workspace) *cobra.Command {
 		Use:           "ddsctl",
 		Short:         "Start, load, break and watch distributed systems",
 		Long:          rootLong,
-		Example:       rootExample,
 		SilenceErrors: true, // app.report prints them
 		SilenceUsage:  true,
 		Args:          cobra.ArbitraryArgs,
-		RunE:          command.UnknownSubcommand,
+		RunE:          welcome,
 
 		SuggestionsMinimumDistance: 2,
 	}
 	root.SetIn(ws.Stdin)
 	root.SetOut(ws.Stdout)
 	root.SetErr(ws.Stderr)
-	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
-		return exit.Usagef("%w (see `%s --help`)", err, cmd.CommandPath())
-	})
+	root.SetFlagErrorFunc(flagError)
+	root.SetUsageFunc(func(cmd *cobra.Command) error { return printUsage(ws.Console, cmd) })
 	globalFlags(root, ws)
 	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) {
 		if usesClassLabs.MatchString(cmd.CommandPath()) {
@@ -72,24 +59,14 @@ func Root(ws *workspace.Workspace) *cobra.Command {
 	}
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 
-	const usable = "{{if and .Runnable (or (not .HasAvailableSubCommands) (ne .Use .Name))}}" // not a mere group of commands
-	root.SetUsageTemplate(strings.Replace(root.UsageTemplate(), "{{if .Runnable}}", usable, 1))
-
-	root.AddGroup(&cobra.Group{ID: groupLabs, Title: "Labs:"}, &cobra.Group{ID: groupMachine, Title: "This machine:"})
-	root.SetHelpCommandGroupID(groupMachine)
-	root.SetCompletionCommandGroupID(groupMachine)
-	add := func(group string, commands ...*cobra.Command) {
-		for _, cmd := range commands {
-			cmd.GroupID = group
-			root.AddCommand(cmd)
-		}
-	}
 	screen := dash.LessonScreen(ws, execute)
-	add(groupLabs, learn.NewCommand(ws, screen), implement.NewCommand(ws, screen), incident.NewCommand(ws, screen),
-		lab.NewCommand(ws), attach.NewCommand(ws), attach.NewDetachCommand(ws),
-		dash.NewCommand(ws, execute), tap.NewCommand(ws), fault.NewCommand(ws), traffic.NewCommand(ws), scenario.NewCommand(ws),
-		explore.NewCommand(ws), exercise.NewCommand(ws), class.NewCommand(ws.Console), node.NewCommand(ws.Console))
-	add(groupMachine, doctor.NewCommand(ws), image.NewCommand(ws), newVersionCommand(ws.Console), newManualCommand(ws.Console))
+	root.AddCommand(
+		learn.NewCommand(ws, screen), implement.NewCommand(ws, screen), incident.NewCommand(ws, screen),
+		exercise.NewCommand(ws), lab.NewCommand(ws), dash.NewCommand(ws, execute), tap.NewCommand(ws),
+		fault.NewCommand(ws), traffic.NewCommand(ws), attach.NewCommand(ws), attach.NewDetachCommand(ws),
+		scenario.NewCommand(ws), explore.NewCommand(ws), class.NewCommand(ws.Console), node.NewCommand(ws.Console),
+		doctor.NewCommand(ws), image.NewCommand(ws), newVersionCommand(ws.Console), newManualCommand(ws.Console),
+	)
 	return root
 }
 
@@ -105,9 +82,3 @@ func globalFlags(root *cobra.Command, ws *workspace.Workspace) {
 	_ = root.RegisterFlagCompletionFunc("runtime",
 		cobra.FixedCompletions([]string{workspace.RuntimeDocker, workspace.RuntimeKubernetes}, cobra.ShellCompDirectiveNoFileComp))
 }
-
-// Groups of commands in the help of ddsctl.
-const (
-	groupLabs    = "labs"
-	groupMachine = "machine"
-)

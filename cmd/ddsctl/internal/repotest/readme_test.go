@@ -1,11 +1,14 @@
 package repotest
 
 import (
+	"cmp"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -24,4 +27,32 @@ func TestTheReadmeHasARowForEveryPageOfTheDocs(t *testing.T) {
 		rows = append(rows, match[1])
 	}
 	require.ElementsMatch(t, pages, rows, "list A is docs/, list B the table in README.md")
+}
+
+// userPages returns the documents for users, relative to the root of the repository.
+func userPages(t *testing.T) []string {
+	t.Helper()
+	pages, err := filepath.Glob("docs/*.md")
+	require.NoError(t, err)
+	require.NotEmpty(t, pages)
+	return append(pages, "README.md", "CHANGELOG.md", "SECURITY.md")
+}
+
+func TestEveryLinkOfTheManualLeadsToAFileAndAHeading(t *testing.T) {
+	t.Chdir(root)
+	link := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]+))?\)`)
+	heading, punctuation := regexp.MustCompile(`(?m)^#+ (.+)$`), regexp.MustCompile(`[^\w -]`)
+	for _, page := range append(userPages(t), "ARCHITECTURE.md", "CONTRIBUTING.md") {
+		for _, match := range link.FindAllStringSubmatch(read(t, page), -1) {
+			target := filepath.Join(filepath.Dir(page), cmp.Or(match[1], filepath.Base(page)))
+			if _, err := os.Stat(target); !assert.NoError(t, err, page) || match[2] == "" {
+				continue
+			}
+			var anchors []string
+			for _, h := range heading.FindAllStringSubmatch(strings.ToLower(read(t, target)), -1) {
+				anchors = append(anchors, strings.ReplaceAll(punctuation.ReplaceAllString(h[1], ""), " ", "-"))
+			}
+			assert.Contains(t, anchors, match[2], "%s links to %s", page, target)
+		}
+	}
 }

@@ -93,7 +93,7 @@ func printLesson(ctx context.Context, ws *workspace.Workspace, ref string, trust
 // play plays one lesson after another, until the learner stops.
 func (c *course) play(ctx context.Context, ref string, restart, trust bool) (err error) {
 	if ref == "" {
-		if ref, err = c.choose(ctx); err != nil {
+		if ref, err = c.startFromMap(ctx); err != nil {
 			return err
 		}
 	}

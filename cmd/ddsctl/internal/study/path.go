@@ -135,7 +135,7 @@ const listed = 8
 // overview lists the labs of the path around the next one, in Markdown.
 func (p path) overview(next string) string {
 	stops := p.stops(p.route)
-	finished := len(slices.DeleteFunc(slices.Clone(stops), func(s stop) bool { return !s.finished() }))
+	finished := finishedLessons(stops).done
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nYou have finished %d of the %d labs of **%s**.\n\n", finished, len(stops), p.route)
 	at := slices.IndexFunc(stops, func(s stop) bool { return s.Slug == next })
@@ -156,39 +156,27 @@ func (p path) overview(next string) string {
 	return b.String()
 }
 
-// choose shows where the learner is and lets them change the path. It returns the lab to continue with, or "" to stop.
-func (c *course) choose(ctx context.Context) (string, error) {
-	p, err := loadPath(ctx, c.store)
+func finishedLessons(stops []stop) tally {
+	var lessons tally
+	for _, s := range stops {
+		lessons = lessons.with(s.finished())
+	}
+	return lessons
+}
+
+// Invitation returns the words that introduce `ddsctl learn`: whether the learner starts or continues, and where.
+func Invitation(ctx context.Context) (string, error) {
+	p, err := loadPath(ctx, progress.New("", nil))
 	if err != nil {
 		return "", err
 	}
-	for {
-		next, text := p.next(""), "## Your path\n"
-		if !p.chosen {
-			text += fmt.Sprintf("\nThe short path has %d labs with the main patterns. The whole book has %d. "+
-				"Your progress counts for both, and you can switch here at any time.\n", len(p.stops(shortPath)), len(p.all))
-		}
-		prompt := fmt.Sprintf("[Enter: continue, p: switch to %s, q: stop] ", p.route.other())
-		if text += p.overview(next); next == "" {
-			text += "\n`ddsctl learn LAB --restart` repeats a lab.\n"
-			prompt = strings.Replace(prompt, "Enter: continue, ", "", 1)
-		}
-		c.turn()
-		if err := c.ws.Markdown(text); err != nil {
-			return "", err
-		}
-		line, err := c.ws.Ask(ctx, prompt)
-		switch line = strings.ToLower(strings.TrimSpace(line)); {
-		case err != nil, line == "q":
-			c.farewell = "`ddsctl learn` continues here."
-			return "", nil // the learner has closed the input, or pressed Ctrl-C
-		case line == "":
-			return next, p.save()
-		case line == "p":
-			p.route = p.route.other()
-			if err := p.save(); err != nil {
-				return "", err
-			}
-		}
+	if !slices.ContainsFunc(p.all, func(s stop) bool { return s.steps > 0 }) {
+		return "Start here, with the map of the course and your first lesson:", nil
 	}
+	lessons := finishedLessons(p.stops(p.route))
+	text := fmt.Sprintf("You have finished %d of the %d labs of %s.\n", lessons.done, lessons.of, p.route)
+	if next := p.next(""); next != "" {
+		return text + "Continue with " + next + ":", nil
+	}
+	return text + "Choose what comes next:", nil
 }

@@ -27,7 +27,7 @@ func programOf(ctx context.Context, lab *labs.Lab) (p *implement.Pattern, offer 
 
 // write lets the learner work on the program, and then returns the lab to continue with, or "" to stop.
 func (c *course) write(ctx context.Context, t *teacher, next string, p *implement.Pattern) (string, error) {
-	folder, err := c.folderFor(ctx, t, p)
+	folder, err := c.folderFor(ctx, p)
 	if err != nil {
 		return "", err
 	}
@@ -38,10 +38,7 @@ func (c *course) write(ctx context.Context, t *teacher, next string, p *implemen
 		}
 	}
 	p.Trusted = t.trusted
-	c.farewell = fmt.Sprintf("`ddsctl implement %s %s` continues with your program, and `ddsctl learn` with your path.",
-		quote.Path(p.Name), quote.Path(folder.Dir))
-	options := implement.Options{Seed: implement.NewSeed()}
-	if err := implement.Watch(ctx, c.ws, p, folder, options); err != nil || next == "" || ctx.Err() != nil {
+	if err := c.watchProgram(ctx, p, folder); err != nil || next == "" || ctx.Err() != nil {
 		return "", err
 	}
 	if err := t.Show(fmt.Sprintf("Your program stays in `%s`. The next lab is `%s`.\n", folder.Dir, next)); err != nil {
@@ -54,8 +51,15 @@ func (c *course) write(ctx context.Context, t *teacher, next string, p *implemen
 	return next, nil
 }
 
+// watchProgram tests the program each time it is saved, until the learner stops.
+func (c *course) watchProgram(ctx context.Context, p *implement.Pattern, folder implement.Folder) error {
+	c.farewell = fmt.Sprintf("`ddsctl implement %s %s` continues with your program, and `ddsctl learn` with your path.",
+		quote.Path(p.Name), quote.Path(folder.Dir))
+	return implement.Watch(ctx, c.ws, p, folder, implement.Options{Seed: implement.NewSeed()})
+}
+
 // folderFor returns the folder with the learner's program. If there is none yet, it asks for the language and writes the starter.
-func (c *course) folderFor(ctx context.Context, t *teacher, p *implement.Pattern) (implement.Folder, error) {
+func (c *course) folderFor(ctx context.Context, p *implement.Pattern) (implement.Folder, error) {
 	if folder, err := implement.OpenFolder(p.DefaultDir(), implement.Language{}); err == nil {
 		return folder, nil
 	}
@@ -64,7 +68,7 @@ func (c *course) folderFor(ctx context.Context, t *teacher, p *implement.Pattern
 		"d": implement.Docker,
 	}
 	for {
-		line, err := t.Ask(ctx, "[Enter: Python, g: Go, j: Java, js: JavaScript, d: any other, by Dockerfile] ")
+		line, err := c.ws.Ask(ctx, "[Enter: Python, g: Go, j: Java, js: JavaScript, d: any other, by Dockerfile] ")
 		if err != nil {
 			return implement.Folder{}, err
 		}

@@ -56,7 +56,7 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	var o attachOptions
 	cmd := &cobra.Command{
 		Use:   "attach [PROJECT|DIR]",
-		Short: "Observe and break a Compose project, or containers on a network, already running",
+		Short: "Observe and break a Compose project or network that is running",
 		Long: `Attaches ddsctl to a project that "docker compose up" started. It adds two
 helper containers, the wire and the traffic client. Then the dashboard, faults,
 traffic, scenarios, reports, status, logs and exec work on the project as they

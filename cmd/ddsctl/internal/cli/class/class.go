@@ -28,7 +28,7 @@ import (
 
 // NewCommand returns `ddsctl class`.
 func NewCommand(con *console.Console) *cobra.Command {
-	return command.Group("class", "Run a class: students submit exercises, the instructor sees their progress",
+	return command.Group("class", "Run a class, or take part in one",
 		`An instructor serves a class and gives its link to the students. Students join
 with the link, work on the exercises on their own machines, and submit them. If
 the server cannot be reached, submissions wait on the student's disk. Sending
@@ -65,7 +65,7 @@ func newServeCommand(con *console.Console) *cobra.Command {
 	o := classServeOptions{Config: host.Config{Data: classData(), Listen: ":8443"}}
 	cmd := &cobra.Command{
 		Use:   "serve",
-		Short: "Serve a class: students submit to it, the instructor gets a progress page",
+		Short: "Serve a class, with a page that shows its progress",
 		Long: `Serves a class until Ctrl-C. The first start creates the class, its tokens and a
 certificate authority. The link for students contains the authority's
 fingerprint, so students do not have to accept a certificate by hand.

@@ -41,7 +41,7 @@ func newExportCommand(con *console.Console) *cobra.Command {
 	o := classExportOptions{format: "json"}
 	cmd := &cobra.Command{
 		Use:   "export",
-		Short: "Export the marks of a class for a spreadsheet, Moodle, Canvas or a program",
+		Short: "Export the marks for a spreadsheet, Moodle, Canvas or a program",
 		Long: `Exports all marks, including every submission acknowledged so far.
 
   json, csv    each exercise of each student, with its evidence and verdict

@@ -24,7 +24,7 @@ func newRegradeCommand(con *console.Console) *cobra.Command {
 	var o classRegradeOptions
 	cmd := &cobra.Command{
 		Use:   "regrade LAB[/EXERCISE]...",
-		Short: "Grade the stored answers again, after you have corrected an answer key",
+		Short: "Grade the stored answers again with a corrected answer key",
 		Long: `Correct the key in your lab, and restart the server. This command then grades
 all answers to its questions with choices as if the key had always been right,
 under the assignment's rules. That includes answers that arrive later.

@@ -31,7 +31,7 @@ func newRosterCommand(con *console.Console) *cobra.Command {
 	var o classRosterOptions
 	cmd := &cobra.Command{
 		Use:   "roster",
-		Short: "Show each student's progress, import a list of students, rename or remove one",
+		Short: "Show the students' progress; import, rename or remove students",
 		Long: `Shows the same progress as the class page.
 
 With --import, the students of a file are added to the class, and those whom it

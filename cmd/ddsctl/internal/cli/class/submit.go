@@ -39,7 +39,7 @@ func newSubmitCommand(con *console.Console) *cobra.Command {
 	var all bool
 	cmd := &cobra.Command{
 		Use:   "submit [LAB...]",
-		Short: "Submit your work to the class, including earlier submissions that are still waiting",
+		Short: "Submit your work, including submissions that are still waiting",
 		Long: `Submits your points, attempts and the evidence of the exercises you passed, for
 all labs or for the labs you name. Work that has not changed since the last time
 is not sent again, unless the server no longer has it.
@@ -120,7 +120,7 @@ func saySubmitted(con *console.Console, m client.Member, q queue.Queue, sent []q
 func newAutoCommand(con *console.Console) *cobra.Command {
 	return &cobra.Command{
 		Use:   "auto [on|off]",
-		Short: "Turn automatic submission of passed exercises on or off, or show which it is",
+		Short: "Show or set whether passed exercises are submitted automatically",
 		Long: `In a class, "exercise check", "exercise answer" and "exercise watch" submit
 every exercise that you pass. They also report failed tries, hints and revealed
 answers, so that your instructor can help. When it is off, nothing is submitted

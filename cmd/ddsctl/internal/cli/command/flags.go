@@ -2,6 +2,7 @@ package command
 
 import (
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
@@ -12,6 +13,16 @@ import (
 func FormatFlag(cmd *cobra.Command, con *console.Console) {
 	cmd.Flags().VarP(&con.Format, "output", "o", "output format: table, json or yaml")
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions([]string{"table", "json", "yaml"}, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// FlagAlias lets cmd accept the name that other commands use for one of its flags. A command can have one alias.
+func FlagAlias(cmd *cobra.Command, alias, flag string) {
+	cmd.Flags().SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
+		if name == alias {
+			name = flag
+		}
+		return pflag.NormalizedName(name)
+	})
 }
 
 // LabFlag adds --lab to a command with arguments of the form [LAB] WORD... With the flag, no argument names the lab.

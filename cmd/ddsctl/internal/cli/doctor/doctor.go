@@ -26,7 +26,7 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	var o fixOptions
 	cmd := &cobra.Command{
 		Use:   "doctor [--fix [LAB...]]",
-		Short: "Check whether this machine can run labs, and how to fix it if not",
+		Short: "Check whether this machine can run labs, and how to fix it",
 		Long: `Checks the container engine, its version, memory and platform, where images come
 from, which link faults the engine's kernel supports, and the programs that
 lessons call. For the kernel check, ddsctl asks the wire of a running lab. If no

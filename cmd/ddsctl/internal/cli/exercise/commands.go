@@ -44,9 +44,9 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 func newShowCommand(ws *workspace.Workspace) *cobra.Command {
 	var lab string
 	cmd := &cobra.Command{
-		Use:               "show EXERCISE",
+		Use:               "show [LAB] EXERCISE",
 		Short:             "Show an exercise",
-		Example:           `  ddsctl exercise show lost-keys`,
+		Example:           `  ddsctl exercise show sharded-redis when-it-dies`,
 		Args:              command.Positional(cobra.ExactArgs(1)),
 		ValidArgsFunction: completeExercises(ws, &lab),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -62,7 +62,7 @@ func newShowCommand(ws *workspace.Workspace) *cobra.Command {
 			return ws.Markdown(study.Text(shown))
 		},
 	}
-	exerciseLabFlag(cmd, &lab)
+	labBeforeExercise(cmd, &lab)
 	command.FormatFlag(cmd, ws.Console)
 	return cmd
 }
@@ -71,14 +71,14 @@ func newAnswerCommand(ws *workspace.Workspace) *cobra.Command {
 	var lab string
 	var reveal, keep bool
 	cmd := &cobra.Command{
-		Use:   "answer EXERCISE [ANSWER]",
+		Use:   "answer [LAB] EXERCISE [ANSWER]",
 		Short: "Answer a question; numbers are compared with what the lab measures",
 		Long: `Answers a question. A number is a prediction: after you answer, ddsctl measures
 the lab and compares your number with the result. --reveal shows the correct
 answer and its explanation, but then the exercise earns no more points.`,
-		Example: `  ddsctl exercise answer lost-keys 33
-  ddsctl exercise answer which-shard b
-  ddsctl exercise answer which-shard --reveal`,
+		Example: `  ddsctl exercise answer failing-requests NUMBER
+  ddsctl exercise answer when-it-dies LETTER
+  ddsctl exercise answer when-it-dies --reveal`,
 		Args:              command.Positional(cobra.RangeArgs(1, 2)),
 		ValidArgsFunction: completeExercises(ws, &lab),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -112,7 +112,7 @@ answer and its explanation, but then the exercise earns no more points.`,
 	cmd.Flags().BoolVar(&reveal, "reveal", false, "show the correct answer; the exercise then earns no more points")
 	command.Excludes(cmd, "reveal", "output")
 	submitFlag(cmd, &keep)
-	exerciseLabFlag(cmd, &lab)
+	labBeforeExercise(cmd, &lab)
 	command.FormatFlag(cmd, ws.Console)
 	return cmd
 }
@@ -121,7 +121,7 @@ func newCheckCommand(ws *workspace.Workspace) *cobra.Command {
 	var lab string
 	var keep bool
 	cmd := &cobra.Command{
-		Use:   "check [EXERCISE]",
+		Use:   "check [[LAB] EXERCISE]",
 		Short: "Check your tasks on the running lab",
 		Long: `Checks a task on the running lab, or every unlocked task if you name none.
 Faults that a check injects are healed afterwards. Exits with code 4 if a check
@@ -157,7 +157,7 @@ fails.`,
 		},
 	}
 	submitFlag(cmd, &keep)
-	exerciseLabFlag(cmd, &lab)
+	labBeforeExercise(cmd, &lab)
 	command.FormatFlag(cmd, ws.Console)
 	return cmd
 }
@@ -166,10 +166,10 @@ func newHintCommand(ws *workspace.Workspace) *cobra.Command {
 	var lab string
 	var again bool
 	cmd := &cobra.Command{
-		Use:   "hint EXERCISE",
+		Use:   "hint [LAB] EXERCISE",
 		Short: "Show the next hint of an exercise",
-		Example: `  ddsctl exercise hint lost-keys
-  ddsctl exercise hint lost-keys --again     repeat the hints you have already seen`,
+		Example: `  ddsctl exercise hint which-shard
+  ddsctl exercise hint which-shard --again     repeat the hints you have already seen`,
 		Args:              command.Positional(cobra.ExactArgs(1)),
 		ValidArgsFunction: completeExercises(ws, &lab),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -189,6 +189,6 @@ func newHintCommand(ws *workspace.Workspace) *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&again, "again", false, "show the hints you have already seen")
-	exerciseLabFlag(cmd, &lab)
+	labBeforeExercise(cmd, &lab)
 	return cmd
 }

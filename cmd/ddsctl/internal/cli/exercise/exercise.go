@@ -3,13 +3,16 @@ package exercise
 
 import (
 	"context"
+	"slices"
 
 	"charm.land/lipgloss/v2"
 	"github.com/spf13/cobra"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs"
 )
 
 // NewCommand returns `ddsctl exercise`.
@@ -18,7 +21,7 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 		`Each lab has exercises: questions to answer before the lab measures the result,
 and tasks on the running lab or on a copy of its files. A partly solved task
 earns part of its points, and some hints cost points. Your progress is stored
-below XDG_STATE_HOME.`,
+in ddsctl/progress below XDG_STATE_HOME (on Linux: ~/.local/state).`,
 		newListCommand(ws),
 		newShowCommand(ws),
 		newAnswerCommand(ws),
@@ -37,6 +40,37 @@ func exerciseLabFlag(cmd *cobra.Command, name *string) {
 	_ = cmd.RegisterFlagCompletionFunc("lab", func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		return command.CompleteSlugs(), cobra.ShellCompDirectiveNoFileComp
 	})
+}
+
+// labBeforeExercise lets a command take its lab from --lab, or from an additional first argument.
+func labBeforeExercise(cmd *cobra.Command, name *string) {
+	exerciseLabFlag(cmd, name)
+	check, run := cmd.Args, cmd.RunE
+	startsWithLab := func(args []string) bool {
+		// An exercise may have the name of a lab, so the arguments must be too many without one.
+		tooMany := len(args) > 1 && (check(cmd, args) != nil || cmd.Flags().Changed("reveal"))
+		return tooMany && *name == "" && isLab(args[0])
+	}
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if startsWithLab(args) {
+			args = args[1:]
+		}
+		return check(cmd, args)
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if startsWithLab(args) {
+			*name = args[0]
+			args = args[1:]
+		}
+		return run(cmd, args)
+	}
+}
+
+// isLab reports whether a word is a folder, or names a lab of the catalogue or the class.
+func isLab(word string) bool {
+	entries, _ := classlabs.Catalogue() // without it, only folders are recognized
+	named := slices.ContainsFunc(entries, func(e labs.Entry) bool { return e.Slug == word })
+	return named || workspace.LooksLikePath(word)
 }
 
 // completeExercises completes the ID of an exercise.

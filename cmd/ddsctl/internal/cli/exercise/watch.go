@@ -21,7 +21,7 @@ func newWatchCommand(ws *workspace.Workspace) *cobra.Command {
 	var keep bool
 	every := 3 * time.Second
 	cmd := &cobra.Command{
-		Use:   "watch [EXERCISE]",
+		Use:   "watch [[LAB] EXERCISE]",
 		Short: "Keep checking your tasks while you work, until they all pass",
 		Long: `Checks your open tasks, and checks them again whenever a file in the lab's
 folder changes or --every has passed, until all pass or you press Ctrl-C.`,
@@ -34,7 +34,7 @@ folder changes or --every has passed, until all pass or you press Ctrl-C.`,
 	}
 	submitFlag(cmd, &keep)
 	cmd.Flags().DurationVar(&every, "every", every, "maximum time between two checks")
-	exerciseLabFlag(cmd, &lab)
+	labBeforeExercise(cmd, &lab)
 	return cmd
 }
 

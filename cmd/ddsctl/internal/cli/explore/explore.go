@@ -21,7 +21,7 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	o := runs.ExploreOptions{}
 	cmd := &cobra.Command{
 		Use:   "explore [LAB|DIR]",
-		Short: "Find out how a lab fails: try one fault after another, and measure what users notice",
+		Short: "Try one fault after another, and measure what users notice",
 		Long: `Finds the weak points of a running lab, of an attached project, or of a lab that
 it starts. It measures the healthy lab, and then tries one fault after another
 while the traffic runs: nodes are killed, paused and slowed down; links are cut,

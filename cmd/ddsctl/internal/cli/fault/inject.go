@@ -37,7 +37,7 @@ everything outside the lab's networks, and "client" for the traffic client.`)
 	cmd.Example = `  ddsctl fault inject kill redis-2 --for 10s
   ddsctl fault inject delay 'twemproxy->redis-2' --delay 100ms --jitter 10ms
   ddsctl fault inject partition etcd-1,etcd-2 etcd-3
-  ddsctl fault inject kill redis --random --seed 7
+  ddsctl fault inject kill 'redis-*' --random --seed 7
   ddsctl fault inject pause 'redis-*' --share 50%`
 	for _, kind := range fault.Kinds() {
 		cmd.AddCommand(newInjectKindCommand(ws, kind.Help()))

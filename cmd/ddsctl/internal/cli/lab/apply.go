@@ -122,8 +122,8 @@ func newScaleCommand(ws *workspace.Workspace) *cobra.Command {
 		Short: "Change the number of nodes of a service",
 		Long: `Adds or removes nodes of a service and leaves everything else alone. The lab's
 files do not change, so the next "ddsctl lab apply" restores their numbers.`,
-		Example: `  ddsctl lab scale web=5
-  ddsctl lab scale replicated-service web=1`,
+		Example: `  ddsctl lab scale dictionary=5
+  ddsctl lab scale replicated-service dictionary=1`,
 		Args:              command.Positional(cobra.MinimumNArgs(1)),
 		ValidArgsFunction: completeScale(ws),
 		RunE:              func(cmd *cobra.Command, args []string) error { return labScale(ws, cmd, o, args) },

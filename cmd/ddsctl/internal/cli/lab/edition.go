@@ -5,27 +5,19 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"strings"
-
-	"github.com/adrg/xdg"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
 	"github.com/ddsctl/ddsctl/internal/wholefile"
 )
 
-// editionFile contains the edition of the book that the user has.
-func editionFile() string { return filepath.Join(xdg.StateHome, "ddsctl", "edition") }
-
 // edition returns the edition that --chapter refers to: the asked one, which it remembers, or else the remembered one.
 func edition(con *console.Console, asked int) (int, error) {
-	file := editionFile()
+	file := study.EditionFile()
 	switch asked {
 	case 0:
-		if text, err := os.ReadFile(file); err == nil && strings.TrimSpace(string(text)) == "2" {
-			return 2, nil
-		}
-		return 1, nil
+		return study.Edition(), nil
 	case 1, 2:
 	default:
 		return 0, exit.Usagef("--edition %d: the book has the editions 1 and 2", asked)

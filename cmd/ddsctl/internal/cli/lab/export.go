@@ -52,7 +52,8 @@ same lab always gives the same output.
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&as, "format", "", "output format: one of "+strings.Join(formats, ", "))
+	flags.StringVarP(&as, "format", "o", "", "output format: one of "+strings.Join(formats, ", "))
+	command.FlagAlias(cmd, "output", "format")
 	command.ProjectFlags(cmd, &o)
 	flags.StringVar(&o.Variant, "variant", "", "variant of the lab to use, as listed by lab show")
 	_ = cmd.RegisterFlagCompletionFunc("format", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp))

@@ -165,7 +165,7 @@ func newLintCommand(con *console.Console) *cobra.Command {
 	var o workspace.Source
 	strict := false
 	cmd := &cobra.Command{
-		Use:   "lint [DIR...]",
+		Use:   "lint [LAB|DIR...]",
 		Short: "Check a lab's files, with file, line and column of each problem",
 		Long: `Checks everything that can be checked without running the lab: the Compose file
 against the supported features, lab.yaml against its format, names against each

@@ -11,9 +11,13 @@ import (
 // NewCommand returns `ddsctl lab`.
 func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	return command.Group("lab", "Find labs, start them, inspect them and take them down",
-		`A lab is one exercise of the book: a folder with a Compose file, a lab.yaml with
-everything that Compose cannot express, and a guide. ddsctl comes with a
-catalogue of labs, and any other folder with a Compose file works too.`,
+		`A lab is a small distributed system that shows one pattern: a folder with a
+Compose file, a lab.yaml with everything that Compose cannot express, and a
+guide. ddsctl comes with a catalogue of labs, and any other folder with a
+Compose file works too.
+
+Each container of a lab is a node. A link leads from a node to one that it
+connects to. The wire is ddsctl's helper that measures and breaks links.`,
 		newListCommand(ws.Console), newShowCommand(ws), newUpCommand(ws), newApplyCommand(ws), newRestartCommand(ws), newScaleCommand(ws),
 		newInitCommand(ws.Console), newLintCommand(ws.Console), newTestCommand(ws), newExportCommand(ws), newMigrateCommand(ws.Console), newSealCommand(ws.Console), newSchemaCommand(ws.Console),
 		newStatusCommand(ws), newLogsCommand(ws), newExecCommand(ws), newShellCommand(ws), newURLCommand(ws), newWatchCommand(ws), newDownCommand(ws),

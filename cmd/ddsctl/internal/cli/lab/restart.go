@@ -41,7 +41,7 @@ ready. Without names, it restarts all nodes of the lab. Stopped nodes are
 started.
 
 Changes in the lab's files are not applied; use "ddsctl lab apply" for that. To
-kill a node without warning, as in a crash, use "ddsctl fault inject restart".`,
+kill a node without warning, as in a crash, use "ddsctl fault inject kill".`,
 		Example: `  ddsctl lab restart                  all nodes of the only running lab
   ddsctl lab restart twemproxy
   ddsctl lab restart sharded-redis redis-1 redis-2`,

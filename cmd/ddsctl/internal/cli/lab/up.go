@@ -57,6 +57,7 @@ it stopped.`,
 	upFlags(cmd, &o)
 	cmd.Flags().StringVar(&o.Source.Name, "name", "", "name of the running lab (default: the lab's own name)")
 	command.FormatFlag(cmd, ws.Console)
+	command.LabArgument(cmd)
 	return cmd
 }
 

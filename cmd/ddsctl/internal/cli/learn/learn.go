@@ -25,9 +25,10 @@ at, and why it happens. It starts the lab, and repairs it before it measures.
 The lesson shares one screen with the live lab. Esc opens the whole dashboard.
 
 If you stop, with q or Ctrl-C, the same command continues where you stopped.
-Without a lab, it shows where you are on the short path or in the whole book,
-and lets you switch. If the output is not a terminal, it prints all steps.`,
-		Example: `  ddsctl learn                        choose a path, or continue on it
+Without a lab, it shows the map of the course with your progress, where you can
+choose any lesson, program or incident. If the output is not a terminal, it
+prints all steps.`,
+		Example: `  ddsctl learn                        open the map, and continue
   ddsctl learn sharded-redis
   ddsctl learn sharded-redis --restart
   ddsctl learn sharded-redis | less   read the whole lesson`,

@@ -44,7 +44,7 @@ RUN, the command lists all runs.`,
 		Example: `  ddsctl scenario report                                   list all runs
   ddsctl scenario report shard-loss                        the latest run
   ddsctl scenario report shard-loss/20260102-120000 shard-loss --html compared.html
-  ddsctl scenario report shard-loss --pictures ./out --png each chart as an image
+  ddsctl scenario report shard-loss --pictures ./out --png   each chart as an image
   ddsctl scenario report shard-loss -o json                all recorded data`,
 		ValidArgsFunction: completeRuns,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -85,6 +85,7 @@ func newListCommand(con *console.Console) *cobra.Command {
 			return con.Print(entries, []string{"SCENARIO", "LAB", "LENGTH", "WHAT"}, rows)
 		},
 	}
+	command.LabArgument(cmd)
 	command.FormatFlag(cmd, con)
 	return cmd
 }

@@ -50,6 +50,7 @@ and with code 4 if they do not.`,
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(runs.ResultFormats, cobra.ShellCompDirectiveNoFileComp))
 	command.Excludes(cmd, "show-model", "seed", "out", "against", "output")
 	command.Needs(cmd, "within", "against")
+	command.FlagAlias(cmd, "compare", "against")
 	return cmd
 }
 

@@ -104,7 +104,7 @@ removed from the file.
 --target or --file starts a new workload. If a running workload has the same
 name, it is replaced. Addresses use the names of the lab's services.`,
 		Example: `  ddsctl traffic start
-  ddsctl traffic start sharded-redis burst
+  ddsctl traffic start sharded-redis shop
   ddsctl traffic start --name more --target redis://twemproxy:22121 --rate 2000 --keys zipfian`,
 		ValidArgsFunction: command.CompleteLab(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -224,7 +224,7 @@ func newStopCommand(ws *workspace.Workspace) *cobra.Command {
 		Long: `Stops workloads by name, or all of them, and prints their results.
 "ddsctl traffic start" starts the lab's own workloads again.`,
 		Example: `  ddsctl traffic stop
-  ddsctl traffic stop sharded-redis burst -o json`,
+  ddsctl traffic stop sharded-redis shop -o json`,
 		ValidArgsFunction: command.CompleteLab(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx := cmd.Context()
@@ -253,8 +253,8 @@ full report of each since its start. --for waits, and reports only that time:
 use it to compare the results before and after a change. --watch keeps updating
 until Ctrl-C; with -o json it prints about two lines of JSON per second.`,
 		Example: `  ddsctl traffic show
-  ddsctl traffic show sharded-redis steady
-  ddsctl traffic show sharded-redis steady --for 5s
+  ddsctl traffic show sharded-redis shop
+  ddsctl traffic show sharded-redis shop --for 5s
   ddsctl traffic show --watch`,
 		ValidArgsFunction: command.CompleteLab(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -29,9 +29,9 @@ func newSetCommand(ws *workspace.Workspace) *cobra.Command {
 Settings that you do not mention stay the same. A new rate or arrival takes
 effect at once. --keys and --mix replace the previous settings as a whole.`,
 		Example: `  ddsctl traffic set --rate 2000
-  ddsctl traffic set sharded-redis steady --keys zipfian --zipf 1.2
+  ddsctl traffic set sharded-redis shop --keys zipfian --zipf 1.2
   ddsctl traffic set --ramp-to 5000 --ramp-over 1m
-  ddsctl traffic set steady --pause`,
+  ddsctl traffic set sharded-redis shop --pause`,
 		ValidArgsFunction: command.CompleteLab(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return trafficSet(cmd.Context(), ws, cmd.Flags(), o, args)
