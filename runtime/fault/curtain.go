@@ -19,6 +19,8 @@ const (
 	hiddenPrefix = "hidden-"
 	// kindCurtain is the kind of a curtain's record, which has nothing to undo.
 	kindCurtain = "incident"
+	// figuresOnly is the detail of a curtain's record if it also hides verdicts.
+	figuresOnly = "figures only"
 	// curtainLease is how long a curtain stays if nobody holds it.
 	curtainLease = time.Minute
 	renewAfter   = curtainLease / 6
@@ -30,6 +32,13 @@ func IsHidden(id string) bool { return strings.HasPrefix(id, hiddenPrefix) }
 // Concealed reports whether a journal contains a curtain, or a fault that is behind one.
 func Concealed(records []wire.Record) bool {
 	return slices.ContainsFunc(records, func(r wire.Record) bool { return IsHidden(r.ID) })
+}
+
+// VerdictsHidden reports whether a journal contains a curtain that also hides verdicts.
+func VerdictsHidden(records []wire.Record) bool {
+	return slices.ContainsFunc(records, func(r wire.Record) bool {
+		return r.Kind == kindCurtain && r.Detail == figuresOnly
+	})
 }
 
 // deserted returns the IDs of the hidden faults if their curtain has expired or was removed.
@@ -50,6 +59,7 @@ func deserted(records []wire.Record) (ids []string) {
 type Curtain struct {
 	injector Injector
 	id       string
+	detail   string
 	renewed  time.Time
 }
 
@@ -76,7 +86,8 @@ func (i *Injector) newID() string {
 
 // renew replaces the curtain's record, because the expiry of a record cannot be changed.
 func (c *Curtain) renew(ctx context.Context) error {
-	put, err := c.injector.wire.Put(ctx, wire.Record{ID: c.injector.newID(), Kind: kindCurtain, For: curtainLease})
+	record := wire.Record{ID: c.injector.newID(), Kind: kindCurtain, Detail: c.detail, For: curtainLease}
+	put, err := c.injector.wire.Put(ctx, record)
 	if err != nil {
 		return fmt.Errorf("write the incident into the lab's journal: %w", err)
 	}
@@ -85,6 +96,15 @@ func (c *Curtain) renew(ctx context.Context) error {
 	}
 	c.id, c.renewed = put.ID, time.Now()
 	return err
+}
+
+// HideVerdicts sets whether the Snapshots of all observers of the lab have FiguresOnly.
+func (c *Curtain) HideVerdicts(ctx context.Context, hide bool) error {
+	c.detail = ""
+	if hide {
+		c.detail = figuresOnly
+	}
+	return c.renew(ctx)
 }
 
 // Inject injects a hidden fault.

@@ -32,6 +32,8 @@ type Snapshot struct {
 	Sources []Source  `json:"sources"` // the sources of the figures, and what could not be read
 	// Concealed is set during an incident, whose faults are not in Faults.
 	Concealed bool `json:"concealed,omitempty"`
+	// FiguresOnly is set during an incident in which views must not point to a suspect.
+	FiguresOnly bool `json:"figures_only,omitempty"`
 	// Exchanges are the requests that ended since the previous Snapshot, if a Tap asks for them. ExchangesOmitted is the
 	// number of those beyond its Limit.
 	Exchanges        []Exchange `json:"exchanges,omitempty"`

@@ -239,7 +239,9 @@ func Faults(r cell.Region, d Data) {
 		all = append(all, FaultWords(f, d.Now))
 	}
 	all = append(all, troubles(d)...)
-	if d.Snapshot.Concealed {
+	if d.Snapshot.FiguresOnly {
+		all = append(all, []piece{say(cell.Faint, "on call: faults and marks are hidden")})
+	} else if d.Snapshot.Concealed {
 		all = append(all, []piece{say(cell.Faint, "on call: faults are hidden")})
 	}
 	if len(all) == 0 {

@@ -51,7 +51,9 @@ func (l load) parts() (out []part) {
 	out = append(out, part{rate, cell.In(ink), rankRate})
 	if share := l.errors(); share > 0 {
 		text, style := figure.Percent(share), cell.In(cell.Bad).With(cell.Bold)
-		if share < 0.01 {
+		if l.neutral {
+			style = cell.In(cell.Plain)
+		} else if share < 0.01 {
 			style = cell.In(cell.Warn)
 		}
 		out = append(out, part{[]string{"✗ " + text, "✗" + tight(text), "✗"}, style, rankErrors})
@@ -59,7 +61,7 @@ func (l load) parts() (out []part) {
 	switch {
 	case l.waiting > 0:
 		count, style := figure.Count(float64(l.waiting)), cell.In(cell.Dim)
-		if l.waiting >= minWaiting {
+		if l.waiting >= minWaiting && !l.neutral {
 			style = cell.In(cell.Warn).With(cell.Bold)
 		}
 		out = append(out, part{[]string{count + " waiting " + figure.Seconds(l.wait), count + " waiting", count + " wait", "wait"}, style, rankWaiting})

@@ -187,7 +187,7 @@ func (s *stroke) look(topRate, topBytes float64) {
 		s.style = cell.In(cell.Bad)
 	case s.endInk != cell.Plain:
 		s.style = cell.In(s.endInk)
-	case len(s.faults) > 0 || s.load.errors() >= minErrors || s.load.waiting >= minWaiting:
+	case len(s.faults) > 0 || !s.load.neutral && (s.load.errors() >= minErrors || s.load.waiting >= minWaiting):
 		s.style = cell.In(cell.Warn)
 	}
 	if s.dim {

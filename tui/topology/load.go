@@ -10,6 +10,8 @@ import (
 
 // load describes the requests on one link, or on several together. Rates are per second, and times in seconds.
 type load struct {
+	neutral bool // errors and waiting requests are drawn without a warning
+
 	known    bool
 	rate     float64
 	chatter  float64 // the part of rate that only checks on the server
@@ -69,6 +71,7 @@ func (l load) errors() float64 {
 // add adds the requests of another link. Percentiles cannot be added, so the sum has those of the slowest link that
 // carries work.
 func (l *load) add(o load) {
+	l.neutral = l.neutral || o.neutral
 	switch {
 	case !o.known:
 		return

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/synth"
 	"github.com/ddsctl/ddsctl/tui/topology"
@@ -29,6 +30,34 @@ func TestARetryStormShowsItsRatesAndItsCause(t *testing.T) {
 	require.Equal(t, "fails 100 %", m.Strains()["database"].Text)
 	require.Contains(t, frame, "▲ database")
 	require.Contains(t, draw(v, narrow, low, still), "✗")
+}
+
+func TestAnIncidentShowsTheFiguresOfAStormButNoSuspect(t *testing.T) {
+	lab, m, v := watched(synth.RetryStorm(), 30)
+	lab.Fault("delay", "stock->database", "300ms")
+	for _, hidden := range []bool{true, false} {
+		for range 4 {
+			s := lab.Next()
+			s.Faults = nil
+			s.FiguresOnly = hidden
+			m.Update(s)
+		}
+		frame := draw(v, wide, high, still)
+		require.Regexp(t, `(?s)216/s.*✗ 100 %`, frame)
+		require.Equal(t, hidden, !strings.Contains(frame, "▲ database"))
+		require.Equal(t, hidden, len(m.Strains()) == 0)
+
+		canvas, warns := cell.New(wide, high), false
+		v.Draw(canvas.All(), still)
+		users := places(m, v)["client"] // their own errors are the symptom
+		for y := range high {
+			for x := users.X + users.W; x < wide; x++ {
+				ink := canvas.At(x, y).Style.FG
+				warns = warns || ink == cell.Bad || ink == cell.Warn
+			}
+		}
+		require.Equal(t, hidden, !warns)
+	}
 }
 
 func TestALinkSaysWhatIsKnownAboutItsRequests(t *testing.T) {

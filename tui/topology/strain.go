@@ -32,7 +32,7 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 	m.strains = map[string]Strain{}
 	for name, n := range m.nodes {
 		n.strains = nil
-		if n.present {
+		if n.present && !s.FiguresOnly {
 			for _, found := range m.marks.Of(name) {
 				one := Strain{Word: string(found.Kind), Text: found.Text, Reason: found.Reason, Cause: found.Cause}
 				n.strains = append(n.strains, one)
@@ -47,10 +47,26 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 			m.strains[name] = all
 		}
 	}
+	if s.FiguresOnly {
+		m.withholdWarnings()
+	}
 	for _, l := range m.edges {
 		if to := m.nodes[l.to]; m.nodes[l.from].family != to.family {
 			to.inbound.add(l.load)
 		}
+	}
+}
+
+// withholdWarnings takes the colours of trouble from links and topics, until the next Snapshot.
+func (m *Memory) withholdWarnings() {
+	for _, l := range m.links {
+		l.load.neutral = true
+	}
+	for _, l := range m.flows {
+		l.load.neutral = true
+	}
+	for _, t := range m.topics {
+		t.neutral = true
 	}
 }
 

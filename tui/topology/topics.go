@@ -18,6 +18,7 @@ type topic struct {
 	published float64         // messages per second
 	lag       float64         // of the subscriber that is furthest behind; negative if unknown
 	services  map[member]bool // that publish or subscribe
+	neutral   bool            // its lag is drawn without a warning
 }
 
 type member struct {
@@ -32,6 +33,7 @@ const topicPrefix = "≡"
 func (m *Memory) seeTopics(s telemetry.Snapshot) (changed bool) {
 	for _, t := range m.topics {
 		t.published, t.lag = 0, -1
+		t.neutral = false
 	}
 	for _, l := range m.flows {
 		l.reset()
@@ -135,7 +137,7 @@ func (m *Memory) joinTopic(t *topic) (changed bool) {
 	return changed
 }
 
-func (t *topic) behind(lag float64) bool { return mark.IsBacklog(lag, t.published) }
+func (t *topic) behind(lag float64) bool { return !t.neutral && mark.IsBacklog(lag, t.published) }
 
 // isBroker reports whether the picture shows topics in place of the links to a node.
 func (m *Memory) isBroker(n *node) bool {

@@ -1,8 +1,26 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: ambassador
+    text: Close idle connections sooner
+    edits:
+      - {file: haproxy.cfg, old: "timeout client 60s", new: "timeout client 30s"}
+  - node: ambassador
+    text: Never repeat a payment
+    edits:
+      - {file: haproxy.cfg, old: "retries 2", new: "retries 0"}
+  - node: shop
+    text: Shorten the queue
+    edits:
+      - {file: shop.yaml, old: "queue: 200", new: "queue: 100"}
+  - node: shop
+    text: Remove idle workers
+    edits:
+      - {file: shop.yaml, old: "workers: 16", new: "workers: 10"}
 cases:
   - seed: 6
-    level: hard
+    level: medium
+    points: 8
     fault: [delay, payments->ambassador, --delay, 3s]
     cause: >-
       Every response of the payment service arrived three seconds late, and the ambassador had no circuit breaker. Buyers occupied all ten
@@ -46,3 +64,22 @@ cases:
       expect: ["nodes_ready{node=payments} == 1"]
       run: [lab, exec, shop, /ddsctl, node, fetch, --timeout, 2s, "http://ambassador:8404/stats;csv"]
       prints: '(?m)^payments,payments,.*,DOWN.*L4TOUT'
+  - seed: 83
+    level: medium
+    change:
+      node: ambassador
+      text: Halve the time that a payment may take
+      edits:
+        - {file: haproxy.cfg, old: "timeout server 10s", new: "timeout server 5"}
+    cause: >-
+      HAProxy reads a time without a unit as milliseconds. The ambassador waited 5 ms for payments that take 20 ms, and answered
+      with 504.
+    sign:
+      text: Payments reach the payment service, but the ambassador reports a timeout almost immediately.
+      expect: ["errors{workload=buyers} > 60%", "errors{workload=visitors} < 10%", "rate{from=ambassador,to=payments} > 1/s", "p50{from=shop,to=ambassador} < 200ms", "nodes_ready{node=payments} == 1"]
+      run: [lab, exec, shop, /ddsctl, node, fetch, --timeout, 2s, "http://ambassador:8080/"]
+      match: '\b504\b'
+    remedy:
+      text: Give the timeout in haproxy.cfg its unit.
+      edits:
+        - {file: haproxy.cfg, old: "timeout server 5", new: "timeout server 5s"}

@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: mysql-1
+    text: Allow fewer connections
+    edits:
+      - {file: compose.yaml, old: "--max-connections=300", new: "--max-connections=150"}
+  - node: mysql-1
+    text: Lower the memory limit
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 512m", new: "mem_limit: 320m"}
+  - node: broker
+    text: Lower the memory limit
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 128m", new: "mem_limit: 96m"}
 cases:
   - seed: 18
     level: medium

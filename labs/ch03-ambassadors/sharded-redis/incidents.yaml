@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: twemproxy
+    text: Wait longer for a shard
+    edits:
+      - {file: twemproxy.yml, old: "timeout: 80", new: "timeout: 100"}
+  - node: twemproxy
+    text: Lower the memory limit
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 128m", new: "mem_limit: 64m"}
+  - node: twemproxy
+    text: Try a failed shard again sooner
+    edits:
+      - {file: twemproxy.yml, old: "server_retry_timeout: 30000", new: "server_retry_timeout: 5000"}
 cases:
   - seed: 1
     level: easy
@@ -33,7 +46,8 @@ cases:
       run: [lab, exec, redis-2, redis-cli, info, errorstats]
       prints: 'errorstat_ERR:count=\d{2,}'
   - seed: 4
-    level: hard
+    level: medium
+    points: 8
     fault: [delay, twemproxy->client, --delay, 400ms]
     decoy: [stress, redis-3, --memory, 50m]
     cause: >-

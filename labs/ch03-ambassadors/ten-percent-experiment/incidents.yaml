@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: nginx
+    text: Do not wait long for a response
+    edits:
+      - {file: experiment.conf, old: "proxy_read_timeout 5s", new: "proxy_read_timeout 1s"}
+  - node: nginx
+    text: Lower the memory limit
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 128m", new: "mem_limit: 64m"}
+  - node: web-v1
+    text: Render pages with the new templates
+    edits:
+      - {file: compose.yaml, old: "v1, --latency, 3ms", new: "v1, --latency, 4ms"}
 cases:
   - seed: 10
     level: medium
@@ -25,7 +38,8 @@ cases:
       text: Restart the stable version.
       run: [[lab, restart, web-v1]]
   - seed: 12
-    level: hard
+    level: medium
+    points: 8
     variant: by-user
     fault: [reset, nginx->web-v2]
     decoy: [delay, web-v1->nginx, --delay, 25ms]
@@ -47,3 +61,19 @@ cases:
     sign:
       text: Both versions answer nginx quickly. Between the users and nginx, most requests are fast too, but some take 200 ms, 400 ms or longer.
       expect: ["p90{from=client,to=nginx} > 180ms", "p50{from=nginx,to=web-v1} < 80ms", "errors{from=nginx} < 12%"]
+  - seed: 92
+    level: medium
+    change:
+      node: nginx
+      text: Continue the rollout
+      edits:
+        - {file: experiment.conf, old: "10%  experiment", new: "90%  experiment"}
+    cause: >-
+      The new version fails one request in five. With a tenth of the traffic, that was 2 % of all requests, and easy to overlook.
+      The rollout went on without a comparison of the two versions, and made it 18 %.
+    sign:
+      text: Compare the rates and the errors on the two links from nginx.
+      expect: ["rate{from=nginx,to=web-v2} > 80/s", "errors{from=nginx,to=web-v2} > 10%"]
+    remedy:
+      text: Send the requests back to the stable version in experiment.conf.
+      revert: true

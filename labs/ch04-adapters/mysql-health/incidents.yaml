@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: mysql
+    text: Allow fewer connections
+    edits:
+      - {file: compose.yaml, old: "--max-connections=300", new: "--max-connections=150"}
+  - node: health
+    text: Report a slow database sooner
+    edits:
+      - {file: compose.yaml, old: "--deadline, 800ms", new: "--deadline, 500ms"}
+  - node: mysql
+    text: Lower the memory limit
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 768m", new: "mem_limit: 512m"}
 cases:
   - seed: 14
     level: medium
@@ -34,7 +47,8 @@ cases:
       text: Start the adapter again. Leave the database alone, because its orders are in memory.
       run: [[lab, restart, health]]
   - seed: 16
-    level: hard
+    level: medium
+    points: 8
     fault: [delay, mysql->client, --delay, 400ms, --port, "3306"]
     decoy: [stress, health, --memory, 12m]
     cause: >-

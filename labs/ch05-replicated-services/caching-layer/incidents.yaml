@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: cache
+    text: Use less memory for responses
+    edits:
+      - {file: compose.yaml, old: "malloc,128m", new: "malloc,64m"}
+  - node: cache
+    text: Limit the number of threads
+    edits:
+      - {file: compose.yaml, old: "thread_pool_max=700", new: "thread_pool_max=600"}
+  - node: front
+    text: Show more news on the front page
+    edits:
+      - {file: compose.yaml, old: "--latency, 450ms", new: "--latency, 500ms"}
 cases:
   - seed: 27
     level: easy
@@ -42,7 +55,8 @@ cases:
       run: [lab, watch, --once]
       prints: cache .* of 1\.0 %
   - seed: 34
-    level: hard
+    level: medium
+    points: 8
     prepare: *warm
     fault: [cut, front->cache]
     decoy: [cpu, replica-1, --cores, "0.1"]

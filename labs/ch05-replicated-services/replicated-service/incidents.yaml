@@ -1,5 +1,22 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: balancer
+    text: Close idle connections sooner
+    edits:
+      - {file: haproxy.cfg, old: "timeout client 60s", new: "timeout client 30s"}
+  - node: balancer
+    text: Give up connecting sooner
+    edits:
+      - {file: haproxy.cfg, old: "timeout connect 2s", new: "timeout connect 500ms"}
+  - node: balancer
+    text: Limit the number of connections
+    edits:
+      - {file: haproxy.cfg, old: "maxconn 8192", new: "maxconn 4096"}
+  - node: balancer
+    text: Lower the memory limit
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 256m", new: "mem_limit: 128m"}
 cases:
   - seed: 33
     level: easy
@@ -58,3 +75,21 @@ cases:
     remedy:
       text: The balancer has free slots. Replace the lost capacity with `ddsctl lab scale`.
       run: [[lab, scale, dictionary=4]]
+  - seed: 95
+    level: medium
+    change:
+      node: balancer
+      text: Protect the replicas from bursts
+      edits:
+        - {file: haproxy.cfg, old: "default-server maxconn 10", new: "default-server maxconn 3"}
+    cause: >-
+      The balancer sent each replica only three lookups at a time. At 100 ms each, three replicas then handle 90 per second, and
+      readers sent 120. The rest waited in the balancer and got a 503, while most workers were idle.
+    sign:
+      text: >-
+        Lookups wait in the balancer, although the replicas answer as fast as always. All three get the same rate, and never more
+        than 30 per second.
+      expect: ["status{workload=readers,code=503} > 8%", "rate{from=balancer,to=dictionary-1} > 15/s", "rate{from=balancer,to=dictionary-1} < 35/s", "p90{from=client,to=balancer} < 1s"]
+    remedy:
+      text: In haproxy.cfg, allow as many connections to a replica as it has workers, which is ten.
+      revert: true

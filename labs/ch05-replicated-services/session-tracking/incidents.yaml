@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: balancer
+    text: Close idle connections sooner
+    edits:
+      - {file: haproxy.cfg, old: "timeout client 60s", new: "timeout client 30s"}
+  - node: balancer
+    text: Give up connecting sooner
+    edits:
+      - {file: haproxy.cfg, old: "timeout connect 2s", new: "timeout connect 500ms"}
+  - node: balancer
+    text: Probe the replicas more often
+    edits:
+      - {file: haproxy.cfg, old: "inter 1s", new: "inter 250ms"}
 cases:
   - seed: 29
     level: easy

@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: tls-1
+    text: Turn off TLS 1.1 on both servers
+    edits:
+      - {file: tls.conf, old: "ssl_protocols TLSv1.1 TLSv1.2", new: "ssl_protocols TLSv1.2"}
+  - node: tls-2
+    text: Let sessions expire sooner on both servers
+    edits:
+      - {file: tls.conf, old: "ssl_session_timeout 4h", new: "ssl_session_timeout 1h"}
+  - node: cache
+    text: Use less memory for responses
+    edits:
+      - {file: compose.yaml, old: "malloc,32m", new: "malloc,16m"}
 cases:
   - seed: 24
     level: easy
@@ -39,7 +52,8 @@ cases:
       run: [lab, watch, --once]
       prints: tls-2 .* of 1\.0 %
   - seed: 30
-    level: hard
+    level: medium
+    points: 8
     prepare: *quiet
     fault: [clock, client, --offset, 72h]
     decoy: [kill, certs]

@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: root
+    text: Give up connecting sooner
+    edits:
+      - {file: haproxy.cfg, old: "timeout connect 2s", new: "timeout connect 500ms"}
+  - node: root
+    text: Look up names more often
+    edits:
+      - {file: haproxy.cfg, old: "hold valid 10s", new: "hold valid 1s"}
+  - node: root
+    text: Limit the number of connections
+    edits:
+      - {file: haproxy.cfg, old: "maxconn 8192", new: "maxconn 4096"}
 cases:
   - seed: 41
     level: medium
@@ -17,7 +30,8 @@ cases:
       run: [lab, logs, root]
       prints: 'shard-b/b\d is DOWN, reason: Layer[47] timeout'
   - seed: 46
-    level: hard
+    level: medium
+    points: 8
     prepare: *calm
     fault: [stress, shard-c, --cpu, "8"]
     decoy: [cpu, shard-c, --cores, "0.1"]

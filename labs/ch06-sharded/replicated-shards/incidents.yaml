@@ -1,8 +1,22 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: root
+    text: Give up connecting sooner
+    edits:
+      - {file: haproxy.cfg, old: "timeout connect 2s", new: "timeout connect 500ms"}
+  - node: root
+    text: Look up names more often
+    edits:
+      - {file: haproxy.cfg, old: "hold valid 10s", new: "hold valid 1s"}
+  - node: shard-b
+    text: Use less space for pages in all shards
+    edits:
+      - {file: shard.conf, old: "max_size=32m", new: "max_size=24m"}
 cases:
   - seed: 42
-    level: hard
+    level: medium
+    points: 8
     prepare: &warm
       - until: share{workload=readers,by=HIT} > 90%
     fault: [isolate, store]

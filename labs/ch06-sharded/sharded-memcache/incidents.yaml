@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: twemproxy
+    text: Wait longer for a shard
+    edits:
+      - {file: twemproxy.yml, old: "timeout: 80", new: "timeout: 100"}
+  - node: cache-1
+    text: Lower the memory limit of all shards
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 64m", new: "mem_limit: 48m"}
+  - node: store
+    text: Check the permissions for each page
+    edits:
+      - {file: compose.yaml, old: "--latency, 25ms", new: "--latency, 30ms"}
 cases:
   - seed: 40
     level: medium
@@ -28,7 +41,8 @@ cases:
       text: Start the store again with `ddsctl lab restart`.
       run: [[lab, restart, store]]
   - seed: 50
-    level: hard
+    level: medium
+    points: 8
     prepare: *calm
     fault: [dns, app, --fail, servfail]
     decoy: [restart, store]
@@ -41,7 +55,8 @@ cases:
       prints: 'lookup store on \S+ server misbehaving'
       expect: ["nodes_ready{node=store} == 1"]
   - seed: 55
-    level: hard
+    level: medium
+    points: 8
     prepare: *calm
     fault: [loss, store->app, --probability, 55%]
     decoy: [reset, twemproxy->cache-2]

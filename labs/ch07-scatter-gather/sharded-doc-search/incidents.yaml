@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: root
+    text: Do not wait so long for a leaf
+    edits:
+      - {file: root.yaml, old: "deadline: 600ms", new: "deadline: 400ms"}
+  - node: root
+    text: Suspend a failing leaf sooner
+    edits:
+      - {file: root.yaml, old: "suspend_after: 5", new: "suspend_after: 3"}
+  - node: corpus
+    text: Lower the memory limit
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 64m", new: "mem_limit: 32m"}
 cases:
   - seed: 43
     level: medium
@@ -14,7 +27,8 @@ cases:
       text: All leaves have little to do. Compare the latency on the four links from the root; on one of them, many responses take a third of a second.
       expect: ["p90{from=root,to=leaf-2} > 250ms", "p90{from=root,to=leaf-3} < 200ms"]
   - seed: 48
-    level: hard
+    level: medium
+    points: 8
     prepare: *calm
     fault: [delay, leaf-4->root, --delay, 320ms]
     decoy: [kill, leaf-1]

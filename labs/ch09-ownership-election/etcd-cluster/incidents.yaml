@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: etcd-1
+    text: Lower the memory limit of all members
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 512m", new: "mem_limit: 256m"}
+  - node: etcd-2
+    text: Check the health of all members more often
+    edits:
+      - {file: compose.yaml, old: "interval: 30s", new: "interval: 5s"}
+  - node: etcd-3
+    text: Allow fewer threads in all members
+    edits:
+      - {file: compose.yaml, old: "pids_limit: 100", new: "pids_limit: 50"}
 cases:
   - seed: 62
     level: medium

@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: shop
+    text: Shorten the queue
+    edits:
+      - {file: shop.yaml, old: "queue: 100", new: "queue: 50"}
+  - node: shop
+    text: Do not wait so long for the catalogue
+    edits:
+      - {file: shop.yaml, old: "timeout: 3s", new: "timeout: 1s"}
+  - node: recommendations
+    text: Use a larger model
+    edits:
+      - {file: recommendations.yaml, old: "work: 12ms", new: "work: 20ms"}
 cases:
   - seed: 61
     level: medium
@@ -12,7 +25,8 @@ cases:
       text: The shop copes better without its optional service than with a slow one. Take it out with `ddsctl lab scale`.
       run: [[lab, scale, recommendations=0]]
   - seed: 65
-    level: hard
+    level: medium
+    points: 8
     fault: [dns, shop, --fail, timeout, --name, recommendations]
     decoy: [restart, recommendations]
     cause: The shop's lookups of the name recommendations got no answer. That did no harm until a routine restart of recommendations closed the shop's open connections. From then on, each page occupied a worker for the full timeout of two seconds, and an optional service took the shop down.

@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: database
+    text: Shorten the queue
+    edits:
+      - {file: database.yaml, old: "queue: 500", new: "queue: 400"}
+  - node: database
+    text: Check the permissions for each query
+    edits:
+      - {file: database.yaml, old: "work: 45ms", new: "work: 50ms"}
+  - node: gateway
+    text: Lower the memory limit of all services
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 256m", new: "mem_limit: 160m"}
 cases:
   - seed: 68
     level: medium

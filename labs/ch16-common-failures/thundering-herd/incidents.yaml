@@ -1,5 +1,18 @@
 # The cases of `ddsctl incident`. Reading on spoils them.
 version: 1
+changes:
+  - node: web
+    text: Render pages with the new templates
+    edits:
+      - {file: web.yaml, old: "work: 110ms", new: "work: 100ms"}
+  - node: web
+    text: Lower the memory limit
+    edits:
+      - {file: compose.yaml, old: "mem_limit: 256m", new: "mem_limit: 128m"}
+  - node: web
+    text: Allow fewer threads
+    edits:
+      - {file: compose.yaml, old: "pids_limit: 100", new: "pids_limit: 50"}
 cases:
   - seed: 64
     level: hard

@@ -96,6 +96,7 @@ type Assembler struct {
 	workloads map[string]telemetry.Traffic
 	journal   bool // the journal of faults has been read before
 	concealed bool // when it was last read, it had a curtain
+	unjudged  bool // that curtain also hides verdicts
 	client    bool // the traffic client has reported before
 }
 
@@ -116,11 +117,13 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 	}
 	if in.Records != nil {
 		a.concealed = fault.Concealed(in.Records)
+		a.unjudged = fault.VerdictsHidden(in.Records)
 	}
 	s := telemetry.Snapshot{Time: in.Time, Window: a.window, Lab: a.about.Lab, Project: a.about.Project, Busy: in.Busy, Concealed: a.concealed,
 		Nodes: []telemetry.Node{}, Links: []telemetry.Link{}, Traffic: []telemetry.Traffic{}, Events: []telemetry.Event{},
 		Faults: fault.Standings(in.Records, in.States), Sources: []telemetry.Source{}}
 	s.Waited = in.Waited
+	s.FiguresOnly = a.unjudged
 	s.Traffic = append(s.Traffic, in.Traffic...)
 	slices.SortFunc(s.Traffic, func(x, y telemetry.Traffic) int { return cmp.Compare(x.Workload, y.Workload) })
 	s.Sources = append(s.Sources, in.Sources...)

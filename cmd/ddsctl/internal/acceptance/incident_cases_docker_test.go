@@ -24,6 +24,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -190,11 +191,27 @@ func TestIncidents(t *testing.T) {
 	}
 }
 
+// repair makes the edits of a remedy in the folder that the incident names, and applies them.
+func (r *responder) repair(c cases.Case) {
+	if len(c.Repair()) == 0 {
+		return
+	}
+	listed, _ := r.run("incident", "changes")
+	folder := regexp.MustCompile("files are in `(.+?)`").FindStringSubmatch(listed)
+	require.NotNil(r.t, folder, listed)
+	require.NoFileExists(r.t, folder[1]+"/incidents.yaml")
+	copied, err := labs.Open(r.t.Context(), folder[1], labs.Options{Variant: c.Variant})
+	require.NoError(r.t, err)
+	require.NoError(r.t, cases.Edit(copied, c.Repair()))
+	r.run("lab", "apply")
+}
+
 // solves plays a case. It returns the Snapshots from the start of the lab to the end of the investigation.
 func (r *responder) solves(folder string, c cases.Case, all []cases.Case) []telemetry.Snapshot {
 	t := r.t
 	defer func() { t.Log(r.said()) }()
 	r.run("lab", "up", folder, "--name", r.name, "--free-ports", "--variant", c.Variant)
+	started := origin.Of(r.state()).Source
 	watched := r.watchMeanwhile()
 	r.page(folder, "--seed", fmt.Sprint(c.Seed))
 
@@ -212,9 +229,18 @@ func (r *responder) solves(folder string, c cases.Case, all []cases.Case) []tele
 		assert.True(t, err == nil && j.Right, "alike: %s: %v", alike, err)
 	}
 
-	r.run("incident", "answer", c.Truth().String())
+	assert.True(t, run.Snapshots[len(run.Snapshots)-1].Concealed)
+	for _, s := range run.Snapshots { // the first ones may come before the journal has been read
+		assert.Equal(t, s.Concealed && c.Level != cases.Easy, s.FiguresOnly)
+	}
+	if c.Level != cases.Easy {
+		assert.Empty(t, marksIn(run.Snapshots), "the dashboard points to a suspect")
+	}
+
+	r.run("incident", "answer", c.Solution().String())
 	if c.Remedy != nil {
 		require.False(t, r.endsWithin(2*time.Second), "the users are content without a remedy")
+		r.repair(c)
 		for _, args := range c.Remedy.Run {
 			r.run(args...)
 		}
@@ -225,5 +251,6 @@ func (r *responder) solves(folder string, c cases.Case, all []cases.Case) []tele
 	assert.Equal(t, c.Remedy != nil, strings.Contains(r.said(), "→ all is well"), "the users complain until there is a remedy")
 	_, words := r.run("fault", "list")
 	assert.NotContains(t, words, "incident")
+	assert.Equal(t, started, origin.Of(r.state()).Source, "the lab runs from its own files again")
 	return snapshots
 }

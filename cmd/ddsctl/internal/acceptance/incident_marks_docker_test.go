@@ -21,6 +21,12 @@ var overloaded = map[uint64][]string{}
 // from the start, or one that is opened during the fault and has no past.
 func marksOnlyTheAffected(t *testing.T, c cases.Case, snapshots []telemetry.Snapshot) {
 	t.Helper()
+	if c.Fault == nil { // a release restarts several nodes, and a change also harms those that its node calls
+		return
+	}
+	for i := range snapshots { // as with the same fault outside of an incident
+		snapshots[i].FiguresOnly = false
+	}
 	const investigation = 12 * time.Second
 	last := snapshots[len(snapshots)-1]
 	paged := last.Time.Add(-investigation)

@@ -29,8 +29,10 @@ const maxMoments = 24
 func (s *session) debrief(ended time.Time) debriefing {
 	d := debriefing{session: s, ended: ended}
 	first, changes := s.firstSign(), s.changes()
-	cause := fmt.Sprintf("%s The fault was `%s`", strings.TrimSpace(s.Cause), strings.Join(s.Fault, " "))
-	moments := []moment{{s.injected, "the fault begins: " + strings.Join(s.Fault, " ")}, first, {s.posed, "you are paged: " + s.complaints(s.posed, complaining)}}
+	cause, beginning := s.origin()
+	cause = strings.TrimSpace(s.Cause) + " " + cause
+	moments := []moment{{s.injected, beginning}, first,
+		{s.posed, "you are paged: " + s.complaints(s.posed, complaining)}}
 	if !s.gone.IsZero() {
 		cause += fmt.Sprintf(", for only %s", s.Lasts.Std())
 		moments = append(moments, moment{s.gone, "the fault is gone"})
@@ -50,6 +52,18 @@ func (s *session) debrief(ended time.Time) debriefing {
 		d.parts = append(d.parts, part{"The pattern", fmt.Sprintf("`ddsctl learn %s` teaches it.", lab)})
 	}
 	return d
+}
+
+// origin returns what has started the case: as a sentence without its full stop, and for the timeline.
+func (s *session) origin() (sentence, entry string) {
+	switch {
+	case s.Change != nil:
+		return fmt.Sprintf("That was `%s`, %q", s.Solution(), s.Change.Text), "the changes are deployed"
+	case s.Message != nil:
+		return fmt.Sprintf("The answer was `%s`", s.Solution()), "the message is sent"
+	}
+	words := strings.Join(s.Fault, " ")
+	return "The fault was `" + words + "`", "the fault begins: " + words
 }
 
 // commands returns command lines as the continuation of a sentence.

@@ -1,4 +1,5 @@
-// Package incident poses a case: it starts a lab, hides a fault in it, and lets a learner find the cause.
+// Package incident poses a case: it starts a lab, hides a fault, a harmful change or a message in it,
+// and lets a learner find the cause.
 //
 // Play chooses the case. A monitor injects its fault into the running lab, and confirms that users feel it. A session
 // takes the learner's lines, from the screen or from other commands (Send), and ends with the debriefing.
@@ -11,6 +12,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
@@ -26,6 +28,8 @@ type Options struct {
 	Level cases.Level // "" means any
 	Seed  *uint64     // nil means a case that the learner has not seen
 	Trust bool
+	// Terminal is for the learner's commands that need it, such as editors.
+	Terminal *console.Console
 }
 
 // Outcome is the end of a case.
@@ -55,7 +59,11 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 	}
 	lab := &runningLab{ws: ws}
 	defer func() { err = errors.Join(err, lab.close(ctx)) }()
-	m, err := lab.start(ctx, p.request())
+	var first cases.Case
+	if p.curated != nil {
+		first = p.curated[0]
+	}
+	m, err := lab.start(ctx, p.request(), first)
 	if errors.Is(err, errDeclined) {
 		return Outcome{Left: err.Error()}, nil
 	}
@@ -71,6 +79,12 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 	}
 	s := newSession(m, c, p.command(c))
 	s.environment = runs.Environment(ctx, ws)
+	s.files = lab.copied
+	sh, err := s.openShell(ws, o.Terminal)
+	if err != nil {
+		return outcome, err
+	}
+	defer func() { err = errors.Join(err, sh.Close()) }()
 	socket, err := listen(ctx, ws, lab.Project)
 	if err != nil {
 		ws.Warn("other commands cannot answer this incident: " + err.Error())
@@ -174,7 +188,7 @@ func (p *picker) request() workspace.Request {
 
 // pose injects one fault after another into the lab with a slug, until users feel one.
 func (p *picker) pose(ctx context.Context, m *monitor, slug string) (c cases.Case, err error) {
-	candidates, variant := p.curated, p.request().Source.Variant
+	candidates := p.curated
 	if candidates == nil {
 		if err := m.rest(ctx); err != nil {
 			return c, err
@@ -188,7 +202,7 @@ func (p *picker) pose(ctx context.Context, m *monitor, slug string) (c cases.Cas
 		return c, err
 	}
 	for _, c := range candidates[:min(len(candidates), maxTries)] {
-		if c.Variant != variant {
+		if !c.Generated && c.Seed != p.curated[0].Seed && !p.curated[0].SharesLab(c) {
 			continue
 		}
 		if felt, err := m.try(ctx, c); felt || err != nil {

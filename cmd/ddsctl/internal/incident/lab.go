@@ -1,15 +1,19 @@
 package incident
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -27,14 +31,17 @@ type runningLab struct {
 	*live.Lab
 	ws       *workspace.Workspace
 	up       *workspace.Ensured
-	replaced *workspace.Request // starts what ran before; nil unless that had other files or another variant
+	replaced *workspace.Request // starts what ran before; nil if the case uses the same files and variant
 	held     *lock.Lock
 	hidden   *fault.Curtain // nil after Lift
 	seen     *observe.Buffer
+
+	copied    *labs.Lab // the copy that the lab runs from, or nil
+	temporary string    // the folder that contains it
 }
 
-// start starts the lab, and returns a monitor for it. Close the lab afterwards, also after an error.
-func (l *runningLab) start(ctx context.Context, request workspace.Request) (m *monitor, err error) {
+// start starts the lab of a case, and returns a monitor for it. Close the lab afterwards, also after an error.
+func (l *runningLab) start(ctx context.Context, request workspace.Request, c cases.Case) (m *monitor, err error) {
 	request.Check = func(files *labs.Lab, before engine.State) error {
 		if len(before.Containers) == 0 {
 			return nil
@@ -44,7 +51,16 @@ func (l *runningLab) start(ctx context.Context, request workspace.Request) (m *m
 	if l.up, err = l.ws.Ensure(ctx, request); err != nil {
 		return nil, err
 	}
-	if l.Lab, err = l.reserve(ctx, l.up.Lab); err != nil {
+	if c.HasFiles() {
+		if err := l.runCopy(ctx, c); err != nil {
+			return nil, err
+		}
+	}
+	running, err := l.ws.Find(ctx, l.up.Lab.Name) // a copy has other containers
+	if err != nil {
+		return nil, err
+	}
+	if l.Lab, err = l.reserve(ctx, running); err != nil {
 		return nil, err
 	}
 	if l.hidden, err = l.Injector().Curtain(ctx); err != nil {
@@ -152,6 +168,17 @@ func (l *runningLab) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.F
 	return l.hidden.Inject(ctx, spec)
 }
 
+func (l *runningLab) Send(ctx context.Context, command format.Command) error {
+	if r := check.Judge(command, check.Run(ctx, l.Lab, command)); !check.Hold(r) {
+		return fmt.Errorf("send the message: %s", cmp.Or(r.Why, r.Measured))
+	}
+	return nil
+}
+
+func (l *runningLab) HideVerdicts(ctx context.Context, hide bool) error {
+	return l.hidden.HideVerdicts(ctx, hide)
+}
+
 func (l *runningLab) Hold(ctx context.Context) error { return l.hidden.Hold(ctx) }
 
 func (l *runningLab) Lift(ctx context.Context) error {
@@ -182,7 +209,7 @@ func (l *runningLab) close(ctx context.Context) (err error) {
 	if l.ws.Page != nil {
 		_ = l.ws.Page.Follow(ctx, "", "") // the screen may be gone
 	}
-	return errors.Join(err, l.up.Cleanup(ctx), l.bringBack(ctx), l.held.Release())
+	return errors.Join(err, l.up.Cleanup(ctx), l.bringBack(ctx), os.RemoveAll(l.temporary), l.held.Release())
 }
 
 // bringBack starts the files that the case has replaced, even if ctx has ended.

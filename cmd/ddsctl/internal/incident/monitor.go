@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -30,6 +31,8 @@ const (
 	// feelTimeout.
 	window      = 4 * time.Second
 	feelTimeout = 20 * time.Second
+	// backlogTimeout replaces feelTimeout in a case with goals, because a backlog needs time to grow.
+	backlogTimeout = 45 * time.Second
 )
 
 // system is a running lab that can hide faults.
@@ -38,10 +41,21 @@ type system interface {
 	Arrange(ctx context.Context, steps []format.Step) error
 	// Injector injects hidden faults.
 	step.Injector
+	deployer
+	// HideVerdicts sets whether views of the lab show only figures.
+	HideVerdicts(ctx context.Context, hide bool) error
 	// Hold keeps the hidden faults from expiring. It returns fault.ErrLifted if they are gone.
 	Hold(ctx context.Context) error
 	// Lift heals all hidden faults.
 	Lift(ctx context.Context) error
+}
+
+// deployer brings about the causes that are not faults.
+type deployer interface {
+	// Deploy edits the lab's files, and recreates the nodes that differ.
+	Deploy(ctx context.Context, edits []labs.Replacement) error
+	// Send runs a command that sends a message.
+	Send(ctx context.Context, command format.Command) error
 }
 
 // monitor injects the fault of a case, and watches what the users of the lab get.
@@ -53,7 +67,9 @@ type monitor struct {
 
 	healthy  telemetry.Snapshot // the last one before the fault
 	users    users
+	goals    goals
 	injected time.Time
+	deployed time.Time         // when the nodes of a release were ready
 	steps    step.Runner       // has injected the faults
 	faults   []telemetry.Fault // the decoy, if any, comes last
 	posed    time.Time         // when the users were found to feel it
@@ -119,6 +135,10 @@ func (m *monitor) rest(ctx context.Context) error {
 		return s.Time.Sub(since) >= restTime && m.confirmed(ctx, s.Time, m.steady)
 	})
 	if err == nil && !healthy {
+		if missed := m.goals.missed(m.before(m.healthy.Time, window), true); missed != "" {
+			return hint.Wrap(fmt.Errorf("%s misses a goal before the case begins: %s", m.project, missed),
+				"close other programs, or remove the lab with `ddsctl lab down`, and try again")
+		}
 		return hint.Wrap(fmt.Errorf("%s has no users whose requests succeed steadily", m.project),
 			"`ddsctl lab watch` shows its traffic; docs/your-system.md explains how to add some")
 	}
@@ -137,7 +157,7 @@ func serves(s telemetry.Snapshot) bool {
 func (m *monitor) steady(end time.Time) bool {
 	const half = restTime / 2
 	late := usersOf(m.before(end, half))
-	return len(usersOf(m.before(end, restTime))) > 0 &&
+	return len(usersOf(m.before(end, restTime))) > 0 && m.goals.missed(m.before(end, window), true) == "" &&
 		late.complaints(m.before(end.Add(-half), half), complaining) == ""
 }
 
@@ -149,6 +169,10 @@ func (m *monitor) try(ctx context.Context, c cases.Case) (felt bool, err error) 
 		if done(); err != nil {
 			return false, err
 		}
+	}
+	m.goals = c.Goals
+	if err := m.system.HideVerdicts(ctx, c.Level != cases.Easy); err != nil {
+		return false, err
 	}
 	if !c.Generated || m.faults != nil { // otherwise it was generated from the lab at rest
 		if err := m.rest(ctx); err != nil {
@@ -190,7 +214,11 @@ func (m *monitor) provoke(ctx context.Context, c cases.Case) (felt bool, err err
 // awaitTwice waits until a rule about two windows holds for some that begin after this moment.
 func (m *monitor) awaitTwice(ctx context.Context, rule func(time.Time) bool) (bool, error) {
 	from := m.seen.Now()
-	return m.await(ctx, feelTimeout, func(s telemetry.Snapshot) bool {
+	timeout := feelTimeout
+	if len(m.goals) > 0 {
+		timeout = backlogTimeout
+	}
+	return m.await(ctx, timeout, func(s telemetry.Snapshot) bool {
 		return s.Time.Sub(from) >= 2*window && m.confirmed(ctx, s.Time, rule)
 	})
 }
@@ -208,6 +236,9 @@ func (m *monitor) inject(ctx context.Context, c cases.Case) error {
 	m.faults, m.gone = nil, time.Time{}
 	expiry := func() time.Duration { return timeLimit + time.Minute }
 	m.steps = step.Runner{Lab: step.FaultsOnly(m.system), Expiry: expiry}
+	if err := m.deliver(ctx, c); err != nil {
+		return fmt.Errorf("case %d cannot be posed: %w", c.Seed, err)
+	}
 	for _, s := range []step.Step{{Name: "trigger", Inject: c.Fault}, {Inject: c.Decoy}} {
 		if s.Inject == nil {
 			continue
@@ -228,9 +259,29 @@ func (m *monitor) inject(ctx context.Context, c cases.Case) error {
 	return m.steps.Do(ctx, step.Step{Heal: "trigger"}).Err
 }
 
+// deliver deploys the change of a case, or sends its message.
+func (m *monitor) deliver(ctx context.Context, c cases.Case) error {
+	if c.Fault != nil {
+		return nil
+	}
+	defer m.hold(ctx)()
+	if c.Message != nil {
+		return m.system.Send(ctx, c.Message.Send)
+	}
+	err := m.system.Deploy(ctx, c.Release())
+	m.deployed = m.seen.Now()
+	return err
+}
+
+// report describes the users in the window that ends at a time, whether they complain or not.
+func (m *monitor) report(end time.Time) string {
+	return cmp.Or(m.complaints(end, content), m.users.report(m.before(end, window)))
+}
+
 // complaints returns those of the users in the window that ends at a time, or "".
 func (m *monitor) complaints(end time.Time, share float64) string {
-	return m.users.complaints(m.before(end, window), share)
+	period := m.before(end, window)
+	return cmp.Or(m.goals.missed(period, share == content), m.users.complaints(period, share))
 }
 
 // felt reports whether the users have complained for the two windows before a time.
@@ -240,7 +291,8 @@ func (m *monitor) felt(now time.Time) bool {
 
 // mended reports whether the users have been content for the two windows before a time.
 func (m *monitor) mended(now time.Time) bool {
-	return m.users.complaints(m.before(now, 2*window), content) == "" && m.complaints(now, content) == ""
+	return m.users.complaints(m.before(now, 2*window), content) == "" && m.complaints(now, content) == "" &&
+		m.goals.missed(m.before(now.Add(-window), window), true) == ""
 }
 
 // page prints a message of the monitoring.

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -25,12 +26,13 @@ import (
 
 // The lines that a session understands, besides answers.
 const (
-	Hint   = "hint"
-	Reveal = "reveal"
-	quit   = "quit"
+	Changes = "changes"
+	Hint    = "hint"
+	Reveal  = "reveal"
+	quit    = "quit"
 )
 
-const prompt = "PLACE KIND, h: hint, k: kinds, Enter: users, reveal, q: quit"
+const prompt = "PLACE KIND, c: changes, h: hint, k: kinds, Enter: users, reveal, q: quit"
 
 // session is a posed case.
 type session struct {
@@ -40,6 +42,8 @@ type session struct {
 	sheet       score.Sheet
 	again       string // the command that poses the same case
 	environment record.Environment
+	files       *labs.Lab // the copy that the lab runs from, or nil
+	execute     func(ctx context.Context, line string) error
 
 	notes     []moment // what the learner has said
 	hints     int      // about the cause
@@ -73,7 +77,7 @@ func (s *session) run(ctx context.Context, socket net.Listener) (Outcome, error)
 	if err := s.pose(); err != nil {
 		return s.outcome, err
 	}
-	listeners.Go(func() { s.read(listening, requests) })
+	listeners.Go(func() { s.read(ctx, listening, requests) })
 	listeners.Go(func() { s.tick(listening, ticks) })
 	for s.ending == "" && s.outcome.Left == "" {
 		var r request
@@ -96,10 +100,11 @@ func (s *session) run(ctx context.Context, socket net.Listener) (Outcome, error)
 		if err != nil {
 			return s.outcome, err
 		}
+		err = s.show(reply)
 		if r.reply != nil {
 			r.reply <- reply
 		}
-		if err := s.show(reply); err != nil {
+		if err != nil {
 			return s.outcome, err
 		}
 	}
@@ -123,14 +128,17 @@ func (s *session) tick(ctx context.Context, ticks chan<- struct{}) {
 
 func (s *session) pose() error {
 	s.page(s.posed, s.complaints(s.posed, complaining))
-	text := fmt.Sprintf("\nThis is %s, worth %d points. Find the cause, and name its place and its kind, such as `web-2 dead` or `web db slow`. ", s.exercise.Title, s.exercise.Worth())
-	if s.con.Page != nil {
-		return s.con.Markdown(text + "Esc opens the dashboard with links, requests, logs and a shell, and 9 leads " +
-			"back here.\n")
+	text := fmt.Sprintf("\nThis is %s, worth %d points. Name the cause, such as `web-2 dead` or `web db slow`",
+		s.exercise.Title, s.exercise.Worth())
+	if len(s.Recent()) > 0 {
+		text += ", or `change 2` from the recent changes that `c` lists"
 	}
-	return s.con.Markdown(text + "In another terminal, investigate with `ddsctl dash`, " +
-		"or with `lab watch`, `lab logs` and `lab shell`. Answer here, or with `ddsctl incident answer`.\n\n" +
-		kinds() + "\n[" + prompt + "]\n")
+	text += ". The prompt also runs commands, such as `ddsctl lab logs`. "
+	if s.con.Page != nil {
+		return s.con.Markdown(text + "Esc opens the dashboard, and 9 leads back here.\n")
+	}
+	return s.con.Markdown(text + "In another terminal, you can use `ddsctl dash` and `ddsctl incident answer`.\n\n" +
+		kinds() + "\n" + s.recentChanges() + "\n\n[" + prompt + "]\n")
 }
 
 // kinds lists what an answer can name, in Markdown.
@@ -139,29 +147,9 @@ func kinds() string {
 	for _, d := range cases.Diagnoses() {
 		words[d.OnLinks] = append(words[d.OnLinks], fmt.Sprintf("`%s` (%s)", d.Name, d.Means))
 	}
-	return fmt.Sprintf("- **A node:** %s.\n- **The link between two nodes, or all links of one:** %s.\n", strings.Join(words[false], ", "), strings.Join(words[true], ", "))
-}
-
-// read sends the lines that the learner enters. At the end of the input, the case goes on for other commands.
-func (s *session) read(ctx context.Context, requests chan<- request) {
-	ask := s.con.ReadLine
-	if s.con.Page != nil {
-		ask = func(ctx context.Context) (string, error) { return s.con.Ask(ctx, prompt) }
-	}
-	for {
-		line, err := ask(ctx)
-		if err != nil {
-			return
-		}
-		if line = strings.TrimSpace(line); line == "q" {
-			line = quit
-		}
-		select {
-		case requests <- request{line: line}:
-		case <-ctx.Done():
-			return
-		}
-	}
+	return fmt.Sprintf("- **A node:** %s.\n- **The link between two nodes, or all links of one:** %s.\n"+
+		"- **A recent change:** `change` and its number.\n",
+		strings.Join(words[false], ", "), strings.Join(words[true], ", "))
 }
 
 func (s *session) show(reply Reply) error {
@@ -200,9 +188,11 @@ func (s *session) respond(ctx context.Context, line string) (Reply, error) {
 	switch line {
 	case "":
 		now := s.seen.Last().Time
-		return Reply{Text: now.Local().Format("15:04") + "  " + s.users.report(s.before(now, window))}, nil
+		return Reply{Text: now.Local().Format("15:04") + "  " + s.report(now)}, nil
 	case "k", "kinds", "?":
 		return Reply{Text: kinds()}, nil
+	case "c", Changes:
+		return Reply{Text: s.recentChanges()}, nil
 	case "h", Hint:
 		return s.hint(ctx)
 	case Reveal:
@@ -243,9 +233,11 @@ func (s *session) hint(ctx context.Context) (Reply, error) {
 }
 
 func (s *session) answer(ctx context.Context, line string) (Reply, error) {
-	const mend = "Now bring the users' figures back while the fault lasts. The case ends when they have been back for a few seconds."
+	mend := "Now bring the users' figures back. The case ends when they have been back for a few seconds. " +
+		s.howToEdit()
 	if s.diagnosed {
-		return Reply{Text: "You have found the cause. " + mend}, nil
+		return Reply{Text: "Nothing was run: if that is a command, start it with `$`. You have found the cause. " +
+			mend}, nil
 	}
 	if err := s.observe(ctx); err != nil || s.ending != "" || s.outcome.Left != "" {
 		return Reply{Text: s.outcome.Left}, err
@@ -267,7 +259,9 @@ func (s *session) answer(ctx context.Context, line string) (Reply, error) {
 	}
 	s.note("you answer " + said.String() + ": wrong")
 	why := "neither the place nor the kind is right"
-	if j.Place {
+	if said.IsChange() {
+		why = "that change is harmless"
+	} else if j.Place {
 		why = "the place is right, but not the kind"
 	} else if j.Kind {
 		why = "the kind is right, but not the place"

@@ -6,6 +6,7 @@ import (
 	"io"
 	"iter"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -15,7 +16,9 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -24,13 +27,15 @@ import (
 
 // fakeShop is a system in virtual time. Its users send 100 requests per second, half of which fail while db is dead.
 type fakeShop struct {
-	now     time.Time
-	dead    bool
-	bypass  bool        // a remedy is in place
-	lifted  error       // what Hold returns
-	slow    func() bool // reports whether requests take a second; it may be nil
-	faulty  bool
-	printed strings.Builder
+	now      time.Time
+	dead     bool
+	bypass   bool        // a remedy is in place
+	lifted   error       // what Hold returns
+	slow     func() bool // reports whether requests take a second; it may be nil
+	faulty   bool
+	unmarked bool               // verdicts are hidden
+	stats    map[string]float64 // of web
+	printed  strings.Builder
 }
 
 var deadDatabase = cases.Case{Lab: "shop", Seed: 7, Level: cases.Easy, Fault: []string{"kill", "db"},
@@ -68,7 +73,7 @@ func (f *fakeShop) next() telemetry.Snapshot {
 	users.Succeeded = float64(requests - users.Failed)
 	f.now = f.now.Add(time.Second)
 	return telemetry.Snapshot{Time: f.now, Window: time.Second, Traffic: []telemetry.Traffic{users},
-		Nodes: []telemetry.Node{{Name: "web", Phase: engine.PhaseRunning}, db}}
+		Nodes: []telemetry.Node{{Name: "web", Phase: engine.PhaseRunning, Stats: f.stats}, db}}
 }
 
 func (f *fakeShop) Arrange(ctx context.Context, _ []format.Step) error { return f.Lift(ctx) }
@@ -80,6 +85,21 @@ func (f *fakeShop) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fault
 }
 
 func (f *fakeShop) Heal(ctx context.Context, _ ...string) error { return f.Lift(ctx) }
+
+func (f *fakeShop) HideVerdicts(_ context.Context, hide bool) error {
+	f.unmarked = hide
+	return nil
+}
+
+func (f *fakeShop) Deploy(_ context.Context, edits []labs.Replacement) error {
+	f.dead = edits[len(edits)-1].New == "port: 0"
+	return nil
+}
+
+func (f *fakeShop) Send(context.Context, format.Command) error {
+	f.stats = map[string]float64{"backlog": 50}
+	return nil
+}
 
 func (f *fakeShop) Hold(context.Context) error { return f.lifted }
 
@@ -213,6 +233,7 @@ func TestOnlyAnEndThatGivesTheAnswerAwayCostsThePoints(t *testing.T) {
 
 func TestAFaultThatTheUsersDoNotFeelIsNoCase(t *testing.T) {
 	harmless := deadDatabase
+	harmless.Seed++
 	harmless.Fault = []string{"kill", "web"}
 	_, m := newShop(t)
 	p := &picker{curated: []cases.Case{harmless, deadDatabase}}
@@ -245,4 +266,91 @@ func TestSlownessIsOnlyACaseIfItFollowsTheFault(t *testing.T) {
 		require.Equal(t, c.felt, felt, name)
 		require.Equal(t, c.felt, f.faulty, name)
 	}
+}
+
+func TestOnlyEasyCasesShowVerdicts(t *testing.T) {
+	for _, level := range cases.Levels() {
+		c := deadDatabase
+		c.Level = level
+		f, _ := onCall(t, c)
+		require.Equal(t, level != cases.Easy, f.unmarked, level)
+	}
+}
+
+func TestThePromptRunsCommandsBeforeAndAfterTheAnswer(t *testing.T) {
+	newLearner(t)
+	f, s := onCall(t, deadDatabase)
+	sh, err := s.openShell(&workspace.Workspace{Console: s.con}, nil)
+	require.NoError(t, err)
+	defer sh.Close()
+	types(t, s, "echo $((6*7)) slow", "$ false", "dbb dead", "kill db", "echo lab=$DDSCTL_LAB", "db restart", "q")
+	require.Regexp(t, `(?s)\n42 slow\n.*The command failed.*no node "dbb".*is right.*lab=shop\n.*Nothing was run`,
+		f.printed.String())
+	require.True(t, s.isCommand("ddsctl lab logs shop db --tail 5"))
+
+	reply, err := s.respond(t.Context(), "$ echo from the socket")
+	require.NoError(t, err)
+	require.Contains(t, reply.Text, "Nothing was run")
+}
+
+func TestAHarmfulChangeIsNamedByItsNumberAndMustBeRepaired(t *testing.T) {
+	newLearner(t)
+	c := deadDatabase
+	c.Fault = nil
+	c.Change = &cases.Change{Node: "db", Text: "Move it",
+		Edits: []labs.Replacement{{File: "db.yaml", Old: "port: 1", New: "port: 0"}}}
+	c.Harmless = []cases.Change{{Node: "db", Text: "Log more",
+		Edits: []labs.Replacement{{File: "db.yaml", Old: "log:", New: "log:\n  all: true"}}}}
+	c.Remedy = &cases.Remedy{Revert: true}
+	f, s := onCall(t, c)
+	say := func(line string) string {
+		reply, err := s.respond(t.Context(), line)
+		require.NoError(t, err)
+		return reply.Text
+	}
+	listed := say("c")
+	require.Contains(t, listed, "db.yaml - port: 1\ndb.yaml + port: 0\n")
+	require.Contains(t, listed, "db.yaml   log:\ndb.yaml +   all: true\n")
+	blame := func(text string) string {
+		return say(regexp.MustCompile(`(Change \d)\S* db: ` + text).FindStringSubmatch(listed)[1])
+	}
+	for _, invalid := range []string{"change 0", "change 3", "change 1 2", "db change"} {
+		require.Contains(t, say(invalid), "did not count: a change has a number from 1 to 2")
+	}
+	require.Contains(t, blame("Log more"), "that change is harmless")
+	require.Contains(t, blame("Move it"), "is right")
+	waits(t, s, time.Minute)
+	require.False(t, s.outcome.Solved)
+	require.NoError(t, f.Deploy(t.Context(), c.Repair()))
+	waits(t, s, time.Minute)
+	debriefing, err := s.conclude(t.Context())
+	require.NoError(t, err)
+	require.Regexp(t, `(?s)"Move it".*the changes are deployed.*Solved. You have 2 of 4`, debriefing)
+}
+
+func TestABacklogPagesAlthoughNoRequestFailsAndHidingItIsNoRepair(t *testing.T) {
+	newLearner(t)
+	c := deadDatabase
+	c.Fault = nil
+	c.Message = &cases.Message{Node: "web"}
+	c.Goals = []cases.Goal{{Expect: "max(stat:backlog{node=web}) < 10", Alert: "orders wait"}}
+	f, m := newShop(t)
+	_, err := m.try(t.Context(), c)
+	require.ErrorContains(t, err, "misses a goal before the case begins")
+
+	short := map[string]float64{"backlog": 1}
+	f.stats = short
+	felt, err := m.try(t.Context(), c)
+	require.NoError(t, err)
+	require.True(t, felt)
+	s := newSession(m, c, "")
+	require.NoError(t, s.pose())
+	require.Contains(t, f.printed.String(), "alert: orders wait (50)")
+	_, err = s.respond(t.Context(), "web message")
+	require.NoError(t, err)
+	for _, f.stats = range []map[string]float64{f.stats, nil, short} {
+		require.False(t, s.outcome.Solved)
+		waits(t, s, time.Minute)
+	}
+	require.True(t, s.outcome.Solved)
 }

@@ -89,7 +89,7 @@ func exchange(ctx context.Context, conn net.Conn, requests chan<- request) {
 	}
 }
 
-// Send passes a line to the incident that is under way: an answer, Hint or Reveal.
+// Send passes a line to the incident that is under way: an answer, Changes, Hint or Reveal.
 func Send(ctx context.Context, ws *workspace.Workspace, line string) (reply Reply, err error) {
 	running, err := ws.Running(ctx)
 	if err != nil {

@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -32,7 +33,7 @@ func (s *session) firstSign() moment {
 	healthy, posed := s.before(s.healthy.Time, restTime), s.before(s.posed, glance)
 	first, nearest := moment{s.posed, s.complaints(s.posed, complaining)}, -1.0
 	place := s.Nodes(s.healthy)
-	during := s.seen.Between(s.injected, s.posed)
+	during := s.seen.Between(cmp.Or(s.deployed, s.injected), s.posed) // the restarts of a release are no sign
 	changes := mark.Compare(s.seen.Between(healthy.Start, healthy.End), during)
 	for _, snapshot := range during {
 		consider := func(text string, nodes ...string) {
@@ -136,7 +137,7 @@ func (s *session) effects(changes []moment) (all []moment) {
 			complained = !complained
 		}
 		if turned || settled && complained && s.felt(now) {
-			all = append(all, moment{now, "→ " + s.users.report(s.before(now, window))})
+			all = append(all, moment{now, "→ " + s.report(now)})
 		}
 	}
 	return all

@@ -29,7 +29,7 @@ func Trial(
 ) (results []expect.Result, err error) {
 	lab := &runningLab{ws: ws}
 	defer func() { err = errors.Join(err, lab.close(ctx)) }()
-	m, err := lab.start(ctx, request)
+	m, err := lab.start(ctx, request, c)
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func (m *monitor) test(ctx context.Context, c cases.Case, nodes check.Nodes, dds
 	if err != nil || c.Remedy == nil {
 		return []expect.Result{felt, sign}, err
 	}
-	remedy, err := m.testRemedy(ctx, *c.Remedy, ddsctl)
+	remedy, err := m.testRemedy(ctx, c, ddsctl)
 	remedy.Text = "its remedy helps"
 	return []expect.Result{felt, sign, remedy}, err
 }
@@ -79,14 +79,21 @@ func (m *monitor) testSign(
 	return results[0], nil
 }
 
-func (m *monitor) testRemedy(ctx context.Context, remedy cases.Remedy, ddsctl Command) (expect.Result, error) {
-	if ddsctl == nil {
+func (m *monitor) testRemedy(ctx context.Context, c cases.Case, ddsctl Command) (expect.Result, error) {
+	if ddsctl == nil && len(c.Remedy.Run) > 0 {
 		return untrusted, nil
 	}
 	if m.mended(m.seen.Last().Time) {
 		return expect.Result{Verdict: expect.Fails, Why: "the users are content without it"}, nil
 	}
-	for _, args := range remedy.Run {
+	if edits := c.Repair(); len(edits) > 0 {
+		done := m.hold(ctx)
+		err := m.system.Deploy(ctx, edits)
+		if done(); err != nil {
+			return expect.Result{Verdict: expect.Fails, Why: err.Error()}, nil
+		}
+	}
+	for _, args := range c.Remedy.Run {
 		done := m.hold(ctx)
 		_, err := ddsctl(ctx, args)
 		if done(); err != nil {
@@ -97,7 +104,7 @@ func (m *monitor) testRemedy(ctx context.Context, remedy cases.Remedy, ddsctl Co
 		return m.confirmed(ctx, s.Time, m.mended)
 	})
 	if !mended {
-		return expect.Result{Verdict: expect.Fails, Why: m.users.report(m.before(m.seen.Last().Time, window))}, err
+		return expect.Result{Verdict: expect.Fails, Why: m.report(m.seen.Last().Time)}, err
 	}
 	return expect.Result{Verdict: expect.Holds}, nil
 }

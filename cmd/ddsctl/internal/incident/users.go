@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
 	"github.com/ddsctl/ddsctl/internal/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -64,4 +65,22 @@ func (all users) report(period expect.Run) string {
 	}
 	succeeded, p99 := impact.Value(period, "succeeded"), impact.Value(period, "p99")
 	return fmt.Sprintf("all is well: %s succeed, p99 is %s", figure.Rate(succeeded), figure.Seconds(p99))
+}
+
+// goals are what users need besides responses.
+type goals []cases.Goal
+
+// missed returns the alert of the first goal that fails in a period, or "". If strict is set, one that was not measured
+// counts too: removing the node that reports a backlog repairs nothing.
+func (all goals) missed(period expect.Run, strict bool) string {
+	for _, g := range all {
+		e, _ := expect.Compile(g.Expect) // it was validated
+		switch r := e.Judge(period); {
+		case r.Verdict == expect.Fails:
+			return fmt.Sprintf("alert: %s (%s)", g.Alert, r.Measured)
+		case r.Verdict == expect.Unknown && strict:
+			return fmt.Sprintf("no data for the alert %q", g.Alert)
+		}
+	}
+	return ""
 }

@@ -23,9 +23,11 @@ import (
 	"github.com/ddsctl/ddsctl/internal/quote"
 )
 
-// Shell runs command lines for one lab. Each line starts in the working directory, without the variables of earlier
-// lines.
+// Shell runs command lines for one lab. Each line starts without the folder and the variables of earlier lines.
 type Shell struct {
+	// Dir is the folder in which lines start, or "" for the working directory.
+	Dir string
+
 	ws       *workspace.Workspace
 	project  string
 	self     string // the running executable, which may not be installed or may have another name
@@ -54,6 +56,7 @@ func New(ws *workspace.Workspace, project string) (*Shell, error) {
 // Isolate creates a folder in which all further lines start, and in which their ddsctl commands keep progress and runs.
 func (s *Shell) Isolate(home string) error {
 	s.home = home
+	s.Dir = home
 	return os.Mkdir(home, 0o700)
 }
 
@@ -110,7 +113,8 @@ func (s *Shell) Run(ctx context.Context, line string, printed io.Writer) error {
 		}
 		return err
 	}
-	runner, err := interp.New(interp.Env(expand.ListEnviron(env...)), interp.Dir(s.home), interp.StdIO(stdin, stdout, stderr),
+	runner, err := interp.New(interp.Env(expand.ListEnviron(env...)), interp.Dir(s.Dir),
+		interp.StdIO(stdin, stdout, stderr),
 		interp.ExecHandlers(func(interp.ExecHandlerFunc) interp.ExecHandlerFunc { return exec }))
 	if err != nil {
 		return err

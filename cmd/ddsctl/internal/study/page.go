@@ -3,12 +3,12 @@ package study
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -131,27 +131,11 @@ func figureOf(m format.Measure) func([]telemetry.Snapshot) (float64, bool) {
 	}
 }
 
-// Run implements lesson.Lab. On a screen, Ctrl-C stops only the command, and a program that needs the terminal gets it.
+// Run implements lesson.Lab.
 func (h *host) Run(ctx context.Context, command string) error {
 	h.ahead.pause()
-	page := h.ws.Page
-	if page == nil {
-		return h.teacher.Run(ctx, command)
-	}
-	if line, forced := strings.CutPrefix(command, "!"); forced && !strings.HasPrefix(line, " ") {
-		return page.Suspend(func() error { return h.onTerminal(ctx, line) })
-	}
-	if needsTerminal(command) {
-		return page.Suspend(func() error { return h.onTerminal(ctx, command) })
-	}
-	running, stop := context.WithCancel(ctx)
-	defer stop()
-	defer page.Interruptible(stop)()
-	err := h.teacher.Run(running, command)
-	if running.Err() != nil && ctx.Err() == nil {
-		return errors.New("you have stopped it")
-	}
-	return err
+	prompt := shell.Prompt{Console: h.ws.Console, Terminal: h.course.terminal, Of: "lesson", Execute: h.teacher.Run}
+	return prompt.Run(ctx, command)
 }
 
 // hostStage is the stage of a host.

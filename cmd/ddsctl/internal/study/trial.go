@@ -272,7 +272,7 @@ func (t *trial) run(ctx context.Context, line string, printed io.Writer) (err er
 		var up *workspace.Ensured
 		up, err = t.quiet.Ensure(ctx, other)
 		t.started = append(t.started, up)
-	case !needsTerminal(line):
+	case !shell.NeedsTerminal(line):
 		err = t.shell.Run(ctx, line, printed)
 	}
 	if err != nil {
@@ -283,7 +283,7 @@ func (t *trial) run(ctx context.Context, line string, printed io.Writer) (err er
 
 // notRun returns why one of the lines cannot be tested, or "" if all can.
 func notRun(lines []string) string {
-	if i := slices.IndexFunc(lines, needsTerminal); i >= 0 {
+	if i := slices.IndexFunc(lines, shell.NeedsTerminal); i >= 0 {
 		return fmt.Sprintf("not tested: `%s` needs a terminal; write it without one, or only name it in the text",
 			lines[i])
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/incident/cases"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -44,7 +45,7 @@ func (t *trial) incidents(ctx context.Context) error {
 // ddsctl implements incident.Command.
 func (t *trial) ddsctl(ctx context.Context, args []string) (string, error) {
 	line := "ddsctl " + quote.Words(args...)
-	if needsTerminal(line) {
+	if shell.NeedsTerminal(line) {
 		return "", errors.New("it needs a terminal")
 	}
 	err := t.run(ctx, line, io.Discard)

@@ -28,12 +28,13 @@ func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "incident [LAB|DIR]",
 		Short: "Be on call: users complain, and you find the hidden cause",
-		Long: `Starts a lab, shows it healthy, and injects a fault that ddsctl does not show.
-Find it with the requests on links, logs, metrics and a shell. Then name its
-place and its kind, and bring the users' figures back if there is a remedy.
+		Long: `Starts a lab, shows it healthy, and breaks it without showing how. Find the cause
+with the requests on links, logs, metrics and the list of recent changes. Then
+name it, and repair the system if there is a remedy. The prompt runs commands.
 
-Easy: a node is dead or frozen. Medium: a link, a disk, DNS or a clock.
-Hard: the cause is far from the symptom, hidden behind a harmless fault, or gone.
+Easy: a node is dead or frozen. Medium: a link, a resource, or a change.
+Hard: the cause is far from the symptom or gone, and you must repair the system.
+On medium and hard, the dashboard shows figures, but marks no suspect.
 
 Without a terminal, it waits for the commands below. The exit code is 4 if the
 case ends unsolved. ` + "`ddsctl fault heal --all`" + ` ends it at any time.`,
@@ -61,8 +62,10 @@ case ends unsolved. ` + "`ddsctl fault heal --all`" + ` ends it at any time.`,
 	command.TrustFlag(cmd, &o.Trust)
 	command.LabArgument(cmd)
 	answer := newLineCommand(ws, "answer PLACE... KIND", "Name the place and the kind of the fault", "", cobra.MinimumNArgs(1))
-	answer.Example = "  ddsctl incident answer redis-2 dead\n  ddsctl incident answer twemproxy redis-2 slow"
+	answer.Example = "  ddsctl incident answer redis-2 dead\n  ddsctl incident answer twemproxy redis-2 slow\n" +
+		"  ddsctl incident answer change 3"
 	cmd.AddCommand(answer, newListCommand(ws),
+		newLineCommand(ws, "changes", "List the recent changes of the system", incident.Changes, cobra.NoArgs),
 		newLineCommand(ws, "hint", "Take the next hint, which costs a point", incident.Hint, cobra.NoArgs),
 		newLineCommand(ws, "reveal", "Give up the points, and read the debriefing", incident.Reveal, cobra.NoArgs))
 	return cmd
@@ -70,6 +73,7 @@ case ends unsolved. ` + "`ddsctl fault heal --all`" + ` ends it at any time.`,
 
 func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, o incident.Options, plain bool) (err error) {
 	var outcome incident.Outcome
+	o.Terminal = ws.Console
 	play := func(ctx context.Context, on *workspace.Workspace) (err error) {
 		outcome, err = incident.Play(ctx, on, o)
 		return err

@@ -32,6 +32,14 @@ const (
 	lookAtLinks     = "The nodes are fine. Follow the failing or slow requests from link to link, until the next link is healthy."
 )
 
+// The causes that are not faults.
+var (
+	badChange = &Diagnosis{Name: "change",
+		look: "The network and the machines are fine. Find where the trouble starts, and which change explains it."}
+	badMessage = &Diagnosis{Name: "message", Means: "it is stuck on a message", also: []string{"poison"},
+		look: "The network is fine, and no change is to blame. Find out what the busy node is working on."}
+)
+
 var diagnoses = []*Diagnosis{
 	{Name: "dead", Means: "it has ended", also: []string{"kill", "stop", "restart", "killed", "stopped", "down", "crashed", "crash"}, look: lookAtState},
 	{Name: "frozen", Means: "it does not run", also: []string{"pause", "paused", "hung"}, look: lookAtState},
@@ -46,10 +54,22 @@ var diagnoses = []*Diagnosis{
 	{Name: "lossy", Means: "some packets are lost", OnLinks: true, also: []string{"loss"}, look: lookAtLinks},
 	{Name: "reset", Means: "connections are refused or reset", OnLinks: true, also: []string{"refused"}, look: lookAtLinks},
 	{Name: "corrupt", Means: "wrong data arrives", OnLinks: true, also: []string{"corrupted"}, look: lookAtLinks},
+	badMessage,
+	badChange,
 }
 
-// Diagnoses returns all that a learner can name.
-func Diagnoses() []*Diagnosis { return diagnoses }
+// Diagnoses returns all that a learner can say about a node or a link.
+func Diagnoses() []*Diagnosis {
+	return slices.DeleteFunc(slices.Clone(diagnoses), func(d *Diagnosis) bool { return d == badChange })
+}
+
+// StartsAnswer reports whether a word is a kind, or a place in a lab.
+func StartsAnswer(word string, lab telemetry.Snapshot) bool {
+	return slices.ContainsFunc(names(word), func(name string) bool {
+		_, err := nodesOf(name, lab)
+		return err == nil || named(name) != nil
+	})
+}
 
 // named returns the diagnosis for a word, or nil.
 func named(word string) *Diagnosis {
@@ -79,14 +99,20 @@ func diagnose(spec fault.Spec) *Diagnosis {
 // Answer names the place and the kind of a fault. For a fault on links, two names are the link between them, in either
 // direction, and one name is all links of that node.
 type Answer struct {
-	Place     []string // nodes or services
+	Place     []string // nodes or services, or the number of a change
 	Diagnosis *Diagnosis
 }
 
 // String returns the answer in the form that ParseAnswer accepts. It is the same for both directions of a link.
 func (a Answer) String() string {
+	if a.IsChange() {
+		return badChange.Name + " " + strings.Join(a.Place, " ")
+	}
 	return strings.Join(append(slices.Sorted(slices.Values(a.Place)), a.Diagnosis.Name), " ")
 }
+
+// IsChange reports whether the answer blames a recent change.
+func (a Answer) IsChange() bool { return a.Diagnosis == badChange }
 
 var separators = regexp.MustCompile(`<?->|<-|[\s,'"→↔]+`)
 
@@ -118,6 +144,9 @@ type Judgement struct{ Right, Place, Kind bool }
 // Judge compares an answer with the case, in the topology of the healthy lab. It returns an error if the answer names
 // a place that does not exist.
 func (c Case) Judge(a Answer, healthy telemetry.Snapshot) (j Judgement, err error) {
+	if a.IsChange() {
+		return c.judgeChange(a)
+	}
 	if _, err := spots(a.Place, a.Diagnosis.OnLinks, healthy); err != nil {
 		return j, err
 	}

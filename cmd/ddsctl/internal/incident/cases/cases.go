@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // Level is the difficulty of a case.
@@ -33,21 +34,28 @@ const (
 // Levels returns the levels in ascending order.
 func Levels() []Level { return []Level{Easy, Medium, Hard} }
 
-// Case is a fault that users feel. docs/incident.md describes the keys.
+// Case is a fault, a change or a message that users feel. docs/incident.md describes the keys.
 type Case struct {
-	Seed    uint64            `yaml:"seed" jsonschema:"required,minimum=1"`
-	Level   Level             `yaml:"level" jsonschema:"required,enum=easy,enum=medium,enum=hard"`
-	Variant string            `yaml:"variant,omitempty"`
-	Prepare []format.Step     `yaml:"prepare,omitempty"`
-	Fault   []string          `yaml:"fault" jsonschema:"required"`
-	Lasts   workload.Duration `yaml:"lasts,omitempty"`
-	Decoy   []string          `yaml:"decoy,omitempty"`
-	Alike   []string          `yaml:"alike,omitempty"`
-	Cause   string            `yaml:"cause" jsonschema:"required,minLength=1"`
-	Sign    Sign              `yaml:"sign" jsonschema:"required"`
-	Remedy  *Remedy           `yaml:"remedy,omitempty"`
-	Teaches string            `yaml:"teaches,omitempty"`
+	Seed    uint64             `yaml:"seed" jsonschema:"required,minimum=1"`
+	Level   Level              `yaml:"level" jsonschema:"required,enum=easy,enum=medium,enum=hard"`
+	Points  int                `yaml:"points,omitempty" jsonschema:"minimum=1,maximum=100"`
+	Edits   []labs.Replacement `yaml:"edits,omitempty"`
+	Variant string             `yaml:"variant,omitempty"`
+	Prepare []format.Step      `yaml:"prepare,omitempty"`
+	Fault   []string           `yaml:"fault,omitempty"`
+	Change  *Change            `yaml:"change,omitempty"`
+	Message *Message           `yaml:"message,omitempty"`
+	Goals   []Goal             `yaml:"goals,omitempty"`
+	Lasts   workload.Duration  `yaml:"lasts,omitempty"`
+	Decoy   []string           `yaml:"decoy,omitempty"`
+	Alike   []string           `yaml:"alike,omitempty"`
+	Cause   string             `yaml:"cause" jsonschema:"required,minLength=1"`
+	Sign    Sign               `yaml:"sign" jsonschema:"required"`
+	Remedy  *Remedy            `yaml:"remedy,omitempty"`
+	Teaches string             `yaml:"teaches,omitempty"`
 
+	// Harmless are the recent changes that all cases of the lab list.
+	Harmless []Change `yaml:"-"`
 	// Lab is the slug of the lab.
 	Lab string `yaml:"-"`
 	// LabVersion is the version of a class's lab, unless the catalogue has the same case.
@@ -58,8 +66,22 @@ type Case struct {
 
 // Remedy is one way to bring the users' figures back while the fault lasts. ddsctl shows it, but never runs it.
 type Remedy struct {
-	Text string     `yaml:"text" jsonschema:"required,minLength=1"`
-	Run  [][]string `yaml:"run" jsonschema:"required"` // arguments of ddsctl
+	Text   string             `yaml:"text" jsonschema:"required,minLength=1"`
+	Revert bool               `yaml:"revert,omitempty"` // undo the change of the case
+	Edits  []labs.Replacement `yaml:"edits,omitempty"`
+	Run    [][]string         `yaml:"run,omitempty"` // arguments of ddsctl
+}
+
+// Message is a message that a node cannot process.
+type Message struct {
+	Node string         `yaml:"node" jsonschema:"required,minLength=1"`
+	Send format.Command `yaml:"send" jsonschema:"required"`
+}
+
+// Goal is something that users need, and that their own requests do not show, such as a short backlog.
+type Goal struct {
+	Expect string `yaml:"expect" jsonschema:"required,minLength=1"`
+	Alert  string `yaml:"alert" jsonschema:"required,minLength=1"` // the complaint if Expect fails
 }
 
 // Of returns the cases in the folder of a lab.
@@ -86,7 +108,7 @@ func inVersion(own, catalogue []Case, version string) []Case {
 // gradedLike reports whether two cases have the same name, worth and answer.
 func (c Case) gradedLike(other Case) bool {
 	sameName := c.Lab == other.Lab && c.Seed == other.Seed
-	return sameName && c.Level == other.Level && c.Truth().String() == other.Truth().String()
+	return sameName && c.worth() == other.worth() && c.Truth().String() == other.Truth().String()
 }
 
 // In returns the cases in the files of a lab that is not open.
@@ -137,8 +159,9 @@ func read(slug string, incidents func() (string, []byte, error)) ([]Case, error)
 		return nil, err
 	}
 	var file struct {
-		Version int    `yaml:"version" jsonschema:"required,minimum=1,maximum=1"`
-		Cases   []Case `yaml:"cases" jsonschema:"required"`
+		Version int      `yaml:"version" jsonschema:"required,minimum=1,maximum=1"`
+		Changes []Change `yaml:"changes,omitempty"`
+		Cases   []Case   `yaml:"cases" jsonschema:"required"`
 	}
 	const manual = "docs/incident.md explains the keys"
 	if _, err := strict.Decode(name, text, &file, "a list of incidents"); err != nil {
@@ -146,6 +169,7 @@ func read(slug string, incidents func() (string, []byte, error)) ([]Case, error)
 	}
 	for i, c := range file.Cases {
 		file.Cases[i].Lab = slug
+		file.Cases[i].Harmless = file.Changes
 		err := c.validate()
 		if slices.ContainsFunc(file.Cases[:i], func(other Case) bool { return other.Seed == c.Seed }) {
 			err = errors.New("an earlier case has the same seed")
@@ -157,7 +181,21 @@ func read(slug string, incidents func() (string, []byte, error)) ([]Case, error)
 	return file.Cases, nil
 }
 
-func (c Case) validate() error {
+func (c Case) validateCause() error {
+	switch {
+	case c.Fault != nil && c.Change == nil && c.Message == nil:
+		return c.validateFault()
+	case c.Fault != nil || (c.Change == nil) == (c.Message == nil):
+		return errors.New("it needs exactly one of fault, change and message")
+	case c.Remedy == nil:
+		return errors.New("a change or a message needs a remedy")
+	case c.Lasts != 0:
+		return errors.New("lasts is only for a fault")
+	}
+	return nil
+}
+
+func (c Case) validateFault() error {
 	spec, err := fault.Parse(c.Fault)
 	switch {
 	case err != nil:
@@ -166,6 +204,25 @@ func (c Case) validate() error {
 		return errors.New("its fault cannot have --random or --for")
 	case diagnose(spec) == nil:
 		return fmt.Errorf("%s can only be a decoy", spec.Kind)
+	}
+	return nil
+}
+
+func (c Case) validate() error {
+	if err := c.validateCause(); err != nil {
+		return err
+	}
+	switch r := c.Remedy; {
+	case r == nil:
+	case r.Revert && c.Change == nil:
+		return errors.New("remedy: there is no change to revert")
+	case !r.Revert && r.Edits == nil && r.Run == nil:
+		return errors.New("remedy: it needs revert, edits or run")
+	}
+	for _, g := range c.Goals {
+		if _, err := expect.Compile(g.Expect); err != nil {
+			return fmt.Errorf("goals: %w", err)
+		}
 	}
 	if c.Decoy != nil {
 		if _, err := fault.Parse(c.Decoy); err != nil {
@@ -183,8 +240,15 @@ func (c Case) validate() error {
 	return nil
 }
 
-// Truth returns the answer that names the case's fault.
+// Truth returns the place and the kind of the case's cause. Evidence stores it, so the place of a change is its node:
+// its number depends on the other changes.
 func (c Case) Truth() Answer {
+	switch {
+	case c.Change != nil:
+		return Answer{[]string{c.Change.Node}, badChange}
+	case c.Message != nil:
+		return Answer{[]string{c.Message.Node}, badMessage}
+	}
 	spec, _ := fault.Parse(c.Fault) // it was validated
 	place := spec.Targets
 	if spec.Kind == "partition" {
@@ -200,6 +264,15 @@ const progressPrefix = "incident-"
 // Progress returns the name of the lab in a learner's progress and in a class.
 func (c Case) Progress() string { return progressPrefix + c.Lab }
 
+func (c Case) worth() int { return cmp.Or(c.Points, 4+2*slices.Index(Levels(), c.Level)) }
+
+func (c Case) title() string {
+	if c.Generated && c.Level == Hard { // it has no remedy
+		return fmt.Sprintf("case %d (%s, far from the users)", c.Seed, Medium)
+	}
+	return fmt.Sprintf("case %d (%s)", c.Seed, c.Level)
+}
+
 // Exercise returns the case as an exercise. Its ID and title give nothing away.
 func (c Case) Exercise() format.Exercise {
 	id := fmt.Sprintf("case-%d", c.Seed)
@@ -211,8 +284,8 @@ func (c Case) Exercise() format.Exercise {
 	if c.Remedy != nil {
 		hints = append(hints, format.Hint{Text: c.Remedy.Text, Cost: 1})
 	}
-	return format.Exercise{ID: id, Title: fmt.Sprintf("case %d (%s)", c.Seed, c.Level), Text: "Name the place and the kind of the fault.",
-		Points: 4 + 2*slices.Index(Levels(), c.Level), Hints: hints, Predict: &format.Predict{Answer: format.ClearAnswer(truth.String())}}
+	return format.Exercise{ID: id, Title: c.title(), Text: "Name the place and the kind of the fault.",
+		Points: c.worth(), Hints: hints, Predict: &format.Predict{Answer: format.ClearAnswer(truth.String())}}
 }
 
 // Exercises returns cases as exercises, by the names of their labs in a learner's progress.

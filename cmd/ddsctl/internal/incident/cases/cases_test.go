@@ -24,7 +24,12 @@ func TestTheCatalogueIsBroadAndEachCaseCanBeTested(t *testing.T) {
 	for _, c := range all {
 		assert.False(t, seeds[c.Seed], "two cases have the seed %d", c.Seed)
 		assert.Less(t, c.Seed, uint64(1000), "random seeds start there")
-		seeds[c.Seed], slugs[c.Lab], kinds[c.Fault[0]], levels[c.Level] = true, true, true, true
+		seeds[c.Seed], slugs[c.Lab], levels[c.Level] = true, true, true
+		if c.Fault != nil {
+			kinds[c.Fault[0]] = true
+		}
+		assert.GreaterOrEqual(t, len(c.Harmless), 3, "case %d lists too few harmless changes", c.Seed)
+		assert.False(t, c.Level == Hard && c.Remedy == nil, "case %d is hard, but has no remedy", c.Seed)
 		assert.True(t, c.Sign.Expect != nil || c.Sign.Run != nil && c.Sign.Prints != "", "case %d: nothing checks its sign", c.Seed)
 		assert.Equal(t, c.Seed, Order(all, "", c.Seed)[0].Seed)
 		if c.Level == Easy {
@@ -63,6 +68,10 @@ func TestAMistakeInAFileIsNamed(t *testing.T) {
 		"incidents.yaml:3":                    strings.Replace(good, "easy", "simple", 1),
 		`"gone" is not a kind`:                strings.Replace(good, "cause:", "alike: [a gone], cause:", 1),
 		"sign: ":                              strings.Replace(good, "text: y", "text: y, expect: [erors > 1%]", 1),
+		"exactly one of fault, change":        strings.Replace(good, "fault: [kill, a], ", "", 1),
+		"no change to revert":                 strings.Replace(good, "x,", "x, remedy: {text: z, revert: true},", 1),
+		"needs revert, edits or run":          strings.Replace(good, "x,", "x, remedy: {text: z},", 1),
+		"goals: expectation":                  strings.Replace(good, "x,", "x, goals: [{expect: q < 1, alert: z}],", 1),
 		"the same seed":                       good + strings.Split(good, "\n")[2],
 	} {
 		_, err := read("lab", func() (string, []byte, error) { return "incidents.yaml", []byte(text), nil })
@@ -173,5 +182,15 @@ func TestCasesThatAMachineCannotRunAreLeftOut(t *testing.T) {
 			assert.Equal(t, runs, c.Runs(Case{Fault: strings.Fields(words)}), words)
 			assert.Equal(t, runs, c.Runs(Case{Fault: []string{"kill", "a"}, Decoy: strings.Fields(words)}), words)
 		}
+	}
+}
+
+func TestTheReleasedHardCasesKeepTheirPoints(t *testing.T) {
+	all, err := Catalogue()
+	require.NoError(t, err)
+	for _, seed := range []uint64{4, 6, 12, 16, 19, 26, 30, 31, 34, 42, 46, 48, 50, 52, 55, 64, 65, 66, 71, 72} {
+		c := Order(all, "", seed)[0]
+		assert.Equal(t, seed, c.Seed)
+		assert.Equal(t, 8, c.Exercise().Worth(), "case %d", seed)
 	}
 }

@@ -20,7 +20,11 @@ func Order(all []Case, level Level, seed uint64) []Case {
 		if c.Seed == seed && !c.Generated {
 			return nil
 		}
-		sum := sha256.Sum256(fmt.Appendf(nil, "%d %q", seed, c.Fault))
+		cause := c.Fault
+		if cause == nil {
+			cause = []string{fmt.Sprint(c.Seed)}
+		}
+		sum := sha256.Sum256(fmt.Appendf(nil, "%d %q", seed, cause))
 		return sum[:]
 	}
 	slices.SortStableFunc(all, func(a, b Case) int { return bytes.Compare(rank(a), rank(b)) })
@@ -36,7 +40,7 @@ type Machine struct {
 
 // Runs reports whether the faults of a case can be injected.
 func (m Machine) Runs(c Case) bool {
-	return m.injects(c.Fault) && (c.Decoy == nil || m.injects(c.Decoy))
+	return (c.Fault == nil || m.injects(c.Fault)) && (c.Decoy == nil || m.injects(c.Decoy))
 }
 
 // Optional returns the cases that need an x86-64 processor, as LAB/EXERCISE in a class.

@@ -48,6 +48,17 @@ func (c Case) lint(open func(variant string) (*labs.Lab, error)) error {
 	if err := c.Sign.lint(); err != nil {
 		return fmt.Errorf("sign: %w", err)
 	}
+	if _, err := edited(lab, slices.Concat(c.Setup(), c.Release(), c.Repair())); err != nil {
+		return err
+	}
+	if _, err := edited(lab, reverted(editsOf(c.Harmless))); err != nil {
+		return fmt.Errorf("changes: %w", err)
+	}
+	for _, name := range c.namedNodes() {
+		if lacks(lab, name) {
+			return fmt.Errorf("the lab has no node %s", name)
+		}
+	}
 	faults := [][]string{c.Fault, c.Decoy}
 	for _, step := range c.Prepare {
 		faults = append(faults, step.Inject)
@@ -67,6 +78,17 @@ func (c Case) lint(open func(variant string) (*labs.Lab, error)) error {
 		}
 	}
 	return nil
+}
+
+// namedNodes returns the nodes of the case's changes and of its message.
+func (c Case) namedNodes() (all []string) {
+	for _, change := range c.Recent() {
+		all = append(all, change.Node)
+	}
+	if c.Message != nil {
+		all = append(all, c.Message.Node, c.Message.Send.Node)
+	}
+	return all
 }
 
 var plainName = regexp.MustCompile(`^[\w.-]+$`)

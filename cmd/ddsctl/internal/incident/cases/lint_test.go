@@ -37,3 +37,24 @@ func TestEvidenceNamesTheVersionOfAClassOnlyIfItHasChangedTheCase(t *testing.T) 
 		require.Equal(t, want, own[0].LabVersion, node)
 	}
 }
+
+func TestAnEditNeedsOnePlaceInAnOrdinaryFileOfTheLab(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "deadlines")
+	_, err := labs.InitForLearner(t.Context(), "deadlines", dir)
+	require.NoError(t, err)
+	lab, err := labs.Open(t.Context(), dir, labs.Options{Variant: "fitting"})
+	require.NoError(t, err)
+	for says, edit := range map[string]labs.Replacement{
+		"contains it 0 times":   {File: "gateway.yaml", Old: "no such text"},
+		`must contain "t" once`: {File: "gateway.yaml", Old: "t"},
+		"does not exist":        {File: "a/../../outside"},
+		"start with a dot":      {File: ".class.json"},
+		"contains the hints":    {File: "lab.yaml"},
+	} {
+		require.ErrorContains(t, Edit(lab, []labs.Replacement{edit}), says)
+	}
+	require.NoError(t, Edit(lab, []labs.Replacement{{File: "orders.yaml", Old: "calls:", New: "work: 1ms\ncalls:"}}))
+	text, err := os.ReadFile(filepath.Join(dir, "orders-fitting.yaml"))
+	require.NoError(t, err)
+	require.Contains(t, string(text), "work: 1ms", "the variant's file is the one in use")
+}

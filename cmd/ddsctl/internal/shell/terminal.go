@@ -1,13 +1,16 @@
-package study
+package shell
 
 import (
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 )
 
 // fullScreen lists programs that always need the terminal.
@@ -21,8 +24,8 @@ var interactive = regexp.MustCompile(`^(ddsctl lab exec .* )?(sh|bash|zsh|fish|p
 
 var quoted = regexp.MustCompile(`'[^']*'|"[^"]*"`)
 
-// needsTerminal reports whether a command line is known to run a program that uses the whole terminal, or reads keys.
-func needsTerminal(line string) bool {
+// NeedsTerminal reports whether a command line is known to run a program that uses the whole terminal, or reads keys.
+func NeedsTerminal(line string) bool {
 	line = quoted.ReplaceAllString(strings.ReplaceAll(line, `"$EDITOR"`, "$EDITOR"), "TEXT")
 	for command := range strings.FieldsFuncSeq(line, func(r rune) bool { return strings.ContainsRune(";&|", r) }) {
 		words := strings.Fields(command)
@@ -49,9 +52,39 @@ func programName(command string) string {
 // glance is the time below which nobody can have read what a command has printed.
 const glance = time.Second
 
+// Prompt runs the commands that a learner types.
+type Prompt struct {
+	Console  *console.Console // on which Execute prints
+	Terminal *console.Console // the one behind the page of Console
+	Of       string           // what the prompt belongs to, such as "lesson"
+	Execute  func(ctx context.Context, line string) error
+}
+
+// Run runs a command line. On a page, Ctrl-C stops only the command, and a program that needs the terminal gets it.
+func (p Prompt) Run(ctx context.Context, command string) error {
+	page := p.Console.Page
+	if page == nil {
+		return p.Execute(ctx, command)
+	}
+	if line, forced := strings.CutPrefix(command, "!"); forced && !strings.HasPrefix(line, " ") {
+		return page.Suspend(func() error { return p.onTerminal(ctx, line) })
+	}
+	if NeedsTerminal(command) {
+		return page.Suspend(func() error { return p.onTerminal(ctx, command) })
+	}
+	running, stop := context.WithCancel(ctx)
+	defer stop()
+	defer page.Interruptible(stop)()
+	err := p.Execute(running, command)
+	if running.Err() != nil && ctx.Err() == nil {
+		return errors.New("you have stopped it")
+	}
+	return err
+}
+
 // onTerminal runs a command line on the terminal itself, while the screen is suspended.
-func (h *host) onTerminal(ctx context.Context, line string) error {
-	con, terminal := h.ws.Console, h.course.terminal
+func (p Prompt) onTerminal(ctx context.Context, line string) error {
+	con, terminal := p.Console, p.Terminal
 	page, in := con.Page, con.Stdin
 	con.Page, con.Stdin = nil, terminal.Stdin
 	con.Stdout, con.Stderr = terminal.Stdout, terminal.Stderr
@@ -60,9 +93,9 @@ func (h *host) onTerminal(ctx context.Context, line string) error {
 		con.Stdout, con.Stderr = page, page
 	}()
 	begin := time.Now()
-	err := h.teacher.Run(ctx, line)
+	err := p.Execute(ctx, line)
 	if time.Since(begin) < glance && ctx.Err() == nil {
-		_, _ = terminal.Ask(ctx, "[Enter: back to the lesson] ")
+		_, _ = terminal.Ask(ctx, "[Enter: back to the "+p.Of+"] ")
 	}
 	return err
 }
