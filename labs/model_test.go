@@ -44,20 +44,24 @@ func TestASolutionMustFitItsExerciseAndStaysWithTheAuthor(t *testing.T) {
 	}
 }
 
-func TestTheSolutionsOfTheCatalogueFitTheirFiles(t *testing.T) {
-	entries, err := labs.Catalogue()
+func TestWrongSolutionsStayWithTheAuthor(t *testing.T) {
+	author, learner, student := t.TempDir(), t.TempDir(), filepath.Join(t.TempDir(), "herd")
+	_, err := labs.Init(t.Context(), "thundering-herd", author)
 	require.NoError(t, err)
-	for _, e := range entries {
-		lab, err := labs.Open(t.Context(), e.Slug, labs.Options{})
+	_, err = labs.InitForLearner(t.Context(), author, learner)
+	require.NoError(t, err)
+	_, _, err = labs.InitForClass(t.Context(), author, student)
+	require.NoError(t, err)
+	for dir, want := range map[string]bool{author: true, learner: false, student: false} {
+		files, err := filepath.Glob(filepath.Join(dir, "*.*"))
 		require.NoError(t, err)
-		solutions, err := lab.ModelSolutions()
-		require.NoError(t, err)
-		for id, s := range solutions {
-			for _, edit := range s.Edits {
-				text, err := lab.File(edit.File)
-				require.NoError(t, err)
-				require.Contains(t, string(text), edit.Old, "%s/%s", e.Slug, id)
-			}
+		require.NotEmpty(t, files)
+		found := false
+		for _, file := range files {
+			text, err := os.ReadFile(file)
+			require.NoError(t, err)
+			found = found || strings.Contains(string(text), "users who never reload")
 		}
+		require.Equal(t, want, found, dir)
 	}
 }

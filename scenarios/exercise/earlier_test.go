@@ -13,6 +13,7 @@ import (
 )
 
 func today(t *testing.T, name string) format.Exercise {
+	name, _, _ = strings.Cut(name, "@")
 	slug, id, _ := strings.Cut(name, "/")
 	lab, err := labs.Open(t.Context(), slug, labs.Options{})
 	require.NoError(t, err)
@@ -56,4 +57,25 @@ func TestEvidenceForAReleasedTaskStillPasses(t *testing.T) {
 	require.False(t, Grade(ex, e).Passed(), "evidence for today's checks is graded only by them")
 	e.Criteria, e.Checks[1] = "", measured(40)
 	require.False(t, Grade(ex, e).Passed(), "it has never passed")
+}
+
+// The fingerprints are those that the exercises of bd52bdf have.
+func TestEvidenceFindsItsOwnVersionAmongSeveralReleasedOnes(t *testing.T) {
+	for name, fingerprint := range map[string]string{
+		"circuit-breaker/breaker": "46895ce4065b5bf0", "etcd-leases/longer-lease": "7f17cf9e62b1d95d",
+		"thundering-herd/short-queue": "664a501fbc02a1fe", "version-skew/contract": "51e8f1bc03c1337d",
+	} {
+		lab, id, _ := strings.Cut(name, "/")
+		require.Len(t, earlier(Evidence{Lab: lab, Exercise: id, Criteria: fingerprint}), 1, name)
+	}
+	ex := today(t, "etcd-leases/cut-off")
+	passes := func(criteria, answer string) bool {
+		gap := &Sample{Ran: true, Output: "vault_gap_ms 732"}
+		e := Evidence{Lab: "etcd-leases", Exercise: ex.ID, Criteria: criteria, Answer: answer, Measure: gap}
+		return Grade(ex, e).Passed()
+	}
+	require.False(t, passes(fingerprintOf(ex), "0"))
+	require.True(t, passes("1d2ab62d8970d838", "0"))
+	require.False(t, passes("1d2ab62d8970d838", "1900"))
+	require.True(t, passes("", "1900"), "the first version had a larger tolerance")
 }

@@ -230,3 +230,12 @@ func TestItTellsWhatItDid(t *testing.T) {
 	require.ErrorIs(t, fenced(t.Context(), "a", 5), ErrFenced)
 	require.Error(t, fenced(t.Context(), "", 5))
 }
+
+func TestTheStatusShowsTheMarginOfTheLeaseThatEtcdGrants(t *testing.T) {
+	for giveUp, want := range map[time.Duration]string{0: "0", 7500 * time.Millisecond: "500", 9 * time.Second: "0"} {
+		page := httptest.NewRecorder()
+		c := New(Options{TTL: 8900 * time.Millisecond, GiveUp: giveUp})
+		c.Handler().ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/status", nil))
+		require.Contains(t, page.Body.String(), `"margin_ms":`+want+"}")
+	}
+}

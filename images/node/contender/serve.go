@@ -22,11 +22,22 @@ func (c *Contender) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /status", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
-		_ = json.NewEncoder(w).Encode(c.Figures())
+		_ = json.NewEncoder(w).Encode(struct {
+			Figures
+			Margin int64 `json:"margin_ms"`
+		}{c.Figures(), c.margin().Milliseconds()})
 	})
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
 	mux.Handle("GET /metrics", promhttp.HandlerFor(registry, promhttp.HandlerOpts{}))
 	return mux
+}
+
+// margin returns how long before the end of its lease an owner gives up, or 0 if it does not.
+func (c *Contender) margin() time.Duration {
+	if c.options.GiveUp <= 0 {
+		return 0
+	}
+	return max(0, c.options.TTL.Truncate(time.Second)-c.options.GiveUp)
 }
 
 // Serve competes for the lock, and serves the pages on listener, until ctx ends.

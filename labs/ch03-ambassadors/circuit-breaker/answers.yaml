@@ -9,6 +9,23 @@ timeout:
     new one wait for a second. An even shorter timeout would help the visitors, but it would also cancel payments that are only a little slow.
 
 breaker:
+  solution:
+    edits:
+      - {file: haproxy.cfg, old: " 10s", new: " 1s"}
+      - &breaker
+        file: haproxy.cfg
+        old: server payments "payments${DOMAIN}:8080"
+        new: |-
+          option httpchk GET /readyz
+              timeout check 500ms
+              server payments "payments${DOMAIN}:8080" check inter 1s rise 2 observe layer7 error-limit 10 on-error mark-down
+  wrong:
+    - about: very short timeouts, and no breaker
+      edits: [{file: haproxy.cfg, old: " 10s", new: " 300ms"}]
+      fails: marks the slow service as down
+    - about: a breaker that opens at the first error
+      edits: [*breaker, {file: haproxy.cfg, old: rise 2 observe layer7 error-limit 10, new: rise 5 observe layer7 error-limit 1}]
+      fails: on a good day
   explanation: |
     After enough failed payments in a row, the breaker is *open*: the server is marked as down, and each payment gets an error within milliseconds. So no worker waits, and visitors do not
     notice anything. The health checks are the *half-open* state: they find out whether the payment service is well again, without risking a payment. After two good checks, the breaker is

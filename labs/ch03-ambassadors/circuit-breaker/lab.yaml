@@ -141,8 +141,8 @@ exercises:
     points: 5
     needs: [timeout]
     text: |
-      Make the ambassador stop sending payments to a slow payment service, and start again when it is fast. That is a *circuit breaker*. One payment in
-      twenty fails even on a good day: that must not open it. HAProxy has these parts:
+      Make the ambassador mark a slow payment service as down, so that it gets no payments until it is fast again. That is a *circuit breaker*.
+      One payment in twenty fails even on a good day: that must not open it. HAProxy has these parts:
 
       - `timeout connect` and `timeout server` turn a slow response into an error. They are ten seconds now.
       - `observe layer7 error-limit N on-error mark-down`, on the line of a server, marks it as down after N errors in a row.
@@ -166,6 +166,12 @@ exercises:
           expect: errors{workload=visitors} < 5%
           window: 4s
           weight: 2
+        - text: the ambassador marks the slow service as down, instead of letting each payment time out
+          steps:
+            - inject: [delay, "payments->ambassador", --delay, 4s]
+            - wait: 5s
+          expect: max(stat:servers_up{node=ambassador}) == 0
+          window: 2s
         - text: buyers can pay again when it is fast again
           expect: errors{workload=buyers} < 20%
           window: 3s

@@ -1,4 +1,5 @@
 cut-off:
+  solution: {number: 750}
   explanation: |
     About 0.5 to 1 second: half a second between giving up and the expiry, and up to half a second until etcd notices the expiry. Until it gave
     up, the old owner kept working. The gap between its last use and the new owner's first must never become negative. So it has to be
@@ -16,6 +17,14 @@ etcd-away:
     duration. Only after that has expired does another contender get the vault.
 
 without-a-clock:
+  solution:
+    commands:
+      - &take ddsctl lab exec vault /ddsctl node contender take contender-1
+      - ddsctl fault inject cut 'contender-1<->etcd' --for 10s
+  wrong:
+    - about: a contender that does not own the vault is cut off
+      commands: [*take, "ddsctl fault inject cut 'contender-2<->etcd'"]
+      fails: two owners
   explanation: |
     The old owner keeps using the vault for as long as it is cut off, and so does the new one. Only etcd could tell the old owner that it
     has lost the lease, and it cannot reach it.
@@ -24,6 +33,15 @@ without-a-clock:
     before it has expired*, by its own clock, without being told. One half is worth nothing without the other.
 
 longer-lease:
+  solution:
+    edits: [{file: compose.yaml, old: &lease "--ttl, 3s, --give-up, 2500ms", new: "--ttl, 8s, --give-up, 7s"}]
+  wrong:
+    - about: no safety margin
+      edits: [{file: compose.yaml, old: *lease, new: "--ttl, 8s, --give-up, 8s"}]
+      fails: gives up at least 500 ms early
+    - about: an owner that outlasts its lease
+      edits: [{file: compose.yaml, old: *lease, new: "--ttl, 8s, --give-up, 20s"}]
+      fails: stops before the next one begins
   explanation: |
     With `--ttl 8s` and `--give-up 7s`, the owner has more than four seconds left when the outage starts, and can renew in time. That has a
     price: after a death, the vault is unused for up to 8.5 seconds instead of 3.5. No length is right for both. It depends on which

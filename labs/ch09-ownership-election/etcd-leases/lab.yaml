@@ -100,7 +100,7 @@ exercises:
             timeout: 20s
             match: '(?m)^vault_gap_ms (\S+)$'
             number: {min: 0}
-        tolerance: {absolute: 900}
+        tolerance: {relative: 0.85}
     hints:
       - text: The owner uses the vault until it gives up. Who may use it next, and from when on?
       - text: There is half a second between giving up and the expiry of the lease. etcd then needs up to half a second to notice that the lease has expired.
@@ -149,7 +149,8 @@ exercises:
     needs: [cut-off]
     text: |
       Now and then, the network between the contenders and etcd fails for three seconds. Each time, the vault changes its owner, which is
-      expensive. Choose a lease that survives such an outage. The owner renews it after a third of its time.
+      expensive. Choose a lease that survives such an outage. The owner renews it after a third of its time. It must still give up at least
+      half a second before the lease expires.
 
       Make a copy of the lab (`ddsctl lab init etcd-leases ./my-etcd-leases`), change `--ttl` and `--give-up` in its `compose.yaml`, and apply
       it (`ddsctl lab apply ./my-etcd-leases`). The check takes about half a minute.
@@ -183,6 +184,8 @@ exercises:
             - run: {node: vault, run: [/ddsctl, node, fetch, --until, "contender-[23]", --timeout, 60s, "http://127.0.0.1:8080/owners"], timeout: 65s}
             - wait: 500ms
           history: {model: lock, counts: {holders: {min: 2}}, command: *kept}
+        - text: the owner gives up at least 500 ms early, in case its clock is slow or its last use is late
+          command: {node: contender-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"margin_ms":(\d+)', number: {min: 500}}
     hints:
       - text: When the outage starts, the last renewal can be as old as a third of the lease time. When it ends, the owner needs a moment to get through again.
       - text: Use `--ttl, 8s, --give-up, 7s`.

@@ -6,6 +6,8 @@ average:
     smaller a group of users is, the less an average shows of it. So measure each service, or each kind of request, on its own.
 
 by-service:
+  solution:
+    edits: [{file: rules.yml, old: sum(, new: sum by (service) (}]
   explanation: |
     `sum by (service)` returns one value for each service instead of one for all. Prometheus compares each of them with the threshold, and the alert has the label `service`. So the person on call also learns which
     service fails.
@@ -21,6 +23,10 @@ no-traffic:
     The proxy only counts what reaches it. A wrong entry in the DNS, an expired certificate or a broken network of a provider all look the same: the servers are idle, and all their figures are good.
 
 outside:
+  solution:
+    edits:
+      - {file: rules.yml, new: "      - alert: ShopUnreachable\n        expr: probe_success == 0\n"}
+      - {file: rules.yml, new: "        for: 8s\n"}
   explanation: |
     The probe is a request that always exists. If it fails, the shop cannot be reached, or it is down. It needs no users, so it also works at night.
 
@@ -28,15 +34,19 @@ outside:
     its connection to the internet. So place it where the users are.
 
 burn-rate:
+  solution:
+    edits:
+      - file: rules.yml
+        old: "> 0.1"
+        new: >-
+          > 0.144 and sum by (service) (rate(haproxy_backend_http_responses_total{code="5xx"}[1m]))
+          / sum by (service) (rate(haproxy_backend_http_responses_total[1m])) > 0.144
   explanation: |
     A burn rate connects the alert with what users lose. If all requests fail, 14.4 % of a minute are over after 9 seconds. If a third of them fails, it takes 26 seconds: a small problem leaves more time. An incident of 3
     seconds uses up too little of the budget to wake a person.
 
     **Why not `for`?** A rule with a threshold and `for: 9s` is just as fast in the long incident. But `for` starts from zero whenever the errors stop for a moment. If a service fails for 3 seconds again and again, such an
     alert never fires. The minute adds these outages up.
-
-    **Why does the pager list a false alarm now?** It judges each incident alone, and the last one had only 6 seconds of downtime. The rule
-    also counted the 16 seconds earlier in that minute: the payment service had failed again, with its budget already used up.
 
     **Why two windows?** After a long incident, the last minute contains errors for another minute. The 5 seconds make the alert end when the service
     works again.

@@ -229,16 +229,16 @@ exercises:
     points: 5
     needs: [outside]
     text: |
-      The pager counts an alert as a false alarm if the incident had less than 8 seconds of downtime, and as late after 15 seconds. Change
-      the rules in your copy so that a long incident is reported in time, and a single short one not at all. But if a service fails again
-      soon after a long incident, the alert must arrive again, even for short outages. All rules count, so remove those that you no longer
-      need.
+      The pager counts an alert as a false alarm if the incident had less than 8 seconds of downtime, and as late after 15 seconds. Outages
+      less than 10 seconds apart are one incident, and their downtime adds up. Change the rules in your copy so that a long incident is reported
+      in time, even if it consists of short outages, and a single short outage not at all. The alert must end when the service works again.
+      All rules count, so remove those that you no longer need.
 
       A service may return errors for 1 % of its requests: that is its error budget. With 14.4 % errors, it uses up the budget 14.4 times too fast. Use two conditions, connected with `and`: more than 14.4 % errors in the last
       minute (`[1m]`), and also in the last 5 seconds. In production, these periods are an hour and five minutes.
 
-      Apply the change with `ddsctl lab apply ./my-alerting`. The check takes a minute: the payment service freezes for 16 seconds, the shop for 3 seconds, and then the
-      payment service twice more, for 3 seconds each.
+      Apply the change with `ddsctl lab apply ./my-alerting`. The check takes 75 seconds: the payment service freezes for 16 seconds, the shop for 3 seconds, and then the
+      payment service three more times, for 3 seconds each.
     edit:
       files: [rules.yml]
       all: true
@@ -266,7 +266,7 @@ exercises:
             match: '(?m)^pager_false_alarms (\d+)$'
             number: {max: 0}
         - text: the alert ends after the incident, and arrives again when the payment service fails again
-          steps: [*clear, {run: *silent}, &freeze {inject: [pause, payments]}, *short, *thaw, &break {wait: 6s}, *freeze, *short, *thaw, *break]
+          steps: [*clear, {run: *silent}, &freeze {inject: [pause, payments]}, *short, *thaw, &break {wait: 6s}, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *short]
           command: *heard
     hints:
       - text: For how long must a service be down until 14.4 % of a minute are over? Compare this with the limits of the pager.

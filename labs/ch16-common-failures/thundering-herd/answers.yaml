@@ -10,6 +10,12 @@ afterwards:
     user gets a page again. An outage of 20 seconds has lasted for more than a minute.
 
 short-queue:
+  solution:
+    edits: [{file: web.yaml, new: "queue: 40\n"}]
+  wrong:
+    - about: users who never reload
+      edits: [{file: browsers.yaml, old: "attempts: 3", new: "attempts: 1"}]
+      fails: the herd is the same
   explanation: |
     With a queue of 40, a request waits for one second at most, and its user is still there. The server rejects hundreds of old requests within a moment, which is almost no work, and then
     handles only requests that somebody waits for. This is called *load shedding*.

@@ -127,7 +127,7 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init thundering-herd ./my-thundering-herd`) and run it in the lab's place (`ddsctl lab up ./my-thundering-herd`). Change `web.yaml` so that users get pages
       five seconds after the outage, and apply the change (`ddsctl lab apply ./my-thundering-herd`). The server must not get faster: leave `work` and `workers` as they are. The key `queue` is the
-      number of requests that may wait. Further ones are rejected immediately.
+      number of requests that may wait. Further ones are rejected immediately. You cannot change what users do, so leave `browsers.yaml` as it is.
     edit:
       files: [web.yaml]
       all: true
@@ -149,6 +149,12 @@ exercises:
             - heal: true
             - wait: 5s
           expect: errors{workload=users} < 10%
+          window: 3s
+        - text: the herd is the same as before, so each user sends three requests within six seconds
+          steps:
+            - inject: [pause, web]
+            - wait: 7s
+          expect: avg(stat:calls_per_second{node=browsers}) > 24
           window: 3s
     hints:
       - text: A user waits for two seconds. How many requests can the server handle in that time?

@@ -1,4 +1,5 @@
 half:
+  solution: {number: 50}
   explanation: |
     About half of them. The balancer sends every second request to `orders-2`. It rejects new orders from the app, because they have no `postcode`, and it cannot read the stored orders for the same reason.
 
@@ -6,6 +7,7 @@ half:
     make another 10 % of these requests fail.
 
 complete:
+  solution: {number: 80}
   explanation: |
     About 80 %. No program uses the name `zip` any more, but the data does. Version 1 stored the orders of last year, and version 2 cannot read a single one of them. Only storing new orders works.
 
@@ -20,6 +22,15 @@ back:
     Returning to an older version restores the program, not the data. So a new version must not store anything that the version before it cannot read.
 
 first-replica:
+  solution:
+    edits: [&expand-2 {file: orders-2.yaml, old: "[zip]", new: "[zip, postcode]"}]
+  wrong:
+    - about: it reads both names, but writes only the old one
+      edits: [{file: orders-2.yaml, old: "read: [zip]", new: "read: [zip, postcode]"}]
+      fails: the new app can read
+    - about: it reads both names, but writes only the new one
+      edits: [*expand-2, {file: orders-2.yaml, old: "write: [zip, ", new: "write: ["}]
+      fails: orders-1 can read
   explanation: |
     This step is called *expand*: the format gets a second name, and the first one stays. `orders-2` understands the requests of both apps and the orders of both versions. And it stores each order in such a way that
     `orders-1` can read it.
@@ -28,13 +39,40 @@ first-replica:
     then one that writes both.
 
 new-app:
+  solution:
+    edits: [{file: orders-1.yaml, old: "[zip]", new: "[zip, postcode]"}]
+  wrong:
+    - about: the other replica only renames the field
+      edits: [{file: orders-1.yaml, old: "[zip]", new: "[postcode]"}]
+      fails: users of the new app
   explanation: |
     The service has to know the new name everywhere before the first client uses it. So update all replicas first, and release the app after that. In the other direction it is the same: a service can only forget the
     old name after the last client has stopped using it. For an app on phones, this can take months.
 
 contract:
+  solution:
+    commands: &release
+      - ddsctl traffic set version-skew app --rate 0
+      - ddsctl traffic set version-skew new-app --rate 20
+    then:
+      - &rewrite {commands: ["curl -fsS -X POST http://127.0.0.1:21640/rewrite"]}
+      # The pause lets the balancer find the new replica.
+      - &contract-1 {edits: [{file: orders-1.yaml, old: "zip, ", new: ""}], commands: [sleep 3]}
+      - &contract-2 {edits: [{file: orders-2.yaml, old: "zip, ", new: ""}]}
+      - *rewrite
+  wrong:
+    - about: the old name is removed too early, and the damage is repaired
+      commands: *release
+      then:
+        - *contract-1
+        - edits: [{file: orders-1.yaml, old: "[postcode]", new: "[zip, postcode]"}]
+        - *rewrite
+        - *contract-1
+        - *contract-2
+        - *rewrite
+      fails: noticed nothing at any time
   explanation: |
     This step is called *contract*. Before it, every order needs its `postcode`, because afterwards no replica looks for a `zip`. Only a version that knows both names can convert the orders, so the conversion has to
     happen before the replicas forget the old name. The second rewrite only removes what nobody reads any more.
 
-    The old app is running again in your lab, and all of its requests fail. A real service does not know when its last user has updated. Count the requests that use the old name, and remove it when there are none.
+    All requests of the old app would fail now. A real service does not know when its last user has updated. Count the requests that use the old name, and remove it when there are none.

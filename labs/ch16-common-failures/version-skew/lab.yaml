@@ -259,10 +259,16 @@ exercises:
 
       There are two helpful requests. `curl -s http://127.0.0.1:21640/names.txt` counts how many orders in the store have each name. `curl -s -X POST http://127.0.0.1:21640/rewrite` makes a replica read every order and
       store it again, in the replica's own format.
+
+      The check counts all errors of the new app since you started it. If users had errors, it brings back the old orders and the old app. Then
+      return to the format with both names, and begin again with the two commands above.
     edit:
       files: [orders-1.yaml, orders-2.yaml]
       all: true
       checks:
+        - text: users of the new app noticed nothing at any time
+          # A request may be lost while a replica restarts.
+          throughout: {workload: new-app, failed: 2, reset: [{run: *import}]}
         - text: every order has a postcode, and none has a zip
           command: {node: orders-1, run: [/ddsctl, node, fetch, "http://balancer:8080/names"], match: '^\{"item":\d+,"postcode":(\d+)\}$', number: {min: 1000}}
         - text: orders-1 does not accept the old name
@@ -270,15 +276,11 @@ exercises:
         - text: neither does orders-2
           command: {node: orders-2, run: *store-old, match: ^400}
         - text: users of the new app get no errors
-          steps:
-            - traffic: {workload: app, rate: 0}
-            - traffic: {workload: new-app, rate: 20}
-            - wait: 1s
           expect: errors{workload=new-app} < 2%
           window: 6s
           weight: 2
     hints:
       - text: Many orders of last year have only a `zip`. Which replicas can read them, and which cannot?
-      - text: If you already see errors, return to the format with both names. Nothing is lost.
+      - text: If you already see errors, return to the format with both names, and run the check to start again. Nothing is lost.
       - text: Rewrite the orders while both replicas know both names. Then remove `zip` from one replica after the other, and rewrite the orders again.
         cost: 2
