@@ -17,7 +17,7 @@ import (
 func manual(t *testing.T) string {
 	t.Helper()
 	var text strings.Builder
-	pages := []string{"lab-format.md", "workloads.md", "writing-exercises.md", "implement.md", "histories.md", "checks.md"}
+	pages := []string{"lab-format.md", "workloads.md", "writing-exercises.md", "histories.md", "checks.md"}
 	for _, page := range pages {
 		raw, err := os.ReadFile("../../docs/" + page)
 		require.NoError(t, err)
@@ -44,7 +44,9 @@ func TestTheExamplesOfTheDocumentAreLabs(t *testing.T) {
 
 // TestTheDocumentExplainsEveryKey fails if a key is not documented.
 func TestTheDocumentExplainsEveryKey(t *testing.T) {
-	text := manual(t)
+	programs, err := os.ReadFile("../../docs/implement.md") // its examples are no whole labs
+	require.NoError(t, err)
+	text := manual(t) + string(programs)
 	schematest.Walk(reflect.TypeFor[format.Lab](), func(typ reflect.Type) {
 		for i := range typ.NumField() {
 			key, _, _ := strings.Cut(typ.Field(i).Tag.Get("yaml"), ",")

@@ -15,8 +15,8 @@ func (k Kind) At(from, to, operation string) Try {
 	return Try{Call: Call{From: from, To: to, Operation: operation, Number: 1, replicas: true}, Kind: k.Name, kind: k}
 }
 
-// AmidUsers returns the steps of a try for a lab whose users act all the time. The steps of cause may be needed to bring
-// the call about, and timeout is how long it may take to happen. Faults are still active afterwards.
+// AmidUsers returns the steps of a try for a lab whose users act all the time. The steps of cause may be needed to
+// bring the call about, and timeout is how long it may take to happen. Faults are still active afterwards.
 func (t Try) AmidUsers(timeout time.Duration, cause ...step.Step) []step.Step {
 	inject := step.Step{Inject: t.fault()}
 	await := step.Step{Await: format.AwaitHit, Within: workload.Duration(timeout)}

@@ -99,17 +99,32 @@ func TestEveryPatternIsSmallAndHasItsMistakes(t *testing.T) {
 	})
 }
 
+// namedRule matches always(3), rule(3) and "(rule 3)", and the choices in rule(2 if early else 4 if late else 5).
+var namedRule = regexp.MustCompile(`\b(?:always\(|rule\(|rule )(\d+)(?:\)| if .*)`)
+
+var otherChoice = regexp.MustCompile(`\belse (\d+)(?:\)| if )`)
+
 func TestEveryRuleOfAContractHasACheck(t *testing.T) {
 	eachPattern(t, func(t *testing.T, p *implement.Pattern, _ mistakes) {
 		var written, checked []string
 		for i := range p.Rules() {
 			written = append(written, strconv.Itoa(i+1))
 		}
+		var texts []string
 		for _, file := range []string{"rules.py", "checks.py"} {
 			text, err := p.File(file)
 			require.NoError(t, err)
-			for _, found := range regexp.MustCompile(`\b(?:always|rule)\((\d+)\)`).FindAllSubmatch(text, -1) {
-				checked = append(checked, string(found[1]))
+			texts = append(texts, string(text))
+		}
+		for _, stage := range p.Stages() {
+			for _, check := range stage.Checks() {
+				texts = append(texts, check.Text)
+			}
+		}
+		for _, found := range namedRule.FindAllStringSubmatch(strings.Join(texts, "\n"), -1) {
+			checked = append(checked, found[1])
+			for _, other := range otherChoice.FindAllStringSubmatch(found[0], -1) {
+				checked = append(checked, other[1])
 			}
 		}
 		slices.Sort(checked)

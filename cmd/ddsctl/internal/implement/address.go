@@ -38,7 +38,8 @@ func (r *containers) startElsewhere(ctx context.Context, node engine.Container, 
 		return cmp.Or(start(), error(search.Untried(err.Error())))
 	}
 	first, second := start, func() error {
-		return networks.ConnectNetwork(ctx, client.ID, engine.Attachment{Network: network, Aliases: []string{client.Service}})
+		attachment := engine.Attachment{Network: network, Aliases: []string{client.Service}}
+		return networks.ConnectNetwork(ctx, client.ID, attachment)
 	}
 	if node.Addresses[network].Less(client.Addresses[network]) {
 		first, second = second, first

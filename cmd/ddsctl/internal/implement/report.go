@@ -41,7 +41,7 @@ func (t *tester) saySearch(stage int) {
 	t.con.Say("stage %d tries many faults, which takes a minute or more ...", stage+1)
 }
 
-// details returns what follows the line of a stage that failed: the rule, the diagram, the program's output, and the seed.
+// details returns what follows the line of a stage that failed: the rule, the diagram, the output, and the seed.
 func (t *tester) details(ctx context.Context, o outcome, color bool) string {
 	parts := []string{t.pattern.quote(o.rule), o.faults}
 	lines, shown := t.output.last(), shownLines

@@ -55,8 +55,8 @@ func TestWhatALearnerReadsAfterASearch(t *testing.T) {
 		passes bool
 	}{
 		"a right program": {want: `at once +✓  \d+ faults`, passes: true},
-		"a wrong program": {lock: fragileLock{badSeed: 7}, want: `(?s)✗  b got the lock too\s+Rule 2: The lock never has ` +
-			`two owners.*:\n  - pause etcd for \S+\n\n.*POST /acquire.*--seed 7`},
+		"a wrong program": {lock: fragileLock{badSeed: 7}, want: `(?s)✗  b got the lock too\s+Rule 2: The lock ` +
+			`never has two owners.*:\n  - pause etcd for \S+\n\n.*POST /acquire.*--seed 7`},
 		"a rare bug":      {lock: fragileLock{badSeed: 9}, want: `✓`, passes: true},
 		"a longer search": {lock: fragileLock{badSeed: 9}, longer: time.Hour, want: `(?s)✗.*--seed 9`},
 		"a busy machine": {lock: fragileLock{badSeed: 7, busy: load.Disturbance{Longest: 2, Stalled: 0.3}},

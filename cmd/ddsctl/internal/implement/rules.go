@@ -31,8 +31,8 @@ const (
 	phaseEnded   = "ended"
 )
 
-// news is a line for the command that checks the rules. That command notes the times of faults itself, because the clock
-// of the engine's machine can differ from this one's.
+// news is a line for the command that checks the rules. That command notes the times of faults itself, because the
+// clock of the engine's machine can differ from this one's.
 type news struct {
 	Fault *faultNews `json:"fault,omitempty"`
 	Judge *judgeNews `json:"judge,omitempty"`
@@ -82,7 +82,8 @@ func startRules(ctx context.Context, lab executor, command format.Command) *rule
 		var stderr bytes.Buffer
 		spec := engine.ExecSpec{Command: command.Run, User: command.User, Stdin: stdin, Stdout: stdout, Stderr: &stderr}
 		code, err := lab.Exec(ctx, command.Node, spec)
-		c.stop(cmp.Or(err, fmt.Errorf("the command has ended with code %d: %s", code, check.FirstLine(stderr.String()))))
+		ended := fmt.Errorf("the command has ended with code %d: %s", code, check.FirstLine(stderr.String()))
+		c.stop(cmp.Or(err, ended))
 	})
 	c.running.Go(func() {
 		<-ctx.Done()

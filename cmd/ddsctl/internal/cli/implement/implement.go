@@ -76,7 +76,8 @@ With --once, the exit code is 4 if a stage fails.`,
 	flags.BoolVar(&o.once, "once", false, "run the stages once, until one fails, and exit")
 	flags.StringVarP(&o.format, "output", "o", o.format, "output format of --once and of the list: table, json or junit")
 	flags.Uint64Var(&o.Seed, "seed", 0, "seed of the stages' random choices (default: a new one)")
-	flags.BoolVar(&o.solution, "solution", false, "print the reference solution, once you have reached the last two stages")
+	flags.BoolVar(&o.solution, "solution", false,
+		"print the reference solution, once you have reached the last two stages")
 	flags.BoolVar(&o.plain, "plain", false, "print scrolling text, without the live lab")
 	_ = cmd.RegisterFlagCompletionFunc("language", cobra.FixedCompletions(implement.LanguageNames(), cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(runs.ResultFormats, cobra.ShellCompDirectiveNoFileComp))

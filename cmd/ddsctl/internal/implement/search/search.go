@@ -1,7 +1,7 @@
 // Package search looks for faults under which a program breaks its contract, while users act.
 //
-// A round starts the program, applies faults, and ends with a calm period. Sweep takes its faults from the calls that the
-// program makes, and Schedule from a seed. The faults of a round that fails are shrunk to a few.
+// A round starts the program, applies faults, and ends with a calm period. Sweep takes its faults from the calls
+// that the program makes, and Schedule from a seed. The faults of a round that fails are shrunk to a few.
 package search
 
 import (
