@@ -1,5 +1,6 @@
 """The periods in which a contract suspends its time limits, and the deadlines that follow from them."""
 
+import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
@@ -7,6 +8,7 @@ from contract import DEADLY, Fault, stage
 
 STARTING = 1  # seconds that a neighbour may need after its container has started
 DISK_BACKLOG = 2  # seconds in which a program catches up after its disk was slow
+UNITS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
 
 
 class Outage(NamedTuple):
@@ -37,8 +39,7 @@ def hangs(f: Fault) -> bool:
 def period(f: Fault, timeout: float) -> tuple[float, float]:
     """Returns when a neighbour has failed. A single request that hangs counts only until its timeout."""
     if hangs(f):
-        text = f.params["delay"]
-        held = float(text.rstrip("ms")) / (1000 if text.endswith("ms") else 1)
+        held = sum(float(number) * UNITS[unit] for number, unit in re.findall(r"([\d.]+)(ms|[hms])", f.params["delay"]))
         return f.began, f.ended - max(held - timeout, 0)
     return f.began, f.ended + (STARTING if f.kind in DEADLY else 0)
 
