@@ -61,9 +61,10 @@ type Agent struct {
 	topology  *wire.Topology
 	directory directory
 	table     *nft.Table
-	holder    holder          // nil if no fault needs it
-	proxy     *takeover.Proxy // nil if neither a fault nor a connection needs it
-	faults    []*standing     // oldest first
+	holder    holder           // nil if no fault needs it
+	proxy     *takeover.Proxy  // nil if neither a fault nor a connection needs it
+	keeper    *handover.Keeper // of the chains of labs that end while packets wait here; may be nil
+	faults    []*standing      // oldest first
 	effects   map[wire.Pair]wire.Effect
 	since     time.Time // when counting started
 	tallies   map[string]*tally
@@ -254,19 +255,19 @@ func (a *Agent) apply(faults []*standing) error {
 		return err
 	}
 	a.effects = effects
+	hadQueue := a.hasQueue()
 	if a.holder != nil && !waiting {
-		if err := a.closeHolder(); err != nil {
-			return err
-		}
-		if err := a.table.Apply(a.rules(effects, diversion)); err != nil {
-			return err
-		}
+		err = a.closeHolder()
 	}
-	return errors.Join(a.closeIdleProxy(diversion), a.mark(faults))
+	err = errors.Join(err, a.closeIdleProxy(diversion))
+	if hadQueue && !a.hasQueue() { // now the empty chains can go
+		err = errors.Join(err, a.table.Apply(a.rules(effects, diversion)))
+	}
+	return errors.Join(err, a.mark(faults))
 }
 
 // rules returns the rules for the effects. When a chain leaves a hook, the kernel drops the packets in all of its queues, so chains at
-// hooks stay as long as this wire or that of another lab has a holder.
+// hooks stay as long as this wire or that of another lab has a queue.
 func (a *Agent) rules(effects map[wire.Pair]wire.Effect, diversion nft.Diversion) nft.Ruleset {
 	var queue uint16
 	if a.holder != nil {
@@ -276,7 +277,7 @@ func (a *Agent) rules(effects map[wire.Pair]wire.Effect, diversion nft.Diversion
 	if len(diversion.Pairs) > 0 {
 		rules = a.found.Diverting(rules, diversion)
 	}
-	if a.holder != nil || len(diversion.Pairs) > 0 || handover.Needed() {
+	if a.hasQueue() || handover.Needed() {
 		return rules.Keeping(a.table.Ruleset())
 	}
 	return rules
@@ -345,7 +346,7 @@ func (a *Agent) Close() error {
 		release(a.faults)
 		a.proxy.Leave()
 	}
-	if a.holder != nil || a.proxy != nil {
+	if a.hasQueue() {
 		err = a.apply(nil) // releases the packets that it holds
 	}
 	if a.holder != nil {

@@ -26,18 +26,7 @@ type holder interface {
 	Close() error
 }
 
-type inUserSpace struct {
-	*queue.Queue
-	keeper *handover.Keeper // of the chains of labs that end while packets wait here; may be nil
-}
-
-func (h inUserSpace) Close() error {
-	err := h.Queue.Close()
-	if h.keeper != nil {
-		err = errors.Join(err, h.keeper.Close())
-	}
-	return err
-}
+type inUserSpace struct{ *queue.Queue }
 
 func (h inUserSpace) set(_ wire.Topology, d directory, effects map[wire.Pair]wire.Effect) error {
 	return h.Set(effects, d.subnets)
@@ -109,19 +98,38 @@ func (a *Agent) openHolder() error {
 	if err != nil {
 		return err
 	}
-	keeper, err := handover.Listen()
-	if err != nil {
-		a.log.Warn("removing another lab will drop the packets that wait", "why", err)
-	}
-	a.holder = inUserSpace{q, keeper}
+	a.holder = inUserSpace{q}
+	a.openKeeper()
 	return nil
 }
 
 func (a *Agent) closeHolder() error {
 	err := a.holder.Close()
 	a.holder = nil
+	return errors.Join(err, a.closeIdleKeeper())
+}
+
+// openKeeper tells the wires of other labs that packets wait in a queue of this one.
+func (a *Agent) openKeeper() {
+	if a.keeper != nil {
+		return
+	}
+	var err error
+	if a.keeper, err = handover.Listen(); err != nil {
+		a.log.Warn("removing another lab will drop the packets that wait", "why", err)
+	}
+}
+
+func (a *Agent) closeIdleKeeper() error {
+	if a.keeper == nil || a.hasQueue() {
+		return nil
+	}
+	err := a.keeper.Close()
+	a.keeper = nil
 	return err
 }
+
+func (a *Agent) hasQueue() bool { return a.holder != nil || a.proxy != nil }
 
 func (a *Agent) setHolder(effects map[wire.Pair]wire.Effect) error {
 	if a.holder == nil {

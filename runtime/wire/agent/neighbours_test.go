@@ -3,11 +3,17 @@
 package agent_test
 
 import (
+	"io"
+	"net"
 	"net/netip"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"golang.org/x/sys/unix"
 
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
@@ -72,4 +78,52 @@ func TestTheChainsOfARemovedLabStayUntilTheLastDelayEnds(t *testing.T) {
 	c.neighbour(t, "first").end(t)
 	require.Equal(t, 20, c.arrivalsAround(t, func() { keeper.end(t) }))
 	require.Eventually(t, func() bool { return c.Rules(t) == c.healthy }, time.Minute, 10*time.Millisecond)
+}
+
+// A lost SYN costs its caller a second, which breaks the time limits of `ddsctl implement`.
+func TestNoPacketIsLostWhenFaultsOnRequestsEnd(t *testing.T) {
+	c := newTown(t, "a", "b")
+	s := c.openShop(t, false)
+	var done atomic.Bool
+	var opened, repeated atomic.Uint32
+	var load sync.WaitGroup
+	for range 8 {
+		load.Go(func() {
+			for ; !done.Load(); opened.Add(1) {
+				repeated.Add(s.repeatedSYNs(t))
+			}
+		})
+	}
+	defer load.Wait()
+	defer done.Store(true)
+	for range 8 {
+		id := c.onRequests(t, wire.RequestFault{Action: wire.ActionError})
+		c.neighbour(t, "other").end(t)
+		c.heal(t, id)
+	}
+	done.Store(true)
+	load.Wait()
+	require.NotZero(t, opened.Load())
+	require.Zero(t, repeated.Load(), "of %d connections", opened.Load())
+}
+
+// repeatedSYNs opens a connection, and waits until the server has closed it, so that its backlog never overflows.
+func (s *shop) repeatedSYNs(t *testing.T) (count uint32) {
+	conn, err := s.town.dialer("a")(t.Context(), "tcp", s.address)
+	if !assert.NoError(t, err) {
+		return 0
+	}
+	defer conn.Close()
+	tcp := conn.(*net.TCPConn)
+	raw, _ := tcp.SyscallConn()
+	assert.NoError(t, raw.Control(func(fd uintptr) {
+		info, err := unix.GetsockoptTCPInfo(int(fd), unix.IPPROTO_TCP, unix.TCP_INFO)
+		assert.NoError(t, err)
+		count = info.Total_retrans
+	}))
+	assert.NoError(t, tcp.CloseWrite())
+	_, err = io.Copy(io.Discard, conn)
+	assert.NoError(t, err)
+	time.Sleep(2 * time.Millisecond) // or the caller would run out of ports
+	return count
 }

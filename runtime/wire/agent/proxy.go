@@ -3,6 +3,7 @@
 package agent
 
 import (
+	"errors"
 	"fmt"
 	"net"
 	"net/netip"
@@ -91,6 +92,7 @@ func (a *Agent) setProxy(faults []*standing) (nft.Diversion, error) {
 			return nft.Diversion{}, err
 		}
 		a.proxy = opened
+		a.openKeeper()
 	}
 	bridges := findBridges(a.topology)
 	links := map[wire.Pair]takeover.Link{}
@@ -120,7 +122,7 @@ func (a *Agent) closeIdleProxy(d nft.Diversion) error {
 	}
 	err := a.proxy.Close()
 	a.proxy = nil
-	return err
+	return errors.Join(err, a.closeIdleKeeper())
 }
 
 // proxyChanged makes Run bring the rules up to date.
