@@ -203,3 +203,12 @@ func TestAnExecutableThatCannotRunInTheEngineIsRefused(t *testing.T) {
 		})
 	}
 }
+
+func TestPruneLeavesWhatOthersHaveBuiltFromTheBase(t *testing.T) {
+	b := newBench(t)
+	b.loose["sha256:1"] = engine.Image{ID: "sha256:1", Labels: map[string]string{engine.LabelImage: supply.Base}}
+	removed, err := supply.New(b.shelf, b.options).Prune(t.Context())
+	require.NoError(t, err)
+	require.Zero(t, removed)
+	require.Len(t, b.loose, 1)
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/images"
@@ -46,6 +47,8 @@ func (s *Supply) Prune(ctx context.Context) (removed int, err error) {
 	if err != nil {
 		return 0, err
 	}
+	// Every image that someone builds from the base inherits its label. Those of ddsctl have a label of their own.
+	list = slices.DeleteFunc(list, func(image engine.Image) bool { return image.Labels[engine.LabelImage] == Base })
 	if removed, err = s.removeNameless(ctx, list); err != nil {
 		return removed, err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/containerd/errdefs"
@@ -118,7 +119,8 @@ func (c *Client) TagImage(ctx context.Context, source, target string) error {
 // engine.ErrConflict if a container uses it.
 func (c *Client) RemoveImage(ctx context.Context, ref string) error {
 	_, err := c.api.ImageRemove(ctx, ref, client.ImageRemoveOptions{PruneChildren: true})
-	if errdefs.IsNotFound(err) {
+	// The classic store reports an internal error if another process removes the image at the same moment.
+	if errdefs.IsNotFound(err) || err != nil && strings.Contains(err.Error(), "unrecognized image ID") {
 		return nil
 	}
 	return c.wrap(err, "remove image %s", ref)
