@@ -120,6 +120,9 @@ func (r *rounds) Begin(ctx context.Context) error {
 	if out.Err == nil && out.Exit == 0 {
 		return nil
 	}
+	if out.Err == nil && (out.Exit > 1 || out.Text == "") { // not a verdict on the program
+		out.Err = fmt.Errorf("the users have ended with code %d: %s", out.Exit, check.FirstLine(out.Text))
+	}
 	return r.ending(ctx, r.ruled(out.Text, out.Err))
 }
 

@@ -160,9 +160,10 @@ func (t *tester) check(
 		if grade := t.pattern.sheet.Grade(single, evidence); !grade.Passed() {
 			broken := &failed{check: check, sample: evidence.Checks[0], grade: grade.Checks[0],
 				program: t.pattern.Format.Implement.Services}
-			why, culprits := broken.explain(t.lab.recorded())
+			seen := t.lab.recorded()
+			why, culprits := broken.explain(seen)
 			result = outcome{verdict: grade.Verdict, why: why, broken: broken, ended: time.Now()}
-			result.rule = broken.rule(t.lab.recorded())
+			result.rule = broken.rule(seen)
 			unanswered := slices.ContainsFunc(culprits, func(c sequence.Call) bool { return c.Unanswered })
 			if unanswered || grade.Verdict == expect.Unknown { // the program may have crashed
 				err = t.program.awaitExit(ctx)

@@ -25,7 +25,7 @@ const (
 // Call is an operation that the program has asked of a neighbour.
 type Call struct {
 	From, To, Operation string
-	// AtStart is true if that was before the users began.
+	// AtStart is true if that was among the program's first calls.
 	AtStart bool
 }
 
