@@ -24,6 +24,14 @@ export CGO_ENABLED ?= 0
 
 export GOFLAGS := -trimpath $(GOFLAGS)
 
+# With CONTINUE=1, the targets that play labs note what passes, and leave out what has passed on this commit.
+ifdef CONTINUE
+ifneq ($(shell git status --porcelain 2>&1),)
+$(error CONTINUE needs a git checkout without changes: commit them first)
+endif
+export DDSCTL_PASSED := $(CURDIR)/bin/passed/$(shell git rev-parse HEAD)
+endif
+
 # ENGINE=current runs any target on the current Docker, ENGINE=machine on the engine that `docker` uses.
 # The targets that play labs use the current Docker if this machine can run it.
 PLAYING = labs-test lessons-test guides-test patterns-test incidents-test explore-test calls-test

@@ -44,7 +44,9 @@ func wantedLabs(t *testing.T) func(labs.Entry) bool {
 		require.NoError(t, err, "DDSCTL_LABS")
 	}
 	return func(e labs.Entry) bool {
-		return (len(chapters) == 0 || slices.Contains(chapters, strconv.Itoa(e.Chapter))) && (len(slugs) == 0 || slices.Contains(slugs, e.Slug))
+		chapter := strconv.Itoa(cmp.Or(e.Chapter, e.SecondEdition))
+		return (len(chapters) == 0 || slices.Contains(chapters, chapter)) &&
+			(len(slugs) == 0 || slices.Contains(slugs, e.Slug))
 	}
 }
 
@@ -74,6 +76,10 @@ func TestLabs(t *testing.T) {
 	var running sync.WaitGroup
 	defer running.Wait()
 	for nth, entry := range queue {
+		if hasPassed(t.Name() + "/" + entry.Slug) { // without waiting for a turn
+			t.Run(entry.Slug, skipIfPassed)
+			continue
+		}
 		release := calmTurn(t, needed[entry.Slug], all)
 		t.Logf("lab %d of %d: %s", nth+1, len(queue), entry.Slug)
 		running.Go(func() {
@@ -85,6 +91,7 @@ func TestLabs(t *testing.T) {
 
 // useLab runs the script of one lab.
 func useLab(t *testing.T, client *docker.Client, binary, slug string) {
+	skipIfPassed(t)
 	script := filepath.Join(labScripts, slug+".txtar")
 	lab, err := labs.Open(t.Context(), slug, labs.Options{})
 	require.NoError(t, err)
