@@ -197,12 +197,13 @@ func tryFaults(ctx context.Context, con *console.Console, o ExploreOptions, lab 
 		return exit.AsUsage(err)
 	}
 	warnOfUnion(con, o.Only)
-	fit, length := o.Fit(len(trials))
+	fit, usual := o.Fit(len(trials))
+	length := expectedLength(o.Options, fit, usual)
 	if o.DryRun {
 		return tellTrials(con, trials, fit, length)
 	}
 	if !o.Simulated {
-		con.Say("%s: %s in about %v, while its traffic is running", seen.Project, console.Count(fit, "fault"), length.Round(time.Second))
+		con.Say("%s: %s while its traffic is running, in %s", seen.Project, console.Count(fit, "fault"), length)
 	}
 	progress := con.Progress()
 	o.Progress = func(e explore.Event) { showTrial(progress, e) }

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,7 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
 
-func tellTrials(con *console.Console, trials []explore.Trial, fit int, length time.Duration) error {
+func tellTrials(con *console.Console, trials []explore.Trial, fit int, length string) error {
 	rows := [][]string{}
 	for i, t := range trials {
 		fits := "yes"
@@ -24,9 +25,27 @@ func tellTrials(con *console.Console, trials []explore.Trial, fit int, length ti
 		rows = append(rows, []string{t.Kind, t.Target, strings.Join(t.Like, " "), fits})
 	}
 	if con.Format == output.Table {
-		defer con.Say("%s fit into the budget, and take about %v", console.Count(fit, "fault"), length.Round(time.Second))
+		defer con.Say("%s fit into the budget, and take %s", console.Count(fit, "fault"), length)
 	}
 	return con.Print(trials, []string{"KIND", "TARGET", "ALSO STANDS FOR", "IN THE BUDGET"}, rows)
+}
+
+// expectedLength describes how long the trials take. The usual time assumes quick recoveries, and that half of the
+// faults are repeated. In a fragile lab, each is tried twice and uses its whole time to recover, until the budget ends.
+func expectedLength(o explore.Options, trials int, usual time.Duration) string {
+	each := cmp.Or(o.Hold, explore.DefaultHold) + cmp.Or(o.Recovery, explore.DefaultRecovery)
+	if !o.Once {
+		each *= 2
+	}
+	fragile := cmp.Or(o.Rest, explore.DefaultRest) + time.Duration(trials)*each
+	if o.Budget > 0 {
+		fragile = min(fragile, o.Budget+each) // a trial that has begun is finished
+	}
+	text := fmt.Sprintf("about %v", usual.Round(time.Second))
+	if fragile > usual {
+		text += fmt.Sprintf(", or %v if the lab recovers slowly", fragile.Round(time.Second))
+	}
+	return text
 }
 
 func showTrial(p *output.Progress, e explore.Event) {
