@@ -196,3 +196,20 @@ func TestAFilmFollowsTheClockOfWhatWasRecorded(t *testing.T) {
 	o.Session.Source = record.Replay{}
 	require.ErrorContains(t, Film(t.Context(), o, 120, 40, most, nil), "sent no data")
 }
+
+func TestAFilmBeginsWhenLinksHaveRates(t *testing.T) {
+	snapshots := recorded(t, "sharded-redis")[:3]
+	for i := range snapshots[0].Links {
+		snapshots[0].Links[i].Forward.BytesPerSecond = 0
+	}
+	frames := func(count int) (times []time.Time) {
+		show := func(_ *cell.Canvas, _ *theme.Theme, at time.Time) error {
+			times = append(times, at)
+			return nil
+		}
+		require.NoError(t, Film(t.Context(), replayed(snapshots, theme.Options{}), 120, 40, count, show))
+		return times
+	}
+	require.Equal(t, []time.Time{snapshots[1].Time, snapshots[2].Time}, frames(3))
+	require.Equal(t, []time.Time{snapshots[0].Time}, frames(1), "a film is never empty")
+}

@@ -111,9 +111,10 @@ func Still(ctx context.Context, o Options, width, height, snapshots int) (*cell.
 
 // Film draws a frame for each of the given number of Snapshots without a terminal, and passes it to show with the time
 // of its Snapshot. The dots on links move between frames. The canvas is reused for the next frame.
+// A first Snapshot that has no rates yet gets no frame, unless it is the only one.
 func Film(ctx context.Context, o Options, width, height, snapshots int, show func(*cell.Canvas, *theme.Theme, time.Time) error) error {
 	return unseen(ctx, o, width, height, snapshots, func(m *Model, taken iter.Seq2[time.Time, error]) error {
-		for at, err := range taken {
+		for at, err := range m.filmed(taken) {
 			if err != nil {
 				return err
 			}

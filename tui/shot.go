@@ -73,7 +73,7 @@ func (m *Model) film() tea.Cmd {
 	return m.save(".gif", func(w io.Writer) error {
 		var film picture.Film
 		err := unseen(ctx, o, width, height, len(past), func(shown *Model, taken iter.Seq2[time.Time, error]) error {
-			for at, err := range taken {
+			for at, err := range shown.filmed(taken) {
 				if err != nil {
 					return err
 				}
@@ -89,6 +89,31 @@ func (m *Model) film() tea.Cmd {
 		})
 		return errors.Join(err, film.Write(w))
 	})
+}
+
+// filmed returns the moments that get a frame of an animation. A rate needs two readings, so the first Snapshot of a
+// stream shows busy links as idle. It is left out then, unless it is the only one.
+func (m *Model) filmed(taken iter.Seq2[time.Time, error]) iter.Seq2[time.Time, error] {
+	return func(yield func(time.Time, error) bool) {
+		first := true
+		var withheld *time.Time
+		for at, err := range taken {
+			withheld = nil
+			if first && err == nil && !slices.ContainsFunc(m.timeline.all, hasLinkRates) {
+				withheld = &at
+			} else if !yield(at, err) {
+				return
+			}
+			first = false
+		}
+		if withheld != nil {
+			yield(*withheld, nil)
+		}
+	}
+}
+
+func hasLinkRates(s telemetry.Snapshot) bool {
+	return slices.ContainsFunc(s.Links, func(l telemetry.Link) bool { return l.Forward.BytesPerSecond > 0 })
 }
 
 // pastSource returns Snapshots that the dashboard has received before.
