@@ -32,9 +32,10 @@ type Console struct {
 	Format  output.Format
 	NoColor bool
 
-	asked sync.Once // for the background
-	dark  bool
-	lines *bufio.Reader // of Stdin; nil until a line is read
+	asked    sync.Once // for the background
+	dark     bool
+	lines    *bufio.Reader          // of Stdin; nil until a line is read
+	nextLine func() (string, error) // the read that is in progress, or nil
 }
 
 // Page is the dashboard's page for a lesson, a program or an incident.
@@ -152,12 +153,19 @@ func (c *Console) Ask(ctx context.Context, prompt string) (string, error) {
 	return c.ReadLine(ctx)
 }
 
-// ReadLine reads a line from Stdin. Once ctx has ended a call, the rest of the input is lost.
+// ReadLine reads a line from Stdin. If ctx ends a call, the next call gets its line.
 func (c *Console) ReadLine(ctx context.Context) (string, error) {
 	if c.lines == nil {
 		c.lines = bufio.NewReader(c.Stdin)
 	}
-	return stoppable.Call(ctx, func() (string, error) { return c.lines.ReadString('\n') })
+	if c.nextLine == nil {
+		c.nextLine = sync.OnceValues(func() (string, error) { return c.lines.ReadString('\n') })
+	}
+	line, err := stoppable.Call(ctx, c.nextLine)
+	if err == nil || ctx.Err() == nil {
+		c.nextLine = nil
+	}
+	return line, err
 }
 
 // Confirm asks the user for confirmation on the terminal. Anything but "y" or "yes" means no.
