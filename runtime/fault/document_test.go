@@ -2,6 +2,7 @@ package fault
 
 import (
 	"flag"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -35,21 +36,15 @@ func TestTheDocumentListsEveryKind(t *testing.T) {
 }
 
 func table() string {
-	var b strings.Builder
-	b.WriteString("\n| kind | on | effect | flags | example |\n| --- | --- | --- | --- | --- |\n")
+	names := map[string][]string{}
 	for _, kind := range Kinds() {
 		help := kind.Help()
-		var params []string
-		for _, p := range help.Params {
-			if !slices.Contains(selecting, p) { // these have a section of their own
-				params = append(params, "`--"+p.Name+"`")
-			}
-		}
-		cells := []string{"`" + help.Name + "`", help.On, help.Summary, strings.Join(params, ", "), "`" + help.Example + "`"}
-		for i, cell := range cells {
-			cells[i] = strings.ReplaceAll(cell, "|", `\|`)
-		}
-		b.WriteString("| " + strings.Join(cells, " | ") + " |\n")
+		names[help.On] = append(names[help.On], "[`"+help.Name+"`](commands.md#ddsctl-fault-inject-"+help.Name+")")
+	}
+	var b strings.Builder
+	b.WriteString("\n| on | kinds |\n| --- | --- |\n")
+	for _, on := range slices.Sorted(maps.Keys(names)) {
+		b.WriteString("| " + on + " | " + strings.Join(names[on], ", ") + " |\n")
 	}
 	return b.String() + "\n"
 }

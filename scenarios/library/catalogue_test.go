@@ -48,7 +48,8 @@ Labs in bold are on the short path. Some labs have a [program](implement.md) to 
 		if entry.ShortPath {
 			name = "**" + name + "**"
 		}
-		fmt.Fprintf(&b, "- %s%s: %s\n", name, extras(entry), entry.Summary)
+		situation, _, _ := strings.Cut(entry.Summary, " You ") // the guide and `lab list` add the learner's part
+		fmt.Fprintf(&b, "- %s%s: %s\n", name, extras(entry), situation)
 	}
 	return b.String()
 }
