@@ -25,7 +25,7 @@ func (request) Help() Help {
 			{Name: "status", Usage: "status of an error (default: 503, for gRPC UNAVAILABLE, for Redis ERR)"},
 			{Name: "body", Usage: "body or message of an error"},
 			{Name: "delay", Usage: "time of a hold (default: until healed), or between two pieces (default: 10ms)"},
-			{Name: "then", Usage: "how a hold ends: deliver (the default), or drop to break the call"},
+			{Name: "then", Usage: "how a hold or the pieces end: deliver (the default), or drop to break the call"},
 			onNetwork,
 			{Name: "port", Usage: "only requests to this port, such as 6379 or 80,8080"},
 		},

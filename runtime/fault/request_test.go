@@ -34,7 +34,7 @@ func TestAWrongFaultOnRequestsIsExplained(t *testing.T) {
 		"a->b --action error --status 99":         "is not a status",
 		"a->b --action error --delay 1s":          "--delay needs --action",
 		"a->b --action duplicate --status 503":    "need --action error",
-		"a->b --action pieces --then drop":        "--then needs --action",
+		"a->b --action error --then drop":         "--then needs --action",
 		"a->b --action hold-request --then throw": "deliver or drop",
 	} {
 		_, err := fault.Parse(strings.Fields("request " + words))

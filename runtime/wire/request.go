@@ -48,7 +48,7 @@ type RequestFault struct {
 	// Status and Body are the answer of ActionError. The default status is 503, UNAVAILABLE or ERR.
 	Status string `json:"status,omitempty"`
 	Body   string `json:"body,omitempty"`
-	// Drop ends a hold by breaking the call, instead of delivering what was held.
+	// Drop ends a hold by breaking the call, instead of delivering what was held. It lets pieces break off.
 	Drop bool `json:"drop,omitempty"`
 }
 
@@ -65,7 +65,11 @@ type Hits struct {
 // Check returns the reason why the action is impossible in a protocol, which has its name in `ddsctl tap`, or nil.
 func (r RequestFault) Check(name string) error {
 	switch name {
-	case "http", "http2", "grpc", "redis":
+	case "http", "redis":
+	case "http2", "grpc":
+		if r.Action == ActionPieces && r.Drop {
+			return errors.New("pieces cannot break off in HTTP/2: use lose-response")
+		}
 	case "postgresql":
 		if r.Action == ActionError || r.Action == ActionDuplicate {
 			return fmt.Errorf("the action %s does not work with PostgreSQL: use lose-response or a hold", r.Action)
@@ -140,8 +144,8 @@ func (f Fault) validateAction() error {
 			"use a number from 200 to 599 for HTTP, or a word such as UNAVAILABLE for gRPC and LOADING for Redis")
 	case len(r.Body) > maxErrorBody:
 		return fmt.Errorf("request: --body has %d bytes, and the limit is %d", len(r.Body), maxErrorBody)
-	case r.Drop && !r.holds():
-		return fmt.Errorf("request: --then needs --action hold-request or hold-response, not %s", r.Action)
+	case r.Drop && !r.holds() && r.Action != ActionPieces:
+		return fmt.Errorf("request: --then needs --action hold-request, hold-response or pieces, not %s", r.Action)
 	case f.Delay > 0 && !r.holds() && r.Action != ActionPieces:
 		return fmt.Errorf("request: --delay needs --action hold-request, hold-response or pieces, not %s", r.Action)
 	}

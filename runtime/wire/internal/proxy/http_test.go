@@ -219,6 +219,18 @@ func TestAnErrorInAPipelineKeepsItsPlace(t *testing.T) {
 	}
 }
 
+func TestDroppedPiecesEndInTheBodyWithoutAReset(t *testing.T) {
+	s := newWeb(t, "http")
+	s.inject(t, wire.RequestFault{Action: wire.ActionPieces, Drop: true}, delay(time.Millisecond))
+	conn, err := net.Dial("tcp", s.address)
+	require.NoError(t, err)
+	defer conn.Close()
+	fmt.Fprint(conn, "GET / HTTP/1.1\r\nHost: web\r\n\r\n")
+	response, err := io.ReadAll(conn)
+	require.NoError(t, err)
+	require.Regexp(t, `(?s)^HTTP/1.1 200 OK.*Content-Length: 10\r.*\nthe page$`, string(response))
+}
+
 func TestAPieceWaitsUntilItsPauseIsOver(t *testing.T) {
 	s := newWeb(t, "http")
 	rule := s.inject(t, wire.RequestFault{Action: wire.ActionPieces}, delay(time.Minute))

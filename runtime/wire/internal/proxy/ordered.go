@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
 	"sync"
 	"time"
 
@@ -125,6 +126,9 @@ func (o *ordered) respond(h *hit, pass func() error) error {
 		return errBroken
 	case wire.ActionPieces:
 		h.count()
+		if h.fault.Drop {
+			return o.breakOff(h, pass)
+		}
 		write := func(piece []byte) error {
 			_, err := o.Client.Write(piece)
 			return err
@@ -132,6 +136,23 @@ func (o *ordered) respond(h *hit, pass func() error) error {
 		return o.divert(&pieces{hit: h, ctx: o.ctx, write: write}, pass)
 	}
 	return pass()
+}
+
+// breakOff sends a response in pieces, and closes the connection in the middle of the last one. Unlike after a reset,
+// the client can only notice that by the response's length.
+func (o *ordered) breakOff(h *hit, pass func() error) error {
+	o.altered.Store(true)
+	var withheld []byte
+	write := func(piece []byte) error {
+		half := len(piece) / 2
+		_, err := o.Client.Write(append(withheld, piece[:half]...))
+		withheld = slices.Clone(piece[half:])
+		return err
+	}
+	if err := o.divert(&pieces{hit: h, ctx: o.ctx, write: write}, pass); err != nil {
+		return err
+	}
+	return cmp.Or(o.Client.CloseWrite(), o.responses.divert(io.Discard))
 }
 
 // divert sends the part of the responses that pass passes to another writer.
