@@ -9,6 +9,7 @@ import json
 import math
 import random
 import re
+import string
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
@@ -41,6 +42,11 @@ class Fault:
     active: float = math.inf
     healing: float = math.inf
     ended: float = math.inf
+
+    @property
+    def drops(self) -> bool:
+        """Whether it breaks a call that it would otherwise only slow down."""
+        return self.params.get("then") == "drop"
 
     def hits(self, place: str) -> bool:
         """Reports whether the fault is on a node such as "a", or on a link such as "a->etcd" or one of its ends."""
@@ -153,6 +159,13 @@ def user(count: int = 1) -> Callable[[Action], Action]:
 def pause(seconds: float) -> bool:
     """Lets a user wait. It returns False at once if the users are being stopped."""
     return not _stopped.wait(seconds)
+
+
+def any_name(choices: random.Random, number: int) -> str:
+    """Returns a name of letters, digits and hyphens, which no other number gets."""
+    letters = string.ascii_letters + 4 * "etaonsd"  # the frequent ones also end the names of files and fields
+    start, end = ("".join(choices.choices(letters, k=choices.choice([1, 3, 12]))) for _ in range(2))
+    return f"{start}{choices.choice(['', '-', '--'])}{number}{end}"
 
 
 def _act(action: Action, number: int, choices: random.Random) -> None:

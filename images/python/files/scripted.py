@@ -35,11 +35,13 @@ class Answer:
     delay: float = 0
     flaw: Literal["", "hang", "close"] = ""
     chunked: bool = False
+    trickles: bool = False  # before it hangs, so that a timeout for each read does not end it
 
 
 CLOSE, HANG = Answer(flaw="close"), Answer(flaw="hang")
 CLOSE_IN_BODY = Answer(200, '{"this body": "has no end"}', flaw="close")
 HANG_IN_BODY = Answer(200, CLOSE_IN_BODY.body, flaw="hang")
+TRICKLE = Answer(200, CLOSE_IN_BODY.body, flaw="hang", trickles=True)
 
 
 def any_answer(choices: random.Random, status: int, delay: float = 0) -> Answer:
@@ -137,7 +139,7 @@ class Neighbour:
         arrival = next(arrival for arrival in plan.arrivals if arrival.start == start)
         arrival.seconds = end - start
         if answer.flaw:
-            what = "connection closed" if answer.flaw == "close" else "hangs"
+            what = "connection closed" if answer.flaw == "close" else "trickles" if answer.trickles else "hangs"
             arrival.error = what + " in the body" * bool(answer.status)
         else:
             arrival.status, arrival.body, arrival.error = answer.status, answer.body, ""
@@ -206,6 +208,9 @@ class _Handler(BaseHTTPRequestHandler):
             self.wfile.write(halves[0] if answer.flaw else body)
         if answer.flaw:
             self.close_connection = True
+        for byte in halves[1][:-1] if answer.trickles else b"":
+            time.sleep(0.2)
+            self.wfile.write(bytes([byte]))
         if answer.flaw == "hang":
             self.connection.settimeout(10)
             self.connection.recv(1)  # returns when the program gives up

@@ -138,12 +138,17 @@ def call(
     try:
         connection.request(method, path, None if text is None else text.encode(), dict(headers or {}))
         response = connection.getresponse()
-        made.body = response.read(MAX_BODY).decode(errors="replace")
+        data = response.read(MAX_BODY)
+        if response.length and len(data) < MAX_BODY:  # read() with a limit does not notice that
+            raise http.client.IncompleteRead(data)
+        made.body = data.decode(errors="replace")
         made.status, made.headers = response.status, {name.lower(): value for name, value in response.getheaders()}
     except TimeoutError:
         made.error = f"no response within {timeout:g} s"
     except (ConnectionRefusedError, socket.gaierror):
         made.error = "connection refused"
+    except http.client.IncompleteRead:
+        made.error = "connection closed in the middle of the response"
     except (OSError, http.client.HTTPException):
         made.error = "connection closed without a response"
     finally:

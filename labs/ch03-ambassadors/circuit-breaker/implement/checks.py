@@ -9,7 +9,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 
 from contract import pause, stage, stop_users, user
 from rules import PAUSE, RECOVERY, THRESHOLD, TIMEOUT, plans, service
-from scripted import CLOSE, CLOSE_IN_BODY, HANG, HANG_IN_BODY, Answer, any_answer
+from scripted import CLOSE, CLOSE_IN_BODY, HANG, HANG_IN_BODY, TRICKLE, Answer, any_answer
 from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, rule, serve, step, together, until, warm
 
 SLOW = 0.5  # seconds that a slow payment takes: half the timeout
@@ -298,8 +298,8 @@ class Shop:
         self.probe(self.success())
 
     def timeouts(self) -> None:
-        self.together([HANG, HANG_IN_BODY, self.success(1.3 * TIMEOUT), HANG] * 2)
-        self.probe(HANG)
+        self.together([HANG, HANG_IN_BODY, self.success(1.3 * TIMEOUT), TRICKLE] * 2)
+        self.probe(TRICKLE)
         self.probe(self.success())
 
     def failures_far_apart(self) -> None:

@@ -20,6 +20,7 @@ implement:
         - {link: "exporter->redis", operation: "INFO*", kinds: [lose-response, error], times: 2}
         - {link: "exporter->redis", operation: "INFO*", kinds: [hold-request, hold-response, kill-after], hold: 2500ms}
         - {link: "exporter->redis", operation: "INFO*", kinds: [hold-response, pieces], hold: 350ms, times: 4}
+        - {link: "exporter->redis", operation: "INFO*", kinds: [pieces], flags: [--then, drop], times: 3}
     schedule:
       stage: at-once
       faults:

@@ -111,7 +111,8 @@ def possible(made: Call) -> list[Change]:
 
 def excuses(fault: Fault, made: Call) -> bool:
     """Reports whether a fault allows a scrape to report that Redis is down."""
-    if fault.kind == "delay" or fault.params.get("action") == "pieces" or fault.params.get("delay") == "350ms":
+    slows = fault.kind == "delay" or fault.params.get("action") == "pieces" or fault.params.get("delay") == "350ms"
+    if slows and not fault.drops:
         return False  # the reply is still in time
     back = fault.ended
     if fault.kind in DEADLY and fault.hits("redis"):

@@ -21,6 +21,7 @@ implement:
         - {link: "balancer->dictionary-3", operation: *lookup, kinds: [lose-response, hold-response], hold: 3500ms}
         - {link: "balancer->dictionary-3", operation: *lookup, kinds: [error], flags: [--status, "500"]}
         - {link: "balancer->dictionary-[13]", operation: GET /readyz, kinds: [lose-response, error, hold-response, pieces]}
+        - {link: "balancer->dictionary-1", operation: *lookup, kinds: [pieces], flags: [--then, drop], times: 2}
     schedule:
       stage: at-once
       faults: # Most spare dictionary-2, because a lookup may fail if no replica is ready.

@@ -10,7 +10,7 @@ from functools import lru_cache
 from urllib.parse import unquote
 
 from contract import DEADLY, Fault, always, stage
-from tester import Call, expect, fail, require, rule
+from tester import Call, expect, fail, require, rule, shorten
 
 SHARDS = ["shard-1", "shard-2", "shard-3", "shard-4"]
 PAGE = "GET /pages/"
@@ -43,6 +43,10 @@ class Reading:
     @property
     def key(self) -> str:
         return self.call.request.removeprefix(PAGE)
+
+    @property
+    def label(self) -> str:
+        return f"the key {shorten(self.key, 24)}"
 
     @property
     def lists(self) -> list[Shards]:
@@ -140,7 +144,7 @@ def require_page(made: Call) -> None:
     key = unquote(made.request.removeprefix(PAGE))
     status, text = (404, "there is no such page") if key.startswith("missing-") else (200, f"this is {key}")
     expect(made, status)
-    require(made.body.strip() == text, f"the body of the response is not the shard's page {key}", made)
+    require(made.body.strip() == text, f"the body of the response is not the shard's page {shorten(key)}", made)
     require(shard(made), "the response has no header X-Shard, so the tester cannot tell which shard answered", made)
 
 
@@ -171,8 +175,8 @@ def on_the_list() -> None:
         if answered(r.call):
             name = shard(r.call)
             listed = any(name in shards for shards in r.lists)
-            require(listed, f"{r.key} came from {name}, which is not on the list", *r.shown())
-            require(name not in r.dead, f"{r.key} has not gone to a shard: {name} is dead", r.call)
+            require(listed, f"{r.label} came from {name}, which is not on the list", *r.shown())
+            require(name not in r.dead, f"{r.label} has not gone to a shard: {name} is dead", r.call)
 
 
 @always(6)
@@ -217,7 +221,7 @@ def keys_stay() -> None:
         if all(objections) and (earlier := objections[-1]):
             number, why = broken_rule(r, earlier)
             with rule(number):
-                fail(f"{r.key} has moved from {shard(earlier.call)} to {name}, {why}", *r.shown(earlier))
+                fail(f"{r.label} has moved from {shard(earlier.call)} to {name}, {why}", *r.shown(earlier))
         if len(r.changes) == 1 and r.lists[0] <= r.healthy:
             preferences.update(((r.key, name, other), r) for other in r.lists[0] - {name})
 
@@ -225,7 +229,7 @@ def keys_stay() -> None:
 @always(2)
 def slow_is_not_dead() -> None:
     for sent in (sent for sent in stage.sent if sent.fault in ("hold-response", "pieces")):
-        if any("nth" not in f.params for f in deaths(sent.to, sent.start, sent.start + HEALTHY)):
+        if any(f.drops or "nth" not in f.params for f in deaths(sent.to, sent.start, sent.start + HEALTHY)):
             continue
         own = [made for made in stage.calls if made.request == sent.request and abs(made.start - sent.start) < 3]
         own = [made for made in own if made.start < sent.start and (made.open or sent.start < made.end)]
@@ -240,5 +244,5 @@ def same_substitute() -> None:
         if answered(r.call) and len(r.lists) == 1 and shards & r.dead and shards <= r.healthy | r.dead:
             earlier = substitutes.setdefault((r.key, shards, shards & r.dead), r)
             old, new = shard(earlier.call), shard(r.call)
-            why = f"{r.key} went to {old} and then to {new}, although the same shards were listed and dead"
+            why = f"{r.label} went to {old} and then to {new}, although the same shards were listed and dead"
             require(old == new, why, *r.shown(earlier))

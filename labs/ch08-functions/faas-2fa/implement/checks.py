@@ -6,7 +6,7 @@ import re
 import time
 from functools import partial
 
-from contract import pause, stop_users, user
+from contract import pause, stage, stop_users, user
 from rules import RECOVERY, VALID, phones
 from tester import WARM_UP_LIMIT, Call, call, expect, redis, require, rng, rule, serve, step, together, until, warm
 
@@ -255,6 +255,10 @@ def mistype(login: Login, choices: random.Random) -> None:
     for typed in choices.sample(wrong, choices.choice([1, 1, 2, len(wrong)])):
         login.attempt(typed)
     Login(choices.choice([login.user.upper(), login.user[1:]])).attempt(code)
+    # These give the same text if the name and the code are joined, with a separator or without.
+    Login(login.user[:-1]).attempt(login.user[-1] + code)
+    if parts := re.fullmatch(r"(.+)(\W)(\w+)", login.user):
+        Login(parts[1]).attempt(parts[3] + parts[2] + code)
 
 
 @user(5)
@@ -283,6 +287,19 @@ def visitor(_: int, choices: random.Random) -> None:
         if choices.random() < 0.5:
             login.attempt(login.code)
     finished.extend(logins)
+
+
+@user(2)
+def unlucky(_: int, choices: random.Random) -> None:
+    """Types the code just when Redis fails, and then once more."""
+    login = Login(f"unlucky-{next(numbers)}")
+    if not arrive(login, choices):
+        return
+    while pause(0.02) and not stage.throughout("functions->codes", time.time(), time.time()):
+        pass
+    for _ in range(2):
+        login.attempt(login.code)
+        pause(0.2)
 
 
 def come_back(login: Login, repeated: bool) -> None:

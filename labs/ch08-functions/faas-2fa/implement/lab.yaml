@@ -29,6 +29,7 @@ implement:
         - {inject: [kill, sms], lasts: 1s, new_address: true}
         - {inject: [request, functions->codes, --action, lose-response, --probability, 20%], lasts: 2s}
         - {inject: [request, functions->codes, --action, error, --probability, 20%], lasts: 2s}
+        - {inject: [request, functions->codes, --action, error], lasts: 1s}
         - {inject: [request, functions->codes, --action, pieces], lasts: 1s}
         - {inject: [delay, functions->codes, --delay, 30ms], lasts: 1500ms, then: [kill, functions], times: 3}
 

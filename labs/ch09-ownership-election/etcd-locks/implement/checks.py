@@ -231,6 +231,13 @@ def calm() -> None:
         look()
 
 
+@step
+def insist() -> None:
+    for name, path in [("a", "/release")] * 2 + [("b", "/acquire")] * 2:
+        call(name, "POST", path, timeout=10)
+        look()
+
+
 def lock_and_unlock() -> None:
     if os.environ.get("LOCK_SERVICE") == "etcd":
         lease = etcd("lease/grant", {"TTL": 2})["ID"]

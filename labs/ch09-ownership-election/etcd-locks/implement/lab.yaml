@@ -172,6 +172,11 @@ exercises:
         - &calm
           text: all rules hold, and afterwards each contender can use the lock (rule 7)
           command: {node: tester, run: [check, calm], timeout: 60s}
+        - text: requests that are repeated while etcd fails get true answers (rule 1)
+          steps:
+            - run: {node: tester, run: [check, acquire, a]}
+            - inject: [request, "[abc]->etcd", --action, error]
+          command: {node: tester, run: [check, insist], timeout: 60s}
     hints:
       - text: Go through your calls to etcd. What happens if this one fails, or arrives after your lease has expired?
 

@@ -59,7 +59,7 @@ class Tenure:
             return start
         faults = stage.faults_on(f"{self.name}->etcd", start - 1, end)
         renewals = [f for f in faults if "keepalive" in f.params.get("operation", "")]
-        risks = [f.began for f in faults if f.kind not in ("request", "delay") or f in renewals[1:]]
+        risks = [f.began for f in faults if f.kind != "delay" and "nth" not in f.params or f in renewals[1:]]
         stalls = [until - length for until, length in stage.waits if length > LEASE / 4 and until > start]
         return min([end, *risks, *stalls])
 
@@ -67,6 +67,14 @@ class Tenure:
         end = end_of(self.release) if self.release else stage.now
         deaths = stage.faults_on(self.name, self.grant.end, end, *DEADLY)
         return min([end, *(f.active for f in deaths if f.active > self.grant.start)])
+
+    def confirmed_release(self) -> Call | None:
+        """Returns the release that has ended with 200, also if the application had to repeat it."""
+        if not self.release:
+            return None
+        later = (made for made in stage.calls if made.to == self.name and made.start >= self.release.start)
+        releases = itertools.takewhile(lambda made: made.request == "POST /release", later)
+        return next((made for made in releases if made.ok and not made.open), None)
 
     def covers(self, made: Call) -> bool:
         return self.grant.end < made.start < self.possible_until()
@@ -135,8 +143,8 @@ def a_free_lock_is_granted() -> None:
 def a_release_frees_it() -> None:
     seen, tries = looks(), requests("/acquire")
     for t in tenures():
-        freed = t.release
-        if not freed or freed.open or not freed.ok or stage.faults_on(t.name, t.grant.start, freed.end, *DEADLY):
+        freed = t.confirmed_release()
+        if not freed or stage.faults_on(t.name, t.grant.start, freed.end, *DEADLY):
             continue
         index = bisect(seen, freed.end, key=lambda entry: entry[0].start)
         for look in (look for look, name in seen[index : index + 1] if name == t.name):

@@ -10,7 +10,7 @@ import uuid
 from dataclasses import dataclass
 from pathlib import Path
 
-from contract import pause, stage, stop_users, user
+from contract import any_name, pause, stage, stop_users, user
 from rules import ASK, LEASE, RECOVERY, added, films, finishing, lease_in, tokens
 from tester import (
     WARM_UP_LIMIT,
@@ -292,10 +292,12 @@ def new_tokens() -> None:
 
 @user()
 def customer(_: int, choices: random.Random) -> None:
-    """Orders items whose names contain each other, or differ only in case."""
+    """Orders items. Half of their names contain each other, or differ only in case."""
     for _ in range(choices.choice([1, 1, 1, 2, 5])):
         number, form = divmod(next(orders), 5)
         name = ["film-{}0", "film-{}-b", "Film-{}", "film-{}", "0{}"][form].format(2 * number + 1)
+        if number % 2:
+            name = any_name(choices, 5 * number + form)
         order(name, choices.choice(DATA) if choices.random() < 0.4 else f"{name}.mp4")
     pause(choices.uniform(0.2, 0.6))
 

@@ -9,7 +9,7 @@ import uuid
 from collections.abc import Sequence
 from pathlib import Path
 
-from contract import pause, stop_users, user
+from contract import any_name, pause, stop_users, user
 from outages import excused
 from rules import outages, parts_of, reports
 from tester import WARM_UP_LIMIT, Call, call, expect, require, rng, rule, serve, step, together, until, warm
@@ -248,6 +248,8 @@ def producers(_: int, choices: random.Random) -> None:
     """Creates a join and delivers its parts. Names contain each other or differ only in case; sums repeat."""
     number, form = divmod(next(numbers), 4)
     name = ["word-{}-1", "word-{}", "Word-{}", "0{}"][form].format(number)
+    if number % 2:
+        name = any_name(choices, 4 * number + form)
     parts = choices.sample(ODD_PARTS, choices.choice([1, 1, 2, 2, 3, 4, 10]))
     values = choices.choice([[0], [1000], [0, 9, 10], list(range(1001)), list(range(1001))])
     if choices.random() < 0.1:

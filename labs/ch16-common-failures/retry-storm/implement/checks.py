@@ -9,7 +9,7 @@ from statistics import mean
 
 from contract import pause, stage, stop_users, user
 from rules import EARNED, LIMITS, LONGEST, MAX_ATTEMPTS, MAX_BUDGET, RECOVERY, TIMEOUT, TURN, Visit, stock, visited
-from scripted import CLOSE, CLOSE_IN_BODY, FOLDER, HANG, HANG_IN_BODY, Answer, any_answer
+from scripted import CLOSE, CLOSE_IN_BODY, FOLDER, HANG, HANG_IN_BODY, TRICKLE, Answer, any_answer
 from tester import WARM_UP_LIMIT, call, expect, require, rng, rule, serve, step, together, until, warm
 
 CROWD = 24  # requests whose pauses are compared; the budget must pay for three retries of each
@@ -209,7 +209,7 @@ def customer(_: int, choices: random.Random) -> None:
     path = any_path(choices)
     for _ in range(3):
         count = choices.choice([1, 1, 2, 3, MAX_ATTEMPTS]) if choices.random() < 0.2 else 0
-        flaws = choices.choice([[], [CLOSE, CLOSE_IN_BODY], [HANG, HANG_IN_BODY]])
+        flaws = choices.choice([[], [CLOSE, CLOSE_IN_BODY], [HANG, HANG_IN_BODY, TRICKLE]])
         seen = play(path, [*failures(choices, count, *flaws), success(choices)], crowd=6)
         if not pause(choices.uniform(0.05, 0.3)) or not seen.clear:  # then an attempt can still be on its way
             return
@@ -243,10 +243,10 @@ def every_way() -> None:
     earn(MAX_BUDGET + 5)
     play(any_path(rng), failures(rng, 1))  # below its cap, the budget does not depend on the order of a crowd
     timeouts = [[hang, success(rng)] for hang in [HANG, HANG_IN_BODY, success(rng, 1.3 * TIMEOUT)] * 6]
-    play_together([*timeouts, [HANG], [HANG, HANG, HANG, success(rng, 0.7)]])
-    play_together([[*failures(rng, 3, CLOSE_IN_BODY), success(rng)] for _ in range(CROWD)])
+    play_together([*timeouts, [HANG, TRICKLE], [HANG, HANG, HANG, success(rng, 0.7)]])
+    play_together([[TRICKLE, success(rng)], *([*failures(rng, 3, CLOSE_IN_BODY), success(rng)] for _ in range(CROWD))])
     use_up()
-    for _ in range(2):  # many third pauses, to judge their distribution
+    for _ in range(4):  # many third pauses, to judge their distribution
         earn(80)
         play_together([[*failures(rng, rng.choice([3, 4])), success(rng)] for _ in range(26)])
     for _ in range(2):

@@ -178,7 +178,7 @@ def pauses_fit_their_limits() -> None:
         for name in f"before retry {p.number + 1}", "after " + cause[p.visit.attempts[p.number].answer.flaw]:
             groups.setdefault(name, []).append(p)
     for name, group in groups.items():
-        for share in 0.1, 0.3, 0.53, 0.77:
+        for share in 0.1, 0.3, 0.53, 0.77, 0.8, 0.85:
             short = [p for p in group if p.share < share]
             if no_accident(len(short), len(group), share):
                 why = f"{len(short)} of {len(group)} pauses {name} were shorter than {share:.0%} of their limit"

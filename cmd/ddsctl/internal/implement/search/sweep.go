@@ -112,6 +112,9 @@ func faultsAt(calls []Call, spec format.Sweep) (sparing, fatal []callFault) {
 func faultAt(call Call, kind sweep.Kind, entry format.CallFaults) Fault {
 	from, to, _ := strings.Cut(entry.Link, "->")
 	kind.Flags = slices.Concat(kind.Flags, entry.Flags)
+	if len(entry.Flags) > 0 {
+		kind.Phrase += " (" + strings.Join(entry.Flags, " ") + ")"
+	}
 	try := kind.At(from, to, call.Operation)
 	if !call.AtStart {
 		return Fault{Text: try.Situation(), Steps: try.AmidUsers(callTimeout), fatal: kind.Kills}

@@ -4,6 +4,7 @@ import contextlib
 import http.client
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 TIMEOUT = 1  # seconds
@@ -52,6 +53,8 @@ class Breaker:
 
 
 breaker = Breaker()
+# A connection's timeout starts again with each byte. With the call in another thread, the whole wait can be limited.
+callers = ThreadPoolExecutor(256)
 
 
 def pay(payment: bytes) -> tuple[int, bytes]:
@@ -61,7 +64,7 @@ def pay(payment: bytes) -> tuple[int, bytes]:
         return 503, b"the breaker is open"
     # There is no retry: a payment without a response may have been made.
     try:
-        status, body = call_payments(payment)
+        status, body = callers.submit(call_payments, payment).result(TIMEOUT)
     except TimeoutError:
         status, body = 504, b"payments did not respond in time"
     except (OSError, http.client.HTTPException):

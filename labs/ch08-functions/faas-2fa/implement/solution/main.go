@@ -101,6 +101,9 @@ func login(in input) (int, error) {
 }
 
 func verify(in input) (int, error) {
+	if len(in.Code) != 6 { // or the user "a" could type "b:123456", and get in with the code of the user "a:b"
+		return http.StatusUnauthorized, nil
+	}
 	reply, err := redis("GET", "code:"+in.User+":"+in.Code)
 	if reply != "" {
 		// Only one attempt can set this key. Deleting the code would not do: a repeated event would store it again.

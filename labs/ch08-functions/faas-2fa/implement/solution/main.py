@@ -49,6 +49,8 @@ def login(event_id: str, user: str) -> tuple[int, str]:
 
 
 def verify(user: str, code: str) -> tuple[int, str]:
+    if len(code) != 6:  # or the user "a" could type "b:123456", and get in with the code of the user "a:b"
+        return 401, "not a code"
     if not redis("GET", f"code:{user}:{code}"):
         return 401, "wrong or expired code"
     # Only one attempt can set this key. Deleting the code would not do: a repeated event would store it again.

@@ -49,8 +49,9 @@ func etcd(path string, request object) (result response, err error) {
 	return result, err
 }
 
-// lease is that of the lock that this contender believes it owns, or nil.
-var lease atomic.Pointer[string]
+// lease is that of the lock that this contender believes it owns, or nil. latest stays after a release, which may fail
+// and be repeated.
+var lease, latest atomic.Pointer[string]
 
 func acquire(w http.ResponseWriter, _ *http.Request) {
 	// The key belongs to a lease, so etcd deletes it if this contender stops renewing.
@@ -71,13 +72,15 @@ func acquire(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, "the lock is taken", http.StatusConflict)
 	default:
 		lease.Store(&granted.ID)
+		latest.Store(&granted.ID)
 		// etcd numbers all its changes, so the revision of this write is larger than that of every earlier owner.
 		_ = json.NewEncoder(w).Encode(object{"token": result.Header.Revision})
 	}
 }
 
 func release(w http.ResponseWriter, _ *http.Request) {
-	own := lease.Swap(nil)
+	lease.Store(nil)
+	own := latest.Load()
 	if own == nil {
 		return
 	}

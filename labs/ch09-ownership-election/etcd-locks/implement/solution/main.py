@@ -35,10 +35,11 @@ def etcd(path: str, request: object) -> Any:
 
 
 lease = ""  # of the lock that this contender believes it owns
+latest = ""  # of the lock that it has owned last; a release that has failed may be repeated
 
 
 def acquire() -> tuple[int, object]:
-    global lease
+    global lease, latest
     # The key belongs to a lease, so etcd deletes it if this contender stops renewing.
     new = etcd("lease/grant", {"TTL": 2})["ID"]
     put = {"key": KEY, "value": encode(NAME), "lease": new}
@@ -48,14 +49,14 @@ def acquire() -> tuple[int, object]:
     if not result.get("succeeded"):
         etcd("lease/revoke", {"ID": new})
         return 409, "the lock is taken"
-    lease = new
+    lease = latest = new
     # etcd numbers all its changes, so the revision of this write is larger than that of every earlier owner.
     return 200, {"token": int(result["header"]["revision"])}
 
 
 def release() -> tuple[int, object]:
     global lease
-    own, lease = lease, ""
+    own, lease = latest, ""
     # This deletes the key only if it is still ours. The key of a later owner belongs to another lease.
     if own:
         etcd("lease/revoke", {"ID": own})

@@ -5,6 +5,7 @@ import http.client
 import random
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 TIMEOUT = 1  # seconds
@@ -48,6 +49,8 @@ class Budget:
 
 
 budget = Budget()
+# A connection's timeout starts again with each byte. With the call in another thread, the whole wait can be limited.
+callers = ThreadPoolExecutor(512)
 
 
 def fetch(path: str) -> tuple[int, bytes]:
@@ -56,7 +59,7 @@ def fetch(path: str) -> tuple[int, bytes]:
     limit = FIRST_BACKOFF
     for attempt in range(1, MAX_ATTEMPTS + 1):
         try:
-            status, body = call_stock(path)
+            status, body = callers.submit(call_stock, path).result(TIMEOUT)
             if status < 500:  # a 404 would be the same the next time
                 return status, body
         except (OSError, http.client.HTTPException):

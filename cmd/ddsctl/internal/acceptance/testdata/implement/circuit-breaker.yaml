@@ -4,6 +4,7 @@ wrong:
     mistake: a call has no timeout
     replace:
       - {old: ', timeout=TIMEOUT)', new: ')'}
+      - {old: 'result(TIMEOUT)', new: 'result()'}
     says: payments hangs, and so does the shop
   - stage: open
     mistake: it counts all failures, not those in a row
@@ -38,3 +39,8 @@ wrong:
       - {old: 'HTTPConnection("payments",', new: 'HTTPConnection(ADDRESS,'}
       - {old: 'TIMEOUT = 1', new: "import socket\nADDRESS = socket.gethostbyname('payments')\nTIMEOUT = 1"}
     says: payments works, but a payment never reached it
+  - stage: every-call
+    mistake: the timeout applies to each read, and not to the whole response
+    replace:
+      - {old: 'result(TIMEOUT)', new: 'result()'}
+    says: the shop waited for .* s for its 504

@@ -49,7 +49,7 @@ wrong:
   - stage: at-once
     mistake: an owner that asks again forgets its lease
     replace:
-      - {old: '    new = etcd("lease/grant"', new: '    lease = new = etcd("lease/grant"'}
+      - {old: '    new = etcd("lease/grant"', new: '    lease = latest = new = etcd("lease/grant"'}
     says: has lost the lock after|got the lock while|etcd still names|did not take the lock
   - stage: at-once
     mistake: it looks up the address of etcd only once
@@ -57,3 +57,8 @@ wrong:
       - {old: 'HTTPConnection("etcd",', new: 'HTTPConnection(ETCD,'}
       - {old: 'NAME = socket', new: "ETCD = socket.gethostbyname('etcd')\nNAME = socket"}
     says: answered POST /\w+ with 502
+  - stage: every-call
+    mistake: a release that is repeated after a failure does nothing
+    replace:
+      - {old: 'own, lease = latest,', new: 'own, lease = lease,'}
+    says: has answered a release with 200, but etcd still names it

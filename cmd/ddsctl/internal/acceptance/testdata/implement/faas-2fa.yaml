@@ -47,3 +47,13 @@ wrong:
     replace:
       - {old: 'CODE_SECONDS = "120"', new: 'CODE_SECONDS = "45"'}
     says: no longer works when the keys in Redis are 55 s old
+  - stage: every-call
+    mistake: a typed code can contain the end of another user's name
+    replace:
+      - {old: 'if len(code) != 6:', new: 'if not code:'}
+    says: got in with the wrong code
+  - stage: at-once
+    mistake: a failure of Redis is reported as a wrong code
+    replace:
+      - {old: 'text = 502, str', new: 'text = 401 if self.path == "/verify" else 502, str'}
+    says: is unused, but does not work

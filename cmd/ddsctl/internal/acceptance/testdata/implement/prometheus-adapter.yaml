@@ -44,3 +44,8 @@ wrong:
       - {old: 'import re', new: "import functools\nimport re"}
       - {old: 'TIMEOUT = 1', new: "socket.getaddrinfo = functools.cache(socket.getaddrinfo)\nTIMEOUT = 1"}
     says: redis_up 0, although Redis is healthy
+  - stage: every-call
+    mistake: it takes a reply that breaks off for a whole one
+    replace:
+      - {old: 'if len(text) < size + 2:', new: 'if not text:'}
+    says: but during that scrape Redis had|closed without a response

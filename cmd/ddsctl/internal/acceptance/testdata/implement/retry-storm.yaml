@@ -36,3 +36,8 @@ wrong:
       - {old: 'HTTPConnection("stock",', new: 'HTTPConnection(ADDRESS,'}
       - {old: 'TIMEOUT = 1', new: "import socket\nADDRESS = socket.gethostbyname('stock')\nTIMEOUT = 1"}
     says: without asking stock for this path|no response within
+  - stage: every-call
+    mistake: the limit of the pause grows in equal steps
+    replace:
+      - {old: 'limit *= 2', new: 'limit += FIRST_BACKOFF'}
+    says: pauses before retry 3 were shorter than

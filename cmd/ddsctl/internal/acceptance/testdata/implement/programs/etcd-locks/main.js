@@ -10,6 +10,7 @@ const NAME = base64(os.hostname());
 
 // The lease under which this contender believes it owns the lock, or null.
 let held = null;
+let latest = null;
 
 async function etcd(path, request) {
   const response = await fetch(`http://etcd:2379/v3/${path}`, {
@@ -35,13 +36,13 @@ async function acquire() {
     await etcd("lease/revoke", { ID });
     return [409, {}];
   }
-  held = ID;
+  held = latest = ID;
   return [200, { token: Number(txn.header.revision) }];
 }
 
 // Revoking deletes only the key of our own lease, never that of a later owner.
 async function release() {
-  const ID = held;
+  const ID = latest;
   held = null;
   if (ID) await etcd("lease/revoke", { ID });
   return [200, {}];
