@@ -173,7 +173,12 @@ func (p *lessonPage) Status(text string) {
 	p.progress.Status(text)
 }
 
-func (p *lessonPage) Place(text string) { p.tell(func() { p.place = cell.Sanitize(text) }) }
+func (p *lessonPage) Place(text string) {
+	p.tell(func() {
+		p.place = cell.Sanitize(text)
+		p.onCall = false
+	})
+}
 
 func (p *lessonPage) Turn(number, steps int) {
 	p.flush()

@@ -73,21 +73,21 @@ func (m *courseMap) selectLab(line string) (s selection, advice string) {
 	return selection{s.activity, lab}, ""
 }
 
-// choose shows the map until the learner selects something or stops.
-func (c *course) choose(ctx context.Context) (selection, error) {
+// choose shows the map until the learner selects something or stops. Advice, if any, is its first line.
+func (c *course) choose(ctx context.Context, advice string) (selection, error) {
 	m, err := loadMap(ctx, c.store)
 	if err != nil {
 		return selection{}, err
 	}
 	var s selection
-	for advice := ""; s.lab == ""; {
+	for s.lab == "" {
 		c.turn()
 		if err := c.ws.Markdown(m.markdown(advice)); err != nil {
 			return s, err
 		}
 		line, err := c.ws.Ask(ctx, m.prompt())
 		if line = strings.ToLower(strings.TrimSpace(line)); err != nil || line == "q" {
-			c.farewell = "`ddsctl learn` continues here."
+			c.farewell = cmp.Or(c.farewell, "`ddsctl learn` continues here.")
 			return selection{}, nil // the learner has closed the input, or pressed Ctrl-C
 		}
 		s, advice = m.enter(line)
@@ -98,22 +98,40 @@ func (c *course) choose(ctx context.Context) (selection, error) {
 	return s, nil
 }
 
-// startFromMap returns the lab whose lesson the learner chooses. If they choose a program or an incident, it plays
-// that and returns "".
+// startFromMap returns the lab whose lesson the learner chooses, or "" if they stop. If they choose anything else, it
+// plays that and shows the map again.
 func (c *course) startFromMap(ctx context.Context) (string, error) {
-	s, err := c.choose(ctx)
-	if err != nil || s.activity == takeLesson {
-		return s.lab, err
+	for advice := ""; ctx.Err() == nil; {
+		s, err := c.choose(ctx, advice)
+		if err != nil || s.lab == "" {
+			return "", err
+		}
+		c.farewell = ""
+		if s.activity == takeLesson {
+			return s.lab, nil
+		}
+		if advice, err = c.practise(ctx, s); err != nil {
+			return "", err
+		}
+		if page := c.ws.Page; page != nil {
+			page.Clear("")
+			page.Place("")
+		}
 	}
+	return "", nil
+}
+
+// practise plays a selection other than a lesson. If that ends early without the learner's wish, it returns why.
+func (c *course) practise(ctx context.Context, s selection) (string, error) {
 	c.turn()
 	if s.activity == writeProgram {
 		return "", c.writeProgramOf(ctx, s.lab)
 	}
-	outcome, err := incident.Play(ctx, c.ws, incident.Options{Ref: s.lab})
+	outcome, err := incident.Play(ctx, c.ws, incident.Options{Ref: s.lab, Terminal: c.terminal})
 	if err == nil && (c.ws.Page != nil || outcome.Summary == "") { // scrolling text contains the summary already
 		c.farewell = cmp.Or(outcome.Summary, outcome.Left, "you have left the incident, and its fault is healed")
 	}
-	return "", err
+	return outcome.Left, err
 }
 
 func (c *course) writeProgramOf(ctx context.Context, lab string) error {
