@@ -13,6 +13,9 @@ import (
 const (
 	memoryLimit   = 256 << 20
 	compilerLimit = 1 << 30
+	// programShares is four times the usual claim to a processor. Time limits allow for the tester's waits, so a
+	// program that needs more processor time than the tester must not wait longer on a busy machine.
+	programShares = 4096
 	// compiler is the helper that puts the program into the volume. It is no node of the lab, and has no network.
 	compiler        = "compiler"
 	compilerService = "ddsctl-" + compiler
@@ -56,6 +59,7 @@ func withProgram(f Folder) func(*labs.Lab) {
 		for _, name := range lab.Format.Implement.Services {
 			s := confined(project.Services[name], memoryLimit)
 			s.Entrypoint, s.Command, s.Image, s.Build, s.CPUS = nil, nil, f.Language.image, nil, 1
+			s.CPUShares = programShares
 			if f.Language.image == "" {
 				s.Image = programImage(project.Name)
 				s.Build = &types.BuildConfig{Context: f.absolute, Dockerfile: f.Language.main}
