@@ -65,13 +65,15 @@ type ScheduledFault struct {
 	Times int `json:"times,omitempty" yaml:"times,omitempty" jsonschema:"minimum=1,maximum=20"`
 	// Then is a second fault, just before both are healed, such as a kill while the disk is slow.
 	Then []string `json:"then,omitempty" yaml:"then,omitempty"`
+	// During is a fault that begins a second earlier and ends a second later, such as an outage around a restart.
+	During []string `json:"during,omitempty" yaml:"during,omitempty"`
 	// NewAddress gives a killed or stopped node another IP address when it starts again.
 	NewAddress bool `json:"new_address,omitempty" yaml:"new_address,omitempty"`
 }
 
 // On returns the fault with a node in place of {node}.
 func (f ScheduledFault) On(node string) ScheduledFault {
-	for _, words := range []*[]string{&f.Inject, &f.Then} {
+	for _, words := range []*[]string{&f.Inject, &f.Then, &f.During} {
 		*words = slices.Clone(*words)
 		for i, word := range *words {
 			(*words)[i] = strings.ReplaceAll(word, nodePlaceholder, node)
@@ -113,12 +115,15 @@ func (c *check) search(l *Lab) {
 
 func (c *check) scheduledFault(at string, f ScheduledFault) {
 	c.duration(at+".lasts", f.Lasts, time.Millisecond, 10*time.Minute)
+	words := strings.Join(slices.Concat(f.Inject, f.Then, f.During), " ")
 	switch {
 	case len(f.Inject) < 2:
 		c.add(at+".inject", "a fault needs a kind and a target, such as [kill, redis-2]")
 	case f.NewAddress && f.Inject[0] != "kill" && f.Inject[0] != "stop":
 		c.add(at+".new_address", "only a node that was killed or stopped can get a new address")
-	case len(f.Nodes) == 0 && strings.Contains(strings.Join(slices.Concat(f.Inject, f.Then), " "), nodePlaceholder):
+	case f.During != nil && (f.Then != nil || f.NewAddress):
+		c.add(at+".during", "during cannot be combined with then or new_address")
+	case len(f.Nodes) == 0 && strings.Contains(words, nodePlaceholder):
 		c.add(at, "%s needs the key nodes", nodePlaceholder)
 	}
 }

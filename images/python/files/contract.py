@@ -5,10 +5,12 @@ stage, ddsctl reports faults and the program's calls to `check rules`. `check us
 """
 
 import bisect
+import contextlib
 import json
 import math
 import random
 import re
+import socket
 import string
 import threading
 import time
@@ -166,6 +168,14 @@ def any_name(choices: random.Random, number: int) -> str:
     letters = string.ascii_letters + 4 * "etaonsd"  # the frequent ones also end the names of files and fields
     start, end = ("".join(choices.choices(letters, k=choices.choice([1, 3, 12]))) for _ in range(2))
     return f"{start}{choices.choice(['', '-', '--'])}{number}{end}"
+
+
+def hang_up(to: str, path: str, times: int) -> None:
+    """Plays users who leave before the response. With more than can be open at a time, a leak shows afterwards."""
+    for _ in range(times):
+        with contextlib.suppress(OSError), socket.create_connection((to, 8080), timeout=0.2) as connection:
+            connection.sendall(f"GET {path} HTTP/1.1\r\nHost: {to}\r\n\r\n".encode())
+        time.sleep(0.03)
 
 
 def _act(action: Action, number: int, choices: random.Random) -> None:

@@ -131,6 +131,8 @@ def app_follows(seconds: float = CHANGE_LIMIT, since: str = "the key changed") -
     if made.body != puts[-1].body:
         file = read_file()
         why = f'{seconds} s after {since}, the file has "{title(file.body)}", but the app uses "{title(made.body)}"'
+        if title(file.body) == title(made.body):
+            why = f"{seconds} s after {since}, the app's configuration {describe(made, puts[-1].body)}"
         if file.body != puts[-1].body:
             why = f"{seconds} s after {since}, {FILE} {describe(file, puts[-1].body)}"
         fail(why, puts[-1], file, made)

@@ -6,7 +6,7 @@ import re
 import threading
 import time
 
-from contract import pause, stage, stop_users, user, users
+from contract import hang_up, pause, stage, stop_users, user, users
 from rules import (
     HITS,
     KEYS,
@@ -266,6 +266,7 @@ def calm() -> None:
     since = read().end
     until(3 * RECOVERY_LIMIT, lambda: stage.late(since, time.time(), RECOVERY_LIMIT + 0.5))
     stop_users()
+    hang_up("exporter", "/metrics", times=12)
     for db in range(16):
         fill(db)
         request(timeout=5)

@@ -24,7 +24,7 @@ implement:
     schedule:
       stage: at-once
       faults:
-        - {inject: [pause, redis], lasts: 8s}
+        - {inject: [pause, redis], lasts: 19s}
         - {inject: [kill, redis], lasts: 1s, new_address: true}
         - {inject: [cut, "exporter<->redis"], lasts: 3s}
         - {inject: [request, "exporter->redis", --action, pieces], lasts: 1s, then: [reset, "exporter->redis"]}

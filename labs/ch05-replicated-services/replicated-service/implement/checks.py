@@ -5,7 +5,7 @@ import random
 import time
 from collections import Counter
 
-from contract import DEADLY, pause, stage, stop_users, user
+from contract import DEADLY, hang_up, pause, stage, stop_users, user
 from rules import IMPATIENT, NOTICE, REPLICA, REPLICAS, SAMPLE, count_in, originals, ready_after
 from tester import WARM_UP_LIMIT, Call, Load, call, expect, fail, require, rng, rule, serve, step, together, until, warm
 
@@ -171,6 +171,7 @@ def calm() -> None:
     since = time.time()
     time.sleep(NOTICE)
     stop_users()
+    hang_up("balancer", "/1000000", times=70)
     time.sleep(stage.slack(since, time.time()))
     together(look_up, [*ODD_WORDS, *map(str, rng.sample(range(1_000_000), SAMPLE))], at_once=6)
     shares()

@@ -25,8 +25,8 @@ implement:
     schedule:
       stage: at-once
       faults: # Most spare dictionary-2, because a lookup may fail if no replica is ready.
-        - {inject: [pause, "{node}"], nodes: &replicas [dictionary-1, dictionary-2, dictionary-3], lasts: 9s}
-        - {inject: [pause, dictionary-1, dictionary-3], lasts: 3500ms}
+        - {inject: [pause, "{node}"], nodes: &replicas [dictionary-1, dictionary-2, dictionary-3], lasts: 6s}
+        - {inject: [pause, dictionary-1, dictionary-3], lasts: 21s}
         - {inject: [restart, "{node}", --grace, 5s], nodes: *replicas, times: 2}
         - {inject: [kill, "{node}"], nodes: &others [dictionary-1, dictionary-3], lasts: 1500ms, new_address: true}
         - {inject: [kill, dictionary-1, dictionary-2, dictionary-3], lasts: 1s}

@@ -6,7 +6,7 @@ import random
 import time
 from urllib.parse import quote, quote_plus
 
-from contract import pause, stage, stop_users, user
+from contract import hang_up, pause, stage, stop_users, user
 from rules import (
     DEADLINE,
     IMPATIENT,
@@ -187,6 +187,7 @@ def operator(number: int, _: random.Random) -> None:
 @step
 def calm() -> None:
     stop_users()
+    hang_up("root", "/search?q=farewell", times=34)
     together(load, SHARDS)
     time.sleep(DEADLINE)
     for query in ALL * 2:

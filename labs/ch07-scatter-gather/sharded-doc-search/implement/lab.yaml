@@ -33,6 +33,7 @@ implement:
         - {inject: [request, "root->leaf-*", --action, hold-response, --delay, 400ms], lasts: 4s}
         - {inject: [request, "root->{node}", --action, hold-response, --delay, 1300ms], nodes: *shards, lasts: 2s}
         - {inject: [request, "root->{node}", --action, pieces, --delay, 150ms], nodes: *shards, lasts: 2s}
+        - {inject: [request, "root->leaf-[14]", --action, error], lasts: 1s, during: [request, "root->leaf-[23]", --action, hold-response, --delay, 400ms]}
 
 services:
   root: {kind: program, role: root}

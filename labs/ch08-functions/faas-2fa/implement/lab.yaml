@@ -32,6 +32,7 @@ implement:
         - {inject: [request, functions->codes, --action, error], lasts: 1s}
         - {inject: [request, functions->codes, --action, pieces], lasts: 1s}
         - {inject: [delay, functions->codes, --delay, 30ms], lasts: 1500ms, then: [kill, functions], times: 3}
+        - {inject: [kill, functions], during: [request, functions->sms, --action, error]}
 
 services:
   functions: {kind: program, role: login}

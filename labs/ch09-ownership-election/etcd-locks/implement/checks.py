@@ -162,6 +162,12 @@ def straggling() -> bool:
     return any(1 < now - r.start < FREE_WITHIN and (r.open or r.seconds > 1) for r in requests("/release"))
 
 
+def overtaken() -> bool:
+    """Reports whether a slow acquisition has been overtaken, and may still succeed if the lock stays free."""
+    waiting = (a.start for a in requests("/acquire") if a.open and 0.1 < time.time() - a.start < 1)
+    return any(start < grant.end for start in waiting for grant in list(granted.values()))
+
+
 def keeps_working(grant: Call, seconds: float) -> bool:
     """Reports whether an owner goes on. It makes the call that a fault waits for, and stays to see the effect."""
     now, faults = time.time(), faults_on_calls(grant.end)
@@ -182,6 +188,8 @@ def application(number: int, choices: random.Random) -> None:
     # A new fault should hit a call that takes or frees the lock, and not one of the many that are in vain.
     while working and any(time.time() < f.active + 2.5 for f in faults_on_calls(time.time())):
         time.sleep(0.05)
+    while overtaken() and pause(0.05):
+        pass
     grant = post("/acquire")
     if grant.ok:
         working.add(name)

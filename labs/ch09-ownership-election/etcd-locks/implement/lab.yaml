@@ -22,6 +22,8 @@ implement:
         # The effect of these depends on what the others do meanwhile, so they get a second try.
         - {link: "[abc]->etcd", operation: POST /v3/kv/deleterange, kinds: [hold-request], hold: 3300ms}
         - {link: "[abc]->etcd", operation: POST /v3/lease/keepalive, kinds: [hold-request]}
+        # Too short for a timeout, but long enough for another contender's whole turn.
+        - {link: "[abc]->etcd", operation: POST /v3/kv/txn, kinds: [hold-request], hold: 700ms, times: 4}
     schedule:
       stage: at-once
       faults:

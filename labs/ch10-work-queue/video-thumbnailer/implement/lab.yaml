@@ -33,6 +33,7 @@ implement:
         - {inject: [kill, queue], lasts: 500ms}
         - {inject: [io, queue, --on, write, --delay, 300ms, --path, /data], lasts: 1s, then: [kill, queue]}
         - {inject: [io, queue, --on, write, --delay, 5s, --path, /data], lasts: 1500ms, then: [kill, queue]}
+        - {inject: [kill, queue], during: [kill, source]}
 
 services:
   queue: {kind: program, role: manager}

@@ -24,13 +24,14 @@ implement:
     schedule:
       stage: at-once
       faults:
-        - {inject: [request, barrier->reports, --action, error], lasts: 10s}
+        - {inject: [request, barrier->reports, --action, error], lasts: 17s}
         - {inject: [cut, barrier<->reports], lasts: 2s}
         - {inject: [kill, reports], lasts: 1s, new_address: true}
         - {inject: [io, barrier, --delay, 10ms, --path, /data], lasts: 2s}
         - {inject: [request, barrier->reports, --action, lose-response], lasts: 1s, then: [kill, barrier]}
         - {inject: [io, barrier, --on, write, --delay, 300ms, --path, /data], lasts: 1s, then: [kill, barrier]}
         - {inject: [io, barrier, --on, write, --delay, 5s, --path, /data], lasts: 1s, then: [kill, barrier]}
+        - {inject: [kill, barrier], during: [request, barrier->reports, --action, error]}
 
 services:
   barrier: {kind: program, role: barrier}

@@ -26,7 +26,8 @@ implement:
         - {inject: [isolate, stock], lasts: 3s, times: 2}
         - {inject: [kill, stock], lasts: 2s, times: 2, new_address: true}
         - {inject: [reset, "shop->stock"], lasts: 1s}
-        - {inject: [kill, shop], lasts: 500ms, times: 2}
+        - {inject: [kill, shop], lasts: 500ms}
+        - {inject: [kill, shop], during: [kill, stock]}
 
 services:
   shop: {kind: program, role: service}

@@ -103,6 +103,9 @@ func scheduled(entry format.ScheduledFault, program []string) (Fault, error) {
 		f.Steps = append(f.Steps, step.Step{Inject: entry.Then})
 		f.Text += ", then " + strings.Join(entry.Then, " ")
 	}
+	if entry.During != nil {
+		f = f.during(entry.During)
+	}
 	for _, s := range f.Steps {
 		if s.Inject == nil {
 			continue
@@ -119,6 +122,17 @@ func scheduled(entry format.ScheduledFault, program []string) (Fault, error) {
 		f.Text += ", and give it a new address"
 	}
 	return f, nil
+}
+
+// during returns the fault inside another one.
+func (f Fault) during(outer []string) Fault {
+	const inner, margin = "inner", time.Second
+	wait := step.Step{Wait: workload.Duration(margin)}
+	f.Steps[0].Name = inner
+	f.Steps = slices.Concat([]step.Step{{Inject: outer}, wait}, f.Steps, []step.Step{{Heal: inner}, wait})
+	f.Text += " during " + strings.Join(outer, " ")
+	f.lasts += 2 * margin
+	return f
 }
 
 // Restarts reports whether a fault ends the process of one of some nodes.

@@ -235,3 +235,26 @@ func TestFaultsThatDoNotHappenAreNotCounted(t *testing.T) {
 	_, err = sweepOf(t, &fakeLab{}, format.CallFaults{Link: "app->db", Kinds: []string{"eror"}})
 	require.ErrorContains(t, err, `"eror" is no fault for calls: use lose-response`)
 }
+
+func TestAProgramIsStartedAgainWhileItsNeighbourStillFails(t *testing.T) {
+	entry := format.ScheduledFault{Inject: []string{"kill", "shop"}, During: []string{"pause", "{node}"}}
+	f, err := scheduled(entry.On("stock"), []string{"shop"})
+	require.NoError(t, err)
+	require.Equal(t, "kill shop during pause stock", f.Text)
+	require.True(t, f.fatal)
+	require.ElementsMatch(t, []string{"shop", "stock"}, f.occupies)
+	var events []string
+	named := map[string][]string{}
+	for _, s := range f.Steps {
+		switch {
+		case s.Inject != nil:
+			named[s.Name] = s.Inject
+			events = append(events, s.Inject[0])
+		case s.Wait > 0:
+			events = append(events, "wait")
+		case s.Heal != "":
+			events = append(events, "heal "+named[s.Heal][0])
+		}
+	}
+	require.Equal(t, []string{"pause", "wait", "kill", "heal kill", "wait"}, events)
+}

@@ -62,3 +62,9 @@ wrong:
     replace:
       - {old: 'own, lease = latest,', new: 'own, lease = lease,'}
     says: has answered a release with 200, but etcd still names it
+  - stage: every-call
+    mistake: the token is read before the lock is taken
+    replace:
+      - {old: '    put = {', new: "    before = etcd('kv/range', {'key': KEY})\n    put = {"}
+      - {old: 'int(result["header"]', new: 'int(before["header"]'}
+    says: got the token \d+ after

@@ -38,3 +38,10 @@ wrong:
       - {old: 'HTTPConnection(replica,', new: 'HTTPConnection(ADDRESSES[replica],'}
       - {old: 'turns = ', new: "ADDRESSES = {name: socket.gethostbyname(name) for name in REPLICAS}\nturns = "}
     says: has answered none of the|answered 0|although dictionary-\d was ready
+  - stage: every-call
+    mistake: a user who hangs up keeps one of 64 places
+    replace:
+      - {old: 'turns = ', new: "places = threading.Semaphore(64)\nturns = "}
+      - {old: 'status, body = look_up', new: "places.acquire()\n        status, body = look_up"}
+      - {old: 'write(body)', new: "write(body)\n        places.release()"}
+    says: no response within
