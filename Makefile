@@ -34,7 +34,7 @@ endif
 
 # ENGINE=current runs any target on the current Docker, ENGINE=machine on the engine that `docker` uses.
 # The targets that play labs use the current Docker if this machine can run it.
-PLAYING = labs-test lessons-test guides-test patterns-test incidents-test explore-test calls-test
+PLAYING = labs-test lessons-test guides-test patterns-test briefs-test incidents-test explore-test calls-test
 ENGINE ?= $(if $(filter $(PLAYING),$(MAKECMDGOALS)),$(shell .ci/current-docker --default),machine)
 
 ifeq ($(filter current machine,$(ENGINE)),)
@@ -109,6 +109,13 @@ WITH_JAVA = $(WITHOUT_JAVA),java
 .PHONY: patterns-test
 patterns-test: setup ## try the starters, reference solutions and wrong solutions of `ddsctl implement` (PATTERNS=etcd-locks PASSES=1 for less)
 	DDSCTL_PATTERNS="$(PATTERNS)" DDSCTL_PASSES="$(PASSES)" DDSCTL_SEARCHES="$(SEARCHES)" DDSCTL_LANGUAGES="$(LANGUAGES)" go test ./cmd/ddsctl/internal/acceptance -run '^(TestPatterns|TestAProgramIsAssignedGradedAndRead)$$' -count=1 -timeout 300m -parallel 100 -v
+
+BRIEFS ?= $(patsubst labs/briefs/%/lab.yaml,%,$(wildcard labs/briefs/*/lab.yaml))
+
+.PHONY: briefs-test
+briefs-test: setup build ## try the reference designs and wrong designs of `ddsctl design`; 25 minutes (BRIEFS=shop for less)
+	for brief in $(BRIEFS); do bin/ddsctl lab test "labs/briefs/$$brief" || exit; done
+	DDSCTL_BRIEFS=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestABriefIs' -count=1 -v
 
 .PHONY: java-test
 java-test: setup ## build the JDK's image, which no other test needs, and solve a pattern of `ddsctl implement` in Java

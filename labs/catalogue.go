@@ -14,9 +14,9 @@ import (
 	"github.com/ddsctl/ddsctl/labs/nearest"
 )
 
-// The labs of the book: folders chNN-PATTERN/SLUG. Adding a lab is adding a folder.
+// The labs of the book: folders chNN-PATTERN/SLUG, and briefs/NAME. Adding a lab is adding a folder.
 //
-//go:embed ch*
+//go:embed ch* briefs
 var embedded embed.FS
 
 // Entry is one lab of the catalogue, with the data for lists.
@@ -78,6 +78,9 @@ func foldersOf(fsys fs.FS) ([]string, error) {
 
 // find returns the folder of a lab in the catalogue.
 func find(slug string) (string, error) {
+	if slices.Contains(Briefs(), slug) {
+		return path.Join(briefsFolder, strings.TrimPrefix(slug, BriefPrefix)), nil
+	}
 	folders, err := foldersOf(embedded)
 	if err != nil {
 		return "", err

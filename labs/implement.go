@@ -65,7 +65,7 @@ func (l *Lab) Solution(name string) ([]byte, error) {
 
 // isSolution reports whether a file of the lab's folder belongs to a reference solution.
 func (l *Lab) isSolution(name string) bool {
-	if l.Format != nil && l.Format.Implement != nil {
+	if l.IsBrief() || l.Format != nil && l.Format.Implement != nil {
 		name = path.Join(implementFolder, name)
 	}
 	return strings.HasPrefix(strings.ToLower(name), implementFolder+"/"+solutionFolder+"/")
@@ -75,6 +75,9 @@ func (l *Lab) isSolution(name string) bool {
 func slugOf(folder string) string {
 	if path.Base(folder) == implementFolder {
 		return implementPrefix + path.Base(path.Dir(folder))
+	}
+	if path.Dir(folder) == briefsFolder {
+		return BriefPrefix + path.Base(folder)
 	}
 	return path.Base(folder)
 }

@@ -130,6 +130,8 @@ func (l *Lab) checkReadable(name string) error {
 		return fmt.Errorf("%s contains the hints of the exercises: `ddsctl lab show %s -o json` shows the rest", name, l.Slug)
 	case isFile(l.files, name, incidentsFile):
 		return hint.Wrap(fmt.Errorf("%s contains the causes of the lab's incidents", name), "`ddsctl incident %s` poses one", l.Slug)
+	case l.isSolution(name) && l.IsBrief():
+		return fmt.Errorf("%s is a reference design: `ddsctl design` shows it after you have passed all rounds", name)
 	case l.isSolution(name):
 		return hint.Wrap(fmt.Errorf("%s is a reference solution", name), "`ddsctl implement LAB --solution` prints it after you have passed all stages")
 	case isFile(l.files, name, l.answers):

@@ -28,7 +28,7 @@ func (l *linter) guide() {
 	if warning != "" {
 		l.warn(GuideFile, "%s", warning)
 	}
-	if l.lab != nil && l.lab.Implement != nil { // its guide is the contract
+	if l.lab != nil && (l.lab.Implement != nil || l.lab.Design != nil) { // its guide is the contract or the brief
 		return
 	}
 	headings := map[string]bool{}

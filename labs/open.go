@@ -174,6 +174,9 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 			return nil, hint.Wrap(err, "the names of services in %s must be those of the Compose file", FormatFile)
 		}
 	}
+	if lab.IsBrief() && lab.Contents != nil {
+		lab.addLibrary()
+	}
 	return lab, nil
 }
 

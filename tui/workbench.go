@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/ddsctl/ddsctl/internal/cell"
@@ -23,10 +24,13 @@ type WorkbenchScreen interface {
 
 // Workbench is the state of a learner's program.
 type Workbench struct {
+	// Title is the heading of the Stages. Default: stages.
+	Title  string
 	Stages []Stage
 	// Doing is the current activity, such as "compiling", or "".
 	Doing string
 	// Output returns the last lines that the program or its compiler has printed. It is called from another goroutine.
+	// If it is nil, the lab gets that room.
 	Output func() []string
 }
 
@@ -67,9 +71,19 @@ func (m *Model) drawWorkbench(r cell.Region, l *lesson) cell.Region {
 	if r.W >= minOutputBeside {
 		left, top, upper := max(guideWidth, r.W/2), len(w.Stages)+2, r.H*3/5
 		m.drawStages(r.Sub(0, 0, left, top), w)
+		if w.Output == nil {
+			upper = r.H
+		} else {
+			drawOutput(r.Sub(left+1, upper, r.W-left-1, r.H-upper), w.Output())
+		}
 		drawLab(r.Sub(left+1, 0, r.W-left-1, upper))
-		drawOutput(r.Sub(left+1, upper, r.W-left-1, r.H-upper), w.Output())
 		return r.Sub(0, top, left, r.H-top)
+	}
+	if w.Output == nil {
+		top := max(r.H/2, 1)
+		m.drawStagesInRow(r.Sub(0, 0, r.W, 1), w)
+		drawLab(r.Sub(0, 1, r.W, top-1))
+		return r.Sub(0, top, r.W, r.H-top)
 	}
 	// A diagram ends with what went wrong. To show it whole, first the output gives way, and then the lab.
 	top, spare := max(len(w.Stages)+1, r.H/3), r.H-textFrame-l.text.DiagramEnd(r.W)
@@ -87,13 +101,13 @@ func (m *Model) drawWorkbench(r cell.Region, l *lesson) cell.Region {
 }
 
 func (m *Model) drawStages(r cell.Region, w *Workbench) {
-	rule(r, "stages", w.Doing, cell.Dim)
+	rule(r, cmp.Or(w.Title, "stages"), w.Doing, cell.Dim)
 	for i, s := range w.Stages {
 		m.drawStage(r.Sub(1, i+1, r.W-1, 1), w, s, fmt.Sprintf("%d %s", i+1, cell.Sanitize(s.Title)))
 	}
 }
 
-// drawStagesInRow draws the numbers of the stages, and the title of the current one.
+// drawStagesInRow draws the numbers of the stages, the title of the current one, and the activity.
 func (m *Model) drawStagesInRow(r cell.Region, w *Workbench) {
 	x := 1
 	for i, s := range w.Stages {
@@ -103,6 +117,7 @@ func (m *Model) drawStagesInRow(r cell.Region, w *Workbench) {
 		}
 		x += m.drawStage(r.Sub(x, 0, max(r.W-x, 0), 1), w, s, text) + 2
 	}
+	r.Text(x, 0, cell.Sanitize(w.Doing), cell.In(cell.Dim), max(r.W-x, 0))
 }
 
 // drawStage draws the mark of a stage and a text, and returns their width.

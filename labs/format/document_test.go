@@ -46,7 +46,9 @@ func TestTheExamplesOfTheDocumentAreLabs(t *testing.T) {
 func TestTheDocumentExplainsEveryKey(t *testing.T) {
 	programs, err := os.ReadFile("../../docs/implement.md") // its examples are no whole labs
 	require.NoError(t, err)
-	text := manual(t) + string(programs)
+	briefs, err := os.ReadFile("../../docs/design.md")
+	require.NoError(t, err)
+	text := manual(t) + string(programs) + string(briefs)
 	schematest.Walk(reflect.TypeFor[format.Lab](), func(typ reflect.Type) {
 		for i := range typ.NumField() {
 			key, _, _ := strings.Cut(typ.Field(i).Tag.Get("yaml"), ",")

@@ -56,6 +56,8 @@ type Lab struct {
 	Lesson []LessonStep `json:"lesson,omitempty" yaml:"lesson,omitempty"`
 	// Implement makes the lab one for `ddsctl implement`, in which the learner writes a service.
 	Implement *Implement `json:"implement,omitempty" yaml:"implement,omitempty"`
+	// Design makes the lab a brief for `ddsctl design`, in which the learner chooses the architecture.
+	Design *Design `json:"design,omitempty" yaml:"design,omitempty"`
 	// Answers is the file beside lab.yaml that contains the answers and explanations by the ID of the exercise, usually
 	// answers.yaml.
 	Answers string `json:"answers,omitempty" yaml:"answers,omitempty" jsonschema:"pattern=^[a-z0-9][a-z0-9._-]*$"`

@@ -55,6 +55,7 @@ func (l *Lab) CheckNames(services map[string]ComposeService) error {
 		}
 	}
 	c.implement(l.Implement, l.Workloads)
+	c.design(l.Design)
 	return c.problems.Err()
 }
 

@@ -37,6 +37,7 @@ func (l *Lab) validate() error {
 	c.exercises(l)
 	c.lesson(l)
 	c.implement(l)
+	c.design(l)
 	for _, name := range slices.Sorted(maps.Keys(l.Variants)) {
 		c.variant(strict.Join("variants", name), name, l.Variants[name])
 	}

@@ -182,6 +182,7 @@ func course(ctx context.Context, further map[string][]format.Exercise) (board.Co
 	for _, e := range entries {
 		slugs = append(slugs, e.Slug)
 	}
+	slugs = append(slugs, labs.Briefs()...)
 	for i := 0; i < len(slugs); i++ {
 		lab, err := labs.Open(ctx, slugs[i], labs.Options{})
 		if err != nil {

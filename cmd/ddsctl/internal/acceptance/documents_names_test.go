@@ -27,6 +27,9 @@ func readLabNames(t *testing.T) labNames {
 	t.Helper()
 	entries, err := labs.Catalogue()
 	require.NoError(t, err)
+	for _, slug := range labs.Briefs() {
+		entries = append(entries, labs.Entry{Slug: slug})
+	}
 	all := labNames{}
 	for _, e := range append(entries, labs.Entry{Slug: exampleProject}) {
 		lab, err := labs.Open(t.Context(), e.Slug, labs.Options{Inspect: true})

@@ -116,6 +116,9 @@ func Catalogue() ([]labs.Entry, error) {
 	entries, err := labs.Catalogue()
 	for _, o := range Offered() {
 		text, _ := userfile.ReadRegular(filepath.Join(folder(o), labs.FormatFile), userfile.Text) // opening the lab reports errors
+		if isBrief(text) {                                                                        // it has no lesson
+			continue
+		}
 		head, _ := format.ReadHeader(text)
 		e := labs.Entry{Slug: o.Lab, Title: head.Title, Pattern: head.Pattern, Summary: head.Summary, Path: folder(o), ClassVersion: o.Version}
 		e.Chapter, e.SecondEdition = format.Chapters(head.Edition, head.Chapter)
@@ -143,4 +146,22 @@ func Implementable(ctx context.Context) ([]labs.Entry, error) {
 		lab, err := labs.Open(ctx, e.Path, labs.Options{Inspect: true})
 		return err != nil || lab.Implementation() == ""
 	}), err
+}
+
+// Briefs returns the slugs of the briefs of the catalogue and of the class.
+func Briefs() []string {
+	slugs := labs.Briefs()
+	for _, o := range Offered() {
+		text, _ := userfile.ReadRegular(filepath.Join(folder(o), labs.FormatFile), userfile.Text) // then it is no brief
+		slugs = slices.DeleteFunc(slugs, func(slug string) bool { return slug == o.Lab })
+		if isBrief(text) {
+			slugs = append(slugs, o.Lab)
+		}
+	}
+	return slugs
+}
+
+func isBrief(labFile []byte) bool {
+	lab, err := format.Decode(labs.FormatFile, labFile)
+	return err == nil && lab.Design != nil
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/attach"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/class"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/dash"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/design"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/doctor"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/exercise"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/explore"
@@ -31,7 +32,7 @@ everything live in the terminal.`
 
 // usesClassLabs matches the commands that first fetch new labs from the student's class.
 var usesClassLabs = regexp.MustCompile(
-	`^ddsctl (learn|implement|incident( list)?|exercise \w+|lab (up|init|list|show)|class assignments)$`)
+	`^ddsctl (learn|implement|design|incident( list)?|exercise \w+|lab (up|init|list|show)|class assignments)$`)
 
 // Root returns the tree of commands.
 func Root(ws *workspace.Workspace) *cobra.Command {
@@ -61,7 +62,8 @@ func Root(ws *workspace.Workspace) *cobra.Command {
 
 	screen := dash.LessonScreen(ws, execute)
 	root.AddCommand(
-		learn.NewCommand(ws, screen), implement.NewCommand(ws, screen), incident.NewCommand(ws, screen),
+		learn.NewCommand(ws, screen), implement.NewCommand(ws, screen), design.NewCommand(ws, screen),
+		incident.NewCommand(ws, screen),
 		exercise.NewCommand(ws), lab.NewCommand(ws), dash.NewCommand(ws, execute), tap.NewCommand(ws),
 		fault.NewCommand(ws), traffic.NewCommand(ws), attach.NewCommand(ws), attach.NewDetachCommand(ws),
 		scenario.NewCommand(ws), explore.NewCommand(ws), class.NewCommand(ws.Console), node.NewCommand(ws.Console),

@@ -9,7 +9,7 @@ type topic struct {
 // commandTopics groups the subcommands of a command by who uses them.
 var commandTopics = map[string][]topic{
 	"ddsctl": {
-		{"For learners", "learn implement incident exercise"},
+		{"For learners", "learn implement design incident exercise"},
 		{"For anyone who runs a lab", "lab dash tap fault traffic"},
 		{"For engineers with a system of their own", "attach detach scenario explore"},
 		{"For instructors and their students", "class"},

@@ -21,6 +21,7 @@ const welcomeText = rootLong + `
 You can also:
 
   ddsctl implement              write a pattern yourself, and test it
+  ddsctl design                 design a system within a budget
   ddsctl incident               be on call, and find a hidden fault
   ddsctl lab up sharded-redis   start a lab without its lesson
   ddsctl attach                 watch and break your own Compose project

@@ -3,32 +3,24 @@ package implement
 import (
 	"archive/tar"
 	"bytes"
-	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
-	"strings"
-	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workbench"
 	"github.com/ddsctl/ddsctl/internal/hint"
-	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/internal/userfile"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
 const (
 	contractFile = "CONTRACT.md"
-	// maxEntries limits the files and folders of a program, so that a wrong folder, such as the home folder, is noticed.
-	maxEntries = 2000
 	// maxSource limits the size of all source files together, in bytes.
 	maxSource = 8 << 20
-	// pollInterval is the time between two looks at the folder.
-	pollInterval = 40 * time.Millisecond
 )
 
 // generated are folders that tools fill, in any language.
@@ -99,59 +91,24 @@ func (f Folder) isGenerated(dir string) bool {
 	return slices.Contains(generated, base) || slices.Contains(f.Language.generated, base) || f.isEnvironment(dir)
 }
 
-// tally adds up an amount for each entry of the folder, with all that is below it.
-type tally map[string]int64
-
-func (t tally) add(name string, amount int64) {
-	top, _, _ := strings.Cut(name, "/")
-	t[top] += amount
+// files returns the files of the program.
+func (f Folder) files() workbench.Files {
+	return workbench.Files{Dir: f.Dir, Absolute: f.absolute, Main: f.Language.main, Page: contractFile,
+		Patterns: f.Language.sources, Generated: f.isGenerated}
 }
 
-// largest returns the entry with the largest amount.
-func (t tally) largest() string {
-	return slices.MaxFunc(slices.Sorted(maps.Keys(t)), func(a, b string) int { return cmp.Compare(t[a], t[b]) })
-}
-
-// walk visits the files of the program. It leaves out hidden files, the backups of editors, and links, which could lead
-// out of the folder.
-func (f Folder) walk(visit func(name string, info fs.FileInfo) error) error {
-	entries, counts := 0, tally{}
-	return fs.WalkDir(os.DirFS(f.absolute), ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || name == "." {
-			return err
-		}
-		counts.add(name, 1)
-		if entries++; entries > maxEntries {
-			return fmt.Errorf("%s has more than %d files, most of them in %q: give your program a folder of its own",
-				f.Dir, maxEntries, counts.largest())
-		}
-		base := entry.Name()
-		hidden := strings.HasPrefix(base, ".") || strings.HasPrefix(base, "#") || strings.HasSuffix(base, "~")
-		if entry.IsDir() && (hidden || f.isGenerated(name)) {
-			return fs.SkipDir
-		}
-		matches := func(pattern string) bool { ok, _ := path.Match(pattern, base); return ok }
-		if hidden || !entry.Type().IsRegular() || f.Language.sources != nil && !slices.ContainsFunc(f.Language.sources, matches) {
-			return nil
-		}
-		info, err := entry.Info()
-		if err != nil {
-			return err
-		}
-		return visit(name, info)
-	})
-}
+func (f Folder) source() []exercise.SourceFile { return f.files().Source() }
 
 // archive returns the source files as a tar archive.
 func (f Folder) archive() (*bytes.Buffer, error) {
 	var out bytes.Buffer
 	w, hasMain := tar.NewWriter(&out), false
-	sizes := tally{}
-	err := f.walk(func(name string, info fs.FileInfo) error {
-		sizes.add(name, info.Size())
+	sizes := workbench.Tally{}
+	err := f.files().Walk(func(name string, info fs.FileInfo) error {
+		sizes.Add(name, info.Size())
 		if int64(out.Len())+info.Size() > maxSource {
 			return fmt.Errorf("the source files in %s are larger than %d MB: move the largest part, %q, elsewhere",
-				f.Dir, maxSource>>20, sizes.largest())
+				f.Dir, maxSource>>20, sizes.Largest())
 		}
 		content, err := userfile.ReadIn(os.DirFS(f.absolute), name, userfile.Data)
 		if err != nil {
@@ -168,30 +125,4 @@ func (f Folder) archive() (*bytes.Buffer, error) {
 		err = fmt.Errorf("%s is missing, or is not a regular file", f.Main())
 	}
 	return &out, errors.Join(err, w.Close())
-}
-
-// version returns a text that changes whenever a file of the program is saved, added or removed.
-func (f Folder) version() string {
-	var b strings.Builder
-	err := f.walk(func(name string, info fs.FileInfo) error {
-		fmt.Fprintln(&b, name, info.Size(), info.ModTime().UnixNano())
-		return nil
-	})
-	return fmt.Sprint(b.String(), err)
-}
-
-// watch sends to saved after each change since a version, until ctx ends. It waits until the folder is the same twice,
-// because editors save in several steps.
-func (f Folder) watch(ctx context.Context, reported string, saved chan<- struct{}) {
-	for last := reported; stoppable.Sleep(ctx, pollInterval) == nil; {
-		now := f.version()
-		if now == last && now != reported {
-			reported = now
-			select {
-			case saved <- struct{}{}:
-			default: // an earlier change is still waiting
-			}
-		}
-		last = now
-	}
 }

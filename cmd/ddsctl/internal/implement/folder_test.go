@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workbench"
 	"github.com/ddsctl/ddsctl/internal/ostest"
 )
 
@@ -54,7 +55,7 @@ func TestAPackageMayBeCalledTarget(t *testing.T) {
 
 func TestAProgramThatIsTooLargeNamesItsLargestPart(t *testing.T) {
 	f := folderWith(t, "main.py", "libs/a.py")
-	require.NoError(t, create(filepath.Join(f.Dir, "libs", "b.py"), make([]byte, maxSource)))
+	require.NoError(t, workbench.Create(filepath.Join(f.Dir, "libs", "b.py"), make([]byte, maxSource)))
 	_, err := f.archive()
 	require.ErrorContains(t, err, `the largest part, "libs"`)
 }
@@ -74,19 +75,19 @@ func TestOnlyRegularSourceFilesLeaveTheFolder(t *testing.T) {
 
 func TestOnlyAChangeOfTheProgramIsASave(t *testing.T) {
 	f := folderWith(t, "main.py")
-	before := f.version()
+	before := f.files().Version()
 	for _, name := range []string{"junit.xml", ".main.py.swp", "main.py~", contractFile} {
-		require.NoError(t, create(filepath.Join(f.Dir, name), nil))
+		require.NoError(t, workbench.Create(filepath.Join(f.Dir, name), nil))
 	}
-	require.Equal(t, before, f.version())
+	require.Equal(t, before, f.files().Version())
 
 	ctx, stop := context.WithCancel(t.Context())
 	var watching sync.WaitGroup
 	defer watching.Wait()
 	defer stop()
 	saved := make(chan struct{}, 1)
-	watching.Go(func() { f.watch(ctx, before, saved) })
-	require.NoError(t, create(f.Main()+".new", []byte("as many editors save")))
+	watching.Go(func() { f.files().Watch(ctx, before, saved) })
+	require.NoError(t, workbench.Create(f.Main()+".new", []byte("as many editors save")))
 	require.NoError(t, os.Rename(f.Main()+".new", f.Main()))
 	select {
 	case <-saved:

@@ -9,13 +9,12 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/score"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workbench"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/quote"
@@ -80,18 +79,7 @@ type Options struct {
 
 // StageNumber returns the number of the stage that has a number or an ID, or 0 for "".
 func (p *Pattern) StageNumber(name string) (int, error) {
-	var ids []string
-	for i, stage := range p.Stages() {
-		if name == stage.ID || name == strconv.Itoa(i+1) {
-			return i + 1, nil
-		}
-		ids = append(ids, stage.ID)
-	}
-	if name == "" {
-		return 0, nil
-	}
-	return 0, exit.Usagef("%s has no stage %q: use a number from 1 to %d, or one of %s",
-		p.Name, name, len(ids), strings.Join(ids, ", "))
+	return workbench.Number(p.Stages(), name, p.Name+" has no stage")
 }
 
 // Stages returns the stages in their order.

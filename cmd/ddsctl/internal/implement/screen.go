@@ -2,12 +2,11 @@ package implement
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workbench"
 	"github.com/ddsctl/ddsctl/internal/sequence"
-	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui"
 )
@@ -100,20 +99,6 @@ func (v screenView) passed(ctx context.Context, doing func(string)) error {
 	return v.page.Markdown(strings.Join(next, " "))
 }
 
-func (v screenView) listen(ctx context.Context, lines chan<- string) {
-	for {
-		line, err := v.page.Ask(ctx, fmt.Sprintf(prompt, len(v.pattern.Stages())))
-		if err != nil {
-			return
-		}
-		select {
-		case lines <- line:
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
 func (v screenView) answer(ctx context.Context, line string, stage int) {
 	var text string
 	var err error
@@ -121,7 +106,7 @@ func (v screenView) answer(ctx context.Context, line string, stage int) {
 	case "c", "contract":
 		text = v.pattern.Contract()
 	case "h", "hint":
-		text, err = v.hint(ctx, stage)
+		text, err = workbench.Hint(ctx, v.con, v.pattern.sheet, v.pattern.Stages()[stage])
 	case "o", "output":
 		text = "    " + strings.Join(v.output.last(), "\n    ")
 	case "r", "request":
@@ -136,30 +121,6 @@ func (v screenView) answer(ctx context.Context, line string, stage int) {
 		return
 	}
 	_ = v.page.Markdown(text)
-}
-
-// hint takes the next hint of a stage, and returns it together with the earlier ones.
-func (v screenView) hint(ctx context.Context, stage int) (string, error) {
-	p, s := v.pattern, v.pattern.Stages()[stage]
-	taken, _, err := p.sheet.Hint(s)
-	if errors.Is(err, progress.ErrNoHint) {
-		taken, err = len(s.Hints), nil
-	}
-	if err != nil {
-		return "", err
-	}
-	defer p.sheet.Submit(ctx, v.con, false)
-	var b strings.Builder
-	for i, h := range s.Hints[:taken] {
-		fmt.Fprintf(&b, "**Hint %d.** %s\n\n", i+1, h.Text)
-	}
-	switch {
-	case taken == len(s.Hints):
-		b.WriteString("*This stage has no more hints.*")
-	case s.Hints[taken].Cost > 0:
-		fmt.Fprintf(&b, "*The next hint costs %d of its %d points.*", s.Hints[taken].Cost, s.Worth())
-	}
-	return b.String(), nil
 }
 
 // references returns both reference solutions in Markdown, that in the learner's language first.

@@ -3,7 +3,6 @@ package implement
 import (
 	"bytes"
 	"embed"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -11,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workbench"
 	"github.com/ddsctl/ddsctl/internal/hint"
 )
 
@@ -56,7 +56,7 @@ func StartFolder(p *Pattern, dir string, language Language) (Folder, error) {
 	}
 	if found {
 		// The folder may be read-only, and the screen shows the contract too.
-		_ = create(filepath.Join(dir, contractFile), []byte(p.Contract()))
+		_ = workbench.Create(filepath.Join(dir, contractFile), []byte(p.Contract()))
 		return f, nil
 	}
 	files, err := p.Starter(f.Language)
@@ -67,7 +67,7 @@ func StartFolder(p *Pattern, dir string, language Language) (Folder, error) {
 	err = os.MkdirAll(dir, 0o755)
 	for name, content := range files {
 		if err == nil {
-			err = create(filepath.Join(dir, name), content)
+			err = workbench.Create(filepath.Join(dir, name), content)
 		}
 	}
 	if err != nil {
@@ -75,20 +75,4 @@ func StartFolder(p *Pattern, dir string, language Language) (Folder, error) {
 	}
 	f.New = true
 	return f, nil
-}
-
-// create writes a file unless it exists. If that fails, it leaves no part of it.
-func create(name string, content []byte) error {
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
-	if errors.Is(err, fs.ErrExist) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	_, err = file.Write(content)
-	if err = errors.Join(err, file.Close()); err != nil {
-		_ = os.Remove(name)
-	}
-	return err
 }

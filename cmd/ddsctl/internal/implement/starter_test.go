@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workbench"
 	"github.com/ddsctl/ddsctl/labs"
 )
 
@@ -69,12 +70,12 @@ func TestEveryStarterInJavaCompiles(t *testing.T) {
 		require.NoError(t, os.Mkdir(filepath.Join(dir, fmt.Sprint(i)), 0o700))
 		for name, text := range files { // with a package for each, one call compiles all
 			file := filepath.Join(dir, fmt.Sprint(i), name)
-			require.NoError(t, create(file, fmt.Appendf(nil, "package p%d; %s", i, text)))
+			require.NoError(t, workbench.Create(file, fmt.Appendf(nil, "package p%d; %s", i, text)))
 			list = fmt.Appendf(list, "%q\n", filepath.ToSlash(file))
 		}
 	}
 	sources := filepath.Join(dir, "sources")
-	require.NoError(t, create(sources, list))
+	require.NoError(t, workbench.Create(sources, list))
 	runTool(t, "javac", "-J-XX:TieredStopAtLevel=1", "-Werror", "-d", dir, "@"+sources)
 }
 
@@ -89,7 +90,7 @@ func TestEveryStarterInJavaScriptIsValidAndFindsItsFiles(t *testing.T) {
 	for _, files := range starters(t, JavaScript) {
 		dir := t.TempDir()
 		for _, name := range slices.Sorted(maps.Keys(files)) {
-			require.NoError(t, create(filepath.Join(dir, name), files[name]))
+			require.NoError(t, workbench.Create(filepath.Join(dir, name), files[name]))
 			args = append(args, filepath.Join(dir, name))
 		}
 	}

@@ -2,7 +2,7 @@ package implement
 
 import (
 	"context"
-	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,10 +10,10 @@ import (
 	"sync/atomic"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workbench"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/quote"
 	"github.com/ddsctl/ddsctl/internal/sequence"
-	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui"
 )
@@ -30,8 +30,6 @@ type view interface {
 	passed(ctx context.Context, doing func(string)) error
 	// draw shows the calls that a request of the learner has caused.
 	draw(d sequence.Diagram)
-	// listen sends the lines that the learner enters, until ctx ends.
-	listen(ctx context.Context, lines chan<- string)
 	// answer reacts to a line that asks for a text.
 	answer(ctx context.Context, line string, stage int)
 }
@@ -46,9 +44,6 @@ type session struct {
 	current int
 	allPass atomic.Bool // this version of the program has passed all stages
 }
-
-// work is what a session does until it has finished, or the learner saves or enters something else.
-type work func(context.Context) error
 
 // Watch tests the program now and after each save, until ctx ends or the learner quits. If ws prints to a page of the
 // dashboard, it uses the whole page.
@@ -81,7 +76,11 @@ func (t *tester) watch(ctx context.Context, v view) error {
 	if err := s.resume(); err != nil {
 		return err
 	}
-	return s.loop(ctx)
+	loop := workbench.Loop{Console: t.con, Files: t.folder.files(), Check: s.advance, React: s.react}
+	if screen, ok := v.(screenView); ok {
+		loop.Page, loop.Prompt = screen.page, fmt.Sprintf(prompt, len(s.stages))
+	}
+	return loop.Run(ctx)
 }
 
 // resume continues at the chosen stage, or else at the first one that the learner has not passed. A new starter has
@@ -102,55 +101,8 @@ func (s *session) resume() error {
 	return err
 }
 
-func (s *session) loop(ctx context.Context) error {
-	ctx, stop := context.WithCancel(ctx)
-	var others sync.WaitGroup
-	defer others.Wait()
-	defer stop()
-	saved, lines, version := make(chan struct{}, 1), make(chan string), s.folder.version()
-	others.Go(func() { s.folder.watch(ctx, version, saved) })
-	others.Go(func() { s.view.listen(ctx, lines) })
-	var err error
-	for next := work(s.advance); next != nil; {
-		next, err = s.round(ctx, next, saved, lines)
-	}
-	return err
-}
-
-// round does some work, and returns what the learner wants next. That is nil at the end.
-func (s *session) round(ctx context.Context, do work, saved <-chan struct{}, lines <-chan string) (work, error) {
-	running, interrupt := context.WithCancel(ctx)
-	ended := make(chan error, 1)
-	var working sync.WaitGroup
-	defer working.Wait()
-	defer interrupt()
-	working.Go(func() { ended <- do(running) })
-	for {
-		select {
-		case <-ctx.Done():
-			return nil, nil
-		case <-saved:
-			return s.advance, nil
-		case err := <-ended:
-			if errors.Is(err, engine.ErrUnreachable) {
-				return nil, err
-			}
-			if err != nil && ctx.Err() == nil { // the next round may work
-				s.con.Report(ctx, err)
-			}
-		case line := <-lines:
-			if word := strings.ToLower(strings.TrimSpace(line)); word == "q" || word == "quit" {
-				return nil, nil
-			}
-			if next := s.react(ctx, strings.TrimSpace(line)); next != nil {
-				return next, nil
-			}
-		}
-	}
-}
-
 // react returns the work that a line asks for. If it asks for none, react answers it and returns nil.
-func (s *session) react(ctx context.Context, line string) work {
+func (s *session) react(ctx context.Context, line string) workbench.Work {
 	word := strings.ToLower(line)
 	number, _ := strconv.Atoi(word) // 0 is no stage
 	switch {
@@ -232,10 +184,9 @@ func (s *session) doing(text string) {
 // plainView prints scrolling text.
 type plainView struct{ *tester }
 
-func (plainView) update([]tui.Stage, string)            {}
-func (plainView) draw(sequence.Diagram)                 {}
-func (plainView) listen(context.Context, chan<- string) {}
-func (plainView) answer(context.Context, string, int)   {}
+func (plainView) update([]tui.Stage, string)          {}
+func (plainView) draw(sequence.Diagram)               {}
+func (plainView) answer(context.Context, string, int) {}
 
 func (v plainView) begin(stage int) {
 	if v.pattern.Searches(v.pattern.Stages()[stage]) {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
@@ -22,6 +23,10 @@ func Attempt(ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exe
 func attempt(
 	ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample,
 ) (exercise.Result, error) {
+	if l.Format.Design != nil {
+		return exercise.Result{}, hint.Wrap(fmt.Errorf("%s is a round of a brief, which needs a design", ex.ID),
+			"`ddsctl design %s DIR` runs it", quote.Path(classlabs.Ref(l.Lab)))
+	}
 	if l.Format.Implement != nil {
 		return exercise.Result{}, hint.Wrap(fmt.Errorf("%s is a stage of a program, which has to be started for it", ex.ID),
 			"`ddsctl implement %s DIR` runs it", quote.Path(l.Implementation()))

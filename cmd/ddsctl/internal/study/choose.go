@@ -19,6 +19,7 @@ const (
 	takeLesson    activity = ""
 	writeProgram  activity = "w"
 	solveIncident activity = "i"
+	designSystem  activity = "d"
 )
 
 // selection is what the learner has chosen on the map. Its lab is "" if they have chosen nothing.
@@ -30,6 +31,10 @@ type selection struct {
 // enter applies a typed line to the map. If the line is not valid on this screen, advice explains why.
 func (m *courseMap) enter(line string) (s selection, advice string) {
 	switch {
+	case m.showsBriefs:
+		return m.selectBrief(line)
+	case line == string(designSystem):
+		m.showsBriefs = true
 	case line == "" && m.nextLab() == "":
 		return s, "These lessons are finished. Type a number to choose from the list."
 	case line == "":
@@ -124,6 +129,9 @@ func (c *course) startFromMap(ctx context.Context) (string, error) {
 // practise plays a selection other than a lesson. If that ends early without the learner's wish, it returns why.
 func (c *course) practise(ctx context.Context, s selection) (string, error) {
 	c.turn()
+	if s.activity == designSystem {
+		return "", c.design(ctx, s.lab)
+	}
 	if s.activity == writeProgram {
 		return "", c.writeProgramOf(ctx, s.lab)
 	}

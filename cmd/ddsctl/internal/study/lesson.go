@@ -246,6 +246,13 @@ func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	briefs, err := loadBriefs(ctx, p)
+	if err != nil {
+		return "", err
+	}
+	if name := nextBrief(briefs); name != "" {
+		text += fmt.Sprintf("\nYou are ready to design a system yourself: `ddsctl design %s`.\n", name)
+	}
 	text += offer
 	if c.ws.Page != nil {
 		text += p.overview(next)

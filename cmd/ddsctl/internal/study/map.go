@@ -62,6 +62,8 @@ type courseMap struct {
 	edition       int
 	stages, cases map[string]tally // by lab
 	opened        *chapter
+	briefs        []brief
+	showsBriefs   bool
 }
 
 func loadMap(ctx context.Context, store progress.Store) (*courseMap, error) {
@@ -71,6 +73,9 @@ func loadMap(ctx context.Context, store progress.Store) (*courseMap, error) {
 	}
 	m := &courseMap{path: p, edition: Edition()}
 	if m.stages, err = passedStages(ctx); err != nil {
+		return nil, err
+	}
+	if m.briefs, err = loadBriefs(ctx, p); err != nil {
 		return nil, err
 	}
 	m.cases, err = solvedCases()
@@ -160,6 +165,12 @@ func (m *courseMap) markdown(advice string) string {
 	text := fmt.Sprintf("You have finished %d of the %d labs of **%s**.\n\n", lessons.done, lessons.of, name)
 	if advice != "" {
 		text = "**" + advice + "**\n\n"
+	} else if name := nextBrief(m.briefs); name != "" && !m.showsBriefs {
+		text = fmt.Sprintf("%d of %d labs are finished. **You are ready for the brief %s:** type `d`.\n\n",
+			lessons.done, lessons.of, name)
+	}
+	if m.showsBriefs {
+		return text + m.briefTable()
 	}
 	if m.showsChapters() {
 		return text + m.chapterTable()
@@ -230,6 +241,8 @@ func (m *courseMap) instructions() string {
 func (m *courseMap) prompt() string {
 	keys := "p: switch to the whole book"
 	switch {
+	case m.showsBriefs:
+		return "[a number: start a brief, b: back, q: stop] "
 	case m.opened != nil:
 		keys = "b: back to the chapters"
 	case m.showsChapters():
@@ -238,5 +251,5 @@ func (m *courseMap) prompt() string {
 	if m.nextLab() != "" {
 		keys = "Enter: continue, " + keys
 	}
-	return "[" + keys + ", q: stop] "
+	return "[" + keys + ", d: design, q: stop] "
 }

@@ -114,6 +114,9 @@ func TestLab(ctx context.Context, ws *workspace.Workspace, dir string, trusted b
 	if err == nil && program != nil {
 		err = t.stages(ctx, program)
 	}
+	if err == nil && t.lab.IsBrief() {
+		err = t.designs(ctx)
+	}
 	t.report.Lab = t.lab.Slug
 	t.report.Passed = !slices.ContainsFunc(t.report.Findings, func(f Finding) bool { return f.Verdict != expect.Holds })
 	return t.report, err
@@ -129,7 +132,7 @@ func (t *trial) open(ctx context.Context, dir string) (steps []lesson.Step, err 
 	if t.lab.IsOriginal() {
 		return nil, hint.Wrap(exit.Usagef("%s is a lab of the catalogue or of your class, not a folder", dir), "write ./%s for a folder; `ddsctl lab init --all %[1]s DIR` makes one", dir)
 	}
-	if t.lab.Format != nil && t.lab.Format.Implement != nil {
+	if t.lab.IsBrief() || t.lab.Format != nil && t.lab.Format.Implement != nil {
 		return nil, nil
 	}
 	if t.solutions, err = t.lab.ModelSolutions(); err != nil {

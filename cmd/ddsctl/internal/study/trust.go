@@ -41,6 +41,10 @@ func openLesson(ctx context.Context, ref string, trusted bool) (*labs.Lab, []les
 		return nil, nil, hint.Wrap(fmt.Errorf("%s has stages instead of a lesson", lab.Slug),
 			"run `ddsctl implement %s`", quote.Path(ref))
 	}
+	if lab.IsBrief() {
+		return nil, nil, hint.Wrap(fmt.Errorf("%s has rounds instead of a lesson", lab.Slug),
+			"run `ddsctl design %s`", quote.Path(ref))
+	}
 	steps := stepsOf(lab)
 	if !trusted && lesson.NeedsTrust(ctx, lab) {
 		for i, s := range steps {

@@ -28,6 +28,7 @@ type Request struct {
 	IfRunning Policy
 
 	NoWire        bool
+	NoClient      bool
 	NoWait        bool
 	DryRun        bool
 	ForceRecreate bool
@@ -228,7 +229,7 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 
 // helpers returns the options for ddsctl's own containers in the lab, and the workloads in them.
 func (r Request) helpers(lab *labs.Lab) (*helper.Options, []workload.Spec, error) {
-	options := &helper.Options{NoWire: r.NoWire, Own: r.Helpers}
+	options := &helper.Options{NoWire: r.NoWire, NoClient: r.NoClient, Own: r.Helpers}
 	if r.Source.NoTraffic {
 		return options, nil, nil
 	}

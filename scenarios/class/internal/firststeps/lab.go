@@ -33,6 +33,10 @@ func FirstLab(assignments []class.Assignment, offers []class.Offer, now time.Tim
 		lab.Command = "ddsctl implement " + name
 		return lab
 	}
+	if name, is := strings.CutPrefix(slug, "design-"); is && offerOf(offers, slug).Lab == "" {
+		lab.Command = "ddsctl design " + name
+		return lab
+	}
 	if name, is := strings.CutPrefix(slug, "incident-"); is && offerOf(offers, slug).Lab == "" {
 		lab.Command = "ddsctl incident " + name
 		if seed, is := strings.CutPrefix(exercise, "case-"); is {

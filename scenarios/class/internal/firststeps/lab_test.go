@@ -19,6 +19,7 @@ func TestEachKindOfWorkHasItsCommandAndTrustOnlyIfItNeedsIt(t *testing.T) {
 		"quiz":                          "learn quiz",
 		"guide":                         "learn guide --trust",
 		"mounts":                        "learn mounts --trust",
+		"design-shop/load":              "design shop",
 		"implement-etcd-locks":          "implement etcd-locks",
 		"incident-sharded-redis/case-2": "incident sharded-redis --seed 2",
 		"incident-guide":                "incident guide",

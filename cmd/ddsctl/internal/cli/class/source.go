@@ -10,10 +10,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/hint"
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -21,7 +23,7 @@ import (
 // stagesPrefix begins the name of the lab that contains the stages of another lab's program.
 const stagesPrefix = "implement-"
 
-// sayPrograms tells a student how to start the programs in an assignment, which lists LAB or LAB/EXERCISE.
+// sayPrograms tells a student how to start the programs and briefs in an assignment, which lists LAB or LAB/EXERCISE.
 func sayPrograms(con *console.Console, assignment string, exercises []string) {
 	var said []string
 	for _, name := range exercises {
@@ -29,6 +31,11 @@ func sayPrograms(con *console.Console, assignment string, exercises []string) {
 		if outer, ok := strings.CutPrefix(lab, stagesPrefix); ok && !slices.Contains(said, lab) {
 			said = append(said, lab)
 			con.Say("%s: write the program with `ddsctl implement %s`; its source is submitted", assignment, outer)
+		}
+		if slices.Contains(classlabs.Briefs(), lab) && !slices.Contains(said, lab) {
+			said = append(said, lab)
+			con.Say("%s: design the system with `ddsctl design %s`; its files are submitted",
+				assignment, strings.TrimPrefix(lab, labs.BriefPrefix))
 		}
 	}
 }

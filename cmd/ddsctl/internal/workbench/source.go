@@ -1,4 +1,4 @@
-package implement
+package workbench
 
 import (
 	"bytes"
@@ -16,14 +16,14 @@ import (
 // forRest is the part of the limit that stays free for the line about the files that do not fit.
 const forRest = 64
 
-// source returns the program as an instructor gets it, with the main file first. Files that are not text, or do not fit
+// Source returns the files as an instructor gets it, with the main file first. Files that are not text, or do not fit
 // into the limits, are only named.
-func (f Folder) source() (files []exercise.SourceFile) {
+func (f Files) Source() (files []exercise.SourceFile) {
 	var names []string
-	_ = f.walk(func(name string, _ fs.FileInfo) error { // the build reports a folder that cannot be read
-		if name == f.Language.main {
+	_ = f.Walk(func(name string, _ fs.FileInfo) error { // the build reports a folder that cannot be read
+		if name == f.Main {
 			names = slices.Insert(names, 0, name)
-		} else if name != contractFile && utf8.ValidString(name) {
+		} else if name != f.Page && utf8.ValidString(name) {
 			names = append(names, name)
 		}
 		return nil
@@ -39,8 +39,8 @@ func (f Folder) source() (files []exercise.SourceFile) {
 	return files
 }
 
-func (f Folder) sourceFile(name string, room int) exercise.SourceFile {
-	file, dir := exercise.SourceFile{Name: name}, os.DirFS(f.absolute)
+func (f Files) sourceFile(name string, room int) exercise.SourceFile {
+	file, dir := exercise.SourceFile{Name: name}, os.DirFS(f.Absolute)
 	if info, err := fs.Stat(dir, name); err == nil && info.Size() > int64(room-len(name)) {
 		file.Omitted = score.TooLarge
 		return file

@@ -1,0 +1,158 @@
+// Package design contains `ddsctl design`.
+package design
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/classlabs"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/design"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/quote"
+	"github.com/ddsctl/ddsctl/labs"
+)
+
+type options struct {
+	format, round             string
+	once, plain, brief, trust bool
+}
+
+// NewCommand returns `ddsctl design`, which shows its rounds on the given screen.
+func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
+	o := options{format: "table"}
+	cmd := &cobra.Command{
+		Use:   "design [BRIEF] [DIR]",
+		Short: "Design a system that meets requirements within a budget",
+		Long: `Writes a brief and a naive design into DIR. You combine the brief's parts in a
+Compose file. Each time you save, ddsctl starts your design, loads it, breaks
+it and prices it.
+
+Without a brief, it lists them. The default DIR is ./my-BRIEF.
+With --once, the exit code is 4 if a round does not pass.`,
+		Example: `  ddsctl design shop ./my-shop
+  ddsctl design shop ./my-shop --once --round 2`,
+		Args:              command.Positional(cobra.MaximumNArgs(2)),
+		ValidArgsFunction: complete,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := runs.CheckResultFormat(o.format); err != nil {
+				return err
+			}
+			if len(args) > 0 {
+				return run(cmd.Context(), ws, screen, args, o)
+			}
+			if o.once || o.format == "junit" { // a script must not take the list for passed rounds
+				return exit.Usagef("--once and --output junit need a brief: `ddsctl design` lists them")
+			}
+			command.Unused(cmd, "without a brief", "round", "plain", "brief", "trust")
+			return list(cmd.Context(), ws, o.format)
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&o.round, "round", "", "number or ID of the only round to run")
+	flags.BoolVar(&o.once, "once", false, "run the rounds once, until one fails, and exit")
+	flags.BoolVar(&o.brief, "brief", false, "print the requirements and the parts, and start nothing")
+	flags.BoolVar(&o.plain, "plain", false, "print scrolling text, without the live lab")
+	flags.StringVarP(&o.format, "output", "o", o.format, "output format of --once and of the list: table, json or junit")
+	_ = cmd.RegisterFlagCompletionFunc("output",
+		cobra.FixedCompletions(runs.ResultFormats, cobra.ShellCompDirectiveNoFileComp))
+	command.Excludes(cmd, "brief", "once", "round", "plain", "output")
+	command.TrustFlag(cmd, &o.trust)
+	return cmd
+}
+
+func complete(_ *cobra.Command, args []string, _ string) (names []cobra.Completion, _ cobra.ShellCompDirective) {
+	if len(args) > 0 {
+		return nil, cobra.ShellCompDirectiveFilterDirs
+	}
+	for _, slug := range classlabs.Briefs() {
+		names = append(names, strings.TrimPrefix(slug, labs.BriefPrefix))
+	}
+	return names, cobra.ShellCompDirectiveNoFileComp
+}
+
+func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args []string, o options) error {
+	b, err := design.Open(ctx, args[0])
+	if err != nil {
+		return err
+	}
+	if o.brief {
+		return ws.Markdown(b.Page())
+	}
+	if o.format != "table" && !o.once {
+		return exit.Usagef("--output %s needs --once", o.format)
+	}
+	b.Trusted = o.trust
+	round, err := b.RoundNumber(o.round)
+	if err != nil {
+		return err
+	}
+	dir, open := b.DefaultDir(), b.StartFolder
+	if len(args) > 1 {
+		dir = args[1]
+	}
+	if o.once {
+		open = design.OpenFolder
+	}
+	files, err := open(dir)
+	if err != nil {
+		return err
+	}
+	if o.once {
+		return design.Once(ctx, ws, b, files, round, o.format)
+	}
+	watch := func(ctx context.Context, on *workspace.Workspace) error {
+		return design.Watch(ctx, on, b, files, round)
+	}
+	if o.plain || !ws.FullScreen() {
+		err = watch(ctx, ws)
+	} else {
+		err = screen(ctx, watch)
+	}
+	if total, failure := b.Score(); err == nil && failure == nil {
+		ws.Say("you have passed %d of %d rounds. `ddsctl design %s %s` continues.",
+			total.Passed, len(b.Rounds()), quote.Path(b.Name), quote.Path(dir))
+	}
+	return err
+}
+
+// entry is a brief in the JSON output of the list. It must stay compatible.
+type entry struct {
+	Brief  string `json:"brief"`
+	Lab    string `json:"lab"`
+	Title  string `json:"title"`
+	Passed int    `json:"passed"`
+	Rounds int    `json:"rounds"`
+}
+
+func list(ctx context.Context, ws *workspace.Workspace, as string) error {
+	var entries []entry
+	var rows [][]string
+	for _, slug := range classlabs.Briefs() {
+		b, err := design.Open(ctx, slug)
+		if err != nil {
+			return err
+		}
+		total, err := b.Score()
+		if err != nil {
+			return err
+		}
+		entries = append(entries, entry{b.Name, b.Slug, b.Title, total.Passed, len(b.Rounds())})
+		rows = append(rows, []string{b.Name, b.Title, fmt.Sprintf("%d of %d", total.Passed, len(b.Rounds()))})
+	}
+	if as == "json" {
+		return output.Print(ws.Stdout, output.JSON, entries, output.Rows{})
+	}
+	if err := ws.Print(entries, []string{"BRIEF", "YOU DESIGN", "ROUNDS PASSED"}, rows); err != nil {
+		return err
+	}
+	ws.Say("start one with `ddsctl design BRIEF`")
+	return nil
+}

@@ -1,0 +1,106 @@
+package design
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"charm.land/lipgloss/v2"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/tui"
+)
+
+const (
+	shownLines = 5  // of each node's output
+	minDetail  = 30 // columns
+)
+
+func (s *session) mainFile() string { return filepath.Join(s.files.Dir, s.files.Main) }
+
+// doing shows the rounds and the current activity on the dashboard.
+func (s *session) doing(text string) {
+	if s.page != nil {
+		rows := slices.Clone(s.rows)
+		rows[s.current].Current = true
+		s.page.Workbench(&tui.Workbench{Title: "rounds", Stages: rows, Doing: text})
+	}
+}
+
+func (s *session) sayRound() {
+	title := fmt.Sprintf("round %d of %d: %s", s.current+1, len(s.rows), s.rows[s.current].Title)
+	if s.page != nil {
+		s.page.Clear(title)
+	} else if !s.silent {
+		s.con.Tell("%s", title)
+	}
+}
+
+// sayObjective prints the line of an objective. A long detail goes below it.
+func (s *session) sayObjective(o Objective) {
+	if s.silent {
+		return
+	}
+	column := 0
+	for _, c := range s.currentRound().Checks() {
+		column = max(column, utf8.RuneCountInString(c.Text))
+	}
+	detail, width := output.Plain(o.Detail), min(s.con.Width(s.con.Stdout), 100)-6
+	if column+utf8.RuneCountInString(detail) <= width && !strings.Contains(detail, "\n") {
+		s.con.Tell("%s %-*s  %s", s.con.Mark(o.Verdict), column, o.Text, detail)
+		return
+	}
+	detail = strings.ReplaceAll(lipgloss.Wrap(detail, max(width, minDetail), ""), "\n", "\n    ")
+	s.con.Tell("%s %s\n    %s", s.con.Mark(o.Verdict), o.Text, detail)
+}
+
+// sayAdvice prints the next step after a round that did not pass.
+func (s *session) sayAdvice(r Round) {
+	switch at := slices.IndexFunc(r.Objectives, func(o Objective) bool { return o.Lab != "" }); {
+	case s.silent:
+	case at >= 0:
+		s.con.Tell("this lab shows a way out: ddsctl learn %s", r.Objectives[at].Lab)
+	case r.Verdict == expect.Unknown:
+		s.con.Tell("the round could not be measured, so your design has not failed it: run it again")
+	}
+}
+
+func (s *session) sayOutput(ctx context.Context) error {
+	var all []string
+	for _, n := range s.design.nodes() {
+		lines := s.site.output(ctx, n.name, time.Time{})
+		for _, line := range lines[max(len(lines)-shownLines, 0):] {
+			all = append(all, n.name+" | "+line)
+		}
+	}
+	s.con.Tell("\n%s", cmp.Or(strings.Join(all, "\n"), "no running node has printed anything"))
+	return nil
+}
+
+// sayPass prints the points, and writes the page that compares the design with the references.
+func (s *session) sayPass(result Result) error {
+	total, err := s.brief.Score()
+	if err != nil {
+		return err
+	}
+	own, err := newColumn("your design", s.design)
+	if err != nil {
+		return err
+	}
+	own.Result = result
+	file, err := s.brief.writeComparison(append([]column{own}, s.references...))
+	if err != nil {
+		return fmt.Errorf("write the comparison: %w", err)
+	}
+	s.con.Tell("%s all %d rounds pass: you have %s of %d points", s.con.Mark(expect.Holds), len(s.rows),
+		console.Points(total.Points), total.Worth)
+	s.con.Say("to compare it with other designs, open %s", file)
+	return nil
+}

@@ -1,0 +1,44 @@
+references:
+  - folder: solution/fixed-owners
+    about: >-
+      No election and no lock: each account has one runner, and nothing fails over. Half of the accounts wait until a
+      runner returns, which this brief allows. Moving an account safely means stopping its runner first.
+  - folder: solution/fenced-locks
+    about: >-
+      Any runner bills any account, under a lock in etcd, so no account depends on one node. That takes three more
+      nodes, and a ledger that checks tokens. All billing stops while etcd elects a leader.
+
+wrong:
+  - about: the starter
+    folder: starter
+    round: load
+    fails: 'gets \d+/s, and can do 8/s'
+  - about: three of everything
+    folder: solution/fenced-locks
+    edits:
+      - {file: compose.yaml, old: "replicas: 2", new: "replicas: 3"}
+      - {file: compose.yaml, old: "runner-b: *runner", new: "runner-b: *runner\n  runner-c: *runner"}
+    round: works
+    fails: 'cost at most'
+  - about: a proxy with canned answers
+    folder: solution/canned
+    round: works
+    fails: is not the application's response
+  - about: replicas without a lock
+    folder: solution/fixed-owners
+    edits:
+      - {file: nginx.conf, old: "server odd:8080;", new: "server odd:8080; server even:8080;"}
+    round: load
+    fails: 'was billed twice'
+  - about: owners that fail over
+    folder: solution/fixed-owners
+    edits:
+      - {file: nginx.conf, old: "server odd:8080;", new: "server odd:8080; server even:8080 backup;"}
+    round: failures
+    fails: 'wakes up.*was billed twice'
+  - about: locks without fencing
+    folder: solution/fenced-locks
+    edits:
+      - {file: compose.yaml, old: "\"true\"", new: "\"false\""}
+    round: failures
+    fails: 'wakes up.*was billed twice'

@@ -1,0 +1,4 @@
+# The naive design. BRIEF.md has the requirements, and the parts with their prices.
+services:
+  front:
+    image: ddsctl/runner

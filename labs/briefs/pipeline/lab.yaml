@@ -1,0 +1,134 @@
+version: 1
+title: A pipeline that must lose nothing
+summary: Confirm uploads at once, and process each of them whatever dies.
+
+services:
+  tester: &http {ready: [{tcp: 8080, within: 20s}]}
+  intake: *http
+  worker: *http
+  redis: {ready: [{tcp: 6379, within: 20s}]}
+  haproxy: *http
+  nginx: *http
+
+design:
+  budget: 15
+  parts:
+    - name: intake
+      price: 1
+      capacity: 50
+      about: Passes each photo on to one node of its list, in turn, and then confirms it. It keeps no state.
+      settings:
+        WORKERS: a list of workers. It waits until the work is done
+        QUEUES: instead, a list of Redis nodes. It adds the photo to the topic `uploads`
+    - name: worker
+      price: 4
+      capacity: 30
+      about: Its capacity counts steps. While the archive is down, it keeps its photos and tries again.
+      settings:
+        STEPS: "`scan`, `resize`, or the default `scan,resize`"
+        QUEUES: a list of Redis nodes. It takes photos from all of them
+        FROM: the topic that it shares with other workers; default `uploads`
+        TO: a topic to which it adds each photo afterwards; default none
+        ACK: >-
+          whether it acknowledges a photo `before` (default) or `after` the work. Without that, the photo is handed out
+          again after 3 s
+    - name: redis
+      price: 2
+      about: Holds topics, on port 6379. It keeps them only in memory, unless its arguments say otherwise.
+      arguments: true
+      example: 'command: [--appendonly, "no", --appendfsync, always]'
+    - name: haproxy
+      price: 1
+      about: A load balancer, which can route by path and check health.
+      file: /etc/haproxy/haproxy.cfg
+      example: |
+        defaults
+            mode http
+            timeout connect 200ms
+            timeout client 5s
+            timeout server 5s
+        listen main
+            bind :8080
+            balance roundrobin
+            option redispatch 1
+            server a intake:8080 check inter 300ms fall 2 rise 1  # one node
+    - name: nginx
+      price: 1
+      about: A load balancer.
+      file: /etc/nginx/conf.d/default.conf
+      example: |
+        upstream pool { server intake:8080 fail_timeout=1s; }  # all replicas of intake
+        server {
+            listen 8080;
+            location / { proxy_pass http://pool; proxy_connect_timeout 200ms; }
+        }
+  advice:
+    - {match: without, lab: replicated-service}
+    - {match: 'after their scan', lab: signup-flow}
+    - {match: 'missing|archive', lab: video-thumbnailer}
+    - {match: ., lab: queue-autoscaling}
+
+exercises:
+  - id: works
+    title: It works
+    points: 1
+    text: >-
+      The first photos arrive.
+    hints:
+      - text: "The starter passes this round."
+    do:
+      all: true
+      checks:
+        - text: 2 uploads/s, 99 % within 1 s
+          command: {node: tester, run: [check, serve, "2", "2", "1"]}
+        - text: every confirmation is genuine
+          command: {node: tester, run: [check, right]}
+        - text: each photo is finished within 5 s
+          command: {node: tester, run: [check, finished, "5"]}
+
+  - id: load
+    title: Ten times the load
+    points: 3
+    text: >-
+      A festival begins.
+    hints:
+      - text: "Each photo takes two steps. A queue does not make workers faster."
+    do:
+      all: true
+      checks:
+        - text: 20 uploads/s, 99 % within 1 s
+          command: {node: tester, run: [check, serve, "20", "7", "1"]}
+        - text: every confirmation is genuine
+          command: {node: tester, run: [check, right]}
+        - text: each photo is finished within 1.5 s
+          command: {node: tester, run: [check, finished, "1.5"]}
+
+  - id: failures
+    title: Things break
+    points: 6
+    text: >-
+      The archive is down for 2 s, and again for a moment before each kill. Each node in turn is killed for 3 s, and
+      returns with its disk. From 1 s after the kill, 95 % of the uploads must succeed within 1 s. The next node dies
+      once users have had a good second, which must happen within 8 s.
+    hints:
+      - text: "Follow one confirmed photo. Where is its only copy at each moment?"
+      - text: "Uploads need a spare of everything that they wait for. Workers can catch up later."
+        cost: 1
+    do:
+      all: true
+      checks:
+        - text: 20 uploads/s, 99 % within 1 s
+          command: {node: tester, run: [check, serve, "20", "1", "1"]}
+        - text: uploads go on without the archive
+          command: {node: tester, run: [check, closed, "2"]}
+        - text: any one node may die
+          steps:
+            - run: {node: tester, run: [check, stall, "0.6"]}
+            - inject: [kill, "{node}"]
+            - run: {node: tester, run: [check, outage]}
+            - heal: all
+          command: {node: tester, run: [check, survived]}
+        - text: every confirmation is genuine
+          command: {node: tester, run: [check, right]}
+        - text: no photo is lost, or takes over 20 s
+          command: {node: tester, run: [check, finished, "20"]}

@@ -1,0 +1,49 @@
+references:
+  - folder: solution/work-queue
+    about: >-
+      Equal workers do both steps. If one dies, the other goes on, and the queues hold the rest, so no spare worker is
+      needed. The steps can only be scaled and released together.
+  - folder: solution/stages
+    about: >-
+      Each step has its own worker, with a topic between them, so it can be scaled and released by itself. Each photo
+      is queued twice, and none is finished while the last stage is down.
+
+wrong:
+  - about: the starter
+    folder: starter
+    round: load
+    fails: 'worker gets \d+/s, and can do 30/s'
+  - about: three of everything
+    folder: solution/work-queue
+    edits:
+      - {file: compose.yaml, old: "replicas: 2", new: "replicas: 3"}
+    round: works
+    fails: 'cost at most'
+  - about: a proxy with canned answers
+    folder: solution/canned
+    round: works
+    fails: is not the application's response
+  - about: a queue instead of a second worker
+    folder: solution/work-queue
+    edits:
+      - {file: compose.yaml, old: "after}\n    deploy: {replicas: 2}", new: "after}"}
+    round: load
+    fails: 'worker is at its limit'
+  - about: more workers instead of a queue
+    folder: starter
+    edits:
+      - {file: compose.yaml, old: "ddsctl/worker", new: "ddsctl/worker\n    deploy: {replicas: 3}"}
+    round: failures
+    fails: 'without the archive: .* uploads fail'
+  - about: queues in memory
+    folder: solution/work-queue
+    edits:
+      - {file: compose.yaml, old: "\"yes\"", new: "\"no\""}
+    round: failures
+    fails: 'confirmed photos are missing'
+  - about: acknowledging before the work
+    folder: solution/work-queue
+    edits:
+      - {file: compose.yaml, old: "ACK: after", new: "ACK: before"}
+    round: failures
+    fails: 'confirmed photos are missing'

@@ -1,0 +1,7 @@
+# The naive design. BRIEF.md has the requirements, and the parts with their prices.
+services:
+  front:
+    image: ddsctl/intake
+    environment: {WORKERS: worker}
+  worker:
+    image: ddsctl/worker

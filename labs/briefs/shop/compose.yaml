@@ -1,0 +1,47 @@
+# The users, and a template for each part. `ddsctl design shop` makes the learner's services from the templates.
+name: design-shop
+
+x-node: &node
+  networks: [lab]
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  mem_limit: 128m
+  pids_limit: 100
+  stop_signal: SIGKILL
+  dns_opt: ["ndots:1", "timeout:1", "attempts:1"]
+  dns_search: ["."]
+
+x-part: &part
+  <<: *node
+  profiles: [parts]
+
+x-application: &application
+  <<: *part
+  image: ddsctl/python
+  entrypoint: [python3, /brief/application.py]
+  configs: [{source: application, target: /brief/application.py}]
+
+services:
+  tester:
+    <<: *node
+    image: ddsctl/python
+    command: [python3, /brief/checks.py]
+    configs: [{source: checks, target: /brief/checks.py}]
+    tmpfs: [/tmp]
+
+  shop: {<<: *application, command: [shop]}
+  database: {<<: *application, command: [database], volumes: [/data]}
+  haproxy: {<<: *part, image: ddsctl/haproxy, command: [-n, "1000"]}
+  nginx: {<<: *part, image: ddsctl/nginx, tmpfs: [/tmp]}
+  varnish: {<<: *part, image: ddsctl/varnish, tmpfs: [/tmp, /run], pids_limit: 400,
+    command: [-s, "malloc,16m", -l, 2m, -p, thread_pools=1, -p, thread_pool_min=50, -p, thread_pool_max=300]}
+  redis: {<<: *part, image: ddsctl/redis}
+  twemproxy: {<<: *part, image: ddsctl/twemproxy}
+
+configs:
+  application: {file: ./application.py}
+  checks: {file: ./checks.py}
+
+networks:
+  lab: {internal: true}
