@@ -31,8 +31,8 @@ func Briefs() (slugs []string) {
 // IsBrief reports whether the lab is one for `ddsctl design`.
 func (l *Lab) IsBrief() bool { return l.Format != nil && l.Format.Design != nil }
 
-// Subfolder returns a folder of the lab. Unlike File, it does not withhold solutions. It refuses links, which could lead
-// out of the lab.
+// Subfolder returns a folder of the lab. Unlike File, it does not withhold solutions. It refuses links, which could
+// lead out of the lab.
 func (l *Lab) Subfolder(name string) (fs.FS, error) {
 	for dir := name; fs.ValidPath(dir) && dir != "."; dir = path.Dir(dir) {
 		if info, err := fs.Lstat(l.files, dir); err != nil || !info.IsDir() {

@@ -24,7 +24,7 @@ type Part struct {
 	About string `json:"about" yaml:"about" jsonschema:"required"`
 	// Price is the cost of each node.
 	Price int `json:"price" yaml:"price" jsonschema:"required,minimum=1,maximum=1000000"`
-	// Capacity is the work that a node does per second. Its program gets it as the variable CAPACITY. Default: no limit.
+	// Capacity is the work that a node does per second. Its program gets it as the variable CAPACITY.
 	Capacity int `json:"capacity,omitempty" yaml:"capacity,omitempty" jsonschema:"minimum=1"`
 	// Settings are the environment variables that a design may set, with their descriptions.
 	Settings map[string]string `json:"settings,omitempty" yaml:"settings,omitempty"`
@@ -51,9 +51,11 @@ func (c *check) design(l *Lab) {
 	if len(l.Exercises) == 0 {
 		c.add("design", "a brief needs rounds: add them as exercises")
 	}
+	isOther := func(k Check) bool { return k.Command == nil }
 	for i, e := range l.Exercises {
-		if e.Do == nil || e.Variant != "" || slices.ContainsFunc(e.Checks(), func(k Check) bool { return k.Command == nil }) {
-			c.add(fmt.Sprintf("exercises[%d]", i), "a round is a task with do and no variant, whose checks are commands")
+		if e.Do == nil || e.Variant != "" || slices.ContainsFunc(e.Checks(), isOther) {
+			c.add(fmt.Sprintf("exercises[%d]", i),
+				"a round is a task with do and no variant, whose checks are commands")
 		}
 	}
 	for i, advice := range l.Design.Advice {

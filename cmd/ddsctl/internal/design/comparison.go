@@ -41,7 +41,8 @@ type column struct {
 func newColumn(name string, d design) (column, error) {
 	var svg bytes.Buffer
 	err := blueprint.Draw(&svg, d.graph(name))
-	return column{Name: name, Bill: d.bill(), Cost: d.cost(), Picture: base64.StdEncoding.EncodeToString(svg.Bytes())}, err
+	picture := base64.StdEncoding.EncodeToString(svg.Bytes())
+	return column{Name: name, Bill: d.bill(), Cost: d.cost(), Picture: picture}, err
 }
 
 // graph returns the services, with the links that their configurations name.

@@ -72,16 +72,16 @@ func (s *session) sayAdvice(r Round) {
 	}
 }
 
-func (s *session) sayOutput(ctx context.Context) error {
+// output returns the last lines of each node, in Markdown.
+func (s *session) output(ctx context.Context) string {
 	var all []string
 	for _, n := range s.design.nodes() {
 		lines := s.site.output(ctx, n.name, time.Time{})
 		for _, line := range lines[max(len(lines)-shownLines, 0):] {
-			all = append(all, n.name+" | "+line)
+			all = append(all, "    "+n.name+" | "+line)
 		}
 	}
-	s.con.Tell("\n%s", cmp.Or(strings.Join(all, "\n"), "no running node has printed anything"))
-	return nil
+	return cmp.Or(strings.Join(all, "\n"), "No running node has printed anything.")
 }
 
 // sayPass prints the points, and writes the page that compares the design with the references.

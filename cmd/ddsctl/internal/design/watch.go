@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workbench"
@@ -35,7 +36,8 @@ func Watch(ctx context.Context, ws *workspace.Workspace, b *Brief, f workbench.F
 // watcher is a session with a learner at the keyboard.
 type watcher struct {
 	*session
-	only int // the number of the round that a save runs, or 0 for all
+	only    int                    // the number of the round that a save runs, or 0 for all
+	printed atomic.Pointer[string] // by the nodes in the last run
 }
 
 func (w *watcher) advance(ctx context.Context) error {
@@ -45,6 +47,7 @@ func (w *watcher) advance(ctx context.Context) error {
 			w.brief.Format.Summary, filepath.Join(w.files.Dir, pageFile), w.files.Main))
 	}
 	result, err := w.once(ctx, w.only)
+	w.printed.Store(new(w.output(ctx)))
 	if err == nil && result.Passed && w.only != 0 {
 		w.only = 0
 		w.con.Say("this round passes. The next run has all rounds, which earns the points")
@@ -68,12 +71,12 @@ func (w *watcher) react(ctx context.Context, line string) workbench.Work {
 		}
 	}
 	var err error
-	text := fmt.Sprintf("To change the design, edit `%s` in your editor. Here, enter one of the keys below.", w.mainFile())
+	text := fmt.Sprintf("Edit `%s` in your editor. Here, enter one of the keys below.", w.mainFile())
 	switch strings.ToLower(line) {
 	case "":
 		return w.advance
 	case "o", "output":
-		return w.sayOutput
+		text = *cmp.Or(w.printed.Load(), new("The output of the nodes follows after this run."))
 	case "b", "brief":
 		text = w.brief.Page()
 	case "h", "hint":

@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// maxEntries limits the files and folders of a learner, so that a wrong folder, such as the home folder, is noticed.
+	// maxEntries limits the files and folders, so that a wrong folder, such as the home folder, is noticed.
 	maxEntries = 2000
 	// pollInterval is the time between two looks at the folder.
 	pollInterval = 40 * time.Millisecond

@@ -60,7 +60,8 @@ With --once, the exit code is 4 if a round does not pass.`,
 	flags.BoolVar(&o.once, "once", false, "run the rounds once, until one fails, and exit")
 	flags.BoolVar(&o.brief, "brief", false, "print the requirements and the parts, and start nothing")
 	flags.BoolVar(&o.plain, "plain", false, "print scrolling text, without the live lab")
-	flags.StringVarP(&o.format, "output", "o", o.format, "output format of --once and of the list: table, json or junit")
+	flags.StringVarP(&o.format, "output", "o", o.format,
+		"output format of --once and of the list: table, json or junit")
 	_ = cmd.RegisterFlagCompletionFunc("output",
 		cobra.FixedCompletions(runs.ResultFormats, cobra.ShellCompDirectiveNoFileComp))
 	command.Excludes(cmd, "brief", "once", "round", "plain", "output")
