@@ -56,7 +56,8 @@ def shortfall(visits: list[Visit], limit: float, allowed: float) -> str:
     for kind, count in Counter(visit.kind for visit in bad).most_common():
         if count > max(1, allowed * total[kind]) or count == total[kind]:
             (why, _), *others = Counter(visit.problem(limit) for visit in bad if visit.kind == kind).most_common()
-            return f"{100 * count / total[kind]:.0f} % of {kind} fail ({'mostly ' if others else ''}{why})"
+            late = " or are late" if others and any(not visit.error for visit in bad) else ""
+            return f"{100 * count / total[kind]:.0f} % of {kind} fail{late} ({'mostly ' if others else ''}{why})"
     return ""
 
 

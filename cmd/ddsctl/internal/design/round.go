@@ -55,9 +55,9 @@ func (o Objective) String() string { return o.Text + ": " + o.Detail }
 func (s *session) round(
 	ctx context.Context, round format.Exercise, add func(Objective),
 ) (evidence exercise.Evidence, err error) {
-	failed := false
+	s.failed = false
 	for _, c := range round.Checks() {
-		if failed && len(c.Steps) > 0 {
+		if s.failed && len(c.Steps) > 0 {
 			add(Objective{Text: c.Text, Verdict: expect.Unknown, Detail: "not tried after a failure"})
 			continue
 		}
@@ -68,7 +68,7 @@ func (s *session) round(
 		if o.Verdict == expect.Fails {
 			o.Lab = s.brief.labFor(o)
 		}
-		failed = failed || o.Verdict != expect.Holds
+		s.failed = s.failed || o.Verdict != expect.Holds
 		evidence.Checks = append(evidence.Checks, sample)
 		add(o)
 	}
@@ -133,7 +133,7 @@ func (s *session) measure(ctx context.Context, c format.Check, n node) (Objectiv
 	}
 	grade, sample := s.brief.sheet.Grade(single, evidence).Checks[0], evidence.Checks[0]
 	o := Objective{Text: c.Text, Verdict: grade.Verdict, Detail: printable.Line(cmp.Or(grade.Why, sample.Output))}
-	if o.Verdict == expect.Fails {
+	if o.Verdict == expect.Fails && !s.failed {
 		o.Detail += s.bottlenecks(ctx, begin)
 	}
 	return o, sample, nil

@@ -147,7 +147,8 @@ func (c *containers) HealAll(ctx context.Context) error {
 	if err := errors.Join(err, c.Lab.HealAll(ctx)); err != nil {
 		return err
 	}
-	waiter, probes := workbench.Waiter(c.engine), c.up.Files.Spec().Probes
+// It has no Dialer, whose connections would be drawn as links of the design.
+	waiter, probes := ready.New(c.engine, ready.Options{}), c.up.Files.Spec().Probes
 	for _, n := range slices.DeleteFunc(before.Containers, engine.Container.Running) {
 		target := ready.Target{ID: n.ID, Name: n.Name, Service: n.Service}
 		if err := waiter.Wait(ctx, target, probes[n.Service]); err != nil {

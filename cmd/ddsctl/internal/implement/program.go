@@ -6,13 +6,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workbench"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -204,7 +205,11 @@ func (r *containers) await(ctx context.Context, c engine.Container) error {
 	if port != 0 {
 		probes = []ready.Probe{{Kind: ready.TCP, Port: port, Bound: timeout}}
 	}
-	err := workbench.Waiter(r.engine).Wait(ctx, ready.Target{ID: c.ID, Name: c.Name, Service: c.Service}, probes)
+	var options ready.Options
+	if runtime.GOOS == "linux" && strings.HasPrefix(r.engine.Address(), "unix://") {
+		options.Dialer = &net.Dialer{}
+	}
+	err := ready.New(r.engine, options).Wait(ctx, ready.Target{ID: c.ID, Name: c.Name, Service: c.Service}, probes)
 	if _, late := errors.AsType[*ready.TimeoutError](err); late {
 		return failure(fmt.Sprintf("your program is running, but after %.0f s nothing listens on port %d; it must listen on all addresses, not only on localhost",
 			timeout.Seconds(), port))
