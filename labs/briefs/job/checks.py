@@ -85,7 +85,7 @@ class Clerks(Users):
         for run in booked:
             if (other := last.get(run.account)) and run.read < other.booked:
                 fail(
-                    f"account {run.account} was billed twice: a second run began {run.read - other.read:.1f} s "
+                    f"account {run.account} was billed twice: a second run began {run.read - other.read:.2f} s "
                     f"into one that took {other.booked - other.read:.1f} s"
                 )
             last[run.account] = run

@@ -18,7 +18,7 @@ design:
       about: Runs the job for any account. Its own runs for the same account wait for each other, for up to 1 s.
       settings:
         ETCD: a list of etcd's members. With it, each run holds a lock for its account
-        LEASE_SECONDS: when a lock expires if it is not released; at least 2, default 60
+        LEASE_SECONDS: when a lock expires if it is not released. It is never renewed; at least 2, default 60
         FENCING: "`true` sends the lock's token, and the ledger refuses to book if it has seen a newer one; default `false`"
     - name: etcd
       price: 2

@@ -6,6 +6,7 @@ import os
 import secrets
 import sys
 import time
+from collections import deque
 from typing import Any
 
 from parts import Capacity, Failed, Neighbours, Node, bottleneck, run, serve, sign, signed, spawn, words
@@ -91,9 +92,12 @@ class Worker:
             await queue.redis(*command)
 
     async def report(self) -> None:
+        """Reports a lasting backlog. Catching up after a fault is no bottleneck."""
+        past: deque[tuple[int, float]] = deque(maxlen=7)
         while self.queues:
-            before, start = self.done, time.monotonic()
-            await asyncio.sleep(2)
+            past.append((self.done, time.monotonic()))
+            await asyncio.sleep(1)
+            before, start = past[0]
             if self.done - before > 0.95 * self.capacity.rate * (time.monotonic() - start):
                 bottleneck(f"is at its limit of {self.capacity.rate:g} steps/s")
 

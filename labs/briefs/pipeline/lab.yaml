@@ -18,8 +18,8 @@ design:
       capacity: 50
       about: Passes each photo on to one node of its list, in turn, and then confirms it. It keeps no state.
       settings:
-        WORKERS: a list of workers. It waits until the work is done
-        QUEUES: instead, a list of Redis nodes. It adds the photo to the topic `uploads`
+        WORKERS: instead, a list of workers. It waits until the work is done
+        QUEUES: a list of Redis nodes. It adds the photo to the topic `uploads`
     - name: worker
       price: 4
       capacity: 30
@@ -30,13 +30,13 @@ design:
         FROM: the topic that it shares with other workers; default `uploads`
         TO: a topic to which it adds each photo afterwards; default none
         ACK: >-
-          whether it acknowledges a photo `before` (default) or `after` the work. Without that, the photo is handed out
-          again after 3 s
+          whether it acknowledges a photo `before` (default) or `after` the work. An unacknowledged photo is
+          handed out again after 3 s
     - name: redis
       price: 2
       about: Holds topics, on port 6379. It keeps them only in memory, unless its arguments say otherwise.
       arguments: true
-      example: 'command: [--appendonly, "no", --appendfsync, always]'
+      example: 'command: [--appendonly, "no"]'
     - name: haproxy
       price: 1
       about: A load balancer, which can route by path and check health.
@@ -109,7 +109,7 @@ exercises:
     text: >-
       The archive is down for 2 s, and again for a moment before each kill. Each node in turn is killed for 3 s, and
       returns with its disk. From 1 s after the kill, 95 % of the uploads must succeed within 1 s. The next node dies
-      once users have had a good second, which must happen within 8 s.
+      once users have had a second without failures, which must happen within 8 s.
     hints:
       - text: "Follow one confirmed photo. Where is its only copy at each moment?"
       - text: "Uploads need a spare of everything that they wait for. Workers can catch up later."

@@ -116,7 +116,7 @@ exercises:
     points: 6
     text: >-
       Each node in turn is killed for 3 s, and returns with its disk. From 1 s after the kill, 95 % of the searches
-      must succeed within 1 s. The next node dies once users have had a good second, which must happen within 8 s.
+      must succeed within 1 s. The next node dies once users have had a second without failures, which must happen within 8 s.
     hints:
       - text: "Each segment needs two leaves. What is the cheapest way to hold six copies?"
       - text: "Two leaves can share one segment without sharing the other."

@@ -28,7 +28,9 @@ design:
       capacity: 30
       about: Keeps prices and orders on its disk.
       settings:
-        PEERS: a list of databases with which it shares all writes; it may include itself. Copies use no capacity
+        PEERS: >-
+          a list of databases, which may include itself. It copies each write to them before confirming it, and catches
+          up after a restart. Copies use no capacity
     - name: haproxy
       price: 1
       about: A load balancer, which can route by path and check health.
@@ -127,7 +129,7 @@ exercises:
     points: 6
     text: >-
       Each node in turn is killed for 3 s, and returns with its disk. From 1 s after the kill, 95 % of each kind of
-      request must succeed within 1 s. The next node dies once users have had a good second, which must happen within
+      request must succeed within 1 s. The next node dies once users have had a second without failures, which must happen within
       8 s.
     hints:
       - text: "Cross out each node on paper. Where does its load go?"

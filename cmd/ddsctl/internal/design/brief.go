@@ -103,11 +103,13 @@ const rules = `
 Write 'compose.yaml' with the parts below. The **budget is %d**, for at most %d nodes. Each replica has its price.
 
 - Users connect to port 8080 of the nodes whose names begin with 'front'. They all use one of them, and change only
-  if it does not respond. They do not retry after an error, and they notice forged responses.
+  if they cannot reach it within 0.25 s. They do not retry after an error. They accept only responses of the
+  application in the starter's 'front', which a proxy may pass on or cache.
 - A service can have 'image', 'deploy: {replicas: N}', 'depends_on', and what its part lists. ddsctl adds networks
   and disks, and starts proxies last. Each save starts with empty disks.
 - Settings go under 'environment'. A list has the form '"a,b:1234"', and a service in it stands for all its replicas.
-  A part skips nodes that it cannot reach within 0.25 s.
+  "In turn" is round robin, without unreachable nodes. To name single nodes, give each its own service.
+- A kill ends a process. It is no power cut: what the node has written to its disk stays.
 - A part with a capacity listens on port 8080, and answers 'GET /healthz' for free. Beyond its capacity, it queues
   for up to 0.4 s, and then responds with 503. The other parts can do more than this brief needs.
 - To give a part its file, add 'configs: [{source: NAME, target: FILE}]' to the service, and

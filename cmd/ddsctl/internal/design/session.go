@@ -40,7 +40,7 @@ type session struct {
 	// These belong to the latest version.
 	design design
 	source []exercise.SourceFile
-failed bool // an objective of the current round did not hold
+	failed bool // an objective of the current round did not hold
 }
 
 func newSession(ctx context.Context, con *console.Console, b *Brief, f workbench.Files, on site) (*session, error) {

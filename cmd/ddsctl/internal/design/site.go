@@ -147,7 +147,7 @@ func (c *containers) HealAll(ctx context.Context) error {
 	if err := errors.Join(err, c.Lab.HealAll(ctx)); err != nil {
 		return err
 	}
-// It has no Dialer, whose connections would be drawn as links of the design.
+	// It has no Dialer, whose connections would be drawn as links of the design.
 	waiter, probes := ready.New(c.engine, ready.Options{}), c.up.Files.Spec().Probes
 	for _, n := range slices.DeleteFunc(before.Containers, engine.Container.Running) {
 		target := ready.Target{ID: n.ID, Name: n.Name, Service: n.Service}

@@ -33,7 +33,7 @@ wrong:
   - about: owners that fail over
     folder: solution/fixed-owners
     edits:
-      - {file: nginx.conf, old: "server odd:8080;", new: "server odd:8080; server even:8080 backup;"}
+      - {file: nginx.conf, old: "server odd:8080;", new: "server odd:8080 max_fails=0; server even:8080 backup;"}
     round: failures
     fails: 'wakes up.*was billed twice'
   - about: locks without fencing

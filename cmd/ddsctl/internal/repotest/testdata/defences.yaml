@@ -16,6 +16,9 @@ Programs under test:
   - TestOnlyRegularSourceFilesLeaveTheFolder
   - TestAProgramThatMisbehavesGetsAClearMessage
 
+Designs:
+  - TestADesignCannotChangeTheBrief
+  - TestADesignRunsAsCopiesOfTheTemplates
 Impersonating containers:
   - TestNobodyPassesForOneOfDdsctlsOwn
   - TestNobodyElseMayCallItselfAHelper
