@@ -166,8 +166,7 @@ func (m *courseMap) markdown(advice string) string {
 	if advice != "" {
 		text = "**" + advice + "**\n\n"
 	} else if name := nextBrief(m.briefs); name != "" && !m.showsBriefs {
-		text = fmt.Sprintf("%d of %d labs are finished. **You are ready for the brief %s:** type `d`.\n\n",
-			lessons.done, lessons.of, name)
+		text = fmt.Sprintf("%s **You are ready for the brief %s:** type `d`.\n\n", strings.TrimSpace(text), name)
 	}
 	if m.showsBriefs {
 		return text + m.briefTable()
