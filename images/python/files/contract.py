@@ -96,8 +96,13 @@ class Stage:
         return [f for f in during if (not kinds or f.kind in kinds) and f.hits(place)]
 
     def throughout(self, place: str, start: float, end: float, *kinds: str) -> bool:
-        """Reports whether one fault was certainly active during a whole period."""
-        return any(f.active <= start and end <= f.healing for f in self.faults_on(place, start, end, *kinds))
+        """Reports whether one fault was certainly active during a whole period.
+
+        A fault on a link needs a moment to follow a node that has started again with another address.
+        """
+        moved = self.faults_on(place, start - COLD, end, *DEADLY)
+        certain = (f for f in self.faults_on(place, start, end, *kinds) if not moved or f.kind in (*DEADLY, "pause"))
+        return any(f.active <= start and end <= f.healing for f in certain)
 
     def quiet(self, *places: str) -> list[tuple[float, float]]:
         """Returns the periods up to now in which no fault can have affected these nodes and links."""

@@ -126,14 +126,7 @@ def new_readings(now: float) -> list[Reading]:
         since = made.start - NOTICE
         unsure = cold or stalls and stalls[-1].end > since or stage.waited(since, made.end) > HEALTHY
         healthy = (name for name in SHARDS if not unsure and trusted(name, made, outages[name], history))
-        dead = (
-            name
-            for name in SHARDS
-            if any(
-                f.kind in ("kill", "pause", "cut") and f.active < made.start < made.end < f.healing
-                for f in during[name]
-            )
-        )
+        dead = (n for n in SHARDS if stage.throughout(f"proxy->{n}", made.start, made.end, "kill", "pause", "cut"))
         possible = [change for change in history if change.start <= made.end and made.start <= change.replaced]
         readings.append(Reading(made, possible, frozenset(healthy), frozenset(dead)))
     last_used.update((shard(reading.call), reading.call.start) for reading in readings)
