@@ -46,6 +46,8 @@ type WrongSolution struct {
 	Edits    []Replacement `yaml:"edits"`
 	Commands []string      `yaml:"commands"`
 	Then     []Round       `yaml:"then"`
+	// Undo are command lines that remove what it has left in the data of running nodes.
+	Undo []string `yaml:"undo"`
 }
 
 // Solution returns what the learner does.

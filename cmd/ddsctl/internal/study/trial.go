@@ -39,6 +39,8 @@ type Finding struct {
 	Text    string         `json:"text"`
 	Verdict expect.Verdict `json:"verdict"`
 	Detail  string         `json:"detail,omitempty"`
+	// Seconds is how long a learner waits for a step, or for the verdict on a solution.
+	Seconds float64 `json:"seconds,omitempty"`
 }
 
 // The kinds of findings.
@@ -64,9 +66,11 @@ type trial struct {
 	output  tail
 	lab     *labs.Lab
 	trusted bool
+	only    chosenParts
 	shell   *shell.Shell
 	stage   stage
 	checked checkedClaims // of the last step
+	waited  time.Duration // for the last attempt at an exercise
 
 	original, edited string               // the copies: as the author wrote it, and with the solutions so far
 	current          string               // the copy that a command line starts if it names the lab
@@ -80,14 +84,26 @@ type trial struct {
 	found  func(Finding)
 }
 
+// TestOptions configure TestLab.
+type TestOptions struct {
+	Trusted bool     // the lab's commands may run on this machine
+	Only    []string // the parts to test; by default all
+}
+
 // TestLab plays the lesson of the lab in a folder, tries each exercise untouched and with its wrong and right
 // solutions, and poses its incidents. It calls found with each result as soon as it is known.
-func TestLab(ctx context.Context, ws *workspace.Workspace, dir string, trusted bool, found func(Finding)) (_ Report, err error) {
-	t := &trial{ws: ws, trusted: trusted, found: found, unsolved: map[string]bool{}}
+func TestLab(
+	ctx context.Context, ws *workspace.Workspace, dir string, options TestOptions, found func(Finding),
+) (_ Report, err error) {
+	t := &trial{ws: ws, trusted: options.Trusted, only: options.Only, found: found, unsolved: map[string]bool{}}
 	steps, err := t.open(ctx, dir)
 	if err != nil {
 		return Report{}, err
 	}
+	if err := t.only.check(steps, t.cases, t.hasProgram()); err != nil {
+		return Report{}, err
+	}
+	steps, t.cases = t.only.steps(steps), t.only.cases(t.cases)
 	temporary, err := os.MkdirTemp("", "ddsctl-test-")
 	if err != nil {
 		return Report{}, err
@@ -298,14 +314,16 @@ func (t *trial) showClaims(checked checkedClaims) { t.checked = checked }
 // step tests a step without an exercise. The error is in the findings, too.
 func (t *trial) step(ctx context.Context, s lesson.Step) (found []Finding, err error) {
 	t.current = t.original
+	commands := Finding{Step: s.Title, Kind: kindCommands, Text: "the step runs", Verdict: expect.Holds}
 	for try := 0; s.Withheld == "" && try < load.Tries; try++ {
 		t.checked = checkedClaims{}
+		began := time.Now()
 		err = lesson.Player{Stage: t.stage}.Perform(ctx, s)
+		commands.Seconds = time.Since(began).Round(time.Second).Seconds()
 		if err != nil || !t.checked.disturbed() {
 			break
 		}
 	}
-	commands := Finding{Step: s.Title, Kind: kindCommands, Text: "the step runs", Verdict: expect.Holds}
 	switch skipped := notRun(s.Commands); {
 	case s.Withheld != "":
 		commands.Verdict, commands.Detail = expect.Unknown, needsTrust

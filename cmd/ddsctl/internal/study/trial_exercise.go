@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -79,6 +80,9 @@ func (t *trial) form(ctx context.Context, ex format.Exercise) ([]Finding, error)
 	if err != nil {
 		right.Verdict, right.Detail = expect.Fails, describe(err)
 	}
+	if right.Verdict == expect.Holds {
+		right.Seconds = t.waited.Round(time.Second).Seconds()
+	}
 	t.unsolved[ex.ID] = ex.Predict == nil && right.Verdict != expect.Holds
 	return slices.Concat([]Finding{wrong}, mistakes, []Finding{right}), err
 }
@@ -93,6 +97,8 @@ func (t *trial) attempt(ctx context.Context, ex format.Exercise, answer string) 
 	if !ok {
 		return exercise.Evidence{}, fmt.Errorf("cannot read the files of %s any more", running.Name)
 	}
+	began := time.Now()
+	defer func() { t.waited = time.Since(began) }()
 	return collectLive(ctx, t.stage.env, &Lab{Lab: files, running: &running}, ex, answer)
 }
 

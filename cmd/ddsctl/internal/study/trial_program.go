@@ -14,7 +14,7 @@ func (t *trial) hasProgram() bool { return workspace.LooksLikePath(t.lab.Impleme
 
 // program opens the stages in the copy of the lab. It returns nil if there are none.
 func (t *trial) program(ctx context.Context) (*implement.Pattern, error) {
-	if !t.hasProgram() {
+	if !t.hasProgram() || !t.only.has(partProgram) {
 		return nil, nil // most labs have none
 	}
 	copied, err := t.request(t.original, "").Source.Open(ctx, t.original)

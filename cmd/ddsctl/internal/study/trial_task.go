@@ -59,7 +59,7 @@ func (t *trial) mistake(ctx context.Context, ex format.Exercise, wrong labs.Wron
 		f.Verdict, f.Detail = expect.Fails, describe(err)
 		return nil
 	}
-	if f.Detail = t.whyNot(ctx, ex.ID, wrong.Solution()); f.Detail != "" {
+	if f.Detail = t.whyNot(ctx, ex.ID, withUndo(wrong)); f.Detail != "" {
 		return nil
 	}
 	before := backup{}
@@ -74,7 +74,17 @@ func (t *trial) mistake(ctx context.Context, ex format.Exercise, wrong labs.Wron
 	if err := before.restore(t.current); err != nil {
 		return err
 	}
-	return t.restore(ctx, t.current, ex.Variant)
+	if err := t.restore(ctx, t.current, ex.Variant); err != nil {
+		return err
+	}
+	return t.stage.runAll(ctx, wrong.Undo, io.Discard)
+}
+
+// withUndo returns everything that is carried out for a wrong solution.
+func withUndo(wrong labs.WrongSolution) labs.ModelSolution {
+	all := wrong.Solution()
+	all.Then = append(slices.Clone(all.Then), labs.Round{Commands: wrong.Undo})
+	return all
 }
 
 // try heals the lab, restores its traffic, carries out a solution, and grades the task.
@@ -155,7 +165,7 @@ func (t *trial) inOriginal(ctx context.Context, id string, lines []string) bool 
 	if rightErr != nil || wrongErr != nil {
 		return false
 	}
-	same := func(w labs.WrongSolution) bool { return slices.Equal(commandLines(w.Solution()), lines) }
+	same := func(w labs.WrongSolution) bool { return slices.Equal(commandLines(withUndo(w)), lines) }
 	return slices.Equal(commandLines(right[id]), lines) || slices.ContainsFunc(wrong[id], same)
 }
 

@@ -25,6 +25,7 @@ func TestAWrongSolutionMustFailAtItsCheckAndLeaveNoEdits(t *testing.T) {
 		`^fails: .*not at .*polite":\nit responds:`: {Fails: "polite", Edits: edit("silence", "please")},
 		`^fails: "rude" is in the text of 0 checks`: {Fails: "rude", Edits: edit("silence", "PONG")},
 		`^unknown: .*--trust`:                       {Fails: "polite", Then: []labs.Round{{Commands: []string{"ls"}}}},
+		`^unknown: .*add --trust`:                   {Fails: "polite", Edits: edit("s", "S"), Undo: []string{"ls"}},
 		`^unknown: .*needs a terminal`:              {Fails: "polite", Commands: []string{"vi reply"}},
 		`^fails: it cannot be tried: .*\.\./reply`:  {Fails: "polite", Edits: []labs.Replacement{{File: "../reply"}}},
 		`^fails: it cannot be tried: reply does not contain "a"`: {Fails: "polite", Edits: edit("silence", "a"),
@@ -68,4 +69,23 @@ func TestWrongSolutionsOfATaskThatCannotBeReachedAreNotTested(t *testing.T) {
 	found, err := test.exercise(t.Context(), ex)
 	require.NoError(t, err)
 	require.Equal(t, []expect.Verdict{expect.Unknown, expect.Unknown, expect.Unknown}, verdicts(found))
+}
+
+func TestAWrongSolutionIsUndoneBeforeTheRightOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ex := pingTask()
+		f := newFakeLabs(t, ex)
+		f.prints = func() string { return "silence" }
+		test, home := newTrial(t, f), filepath.Join(t.TempDir(), "home")
+		require.NoError(t, test.shell.Isolate(home))
+		note := func(word string) []string { return []string{"echo " + word + " >> order"} }
+		mistake := labs.WrongSolution{Fails: "responds", Commands: note("wrong"), Undo: note("undo")}
+		test.wrong = map[string][]labs.WrongSolution{ex.ID: {mistake}}
+		test.solutions = map[string]labs.ModelSolution{ex.ID: {Commands: note("right")}}
+		_, err := test.exercise(t.Context(), ex)
+		require.NoError(t, err)
+		order, err := os.ReadFile(filepath.Join(home, "order"))
+		require.NoError(t, err)
+		require.Equal(t, "wrong\nundo\nright\n", string(order))
+	})
 }

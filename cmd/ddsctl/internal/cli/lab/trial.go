@@ -2,6 +2,7 @@ package lab
 
 import (
 	"context"
+	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -15,7 +16,7 @@ import (
 )
 
 func newTestCommand(ws *workspace.Workspace) *cobra.Command {
-	var trust bool
+	var options study.TestOptions
 	cmd := &cobra.Command{
 		Use:   "test DIR",
 		Short: "Test a lab that you have written: its claims, exercises and solutions",
@@ -29,23 +30,28 @@ Your files and your progress stay as they are.
 The commands of the guide, of solutions and of incidents run only with --trust.
 The exit code is 4 if something fails or could not be tested.`,
 		Example: `  ddsctl lab test ./mine --trust
-  ddsctl lab test ./mine --trust -o json`,
+  ddsctl lab test ./mine --trust --only lesson -o json`,
 		Args: command.Positional(cobra.ExactArgs(1)),
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return nil, cobra.ShellCompDirectiveFilterDirs
 		},
-		RunE: func(cmd *cobra.Command, args []string) error { return labTest(cmd.Context(), ws, args[0], trust) },
+		RunE: func(cmd *cobra.Command, args []string) error { return labTest(cmd.Context(), ws, args[0], options) },
 	}
-	command.TrustFlag(cmd, &trust)
+	command.TrustFlag(cmd, &options.Trusted)
+	cmd.Flags().StringSliceVar(&options.Only, "only", nil,
+		"test only these `parts`: lesson, incidents, program, the ID of an exercise, or case-SEED")
 	command.FormatFlag(cmd, ws.Console)
 	return cmd
 }
 
-func labTest(ctx context.Context, ws *workspace.Workspace, dir string, trust bool) error {
+func labTest(ctx context.Context, ws *workspace.Workspace, dir string, options study.TestOptions) error {
 	count := map[expect.Verdict]int{}
-	report, err := study.TestLab(ctx, ws, dir, trust, func(f study.Finding) {
+	report, err := study.TestLab(ctx, ws, dir, options, func(f study.Finding) {
 		if count[f.Verdict]++; ws.Format != output.Table {
 			return
+		}
+		if f.Seconds > 0 {
+			f.Text += fmt.Sprintf(" (%.0f s)", f.Seconds)
 		}
 		ws.Tell("%s  %s: %s", ws.Mark(f.Verdict), f.Step, f.Text)
 		if f.Detail != "" {
