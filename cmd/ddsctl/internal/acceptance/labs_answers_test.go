@@ -1,56 +1,108 @@
 package acceptance
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// hasCompleteAnswers reports whether each question about a number has a solution, and each task also a wrong one.
-func hasCompleteAnswers(t *testing.T, lab *labs.Lab) bool {
-	right, err := lab.ModelSolutions()
+// solveCommand is the script command that plays a whole lesson with the lab's answers file, and removes the lab.
+const solveCommand = "solve"
+
+// solves reports whether a lab's script leaves the lesson to the answers file.
+func solves(t *testing.T, slug string) bool {
+	script, err := os.ReadFile(filepath.Join(labScripts, slug+".txtar"))
 	require.NoError(t, err)
-	wrong, err := lab.WrongSolutions()
-	require.NoError(t, err)
-	return !slices.ContainsFunc(lab.Format.Exercises, func(ex format.Exercise) bool {
-		if ex.Predict != nil {
-			return ex.Predict.Number != nil && right[ex.ID].Number == ""
+	return slices.Contains(strings.Split(string(script), "\n"), solveCommand)
+}
+
+// solveWithLabTest is `solve` as an author does it, who also tries the wrong solutions. Incidents and programs have
+// tests of their own.
+func solveWithLabTest(ts *testscript.TestScript, _ bool, _ []string) {
+	checkout, err := filepath.Abs(repository)
+	ts.Check(err)
+	folders, err := filepath.Glob(filepath.Join(checkout, "labs", "ch*", ts.Getenv("SLUG")))
+	ts.Check(err)
+	test := []string{"0", ts.Getenv("DDSCTL_NODE_BINARY"), "lab", "test", "--trust", "--only", "lesson"}
+	exitsInTheEnd(ts, false, append(test, folders...))
+}
+
+// solve is `solve` as a learner does it, in a terminal.
+func (l *learner) solve(ts *testscript.TestScript, _ bool, _ []string) {
+	solutions, err := l.lab.ModelSolutions()
+	ts.Check(err)
+	exercises := l.lab.Format.Exercises
+	for _, step := range l.lab.Format.Lesson {
+		if i := slices.IndexFunc(exercises, func(ex format.Exercise) bool { return ex.ID == step.Exercise }); i >= 0 {
+			l.lesson(ts, false, []string{step.Exercise})
+			l.right(ts, false, []string{l.work(ts, exercises[i], solutions[step.Exercise])})
 		}
-		return !right[ex.ID].Acts() || len(wrong[ex.ID]) == 0
-	})
+	}
+	l.lesson(ts, false, nil)
+	ts.Check(ts.Exec("ddsctl", "lab", "down", l.lab.Slug))
 }
 
-// withLabTest returns a copy of a lab's script in which `ddsctl lab test` plays the lesson.
-func withLabTest(t *testing.T, script string) string {
-	return rewritten(t, script, func(lines []string) []string {
-		require.Contains(t, lines, "lesson")
-		end := slices.Index(lines, "lesson")
-		budgets := slices.DeleteFunc(lines[:end], func(line string) bool { return !strings.HasPrefix(line, "budget ") })
-		return slices.Concat([]string{
-			"exec ddsctl lab init --all $SLUG ./tested",
-			"exits 0 $DDSCTL_NODE_BINARY lab test ./tested --trust",
-			"exec ddsctl lab up $SLUG",
-		}, budgets, lines[end+1:])
-	})
+// work carries out a solution, and returns the line that the learner enters then.
+func (l *learner) work(ts *testscript.TestScript, ex format.Exercise, solution labs.ModelSolution) string {
+	if ex.Predict != nil && ex.Predict.Number == nil {
+		choice, _ := ex.Predict.Answer.Reveal(ex.ID, ex.Predict.Choices)
+		return choice.Key
+	}
+	folder := "./my-" + l.lab.Slug
+	if _, err := os.Stat(ts.MkAbs(folder)); err != nil && ex.Edit != nil {
+		l.enter(ts, false, []string{fmt.Sprintf("ddsctl lab init %s %s", l.lab.Slug, folder)})
+	}
+	start := "ddsctl lab up " + folder
+	if ex.Variant != "" {
+		start += " --variant " + ex.Variant
+	}
+	for _, round := range solution.Rounds() {
+		for _, edit := range round.Edits {
+			path := ts.MkAbs(filepath.Join(folder, edit.File))
+			text, err := edit.Apply(ts.ReadFile(path))
+			ts.Check(err)
+			ts.Check(writeFile(path, text))
+		}
+		if len(round.Edits) > 0 {
+			l.enter(ts, false, []string{start})
+		}
+		for _, line := range round.Commands {
+			l.enter(ts, false, []string{line})
+		}
+	}
+	return solution.Number
 }
 
-func TestEachLabHasWrongSolutionsInItsAnswersOrItsScript(t *testing.T) {
+func TestALabThatIsSolvedByItsAnswersHasAllSolutions(t *testing.T) {
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
 	for _, entry := range catalogue {
-		script, err := os.ReadFile(filepath.Join(labScripts, entry.Slug+".txtar"))
+		if !solves(t, entry.Slug) {
+			continue
+		}
+		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
 		require.NoError(t, err)
-		if !strings.Contains(string(script), "\nwrong") {
-			lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
-			require.NoError(t, err)
-			require.True(t, hasCompleteAnswers(t, lab), entry.Slug)
+		right, err := lab.ModelSolutions()
+		require.NoError(t, err)
+		wrong, err := lab.WrongSolutions()
+		require.NoError(t, err)
+		for _, ex := range lab.Format.Exercises {
+			switch {
+			case ex.Predict == nil:
+				require.True(t, right[ex.ID].Acts(), "%s/%s needs a solution", lab.Slug, ex.ID)
+				require.NotEmpty(t, wrong[ex.ID], "%s/%s needs a wrong solution", lab.Slug, ex.ID)
+			case ex.Predict.Number != nil:
+				require.NotEmpty(t, right[ex.ID].Number, "%s/%s needs a number", lab.Slug, ex.ID)
+			}
 		}
 	}
 }

@@ -53,7 +53,7 @@ func wantedLabs(t *testing.T) func(labs.Entry) bool {
 // TestLabs uses every lab like a learner. Each lab has its own script. At the end, the test checks that the script left
 // nothing out: it played the lesson to its end, failed and passed each exercise, ran the lab's scenario with all
 // expectations met, ran the guide's other commands, and left nothing behind. With DDSCTL_LESSON_ONLY, it leaves out the
-// scenario and the other commands. If the answers file is complete, `ddsctl lab test` replaces the script's lesson.
+// scenario and the other commands. Only the full test on Docker uses `ddsctl lab test` for `solve`.
 func TestLabs(t *testing.T) {
 	client := dockerEngine(t)
 	binary, err := built()
@@ -97,18 +97,20 @@ func useLab(t *testing.T, client *docker.Client, binary, slug string) {
 	require.NoError(t, err)
 	player, commands := newLearner(lab, binary), &guideCommands{left: beyondTheLesson(lab)}
 	whole := func(state string) { played(t, state, player); explored(t, slug, state, commands) }
+	solve := player.solve
 	switch {
 	case os.Getenv("DDSCTL_GUIDE_FIRST") != "":
 		script, commands.left = guideFirst(t, script), guideLines(lab.Guide())
 		whole = func(state string) { fullPoints(t, lab, state) }
 	case os.Getenv("DDSCTL_LESSON_ONLY") != "":
 		script, whole = lessonOnly(t, script), func(state string) { played(t, state, player) }
-	case hasCompleteAnswers(t, lab) && os.Getenv(rowsVariable) == "":
-		script, whole = withLabTest(t, script), func(state string) { explored(t, slug, state, commands) }
+	case solves(t, slug) && os.Getenv(rowsVariable) == "":
+		solve, whole = solveWithLabTest, func(state string) { explored(t, slug, state, commands) }
 	}
 	p := params("")
 	p.Dir, p.Files = "", []string{script}
 	p.Cmds["guide"] = commands.run
+	p.Cmds[solveCommand] = solve
 	p.Cmds["lesson"], p.Cmds["enter"] = player.lesson, player.enter
 	p.Cmds["wrong"], p.Cmds["right"] = player.wrong, player.right
 	p.Cmds["budget"], p.Cmds["remember"] = budget, remember
@@ -141,7 +143,7 @@ func played(t *testing.T, state string, l *learner) {
 	done, err := progress.New(filepath.Join(state, "ddsctl", "progress"), nil).Load(l.lab.Slug)
 	require.NoError(t, err)
 	require.NotEmpty(t, l.lab.Format.Exercises, "a lab needs exercises")
-	mustFail := !hasCompleteAnswers(t, l.lab) // otherwise `ddsctl lab test` does that
+	mustFail := !solves(t, l.lab.Slug) // otherwise `ddsctl lab test` does that
 	for _, ex := range l.lab.Format.Exercises {
 		if first := done.Of(ex.ID).Attempts; ex.Predict == nil && len(first) > 1 && first[0].Points > 0 {
 			t.Errorf("exercise %s: the first check, before the task is done, earns %g points: set all: true", ex.ID, first[0].Points)

@@ -87,7 +87,10 @@ func TestScriptsFollowTheirLessons(t *testing.T) {
 					got = append(got, strings.TrimSpace(line))
 				}
 			}
-			require.Equal(t, append(want, "lesson", "guide"), got)
+			if want = append(want, "lesson"); solves(t, entry.Slug) {
+				want = nil
+			}
+			require.Equal(t, append(want, "guide"), got)
 		})
 	}
 }
@@ -106,8 +109,11 @@ func rewritten(t *testing.T, script string, change func(lines []string) []string
 	return copied
 }
 
-// upToTheEndOfTheLesson cuts a script after the command `lesson`, and removes the lab.
+// upToTheEndOfTheLesson cuts a script after the command `solve` or `lesson`, and removes the lab.
 func upToTheEndOfTheLesson(t *testing.T, lines []string) []string {
+	if i := slices.Index(lines, solveCommand); i >= 0 {
+		return lines[:i+1]
+	}
 	require.Contains(t, lines, "lesson")
 	return append(lines[:slices.Index(lines, "lesson")+1], "exec ddsctl lab down $SLUG")
 }
