@@ -1,9 +1,17 @@
 hand-over:
+  solution:
+    commands: [ddsctl lab exec admin etcdctl put locks/vault/next contender-3]
+  wrong:
+    - about: the owner's key is overwritten
+      commands: [ddsctl lab exec admin etcdctl put --ignore-lease locks/vault/owner contender-3]
+      fails: contender-3 owns
+      undo: [ddsctl lab exec admin etcdctl put --ignore-lease locks/vault/owner contender-1]
   explanation: |
     The owner sees that another contender was named, and deletes the key that represents the lock. The others hold back, and the named
     contender takes it. The vault is unused for only 100 to 200 ms, because the owner cooperates.
 
 holder-dies:
+  solution: {number: 3 s}
   explanation: |
     Between 2 and 3.5 seconds: the lease time, minus the age of the last renewal, plus up to half a second until etcd notices the expiry.
     The others learn about it immediately, because they watch the key.
@@ -18,6 +26,17 @@ holder-dies:
     that an owner loses the lock while it is still alive.
 
 two-owners:
+  solution:
+    commands:
+      - ddsctl lab exec vault /ddsctl node contender take contender-1
+      - ddsctl fault inject pause contender-1 --for 5s
+      - sleep 3
+  wrong:
+    - about: a contender that only waits is paused
+      commands:
+        - ddsctl lab exec vault /ddsctl node contender take contender-1
+        - ddsctl fault inject pause contender-2 --for 5s
+      fails: two owners
   explanation: |
     For a paused owner, no time has passed. Its lock was valid when it last checked, and its next step is to use the vault. Meanwhile, the
     lease has expired and another contender has the lock. A long garbage collection or a machine that swaps has the same effect.
@@ -30,6 +49,12 @@ look-at-the-clock:
     owner does beforehand can limit that time. Only the resource can help, because it sees the order in which the requests arrive.
 
 fence-it:
+  solution:
+    edits: [{file: compose.yaml, old: "[node, vault]", new: "[node, vault, --fencing]"}]
+  wrong:
+    - about: the owner watches its own clock instead
+      edits: [{file: compose.yaml, old: "--ttl, 3s]", new: "--ttl, 3s, --give-up, 2s]"}]
+      fails: it rejected the owner
   explanation: |
     The vault never asks etcd who owns the lock. That would be just another check with an instant after it. It remembers a single number,
     the largest token that it has seen, and rejects smaller ones. The old owner learns from the rejection that it has lost the lock.

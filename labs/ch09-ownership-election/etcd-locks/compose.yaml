@@ -49,6 +49,12 @@ services:
   contender-2: {<<: *contender, hostname: contender-2, depends_on: [contender-1]}
   contender-3: {<<: *contender, hostname: contender-3, depends_on: [contender-1]}
 
+  # etcd's own client, for your commands.
+  admin:
+    <<: *node
+    image: ddsctl/etcdctl
+    environment: {ETCDCTL_ENDPOINTS: "etcd:2379"}
+
 volumes:
   etcd: {}
 

@@ -16,6 +16,7 @@ services:
   contender-1: &contender {<<: *own, kind: contender, role: contender}
   contender-2: *contender
   contender-3: *contender
+  admin: {kind: etcdctl, role: your client, stats: {off: true}}
 
 links:
   - {from: host, to: vault, port: 8080, label: you}
@@ -26,6 +27,7 @@ links:
   - {from: contender-1, to: vault, port: 8080, label: uses}
   - {from: contender-2, to: vault, port: 8080, label: uses}
   - {from: contender-3, to: vault, port: 8080, label: uses}
+  - {from: admin, to: etcd, port: 2379, label: your commands}
 
 workloads:
   # Asks for the vault's status, to see whether the vault itself responds.
@@ -86,15 +88,16 @@ exercises:
     text: |
       One of the three contenders owns the lock. Make `contender-3` the owner, without killing or pausing anything.
 
-      The contenders' program has a command for this. `ddsctl lab exec vault /ddsctl node contender --help` lists it.
+      The contenders watch the key `locks/vault/next`. If it names one of them, the owner releases the lock, and the others let that one
+      go first. `ddsctl lab exec admin etcdctl --help` lists what you can do with keys.
     do:
       checks:
         - text: contender-3 owns the lock
           command: {node: vault, run: [/ddsctl, node, fetch, "http://contender-3:8080/status"], match: '"holds":true'}
           within: 2s
     hints:
-      - text: The command `take` writes the name of the next owner into etcd. Put it and the name in place of `--help`.
-      - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-3`.
+      - text: The command `put KEY VALUE` sets a key. Leave `locks/vault/owner` alone, because only the contender that has created it owns the lock.
+      - text: Run `ddsctl lab exec admin etcdctl put locks/vault/next contender-3`.
         cost: 1
 
   - id: holder-dies
