@@ -1,4 +1,5 @@
 four-words:
+  solution: {number: 28 ms}
   explanation: |
     Four lookups at the same time take as long as one: 20 ms. The two rounds of requests add the rest, usually 5 to 15 ms, and more on a
     busy machine.
@@ -28,6 +29,20 @@ dead-leaf:
     You paid for this in advance. Each leaf holds the whole index, so the index cannot be larger than what one leaf can hold.
 
 hedge:
+  solution:
+    edits: [{file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 60ms, budget: 0.5"}]
+  wrong:
+    - about: too small a budget
+      edits: [{file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 60ms, budget: 0.1"}]
+      fails: nine out of ten
+    - about: every lookup is sent twice
+      edits: [{file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 1ms, budget: 1"}]
+      fails: on time are sent only once
+    - about: a short deadline drops the late lookups
+      edits:
+        - {file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 60ms, budget: 0.1"}
+        - {file: root.yaml, old: "deadline: 1s", new: "deadline: 200ms"}
+      fails: does not give up
   explanation: |
     When a lookup is late, the root asks a second leaf as well, and uses the first answer that arrives. The query takes the time `after`
     plus one lookup, instead of more than 300 ms. The root cancels the late request, so that the slow leaf does no useless work.

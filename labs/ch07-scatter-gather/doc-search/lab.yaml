@@ -170,11 +170,23 @@ exercises:
       files: [root.yaml]
       all: true
       checks:
+        - text: lookups that are on time are sent only once
+          command:
+            node: root
+            run: &query [/ddsctl, node, fetch, --print, "header:X-Hedged", "http://127.0.0.1:8080/search?q=light+darkness+day+night"]
+            number: {max: 0}
+          within: 2s
         - text: the root sends late lookups to a second leaf
           steps:
             - &late {inject: [delay, "root->leaf-4", --delay, 300ms]}
-            - wait: 1s
+            - run: {node: root, run: *query}
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_hedges_total (\S+)$', number: {min: 1}}
+        - text: the root does not give up on a late lookup
+          steps: [*late]
+          command:
+            node: root
+            run: [/ddsctl, node, fetch, --print, "header:X-Answer", "http://127.0.0.1:8080/search?q=light+darkness+day+night&hedge=off"]
+            match: ^complete
         - text: nine out of ten queries take less than 300 ms
           steps:
             - *late
