@@ -7,6 +7,7 @@ the-other-door:
     way in, nobody can bypass what it adds: encryption here, authentication or rate limits elsewhere.
 
 price-of-a-handshake:
+  solution: {number: 16 packets}
   explanation: |
     About sixteen, five times as many as on an open connection. A new connection also costs two more round trips, and a signature, which takes
     most of the CPU time. So TLS is cheap for clients that reuse their connections and expensive for the others. It is also why a sidecar that
@@ -16,6 +17,7 @@ price-of-a-handshake:
     which takes most of the CPU time. So TLS is cheap for clients that reuse their connections and expensive for the others.
 
 who-notices:
+  solution: {number: 62%}
   explanation: |
     About 62%: 65 of 105 requests per second come from clients that check the certificate. The others continue as if nothing had happened. They would also
     continue if an impostor answered in place of the service. If a client does not check certificates, its encryption protects little, because it does not
@@ -31,6 +33,18 @@ rotate:
     commands:
       - ddsctl lab exec certs /ddsctl node certs issue --host legacy
       - ddsctl lab exec nginx nginx -s reload
+  wrong:
+    - about: only a new file
+      commands: [ddsctl lab exec certs /ddsctl node certs issue --host legacy]
+      fails: a client that checks
+    - about: a restart
+      commands:
+        - ddsctl lab exec certs /ddsctl node certs issue --host legacy
+        - ddsctl fault inject restart nginx
+      fails: has not restarted
+    - about: another new file, which hides the restart
+      commands: [ddsctl lab exec certs /ddsctl node certs issue --host legacy]
+      fails: the latest certificate
   explanation: |
     On a reload, nginx starts new worker processes with the new certificate on the same listening socket, and lets the old ones finish their
     requests. At every moment, a process is accepting connections. A restart would also have installed the certificate, but every request that
@@ -39,7 +53,28 @@ rotate:
 strict:
   solution:
     edits:
-      - {file: nginx.conf, old: "proxy_pass http://legacy;", new: "proxy_pass http://legacy;\n        add_header Strict-Transport-Security max-age=86400 always;"}
+      - file: nginx.conf
+        old: proxy_pass http://legacy;
+        new: |-
+          proxy_pass http://legacy;
+                  add_header Strict-Transport-Security max-age=86400 always;
+  wrong:
+    - about: a minute instead of a day
+      edits:
+        - file: nginx.conf
+          old: proxy_pass http://legacy;
+          new: |-
+            proxy_pass http://legacy;
+                    add_header Strict-Transport-Security max-age=60 always;
+      fails: even an error page
+    - about: only on successful responses
+      edits:
+        - file: nginx.conf
+          old: proxy_pass http://legacy;
+          new: |-
+            proxy_pass http://legacy;
+                    add_header Strict-Transport-Security max-age=86400;
+      fails: even an error page
   explanation: |
     One line does this for every service behind such a sidecar, whatever language it is written in. That is the other half of the pattern. A sidecar adds what
     an application cannot do, and it is also the place for what all applications should do in the same way.

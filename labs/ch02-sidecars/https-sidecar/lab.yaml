@@ -228,6 +228,12 @@ exercises:
             node: certs
             run: [/ddsctl, node, fetch, --ca, /data/ca.pem, --print, status, "https://legacy:8443/"]
             match: "^200"
+        - text: nginx presents the latest certificate
+          command:
+            node: certs
+            run: [/ddsctl, node, fetch, --ca, /data/server.pem, --print, status, "https://legacy:8443/"]
+            match: "^200"
+          within: 1s # the old workers need a moment to stop
         - text: requests succeed again
           expect: errors < 2%
           window: 4s
