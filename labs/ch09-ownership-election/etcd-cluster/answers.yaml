@@ -1,10 +1,19 @@
 let-it-lead:
+  solution:
+    commands:
+      - id=$(ddsctl lab exec admin etcdctl --endpoints etcd-1:2379 member list | grep etcd-3 | cut -d, -f1); ddsctl lab exec admin etcdctl --endpoints etcd-1:2379,etcd-2:2379,etcd-3:2379 move-leader $id
+  wrong:
+    - about: a write through etcd-3, which only passes it on to the leader
+      commands:
+        - ddsctl lab exec admin etcdctl --endpoints etcd-3:2379 put leader etcd-3
+      fails: etcd-3 is the leader
   explanation: |
     A leader hands over in one round of messages. It brings the other member up to date, and tells it to start an election immediately,
     without waiting for a timeout. Clients notice at most a slightly slower request. A planned restart should work like this, and that is
     why a leader that is told to stop hands over first.
 
 write-gap:
+  solution: {number: 4 s}
   explanation: |
     It takes 3 to 6 seconds, and usually about 4, because the follower with the shorter timeout wins. It
     could not have been sooner: a dead leader and a slow one look the same. The random timeout keeps the two followers from starting
@@ -23,6 +32,17 @@ minority:
     reason why clusters have an odd number of members.
 
 old-news:
+  solution:
+    commands:
+      - ddsctl lab exec admin etcdctl --endpoints etcd-1:2379 put season winter
+      - ddsctl fault inject partition etcd-1 etcd-2,etcd-3
+      - ddsctl lab exec admin etcdctl --endpoints etcd-2:2379 put season summer
+  wrong:
+    - about: no partition, so every member gets both writes
+      commands:
+        - ddsctl lab exec admin etcdctl --endpoints etcd-1:2379 put season winter
+        - ddsctl lab exec admin etcdctl --endpoints etcd-2:2379 put season summer
+      fails: own data says winter
   explanation: |
     A *serializable* read is fast and always gets an answer, but the answer can be as old as the partition: minutes or hours. A
     *linearizable* read asks a majority first, and returns no answer rather than a wrong one. This is etcd's default.
@@ -30,6 +50,13 @@ old-news:
     Which one you need depends on what you do with the answer. A list on a web page may be old. "Who owns the lock?" may not.
 
 faster:
+  solution:
+    edits:
+      - {file: compose.yaml, old: '"300", --election-timeout, "3000"', new: '"100", --election-timeout, "1000"'}
+  wrong:
+    - about: more heartbeats, but the same election timeout
+      edits: [{file: compose.yaml, old: '--heartbeat-interval, "300"', new: '--heartbeat-interval, "100"'}]
+      fails: operations succeed again
   explanation: |
     With an election timeout of one second, the cluster is silent for one to two seconds. Could you use 100 ms? Then a garbage collection,
     a slow disk or a busy machine would look like a death. The members would hold elections instead of working, and the cluster is silent

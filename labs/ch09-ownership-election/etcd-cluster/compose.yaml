@@ -45,6 +45,16 @@ services:
     volumes: [etcd-3:/data]
     ports: ["127.0.0.1:20903:2379"]
 
+  # etcd's own client, for your commands.
+  admin:
+    image: ddsctl/etcdctl
+    networks: [lab]
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    mem_limit: 96m
+    pids_limit: 40
+
 volumes:
   etcd-1: {}
   etcd-2: {}

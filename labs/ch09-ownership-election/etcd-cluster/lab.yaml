@@ -8,6 +8,7 @@ services:
   etcd-1: &member {kind: etcd, role: member}
   etcd-2: *member
   etcd-3: *member
+  admin: {kind: etcdctl, role: your client, stats: {off: true}}
 
 links:
   - {from: host, to: etcd-1, port: 2379, label: your clients}
@@ -17,6 +18,7 @@ links:
   - {from: etcd-1, to: etcd-2, port: 2380, label: Raft}
   - {from: etcd-1, to: etcd-3, port: 2380, label: Raft}
   - {from: etcd-2, to: etcd-3, port: 2380, label: Raft}
+  - {from: admin, to: etcd-1, port: 2379, label: your commands}
 
 workloads:
   # One client per member, to show which members still work.
@@ -38,7 +40,7 @@ urls:
   - {service: etcd-1, port: 2379, label: one member}
 
 try:
-  - run: ddsctl lab exec etcd-1 /ddsctl node etcdctl endpoint status
+  - run: ddsctl lab exec admin etcdctl --endpoints etcd-1:2379 endpoint status --cluster -w table
     about: shows the leader and the term
   - run: ddsctl lab watch --once
     about: shows the same in the lab's overview
@@ -72,16 +74,18 @@ exercises:
   - id: let-it-lead
     title: Make etcd-3 the leader
     text: |
-      Make `etcd-3` the leader without killing any member. `ddsctl lab exec etcd-1 /ddsctl node etcdctl --help` lists what you can ask a
-      member to do.
+      Make `etcd-3` the leader without killing any member. `ddsctl lab exec admin etcdctl --help` lists what you can ask a
+      member to do. etcd knows its members by their IDs:
+
+          ddsctl lab exec admin etcdctl --endpoints etcd-1:2379 member list
     do:
       checks:
         - text: etcd-3 is the leader
           command: {node: etcd-2, run: [/ddsctl, node, etcdctl, endpoint, status], match: 'etcd-3:2379\s+\w+\s+\S+\s+true'}
           within: 2s
     hints:
-      - text: "You can ask any member: `ddsctl lab exec etcd-1 /ddsctl node etcdctl endpoint status`."
-      - text: "Use `etcdctl move-leader`: `ddsctl lab exec etcd-1 /ddsctl node etcdctl move-leader etcd-3`."
+      - text: "Only the leader can hand over, so `--endpoints` must include it. `endpoint status --cluster -w table` shows which member leads."
+      - text: "Run `ddsctl lab exec admin etcdctl --endpoints etcd-1:2379,etcd-2:2379,etcd-3:2379 move-leader ID`, with the ID of `etcd-3`."
         cost: 1
 
   - id: write-gap
@@ -151,7 +155,7 @@ exercises:
       - If you ask `etcd-1` only for its own data (`etcdctl get --consistency s`), it returns `winter` for the key `season`.
       - The majority has agreed on `summer`.
 
-      You write through a member with `ddsctl lab exec MEMBER /ddsctl node etcdctl put season VALUE`. You cut `etcd-1` off with
+      You write through a member with `ddsctl lab exec admin etcdctl --endpoints MEMBER:2379 put season VALUE`. You cut `etcd-1` off with
       `ddsctl fault inject partition etcd-1 etcd-2,etcd-3`. Leave the lab like this for the check.
     do:
       all: true
