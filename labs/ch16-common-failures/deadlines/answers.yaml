@@ -1,14 +1,31 @@
 overload:
+  solution: {number: 0}
   explanation: |
     None. The database executes 20 queries per second as before, but in the order of their arrival. After a few seconds, each query has waited for longer than
     the gateway did. So the database only works on queries whose callers have left. It is fully loaded, and does nothing useful.
 
 fitting:
+  solution: {number: 0}
   explanation: |
     Still none. A timeout ends the waiting, but not the work: the query stays in the queue of the database. Timeouts that get shorter from service to service are a good rule. They free
     the resources of `orders` earlier, and users get a better error message. But the last service in the chain does not know about them.
 
 pass-on:
+  solution:
+    edits:
+      - &gateway {file: gateway.yaml, old: "timeout: 2s", new: "timeout: 2s, deadline: true"}
+      - &orders {file: orders.yaml, old: "timeout: 10s", new: "timeout: 10s, deadline: true"}
+      - &database {file: database.yaml, new: "min_remaining: 500ms\n"}
+  wrong:
+    - about: a larger database
+      edits: [{file: database.yaml, old: "workers: 2", new: "workers: 10"}]
+      fails: the database rejects
+    - about: a short queue, and no deadline
+      edits: [{file: database.yaml, old: "queue: 200", new: "queue: 10"}]
+      fails: the database rejects
+    - about: the gateway keeps its deadline to itself
+      edits: [*orders, *database]
+      fails: more than half
   explanation: |
     The gateway knows that it leaves after two seconds. It sends this time with its call, `orders` subtracts what has passed and sends the rest on, and the database skips
     every query that it could not answer in time. So it always works on queries that someone waits for, and about 20 of 30 requests per second succeed. The others fail, because the database

@@ -123,10 +123,16 @@ exercises:
       files: [gateway.yaml, orders.yaml, database.yaml]
       all: true
       checks:
-        - text: more than half of what the database can do is useful
+        - text: the database rejects a query whose caller is about to leave
           steps:
             - traffic: {workload: users, rate: 0}
             - until: max(stat:in_queue{node=database}) < 1
+          command:
+            node: database
+            run: [/ddsctl, node, fetch, --any-status, --print, status, --header, "X-Remaining: 20ms", "http://127.0.0.1:8080/"]
+            match: ^504
+        - text: more than half of what the database can do is useful
+          steps:
             - traffic: {workload: users, rate: 30}
             - wait: 7s
           expect: succeeded{workload=users} > 10/s
