@@ -1,0 +1,36 @@
+# The cases of `ddsctl incident`. Reading on spoils them.
+version: 1
+changes:
+  - node: scaler
+    text: Keep the slots busier
+    edits:
+      - {file: scaler.yaml, old: "target: 0.7", new: "target: 0.8"}
+  - node: scaler
+    text: Remove idle slots sooner
+    edits:
+      - {file: scaler.yaml, old: "cool: 30s", new: "cool: 10s"}
+  - node: worker
+    text: Choose among more pictures
+    edits:
+      - {file: watch.sh, old: "thumbnail=6", new: "thumbnail=8"}
+cases:
+  - seed: 85
+    level: medium
+    prepare:
+      - traffic: {workload: orders, rate: 3}
+    change:
+      node: worker
+      text: Let ffmpeg use fewer processors
+      edits:
+        - {file: watch.sh, old: "ffmpeg -hide_banner", new: "flock /tmp/ffmpeg.lock ffmpeg -hide_banner"}
+    goals:
+      - {expect: "min(stat:workqueue_backlog{node=queue}) < 14", alert: too many orders are waiting}
+    cause: >-
+      A lock let only one ffmpeg run at a time, so the worker finished about one of the three orders per second. The scaler saw
+      that items took longer, and added slots up to its limit. But each new slot only waited for the same lock.
+    sign:
+      text: The scaler adds slots, but no more orders are finished. Instead, each one takes longer.
+      expect: ["last(stat:scaler_slots{node=scaler}) > 9", "last(stat:workqueue_processing_seconds{node=queue}) > 2.5"]
+    remedy:
+      text: Remove flock from watch.sh. More slots help only if their work can run at the same time.
+      revert: true
