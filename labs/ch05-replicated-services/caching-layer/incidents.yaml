@@ -68,3 +68,26 @@ cases:
         The visitors time out at the cache, but the readers do not. Look at the link with the fewest requests. They get no response, although
         the node behind it is ready and idle.
       expect: ["errors{workload=visitors} > 80%", "errors{workload=readers} < 10%", "nodes_ready{node=front} == 1"]
+  - seed: 91
+    level: hard
+    prepare:
+      - traffic: {workload: readers, rate: 100}
+      - until: share{workload=readers,by=hit} > 65%
+    change:
+      node: cache
+      text: Let the replicas see the ID of each request
+      edits:
+        - file: cache.vcl
+          old: "set req.backend_hint = replicas.backend();"
+          new: |-
+            set req.backend_hint = replicas.backend();
+                    set req.url = req.url + "?request=" + req.xid;
+    cause: >-
+      The cache added an ID to each URL before it looked the URL up. The URL is the key of a stored response, so no key came twice.
+      All 100 lookups per second went to the replicas, which can handle 60.
+    sign:
+      text: The replicas are overloaded, although there are no more readers than before. Compare the hit rates of the two workloads.
+      expect: ["share{workload=readers,by=hit} < 5%", "share{workload=visitors,by=hit} > 50%"]
+    remedy:
+      text: In cache.vcl, leave the URL as it is. An ID belongs in a header, which is not a part of the key.
+      revert: true

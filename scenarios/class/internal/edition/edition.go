@@ -15,6 +15,7 @@ var additions = []struct {
 		"implement-retry-storm", "implement-sharded-doc-search", "implement-sharding-proxy", "implement-signup-flow",
 		"implement-video-thumbnailer",
 	}, []string{"every-call", "at-once"}},
+	{1, []string{"incident-caching-layer"}, []string{"case-91"}},
 	{1, []string{"incident-circuit-breaker"}, []string{"case-83"}},
 	{1, []string{"incident-deadlines"}, []string{"case-89", "case-90"}},
 	{1, []string{"incident-replicated-service"}, []string{"case-95"}},
