@@ -71,7 +71,7 @@ func (l *Lab) requireOnlyTaskFiles(ex format.Exercise) error {
 		if !slices.ContainsFunc(l.Format.Exercises, edits) {
 			files := strings.Join(ex.Edit.Files, ", ")
 			return hint.Wrap(fmt.Errorf("this task is about %s, but your copy also changes %s", files, name),
-				"restore that file, and run `ddsctl lab apply`; `ddsctl lab init %s DIR` makes a new copy that has it. "+
+				"restore that file, and run `ddsctl lab apply`; `ddsctl lab init %s DIR` makes a copy that has it. "+
 					"This did not count as an attempt.", l.Slug)
 		}
 	}
