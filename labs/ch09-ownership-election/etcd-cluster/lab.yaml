@@ -19,6 +19,8 @@ links:
   - {from: etcd-1, to: etcd-3, port: 2380, label: Raft}
   - {from: etcd-2, to: etcd-3, port: 2380, label: Raft}
   - {from: admin, to: etcd-1, port: 2379, label: your commands}
+  - {from: admin, to: etcd-2, port: 2379}
+  - {from: admin, to: etcd-3, port: 2379}
 
 workloads:
   # One client per member, to show which members still work.
