@@ -10,7 +10,7 @@ wrong:
     mistake: it repeats a request without an idempotency key
     replace:
       - {old: '{"Idempotency-Key": event.id}', new: '{}'}
-    says: event \d of \w+ .*once and came out
+    says: event \d of \w+,? .*once and came out
   - stage: killed
     mistake: it stores its position before it sends the letters
     replace:
@@ -26,7 +26,7 @@ wrong:
     replace:
       - {old: '{"Idempotency-Key": event.id}', new: '{"Idempotency-Key": f"{run}/{event.id}"}'}
       - {old: 'pool = ', new: "run = time.time()\npool = "}
-    says: event \d+ of \w+ .*once and came out several times
+    says: event \d+ of \w+,? .*once and came out several times
   - stage: keep-up
     mistake: it sends one letter at a time
     replace:
