@@ -107,11 +107,14 @@ func (l *lab) heatOf(n *node) Mark {
 	if own < minHotRate || n.RoleReported || n.isBroker() { // leaders are meant to get more
 		return Mark{}
 	}
-	group := l.groupWork(n.group)
-	if group.nodes <= minPeers {
+	peers := l.groupWork(n.group)
+	if !n.hindered() {
+		peers = groupWork{peers.nodes - 1, peers.rate - own}
+	}
+	if peers.nodes < minPeers {
 		return Mark{}
 	}
-	others := (group.rate - own) / float64(group.nodes-1)
+	others := peers.rate / float64(peers.nodes)
 	limit, deviations := hotReplica, 4.0
 	if n.Role == "shard" {
 		limit = hotShard
@@ -127,7 +130,7 @@ func (l *lab) heatOf(n *node) Mark {
 		Reason: fmt.Sprintf("%s gets %s, but each of its peers %s.", n.Name, figure.Rate(own), figure.Rate(others))}
 }
 
-// groupWork is the work of those nodes of a group that get any.
+// groupWork is the work of those nodes of a group that get any, and are not hindered.
 type groupWork struct {
 	nodes int
 	rate  float64
@@ -139,13 +142,21 @@ func (l *lab) groupWork(group string) groupWork {
 		return sum
 	}
 	for _, peer := range l.peers[group] {
-		if rate, _ := peer.work(); rate > 0 {
+		if rate, _ := peer.work(); rate > 0 && !peer.hindered() {
 			sum.nodes++
 			sum.rate += rate
 		}
 	}
 	l.workOf[group] = sum
 	return sum
+}
+
+// hindered reports whether calls to a node fail. It may then get less than its share, which makes no peer hot.
+func (n *node) hindered() bool {
+	return slices.ContainsFunc(n.in, func(c *link) bool {
+		failed, _ := c.newFailures()
+		return failed > minErrors*c.work()
+	})
 }
 
 func (n *node) isBroker() bool {
