@@ -11,13 +11,18 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/implement/search"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-const shownFaults = 4
+const (
+	shownFaults = 4
+	// noticeableDelay is the delay of a request, in seconds, from which the rules excuse much on a busy machine.
+	noticeableDelay = 0.05
+)
 
 // Searches reports whether ddsctl chooses the faults of a stage.
 func (p *Pattern) Searches(stage format.Exercise) bool {
@@ -56,14 +61,17 @@ func (t *tester) search(
 		all.Tried += found.Tried
 		all.Untried = append(all.Untried, found.Untried...)
 	}
-	return lab.evidence, survived(all), nil
+	return lab.evidence, survived(all, lab.lenient), nil
 }
 
 // survived returns the outcome of a search without a violation. It proves too little if most faults did not happen.
-func survived(r search.Result) outcome {
+func survived(r search.Result, lenient bool) outcome {
 	o := outcome{verdict: expect.Holds, why: console.Count(r.Tried, "fault")}
 	if len(r.Untried) > 0 {
 		o.why += fmt.Sprintf("; %d more could not be tried, such as: %s", len(r.Untried), r.Untried[0])
+	}
+	if lenient {
+		o.why += "; the checks were more lenient, because " + load.Mark
 	}
 	if r.Tried <= len(r.Untried) {
 		o.verdict = expect.Unknown
@@ -102,6 +110,7 @@ type rounds struct {
 	onFlood func()
 
 	begun    bool
+	lenient  bool              // the machine was busy at some time
 	evidence exercise.Evidence // of the last calm
 }
 
@@ -151,7 +160,10 @@ func hasOperation(e telemetry.Exchange) bool { return e.Operation != "connect" &
 
 func (r *rounds) Apply(ctx context.Context, f search.Fault) error { return r.program.apply(ctx, f) }
 
-func (r *rounds) Judge(ctx context.Context) error { return r.ending(ctx, r.ruled(r.lab.judge())) }
+func (r *rounds) Judge(ctx context.Context) error {
+	r.lenient = r.lenient || r.lab.disturbance().Delay(load.Latency) > noticeableDelay
+	return r.ending(ctx, r.ruled(r.lab.judge()))
+}
 
 func (r *rounds) Calm(ctx context.Context) error {
 	evidence, o, err := r.check(ctx, r.stage)

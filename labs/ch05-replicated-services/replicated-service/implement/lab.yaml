@@ -19,7 +19,7 @@ implement:
       calls: # dictionary-2 stays ready. "GET /{id}" would also select the probes.
         - {link: "balancer->dictionary-1", operation: &lookup "GET /{*}", kinds: [lose-response, error, hold-request, pieces]}
         - {link: "balancer->dictionary-3", operation: *lookup, kinds: [lose-response, hold-response], hold: 3500ms}
-        - {link: "balancer->dictionary-3", operation: *lookup, kinds: [error], flags: [--status, "500"]}
+        - {link: "balancer->dictionary-3", operation: *lookup, kinds: [error], flags: [--status, "500"], times: 3}
         - {link: "balancer->dictionary-[13]", operation: GET /readyz, kinds: [lose-response, error, hold-response, pieces]}
         - {link: "balancer->dictionary-1", operation: *lookup, kinds: [pieces], flags: [--then, drop], times: 2}
     schedule:
