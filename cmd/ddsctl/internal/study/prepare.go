@@ -6,13 +6,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/quote"
-	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -46,34 +44,12 @@ func (l *Lab) requireSetting(ex format.Exercise) error {
 		return l.wrongVariant(ex, asked.Variant)
 	case ex.Edit != nil && l.backToCopy() != "":
 		return hint.Wrap(fmt.Errorf("%s: %w", ex.ID, exercise.ErrNoFolder), "%s", l.backToCopy())
-	case ex.Edit != nil:
-		return l.requireOnlyTaskFiles(ex)
 	case need.Solution != "" && folder == nil:
 		err := fmt.Errorf("%s needs your copy of the lab with the solution of %q, and that copy is not running",
 			subject(ex), need.Solution)
 		return hint.Wrap(err, "start your copy again: `ddsctl lab up %s`", quote.Path(cmp.Or(l.copyDir(), "DIR")))
 	case need.Solution != "":
 		return l.requireSolution(ex, need.Solution)
-	}
-	return nil
-}
-
-// requireOnlyTaskFiles returns an error if a copy differs from its original in a file that no task is about: a faster
-// server or a more patient client would pass many checks. A copy with another lab.yaml is an author's own lab, or is
-// from another version.
-func (l *Lab) requireOnlyTaskFiles(ex format.Exercise) error {
-	changed, err := l.ChangedFiles()
-	if err != nil || slices.Contains(changed, labs.FormatFile) {
-		return err
-	}
-	for _, name := range changed {
-		edits := func(task format.Exercise) bool { return task.Edit != nil && slices.Contains(task.Edit.Files, name) }
-		if !slices.ContainsFunc(l.Format.Exercises, edits) {
-			files := strings.Join(ex.Edit.Files, ", ")
-			return hint.Wrap(fmt.Errorf("this task is about %s, but your copy also changes %s", files, name),
-				"restore that file, and run `ddsctl lab apply`; `ddsctl lab init %s DIR` makes a copy that has it. "+
-					"This did not count as an attempt.", l.Slug)
-		}
 	}
 	return nil
 }
