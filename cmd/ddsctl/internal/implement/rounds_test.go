@@ -61,6 +61,8 @@ func TestWhatALearnerReadsAfterASearch(t *testing.T) {
 		"a longer search": {lock: fragileLock{badSeed: 9}, longer: time.Hour, want: `(?s)✗.*--seed 9`},
 		"a busy machine": {lock: fragileLock{badSeed: 7, busy: load.Disturbance{Longest: 2, Stalled: 0.3}},
 			want: `(?s)\?  b got.*has not failed it.*machine was busy`},
+		"a pass on a busy machine": {lock: fragileLock{busy: load.Disturbance{Typical: 0.04, Longest: 0.1}},
+			want: `✓  \d+ faults; the checks were more lenient`, passes: true},
 		"no fault is possible": {lock: fragileLock{applied: search.Untried("old kernel")},
 			want: `\?  your program has met only 0 faults.*old kernel`},
 		"a bug in the rules": {lock: fragileLock{judged: errors.New("KeyError")},
