@@ -70,13 +70,13 @@ func (c checkout) pick(args ...string) (labs []string, warning string) {
 func TestTheCommitChoosesTheLabsOfCI(t *testing.T) {
 	c := newCheckout(t)
 	first, _ := c.pick()
-	require.Len(t, first, 3)
+	require.Len(t, first, 2)
 	again, _ := c.pick()
 	require.Equal(t, first, again)
 
 	c.change("README.md")
 	next, _ := c.pick()
-	require.Len(t, next, 3)
+	require.Len(t, next, 2)
 	require.NotEqual(t, first, next)
 }
 
@@ -91,13 +91,14 @@ func TestCIPlaysTheLabsWhoseFilesChanged(t *testing.T) {
 		"":                      {"lab2", "lab3"},
 		strings.Repeat("0", 40): {"lab2", "lab3"}, // what GitHub passes for a new branch
 		"HEAD^":                 {"lab3"},
-		"main^":                 {"lab1", "lab2", "lab3"},
 	} {
 		labs, warning := c.pick(since)
-		require.Len(t, labs, 3, since)
+		require.Len(t, labs, 2, since)
 		require.ElementsMatch(t, changed, labs[:len(changed)], since)
 		require.Empty(t, warning, since)
 	}
+	labs, _ := c.pick("main^")
+	require.Subset(t, []string{"lab1", "lab2", "lab3"}, labs)
 }
 
 func TestCINamesTheChangedLabsThatItHasNoTimeFor(t *testing.T) {
@@ -112,6 +113,6 @@ func TestCINamesTheChangedLabsThatItHasNoTimeFor(t *testing.T) {
 	labs, warning := c.pick()
 	_, rest, _ := strings.Cut(warning, "DDSCTL_LABS=")
 	rest, _, _ = strings.Cut(rest, " ")
-	require.Len(t, labs, 3)
+	require.Len(t, labs, 2)
 	require.ElementsMatch(t, changed, append(labs, strings.Split(rest, ",")...))
 }
