@@ -69,7 +69,7 @@ class Users:
         self.rate = 0.0
         self.checked = time.monotonic()
         self.outage: list[Visit] = []
-        self.slowest = 0.0  # of the successful visits in outages
+        self.slowest = 0.0  # seconds, in the outages that were survived
         self.responsive = asyncio.Event()
         self.responsive.set()
 
@@ -164,7 +164,7 @@ class Users:
         if why := await self.calm(RECOVERY):
             fail(f"and {RECOVERY} s after its return, {why}")
         self.slowest = max(self.slowest, *(visit.seconds for visit in self.outage))
-        return f"slowest request {1000 * self.slowest:.0f} ms"
+        return f"at most {1000 * self.slowest:.0f} ms after 1 s"
 
     async def _check(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with contextlib.closing(writer):

@@ -97,6 +97,12 @@ func TestEveryBriefIsComplete(t *testing.T) {
 		require.Len(t, references, 2)
 		for _, c := range references {
 			require.LessOrEqual(t, c.Cost, b.Format.Design.Budget, c.Name)
+			require.True(t, c.Result.Passed && c.Result.Cost == c.Cost, "record %s of %s again", figuresFile, c.Name)
+			for _, round := range b.Rounds() {
+				for _, objective := range round.Checks() {
+					require.NotEqual(t, "not measured", c.Figures(round.ID, objective.Text), c.Name)
+				}
+			}
 		}
 		known, err := b.Examples()
 		require.NoError(t, err)
