@@ -107,14 +107,11 @@ func (l *lab) heatOf(n *node) Mark {
 	if own < minHotRate || n.RoleReported || n.isBroker() { // leaders are meant to get more
 		return Mark{}
 	}
-	peers := l.groupWork(n.group)
-	if !n.hindered() {
-		peers = groupWork{peers.nodes - 1, peers.rate - own}
-	}
-	if peers.nodes < minPeers {
+	group := l.groupWork(n.group)
+	if group.nodes <= minPeers || slices.ContainsFunc(group.hindered, func(peer *node) bool { return peer != n }) {
 		return Mark{}
 	}
-	others := peers.rate / float64(peers.nodes)
+	others := (group.rate - own) / float64(group.nodes-1)
 	limit, deviations := hotReplica, 4.0
 	if n.Role == "shard" {
 		limit = hotShard
@@ -130,10 +127,11 @@ func (l *lab) heatOf(n *node) Mark {
 		Reason: fmt.Sprintf("%s gets %s, but each of its peers %s.", n.Name, figure.Rate(own), figure.Rate(others))}
 }
 
-// groupWork is the work of those nodes of a group that get any, and are not hindered.
+// groupWork is the work of those nodes of a group that get any.
 type groupWork struct {
-	nodes int
-	rate  float64
+	nodes    int
+	rate     float64
+	hindered []*node
 }
 
 func (l *lab) groupWork(group string) groupWork {
@@ -142,7 +140,10 @@ func (l *lab) groupWork(group string) groupWork {
 		return sum
 	}
 	for _, peer := range l.peers[group] {
-		if rate, _ := peer.work(); rate > 0 && !peer.hindered() {
+		if peer.hindered() {
+			sum.hindered = append(sum.hindered, peer)
+		}
+		if rate, _ := peer.work(); rate > 0 {
 			sum.nodes++
 			sum.rate += rate
 		}
@@ -153,10 +154,7 @@ func (l *lab) groupWork(group string) groupWork {
 
 // hindered reports whether calls to a node fail. It may then get less than its share, which makes no peer hot.
 func (n *node) hindered() bool {
-	return slices.ContainsFunc(n.in, func(c *link) bool {
-		failed, _ := c.newFailures()
-		return failed > minErrors*c.work()
-	})
+	return slices.ContainsFunc(n.in, func(c *link) bool { return c.ErrorRate != nil && *c.ErrorRate > minErrors })
 }
 
 func (n *node) isBroker() bool {
