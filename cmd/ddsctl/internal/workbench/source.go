@@ -32,7 +32,8 @@ func (f Files) Source() (files []exercise.SourceFile) {
 	for i, name := range names {
 		file := f.sourceFile(name, room)
 		if room -= file.Size(); room < 0 || len(files) == exercise.MaxSourceFiles-1 {
-			return append(files, exercise.SourceFile{Name: fmt.Sprintf("and %d more", len(names)-i), Omitted: "too many"})
+			rest := fmt.Sprintf("and %d more", len(names)-i)
+			return append(files, exercise.SourceFile{Name: rest, Omitted: "too many"})
 		}
 		files = append(files, file)
 	}
