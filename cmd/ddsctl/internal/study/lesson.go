@@ -246,6 +246,7 @@ func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	text += offer
 	briefs, err := loadBriefs(ctx, p)
 	if err != nil {
 		return "", err
@@ -253,7 +254,6 @@ func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
 	if name := nextBrief(briefs); name != "" {
 		text += fmt.Sprintf("\nYou are ready to design a system yourself: `ddsctl design %s`.\n", name)
 	}
-	text += offer
 	if c.ws.Page != nil {
 		text += p.overview(next)
 	}
