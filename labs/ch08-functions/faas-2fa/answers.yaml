@@ -1,10 +1,28 @@
 log-in:
+  solution:
+    commands:
+      - &start |-
+        curl -s --data '{"user":"grace"}' http://127.0.0.1:20810/events/login; curl -s 'http://127.0.0.1:20810/settled?within=20s'
+      - |-
+        code=$(curl -s 'http://127.0.0.1:20811/sms?user=grace&limit=1' | grep -o '"code":"[0-9]*"'); curl -s --data "{\"user\":\"grace\",$code}" http://127.0.0.1:20810/verify
+  wrong:
+    - about: the login is started, but the code is never typed
+      commands: [*start]
+      fails: has a session
+    - about: a code that was written into Redis by hand
+      commands:
+        - ddsctl lab exec codes redis-cli set code:grace 123456
+        - |-
+          curl -s --data '{"user":"grace","code":"123456"}' http://127.0.0.1:20810/verify
+      fails: from her phone
+      undo: ["ddsctl lab exec codes redis-cli del session:grace used:grace:123456"]
   explanation: |
     You used three kinds of communication: an event whose result nobody waits for, a message that takes a different path from the request,
     and a call that waits for its result. The functions share no memory except for the codes in Redis, so it does not matter which process
     handles which step.
 
 too-many:
+  solution: {number: 33}
   explanation: |
     1/4 + 1/16 + 1/64 + ... = 1/3, so 100 logins produce 133 messages. Without a response, the host cannot tell whether the message was
     lost or only the response. If it retries, some users get two messages. If it does not, some get none. There is no better choice until
@@ -32,6 +50,23 @@ gateway-down:
     contain expired codes.
 
 once:
+  solution:
+    edits:
+      - &key {file: send_code.py, old: '"/sms", message)', new: '"/sms", message, {"Idempotency-Key": request["id"]})'}
+      - {file: send_code.py, old: import secrets, new: import hmac}
+      - file: send_code.py
+        old: 'f"{secrets.randbelow(1_000_000):06d}"'
+        new: 'str(int.from_bytes(hmac.digest(os.environ["SECRET"].encode(), request["id"].encode(), "sha256")))[-6:]'
+  wrong:
+    - about: a key, but a new code in each attempt
+      edits: [*key]
+      fails: every code that a user gets
+    - about: the host does not retry
+      edits: [{file: functions.yaml, old: "attempts: 12", new: "attempts: 1"}]
+      fails: the host retries
+    - about: the same code for all logins
+      edits: [*key, {file: send_code.py, old: "secrets.randbelow(1_000_000)", new: "123456"}]
+      fails: gets a new code
   explanation: |
     The key alone is not enough. The gateway would send only the first message, but Redis would hold the code of the last attempt. Using
     the same code alone is not enough either: the user gets two messages, and if they type the code again, it has already been used.

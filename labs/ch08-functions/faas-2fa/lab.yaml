@@ -102,8 +102,18 @@ exercises:
       checks:
         - text: grace has a session
           command: {node: codes, run: [redis-cli, exists, "session:grace"], number: {min: 1}}
-        - text: she got it with a valid code
-          command: {node: codes, run: [redis-cli, --scan, --pattern, "used:grace:*"], match: "used:grace:[0-9]{6}"}
+        - text: she got it with a code from her phone
+          command:
+            node: functions
+            run:
+              - python3
+              - -c
+              - |
+                from function import call, redis
+                _, messages = call("GET", "http://sms:8080/sms?user=grace")
+                if not any(redis("codes", "EXISTS", f"used:grace:{m['data'].get('code')}") for m in messages):
+                    raise SystemExit("/verify has accepted no code from her phone in the last five minutes")
+                print("/verify has accepted her code")
     hints:
       - text: Use `curl` for all three steps, and `--data` for the third, as in the first.
       - text: You may find two messages. Which of the two codes is still stored in Redis?
@@ -186,7 +196,8 @@ exercises:
     needs: [which-code]
     text: |
       Make a copy of the lab (`ddsctl lab init faas-2fa ./my-faas-2fa`) and start it (`ddsctl lab up ./my-faas-2fa`). Change `send_code.py` so that each
-      login produces exactly one message, with a code that works. The gateway still loses responses, and the host still retries.
+      login produces exactly one message, with a code that works. A user who logs in again must get a new code. Leave the other files as they are: the
+      gateway still loses responses, and the host still retries.
 
       The gateway supports the header `Idempotency-Key`. If it has seen a key before, it returns the response of the first request and sends
       nothing. The fourth argument of `call` is a dictionary of headers. Apply your change with `ddsctl lab apply ./my-faas-2fa`.
@@ -194,10 +205,46 @@ exercises:
       files: [send_code.py]
       all: true
       checks:
+        - text: a user who logs in again gets a new code, and only the right code works
+          command:
+            node: functions
+            timeout: 30s
+            run:
+              - python3
+              - -c
+              - |
+                import time
+                from function import call
+                HOST, SMS, user = "http://127.0.0.1:8080", "http://sms:8080", f"check-{time.time_ns()}"
+                def soon(get, problem):
+                    end = time.monotonic() + 5
+                    while time.monotonic() < end:
+                        if found := get():
+                            return found
+                        time.sleep(0.05)
+                    raise SystemExit(problem)
+                def works(code):
+                    return call("POST", HOST + "/verify", {"user": user, "code": code}, timeout=10)[0] == 200
+                call("POST", SMS + "/behave?lose=0")  # a retry of the first login would replace the second code
+                try:
+                    codes = []
+                    for login in "first", "second":
+                        call("POST", HOST + "/events/login", {"user": user}, timeout=10)
+                        new = soon(lambda: call("GET", f"{SMS}/sms?user={user}")[1][len(codes):], f"the {login} login sent no message")
+                        code = new[0]["data"].get("code")
+                        if code in codes:
+                            raise SystemExit("both logins got the same code")
+                        if works("000000"):
+                            raise SystemExit("the guessed code 000000 was accepted")
+                        soon(lambda: works(code), f"the code of the {login} login was rejected")
+                        codes.append(code)
+                finally:
+                    call("POST", SMS + "/behave?lose=0.25")
+                print("two logins, two codes")
         - text: no login produces two messages
           steps:
             - traffic: {workload: logins, rate: 10}
-            - wait: 2s
+            - wait: 1s
           expect: increase(stat:ledger_duplicates{node=sms}) < 1
           window: 4s
         - text: the host retries when a response is lost
