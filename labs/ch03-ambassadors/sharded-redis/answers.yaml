@@ -1,6 +1,19 @@
 which-shard:
   solution:
     commands: [ddsctl lab exec redis-2 redis-cli set found yes]
+  wrong:
+    - about: the key on every shard
+      commands: ['for n in 1 2 3; do ddsctl lab exec redis-$n redis-cli set found yes; done']
+      undo: &remove ['for n in 1 2 3; do ddsctl lab exec redis-$n redis-cli del found; done']
+      fails: exactly one shard
+    - about: through the proxy
+      commands: [redis-cli -p 22121 set found yes]
+      undo: *remove
+      fails: from which the proxy reads
+    - about: both keys on the first shard
+      commands: ['ddsctl lab exec redis-1 redis-cli mset product:0 mine found yes']
+      undo: ['ddsctl lab exec redis-1 redis-cli del product:0 found']
+      fails: from which the proxy reads
   explanation: |
     The owner of a key depends only on the key and on the names of the servers, from which their points on the ring are computed. So the result is
     the same after every restart, and all proxies with the same configuration agree without talking to each other. If you set a key directly on a
@@ -36,6 +49,10 @@ eject:
   solution:
     edits:
       - {file: twemproxy.yml, old: "auto_eject_hosts: false", new: "auto_eject_hosts: true"}
+  wrong:
+    - about: the shard that will die is removed by hand
+      edits: [{file: twemproxy.yml, old: "    - redis-3:6379:1 redis-3\n", new: ""}]
+      fails: all three shards
   explanation: |
     After two failures in a row, the proxy sends the dead shard's keys to the other shards. The errors are gone, except for a few every five
     seconds, when the proxy tries the dead shard again. But the other shards never had these keys, so reading one is a miss until a client writes it

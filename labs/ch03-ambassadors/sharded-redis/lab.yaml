@@ -82,21 +82,40 @@ exercises:
 
           ddsctl lab exec redis-1 redis-cli dbsize
 
-      Find the shard that holds `product:0`, the shop's most popular product. On that shard, directly and not through the proxy, set the key `found` to
+      Find the shard that holds `product:0`, the shop's most popular product. On that shard only, directly and not through the proxy, set the key `found` to
       `yes`. The Redis commands that you need are `exists KEY` and `set KEY VALUE`.
     do:
       all: true
       checks:
-        # Prints 1 if found exists exactly where product:0 does.
-        - text: redis-1 has both product:0 and found, or neither
-          command: &found
-            node: redis-1
-            run: [redis-cli, eval, "return redis.call('exists', 'product:0') == redis.call('exists', 'found') and 1 or 0", "0"]
-            number: {min: 1}
-        - text: redis-2 has both product:0 and found, or neither
-          command: {<<: *found, node: redis-2}
-        - text: redis-3 has both product:0 and found, or neither
-          command: {<<: *found, node: redis-3}
+        # These checks name no shard, because their verdicts would give the answer away. The proxy's image has no redis-cli.
+        - text: exactly one shard has the key found
+          command:
+            node: twemproxy
+            run:
+              - bash
+              - -c
+              - |
+                for shard in redis-{1..3}; do
+                  { echo exists found >&0; head -n 1; } <>/dev/tcp/$shard/6379
+                done | grep :1 | wc -l
+            number: {min: 1, max: 1}
+        - text: found is yes on the shard from which the proxy reads product:0
+          command:
+            node: twemproxy
+            run:
+              - bash
+              - -c
+              - |
+                ask() { { printf "$2\r\n" >&0; head -n 1; } <>/dev/tcp/$1; }
+                length='*2\r\n$6\r\nstrlen\r\n$9\r\nproduct:0'
+                real=$(ask 127.0.0.1/22121 "$length")
+                for shard in redis-{1..3}/6379; do
+                  if [[ $real != :0* && $(ask $shard "$length") == "$real" ]]; then
+                    { printf 'get found\nquit\n' >&0; grep -i '^yes.$'; } <>/dev/tcp/$shard && exit
+                  fi
+                done
+                echo "another value, or none"
+            match: (?i)yes
     hints:
       - text: "Run `ddsctl lab exec redis-1 redis-cli exists product:0`, and the same for the other shards. `del found` removes a misplaced key."
       - text: "One shard returns 1. Run `ddsctl lab exec SHARD redis-cli set found yes` with its name."
@@ -189,7 +208,7 @@ exercises:
     points: 3
     needs: [failing-requests, keys-that-move]
     text: |
-      Keep the shop working while a shard is dead: let the proxy remove dead shards from the ring.
+      Keep the shop working while a shard is dead: let the proxy remove dead shards from the ring. Healthy shards must keep their share of the keys.
 
       1. Make a copy of the lab: `ddsctl lab init sharded-redis ./my-sharded-redis`
       2. Change `my-sharded-redis/twemproxy.yml`. Its comments explain the settings.
@@ -198,7 +217,23 @@ exercises:
       The check kills `redis-3` and measures.
     edit:
       files: [twemproxy.yml]
+      all: true
       checks:
+        # Writes 90 keys through the proxy, and counts the shards that got at least 15.
+        - text: while they are healthy, all three shards get their share of the keys
+          command:
+            node: twemproxy
+            run:
+              - bash
+              - -c
+              - |
+                ask() { { echo "$2" >&0; head -n 1; } <>/dev/tcp/$1; }
+                keys=$(echo {10..99}:probe)
+                write=$(printf '*181\r\n$4\r\nmset\r\n'; printf '$8\r\n%s\r\n$1\r\nx\r\n' $keys)
+                ask 127.0.0.1/22121 "$write" >/dev/null
+                for shard in redis-{1..3}; do ask $shard/6379 "del $keys"; done | awk -F : '$2 + 0 >= 15' | wc -l
+            number: {min: 3}
+          within: 6s # an earlier attempt may have left a shard ejected
         - text: with redis-3 dead, fewer than one request in ten fails
           steps:
             - inject: [kill, redis-3]
