@@ -1,9 +1,24 @@
 deploy:
+  solution:
+    commands:
+      - &green ddsctl lab exec developer sed -i s/=blue/=green/ /tmp/site/app
+      - &commit ddsctl lab exec developer git -C /tmp/site commit -am green
+      - &push ddsctl lab exec developer git -C /tmp/site push
+  wrong:
+    - about: a commit without a push
+      commands: [*green, *commit]
+      undo: [&drop ddsctl lab exec developer git -C /tmp/site reset --hard HEAD~1]
+      fails: the main branch
+    - about: a change on the server, without Git
+      commands: [ddsctl lab exec git-sync sed -i s/=blue/=green/ /site/current/app]
+      undo: [ddsctl lab exec git-sync sed -i s/=green/=blue/ /site/current/app]
+      fails: the main branch
   explanation: |
     You did not copy a file to a server or run a command on one. The site runs what is on the main branch, so `git log` shows what is running, since when, and
     who changed it.
 
 how-long:
+  solution: {number: 1.3}
   explanation: |
     About half a period, which is one second, plus a few tenths for the check itself, for fetching and unpacking the commit, and for changing the link. If you
     halved the period, a deployment would be half a second faster, but the repository would get twice as many requests, nearly all of them for nothing. With a
@@ -17,17 +32,43 @@ bad-commit:
     because otherwise it would try it again every two seconds.
 
 what-the-check-misses:
+  solution: {number: 25}
   explanation: |
     A quarter. The sidecar tests `/`, which works, so it keeps the commit. An automatic rollback is only as good as the check that triggers it. Here it would
     have been enough to test one page of each kind. But no check of this kind finds a bug that shows up only on the thousandth item, under load, or tomorrow.
     To find those, watch the error rate of real visitors after each deployment.
 
 take-it-back:
+  solution:
+    commands: [ddsctl lab exec developer git -C /tmp/site revert HEAD, *push]
+  wrong:
+    - about: a force-push, with a commit that is only called a revert
+      commands:
+        - *drop
+        - ddsctl lab exec developer git -C /tmp/site commit --allow-empty -m Revert
+        - ddsctl lab exec developer git -C /tmp/site push --force
+      undo: [&break ddsctl lab exec developer sh /etc/lab/change.sh item]
+      fails: stays in the history
+    - about: another version on top of the mistake
+      commands: [ddsctl lab exec developer sh /etc/lab/change.sh version revert]
+      undo: [*break]
+      fails: undoes exactly that change
   explanation: |
     If a rollback is a commit like any other, it needs no special tool, no extra permission and no practice, and it is recorded in the history. It took as
     long as any other deployment. That is why the time from push to page is more than a matter of convenience: it is part of how long an outage lasts.
 
 before-not-after:
+  solution:
+    edits:
+      - &before {file: compose.yaml, old: "TEST: after", new: "TEST: before"}
+      - &items {file: compose.yaml, old: "CHECK: /", new: "CHECK: / /item/1"}
+  wrong:
+    - about: both kinds of pages, but tested on the live site
+      edits: [*items]
+      fails: a commit that cannot run
+    - about: a test in advance, but only of the front page
+      edits: [*before]
+      fails: breaks item pages
   explanation: |
     Now each commit is tested where no visitor sees it: on the same machine, with the same runtime and the same files. Only a release that has passed becomes
     the current one.

@@ -95,7 +95,7 @@ exercises:
       all: true
       checks:
         - text: the main branch of the repository has a green page
-          command: {node: git, run: [git, --git-dir=/git/site.git, show, "main:app"], match: '(?m)^color=green'}
+          command: {node: git, run: [git, --git-dir=/git/site.git, show, "main:app"], match: '(?m)^[^#\n]*green'}
         - text: the site shows the green page
           command: {node: developer, run: [perl, /etc/lab/get.pl, "http://web:8080/"], match: "the page is green"}
           within: 6s
@@ -188,14 +188,33 @@ exercises:
     needs: [what-the-check-misses]
     text: |
       The last commit, "Make items cheaper", breaks the item pages. Revert it the way this platform expects: keep the history, with both the mistake
-      and the correction, and do not force-push. The developer's clone is up to date:
+      and the correction, and do not force-push. Change nothing else. The developer's clone is up to date:
 
           ddsctl lab exec developer git -C /tmp/site log --oneline -3
+
+      If that commit is missing, push it again: `ddsctl lab exec developer sh /etc/lab/change.sh item`.
     do:
       all: true
       checks:
-        - text: the main branch has a new commit that reverts the last one
-          command: {node: git, run: [git, --git-dir=/git/site.git, log, "-1", "--format=%B", main], match: "(?i)revert"}
+        - text: the mistake stays in the history of the main branch, and a later commit undoes exactly that change
+          command:
+            node: git
+            run:
+              - sh
+              - -c
+              - |
+                export GIT_DIR=/git/site.git
+                # Search all commits, because a force-push removes some from the branch.
+                bad=$(git cat-file --batch-all-objects --batch-check | awk '$2 == "commit" { print $1 }' |
+                  git rev-list --no-walk --stdin --grep '^Make items cheaper$' | head -n 1)
+                if ! git merge-base --is-ancestor "$bad" main 2>/dev/null; then
+                  echo "the mistake is missing from the history"
+                elif ! git diff --quiet "$bad^" main; then
+                  echo "the files on main differ from those before the mistake"
+                else
+                  echo reverted
+                fi
+            match: reverted
         - text: item pages work again
           expect: errors{workload=visitors} < 2%
           window: 3s
@@ -212,7 +231,7 @@ exercises:
     needs: [take-it-back]
     text: |
       The web server has a second port, 8081, where it runs the *next* release. The sidecar can test a commit there before visitors see it. Configure
-      it so that neither of the two bad commits causes a single failed request.
+      it so that it rejects both bad commits, and neither causes a single failed request. It must still deploy good commits, and look for them every two seconds.
 
       1. Make a copy of the lab: `ddsctl lab init git-paas ./my-git-paas`
       2. Change the `environment` of `git-sync` in `my-git-paas/compose.yaml`.
@@ -233,6 +252,13 @@ exercises:
             - run: {node: developer, run: [sh, /etc/lab/change.sh, item], timeout: 30s}
           expect: errors{workload=visitors} == 0
           window: 6s
+        # A sidecar that has not seen the commit yet causes no errors either.
+        - text: the sidecar has tested that commit by now, and rejected it
+          command:
+            node: git-sync
+            run: [sh, -c, 'git ls-remote "$REMOTE" main | grep -qsf /site/refused && echo rejected || echo "not rejected"']
+            match: ^rejected
+          within: 2s
     hints:
       - text: Change two lines under `environment` of `git-sync`. The comments there explain both.
       - text: "Set `TEST: before`, and list one page of each kind in `CHECK`: `/ /item/1`."
