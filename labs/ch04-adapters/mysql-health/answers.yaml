@@ -6,6 +6,7 @@ who-notices:
     error. A check without a timeout would hang.
 
 backup:
+  solution: {number: 25}
   explanation: |
     One request in four writes: 25%. These requests do not get an error from the database. They fail because they reach their own timeout of one second, and
     until then each of them holds one of the shop's connections. Ten writes per second that wait one second each hold ten of the 32 connections. With more
@@ -16,6 +17,24 @@ backup:
     and `/replica` in Patroni.
 
 end-it:
+  solution:
+    commands:
+      - &kill >-
+        id=$(ddsctl lab exec mysql mariadb --user=root -N --execute "SHOW PROCESSLIST" | grep "User sleep" | cut -f 1);
+        ddsctl lab exec mysql mariadb --user=root --execute "KILL $id"
+  wrong:
+    - about: the sessions that wait, instead of the one that holds the lock
+      commands: [&others ddsctl lab exec mysql mariadb --user=root --execute "KILL USER app"]
+      undo: &backup [ddsctl lab exec mysql sh /etc/lab/lock.sh orders READ 900]
+      fails: the adapter reports
+    - about: all sessions
+      commands: [*others, *kill]
+      undo: *backup
+      fails: exactly one session
+    - about: the lab's script finds the session
+      commands: [ddsctl lab exec mysql sh /etc/lab/lock.sh orders end]
+      undo: *backup
+      fails: exactly one session
   explanation: |
     A health check tells you that something is wrong, and at best since when. The process list tells you what: one session is sleeping while it holds the
     lock, and all the others are waiting for it. A restart of the database would also have ended the lock, along with everything else. That is what an
@@ -32,6 +51,15 @@ full-disk:
     So a check notices a full disk only if it does what the affected users do, with rows as large as theirs.
 
 second-table:
+  solution:
+    edits: [{file: health.sql, new: "SELECT COUNT(*) FROM stock;\n"}]
+  wrong:
+    - about: a check that reads both tables, and no longer writes
+      edits: [{file: health.sql, old: INSERT, new: "SELECT 1 FROM orders, stock LIMIT 1;\n-- INSERT"}]
+      fails: cannot write to orders
+    - about: a statement that always fails
+      edits: [{file: health.sql, new: "INSERT INTO stock VALUES ('tea', 1);\n"}]
+      fails: if nothing is locked
   explanation: |
     A check finds only the problems that you design it to find. Each additional statement makes it more realistic, but also more expensive, because it runs on
     every probe. All statements share one timeout, and a single table that is locked for a good reason takes the whole database out of the traffic. So include

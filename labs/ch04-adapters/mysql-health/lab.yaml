@@ -138,12 +138,13 @@ exercises:
     points: 2
     needs: [backup]
     text: |
-      The backup holds its lock for a quarter of an hour. Find its session, and end only that one. Do not restart the database: its orders are in memory.
+      The backup holds its lock for a quarter of an hour. Find its session, and end only that one, with a single SQL statement.
+      Do not restart the database: its orders are in memory.
       This command counts the sessions by their state. You can run any other SQL statement in the same way:
 
           ddsctl lab exec mysql mariadb --user=root --execute 'SELECT state, COUNT(*), MIN(id) FROM information_schema.processlist GROUP BY state'
 
-      If no session holds a lock, start the backup first: `ddsctl lab exec mysql sh /etc/lab/lock.sh orders READ 900`.
+      If no session holds a lock, or if you chose a wrong one, start the backup again: `ddsctl lab exec mysql sh /etc/lab/lock.sh orders READ 900`.
     do:
       all: true
       checks:
@@ -158,11 +159,17 @@ exercises:
           window: 3s
           within: 4s
           weight: 2
-        - text: a session was ended, and the database was not restarted
+        - text: since the backup started, you have ended exactly one session with SQL, without lock.sh or a restart
           command:
             node: mysql
-            run: [mariadb, --user=root, --skip-column-names, --execute, "SELECT variable_value FROM information_schema.global_status WHERE variable_name = 'COM_KILL'"]
-            number: {min: 1}
+            run:
+              - sh
+              - -c
+              - |
+                now=$(mariadb --user=root --skip-column-names --execute "SHOW GLOBAL STATUS LIKE 'Com_kill'" | cut -f 2)
+                before=$(cat /tmp/kills-before-orders 2>/dev/null) || before=$now
+                echo $((now - before))
+            number: {min: 1, max: 1}
     hints:
       - text: Which session in the list is sleeping, and which ones are waiting for a lock? The statement `KILL` ends a session.
       - text: Run `KILL ID` for the session in the state `User sleep`, for example `ddsctl lab exec mysql mariadb --user=root --execute 'KILL 42'`.
@@ -189,7 +196,8 @@ exercises:
     needs: [who-notices]
     text: |
       The shop also needs the table `stock`, but the health check does not use it. Make a copy of the lab (`ddsctl lab init mysql-health ./my-mysql-health`). Change
-      `health.sql` so that the page also reports "unhealthy" if `stock` is locked, and apply the change (`ddsctl lab apply ./my-mysql-health`).
+      `health.sql` so that the page also reports "unhealthy" if `stock` is locked with `WRITE`, and apply the change (`ddsctl lab apply ./my-mysql-health`).
+      It must still notice if the shop cannot write to `orders`.
     edit:
       files: [health.sql]
       all: true
@@ -203,19 +211,19 @@ exercises:
             run: [/ddsctl, node, fetch, --any-status, --print, status, "http://127.0.0.1:8080/healthz"]
             match: "^200"
           within: 6s
-        - text: if orders is locked, the page reports unhealthy
+        - text: if the shop cannot write to orders, the page still reports unhealthy
           steps:
-            - run: {node: mysql, run: [sh, /etc/lab/lock.sh, orders, WRITE, "10"]}
-          command: &timeout
+            - run: {node: mysql, run: [sh, /etc/lab/lock.sh, orders, READ, "10"]}
+          command: &unhealthy
             node: health
-            run: [/ddsctl, node, fetch, --any-status, "http://127.0.0.1:8080/healthz"]
-            match: '"result":"deadline"'
+            run: [/ddsctl, node, fetch, --any-status, --print, status, "http://127.0.0.1:8080/healthz"]
+            match: "^503"
         - text: if stock is locked, the page reports unhealthy
           steps:
             - *unlock
             - *working
-            - run: {node: mysql, run: [sh, /etc/lab/lock.sh, stock, WRITE, "4"]}
-          command: *timeout
+            - run: {node: mysql, run: [sh, /etc/lab/lock.sh, stock, WRITE, "6"]}
+          command: *unhealthy
           weight: 2
     hints:
       - text: Any statement that uses the table has to wait for its lock.
