@@ -8,14 +8,29 @@ made-twice:
     If each worker added its numbers to one shared total, these words would be counted twice, and nobody would notice.
 
 combiner:
+  solution: {number: 11.3}
   explanation: |
     The map steps write almost twelve times fewer bytes. The larger the parts, the more a combiner saves, because new words become rare. If
     each verse were a part, it would save almost nothing.
 
     A combiner is nothing new: it is the merge step, done early and close to the data. That is allowed, because the order of an addition
     does not matter.
+  personal: |
+    Almost twelve times as much: nearly {{megabytes * 12}} MB. The larger the parts, the more a combiner saves, because new words become rare.
+
+    A combiner is nothing new: it is the merge step, done early and close to the data. That is allowed, because the order of an addition
+    does not matter.
 
 combine:
+  solution:
+    edits: [{file: count.sh, old: "sed 's/$/ 1/'", new: "uniq -c | awk '{ print $2, $1 }'"}]
+  wrong:
+    - about: repeated words are left out
+      edits: [{file: count.sh, old: "| sort | sed", new: "| sort -u | sed"}]
+      fails: a map step adds up
+    - about: the counts are not sorted for the merge step
+      edits: [{file: count.sh, old: "sort | sed 's/$/ 1/'", new: "awk '{ n[$1]++ } END { for (w in n) print w, n[w] }'"}]
+      fails: the result is the same
   explanation: |
     You did not have to change the merge step, because it adds up any numbers that it gets. The map steps wrote 5.6 MB
     before, which is more than the text that they read.

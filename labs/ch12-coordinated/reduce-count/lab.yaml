@@ -107,6 +107,19 @@ exercises:
       - text: How many lines does a map step write now, and how many with a combiner?
       - text: Divide 50,000 × 7 bytes by 3,100 × 10 bytes.
         cost: 1
+    personal:
+      parameters:
+        megabytes: [2, 3, 5, 8, 12, 20, 30, 50, 80, 120, 200, 300]
+      text: |
+        A map step writes one line for each word that it reads: `the 1`, `the 1`, `the 1`. It could add up its own words first, and write
+        `the 3912`. This is called a combiner. A part has 50,000 words, of which 3,100 are different. A line has 7 bytes on average now, and
+        would have 10 bytes then, because rare words are long. For a longer text with more such parts, the map steps write {{megabytes}} MB
+        with a combiner. How many MB do they write without one?
+      number:
+        unit: MB
+        max: 100000
+        measure: {scale: "{{megabytes}}"}
+        tolerance: {relative: 0.2}
 
   - id: combine
     title: Write a combiner
@@ -114,14 +127,27 @@ exercises:
     needs: [combiner]
     text: |
       Make a copy of the lab (`ddsctl lab init reduce-count ./my-reduce-count`), and change `count.sh` so that all map steps together write less than 1
-      MB. The result must stay the same. Apply it with `ddsctl lab apply ./my-reduce-count`.
+      MB. Each map step has to add up its own words, and still print lines of the form `WORD NUMBER`. The result must stay the same.
+      Apply it with `ddsctl lab apply ./my-reduce-count`.
     edit:
       files: [count.sh]
       all: true
       checks:
+        - text: a map step adds up the words of its own part
+          command:
+            node: worker-1
+            run:
+              - sh
+              - -ec
+              - |
+                cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
+                printf 'V1 To be or not\nV2 to be\n' > part
+                got=$(sh /etc/lab/count.sh map part | awk 'NF { print $1, $2 }' | sort | head | paste -s -d ,)
+                echo "\"To be or not to be\" becomes: $got"
+                [ "$got" = 'be 2,not 1,or 1,to 2' ]
         - text: all map steps together write less than 1 MB
           command: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done".*"map_bytes":([0-9]+)', number: {min: 100000, max: 1000000}, timeout: 2m}
-        - text: the result is the same as on a single machine
+        - text: the result is the same as on a single machine (a merge needs sorted lines)
           command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: "equal: ", timeout: 1m}
     hints:
       - text: The words are already sorted. Which program counts equal lines?
