@@ -1,4 +1,5 @@
 letters-too-many:
+  solution: {number: 20}
   explanation: |
     20 %, the same as the percentage of lost responses. Each lost response causes exactly one extra letter, and nothing else does. In
     `curl http://127.0.0.1:21122/counts.txt`, the numbers `duplicates` and `lost` are equal, except while the mailer is repeating a request.
@@ -14,6 +15,15 @@ held-up:
     will notice.
 
 once-each:
+  solution:
+    edits: [{file: compose.yaml, old: '/letters"', new: '/letters", --idempotency-key'}]
+  wrong:
+    - about: no response gets lost
+      edits: [{file: compose.yaml, old: '--lose, "0.2"', new: '--lose, "0"'}]
+      fails: still get lost
+    - about: mail no longer counts duplicates
+      edits: [{file: compose.yaml, old: "--same, event, ", new: ""}]
+      fails: no second letter
   explanation: |
     The event's ID is the same for every attempt. So `mail` can return its first response again instead of sending another letter.
     `replayed` counts these responses, and there are as many as were lost.
@@ -21,6 +31,18 @@ once-each:
     The key has to come from the event. If the mailer generated a new key for each attempt, it would differ each time, and would not help.
 
 in-order:
+  solution:
+    edits: [{file: compose.yaml, old: ", --unkeyed", new: ""}]
+  wrong:
+    - about: a single reader
+      edits: [{file: compose.yaml, old: "replicas: 2", new: "replicas: 1"}]
+      fails: still two readers
+    - about: accounts no longer looks at the order
+      edits: [{file: compose.yaml, old: ", --order, at", new: ""}]
+      fails: accounts still notices
+    - about: no user chooses twice
+      edits: [{file: compose.yaml, old: '--keys, "10",', new: '--keys, "100000",'}]
+      fails: ten users
   explanation: |
     With the user as the key, all choices of a user are in the same partition. One reader reads them, and stores them in the order in
     which they were made. They may all be late, but the last one is still the last. The order between different users is lost, but nobody

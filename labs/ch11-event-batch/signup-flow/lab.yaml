@@ -157,17 +157,28 @@ exercises:
     needs: [letters-too-many]
     text: |
       Make a copy of the lab (`ddsctl lab init signup-flow ./my-signup-flow`). Change it so that every user gets exactly one letter, although
-      responses still get lost. The service `mail` supports the header `Idempotency-Key`. `ddsctl node kafka consumer --help` lists the
+      responses get lost as before. You cannot change the external service `mail`, but it
+      supports the header `Idempotency-Key`. `ddsctl node kafka consumer --help` lists the
       options of the mailer. Start your copy with `ddsctl lab up ./my-signup-flow`.
     edit:
       files: [compose.yaml]
       all: true
       checks:
-        - text: responses get lost, the mailer repeats its requests, and no letter is sent twice
+        - text: responses of mail still get lost
           steps:
             - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
+            - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://sign-ups:8080/begin"]}
             - wait: 4s
-          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":([0-9]+),.*"lost":[1-9]', number: {max: 0}}
+          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"lost":([0-9]+)', number: {min: 3}}
+        - text: every new user gets a letter
+          command: &audit
+            node: mail
+            run: [/ddsctl, node, kafka, audit, --within, 10s, --producer, "http://sign-ups:8080", --ledger, "http://mail:8080/letters"]
+            timeout: 40s
+            match: ' [1-9]\d* acknowledged, (\d+) lost'
+            number: {max: 0}
+        - text: a repeated request causes no second letter
+          command: {<<: *audit, match: '(\d+) read more than once'}
     hints:
       - text: The mail service has to recognise a repeated request. What do both requests have in common?
       - text: Add `--idempotency-key` to the mailer's command.
@@ -178,12 +189,27 @@ exercises:
     points: 3
     needs: [held-up]
     text: |
-      Change your copy so that an older choice never overwrites a newer one, even if one of the two `profiles` is paused. Start it again with
-      `ddsctl lab up ./my-signup-flow`. The check pauses one of them for three seconds.
+      Change your copy so that an older choice never overwrites a newer one, even if one of the two `profiles` is paused. Both readers must still
+      share the work. Do not change `accounts`, the number of users, or how often they choose.
+
+      Start your copy again with `ddsctl lab up ./my-signup-flow`. The check pauses one of the readers for three seconds.
     edit:
       files: [compose.yaml]
       all: true
       checks:
+        - text: there are still two readers
+          expect: last(nodes_ready{service=profiles}) >= 2
+          window: 1s
+          within: 5s
+        - text: the second reader has a share of the partitions
+          expect: last(stat:consumer_partitions{node=profiles-2}) >= 1
+          window: 1s
+          within: 10s
+        - text: accounts still notices if an older choice arrives after a newer one
+          steps:
+            - run: {node: accounts, run: [/ddsctl, node, fetch, --method, POST, --body, '{"about":"check","at":2,"number":2}', "http://127.0.0.1:8080/choices"]}
+            - run: {node: accounts, run: [/ddsctl, node, fetch, --method, POST, --body, '{"about":"check","at":1,"number":1}', "http://127.0.0.1:8080/choices"]}
+          command: &counts {node: accounts, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"back":(\d+)', number: {min: 1}}
         - text: with one reader paused, no older choice overwrites a newer one
           steps:
             - wait: 2s
@@ -192,7 +218,23 @@ exercises:
             - wait: 3s
             - heal: true
             - wait: 3s
-          command: {node: accounts, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"records":(?:[6-9][0-9]|[0-9]{3,}),.*"back":([0-9]+),', number: {max: 0}}
+          command: {<<: *counts, number: {max: 0}}
+        - text: the choices still come from ten users
+          command: {<<: *counts, match: '"distinct":(\d+)', number: {min: 10, max: 10}}
+        - text: their choices still reach accounts
+          command: {<<: *counts, match: '"records":(\d+)', number: {min: 60}}
+        # Without a key, some numbers of partitions and readers keep the order by coincidence.
+        - text: the order is no coincidence, because the brokers know which choices belong together
+          command:
+            node: kafka-1
+            run:
+              - sh
+              - -ec
+              - |
+                kafka-console-consumer --bootstrap-server kafka-1:9092 --topic choices --max-messages 1 --timeout-ms 30000 --property print.key=true 2> /dev/null |
+                  awk '/"number"/ { print "a new choice has the key", $1 }'
+            match: the key user-
+            timeout: 60s
     hints:
       - text: Kafka keeps the order within a partition. What decides which partition an event goes to?
       - text: "`choices` does not tell the brokers the key of its events, because of the option `--unkeyed`."
