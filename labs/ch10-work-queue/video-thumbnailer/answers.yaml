@@ -9,6 +9,7 @@ dead-worker:
     workers that are only slow.
 
 poison:
+  solution: {number: 30}
   explanation: |
     Eight orders need seven attempts that succeed and three that fail: 3 / 10 = 30 %. A retry is useful if the reason can go away, such as
     a full disk or a dead worker. But a broken film is still broken a second later.
@@ -17,15 +18,46 @@ poison:
     would do nothing else. That is why they are called *poison*.
 
 late-worker:
+  solution:
+    commands:
+      - ddsctl traffic set video-thumbnailer --rate 3
+      - ddsctl lab exec video-thumbnailer queue /ddsctl node fetch --timeout 90s --until '"waiting":([3-9]|\d\d)' http://127.0.0.1:8080/stats
+      # Two workers, because one may be between two items. An engine may fail to freeze a node while its processes start.
+      - for w in worker-2 worker-3; do for try in 1 2 3 4 5; do ddsctl fault inject pause video-thumbnailer $w --for 8s && break; done; done
+      - ddsctl traffic set video-thumbnailer --rate 1; sleep 8
+  wrong:
+    - about: a result with an invented token
+      commands: ["curl --silent --data late http://127.0.0.1:21011/tasks/invented/done"]
+      fails: a worker has continued
+    - about: the worker is killed
+      commands: [ddsctl fault inject kill video-thumbnailer worker-2 --for 8s]
+      fails: a worker has continued
   explanation: |
     The worker continued where it had stopped, perhaps finished its thumbnail, and reported it. But its token belonged to the first
     attempt, and the item already had the token of the second. So the manager returned status 409.
 
-    Both workers made the thumbnail. That does no harm, because both moved the same file to the same place in a single step. If the work
+    Both workers may have made the thumbnail. That does no harm, because both move the same file to the same place in a single step. If the work
     is not like that, such as sending a mail or making a payment, the service that does it has to check the token, as in the lab
     `etcd-locks`.
 
 hopeless:
+  solution:
+    edits:
+      - file: thumbnail.sh
+        old: ffmpeg -hide_banner
+        new: |-
+          if [ -f "/work/films/$film.mp4" ] && ! ffprobe -v error "/work/films/$film.mp4"; then exit 65; fi
+          ffmpeg -hide_banner
+  wrong:
+    - about: the broken film is recognised by its name
+      edits: [{file: thumbnail.sh, old: ffmpeg -hide_banner, new: '[ "$film" != film-7 ] || exit 65; ffmpeg -hide_banner'}]
+      fails: a broken film is tried once
+    - about: every failure is final
+      edits: [{file: thumbnail.sh, old: -y thumb.jpg, new: -y thumb.jpg || exit 65}]
+      fails: a missing film
+    - about: every film that exists is set aside
+      edits: [{file: thumbnail.sh, old: ffmpeg -hide_banner, new: '[ ! -f "/work/films/$film.mp4" ] || exit 65; ffmpeg -hide_banner'}]
+      fails: an intact film
   explanation: |
     Only the script knows whether a retry can help; the queue does not know what a film is. They only need to agree on a single exit code.
 

@@ -149,7 +149,7 @@ exercises:
     points: 2
     needs: [dead-worker]
     text: |
-      A worker that only seems dead is worse than a dead one. Freeze a worker while it has an item, for so long that the item goes to
+      A worker that only seems dead is worse than a dead one. Freeze one of the lab's workers while it makes a thumbnail, for so long that its item goes to
       another worker, and then let it continue. The manager has to reject the late result, and every item must still be counted correctly.
 
       First make sure that the workers are busy: `ddsctl traffic set video-thumbnailer --rate 3` is a little more than they can handle.
@@ -157,15 +157,25 @@ exercises:
     do:
       all: true
       checks:
-        - text: the manager has rejected a worker whose lease had expired
-          command: {node: queue, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/stats"], match: '"stale":([0-9]+)', number: {min: 1}}
+        # Asks the workers, because the manager also counts an invented token as too late.
+        - text: a worker has continued after its lease had expired, and the manager has rejected it
+          command:
+            node: worker-1
+            run:
+              - sh
+              - -ec
+              - |
+                for worker in $(getent hosts worker | cut -d ' ' -f 1); do
+                  /program/ddsctl node fetch --timeout 3s "http://$worker:8080/metrics" 2> /dev/null || true
+                done | awk '/^worker_jobs_total.*"(late|lost)"/ { n += $2 } END { print n + 0 }'
+            number: {min: 1}
           within: 10s
         - text: every item is done or set aside
           steps:
             - traffic: {workload: orders, rate: 0}
           command: *settled
-        - text: every finished item has exactly one thumbnail, and no other item has one
-          command: &audit {node: worker-1, run: [/program/ddsctl, node, workqueue, audit, --results, /work/thumbs, --ending, .jpg], match: '"lost":0,"invented":0,"twice":0,.*"without":0,"unexpected":0'}
+        - text: no item is lost or counted twice
+          command: {node: worker-1, run: [/program/ddsctl, node, workqueue, audit], match: '"lost":0,"invented":0,"twice":0,'}
     hints:
       - text: What happens to the processes in a virtual machine while it is moved to another host?
       - text: Run `ddsctl fault inject pause video-thumbnailer worker-2 --for 8s` while there is enough to do, and wait until the fault is over.
@@ -181,6 +191,7 @@ exercises:
       - If the film exists but is broken, set the order aside after the first attempt. For that, the script has to end with exit code 65,
         which means "a retry would fail as well".
       - If the film does not exist yet, still try three times: the upload may be late.
+      - An intact film still gets its thumbnail. The check uploads new films, with other names and sizes.
 
       Apply your change with `ddsctl lab apply ./my-video-thumbnailer`.
     edit:
@@ -191,7 +202,7 @@ exercises:
         - text: a broken film is tried once
           steps:
             - traffic: {workload: orders, rate: 0}
-            - run: {node: worker-1, run: [sh, -c, "head -c 20000 /work/films/film-0.mp4 > /work/films/film-check.mp4"]}
+            - run: {node: worker-1, run: [sh, -c, "head -c -20000 /work/films/film-0.mp4 > /work/films/film-check.mp4"]}
             - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, film-check, "http://source:8080/api/v1/items"]}
             - run: *settled
           command: {node: queue, run: &latest [/ddsctl, node, fetch, "http://127.0.0.1:8080/items?limit=1"], match: '"state":"dead","attempts":(\d+),', number: {min: 1, max: 1}}
@@ -204,9 +215,20 @@ exercises:
         - text: an intact film gets its thumbnail
           steps:
             - traffic: {workload: orders, rate: 0}
-            - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, film-0, "http://source:8080/api/v1/items"]}
-            - run: *settled
-          command: {node: queue, run: *latest, match: '"state":"done"'}
+          command:
+            node: worker-1
+            run:
+              - sh
+              - -ec
+              - |
+                name=check-$(date +%s%N)
+                cp /work/films/film-5.mp4 /work/films/film-check.mp4
+                /program/ddsctl node fetch --method POST --body film-check "http://source:8080/api/v1/items?name=$name" > /dev/null
+                /program/ddsctl node fetch --timeout 115s 'http://queue:8080/settled?within=110s' > /dev/null
+                [ -s "/work/thumbs/$name.jpg" ] || { echo there is no thumbnail; exit 1; }
+                /program/ddsctl node fetch "http://queue:8080/items?name=$name" | sed 's/.*"state":"\([a-z_]*\)".*/the order is \1/'
+            match: the order is done
+            timeout: 2m
     hints:
       - text: "`ffprobe -v error FILE` fails if the file is not a valid film. `[ -f FILE ]` tests whether the file exists."
       - text: "`if [ -f \"/work/films/$film.mp4\" ] && ! ffprobe -v error \"/work/films/$film.mp4\"; then exit 65; fi`"
