@@ -5,6 +5,7 @@ straggler:
     slowest producer, the *straggler*, decides when that happens.
 
 pile-up:
+  solution: {number: 20}
   explanation: |
     Everything that arrives while a part is missing has to wait: rate times time, so 20 joins. The other three producers finished their
     parts of all of them long ago.
@@ -21,6 +22,15 @@ killed-barrier:
     A sender alone has to choose: it sometimes loses a message, or it sometimes sends one twice.
 
 go-on:
+  solution:
+    commands: ["curl --silent --fail --request PUT 'http://127.0.0.1:21250/policy?late=release&patience=4s'"]
+  wrong:
+    - about: late reports are abandoned
+      commands: ["curl --silent --fail --request PUT 'http://127.0.0.1:21250/policy?late=fail&patience=3s'"]
+      fails: the report is released
+    - about: too much patience
+      commands: ["curl --silent --fail --request PUT 'http://127.0.0.1:21250/policy?late=release&patience=7s'"]
+      fails: within about five seconds
   explanation: |
     Now each report arrives within your time limit, but it may cover only three quarters of the text. Whether that is better
     than a late report is not for the barrier to decide: it may be fine for an estimate, but not for an invoice. But the reader has to
@@ -29,6 +39,15 @@ go-on:
     If the missing part arrives later, the barrier rejects it with status 409, because the report has already been released.
 
 backup:
+  solution:
+    edits: [{file: compose.yaml, old: "replicas: 1", new: "replicas: 2"}]
+  wrong:
+    - about: the report is released without the part
+      edits: [{file: compose.yaml, old: "--late, wait", new: "--late, release"}]
+      fails: a report is still complete
+    - about: the barrier no longer asks for the part
+      edits: [{file: compose.yaml, old: "quarter-2,quarter-3,", new: "quarter-2,"}]
+      fails: the four quarters
   explanation: |
     Both producers ask for work on the third part, and both do it. The barrier records the first result, and tells the other producer that
     it already has this part. The price is a container that does everything a second time.

@@ -156,7 +156,7 @@ exercises:
       `curl --request PUT 'http://127.0.0.1:21250/policy?late=...&patience=...'` changes the barrier's behaviour for all new joins. `late` is
       `wait`, `release` or `fail`, and `patience` is the time limit, such as `30s`.
 
-      The check orders one report while all producers are running, and another one while `quarter-3` is frozen.
+      The check orders one report while all producers are running, which has to be complete. It orders another one while `quarter-3` is frozen.
     do:
       all: true
       checks:
@@ -177,7 +177,7 @@ exercises:
     needs: [straggler]
     text: |
       Each of the three policies costs something. Make a copy of the lab (`ddsctl lab init join-barrier ./my-join-barrier`), and change `compose.yaml`
-      so that a single frozen producer of `quarter-3` costs nothing: the report has to be complete and on time. Apply it with
+      so that a single frozen producer of `quarter-3` costs nothing: the report has to have all four parts, and be on time. Apply it with
       `ddsctl lab apply ./my-join-barrier`.
 
       The check freezes one of the producers of this part.
@@ -189,8 +189,11 @@ exercises:
           steps:
             - inject: [pause, quarter-3, --random]
           command: *ordered
+        - text: a report still consists of the four quarters of the text
+          command: {node: quarter-1, run: [sh, -c, "sh /etc/lab/order.sh txt | grep 'quarter-[1-4] [0-9]'"], match: "quarter-1 87, quarter-2 67, quarter-3 92, quarter-4 84", timeout: 40s}
         - text: the latest complete reports count each part once
           command: {node: quarter-1, run: [sh, -c, "sh /etc/lab/compare.sh 20 | tail -n 1"], match: "[1-9][0-9]* right, 0 wrong", timeout: 40s}
+          within: 12s # until the reports of an earlier attempt are no longer among them
     hints:
       - text: The barrier records each part once, no matter which producer sends it. Which other producer could send the part of `quarter-3`?
       - text: "Use `deploy: {replicas: 2}`."
