@@ -1,4 +1,5 @@
 hit-rate:
+  solution: {number: 63}
   explanation: |
     564 of 900, which is 63%. If all pages are equally popular, it does not matter which ones the cache holds: the hit rate is the fraction
     that fits. An uneven ring does not change that here, because every shard is full. It matters only if one shard has free space, which
@@ -8,12 +9,22 @@ hit-rate:
     keeps the pages that are requested often.
 
 working-set:
+  solution:
+    commands: [ddsctl traffic set sharded-memcache readers --keys uniform --key-count 450 --key-prefix page-]
+  wrong:
+    - about: far fewer pages
+      commands: [ddsctl traffic set sharded-memcache readers --keys uniform --key-count 200 --key-prefix page-]
+      fails: about 450 pages
+    - about: a few pages are much more popular than the others
+      commands: [ddsctl traffic set sharded-memcache readers --keys zipfian --key-count 450 --key-prefix page-]
+      fails: all equally often
   explanation: |
     The *working set* is the set of pages that readers request. 450 pages fit into the space for 564.
     Only the ratio of working set to space matters. The same cache answers every request for 450 pages, and misses more than a third of
     those for 900. A service that grows slowly will one day outgrow its cache, without anyone having changed anything.
 
 a-shard-less:
+  solution: {number: 42}
   explanation: |
     Two thirds of 63%, which is 42%. Before, the store got 37% of 120 requests per second, about 45. Now it gets 58%, about 70. You lost a third of the cache,
     and the load on the store grew by half. A store that was sized for 50 requests per second is now in trouble, because of a machine that "only" held copies.
@@ -22,6 +33,15 @@ a-shard-less:
     store fails.
 
 fourth-shard:
+  solution:
+    edits: [{file: twemproxy.yml, new: "    - cache-4:11211:1 cache-4\n"}]
+  wrong:
+    - about: more memory instead of another shard
+      edits: [{file: compose.yaml, old: memory-limit=2, new: memory-limit=4}]
+      fails: 8 MiB of space
+    - about: the fourth shard replaces the third
+      edits: [{file: twemproxy.yml, old: cache-3, new: cache-4}]
+      fails: three in four requests
   explanation: |
     The hit rate is rising towards 752 of 900, which is 84%.
     Each shard adds as much as the one before, until everything fits. After that, another one adds nothing. So the question is what

@@ -108,6 +108,26 @@ exercises:
           expect: achieved{workload=readers} > 90/s
           window: 3s
           within: 4s
+        - text: readers do not send more requests than before
+          expect: achieved{workload=readers} < 150/s
+          window: 3s
+          within: 4s
+        - text: readers request about 450 pages, all equally often
+          # The highest page number that one shard sees in four seconds. The readiness probe requests page 0.
+          command:
+            node: cache-1
+            run:
+              - bash
+              - -c
+              - |
+                exec 3<>/dev/tcp/127.0.0.1/11211
+                printf 'watch fetchers\r\n' >&3
+                timeout 4 cat <&3 | grep -oP 'key=\S*?\K[1-9]\d*(?= )' | sort -n | uniq -c | awk '
+                  $1 > 9 { uneven = 1 }
+                  { last = $2 }
+                  END { print (uneven ? "a few pages get many of the requests" : last + 1); exit uneven }'
+            timeout: 20s
+            number: {min: 410, max: 450}
         - text: more than nine in ten requests are hits
           expect: share{workload=readers,by=HIT} > 90%
           window: 2s
@@ -149,7 +169,7 @@ exercises:
     needs: [a-shard-less]
     text: |
       Make a copy of the lab (`ddsctl lab init sharded-memcache ./my-sharded-memcache`) and raise the hit rate for all 900 pages above 75%. You already have what you need:
-      `cache-4` is running, but the proxy does not use it. Change `twemproxy.yml`, and run the copy in the lab's place (`ddsctl lab up ./my-sharded-memcache`).
+      `cache-4` is running, but the proxy does not use it. Change only `twemproxy.yml`, and run the copy in the lab's place (`ddsctl lab up ./my-sharded-memcache`).
     edit:
       files: [twemproxy.yml]
       all: true
@@ -158,14 +178,16 @@ exercises:
           expect: max(stat:memory_limit_bytes) <= 8388608
           window: 2s
           within: 4s
-        - text: the fourth shard has pages
-          expect: max(stat:keys{service=cache-4}) > 50
+        - text: a page still has 10,000 bytes
+          file: {path: compose.yaml, match: '^[^#]*\b10000\b'}
+        - text: the proxy sends lookups to the fourth shard
+          expect: stat:gets_per_second{node=cache-4} > 10
           window: 2s
           within: 4s
         - text: more than three in four requests are hits
           expect: share{workload=readers,by=HIT} > 75%
           window: 3s
-          within: 14s
+          within: 18s
           weight: 2
     hints:
       - text: Look at the list of servers in `twemproxy.yml`.
