@@ -1,9 +1,19 @@
 refused:
+  solution: {number: 80}
   explanation: |
     About 80%. It can be slightly more, because this limiter counts only whole tokens. The size of the bucket matters only during the first second. After that, the client
     gets about as many requests through as tokens are added. A rejection costs the limiter half a millisecond, and costs the replicas nothing.
 
 as-allowed:
+  solution:
+    commands: [ddsctl traffic set rate-limiting greedy --rate 14]
+  wrong:
+    - about: no safety margin
+      commands: [ddsctl traffic set rate-limiting greedy --rate 20]
+      fails: stays below its limit
+    - about: hardly any requests
+      commands: [ddsctl traffic set rate-limiting greedy --rate 5]
+      fails: at least ten responses
   explanation: |
     At about 14 requests per second, the client gets nearly as many responses as before, without all the pointless attempts. Why not 20? A client should
     never use a limit to the last request. Clocks differ, and requests bunch up on their way. This limiter also counts only whole tokens, and drops the
@@ -13,6 +23,19 @@ as-allowed:
     to try again. A limiter that rejects requests without this information teaches its clients to retry immediately.
 
 burst:
+  solution:
+    edits:
+      - {file: limiter.vcl, old: "X-Who, 20, 1s", new: "X-Who, 40, 2s"}
+      - {file: limiter.vcl, old: '"20;w=1"', new: '"40;w=2"'}
+      - {file: limiter.vcl, old: 'Limit = "20"', new: 'Limit = "40"'}
+      - {file: limiter.vcl, old: 'Reset = "1"', new: 'Reset = "2"'}
+  wrong:
+    - about: twice the rate
+      edits: [{file: limiter.vcl, old: "X-Who, 20, 1s", new: "X-Who, 40, 1s"}]
+      fails: does not get more
+    - about: no limit for the job
+      edits: [{file: limiter.vcl, old: "if (vsthrottle", new: 'if (req.http.X-Api-Key != "batch" && vsthrottle'}]
+      fails: the job is limited too
   explanation: |
     A limit has two parts, a rate and a burst. In Varnish you set them as a number and a period. The number is the size of the bucket, and number / period is
     the rate. 40 in 2 s and 200 in 10 s allow the same average. But the larger the bucket, the larger the burst that can arrive at once. With 200, the greedy

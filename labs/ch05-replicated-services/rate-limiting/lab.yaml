@@ -143,6 +143,10 @@ exercises:
     do:
       all: true
       checks:
+        - text: greedy stays below its limit of 20 requests per second
+          expect: asked{workload=greedy} < 19.5/s
+          window: 4s
+          within: 5s
         - text: hardly any of greedy's requests is rejected
           expect: errors{workload=greedy} < 4%
           window: 4s
@@ -164,8 +168,9 @@ exercises:
       then nothing for three and a half seconds. Some of them are rejected.
 
       Make a copy of the lab (`ddsctl lab init rate-limiting ./my-rate-limiting`) and run it in the lab's place (`ddsctl lab up ./my-rate-limiting`). Change `limiter.vcl` so that the
-      job's requests are no longer rejected. No client may get more than the current average of 20 requests per second. Apply the change
-      (`ddsctl lab apply ./my-rate-limiting`). The check sets the greedy client back to its original rate.
+      job's requests are no longer rejected. The limit must stay at an average of 20 requests per second for every client, including the job, and no
+      client may get more than 200 through at once. Apply the change (`ddsctl lab apply ./my-rate-limiting`). The check lets each client in turn send
+      100 requests per second.
     edit:
       files: [limiter.vcl]
       all: true
@@ -175,12 +180,29 @@ exercises:
           window: 9s # two whole bursts: a busy machine can spread one over so much time that it fits the small bucket
           within: 10s
           weight: 2
+        - text: the job still sends its requests in bursts
+          expect: max(achieved{workload=batch}) > 22/s
+          window: 9s
         - text: the greedy client does not get more than before
           expect: succeeded{workload=greedy} < 23/s
           window: 5s
         - text: the greedy client does not get less than before
           expect: succeeded{workload=greedy} > 12/s
           window: 3s
+        - text: the job is limited too, if it never pauses
+          steps:
+            - traffic: {workload: greedy, rate: 0}
+            - traffic: {workload: batch, rate: 100}
+            - wait: 5s # empties a bucket of 200 tokens
+          expect: succeeded{workload=batch} < 23/s
+          window: 4s
+        - text: the polite client is limited too, if it becomes greedy
+          steps:
+            - traffic: {workload: greedy, rate: 0}
+            - traffic: {workload: polite, rate: 100}
+            - wait: 5s
+          expect: succeeded{workload=polite} < 23/s
+          window: 4s
     hints:
       - text: In half a second, at most 10 tokens are added to the bucket. How many must already be in it for 40 requests?
       - text: 20 in 1 s and 40 in 2 s are the same rate, but not the same bucket size.
