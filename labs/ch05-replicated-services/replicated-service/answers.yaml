@@ -1,4 +1,5 @@
 while-it-starts:
+  solution: {number: 33}
   explanation: |
     A third. The process accepts connections as soon as it runs, so the balancer considers it up. It sends a third of the lookups there, and passes on the
     responses, which are all 503. While the container was stopped, nobody noticed anything, because HAProxy retries on another replica if it cannot connect.
@@ -13,6 +14,14 @@ probe:
   solution:
     edits:
       - {file: haproxy.cfg, old: default-server maxconn, new: "option httpchk GET /readyz\n    default-server check inter 250ms fall 2 rise 2 maxconn"}
+  wrong:
+    - about: retries instead of a probe
+      edits: [{file: haproxy.cfg, old: empty-response, new: empty-response 503}]
+      fails: answer an HTTP probe
+    - about: the probe asks whether a replica is alive
+      edits:
+        - {file: haproxy.cfg, old: default-server maxconn, new: "option httpchk GET /healthz\n    default-server check inter 250ms maxconn"}
+      fails: no lookup fails
   explanation: |
     `check` turns the probe on, `inter` sets the interval, and `fall` and `rise` set how many results in a row it takes to change a replica's state. While the
     replica is loading, it responds that it is not ready, and lookups go to the other two.
@@ -21,6 +30,7 @@ probe:
     you probe too rarely, a broken replica stays in use for too long. With `fall 1`, a single lost packet removes a healthy one.
 
 one-less:
+  solution: {number: 17}
   explanation: |
     About 40 of 240, which is 17%. The measured figure is a little different, because lookups arrive at random moments. All lookups that succeed are slow, because they
     have waited for nearly half a second. Without a limit on the waiting time, the queue would grow for as long as the overload lasts, and every response
@@ -38,6 +48,10 @@ one-less:
 n-plus-one:
   solution:
     commands: [ddsctl lab scale replicated-service dictionary=4]
+  wrong:
+    - about: more replicas than it takes
+      commands: [ddsctl lab scale replicated-service dictionary=5]
+      fails: exactly one replica more
   explanation: |
     Three replicas can handle 240 lookups per second, so with four, one may die: `ddsctl lab scale dictionary=4`. You did not have to configure the balancer.
     It resolves the name, finds four addresses, and sends lookups to all replicas that are ready. A spare replica becomes cheaper as a service grows: with N =

@@ -122,11 +122,34 @@ exercises:
       files: [haproxy.cfg]
       all: true
       checks:
+        - text: all three replicas answer an HTTP probe of the balancer
+          command:
+            node: balancer
+            run:
+              - bash
+              - -c
+              - |
+                exec 3<>/dev/tcp/127.0.0.1/8404
+                printf 'GET /stats;csv HTTP/1.0\r\n\r\n' >&3
+                grep L7OK <&3 | wc -l
+            number: {min: 3}
+          within: 4s
         - text: no lookup fails while dictionary-3 is loading
           steps:
             - inject: [restart, dictionary-3, --grace, 5s]
           expect: errors{workload=readers} < 1.5%
-          window: 5s
+          window: 4s
+        # Retries could hide a probe that is too slow, or asks the wrong question.
+        - text: the probe requests /readyz several times per second
+          command:
+            node: balancer
+            run:
+              - sh
+              - -c
+              - |
+                need() { grep -Eq "^[^#]*$1" /etc/haproxy/haproxy.cfg || { echo "$2"; exit 1; }; }
+                need /readyz 'it requests another path'
+                need '\binter\W+([0-9]{1,3}(ms)?|[0-9]{1,6}us)\b' 'its interval is a second or more'
     hints:
       - text: A replica reports for only two seconds that it is about to stop. By default, HAProxy checks every two seconds, and needs three failures in a row.
       - text: In the backend, add `option httpchk GET /readyz`. On the line `default-server`, add `check inter 250ms fall 2 rise 2`.
