@@ -1,20 +1,35 @@
 dead:
+  solution: {number: 0}
   explanation: |
     None, or very few. Nothing accepts connections there any more, so each call fails within milliseconds, and the shop returns the page without recommendations.
     This is the failure that people have in mind when they call a component optional, and the one that they test.
 
 slow:
+  solution: {number: 100}
   explanation: |
     All of them. Each page occupies a worker for two seconds, so ten workers create five pages per second. Users request 20. The queue is full after a few seconds. From
     then on, a request is either rejected immediately, or it waits behind fifty others for ten seconds, and its user has left by then. The shop needs
     20 pages per second × 2 s = 40 workers (Little's law), and it has ten. The timeout limits how long a page waits, but not how many pages wait at the same time.
 
 bulkhead:
+  solution:
+    edits: [{file: shop.yaml, old: "optional: true", new: "optional: true, limit: 4"}]
+  wrong:
+    - about: a short timeout
+      edits: [{file: shop.yaml, old: "timeout: 2s", new: "timeout: 100ms"}]
+      fails: four pages can wait
+    - about: more workers
+      edits: [{file: shop.yaml, old: "workers: 10", new: "workers: 100"}]
+      fails: a fifth one
+    - about: a limit that is too high
+      edits: [{file: shop.yaml, old: "optional: true", new: "optional: true, limit: 5"}]
+      fails: a fifth one
   explanation: |
     Such a limit is called a *bulkhead*, like the walls that divide the hull of a ship: a leak fills one compartment, but not the ship. Slow recommendations can now occupy
     four of the ten workers. The other six are enough for 20 pages per second, because a page without recommendations takes about 20 ms.
 
 a-second:
+  solution: {number: 25}
   explanation: |
     A quarter. Four calls at a time that take 0.8 seconds each are five calls per second, for 20 pages. The others are shown without recommendations, immediately. So the limit has a
     price: while the recommendations are somewhat slow, most pages lack them, although the shop could have waited. A higher limit shows more recommendations and leaves fewer workers for

@@ -115,18 +115,29 @@ exercises:
     needs: [slow]
     text: |
       Make a copy of the lab (`ddsctl lab init optional-dependency ./my-optional-dependency`) and run it in the lab's place (`ddsctl lab up ./my-optional-dependency`). Change
-      `shop.yaml` so that at most four pages wait for recommendations at the same time, and apply the change (`ddsctl lab apply ./my-optional-dependency`). The key `limit` of a
+      `shop.yaml` so that four pages can wait for recommendations at the same time, but no more, and apply the change (`ddsctl lab apply ./my-optional-dependency`). The key `limit` of a
       call is the maximum number in progress; further calls fail immediately. Leave the timeout at two seconds. The check makes the recommendations slow, and then fast again.
     edit:
       files: [shop.yaml]
       all: true
       checks:
-        - text: a single page still waits for recommendations that take almost a second
+        - text: four pages can wait at the same time for recommendations that take almost a second
           steps:
-            - traffic: {workload: users, rate: 0}
+            - &quiet {traffic: {workload: users, rate: 0}}
             - inject: [delay, "recommendations->shop", --delay, 750ms]
+            - &page {send: {workload: users}}
+            - *page
+            - *page
+            - wait: 300ms
           command: {node: shop, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/"], match: "^shop: ok$"}
           within: 4s
+        - text: while four pages wait, a fifth one appears immediately, without recommendations
+          steps: [*quiet, {inject: [pause, recommendations]}, *page, *page, *page, *page, {wait: 500ms}]
+          command:
+            node: shop
+            run: [/ddsctl, node, fetch, --timeout, 600ms, "http://127.0.0.1:8080/"]
+            match: "recommendations: missing"
+          within: 6s
         - text: users get their pages while the recommendations are slow
           steps:
             - inject: [delay, "recommendations->shop", --delay, 4s]
