@@ -1,4 +1,5 @@
 how-wide:
+  solution: {number: 50}
   explanation: |
     The median is between 100 and 150. The histogram tells you no more than that, and 150 is 50 % more than 100. At the 99th percentile,
     which is about 300, the same 50 characters are only 20 %.
@@ -11,9 +12,20 @@ quantiles-of-parts:
     are the same in both cases. So collect histograms instead, and add them up.
 
 relative:
+  solution:
+    edits:
+      - {file: histogram.sh, old: "int(length_ / 50)", new: "int(log(length_) / log(1.08))"}
+      - {file: histogram.sh, old: "return number * 50", new: "at = exp(number * log(1.08)); return at > int(at) ? int(at) + 1 : int(at)"}
+  wrong:
+    - about: many narrow buckets
+      edits: [{file: histogram.sh, old: " 50", new: " 5"}]
+      fails: there are at most 60 buckets
+    - about: equal buckets that only fit this text
+      edits: [{file: histogram.sh, old: " 50", new: " 10"}]
+      fails: for another text
   explanation: |
-    For these short verses, buckets that are all 10 characters wide are enough. But values such as response times range over many powers
-    of ten, and then the buckets have to grow.
+    For these short verses, buckets that are all 10 characters wide would do. But you would need 190 of them from 100 to 2,000
+    characters, and response times range over many powers of ten. So the buckets have to grow.
 
     Growing buckets have the same relative error everywhere, and few of them cover a large range: with steps of 8 %, 290 buckets reach
     from a microsecond to an hour. HdrHistogram, the native histograms of Prometheus, and ddsctl's own traffic client use such buckets for

@@ -114,7 +114,8 @@ exercises:
     needs: [how-wide]
     text: |
       Make a copy of the lab (`ddsctl lab init reduce-histogram ./my-reduce-histogram`), and change the buckets in `histogram.sh`. You have to know the
-      median, the 90th and the 99th percentile to within 10 %, with at most 60 buckets. Apply it with `ddsctl lab apply ./my-reduce-histogram`.
+      median, the 90th and the 99th percentile to within 10 %, with at most 60 buckets. The same script has to achieve this for any other text
+      whose verses have from 100 to 2,000 characters, wherever its quantiles are. Apply it with `ddsctl lab apply ./my-reduce-histogram`.
     edit:
       files: [histogram.sh]
       all: true
@@ -125,6 +126,24 @@ exercises:
           command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: 'equal: .* to within ([0-9]+) %', number: {max: 10}, timeout: 1m}
         - text: there are at most 60 buckets
           command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: 'verses in ([0-9]+) buckets', number: {max: 60}, timeout: 1m}
+        - text: for another text, 60 buckets are enough to know every length from 100 to 2,000 to within 10 %
+          command:
+            node: worker-1
+            run:
+              - sh
+              - -ec
+              - |
+                cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
+                awk 'BEGIN { for (n = 1; n <= 2000; n++) { verse = verse "a"; if (n >= 100) print "V", verse } }' > part
+                sh /etc/lab/histogram.sh map part | awk '
+                  $3 > 0 { buckets += !seen[$1]++; verses += $3 }
+                  $3 > 0 && ($2 - 1 > 1.101 * $1 || $3 > $2 - $1 + 1) { wide = $1 }
+                  END {
+                    if (wide != "") { print "the bucket that starts at " wide " holds lengths that differ by more than 10 %"; exit 1 }
+                    print buckets + 0 " buckets for " verses + 0 " of 1901 verses"
+                    exit buckets > 60 || verses != 1901
+                  }'
+            timeout: 1m
     hints:
       - text: 10 % of 120 is 12, and 10 % of 300 is 30. The buckets do not have to be equally wide.
       - text: Let each bucket start 8 % above the previous one. The number of the bucket for a length is `int(log(length_) / log(1.08))`, and the bucket starts at `exp(number * log(1.08))`, rounded up.
