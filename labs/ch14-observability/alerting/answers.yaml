@@ -1,4 +1,5 @@
 average:
+  solution: {number: 0}
   explanation: |
     None. All payments fail, and these are 5 % of all requests. The rule compares the average of all services with 10 %, so it stays silent for as long as the payment service is down.
 
@@ -8,6 +9,19 @@ average:
 by-service:
   solution:
     edits: [{file: rules.yml, old: sum(, new: sum by (service) (}]
+  wrong:
+    - about: a lower threshold for the average
+      edits: [{file: rules.yml, old: "> 0.1", new: "> 0.01"}]
+      fails: a second alert
+    - about: a second rule for the average, with a lower threshold
+      edits:
+        - file: rules.yml
+          new: |2
+                  - alert: PaymentErrors
+                    expr: |
+                      sum(rate(haproxy_backend_http_responses_total{code="5xx"}[5s]))
+                        / sum(rate(haproxy_backend_http_responses_total[5s])) > 0.01
+      fails: an alert of its own
   explanation: |
     `sum by (service)` returns one value for each service instead of one for all. Prometheus compares each of them with the threshold, and the alert has the label `service`. So the person on call also learns which
     service fails.
@@ -25,8 +39,20 @@ no-traffic:
 outside:
   solution:
     edits:
-      - {file: rules.yml, new: "      - alert: ShopUnreachable\n        expr: probe_success == 0\n"}
+      - &probe {file: rules.yml, new: "      - alert: ShopUnreachable\n        expr: probe_success == 0\n"}
       - {file: rules.yml, new: "        for: 8s\n"}
+  wrong:
+    - about: no waiting time
+      edits: [*probe]
+      fails: no alert arrives
+    - about: an alert for little traffic, instead of the probe
+      edits:
+        - file: rules.yml
+          new: |2
+                  - alert: FewRequests
+                    expr: sum(rate(haproxy_backend_http_responses_total[5s])) < 10
+                    for: 8s
+      fails: no alert arrives
   explanation: |
     The probe is a request that always exists. If it fails, the shop cannot be reached, or it is down. It needs no users, so it also works at night.
 
@@ -41,6 +67,13 @@ burn-rate:
         new: >-
           > 0.144 and sum by (service) (rate(haproxy_backend_http_responses_total{code="5xx"}[1m]))
           / sum by (service) (rate(haproxy_backend_http_responses_total[1m])) > 0.144
+  wrong:
+    - about: a threshold with a waiting time
+      edits: [{file: rules.yml, old: "> 0.1", new: "> 0.1\n        for: 9s"}]
+      fails: short outages of the shop add up
+    - about: only the long window
+      edits: [{file: rules.yml, old: "[5s]", new: "[1m]"}, {file: rules.yml, old: "> 0.1", new: "> 0.144"}]
+      fails: the alert ends
   explanation: |
     A burn rate connects the alert with what users lose. If all requests fail, 14.4 % of a minute are over after 9 seconds. If a third of them fails, it takes 26 seconds: a small problem leaves more time. An incident of 3
     seconds uses up too little of the budget to wake a person.

@@ -145,7 +145,7 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init alerting ./my-alerting`) and run it in the lab's place (`ddsctl lab up ./my-alerting`). Change `rules.yml` so that each service has an alert of its own, and
       apply the change (`ddsctl lab apply ./my-alerting`). In PromQL, `sum(...)` adds up all series, and `sum by (code) (...)` adds up those with the same label `code`. The label `service` is `shop` or
-      `payments`. The check freezes one service after the other, each for eight seconds.
+      `payments`. The check freezes one service after the other. Its alert must arrive within eight seconds, and end within ten seconds when it works again.
     edit:
       files: [rules.yml]
       all: true
@@ -154,7 +154,7 @@ exercises:
           steps:
             - *clear
             - wait: 5s
-          within: 12s # until the alerts of an earlier check are over
+          within: 20s # until the alerts of an earlier check are over
           command: &silent
             <<: *alerts
             number: {max: 0}
@@ -173,6 +173,16 @@ exercises:
           command:
             <<: *alerts
             number: {min: 2}
+        # An alert for the average of both services would still be firing, however low its threshold is.
+        - text: the payment service has an alert of its own, which has ended while only the shop is frozen
+          steps:
+            - inject: [pause, shop]
+            - wait: 3s
+          command:
+            node: prometheus
+            run: [promtool, query, instant, "http://localhost:9090", 'count(max_over_time(ALERTS{alertstate="firing"}[25s]) unless ALERTS) or vector(0)']
+            match: '=> (\d+)'
+            number: {min: 1}
     hints:
       - text: The rule divides two sums. Both of them have to be made for each service.
       - text: "Write `sum by (service) (...)` instead of `sum(...)`, twice."
@@ -198,14 +208,16 @@ exercises:
     needs: [by-service, no-traffic]
     text: |
       The blackbox exporter requests a page of the shop every two seconds, in the same way as a user. Its result is the metric `probe_success`: 1 if there was a page, and 0 if not. Add an alert to `rules.yml` in your
-      copy, so that the pager rings when port 8080 of the proxy is blocked. A single failed attempt is no reason to wake a person: with the line `for: 8s`, an alert fires only after its condition has been true for 8
+      copy, so that the pager rings within 15 seconds when port 8080 of the proxy is blocked. A night without users is no reason to wake a person.
+      Nor is a single failed attempt: with the line `for: 8s`, an alert fires only after its condition has been true for 8
       seconds. Apply the change with `ddsctl lab apply ./my-alerting`.
     edit:
       files: [rules.yml]
       all: true
       checks:
-        - text: no alert arrives while users reach the shop, even if the probe fails for three seconds
+        - text: no alert arrives while the shop can be reached, even if it has no users and the probe fails for three seconds
           steps:
+            - traffic: {workload: users, rate: 0}
             - wait: 10s
             - *clear
             - inject: [cut, "blackbox->proxy"]
@@ -237,14 +249,21 @@ exercises:
       A service may return errors for 1 % of its requests: that is its error budget. With 14.4 % errors, it uses up the budget 14.4 times too fast. Use two conditions, connected with `and`: more than 14.4 % errors in the last
       minute (`[1m]`), and also in the last 5 seconds. In production, these periods are an hour and five minutes.
 
-      Apply the change with `ddsctl lab apply ./my-alerting`. The check takes 75 seconds: the payment service freezes for 16 seconds, the shop for 3 seconds, and then the
-      payment service three more times, for 3 seconds each.
+      Apply the change with `ddsctl lab apply ./my-alerting`. The check freezes the payment service for 16 seconds, and the shop for 3 seconds.
+      Later, it freezes the shop four more times in a row, for 3 seconds each.
     edit:
       files: [rules.yml]
       all: true
       checks:
         - text: an alert for the long incident arrives
           steps:
+            # Most errors of an earlier check must have left the last minute when the shop freezes.
+            - run:
+                node: prometheus
+                run: [promtool, query, instant, "http://localhost:9090", 'sum(increase(haproxy_backend_http_responses_total{service="shop",code="5xx"}[33s])) or vector(0)']
+                match: '=> (\d+)'
+                number: {max: 200}
+              within: 45s
             - wait: 10s
             - *clear
             - inject: [pause, payments]
@@ -257,7 +276,7 @@ exercises:
             number: {max: 0}
         - text: no alert is a false alarm
           steps:
-            - inject: [pause, shop]
+            - &freeze {inject: [pause, shop]}
             - &short {wait: 3s}
             - &thaw {heal: true}
             - wait: 12s
@@ -265,8 +284,11 @@ exercises:
             <<: *alerts
             match: '(?m)^pager_false_alarms (\d+)$'
             number: {max: 0}
-        - text: the alert ends after the incident, and arrives again when the payment service fails again
-          steps: [*clear, {run: *silent}, &freeze {inject: [pause, payments]}, *short, *thaw, &break {wait: 6s}, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *short]
+        - text: the alert ends when the service works again
+          steps: [*clear]
+          command: *silent
+        - text: an alert arrives when short outages of the shop add up to a long incident
+          steps: [*freeze, *short, *thaw, &break {wait: 6s}, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *short]
           command: *heard
     hints:
       - text: For how long must a service be down until 14.4 % of a minute are over? Compare this with the limits of the pager.
