@@ -1,4 +1,5 @@
 multiplied:
+  solution: {number: 216}
   explanation: |
     Each of the three services multiplies the load by three, so the database gets 27 queries for each request: 216 per second. It can execute 40. The services
     did what each of them was told, and nobody decided on 27 attempts.
@@ -7,6 +8,7 @@ multiplied:
     services did what each of them was told, and nobody decided on 27 attempts.
 
 afterwards:
+  solution: {number: 100}
   explanation: |
     All of them fail. The queue is full of queries whose callers have left, and each query that is too late is repeated, so the queue stays full. The failure
     has become its own cause. It ends when the load falls: send the users away for a while, or restart the database, which forgets its queue.
@@ -15,11 +17,27 @@ afterwards:
     failure has become its own cause. It ends when the load falls: send the users away for a while, or restart the database, which forgets its queue.
 
 budget:
+  solution:
+    edits:
+      - &gateway {file: gateway.yaml, old: "attempts: 3", new: "attempts: 3, budget: 0.1"}
+      - &shop {file: shop.yaml, old: "attempts: 3", new: "attempts: 3, budget: 0.1"}
+      - {file: stock.yaml, old: "attempts: 3", new: "attempts: 3, budget: 0.1"}
+  wrong:
+    - about: no retries at all
+      edits:
+        - {file: gateway.yaml, old: "attempts: 3", new: "attempts: 1"}
+        - {file: shop.yaml, old: "attempts: 3", new: "attempts: 1"}
+        - {file: stock.yaml, old: "attempts: 3", new: "attempts: 1"}
+      fails: still repeat
+    - about: stock has a longer timeout instead of a budget
+      edits: [*gateway, *shop, {file: stock.yaml, old: "timeout: 220ms", new: "timeout: 1s"}]
+      fails: a third more
   explanation: |
     A budget allows what repeated calls are for: a single failure is hidden from the user. When everything fails, it is used up at once, and the load grows by
     a tenth per service. The database keeps up as soon as it is fast again, and the failure ends with its cause.
 
 short-queue:
+  solution: {number: 0}
   explanation: |
     Nearly none. The database works only on queries whose callers are still waiting, so each query that it executes helps a user. It still gets more queries
     than it can execute for a moment, but 40 useful responses per second are more than the users need.
@@ -28,6 +46,12 @@ short-queue:
     than it can execute for a moment, but 40 useful responses per second are more than the users need.
 
 spare:
+  solution:
+    commands: [ddsctl lab scale retry-storm shop=2 stock=2]
+  wrong:
+    - about: a spare only for the shop
+      commands: [ddsctl lab scale retry-storm shop=2]
+      fails: users notice neither
   explanation: |
     Here, repeated calls do what they are for. A call to a dead instance fails immediately, and the next attempt reaches the other one. The database and the gateway
     are still single points of failure: `ddsctl explore retry-storm` names them.

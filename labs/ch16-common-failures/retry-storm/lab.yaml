@@ -166,26 +166,30 @@ exercises:
     needs: [afterwards]
     text: |
       Make a copy of the lab (`ddsctl lab init retry-storm ./my-retry-storm`) and run it in the lab's place (`ddsctl lab up ./my-retry-storm`). Change `gateway.yaml`,
-      `shop.yaml` and `stock.yaml` so that each service repeats at most a tenth of its calls: the key `budget` of a call is the largest fraction. Apply the change
-      (`ddsctl lab apply ./my-retry-storm`). The check makes the database slow for a few seconds, and measures during and after that.
+      `shop.yaml` and `stock.yaml` so that each service may repeat a tenth of its calls, but no more: the key `budget` of a call is that fraction. Leave `attempts`
+      and `timeout` as they are. Apply the change (`ddsctl lab apply ./my-retry-storm`). The check lets all queries fail, and counts them. Then it makes the
+      database slow for a moment, and measures whether the lab recovers.
     edit:
       files: [gateway.yaml, shop.yaml, stock.yaml]
       all: true
       checks:
-        - text: the database gets at most twice the usual load while it is slow
+        # With budgets, 20 requests cause 20 × 1.1³ = 26.6 queries. A reset fails a query whatever its timeout is.
+        - text: while all queries fail, 20 requests per second cause only about a third more queries
           steps:
-            - traffic: {workload: users, rate: 0}
-            - until: max(stat:calls_per_second{node=stock}) < 1
-            - until: max(stat:in_queue{node=database}) < 1
-            - traffic: {workload: users, rate: 8}
-            - inject: [delay, "stock->database", --delay, 300ms]
+            - &failing {inject: [reset, "stock->database"]}
+            - &busy {traffic: {workload: users, rate: 20}}
             - wait: 4s
-          expect: avg(stat:calls_per_second{node=stock}) < 16
-          window: 3s
+          expect: min(stat:calls_per_second{node=stock}) < 31
+          window: 2s
+        - text: the services still repeat some failed calls, so 20 requests per second cause more than 20 queries
+          steps: [*failing, *busy, {wait: 3s}]
+          expect: max(stat:calls_per_second{node=stock}) > 22.5
+          window: 2s
+        # The queue of an earlier storm has drained in the meantime.
         - text: requests succeed again when the database is fast again
           steps:
             - inject: [delay, "stock->database", --delay, 300ms]
-            - wait: 3s
+            - wait: 2s
             - heal: true
             - wait: 2s
           expect: errors{workload=users} < 10%
