@@ -1,9 +1,11 @@
 visitors:
+  solution: {number: 100}
   explanation: |
     Nearly all of them. Visitors need no payment, but they need a worker of the shop. All ten workers wait for payments. So the failure of a service spreads to its callers, and from
     there to everyone who uses them. This is called a *cascading failure*.
 
 timeout:
+  solution: {number: 100}
   explanation: |
     Still nearly all of them. 15 payments per second × 1 s = 15 workers (Little's law), and there are ten. The ambassador has seen dozens of payments time out, and still lets each
     new one wait for a second. An even shorter timeout would help the visitors, but it would also cancel payments that are only a little slow.
@@ -26,12 +28,16 @@ breaker:
     - about: a breaker that opens at the first error
       edits: [*breaker, {file: haproxy.cfg, old: rise 2 observe layer7 error-limit 10, new: rise 5 observe layer7 error-limit 1}]
       fails: on a good day
+    - about: health checks alone
+      edits: [*breaker, {file: haproxy.cfg, old: " observe layer7 error-limit 10 on-error mark-down", new: ""}]
+      fails: observes the responses
   explanation: |
     After enough failed payments in a row, the breaker is *open*: the server is marked as down, and each payment gets an error within milliseconds. So no worker waits, and visitors do not
     notice anything. The health checks are the *half-open* state: they find out whether the payment service is well again, without risking a payment. After two good checks, the breaker is
     *closed*, and payments flow. In a row matters: if one payment in twenty fails, ten failures in a row practically never happen.
 
 hasty:
+  solution: {number: 55}
   explanation: |
     About 55%, instead of 5%. At 15 payments per second, one fails every 1.3 seconds on average. Then the breaker rejects all payments for one to two seconds, although 19 of 20 would
     succeed. So a breaker that opens too early causes the outage that it should prevent. It must tell a service that is down from one that sometimes fails: by errors in a row, or

@@ -142,18 +142,21 @@ exercises:
     needs: [timeout]
     text: |
       Make the ambassador mark a slow payment service as down, so that it gets no payments until it is fast again. That is a *circuit breaker*.
-      One payment in twenty fails even on a good day: that must not open it. HAProxy has these parts:
+      Failed payments must open it, not only health checks. But one payment in twenty fails even on a good day: that must not open it.
+      HAProxy has these parts:
 
       - `timeout connect` and `timeout server` turn a slow response into an error. They are ten seconds now.
       - `observe layer7 error-limit N on-error mark-down`, on the line of a server, marks it as down after N errors in a row.
       - `check`, on the same line, finds out when it is healthy again. It needs the lines `option httpchk GET /readyz` and `timeout check 500ms`.
 
-      Make a copy of the lab (`ddsctl lab init circuit-breaker ./my-circuit-breaker`), change its `haproxy.cfg`, and apply the change
+      Make a copy of the lab (`ddsctl lab init circuit-breaker ./my-circuit-breaker`), change only its `haproxy.cfg`, and apply the change
       (`ddsctl lab apply ./my-circuit-breaker`). The checks take about half a minute.
     edit:
       files: [haproxy.cfg]
       all: true
       checks:
+        - text: the payment service is unchanged, so one payment in twenty still fails
+          file: {path: compose.yaml, match: '^[^#]*--errors\W+0\.05\b'}
         - text: buyers can pay on a good day
           steps:
             - until: max(stat:in_queue{node=shop}) < 1
@@ -176,6 +179,12 @@ exercises:
           expect: errors{workload=buyers} < 20%
           window: 3s
           within: 12s
+        - text: their payments reach the payment service
+          expect: rate{from=ambassador,to=payments} > 10/s
+          window: 3s
+        # A delay hits health checks too. A fault on payments alone is not available in a cluster.
+        - text: the breaker observes the responses to payments, because a health check can succeed while they fail
+          file: {path: haproxy.cfg, match: '^[^#]*\bobserve\s+layer7\b'}
     hints:
       - text: Visitors wait for only two seconds, so the ambassador must notice sooner. Set both timeouts to `1s`.
       - text: "Add this to the line `server payments`: `check inter 1s rise 2 observe layer7 error-limit 10 on-error mark-down`"
