@@ -1,9 +1,20 @@
 without-a-second:
+  solution: {number: 100}
   explanation: |
     All of them. An ambassador can only choose among the servers that exist. It still helps a little: the application learns immediately that no server is
     available, and does not have to wait for a machine that never answers.
 
 move:
+  solution:
+    commands: ['ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-2:3306 mysql-1:3306"']
+  wrong:
+    - about: a forced failover
+      commands: [ddsctl fault inject pause mysql-1]
+      fails: lists mysql-2 first
+    - about: a list without the spare
+      commands: ['ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql mysql-2:3306']
+      undo: ['ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-1:3306 mysql-2:3306"']
+      fails: a healthy spare
   explanation: |
     The broker closed the connections to `mysql-1`. The application reconnects when a connection closes, and its new connections went to `mysql-2`. A few
     requests may have failed at that moment. You did not restart the application or tell it anything, which works because it never knew the database's
@@ -13,6 +24,7 @@ move:
     you cannot.
 
 failover:
+  solution: {number: 5}
   explanation: |
     The gap is the time the broker needs to be sure. Five checks, one second apart, take five seconds. Then the application connects to the other server
     immediately. Without the broker, someone would have been woken up to do this.
@@ -31,6 +43,12 @@ last-orders:
     write. Then every write waits for the slower of two machines. If one of them is dead and you enforce the rule strictly, no write succeeds at all.
 
 patience:
+  solution:
+    edits: [{file: compose.yaml, old: '--fall, "5"', new: '--fall, "11"'}]
+  wrong:
+    - about: a broker that practically never gives up
+      edits: [{file: compose.yaml, old: '--fall, "5"', new: '--fall, "100"'}]
+      fails: a dead database
   explanation: |
     You can only tell a slow server from a dead one by waiting longer. Every failover system has this number somewhere, and someone has chosen it. With a
     short timeout, gaps are short, but a brief slowdown moves every client, which adds load to a system that is already overloaded. With a long timeout, gaps

@@ -128,17 +128,17 @@ exercises:
     do:
       all: true
       checks:
-        - text: in the cloud environment, the broker prefers mysql-2 and uses it
+        - text: the catalogue lists mysql-2 first, and the broker uses it
           command:
             node: broker
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"]
             match: '"environment":"cloud","current":"mysql-2:3306".*"servers":\[\{"address":"mysql-2:3306"'
           within: 3s
-        - text: the broker knows two healthy servers
+        - text: the broker still has mysql-1 as a healthy spare
           command:
             node: broker
-            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"]
-            match: 'broker_servers_well 2'
+            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"]
+            match: '"address":"mysql-1:3306","well":true,"failures":0'
           within: 8s # a server that was killed has to repair its tables first
         - text: the application's requests succeed
           expect: errors{workload=shop} < 3%
@@ -205,7 +205,7 @@ exercises:
     variant: cloud
     text: |
       A database that does not answer for six seconds is not necessarily dead. Its disk may have been busy, and every failover has a cost. Make the
-      broker tolerate a pause of six seconds, but still fail over within sixteen seconds if the database is dead.
+      broker tolerate every pause of six seconds, but still fail over within sixteen seconds if the database is dead.
 
       1. Make a copy of the lab: `ddsctl lab init service-broker ./my-service-broker`
       2. Change the broker's `command` in `my-service-broker/compose.yaml`.
@@ -220,6 +220,11 @@ exercises:
             - *healthy
             - *list
             - *moved
+            - inject: [pause, mysql-1]
+            - wait: 6s
+            - heal: true
+            # A broker that rarely checks can miss one pause by luck.
+            - *healthy
             - inject: [pause, mysql-1]
             - wait: 6s
             - heal: true
