@@ -1,4 +1,5 @@
 missing:
+  solution: {number: 75}
   explanation: |
     About 75 %. The hash spreads the verses so that each leaf holds a fair sample of the text. Each leaf therefore has about a quarter of
     the verses with a common word. For a rare word, with only a few verses, the share is a matter of chance.
@@ -16,6 +17,15 @@ stuck:
     No other leaf holds the data of `leaf-2`, so the answers stay partial.
 
 whose-word:
+  solution:
+    commands: [ddsctl fault inject kill leaf-1]
+  wrong:
+    - about: a leaf that holds other words
+      commands: [ddsctl fault inject kill leaf-2]
+      fails: "`light` fails"
+    - about: all leaves
+      commands: ["for n in 1 2 3 4; do ddsctl fault inject kill leaf-$n; done"]
+      fails: "`jesus`"
   explanation: |
     `leaf-1` holds `light`, so every query for that word alone fails with it. Queries that need no word from this leaf are not affected at
     all.
@@ -24,6 +34,18 @@ whose-word:
     everything and others lose nothing. Which one is better depends on how useful a partial answer is.
 
 copies:
+  solution:
+    edits: [{file: root.yaml, old: "copies: 1", new: "copies: 2"}]
+  wrong:
+    - about: partial answers become errors
+      edits: [{file: root.yaml, old: "partial: serve", new: "partial: refuse"}]
+      fails: with leaf-1 dead
+    - about: the root avoids the leaves that the check kills
+      edits: [{file: root.yaml, old: "leaf-1:8080, leaf-2:8080, leaf-3:8080,", new: "leaf-2:8080,"}]
+      fails: still divided
+    - about: every leaf holds everything
+      edits: [{file: root.yaml, old: "copies: 1", new: "copies: 4"}]
+      fails: only a part
   explanation: |
     Each leaf now holds its own quarter and that of the leaf before it. As long as no two neighbours are dead, some leaf has every part.
     This doubles the memory (see `leaf_held` in the leaves' metrics), and the leaf that steps in has twice the work. At full load, it may

@@ -172,11 +172,19 @@ exercises:
     needs: [missing]
     text: |
       Make a copy of the lab (`ddsctl lab init sharded-doc-search ./my-sharded-doc-search`). Change its `root.yaml` so that the answers stay
-      complete when a leaf dies, and apply it (`ddsctl lab apply ./my-sharded-doc-search`). The check kills two leaves, one at a time.
+      complete when a leaf dies, and apply it (`ddsctl lab apply ./my-sharded-doc-search`).
+
+      The documents must stay divided among all four leaves: suppose that no leaf has room for all of them. The check kills two leaves, one at a time.
     edit:
       all: true
       files: [root.yaml]
       checks:
+        - text: the documents are still divided among four leaves
+          command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=the&limit=0"], match: '"asked":([0-9]+)', number: {min: 4}}
+          within: 3s
+        - text: a leaf holds only a part of the 31,102 verses
+          command: {node: root, run: [/ddsctl, node, fetch, "http://leaf-2:8080/"], match: '"documents":([0-9]+)', number: {min: 1, max: 31101}}
+          within: 3s
         - text: with leaf-1 dead, the root finds all 24,091 matching verses
           steps:
             - inject: [kill, leaf-1]
