@@ -1,10 +1,21 @@
 by-remainder:
+  solution: {number: 75}
   explanation: |
     Three quarters, which is 450 of 600, although only a quarter was on the replica that died. The remainder by 4 and the remainder by 3 have little to do
     with each other: of any twelve consecutive hashes, only three keep their replica. In general, when N replicas become N − 1, only about 1/N of the readers
     stay, however large N is. The sessions of the others are still in memory, but on replicas where nobody looks for them any more.
 
 ring:
+  solution:
+    edits:
+      - &ring {file: haproxy.cfg, old: hash-type map-based, new: hash-type consistent}
+  wrong:
+    - about: a ring of the clients' addresses
+      edits: [*ring, {file: haproxy.cfg, old: balance hash req.cook(session), new: balance source}]
+      fails: spread over four replicas
+    - about: a ring of the paths
+      edits: [*ring, {file: haproxy.cfg, old: balance hash req.cook(session), new: balance uri}]
+      fails: starts one session
   explanation: |
     On a ring, a hash belongs to the next point after it. When a replica dies, its points disappear. Hashes just before them now belong to the next point of
     another replica, and all other hashes keep theirs. You lose only what the dead replica held, one session in four, and its readers are spread over the
@@ -15,6 +26,7 @@ ring:
     With a weight of 100, they are even to within a few percent.
 
 on-return:
+  solution: {number: 25}
   explanation: |
     A quarter again. The ring is the same as before the failure, so the same readers go to this replica, but the restarted process remembers nobody. A crash
     costs these readers their sessions twice: once when the replica dies, and once when it comes back. That is why you should store important sessions outside

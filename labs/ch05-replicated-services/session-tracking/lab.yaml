@@ -139,7 +139,7 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init session-tracking ./my-session-tracking`) and run it in the lab's place (`ddsctl lab up ./my-session-tracking`). Change `haproxy.cfg` so that
       when a replica dies, only the sessions on that replica are lost. The method for this is called *consistent* hashing.
-      Keep identifying readers by their cookie. Apply the change (`ddsctl lab apply ./my-session-tracking`).
+      Keep identifying readers by their cookie, and spread them evenly over all four replicas. Apply the change (`ddsctl lab apply ./my-session-tracking`).
     edit:
       files: [haproxy.cfg]
       all: true
@@ -148,9 +148,35 @@ exercises:
           expect: share{workload=readers,by=new} < 3%
           window: 2s
           within: 8s
-        - text: replica-3 still serves requests of the workload school
-          expect: share{workload=school,by=replica-3} > 3%
-          window: 2s
+        - text: a new reader with a cookie starts one session, whatever she looks up
+          command:
+            node: balancer
+            run:
+              - bash
+              - -c
+              - |
+                reader=guest-$SRANDOM
+                for word in {1..12}; do
+                  exec 3<>/dev/tcp/127.0.0.1/8080
+                  printf 'GET /%s HTTP/1.0\r\nCookie: session=%s\r\n\r\n' $word $reader >&3
+                  cat <&3
+                done | grep -i '^x-session: new' | wc -l
+            number: {min: 1, max: 1}
+          within: 3s
+        - text: readers with different cookies are spread over four replicas
+          command:
+            node: balancer
+            run:
+              - bash
+              - -c
+              - |
+                for reader in guest-{1..100}; do
+                  exec 3<>/dev/tcp/127.0.0.1/8080
+                  printf 'GET /1 HTTP/1.0\r\nCookie: session=%s\r\n\r\n' $reader >&3
+                  cat <&3
+                done | grep -o '"by":"[^"]*' | sort | uniq -c | awk '$1 >= 10' | wc -l
+            timeout: 30s
+            number: {min: 4}
           within: 3s
         - text: with replica-3 dead, about a quarter of the sessions is lost
           steps:
