@@ -173,11 +173,41 @@ exercises:
     needs: [what-the-store-pays]
     text: |
       Make a copy of the lab (`ddsctl lab init sharding-proxy ./my-sharding-proxy`). Change `shards.sh` so that readers of `/modulo` get no more misses than the others when
-      a shard is added. Run the copy in the lab's place (`ddsctl lab up ./my-sharding-proxy`).
+      a shard is added. The new shard must take over its share of their pages at that moment, and no other page may move.
+      Run the copy in the lab's place (`ddsctl lab up ./my-sharding-proxy`).
     edit:
       files: [shards.sh]
       all: true
       checks:
+        - text: of 100 pages of /modulo, about 25 move to a new fourth shard, and no others move
+          command:
+            node: proxy
+            run:
+              - bash
+              - -c
+              - |
+                owners() {
+                  sh /etc/lab/shards.sh $1 >/dev/null 2>&1
+                  for page in {1..100}; do
+                    exec {connection}<>/dev/tcp/127.0.0.1/8080
+                    printf 'GET /modulo/page-%s HTTP/1.0\r\n\r\n' $page >&$connection
+                    open+=($connection)
+                  done
+                  for connection in ${open[@]}; do grep -oP '^X-Shard: \K\S+' <&$connection || echo none; done
+                }
+                before=($(owners 3))
+                after=($(owners 4))
+                new=0 old=0
+                for i in {0..99}; do
+                  case ${after[i]} in
+                    "${before[i]}") ;;
+                    shard-4) ((new++)) ;;
+                    *) ((old++)) ;;
+                  esac
+                done
+                echo "$new pages move to the new shard, and $old between the old ones"
+                ((new >= 12 && new <= 40 && old == 0))
+            timeout: 40s
         - text: after a fourth shard is added, fewer than four in ten pages of /modulo are misses
           steps: *add
           expect: share{workload=modulo,by=MISS} < 40%
