@@ -6,6 +6,7 @@ who-is-down:
     something is wrong, but not what.
 
 hit-ratio:
+  solution: {number: 66}
   explanation: |
     Redis counts hits and misses since its start, and returns the two numbers only to clients that speak its protocol and send `INFO`. The adapter translates
     them, and Prometheus stores them over time. Only together can they give you the hit ratio *of the last 30 seconds*. The ratio since the start is a different
@@ -15,6 +16,7 @@ hit-ratio:
     product. In the lab's first minute, it is a little less.
 
 price-of-watching:
+  solution: {number: 7}
   explanation: |
     About seven. For each page, the adapter asks Redis for its configuration, its statistics, its latencies, its slow log and more. With one scrape per second, that is a
     noticeable load for a quiet Redis server. ddsctl and the container's health check send commands too. With one scrape every 15 s, the load would be
@@ -22,6 +24,15 @@ price-of-watching:
     cost. And because Prometheus pulls the data, two Prometheus servers cost twice as much.
 
 count-the-orders:
+  solution:
+    edits: [{file: compose.yaml, old: "500ms]", new: "500ms, -check-single-keys, db0=orders]"}]
+  wrong:
+    - about: a rule in Prometheus makes up the figure
+      edits: [{file: rules.yml, new: "      - {record: redis_key_size, expr: vector(5), labels: {key: orders}}\n"}]
+      fails: the current length
+    - about: the adapter counts keys instead of orders
+      edits: [{file: compose.yaml, old: "500ms]", new: "500ms, -count-keys, db0=orders]"}]
+      fails: the current length
   explanation: |
     You changed neither the application nor the monitoring. What was missing between them, you added to the adapter, and that is its purpose. The same
     adapter, built once, works for every Redis server you have. Only its options differ. Each metric has a cost, though: the adapter now queries this key on

@@ -13,7 +13,7 @@ services:
     role: adapter
     ready:
       - http: {port: 9121, path: /health}
-    # ddsctl does not check whether the adapter is ready, because each page costs Redis several commands. Clients reach the adapter through
+    # ddsctl does not read the adapter's metrics, because each page costs Redis several commands. Clients reach the adapter through
     # the network namespace of redis.
     stats: {off: true}
   prometheus:
@@ -183,14 +183,29 @@ exercises:
       Do not change Redis or Prometheus. Apply the change (`ddsctl lab apply ./my-prometheus-adapter`).
     edit:
       files: [compose.yaml]
+      all: true
       checks:
+        - text: the adapter reports the current length of the list
+          command:
+            node: redis
+            run:
+              - bash
+              - -c
+              - |
+                exec 3<>/dev/tcp/127.0.0.1/9121
+                printf 'GET /metrics HTTP/1.0\r\n\r\n' >&3
+                size=$(grep -m 1 -oP '^redis_key_size\{.*key="orders".*\} \K\d+' <&3)
+                length=$(redis-cli llen orders)
+                echo "the list has $length orders, and the adapter reports ${size:-nothing}"
+                [ "$size" ] && ((size - length < 4 && length - size < 4))
+          within: 3s
         - text: Prometheus has the length of the list
           command:
             node: prometheus
-            run: [promtool, query, instant, "http://localhost:9090", 'redis_key_size{key="orders"}']
+            run: [promtool, query, instant, "http://localhost:9090", 'redis_key_size{job="redis",key="orders"}']
             match: '=> ([0-9.]+) @'
             number: {min: 1}
-          within: 5s
+          within: 10s
           weight: 2
         - text: the same adapter also reports that Redis is up
           command:
