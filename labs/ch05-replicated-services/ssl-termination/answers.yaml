@@ -1,22 +1,49 @@
 two-doors:
+  solution: {number: 50}
   explanation: |
     About half. Each server has its own secret. Half of the connections go to the other server, which cannot decrypt the ticket and
     does a full handshake instead. There is no error and no log message. With ten servers, you would resume only one handshake in ten, and pay for the other
     nine.
 
 one-secret:
+  solution:
+    edits:
+      - {file: tls.conf, old: "ssl_session_timeout 1h;", new: "ssl_session_timeout 1h;\n    ssl_session_ticket_key /tls/ticket.key;"}
+  wrong:
+    - about: the header calls every handshake resumed
+      edits: [{file: tls.conf, old: "default  full;", new: "default  resumed;"}]
+      fails: still reports a full handshake
+    - about: all clients go to one server
+      edits:
+        - file: compose.yaml
+          old: "{lab: {aliases: [shop.test]}}\n    ports: [\"127.0.0.1:20541"
+          new: "[lab]\n    ports: [\"127.0.0.1:20541"
+      fails: both servers still have the name
   explanation: |
     Now all of them resume. The price is a secret that exists in several places and lives as long as its file. Anyone who gets it can decrypt the sessions
     that were resumed with its tickets, unless these also agreed on new keys, as TLS 1.3 does. So replace the secret every few hours
     (`/ddsctl node certs ticket-key`, then a reload). Keep the previous one for a while, so that older tickets still work.
 
 one-door-expired:
+  solution: {number: 50}
   explanation: |
     Half. When you test it yourself, it works, and the next time it does not. An expired certificate on one of many servers is harder to find than one on all
     of them, because each test from outside may reach a good server. So check every server separately, at its own address, and compare the serial number and
     the expiry date.
 
 renew:
+  solution:
+    commands:
+      - &issue ddsctl lab exec certs /ddsctl node certs issue --host shop.test --host www.shop.test
+      - &reload-1 ddsctl lab exec tls-1 nginx -s reload
+      - &reload-2 ddsctl lab exec tls-2 nginx -s reload
+  wrong:
+    - about: only one server loads the new certificate
+      commands: [*issue, *reload-1]
+      fails: tls-2 presents one
+    - about: a certificate for the new name only
+      commands: [ddsctl lab exec certs /ddsctl node certs issue --host www.shop.test, *reload-1, *reload-2]
+      fails: tls-1 is also valid for shop.test
   explanation: |
     On a reload, nginx starts new worker processes with the new certificate and lets the old ones finish their requests, so nobody has to
     wait and no running request is cut off. A renewal is complete when every server presents the new serial number, not when the file is on

@@ -141,17 +141,24 @@ exercises:
     needs: [two-doors]
     text: |
       Make both nginx servers accept each other's tickets. The lab's certificate authority has created a secret for this: `/tls/ticket.key`. Make a copy of the
-      lab (`ddsctl lab init ssl-termination ./my-ssl-termination`) and run it in the lab's place (`ddsctl lab up ./my-ssl-termination`). Change `tls.conf`, and apply the change
+      lab (`ddsctl lab init ssl-termination ./my-ssl-termination`) and run it in the lab's place (`ddsctl lab up ./my-ssl-termination`). Change only `tls.conf`, and apply the change
       (`ddsctl lab apply ./my-ssl-termination`). If nginx does not start, `ddsctl lab logs tls-1` shows which line is wrong.
     edit:
       files: [tls.conf]
       all: true
       checks:
+        - text: both servers still have the name shop.test
+          command: {node: cache, run: [sh, -c, "getent ahostsv4 shop.test | grep STREAM | wc -l"], number: {min: 2}}
+          within: 3s
         - text: returning clients resume their session on either server
           expect: share{workload=returning,by=resumed} > 90%
           window: 3s
           within: 6s
           weight: 2
+        - text: X-TLS-Session still reports a full handshake for clients without a ticket
+          expect: share{workload=strangers,by=full} > 90%
+          window: 2s
+          within: 3s
         - text: clients without a ticket can still connect
           expect: errors{workload=strangers} < 2%
           window: 2s
@@ -208,6 +215,12 @@ exercises:
           within: 2s
         - text: tls-2 presents one, too
           command: {<<: *fetch, run: [/ddsctl, node, fetch, --ca, /data/ca.pem, --server-name, www.shop.test, --print, status, "https://tls-2:8443/42"]}
+          within: 2s
+        - text: the certificate of tls-1 is also valid for shop.test
+          command: {<<: *fetch, run: [/ddsctl, node, fetch, --ca, /data/ca.pem, --server-name, shop.test, --print, status, "https://tls-1:8443/42"]}
+          within: 2s
+        - text: the certificate of tls-2 is also valid for shop.test
+          command: {<<: *fetch, run: [/ddsctl, node, fetch, --ca, /data/ca.pem, --server-name, shop.test, --print, status, "https://tls-2:8443/42"]}
           within: 2s
         - text: requests for shop.test succeed
           expect: errors < 2%
