@@ -6,6 +6,10 @@ hand-over:
       commands: [ddsctl lab exec admin etcdctl put --ignore-lease locks/vault/owner contender-3]
       fails: contender-3 owns
       undo: [ddsctl lab exec admin etcdctl put --ignore-lease locks/vault/owner contender-1]
+    - about: the other contenders are killed
+      commands: [ddsctl fault inject kill contender-2, ddsctl fault inject kill contender-1, sleep 4]
+      fails: released the lock
+      undo: [ddsctl lab exec vault /ddsctl node contender take contender-1]
   explanation: |
     The owner sees that another contender was named, and deletes the key that represents the lock. The others hold back, and the named
     contender takes it. The vault is unused for only 100 to 200 ms, because the owner cooperates.

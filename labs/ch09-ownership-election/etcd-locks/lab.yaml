@@ -86,15 +86,23 @@ exercises:
   - id: hand-over
     title: Hand over the lock
     text: |
-      One of the three contenders owns the lock. Make `contender-3` the owner, without killing or pausing anything.
+      One of the three contenders owns the lock. Make `contender-3` the owner, without killing or pausing anything: the current owner must release it.
 
       The contenders watch the key `locks/vault/next`. If it names one of them, the owner releases the lock, and the others let that one
       go first. `ddsctl lab exec admin etcdctl --help` lists what you can do with keys.
     do:
+      all: true
       checks:
         - text: contender-3 owns the lock
           command: {node: vault, run: [/ddsctl, node, fetch, "http://contender-3:8080/status"], match: '"holds":true'}
           within: 2s
+        - text: contender-1 is running, and knows that it is not the owner
+          command: {node: vault, run: [/ddsctl, node, fetch, --timeout, 3s, "http://contender-1:8080/status"], match: '"holds":false'}
+        - text: contender-2 is running, and knows that it is not the owner
+          command: {node: vault, run: [/ddsctl, node, fetch, --timeout, 3s, "http://contender-2:8080/status"], match: '"holds":false'}
+        - text: the last owner released the lock instead of letting it expire, so the vault was unused for at most 1800 ms
+          command: {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^vault_gap_ms (\S+)$', number: {max: 1800}}
+          within: 1s
     hints:
       - text: The command `put KEY VALUE` sets a key. Leave `locks/vault/owner` alone, because only the contender that has created it owns the lock.
       - text: Run `ddsctl lab exec admin etcdctl put locks/vault/next contender-3`.
