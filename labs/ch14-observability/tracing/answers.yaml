@@ -5,19 +5,37 @@ slow-hop:
     alert for slow requests would reach four teams, and three of them would search in vain.
 
 head:
+  solution: {number: 0.2}
   explanation: |
     Two percent of ten are 0.2. When the gateway decides, it does not know what will happen. So a slow request has the same small chance as any other one, and the traces that you need for your search are usually missing. This is
     called *head sampling*. It is good enough for the question "how does a typical request look?", and cheap, because nothing is sent for the other 98%.
 
 tail:
+  solution:
+    edits:
+      - &used {file: collector.yaml, old: "processors: []", new: "processors: [tail_sampling]"}
+      - &sampler {file: collector.yaml, new: "processors:\n  tail_sampling:\n    decision_wait: 5s\n    policies:\n"}
+      - &slow {file: collector.yaml, new: "      - {name: slow, type: latency, latency: {threshold_ms: 1000}}\n"}
+      - {file: collector.yaml, new: "      - {name: failed, type: status_code, status_code: {status_codes: [ERROR]}}\n"}
+  wrong:
+    - about: a random tenth of the traces
+      edits:
+        - *used
+        - *sampler
+        - {file: collector.yaml, new: "      - {name: some, type: probabilistic, probabilistic: {sampling_percentage: 10}}\n"}
+      fails: the slow ones
+    - about: only the slow requests
+      edits: [*used, *sampler, *slow]
+      fails: the failed ones
   explanation: |
     The collector sees the whole trace before it decides, so it keeps exactly those that you will look for. This is called *tail sampling*. Keep some of the normal requests, too: without them, you cannot see what is
     different about the slow ones.
 
-    `decision_wait` must be longer than your slowest requests. If the collector decides earlier, it has not seen the span that shows how long the request took. And all spans of a trace must reach the same collector. With several collectors,
+    `decision_wait` starts with the first span that arrives, and should be longer than your slowest requests. If the collector decides earlier, it may not have seen the span that shows how long the request took. And all spans of a trace must reach the same collector. With several collectors,
     something in front of them has to distribute the spans by the ID of their trace.
 
 cost:
+  solution: {number: 250}
   explanation: |
     250: all of them. The collector can only decide after it has received everything. So tail sampling saves storage, but the services do the same work as with full tracing, the network carries the same spans, and the collector needs memory for all traces of the
     last seconds. Head sampling saves all of that, because a request that is not chosen creates no spans at all.

@@ -151,18 +151,19 @@ exercises:
       ```
 
       Other types are `latency: {threshold_ms: ...}` and `status_code: {status_codes: [...]}`. A processor is only used if the list `processors` of the pipeline contains its name.
+      Set `decision_wait` to at most ten seconds.
     edit:
       files: [collector.yaml]
       all: true
       checks:
-        - text: Jaeger stores at most one in five of the requests of 20 seconds
+        - text: Jaeger stores at most one in five of the requests of 25 seconds
           steps:
-            - wait: 20s
-          command: {node: jaeger, run: [traces, --count, all, --last, 20s], timeout: 30s, number: {min: 1, max: 200}}
+            - wait: 25s
+          command: {node: jaeger, run: [traces, --count, all, --last, 25s], timeout: 30s, number: {min: 1, max: 250}}
         - text: it stores the slow ones
-          command: {node: jaeger, run: [traces, --count, slow, --last, 20s], timeout: 30s, number: {min: 7}}
+          command: {node: jaeger, run: [traces, --count, slow, --last, 25s], timeout: 30s, number: {min: 9}}
         - text: it stores the failed ones
-          command: {node: jaeger, run: [traces, --count, failed, --last, 20s], timeout: 30s, number: {min: 4}}
+          command: {node: jaeger, run: [traces, --count, failed, --last, 25s], timeout: 30s, number: {min: 6}}
     hints:
       - text: A slow request takes more than two seconds, and the others less than a tenth of a second. Which threshold lies between them? And a failed request has the status `ERROR`.
       - text: "Write `- {name: slow, type: latency, latency: {threshold_ms: 1000}}` and `- {name: failed, type: status_code, status_code: {status_codes: [ERROR]}}` under `policies`, and `processors: [tail_sampling]` in the pipeline."
