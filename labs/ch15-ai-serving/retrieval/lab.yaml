@@ -143,41 +143,55 @@ exercises:
       files: [compose.yaml]
       all: true
       checks:
-        - text: index-1 does not hold the whole library
+        - text: together, the three index servers hold enough verses to do without one server
           steps:
-            - until: min(stat:documents{node=index-1}) > 0
-          expect: max(stat:documents{node=index-1}) < 25000
+            - &loaded-1 {until: "min(stat:documents{node=index-1}) > 0"}
+            - &loaded-2 {until: "min(stat:documents{node=index-2}) > 0"}
+            - until: min(stat:documents{node=index-3}) > 0
+          command:
+            node: answers
+            run:
+              - python3
+              - -c
+              - |
+                import re, urllib.request
+                pages = [urllib.request.urlopen(f"http://index-{i}:8080/metrics").read() for i in (1, 2, 3)]
+                print(sum(int(re.search(rb"documents (\d+)", page)[1]) for page in pages))
+            number: {min: 60000}
+        - text: index-1 does not hold the whole library
+          expect: max(stat:documents{node=index-1}) < 30000
+          window: 1s
+        - text: index-2 does not hold the whole library
+          expect: max(stat:documents{node=index-2}) < 30000
+          window: 1s
+        - text: index-3 does not hold the whole library
+          expect: max(stat:documents{node=index-3}) < 30000
           window: 1s
         - text: users find their verses without index-1
           steps:
             - inject: [kill, index-1]
             - *crowd
             - wait: 5s
+            # found_percent does not count users who get an error.
+            - &answered {until: "errors{workload=users} < 20%", within: 5s}
+          expect: avg(stat:found_percent{node=answers}) > 88
+          window: 3s
+        - text: users find their verses without index-2
+          steps:
+            - *loaded-1
+            - inject: [kill, index-2]
+            - *crowd
+            - wait: 5s
+            - *answered
           expect: avg(stat:found_percent{node=answers}) > 88
           window: 3s
         - text: users find their verses without index-3
           steps:
-            - until: min(stat:documents{node=index-1}) > 0
+            - *loaded-2
             - inject: [kill, index-3]
             - *crowd
             - wait: 5s
-          expect: avg(stat:found_percent{node=answers}) > 88
-          window: 3s
-        - text: index-3 does not hold the whole library
-          steps:
-            - until: min(stat:documents{node=index-3}) > 0
-          expect: max(stat:documents{node=index-3}) < 25000
-          window: 1s
-        - text: index-2 does not hold the whole library
-          steps:
-            - until: min(stat:documents{node=index-2}) > 0
-          expect: max(stat:documents{node=index-2}) < 25000
-          window: 1s
-        - text: users find their verses without index-2
-          steps:
-            - inject: [kill, index-2]
-            - *crowd
-            - wait: 5s
+            - *answered
           expect: avg(stat:found_percent{node=answers}) > 88
           window: 3s
     hints:
