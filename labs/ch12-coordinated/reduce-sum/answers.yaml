@@ -1,4 +1,5 @@
 mean-of-means:
+  solution: {number: 78}
   explanation: |
     It is almost 80 % too high. Almost three quarters of these verses are in two of the parts, in long lists of short lines. Most other
     parts contain one or two of them, within long sentences, and their means have the same weight as those of the lists. Three parts
@@ -14,6 +15,20 @@ what-merges:
     to keep all of them, or accept a less exact result, as in the lab `reduce-histogram`.
 
 squares:
+  solution:
+    edits:
+      - &format {file: sum.sh, old: '%.4f\n', new: '%.4f %d\n'}
+      - &square {file: sum.sh, old: "+= NF - 1", new: "+= NF - 1; squares[wanted[i]] += (NF - 1) ^ 2"}
+      - &map {file: sum.sh, old: "/ verses[w]", new: "/ verses[w], squares[w]"}
+      - &add {file: sum.sh, old: "parts[$1]++", new: "parts[$1]++; squares[$1] += $5"}
+      - &merge {file: sum.sh, old: "/ parts[w]", new: "/ parts[w], squares[w]"}
+  wrong:
+    - about: the merge step does not add up the squares
+      edits: [*format, *square, *map, *merge]
+      fails: the merge step adds up
+    - about: the square of the sum
+      edits: [*format, {file: sum.sh, old: "/ verses[w]", new: "/ verses[w], words[w] ^ 2"}, *add, *merge]
+      fails: squares the length of each verse
   explanation: |
     The variance is the mean of the squares minus the square of the mean. Three sums are enough to calculate it exactly, however the text
     is divided.

@@ -115,15 +115,31 @@ exercises:
     needs: [what-merges]
     text: |
       Make a copy of the lab (`ddsctl lab init reduce-sum ./my-reduce-sum`), and change `sum.sh` so that each line has a fifth column: the sum of the
-      squared verse lengths, in words. You can calculate the standard deviation from it. Apply your change with `ddsctl lab apply ./my-reduce-sum`.
+      squared verse lengths, in words. You can calculate the standard deviation from it. The script has to work for any text.
+      Apply your change with `ddsctl lab apply ./my-reduce-sum`.
     edit:
       files: [sum.sh]
       all: true
       checks:
+        - text: the map step squares the length of each verse, and the merge step adds up the squares
+          command:
+            node: worker-1
+            run:
+              - sh
+              - -ec
+              - |
+                cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
+                step() { sh /etc/lab/sum.sh "$@"; }
+                printf 'V1 daily bread\nV2 bread and water\n' > a
+                printf 'V3 a loaf of bread\n' > b
+                step map a > first; step map b > second
+                got=$(step merge first second | awk '$1 == "bread" { print $5 }')
+                echo "for verses of 2, 3 and 4 words, the fifth column is ${got:-missing}"
+                awk -v got="$got" 'BEGIN { exit got != 4 + 9 + 16 }'
         - text: the sums of the squares are the same as on a single machine
           steps:
             - run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}
-          command: {node: worker-1, run: [sh, -c, "sh /etc/lab/alone.sh 2>&1 | tail -n 1"], match: "equal: all squares", timeout: 1m}
+          command: {node: worker-1, run: [sh, -c, "sh /etc/lab/alone.sh 2>&1 | tail -n 1 | sed 's/equal: all sums/the result has no fifth column/'"], match: "equal: all squares", timeout: 1m}
     hints:
       - text: A verse has `NF - 1` words, because the first field is its name. Both steps need the new column.
       - text: In map, add `squares[wanted[i]] += (NF - 1) ^ 2`, and in merge, add `squares[$1] += $5`. In both, add `%d` and the value at the end of the line.
