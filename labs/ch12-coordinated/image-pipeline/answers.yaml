@@ -15,6 +15,7 @@ lane:
     Shards are useful if a worker has something that the others do not have, such as a model in memory or its own machine.
 
 how-well:
+  solution: {number: 86}
   explanation: |
     It reads all except the dirty ones. One plate in seven has mud on a digit, and is read as a different plate. Retries do not help,
     because the same picture gives the same result each time. A pipeline can process every item exactly once, and still be as wrong as its
@@ -24,6 +25,15 @@ how-well:
     plates would contain some that do not exist.
 
 pictures:
+  solution:
+    edits: [{file: total.sh, old: "{ for (i = 2;", new: '{ cars["pictures"]++; for (i = 2;'}]
+  wrong:
+    - about: the merge step counts all pictures itself
+      edits: [{file: total.sh, old: '"$@" | sort', new: '"$@" | sed /^pictures/d | sort; echo pictures $(wc -l < /work/counts)'}]
+      fails: each map step counts
+    - about: pictures instead of cars
+      edits: [{file: total.sh, old: "for (i = 2; i < NF; i += 2) cars[$i] += $(i + 1)", new: 'cars["pictures"]++'}]
+      fails: the cars are counted as before
   explanation: |
     You only added one more name to the map step. The merge step adds up the numbers by name, and does not care what the names mean. That
     is why all partial results of a reduction should have the same simple format.

@@ -155,11 +155,27 @@ exercises:
     text: |
       The total contains the number of cars, but not the number of pictures. Make a copy of the lab
       (`ddsctl lab init image-pipeline ./my-image-pipeline`), and change `total.sh` so that the result also has a line `pictures N`. Apply it with
-      `ddsctl lab apply ./my-image-pipeline`. Each line that the `map` step reads stands for one picture.
+      `ddsctl lab apply ./my-image-pipeline`. Each line that the `map` step reads stands for one picture. A step may only use the files that it is given,
+      and the cars must stay in the total.
     edit:
       files: [total.sh]
       all: true
       checks:
+        - text: each map step counts its own pictures, and the merge step adds them up
+          command:
+            node: reducer
+            run:
+              - sh
+              - -ec
+              - |
+                cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
+                step() { sh /etc/lab/total.sh "$@"; }
+                seq -f 'item-%g HAM 2 KEN 1' 1 700 > a
+                seq -f 'item-%g RYE 4' 701 730 > b
+                step map a > first; step map b > second
+                got=$(step merge first second | sed -n 's/^pictures //p')
+                echo "parts with 700 and 30 pictures give ${got:-no} pictures"
+                [ "$got" = 730 ]
         - text: the total contains the correct number of pictures
           # Stops new pictures, and makes sure that the total includes the last one.
           steps: &added-up
