@@ -129,7 +129,7 @@ type collector Tally
 var (
 	added     = prometheus.NewDesc("tally_added_total", "Acknowledged additions.", nil, nil)
 	conflicts = prometheus.NewDesc("tally_conflicts_total", "Attempts that failed because another client had changed the number.", nil, nil)
-	refused   = prometheus.NewDesc("tally_refused_total", "Writes that replaced a version other than the one that was read.", nil, nil)
+	refused   = prometheus.NewDesc("tally_refused_total", "Writes whose condition did not hold.", nil, nil)
 )
 
 // Describe implements prometheus.Collector.

@@ -52,6 +52,8 @@ type Tally struct {
 	options Options
 
 	added, conflicts, refused atomic.Int64
+
+	tooLate atomic.Value // a string: see Figures.TooLate
 }
 
 // New returns a replica.
@@ -111,6 +113,9 @@ func (t *Tally) WriteOver(ctx context.Context, name string, version, n int64) (V
 	v, err := t.over(ctx, name, version, n)
 	if errors.Is(err, ErrConflict) {
 		t.refused.Add(1)
+		if current, err := t.Read(ctx, name); err == nil && 0 < version && version < current.Version {
+			t.tooLate.Store(name)
+		}
 	}
 	return v, err
 }
@@ -161,10 +166,13 @@ type Figures struct {
 	Update    Update `json:"update"`    // how it writes
 	Added     int64  `json:"added"`     // acknowledged additions
 	Conflicts int64  `json:"conflicts"` // attempts that failed because another client had changed the number
-	Refused   int64  `json:"refused"`   // writes that replaced a version other than the one that was read
+	Refused   int64  `json:"refused"`   // writes that were refused because their condition did not hold
+	// TooLate is the name of the last number for which a write was refused because it named an older version.
+	TooLate string `json:"too_late,omitempty"`
 }
 
 // Figures returns the current statistics.
 func (t *Tally) Figures() Figures {
-	return Figures{t.options.Update, t.added.Load(), t.conflicts.Load(), t.refused.Load()}
+	tooLate, _ := t.tooLate.Load().(string)
+	return Figures{t.options.Update, t.added.Load(), t.conflicts.Load(), t.refused.Load(), tooLate}
 }

@@ -83,6 +83,23 @@ func TestAVersionIsACondition(t *testing.T) {
 	require.NoError(t, err, "a request without a version is unconditional")
 }
 
+func TestOnlyAWriteWithAnOlderVersionIsTooLate(t *testing.T) {
+	one := New(store(t), Options{})
+	old, err := one.Write(t.Context(), "x", 1)
+	require.NoError(t, err)
+	current, err := one.Write(t.Context(), "x", 2)
+	require.NoError(t, err)
+	refuse := func(name string, version int64) string {
+		_, err := one.WriteOver(t.Context(), name, version, 3)
+		require.ErrorIs(t, err, ErrConflict)
+		return one.Figures().TooLate
+	}
+	require.Empty(t, refuse("x", 0))
+	require.Empty(t, refuse("x", current.Version+1))
+	require.Empty(t, refuse("missing", old.Version))
+	require.Equal(t, "x", refuse("x", old.Version))
+}
+
 func TestItIsUsedOverHTTP(t *testing.T) {
 	_, at := replicas(t, store(t), 1, Options{Name: "tally-1", Update: Compare})
 	var tag string

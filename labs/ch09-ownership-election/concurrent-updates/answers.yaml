@@ -1,4 +1,19 @@
 too-late:
+  solution:
+    commands:
+      - &set curl -s -X PUT -d 10 http://127.0.0.1:20931/numbers/stock
+      - |-
+        curl -s -X PUT -d 9 -H 'If-Match: "2"' http://127.0.0.1:20931/numbers/stock
+  wrong:
+    - about: a write without a condition
+      commands: [*set, "curl -s -X PUT -d 9 http://127.0.0.1:20931/numbers/stock"]
+      fails: the stock is 10
+    - about: a version that no client can have read yet
+      commands:
+        - *set
+        - |-
+          curl -s -X PUT -d 9 -H 'If-Match: "999999999"' http://127.0.0.1:20931/numbers/stock
+      fails: an older version
   explanation: |
     A version that grows with each write turns "set it to 9" into "set it to 9 if it is still what I have seen". A client that is refused
     has lost nothing. It reads again, checks whether its change still makes sense, and tries again.
@@ -6,6 +21,7 @@ too-late:
     HTTP has supported this since 1997, with the headers `ETag` and `If-Match` and the status 412 for a condition that does not hold.
 
 how-many-are-lost:
+  solution: {number: 84}
   explanation: |
     Eight or nine out of ten. While one replica is between reading and writing, the other eleven clients' requests read the same number. The
     last write wins, and the others are lost.
@@ -14,6 +30,7 @@ how-many-are-lost:
     notice it only if you count.
 
 what-it-costs:
+  solution: {number: 5.5}
   explanation: |
     Usually four to seven per addition, so most of the work on a number that everyone wants to change is wasted. Comparing versions
     costs nothing without conflicts, and a lot with many conflicts, so it suits data that rarely has any.
@@ -23,6 +40,12 @@ what-it-costs:
     chapter are for.
 
 lose-nothing:
+  solution:
+    edits: [&compare {file: compose.yaml, old: "--update, blind", new: "--update, compare"}]
+  wrong:
+    - about: one replica still overwrites blindly
+      edits: [*compare, {file: compose.yaml, old: "hostname: tally-3", new: "hostname: tally-3, command: [node, tally, --update, blind]"}]
+      fails: all three replicas
   explanation: |
     The history shows more than the final sum. Each read must also be plausible: at least the additions that were certainly complete
     before it, and at most those that may have happened by its end. If an addition's response was lost when the replica died, the number

@@ -85,8 +85,8 @@ exercises:
       checks:
         - text: the stock is 10
           command: {node: tally-2, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/numbers/stock"], match: "^10$"}
-        - text: tally-1 has refused a write
-          command: {node: tally-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/figures"], match: '"refused":(\d+)', number: {min: 1}}
+        - text: tally-1 has refused a write to the stock because it named an older version
+          command: {node: tally-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/figures"], match: '"too_late":"stock"'}
     hints:
       - text: "The response has the version in its header `ETag`. curl sends a header with `-H`, and the version needs its double quotes."
       - text: "Set the number. Then send `curl -i -X PUT -d 9 -H 'If-Match: \"2\"' http://127.0.0.1:20931/numbers/stock`: version 2 is long gone."
@@ -155,11 +155,14 @@ exercises:
       `compose.yaml` so that no addition is lost. `ddsctl node tally --help` lists the options. Apply your change
       (`ddsctl lab apply ./my-concurrent-updates`).
 
-      The check runs twelve clients for six seconds, which add to two numbers and read them through all replicas. Meanwhile it kills one
-      replica. Then it verifies that a correct counter could have given all these answers.
+      The check repeats the audit. Then twelve clients add to two numbers and read them through all replicas for six seconds, while one
+      replica is killed. The check verifies that a correct counter could have given all these answers.
     edit:
       files: [compose.yaml]
+      all: true
       checks:
+        - text: no addition is lost if all three replicas write the same number at the same time
+          command: {<<: *audit, match: '(-?\d+) lost', number: {max: 0}}
         - text: no acknowledged addition is lost, although a replica dies
           history:
             model: counter
