@@ -9,11 +9,23 @@ how-sure:
     the traffic.
 
 failing-part:
+  solution: {number: 2}
   explanation: |
     A tenth of the requests goes to a version that fails one in five: 2%. The weight limits the damage, whatever the new version does, even if it
     crashes. But it also hides the problem: a rise from 0 to 2% of all requests is easily mistaken for noise.
 
 one-user-one-version:
+  solution:
+    edits: [{file: experiment.conf, old: '"$request_id"', new: '"$cookie_user"'}]
+  wrong:
+    - about: an exception for Ann
+      edits:
+        - {file: experiment.conf, old: '"$request_id"', new: '"$who"'}
+        - {file: experiment.conf, new: "map $cookie_user $who { ann ann; default $request_id; }"}
+      fails: no user gets both versions
+    - about: the same text for everyone
+      edits: [{file: experiment.conf, old: '"$request_id"', new: '"ann"'}]
+      fails: still get v2
   explanation: |
     If you hash the user's name, you need no table of who is in which group, no state in the proxy, and no communication between proxies. Every nginx with
     this file assigns a user to the same version. If you grow the experiment from 10% to 20%, everyone who was in it stays in it, because their hashes are
@@ -23,6 +35,7 @@ one-user-one-version:
     them a random version instead.
 
 users-are-not-requests:
+  solution: {number: 37}
   explanation: |
     Two of the twenty accounts are in the experiment, which is exactly a tenth of the *users*. But `school-0` is the largest account, and together with
     `school-2` it sends 37% of the requests. If you choose by user, your sample is as large as the number of users, not the number of requests. 20 accounts
@@ -33,6 +46,17 @@ users-are-not-requests:
     version, but the percentage is only as exact as the number of users allows. The errors of the experiment also hit the same people every time.
 
 roll-it-back:
+  solution:
+    edits: [{file: experiment.conf, old: "    10%  experiment;\n", new: ""}]
+  wrong:
+    - about: the smallest weight that nginx accepts
+      edits: [{file: experiment.conf, old: "10%", new: "0.01%"}]
+      fails: a tiny weight
+    - about: a retry on the stable version hides the errors
+      edits:
+        - {file: experiment.conf, old: "server web-v2:8080;", new: "server web-v2:8080 max_fails=0; server web-v1:8080 backup;"}
+        - {file: experiment.conf, old: "proxy_read_timeout 1s;", new: "proxy_read_timeout 1s; proxy_next_upstream http_500;"}
+      fails: gets no requests
   explanation: |
     Changing a weight is the smallest possible rollback: no new build, no new container, and you can undo it the same way. With `0%`, nginx
     does not start, and *no* user gets a response. So if you change a component that all requests pass through, test the file first

@@ -144,6 +144,7 @@ exercises:
     text: |
       Ann is one of the users. About one response in ten comes from the new version, so the site keeps changing under her. Make the version depend on
       the user's name, and on nothing else. The name is in the cookie `user`, and nginx has a variable `$cookie_NAME` for each cookie.
+      About a tenth of the users must stay in the experiment. The next question assumes that `split_clients` gets the bare name.
 
       1. Make a copy of the lab: `ddsctl lab init ten-percent-experiment ./my-ten-percent-experiment`
       2. Change `my-ten-percent-experiment/experiment.conf`.
@@ -152,11 +153,23 @@ exercises:
       files: [experiment.conf]
       all: true
       checks:
-        - text: all of Ann's requests get the same version, v1
-          steps:
-            - traffic: {workload: ann, rate: 50}
-          expect: share{workload=ann,by=v2} == 0
-          window: 3s
+        # Each user sends three requests that have only the name in common. Prints how many users got both versions.
+        - text: no user gets both versions, whatever the page, the address or the other cookies
+          command:
+            node: nginx
+            run:
+              - bash
+              - -c
+              - |
+                for user in ann maria visitor-{1..60}; do
+                  for host in 127.0.0.1 nginx 127.0.0.1; do
+                    exec 3<>/dev/tcp/$host/8080
+                    printf 'GET /%s HTTP/1.0\r\nCookie: user=%s; cart=%s\r\n\r\n' $RANDOM $user $RANDOM >&3
+                    while read -r name value; do [[ $name == X-Version: ]] && echo $user $value; done <&3
+                  done
+                done | sort -u | cut -d ' ' -f 1 | uniq -d | wc -l
+            timeout: 30s
+            number: {max: 0}
           weight: 2
         - text: more than 5% of the visitors still get v2
           expect: share{workload=visitors,by=v2} > 5%
@@ -202,7 +215,7 @@ exercises:
     points: 3
     needs: [failing-part, one-user-one-version]
     text: |
-      The experiment returns errors, so roll it back. Stop sending requests to it in `my-ten-percent-experiment/experiment.conf`, and apply the change
+      The experiment returns errors, so roll it back. Send all requests to the stable version in `my-ten-percent-experiment/experiment.conf`, and apply the change
       (`ddsctl lab apply ./my-ten-percent-experiment`). Leave the experiment's container running, so that someone can look for the bug.
 
       If nginx does not start, `ddsctl lab logs nginx` shows which line is wrong.
@@ -213,8 +226,26 @@ exercises:
         - text: the experiment is still running
           expect: nodes_ready{service=web-v2} == 1
           window: 2s
+        # A few seconds of traffic would not show such a weight.
+        - text: the experiment does not keep a tiny weight
+          file: {path: experiment.conf, match: '^([^#]*[\s{;])?(0?\.\d+|1)%\s+"?experiment', absent: true}
         - text: the experiment gets no requests
-          expect: share{workload=visitors,by=v2} == 0
+          # Its own counter also shows requests that nginx retries or mirrors.
+          command:
+            node: nginx
+            run:
+              - bash
+              - -c
+              - |
+                served() {
+                  printf 'GET /metrics HTTP/1.0\r\n\r\n' >&0
+                  awk '/^http_requests_total/ { n += $2 } END { print n + 0 }'
+                } <>/dev/tcp/web-v2/8080
+                before=$(served) && sleep 3 && echo $(($(served) - before))
+            timeout: 20s
+            number: {max: 0}
+        - text: the stable version answers the visitors
+          expect: rate{from=nginx,to=web-v1} > 75/s
           window: 4s
         - text: no request fails any more
           expect: errors{workload=visitors} < 0.5%
