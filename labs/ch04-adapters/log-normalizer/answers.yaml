@@ -9,6 +9,7 @@ normalizer-dies:
     *at least once*, not exactly once. The gap is only microseconds long, so you will rarely see a duplicate.
 
 malformed-share:
+  solution: {number: 16.7}
   explanation: |
     4 of 24 lines, which is 16.7%, although only 5% of the requests crash. A log file consists of lines, but what happened was an event, and a stack trace is
     one event that takes many lines. So the percentage of malformed *lines* says little about the percentage of failed *requests*.
@@ -17,12 +18,38 @@ malformed-share:
     In return, the record would be delayed, because the normalizer knows that a trace is complete only when the next line starts.
 
 lost-and-found:
+  solution:
+    commands:
+      - ddsctl lab exec redis redis-cli debug log $'first\nlost and found'
+  wrong:
+    - about: a single line, which gets a timestamp
+      commands: [ddsctl lab exec redis redis-cli debug log "lost and found"]
+      fails: marked as malformed
+    - about: the line is appended to the file by hand
+      commands: [ddsctl lab exec redis sh -c "echo lost and found >>/logs/redis.log"]
+      fails: Redis itself
   explanation: |
     The first line starts with a timestamp and a level, so it is well-formed. The second line has neither, and the parser fails. Its record contains
     the whole line as its message, and `malformed` explains why the other fields are empty. A search for such records lists what the normalizer
     should learn next: `curl --silent 'http://127.0.0.1:20441/records.txt?malformed=true'`.
 
 oops:
+  solution:
+    edits:
+      - {file: syslog-ng.conf, old: "WARN|ERROR", new: "WARN|ERROR|OOPS"}
+      - &level {file: syslog-ng.conf, old: 'eq "ERROR"', new: 'eq "ERROR" or "${.line.mark}" eq "OOPS"'}
+  wrong:
+    - about: a new level, but the pattern still rejects the line
+      edits: [*level]
+      fails: a line with OOPS
+    - about: every unknown word is an error
+      edits:
+        - {file: syslog-ng.conf, old: "DEBUG|INFO|WARN|ERROR", new: "[A-Z]+"}
+        - {file: syslog-ng.conf, old: "rewrite r_app_level {", new: 'rewrite r_app_level { set("error" value(".level"));'}
+      fails: still malformed
+    - about: OOPS replaces ERROR
+      edits: [{file: syslog-ng.conf, old: ERROR, new: OOPS}]
+      fails: keep their meaning
   explanation: |
     You did not have to change the service, and people who read the records never need to know that the level OOPS exists. Only the adapter knows, and you can
     replace the adapter without touching either side. The new normalizer continued where the old one had stopped. Lines that the old one had marked as

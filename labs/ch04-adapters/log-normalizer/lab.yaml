@@ -145,6 +145,12 @@ exercises:
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/records?source=redis&malformed=true&text=lost+and+found"]
             match: '"message":"lost and found"'
           within: 3s
+        # Redis marks its routine lines about connections with "-".
+        - text: Redis itself wrote the line, as a part of a longer message
+          command:
+            node: redis
+            run: [awk, '/^[0-9]+:[A-Z] / { asked = $6 != "-" } asked && /^lost and found/ { n++ } END { print n + 0 }', /logs/redis.log]
+            number: {min: 1}
         - text: there is exactly one record for each line
           steps:
             - traffic: {workload: carts, rate: 0}
@@ -165,7 +171,7 @@ exercises:
     needs: [malformed-share]
     text: |
       A new version of the service uses the log level `OOPS` for errors. The normalizer does not know this level and marks such lines as malformed.
-      Make them well-formed records with the level `error`.
+      Make them well-formed records with the level `error`. The known levels must keep their meaning, and other unknown levels must stay malformed.
 
       1. Make a copy of the lab: `ddsctl lab init log-normalizer ./my-log-normalizer`
       2. Change `my-log-normalizer/syslog-ng.conf`.
@@ -174,31 +180,40 @@ exercises:
       files: [syslog-ng.conf]
       all: true
       checks:
-        - text: a line with OOPS becomes a record with the level error
-          steps:
-            - run: {node: store, run: [/ddsctl, node, fetch, --method, POST, "http://app:8080/log?level=OOPS&text=checked+oops"]}
+        - text: a line with OOPS becomes a well-formed record with the level error
           command:
-            node: store
-            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/records?malformed=false&level=error&text=checked+oops"]
-            match: '"message":"checked oops"'
-          within: 5s
+            node: normalizer
+            run:
+              - bash
+              - -c
+              # Lets app log a line with each given level, and prints what became of it. The text is new each time, because
+              # the records of earlier attempts are still there.
+              - &levels |
+                for level; do
+                  text=check-$(date +%s%N)
+                  { printf 'POST /log?level=%s&text=%s HTTP/1.0\r\n\r\n' $level $text >&0; cat >/dev/null; } <>/dev/tcp/app/8080
+                  for _ in {1..25}; do sleep 0.2; record=$(grep -m 1 $text /out/all.json) && break; done
+                  if [[ -z $record ]]; then result=lost
+                  elif [[ $record == *'"malformed":true'* ]]; then result=malformed
+                  elif [[ $record != *"\"message\":\"$text\""* ]]; then result="not parsed"
+                  elif [[ $record =~ \"level\":\"([^\"]+) ]]; then result=${BASH_REMATCH[1]}
+                  else result="no level"
+                  fi
+                  printf '%s: %s; ' $level "$result"
+                done
+              - levels
+              - OOPS
+            timeout: 30s
+            match: "OOPS: error;"
           weight: 2
         - text: a line with an unknown level is still malformed
-          steps:
-            - run: {node: store, run: [/ddsctl, node, fetch, --method, POST, "http://app:8080/log?level=WHATEVER&text=checked+whatever"]}
+          command: {node: normalizer, run: [bash, -c, *levels, levels, OUCH], timeout: 30s, match: "OUCH: malformed"}
+        - text: the known levels keep their meaning
           command:
-            node: store
-            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/records?malformed=true&level=unknown&text=checked+whatever"]
-            match: checked whatever
-          within: 5s
-        - text: a warning is still a warning
-          steps:
-            - run: {node: store, run: [/ddsctl, node, fetch, --method, POST, "http://app:8080/log?level=WARN&text=checked+warning"]}
-          command:
-            node: store
-            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/records?malformed=false&level=warning&text=checked+warning"]
-            match: checked warning
-          within: 5s
+            node: normalizer
+            run: [bash, -c, *levels, levels, DEBUG, INFO, WARN, ERROR]
+            timeout: 30s
+            match: "DEBUG: debug; INFO: info; WARN: warning; ERROR: error;"
     hints:
       - text: "You need to change two places: the pattern that describes a line, and the mapping of log levels."
       - text: Use `(?<mark>DEBUG|INFO|WARN|ERROR|OOPS)`, and add one more line `set("error" ...)` in `r_app_level`.
