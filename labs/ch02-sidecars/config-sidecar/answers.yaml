@@ -1,15 +1,23 @@
 change-it:
+  solution:
+    commands: ['ddsctl lab exec etcd /ddsctl node etcdctl put app/config "color: green"']
+  wrong:
+    - about: a key that the sidecar does not watch
+      commands: [ddsctl lab exec etcd /ddsctl node etcdctl put color green]
+      fails: the key app/config
   explanation: |
     If you had edited the file, the sidecar would have undone your change within five seconds, because it compares the file with the store. The store is the
     source of truth. The file is only a copy that the application is able to read.
 
 how-fast:
+  solution: {number: 10}
   explanation: |
     A few milliseconds, if the machine is not busy. A *watch* is an open connection on which etcd reports each change as it happens, so nothing has to wait
     for the next poll. A sidecar that polled every ten seconds would need five seconds on average, and nearly every poll would load the store only to learn
     that nothing had changed. This sidecar also polls, every five seconds, but only as a safeguard.
 
 store-dies:
+  solution: {number: 0}
   explanation: |
     None. The application reads a file, and the file is still there. If configuration is *pushed* to the place that uses it, the store is not on the path of
     any request. An application that asked etcd on every request would fail together with etcd, and one that asked only at startup could not start. The price
@@ -22,6 +30,17 @@ app-dies:
     other process in it. The namespace that lets the sidecar signal the application also ties the sidecar's life to it.
 
 without-signals:
+  solution:
+    edits:
+      - &reload {file: compose.yaml, old: "--signal, HUP, --process, node web", new: '--reload, "http://app:8080/reload"'}
+      - &apart {file: compose.yaml, old: "    pid: service:app\n", new: ""}
+  wrong:
+    - about: HTTP, but still in the application's namespace
+      edits: [*reload]
+      fails: no longer shares a namespace
+    - about: a namespace of its own, but still a signal
+      edits: [*apart]
+      fails: notifies the application
   explanation: |
     These are two interfaces for the same job. The signal needs a shared namespace and an application that handles signals, which even very old ones do. The
     HTTP call needs an application with an HTTP interface, on a port that others on the network can reach too. Both still use the file to pass the

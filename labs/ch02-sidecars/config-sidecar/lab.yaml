@@ -82,7 +82,7 @@ exercises:
         - text: the application returns the new color
           command: {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: 'color:\s*green'}
           within: 3s
-        - text: etcd has the new color
+        - text: the key app/config in etcd has the new color
           command: {node: etcd, run: [/ddsctl, node, etcdctl, get, app/config], match: 'color:\s*green'}
     hints:
       - text: Change only the key `app/config`. The sidecar does the rest. A value with a space needs quotes.
@@ -162,6 +162,7 @@ exercises:
     text: |
       The application also reads its file again after a POST to `http://app:8080/reload`, and the sidecar has the flag `--reload URL` as an
       alternative to `--signal`. Use that, so that the sidecar shares only the file with the application and survives its death.
+      Changes must still arrive within four seconds.
 
       1. Make a copy of the lab: `ddsctl lab init config-sidecar ./my-config-sidecar`
       2. Change the service `config-manager` in `my-config-sidecar/compose.yaml`.
@@ -171,9 +172,9 @@ exercises:
       all: true
       checks:
         # In a cluster, the sidecar survives in any case, so the last check does not cover this one.
-        - text: compose.yaml no longer shares a PID namespace
-          file: {path: compose.yaml, match: '^\s*pid:', absent: true}
-        - text: a change still arrives within a few seconds
+        - text: compose.yaml no longer shares a namespace, only the volume
+          file: {path: compose.yaml, match: '^[^#]*\b(pid|network_mode)\W+(service|container|host)\b', absent: true}
+        - text: the sidecar notifies the application, so a change still arrives within four seconds
           command:
             node: etcd
             run: [/ddsctl, node, config-manager, lag, --page, "http://app:8080/config"]
