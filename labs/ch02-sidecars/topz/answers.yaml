@@ -1,9 +1,11 @@
+# The PID differs between runs, so this question has no `solution`.
 which-one:
   explanation: |
     It is `worker-b`. You did not have to log in to its container or install anything in it. The sidecar brings the tool, and the shared namespace
     makes the processes visible. The process IDs (PIDs) on the page are those of that namespace. On the host, the same processes have different PIDs.
 
 the-limit:
+  solution: {number: 25}
   explanation: |
     25%, so it looks like a process with little to do. It could use a whole processor, but the kernel lets it run for only 25 of every 100 ms and
     pauses it for the other 75.
@@ -19,6 +21,15 @@ apart:
     without sharing more than it needs. topz can see the processes but not the files, and it can signal only processes of the same user.
 
 see-the-cache:
+  solution:
+    edits: [{file: compose.yaml, old: "16mb]", new: "16mb]\n    pid: service:app"}]
+  wrong:
+    - about: topz moves to the namespace of the cache
+      edits: [{file: compose.yaml, old: "topz]\n    pid: service:app", new: "topz]\n    pid: service:cache"}]
+      fails: still shows the application
+    - about: another process gets the name of Redis
+      edits: [{file: compose.yaml, old: "--name, worker-a,", new: "--name, worker-a, --version, redis-server,"}]
+      fails: share a PID namespace
   explanation: |
     It took one line, and no change to the Redis image. Redis is no longer process 1, which makes no difference to most programs. But now Redis ends when the
     application's first process ends. For a cache, that is a bigger problem than for a worker.

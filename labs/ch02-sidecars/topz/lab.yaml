@@ -153,7 +153,8 @@ exercises:
     points: 2
     needs: [apart]
     text: |
-      Redis is the application's cache, but the page does not show it. Make topz show Redis, and everything that it shows now.
+      Redis is the application's cache, but the page does not show it. Make topz show the Redis of the service `cache`, and everything that it shows now,
+      but not the processes of the host.
 
       1. Make a copy of the lab: `ddsctl lab init topz ./my-topz`
       2. Change `my-topz/compose.yaml`.
@@ -165,9 +166,13 @@ exercises:
         - text: topz shows Redis
           command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: redis-server}
           within: 5s
-        - text: topz still shows the workers
-          command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?s)worker-.*worker-'}
+        - text: topz still shows the application and both workers
+          command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?s)(--name (app|worker-a|worker-b) .*){3}'}
           within: 5s
+        - text: the cache and topz share a PID namespace
+          command: {node: cache, run: [sh, -c, "grep -lszx 'top[z]' /proc/[0-9]*/cmdline | wc -l"], number: {min: 1}}
+        - text: no container sees the processes of the host
+          file: {path: compose.yaml, match: '^[^#]*\bpid\W+host\b', absent: true}
         - text: Redis still answers
           command: {node: cache, run: [redis-cli, ping], match: PONG}
     hints:

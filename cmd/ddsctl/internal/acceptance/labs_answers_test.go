@@ -18,6 +18,11 @@ import (
 // solveCommand is the script command that plays a whole lesson with the lab's answers file, and removes the lab.
 const solveCommand = "solve"
 
+// lookups has the command lines that print the answers that differ between runs, by "LAB/EXERCISE".
+var lookups = map[string]string{
+	"topz/which-one": "curl --silent http://127.0.0.1:20230/topz.txt | awk '/worker-b/ {print $1}'",
+}
+
 // solves reports whether a lab's script leaves the lesson to the answers file.
 func solves(t *testing.T, slug string) bool {
 	script, err := os.ReadFile(filepath.Join(labScripts, slug+".txtar"))
@@ -56,6 +61,10 @@ func (l *learner) work(ts *testscript.TestScript, ex format.Exercise, solution l
 	if ex.Predict != nil && ex.Predict.Number == nil {
 		choice, _ := ex.Predict.Answer.Reveal(ex.ID, ex.Predict.Choices)
 		return choice.Key
+	}
+	if line, ok := lookups[l.lab.Slug+"/"+ex.ID]; ok {
+		ts.Check(ts.Exec("bash", "-c", line))
+		return strings.TrimSpace(ts.ReadFile("stdout"))
 	}
 	folder := "./my-" + l.lab.Slug
 	if _, err := os.Stat(ts.MkAbs(folder)); err != nil && ex.Edit != nil {
@@ -100,7 +109,7 @@ func TestALabThatIsSolvedByItsAnswersHasAllSolutions(t *testing.T) {
 			case ex.Predict == nil:
 				require.True(t, right[ex.ID].Acts(), "%s/%s needs a solution", lab.Slug, ex.ID)
 				require.NotEmpty(t, wrong[ex.ID], "%s/%s needs a wrong solution", lab.Slug, ex.ID)
-			case ex.Predict.Number != nil:
+			case ex.Predict.Number != nil && lookups[lab.Slug+"/"+ex.ID] == "":
 				require.NotEmpty(t, right[ex.ID].Number, "%s/%s needs a number", lab.Slug, ex.ID)
 			}
 		}
