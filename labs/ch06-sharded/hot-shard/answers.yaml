@@ -1,4 +1,5 @@
 its-share:
+  solution: {number: 51}
   explanation: |
     About half: 29% for the first page, and about 22% for the other pages of the shard. The hash distributes keys and knows nothing about their popularity.
     The more popularity differs, the less it helps that the number of keys is even.
@@ -7,15 +8,16 @@ its-share:
     about their popularity. The more popularity differs, the less it helps that the number of keys is even.
 
 who-fails:
+  solution: {number: 25}
   explanation: |
-    About a quarter. What the hot shard gets beyond its limit is 14% of all requests. Nearly as many fail because their page is ready just after the reader
+    About a quarter. What the hot shard gets beyond its limit is about 12% of all requests. About as many fail because their page is ready just after the reader
     has given up, so it was generated for nothing. No other requests fail. The other shards have spare capacity, but they cannot use it for pages that they do
     not have. Two of the three machines have time left while requests queue up at the third.
 
     The readers of the hot shard who do get a page have waited for up to two seconds. If requests arrive faster than the shard can answer them, everyone in
     the queue waits, not only those who are too many.
   personal: |
-    About {{requests * 0.25}}, a quarter. What the hot shard gets beyond its limit is 14% of all requests. Nearly as many fail because their page is ready just
+    About {{requests * 0.25}}, a quarter. What the hot shard gets beyond its limit is about 12% of all requests. About as many fail because their page is ready just
     after the reader has given up. No other requests fail. The other shards have spare capacity, but they cannot use it for pages that they do not have.
 
 split-or-replicate:
@@ -26,6 +28,16 @@ split-or-replicate:
     too much data, and replicate a shard that gets too many requests. The price of a replica is memory, and every write has to reach all replicas.
 
 cool-it:
+  solution:
+    edits:
+      - &replica {file: compose.yaml, old: "shard-c: {", new: "shard-c: {scale: 2, "}
+  wrong:
+    - about: a faster machine
+      edits: [{file: compose.yaml, old: 'shard-c, --workers, "1"', new: 'shard-c, --workers, "4"'}]
+      fails: the hot shard has two containers
+    - about: a replica also for a shard that is not hot
+      edits: [*replica, {file: compose.yaml, old: "shard-a: {", new: "shard-a: {scale: 2, "}]
+      fails: shard-a still has one
   explanation: |
     Each replica now gets a quarter of all requests, about as much as `shard-a`. You did not have to move data, and every key is still on the same shard. When
     the page is no longer popular, you can remove the replica again. This is the advantage of replicated shards: each shard can have as many replicas as the

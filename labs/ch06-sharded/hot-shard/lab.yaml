@@ -177,7 +177,8 @@ exercises:
     needs: [split-or-replicate]
     text: |
       Make a copy of the lab (`ddsctl lab init hot-shard ./my-hot-shard`). Change `my-hot-shard/compose.yaml` so that nine in ten readers of the first page wait less than 400 ms,
-      and hardly any request fails. You may use one more container than before. Run the copy in the lab's place (`ddsctl lab up ./my-hot-shard`).
+      and hardly any request fails. Use one more container of an existing service: a faster container does not count.
+      Run the copy in the lab's place (`ddsctl lab up ./my-hot-shard`).
     edit:
       files: [compose.yaml]
       all: true
