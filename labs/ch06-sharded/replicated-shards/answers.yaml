@@ -6,12 +6,14 @@ one-replica-dies:
     of a replica: the same pages are in memory twice.
 
 a-whole-shard:
+  solution: {number: 33}
   explanation: |
     About a third, which is the shard's fraction of the keys. Replicas make this unlikely. Suppose a machine is down for one hour in a hundred. A shard with
     one machine is down just as often, and with three such shards, something is missing for nearly three hours in a hundred. If a shard has two machines that
     fail independently, both are down for only one hour in ten thousand. Sharding makes a service more fragile, and replicating the shards makes up for that.
 
 cost-of-a-restart:
+  solution: {number: 10}
   explanation: |
     It starts at a sixth (half of a third). After four seconds it is down to about a third of that, because 25 requests per second have brought back two thirds of
     the 100 pages. On average, about 10% are misses. These readers waited 25 ms longer, and the store had to handle 15 requests per second that it normally
@@ -19,6 +21,15 @@ cost-of-a-restart:
     six cold caches.
 
 a-third-replica:
+  solution:
+    edits: [{file: compose.yaml, old: "shard-b: *shard", new: "shard-b: {<<: *shard, scale: 3}"}]
+  wrong:
+    - about: a third replica for every shard
+      edits: [{file: compose.yaml, old: "scale: 2", new: "scale: 3"}]
+      fails: shard-a still has two
+    - about: the root sends the pages of shard-b elsewhere
+      edits: [{file: haproxy.cfg, old: use_backend shard-b, new: use_backend shard-a}]
+      fails: shard-b has three
   explanation: |
     `shard-b: {<<: *shard, scale: 3}`. Each shard can have as many replicas as it needs, depending on its load and on how bad it would be to lose it. No other
     part of the lab has to know. While one of three replicas restarts, two are left, so even a failure during that minute does no harm. That is why the rule

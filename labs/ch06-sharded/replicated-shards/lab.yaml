@@ -145,7 +145,8 @@ exercises:
     needs: [a-whole-shard]
     text: |
       `shard-b` must never be down. Make a copy of the lab (`ddsctl lab init replicated-shards ./my-replicated-shards`) and change `compose.yaml` so that readers do not notice
-      if two of its replicas die. You may use one more container than now. Run the copy in the lab's place (`ddsctl lab up ./my-replicated-shards`).
+      if two of its replicas die. You may use one more container than now, but no new service. Leave the other shards as they are.
+      Run the copy in the lab's place (`ddsctl lab up ./my-replicated-shards`).
     edit:
       files: [compose.yaml]
       all: true
