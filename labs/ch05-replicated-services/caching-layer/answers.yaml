@@ -1,4 +1,5 @@
 hit-rate:
+  solution: {number: 87}
   explanation: |
     In 30 seconds, 6,000 lookups arrive, and each of the 800 words misses at most once. So about 87% hit. The exact average is 89%, and the figure swings
     around it for a while, because the responses in a new cache expire together.
@@ -7,6 +8,7 @@ hit-rate:
     time. With 60 seconds you would get 94%, with 15 seconds 83%. So the first few seconds of caching bring most of the benefit.
 
 gathered:
+  solution: {number: 0.4}
   explanation: |
     One request every 2.5 s, which is 0.4 per second. The first visitor who finds no valid page triggers a fetch, and the cache remembers that this fetch is
     in progress. Visitors who arrive in the meantime wait for it instead of triggering another one. This is called *request coalescing*.
@@ -20,6 +22,18 @@ emptied:
     meantime, it might not have dropped.
 
 grace:
+  solution:
+    edits: [{file: cache.vcl, old: beresp.grace = 0s, new: beresp.grace = 10s}]
+  wrong:
+    - about: the page stays valid for longer
+      edits: [{file: cache.vcl, old: beresp.ttl = 2s, new: beresp.ttl = 60s}]
+      fails: valid for two seconds
+    - about: a grace period that is shorter than a fetch
+      edits: [{file: cache.vcl, old: beresp.grace = 0s, new: beresp.grace = 50ms}]
+      fails: has to wait
+    - about: a faster front page
+      edits: [{file: compose.yaml, old: 500ms, new: 5ms}]
+      fails: half a second to generate
   explanation: |
     This is also known as *stale-while-revalidate*. After the two seconds, the first visitor gets the old page immediately and triggers a fetch in the
     background. Visitors during the next half second also get the old page. The page is now up to 2.5 s old instead of 2 s. The same setting helps when the

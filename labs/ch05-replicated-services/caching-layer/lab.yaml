@@ -171,13 +171,27 @@ exercises:
     needs: [gathered]
     text: |
       Every 2.5 seconds, some visitors have to wait up to half a second for the front page. But it hardly matters whether the page they see is two seconds old
-      or four. Make a copy of the lab (`ddsctl lab init caching-layer ./my-caching-layer`) and run it in the lab's place (`ddsctl lab up ./my-caching-layer`). Change `cache.vcl` so
+      or four. Make a copy of the lab (`ddsctl lab init caching-layer ./my-caching-layer`) and run it in the lab's place (`ddsctl lab up ./my-caching-layer`). Change only `cache.vcl`, so
       that nobody has to wait while the page is being fetched again. The front page must still be valid for two seconds, and `front` must not get more requests
       than before. Apply the change (`ddsctl lab apply ./my-caching-layer`).
     edit:
       files: [cache.vcl]
       all: true
       checks:
+        - text: the front page still takes half a second to generate
+          file: {path: compose.yaml, match: '^[^#]*\b500ms'}
+        - text: the front page is still valid for two seconds
+          command:
+            node: cache
+            run:
+              - sh
+              - -c
+              - |
+                varnishlog -n /var/lib/varnish -d -b -q 'BereqURL eq "/front"' -i TTL |
+                  awk '$2 == "TTL" { seconds = $4 } END { print seconds + 0 }'
+            timeout: 20s
+            number: {min: 2, max: 2}
+          within: 3s
         - text: the front page is still fetched every few seconds
           expect: stat:http_requests_total_per_second{node=front} > 0.27
           window: 8s
@@ -186,6 +200,9 @@ exercises:
           expect: slower{workload=visitors,than=100ms} < 6%
           window: 8s # several fetches; a shorter or repeated window could miss them by chance
           weight: 2
+        - text: visitors get the page, and not an error
+          expect: errors{workload=visitors} < 2%
+          window: 8s
         - text: it is not fetched more often than before
           expect: stat:http_requests_total_per_second{node=front} < 0.9
           window: 8s
