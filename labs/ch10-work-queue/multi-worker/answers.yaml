@@ -7,6 +7,7 @@ whole-item:
     If a stage is too expensive to repeat, it must store its result, or become a separate item in a separate queue.
 
 in-vain:
+  solution: {number: 167}
   explanation: |
     1 / (1 - 0.4) = 1.67. So a hundred items need 167 analyses, and 67 of them are wasted.
 
@@ -24,6 +25,33 @@ which-first:
     cannot come first. But it could reserve an entry in the catalogue before the analysis starts.
 
 remember:
+  solution:
+    edits:
+      - &read
+        file: detect.sh
+        old: ffmpeg -hide_banner
+        new: |-
+          mkdir -p /work/found
+          stored=/work/found/$WORK_ITEM
+          if [ -f "$stored" ]; then cat "$stored"; exit; fi
+          ffmpeg -hide_banner
+      - &write
+        file: detect.sh
+        old: "paste -s -d ,"
+        new: |-
+          paste -s -d , > "$stored.$$"
+          mv "$stored.$$" "$stored"
+          cat "$stored"
+  wrong:
+    - about: a retry skips the analysis, and has no result
+      edits: [{file: detect.sh, old: set -eu, new: 'set -eu; [ "$WORK_ATTEMPT" = 1 ] || exit 0'}]
+      fails: repeats its result
+    - about: results are stored under the name of the film
+      edits: [*read, *write, {file: detect.sh, old: found/$WORK_ITEM, new: found/$film}]
+      fails: a new item
+    - about: results are stored outside the volume
+      edits: [*read, *write, {file: detect.sh, old: /work/found, new: /tmp/found}]
+      fails: after a restart
   explanation: |
     Now each item is analysed only once, unless the analysis itself fails. The chain is as simple as before, and a retry repeats only the
     part that failed.

@@ -143,7 +143,8 @@ exercises:
     needs: [whole-item]
     text: |
       Make a copy of the lab (`ddsctl lab init multi-worker ./my-multi-worker`), and change `detect.sh` so that it analyses the film of each item only
-      once. The volume `/work` survives a restart of the container. Apply your change with `ddsctl lab apply ./my-multi-worker`.
+      once, even if the container restarts. The volume `/work` survives a restart. A film may be replaced, so a new item must get the result for
+      the film as it is now. Apply your change with `ddsctl lab apply ./my-multi-worker`.
 
       The check sends the stage an item, deletes the film, and sends the same item again.
     edit:
@@ -152,12 +153,36 @@ exercises:
       checks:
         - text: the stage repeats its result without reading the film
           steps:
-            - run: {node: detect, run: [cp, /work/films/film-0.mp4, /work/films/film-check.mp4]}
-            - run: {node: detect, run: [/program/ddsctl, node, fetch, --timeout, 30s, --method, POST, --body, '{"item":"check-0","data":"film-check","attempt":1}', "http://127.0.0.1:8080/work"], match: "black 3-4,cut 3,cut 4", timeout: 35s}
-            - run: {node: detect, run: [rm, /work/films/film-check.mp4]}
-          command: {node: detect, run: [/program/ddsctl, node, fetch, --timeout, 30s, --method, POST, --body, '{"item":"check-0","data":"film-check","attempt":2}', "http://127.0.0.1:8080/work"], match: "black 3-4,cut 3,cut 4", timeout: 35s}
-        - text: a different item gets a different result
-          command: {node: detect, run: [/program/ddsctl, node, fetch, --timeout, 30s, --method, POST, --body, '{"item":"check-2","data":"film-2","attempt":1}', "http://127.0.0.1:8080/work"], match: "black 0-2,cut 2", timeout: 35s}
+            # Each check uses new names, so that the results of earlier checks do not count.
+            - run: {node: detect, run: [sh, -c, "date +check-%s%N > /work/.check"]}
+            - run:
+                node: detect
+                run:
+                  - sh
+                  - -ec
+                  # The arguments are the item, the attempt, and the film that exists during this request, if any.
+                  - &send |
+                    name=$(cat /work/.check)
+                    trap 'rm -f "/work/films/$name.mp4"' EXIT
+                    [ -z "$3" ] || cp "/work/films/$3.mp4" "/work/films/$name.mp4"
+                    /program/ddsctl node fetch --timeout 30s --method POST --body "{\"item\":\"$name-$1\",\"data\":\"$name\",\"attempt\":$2}" http://127.0.0.1:8080/work
+                  - send
+                  - a
+                  - "1"
+                  - film-0
+                match: "black 3-4,cut 3,cut 4"
+                timeout: 35s
+          command: {node: detect, run: [sh, -ec, *send, send, a, "2"], match: "black 3-4,cut 3,cut 4", timeout: 35s}
+        - text: a new item gets a new result if its film was replaced
+          command: {node: detect, run: [sh, -ec, *send, send, b, "1", film-2], match: "black 0-2,cut 2", timeout: 35s}
+        - text: after a restart, the stage still knows the result of each item
+          steps:
+            - inject: [kill, detect]
+            - heal: all
+            - run: {node: worker, run: [/ddsctl, node, fetch, --timeout, 2s, "http://detect:8080/healthz"]}
+              within: 20s
+            - run: {node: detect, run: [sh, -ec, *send, send, a, "3"], match: "black 3-4,cut 3,cut 4", timeout: 35s}
+          command: {node: detect, run: [sh, -ec, *send, send, b, "2"], match: "black 0-2,cut 2", timeout: 35s}
         - text: items are finished as before
           steps:
             - traffic: {workload: orders, rate: 3}
@@ -166,5 +191,5 @@ exercises:
           within: 10s
     hints:
       - text: Store the result in a file with the item's name. If the file exists, `cat` it and `exit`.
-      - text: "At the start: `if [ -f \"/work/found/$WORK_ITEM\" ]; then cat \"/work/found/$WORK_ITEM\"; exit; fi`. At the end, write the file under a different name first, and then move it into place with `mv`."
+      - text: "At the start: `mkdir -p /work/found; if [ -f \"/work/found/$WORK_ITEM\" ]; then cat \"/work/found/$WORK_ITEM\"; exit; fi`. At the end, write the file under a different name first, and then move it into place with `mv`."
         cost: 1
