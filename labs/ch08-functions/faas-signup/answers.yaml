@@ -9,6 +9,7 @@ slow-stage:
     never catches up.
 
 at-once-errors:
+  solution: {number: 28}
   explanation: |
     28 %. The probabilities of success multiply, so each additional service makes the result worse. The latencies add up as well.
 
@@ -16,12 +17,36 @@ at-once-errors:
     an error still received a letter: their sign-up was half done.)
 
 name-missing:
+  solution:
+    edits: [&name {file: welcome.py, old: 'user["name"]', new: 'user.get("name", "reader")'}]
+    commands: ["curl -s -X POST http://127.0.0.1:20820/dead/retry"]
+  wrong:
+    - about: users without a name are skipped
+      edits: [{file: welcome.py, old: "    letter = ", new: "    if \"name\" not in user:\n        return\n    letter = "}]
+      fails: without a name gets a letter
+    - about: no letter has a name any more
+      edits: [{file: welcome.py, old: 'user["name"]', new: '"reader"'}]
+      fails: still greeted
+    - about: the function is fixed, but the old events are not retried
+      edits: [*name]
+      fails: no event is set aside
   explanation: |
     The host must not retry an event forever if it always fails, because it would take capacity away from the others. So it sets the event
     aside, and the event is not lost. A bug then costs the affected users some time and nothing else, provided that a person looks at
     these events, fixes the program, and retries them.
 
 once-each:
+  solution:
+    edits:
+      - &subscribe {file: subscribe.py, old: "subscriber, timeout", new: 'subscriber, {"Idempotency-Key": request["id"]}, timeout'}
+      - {file: welcome.py, old: ", letter)", new: ', letter, {"Idempotency-Key": request["id"]})'}
+  wrong:
+    - about: only subscriptions have a key
+      edits: [*subscribe]
+      fails: two letters
+    - about: the user's name is the key
+      edits: [*subscribe, {file: welcome.py, old: ", letter)", new: ', letter, {"Idempotency-Key": user.get("name", "reader")})'}]
+      fails: no user is left out
   explanation: |
     The host had sent the request, but died before it received the response. It cannot know whether the request was handled, so it repeats
     it. The key tells the newsletter service that it has already seen this request.

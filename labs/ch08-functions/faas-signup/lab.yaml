@@ -139,17 +139,35 @@ exercises:
       times and were set aside.
 
       1. Make a copy of the lab: `ddsctl lab init faas-signup ./my-faas-signup`.
-      2. Change its `welcome.py` so that these users also get a letter, and apply it: `ddsctl lab apply ./my-faas-signup`.
+      2. Change its `welcome.py` so that these users also get a letter. The others must still be greeted by name. Apply it:
+         `ddsctl lab apply ./my-faas-signup`.
       3. Make the host retry the events that it has set aside: `curl -s -X POST http://127.0.0.1:20820/dead/retry`.
     edit:
       files: [welcome.py]
       all: true
       checks:
         - text: a user without a name gets a letter
-          steps:
-            - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, --body, '{"email":"check@example.com"}', "http://functions:8080/events/sign-up"]}
-          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/letters?email=check@example.com"], match: "check@example.com"}
-          within: 6s
+          command:
+            node: functions
+            timeout: 25s
+            run:
+              - python3
+              - -c
+              - &letter |
+                import sys, time
+                from function import call
+                user = {"email": f"check-{time.time_ns()}@example.com"}
+                if len(sys.argv) > 1:
+                    user["name"] = sys.argv[1]
+                call("POST", "http://127.0.0.1:8080/events/sign-up", user, timeout=10)
+                end = time.monotonic() + 8
+                while not (letters := call("GET", "http://mail:8080/letters?email=" + user["email"])[1]):
+                    if time.monotonic() > end:
+                        sys.exit("no letter arrived within 8 seconds")
+                    time.sleep(0.2)
+                print(letters[0]["data"].get("text") or sys.exit("the letter has no text"))
+        - text: a user with a name is still greeted by it
+          command: {node: functions, run: [python3, -c, *letter, Grace], match: Grace, timeout: 25s}
         - text: no event is set aside any more, and no new one will be
           steps:
             - traffic: {workload: sign-ups, rate: 0}
@@ -168,8 +186,8 @@ exercises:
       If the host dies in the middle of its work, it repeats whatever it was working on when it comes back. Some users then get two letters,
       or are on the newsletter's list twice.
 
-      Change your copy so that each user gets exactly one letter and one subscription. All three services recognize a repeated request by
-      its header `Idempotency-Key`, and `account.py` shows how to send it. Apply your change (`ddsctl lab apply ./my-faas-signup`).
+      Change your copy so that each user gets exactly one letter and one subscription. Let the services recognize a repeated request by
+      its header `Idempotency-Key`; `account.py` shows how to send it. Apply your change (`ddsctl lab apply ./my-faas-signup`).
     edit:
       files: [subscribe.py, welcome.py]
       all: true
@@ -182,6 +200,10 @@ exercises:
             - run: &settled {node: newsletter, run: [/ddsctl, node, fetch, --until, '"settled":true', --timeout, 55s, "http://functions:8080/settled?within=1s"], timeout: 60s}
             - run: {node: newsletter, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
             - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
+            - run: {node: accounts, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
+            # Two users with the same name.
+            - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, --body, '{"email":"kim@example.com","name":"Kim"}', "http://functions:8080/events/sign-up"]}
+            - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, --body, '{"email":"kim@example.org","name":"Kim"}', "http://functions:8080/events/sign-up"]}
             # With slow services, the kill interrupts requests to both.
             - run: {node: newsletter, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?latency=1s"]}
             - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?latency=1s"]}
@@ -195,12 +217,33 @@ exercises:
           command: *settled
         - text: nobody is on the list twice
           command: {node: newsletter, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":([0-9]+)', number: {max: 0}}
-        - text: the newsletter recognized the repeated requests, and took no others for repeats
-          command: {node: newsletter, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1, max: 12}}
+        - text: the newsletter recognized the repeated requests by their keys
+          command: {node: newsletter, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1}}
         - text: nobody gets two letters
           command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":([0-9]+)', number: {max: 0}}
-        - text: the mail service recognized the repeated requests, and took no others for repeats
-          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1, max: 12}}
+        - text: the mail service recognized the repeated requests by their keys
+          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1}}
+        - text: no user is left out, because each one has a different key and failed requests are retried
+          command:
+            node: functions
+            timeout: 30s
+            run:
+              - python3
+              - -c
+              - |
+                import time
+                from function import call
+                def records(url):
+                    return [r["data"] for r in call("GET", url + "?limit=10000")[1]]
+                # Users without a name belong to another task.
+                users = {u["email"] for u in records("http://accounts:8080/accounts") if "name" in u}
+                end = time.monotonic() + 12  # the traffic is back, so the newest users are still in the pipeline
+                for what, url in ("letter", "http://mail:8080/letters"), ("subscription", "http://newsletter:8080/subscribers"):
+                    while missing := users - {r.get("email") for r in records(url)}:
+                        if time.monotonic() > end:
+                            raise SystemExit(f"no {what} for {len(missing)} of {len(users)} users, such as {min(missing)}")
+                        time.sleep(0.3)
+                print(len(users), "users have a letter and a subscription")
     hints:
       - text: A repeated request needs the same key as the first attempt, and each user needs a different one. What stays the same when the host repeats an event?
       - text: "The fourth argument of `call` is a dictionary of headers: `{\"Idempotency-Key\": request[\"id\"]}`. Add it in `welcome.py` and in `subscribe.py`."
