@@ -7,6 +7,7 @@ rare-is-cold:
     A function that is called rarely is cheap, and slow every time. A function that is called often pays for its start once.
 
 how-many-processes:
+  solution: {number: 4}
   explanation: |
     Little's law: 8 requests per second that take half a second each make 4 requests in progress, no matter in which order they arrive.
     That is an average; at times, eight processes are busy.
@@ -15,17 +16,50 @@ how-many-processes:
     processes can handle at most 24 requests per second, and requests start to queue well before that.
 
 six-at-a-time:
+  solution:
+    commands: [ddsctl traffic set faas-decorator prices --rate 12]
+  wrong:
+    - about: six times half a second
+      commands: [ddsctl traffic set faas-decorator prices --rate 3]
+      fails: more than 4.5
+    - about: as many requests as the function can handle
+      commands: [ddsctl traffic set faas-decorator prices --rate 24, sleep 3]
+      fails: fewer than 7.5
   explanation: |
     The answer is 12 requests per second. On a busy machine, each request takes a little longer than half a second, so more processes are
     busy at the same rate. That is why the number of busy processes is worth watching: it shows you that the work has become slower.
 
 currency:
+  solution:
+    edits:
+      - {file: defaults.py, old: "{**DEFAULTS, ", new: '{**DEFAULTS, "currency": "USD" if request["data"].get("country") == "US" else "EUR", '}
+  wrong:
+    - about: one default for all countries
+      edits: [{file: defaults.py, old: '"standard"}', new: '"standard", "currency": "EUR"}'}]
+      fails: gets USD
+    - about: USD for every order that has a country
+      edits:
+        - {file: defaults.py, old: "{**DEFAULTS, ", new: '{**DEFAULTS, "currency": "USD" if "country" in request["data"] else "EUR", '}
+      fails: another country
+    - about: the rule overwrites the client's currency
+      edits:
+        - {file: defaults.py, old: '["data"]}', new: '["data"], "currency": "USD" if request["data"].get("country") == "US" else "EUR"}'}
+      fails: asks for EUR
   explanation: |
     The decorator knows what clients forget. The API knows what a complete order is. Neither needs to know the other's part. A rule that
     exists only for one client, or only for a transition period, fits into a dozen lines. You can deploy them in seconds and remove them
     later, and the API's own code never needs a special case.
 
 keep-one-warm:
+  solution:
+    edits: [{file: functions.yaml, old: "idle: 500ms", new: "idle: 500ms\n    keep: 1"}]
+  wrong:
+    - about: an idle time that is still shorter than the gap between two requests
+      edits: [{file: functions.yaml, old: "idle: 500ms", new: "idle: 1s"}]
+      fails: waits for a cold start
+    - about: every function keeps a process
+      edits: [{file: functions.yaml, old: "    idle:", new: "    keep: 1\n    idle:"}]
+      fails: at most one process
   explanation: |
     Each process that you keep costs memory all the time, here about 10 MB. That is what cloud providers charge for when they sell
     functions that are "always warm".

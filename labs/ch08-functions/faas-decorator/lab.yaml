@@ -167,7 +167,7 @@ exercises:
     needs: [how-many-processes]
     text: |
       Now solve it the other way round. Set the rate of the workload `prices` so that six processes are busy on average:
-      `ddsctl traffic set faas-decorator prices --rate N`.
+      `ddsctl traffic set faas-decorator prices --rate N`. Change nothing else.
     do:
       all: true
       checks:
@@ -183,10 +183,9 @@ exercises:
           expect: errors{workload=prices} < 2%
           window: 4s
         # The first two checks count all functions, and a stalled machine keeps processes busy as well.
-        - text: the work comes from requests for prices
-          expect: achieved{workload=prices} > 6/s
-          window: 4s
-          within: 8s
+        - text: enough requests for prices arrive to keep that many busy at half a second each
+          expect: asked{workload=prices} > 9.5/s
+          window: 12s
     hints:
       - text: Use the same law, and solve it for the rate.
       - text: Divide six by half a second.
@@ -220,10 +219,18 @@ exercises:
           steps:
             - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-us","country":"US"}', --method, POST, "http://functions:8080/orders"]}
           command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-us&limit=1"], match: '"currency":"USD"'}
-        - text: a currency that the client sends is kept, whatever the country
+        - text: an order from another country gets EUR
           steps:
-            - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-yen","country":"US","currency":"JPY"}', --method, POST, "http://functions:8080/orders"]}
-          command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-yen&limit=1"], match: '"currency":"JPY"'}
+            - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-pt","country":"PT"}', --method, POST, "http://functions:8080/orders"]}
+          command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-pt&limit=1"], match: '"currency":"EUR"'}
+        - text: a client in the US that asks for EUR gets EUR
+          steps:
+            - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-euro","country":"US","currency":"EUR"}', --method, POST, "http://functions:8080/orders"]}
+          command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-euro&limit=1"], match: '"currency":"EUR"'}
+        - text: the currency, quantity and shipping that a client sends are kept
+          steps:
+            - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-yen","currency":"JPY","quantity":3,"shipping":"express"}', --method, POST, "http://functions:8080/orders"]}
+          command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-yen&limit=1"], match: '"currency":"JPY".*"quantity":3,.*"shipping":"express"'}
         - text: the other clients' orders still succeed
           expect: errors{workload=shoppers} < 2%
           window: 4s
@@ -238,7 +245,7 @@ exercises:
     needs: [rare-is-cold]
     text: |
       Users complain that cancelling an order is slow. Make sure that no request of the workload `rare` waits for a process to start. But
-      when all traffic stops, at most one process may be left a few seconds later, for all functions together.
+      when all traffic stops, at most one process may be left four seconds later, for all functions together.
 
       In `my-faas-decorator/functions.yaml`, each function can have `idle`, the time after which a process without work stops, and `keep`,
       the number of processes that never stop. Apply your change with `ddsctl lab apply ./my-faas-decorator`.
@@ -247,6 +254,8 @@ exercises:
       all: true
       checks:
         - text: no request of rare waits for a cold start
+          steps:
+            - traffic: {workload: rare, rate: 0.5}
           expect: share{workload=rare,by=cold} == 0
           window: 11s # at least five requests
           within: 13s
