@@ -35,6 +35,7 @@ var rightAnswers = map[string]line{
 	"doc-search/four-words":              {"delay", 2, 30},
 	"faas-2fa/too-many":                  {"people", 1.0 / 3, 0},
 	"etcd-locks/holder-dies":             {"orders", 2.75, 0},
+	"reduce-count/combiner":              {"megabytes", 11.7, 0},
 	"retry-storm/multiplied":             {"rate", 27, 0},
 	"retry-storm/afterwards":             {"rate", 1, 0},
 	"retry-storm/short-queue":            {"rate", 1, 0},
@@ -47,7 +48,7 @@ func TestOnTheShortPathTheAnswerForOtherParametersIsWrong(t *testing.T) {
 	require.NoError(t, err)
 	questions := 0
 	for _, entry := range entries {
-		if !entry.ShortPath {
+		if !entry.ShortPath && entry.Slug != "hot-shard" { // it has personal questions, too
 			continue
 		}
 		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})

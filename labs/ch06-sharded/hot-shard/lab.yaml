@@ -1,5 +1,4 @@
 version: 1
-short_path: true
 title: A hot shard
 chapter: 6
 pattern: sharded service

@@ -33,7 +33,7 @@ services:
   coordinator:
     <<: *hardened
     image: ddsctl/node
-    command: [node, reduce, coordinator, --shards, "16", --pace, "200000", /corpus/kjv.txt]
+    command: [node, reduce, coordinator, --shards, "16", --pace, "300000", /corpus/kjv.txt]
     ports: ["127.0.0.1:21210:8080"]
     volumes: ["corpus:/corpus:ro", "parts:/data"]
     depends_on: {corpus: {condition: service_completed_successfully}}

@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: Count words on many machines
 chapter: 12
 pattern: reduce

@@ -1,6 +1,7 @@
 package study
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -33,8 +34,17 @@ func loadBriefs(ctx context.Context, p path) (briefs []brief, err error) {
 	return briefs, nil
 }
 
+// shortPathSubstitutes maps a lab to one of another chapter that teaches its subject on the short path.
+var shortPathSubstitutes = map[string]string{"replicated-shards": "sharded-redis"}
+
 // chaptersOf returns the route's labs in the chapters of some labs. A lab stands for a chapter that the route skips.
 func (p path) chaptersOf(slugs []string) []stop {
+	if p.route == shortPath {
+		slugs = slices.Clone(slugs)
+		for i, slug := range slugs {
+			slugs[i] = cmp.Or(shortPathSubstitutes[slug], slug)
+		}
+	}
 	wanted, visited := map[int]bool{}, map[int]bool{}
 	route := p.stops(p.route)
 	for _, s := range p.all {
