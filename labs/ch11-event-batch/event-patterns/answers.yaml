@@ -1,4 +1,5 @@
 never-arrives:
+  solution: {number: 25}
   explanation: |
     25 %. The copier turns one event into two. The splitter and the sharder send each event to one of several outputs. The merger combines
     two streams into one. None of them loses anything. Only the filter does, and that is its purpose.
@@ -17,6 +18,18 @@ dead-stage:
     open, even for events that others wrote to the same partition later.
 
 a-topic-for-asia:
+  solution:
+    edits:
+      - &topic {file: compose.yaml, old: '"world:1:3:2"', new: '"world:1:3:2", "asia:1:3:2"'}
+      - &branch {file: compose.yaml, old: '"eu=^eu-"', new: '"eu=^eu-", --branch, "asia=^asia-"'}
+      - {file: compose.yaml, old: '"eu,world"', new: '"eu,asia,world"'}
+  wrong:
+    - about: no stage reads the new topic
+      edits: [*topic, *branch]
+      fails: the merger brings
+    - about: the merger reads the input of the splitter
+      edits: [*topic, *branch, {file: compose.yaml, old: '"eu,world"', new: people}]
+      fails: no visits bypass the splitter
   explanation: |
     Stages know topics, and not each other. So you can add a branch while everything runs, and change only the stages next to it. What the
     old splitter had sent to `world` is still read from there.

@@ -110,7 +110,10 @@ exercises:
         min: 0
         max: 100
         measure:
-          settle: 1s
+          steps:
+            # A visit that waits in a backlog must not count as lost.
+            - run: {node: visits, run: [/ddsctl, node, events, audit, --within, 60s, "shard-0,shard-1,shard-2=^(eu|us|asia)-"], timeout: 150s}
+          settle: 100ms
           command:
             node: visits
             run: [/ddsctl, node, events, audit, --within, 10s, "shard-0,shard-1,shard-2"]
@@ -146,8 +149,8 @@ exercises:
     needs: [never-arrives]
     text: |
       Make a copy of the lab (`ddsctl lab init event-patterns ./my-event-patterns`). Give the visits from Asia their own topic, `asia`, between the
-      splitter and the merger. No visit may get lost, so the shards must receive the same events as before. Start your copy with
-      `ddsctl lab up ./my-event-patterns`.
+      splitter and the merger. The topics `eu` and `world` keep the other visits. No visit may get lost, so `all` and the shards must receive
+      the same events as before. Start your copy with `ddsctl lab up ./my-event-patterns`.
 
       The check kills the splitter and counts the events.
     edit:
@@ -160,11 +163,20 @@ exercises:
             - run: {node: visits, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/begin"]}
             - wait: 1s
           command: {node: visits, run: [/ddsctl, node, events, audit, --exact, --within, 20s, "asia=^asia-"], timeout: 60s}
-        - text: every visit, except those from robots, reaches the shards exactly once, although the splitter dies
+        - text: eu and world get the other visits, and none from Asia
+          command: {node: visits, run: [/ddsctl, node, events, audit, --exact, --within, 20s, "eu,world=^(eu|us)-"], timeout: 60s}
+          within: 3s
+        - text: the merger brings all three branches together
+          command: {node: visits, run: [/ddsctl, node, events, audit, --exact, --within, 25s, "all=^(eu|us|asia)-"], timeout: 70s}
+          within: 3s
+        - text: no visits bypass the splitter, so the merger has nothing to read while it is dead
           steps:
             - inject: [kill, splitter]
-            - wait: 2s
-            - heal: true
+            - wait: 4s
+          expect: avg(stat:stage_in_total_per_second{node=merger}) < 5
+          window: 2s
+          within: 10s
+        - text: every visit, except those from robots, reaches the shards exactly once, although the splitter has died
           command: {node: visits, run: [/ddsctl, node, events, audit, --exact, "shard-0,shard-1,shard-2=^(eu|us|asia)-"], timeout: 150s}
     hints:
       - text: "Three services have to know about the topic: `topics` creates it, `splitter` writes to it, and another stage has to read it."
