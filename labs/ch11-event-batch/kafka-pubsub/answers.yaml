@@ -1,4 +1,5 @@
 no-leader:
+  solution: {number: 6}
   explanation: |
     The controllers consider a broker dead when it has been silent for its session timeout: five seconds here, nine by default. Then they
     elect a new leader for each of its partitions, from the copies that are in sync. The publishers ask for the new leader until there is
@@ -8,6 +9,7 @@ no-leader:
     only once, because each record carries a number from its publisher.
 
 one-disk:
+  solution: {number: 33}
   explanation: |
     One third: two of the six partitions existed only on that disk. Their records had been *acknowledged*. The publisher was told that all
     in-sync copies had them, which was true, because there was only one copy. An acknowledgement is worth as much as the number of disks
@@ -25,12 +27,28 @@ reader-dies:
     some unfinished work with it. For exactly once, it must be harmless to do the work twice.
 
 each-its-own:
+  solution:
+    commands: [ddsctl lab scale kafka-pubsub billing=6]
+  wrong:
+    - about: more readers than partitions
+      commands: [ddsctl lab scale kafka-pubsub billing=7 --no-wait, sleep 5]
+      fails: no reader is idle
   explanation: |
     A partition is read by one member of a group, in order. So the number of partitions limits how many readers can share the work, and
     you choose it when you create the topic. Six readers have one partition each. A seventh would be idle, and take over when one of them
     dies.
 
 three-copies:
+  solution:
+    commands: [ddsctl lab down kafka-pubsub]
+    then:
+      - edits: [{file: compose.yaml, old: "clicks:6:1", new: "clicks:6:3:2"}]
+  wrong:
+    - about: three copies, of which one is enough
+      commands: [ddsctl lab down kafka-pubsub]
+      then:
+        - edits: [{file: compose.yaml, old: "clicks:6:1", new: "clicks:6:3"}]
+      fails: only when two brokers have it
   explanation: |
     Three copies need three times the disk space and network traffic, and each acknowledgement has to wait for all copies that are in sync. In return,
     a broker can die together with its disk.

@@ -149,6 +149,8 @@ exercises:
         measure:
           steps:
             - run: *rest
+            # A click that still waits because of an earlier fault would be sent to the new disk, and survive.
+            - until: max(stat:producer_waiting_seconds{node=clicks}) < 1
             - inject: [stop, stats]
             - run: {node: counter, run: [/ddsctl, node, fetch, --method, POST, "http://clicks:8080/begin"]}
             - wait: 4s
@@ -193,18 +195,21 @@ exercises:
     do:
       all: true
       checks:
-        - text: the first reader has one partition
-          expect: last(stat:consumer_partitions{node=billing-1}) == 1
-          window: 3s
-          within: 10s
-        - text: the sixth reader has one partition
-          expect: last(stat:consumer_partitions{node=billing-6}) == 1
-          window: 3s
-          within: 6s
-        - text: there are as many readers as partitions
-          expect: last(nodes_ready{service=billing}) == 6
-          window: 2s
-          within: 4s
+        - text: each of the six partitions has its own reader, and no reader is idle
+          command:
+            node: kafka-1
+            run:
+              - sh
+              - -ec
+              - |
+                kafka-consumer-groups --bootstrap-server kafka-1:9092 --describe --group billing --members 2> /dev/null | awk '
+                  $1 == "billing" { readers++; idle += $NF == 0; several += $NF > 1 }
+                  END {
+                    printf "the group has %d readers: %d with several partitions, %d idle\n", readers, several, idle
+                    exit readers < 6 || several || idle
+                  }'
+            timeout: 60s
+          within: 15s
     hints:
       - text: How many partitions are there? `ddsctl lab scale` changes the number of nodes of a service.
       - text: Run `ddsctl lab scale kafka-pubsub billing=6`. A seventh reader would have nothing to do.
@@ -224,15 +229,18 @@ exercises:
       files: [compose.yaml]
       all: true
       checks:
+        - text: each partition of clicks has three copies
+          command: &described {node: kafka-1, run: [kafka-topics, --bootstrap-server, "kafka-1:9092", --describe, --topic, clicks], timeout: 60s, match: 'ReplicationFactor: *(\d+)', number: {min: 3, max: 3}}
+        - text: a click counts only when two brokers have it
+          command: {<<: *described, match: 'min\.insync\.replicas=(\d+)', number: {min: 2, max: 2}}
         - text: clicks still succeed without kafka-2
           steps:
             - run: *rest
             - inject: [kill, kafka-2]
-            - wait: 10s
+            - wait: 7s
+            - until: errors{workload=orders} < 12% for 3s # other brokers have taken over
           expect: errors{workload=clicks} < 12%
           window: 5s
-        - text: a click counts only when two brokers have it
-          command: {node: kafka-1, run: [kafka-topics, --bootstrap-server, "kafka-1:9092", --describe, --topic, clicks], timeout: 60s, match: 'min\.insync\.replicas=(\d+)', number: {min: 2, max: 2}}
     hints:
       - text: The service `topics` creates the topics. Each one is described as NAME:PARTITIONS:COPIES:IN SYNC.
       - text: Use `clicks:6:3:2`, like `orders`.
