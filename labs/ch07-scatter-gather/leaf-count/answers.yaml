@@ -1,4 +1,5 @@
 fifty:
+  solution: {number: 39.5}
   explanation: |
     0.99^50 is 0.605: three queries in five are fast, and two in five (39.5 %) are slow. One slow answer in a hundred does not change the
     median of a single leaf, but here it almost reaches the median of all queries.
@@ -14,6 +15,17 @@ the-other-way:
     Making a leaf that reliable is expensive and often impossible. It is cheaper to accept slow answers, and not to wait for them.
 
 hedge:
+  solution:
+    edits: [{file: root.yaml, old: "{after: 0s", new: "{after: 150ms"}]
+  wrong:
+    - about: the second leaf is asked when the query is slow already
+      edits: [{file: root.yaml, old: "{after: 0s", new: "{after: 450ms"}]
+      fails: fewer than one query in five
+    - about: fast answers use up the budget, and a short deadline cuts off the slow ones
+      edits:
+        - {file: root.yaml, old: "{after: 0s", new: "{after: 1ms"}
+        - {file: root.yaml, old: "deadline: 3s", new: "deadline: 350ms"}
+      fails: does not give up
   explanation: |
     A part is now slow only if both of its leaves are slow: one time in ten thousand. With fifty parts, 1 - (1 - 0.0001)^50 of the queries
     are slow: half a percent instead of 39.5 %. You may measure more, because a busy machine has slow moments in which all leaves
@@ -23,6 +35,12 @@ hedge:
     leaves from the start would also save the time `after`, and double the number of requests.
 
 fewer:
+  solution:
+    commands: [ddsctl lab scale leaf=10]
+  wrong:
+    - about: a tenth fewer leaves
+      commands: [ddsctl lab scale leaf=45]
+      fails: fewer than sixteen
   explanation: |
     With ten leaves, 1 - 0.99^10 = 9.6 % of the queries are slow. Each leaf now has five times the documents, and five times the work per
     query. That costs nothing here, but it costs a lot if the work itself is what takes the time.

@@ -108,7 +108,8 @@ exercises:
       Each part of the documents is held by two leaves. Make a copy of the lab (`ddsctl lab init leaf-count ./my-leaf-count`) and change `root.yaml`:
       if the first leaf takes much longer than usual, the root should ask the second one. Apply your copy with `ddsctl lab apply ./my-leaf-count`.
 
-      The check measures how many queries to fifty leaves are slow, and how many extra requests to leaves that costs.
+      Leave the fifty leaves and the `deadline` as they are. Fewer than one query in five may take more than 400 ms, and this must
+      cost fewer than fifteen extra requests per hundred.
     edit:
       all: true
       files: [root.yaml]
@@ -116,6 +117,14 @@ exercises:
         - text: the root asks a second leaf if the first one takes long
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_hedges_total (\S+)$', number: {min: 1}}
           within: 4s
+        - text: the root still has fifty leaves
+          command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_leaves (\S+)$', number: {min: 50}}
+          within: 4s
+        - text: the leaves are as slow as before
+          file: {path: leaf.yaml, match: '^slow: \{share: 0\.01, least: 500ms, mean: 200ms\}'}
+        # A count of partial answers would blame the learner for a busy machine.
+        - text: the root does not give up on slow parts before a second has passed
+          file: {path: root.yaml, match: '^deadline:\s*["'']?(\d{1,3}ms|0?\.\d+s)', absent: true}
         - text: fewer than one query in five is slow
           expect: slower{workload=readers,than=400ms} < 20%
           window: 8s
@@ -135,7 +144,7 @@ exercises:
     title: Fewer leaves
     points: 2
     text: |
-      There is another cure: fewer leaves, each with more documents. Choose the number of leaves so that about one query in ten is slow
+      There is another cure: fewer leaves, each with more documents. Choose the number of leaves so that about one query in ten (6 to 14 %) is slow
       without any hedging, and set it with `ddsctl lab scale leaf=N`. Use the original lab, not your copy.
     do:
       all: true
