@@ -1,9 +1,11 @@
 herd:
+  solution: {number: 540}
   explanation: |
     More than 500. Of the 200 users, 160 have sent three requests, 20 have sent two, and 20 have sent one: 540. The web server could not notice that most of these users have left. Now it finds all of their
     requests at once. That is the *thundering herd*.
 
 afterwards:
+  solution: {number: 100}
   explanation: |
     Nobody gets a page. A new request waits for about 13 seconds, and its user for two. So each new user reloads the page twice, too, which makes 30 requests per second instead of 10. The server
     handles 40, so the queue gets shorter by only 10 requests per second. It takes about 46 seconds until fewer than 80 requests wait, which is two seconds of work. Then the first
@@ -16,11 +18,29 @@ short-queue:
     - about: users who never reload
       edits: [{file: browsers.yaml, old: "attempts: 3", new: "attempts: 1"}]
       fails: the herd is the same
+    - about: more workers
+      edits: [{file: web.yaml, old: "workers: 4", new: "workers: 20"}]
+      fails: no more than 40 pages
+    - about: faster pages
+      edits: [{file: web.yaml, old: "work: 100ms", new: "work: 20ms"}]
+      fails: each page takes
   explanation: |
     With a queue of 40, a request waits for one second at most, and its user is still there. The server rejects hundreds of old requests within a moment, which is almost no work, and then
     handles only requests that somebody waits for. This is called *load shedding*.
 
 backoff:
+  solution:
+    edits: [{file: browsers.yaml, old: "attempts: 3", new: "attempts: 3, backoff: 10s"}]
+  wrong:
+    - about: more attempts
+      edits: [{file: browsers.yaml, old: "attempts: 3", new: "attempts: 12"}]
+      fails: gives up after three attempts
+    - about: a timeout that outlasts the outage
+      edits: [{file: browsers.yaml, old: "timeout: 2s", new: "timeout: 30s"}]
+      fails: still ends an attempt
+    - about: a backoff that is much shorter than the outage
+      edits: [{file: browsers.yaml, old: "attempts: 3", new: "attempts: 3, backoff: 1s"}]
+      fails: within 15 seconds
   explanation: |
     The same three attempts now cover up to 36 seconds instead of six. So most users are still there when the web server is back, and it gets fewer requests during the outage.
 

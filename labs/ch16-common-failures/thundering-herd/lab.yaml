@@ -167,31 +167,28 @@ exercises:
     needs: [short-queue]
     text: |
       Your copy has a short queue, so the web server recovers quickly. But nearly all users who came during the outage have given up before that: three attempts take only six seconds. Change `browsers.yaml` so that
-      most of them get their page after the outage, and apply the change (`ddsctl lab apply ./my-thundering-herd`). The web server must not get more requests than before: leave `timeout` and `attempts` as they are.
+      most of them get their page within 15 seconds after an outage of 20 seconds, and apply the change (`ddsctl lab apply ./my-thundering-herd`). The web server must not get more requests than before: leave `timeout` and `attempts` as they are.
       The key `backoff` of a call is the maximum time before the second attempt. The browser waits for a random part of it. The maximum doubles with each further attempt.
     edit:
       files: [browsers.yaml]
       all: true
       checks:
+        # With a long backoff, a fourth attempt would come too late to be measured.
+        - text: a browser still gives up after three attempts
+          file: {path: browsers.yaml, match: '^[^#]*\battempts\W+([4-9]|[1-9]\d)', absent: true}
         - text: a browser still ends an attempt after about two seconds
           steps:
             - inject: [pause, web]
             - wait: 3s
           expect: max(stat:calls_per_second{node=browsers}) > 5
           window: 2s
-        - text: while the server fails, the browsers send no more than three requests per user
-          steps:
-            - inject: [reset, "browsers->web"]
-            - wait: 3s
-          expect: avg(stat:calls_per_second{node=browsers}) < 38
-          window: 2s
-        # 10 new users per second, and half of the 200 users who came during the outage.
-        - text: within 15 seconds after an outage of 20 seconds, at least 15 users per second get a page, although only 10 per second are new
+        # 10 new users per second, and almost half of the 200 users who came during the outage.
+        - text: within 15 seconds after an outage of 20 seconds, more than 16 users per second get a page, although only 10 per second are new
           steps:
             - inject: [pause, web]
             - wait: 20s
             - heal: true
-          expect: succeeded{workload=users} > 15/s
+          expect: succeeded{workload=users} > 16/s
           window: 15s
           weight: 2
     hints:
