@@ -117,7 +117,7 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init model-serving ./my-model-serving`) and run it in the lab's place (`ddsctl lab up ./my-model-serving`). Change `queue.yaml` so that all 4 files per second are
       classified although each call takes a second longer, and apply the change (`ddsctl lab apply ./my-model-serving`). If there are few users, a file should not wait for others: the check also sends a
-      single file every two seconds, without the delay.
+      single file every two seconds, without the delay, and expects its result within half a second. Use the same two servers.
     edit:
       files: [queue.yaml]
       all: true
@@ -130,12 +130,15 @@ exercises:
           expect: succeeded{workload=users} > 3/s
           window: 8s
           weight: 2
+        - text: the calls to model-1 contained more than one file on average
+          expect: max(stat:batch_size{node=model-1}) > 1.1
+          window: 2s
         - text: without the delay, a file that is alone does not wait
           steps:
             - heal: true
             - traffic: {workload: users, rate: 0.5}
             - wait: 2s
-          expect: p50{workload=users} < 700ms
+          expect: mean_latency{workload=users} < 500ms
           window: 11s # at least five files
     hints:
       - text: While a call is in progress, more files arrive. What would happen if the next call took all of them?
@@ -219,7 +222,7 @@ exercises:
             - heal: true
           expect: share{workload=users,by=model-2} > 20%
           window: 4s
-          within: 60s
+          within: 30s
     hints:
       - text: Which page knows whether the model is there? Try them with `ddsctl lab exec`, or read the log of model-2.
       - text: "Write `ready: /readyz`."
