@@ -1,4 +1,5 @@
 utilisation:
+  solution: {number: 25}
   explanation: |
     Three orders arrive per second, and each needs about one second of work. So about three seconds of work arrive per second, while
     twelve could be done: 3 · 1 / 12 = 25 %.
@@ -18,6 +19,12 @@ hundred-percent:
     with one slot each.
 
 nervous:
+  solution:
+    commands: [ddsctl lab up queue-autoscaling --variant nervous]
+  wrong:
+    - about: more orders for the normal scaler
+      commands: [ddsctl traffic set queue-autoscaling --rate 5]
+      fails: changes direction
   explanation: |
     The number of items that wait right now says little about how many will arrive. If three are waiting, the scaler provides three slots.
     A second later none are waiting, so it provides one slot, and another second later three are waiting again.
@@ -30,6 +37,13 @@ nervous:
     numbers from the past.
 
 zero:
+  solution:
+    edits: [{file: scaler.yaml, old: "least: 1", new: "least: 0"}]
+  wrong:
+    - about: the scaler sleeps, and the last slot is removed by hand
+      edits: [{file: scaler.yaml, new: "every: 1h\n"}]
+      commands: ["curl -s -X PUT 'http://127.0.0.1:21022/slots?n=0'"]
+      fails: a new order is processed
   explanation: |
     With `least: 0`, the rule returns 0 if nothing arrives and nothing waits. The first order then waits until the scaler looks again.
     Here that takes a second; if the workers are machines, it takes minutes.
