@@ -292,6 +292,10 @@ licences: ## list the licences of all modules in the program; fail if one is unk
 generate: ## update generated files: schemas, tables, references
 	go generate ./...
 
+.PHONY: times
+times: ## update the times that lessons show, from the output of ddsctl lab test -o json (REPORTS='FOLDER/*.json')
+	go run ./internal/judge/timing/record internal/judge/timing/measured.json $(REPORTS)
+
 .PHONY: examples
 examples: setup ## run the examples of the manual, and update their output and pictures (PAGE=explore for one; needs Chromium)
 	go test ./cmd/ddsctl/internal/acceptance -run '^TestDocuments$$/$(PAGE)' -count=1 -timeout 30m -update

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
+	"github.com/ddsctl/ddsctl/internal/judge/timing"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -77,6 +78,7 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 	if ex.Edit != nil && options.Folder == nil {
 		return evidence, hint.Wrap(fmt.Errorf("%s: %w", ex.ID, ErrNoFolder), "ddsctl lab init %s ./mine, change the copy, ddsctl lab apply ./mine, and check again", options.Slug)
 	}
+	c.say.expect(timing.Measured(timing.OfExercise(ex)))
 	watched := len(checks) > 0 && checks[0].Throughout != nil
 	if ex.Edit != nil {
 		// The learner's work is in the files. Faults and changed traffic from earlier would only disturb the checks.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/timing"
 	"github.com/ddsctl/ddsctl/internal/stoppable"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -26,12 +27,14 @@ const (
 const long = 5 * time.Second
 
 // Takes returns a sentence about how long the measurement or the checks of an exercise take, or "" if they are quick.
+// The time is that of a measured run. If there is none, it is estimated from the steps and windows.
 func Takes(ex format.Exercise) string {
 	what, takes := "Checking", checksTake(ex.Checks()...)
 	if ex.Predict != nil && ex.Predict.Number != nil {
 		m := ex.Predict.Number.Measure
 		what, takes = "Measuring", stepsTake(m.Steps...)+settleOf(m)+sampleTakes(m)
 	}
+	takes = cmp.Or(timing.Measured(timing.OfExercise(ex)), takes)
 	if takes < long {
 		return ""
 	}
@@ -117,6 +120,7 @@ type narrator struct {
 	mu    sync.Mutex
 	story story
 	told  string
+	due   time.Time // the end according to a measured run, or zero
 }
 
 func newNarrator(tell func(string)) *narrator {
@@ -139,13 +143,24 @@ func (n *narrator) change(change func(*story)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	change(&n.story)
-	if text := n.story.String(); n.tell != nil && n.story.doing != "" && text != n.told {
+	shown := n.story
+	if !n.due.IsZero() {
+		shown.ends, shown.held = n.due, time.Time{}
+	}
+	if text := shown.String(); n.tell != nil && n.story.doing != "" && text != n.told {
 		n.told = text
 		n.tell(text)
 	}
 }
 
 func (n *narrator) doing(text string) { n.change(func(s *story) { s.doing = text }) }
+
+// expect counts down from the time of a measured run instead of the planned time, unless it is 0.
+func (n *narrator) expect(measured time.Duration) {
+	if measured > 0 {
+		n.change(func(*story) { n.due = time.Now().Add(measured) })
+	}
+}
 
 // plan sets the time that is left.
 func (n *narrator) plan(left time.Duration) {

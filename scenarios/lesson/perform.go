@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -9,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/timing"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -18,17 +20,17 @@ type Stage interface {
 	Establish(ctx context.Context, declared format.LessonStep) error
 	// Perform runs the commands of a step without a pause, checks its claims, and shows both.
 	Perform(ctx context.Context, s Step) error
-	// Takes estimates how long Perform takes.
+	// Takes estimates how long Perform takes. The time of a measured run has precedence.
 	Takes(s Step) time.Duration
 }
 
-// timing matches what makes a command take long, or depend on the time since the previous one.
-var timing = regexp.MustCompile(`\bsleep (\d+(?:\.\d+)?)\b|--for[ =]|ddsctl scenario run `)
+// timeBound matches what makes a command take long, or depend on the time since the previous one.
+var timeBound = regexp.MustCompile(`\bsleep (\d+(?:\.\d+)?)\b|--for[ =]|ddsctl scenario run `)
 
 // Pauses returns the time that the commands of a step spend in sleep, each counted once.
 func (s Step) Pauses() time.Duration {
 	var sum time.Duration
-	for _, found := range timing.FindAllStringSubmatch(strings.Join(s.Commands, "\n"), -1) {
+	for _, found := range timeBound.FindAllStringSubmatch(strings.Join(s.Commands, "\n"), -1) {
 		if seconds, err := strconv.ParseFloat(found[1], 64); err == nil {
 			sum += time.Duration(seconds * float64(time.Second))
 		}
@@ -39,7 +41,7 @@ func (s Step) Pauses() time.Duration {
 // asOne reports whether the commands of a step must run without waiting for the learner in between.
 func (s Step) asOne() bool {
 	return s.Declared != nil && s.Declared.Show != "" && len(s.Commands)+len(s.Declared.Claims) > 0 ||
-		slices.ContainsFunc(s.Commands, timing.MatchString)
+		slices.ContainsFunc(s.Commands, timeBound.MatchString)
 }
 
 // long is the duration from which a step says how long it takes.
@@ -51,7 +53,8 @@ func (p Player) perform(ctx context.Context, s Step) error {
 	if len(s.Commands) == 0 {
 		first = "Enter: measure it"
 	}
-	if takes := p.Stage.Takes(s); takes >= long {
+	measured := timing.Measured(timing.OfCommands(s.Commands, s.Declared))
+	if takes := cmp.Or(measured, p.Stage.Takes(s)); takes >= long {
 		first += fmt.Sprintf(" (about %d s)", int(takes.Round(long).Seconds()))
 	}
 	if err := p.Screen.Show(listing(s.Commands)); err != nil {
