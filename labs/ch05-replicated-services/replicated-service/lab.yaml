@@ -115,7 +115,7 @@ exercises:
     needs: [while-it-starts]
     text: |
       Make a copy of the lab (`ddsctl lab init replicated-service ./my-replicated-service`) and run it in the lab's place (`ddsctl lab up ./my-replicated-service`). Change `haproxy.cfg` so that
-      the balancer requests `/readyz` from each replica several times per second, to check whether it is ready. In HAProxy, `option httpchk METHOD PATH` defines
+      the balancer requests `/readyz` from each replica more than once per second, to check whether it is ready. In HAProxy, `option httpchk METHOD PATH` defines
       the request, and `check inter TIME` on the line `default-server` turns it on. Apply the change (`ddsctl lab apply ./my-replicated-service`).
       The check restarts `dictionary-3` and measures while it is loading.
     edit:

@@ -138,8 +138,8 @@ exercises:
     needs: [by-remainder]
     text: |
       Make a copy of the lab (`ddsctl lab init session-tracking ./my-session-tracking`) and run it in the lab's place (`ddsctl lab up ./my-session-tracking`). Change `haproxy.cfg` so that
-      when a replica dies, only the sessions on that replica are lost. The method for this is called *consistent* hashing.
-      Keep identifying readers by their cookie, and spread them evenly over all four replicas. Apply the change (`ddsctl lab apply ./my-session-tracking`).
+      when a replica dies, only the sessions on that replica are lost. One method for this is called *consistent* hashing.
+      Keep identifying readers by their cookie, and give each of the four replicas at least a tenth of them. Apply the change (`ddsctl lab apply ./my-session-tracking`).
     edit:
       files: [haproxy.cfg]
       all: true

@@ -145,7 +145,7 @@ exercises:
     needs: [a-whole-shard]
     text: |
       `shard-b` must never be down. Make a copy of the lab (`ddsctl lab init replicated-shards ./my-replicated-shards`) and change `compose.yaml` so that readers do not notice
-      if two of its replicas die. You may use one more container than now, but no new service. Leave the other shards as they are.
+      if two of its replicas die. Give the service `shard-b` no more replicas than that takes. The other shards keep two each.
       Run the copy in the lab's place (`ddsctl lab up ./my-replicated-shards`).
     edit:
       files: [compose.yaml]

@@ -99,8 +99,8 @@ exercises:
     points: 2
     needs: [hit-rate]
     text: |
-      Half of the pages are no longer in demand. Change the workload `readers` with `ddsctl traffic set`, so that it requests only 450 pages, at the same
-      rate. Its keys are `uniform` and have the prefix `page-`. After about ten seconds, more than nine in ten requests should be hits.
+      Half of the pages are no longer in demand. Change the workload `readers` with `ddsctl traffic set`, so that it requests only about 450 pages, all equally
+      often and at about the same rate. At present, its keys are `uniform` and have the prefix `page-`. After about ten seconds, more than nine in ten requests should be hits.
     do:
       all: true
       checks:

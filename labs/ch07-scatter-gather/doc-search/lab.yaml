@@ -165,7 +165,8 @@ exercises:
          lookups that may be repeated: what fraction goes to `leaf-4`?
       3. Apply it: `ddsctl lab apply ./my-doc-search`.
 
-      The check delays the connection to `leaf-4` by 300 ms.
+      The check delays the connection to `leaf-4` by 300 ms. Nine out of ten queries must still take less than 300 ms. Lookups that are on
+      time must be sent only once, and the `deadline` must stay long enough for the late ones.
     edit:
       files: [root.yaml]
       all: true

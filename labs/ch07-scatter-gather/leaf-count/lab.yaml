@@ -108,7 +108,7 @@ exercises:
       Each part of the documents is held by two leaves. Make a copy of the lab (`ddsctl lab init leaf-count ./my-leaf-count`) and change `root.yaml`:
       if the first leaf takes much longer than usual, the root should ask the second one. Apply your copy with `ddsctl lab apply ./my-leaf-count`.
 
-      Leave the fifty leaves and the `deadline` as they are. Fewer than one query in five may take more than 400 ms, and this must
+      Keep the fifty leaves as slow as they are, and the `deadline` at one second or more. Fewer than one query in five may take more than 400 ms, and this must
       cost fewer than fifteen extra requests per hundred.
     edit:
       all: true
@@ -144,7 +144,7 @@ exercises:
     title: Fewer leaves
     points: 2
     text: |
-      There is another cure: fewer leaves, each with more documents. Choose the number of leaves so that about one query in ten (6 to 14 %) is slow
+      There is another cure: fewer leaves, each with more documents. Choose the number of leaves so that about one query in ten (5 to 14 %) is slow
       without any hedging, and set it with `ddsctl lab scale leaf=N`. Use the original lab, not your copy.
     do:
       all: true
