@@ -32,7 +32,10 @@ burst:
   wrong:
     - about: twice the rate
       edits: [{file: limiter.vcl, old: "X-Who, 20, 1s", new: "X-Who, 40, 1s"}]
-      fails: does not get more
+      fails: gets 20 tokens per second
+    - about: the right rate, but too large a bucket
+      edits: [{file: limiter.vcl, old: "X-Who, 20, 1s", new: "X-Who, 220, 11s"}]
+      fails: at most 200
     - about: no limit for the job
       edits: [{file: limiter.vcl, old: "if (vsthrottle", new: 'if (req.http.X-Api-Key != "batch" && vsthrottle'}]
       fails: the job is limited too

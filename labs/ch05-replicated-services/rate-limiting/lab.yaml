@@ -138,7 +138,7 @@ exercises:
     points: 2
     needs: [refused]
     text: |
-      You are the author of the greedy client. None of its requests should be rejected, and it should still get at least ten responses per second. The
+      You are the author of the greedy client. Fewer than 4% of its requests may be rejected, and it should still get at least ten responses per second. The
       responses contain `RateLimit-Policy: 20;w=1`. Choose a rate with a safety margin, and set it (`ddsctl traffic set rate-limiting greedy --rate N`).
     do:
       all: true
@@ -167,14 +167,32 @@ exercises:
       The workload `batch` sends ten requests per second on average, which is half its limit. But it sends them in bursts: 40 requests within half a second,
       then nothing for three and a half seconds. Some of them are rejected.
 
-      Make a copy of the lab (`ddsctl lab init rate-limiting ./my-rate-limiting`) and run it in the lab's place (`ddsctl lab up ./my-rate-limiting`). Change `limiter.vcl` so that the
-      job's requests are no longer rejected. The limit must stay at an average of 20 requests per second for every client, including the job, and no
-      client may get more than 200 through at once. Apply the change (`ddsctl lab apply ./my-rate-limiting`). The check lets each client in turn send
+      Make a copy of the lab (`ddsctl lab init rate-limiting ./my-rate-limiting`) and run it in the lab's place (`ddsctl lab up ./my-rate-limiting`). Change `limiter.vcl` so that
+      fewer than 4% of the job's requests are rejected. Every client, including the job, must still have one bucket that gets 20 tokens per second. No
+      bucket may hold more than 200 tokens. Apply the change (`ddsctl lab apply ./my-rate-limiting`). The check lets each client in turn send
       100 requests per second.
     edit:
       files: [limiter.vcl]
       all: true
       checks:
+        # Traffic cannot tell 20 from 22 per second, or 200 from 220 tokens.
+        - text: every bucket gets 20 tokens per second, and holds at most 200
+          command:
+            node: limiter
+            run:
+              - perl
+              - "-0777"
+              - -ne
+              - |
+                sub fail { print @_; exit 1 }
+                s{"[^"\n]*"|#[^\n]*|//[^\n]*|/\*.*?\*/}{}gs;
+                %seconds = (ms => 0.001, s => 1, m => 60, h => 3600);
+                while (/is_denied\s*\([^;{]*?,\s*(?:limit\s*=\s*)?(\d+)\s*,\s*(?:period\s*=\s*)?([\d.]+)\s*(ms|s|m|h)\b/g) {
+                  $rate = $1 / $2 / $seconds{$3};
+                  fail "a bucket holds $1 tokens" if $1 > 200;
+                  fail "a bucket gets $rate tokens per second" if abs($rate - 20) > 0.1;
+                }
+              - /etc/varnish/default.vcl
         - text: hardly any of the job's requests is rejected
           expect: errors{workload=batch} < 4%
           window: 9s # two whole bursts: a busy machine can spread one over so much time that it fits the small bucket
