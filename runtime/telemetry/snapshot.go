@@ -129,6 +129,8 @@ type Traffic struct {
 	Achieved  float64   `json:"achieved"` // completed requests per second, successful or not
 	Succeeded float64   `json:"succeeded"`
 	InFlight  int       `json:"in_flight"`
+	// OtherTargets is the number of further addresses that share the workload's requests with Target.
+	OtherTargets int `json:"other_targets,omitempty"`
 	// Dropped is the number of requests per second that were due but never sent, because too many were in flight.
 	Dropped   float64            `json:"dropped"`
 	Latency   Latency            `json:"latency"`           // from the intended send time

@@ -201,7 +201,7 @@ func (r Report) Traffic() telemetry.Traffic {
 		t.Dropped = float64(r.Dropped) / seconds
 	}
 	if len(r.Targets) > 0 {
-		t.Target = r.Targets[0]
+		t.Target, t.OtherTargets = r.Targets[0], len(r.Targets)-1
 	}
 	for _, p := range r.Parts {
 		t.Targets = append(t.Targets, telemetry.TargetTraffic{Target: p.Name, Rate: p.Share * r.Achieved, ErrorRate: share(p.Failed, p.Count), P99: p.Latency.P99,

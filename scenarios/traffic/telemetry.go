@@ -20,7 +20,8 @@ func about(spec workload.Spec, client string) telemetry.Traffic {
 	if parsed, err := workload.ParseTarget(target); err == nil {
 		target, protocol = parsed.Redacted(), string(parsed.Protocol)
 	}
-	return telemetry.Traffic{Workload: spec.Name, Client: client, Target: target, Protocol: protocol, Loop: string(spec.Loop)}
+	return telemetry.Traffic{Workload: spec.Name, Client: client, Target: target, OtherTargets: len(spec.Target) - 1,
+		Protocol: protocol, Loop: string(spec.Loop)}
 }
 
 func (e *engine) emptyTraffic() telemetry.Traffic { return about(e.options.Workload, e.options.Client) }

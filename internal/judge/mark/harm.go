@@ -75,7 +75,7 @@ func (l *lab) harmOn(c *link) Symptom {
 // isOnlyTarget reports whether a workload sends all its requests to a node.
 func (l *lab) isOnlyTarget(n *node, t telemetry.Traffic) bool {
 	target, err := url.Parse(t.Target)
-	if err != nil {
+	if err != nil || t.OtherTargets > 0 {
 		return false
 	}
 	replica := func(other *node) bool { return other != n && other.Service == n.Service }

@@ -185,3 +185,15 @@ func TestWhatAlsoHappensInTheHealthyLabIsNoChange(t *testing.T) {
 	require.Equal(t, "web has waited for db for 5s", changes[0].String())
 	require.Equal(t, all[22].Time, changes[0].First)
 }
+
+func TestFailuresOfUsersOnAnUnreadLinkAreOnlyBlamedOnTheirSoleTarget(t *testing.T) {
+	marked := func(otherTargets int) []string {
+		_, ever := marks(play(during(10, get("client>web", 20, 0.5, 0.004)).with(func(s *telemetry.Snapshot) {
+			s.Links[0].Requests = nil
+			s.Traffic[0].OtherTargets = otherTargets
+		})))
+		return ever
+	}
+	require.NotEmpty(t, marked(0))
+	require.Empty(t, marked(1))
+}
