@@ -31,6 +31,7 @@ type application struct {
 	losesJob     bool          // the worker, when it is killed
 	losesData    bool          // db, when it is killed
 	avoids       time.Duration // how long nginx sends nothing to an api that was killed
+	exitsInTry   int           // like workerExits, but only in this try, counted from 1
 	glitches     int           // the number of faults during which requests fail for another reason
 	skewed       bool          // api-2 gets most requests
 	buffers      bool          // while the queue is killed, an api keeps its requests until it is back
@@ -186,7 +187,7 @@ func (a *application) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fa
 		a.exit(target, 137)
 	}
 	switch {
-	case a.is("kill", "queue") && a.workerExits:
+	case a.is("kill", "queue") && (a.workerExits || a.exitsInTry == len(a.injected)):
 		a.exit("worker", 1)
 		a.exited["worker"] = !a.restartsIt
 	case a.is("kill", "queue") && a.workerStalls:

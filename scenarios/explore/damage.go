@@ -60,3 +60,6 @@ func (e *explorer) damage(t Trial, snapshots []telemetry.Snapshot) []Damage {
 
 // lasting reports whether the damage remains until the node is repaired.
 func (d Damage) lasting() bool { return d.Kind != Restarted }
+
+// crash reports whether the node has exited with an error.
+func (d Damage) crash() bool { return d.ExitCode != nil && *d.ExitCode != 0 }

@@ -41,6 +41,14 @@ func TestANodeThatExitsIsAWeakPointWithoutAHealthcheck(t *testing.T) {
 	require.Empty(t, r.Broken)
 }
 
+func TestACrashIsNamedEvenIfItHappensInOnlyOneTry(t *testing.T) {
+	for _, try := range []int{1, 2} {
+		r := (&application{exitsInTry: try}).explore(t, Options{Restart: true}, "kill queue")
+		require.Contains(t, r.Findings[0].Text, "worker exits with code 1 in one of two tries and stays down")
+		require.Empty(t, r.Unconfirmed)
+	}
+}
+
 func TestANodeThatRestartsIsAWeakPoint(t *testing.T) {
 	r := (&application{workerExits: true, restartsIt: true}).explore(t, Options{}, "kill queue")
 	require.False(t, r.Outcomes[0].broken())

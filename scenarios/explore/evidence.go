@@ -8,6 +8,8 @@ type Damage struct {
 	ExitCode *int `json:"exit_code,omitempty"`
 	// Peer is the node that a Silent node no longer calls.
 	Peer string `json:"peer,omitempty"`
+	// Sporadic is true if the node has crashed in only one of two tries.
+	Sporadic bool `json:"sporadic,omitempty"`
 }
 
 // DamageKind is what has happened to a node.

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// confirmed returns the harm that two outcomes of the same trial have in common.
+// confirmed returns the harm that two outcomes of the same trial have in common, and the crashes of either.
 func confirmed(first, second Outcome) Outcome {
 	if second.Error != "" || len(second.Effects) != len(first.Effects) || second.Worst() == Unknown && !second.harmful() {
 		return first // the second one proves nothing
@@ -18,10 +18,7 @@ func confirmed(first, second Outcome) Outcome {
 		}
 		return second
 	}
-	o := first
-	if first.broken() && !second.broken() || first.noticed() && !second.noticed() && first.broken() == second.broken() {
-		o = second // with its recovery, causes and log lines
-	}
+	o := representative(first, second)
 	o.Repeated, o.Idle, o.Effects = true, slices.Concat(first.Idle, second.Idle), make([]Effect, len(first.Effects))
 	for i, a := range first.Effects {
 		b := second.Effects[i]
@@ -33,7 +30,7 @@ func confirmed(first, second Outcome) Outcome {
 		}
 		o.Effects[i] = a
 	}
-	o.Damage = common(o.Damage, first.Damage, second.Damage, func(d Damage) string { return d.Node + " " + d.Peer })
+	o.Damage = confirmedDamage(o.Damage, first.Damage, second.Damage)
 	o.Causes = common(o.Causes, first.Causes, second.Causes, func(c Cause) string { return c.Node + " " + c.Peer })
 	if !o.noticed() && !o.broken() && len(o.Damage) == 0 {
 		o.Recovered, o.Recovery, o.Causes = nil, 0, nil
@@ -42,6 +39,34 @@ func confirmed(first, second Outcome) Outcome {
 		o.Logs = nil
 	}
 	return o
+}
+
+// representative returns the outcome whose recovery, causes and log lines are reported: the one with a crash, or else
+// the milder one.
+func representative(first, second Outcome) Outcome {
+	noCrash := func(o Outcome) bool { return !slices.ContainsFunc(o.Damage, Damage.crash) }
+	for _, against := range []func(Outcome) bool{noCrash, Outcome.broken, Outcome.noticed} {
+		switch a, b := against(first), against(second); {
+		case a && !b:
+			return second
+		case b && !a:
+			return first
+		}
+	}
+	return first
+}
+
+// confirmedDamage returns the damage that both tries have shown. A crash needs only one: it often depends on a race,
+// and is no error of measurement.
+func confirmedDamage(damage, first, second []Damage) []Damage {
+	both := common(damage, first, second, func(d Damage) string { return d.Node + " " + d.Peer })
+	for _, d := range damage {
+		if d.crash() && !slices.Contains(both, d) {
+			d.Sporadic = true
+			both = append(both, d)
+		}
+	}
+	return both
 }
 
 // commonViolations returns the violations of each outcome, except those of invariants that held throughout the other

@@ -43,6 +43,9 @@ func damageWords(damage []Damage) []string {
 		if d.ExitCode != nil {
 			code = fmt.Sprintf(" with code %d", *d.ExitCode)
 		}
+		if d.Sporadic {
+			code += " in one of two tries"
+		}
 		switch d.Kind {
 		case Exited:
 			s.add(d.Node, "exits"+code+" and stays", "exit"+code+" and stay", " down")
