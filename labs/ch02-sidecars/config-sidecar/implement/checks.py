@@ -303,9 +303,16 @@ def no_change() -> None:
         try_put("color: of another key\n", key)
 
 
+def stuck_on_disk() -> bool:
+    """Reports whether the program may have written the last value, and will be killed before it can finish."""
+    now = time.time()
+    return any(f.params.get("on") == "sync" and max(f.active, puts[-1].end) + 1 < now < f.healing for f in stage.faults)
+
+
 def await_current(*reads: Callable[[], Call]) -> None:
     while not all(is_current(read()) for read in reads) and pause(0.05):
-        pass
+        if stuck_on_disk():
+            put("off")  # so that what the kill leaves behind is outdated, and longer than the value
 
 
 @user()

@@ -225,6 +225,8 @@ def operator(_: int, choices: random.Random) -> None:
     troubled = [name for name in SHARDS if deaths(name, now - NOTICE - 2, now)]
     dead = [name for name in troubled if stage.throughout(name, now - 1.5, now, "kill")]
     shards = choices.sample(SHARDS, choices.choice([1, 2, 3, 3, 4, 4, 4]))
+    if troubled and choices.random() < 0.5:
+        shards = choices.sample(listed, len(listed))
     if dead and listed != dead:
         try_put(dead)
         visit(choices.choice(popular))

@@ -36,7 +36,8 @@ ENCODED = [
     "sun — moon",
     "café",
 ]
-ALL = COMMON + RARE + LOPSIDED + ENCODED
+ALIKE = ["golden spoon", "spake unto moses saying"]  # hits that differ only in their numbers and titles
+ALL = COMMON + RARE + LOPSIDED + ENCODED + ALIKE
 
 queries: list[str] = []
 

@@ -344,6 +344,23 @@ def calm() -> None:
         settle(4, stream[-1:])
 
 
+@step
+def stay_busy() -> None:
+    """Lets many events grow old, while a letter is on its way at every moment."""
+    behave()
+    settle(10, stream[-2:])
+    behave(0.4)
+    publish(*CROWD, *[CROWD[0]] * 12)
+    time.sleep(2.5)
+
+
+@step
+def catch_up() -> None:
+    behave()
+    settle(12, stream[-2:])
+    count("replayed")
+
+
 def publish_and_wait() -> None:
     """Publishes an event, and waits for its letter. Only one may run at a time."""
     if BROKER:

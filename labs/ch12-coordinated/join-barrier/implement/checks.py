@@ -102,7 +102,7 @@ def reset() -> None:
         else:
             path.unlink()
     until(10, lambda: call("reports", "GET", "/healthz").ok)
-    behave("errors=0&lose=0")
+    behave("errors=0&lose=0&latency=0s")
     expect(call("reports", "POST", "/forget"), 200)
 
 
@@ -287,6 +287,13 @@ def auditor(_: int, __: random.Random) -> None:
     pause(0.3)
 
 
+def rush() -> None:
+    """Completes as many joins at once as the contract allows, while reports is as slow as it may be."""
+    waiting = [Join(f"rush-{number}", 1) for number in range(32)]
+    behave("latency=0.4s")
+    together(Join.deliver, waiting)
+
+
 @step
 def calm() -> None:
     stop_users(after=2)
@@ -294,7 +301,8 @@ def calm() -> None:
     for name, part in [*stragglers, *dict(delivered).items()]:
         put(name, part, rng.randrange(1001))
     three_parts()
-    time.sleep(1.5)  # until the last reports are overdue
+    rush()
+    time.sleep(2)  # until the last reports are overdue
 
 
 def join_three_parts() -> None:

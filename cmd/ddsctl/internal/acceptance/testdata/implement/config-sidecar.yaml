@@ -38,3 +38,9 @@ wrong:
       - {old: 'HTTPConnection(host,', new: 'HTTPConnection(lookup(host[:-5]) + host[-5:],'}
       - {old: 'import time', new: "import functools, socket, time\nlookup = functools.cache(socket.gethostbyname)"}
     says: s after the (last failure ended|key changed)
+  - stage: at-once
+    mistake: it does not truncate the file that a kill has left behind
+    replace:
+      - {old: 'open(FILE + ".new", "wb")', new: 'open(os.open(FILE + ".new", os.O_WRONLY | os.O_CREAT), "wb")'}
+      - {old: "file.write(value)\n", new: "file.write(value)\n        file.flush()\n        os.fsync(file.fileno())\n"}
+    says: not a value of the key

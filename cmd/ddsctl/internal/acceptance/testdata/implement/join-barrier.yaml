@@ -38,3 +38,9 @@ wrong:
       - old: 'journal.write(json.dumps(asdict(join)).encode() + b"\n")'
         new: 'JOURNAL.write_text("\n".join(json.dumps(asdict(each)) for each in joins.values()))'
     says: has forgotten the join|was created twice
+  - stage: every-call
+    mistake: it sends at most four reports at a time
+    replace:
+      - {old: "lock = threading.Lock()\n", new: "from concurrent.futures import ThreadPoolExecutor\nlock, senders = threading.Lock(), ThreadPoolExecutor(4)\n"}
+      - {old: 'threading.Thread(target=deliver, args=(join,), daemon=True).start()', new: 'senders.submit(deliver, join)'}
+    says: had no report for \S+ s after its last part

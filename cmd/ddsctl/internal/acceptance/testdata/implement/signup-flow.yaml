@@ -57,3 +57,8 @@ wrong:
       - {old: 'HTTPConnection("mail",', new: 'HTTPConnection(MAIL,'}
       - {old: 'pool = ', new: "MAIL = socket.gethostbyname('mail')\npool = "}
     says: had no letter for \S+ s after mail began to work again
+  - stage: every-call
+    mistake: it saves its position only when it is idle
+    replace:
+      - {old: "            save_position()\n", new: "            if len(sent) == len(unsaved):\n                save_position()\n"}
+    says: the mailer asked again for \d+ letters
