@@ -275,7 +275,7 @@ func gradeFile(file format.FileCheck, s Sample) (expect.Verdict, string) {
 	if file.Absent {
 		return expect.Holds, ""
 	}
-	return expect.Fails, "no line in " + file.Path + " matches"
+	return expect.Fails, "no line in " + file.Path + " says so"
 }
 
 func withUnit(v float64, unit string) string {

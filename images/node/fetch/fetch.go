@@ -105,7 +105,7 @@ const (
 	attempt = 2 * time.Second
 )
 
-// Until repeats the request until the body of the response matches, for at maxPage the timeout in the options.
+// Until repeats the request until the body of the response matches, for at most the timeout in the options.
 func Until(ctx context.Context, url string, options Options, match *regexp.Regexp) (Page, error) {
 	if options.Timeout <= 0 {
 		options.Timeout = 10 * time.Second
@@ -115,18 +115,21 @@ func Until(ctx context.Context, url string, options Options, match *regexp.Regex
 	options.Timeout = min(options.Timeout, attempt)
 	again := time.NewTicker(pause)
 	defer again.Stop()
+	var last error
 	for {
 		page, err := Get(ctx, url, options)
 		if err == nil && page.Code < http.StatusBadRequest && match.Match(page.Body) {
 			return page, nil
 		}
+		if err == nil {
+			last = fmt.Errorf("it returned %s with the body: %.200s", page.Status, page.Body)
+		} else if last == nil || ctx.Err() == nil { // an attempt that was cut short says nothing about the page
+			last = err
+		}
 		select {
 		case <-again.C:
 		case <-ctx.Done():
-			if err == nil {
-				err = fmt.Errorf("it returned %s with the body: %.200s", page.Status, page.Body)
-			}
-			return page, fmt.Errorf("%s did not match %q in time: %w", url, match, err)
+			return page, fmt.Errorf("%s did not match %q in time: %w", url, match, last)
 		}
 	}
 }

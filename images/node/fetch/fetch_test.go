@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -84,4 +85,17 @@ func TestAPageIsAskedForUntilItMatches(t *testing.T) {
 
 	_, err = Until(t.Context(), server.URL, Options{Timeout: 50 * time.Millisecond}, regexp.MustCompile("never"))
 	require.ErrorContains(t, err, "up=true")
+}
+
+func TestTheLastPageIsReportedIfTheTimeEndsDuringARequest(t *testing.T) {
+	var answered atomic.Bool
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if answered.Swap(true) {
+			<-r.Context().Done()
+		}
+		_, _ = io.WriteString(w, "up=false")
+	}))
+	defer server.Close()
+	_, err := Until(t.Context(), server.URL, Options{Timeout: time.Second}, regexp.MustCompile("up=true"))
+	require.ErrorContains(t, err, "up=false")
 }

@@ -2,6 +2,7 @@ package study
 
 import (
 	"fmt"
+	"regexp"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
@@ -43,6 +44,9 @@ func SayResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Resu
 	return err
 }
 
+// exitCode matches the start of a failed command's result. Like the pattern of a check, it means nothing to a learner.
+var exitCode = regexp.MustCompile(`^exit code \d+: (error: )?`)
+
 // tellResult prints the result of an attempt, and the explanation if it passed. It returns the learner's progress in the exercise.
 func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Result) (progress.Exercise, error) {
 	done, err := l.Sheet().Load()
@@ -59,7 +63,7 @@ func tellResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Res
 		case ex.Predict != nil:
 			con.Tell("        the lab measured %s, so your prediction is close enough", c.Measured)
 		case i < len(checks) && checks[i].Command != nil && checks[i].Command.Number == nil:
-			con.Tell("        found: %s", console.OrNothing(c.Measured)) // the pattern or exit code means nothing to a learner
+			con.Tell("        found: %s", console.OrNothing(exitCode.ReplaceAllString(c.Measured, "")))
 		default:
 			con.Tell("        expected %s, measured %s", console.OrNothing(c.Expected), console.OrNothing(c.Measured))
 		}
