@@ -65,7 +65,7 @@ type Queue struct {
 	subnets   []netip.Prefix
 	held      heap
 	came      uint64
-	reset     [maxResetSize]byte
+	resets    resets
 	err       error
 
 	mu     sync.Mutex
@@ -276,7 +276,7 @@ func (q *Queue) arrive(a arrival) {
 		return
 	}
 	if line.effect.Reset {
-		if packet := asReset(a.header, q.reset[:0]); packet != nil {
+		if packet := q.resets.replace(a.header); packet != nil {
 			line.stat.Reset++
 			q.socket.replace(a.id, packet)
 			return

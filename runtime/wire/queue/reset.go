@@ -17,6 +17,39 @@ const (
 	flagAck      = 1 << 4
 )
 
+// maxRefused limits the memory for refused connections. Each is needed for about a second.
+const maxRefused = 1 << 16
+
+// handshake is the start of the TCP header with which a server accepts a connection: ports and sequence numbers.
+type handshake [12]byte
+
+// resets turns responses into resets. The zero value is ready to use.
+type resets struct {
+	buffer  [maxResetSize]byte
+	refused map[handshake]bool
+}
+
+// replace returns the reset for a packet, or nil if it passes. The result is valid until the next call.
+//
+// A server does not know that its answer has become a refusal, and repeats it for a minute. A new connection from the
+// same port would hang meanwhile. So the repetition passes, and the client's kernel tells the server to forget it.
+func (r *resets) replace(header []byte) []byte {
+	packet, t := asReset(header, r.buffer[:0]), transportOf(header)
+	if packet == nil || t.flags&(flagSyn|flagAck) != flagSyn|flagAck {
+		return packet
+	}
+	id := handshake(header[t.start:])
+	if r.refused[id] {
+		delete(r.refused, id)
+		return nil
+	}
+	if r.refused == nil || len(r.refused) == maxRefused {
+		r.refused = map[handshake]bool{}
+	}
+	r.refused[id] = true
+	return packet
+}
+
 // asReset writes a packet that resets the TCP connection to which the response with this header belongs. It returns nil
 // if the packet is not the response of a TCP service. A response to the opening of a connection becomes a refusal (RFC
 // 9293, 3.10.7.3). Any other response becomes a reset with the exact sequence number at which the client accepts one

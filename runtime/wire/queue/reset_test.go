@@ -56,3 +56,13 @@ func TestWhatIsNoAnswerPasses(t *testing.T) {
 		require.Nil(t, asReset(packet, into), name)
 	}
 }
+
+func TestAServerCanFindOutThatAConnectionWasRefused(t *testing.T) {
+	var r resets
+	require.NotNil(t, r.replace(segment(false, 6379, 40000, flagSyn|flagAck)))
+	require.NotNil(t, r.replace(segment(false, 6379, 40002, flagSyn|flagAck)), "another connection")
+	require.Nil(t, r.replace(segment(false, 6379, 40000, flagSyn|flagAck)), "the repetition")
+	for range 2 {
+		require.NotNil(t, r.replace(segment(false, 6379, 40000, flagAck)), "nothing else gets through")
+	}
+}

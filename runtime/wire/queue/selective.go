@@ -106,7 +106,7 @@ func (q *Queue) examine(l *line, a arrival) (o outcome) {
 		case wire.Loss:
 			o.drop = b.loses(q.random)
 		case wire.Reset:
-			if packet := asReset(a.header, q.reset[:0]); packet != nil {
+			if packet := q.resets.replace(a.header); packet != nil {
 				b.counts.Reset++
 				return outcome{instead: packet, reset: true}
 			}
