@@ -123,11 +123,28 @@ func (l *lab) add(c *link, seen telemetry.Link) {
 		c.Requests = *seen.Requests
 		c.operations = operationsOf(c.Requests)
 	}
+	c.overlookHangUp()
 	c.listen(l.seconds)
 	c.countWork(l.seconds)
 	l.links = append(l.links, c)
 	c.from.out = append(c.from.out, c)
 	c.to.in = append(c.to.in, c)
+}
+
+// overlookHangUp leaves out a link's failures if they are the young requests of a single moment, and others have been
+// answered since. That is how it looks when callers leave, for example because their traffic is restarted.
+func (c *link) overlookHangUp() {
+	if c.Latest.Failed > 0 {
+		c.dropped = c.Latest.Unanswered
+		return
+	}
+	failed, _ := c.failures()
+	once := c.dropped > 0 && c.count(failed) < float64(c.dropped)+0.5
+	if once && c.Latest.Ended > 0 && c.Latency.P99 < longWait {
+		for i := range c.operations {
+			c.operations[i].ErrorRate = 0
+		}
+	}
 }
 
 // operationsOf returns the operations on a link. If they have no latencies of their own, as in older recordings, one

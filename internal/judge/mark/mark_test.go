@@ -197,3 +197,20 @@ func TestFailuresOfUsersOnAnUnreadLinkAreOnlyBlamedOnTheirSoleTarget(t *testing.
 	require.NotEmpty(t, marked(0))
 	require.Empty(t, marked(1))
 }
+
+func TestCallersThatHangUpOnceMarkNoServer(t *testing.T) {
+	marked := func(bursts ...uint64) []string {
+		lost := get("web>db", 20, 0.1, 0.002).with(func(c *call) { c.lost = true }) // ten in the link's period
+		phases := []phase{healthy}
+		for _, count := range bursts {
+			phases = append(phases, during(interval.Seconds(), front, lost).with(func(s *telemetry.Snapshot) {
+				s.Links[1].Requests.Latest.Failed = count
+				s.Links[1].Requests.Latest.Unanswered = count
+			}))
+		}
+		_, ever := marks(play(phases...))
+		return ever
+	}
+	require.Empty(t, marked(10, 0, 0, 0))
+	require.NotEmpty(t, marked(5, 0, 5, 0))
+}

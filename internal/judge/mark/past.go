@@ -18,6 +18,8 @@ type linkState struct {
 	// recentWork is the rate of the requests that are not checks, over the last counted seconds. The rates in a
 	// Snapshot cannot be compared, because each link has a period of its own.
 	recentWork, counted float64
+	// dropped is the number of requests without a response in the last Snapshot that had failures.
+	dropped uint64
 }
 
 // past is what a link is like while it is healthy.
