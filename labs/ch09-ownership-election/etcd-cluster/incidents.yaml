@@ -44,7 +44,9 @@ cases:
     cause: Packets between etcd-3 and the leader etcd-1 took 600 ms in each direction. A follower needs a round trip to the leader for each write and each up-to-date read, and its clients wait for only a second. The high memory use of etcd-3 did no harm.
     sign:
       text: The members probe each other every two seconds. The probes between etcd-3 and the leader are answered after more than a second, and those between etcd-3 and etcd-2 immediately.
-      expect: ["errors{workload=at-3} > 50%", "p50{from=etcd-3,to=etcd-1} > 1s", "nodes_ready{node=etcd-3} == 1", "p50{from=etcd-3,to=etcd-2} < 600ms"]
+      expect: ["errors{workload=at-3} > 50%", "nodes_ready{node=etcd-3} == 1"]
+      run: [lab, watch, --once] # the probes are too few for a percentile in `expect`
+      prints: 'etcd-3 -> etcd-1:2380 +\S+/s +0 % +\d\.\ds .*\s+etcd-3 -> etcd-2:2380 +\S+/s +0 % +\S+[mµ]s '
     remedy:
       text: Followers hardly talk to each other. Move the leadership to the member that has a good link to both others, with `etcdctl move-leader`.
       run: [[lab, exec, etcd-2, /ddsctl, node, etcdctl, move-leader, etcd-2]]
