@@ -391,6 +391,7 @@ def there_and_back() -> None:
     for value in new_value(), puts[-1].body:
         put(value)
         file_follows(WITHOUT_APP_LIMIT)
+        until(0.5, ask_app, is_current)  # a reload may arrive, although it fails
 
 
 def change_until_loaded() -> None:

@@ -159,7 +159,7 @@ def each_reload_has_a_reason() -> None:
         if loads(after) <= loads(before) or stage.waited(before.start - CHANGE_LIMIT, after.end) > 0.5:
             continue
         faults = stage.faults_on("sidecar->app", since, after.end)
-        if any(f.kind != "request" and not f.hits("sidecar") for f in faults):
+        if any("nth" not in f.params and not f.hits("sidecar") for f in faults):
             continue  # any number of reloads has failed, and can still arrive
         for _ in range(loads(after) - loads(before)):
             reason = next((r for r in reasons if r[0] < after.end and before.start < r[1]), None)

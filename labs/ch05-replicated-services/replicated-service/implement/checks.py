@@ -177,5 +177,11 @@ def calm() -> None:
     shares()
 
 
+@step
+def last_replica() -> None:
+    together(look_up, rng.sample(range(1_000_000), 12))
+    time.sleep(1.5)  # until the wire has reported their calls to the rules
+
+
 if __name__ == "__main__":
     serve()

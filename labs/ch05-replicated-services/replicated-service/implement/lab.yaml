@@ -194,6 +194,10 @@ exercises:
         - &calm
           text: all rules hold, and afterwards the replicas share the work
           command: {node: tester, run: [check, calm], timeout: 60s}
+        - text: no lookup fails, although two replicas fail before any probe can notice it (rule 3)
+          steps:
+            - inject: [request, "balancer->dictionary-[12]", --action, error, --operation, *lookup]
+          command: {node: tester, run: [check, last-replica], timeout: 30s}
     hints:
       - text: Which responses mean that a replica has failed? Does your probe go on after each kind of error?
 

@@ -45,3 +45,8 @@ wrong:
       - {old: 'status, body = look_up', new: "places.acquire()\n        status, body = look_up"}
       - {old: 'write(body)', new: "write(body)\n        places.release()"}
     says: no response within
+  - stage: every-call
+    mistake: it tries only two replicas
+    replace:
+      - {old: 'in candidates():', new: 'in list(candidates())[:2]:'}
+    says: a lookup failed .* although dictionary-3 was ready
