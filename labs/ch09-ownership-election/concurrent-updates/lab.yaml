@@ -79,7 +79,7 @@ exercises:
       A write can have a condition. With the header `If-Match: "VERSION"`, a replica writes only if the number still has that version.
 
       Set the number `stock` to 10: `curl -i -X PUT -d 10 http://127.0.0.1:20931/numbers/stock`. Then play a client that is too late: try to
-      set it to 9, on the condition that it still has an older version.
+      change it, on the condition that it still has an older version.
     do:
       all: true
       checks:

@@ -120,9 +120,9 @@ exercises:
     title: A nervous scaler
     points: 2
     text: |
-      A scaler can also make things worse. Start the variant of this lab in which the number of slots keeps going up and down, although the
-      orders stay the same. `ddsctl lab show queue-autoscaling` lists the variants. The check sends three orders per second, and
-      counts how many times the scaler changes direction.
+      A scaler can also make things worse. Run one whose number of slots keeps going up and down. A variant of this lab has such a scaler,
+      and `ddsctl lab show queue-autoscaling` lists the variants. The check sends three orders per second. Within 12 seconds, the scaler
+      must change direction at least three times.
     do:
       checks:
         - text: within 12 seconds, the scaler changes direction at least three times
