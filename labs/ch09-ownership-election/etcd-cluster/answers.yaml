@@ -7,6 +7,12 @@ let-it-lead:
       commands:
         - ddsctl lab exec admin etcdctl --endpoints etcd-3:2379 put leader etcd-3
       fails: etcd-3 is the leader
+    - about: the other members are frozen to force an election
+      commands:
+        - ddsctl fault inject pause etcd-1
+        - ddsctl fault inject pause etcd-2
+        - sleep 4; ddsctl fault heal --all
+      fails: no outage
   explanation: |
     A leader hands over in one round of messages. It brings the other member up to date, and tells it to start an election immediately,
     without waiting for a timeout. Clients notice at most a slightly slower request. A planned restart should work like this, and that is
@@ -57,6 +63,12 @@ faster:
     - about: more heartbeats, but the same election timeout
       edits: [{file: compose.yaml, old: '--heartbeat-interval, "300"', new: '--heartbeat-interval, "100"'}]
       fails: operations succeed again
+    - about: one member keeps its timings
+      edits:
+        - file: compose.yaml
+          old: "*members,\n      --heartbeat-interval, \"300\", --election-timeout, \"3000\""
+          new: "*members "
+      fails: any member may have to
   explanation: |
     With an election timeout of one second, the cluster is silent for one to two seconds. Could you use 100 ms? Then a garbage collection,
     a slow disk or a busy machine would look like a death. The members would hold elections instead of working, and the cluster is silent

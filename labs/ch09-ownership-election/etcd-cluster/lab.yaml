@@ -76,12 +76,18 @@ exercises:
   - id: let-it-lead
     title: Make etcd-3 the leader
     text: |
-      Make `etcd-3` the leader without killing any member. `ddsctl lab exec admin etcdctl --help` lists what you can ask a
+      Make `etcd-3` the leader without an outage. `ddsctl lab exec admin etcdctl --help` lists what you can ask a
       member to do. etcd knows its members by their IDs:
 
           ddsctl lab exec admin etcdctl --endpoints etcd-1:2379 member list
+
+      At most 15 requests of the workload `at-1` may have failed since it started. If there are more, even from an earlier experiment, the
+      check makes `etcd-1` the leader and restarts the count, so that you can try again.
     do:
+      all: true
       checks:
+        - text: the clients have had no outage
+          throughout: {workload: at-1, failed: 15, reset: [{heal: all}, {run: *lead, within: 20s}]}
         - text: etcd-3 is the leader
           command: {node: etcd-2, run: [/ddsctl, node, etcdctl, endpoint, status], match: 'etcd-3:2379\s+\w+\s+\S+\s+true'}
           within: 2s
@@ -185,6 +191,7 @@ exercises:
       everything that the clients saw must still be linearizable.
     edit:
       files: [compose.yaml]
+      all: true
       checks:
         - text: operations succeed again within 2.5 s after the leader dies, and every answer is correct
           steps:
@@ -196,6 +203,8 @@ exercises:
               silence_ms: {max: 2500}
               ok: {min: 60}
           within: 9s
+        - text: any member may have to replace the leader, so none waits 2.5 s or longer for it
+          file: {path: compose.yaml, match: '^[^#]*--election-timeout\W+(2[5-9]\d\d|[3-9]\d{3}|\d{5})', absent: true}
     hints:
       - text: The time between two heartbeats should be about the round-trip time to the farthest member, and the election timeout ten times that.
       - text: etcd's own defaults are `--heartbeat-interval 100` and `--election-timeout 1000`.
