@@ -20,11 +20,14 @@ without-a-clock:
   solution:
     commands:
       - &take ddsctl lab exec vault /ddsctl node contender take contender-1
-      - ddsctl fault inject cut 'contender-1<->etcd' --for 10s
+      - ddsctl fault inject cut 'contender-1<->etcd'
   wrong:
     - about: a contender that does not own the vault is cut off
       commands: [*take, "ddsctl fault inject cut 'contender-2<->etcd'"]
       fails: two owners
+    - about: the owner is paused, and learns the truth as soon as it continues
+      commands: [*take, sleep 1, ddsctl fault inject pause contender-1 --for 5s, sleep 8]
+      fails: keeps using the vault
   explanation: |
     The old owner keeps using the vault for as long as it is cut off, and so does the new one. Only etcd could tell the old owner that it
     has lost the lease, and it cannot reach it.
@@ -42,6 +45,9 @@ longer-lease:
     - about: an owner that outlasts its lease
       edits: [{file: compose.yaml, old: *lease, new: "--ttl, 8s, --give-up, 20s"}]
       fails: stops before the next one begins
+    - about: a lease that survives only an outage right after a renewal
+      edits: [{file: compose.yaml, old: *lease, new: "--ttl, 5s, --give-up, 4500ms"}]
+      fails: just before a renewal
   explanation: |
     With `--ttl 8s` and `--give-up 7s`, the owner has more than four seconds left when the outage starts, and can renew in time. That has a
     price: after a death, the vault is unused for up to 8.5 seconds instead of 3.5. No length is right for both. It depends on which

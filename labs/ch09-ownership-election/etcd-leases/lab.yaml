@@ -129,18 +129,28 @@ exercises:
     variant: trusting
     text: |
       In the variant `trusting` (`ddsctl lab up etcd-leases --variant trusting`), an owner believes that it owns the vault until it is told
-      otherwise. Make the vault accept two owners at the same time, using only a network fault.
+      otherwise. Make two contenders believe that they own the vault, and keep using it at the same time. One network fault is enough.
+      Leave it in place for the check.
 
       `ddsctl fault inject --help` lists the kinds of faults. `curl -s http://127.0.0.1:20921/owners.txt` shows the current owner in its
       last line.
     do:
+      all: true
       checks:
         - text: the vault has accepted two owners at the same time
           history: {model: lock, verdict: fails, counts: {overlaps: {min: 1}}, command: &kept {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/history"]}}
           within: 6s
+        - text: the old owner keeps using the vault
+          expect: increase(stat:vault_stale{node=vault}) >= 1
+          window: 2s
+          within: 4s
+        - text: two contenders still believe that they own it
+          expect: last(stat:contender_holds) >= 2
+          window: 2s
+          within: 4s
     hints:
       - text: What would tell the owner that it has lost the vault? Prevent that message.
-      - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-1`, and then `ddsctl fault inject cut 'contender-1<->etcd' --for 10s`.
+      - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-1`, and then `ddsctl fault inject cut 'contender-1<->etcd'`.
         cost: 1
 
   - id: longer-lease
@@ -149,10 +159,11 @@ exercises:
     needs: [cut-off]
     text: |
       Now and then, the network between the contenders and etcd fails for three seconds. Each time, the vault changes its owner, which is
-      expensive. Choose a lease that survives such an outage. The owner renews it after a third of its time. It must still give up at least
-      half a second before the lease expires.
+      expensive. Choose a lease that survives such an outage, whenever it starts. The owner renews it after a third of its time. Every
+      contender must still give up at least half a second before the lease expires. If the owner dies, the next one must take over within
+      ten seconds.
 
-      Make a copy of the lab (`ddsctl lab init etcd-leases ./my-etcd-leases`), change `--ttl` and `--give-up` in its `compose.yaml`, and apply
+      Make a copy of the lab (`ddsctl lab init etcd-leases ./my-etcd-leases`), change only `--ttl` and `--give-up` in its `compose.yaml`, and apply
       it (`ddsctl lab apply ./my-etcd-leases`). The check takes about half a minute.
     edit:
       all: true
@@ -185,7 +196,16 @@ exercises:
             - wait: 500ms
           history: {model: lock, counts: {holders: {min: 2}}, command: *kept}
         - text: the owner gives up at least 500 ms early, in case its clock is slow or its last use is late
-          command: {node: contender-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"margin_ms":(\d+)', number: {min: 500}}
+          command: &margin {node: contender-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"margin_ms":(\d+)', number: {min: 500}}
+        - text: contender-2 has such a margin too
+          command: {<<: *margin, node: contender-2}
+        - text: contender-3 has such a margin too
+          command: {<<: *margin, node: contender-3}
+        - text: the contenders choose when to renew, which is after a third of the lease
+          file: {path: compose.yaml, match: '^[^#]*--renew\b', absent: true}
+        # The first check cannot choose this moment. The shortest lease that works is 6 s, and its owner needs more than 2 s + 3 s.
+        - text: the owner also outlasts an outage that starts just before a renewal
+          file: {path: compose.yaml, match: '^[^#]*--give-up\W+([0-4](\.\d+)?s|5s|[1-4]\d{3}ms|5000ms)\b', absent: true}
     hints:
       - text: When the outage starts, the last renewal can be as old as a third of the lease time. When it ends, the owner needs a moment to get through again.
       - text: Use `--ttl, 8s, --give-up, 7s`.
