@@ -41,6 +41,11 @@ two-owners:
         - ddsctl lab exec vault /ddsctl node contender take contender-1
         - ddsctl fault inject pause contender-2 --for 5s
       fails: two owners
+    - about: an old token is sent by hand
+      commands:
+        - for n in 1 2; do curl -s -X POST 'http://127.0.0.1:20911/use?owner=contender-2&token=1'; sleep 0.5; done
+      fails: has lost the lock
+      undo: ["curl -s -X POST http://127.0.0.1:20911/reset"]
   explanation: |
     For a paused owner, no time has passed. Its lock was valid when it last checked, and its next step is to use the vault. Meanwhile, the
     lease has expired and another contender has the lock. A long garbage collection or a machine that swaps has the same effect.

@@ -86,7 +86,8 @@ exercises:
   - id: hand-over
     title: Hand over the lock
     text: |
-      One of the three contenders owns the lock. Make `contender-3` the owner, without killing or pausing anything: the current owner must release it.
+      One of the three contenders owns the lock. Make `contender-3` the owner. The previous owner must release the lock itself, and all
+      three must be running afterwards.
 
       The contenders watch the key `locks/vault/next`. If it names one of them, the owner releases the lock, and the others let that one
       go first. `ddsctl lab exec admin etcdctl --help` lists what you can do with keys.
@@ -102,6 +103,12 @@ exercises:
           command: {node: vault, run: [/ddsctl, node, fetch, --timeout, 3s, "http://contender-2:8080/status"], match: '"holds":false'}
         - text: the last owner released the lock instead of letting it expire, so the vault was unused for at most 1800 ms
           command: {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^vault_gap_ms (\S+)$', number: {max: 1800}}
+          within: 1s
+        - text: the lock was not taken away from the last owner while it still used the vault
+          command:
+            node: vault
+            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/owners"]
+            match: '"stale": 0,[^{}]*\},\s*\{[^{}]*contender-3[^{}]*\}\s*\]'
           within: 1s
     hints:
       - text: The command `put KEY VALUE` sets a key. Leave `locks/vault/owner` alone, because only the contender that has created it owns the lock.
@@ -165,10 +172,26 @@ exercises:
       One fault is enough, and it is not `kill`. `ddsctl fault inject --help` lists the kinds, and `--for` ends a fault after a while.
       `curl -s http://127.0.0.1:20911/owners.txt` shows the current owner in its last line.
     do:
+      all: true
       checks:
         - text: the vault has accepted two owners at the same time
           history: {model: lock, verdict: fails, counts: {overlaps: {min: 1}}, command: &kept {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/history"]}}
           within: 6s
+        # Besides the real owner, one contender either still believes that it owns the lock, or has noticed the loss.
+        - text: a contender has lost the lock while it believed that it was the owner
+          command:
+            node: admin
+            run:
+              - bash
+              - -c
+              - |
+                for n in 1 2 3; do
+                  timeout 2 bash -c 'exec 3<> "/dev/tcp/$0/8080"; printf "GET /metrics HTTP/1.0\r\n\r\n" >&3; cat <&3' "contender-$n" 2> /dev/null
+                done | awk '
+                  /^contender_holds / { holds += $2 }
+                  /^contender_lost / { lost += $2 }
+                  END { if (holds < 2 && !lost) { print "every earlier owner has released the lock or died"; exit 1 } }'
+          within: 2s
     hints:
       - text: The owner has to stay alive without knowing how much time has passed. What happens to a process during a long garbage collection, when a laptop is closed, or when a virtual machine is migrated?
       - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-1`, and then `ddsctl fault inject pause contender-1 --for 5s`. Wait until the fault is over.
