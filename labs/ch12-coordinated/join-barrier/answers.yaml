@@ -31,6 +31,9 @@ go-on:
     - about: too much patience
       commands: ["curl --silent --fail --request PUT 'http://127.0.0.1:21250/policy?late=release&patience=7s'"]
       fails: within about five seconds
+    - about: half a second too much
+      commands: ["curl --silent --fail --request PUT 'http://127.0.0.1:21250/policy?late=release&patience=5500ms'"]
+      fails: at most five seconds
   explanation: |
     Now each report arrives within your time limit, but it may cover only three quarters of the text. Whether that is better
     than a late report is not for the barrier to decide: it may be fine for an estimate, but not for an invoice. But the reader has to

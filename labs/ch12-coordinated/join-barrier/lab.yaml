@@ -150,7 +150,7 @@ exercises:
     points: 2
     needs: [straggler]
     text: |
-      Reports must not wait forever. Tell the barrier to release an incomplete report after a few seconds (at most five). The report then
+      Reports must not wait forever. Tell the barrier to release an incomplete report after at most five seconds. The report then
       lists what is missing.
 
       `curl --request PUT 'http://127.0.0.1:21250/policy?late=...&patience=...'` changes the barrier's behaviour for all new joins. `late` is
@@ -166,6 +166,9 @@ exercises:
           steps:
             - inject: [pause, quarter-3]
           command: {<<: *ordered, match: '"state":"partial".*"missing":\["quarter-3"\],"seconds":([0-9.]+)', number: {max: 6}}
+        - text: the time limit is at most five seconds
+          # Without parameters, this request changes nothing.
+          command: {node: join, run: [/ddsctl, node, fetch, --method, PUT, "http://127.0.0.1:8080/policy"], match: '"patience_seconds":([0-9.]+)', number: {max: 5}}
     hints:
       - text: Which of the three values of `late` releases an incomplete report?
       - text: Run `curl --request PUT 'http://127.0.0.1:21250/policy?late=release&patience=4s'`.
@@ -177,7 +180,7 @@ exercises:
     needs: [straggler]
     text: |
       Each of the three policies costs something. Make a copy of the lab (`ddsctl lab init join-barrier ./my-join-barrier`), and change `compose.yaml`
-      so that a single frozen producer of `quarter-3` costs nothing: the report has to have all four parts, and be on time. Apply it with
+      so that a single frozen producer of `quarter-3` costs nothing: the report has to have all four parts within eight seconds. Apply it with
       `ddsctl lab apply ./my-join-barrier`.
 
       The check freezes one of the producers of this part.
