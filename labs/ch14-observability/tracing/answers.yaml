@@ -16,7 +16,7 @@ tail:
       - &used {file: collector.yaml, old: "processors: []", new: "processors: [tail_sampling]"}
       - &sampler {file: collector.yaml, new: "processors:\n  tail_sampling:\n    decision_wait: 5s\n    policies:\n"}
       - &slow {file: collector.yaml, new: "      - {name: slow, type: latency, latency: {threshold_ms: 1000}}\n"}
-      - {file: collector.yaml, new: "      - {name: failed, type: status_code, status_code: {status_codes: [ERROR]}}\n"}
+      - &failed {file: collector.yaml, new: "      - {name: failed, type: status_code, status_code: {status_codes: [ERROR]}}\n"}
   wrong:
     - about: a random tenth of the traces
       edits:
@@ -27,6 +27,14 @@ tail:
     - about: only the slow requests
       edits: [*used, *sampler, *slow]
       fails: the failed ones
+    - about: the slowest requests are left out
+      edits:
+        - *used
+        - *sampler
+        - *slow
+        - *failed
+        - {file: collector.yaml, old: "threshold_ms: 1000", new: "threshold_ms: 1000, upper_threshold_ms: 2500"}
+      fails: too slow to be stored
   explanation: |
     The collector sees the whole trace before it decides, so it keeps exactly those that you will look for. This is called *tail sampling*. Keep some of the normal requests, too: without them, you cannot see what is
     different about the slow ones.

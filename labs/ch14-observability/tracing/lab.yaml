@@ -138,7 +138,7 @@ exercises:
     needs: [head]
     text: |
       Make a copy of the lab (`ddsctl lab init tracing ./my-tracing`) and run it in the lab's place (`ddsctl lab up ./my-tracing`). It traces all requests, and Jaeger stores all traces. Change `collector.yaml` so that
-      Jaeger stores all slow and all failed requests, but at most one in five of all traces. Apply the change (`ddsctl lab apply ./my-tracing`).
+      Jaeger stores all slow requests (two seconds or more) and all failed ones, but at most one in five of all traces. Apply the change (`ddsctl lab apply ./my-tracing`).
 
       The collector can wait until a trace is complete, and then decide. For this, it has the processor `tail_sampling`, which needs a list of `policies`. A trace is kept if one of them applies:
 
@@ -156,14 +156,23 @@ exercises:
       files: [collector.yaml]
       all: true
       checks:
-        - text: Jaeger stores at most one in five of the requests of 25 seconds
+        - text: Jaeger stores at most one in five of the 1,500 requests of 30 seconds
           steps:
-            - wait: 25s
-          command: {node: jaeger, run: [traces, --count, all, --last, 25s], timeout: 30s, number: {min: 1, max: 250}}
+            - wait: 43s
+          command:
+            node: jaeger
+            # The collector may not have decided on the latest traces yet.
+            run: [sh, -ec, &decided 'echo $(($(traces --count "$0" --last 43s) - $(traces --count "$0" --last 13s)))', all]
+            timeout: 30s
+            number: {min: 1, max: 315} # random samples vary
         - text: it stores the slow ones
-          command: {node: jaeger, run: [traces, --count, slow, --last, 25s], timeout: 30s, number: {min: 9}}
+          command: {node: jaeger, run: [sh, -ec, *decided, slow], timeout: 30s, number: {min: 26}} # of 30
         - text: it stores the failed ones
-          command: {node: jaeger, run: [traces, --count, failed, --last, 25s], timeout: 30s, number: {min: 6}}
+          command: {node: jaeger, run: [sh, -ec, *decided, failed], timeout: 30s, number: {min: 16}} # of 19
+        - text: no request is too slow to be stored
+          file: {path: collector.yaml, match: '^[^#]*\bupper_threshold_ms\W+[1-9]', absent: true}
+        - text: the collector decides after at most ten seconds
+          file: {path: collector.yaml, match: '^[^#]*\bdecision_wait\W+((1[1-9]|[2-9]\d|10\.\d*[1-9])[\d.]*s|(10[1-9]|1[1-9]\d)\d\dms)', absent: true}
     hints:
       - text: A slow request takes more than two seconds, and the others less than a tenth of a second. Which threshold lies between them? And a failed request has the status `ERROR`.
       - text: "Write `- {name: slow, type: latency, latency: {threshold_ms: 1000}}` and `- {name: failed, type: status_code, status_code: {status_codes: [ERROR]}}` under `policies`, and `processors: [tail_sampling]` in the pipeline."
