@@ -13,7 +13,7 @@ timeout:
 breaker:
   solution:
     edits:
-      - {file: haproxy.cfg, old: " 10s", new: " 1s"}
+      - &timeouts {file: haproxy.cfg, old: " 10s", new: " 1s"}
       - &breaker
         file: haproxy.cfg
         old: server payments "payments${DOMAIN}:8080"
@@ -31,6 +31,9 @@ breaker:
     - about: health checks alone
       edits: [*breaker, {file: haproxy.cfg, old: " observe layer7 error-limit 10 on-error mark-down", new: ""}]
       fails: observes the responses
+    - about: a limit so high that only the health checks open the breaker
+      edits: [*timeouts, *breaker, {file: haproxy.cfg, old: error-limit 10, new: error-limit 1000}]
+      fails: twenty failed payments
   explanation: |
     After enough failed payments in a row, the breaker is *open*: the server is marked as down, and each payment gets an error within milliseconds. So no worker waits, and visitors do not
     notice anything. The health checks are the *half-open* state: they find out whether the payment service is well again, without risking a payment. After two good checks, the breaker is

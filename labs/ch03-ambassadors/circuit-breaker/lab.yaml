@@ -142,14 +142,19 @@ exercises:
     needs: [timeout]
     text: |
       Make the ambassador mark a slow payment service as down, so that it gets no payments until it is fast again. That is a *circuit breaker*.
-      Failed payments must open it, not only health checks. But one payment in twenty fails even on a good day: that must not open it.
+
+      - A payment fails after two seconds without a response, or sooner.
+      - Twenty failed payments in a row must open the breaker at once, whatever the health checks say.
+      - Three in a row must not open it, because one payment in twenty fails even on a good day. Leave that as it is.
+      - Visitors get their pages again about five seconds after the service becomes slow. Buyers can pay about ten seconds after it recovers, or sooner.
+
       HAProxy has these parts:
 
       - `timeout connect` and `timeout server` turn a slow response into an error. They are ten seconds now.
       - `observe layer7 error-limit N on-error mark-down`, on the line of a server, marks it as down after N errors in a row.
       - `check`, on the same line, finds out when it is healthy again. It needs the lines `option httpchk GET /readyz` and `timeout check 500ms`.
 
-      Make a copy of the lab (`ddsctl lab init circuit-breaker ./my-circuit-breaker`), change only its `haproxy.cfg`, and apply the change
+      Make a copy of the lab (`ddsctl lab init circuit-breaker ./my-circuit-breaker`), change its `haproxy.cfg`, and apply the change
       (`ddsctl lab apply ./my-circuit-breaker`). The checks take about half a minute.
     edit:
       files: [haproxy.cfg]
@@ -185,6 +190,16 @@ exercises:
         # A delay hits health checks too. A fault on payments alone is not available in a cluster.
         - text: the breaker observes the responses to payments, because a health check can succeed while they fail
           file: {path: haproxy.cfg, match: '^[^#]*\bobserve\s+layer7\b'}
+        # Such a series is too rare to wait for. The default limit is ten.
+        - text: three failed payments in a row do not open the breaker
+          file: {path: haproxy.cfg, match: '^[^#]*\berror-limit\W+0*[1-3]\b', absent: true}
+        - text: twenty failed payments in a row are enough to open it
+          file: {path: haproxy.cfg, match: '^[^#]*\berror-limit\W+0*(2[1-9]|[3-9]\d|[1-9]\d\d+)\b', absent: true}
+        # With `fall 1`, the one failed health check that HAProxy simulates by default has the same effect.
+        - text: at that limit, the server is marked as down at once
+          file: {path: haproxy.cfg, match: '^[^#]*\b(on-error\W+mark-down|fall\W+1)\b'}
+        - text: a payment fails after at most two seconds without a response
+          file: {path: haproxy.cfg, match: '^[^#]*\btimeout\s+server\W+([12]s|(1?\d{1,3}|2000)(ms)?|(1?\d{1,6}|2000000)us)\b'}
     hints:
       - text: Visitors wait for only two seconds, so the ambassador must notice sooner. Set both timeouts to `1s`.
       - text: "Add this to the line `server payments`: `check inter 1s rise 2 observe layer7 error-limit 10 on-error mark-down`"
