@@ -50,6 +50,9 @@ oops:
     - about: OOPS replaces ERROR
       edits: [{file: syslog-ng.conf, old: ERROR, new: OOPS}]
       fails: keep their meaning
+    - about: every word that starts with OOPS is accepted
+      edits: [*level, {file: syslog-ng.conf, old: "WARN|ERROR", new: "WARN|ERROR|OOPS[A-Z]*"}]
+      fails: still malformed
   explanation: |
     You did not have to change the service, and people who read the records never need to know that the level OOPS exists. Only the adapter knows, and you can
     replace the adapter without touching either side. The new normalizer continued where the old one had stopped. Lines that the old one had marked as

@@ -171,7 +171,7 @@ exercises:
     needs: [malformed-share]
     text: |
       A new version of the service uses the log level `OOPS` for errors. The normalizer does not know this level and marks such lines as malformed.
-      Make them well-formed records with the level `error`. The known levels must keep their meaning, and other unknown levels must stay malformed.
+      Make them well-formed records with the level `error`. The service's known levels must keep their meaning, and other unknown levels must stay malformed.
 
       1. Make a copy of the lab: `ddsctl lab init log-normalizer ./my-log-normalizer`
       2. Change `my-log-normalizer/syslog-ng.conf`.
@@ -207,7 +207,11 @@ exercises:
             match: "OOPS: error;"
           weight: 2
         - text: a line with an unknown level is still malformed
-          command: {node: normalizer, run: [bash, -c, *levels, levels, OUCH], timeout: 30s, match: "OUCH: malformed"}
+          command:
+            node: normalizer
+            run: [bash, -c, *levels, levels, OUCH, FATAL, OOP, OOPSY, WHOOPS]
+            timeout: 45s
+            match: '^(\w+: malformed; ?){5}$'
         - text: the known levels keep their meaning
           command:
             node: normalizer
