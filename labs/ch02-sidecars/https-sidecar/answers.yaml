@@ -37,7 +37,7 @@ rotate:
     - about: only a new file
       commands: [ddsctl lab exec certs /ddsctl node certs issue --host legacy]
       fails: a client that checks
-    - about: a restart
+    - about: a restart instead of a reload
       commands:
         - ddsctl lab exec certs /ddsctl node certs issue --host legacy
         - ddsctl fault inject restart nginx
@@ -75,6 +75,11 @@ strict:
             proxy_pass http://legacy;
                     add_header Strict-Transport-Security max-age=86400;
       fails: even an error page
+    - about: only on error pages
+      edits:
+        - {file: nginx.conf, new: 'map $status $strict { 200 ""; default max-age=86400; }'}
+        - {file: nginx.conf, old: "location / {", new: "location / { add_header Strict-Transport-Security $strict always;"}
+      fails: a successful response
   explanation: |
     One line does this for every service behind such a sidecar, whatever language it is written in. That is the other half of the pattern. A sidecar adds what
     an application cannot do, and it is also the place for what all applications should do in the same way.

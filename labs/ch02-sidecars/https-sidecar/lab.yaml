@@ -214,7 +214,7 @@ exercises:
     points: 2
     needs: [who-notices]
     text: |
-      An expired certificate must be replaced, and `robots` must not notice. This command writes a new one to the volume that nginx reads:
+      An expired certificate must be replaced while nginx keeps serving `robots`. This command writes a new one to the volume that nginx reads:
 
           ddsctl lab exec certs /ddsctl node certs issue --host legacy
 
@@ -241,7 +241,15 @@ exercises:
           weight: 2
         # nginx writes the file with its PID when it starts, but not when it reloads.
         - text: the certificate is new, and nginx has not restarted since it was issued
-          command: {node: nginx, run: [test, /tls/server.pem, -nt, /tmp/nginx.pid]}
+          command:
+            node: nginx
+            run:
+              - sh
+              - -c
+              - |
+                [ /tls/server.pem -nt /tmp/nginx.pid ] && exit
+                echo "nginx started after the certificate was issued: issue another one, and keep nginx running"
+                exit 1
     hints:
       - text: "`nginx -s SIGNAL` sends a signal to the running nginx. If you have restarted nginx, issue another certificate first."
       - text: "`ddsctl lab exec certs /ddsctl node certs issue --host legacy`, then `ddsctl lab exec nginx nginx -s reload`"
@@ -252,7 +260,7 @@ exercises:
     points: 2
     needs: [the-other-door]
     text: |
-      The security team wants the header `Strict-Transport-Security: max-age=86400` on every response, even on error pages. It tells browsers not
+      The security team wants the header `Strict-Transport-Security: max-age=86400` on every response of the old service, even on its error pages. It tells browsers not
       to use plain HTTP for a day (86400 seconds). You cannot change the old service, but nginx has a directive for it:
       `add_header NAME VALUE [always];`
 
@@ -263,19 +271,24 @@ exercises:
       files: [nginx.conf]
       all: true
       checks:
-        - text: even an error page has the header, with a max-age of at least a day
+        - text: even an error page has the header, with a max-age of one day
           command:
             node: certs
             # The service rejects this duration.
             run: [/ddsctl, node, fetch, --insecure, --any-status, --method, POST, --print, "header:Strict-Transport-Security", "https://legacy:8443/hog?for=never"]
             match: 'max-age=(\d+)'
-            number: {min: 86400}
+            number: {min: 86400, max: 86400}
           within: 2s
         - text: the old service still writes the response
           command:
             node: certs
             run: [/ddsctl, node, fetch, --insecure, --print, "header:X-Served-By", "https://legacy:8443/"]
             match: "^legacy"
+        - text: a successful response has the same header
+          command:
+            node: certs
+            run: [/ddsctl, node, fetch, --insecure, --print, "header:Strict-Transport-Security", "https://legacy:8443/"]
+            match: 'max-age=86400\b'
     hints:
       - text: The directive belongs in the `location` block. Without `always`, nginx adds the header only to successful responses and redirects.
       - text: "In the `location` block: `add_header Strict-Transport-Security max-age=86400 always;`"
