@@ -26,6 +26,9 @@ one-user-one-version:
     - about: the same text for everyone
       edits: [{file: experiment.conf, old: '"$request_id"', new: '"ann"'}]
       fails: still get v2
+    - about: the name together with the browser
+      edits: [{file: experiment.conf, old: '"$request_id"', new: '"$cookie_user$http_user_agent"'}]
+      fails: no user gets both versions
   explanation: |
     If you hash the user's name, you need no table of who is in which group, no state in the proxy, and no communication between proxies. Every nginx with
     this file assigns a user to the same version. If you grow the experiment from 10% to 20%, everyone who was in it stays in it, because their hashes are

@@ -144,7 +144,7 @@ exercises:
     text: |
       Ann is one of the users. About one response in ten comes from the new version, so the site keeps changing under her. Make the version depend on
       the user's name, and on nothing else. The name is in the cookie `user`, and nginx has a variable `$cookie_NAME` for each cookie.
-      About a tenth of the users must stay in the experiment. The next question assumes that `split_clients` gets the bare name.
+      Keep the weight of 10%, so that about a tenth of the users stay in the experiment. The next question assumes that `split_clients` gets the bare name.
 
       1. Make a copy of the lab: `ddsctl lab init ten-percent-experiment ./my-ten-percent-experiment`
       2. Change `my-ten-percent-experiment/experiment.conf`.
@@ -154,7 +154,7 @@ exercises:
       all: true
       checks:
         # Each user sends three requests that have only the name in common. Prints how many users got both versions.
-        - text: no user gets both versions, whatever the page, the address or the other cookies
+        - text: no user gets both versions, whatever the page, the address, the browser or the other cookies
           command:
             node: nginx
             run:
@@ -164,7 +164,8 @@ exercises:
                 for user in ann maria visitor-{1..60}; do
                   for host in 127.0.0.1 nginx 127.0.0.1; do
                     exec 3<>/dev/tcp/$host/8080
-                    printf 'GET /%s HTTP/1.0\r\nCookie: user=%s; cart=%s\r\n\r\n' $RANDOM $user $RANDOM >&3
+                    printf -v headers "%s: $RANDOM\r\n" Host User-Agent Accept Accept-Language Referer X-Forwarded-For
+                    printf 'GET /%s?%s HTTP/1.0\r\n%sCookie: user=%s; cart=%s\r\n\r\n' $RANDOM $RANDOM "$headers" $user $RANDOM >&3
                     while read -r name value; do [[ $name == X-Version: ]] && echo $user $value; done <&3
                   done
                 done | sort -u | cut -d ' ' -f 1 | uniq -d | wc -l
@@ -177,6 +178,8 @@ exercises:
         - text: fewer than 17% of the visitors get v2
           expect: share{workload=visitors,by=v2} < 17%
           window: 4s
+        - text: the weight of the experiment is still 10%
+          file: {path: experiment.conf, match: '^([^#]*[\s{;"])?[19]0(\.0+)?%'}
     hints:
       - text: "`split_clients` hashes a text. The same text always gives the same version."
       - text: "The variable that you need is `$cookie_user`."
@@ -215,7 +218,7 @@ exercises:
     points: 3
     needs: [failing-part, one-user-one-version]
     text: |
-      The experiment returns errors, so roll it back. Send all requests to the stable version in `my-ten-percent-experiment/experiment.conf`, and apply the change
+      The experiment returns errors, so roll it back. Send all of the lab's traffic to the stable version in `my-ten-percent-experiment/experiment.conf`, and apply the change
       (`ddsctl lab apply ./my-ten-percent-experiment`). Leave the experiment's container running, so that someone can look for the bug.
 
       If nginx does not start, `ddsctl lab logs nginx` shows which line is wrong.
