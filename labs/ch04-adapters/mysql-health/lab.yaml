@@ -138,7 +138,7 @@ exercises:
     points: 2
     needs: [backup]
     text: |
-      The backup holds its lock for a quarter of an hour. Find its session, and end only that one, with a single SQL statement.
+      The backup holds its lock for a quarter of an hour. Find its session, and end it with a single SQL statement that leaves the shop's sessions alone.
       Do not restart the database: its orders are in memory.
       This command counts the sessions by their state. You can run any other SQL statement in the same way:
 
@@ -197,7 +197,7 @@ exercises:
     text: |
       The shop also needs the table `stock`, but the health check does not use it. Make a copy of the lab (`ddsctl lab init mysql-health ./my-mysql-health`). Change
       `health.sql` so that the page also reports "unhealthy" if `stock` is locked with `WRITE`, and apply the change (`ddsctl lab apply ./my-mysql-health`).
-      It must still notice if the shop cannot write to `orders`.
+      It must still notice a lock that keeps the shop from writing to `orders`, and report "healthy" if nothing is locked.
     edit:
       files: [health.sql]
       all: true
