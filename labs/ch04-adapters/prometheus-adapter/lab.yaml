@@ -180,7 +180,7 @@ exercises:
       Orders wait in the list `orders`, and if nothing takes them out, the list grows. Neither `INFO` nor the adapter reports its length. Make a copy of the lab
       (`ddsctl lab init prometheus-adapter ./my-prometheus-adapter`). Change the *adapter* so that it exports the length of this key, and Prometheus has it as
       `redis_key_size{key="orders"}`. Its options are in `compose.yaml`, and `ddsctl lab exec exporter prometheus-redis-exporter -help` explains them.
-      Do not change Redis or Prometheus. Apply the change (`ddsctl lab apply ./my-prometheus-adapter`).
+      Redis and Prometheus need no change. Apply the change (`ddsctl lab apply ./my-prometheus-adapter`).
     edit:
       files: [compose.yaml]
       all: true
