@@ -208,13 +208,13 @@ exercises:
     points: 3
     needs: [failing-requests, keys-that-move]
     text: |
-      Keep the shop working while a shard is dead: let the proxy remove dead shards from the ring. Healthy shards must keep their share of the keys.
+      Keep the shop working while a shard is dead: let the proxy remove dead shards from the ring. While all three are healthy, each must still get its share of the keys.
 
       1. Make a copy of the lab: `ddsctl lab init sharded-redis ./my-sharded-redis`
       2. Change `my-sharded-redis/twemproxy.yml`. Its comments explain the settings.
       3. Apply the change: `ddsctl lab apply ./my-sharded-redis`
 
-      The check kills `redis-3` and measures.
+      The check kills `redis-3`. Fewer than one request in ten may then fail.
     edit:
       files: [twemproxy.yml]
       all: true
