@@ -46,9 +46,12 @@ patience:
   solution:
     edits: [{file: compose.yaml, old: '--fall, "5"', new: '--fall, "11"'}]
   wrong:
-    - about: a broker that practically never gives up
-      edits: [{file: compose.yaml, old: '--fall, "5"', new: '--fall, "100"'}]
+    - about: a broker that waits a little too long
+      edits: [{file: compose.yaml, old: '--fall, "5"', new: '--fall, "18"'}]
       fails: a dead database
+    - about: two checks five seconds apart, which can both fall into one pause
+      edits: [{file: compose.yaml, old: '1s, --fall, "5"', new: '5s, --fall, "2"'}]
+      fails: tolerates a pause
   explanation: |
     You can only tell a slow server from a dead one by waiting longer. Every failover system has this number somewhere, and someone has chosen it. With a
     short timeout, gaps are short, but a brief slowdown moves every client, which adds load to a system that is already overloaded. With a long timeout, gaps

@@ -121,8 +121,8 @@ exercises:
     needs: [without-a-second]
     variant: cloud
     text: |
-      In the variant `cloud`, `mysql-1` needs maintenance. Move the application to `mysql-2`, and keep `mysql-1` as its spare. Do not kill or stop
-      anything, and do not change the application or the broker. This command reads the catalogue, and `put KEY VALUE` writes to it:
+      In the variant `cloud`, `mysql-1` needs maintenance. Move the application to `mysql-2`, and keep `mysql-1` as its spare. Use the catalogue,
+      so that nothing has to stop or restart. Both databases must be healthy afterwards. This command reads the catalogue, and `put KEY VALUE` writes to it:
 
           ddsctl lab exec catalogue /ddsctl node etcdctl get services/mysql
     do:
@@ -205,7 +205,8 @@ exercises:
     variant: cloud
     text: |
       A database that does not answer for six seconds is not necessarily dead. Its disk may have been busy, and every failover has a cost. Make the
-      broker tolerate every pause of six seconds, but still fail over within sixteen seconds if the database is dead.
+      broker tolerate every pause of six seconds, but still fail over within sixteen seconds if the database is dead. Both must hold
+      wherever between two checks the trouble begins. A check times out after half a second: do not set `--check-timeout`.
 
       1. Make a copy of the lab: `ddsctl lab init service-broker ./my-service-broker`
       2. Change the broker's `command` in `my-service-broker/compose.yaml`.
@@ -214,37 +215,42 @@ exercises:
       files: [compose.yaml]
       all: true
       checks:
-        - text: a pause of six seconds does not cause a failover
+        - text: the timeout of a check is still half a second
+          file: {path: compose.yaml, match: '^[^#]*--check-timeout\b', absent: true}
+        # The broker measures the gap from the last successful check, so the moment of the kill does not matter.
+        - text: a dead database always causes a failover within sixteen seconds
           steps:
             - *list
             - *healthy
-            - *list
-            - *moved
-            - inject: [pause, mysql-1]
-            - wait: 6s
-            - heal: true
-            # A broker that rarely checks can miss one pause by luck.
-            - *healthy
-            - inject: [pause, mysql-1]
-            - wait: 6s
-            - heal: true
-            - wait: 1s
+            # mysql-1 has to survive, because the broker's image has no shell.
+            - run: {node: broker, run: [/ddsctl, node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-2:3306 mysql-1:3306"]}
+            - run: {node: broker, run: [/ddsctl, node, fetch, --until, '"current":"mysql-2:3306"', "http://127.0.0.1:8080/status"], timeout: 15s}
+            - inject: [kill, mysql-2]
           command:
-            node: broker
-            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"]
-            match: '"current":"mysql-1:3306"'
-        - text: a dead database causes a failover within sixteen seconds
-          steps:
-            - *list
-            - *healthy
-            - *list
-            - *moved
-            - inject: [kill, mysql-1]
+            node: mysql-1
+            run:
+              - bash
+              - -c
+              - |
+                while ((SECONDS < 19)); do
+                  { printf 'GET /status HTTP/1.0\r\n\r\n' >&0; read -rd '' status; } <>/dev/tcp/broker/8080
+                  if [[ $status =~ \"current\":\"mysql-1:3306\".*\"gap_seconds\":([0-9.]+).*\"well\":false,\"failures\":([0-9]+) ]]; then
+                    echo "${BASH_REMATCH[1]} s, ${BASH_REMATCH[2]} failed checks" | tee /tmp/failover
+                    exit
+                  fi
+                  sleep 0.2
+                done
+                echo "the broker has not failed over"
+                exit 1
+            timeout: 30s
+            match: '^([\d.]+) s'
+            number: {max: 16.7} # the last check may have to time out
+        # A real pause would pass or fail by luck. The worst one lasts from the first failed check to the timeout of the last.
+        - text: the broker tolerates a pause of six seconds, even one that begins just before a check
           command:
-            node: broker
-            run: [/ddsctl, node, fetch, --timeout, 16s, --until, '"current":"mysql-2:3306"', "http://127.0.0.1:8080/status"]
-            timeout: 25s
-            match: '"current":"mysql-2:3306"'
+            node: mysql-1
+            run: [awk, '{ every = $1 / $3; if (every < 0.5) every = 0.5; printf "%.1f", ($3 - 1) * every + 0.5 }', /tmp/failover]
+            number: {min: 6}
     hints:
       - text: "`--fall` is the number of failed checks in a row after which a server counts as dead. `--check-every` is the time between two checks."
       - text: '`--fall, "11"` makes the broker wait ten to eleven seconds.'
