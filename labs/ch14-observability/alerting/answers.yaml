@@ -74,6 +74,19 @@ burn-rate:
     - about: only the long window
       edits: [{file: rules.yml, old: "[5s]", new: "[1m]"}, {file: rules.yml, old: "> 0.1", new: "> 0.144"}]
       fails: the alert ends
+    - about: a burn rate for the shop, but a threshold with a waiting time for the payments
+      edits:
+        - {file: rules.yml, old: 'code="5xx"', new: 'service="payments",code="5xx"'}
+        - {file: rules.yml, old: "> 0.1", new: "> 0.1\n        for: 8s"}
+        - file: rules.yml
+          new: |2
+                  - alert: BurnRate
+                    expr: |
+                      sum(rate(haproxy_backend_http_responses_total{service="shop",code="5xx"}[1m]))
+                        / sum(rate(haproxy_backend_http_responses_total{service="shop"}[1m])) > 0.144
+                      and sum(rate(haproxy_backend_http_responses_total{service="shop",code="5xx"}[5s]))
+                        / sum(rate(haproxy_backend_http_responses_total{service="shop"}[5s])) > 0.144
+      fails: both services follow the burn rate
   explanation: |
     A burn rate connects the alert with what users lose. If all requests fail, 14.4 % of a minute are over after 9 seconds. If a third of them fails, it takes 26 seconds: a small problem leaves more time. An incident of 3
     seconds uses up too little of the budget to wake a person.

@@ -183,6 +183,45 @@ exercises:
             run: [promtool, query, instant, "http://localhost:9090", 'count(max_over_time(ALERTS{alertstate="firing"}[25s]) unless ALERTS) or vector(0)']
             match: '=> (\d+)'
             number: {min: 1}
+        - text: with simulated metrics, the alert of each service starts and ends in time
+          command:
+            node: prometheus
+            timeout: 1m
+            run:
+              - sh
+              - -ec
+              - &simulate |
+                cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
+                # alert WANTED FROM TO ERRORS MESSAGE: does an alert fire between these seconds, if $service has ERRORS percent errors in second t?
+                alert() {
+                  series() {
+                    echo "  - series: '$1'"
+                    awk "BEGIN { printf \"    values:\"; for (t = 0; t <= $end; t++) { e = (\"$2\" == \"$service\") * ($errors); printf \" %d\", ($3) } print \"\" }"
+                  }
+                  end=$3 errors=$4 probe='job="probe",instance="blackbox:9115"' proxy='job="proxy",instance="proxy:8404"'
+                  {
+                    printf 'rule_files: [/etc/prometheus/rules.yml]\nevaluation_interval: 1s\ntests:\n- interval: 1s\n  input_series:\n'
+                    for s in shop:19 payments:1; do
+                      name="haproxy_backend_http_responses_total{$proxy,service=\"${s%:*}\""
+                      series "$name,code=\"5xx\"}" "${s%:*}" "n += ${users:-1} * ${s#*:} * e"
+                      series "$name,code=\"2xx\"}" "${s%:*}" "n += ${users:-1} * ${s#*:} * (100 - e)"
+                    done
+                    series "probe_success{$probe}" probe '!e'
+                    series "up{$probe}" none 1
+                    series "up{$proxy}" none 1
+                    echo "  promql_expr_test:"
+                    echo "  - expr: max(max_over_time(ALERTS{alertstate=\"firing\"}[$(($3 - $2))s])) or vector(0)"
+                    echo "    eval_time: $3s"
+                    echo "    exp_samples: [{labels: '{}', value: $1}]"
+                  } > test.yml
+                  promtool test rules test.yml > log 2>&1 || { echo "$service: $5"; cat log; exit 1; }
+                }
+                eval "$0"
+              - |
+                for service in shop payments; do
+                  alert 1 60 68 '100 * (t > 60)' 'no alert after 8 seconds'
+                  alert 0 91 95 '100 * (t > 60 && t <= 80)' 'the alert still fires 10 seconds after the outage'
+                done
     hints:
       - text: The rule divides two sums. Both of them have to be made for each service.
       - text: "Write `sum by (service) (...)` instead of `sum(...)`, twice."
@@ -209,7 +248,7 @@ exercises:
     text: |
       The blackbox exporter requests a page of the shop every two seconds, in the same way as a user. Its result is the metric `probe_success`: 1 if there was a page, and 0 if not. Add an alert to `rules.yml` in your
       copy, so that the pager rings within 15 seconds when port 8080 of the proxy is blocked. A night without users is no reason to wake a person.
-      Nor is a single failed attempt: with the line `for: 8s`, an alert fires only after its condition has been true for 8
+      Nor is a probe that fails for three seconds: with the line `for: 8s`, an alert fires only after its condition has been true for 8
       seconds. Apply the change with `ddsctl lab apply ./my-alerting`.
     edit:
       files: [rules.yml]
@@ -231,6 +270,18 @@ exercises:
             - wait: 15s
           command: *heard
           weight: 2
+        - text: with simulated metrics, only the probe causes an alert in a long night without users
+          command:
+            node: prometheus
+            timeout: 1m
+            run:
+              - sh
+              - -ec
+              - *simulate
+              - |
+                service=probe users='(t < 60)'
+                alert 0 60 400 0 'an alert fires although the shop can be reached'
+                alert 1 130 145 't > 130' 'no alert after 15 seconds'
     hints:
       - text: An alert has a name (`alert`), a condition (`expr`) and a waiting time (`for`). Add a second one below the first.
       - text: "The condition is `probe_success == 0`."
@@ -243,8 +294,8 @@ exercises:
     text: |
       The pager counts an alert as a false alarm if the incident had less than 8 seconds of downtime, and as late after 15 seconds. Outages
       less than 10 seconds apart are one incident, and their downtime adds up. Change the rules in your copy so that a long incident is reported
-      in time, even if it consists of short outages, and a single short outage not at all. The alert must end when the service works again.
-      All rules count, so remove those that you no longer need.
+      in time, even if it consists of short outages, and a single short outage not at all. This applies to each service. Its alert must end within ten
+      seconds when it works again. All rules count, so remove those that you no longer need, but keep the one for the probe.
 
       A service may return errors for 1 % of its requests: that is its error budget. With 14.4 % errors, it uses up the budget 14.4 times too fast. Use two conditions, connected with `and`: more than 14.4 % errors in the last
       minute (`[1m]`), and also in the last 5 seconds. In production, these periods are an hour and five minutes.
@@ -290,6 +341,25 @@ exercises:
         - text: an alert arrives when short outages of the shop add up to a long incident
           steps: [*freeze, *short, *thaw, &break {wait: 6s}, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *short]
           command: *heard
+        - text: with simulated metrics, the alerts of both services follow the burn rate, and the probe still has its alert
+          command:
+            node: prometheus
+            timeout: 2m
+            run:
+              - sh
+              - -ec
+              - *simulate
+              - |
+                for service in payments shop; do
+                  alert 1 60 75 '100 * (t > 60)' 'no alert after 15 seconds'
+                  alert 1 60 105 '100 * (t > 60 && (t - 61) % 9 < 3)' 'no alert for a series of short outages'
+                  alert 0 60 90 '100 * (t > 60 && t <= 67)' 'an alert for a single outage of 7 seconds'
+                  alert 0 91 95 '100 * (t > 60 && t <= 80)' 'the alert still fires 10 seconds after the outage'
+                  alert 1 70 80 15 'no alert for 15 % errors'
+                  alert 0 70 80 14 'an alert for only 14 % errors'
+                done
+                service=probe
+                alert 1 60 75 't > 60' 'no alert after 15 seconds'
     hints:
       - text: For how long must a service be down until 14.4 % of a minute are over? Compare this with the limits of the pager.
       - text: "The fraction of errors in the last minute is the expression that you already have, with `[1m]` instead of `[5s]`. Write `A > 0.144 and B > 0.144`, and remove the rule `ManyErrors`."
