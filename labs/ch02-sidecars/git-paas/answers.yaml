@@ -40,14 +40,19 @@ what-the-check-misses:
 
 take-it-back:
   solution:
-    commands: [ddsctl lab exec developer git -C /tmp/site revert HEAD, *push]
+    commands:
+      # This changes nothing if the previous question has pushed the mistake.
+      - &break ddsctl lab exec developer sh /etc/lab/change.sh item
+      - ddsctl lab exec developer git -C /tmp/site revert HEAD
+      - *push
   wrong:
     - about: a force-push, with a commit that is only called a revert
       commands:
+        - *break
         - *drop
         - ddsctl lab exec developer git -C /tmp/site commit --allow-empty -m Revert
         - ddsctl lab exec developer git -C /tmp/site push --force
-      undo: [&break ddsctl lab exec developer sh /etc/lab/change.sh item]
+      undo: [*break]
       fails: stays in the history
     - about: another version on top of the mistake
       commands: [ddsctl lab exec developer sh /etc/lab/change.sh version revert]
@@ -69,6 +74,9 @@ before-not-after:
     - about: a test in advance, but only of the front page
       edits: [*before]
       fails: breaks item pages
+    - about: a sidecar that looks less often
+      edits: [*before, *items, {file: compose.yaml, old: 'PERIOD: "2"', new: 'PERIOD: "3"'}]
+      fails: every two seconds
   explanation: |
     Now each commit is tested where no visitor sees it: on the same machine, with the same runtime and the same files. Only a release that has passed becomes
     the current one.

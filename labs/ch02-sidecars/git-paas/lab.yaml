@@ -188,7 +188,7 @@ exercises:
     needs: [what-the-check-misses]
     text: |
       The last commit, "Make items cheaper", breaks the item pages. Revert it the way this platform expects: keep the history, with both the mistake
-      and the correction, and do not force-push. Change nothing else. The developer's clone is up to date:
+      and the correction. Afterwards, all files must be exactly as before the mistake. The developer's clone is up to date:
 
           ddsctl lab exec developer git -C /tmp/site log --oneline -3
 
@@ -231,7 +231,7 @@ exercises:
     needs: [take-it-back]
     text: |
       The web server has a second port, 8081, where it runs the *next* release. The sidecar can test a commit there before visitors see it. Configure
-      it so that it rejects both bad commits, and neither causes a single failed request. It must still deploy good commits, and look for them every two seconds.
+      it so that it rejects both bad commits, and neither causes a single failed request. It must still deploy good commits, and look for them at least every two seconds.
 
       1. Make a copy of the lab: `ddsctl lab init git-paas ./my-git-paas`
       2. Change the `environment` of `git-sync` in `my-git-paas/compose.yaml`.
@@ -253,12 +253,19 @@ exercises:
           expect: errors{workload=visitors} == 0
           window: 6s
         # A sidecar that has not seen the commit yet causes no errors either.
-        - text: the sidecar has tested that commit by now, and rejected it
+        - text: the sidecar has tested that commit as the next release, and rejected it
           command:
             node: git-sync
-            run: [sh, -c, 'git ls-remote "$REMOTE" main | grep -qsf /site/refused && echo rejected || echo "not rejected"']
+            run:
+              - sh
+              - -c
+              - |
+                git ls-remote "$REMOTE" main | grep -qsf /site/refused && readlink /site/next | grep -qsf /site/refused &&
+                  echo rejected || echo "not rejected"
             match: ^rejected
-          within: 2s
+          within: 20s
+        - text: the sidecar still looks for commits at least every two seconds
+          command: {node: git-sync, run: [printenv, PERIOD], match: '^([\d.]+)s?$', number: {max: 2}}
     hints:
       - text: Change two lines under `environment` of `git-sync`. The comments there explain both.
       - text: "Set `TEST: before`, and list one page of each kind in `CHECK`: `/ /item/1`."
