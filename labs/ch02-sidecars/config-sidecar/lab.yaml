@@ -72,7 +72,7 @@ exercises:
   - id: change-it
     title: Change the configuration
     text: |
-      Make the application respond with `color: green`, and make the change last. `etcdctl`, the client of etcd, has the commands `get KEY` and
+      Make the application respond with `color: green`, in a way that the sidecar does not undo. `etcdctl`, the client of etcd, has the commands `get KEY` and
       `put KEY VALUE`. For example:
 
           ddsctl lab exec etcd /ddsctl node etcdctl get app/config
@@ -173,7 +173,7 @@ exercises:
       checks:
         # In a cluster, the sidecar survives in any case, so the last check does not cover this one.
         - text: compose.yaml no longer shares a namespace, only the volume
-          file: {path: compose.yaml, match: '^[^#]*\b(pid|network_mode)\W+(service|container|host)\b', absent: true}
+          file: {path: compose.yaml, match: '^[^#]*\b(pid|ipc|network_mode)\W+(service|container|host)\b', absent: true}
         - text: the sidecar notifies the application, so a change still arrives within four seconds
           command:
             node: etcd
