@@ -20,8 +20,8 @@ poison:
 late-worker:
   solution:
     commands:
-      - ddsctl traffic set video-thumbnailer --rate 3
-      - ddsctl lab exec video-thumbnailer queue /ddsctl node fetch --timeout 90s --until '"waiting":([3-9]|\d\d)' http://127.0.0.1:8080/stats
+      - &rush ddsctl traffic set video-thumbnailer --rate 3
+      - &busy ddsctl lab exec video-thumbnailer queue /ddsctl node fetch --timeout 90s --until '"waiting":([3-9]|\d\d)' http://127.0.0.1:8080/stats
       # Two workers, because one may be between two items. An engine may fail to freeze a node while its processes start.
       - for w in worker-2 worker-3; do for try in 1 2 3 4 5; do ddsctl fault inject pause video-thumbnailer $w --for 8s && break; done; done
       - ddsctl traffic set video-thumbnailer --rate 1; sleep 8
@@ -32,6 +32,14 @@ late-worker:
     - about: the worker is killed
       commands: [ddsctl fault inject kill video-thumbnailer worker-2 --for 8s]
       fails: a worker has continued
+    - about: no worker reaches the manager, so none can take over
+      commands:
+        - *rush
+        - *busy
+        - ddsctl fault inject cut video-thumbnailer 'worker<->queue' --for 8s
+        - ddsctl traffic set video-thumbnailer --rate 1; sleep 16
+      fails: another worker has kept
+      undo: ["for n in 1 2 3; do ddsctl fault inject kill video-thumbnailer worker-$n; done; ddsctl fault heal --all"]
   explanation: |
     The worker continued where it had stopped, perhaps finished its thumbnail, and reported it. But its token belonged to the first
     attempt, and the item already had the token of the second. So the manager returned status 409.

@@ -149,8 +149,9 @@ exercises:
     points: 2
     needs: [dead-worker]
     text: |
-      A worker that only seems dead is worse than a dead one. Freeze one of the lab's workers while it makes a thumbnail, for so long that its item goes to
-      another worker, and then let it continue. The manager has to reject the late result, and every item must still be counted correctly.
+      A worker that only seems dead is worse than a dead one. Make a worker seem dead while it makes a thumbnail, for example by freezing it.
+      Let it continue after its lease has expired. At least one other worker must never lose a lease, so that it can take over. The manager
+      has to reject the late worker, and every item must still be counted correctly.
 
       First make sure that the workers are busy: `ddsctl traffic set video-thumbnailer --rate 3` is a little more than they can handle.
       `ddsctl fault inject --help` lists the kinds of faults.
@@ -170,6 +171,20 @@ exercises:
                 done | awk '/^worker_jobs_total.*"(late|lost)"/ { n += $2 } END { print n + 0 }'
             number: {min: 1}
           within: 10s
+        - text: another worker has kept all its leases
+          command:
+            node: worker-1
+            run:
+              - sh
+              - -ec
+              - |
+                for worker in $(getent hosts worker | cut -d ' ' -f 1); do
+                  metrics=$(/program/ddsctl node fetch --timeout 3s "http://$worker:8080/metrics" 2> /dev/null) || continue
+                  echo "$metrics" | grep -Eq '^worker_jobs_total.*"(late|lost)"} [1-9]' || exit 0
+                done
+                echo every running worker has lost a lease: restart the workers, and try again
+                exit 1
+            timeout: 20s
         - text: every item is done or set aside
           steps:
             - traffic: {workload: orders, rate: 0}
@@ -188,7 +203,7 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init video-thumbnailer ./my-video-thumbnailer`) and change `thumbnail.sh`:
 
-      - If the film exists but is broken, set the order aside after the first attempt. For that, the script has to end with exit code 65,
+      - If the film exists but is broken or empty, set the order aside after the first attempt. For that, the script has to end with exit code 65,
         which means "a retry would fail as well".
       - If the film does not exist yet, still try three times: the upload may be late.
       - An intact film still gets its thumbnail. The check uploads new films, with other names and sizes.
@@ -226,9 +241,18 @@ exercises:
                 /program/ddsctl node fetch --method POST --body film-check "http://source:8080/api/v1/items?name=$name" > /dev/null
                 /program/ddsctl node fetch --timeout 115s 'http://queue:8080/settled?within=110s' > /dev/null
                 [ -s "/work/thumbs/$name.jpg" ] || { echo there is no thumbnail; exit 1; }
+                ffprobe -v quiet -show_entries stream=codec_name,width -of csv "/work/thumbs/$name.jpg" | grep -q 'mjpeg,[1-9]' ||
+                  { echo the thumbnail is not a JPEG picture; exit 1; }
                 /program/ddsctl node fetch "http://queue:8080/items?name=$name" | sed 's/.*"state":"\([a-z_]*\)".*/the order is \1/'
             match: the order is done
             timeout: 2m
+        - text: an empty film is tried once
+          steps:
+            - traffic: {workload: orders, rate: 0}
+            - run: {node: worker-1, run: [sh, -c, ": > /work/films/film-empty.mp4"]}
+            - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, film-empty, "http://source:8080/api/v1/items"]}
+            - run: *settled
+          command: {node: queue, run: *latest, match: '"state":"dead","attempts":(\d+),', number: {min: 1, max: 1}}
     hints:
       - text: "`ffprobe -v error FILE` fails if the file is not a valid film. `[ -f FILE ]` tests whether the file exists."
       - text: "`if [ -f \"/work/films/$film.mp4\" ] && ! ffprobe -v error \"/work/films/$film.mp4\"; then exit 65; fi`"
