@@ -52,6 +52,13 @@ remember:
     - about: results are stored outside the volume
       edits: [*read, *write, {file: detect.sh, old: /work/found, new: /tmp/found}]
       fails: after a restart
+    - about: a copy of the film is stored, and analysed again
+      edits:
+        - {file: detect.sh, old: /work/films/$film.mp4, new: /work/$WORK_ITEM.mp4}
+        - file: detect.sh
+          old: ffmpeg -hide_banner
+          new: '[ -f "/work/$WORK_ITEM.mp4" ] || cp "/work/films/$film.mp4" "/work/$WORK_ITEM.mp4"; ffmpeg -hide_banner'
+      fails: not analysed again
   explanation: |
     Now each item is analysed only once, unless the analysis itself fails. The chain is as simple as before, and a retry repeats only the
     part that failed.

@@ -146,7 +146,8 @@ exercises:
       once, even if the container restarts. The volume `/work` survives a restart. A film may be replaced, so a new item must get the result for
       the film as it is now. Apply your change with `ddsctl lab apply ./my-multi-worker`.
 
-      The check sends the stage an item, deletes the film, and sends the same item again.
+      The check sends the stage an item, deletes the film, and sends the same item again. The script must then print the same result
+      without running `ffmpeg`.
     edit:
       files: [detect.sh]
       all: true
@@ -189,6 +190,27 @@ exercises:
           expect: increase(stat:workqueue_done{node=queue}) >= 1
           window: 4s
           within: 10s
+        - text: a repeated item is not analysed again, even if nothing was found in its film
+          steps:
+            - run: {node: detect, run: [sh, -ec, *send, send, c, "1", film-3], timeout: 35s}
+          command:
+            node: detect
+            run:
+              - sh
+              - -ec
+              # Runs the script with an ffmpeg that only records the call. Programs in /tmp cannot be executed.
+              - |
+                name=$(cat /work/.check) job=$(mktemp -d /work/.job-XXXXXX)
+                trap 'rm -rf "$job" "/work/films/$name.mp4"' EXIT
+                cd "$job"
+                mkdir bin results
+                printf '#!/bin/sh\ntouch %s/bin/called\n' "$job" > bin/ffmpeg
+                chmod +x bin/ffmpeg
+                printf %s "$name" > item
+                cp /work/films/film-3.mp4 "/work/films/$name.mp4"
+                export PATH="$job/bin:$PATH" WORK_ATTEMPT=4 WORK_ITEM_FILE="$job/item" WORK_RESULTS="$job/results"
+                for item in a c; do WORK_ITEM=$name-$item sh /etc/lab/detect.sh > /dev/null 2>&1 || true; done
+                [ ! -e bin/called ] || { echo the script has run ffmpeg again; exit 1; }
     hints:
       - text: Store the result in a file with the item's name. If the file exists, `cat` it and `exit`.
       - text: "At the start: `mkdir -p /work/found; if [ -f \"/work/found/$WORK_ITEM\" ]; then cat \"/work/found/$WORK_ITEM\"; exit; fi`. At the end, write the file under a different name first, and then move it into place with `mv`."
