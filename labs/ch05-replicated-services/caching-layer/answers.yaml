@@ -29,8 +29,8 @@ grace:
       edits: [{file: cache.vcl, old: beresp.ttl = 2s, new: beresp.ttl = 60s}]
       fails: valid for two seconds
     - about: a grace period that is shorter than a fetch
-      edits: [{file: cache.vcl, old: beresp.grace = 0s, new: beresp.grace = 50ms}]
-      fails: has to wait
+      edits: [{file: cache.vcl, old: beresp.grace = 0s, new: beresp.grace = 400ms}]
+      fails: as long as a fetch takes
     - about: a faster front page
       edits: [{file: compose.yaml, old: 500ms, new: 5ms}]
       fails: half a second to generate

@@ -192,6 +192,18 @@ exercises:
             timeout: 20s
             number: {min: 2, max: 2}
           within: 3s
+        - text: the cache may serve the old page for as long as a fetch takes
+          command:
+            node: cache
+            run:
+              - sh
+              - -c
+              # The log rounds to whole seconds, so 1 means more than half a second.
+              - |
+                varnishlog -n /var/lib/varnish -d -b -q 'BereqURL eq "/front"' -i TTL |
+                  awk '$2 == "TTL" { seconds = $5 } END { print seconds + 0 }'
+            timeout: 20s
+            number: {min: 1}
         - text: the front page is still fetched every few seconds
           expect: stat:http_requests_total_per_second{node=front} > 0.27
           window: 8s
