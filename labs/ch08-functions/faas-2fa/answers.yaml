@@ -67,6 +67,17 @@ once:
     - about: the same code for all logins
       edits: [*key, {file: send_code.py, old: "secrets.randbelow(1_000_000)", new: "123456"}]
       fails: gets a new code
+    - about: a user keeps her code until she has typed it
+      edits:
+        - *key
+        - file: send_code.py
+          old: ':06d}"'
+          new: |-
+            :06d}"
+                old = redis(os.environ["CODES"], "GET", "code:" + user)
+                if old and not redis(os.environ["CODES"], "EXISTS", f"used:{user}:{old}"):
+                    code = old
+      fails: gets a new code
   explanation: |
     The key alone is not enough. The gateway would send only the first message, but Redis would hold the code of the last attempt. Using
     the same code alone is not enough either: the user gets two messages, and if they type the code again, it has already been used.

@@ -90,10 +90,10 @@ exercises:
     title: Log in
     points: 2
     text: |
-      Log in as `grace`:
+      Log in as `grace`, with a code that the service has sent to her:
 
       1. Start a login: `curl --data '{"user":"grace"}' http://127.0.0.1:20810/events/login`
-      2. Read her phone, at `http://127.0.0.1:20811/sms.txt?user=grace`.
+      2. Find the code, for example on her phone: `http://127.0.0.1:20811/sms.txt?user=grace`.
       3. Send `{"user":"grace","code":"..."}` to `http://127.0.0.1:20810/verify`.
 
       A code is valid for two minutes.
@@ -228,19 +228,22 @@ exercises:
                 call("POST", SMS + "/behave?lose=0")  # a retry of the first login would replace the second code
                 try:
                     codes = []
-                    for login in "first", "second":
+                    for login in "first", "second", "third":
                         call("POST", HOST + "/events/login", {"user": user}, timeout=10)
                         new = soon(lambda: call("GET", f"{SMS}/sms?user={user}")[1][len(codes):], f"the {login} login sent no message")
                         code = new[0]["data"].get("code")
                         if code in codes:
-                            raise SystemExit("both logins got the same code")
+                            raise SystemExit("two logins got the same code")
+                        codes.append(code)
+                        if login == "second":  # this code is never typed
+                            time.sleep(0.3)  # the function may store it after sending it
+                            continue
                         if works("000000"):
                             raise SystemExit("the guessed code 000000 was accepted")
                         soon(lambda: works(code), f"the code of the {login} login was rejected")
-                        codes.append(code)
                 finally:
                     call("POST", SMS + "/behave?lose=0.25")
-                print("two logins, two codes")
+                print("three logins, three codes")
         - text: no login produces two messages
           steps:
             - traffic: {workload: logins, rate: 10}
@@ -257,6 +260,10 @@ exercises:
         - text: messages are still sent
           expect: increase(stat:ledger_distinct{node=sms}) >= 1
           window: 6s
+        - text: the host still makes twelve attempts
+          file: {path: functions.yaml, match: '^[^#]*\battempts: 12\b'}
+        - text: verify.py still accepts only the latest code
+          file: {path: verify.py, match: '^    if redis\(CODES, "GET", "code:" \+ user\) != code:'}
     hints:
       - text: "`request[\"id\"]` is the same for all attempts at an event, so you can use it as the key. But what about the code?"
       - text: "Pass `{\"Idempotency-Key\": request[\"id\"]}` to `call`. Now only the first message is sent: which code does Redis hold?"
