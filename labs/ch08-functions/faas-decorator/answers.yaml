@@ -45,6 +45,10 @@ currency:
       edits:
         - {file: defaults.py, old: '["data"]}', new: '["data"], "currency": "USD" if request["data"].get("country") == "US" else "EUR"}'}
       fails: asks for EUR
+    - about: a default only for the countries in a list
+      edits:
+        - {file: defaults.py, old: "{**DEFAULTS, ", new: '{**DEFAULTS, "currency": "EUR" if request["data"].get("country") in (None, "DE", "PT") else "USD", '}
+      fails: other combinations
   explanation: |
     The decorator knows what clients forget. The API knows what a complete order is. Neither needs to know the other's part. A rule that
     exists only for one client, or only for a transition period, fits into a dozen lines. You can deploy them in seconds and remove them

@@ -166,7 +166,7 @@ exercises:
     points: 2
     needs: [how-many-processes]
     text: |
-      Now solve it the other way round. Set the rate of the workload `prices` so that six processes are busy on average:
+      Now solve it the other way round. Set the rate of the workload `prices` so that about six processes are busy on average:
       `ddsctl traffic set faas-decorator prices --rate N`. Change nothing else.
     do:
       all: true
@@ -199,7 +199,7 @@ exercises:
       nothing at all, so its order `{"item":"tea"}` is rejected with status 422.
 
       Make a copy of the lab (`ddsctl lab init faas-decorator ./my-faas-decorator`) and change its `defaults.py`: if an order has no
-      currency, use `USD` for the country `US`, and `EUR` otherwise. A value that the client sends always wins. Apply your change
+      currency, use `USD` for the country `US`, and `EUR` otherwise. Keep any currency, quantity and shipping that the client has chosen. Apply your change
       (`ddsctl lab apply ./my-faas-decorator`); the API stays as it is.
     edit:
       files: [defaults.py]
@@ -231,6 +231,25 @@ exercises:
           steps:
             - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-yen","currency":"JPY","quantity":3,"shipping":"express"}', --method, POST, "http://functions:8080/orders"]}
           command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-yen&limit=1"], match: '"currency":"JPY".*"quantity":3,.*"shipping":"express"'}
+        - text: the rules hold for other combinations of country and currency
+          command:
+            node: functions
+            timeout: 30s
+            run:
+              - python3
+              - -c
+              - |
+                import time
+                from function import call
+                for country in None, "US", "DE", "GB", "CA", "JP":
+                    for currency in None, "USD", "EUR", "CHF":
+                        order = {"item": f"check-{time.time_ns()}", "country": country, "currency": currency, "quantity": 2, "shipping": "express"}
+                        order = {field: value for field, value in order.items() if value}
+                        call("POST", "http://127.0.0.1:8080/orders", order, timeout=10)
+                        stored = call("GET", "http://api:8080/orders?item=" + order["item"])[1]
+                        got = [r["data"].get(field) for r in stored for field in ("currency", "quantity", "shipping")]
+                        if got != [currency or ("USD" if country == "US" else "EUR"), 2, "express"]:
+                            raise SystemExit(f"for {order}, the API stored {got or 'nothing'}")
         - text: the other clients' orders still succeed
           expect: errors{workload=shoppers} < 2%
           window: 4s
