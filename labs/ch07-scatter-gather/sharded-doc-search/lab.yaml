@@ -188,14 +188,20 @@ exercises:
         - text: with leaf-1 dead, the root finds all 24,091 matching verses
           steps:
             - inject: [kill, leaf-1]
-            - wait: 1s
-          command: {node: root, run: [/ddsctl, node, fetch, --any-status, "http://127.0.0.1:8080/search?q=the&limit=0"], match: '"total":([0-9]+)', number: {min: 24091}}
+          command: &all-found # the root first has to notice
+            node: root
+            run: [/ddsctl, node, fetch, --any-status, --until, '"total":24091', --timeout, 10s, "http://127.0.0.1:8080/search?q=the&limit=0"]
+            timeout: 30s
         - text: with leaf-3 dead, more than 95 % of the answers are complete
           steps:
+            # One at a time: leaf-1 first has to build its index again.
+            - run: {node: root, run: [/ddsctl, node, fetch, --until, '"documents":[1-9]', --timeout, 30s, "http://leaf-1:8080/"], timeout: 35s}
             - inject: [kill, leaf-3]
+            - run: *all-found
             - wait: 1s
           expect: share{workload=readers,by=complete} > 95%
           window: 3s
+          within: 12s
           weight: 2
     hints:
       - text: Change one number in `root.yaml`.
