@@ -34,6 +34,9 @@ pictures:
     - about: pictures instead of cars
       edits: [{file: total.sh, old: "for (i = 2; i < NF; i += 2) cars[$i] += $(i + 1)", new: 'cars["pictures"]++'}]
       fails: the cars are counted as before
+    - about: pictures without cars are left out
+      edits: [{file: total.sh, old: "{ for (i = 2;", new: 'NF > 1 { cars["pictures"]++; for (i = 2;'}]
+      fails: each map step counts
   explanation: |
     You only added one more name to the map step. The merge step adds up the numbers by name, and does not care what the names mean. That
     is why all partial results of a reduction should have the same simple format.

@@ -171,10 +171,11 @@ exercises:
                 cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
                 step() { sh /etc/lab/total.sh "$@"; }
                 seq -f 'item-%g HAM 2 KEN 1' 1 700 > a
-                seq -f 'item-%g RYE 4' 701 730 > b
+                seq -f 'item-%g RYE 4' 701 720 > b
+                seq -f 'item-%g ' 721 730 >> b
                 step map a > first; step map b > second
                 got=$(step merge first second | sed -n 's/^pictures //p')
-                echo "parts with 700 and 30 pictures give ${got:-no} pictures"
+                echo "parts with 700 and 30 pictures, 10 of them without cars, give ${got:-no} pictures"
                 [ "$got" = 730 ]
         - text: the total contains the correct number of pictures
           # Stops new pictures, and makes sure that the total includes the last one.
