@@ -32,6 +32,9 @@ budget:
     - about: stock has a longer timeout instead of a budget
       edits: [*gateway, *shop, {file: stock.yaml, old: "timeout: 220ms", new: "timeout: 1s"}]
       fails: a third more
+    - about: stock has a single attempt instead of a budget
+      edits: [*gateway, *shop, {file: stock.yaml, old: "attempts: 3", new: "attempts: 1"}]
+      fails: stock may repeat
   explanation: |
     A budget allows what repeated calls are for: a single failure is hidden from the user. When everything fails, it is used up at once, and the load grows by
     a tenth per service. The database keeps up as soon as it is fast again, and the failure ends with its cause.

@@ -167,7 +167,7 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init retry-storm ./my-retry-storm`) and run it in the lab's place (`ddsctl lab up ./my-retry-storm`). Change `gateway.yaml`,
       `shop.yaml` and `stock.yaml` so that each service may repeat a tenth of its calls, but no more: the key `budget` of a call is that fraction. Leave `attempts`
-      and `timeout` as they are. Apply the change (`ddsctl lab apply ./my-retry-storm`). The check lets all queries fail, and counts them. Then it makes the
+      as it is. Apply the change (`ddsctl lab apply ./my-retry-storm`). The check lets all queries fail, and counts them. Then it makes the
       database slow for a moment, and measures whether the lab recovers.
     edit:
       files: [gateway.yaml, shop.yaml, stock.yaml]
@@ -195,6 +195,19 @@ exercises:
           expect: errors{workload=users} < 10%
           window: 3s
           weight: 2
+        # The number of queries does not show which service repeats how much.
+        - text: gateway may repeat a tenth of its calls
+          file: {path: gateway.yaml, match: '^[^#]*\bbudget\W+(0?\.10*|1(\.0*)?[eE]-0?1)\b'}
+        - text: gateway still has three attempts
+          file: {path: gateway.yaml, match: '^[^#]*\battempts\W+3\b'}
+        - text: shop may repeat a tenth of its calls
+          file: {path: shop.yaml, match: '^[^#]*\bbudget\W+(0?\.10*|1(\.0*)?[eE]-0?1)\b'}
+        - text: shop still has three attempts
+          file: {path: shop.yaml, match: '^[^#]*\battempts\W+3\b'}
+        - text: stock may repeat a tenth of its calls
+          file: {path: stock.yaml, match: '^[^#]*\bbudget\W+(0?\.10*|1(\.0*)?[eE]-0?1)\b'}
+        - text: stock still has three attempts
+          file: {path: stock.yaml, match: '^[^#]*\battempts\W+3\b'}
     hints:
       - text: "A call with a budget looks like this: `{url: ..., attempts: 3, budget: 0.5, timeout: ...}`."
       - text: "Write `budget: 0.1` into the call of each of the three files."
@@ -251,7 +264,7 @@ exercises:
     title: A spare for each service
     points: 2
     text: |
-      The users of the original lab notice when `shop` or `stock` dies. Change that without editing a file. The check kills an instance of each of the two services,
+      The users of the original lab notice when `shop` or `stock` dies. Change that. You do not have to edit a file. The check kills an instance of each of the two services,
       one after the other.
     do:
       checks:
