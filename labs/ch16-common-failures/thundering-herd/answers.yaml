@@ -24,6 +24,9 @@ short-queue:
     - about: faster pages
       edits: [{file: web.yaml, old: "work: 100ms", new: "work: 20ms"}]
       fails: each page takes
+    - about: errors are hidden
+      edits: [{file: browsers.yaml, old: "attempts: 3", new: "attempts: 3, optional: true"}]
+      fails: still counts as an error
   explanation: |
     With a queue of 40, a request waits for one second at most, and its user is still there. The server rejects hundreds of old requests within a moment, which is almost no work, and then
     handles only requests that somebody waits for. This is called *load shedding*.

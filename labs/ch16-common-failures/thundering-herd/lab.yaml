@@ -156,6 +156,23 @@ exercises:
             - wait: 7s
           expect: avg(stat:calls_per_second{node=browsers}) > 24
           window: 3s
+        - &same-work
+          text: a page is still 100 ms of work
+          file: {path: web.yaml, match: '^[^#]*\bwork\W+(100ms|0?\.10*s)\b'}
+        - &same-workers
+          text: the server still has four workers
+          file: {path: web.yaml, match: '^[^#]*\bworkers\W+4\b'}
+        - &same-timeout
+          text: the timeout of a browser is still two seconds
+          file: {path: browsers.yaml, match: '^[^#]*\btimeout\W+(2(\.0*)?s|2000ms)\b'}
+        - &same-attempts
+          text: a browser still has three attempts
+          file: {path: browsers.yaml, match: '^[^#]*\battempts\W+3\b'}
+        - &page-needed
+          text: a missing page still counts as an error
+          file: {path: browsers.yaml, match: '^[^#]*\boptional\W+(?i:true|y|on)', absent: true}
+        - text: users still reload immediately
+          file: {path: browsers.yaml, match: '^[^#]*\b(backoff|budget|limit)\W+[0.]*[1-9]', absent: true}
     hints:
       - text: A user waits for two seconds. How many requests can the server handle in that time?
       - text: "Write the line `queue: 40` into `web.yaml`."
@@ -167,7 +184,9 @@ exercises:
     needs: [short-queue]
     text: |
       Your copy has a short queue, so the web server recovers quickly. But nearly all users who came during the outage have given up before that: three attempts take only six seconds. Change `browsers.yaml` so that
-      most of them get their page within 15 seconds after an outage of 20 seconds, and apply the change (`ddsctl lab apply ./my-thundering-herd`). The web server must not get more requests than before: leave `timeout` and `attempts` as they are.
+      more than 90 of the 200 users who come during an outage of 20 seconds get their page within 15 seconds after it,
+      and apply the change (`ddsctl lab apply ./my-thundering-herd`). The web server must not get more requests than before: leave `timeout` and `attempts` as they are.
+      Nor must it get faster: leave `work` and `workers`, too.
       The key `backoff` of a call is the maximum time before the second attempt. The browser waits for a random part of it. The maximum doubles with each further attempt.
     edit:
       files: [browsers.yaml]
@@ -191,6 +210,11 @@ exercises:
           expect: succeeded{workload=users} > 16/s
           window: 15s
           weight: 2
+        - *same-timeout
+        - *same-attempts
+        - *page-needed
+        - *same-work
+        - *same-workers
     hints:
       - text: A user who comes at the beginning of the outage should still have an attempt left after 20 seconds.
       - text: "A call with a backoff looks like this: `{url: ..., timeout: ..., attempts: ..., backoff: 1s}`. Which time do you need here?"
