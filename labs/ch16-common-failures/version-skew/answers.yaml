@@ -23,7 +23,9 @@ back:
 
 first-replica:
   solution:
-    edits: [&expand-2 {file: orders-2.yaml, old: "[zip]", new: "[zip, postcode]"}]
+    edits:
+      - &expand-2 {file: orders-2.yaml, old: "[zip]", new: "[zip, postcode]"}
+      - {file: orders-2.yaml, old: "version: 1", new: "version: 2"}
   wrong:
     - about: it reads both names, but writes only the old one
       edits: [{file: orders-2.yaml, old: "read: [zip]", new: "read: [zip, postcode]"}]
@@ -31,6 +33,9 @@ first-replica:
     - about: it reads both names, but writes only the new one
       edits: [*expand-2, {file: orders-2.yaml, old: "write: [zip, ", new: "write: ["}]
       fails: orders-1 can read
+    - about: a new format with the old version
+      edits: [*expand-2]
+      fails: reports a new version
   explanation: |
     This step is called *expand*: the format gets a second name, and the first one stays. `orders-2` understands the requests of both apps and the orders of both versions. And it stores each order in such a way that
     `orders-1` can read it.

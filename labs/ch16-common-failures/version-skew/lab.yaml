@@ -189,7 +189,7 @@ exercises:
       Make a copy of the lab (`ddsctl lab init version-skew ./my-version-skew`) and run it in the lab's place (`ddsctl lab up ./my-version-skew`). Update only `orders-2`, to a version that also works with the new
       app. Users of the old app must not notice anything, and `orders-1` has to be able to read everything that `orders-2` stores.
 
-      Change `orders-2.yaml`, and apply the change (`ddsctl lab apply ./my-version-skew`). Give the new format its own `version`, so that `ddsctl lab watch` shows which replica has it.
+      Change `orders-2.yaml`, and apply the change (`ddsctl lab apply ./my-version-skew`). Give the new format a higher `version`, so that `ddsctl lab watch` shows which replica has it.
     edit:
       files: [orders-2.yaml]
       all: true
@@ -211,11 +211,13 @@ exercises:
           expect: errors{workload=app} < 2%
           window: 6s
           weight: 2
+        - text: orders-2 reports a new version
+          command: {node: orders-2, run: [/ddsctl, node, fetch, --any-status, --print, "header:X-Version", "http://127.0.0.1:8080/orders/2"], number: {min: 2}}
     hints:
       - text: "`read` and `write` are lists. What if a list has more than one name?"
       - text: "`orders-1` only finds a field that is called `zip`. So `orders-2` has to write this name as well, also if the order came with a `postcode`."
         cost: 1
-      - text: "`{read: [zip, postcode], write: [zip, postcode]}`"
+      - text: "Write `version: 2` and `{read: [zip, postcode], write: [zip, postcode]}`."
         cost: 1
 
   - id: new-app
