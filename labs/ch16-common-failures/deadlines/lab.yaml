@@ -118,7 +118,8 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init deadlines ./my-deadlines`) and run it in the lab's place (`ddsctl lab up ./my-deadlines`). Change its files so that the database does not
       execute queries whose callers have left, and apply the change (`ddsctl lab apply ./my-deadlines`). There are two keys for this. With `deadline: true`, a call tells the other
-      service how long its response is awaited. With `min_remaining: 500ms`, a service rejects a request if it is awaited for less than this time. The check sends 30 requests per second.
+      service how long its response is awaited. With `min_remaining: 500ms`, a service rejects a request if it is awaited for less than this time. The deadline has to get
+      from the gateway to the database. The check sends 30 requests per second, and more than 10 of them have to succeed.
     edit:
       files: [gateway.yaml, orders.yaml, database.yaml]
       all: true
@@ -129,7 +130,7 @@ exercises:
             - until: max(stat:in_queue{node=database}) < 1
           command:
             node: database
-            run: [/ddsctl, node, fetch, --any-status, --print, status, --header, "X-Remaining: 20ms", "http://127.0.0.1:8080/"]
+            run: &leaving [/ddsctl, node, fetch, --any-status, --print, status, --header, "X-Remaining: 20ms", "http://127.0.0.1:8080/"]
             match: ^504
         - text: more than half of what the database can do is useful
           steps:
@@ -145,6 +146,13 @@ exercises:
             - wait: 3s
           expect: avg(stat:in_vain_per_second) < 3
           window: 5s
+        - text: orders passes its caller's deadline on
+          steps:
+            - traffic: {workload: users, rate: 0}
+            - until: max(stat:in_queue{node=database}) < 1
+          command: {node: orders, run: *leaving, match: "^50[24]"}
+        - text: the gateway passes the deadline on
+          command: {node: gateway, run: *leaving, match: "^50[24]"}
     hints:
       - text: Who knows how long the response is awaited? Everyone on the way from there to the database has to pass it on.
       - text: "A call that passes the deadline on looks like this: `{url: ..., timeout: ..., deadline: true}`."
