@@ -152,6 +152,8 @@ exercises:
           expect: share{workload=users,by=nothing} > 80%
           window: 5s
           within: 8s
+        - text: the timeout is still two seconds
+          file: {path: shop.yaml, match: '^[^#]*\btimeout\W+(2(\.0*)?s|2000ms)\b'}
     hints:
       - text: "A call with a limit looks like this: `{url: ..., timeout: ..., limit: ...}`."
       - text: "Write `limit: 4` into the call to `recommendations`, and leave the call to `catalogue` as it is."
