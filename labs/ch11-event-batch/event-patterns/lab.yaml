@@ -149,7 +149,7 @@ exercises:
     needs: [never-arrives]
     text: |
       Make a copy of the lab (`ddsctl lab init event-patterns ./my-event-patterns`). Give the visits from Asia their own topic, `asia`, between the
-      splitter and the merger. The topics `eu` and `world` keep the other visits. No visit may get lost, so `all` and the shards must receive
+      splitter and the merger. Other people's visits go to `eu` or to `world`. No visit may get lost, so `all` and the shards must receive
       the same events as before. Start your copy with `ddsctl lab up ./my-event-patterns`.
 
       The check kills the splitter and counts the events.
