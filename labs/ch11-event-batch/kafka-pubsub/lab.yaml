@@ -224,7 +224,7 @@ exercises:
       a record counts only when two of them have it. An existing topic is not changed. So stop the lab first
       (`ddsctl lab down kafka-pubsub`), and then start your copy (`ddsctl lab up ./my-kafka-pubsub`).
 
-      The check kills `kafka-2`. As soon as another broker leads its partitions, almost no click may fail.
+      The check kills `kafka-2`. As soon as another broker leads its partitions, fewer than 12 % of the clicks may fail.
     edit:
       files: [compose.yaml]
       all: true
