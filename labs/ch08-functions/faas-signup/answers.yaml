@@ -30,6 +30,15 @@ name-missing:
     - about: the function is fixed, but the old events are not retried
       edits: [*name]
       fails: no event is set aside
+    - about: the old events are deleted
+      edits: [*name]
+      commands:
+        - ddsctl lab exec functions rm /data/events.db
+        - ddsctl fault inject kill functions
+        - ddsctl fault heal --all
+        - ddsctl lab exec mail /ddsctl node fetch --until ok --timeout 30s http://functions:8080/healthz
+      fails: the earlier users
+      undo: ["curl -s -X POST http://127.0.0.1:20821/forget"] # the users whose events the wrong solutions have lost
   explanation: |
     The host must not retry an event forever if it always fails, because it would take capacity away from the others. So it sets the event
     aside, and the event is not lost. A bug then costs the affected users some time and nothing else, provided that a person looks at

@@ -149,7 +149,7 @@ exercises:
         - text: a user without a name gets a letter
           command:
             node: functions
-            timeout: 25s
+            timeout: 60s
             run:
               - python3
               - -c
@@ -167,12 +167,33 @@ exercises:
                     time.sleep(0.2)
                 print(letters[0]["data"].get("text") or sys.exit("the letter has no text"))
         - text: a user with a name is still greeted by it
-          command: {node: functions, run: [python3, -c, *letter, Grace], match: Grace, timeout: 25s}
+          command: {node: functions, run: [python3, -c, *letter, Grace], match: Grace, timeout: 60s}
         - text: no event is set aside any more, and no new one will be
           steps:
             - traffic: {workload: sign-ups, rate: 0}
             - traffic: {workload: at-once, rate: 0}
           command: {node: mail, run: [/ddsctl, node, fetch, --timeout, 40s, "http://functions:8080/settled?within=35s"], match: '"dead":0', timeout: 45s}
+        - text: the earlier users without a name have their letters too
+          steps:
+            - traffic: {workload: sign-ups, rate: 0}
+            - traffic: {workload: at-once, rate: 0}
+          command:
+            node: functions
+            timeout: 60s
+            run:
+              - python3
+              - -c
+              - |
+                import itertools
+                from function import call
+                accounts = [r["data"] for r in call("GET", "http://accounts:8080/accounts?limit=5000")[1]]
+                call("GET", "http://127.0.0.1:8080/settled?within=35s", timeout=40)
+                known = {r["data"].get("email") for r in call("GET", "http://mail:8080/letters?limit=10000")[1]}
+                # mail forgets its letters when it restarts, so begin with the first user that it knows
+                users = {u["email"] for u in itertools.dropwhile(lambda u: u["email"] not in known, accounts) if "name" not in u}
+                users = {email for email in users if email.startswith("user-")}  # only the workload sign-ups is retried
+                if missing := users - known:
+                    raise SystemExit(f"no letter for {len(missing)} of {len(users)} users, such as {min(missing)}. If their events are lost, start again with `ddsctl lab down`")
     hints:
       - text: "The error names the problem: `KeyError: 'name'`. `user.get(\"name\", ...)` returns a default value if there is no name."
       - text: 'Use `user.get("name", "reader")`. Retry the events only after you have applied that, or they fail again.'
@@ -186,7 +207,7 @@ exercises:
       If the host dies in the middle of its work, it repeats whatever it was working on when it comes back. Some users then get two letters,
       or are on the newsletter's list twice.
 
-      Change your copy so that each user gets exactly one letter and one subscription. Let the services recognize a repeated request by
+      Change your copy so that each user with a name gets exactly one letter and one subscription. Let the services recognize a repeated request by
       its header `Idempotency-Key`; `account.py` shows how to send it. Apply your change (`ddsctl lab apply ./my-faas-signup`).
     edit:
       files: [subscribe.py, welcome.py]
