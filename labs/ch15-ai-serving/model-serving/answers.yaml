@@ -14,6 +14,9 @@ batch:
     - about: waiting for a fuller batch
       edits: [*batch, {file: queue.yaml, old: "wait: 0ms", new: "wait: 600ms"}]
       fails: a file that is alone
+    - about: batches that are almost large enough
+      edits: [{file: queue.yaml, old: "batch: 1", new: "batch: 2"}]
+      fails: large enough
   explanation: |
     A batch of several files pays the fixed cost of a call only once. With `wait: 0ms`, a free server takes what is in the queue, and never waits for more. The batches adapt to the load: they contain one file if there are few
     users, and several if all servers are busy. Model servers such as vLLM and Triton do the same, and call it dynamic or continuous batching.

@@ -116,8 +116,8 @@ exercises:
     needs: [one-by-one]
     text: |
       Make a copy of the lab (`ddsctl lab init model-serving ./my-model-serving`) and run it in the lab's place (`ddsctl lab up ./my-model-serving`). Change `queue.yaml` so that all 4 files per second are
-      classified although each call takes a second longer, and apply the change (`ddsctl lab apply ./my-model-serving`). If there are few users, a file should not wait for others: the check also sends a
-      single file every two seconds, without the delay, and expects its result within half a second. Use the same two servers.
+      classified although each call takes a second longer, and apply the change (`ddsctl lab apply ./my-model-serving`). If there are few users, a file should not wait long for others: the check also sends a
+      single file every two seconds, without the delay, and expects its result within half a second. Use batches for this.
     edit:
       files: [queue.yaml]
       all: true
@@ -130,9 +130,6 @@ exercises:
           expect: succeeded{workload=users} > 3/s
           window: 8s
           weight: 2
-        - text: the calls to model-1 contained more than one file on average
-          expect: max(stat:batch_size{node=model-1}) > 1.1
-          window: 2s
         - text: without the delay, a file that is alone does not wait
           steps:
             - heal: true
@@ -140,6 +137,9 @@ exercises:
             - wait: 2s
           expect: mean_latency{workload=users} < 500ms
           window: 11s # at least five files
+        # With two files per call, the queue grows too slowly to measure it here.
+        - text: the batches are large enough for 4 files per second, if a call takes more than a second
+          file: {path: queue.yaml, match: '^[^#]*\bbatch\W+([3-9]|[1-9]\d)'}
     hints:
       - text: While a call is in progress, more files arrive. What would happen if the next call took all of them?
       - text: Files arrive while the servers are busy, so batches fill up without `wait`. How many files arrive in a second?
