@@ -23,13 +23,6 @@ var lookups = map[string]string{
 	"topz/which-one": "curl --silent http://127.0.0.1:20230/topz.txt | awk '/worker-b/ {print $1}'",
 }
 
-// solves reports whether a lab's script leaves the lesson to the answers file.
-func solves(t *testing.T, slug string) bool {
-	script, err := os.ReadFile(filepath.Join(labScripts, slug+".txtar"))
-	require.NoError(t, err)
-	return slices.Contains(strings.Split(string(script), "\n"), solveCommand)
-}
-
 // solveWithLabTest is `solve` as an author does it, who also tries the wrong solutions. Incidents and programs have
 // tests of their own.
 func solveWithLabTest(ts *testscript.TestScript, _ bool, _ []string) {
@@ -91,15 +84,13 @@ func (l *learner) work(ts *testscript.TestScript, ex format.Exercise, solution l
 	return solution.Number
 }
 
-func TestALabThatIsSolvedByItsAnswersHasAllSolutions(t *testing.T) {
+func TestEveryLabHasAllSolutions(t *testing.T) {
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
 	for _, entry := range catalogue {
-		if !solves(t, entry.Slug) {
-			continue
-		}
 		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
 		require.NoError(t, err)
+		require.NotEmpty(t, lab.Format.Exercises, "%s needs exercises", lab.Slug)
 		right, err := lab.ModelSolutions()
 		require.NoError(t, err)
 		wrong, err := lab.WrongSolutions()

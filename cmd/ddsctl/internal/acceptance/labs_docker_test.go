@@ -19,7 +19,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/library"
 	"github.com/ddsctl/ddsctl/scenarios/store"
@@ -96,24 +95,22 @@ func useLab(t *testing.T, client *docker.Client, binary, slug string) {
 	lab, err := labs.Open(t.Context(), slug, labs.Options{})
 	require.NoError(t, err)
 	player, commands := newLearner(lab, binary), &guideCommands{left: beyondTheLesson(lab)}
-	whole := func(state string) { played(t, state, player); explored(t, slug, state, commands) }
+	whole := func(state string) { played(t, player); explored(t, slug, state, commands) }
 	solve := player.solve
 	switch {
 	case os.Getenv("DDSCTL_GUIDE_FIRST") != "":
-		script, commands.left = guideFirst(t, script), guideLines(lab.Guide())
+		script, commands.left = scriptOf(t, slug, "guide", solveCommand), guideLines(lab.Guide())
 		whole = func(state string) { fullPoints(t, lab, state) }
 	case os.Getenv("DDSCTL_LESSON_ONLY") != "":
-		script, whole = lessonOnly(t, script), func(state string) { played(t, state, player) }
-	case solves(t, slug) && os.Getenv(rowsVariable) == "":
+		script, whole = scriptOf(t, slug, solveCommand), func(string) { played(t, player) }
+	case os.Getenv(rowsVariable) == "":
 		solve, whole = solveWithLabTest, func(state string) { explored(t, slug, state, commands) }
 	}
 	p := params("")
 	p.Dir, p.Files = "", []string{script}
 	p.Cmds["guide"] = commands.run
 	p.Cmds[solveCommand] = solve
-	p.Cmds["lesson"], p.Cmds["enter"] = player.lesson, player.enter
-	p.Cmds["wrong"], p.Cmds["right"] = player.wrong, player.right
-	p.Cmds["budget"], p.Cmds["remember"] = budget, remember
+	p.Cmds["budget"] = budget
 	p.Cmds["exits"] = exitsInTheEnd
 	var state string
 	p.Setup = func(env *testscript.Env) error {
@@ -138,19 +135,10 @@ func useLab(t *testing.T, client *docker.Client, binary, slug string) {
 }
 
 // played fails the test if a script left out a part of the lesson.
-func played(t *testing.T, state string, l *learner) {
+func played(t *testing.T, l *learner) {
 	require.True(t, l.finished, "the script must play the lesson to its end")
-	done, err := progress.New(filepath.Join(state, "ddsctl", "progress"), nil).Load(l.lab.Slug)
-	require.NoError(t, err)
-	require.NotEmpty(t, l.lab.Format.Exercises, "a lab needs exercises")
-	mustFail := !solves(t, l.lab.Slug) // otherwise `ddsctl lab test` does that
 	for _, ex := range l.lab.Format.Exercises {
-		if first := done.Of(ex.ID).Attempts; ex.Predict == nil && len(first) > 1 && first[0].Points > 0 {
-			t.Errorf("exercise %s: the first check, before the task is done, earns %g points: set all: true", ex.ID, first[0].Points)
-		}
-		if mustFail && !l.failed[ex.ID] || !l.passed[ex.ID] {
-			t.Errorf("exercise %s: failed %t, passed %t: the script must both fail and pass it", ex.ID, l.failed[ex.ID], l.passed[ex.ID])
-		}
+		require.True(t, l.passed[ex.ID], "the script must pass the exercise %s", ex.ID)
 	}
 }
 

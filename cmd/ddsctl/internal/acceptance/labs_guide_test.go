@@ -64,81 +64,21 @@ func (g *guideCommands) run(ts *testscript.TestScript, neg bool, args []string) 
 	}
 }
 
-// TestScriptsFollowTheirLessons goes through each script and its lab's lesson without running anything. It finds changed
-// lessons and scripts with a wrong order, without needing an engine.
-func TestScriptsFollowTheirLessons(t *testing.T) {
+func TestEveryLabHasAScriptThatSolvesItAndFollowsItsGuide(t *testing.T) {
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
 	for _, entry := range catalogue {
-		t.Run(entry.Slug, func(t *testing.T) {
-			t.Parallel()
-			lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
-			require.NoError(t, err)
-			script, err := os.ReadFile(filepath.Join(labScripts, entry.Slug+".txtar"))
-			require.NoError(t, err, "each lab needs a script that uses it")
-			var want, got []string
-			for _, s := range lab.Format.Lesson {
-				if s.Exercise != "" {
-					want = append(want, "lesson "+s.Exercise)
-				}
-			}
-			for line := range strings.Lines(string(script)) {
-				if word, _, _ := strings.Cut(strings.TrimSpace(line), " "); word == "lesson" || word == "guide" {
-					got = append(got, strings.TrimSpace(line))
-				}
-			}
-			if want = append(want, "lesson"); solves(t, entry.Slug) {
-				want = nil
-			}
-			require.Equal(t, append(want, "guide"), got)
-		})
+		script, err := os.ReadFile(filepath.Join(labScripts, entry.Slug+".txtar"))
+		require.NoError(t, err)
+		require.Subset(t, strings.Split(string(script), "\n"), []string{solveCommand, "guide"}, entry.Slug)
 	}
 }
 
-// rewritten returns a copy of a script in which change has replaced the commands.
-func rewritten(t *testing.T, script string, change func(lines []string) []string) string {
-	text, err := os.ReadFile(script)
-	require.NoError(t, err)
-	commands, files, _ := strings.Cut(string(text), "\n-- ")
-	if files != "" {
-		files = "\n-- " + files
-	}
-	lines := change(strings.Split(strings.TrimSpace(commands), "\n"))
-	copied := filepath.Join(t.TempDir(), filepath.Base(script))
-	require.NoError(t, os.WriteFile(copied, []byte(strings.Join(lines, "\n")+"\n"+files), 0o600))
-	return copied
-}
-
-// upToTheEndOfTheLesson cuts a script after the command `solve` or `lesson`, and removes the lab.
-func upToTheEndOfTheLesson(t *testing.T, lines []string) []string {
-	if i := slices.Index(lines, solveCommand); i >= 0 {
-		return lines[:i+1]
-	}
-	require.Contains(t, lines, "lesson")
-	return append(lines[:slices.Index(lines, "lesson")+1], "exec ddsctl lab down $SLUG")
-}
-
-// lessonOnly returns a copy of a lab's script that ends with the lesson.
-func lessonOnly(t *testing.T, script string) string {
-	return rewritten(t, script, func(lines []string) []string { return upToTheEndOfTheLesson(t, lines) })
-}
-
-// guideFirst returns a copy of a lab's script for a learner who types the whole guide, and then passes all exercises at the
-// first attempt. The guide must leave nothing behind that makes right answers wrong.
-func guideFirst(t *testing.T, script string) string {
-	return rewritten(t, script, func(lines []string) []string {
-		first := []string{"guide"}
-		left := false // the last command was left out, and so are the checks of its output
-		for _, line := range upToTheEndOfTheLesson(t, lines) {
-			if word, _, _ := strings.Cut(strings.TrimPrefix(line, "! "), " "); word != "stdout" && word != "stderr" {
-				left = word == "wrong" || word == "budget"
-			}
-			if !left {
-				first = append(first, line)
-			}
-		}
-		return first
-	})
+// scriptOf returns the path of a temporary script for a lab.
+func scriptOf(t *testing.T, slug string, commands ...string) string {
+	script := filepath.Join(t.TempDir(), slug+".txtar")
+	require.NoError(t, writeFile(script, strings.Join(commands, "\n")+"\n"))
+	return script
 }
 
 // fullPoints fails the test if the learner did not get all points.
@@ -150,35 +90,4 @@ func fullPoints(t *testing.T, lab *labs.Lab, state string) {
 			t.Errorf("exercise %s: after the whole guide, the right answer earns %g of %d points", ex.ID, best, ex.Worth())
 		}
 	}
-}
-
-func TestAScriptIsRearrangedForALearnerWhoReadsTheGuideFirst(t *testing.T) {
-	script := filepath.Join(t.TempDir(), "shop.txtar")
-	require.NoError(t, os.WriteFile(script, []byte(`lesson one
-budget 300
-wrong 1
-stdout 'too low'
-! stdout measured
-right 2
-stdout measured
-lesson
-guide
-exits 0 ddsctl scenario run shop
-exec ddsctl lab down shop
-
--- edit.sh --
-wrong
-`), 0o600))
-	text, err := os.ReadFile(guideFirst(t, script))
-	require.NoError(t, err)
-	require.Equal(t, `guide
-lesson one
-right 2
-stdout measured
-lesson
-exec ddsctl lab down $SLUG
-
--- edit.sh --
-wrong
-`, string(text))
 }

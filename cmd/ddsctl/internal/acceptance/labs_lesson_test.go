@@ -39,12 +39,12 @@ type learner struct {
 	prompt   string       // "" when the lesson has ended
 	waited   time.Duration
 
-	finished       bool
-	failed, passed map[string]bool // by exercise
+	finished bool
+	passed   map[string]bool // by exercise
 }
 
 func newLearner(lab *labs.Lab, program string) *learner {
-	return &learner{lab: lab, program: program, failed: map[string]bool{}, passed: map[string]bool{}}
+	return &learner{lab: lab, program: program, passed: map[string]bool{}}
 }
 
 // longestStep ends a test whose lesson no longer answers.
@@ -182,7 +182,6 @@ func (l *learner) wrong(ts *testscript.TestScript, neg bool, args []string) {
 	if !strings.Contains(shown, "✗") {
 		ts.Fatalf("%s was not graded", id)
 	}
-	l.failed[id] = true
 }
 
 func (l *learner) right(ts *testscript.TestScript, neg bool, args []string) {
@@ -201,13 +200,4 @@ func (l *learner) enter(ts *testscript.TestScript, neg bool, args []string) {
 	if failed := stepFailed.MatchString(shown); failed != neg {
 		ts.Fatalf("the command failed: %t, want %t", failed, neg)
 	}
-}
-
-// remember is the script command `remember VARIABLE`: it keeps the output of the last command, for an answer that differs
-// between runs.
-func remember(ts *testscript.TestScript, neg bool, args []string) {
-	if neg || len(args) != 1 {
-		ts.Fatalf("usage: remember VARIABLE")
-	}
-	ts.Setenv(args[0], strings.TrimSpace(ts.ReadFile("stdout")))
 }
