@@ -187,7 +187,13 @@ func (l *Lab) configureIn(ctx context.Context, state engine.State) error {
 	if l.links != nil {
 		return l.links.Renew(ctx)
 	}
-	return journal{l}.safely(ctx, func(c *wire.Client) error { return c.Configure(ctx, helper.Topology(l.Project, state)) })
+	read := func() (wire.Topology, error) {
+		now, err := l.engine.State(ctx, l.Project)
+		return helper.Topology(l.Project, now), err
+	}
+	return tellUntilCurrent(helper.Topology(l.Project, state), read, func(t wire.Topology) error {
+		return journal{l}.safely(ctx, func(c *wire.Client) error { return c.Configure(ctx, t) })
+	})
 }
 
 func (l *Lab) lockFaults(ctx context.Context) (func(), error) {
