@@ -66,7 +66,9 @@ func Run(ctx context.Context, nodes Nodes, c format.Command) Output {
 	late := limited.Err() != nil && ctx.Err() == nil
 	down := errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrConflict)
 	switch {
-	case err != nil && !late && (!down || isTester(c)):
+	case err != nil && late: // the engine's message would quote a whole script
+		err = fmt.Errorf("the command in %s has not ended in time: %w", c.Node, limited.Err())
+	case err != nil && (!down || isTester(c)):
 		err = Unmeasured(err)
 	case err == nil && isTester(c) && crashed(exit, text):
 		err = Unmeasured(errors.New(cmp.Or(lastLine(text), "the tester ended without a result")))
