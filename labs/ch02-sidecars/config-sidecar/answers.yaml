@@ -5,6 +5,9 @@ change-it:
     - about: a key that the sidecar does not watch
       commands: [ddsctl lab exec etcd /ddsctl node etcdctl put color green]
       fails: the key app/config
+    - about: the color is only a comment
+      commands: ['ddsctl lab exec etcd /ddsctl node etcdctl put app/config "# color: green"']
+      fails: the key app/config
   explanation: |
     If you had edited the file, the sidecar would have undone your change within five seconds, because it compares the file with the store. The store is the
     source of truth. The file is only a copy that the application is able to read.

@@ -80,10 +80,10 @@ exercises:
       all: true
       checks:
         - text: the application returns the new color
-          command: {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: 'color:\s*green'}
+          command: {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: '(?m)^\s*color:\s*green\b'}
           within: 3s
         - text: the key app/config in etcd has the new color
-          command: {node: etcd, run: [/ddsctl, node, etcdctl, get, app/config], match: 'color:\s*green'}
+          command: {node: etcd, run: [/ddsctl, node, etcdctl, get, app/config], match: '(?m)^\s*color:\s*green\b'}
     hints:
       - text: Change only the key `app/config`. The sidecar does the rest. A value with a space needs quotes.
       - text: '`ddsctl lab exec etcd /ddsctl node etcdctl put app/config "color: green"`'

@@ -181,7 +181,7 @@ exercises:
       checks:
         - text: the documents are still divided among four leaves
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=the&limit=0"], match: '"asked":([0-9]+)', number: {min: 4}}
-          within: 3s
+          within: 20s # the leaves first build their new indexes
         - text: a leaf holds only a part of the 31,102 verses
           command: {node: root, run: [/ddsctl, node, fetch, "http://leaf-2:8080/"], match: '"documents":([0-9]+)', number: {min: 1, max: 31101}}
           within: 3s

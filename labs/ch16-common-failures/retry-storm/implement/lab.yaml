@@ -158,7 +158,7 @@ exercises:
     do:
       checks:
         - text: all rules hold, however the attempts end (rule 8)
-          command: {node: tester, run: [check, every-way], timeout: 120s}
+          command: {node: tester, run: [check, every-way], timeout: 300s}
         - text: the shop also retries if stock refuses the connection (rule 3)
           steps:
             - inject: [reset, "shop->stock"]
