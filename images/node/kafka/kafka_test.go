@@ -264,3 +264,18 @@ func TestMistakesInOptionsAreNamed(t *testing.T) {
 	_, err = producer.New(producer.Options{Rate: -1})
 	require.ErrorContains(t, err, "rate")
 }
+
+func TestATopicThatExistsWithTooFewCopiesIsAnError(t *testing.T) {
+	cluster, err := kfake.NewCluster(kfake.NumBrokers(3))
+	require.NoError(t, err)
+	defer cluster.Close()
+	client, err := kafka.Client(cluster.ListenAddrs())
+	require.NoError(t, err)
+	defer client.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
+	defer cancel()
+	clicks := []topics.Topic{{Name: "clicks", Partitions: 1, Copies: 1, InSync: 1}}
+	require.NoError(t, topics.Make(ctx, client, clicks))
+	clicks[0].Copies = 3
+	require.ErrorContains(t, topics.Make(ctx, client, clicks), "exists already with 1 of 3 copies")
+}
