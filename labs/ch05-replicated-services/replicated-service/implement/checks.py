@@ -179,8 +179,9 @@ def calm() -> None:
 
 @step
 def last_replica() -> None:
-    together(look_up, rng.sample(range(1_000_000), 12))
-    time.sleep(1.5)  # until the wire has reported their calls to the rules
+    for made in together(look_up, rng.sample(range(1_000_000), 12)):
+        stalled = stage.waited(made.start - NOTICE, made.end) > 0.4  # a probe of the last replica may have timed out
+        require(made.ok or stalled, f"a lookup failed ({made.response}), although dictionary-3 was ready", made)
 
 
 if __name__ == "__main__":
