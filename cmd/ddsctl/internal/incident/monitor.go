@@ -291,6 +291,7 @@ func (m *monitor) felt(now time.Time) bool {
 
 // mended reports whether the users have been content for the two windows before a time.
 func (m *monitor) mended(now time.Time) bool {
+	now = now.Add(-time.Second) // the newest requests are not reported yet, and would look like lost throughput
 	return m.users.complaints(m.before(now, 2*window), content) == "" && m.complaints(now, content) == "" &&
 		m.goals.missed(m.before(now.Add(-window), window), true) == ""
 }
