@@ -31,6 +31,10 @@ end-it:
       commands: [*others, *kill]
       undo: *backup
       fails: exactly one session
+    - about: a wrong session, and then the backup ends by itself
+      commands: [ddsctl lab exec mysql sh /etc/lab/lock.sh orders READ 3, *others, sleep 4]
+      undo: *backup
+      fails: exactly one session
     - about: the lab's script finds the session
       commands: [ddsctl lab exec mysql sh /etc/lab/lock.sh orders end]
       undo: *backup

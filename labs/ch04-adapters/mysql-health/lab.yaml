@@ -159,7 +159,7 @@ exercises:
           window: 3s
           within: 4s
           weight: 2
-        - text: since the backup started, you have ended exactly one session with SQL, without lock.sh or a restart
+        - text: you have ended exactly one session with SQL, that of the backup, without lock.sh or a restart
           command:
             node: mysql
             run:

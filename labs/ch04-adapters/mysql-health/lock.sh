@@ -12,7 +12,11 @@ done
 if [ "$kind" = end ]; then
     exit 0
 fi
-mariadb --user=root shop --comments --execute "LOCK TABLES $table $kind; SELECT SLEEP($seconds) /* maintenance of $table */" </dev/null >/dev/null 2>&1 &
+{
+    # SLEEP returns 0 if nobody has ended it.
+    mariadb --user=root shop --comments --execute "LOCK TABLES $table $kind; SELECT SLEEP($seconds) /* maintenance of $table */" |
+        grep -qx 0 && rm -f "/tmp/kills-before-$table"
+} </dev/null >/dev/null 2>&1 &
 for _ in $(seq 50); do
     if [ "$(root "SELECT COUNT(*) $holds AND state = 'User sleep' AND info LIKE '%SLEEP($seconds)%'")" != 0 ]; then
         # An exercise counts the sessions that are ended from now on.

@@ -191,10 +191,13 @@ exercises:
   - id: each-its-own
     title: One partition per reader
     text: |
-      Make sure that each partition of `orders` has its own reader in the group `billing`, and that no reader is idle.
+      Make sure that each partition of `orders` has its own reader in the group `billing`, and that no reader is idle or down.
     do:
       all: true
       checks:
+        - text: every reader is running
+          expect: nodes_down{service=billing} == 0
+          window: 1s
         - text: each of the six partitions has its own reader, and no reader is idle
           command:
             node: kafka-1
@@ -241,6 +244,8 @@ exercises:
             - until: errors{workload=orders} < 12% for 3s # other brokers have taken over
           expect: errors{workload=clicks} < 12%
           window: 5s
+        - text: the publishers still wait for the copies, and not only for the leader
+          file: {path: compose.yaml, match: '^[^#]*--acks\W+leader|^\s*-\W+leader\W*$', absent: true}
     hints:
       - text: The service `topics` creates the topics. Each one is described as NAME:PARTITIONS:COPIES:IN SYNC.
       - text: Use `clicks:6:3:2`, like `orders`.

@@ -179,6 +179,9 @@ exercises:
             number: {max: 0}
         - text: a repeated request causes no second letter
           command: {<<: *audit, match: '(\d+) read more than once'}
+        # Without parameters, this request changes nothing.
+        - text: mail behaves as before, and loses one response in five
+          command: {node: mail, run: &behaviour [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave"], match: '"errors":0,"latency":"5ms","lose":0\.2\}'}
     hints:
       - text: The mail service has to recognise a repeated request. What do both requests have in common?
       - text: Add `--idempotency-key` to the mailer's command.
@@ -235,6 +238,13 @@ exercises:
                   awk '/"number"/ { print "a new choice has the key", $1 }'
             match: the key user-
             timeout: 60s
+        - text: the first reader has a share of the partitions too
+          command: {node: profiles-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"partitions":(\d+)', number: {min: 1}}
+          within: 10s
+        - text: the users still make 30 choices per second
+          command: {node: accounts, run: [/ddsctl, node, fetch, "http://choices:8080/status"], match: '"rate":([\d.]+)', number: {min: 30, max: 30}}
+        - text: accounts behaves as before
+          command: {node: accounts, run: *behaviour, match: '"errors":0,"latency":"0s","lose":0\}'}
     hints:
       - text: Kafka keeps the order within a partition. What decides which partition an event goes to?
       - text: "`choices` does not tell the brokers the key of its events, because of the option `--unkeyed`."

@@ -267,6 +267,7 @@ exercises:
       The users of the original lab notice when `shop` or `stock` dies. Change that. You do not have to edit a file. The check kills an instance of each of the two services,
       one after the other.
     do:
+      all: true
       checks:
         - text: users notice neither the death of a shop nor that of a stock
           steps: # an earlier attempt may have started a storm
@@ -275,6 +276,10 @@ exercises:
             - until: max(stat:in_queue{node=database}) < 1
             - traffic: {workload: users, rate: 8}
           survive: {skip: [gateway, database]}
+        - text: stock has a spare, so the shop does not have to do without it
+          expect: nodes_ready{service=stock} >= 2
+          window: 1s
+          within: 10s
     hints:
       - text: Neither service stores anything, so there can be several instances of each.
       - text: "`ddsctl lab scale retry-storm shop=2 stock=2`"
