@@ -42,11 +42,12 @@ down() {
 
 explain Labs "\`lab up\`, \`lab status\` and \`lab down\` are compared with \`docker compose up --detach --wait\`, \`ps\` and \`down --volumes\`, on the same Compose file, \
 with the images present. sharded-redis has four containers, and its proxy waits for three shards. Compose waits for the engine's health checks, here one per second; ddsctl runs them itself. \
-The $many containers are Redis servers without health checks. ddsctl also starts and stops two helpers, and \`lab status\` also tries the readiness probes."
+The $many containers are Redis servers without health checks. ddsctl also starts and stops two helpers, and \`lab status\` also tries the readiness probes, and any health check that the engine has not run yet."
 measure up/sharded "start the lab sharded-redis" s less
+measure status/early "show its status, at once" s less
+measure status "show its status, 2 s later" s less
+measure down "remove it" s less
 measure up/many "start $many containers" s less
-measure status "show the status of sharded-redis" s less
-measure down "remove sharded-redis" s less
 
 # Use free ports, because a running lab may occupy the fixed ones.
 timed "$ddsctl" lab init sharded-redis "$lab"
@@ -59,6 +60,9 @@ while another 9; do
 	for who in $(in_turn ddsctl compose); do
 		up "$who"
 		sample up/sharded "${title[$who]}" "$wall"
+		status "$who"
+		sample status/early "${title[$who]}" "$wall"
+		sleep 2
 		status "$who"
 		sample status "${title[$who]}" "$wall"
 		down "$who"
