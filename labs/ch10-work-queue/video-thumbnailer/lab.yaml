@@ -238,11 +238,13 @@ exercises:
               - |
                 name=check-$(date +%s%N)
                 cp /work/films/film-5.mp4 /work/films/film-check.mp4
+                /program/ddsctl node fetch --method POST --body film-0 "http://source:8080/api/v1/items?name=$name-other" > /dev/null
                 /program/ddsctl node fetch --method POST --body film-check "http://source:8080/api/v1/items?name=$name" > /dev/null
                 /program/ddsctl node fetch --timeout 115s 'http://queue:8080/settled?within=110s' > /dev/null
                 [ -s "/work/thumbs/$name.jpg" ] || { echo there is no thumbnail; exit 1; }
                 ffprobe -v quiet -show_entries stream=codec_name,width -of csv "/work/thumbs/$name.jpg" | grep -q 'mjpeg,[1-9]' ||
                   { echo the thumbnail is not a JPEG picture; exit 1; }
+                ! cmp -s "/work/thumbs/$name.jpg" "/work/thumbs/$name-other.jpg" || { echo two films have the same thumbnail; exit 1; }
                 /program/ddsctl node fetch "http://queue:8080/items?name=$name" | sed 's/.*"state":"\([a-z_]*\)".*/the order is \1/'
             match: the order is done
             timeout: 2m
