@@ -104,6 +104,7 @@ func TestDocuments(t *testing.T) {
 			p := params("")
 			p.Dir, p.Files = "", []string{script}
 			p.Cmds["type"], p.Cmds["own"], p.Cmds["cluster"] = r.types, r.has, etcdCluster
+			p.Cmds["omit"] = r.omits
 			p.Condition = func(name string) (bool, error) { return name == "update" && *update, nil }
 			p.Setup = func(env *testscript.Env) error {
 				env.Setenv("DOCKER_HOST", client.Address())
@@ -217,6 +218,14 @@ func (r *reader) has(ts *testscript.TestScript, neg bool, args []string) {
 	r.own = append(r.own, args...)
 }
 
+// omits is the script command `omit`: it leaves out the next line, which is so slow that only `make examples` types it.
+func (r *reader) omits(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) > 0 || len(r.lines) == 0 {
+		ts.Fatalf("usage: omit, before a line of the document")
+	}
+	r.lines = r.lines[1:]
+}
+
 // types is the script command `type [UP-TO]`: it types the next lines of the document, up to and including the one that
 // starts with UP-TO.
 func (r *reader) types(ts *testscript.TestScript, neg bool, args []string) {
@@ -242,6 +251,11 @@ func (r *reader) types(ts *testscript.TestScript, neg bool, args []string) {
 		r.compare(ts, written, r.enter(ts, line))
 	}
 }
+
+// graded matches the lines that may end with a negative verdict: readers can be wrong, and so can a simulation on a
+// busy machine.
+var graded = regexp.MustCompile(
+	`^ddsctl (exercise (answer|check)|incident --seed|(design|implement) .* --once)| --against `)
 
 // enter types a line, and returns its output. Commands that run until the user stops them are stopped, and a class
 // is served in another terminal until the next one starts.
@@ -275,14 +289,17 @@ func (r *reader) enter(ts *testscript.TestScript, line string) (output string) {
 		shows(`Enter: (continue|read on)`, 10*time.Minute) // the lab starts first
 		output = s.frame(40, readerColumns)
 		s.press("q\r")
+	case strings.HasPrefix(line, "ddsctl incident --seed"):
+		shows(`q: quit\]`, 10*time.Minute)
+		output = s.frame(40, readerColumns)
+		s.press("q\r")
 	}
 	shows(`exit code \d+`, 10*time.Minute)
 	code := s.end()
 	if !dash {
 		ts.Logf("%s", drawn.ReplaceAllString(ansi.Strip(s.all()), ""))
 	}
-	asked := strings.HasPrefix(line, "ddsctl exercise answer") || strings.HasPrefix(line, "ddsctl exercise check") || strings.Contains(line, " --against ")
-	if code != exit.Done && (code != exit.Unmet || !asked) { // readers can answer wrong, and so can a simulation on a busy machine
+	if code != exit.Done && (code != exit.Unmet || !graded.MatchString(line)) {
 		ts.Fatalf("exit code %d:\n%s", code, ansi.Strip(s.all()))
 	}
 	if output == "" && !dash {
