@@ -28,6 +28,9 @@ breaker:
     - about: a breaker that opens at the first error
       edits: [*breaker, {file: haproxy.cfg, old: rise 2 observe layer7 error-limit 10, new: rise 5 observe layer7 error-limit 1}]
       fails: on a good day
+    - about: a health check that only connects
+      edits: [*timeouts, *breaker, {file: haproxy.cfg, old: option httpchk GET /readyz, new: ""}]
+      fails: waits for a response
     - about: health checks alone
       edits: [*breaker, {file: haproxy.cfg, old: " observe layer7 error-limit 10 on-error mark-down", new: ""}]
       fails: observes the responses

@@ -200,6 +200,9 @@ exercises:
           file: {path: haproxy.cfg, match: '^[^#]*\b(on-error\W+mark-down|fall\W+1)\b'}
         - text: a payment fails after at most two seconds without a response
           file: {path: haproxy.cfg, match: '^[^#]*\btimeout\s+server\W+([12]s|(1?\d{1,3}|2000)(ms)?|(1?\d{1,6}|2000000)us)\b'}
+        # A delay also holds back new connections, which a service that is slow by itself still accepts.
+        - text: the health check waits for a response, because an open port does not show that the service is fast again
+          file: {path: haproxy.cfg, match: '^[^#]*\b(option\s+httpchk|tcp-check\s+expect)\b'}
     hints:
       - text: Visitors wait for only two seconds, so the ambassador must notice sooner. Set both timeouts to `1s`.
       - text: "Add this to the line `server payments`: `check inter 1s rise 2 observe layer7 error-limit 10 on-error mark-down`"

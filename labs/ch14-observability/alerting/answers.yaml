@@ -22,6 +22,11 @@ by-service:
                       sum(rate(haproxy_backend_http_responses_total{code="5xx"}[5s]))
                         / sum(rate(haproxy_backend_http_responses_total[5s])) > 0.01
       fails: an alert of its own
+    - about: one alert for the average, with the name of the worst service
+      edits:
+        - {file: rules.yml, old: "> 0.1", new: "> 0.015"}
+        - {file: rules.yml, old: "expr: |", new: "expr: |\n          topk(1, rate(haproxy_backend_http_responses_total{code=\"5xx\"}[5s])) and on()"}
+      fails: with simulated metrics
   explanation: |
     `sum by (service)` returns one value for each service instead of one for all. Prometheus compares each of them with the threshold, and the alert has the label `service`. So the person on call also learns which
     service fails.

@@ -192,11 +192,11 @@ exercises:
               - -ec
               - &simulate |
                 cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
-                # alert WANTED FROM TO ERRORS MESSAGE: does an alert fire between these seconds, if $service has ERRORS percent errors in second t?
+                # alert WANTED FROM TO ERRORS MESSAGE: do WANTED alerts fire between these seconds, if $service has ERRORS percent errors in second t?
                 alert() {
                   series() {
                     echo "  - series: '$1'"
-                    awk "BEGIN { printf \"    values:\"; for (t = 0; t <= $end; t++) { e = (\"$2\" == \"$service\") * ($errors); printf \" %d\", ($3) } print \"\" }"
+                    awk "BEGIN { printf \"    values:\"; for (t = 0; t <= $end; t++) { e = (\"$service\" ~ \"$2\") * ($errors); printf \" %d\", ($3) } print \"\" }"
                   }
                   end=$3 errors=$4 probe='job="probe",instance="blackbox:9115"' proxy='job="proxy",instance="proxy:8404"'
                   {
@@ -210,7 +210,7 @@ exercises:
                     series "up{$probe}" none 1
                     series "up{$proxy}" none 1
                     echo "  promql_expr_test:"
-                    echo "  - expr: max(max_over_time(ALERTS{alertstate=\"firing\"}[$(($3 - $2))s])) or vector(0)"
+                    echo "  - expr: clamp_max(count(max_over_time(ALERTS{alertstate=\"firing\"}[$(($3 - $2))s])), $(($1 ? $1 : 1))) or vector(0)"
                     echo "    eval_time: $3s"
                     echo "    exp_samples: [{labels: '{}', value: $1}]"
                   } > test.yml
@@ -222,6 +222,8 @@ exercises:
                   alert 1 60 68 '100 * (t > 60)' 'no alert after 8 seconds'
                   alert 0 91 95 '100 * (t > 60 && t <= 80)' 'the alert still fires 10 seconds after the outage'
                 done
+                service='shop and payments'
+                alert 2 66 68 '100 * (t > 60)' 'both fail, but there are not two alerts'
     hints:
       - text: The rule divides two sums. Both of them have to be made for each service.
       - text: "Write `sum by (service) (...)` instead of `sum(...)`, twice."

@@ -47,6 +47,11 @@ new-app:
   solution:
     edits: [{file: orders-1.yaml, old: "[zip]", new: "[zip, postcode]"}]
   wrong:
+    - about: the balancer keeps writes away from the replica that cannot read them
+      edits:
+        - {file: orders-1.yaml, old: "write: [zip]", new: "write: [zip, postcode]"}
+        - {file: haproxy.cfg, old: balance roundrobin, new: "balance roundrobin\n    use-server orders-2 if { method PUT }"}
+      fails: itself accepts the new name
     - about: the other replica only renames the field
       edits: [{file: orders-1.yaml, old: "[zip]", new: "[postcode]"}]
       fails: users of the new app

@@ -225,7 +225,7 @@ exercises:
     points: 2
     needs: [first-replica]
     text: |
-      `orders-2` in your copy works with both apps. Prepare the release of the new app, so that its users get no errors, and those of the old app don't either. The check releases it: both apps then send 20 requests
+      `orders-2` in your copy works with both apps. Prepare the release of the new app, so that its users get no errors, and those of the old app don't either, whichever replica they reach. The check releases it: both apps then send 20 requests
       per second.
     edit:
       files: [orders-1.yaml, orders-2.yaml]
@@ -244,6 +244,10 @@ exercises:
             - wait: 1s
           expect: errors{workload=app} < 2%
           window: 6s
+        - text: orders-1 itself accepts the new name
+          command: {node: orders-1, run: &store-new [/ddsctl, node, fetch, --any-status, --print, status, --method, PUT, --body, '{"item":"bed","postcode":"10115"}', "http://127.0.0.1:8080/orders/1"], match: ^2}
+        - text: so does orders-2
+          command: {node: orders-2, run: *store-new, match: ^2}
     hints:
       - text: Which replicas does the new app send its requests to?
 
