@@ -148,7 +148,7 @@ exercises:
               - -c
               - |
                 need() { grep -Eq "^[^#]*$1" /etc/haproxy/haproxy.cfg || { echo "$2"; exit 1; }; }
-                need /readyz 'it requests another path'
+                need '\s\W?/readyz' 'it requests another path'
                 need '\binter\W+([0-9]{1,3}(ms)?|[0-9]{1,6}us)\b' 'its interval is a second or more'
     hints:
       - text: A replica reports for only two seconds that it is about to stop. By default, HAProxy checks every two seconds, and needs three failures in a row.

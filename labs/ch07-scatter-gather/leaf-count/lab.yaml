@@ -156,8 +156,8 @@ exercises:
           expect: slower{workload=readers,than=400ms} < 20%
           window: 10s
           within: 40s # the root first has to divide the documents again
-        - text: more than five leaves hold all documents together
-          command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=light&limit=0"], match: '"total":235,.*"complete":true,"asked":([0-9]+)', number: {min: 6}}
+        - text: between six and fifteen leaves hold all documents together
+          command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=light&limit=0"], match: '"total":235,.*"complete":true,"asked":([0-9]+)', number: {min: 6, max: 15}}
           within: 20s
     hints:
       - text: "1 - 0.99^n is about n percent."

@@ -34,6 +34,9 @@ func attempt(
 	if err := cmp.Or(l.requireUnlocked(ex), l.requireSeen(ex)); err != nil {
 		return exercise.Result{}, err
 	}
+	if failure, failed := l.outOfScope(ctx, ex); failed {
+		return failure, nil
+	}
 	if open := l.openPrediction(ex); open != "" && open != answer {
 		env.Say("your prediction %s has no verdict yet, so it is measured again instead of %s", open, answer)
 		answer = open
