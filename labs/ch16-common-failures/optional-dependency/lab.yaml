@@ -124,13 +124,14 @@ exercises:
         - text: four pages can wait at the same time for recommendations that take almost a second
           steps:
             - &quiet {traffic: {workload: users, rate: 0}}
+            - wait: 1s # earlier pages would use up the limit
             - inject: [delay, "recommendations->shop", --delay, 750ms]
             - &page {send: {workload: users}}
             - *page
             - *page
             - wait: 300ms
           command: {node: shop, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/"], match: "^shop: ok$"}
-          within: 4s
+          within: 8s
         - text: while four pages wait, a fifth one appears immediately, without recommendations
           steps: [*quiet, {inject: [pause, recommendations]}, *page, *page, *page, *page, {wait: 500ms}]
           command:
