@@ -55,11 +55,18 @@ def slows(fault: Fault) -> bool:
     return fault.params.get("delay") == "400ms"
 
 
+def starved(made: Call) -> bool:
+    """Reports whether a leaf without a fault was slower than the contract promises, at about the time of a query."""
+    near = (sent for sent in stage.sent if sent.start < made.end + DEADLINE and made.start - DEADLINE < sent.end)
+    slow = (sent for sent in near if sent.ok and sent.seconds > HEALTHY)
+    return any(not stage.faults_on(f"root->{sent.to}", sent.start - 1, sent.end) for sent in slow)
+
+
 def repeats(number: int, made: Call) -> bool:
     """Notes a delay, and reports whether it is the third. A busy machine or a lost packet can cause single ones."""
     if all(earlier.end < made.start for earlier in delays[number]):
         delays[number].append(made)
-    return len(delays[number]) >= 3
+    return sum(not starved(delayed) for delayed in delays[number]) >= 3
 
 
 def empty_periods(leaf: str) -> list[tuple[float, float]]:
