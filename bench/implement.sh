@@ -29,7 +29,9 @@ YAML
 
 # Each save interrupts the later stages. So that the first one runs again, it is the only one.
 cp -r "$pattern" "$work/lab"
-awk '/^  - id:/ && ++stages == 2 { exit } !/^  compare:/' "$pattern/lab.yaml" >"$work/lab/lab.yaml"
+awk '/^  - id:/ && ++stages == 2 { exit }
+	!/^    / { omitted = /^  (compare|search):/ }
+	!omitted' "$pattern/lab.yaml" >"$work/lab/lab.yaml"
 sed -i "s/^name: .*/name: $name-ddsctl/" "$work/lab/compose.yaml"
 
 # prepare gives both programs a solution in $language. The base image has Go's build cache or the JVM's class archive, and the program stops at once.
@@ -68,6 +70,7 @@ verdict() {
 		esac
 	done
 	echo "the first stage did not pass: $line" >&2
+	cat "$work/messages" >&2
 	return 1
 }
 
@@ -83,7 +86,7 @@ for language in ${BENCH_LANGUAGES:-Go Java}; do
 	prepare
 	timed "${compose[@]}" up --build --wait
 	set -m # a job in the background would otherwise ignore SIGINT
-	LC_ALL=C.UTF-8 "$ddsctl" implement "$work/lab" "$work/ddsctl/program" --plain >"$work/verdicts" 2>/dev/null &
+	LC_ALL=C.UTF-8 "$ddsctl" implement "$work/lab" "$work/ddsctl/program" --plain >"$work/verdicts" 2>"$work/messages" &
 	watcher=$!
 	set +m
 	exec 3<"$work/verdicts"
