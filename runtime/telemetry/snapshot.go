@@ -150,6 +150,8 @@ type Traffic struct {
 	TotalSent      uint64 `json:"total_sent"`
 	TotalSucceeded uint64 `json:"total_succeeded"`
 	TotalFailed    uint64 `json:"total_failed"`
+	// Interrupted is true if the workload was paused, or its rate set to zero, at any time since its first request.
+	Interrupted bool `json:"interrupted,omitempty"`
 	// Due groups the requests by the time at which they were due, while the other figures count them when they end.
 	// Verdicts and charts use it. Older recordings do not have it.
 	Due *due.Report `json:"due,omitempty"`

@@ -18,7 +18,7 @@ func (c *collector) throughout(ctx context.Context, t format.Throughout, sample 
 	err := c.seen.Await(ctx, time.Time{}, time.Now().Add(wireTimeout), func(s telemetry.Snapshot) bool {
 		w, ok := trafficOf(t.Workload, s)
 		if ok {
-			totals := telemetry.Traffic{Workload: w.Workload}
+			totals := telemetry.Traffic{Workload: w.Workload, Interrupted: w.Interrupted}
 			totals.TotalSucceeded, totals.TotalFailed = w.TotalSucceeded, w.TotalFailed
 			sample.Snapshots = []telemetry.Snapshot{{Time: s.Time, Traffic: []telemetry.Traffic{totals}}}
 		}
@@ -51,6 +51,8 @@ func gradeThroughout(t format.Throughout, s Sample) (verdict expect.Verdict, why
 		return expect.Fails, fmt.Sprintf("%d of the %d requests of %s failed%s", w.TotalFailed, all, t.Workload, again)
 	case w.TotalSucceeded == 0:
 		return expect.Fails, t.Workload + " has had no successful request" + again
+	case w.Interrupted:
+		return expect.Fails, t.Workload + " was paused, which real users would have noticed" + again
 	}
 	return expect.Holds, ""
 }

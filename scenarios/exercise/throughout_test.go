@@ -18,12 +18,14 @@ import (
 type countingLab struct {
 	sandbox
 	succeeded, failed uint64
+	interrupted       bool
 }
 
 func (l *countingLab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(yield func(telemetry.Snapshot, error) bool) {
 		for s, err := range l.sandbox.Snapshots(ctx) {
 			s.Traffic[0].TotalSucceeded, s.Traffic[0].TotalFailed = l.succeeded, l.failed
+			s.Traffic[0].Interrupted = l.interrupted
 			if !yield(s, err) {
 				return
 			}
@@ -69,6 +71,17 @@ func TestThroughoutCountsTheErrorsBeforeTheCheck(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestUsersWhoWerePausedProveNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		lab, ex := &countingLab{succeeded: 900, interrupted: true}, migration("shop", "redis-1")
+		evidence, err := Collect(t.Context(), lab, ex, "", Options{Folder: fstest.MapFS{}})
+		require.NoError(t, err)
+		result := Grade(ex, evidence)
+		require.Equal(t, expect.Fails, result.Verdict)
+		require.Contains(t, result.Checks[0].Why, "shop was paused")
+	})
 }
 
 func TestTheErrorsStayCountedIfTheWorkCannotBeUndone(t *testing.T) {

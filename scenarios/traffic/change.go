@@ -43,6 +43,9 @@ func (e *engine) change(c workload.Change) error {
 	if c.Pause != nil && *c.Pause != e.paused.Load() {
 		e.setPaused(*c.Pause)
 	}
+	if (e.silenced || e.paused.Load()) && e.scheduled.Load() > 0 {
+		e.interrupted.Store(true)
+	}
 	if e.pacer != nil {
 		e.pacer.wake()
 	}

@@ -42,6 +42,7 @@ type engine struct {
 	over          atomic.Bool   // no more requests become due
 	discard       atomic.Bool   // waiting requests are no longer sent
 	paused        atomic.Bool   // changed with mu held
+	interrupted   atomic.Bool   // it was paused or silenced after its first request
 	changed       atomic.Bool   // there are orders for the dispatcher
 
 	mu       sync.Mutex

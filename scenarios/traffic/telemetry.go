@@ -24,7 +24,11 @@ func about(spec workload.Spec, client string) telemetry.Traffic {
 		Protocol: protocol, Loop: string(spec.Loop)}
 }
 
-func (e *engine) emptyTraffic() telemetry.Traffic { return about(e.options.Workload, e.options.Client) }
+func (e *engine) emptyTraffic() telemetry.Traffic {
+	t := about(e.options.Workload, e.options.Client)
+	t.Interrupted = e.interrupted.Load()
+	return t
+}
 
 // describe converts the window into telemetry. The caller holds the collector's lock.
 func (c *collector) describe(took time.Duration, so totals) telemetry.Traffic {

@@ -7,6 +7,9 @@ let-it-lead:
       commands:
         - ddsctl lab exec admin etcdctl --endpoints etcd-3:2379 put leader etcd-3
       fails: etcd-3 is the leader
+    - about: the clients are paused, so that they cannot notice an election
+      commands: [ddsctl traffic set --pause, ddsctl lab restart etcd-1, sleep 3, ddsctl traffic set --resume]
+      fails: no outage
     - about: the other members are frozen to force an election
       commands:
         - ddsctl fault inject pause etcd-1

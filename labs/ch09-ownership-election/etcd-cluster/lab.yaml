@@ -76,7 +76,7 @@ exercises:
   - id: let-it-lead
     title: Make etcd-3 the leader
     text: |
-      Make `etcd-3` the leader without an outage. `ddsctl lab exec admin etcdctl --help` lists what you can ask a
+      Make `etcd-3` the leader without an outage, and without pausing its clients. `ddsctl lab exec admin etcdctl --help` lists what you can ask a
       member to do. etcd knows its members by their IDs:
 
           ddsctl lab exec admin etcdctl --endpoints etcd-1:2379 member list

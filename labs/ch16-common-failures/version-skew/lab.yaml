@@ -266,7 +266,7 @@ exercises:
       There are two helpful requests. `curl -s http://127.0.0.1:21640/names.txt` counts how many orders in the store have each name. `curl -s -X POST http://127.0.0.1:21640/rewrite` makes a replica read every order and
       store it again, in the replica's own format.
 
-      The check counts all errors of the new app since you started it. If users had errors, it brings back the old orders and the old app. Then
+      The check counts all errors of the new app since you started it, so do not pause it. If users had errors, it brings back the old orders and the old app. Then
       return to the format with both names, and begin again with the two commands above.
     edit:
       files: [orders-1.yaml, orders-2.yaml]
