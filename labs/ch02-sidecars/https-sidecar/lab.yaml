@@ -284,6 +284,11 @@ exercises:
             node: certs
             run: [/ddsctl, node, fetch, --insecure, --print, "header:X-Served-By", "https://legacy:8443/"]
             match: "^legacy"
+        - text: an error is still an error
+          command:
+            node: certs
+            run: [/ddsctl, node, fetch, --insecure, --any-status, --method, POST, --print, status, "https://legacy:8443/hog?for=never"]
+            match: "^400"
         - text: a successful response has the same header
           command:
             node: certs

@@ -215,6 +215,9 @@ exercises:
           expect: nodes_ready{service=dictionary} == 4
           window: 1s
           within: 8s
+        - text: no further replica is merely down
+          expect: nodes_down{service=dictionary} == 0
+          window: 1s
         - text: lookups succeed while a replica is dead
           steps:
             - wait: 3s # the balancer finds a new replica by its name, and probes it first

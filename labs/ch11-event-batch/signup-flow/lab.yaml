@@ -179,6 +179,8 @@ exercises:
             number: {max: 0}
         - text: a repeated request causes no second letter
           command: {<<: *audit, match: '(\d+) read more than once'}
+        - text: mail has recognised the repeated requests by their keys
+          command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1}}
         # Without parameters, this request changes nothing.
         - text: mail behaves as before, and loses one response in five
           command: {node: mail, run: &behaviour [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave"], match: '"errors":0,"latency":"5ms","lose":0\.2\}'}

@@ -192,7 +192,9 @@ exercises:
           steps:
             - inject: [pause, quarter-3, --random]
           command: *ordered
-        - text: a report still consists of the four quarters of the text
+        - text: that report still consists of the four quarters of the text
+          steps:
+            - inject: [pause, quarter-3, --random]
           command: {node: quarter-1, run: [sh, -c, "sh /etc/lab/order.sh txt | grep 'quarter-[1-4] [0-9]'"], match: "quarter-1 87, quarter-2 67, quarter-3 92, quarter-4 84", timeout: 40s}
         - text: the latest complete reports count each part once
           command: {node: quarter-1, run: [sh, -c, "sh /etc/lab/compare.sh 20 | tail -n 1"], match: "[1-9][0-9]* right, 0 wrong", timeout: 40s}
