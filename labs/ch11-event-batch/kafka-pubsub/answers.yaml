@@ -33,9 +33,6 @@ each-its-own:
     - about: more readers than partitions
       commands: [ddsctl lab scale kafka-pubsub billing=7 --no-wait, sleep 5]
       fails: no reader is idle
-    - about: a seventh reader is frozen
-      commands: [ddsctl lab scale kafka-pubsub billing=7 --no-wait, ddsctl fault inject pause kafka-pubsub billing-7]
-      fails: every reader is running
   explanation: |
     A partition is read by one member of a group, in order. So the number of partitions limits how many readers can share the work, and
     you choose it when you create the topic. Six readers have one partition each. A seventh would be idle, and take over when one of them

@@ -191,13 +191,10 @@ exercises:
   - id: each-its-own
     title: One partition per reader
     text: |
-      Make sure that each partition of `orders` has its own reader in the group `billing`, and that no reader is idle or down.
+      Make sure that each partition of `orders` has its own reader in the group `billing`, and that no reader is idle.
     do:
       all: true
       checks:
-        - text: every reader is running
-          expect: nodes_down{service=billing} == 0
-          window: 1s
         - text: each of the six partitions has its own reader, and no reader is idle
           command:
             node: kafka-1
