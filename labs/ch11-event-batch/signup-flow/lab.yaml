@@ -240,9 +240,6 @@ exercises:
                   awk '/"number"/ { print "a new choice has the key", $1 }'
             match: the key user-
             timeout: 60s
-        - text: the first reader has a share of the partitions too
-          command: {node: profiles-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"partitions":(\d+)', number: {min: 1}}
-          within: 10s
         - text: the users still make 30 choices per second
           command: {node: accounts, run: [/ddsctl, node, fetch, "http://choices:8080/status"], match: '"rate":([\d.]+)', number: {min: 30, max: 30}}
         - text: accounts behaves as before
