@@ -206,6 +206,9 @@ type Do struct {
 type Edit struct {
 	// Files are the files to edit, in the lab's folder.
 	Files []string `json:"files" yaml:"files" jsonschema:"required"`
+	// Settings are the only keys that may change in those of the files that are YAML, such as calls.*.budget or
+	// services.vault.command.--fencing. Default: all.
+	Settings []string `json:"settings,omitempty" yaml:"settings,omitempty"`
 	// Checks are the conditions that must all hold. Each check that holds gives its share of the points.
 	Checks []Check `json:"checks" yaml:"checks" jsonschema:"required"`
 	// All gives points only if every check holds. Use it if some checks hold before the learner has done anything.

@@ -51,6 +51,8 @@ var ErrFenced = errors.New("the resource has seen a newer owner")
 type Figures struct {
 	Name  string `json:"name"`
 	Holds bool   `json:"holds"` // whether it believes that it owns the lock
+	// Named reports whether it got the current lock, or the last one, because it was named as the next owner.
+	Named bool `json:"named"`
 	// Token is the fencing token of the current lock, or of the last one.
 	Token    int64 `json:"token"`
 	Won      int   `json:"won"`  // locks acquired
@@ -161,6 +163,7 @@ type lease struct {
 	id    clientv3.LeaseID
 	token int64
 	asked time.Time // when it was requested; its time starts no earlier than that
+	named bool
 }
 
 // acquire takes the lock if it is free and no other contender is named as the next owner. Otherwise it returns nil.
@@ -197,7 +200,7 @@ func (c *Contender) acquire(ctx context.Context, client *clientv3.Client) (*leas
 		_, err := client.Revoke(ctx, granted.ID)
 		return nil, err
 	}
-	return &lease{id: granted.ID, token: won.Header.Revision, asked: asked}, nil
+	return &lease{id: granted.ID, token: won.Header.Revision, asked: asked, named: len(named) > 0}, nil
 }
 
 // Take names a contender as the next owner of the lock, waits until it owns the lock, and returns its token.

@@ -155,6 +155,7 @@ func TestTheLockIsHandedOverToWhomIsNamed(t *testing.T) {
 		eventually(t, name+" owns the lock", owns(all[name]))
 	}
 	require.Zero(t, v.Summary().Stale)
+	require.True(t, all["b"].Figures().Named)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
 	_, err := Take(ctx, []string{at}, "locks/test", "nobody")

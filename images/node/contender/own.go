@@ -22,7 +22,7 @@ import (
 func (c *Contender) own(ctx context.Context, client *clientv3.Client, held lease, changes clientv3.WatchChan) {
 	o := c.options
 	o.Log.Info("acquired the lock", "token", held.token)
-	c.count(func(f *Figures) { f.Holds, f.Token = true, held.token; f.Won++ })
+	c.count(func(f *Figures) { f.Holds, f.Token, f.Named = true, held.token, held.named; f.Won++ })
 	r := newRenewer(o, held)
 	defer r.close()
 	tick := time.NewTicker(o.Every)

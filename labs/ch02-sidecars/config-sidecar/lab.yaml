@@ -169,6 +169,7 @@ exercises:
       3. Apply the change: `ddsctl lab apply ./my-config-sidecar`
     edit:
       files: [compose.yaml]
+      settings: [services.config-manager]
       all: true
       checks:
         # In a cluster, the sidecar survives in any case, so the last check does not cover this one.

@@ -238,6 +238,7 @@ exercises:
       3. Apply the change: `ddsctl lab apply ./my-git-paas`
     edit:
       files: [compose.yaml]
+      settings: [services.git-sync.environment]
       all: true
       checks:
         - text: a commit that works is still deployed

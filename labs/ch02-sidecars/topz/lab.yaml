@@ -161,6 +161,7 @@ exercises:
       3. Apply the change: `ddsctl lab apply ./my-topz`
     edit:
       files: [compose.yaml]
+      settings: [services.*.pid, services.*.depends_on, services.*.network*, services.*.user, services.*.init]
       all: true
       checks:
         - text: topz shows Redis

@@ -213,6 +213,7 @@ exercises:
       3. Apply the change: `ddsctl lab apply ./my-service-broker --variant cloud`
     edit:
       files: [compose.yaml]
+      settings: [services.broker.command.--fall, services.broker.command.--check-every]
       all: true
       checks:
         - text: the timeout of a check is still half a second

@@ -217,6 +217,7 @@ exercises:
       The check kills `redis-3`. Fewer than one request in ten may then fail.
     edit:
       files: [twemproxy.yml]
+      settings: [shards.auto_eject_hosts, shards.server_*, shards.timeout]
       all: true
       checks:
         # Writes 90 keys through the proxy, and counts the shards that got at least 15.

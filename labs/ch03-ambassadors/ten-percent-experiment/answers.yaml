@@ -26,6 +26,11 @@ one-user-one-version:
     - about: the same text for everyone
       edits: [{file: experiment.conf, old: '"$request_id"', new: '"ann"'}]
       fails: still get v2
+    - about: the last digit of the name
+      edits:
+        - {file: experiment.conf, old: "$version {", new: "$unused {"}
+        - {file: experiment.conf, new: "map $cookie_user $version { ~7$ experiment; default stable; }"}
+      fails: the whole name counts
     - about: the name together with the browser
       edits: [{file: experiment.conf, old: '"$request_id"', new: '"$cookie_user$http_user_agent"'}]
       fails: no user gets both versions

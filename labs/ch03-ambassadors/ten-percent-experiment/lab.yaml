@@ -180,6 +180,20 @@ exercises:
           window: 4s
         - text: the weight of the experiment is still 10%
           file: {path: experiment.conf, match: '^([^#]*[\s{;"])?[19]0(\.0+)?%'}
+        - text: the whole name counts, so about 30 of 300 users with similar names get v2
+          command:
+            node: nginx
+            run:
+              - bash
+              - -c
+              - |
+                for user in someone-{a..o}{a..t}-from-afar; do
+                  exec 3<>/dev/tcp/127.0.0.1/8080
+                  printf 'GET / HTTP/1.0\r\nCookie: user=%s\r\n\r\n' $user >&3
+                  while read -r name value; do [[ $name == X-Version: ]] && echo $value; done <&3
+                done | grep v2 | wc -l
+            timeout: 30s
+            number: {min: 14, max: 50}
     hints:
       - text: "`split_clients` hashes a text. The same text always gives the same version."
       - text: "The variable that you need is `$cookie_user`."

@@ -64,6 +64,9 @@ second-table:
     - about: a statement that always fails
       edits: [{file: health.sql, new: "INSERT INTO stock VALUES ('tea', 1);\n"}]
       fails: if nothing is locked
+    - about: a check that only asks for the locks
+      edits: [{file: health.sql, old: INSERT, new: "SELECT 1 FROM orders, stock WHERE 0 FOR UPDATE;\n-- INSERT"}]
+      fails: still places an order
   explanation: |
     A check finds only the problems that you design it to find. Each additional statement makes it more realistic, but also more expensive, because it runs on
     every probe. All statements share one timeout, and a single table that is locked for a good reason takes the whole database out of the traffic. So include

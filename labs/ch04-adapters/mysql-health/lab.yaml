@@ -197,7 +197,7 @@ exercises:
     text: |
       The shop also needs the table `stock`, but the health check does not use it. Make a copy of the lab (`ddsctl lab init mysql-health ./my-mysql-health`). Change
       `health.sql` so that the page also reports "unhealthy" if `stock` is locked with `WRITE`, and apply the change (`ddsctl lab apply ./my-mysql-health`).
-      It must still notice a lock that keeps the shop from writing to `orders`, and report "healthy" if nothing is locked.
+      It must still place an order, notice a lock that keeps the shop from writing to `orders`, and report "healthy" if nothing is locked.
     edit:
       files: [health.sql]
       all: true
@@ -225,6 +225,8 @@ exercises:
             - run: {node: mysql, run: [sh, /etc/lab/lock.sh, stock, WRITE, "6"]}
           command: *unhealthy
           weight: 2
+        - text: the health check still places an order, or it would not notice a full disk
+          file: {path: health.sql, match: '(?i)^([^#;-]*;)*\s*(INSERT|REPLACE)\s+(INTO\s+)?\S*orders\b'}
     hints:
       - text: Any statement that uses the table has to wait for its lock.
       - text: "Add a second line: `SELECT COUNT(*) FROM stock;`"

@@ -183,6 +183,7 @@ exercises:
       Redis and Prometheus need no change. Apply the change (`ddsctl lab apply ./my-prometheus-adapter`).
     edit:
       files: [compose.yaml]
+      settings: [services.exporter.command, services.exporter.environment, services.exporter.configs, configs]
       all: true
       checks:
         - text: the adapter reports the current length of the list

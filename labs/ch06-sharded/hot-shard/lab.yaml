@@ -180,6 +180,7 @@ exercises:
       Run the copy in the lab's place (`ddsctl lab up ./my-hot-shard`).
     edit:
       files: [compose.yaml]
+      settings: [services.shard-*.scale, services.shard-*.deploy]
       all: true
       checks:
         - text: shard-a still has one container

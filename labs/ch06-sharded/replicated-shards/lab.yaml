@@ -149,6 +149,7 @@ exercises:
       Run the copy in the lab's place (`ddsctl lab up ./my-replicated-shards`).
     edit:
       files: [compose.yaml]
+      settings: [services.shard-*.scale, services.shard-*.deploy]
       all: true
       checks:
         - text: shard-a still has two replicas

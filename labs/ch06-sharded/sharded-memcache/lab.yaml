@@ -172,6 +172,7 @@ exercises:
       `cache-4` is running, but the proxy does not use it. Change only `twemproxy.yml`, and run the copy in the lab's place (`ddsctl lab up ./my-sharded-memcache`).
     edit:
       files: [twemproxy.yml]
+      settings: [pages.servers, pages.hash, pages.distribution]
       all: true
       checks:
         - text: the four shards together still have 8 MiB of space

@@ -169,6 +169,7 @@ exercises:
       time must be sent only once, and the `deadline` must stay long enough for the late ones.
     edit:
       files: [root.yaml]
+      settings: [hedge, deadline]
       all: true
       checks:
         - text: lookups that are on time are sent only once

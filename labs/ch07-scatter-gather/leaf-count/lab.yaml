@@ -113,6 +113,7 @@ exercises:
     edit:
       all: true
       files: [root.yaml]
+      settings: [hedge, deadline]
       checks:
         - text: the root asks a second leaf if the first one takes long
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_hedges_total (\S+)$', number: {min: 1}}

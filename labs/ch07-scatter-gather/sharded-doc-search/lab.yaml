@@ -178,6 +178,7 @@ exercises:
     edit:
       all: true
       files: [root.yaml]
+      settings: [copies, deadline, partial, suspend_after, hedge]
       checks:
         - text: the documents are still divided among four leaves
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=the&limit=0"], match: '"asked":([0-9]+)', number: {min: 4}}

@@ -270,6 +270,7 @@ exercises:
       the number of processes that never stop. Apply your change with `ddsctl lab apply ./my-faas-decorator`.
     edit:
       files: [functions.yaml]
+      settings: [functions.*.idle, functions.*.keep]
       all: true
       checks:
         - text: no request of rare waits for a cold start

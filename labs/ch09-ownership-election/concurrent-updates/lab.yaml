@@ -159,6 +159,7 @@ exercises:
       replica is killed. The check verifies that a correct counter could have given all these answers.
     edit:
       files: [compose.yaml]
+      settings: [services.tally-*.command]
       all: true
       checks:
         - text: no addition is lost if all three replicas write the same number at the same time

@@ -191,6 +191,7 @@ exercises:
       everything that the clients saw must still be linearizable.
     edit:
       files: [compose.yaml]
+      settings: [services.*.command.--heartbeat-interval, services.*.command.--election-timeout]
       all: true
       checks:
         - text: operations succeed again within 2.5 s after the leader dies, and every answer is correct

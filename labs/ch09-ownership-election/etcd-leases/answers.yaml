@@ -28,6 +28,10 @@ without-a-clock:
     - about: the owner is paused, and learns the truth as soon as it continues
       commands: [*take, sleep 1, ddsctl fault inject pause contender-1 --for 5s, sleep 8]
       fails: keeps using the vault
+    - about: the lock is deleted by hand, so no lease expires
+      commands: [*take, ddsctl lab exec etcd /ddsctl node etcdctl del locks/vault/owner, sleep 3]
+      fails: renew its lease
+      undo: [ddsctl lab restart etcd-leases contender-1]
   explanation: |
     The old owner keeps using the vault for as long as it is cut off, and so does the new one. Only etcd could tell the old owner that it
     has lost the lease, and it cannot reach it.

@@ -129,7 +129,7 @@ exercises:
     variant: trusting
     text: |
       In the variant `trusting` (`ddsctl lab up etcd-leases --variant trusting`), an owner believes that it owns the vault until it is told
-      otherwise. Make two contenders believe that they own the vault, and keep using it at the same time. One network fault is enough.
+      otherwise. Make two contenders believe that they own the vault, and keep using it at the same time. Use a network fault: one is enough.
       Leave it in place for the check.
 
       `ddsctl fault inject --help` lists the kinds of faults. `curl -s http://127.0.0.1:20921/owners.txt` shows the current owner in its
@@ -148,6 +148,10 @@ exercises:
           expect: last(stat:contender_holds) >= 2
           window: 2s
           within: 4s
+        # An owner renews its lease once per second.
+        - text: only one of them can still renew its lease
+          expect: avg(stat:contender_renewals_total_per_second) < 1.5
+          window: 4s
     hints:
       - text: What would tell the owner that it has lost the vault? Prevent that message.
       - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-1`, and then `ddsctl fault inject cut 'contender-1<->etcd'`.
@@ -168,6 +172,7 @@ exercises:
     edit:
       all: true
       files: [compose.yaml]
+      settings: [services.*.command.--ttl, services.*.command.--give-up]
       checks:
         - text: an outage of three seconds changes nothing, and there is only one owner
           steps:

@@ -10,6 +10,10 @@ hand-over:
       commands: [ddsctl fault inject kill contender-2, ddsctl fault inject kill contender-1, sleep 4]
       fails: released the lock
       undo: [ddsctl lab exec vault /ddsctl node contender take contender-1]
+    - about: the other contenders are stopped for a moment
+      commands: [ddsctl fault inject stop contender-2, ddsctl fault inject stop contender-1, ddsctl fault heal --all, sleep 2]
+      fails: named as the next owner
+      undo: [ddsctl lab exec vault /ddsctl node contender take contender-1]
   explanation: |
     The owner sees that another contender was named, and deletes the key that represents the lock. The others hold back, and the named
     contender takes it. The vault is unused for only 100 to 200 ms, because the owner cooperates.

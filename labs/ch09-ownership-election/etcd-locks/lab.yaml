@@ -86,8 +86,8 @@ exercises:
   - id: hand-over
     title: Hand over the lock
     text: |
-      One of the three contenders owns the lock. Make `contender-3` the owner. The previous owner must release the lock itself, and all
-      three must be running afterwards.
+      One of the three contenders owns the lock. Have it handed over to `contender-3`. The previous owner must release the lock itself, and all
+      three must be running afterwards. If `contender-3` is the owner already, hand the lock to another one first.
 
       The contenders watch the key `locks/vault/next`. If it names one of them, the owner releases the lock, and the others let that one
       go first. `ddsctl lab exec admin etcdctl --help` lists what you can do with keys.
@@ -110,6 +110,8 @@ exercises:
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/owners"]
             match: '"stale": 0,[^{}]*\},\s*\{[^{}]*contender-3[^{}]*\}\s*\]'
           within: 1s
+        - text: contender-3 got the lock because it was named as the next owner, and not because it was the fastest
+          command: {node: vault, run: [/ddsctl, node, fetch, "http://contender-3:8080/status"], match: '"named":true'}
     hints:
       - text: The command `put KEY VALUE` sets a key. Leave `locks/vault/owner` alone, because only the contender that has created it owns the lock.
       - text: Run `ddsctl lab exec admin etcdctl put locks/vault/next contender-3`.
@@ -227,6 +229,7 @@ exercises:
       The check pauses the owner until another contender has the lock, and looks at what the vault did.
     edit:
       files: [compose.yaml]
+      settings: [services.vault.command]
       all: true
       checks:
         - text: the vault accepted only one owner at a time

@@ -148,6 +148,7 @@ exercises:
       The check stops the orders, and waits up to half a minute for the scaler.
     edit:
       files: [scaler.yaml]
+      settings: [least, most, rule, target, drain, cool]
       all: true
       checks:
         - text: without orders, there are no slots

@@ -155,6 +155,7 @@ exercises:
       The check kills the splitter and counts the events.
     edit:
       files: [compose.yaml]
+      settings: [services.topics.command, services.splitter.command, services.merger.command.--from]
       all: true
       checks:
         - text: the topic asia gets the visits from Asia, and no others

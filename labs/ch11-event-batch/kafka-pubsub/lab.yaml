@@ -196,6 +196,7 @@ exercises:
       all: true
       checks:
         - text: each of the six partitions has its own reader, and no reader is idle
+          steps: [{heal: all}] # a frozen reader leaves the group
           command:
             node: kafka-1
             run:
@@ -227,6 +228,7 @@ exercises:
       The check kills `kafka-2`. As soon as another broker leads its partitions, fewer than 12 % of the clicks may fail.
     edit:
       files: [compose.yaml]
+      settings: [services.topics.command, services.clicks.command.--acks, services.kafka-*.environment, services.billing.deploy, services.billing.scale]
       all: true
       checks:
         - text: each partition of clicks has three copies

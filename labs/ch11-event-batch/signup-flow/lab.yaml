@@ -162,6 +162,7 @@ exercises:
       options of the mailer. Start your copy with `ddsctl lab up ./my-signup-flow`.
     edit:
       files: [compose.yaml]
+      settings: [services.mailer.command.--idempotency-key]
       all: true
       checks:
         - text: responses of mail still get lost
@@ -200,6 +201,7 @@ exercises:
       Start your copy again with `ddsctl lab up ./my-signup-flow`. The check pauses one of the readers for three seconds.
     edit:
       files: [compose.yaml]
+      settings: [services.choices.command.--unkeyed, services.topics.command]
       all: true
       checks:
         - text: there are still two readers

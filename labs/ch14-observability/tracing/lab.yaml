@@ -154,6 +154,7 @@ exercises:
       Set `decision_wait` to at most ten seconds.
     edit:
       files: [collector.yaml]
+      settings: [processors, service.pipelines.traces.processors]
       all: true
       checks:
         - text: Jaeger stores at most one in five of the 1,500 requests of 30 seconds

@@ -120,6 +120,7 @@ exercises:
       single file every two seconds, without the delay, and expects its result within half a second. Use batches for this.
     edit:
       files: [queue.yaml]
+      settings: [batch, wait, limit]
       all: true
       checks:
         - text: with the delay, the servers classify 4 files per second
@@ -207,6 +208,7 @@ exercises:
       used as soon as they can be. Apply the change with `ddsctl lab apply ./my-model-serving`. The pages of a model server are `/healthz`, `/readyz` and `/metrics`.
     edit:
       files: [queue.yaml]
+      settings: [ready]
       all: true
       checks:
         - text: users get results while model-2 loads its model

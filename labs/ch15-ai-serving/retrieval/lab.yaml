@@ -141,6 +141,7 @@ exercises:
       servers, and let none of them hold the whole library, because a larger one would not fit into their memory. Apply the change with `ddsctl lab apply ./my-retrieval`.
     edit:
       files: [compose.yaml]
+      settings: [services.index-*.command]
       all: true
       checks:
         - text: together, the three index servers hold enough verses to do without one server
@@ -227,6 +228,7 @@ exercises:
       writes an answer has to read all passages, and each word costs money: stay below 400 words per question. Apply the change with `ddsctl lab apply ./my-retrieval`.
     edit:
       files: [answers.yaml]
+      settings: [passages]
       all: true
       checks:
         - text: the right verse is there for at least 70 % of the questions

@@ -119,6 +119,7 @@ exercises:
       call is the maximum number in progress; further calls fail immediately. Leave the timeout at two seconds. The check makes the recommendations slow, and then fast again.
     edit:
       files: [shop.yaml]
+      settings: [calls.*.limit]
       all: true
       checks:
         - text: four pages can wait at the same time for recommendations that take almost a second

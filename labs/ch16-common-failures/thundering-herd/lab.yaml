@@ -130,6 +130,7 @@ exercises:
       number of requests that may wait. Further ones are rejected immediately. You cannot change what users do, so leave `browsers.yaml` as it is.
     edit:
       files: [web.yaml]
+      settings: [queue]
       all: true
       checks:
         - text: each page takes as long as before
@@ -190,6 +191,7 @@ exercises:
       The key `backoff` of a call is the maximum time before the second attempt. The browser waits for a random part of it. The maximum doubles with each further attempt.
     edit:
       files: [browsers.yaml]
+      settings: [calls.0.backoff]
       all: true
       checks:
         # With a long backoff, a fourth attempt would come too late to be measured.

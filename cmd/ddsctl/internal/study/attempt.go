@@ -34,13 +34,14 @@ func attempt(
 	if err := cmp.Or(l.requireUnlocked(ex), l.requireSeen(ex)); err != nil {
 		return exercise.Result{}, err
 	}
-	if failure, failed := l.outOfScope(ctx, ex); failed {
-		return failure, nil
+	if failure := l.unapplied(ctx, env, ex); failure != nil {
+		return *failure, nil
 	}
 	if open := l.openPrediction(ex); open != "" && open != answer {
 		env.Say("your prediction %s has no verdict yet, so it is measured again instead of %s", open, answer)
 		answer = open
 	}
+	changes := l.changesBeyondTasks(ctx, ex) // the learner may go on editing during the checks
 	evidence, err := collect(ctx, env, l, ex, answer, measured)
 	if err != nil {
 		l.keepInterrupted(ctx, ex, answer)
@@ -48,6 +49,9 @@ func attempt(
 	}
 	if ex.Edit != nil {
 		l.rememberCopy()
+	}
+	if failure := l.outOfScope(ex, exercise.Grade(ex, evidence), changes); failure != nil {
+		return *failure, nil
 	}
 	result, err := l.record(ex, evidence)
 	l.keepPrediction(ex, answer, result)

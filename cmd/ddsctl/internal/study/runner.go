@@ -2,11 +2,15 @@ package study
 
 import (
 	"context"
+	"io"
+	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -21,6 +25,8 @@ type runner interface {
 	connect(ctx context.Context, l workspace.Lab) (liveLab, error)
 	// update brings a running lab back to a request. It also starts stopped nodes, and prints only what has changed.
 	update(ctx context.Context, con *console.Console, r workspace.Request) error
+	// outdated returns the services that do not run as the lab's files say, or none if that cannot be found out.
+	outdated(ctx context.Context, l workspace.Lab) []string
 }
 
 // liveLab is a handle on a running lab.
@@ -81,4 +87,26 @@ func (e engineRunner) update(ctx context.Context, con *console.Console, r worksp
 		showUp(ctx, &ws, up)
 	}
 	return err
+}
+
+func (e engineRunner) outdated(ctx context.Context, l workspace.Lab) (services []string) {
+	ws, again := *e.Workspace, l.Again()
+	ws.Console, again.DryRun = console.New(nil, io.Discard, io.Discard), true
+	up, err := ws.Ensure(ctx, again)
+	if err != nil {
+		return nil
+	}
+	replaced := slices.Concat(up.Result.Containers(plan.Recreated), up.Result.Containers(plan.Removed))
+	for _, c := range l.State.Containers {
+		if c.Labels[engine.LabelHelper] == "" && slices.Contains(replaced, c.Name) {
+			services = append(services, c.Service)
+		}
+	}
+	for _, o := range up.Result.Outcomes {
+		if _, own := up.Files.Project.Services[o.Service]; own && o.Change == plan.Created {
+			services = append(services, o.Service)
+		}
+	}
+	slices.Sort(services)
+	return slices.Compact(services)
 }

@@ -30,6 +30,7 @@ type fakeLabs struct {
 	files   *labs.Lab
 	variant string
 	faults  []telemetry.Fault
+	stale   []string // services that do not run the files
 	// prints returns the output of a command in a node.
 	prints func() string
 	// calls are the changes and commands so far.
@@ -75,6 +76,8 @@ func (f *fakeLabs) update(_ context.Context, _ *console.Console, r workspace.Req
 	f.calls = append(f.calls, strings.TrimSpace("up "+f.variant))
 	return nil
 }
+
+func (f *fakeLabs) outdated(context.Context, workspace.Lab) []string { return f.stale }
 
 func (f *fakeLabs) heal(ctx context.Context, _ workspace.Lab) error { return f.HealAll(ctx) }
 

@@ -87,19 +87,24 @@ func (t *trial) form(ctx context.Context, ex format.Exercise) ([]Finding, error)
 	return slices.Concat([]Finding{wrong}, mistakes, []Finding{right}), err
 }
 
-// attempt collects the evidence for an exercise in the running lab. A task with do is checked in the state that the lab is in.
-func (t *trial) attempt(ctx context.Context, ex format.Exercise, answer string) (exercise.Evidence, error) {
+// running returns the lab under test, with the files that it runs now.
+func (t *trial) running(ctx context.Context) (*Lab, error) {
 	running, err := t.stage.env.find(ctx, t.stage.project)
 	if err != nil {
-		return exercise.Evidence{}, err
+		return nil, err
 	}
 	files, ok := t.stage.env.Definition(ctx, running)
 	if !ok {
-		return exercise.Evidence{}, fmt.Errorf("cannot read the files of %s any more", running.Name)
+		return nil, fmt.Errorf("cannot read the files of %s any more", running.Name)
 	}
+	return &Lab{Lab: files, running: &running}, nil
+}
+
+// attempt collects the evidence for an exercise. A task with do is checked in the state that the lab is in.
+func (t *trial) attempt(ctx context.Context, l *Lab, ex format.Exercise, answer string) (exercise.Evidence, error) {
 	began := time.Now()
 	defer func() { t.waited = time.Since(began) }()
-	return collectLive(ctx, t.stage.env, &Lab{Lab: files, running: &running}, ex, answer)
+	return collectLive(ctx, t.stage.env, l, ex, answer)
 }
 
 // gradeNow grades by the exercise as it is written, and not by a released one of the same name.
@@ -111,7 +116,11 @@ func gradeNow(ex format.Exercise, e exercise.Evidence) exercise.Result {
 // number measures the answer to a question once, and grades several answers by it.
 func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Finding) error {
 	given, extremes := t.givenNumber(ex), extremesOf(*ex.Predict.Number)
-	evidence, err := t.attempt(ctx, ex, cmp.Or(given, anyAnswer(ex)))
+	l, err := t.running(ctx)
+	if err != nil {
+		return err
+	}
+	evidence, err := t.attempt(ctx, l, ex, cmp.Or(given, anyAnswer(ex)))
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/study/scope"
 	"github.com/ddsctl/ddsctl/internal/userfile"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -99,8 +100,26 @@ func (t *trial) try(
 			return exercise.Result{}, err
 		}
 	}
-	evidence, err := t.attempt(ctx, ex, "")
-	return gradeNow(ex, evidence), err
+	return t.grade(ctx, ex)
+}
+
+// grade checks a task under the same conditions as for a learner. A solution that does not meet them is an error.
+func (t *trial) grade(ctx context.Context, ex format.Exercise) (exercise.Result, error) {
+	l, err := t.running(ctx)
+	if err != nil {
+		return exercise.Result{}, err
+	}
+	if failure := l.unapplied(ctx, t.stage.env, ex); failure != nil {
+		return exercise.Result{}, errors.New(failures(*failure))
+	}
+	evidence, err := t.attempt(ctx, l, ex, "")
+	result := gradeNow(ex, evidence)
+	if err == nil && result.Passed() && ex.Edit != nil && len(ex.Edit.Settings) > 0 {
+		if failure := l.outOfScope(ex, result, scope.Beyond(t.lab, l.Lab, ex.Edit.Files, ex)); failure != nil {
+			err = errors.New(failures(*failure))
+		}
+	}
+	return result, err
 }
 
 func (t *trial) carryOut(ctx context.Context, round labs.Round, variant string, before backup) error {
