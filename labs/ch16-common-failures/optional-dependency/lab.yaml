@@ -125,7 +125,7 @@ exercises:
         - text: four pages can wait at the same time for recommendations that take almost a second
           steps:
             - &quiet {traffic: {workload: users, rate: 0}}
-            - wait: 1s # earlier pages would use up the limit
+            - &drained {wait: 1s} # earlier pages would use up the limit
             - inject: [delay, "recommendations->shop", --delay, 750ms]
             - &page {send: {workload: users}}
             - *page
@@ -134,7 +134,7 @@ exercises:
           command: {node: shop, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/"], match: "^shop: ok$"}
           within: 8s
         - text: while four pages wait, a fifth one appears immediately, without recommendations
-          steps: [*quiet, {inject: [pause, recommendations]}, *page, *page, *page, *page, {wait: 500ms}]
+          steps: [*quiet, *drained, {inject: [pause, recommendations]}, *page, *page, *page, *page, {wait: 500ms}]
           command:
             node: shop
             run: [/ddsctl, node, fetch, --timeout, 600ms, "http://127.0.0.1:8080/"]
