@@ -104,6 +104,7 @@ func (t *Tally) Write(ctx context.Context, name string, n int64) (Value, error) 
 	if err != nil {
 		return Value{}, fmt.Errorf("write %s: %w", name, err)
 	}
+	t.tooLate.CompareAndSwap(name, "")
 	return Value{n, done.Header.Revision}, nil
 }
 
@@ -168,6 +169,7 @@ type Figures struct {
 	Conflicts int64  `json:"conflicts"` // attempts that failed because another client had changed the number
 	Refused   int64  `json:"refused"`   // writes that were refused because their condition did not hold
 	// TooLate is the name of the last number for which a write was refused because it named an older version.
+	// A write to it without a condition clears it.
 	TooLate string `json:"too_late,omitempty"`
 }
 

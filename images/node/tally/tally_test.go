@@ -98,6 +98,9 @@ func TestOnlyAWriteWithAnOlderVersionIsTooLate(t *testing.T) {
 	require.Empty(t, refuse("x", current.Version+1))
 	require.Empty(t, refuse("missing", old.Version))
 	require.Equal(t, "x", refuse("x", old.Version))
+	_, err = one.Write(t.Context(), "x", 3)
+	require.NoError(t, err)
+	require.Empty(t, one.Figures().TooLate, "the write was forced")
 }
 
 func TestItIsUsedOverHTTP(t *testing.T) {

@@ -188,7 +188,7 @@ exercises:
         - text: more than three in four requests are hits
           expect: share{workload=readers,by=HIT} > 75%
           window: 3s
-          within: 18s
+          within: 40s # with another distribution, all shards start cold
           weight: 2
     hints:
       - text: Look at the list of servers in `twemproxy.yml`.

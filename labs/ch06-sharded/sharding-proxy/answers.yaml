@@ -30,7 +30,10 @@ make-it-consistent:
   wrong:
     - about: four shards from the start, so that none is ever added
       edits: [{file: shards.sh, old: 'seq "$shards"', new: seq 4}]
-      fails: about 25 move
+      fails: about 100 move
+    - about: the new shard gets only half of its share
+      edits: [{file: shards.sh, old: "modulo 'hash $key'", new: "modulo 'hash $key consistent' | sed '/shard-[123]:/s/;/ weight=2;/'"}]
+      fails: about 100 move
     - about: any shard may cache any page
       edits: [{file: shards.sh, old: "modulo 'hash $key'", new: modulo random}]
       fails: no others move

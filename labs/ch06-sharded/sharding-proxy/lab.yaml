@@ -179,7 +179,7 @@ exercises:
       files: [shards.sh]
       all: true
       checks:
-        - text: of 100 pages of /modulo, about 25 move to a new fourth shard, and no others move
+        - text: of 400 pages of /modulo, about 100 move to a new fourth shard, and no others move
           command:
             node: proxy
             run:
@@ -188,17 +188,19 @@ exercises:
               - |
                 owners() {
                   sh /etc/lab/shards.sh $1 >/dev/null 2>&1
-                  for page in {1..100}; do
-                    exec {connection}<>/dev/tcp/127.0.0.1/8080
-                    printf 'GET /modulo/page-%s HTTP/1.0\r\n\r\n' $page >&$connection
-                    open+=($connection)
-                  done
-                  for connection in ${open[@]}; do grep -oP '^X-Shard: \K\S+' <&$connection || echo none; done
+                  for first in 1 101 201 301; do (
+                    for page in $(seq $first $((first + 99))); do
+                      exec {connection}<>/dev/tcp/127.0.0.1/8080
+                      printf 'GET /modulo/page-%s HTTP/1.0\r\n\r\n' $page >&$connection
+                      open+=($connection)
+                    done
+                    for connection in ${open[@]}; do grep -oP '^X-Shard: \K\S+' <&$connection || echo none; done
+                  ) done
                 }
                 before=($(owners 3))
                 after=($(owners 4))
                 new=0 old=0
-                for i in {0..99}; do
+                for i in {0..399}; do
                   case ${after[i]} in
                     "${before[i]}") ;;
                     shard-4) ((new++)) ;;
@@ -206,7 +208,7 @@ exercises:
                   esac
                 done
                 echo "$new pages move to the new shard, and $old between the old ones"
-                ((new >= 12 && new <= 40 && old == 0))
+                ((new >= 76 && new <= 135 && old == 0))
             timeout: 40s
         - text: after a fourth shard is added, fewer than four in ten pages of /modulo are misses
           steps: *add

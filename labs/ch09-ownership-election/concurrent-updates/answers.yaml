@@ -8,6 +8,12 @@ too-late:
     - about: a write without a condition
       commands: [*set, "curl -s -X PUT -d 9 http://127.0.0.1:20931/numbers/stock"]
       fails: the stock is 10
+    - about: the refused write is repeated without its condition
+      commands:
+        - |-
+          curl -s -X PUT -d 10 -H 'If-Match: "1"' http://127.0.0.1:20931/numbers/stock
+        - *set
+      fails: forced one since
     - about: a version that no client can have read yet
       commands:
         - *set

@@ -85,7 +85,7 @@ exercises:
       checks:
         - text: the stock is 10
           command: {node: tally-2, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/numbers/stock"], match: "^10$"}
-        - text: tally-1 has refused a write to the stock because it named an older version
+        - text: tally-1 has refused a write to the stock because it named an older version, and nobody has forced one since
           command: {node: tally-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/figures"], match: '"too_late":"stock"'}
     hints:
       - text: "The response has the version in its header `ETag`. curl sends a header with `-H`, and the version needs its double quotes."

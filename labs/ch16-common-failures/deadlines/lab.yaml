@@ -122,7 +122,7 @@ exercises:
       from the gateway to the database. The check sends 30 requests per second, and more than 10 of them have to succeed.
     edit:
       files: [gateway.yaml, orders.yaml, database.yaml]
-      settings: [calls.0.deadline, min_remaining]
+      settings: [calls.*.deadline, min_remaining]
       all: true
       checks:
         - text: the database rejects a query whose caller is about to leave
@@ -143,8 +143,9 @@ exercises:
         - text: hardly any request is finished for a caller who has left
           steps:
             - traffic: {workload: users, rate: 30}
-            # The change of traffic after the first check has cancelled the users' open requests.
-            - wait: 3s
+            # The change of traffic after the first check has cancelled the users' open requests. They end within two
+            # seconds, and the metrics show that a moment later.
+            - wait: 6s
           expect: avg(stat:in_vain_per_second) < 3
           window: 5s
         - text: orders passes its caller's deadline on

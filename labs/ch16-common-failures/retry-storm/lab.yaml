@@ -171,7 +171,7 @@ exercises:
       database slow for a moment, and measures whether the lab recovers.
     edit:
       files: [gateway.yaml, shop.yaml, stock.yaml]
-      settings: [calls.0.budget]
+      settings: [calls.*.budget]
       all: true
       checks:
         # With budgets, 20 requests cause 20 × 1.1³ = 26.6 queries. A reset fails a query whatever its timeout is.

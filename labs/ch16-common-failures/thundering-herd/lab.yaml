@@ -191,7 +191,7 @@ exercises:
       The key `backoff` of a call is the maximum time before the second attempt. The browser waits for a random part of it. The maximum doubles with each further attempt.
     edit:
       files: [browsers.yaml]
-      settings: [calls.0.backoff]
+      settings: [calls.*.backoff]
       all: true
       checks:
         # With a long backoff, a fourth attempt would come too late to be measured.

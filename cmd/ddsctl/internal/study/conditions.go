@@ -14,7 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-// shownChanges limits the changes in a message. A new service alone has a dozen settings.
+// shownChanges limits the changes in a message. One anchor can change many services.
 const shownChanges = 3
 
 // unapplied returns the failure of a task whose files are not those that the lab runs, or nil. Some of its checks would

@@ -23,7 +23,7 @@ func TestATaskIsOnlyCheckedInTheSystemThatItIsAbout(t *testing.T) {
 	}{
 		"the task's setting": {edits: []labs.Replacement{eject}, prints: "PONG"},
 		"another service": {edits: []labs.Replacement{spare}, prints: "PONG",
-			refusal: "more. Then apply your copy. `ddsctl lab show sharded-redis compose.yaml`"},
+			refusal: "of services.spare in compose.yaml. Then apply your copy. `ddsctl lab show sharded-redis comp"},
 		"another service that does not help": {edits: []labs.Replacement{spare}, prints: "no", refusal: "found: no"},
 		"a lab of its own": {prints: "PONG",
 			edits: []labs.Replacement{spare, {File: "lab.yaml", Old: "points: 3", New: "points: 4"}}},

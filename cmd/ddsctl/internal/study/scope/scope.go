@@ -15,7 +15,7 @@ import (
 // Change is a difference between a copy and its original.
 type Change struct {
 	File string
-	// Setting is a path such as calls.0.timeout, or "" if the file is not YAML.
+	// Setting is a path such as calls.stock.timeout, or "" if the file is not YAML.
 	Setting string
 }
 
@@ -43,13 +43,14 @@ func Beyond(original, copied *labs.Lab, files []string, checked format.Exercise)
 		if checked.Do != nil {
 			allowed = append(allowed, scaling...)
 		}
-		for _, setting := range differences(read(original, file), read(copied, file)) {
+		before := read(original, file)
+		for _, setting := range differences(before, read(copied, file)) {
 			if !slices.ContainsFunc(allowed, func(pattern string) bool { return covers(pattern, setting) }) {
-				changes = append(changes, Change{file, setting})
+				changes = append(changes, Change{file, before.newPart(setting)})
 			}
 		}
 	}
-	return changes
+	return slices.Compact(changes)
 }
 
 // allowedIn returns patterns for the settings of a file that may change.

@@ -46,8 +46,8 @@ func TestOnlyTheSettingsOfTasksMayChange(t *testing.T) {
 	for name, c := range map[string]struct{ lab, file, old, new, refused string }{
 		"the setting": {"retry-storm", "shop.yaml", "attempts: 3", "budget: 0.1, attempts: '3'", ""},
 		"a decoy": {"retry-storm", "shop.yaml", "attempts: 3", "attempts: 3, budget: 0.1, path: /never",
-			"calls.0.path in shop.yaml"},
-		"a removed setting": {"retry-storm", "shop.yaml", "attempts: 3, ", "", "calls.0.attempts in shop.yaml"},
+			"calls.stock.path in shop.yaml"},
+		"a removed setting": {"retry-storm", "shop.yaml", "attempts: 3, ", "", "calls.stock.attempts in shop.yaml"},
 		"the flag":          {"etcd-locks", composeFile, "[node, vault]", "node vault --fencing=true", ""},
 		"another spelling":  {"etcd-locks", composeFile, "--ttl, 3s", "--ttl=3s", ""},
 		"another flag": {"signup-flow", composeFile, "http://mail:8080", "http://accounts:8080",
@@ -71,6 +71,13 @@ func TestOnlyTheSettingsOfTasksMayChange(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestCallsMayChangeTheirOrderButNotTheirNumber(t *testing.T) {
+	const call = "  - {url: \"http://catalogue:8080/\", timeout: 1s}\n"
+	remove, add := labs.Replacement{File: "shop.yaml", Old: call}, labs.Replacement{File: "shop.yaml", New: call}
+	require.Empty(t, beyondAfter(t, "optional-dependency", withFiles, remove, add))
+	require.Contains(t, beyondAfter(t, "optional-dependency", withFiles, add), "calls.catalogue.url in shop.yaml")
 }
 
 func TestMoreReplicasSolveOnlyATaskOnTheRunningLab(t *testing.T) {

@@ -3,8 +3,10 @@ package scope
 import (
 	"fmt"
 	"maps"
+	"net/url"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -61,11 +63,36 @@ func (s settings) add(at string, value any) {
 		}
 	case []any:
 		for i, inner := range v {
-			s.add(below(strconv.Itoa(i)), inner)
+			if entry, ok := inner.(map[string]any); ok {
+				s.add(below(nameOf(entry, i)), entry)
+			} else {
+				s.add(at, inner)
+			}
 		}
 	default:
-		s[at] = []string{fmt.Sprint(v)}
+		s[at] = append(s[at], fmt.Sprint(v))
 	}
+}
+
+// nameOf returns the key for an entry of a list: the service that it calls, wherever it stands, or else its position.
+func nameOf(entry map[string]any, position int) string {
+	address, _ := entry["url"].(string)
+	if called, err := url.Parse(address); err == nil && called.Host != "" {
+		return called.Hostname()
+	}
+	return strconv.Itoa(position)
+}
+
+// newPart shortens a path to its first key that these settings lack, so that a new service is a single change.
+func (s settings) newPart(setting string) string {
+	keys, known := strings.Split(setting, "."), slices.Collect(maps.Keys(s))
+	for i := range keys {
+		part := strings.Join(keys[:i+1], ".")
+		if !slices.ContainsFunc(known, func(name string) bool { return strings.HasPrefix(name+".", part+".") }) {
+			return part
+		}
+	}
+	return setting
 }
 
 // addCommand adds each flag of a command line as a setting of its own, with the words that follow it.
