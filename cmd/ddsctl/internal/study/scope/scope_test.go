@@ -56,6 +56,7 @@ func TestOnlyTheSettingsOfTasksMayChange(t *testing.T) {
 			"services.redis-2.command.--maxmemory in compose.yaml"},
 		"an override": {"sharded-redis", "compose.override.yaml", "", "services: {redis-1: {restart: always}}\n",
 			"services.redis-1.restart in compose.yaml"},
+		"another order":       {"model-serving", "queue.yaml", "model-1, model-2", "model-2, model-1", ""},
 		"a port":              {"sharded-redis", composeFile, "127.0.0.1:22121:", "127.0.0.1:9000:", ""},
 		"line ends":           {"sharded-redis", composeFile, "\n", "\r\n", ""},
 		"notes":               {"sharded-redis", "notes.txt", "", "mine", ""},

@@ -69,6 +69,7 @@ func (s settings) add(at string, value any) {
 				s.add(at, inner)
 			}
 		}
+		slices.Sort(s[at]) // the order of servers or mounts solves no task
 	default:
 		s[at] = append(s[at], fmt.Sprint(v))
 	}
