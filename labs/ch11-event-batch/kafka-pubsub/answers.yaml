@@ -3,7 +3,7 @@ no-leader:
   explanation: |
     The controllers consider a broker dead when it has been silent for its session timeout: five seconds here, nine by default. Then they
     elect a new leader for each of its partitions, from the copies that are in sync. The publishers ask for the new leader until there is
-    one.
+    one. If the dead broker was also the active controller, the others first elect a new one, which adds a few seconds.
 
     No record is lost or rejected in the meantime: the publisher waits and sends it again. If a record is sent twice, it is still stored
     only once, because each record carries a number from its publisher.

@@ -125,7 +125,8 @@ exercises:
           settle: 1s
           window: 4s
           value: max(stat:producer_longest_seconds{node=orders})
-        tolerance: {absolute: 3}
+        # One time in three, kafka-2 is also the active controller. The learner cannot know that.
+        tolerance: {absolute: 3, relative: 0.5}
     hints:
       - text: No new leader is elected before the old one counts as dead, and its silence is the only sign.
       - text: "`KAFKA_BROKER_SESSION_TIMEOUT_MS` is 5 seconds. Electing new leaders and telling the publishers takes another moment. If the dead broker was also the active controller, a new controller has to be elected first."
