@@ -115,7 +115,7 @@ func (c Config) dial(ctx context.Context) (net.Conn, error) {
 	defer cancel()
 	dial := c.Dial
 	if dial == nil {
-		dial = (&net.Dialer{}).DialContext
+		dial = systemDialer.dial
 	}
 	conn, err := dial(ctx, "tcp", c.Target.Address())
 	if err != nil {
