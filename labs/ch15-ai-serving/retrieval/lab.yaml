@@ -228,7 +228,6 @@ exercises:
       writes an answer has to read all passages, and each word costs money: stay below 400 words per question. Apply the change with `ddsctl lab apply ./my-retrieval`.
     edit:
       files: [answers.yaml]
-      settings: [passages]
       all: true
       checks:
         - text: the right verse is there for at least 70 % of the questions

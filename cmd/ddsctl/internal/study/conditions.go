@@ -49,6 +49,14 @@ func (l *Lab) changesBeyondTasks(ctx context.Context, ex format.Exercise) []scop
 	return scope.Beyond(original, l.Lab, changed, ex)
 }
 
+// scopeNote tells the learner beforehand that a task allows only some settings. Their names would give it away.
+func scopeNote(ex format.Exercise) string {
+	if ex.Edit == nil || len(ex.Edit.Settings) == 0 {
+		return ""
+	}
+	return "\n\nChange only the settings that this task is about. The check refuses other changes."
+}
+
 // outOfScope returns the failure of a task that has earned points with changes that no task is about, or nil. If the
 // checks have failed anyway, their own messages are more helpful.
 func (l *Lab) outOfScope(ex format.Exercise, graded exercise.Result, changes []scope.Change) *exercise.Result {

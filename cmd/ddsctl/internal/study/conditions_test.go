@@ -2,6 +2,7 @@ package study
 
 import (
 	"io"
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -55,4 +56,17 @@ func TestATaskIsOnlyCheckedInTheSystemThatItIsAbout(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestATaskSaysBeforehandThatItRefusesOtherChanges(t *testing.T) {
+	lab, err := labs.Open(t.Context(), "sharded-redis", labs.Options{})
+	require.NoError(t, err)
+	var warned []string
+	for _, s := range stepsOf(lab) {
+		if strings.Contains(s.Text, "refuses other changes") {
+			warned = append(warned, s.Exercise.ID)
+			require.Contains(t, Text((&Lab{Lab: lab}).Showing(*s.Exercise)), "refuses other changes")
+		}
+	}
+	require.Equal(t, []string{"eject"}, warned)
 }

@@ -169,7 +169,7 @@ func stepsOf(lab *labs.Lab) []lesson.Step {
 	steps := lesson.Of(lab.Guide(), lab.Format)
 	for i, s := range steps {
 		if s.Exercise != nil {
-			steps[i].Text += FilesNote(lab, s.Text)
+			steps[i].Text += scopeNote(*s.Exercise) + FilesNote(lab, s.Text)
 		}
 	}
 	return steps

@@ -103,7 +103,7 @@ func FilesNote(lab *labs.Lab, text string) string {
 
 // Showing returns all that a learner may see of an exercise.
 func (l *Lab) Showing(ex format.Exercise) Showing {
-	shown := Showing{Entry: l.Entry(ex), Text: ex.Text, Takes: exercise.Takes(ex)}
+	shown := Showing{Entry: l.Entry(ex), Text: ex.Text + scopeNote(ex), Takes: exercise.Takes(ex)}
 	if p := ex.Predict; p != nil {
 		shown.Choices, shown.Form = p.Choices, exercise.Form(ex)
 		if p.Number != nil {
