@@ -181,7 +181,7 @@ exercises:
         - text: the front page still takes half a second to generate
           file: {path: compose.yaml, match: '^[^#]*\b500ms'}
         - text: the front page is still valid for two seconds
-          command:
+          command: &validity
             node: cache
             run:
               - sh
@@ -218,6 +218,8 @@ exercises:
         - text: it is not fetched more often than before
           expect: stat:http_requests_total_per_second{node=front} < 0.9
           window: 8s
+        - text: a page that was fetched in the background is valid for just as long
+          command: *validity
     hints:
       - text: Varnish can serve an expired response and fetch a new one in the background.
       - text: The setting `beresp.grace` defines for how long. `10s` is enough.

@@ -148,10 +148,10 @@ exercises:
           expect: last(stat:contender_holds) >= 2
           window: 2s
           within: 4s
-        # An owner renews its lease once per second.
+        # An owner renews its lease once per second, or less often on a busy machine.
         - text: only one of them can still renew its lease
-          expect: avg(stat:contender_renewals_total_per_second) < 1.5
-          window: 4s
+          expect: avg(stat:contender_renewals_total_per_second) < 1.25
+          window: 6s
     hints:
       - text: What would tell the owner that it has lost the vault? Prevent that message.
       - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-1`, and then `ddsctl fault inject cut 'contender-1<->etcd'`.
