@@ -59,12 +59,18 @@ func (u *user) command(ctx context.Context, args ...string) *exec.Cmd {
 // try runs ddsctl and returns what it printed and its exit code.
 func (u *user) try(args ...string) (stdout, stderr string, code int) {
 	u.t.Helper()
-	ctx, cancel := context.WithTimeout(u.t.Context(), 5*time.Minute)
+	return u.tryWithin(5*time.Minute, args...)
+}
+
+func (u *user) tryWithin(limit time.Duration, args ...string) (stdout, stderr string, code int) {
+	u.t.Helper()
+	ctx, cancel := context.WithTimeout(u.t.Context(), limit)
 	defer cancel()
 	var out, words bytes.Buffer
 	cmd := u.command(ctx, args...)
 	cmd.Stdout, cmd.Stderr = &out, &words
 	err := cmd.Run()
+	require.NotErrorIs(u.t, ctx.Err(), context.DeadlineExceeded, "ddsctl %v ran for %s\n%s", args, limit, &words)
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {
 		u.t.Fatalf("ddsctl %s: %v", strings.Join(args, " "), err)

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/stretchr/testify/require"
@@ -53,7 +54,8 @@ func folderWith(t *testing.T, name, text string) string {
 // once runs the stages of a lab for the program in a folder.
 func (u *user) once(lab, dir string, flags ...string) (result implement.Result) {
 	u.t.Helper()
-	out, words, code := u.try(append([]string{"implement", lab, dir, "--once", "-o", "json"}, flags...)...)
+	const limit = 15 * time.Minute // a single step may take five
+	out, words, code := u.tryWithin(limit, append([]string{"implement", lab, dir, "--once", "-o", "json"}, flags...)...)
 	require.NoError(u.t, json.Unmarshal([]byte(out), &result), words)
 	require.Equal(u.t, map[bool]int{true: exit.Done, false: exit.Unmet}[result.Passed], code, words)
 	return result
