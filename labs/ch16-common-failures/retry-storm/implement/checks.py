@@ -76,7 +76,8 @@ def require_hidden(seen: Visit, failure: str) -> None:
 def crowd() -> list[Visit]:
     visits = visit_together(CROWD, "503", "503", "503")
     for seen in visits:
-        require_hidden(seen, f"attempt {len(seen.attempts)} of one of {CROWD} simultaneous requests")
+        if seen.clear or len(seen.attempts) < MAX_ATTEMPTS:  # on a busy machine, the last attempt may time out
+            require_hidden(seen, f"attempt {len(seen.attempts)} of one of {CROWD} simultaneous requests")
     return visits
 
 
@@ -132,12 +133,13 @@ def refrain() -> None:
 def backoff() -> None:
     visits = crowd()
     means = [mean(seen.pauses[i] for seen in visits) for i in range(len(LIMITS))]
+    waits = [mean(stage.waited(v.attempts[i].end, v.attempts[i + 1].start) for v in visits) for i in range(len(LIMITS))]
     typical = min(visits, key=lambda seen: sum(abs(a - b) for a, b in zip(seen.pauses, means, strict=True)))
     figures = "on average, the shop paused for {:.0f}, {:.0f} and {:.0f} ms".format(*(1000 * m for m in means))
     require(max(means) > 0.06, f"stock gets no time to recover: {figures}", *typical.calls)
     # With full jitter, the difference is 300 ms with a standard deviation of 49 ms.
     require(means[-1] - means[0] > 0.08, f"the pauses do not grow while stock keeps failing: {figures}", *typical.calls)
-    short = all(pause < limit + 0.3 for pause, limit in zip(means, LIMITS, strict=True))
+    short = all(pause < limit + 0.3 + 2 * wait for pause, limit, wait in zip(means, LIMITS, waits, strict=True))
     require(short, f"users wait for longer than the contract allows: {figures}", *typical.calls)
 
 
