@@ -56,7 +56,9 @@ func TestPlantedFlawsOfAShopAreNamedUntilTheyAreFixed(t *testing.T) {
 			flawed, texts = exploreFolder(t, shop, "explore-shop", flags)
 			require.Regexp(t, `does not recover within 15 s: api-1 and api-2 do not connect to db again$`, texts["kill db"])
 			require.Regexp(t, `\(timeout.*api-1 and api-2 wait for redis for at least`, texts["pause redis"])
-			require.Regexp(t, `does not recover within 15 s: worker exits with code 1 and stays down$`, texts["kill redis"])
+			// An order is stored before its job is queued, so it is never shipped if the queue is down.
+			require.Regexp(t, `does not recover within 15 s: worker exits with code 1 and stays down\. `+
+				`Afterwards, "every stored order is shipped" does not hold \(measured: \d+\)$`, texts["kill redis"])
 		})
 	}
 	t.Run("fixed", func(t *testing.T) {
