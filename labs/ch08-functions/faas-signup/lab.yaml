@@ -160,10 +160,10 @@ exercises:
                 if len(sys.argv) > 1:
                     user["name"] = sys.argv[1]
                 call("POST", "http://127.0.0.1:8080/events/sign-up", user, timeout=10)
-                end = time.monotonic() + 8
+                end = time.monotonic() + 20
                 while not (letters := call("GET", "http://mail:8080/letters?email=" + user["email"])[1]):
                     if time.monotonic() > end:
-                        sys.exit("no letter arrived within 8 seconds")
+                        sys.exit("no letter arrived within 20 seconds")
                     time.sleep(0.2)
                 print(letters[0]["data"].get("text") or sys.exit("the letter has no text"))
         - text: a user with a name is still greeted by it

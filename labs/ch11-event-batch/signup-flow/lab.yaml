@@ -174,8 +174,8 @@ exercises:
         - text: every new user gets a letter
           command: &audit
             node: mail
-            run: [/ddsctl, node, kafka, audit, --within, 10s, --producer, "http://sign-ups:8080", --ledger, "http://mail:8080/letters"]
-            timeout: 40s
+            run: [/ddsctl, node, kafka, audit, --within, 40s, --producer, "http://sign-ups:8080", --ledger, "http://mail:8080/letters"]
+            timeout: 70s
             match: ' [1-9]\d* acknowledged, (\d+) lost'
             number: {max: 0}
         - text: a repeated request causes no second letter

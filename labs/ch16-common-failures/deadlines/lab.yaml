@@ -122,7 +122,7 @@ exercises:
       from the gateway to the database. The check sends 30 requests per second, and more than 10 of them have to succeed.
     edit:
       files: [gateway.yaml, orders.yaml, database.yaml]
-      settings: [calls.*.deadline, min_remaining]
+      settings: [calls.*.deadline, calls.database.timeout, min_remaining]
       all: true
       checks:
         - text: the database rejects a query whose caller is about to leave

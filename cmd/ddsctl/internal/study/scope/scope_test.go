@@ -81,6 +81,16 @@ func TestCallsMayChangeTheirOrderButNotTheirNumber(t *testing.T) {
 	require.Contains(t, beyondAfter(t, "optional-dependency", withFiles, add), "calls.catalogue.url in shop.yaml")
 }
 
+func TestAnotherSpellingOfAValueIsNoChange(t *testing.T) {
+	for _, c := range []struct{ lab, file, old, same, other string }{
+		{"optional-dependency", "shop.yaml", "timeout: 2s", "timeout: 2000ms", "timeout: 200ms"},
+		{"signup-flow", "compose.yaml", `--lose, "0.2"`, "--lose=.20", "--lose=.02"},
+	} {
+		require.Empty(t, beyondAfter(t, c.lab, withFiles, labs.Replacement{File: c.file, Old: c.old, New: c.same}))
+		require.Len(t, beyondAfter(t, c.lab, withFiles, labs.Replacement{File: c.file, Old: c.old, New: c.other}), 1)
+	}
+}
+
 func TestMoreReplicasSolveOnlyATaskOnTheRunningLab(t *testing.T) {
 	more := labs.Replacement{File: "compose.override.yaml", New: "services: {stock: {scale: 2}}"}
 	require.Empty(t, beyondAfter(t, "retry-storm", format.Exercise{Do: &format.Do{}}, more))

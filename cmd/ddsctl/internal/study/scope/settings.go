@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/mattn/go-shellwords"
 	"go.yaml.in/yaml/v4"
@@ -71,8 +72,19 @@ func (s settings) add(at string, value any) {
 		}
 		slices.Sort(s[at]) // the order of servers or mounts solves no task
 	default:
-		s[at] = append(s[at], fmt.Sprint(v))
+		s[at] = append(s[at], canonical(fmt.Sprint(v)))
 	}
+}
+
+// canonical returns one spelling for equal durations, such as 2s and 2000ms, and for equal numbers.
+func canonical(value string) string {
+	if n, err := strconv.ParseFloat(value, 64); err == nil {
+		return fmt.Sprint(n)
+	}
+	if d, err := time.ParseDuration(value); err == nil {
+		return d.String()
+	}
+	return value
 }
 
 // nameOf returns the key for an entry of a list: the service that it calls, wherever it stands, or else its position.
@@ -105,7 +117,9 @@ func (s settings) addCommand(at string, command any) {
 			words = strings.SplitN(word, "=", 2)
 			current = at + "." + words[0]
 		}
-		s[current] = append(s[current], words...)
+		for _, part := range words {
+			s[current] = append(s[current], canonical(part))
+		}
 	}
 }
 
