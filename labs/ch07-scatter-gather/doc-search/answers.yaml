@@ -18,7 +18,7 @@ slowest:
     There is no answer without the last list. With four words on four leaves, every query needs the slow leaf, so every query is as slow
     as the slowest leaf. The latency of scatter/gather is the latency of its slowest part.
 
-    Throughput suffers less, because the other leaves are idle while the root waits.
+    The other leaves are idle while the root waits.
 
 dead-leaf:
   answer: c
