@@ -18,7 +18,7 @@ apart:
   explanation: |
     Only itself, as process 1. A PID namespace is not a filter with a permission check. The other processes have no PID inside it, so for topz they do not
     exist. Containers are separated like this by default. A pod or a Compose file can share a PID namespace on purpose, with one container that needs it, and
-    without sharing more than it needs. topz can see the processes but not the files, and it can signal only processes of the same user.
+    without sharing more than it needs. topz sees the processes but keeps its own file system, and it can signal only processes of the same user.
 
 see-the-cache:
   solution:

@@ -30,7 +30,7 @@ lost-and-found:
       fails: Redis itself
   explanation: |
     The first line starts with a timestamp and a level, so it is well-formed. The second line has neither, and the parser fails. Its record contains
-    the whole line as its message, and `malformed` explains why the other fields are empty. A search for such records lists what the normalizer
+    the whole line as its message, and `malformed` explains why its level is `unknown`. A search for such records lists what the normalizer
     should learn next: `curl --silent 'http://127.0.0.1:20441/records.txt?malformed=true'`.
 
 oops:
