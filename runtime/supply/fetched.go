@@ -43,6 +43,8 @@ func (c *call) withFetched(ctx context.Context, ref string, folder fs.FS) (fs.FS
 	if err != nil {
 		return nil, hint.Wrap(fmt.Errorf("image %s: %w", ref, err), "the image needs files from the addresses in images/*/%s; check whether this machine can reach them, and set HTTPS_PROXY if it needs a proxy", fetchList)
 	}
+	// The build may have to wait for minutes, in which the last message stays on the screen.
+	c.say(engine.ImageProgress{Image: ref, Stage: engine.StagePull, Text: "has its files; waiting for other images"})
 	return fetchedFiles{FS: folder, paths: paths}, nil
 }
 

@@ -54,11 +54,13 @@ func TestWhatAnImageNeedsIsFetchedAndHandedToItsBuild(t *testing.T) {
 	require.Contains(t, seen, "files/p.yml")
 	var said []string
 	for _, p := range b.said {
-		if strings.HasPrefix(p.Text, "fetching ") {
+		if p.Image == "ddsctl/proxy" && p.Stage == engine.StagePull {
 			said = append(said, p.Text)
 		}
 	}
-	require.ElementsMatch(t, []string{"fetching a.jar", "fetching b.jar"}, said)
+	require.Len(t, said, 3)
+	require.ElementsMatch(t, []string{"fetching a.jar", "fetching b.jar"}, said[:2])
+	require.Contains(t, said[2], "waiting", "a finished download must not look stuck")
 
 	server.Close() // an existing image needs no download
 	_, err = b.ensure(t.Context(), refs("ddsctl/proxy")...)
