@@ -1,10 +1,12 @@
 package exercise
 
 import (
+	"os"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
@@ -34,6 +36,20 @@ func TestEarlierCriteriaBelongToExercisesThatHaveChanged(t *testing.T) {
 		ex := today(t, name)
 		require.NotEqual(t, fingerprintOf(released), fingerprintOf(ex), name)
 		require.Equal(t, released.Worth(), ex.Worth(), name)
+	}
+}
+
+// The file lists each number and task of the released commits, with each fingerprint that it has had there.
+func TestNoReleasedCriteriaAreForgotten(t *testing.T) {
+	released, err := os.ReadFile("testdata/released-criteria.txt")
+	require.NoError(t, err)
+	require.NotEmpty(t, released)
+	for line := range strings.Lines(string(released)) {
+		name, fingerprint, _ := strings.Cut(strings.TrimSpace(line), " ")
+		lab, id, _ := strings.Cut(name, "/")
+		if len(earlier(Evidence{Lab: lab, Exercise: id, Criteria: fingerprint})) == 0 {
+			assert.Equal(t, fingerprint, fingerprintOf(today(t, name)), "add the old criteria of %s to earlier.json", name)
+		}
 	}
 }
 
