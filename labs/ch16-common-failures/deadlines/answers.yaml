@@ -29,6 +29,12 @@ pass-on:
     - about: a short queue, and a database that never learns the deadline
       edits: [*database, {file: database.yaml, old: "queue: 200", new: "queue: 10"}]
       fails: orders passes
+    - about: orders invents a deadline, and the gateway only checks its own
+      edits:
+        - *database
+        - {file: orders.yaml, old: "timeout: 10s", new: "timeout: 1800ms, deadline: true"}
+        - {file: gateway.yaml, new: "min_remaining: 500ms\n"}
+      fails: the gateway passes
   explanation: |
     The gateway knows that it leaves after two seconds. It sends this time with its call, `orders` subtracts what has passed and sends the rest on, and the database skips
     every query that it could not answer in time. So it always works on queries that someone waits for, and about 20 of 30 requests per second succeed. The others fail, because the database

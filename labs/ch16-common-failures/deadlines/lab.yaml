@@ -153,8 +153,14 @@ exercises:
             - traffic: {workload: users, rate: 0}
             - until: max(stat:in_queue{node=database}) < 1
           command: {node: orders, run: *leaving, match: "^50[24]"}
-        - text: the gateway passes the deadline on
-          command: {node: gateway, run: *leaving, match: "^50[24]"}
+        # A rejection would prove nothing, because the gateway can reject a request itself. Its error names the time that it gave the call.
+        - text: the gateway passes the deadline on, so a request with 1.9 seconds left gives orders no more than that
+          steps:
+            - inject: [pause, orders]
+          command:
+            node: gateway
+            run: [/ddsctl, node, fetch, --any-status, --header, "X-Remaining: 1.9s", "http://127.0.0.1:8080/"]
+            match: 'no response from orders within (1[.\d]*s|\d+ms)'
     hints:
       - text: Who knows how long the response is awaited? Everyone on the way from there to the database has to pass it on.
       - text: "A call that passes the deadline on looks like this: `{url: ..., timeout: ..., deadline: true}`."
