@@ -22,6 +22,21 @@ probe:
       edits:
         - {file: haproxy.cfg, old: default-server maxconn, new: "option httpchk GET /healthz\n    default-server check inter 250ms maxconn"}
       fails: no lookup fails
+    - about: every response counts as ready, after a fixed delay
+      edits:
+        - file: haproxy.cfg
+          old: default-server maxconn
+          new: "option httpchk GET /readyz\n    http-check expect status 200-599\n    default-server check inter 100ms fall 1 rise 60 maxconn"
+      fails: no lookup fails
+    - about: the probe runs in a backend that gets no lookups, and retries hide the errors
+      edits:
+        - {file: haproxy.cfg, old: empty-response, new: empty-response 503}
+        - file: haproxy.cfg
+          new: |
+            backend probes
+                option httpchk GET /readyz
+                server-template probe- 6 "dictionary${DOMAIN}:8080" check inter 250ms resolvers engine init-addr none
+      fails: hardly any lookups
   explanation: |
     `check` turns the probe on, `inter` sets the interval, and `fall` and `rise` set how many results in a row it takes to change a replica's state. While the
     replica is loading, it responds that it is not ready, and lookups go to the other two.

@@ -117,7 +117,7 @@ exercises:
       Make a copy of the lab (`ddsctl lab init replicated-service ./my-replicated-service`) and run it in the lab's place (`ddsctl lab up ./my-replicated-service`). Change `haproxy.cfg` so that
       the balancer requests `/readyz` from each replica more than once per second, to check whether it is ready. In HAProxy, `option httpchk METHOD PATH` defines
       the request, and `check inter TIME` on the line `default-server` turns it on. Apply the change (`ddsctl lab apply ./my-replicated-service`).
-      The check restarts `dictionary-3` and measures while it is loading.
+      The answers to this probe must decide whether a replica gets lookups. The check restarts `dictionary-3` and measures while it is loading.
     edit:
       files: [haproxy.cfg]
       all: true
@@ -137,9 +137,35 @@ exercises:
         - text: no lookup fails while dictionary-3 is loading
           steps:
             - inject: [restart, dictionary-3, --grace, 5s]
+            # L7STS and L7RSP mean that HAProxy has rejected the status or the body of the probe's response.
+            - run:
+                node: balancer
+                run:
+                  - bash
+                  - -c
+                  - |
+                    for _ in {1..40}; do
+                      { printf 'GET /stats;csv HTTP/1.0\r\n\r\n' >&0; grep -qE 'L7(STS|RSP)'; } <>/dev/tcp/127.0.0.1/8404 && exit
+                      sleep 0.1
+                    done
+                    echo "the probe does not notice that dictionary-3 is not ready"; exit 1
+                timeout: 20s
           expect: errors{workload=readers} < 1.5%
-          window: 4s
-        # Retries could hide a probe that is too slow, or asks the wrong question.
+          window: 3s
+        # Retries could hide a probe that is too slow, or that decides nothing. The replica's own counters show what it was sent.
+        - text: dictionary-3 got hardly any lookups while it was loading
+          command:
+            node: balancer
+            run:
+              - bash
+              - -c
+              # The replica that has just restarted is the one with the fewest lookups.
+              - |
+                for replica in $(getent ahostsv4 dictionary | awk '/STREAM/ { print $1 }'); do
+                  { printf 'GET /metrics HTTP/1.0\r\n\r\n' >&0; cat; } <>/dev/tcp/$replica/8080 |
+                    awk '/^dictionary_lookups_total/ { all += $2; if (/"503"/) early = $2 } END { print all + 0, early + 0 }'
+                done | sort -n | awk 'NR == 1 { print $2 }'
+            number: {max: 40}
         - text: the probe requests /readyz several times per second
           command:
             node: balancer
