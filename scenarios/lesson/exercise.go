@@ -61,7 +61,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			if err := p.Tasks.Reveal(ctx, ex); err != nil {
 				return err
 			}
-			return p.pause(ctx)
+			return p.finish(ctx, s)
 		case line == "h" || line == "hint":
 			err = p.Tasks.Hint(ctx, ex)
 		case ex.Predict == nil || isCommand(line):
@@ -79,13 +79,21 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 				return err
 			}
 			if passed {
-				return p.pause(ctx)
+				return p.finish(ctx, s)
 			}
 		}
 		if err != nil {
 			return err
 		}
 	}
+}
+
+// finish waits while the learner reads an explanation. If they stop there, the exercise is not asked again.
+func (p Player) finish(ctx context.Context, s Step) error {
+	if err := p.Bookmark.Finish(s); err != nil {
+		return err
+	}
+	return p.pause(ctx)
 }
 
 // refusal returns what to tell a learner whose answer cannot be graded, or "" if it can.

@@ -195,6 +195,16 @@ func TestStoppingOnTheLastPageOfTextFinishesALesson(t *testing.T) {
 	}
 }
 
+func TestStoppingAtAnExplanationDoesNotRepeatItsQuestion(t *testing.T) {
+	question := asking(exercises()[2])
+	for answer, finished := range map[string]bool{"b": true, "skip": true, "a": false} {
+		c := &classroom{finished: map[string]bool{}, input: []string{answer, "q"}}
+		player := Player{Screen: c, Lab: c, Tasks: c, Bookmark: c}
+		require.ErrorIs(t, player.Play(t.Context(), []Step{question, {ID: "why"}}), ErrStopped)
+		require.Equal(t, finished, c.Finished(question), answer)
+	}
+}
+
 func TestCommandsCanBeTypedEverywhere(t *testing.T) {
 	c := &classroom{solved: true, fails: map[string]bool{"ddsctl lab up shop": true}, input: []string{
 		"", "", "", "$ curl http://127.0.0.1/", "date", "", // the first command fails once; the second one is typed

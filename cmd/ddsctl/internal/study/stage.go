@@ -57,7 +57,7 @@ func (s stage) arrange(ctx context.Context, needs []format.Step) error {
 	if err != nil || l.Attached() {
 		return err
 	}
-	return s.env.using(ctx, l, "preparing", func(lab liveLab, doing func(string)) error {
+	return s.env.using(ctx, l, "lab", func(lab liveLab, doing func(string)) error {
 		return exercise.Arrange(ctx, lab, needs, exercise.Options{Progress: doing})
 	})
 }
