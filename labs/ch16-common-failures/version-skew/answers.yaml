@@ -33,6 +33,9 @@ first-replica:
     - about: it reads both names, but writes only the new one
       edits: [*expand-2, {file: orders-2.yaml, old: "write: [zip, ", new: "write: ["}]
       fails: orders-1 can read
+    - about: an order without a postcode gets its item as one
+      edits: [{file: orders-2.yaml, old: "[zip], write: [zip]}", new: "[zip, postcode], write: [zip]}\n  - {read: [postcode, item], write: [postcode]}"}]
+      fails: the new app can read
     - about: a new format with the old version
       edits: [*expand-2]
       fails: reports a new version
@@ -55,6 +58,9 @@ new-app:
     - about: the other replica only renames the field
       edits: [{file: orders-1.yaml, old: "[zip]", new: "[postcode]"}]
       fails: users of the new app
+    - about: the other replica fills a missing name with the item
+      edits: [{file: orders-1.yaml, old: "[zip], write: [zip]}", new: "[zip, item], write: [zip]}\n  - {read: [postcode, item], write: [postcode]}"}]
+      fails: returns the right values
   explanation: |
     The service has to know the new name everywhere before the first client uses it. So update all replicas first, and release the app after that. In the other direction it is the same: a service can only forget the
     old name after the last client has stopped using it. For an app on phones, this can take months.
@@ -81,6 +87,21 @@ contract:
         - *contract-2
         - *rewrite
       fails: noticed nothing at any time
+    - about: the old orders get an invented postcode
+      commands: *release
+      then:
+        - commands:
+            - >-
+              ddsctl lab exec version-skew store redis-cli eval
+              "for i = 0, 999 do redis.call('SET', 'orders/' .. i, cjson.encode({item = 'lamp', postcode = '0'})) end" 0
+        - *contract-1
+        - *contract-2
+        - *rewrite
+      fails: keep their values
+      undo:
+        - >-
+          ddsctl lab exec version-skew store redis-cli eval
+          "for i = 0, 999 do redis.call('SET', 'orders/' .. i, cjson.encode({item = 'lamp', zip = tostring(10000 + i)})) end" 0
   explanation: |
     This step is called *contract*. Before it, every order needs its `postcode`, because afterwards no replica looks for a `zip`. Only a version that knows both names can convert the orders, so the conversion has to
     happen before the replicas forget the old name. The second rewrite only removes what nobody reads any more.

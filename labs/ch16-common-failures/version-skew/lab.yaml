@@ -203,10 +203,36 @@ exercises:
             match: ^400
         - text: orders-2 can store an order of the new app
           command: {node: orders-2, run: *store-new, match: ^200}
-        - text: orders-1 can read this order
-          command: {node: orders-1, run: [/ddsctl, node, fetch, --any-status, "http://127.0.0.1:8080/orders/1"], match: '"zip":"SW1A 1AA"'}
-        - text: the new app can read an order of last year from orders-2
-          command: {node: orders-2, run: [/ddsctl, node, fetch, --any-status, "http://127.0.0.1:8080/orders/2"], match: '"postcode":'}
+        - text: orders-1 can read what orders-2 stores for either app
+          command:
+            node: store
+            run:
+              - bash
+              - -c
+              - &try-orders |
+                key=orders/check-$RANDOM; trap 'redis-cli del $key >/dev/null' EXIT
+                ask() { { printf '%s /%s HTTP/1.0\r\nContent-Length: %d\r\n\r\n%s' $2 $key ${#3} "$3" >&0; tail -n 1; } <>/dev/tcp/$1/8080; }
+                # put NODE NAME: sends a random order to a replica, or writes it directly to the store.
+                put() {
+                  to=$1 item=item-$RANDOM code=$RANDOM; order="{\"item\":\"$item\",\"$2\":\"$code\"}"
+                  if [ $to = store ]; then redis-cli set $key "$order" >/dev/null; else got=$(ask $to PUT "$order"); has $to $2; fi
+                }
+                # get NODE NAME...: the replica must return this order, with its value under each of the names.
+                get() { got=$(ask $1 GET); for name in "${@:2}"; do has $1 $name; done; }
+                has() {
+                  [[ $got = *"\"item\":\"$item\""* && $got = *"\"$2\":\"$code\""* ]] && return
+                  echo "$order was sent to $to, but $1 does not return this item and this $2: $got"; exit 1
+                }
+                eval "$0"
+              - for app in zip postcode; do put orders-2 $app; get orders-1 zip; done
+        - text: the new app can read old and new orders from orders-2, and so can the old app
+          command:
+            node: store
+            run:
+              - bash
+              - -c
+              - *try-orders
+              - for way in 'store zip' 'orders-2 zip' 'orders-2 postcode'; do put $way; get orders-2 zip postcode; done
         - text: users of the old app notice nothing
           expect: errors{workload=app} < 2%
           window: 6s
@@ -225,8 +251,8 @@ exercises:
     points: 2
     needs: [first-replica]
     text: |
-      `orders-2` in your copy works with both apps. Prepare the release of the new app, so that its users get no errors, and those of the old app don't either, whichever replica they reach. The check releases it: both apps then send 20 requests
-      per second.
+      `orders-2` in your copy works with both apps. Prepare the release of the new app, so that its users get no errors, and those of the old app don't either, whichever replica they reach. Each app must get the values that were stored, also by the other app.
+      The check releases it: both apps then send 20 requests per second.
     edit:
       files: [orders-1.yaml, orders-2.yaml]
       all: true
@@ -244,10 +270,17 @@ exercises:
             - wait: 1s
           expect: errors{workload=app} < 2%
           window: 6s
-        - text: orders-1 itself accepts the new name
-          command: {node: orders-1, run: &store-new [/ddsctl, node, fetch, --any-status, --print, status, --method, PUT, --body, '{"item":"bed","postcode":"10115"}', "http://127.0.0.1:8080/orders/1"], match: ^2}
-        - text: so does orders-2
-          command: {node: orders-2, run: *store-new, match: ^2}
+        - text: each replica itself accepts the new name, and returns the right values to both apps
+          command:
+            node: store
+            run:
+              - bash
+              - -c
+              - *try-orders
+              - |
+                for way in 'store zip' orders-{1,2}' '{zip,postcode}; do
+                  put $way; get orders-1 zip postcode; get orders-2 zip postcode
+                done
     hints:
       - text: Which replicas does the new app send its requests to?
 
@@ -261,7 +294,8 @@ exercises:
           ddsctl traffic set version-skew app --rate 0
           ddsctl traffic set version-skew new-app --rate 20
 
-      Now remove the name `zip` from your copy: from both replicas, and from all orders in the store. Users of the new app must not notice it at any time. Watch their errors with `ddsctl lab watch version-skew`.
+      Now remove the name `zip` from your copy: from both replicas, and from all orders in the store. The orders must keep their values, and users of the new app must not notice it at any time.
+      Watch their errors with `ddsctl lab watch version-skew`.
 
       There are two helpful requests. `curl -s http://127.0.0.1:21640/names.txt` counts how many orders in the store have each name. `curl -s -X POST http://127.0.0.1:21640/rewrite` makes a replica read every order and
       store it again, in the replica's own format.
@@ -277,6 +311,21 @@ exercises:
           throughout: {workload: new-app, failed: 2, reset: [{run: *import}]}
         - text: every order has a postcode, and none has a zip
           command: {node: orders-1, run: [/ddsctl, node, fetch, "http://balancer:8080/names"], match: '^\{"item":\d+,"postcode":(\d+)\}$', number: {min: 1000}}
+        - text: old and new orders keep their values
+          command:
+            node: store
+            run:
+              - bash
+              - -c
+              - *try-orders
+              - |
+                for replica in orders-{1,2}; do put $replica postcode; get orders-1 postcode; get orders-2 postcode; done
+                i=0 lost=0
+                while read -r got; do
+                  [[ $got = *'"lamp"'* && $got =~ '"postcode":'\ *\"$((10000 + i))\" ]] || ((++lost)); ((++i))
+                done < <(redis-cli mget orders/{0..999})
+                # The checks and the learner may have replaced a few orders.
+                ((lost <= 20)) || { echo "$lost orders of last year have lost their values. To get them back, pause the new app and check again."; exit 1; }
         - text: orders-1 does not accept the old name
           command: {node: orders-1, run: &store-old [/ddsctl, node, fetch, --any-status, --print, status, --method, PUT, --body, '{"item":"bed","zip":"10115"}', "http://127.0.0.1:8080/orders/1"], match: ^400}
         - text: neither does orders-2
