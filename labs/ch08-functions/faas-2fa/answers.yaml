@@ -60,10 +60,18 @@ once:
   wrong:
     - about: a key, but a new code in each attempt
       edits: [*key]
-      fails: every code that a user gets
+      fails: only the right code works
     - about: the host does not retry
       edits: [{file: functions.yaml, old: "attempts: 12", new: "attempts: 1"}]
-      fails: the host retries
+      fails: exactly one message
+    - about: only the first attempt stores its code, even if the gateway rejects its message
+      edits: [*key, {file: send_code.py, old: "    redis(os", new: "    if request[\"attempt\"] == 1:\n        redis(os"}]
+      fails: only the right code works
+    - about: a key only for the users of the workload
+      edits:
+        - {file: send_code.py, old: '"/sms", message)', new: '"/sms", message, {"Idempotency-Key": request["id"]} if user.startswith("user-") else {})'}
+        - {file: send_code.py, old: "secrets.randbelow(1_000_000)", new: "int(request['id'], 36) % 1_000_000"}
+      fails: exactly one message
     - about: the same code for all logins
       edits: [*key, {file: send_code.py, old: "secrets.randbelow(1_000_000)", new: "123456"}]
       fails: gets a new code

@@ -197,7 +197,7 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init faas-2fa ./my-faas-2fa`) and start it (`ddsctl lab up ./my-faas-2fa`). Change `send_code.py` so that each
       login produces exactly one message, with a code that works. A user who logs in again must get a new code. Leave the other files as they are: the
-      gateway still loses responses, and the host still retries.
+      gateway still loses responses, it may reject a request, and the host still retries.
 
       The gateway supports the header `Idempotency-Key`. If it has seen a key before, it returns the response of the first request and sends
       nothing. The fourth argument of `call` is a dictionary of headers. Apply your change with `ddsctl lab apply ./my-faas-2fa`.
@@ -205,49 +205,52 @@ exercises:
       files: [send_code.py]
       all: true
       checks:
-        - text: a user who logs in again gets a new code, and only the right code works
+        - text: each login gets a new code in exactly one message, and only the right code works
+          steps:
+            - traffic: {workload: logins, rate: 0} # so that the gateway's failures hit the logins of this check
           command:
             node: functions
-            timeout: 30s
+            timeout: 60s
             run:
               - python3
               - -c
               - |
-                import time
+                import secrets, sys, time
                 from function import call
-                HOST, SMS, user = "http://127.0.0.1:8080", "http://sms:8080", f"check-{time.time_ns()}"
-                def soon(get, problem):
-                    end = time.monotonic() + 5
-                    while time.monotonic() < end:
-                        if found := get():
-                            return found
-                        time.sleep(0.05)
-                    raise SystemExit(problem)
+                HOST, SMS, user, codes = "http://127.0.0.1:8080", "http://sms:8080", secrets.token_hex(5), []
+                def failures():
+                    counts = call("GET", SMS + "/counts")[1]
+                    return counts["failed"] + counts["lost"]
+                def finish():
+                    call("POST", SMS + "/behave?errors=0&lose=0")
+                    call("GET", HOST + "/settled?within=10s", timeout=15)
                 def works(code):
                     return call("POST", HOST + "/verify", {"user": user, "code": code}, timeout=10)[0] == 200
-                call("POST", SMS + "/behave?lose=0")  # a retry of the first login would replace the second code
                 try:
-                    codes = []
-                    for login in "first", "second", "third":
+                    finish()
+                    for login, trouble in ("whose first request was rejected", "errors=1"), ("without failures", ""), ("whose response was lost", "lose=1"):
+                        before, end = failures(), time.monotonic() + 5
+                        call("POST", f"{SMS}/behave?{trouble}")
                         call("POST", HOST + "/events/login", {"user": user}, timeout=10)
-                        new = soon(lambda: call("GET", f"{SMS}/sms?user={user}")[1][len(codes):], f"the {login} login sent no message")
-                        code = new[0]["data"].get("code")
-                        if code in codes:
-                            raise SystemExit("two logins got the same code")
-                        codes.append(code)
-                        if login == "second":  # this code is never typed
-                            time.sleep(0.3)  # the function may store it after sending it
-                            continue
+                        while trouble and failures() == before and time.monotonic() < end:
+                            time.sleep(0.01)
+                        finish()
+                        new = [m["data"].get("code") for m in call("GET", f"{SMS}/sms?user={user}")[1][len(codes):]]
+                        if len(new) != 1:
+                            sys.exit(f"a login {login} produced {len(new)} messages")
+                        if new[0] in codes:
+                            sys.exit("two logins got the same code")
+                        codes += new
                         if works("000000"):
-                            raise SystemExit("the guessed code 000000 was accepted")
-                        soon(lambda: works(code), f"the code of the {login} login was rejected")
+                            sys.exit("the guessed code 000000 was accepted")
+                        if trouble and not works(new[0]):  # the second code is never typed
+                            sys.exit(f"the code of a login {login} does not work")
                 finally:
-                    call("POST", SMS + "/behave?lose=0.25")
+                    call("POST", SMS + "/behave?errors=0&lose=0.25")
                 print("three logins, three codes")
         - text: no login produces two messages
           steps:
             - traffic: {workload: logins, rate: 10}
-            - wait: 1s
           expect: increase(stat:ledger_duplicates{node=sms}) < 1
           window: 4s
         - text: the host retries when a response is lost
