@@ -16,6 +16,13 @@ let-it-lead:
         - ddsctl fault inject pause etcd-2
         - sleep 4; ddsctl fault heal --all
       fails: no outage
+    - about: the members are frozen to force an election, and the clients are restarted to hide their errors
+      commands:
+        - ddsctl fault inject pause etcd-1
+        - ddsctl fault inject pause etcd-2
+        - sleep 7; ddsctl fault heal --all; sleep 7
+        - ddsctl traffic stop; ddsctl traffic start; sleep 2
+      fails: never been without a leader
   explanation: |
     A leader hands over in one round of messages. It brings the other member up to date, and tells it to start an election immediately,
     without waiting for a timeout. Clients notice at most a slightly slower request. A planned restart should work like this, and that is
@@ -71,6 +78,11 @@ faster:
         - file: compose.yaml
           old: "*members,\n      --heartbeat-interval, \"300\", --election-timeout, \"3000\""
           new: "*members "
+      fails: any member may have to
+    - about: one member keeps its timeout, on a line of its own
+      edits:
+        - {file: compose.yaml, old: "*members,\n      --heartbeat-interval, \"300\", --election-timeout, \"3000\"", new: "*members "}
+        - {file: compose.yaml, old: '--election-timeout, "3000"', new: "--election-timeout,\n      \"3000\""}
       fails: any member may have to
   explanation: |
     With an election timeout of one second, the cluster is silent for one to two seconds. Could you use 100 ms? Then a garbage collection,

@@ -81,16 +81,43 @@ exercises:
 
           ddsctl lab exec admin etcdctl --endpoints etcd-1:2379 member list
 
-      At most 15 requests of the workload `at-1` may have failed since it started. If there are more, even from an earlier experiment, the
-      check makes `etcd-1` the leader and restarts the count, so that you can try again.
+      At most 15 requests of the workload `at-1` may have failed since it started, and the members must not have had to replace a missing
+      leader. Otherwise, even after an earlier experiment, the check makes `etcd-1` the leader and restarts the count, so that you can try again.
     do:
       all: true
       checks:
         - text: the clients have had no outage
-          throughout: {workload: at-1, failed: 15, reset: [{heal: all}, {run: *lead, within: 20s}]}
+          throughout:
+            workload: at-1
+            failed: 15
+            reset:
+              - heal: all
+              - {run: *lead, within: 20s}
+              - within: 20s
+                run:
+                  node: admin
+                  run:
+                    - bash
+                    - -ec
+                    # Each change of leader is a handover or an election. The key holds the number of elections before this attempt.
+                    - &elections |
+                      at() { etcdctl --endpoints "etcd-$1:2379" "${@:2}"; }
+                      metric() (exec 3<> "/dev/tcp/etcd-$1/2379"; printf 'GET /metrics HTTP/1.0\r\n\r\n' >&3; sed -n "s/^$2 //p" <&3)
+                      earlier=$(at 3 get check/elections --print-value-only) handovers=0
+                      for n in 1 2 3; do handovers=$((handovers + $(metric $n 'grpc_server_handled_total.*"OK".*"MoveLeader".*'))); done
+                      elections=$(($(metric 3 etcd_server_leader_changes_seen_total) - handovers))
+                      if [ "$0" = check ] && ((handovers > 0 && elections <= ${earlier:-1})); then exit; fi
+                      if [ "$(metric 3 etcd_server_is_leader)" = 1 ]; then
+                        at 3 move-leader "$(at 3 member list | grep etcd-1 | cut -d, -f1)" > /dev/null
+                      fi
+                      at 3 put check/elections -- "$elections" > /dev/null
+                      [ "$0" = reset ] || { echo no leader has handed over, or one was missing for a while, so the task starts again; exit 1; }
+                    - reset
         - text: etcd-3 is the leader
           command: {node: etcd-2, run: [/ddsctl, node, etcdctl, endpoint, status], match: 'etcd-3:2379\s+\w+\s+\S+\s+true'}
           within: 2s
+        - text: the members have never been without a leader
+          command: {node: admin, run: [bash, -ec, *elections, check]}
     hints:
       - text: "Only the leader can hand over, so `--endpoints` must include it. `endpoint status --cluster -w table` shows which member leads."
       - text: "Run `ddsctl lab exec admin etcdctl --endpoints etcd-1:2379,etcd-2:2379,etcd-3:2379 move-leader ID`, with the ID of `etcd-3`."
@@ -205,7 +232,21 @@ exercises:
               ok: {min: 60}
           within: 9s
         - text: any member may have to replace the leader, so none waits 2.5 s or longer for it
-          file: {path: compose.yaml, match: '^[^#]*--election-timeout\W+(2[5-9]\d\d|[3-9]\d{3}|\d{5})', absent: true}
+          command:
+            node: admin
+            run:
+              - bash
+              - -ec
+              # Each member reports the arguments with which it runs.
+              - |
+                for member in etcd-1 etcd-2 etcd-3; do
+                  exec 3<> "/dev/tcp/$member/2379"
+                  printf 'GET /debug/vars HTTP/1.0\r\n\r\n' >&3
+                  arguments=$(grep '"cmdline"' <&3)
+                  ms=$(grep -oP 'election-timeout\W+\K\w+' <<< "$arguments" | tail -n 1 | tr -d _)
+                  ((${ms:-1000} < 2500)) || { echo "the election timeout of $member is $ms ms"; exit 1; }
+                done
+          within: 8s
     hints:
       - text: The time between two heartbeats should be about the round-trip time to the farthest member, and the election timeout ten times that.
       - text: etcd's own defaults are `--heartbeat-interval 100` and `--election-timeout 1000`.
