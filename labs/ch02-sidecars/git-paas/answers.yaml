@@ -8,11 +8,20 @@ deploy:
     - about: a commit without a push
       commands: [*green, *commit]
       undo: [&drop ddsctl lab exec developer git -C /tmp/site reset --hard HEAD~1]
-      fails: the main branch
+      fails: has a green page
     - about: a change on the server, without Git
       commands: [ddsctl lab exec git-sync sed -i s/=blue/=green/ /site/current/app]
       undo: [ddsctl lab exec git-sync sed -i s/=green/=blue/ /site/current/app]
-      fails: the main branch
+      fails: has a green page
+    - about: a commit that only mentions green, and a change on the server
+      commands:
+        - ddsctl lab exec developer sed -i s/=v1/=green/ /tmp/site/app
+        - *commit
+        - *push
+        - ddsctl lab exec git-sync timeout 30 sh -c 'until grep -q =green /site/current/app; do sleep 0.2; done'
+        - ddsctl lab exec git-sync sed -i s/=blue/=green/ /site/current/app
+      undo: [ddsctl lab exec developer sh /etc/lab/change.sh version v1]
+      fails: as the sidecar has deployed it
   explanation: |
     You did not copy a file to a server or run a command on one. The site runs what is on the main branch, so `git log` shows what is running, since when, and
     who changed it.
@@ -43,7 +52,7 @@ take-it-back:
     commands:
       # This changes nothing if the previous question has pushed the mistake.
       - &break ddsctl lab exec developer sh /etc/lab/change.sh item
-      - ddsctl lab exec developer git -C /tmp/site revert HEAD
+      - &revert ddsctl lab exec developer git -C /tmp/site revert HEAD
       - *push
   wrong:
     - about: a force-push, with a commit that is only called a revert
@@ -51,11 +60,32 @@ take-it-back:
         - *break
         - *drop
         - ddsctl lab exec developer git -C /tmp/site commit --allow-empty -m Revert
-        - ddsctl lab exec developer git -C /tmp/site push --force
-      undo: [*break]
+        - &force ddsctl lab exec developer git -C /tmp/site push --force
+      undo:
+        # ORIG_HEAD is the commit that the reset has removed.
+        - ddsctl lab exec developer git -C /tmp/site reset --hard ORIG_HEAD
+        - *force
+      fails: stays in the history
+    - about: a copy in place of the mistake, and a revert of the copy
+      commands:
+        - *drop
+        - ddsctl lab exec developer git -C /tmp/site cherry-pick -x ORIG_HEAD
+        - *revert
+        - *force
+      undo:
+        - ddsctl lab exec developer git -C /tmp/site merge --strategy ours ORIG_HEAD
+        - *push
+        - *break
       fails: stays in the history
     - about: another version on top of the mistake
       commands: [ddsctl lab exec developer sh /etc/lab/change.sh version revert]
+      undo: [*break]
+      fails: undoes exactly that change
+    - about: another version, and a harmless commit with the name of the mistake
+      commands:
+        - ddsctl lab exec developer sh /etc/lab/change.sh version other
+        - ddsctl lab exec developer git -C /tmp/site commit --allow-empty -m "Make items cheaper"
+        - *push
       undo: [*break]
       fails: undoes exactly that change
   explanation: |

@@ -99,6 +99,18 @@ exercises:
         - text: the site shows the green page
           command: {node: developer, run: [perl, /etc/lab/get.pl, "http://web:8080/"], match: "the page is green"}
           within: 6s
+        - &deployed
+          text: the site runs the latest commit of the main branch, as the sidecar has deployed it
+          command:
+            node: git-sync
+            run:
+              - sh
+              - -c
+              - |
+                commit=$(git ls-remote "$REMOTE" refs/heads/main | cut -f 1)
+                [ "$(readlink /site/current)" = "releases/$commit" ] || { echo "the sidecar has not deployed that commit"; exit 1; }
+                git --git-dir=/site/repository.git show "$commit:app" | cmp -s - /site/current/app || { echo "app was changed on the server"; exit 1; }
+          within: 6s
     hints:
       - text: The sidecar sees only commits that have been pushed to the repository.
       - text: "Run `ddsctl lab exec developer git -C /tmp/site commit -am green`, then `ddsctl lab exec developer git -C /tmp/site push`."
@@ -192,7 +204,7 @@ exercises:
 
           ddsctl lab exec developer git -C /tmp/site log --oneline -3
 
-      If that commit is missing, push it again: `ddsctl lab exec developer sh /etc/lab/change.sh item`.
+      Do not remove or replace that commit. If it has not been pushed yet, push it: `ddsctl lab exec developer sh /etc/lab/change.sh item`.
     do:
       all: true
       checks:
@@ -204,10 +216,16 @@ exercises:
               - -c
               - |
                 export GIT_DIR=/git/site.git
-                # Search all commits, because a force-push removes some from the branch.
-                bad=$(git cat-file --batch-all-objects --batch-check | awk '$2 == "commit" { print $1 }' |
-                  git rev-list --no-walk --stdin --grep '^Make items cheaper$' | head -n 1)
-                if ! git merge-base --is-ancestor "$bad" main 2>/dev/null; then
+                # Search all commits, because a force-push removes some from the branch. The newest comes first.
+                mistakes=$(git cat-file --batch-all-objects --batch-check | awk '$2 == "commit" { print $1 }' |
+                  git rev-list --no-walk --stdin --grep '^Make items cheaper$' | xargs -r git grep -l '3 / 0' | cut -d : -f 1)
+                for commit in $mistakes; do
+                  git merge-base --is-ancestor "$commit" main && continue
+                  echo "a force-push has removed the mistake; get it back with: git pull --no-rebase origin $commit"
+                  exit
+                done
+                bad=$(echo "$mistakes" | head -n 1)
+                if [ -z "$bad" ]; then
                   echo "the mistake is missing from the history"
                 elif ! git diff --quiet "$bad^" main; then
                   echo "the files on main differ from those before the mistake"
@@ -220,6 +238,7 @@ exercises:
           window: 3s
           within: 6s
           weight: 2
+        - *deployed
     hints:
       - text: Git has a command that creates a new commit with the opposite of an old one.
       - text: "Run `ddsctl lab exec developer git -C /tmp/site revert HEAD`, then `ddsctl lab exec developer git -C /tmp/site push`."
