@@ -43,7 +43,7 @@ go-on:
 
 backup:
   solution:
-    edits: [{file: compose.yaml, old: "replicas: 1", new: "replicas: 2"}]
+    edits: [&two {file: compose.yaml, old: "replicas: 1", new: "replicas: 2"}]
   wrong:
     - about: the report is released without the part
       edits: [{file: compose.yaml, old: "--late, wait", new: "--late, release"}]
@@ -51,6 +51,14 @@ backup:
     - about: the barrier no longer asks for the part
       edits: [{file: compose.yaml, old: "quarter-2,quarter-3,", new: "quarter-2,"}]
       fails: the four quarters
+    - about: the only producer of the part moves to another service
+      edits:
+        - {file: compose.yaml, old: "--part, quarter-3,", new: "--part, none,"}
+        - {file: compose.yaml, old: "  quarter-4:", new: "  other: {<<: *quarter, entrypoint: [/program/ddsctl, node, join, producer, --part, quarter-3, --, sh, /etc/lab/count.sh]}\n  quarter-4:"}
+      fails: still does the work
+    - about: two producers know the result for one word, and count nothing
+      edits: [*two, {file: compose.yaml, old: "quarter-3, --, sh, /etc/lab/count.sh", new: 'quarter-3, --, echo, "92"'}]
+      fails: reports on any word
   explanation: |
     Both producers ask for work on the third part, and both do it. The barrier records the first result, and tells the other producer that
     it already has this part. The price is a container that does everything a second time.

@@ -183,7 +183,7 @@ exercises:
       so that a single frozen producer of `quarter-3` costs nothing: the report has to have all four parts within eight seconds. Apply it with
       `ddsctl lab apply ./my-join-barrier`.
 
-      The check freezes one of the producers of this part.
+      The service `quarter-3` has to keep producing this part. The check freezes one of its producers, and orders reports on any words.
     edit:
       files: [compose.yaml]
       all: true
@@ -192,10 +192,36 @@ exercises:
           steps:
             - inject: [pause, quarter-3, --random]
           command: *ordered
-        - text: that report still consists of the four quarters of the text
+        - text: reports on any word still consist of the four quarters of the text
           steps:
             - inject: [pause, quarter-3, --random]
-          command: {node: quarter-1, run: [sh, -c, "sh /etc/lab/order.sh txt | grep 'quarter-[1-4] [0-9]'"], match: "quarter-1 87, quarter-2 67, quarter-3 92, quarter-4 84", timeout: 40s}
+          command:
+            node: quarter-1
+            run:
+              - sh
+              - -ec
+              - |
+                for word in $(awk 'NR % 4 == 3' /corpus/kjv.txt | shuf -n 50 | grep -oE ' [a-z]{5,}\b' | shuf -n 2) bread; do
+                  right=$(grep -niw "$word" /corpus/kjv.txt | awk -F : '
+                    { n[$1 % 4]++ } END { printf "quarter-1 %d, quarter-2 %d, quarter-3 %d, quarter-4 %d", n[1], n[2], n[3], n[0] }')
+                  name=order-$(date +%s%N)
+                  /program/ddsctl node fetch --method POST --body "$word" "http://join:8080/joins?name=$name" > /dev/null
+                  got=$(/program/ddsctl node fetch --timeout 20s "http://join:8080/joins/$name.txt?within=8s" | sed -n 's/^parts  *//p')
+                  [ "$got" = "$right" ] || { echo "the report on \"$word\" has ${got:-no parts} instead of $right"; exit 1; }
+                done
+                echo "$word: $got"
+            match: "bread: quarter-1 87, quarter-2 67, quarter-3 92, quarter-4 84" # so the text is unchanged
+            timeout: 60s
+        - text: the service quarter-3 still does the work, so freezing it proves something
+          command:
+            node: quarter-1
+            run:
+              - sh
+              - -ec
+              - |
+                /program/ddsctl node fetch http://quarter-3:8080/metrics | grep -E '^producer_parts_total.*(recorded|known)' ||
+                  { echo "a producer of quarter-3 has not delivered any part"; exit 1; }
+          within: 5s
         - text: the latest complete reports count each part once
           command: {node: quarter-1, run: [sh, -c, "sh /etc/lab/compare.sh 20 | tail -n 1"], match: "[1-9][0-9]* right, 0 wrong", timeout: 40s}
           within: 12s # until the reports of an earlier attempt are no longer among them
