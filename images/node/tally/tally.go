@@ -53,7 +53,7 @@ type Tally struct {
 
 	added, conflicts, refused atomic.Int64
 
-	tooLate atomic.Value // a string: see Figures.TooLate
+	tooLate, overtaken atomic.Value // strings: see Figures
 }
 
 // New returns a replica.
@@ -105,6 +105,7 @@ func (t *Tally) Write(ctx context.Context, name string, n int64) (Value, error) 
 		return Value{}, fmt.Errorf("write %s: %w", name, err)
 	}
 	t.tooLate.CompareAndSwap(name, "")
+	t.overtaken.CompareAndSwap(name, "")
 	return Value{n, done.Header.Revision}, nil
 }
 
@@ -116,9 +117,18 @@ func (t *Tally) WriteOver(ctx context.Context, name string, version, n int64) (V
 		t.refused.Add(1)
 		if current, err := t.Read(ctx, name); err == nil && 0 < version && version < current.Version {
 			t.tooLate.Store(name)
+			if t.had(ctx, name, version) {
+				t.overtaken.Store(name)
+			}
 		}
 	}
 	return v, err
+}
+
+// had reports whether etcd's history shows that a number once had the given version.
+func (t *Tally) had(ctx context.Context, name string, version int64) bool {
+	got, err := t.store.Get(ctx, t.options.Prefix+name, clientv3.WithRev(version))
+	return err == nil && len(got.Kvs) > 0 && got.Kvs[0].ModRevision == version
 }
 
 func (t *Tally) over(ctx context.Context, name string, version, n int64) (Value, error) {
@@ -171,10 +181,13 @@ type Figures struct {
 	// TooLate is the name of the last number for which a write was refused because it named an older version.
 	// A write to it without a condition clears it.
 	TooLate string `json:"too_late,omitempty"`
+	// Overtaken is like TooLate, but only for versions that the number once had.
+	Overtaken string `json:"overtaken,omitempty"`
 }
 
 // Figures returns the current statistics.
 func (t *Tally) Figures() Figures {
 	tooLate, _ := t.tooLate.Load().(string)
-	return Figures{t.options.Update, t.added.Load(), t.conflicts.Load(), t.refused.Load(), tooLate}
+	overtaken, _ := t.overtaken.Load().(string)
+	return Figures{t.options.Update, t.added.Load(), t.conflicts.Load(), t.refused.Load(), tooLate, overtaken}
 }

@@ -103,6 +103,27 @@ func TestOnlyAWriteWithAnOlderVersionIsTooLate(t *testing.T) {
 	require.Empty(t, one.Figures().TooLate, "the write was forced")
 }
 
+func TestOnlyAWriteWithAVersionThatTheNumberHadIsOvertaken(t *testing.T) {
+	one := New(store(t), Options{})
+	write := func(name string) int64 {
+		v, err := one.Write(t.Context(), name, 1)
+		require.NoError(t, err)
+		return v.Version
+	}
+	refuse := func(version int64) string {
+		_, err := one.WriteOver(t.Context(), "x", version, 3)
+		require.ErrorIs(t, err, ErrConflict)
+		return one.Figures().Overtaken
+	}
+	before, old, between := write("y"), write("x"), write("y")
+	write("x")
+	require.Empty(t, refuse(before))
+	require.Empty(t, refuse(between))
+	require.Equal(t, "x", refuse(old))
+	write("x")
+	require.Empty(t, one.Figures().Overtaken, "the write was forced")
+}
+
 func TestItIsUsedOverHTTP(t *testing.T) {
 	_, at := replicas(t, store(t), 1, Options{Name: "tally-1", Update: Compare})
 	var tag string

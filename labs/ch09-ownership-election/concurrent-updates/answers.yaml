@@ -1,18 +1,16 @@
 too-late:
   solution:
     commands:
-      - &set curl -s -X PUT -d 10 http://127.0.0.1:20931/numbers/stock
-      - |-
-        curl -s -X PUT -d 9 -H 'If-Match: "2"' http://127.0.0.1:20931/numbers/stock
+      - &late |-
+        url=http://127.0.0.1:20931/numbers/stock; old=$(curl -si -X PUT -d 12 $url | grep -i '^etag' | tr -dc 0-9); curl -s -X PUT -d 10 $url; curl -s -X PUT -d 9 -H "If-Match: \"$old\"" $url
   wrong:
     - about: a write without a condition
-      commands: [*set, "curl -s -X PUT -d 9 http://127.0.0.1:20931/numbers/stock"]
+      commands:
+        - &set curl -s -X PUT -d 10 http://127.0.0.1:20931/numbers/stock
+        - curl -s -X PUT -d 9 http://127.0.0.1:20931/numbers/stock
       fails: the stock is 10
     - about: the refused write is repeated without its condition
-      commands:
-        - |-
-          curl -s -X PUT -d 10 -H 'If-Match: "1"' http://127.0.0.1:20931/numbers/stock
-        - *set
+      commands: [*late, *set]
       fails: forced one since
     - about: a version that no client can have read yet
       commands:
@@ -20,6 +18,12 @@ too-late:
         - |-
           curl -s -X PUT -d 9 -H 'If-Match: "999999999"' http://127.0.0.1:20931/numbers/stock
       fails: an older version
+    - about: a low version that the stock never had
+      commands:
+        - *set
+        - |-
+          curl -s -X PUT -d 9 -H 'If-Match: "1"' http://127.0.0.1:20931/numbers/stock
+      fails: really had
   explanation: |
     A version that grows with each write turns "set it to 9" into "set it to 9 if it is still what I have seen". A client that is refused
     has lost nothing. It reads again, checks whether its change still makes sense, and tries again.
@@ -52,6 +56,9 @@ lose-nothing:
     - about: one replica still overwrites blindly
       edits: [*compare, {file: compose.yaml, old: "hostname: tally-3", new: "hostname: tally-3, command: [node, tally, --update, blind]"}]
       fails: all three replicas
+    - about: one replica loses nothing because it cannot reach etcd
+      edits: [*compare, {file: compose.yaml, old: "hostname: tally-3", new: "hostname: tally-3, command: [node, tally, --endpoints, 'http://etcd:1']"}]
+      fails: accepts additions
   explanation: |
     The history shows more than the final sum. Each read must also be plausible: at least the additions that were certainly complete
     before it, and at most those that may have happened by its end. If an addition's response was lost when the replica died, the number

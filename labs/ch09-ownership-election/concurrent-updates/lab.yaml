@@ -78,18 +78,18 @@ exercises:
     text: |
       A write can have a condition. With the header `If-Match: "VERSION"`, a replica writes only if the number still has that version.
 
-      Set the number `stock` to 10: `curl -i -X PUT -d 10 http://127.0.0.1:20931/numbers/stock`. Then play a client that is too late: try to
-      change it, on the condition that it still has an older version.
+      Play a client that is too late. Set the number `stock` to 12: `curl -i -X PUT -d 12 http://127.0.0.1:20931/numbers/stock`. Then set it
+      to 10, as another client might. Now try to change it, on the condition that it still has the version from your first write.
     do:
       all: true
       checks:
         - text: the stock is 10
           command: {node: tally-2, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/numbers/stock"], match: "^10$"}
-        - text: tally-1 has refused a write to the stock because it named an older version, and nobody has forced one since
-          command: {node: tally-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/figures"], match: '"too_late":"stock"'}
+        - text: tally-1 has refused a write to the stock because it named an older version that the stock really had, and nobody has forced one since
+          command: {node: tally-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/figures"], match: '"overtaken":"stock"'}
     hints:
       - text: "The response has the version in its header `ETag`. curl sends a header with `-H`, and the version needs its double quotes."
-      - text: "Set the number. Then send `curl -i -X PUT -d 9 -H 'If-Match: \"2\"' http://127.0.0.1:20931/numbers/stock`: version 2 is long gone."
+      - text: "If the first response had `ETag: \"57\"`, send `curl -i -X PUT -d 9 -H 'If-Match: \"57\"' http://127.0.0.1:20931/numbers/stock` after the second write."
         cost: 1
 
   - id: how-many-are-lost
@@ -152,8 +152,8 @@ exercises:
     needs: [how-many-are-lost]
     text: |
       Make a copy of the lab (`ddsctl lab init concurrent-updates ./my-concurrent-updates`), and change the replicas' `command` in its
-      `compose.yaml` so that no addition is lost. `ddsctl node tally --help` lists the options. Apply your change
-      (`ddsctl lab apply ./my-concurrent-updates`).
+      `compose.yaml` so that no addition is lost. All three must still accept additions. `ddsctl node tally --help` lists the options.
+      Apply your change (`ddsctl lab apply ./my-concurrent-updates`).
 
       The check repeats the audit. Then twelve clients add to two numbers and read them through all replicas for six seconds, while one
       replica is killed. The check verifies that a correct counter could have given all these answers.
@@ -164,6 +164,11 @@ exercises:
       checks:
         - text: no addition is lost if all three replicas write the same number at the same time
           command: {<<: *audit, match: '(-?\d+) lost', number: {max: 0}}
+        - text: each of the three replicas accepts additions
+          steps:
+            - run: {node: tally-1, run: [/ddsctl, node, fetch, --method, POST, "http://tally-1:8080/numbers/check/add"]}
+            - run: {node: tally-2, run: [/ddsctl, node, fetch, --method, POST, "http://tally-2:8080/numbers/check/add"]}
+          command: {node: tally-3, run: [/ddsctl, node, fetch, --method, POST, "http://tally-3:8080/numbers/check/add"]}
         - text: no acknowledged addition is lost, although a replica dies
           history:
             model: counter
