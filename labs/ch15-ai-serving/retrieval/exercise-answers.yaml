@@ -24,7 +24,13 @@ copies:
       fails: index-1 does not hold
     - about: the first part has no copy
       edits: [*first, *second, {file: compose.yaml, old: "[index, 3/3]", new: "[index, 3/3, 2/3]"}]
-      fails: without index-1
+      fails: each verse is on two
+    - about: a thirtieth of the library has no copy
+      edits:
+        - *first
+        - *second
+        - {file: compose.yaml, old: "[index, 3/3]", new: "[index, 3/3, 1/6, 4/30, 10/30, 16/30, 22/30]"}
+      fails: each verse is on two
   explanation: |
     Each part is now on two servers. If one server dies, the two others still have all three parts. The price is twice the memory, and each server searches twice as many vectors for each question.
     `answers` removes the passages that it gets twice. Databases for vectors do the same: they split the index into shards, and keep replicas of each on different machines.
@@ -47,6 +53,14 @@ passages:
     - about: very many passages
       edits: [{file: answers.yaml, old: "passages: 5", new: "passages: 50"}]
       fails: fewer than 400 words
+    - about: the right verses are replaced by their questions
+      commands:
+        - >-
+          ddsctl lab exec retrieval answers grep -v '^#' /questions.txt |
+          while read -r verse question; do curl -fsS -X PUT -d "$question" "http://127.0.0.1:21521/documents/$verse"; done
+        - ddsctl lab restart retrieval index-1 index-2 index-3
+      fails: their original text
+      undo: [ddsctl lab restart retrieval]
   explanation: |
     With twice as many passages, a few more of the right verses are among them, and the language model has to read twice as much. The gain gets smaller with each passage, and the cost does not.
     Real systems therefore retrieve many passages with a cheap method such as this one, let a better and slower model choose the best of them, and pass only those on.

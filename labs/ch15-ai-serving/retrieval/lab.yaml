@@ -144,7 +144,7 @@ exercises:
       settings: [services.index-*.command]
       all: true
       checks:
-        - text: together, the three index servers hold enough verses to do without one server
+        - text: together, the three index servers hold enough verses to do without one server, so each verse is on two of them
           steps:
             - &loaded-1 {until: "min(stat:documents{node=index-1}) > 0"}
             - &loaded-2 {until: "min(stat:documents{node=index-2}) > 0"}
@@ -154,11 +154,19 @@ exercises:
             run:
               - python3
               - -c
-              - |
-                import re, urllib.request
-                pages = [urllib.request.urlopen(f"http://index-{i}:8080/metrics").read() for i in (1, 2, 3)]
-                print(sum(int(re.search(rb"documents (\d+)", page)[1]) for page in pages))
-            number: {min: 60000}
+              - &held |
+                import collections, json, sys, urllib.request
+                copies, held = int(sys.argv[1]), collections.Counter()
+                for i in 1, 2, 3:  # a search for more passages than there are returns all that a server holds
+                    found = urllib.request.urlopen(f"http://index-{i}:8080/search/99999", json.dumps([0] * 256).encode())
+                    held.update(f"{name} {' '.join(text.split())}" for name, text, _ in json.load(found))
+                verses = (line.split() for line in open("/corpus/kjv.txt", encoding="utf-8"))
+                lacking = [verse[0] for verse in verses if held[" ".join(verse)] < copies]
+                if len(lacking) > int(sys.argv[2]):
+                    sys.exit(f"{len(lacking)} verses are changed, or on fewer than {copies} of the index servers, such as {', '.join(lacking[:3])}")
+              - "2"
+              - "20" # the learner may have changed a few documents
+            timeout: 60s
         - text: index-1 does not hold the whole library
           expect: max(stat:documents{node=index-1}) < 30000
           window: 1s
@@ -225,7 +233,8 @@ exercises:
     text: |
       `ddsctl lab exec answers retrieval examine` asks 40 questions in other words than those of the text. A language model wrote them and chose the right verses.
       Five passages contain the right verse for fewer than 70 % of them. Change `answers.yaml` in your copy so that it is at least 70 %. But a language model that
-      writes an answer has to read all passages, and each word costs money: stay below 400 words per question. Apply the change with `ddsctl lab apply ./my-retrieval`.
+      writes an answer has to read all passages, and each word costs money: stay below 400 words per question. The index must keep all verses as they are; `ddsctl lab restart retrieval`
+      restores those that you have changed. Apply the change with `ddsctl lab apply ./my-retrieval`.
     edit:
       files: [answers.yaml]
       all: true
@@ -234,6 +243,9 @@ exercises:
           command: {node: answers, run: [retrieval, examine], match: 'found: (\d+) %', number: {min: 70}, timeout: 60s}
         - text: there are fewer than 400 words to read
           command: {node: answers, run: [retrieval, examine], match: 'to read: (\d+) words', number: {max: 399}, timeout: 60s}
+        - text: the index has all verses, with their original text
+          # The guide removes one verse.
+          command: {node: answers, run: [python3, -c, *held, "1", "1"], timeout: 60s}
     hints:
       - text: The last two lines of `retrieval examine` show both figures. Try some values of `passages`.
       - text: "`passages: 10`"
