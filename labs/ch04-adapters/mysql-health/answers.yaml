@@ -67,6 +67,9 @@ second-table:
     - about: a check that only asks for the locks
       edits: [{file: health.sql, old: INSERT, new: "SELECT 1 FROM orders, stock WHERE 0 FOR UPDATE;\n-- INSERT"}]
       fails: still places an order
+    - about: an INSERT that adds no row
+      edits: [{file: health.sql, old: "VALUES ('health', REPEAT('x', 7000))", new: "SELECT product, '' FROM stock WHERE pieces < 0"}]
+      fails: still places an order
   explanation: |
     A check finds only the problems that you design it to find. Each additional statement makes it more realistic, but also more expensive, because it runs on
     every probe. All statements share one timeout, and a single table that is locked for a good reason takes the whole database out of the traffic. So include

@@ -225,8 +225,27 @@ exercises:
             - run: {node: mysql, run: [sh, /etc/lab/lock.sh, stock, WRITE, "6"]}
           command: *unhealthy
           weight: 2
-        - text: the health check still places an order, or it would not notice a full disk
-          file: {path: health.sql, match: '(?i)^([^#;-]*;)*\s*(INSERT|REPLACE)\s+(INTO\s+)?\S*orders\b'}
+        - text: every health check still places an order, or it would not notice a full disk
+          steps:
+            - run: {node: mysql, run: [sh, /etc/lab/lock.sh, stock, end]}
+            - traffic: {workload: shop, rate: 0}
+          command:
+            node: mysql
+            run:
+              - bash
+              - -c
+              # An order uses up an ID, even if it is rolled back.
+              - |
+                next() { mariadb --user=root -N --execute "SELECT auto_increment FROM information_schema.tables WHERE table_name = 'orders'"; }
+                before=$(next)
+                for _ in {1..20}; do
+                  { printf 'GET /healthz HTTP/1.0\r\n\r\n' >&0; read -r _ status _; } <>/dev/tcp/127.0.0.1/8080
+                  [[ $status == 200 ]] || { echo "nothing is locked, but the page has the status $status"; exit 1; }
+                done
+                orders=$(($(next) - before))
+                echo "20 health checks have placed $orders orders"
+                ((orders >= 19))
+          within: 3s
     hints:
       - text: Any statement that uses the table has to wait for its lock.
       - text: "Add a second line: `SELECT COUNT(*) FROM stock;`"
