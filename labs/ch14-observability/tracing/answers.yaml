@@ -34,7 +34,21 @@ tail:
         - *slow
         - *failed
         - {file: collector.yaml, old: "threshold_ms: 1000", new: "threshold_ms: 1000, upper_threshold_ms: 2500"}
-      fails: too slow to be stored
+      fails: however long it takes
+    - about: only the failures of stock
+      edits:
+        - *used
+        - *sampler
+        - *slow
+        - file: collector.yaml
+          new: |2
+                  - name: failed in stock
+                    type: and
+                    and:
+                      and_sub_policy:
+                        - {name: failed, type: status_code, status_code: {status_codes: [ERROR]}}
+                        - {name: stock, type: string_attribute, string_attribute: {key: service.name, values: [stock]}}
+      fails: wherever it fails
   explanation: |
     The collector sees the whole trace before it decides, so it keeps exactly those that you will look for. This is called *tail sampling*. Keep some of the normal requests, too: without them, you cannot see what is
     different about the slow ones.

@@ -159,6 +159,27 @@ exercises:
       checks:
         - text: Jaeger stores at most one in five of the 1,500 requests of 30 seconds
           steps:
+            # The lab's slow and failed requests are all alike, so a later check needs others. They are dated yesterday, and `traces` does not show them.
+            - run:
+                node: jaeger
+                run:
+                  - bash
+                  - -ec
+                  - |
+                    start=$(((EPOCHSECONDS - 86400) * 1000))
+                    send() { # MILLISECONDS STATUS DESCRIPTION
+                      id=$(printf %08x $SRANDOM $SRANDOM $SRANDOM $SRANDOM)
+                      printf -v body '{"resourceSpans":[{"resource":{"attributes":[{"key":"service.name","value":{"stringValue":"gateway"}}]},"scopeSpans":[{"spans":[
+                        {"traceId":"%s","spanId":"%.16s","name":"GET /","kind":2,"startTimeUnixNano":"%d000000","endTimeUnixNano":"%d000000","status":{"code":%d}}]}]}]}' \
+                        $id $id $start $((start + $1)) $2
+                      { printf 'POST /v1/traces HTTP/1.0\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s' ${#body} "$body" >&0; grep -q '^HTTP.* 200'; } <>/dev/tcp/collector/4318
+                      echo "$id $3 $1 ms"
+                    }
+                    for i in {1..30}; do
+                      send $((2010 + RANDOM % 100 * i ** 3 / 10)) 1 'took'
+                      send $((1 + RANDOM % 900)) 2 'failed in the gateway after'
+                    done > /dev/shm/sent
+                timeout: 30s
             - wait: 43s
           command:
             node: jaeger
@@ -170,8 +191,18 @@ exercises:
           command: {node: jaeger, run: [sh, -ec, *decided, slow], timeout: 30s, number: {min: 26}} # of 30
         - text: it stores the failed ones
           command: {node: jaeger, run: [sh, -ec, *decided, failed], timeout: 30s, number: {min: 16}} # of 19
-        - text: no request is too slow to be stored
-          file: {path: collector.yaml, match: '^[^#]*\bupper_threshold_ms\W+[1-9]', absent: true}
+        - text: it stores every slow or failed request, however long it takes and wherever it fails
+          command:
+            node: jaeger
+            run:
+              - bash
+              - -ec
+              - |
+                while read -r id what; do
+                  { printf 'GET /api/v3/traces/%s HTTP/1.0\r\n\r\n' $id >&0; grep -q '^HTTP.* 200'; } <>/dev/tcp/localhost/16686 ||
+                    { echo "Jaeger has no trace of a request that $what"; exit 1; }
+                done < /dev/shm/sent
+            timeout: 30s
         - text: the collector decides after at most ten seconds
           file: {path: collector.yaml, match: '^[^#]*\bdecision_wait\W+((1[1-9]|[2-9]\d|10\.\d*[1-9])[\d.]*s|(10[1-9]|1[1-9]\d)\d\dms)', absent: true}
     hints:
