@@ -66,6 +66,15 @@ hopeless:
     - about: every film that exists is set aside
       edits: [{file: thumbnail.sh, old: ffmpeg -hide_banner, new: '[ ! -f "/work/films/$film.mp4" ] || exit 65; ffmpeg -hide_banner'}]
       fails: an intact film
+    - about: only copies of the lab's intact films are accepted
+      edits:
+        - file: thumbnail.sh
+          old: ffmpeg -hide_banner
+          new: '[ ! -f "/work/films/$film.mp4" ] || cksum /work/films/film-[0-6].mp4 | grep -q "^$(cksum < "/work/films/$film.mp4")" || exit 65; ffmpeg -hide_banner'
+      fails: an intact film
+    - about: a film counts as intact if it has an index
+      edits: [{file: thumbnail.sh, old: ffmpeg -hide_banner, new: '[ ! -f "/work/films/$film.mp4" ] || grep -q moov "/work/films/$film.mp4" || exit 65; ffmpeg -hide_banner'}]
+      fails: a broken film is tried once
   explanation: |
     Only the script knows whether a retry can help; the queue does not know what a film is. They only need to agree on a single exit code.
 

@@ -213,48 +213,67 @@ exercises:
       files: [thumbnail.sh]
       all: true
       checks:
-        # Each check orders a new item, so that the results of an earlier attempt do not count.
         - text: a broken film is tried once
           steps:
-            - traffic: {workload: orders, rate: 0}
-            - run: {node: worker-1, run: [sh, -c, "head -c -20000 /work/films/film-0.mp4 > /work/films/film-check.mp4"]}
-            - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, film-check, "http://source:8080/api/v1/items"]}
-            - run: *settled
-          command: {node: queue, run: &latest [/ddsctl, node, fetch, "http://127.0.0.1:8080/items?limit=1"], match: '"state":"dead","attempts":(\d+),', number: {min: 1, max: 1}}
+            - &pause {traffic: {workload: orders, rate: 0}}
+          command: &once
+            node: worker-1
+            run:
+              - sh
+              - -ec
+              # Each argument is a command that uploads a film under a new name. The last line has the outcome of all orders.
+              - &order |
+                fetch() { /program/ddsctl node fetch --timeout 115s "$@"; }
+                name=film-$(date +%s%N) n=0 size=$(shuf -i 1000-$(($(wc -c < /work/films/film-0.mp4) - 20000)) -n 1)
+                trap 'rm -f /work/films/$name*' EXIT
+                cd /work/films
+                for upload; do
+                  n=$((n + 1)) film=$name$n.mp4
+                  eval "$upload"
+                  fetch --method POST --body "$name$n" "http://source:8080/api/v1/items?name=$name$n" > /dev/null
+                done
+                fetch 'http://queue:8080/settled?within=110s' > /dev/null
+                for n in $(seq $#); do
+                  fetch "http://queue:8080/items?name=$name$n" | sed -E 's/.*"state":"(\w+)","attempts":([0-9]+).*/\1 after attempt \2/'
+                done | paste -s -d ,
+              - order
+              # The end is missing, or a piece in the middle.
+              - head -c -$((size + 5000)) film-0.mp4 > $film
+              - (head -c $size film-0.mp4; tail -c 5000 film-0.mp4) > $film
+            match: ^dead after attempt 1,dead after attempt 1$
+            timeout: 2m
         - text: a missing film is tried three times
-          steps:
-            - traffic: {workload: orders, rate: 0}
-            - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, film-late, "http://source:8080/api/v1/items"]}
-            - run: *settled
-          command: {node: queue, run: *latest, match: '"state":"dead","attempts":(\d+),', number: {min: 3, max: 3}}
+          steps: [*pause]
+          command: {<<: *once, run: [sh, -ec, *order, order, "true"], match: ^dead after attempt 3$}
         - text: an intact film gets its thumbnail
-          steps:
-            - traffic: {workload: orders, rate: 0}
+          steps: [*pause]
           command:
             node: worker-1
             run:
               - sh
               - -ec
+              # The new film has one random colour, so its thumbnail must have that colour too.
               - |
-                name=check-$(date +%s%N)
-                cp /work/films/film-5.mp4 /work/films/film-check.mp4
-                /program/ddsctl node fetch --method POST --body film-0 "http://source:8080/api/v1/items?name=$name-other" > /dev/null
-                /program/ddsctl node fetch --method POST --body film-check "http://source:8080/api/v1/items?name=$name" > /dev/null
-                /program/ddsctl node fetch --timeout 115s 'http://queue:8080/settled?within=110s' > /dev/null
-                [ -s "/work/thumbs/$name.jpg" ] || { echo there is no thumbnail; exit 1; }
-                ffprobe -v quiet -show_entries stream=codec_name,width -of csv "/work/thumbs/$name.jpg" | grep -q 'mjpeg,[1-9]' ||
-                  { echo the thumbnail is not a JPEG picture; exit 1; }
-                ! cmp -s "/work/thumbs/$name.jpg" "/work/thumbs/$name-other.jpg" || { echo two films have the same thumbnail; exit 1; }
-                /program/ddsctl node fetch "http://queue:8080/items?name=$name" | sed 's/.*"state":"\([a-z_]*\)".*/the order is \1/'
-            match: the order is done
+                fetch() { /program/ddsctl node fetch --timeout 115s "$@"; }
+                name=film-$(date +%s%N)
+                trap 'rm -f /work/films/$name.mp4' EXIT
+                set -- $(shuf -i 30-225 -n 3)
+                ffmpeg -nostdin -v error -f lavfi -i "color=$(printf 0x%02x%02x%02x "$@"):size=$(($1 * 2))x120:rate=10" -t $(($2 % 4 + 2)) -c:v mpeg4 -q:v 2 "/work/films/$name.mp4"
+                for order in "$name $name" "film-$(($3 % 7)) $name-old"; do
+                  fetch --method POST --body "${order% *}" "http://source:8080/api/v1/items?name=${order#* }" > /dev/null
+                done
+                fetch 'http://queue:8080/settled?within=110s' > /dev/null
+                for item in "$name" "$name-old"; do
+                  fetch "http://queue:8080/items?name=$item" | grep -q '"state":"done"' || { echo the order was set aside; exit 1; }
+                  ffprobe -v quiet -show_entries stream=codec_name,width -of csv "/work/thumbs/$item.jpg" | grep -q 'mjpeg,[1-9]' ||
+                    { echo the thumbnail is missing, or is not a JPEG picture; exit 1; }
+                done
+                set -- "$@" $(ffmpeg -nostdin -v error -i "/work/thumbs/$name.jpg" -vf crop=2:2 -pix_fmt rgb24 -f rawvideo - | od -An -tu1)
+                for off in $(($1 - $4)) $(($2 - $5)) $(($3 - $6)); do [ "${off#-}" -le 20 ] || { echo the thumbnail does not show this film; exit 1; }; done
             timeout: 2m
         - text: an empty film is tried once
-          steps:
-            - traffic: {workload: orders, rate: 0}
-            - run: {node: worker-1, run: [sh, -c, ": > /work/films/film-empty.mp4"]}
-            - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, film-empty, "http://source:8080/api/v1/items"]}
-            - run: *settled
-          command: {node: queue, run: *latest, match: '"state":"dead","attempts":(\d+),', number: {min: 1, max: 1}}
+          steps: [*pause]
+          command: {<<: *once, run: [sh, -ec, *order, order, touch $film], match: ^dead after attempt 1$}
     hints:
       - text: "`ffprobe -v error FILE` fails if the file is not a valid film. `[ -f FILE ]` tests whether the file exists."
       - text: "`if [ -f \"/work/films/$film.mp4\" ] && ! ffprobe -v error \"/work/films/$film.mp4\"; then exit 65; fi`"
