@@ -14,14 +14,17 @@ quantiles-of-parts:
 relative:
   solution:
     edits:
-      - {file: histogram.sh, old: "int(length_ / 50)", new: "int(log(length_) / log(1.08))"}
-      - {file: histogram.sh, old: "return number * 50", new: "at = exp(number * log(1.08)); return at > int(at) ? int(at) + 1 : int(at)"}
+      - &bucket {file: histogram.sh, old: "int(length_ / 50)", new: "int(log(length_) / log(1.08))"}
+      - &begins {file: histogram.sh, old: "return number * 50", new: "at = exp(number * log(1.08)); return at > int(at) ? int(at) + 1 : int(at)"}
   wrong:
     - about: many narrow buckets
       edits: [{file: histogram.sh, old: " 50", new: " 5"}]
       fails: there are at most 60 buckets
     - about: equal buckets that only fit this text
       edits: [{file: histogram.sh, old: " 50", new: " 10"}]
+      fails: for another text
+    - about: the merge step keeps only the lengths of this text
+      edits: [*bucket, *begins, {file: histogram.sh, old: '{ verses[$1 " " $2]', new: '$1 < 600 { verses[$1 " " $2]'}]
       fails: for another text
   explanation: |
     For these short verses, buckets that are all 10 characters wide would do. But you would need 190 of them from 100 to 2,000

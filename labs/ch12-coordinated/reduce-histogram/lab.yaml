@@ -134,15 +134,19 @@ exercises:
               - -ec
               - |
                 cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
-                awk 'BEGIN { for (n = 1; n <= 2000; n++) { verse = verse "a"; if (n >= 100) print "V", verse } }' > part
-                sh /etc/lab/histogram.sh map part | awk '
-                  $3 > 0 { buckets += !seen[$1]++; verses += $3 }
-                  $3 > 0 && ($2 - 1 > 1.101 * $1 || $3 > $2 - $1 + 1) { wide = $1 }
-                  END {
-                    if (wide != "") { print "the bucket that starts at " wide " holds lengths that differ by more than 10 %"; exit 1 }
-                    print buckets + 0 " buckets for " verses + 0 " of 1901 verses"
-                    exit buckets > 60 || verses != 1901
-                  }'
+                step() { sh /etc/lab/histogram.sh "$@"; }
+                # Each length occurs one to three times. One part has mostly long verses, and the other mostly short ones.
+                awk 'BEGIN { srand(); for (n = 1; n <= 2000; n++) { verse = verse "a"
+                  if (n >= 100) for (i = int(3 * rand()); i >= 0; i--) { print "V", verse > (rand() < n / 2000 ? "a" : "b"); print n } } }' > lengths
+                step map a > first; step map b > second
+                step merge first second | sort -n | awk '
+                  function fail(why) { print why; failed = 1; exit 1 }
+                  FILENAME == "lengths" { length_[++all] = $1; next }
+                  $3 > 0 && $2 - 1 > 1.101 * $1 { fail("the bucket that starts at " $1 " holds lengths that differ by more than 10 %") }
+                  $3 > 0 { buckets++; shortest = length_[verses + 1]; verses += $3 }
+                  # A limit may be rounded, so it can be off by one.
+                  $3 > 0 && (shortest < $1 - 1 || length_[verses] > $2) { fail("the count of the bucket from " $1 " to " $2 " is wrong") }
+                  END { if (!failed) { print buckets + 0 " buckets for " verses + 0 " of " all " verses"; exit buckets > 60 || verses != all } }' lengths -
             timeout: 1m
     hints:
       - text: 10 % of 120 is 12, and 10 % of 300 is 30. The buckets do not have to be equally wide.
