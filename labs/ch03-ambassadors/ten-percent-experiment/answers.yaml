@@ -34,6 +34,16 @@ one-user-one-version:
     - about: the name together with the browser
       edits: [{file: experiment.conf, old: '"$request_id"', new: '"$cookie_user$http_user_agent"'}]
       fails: no user gets both versions
+    - about: only the names of some users count
+      edits:
+        - {file: experiment.conf, old: '"$request_id"', new: '"$who"'}
+        - {file: experiment.conf, new: "map $cookie_user $who { ~^(ann|maria|visitor) $cookie_user; default $request_id; }"}
+      fails: no user gets both versions
+    - about: only the header depends on the user
+      edits:
+        - {file: experiment.conf, old: "location / {", new: "location / { proxy_hide_header X-Version; add_header X-Version $label always;"}
+        - {file: experiment.conf, new: "split_clients $cookie_user $label { 10% v2; * v1; }"}
+      fails: no user gets both versions
   explanation: |
     If you hash the user's name, you need no table of who is in which group, no state in the proxy, and no communication between proxies. Every nginx with
     this file assigns a user to the same version. If you grow the experiment from 10% to 20%, everyone who was in it stays in it, because their hashes are
@@ -64,6 +74,11 @@ roll-it-back:
       edits:
         - {file: experiment.conf, old: "server web-v2:8080;", new: "server web-v2:8080 max_fails=0; server web-v1:8080 backup;"}
         - {file: experiment.conf, old: "proxy_read_timeout 1s;", new: "proxy_read_timeout 1s; proxy_next_upstream http_500;"}
+      fails: gets no requests
+    - about: one visitor stays in the experiment
+      edits:
+        - {file: experiment.conf, old: "$version {", new: "$unused {"}
+        - {file: experiment.conf, new: "map $cookie_user $version { visitor-777 experiment; default stable; }"}
       fails: gets no requests
   explanation: |
     Changing a weight is the smallest possible rollback: no new build, no new container, and you can undo it the same way. With `0%`, nginx

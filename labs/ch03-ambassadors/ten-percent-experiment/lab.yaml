@@ -154,6 +154,7 @@ exercises:
       all: true
       checks:
         # Each user sends three requests that have only the name in common. Prints how many users got both versions.
+        # The body shows which version wrote a response, and only v2 returns errors.
         - text: no user gets both versions, whatever the page, the address, the browser or the other cookies
           command:
             node: nginx
@@ -161,12 +162,13 @@ exercises:
               - bash
               - -c
               - |
-                for user in ann maria visitor-{1..60}; do
-                  for host in 127.0.0.1 nginx 127.0.0.1; do
-                    exec 3<>/dev/tcp/$host/8080
+                for user in ann maria school-{0..19} $(for _ in {1..25}; do printf 'visitor-%d %x ' $((RANDOM % 1000)) $SRANDOM; done); do
+                  for way in GET@127.0.0.1 GET@nginx POST@127.0.0.1; do
+                    exec 3<>/dev/tcp/${way#*@}/8080
                     printf -v headers "%s: $RANDOM\r\n" Host User-Agent Accept Accept-Language Referer X-Forwarded-For
-                    printf 'GET /%s?%s HTTP/1.0\r\n%sCookie: user=%s; cart=%s\r\n\r\n' $RANDOM $RANDOM "$headers" $user $RANDOM >&3
-                    while read -r name value; do [[ $name == X-Version: ]] && echo $user $value; done <&3
+                    printf '%s /%s?%s HTTP/1.0\r\n%sCookie: user=%s; cart=%s\r\n\r\n' ${way%@*} $RANDOM $RANDOM "$headers" $user $RANDOM >&3
+                    read -rd '' page <&3
+                    case $page in *"web-v1 v1 /"*) echo $user v1 ;; *"web-v2 v2 /"* | *"simulated error"*) echo $user v2 ;; esac
                   done
                 done | sort -u | cut -d ' ' -f 1 | uniq -d | wc -l
             timeout: 30s
@@ -187,13 +189,15 @@ exercises:
               - bash
               - -c
               - |
-                for user in someone-{a..o}{a..t}-from-afar; do
+                family=$RANDOM
+                for user in someone-$family-{a..o}{a..t}-from-afar; do
                   exec 3<>/dev/tcp/127.0.0.1/8080
                   printf 'GET / HTTP/1.0\r\nCookie: user=%s\r\n\r\n' $user >&3
-                  while read -r name value; do [[ $name == X-Version: ]] && echo $value; done <&3
-                done | grep v2 | wc -l
+                  read -rd '' page <&3
+                  echo "$page"
+                done | grep -E '^(web-v2 v2 /|simulated error)' | wc -l
             timeout: 30s
-            number: {min: 14, max: 50}
+            number: {min: 12, max: 52}
     hints:
       - text: "`split_clients` hashes a text. The same text always gives the same version."
       - text: "The variable that you need is `$cookie_user`."
@@ -246,7 +250,7 @@ exercises:
         # A few seconds of traffic would not show such a weight.
         - text: the experiment does not keep a tiny weight
           file: {path: experiment.conf, match: '^([^#]*[\s{;])?(0?\.\d+|1)%\s+"?experiment', absent: true}
-        - text: the experiment gets no requests
+        - text: the experiment gets no requests, whichever of the lab's users sends them
           # Its own counter also shows requests that nginx retries or mirrors.
           command:
             node: nginx
@@ -258,9 +262,17 @@ exercises:
                   printf 'GET /metrics HTTP/1.0\r\n\r\n' >&0
                   awk '/^http_requests_total/ { n += $2 } END { print n + 0 }'
                 } <>/dev/tcp/web-v2/8080
-                before=$(served) && sleep 3 && echo $(($(served) - before))
-            timeout: 20s
-            number: {max: 0}
+                visit() {
+                  for user; do
+                    { printf 'GET /page HTTP/1.0\r\nCookie: user=%s\r\n\r\n' $user >&0; read -rd '' page; } <>/dev/tcp/127.0.0.1/8080
+                    [[ $page == *"web-v1 v1 /page"* ]] || { echo "$user does not get the page of the stable version"; return; }
+                  done
+                }
+                before=$(served) || exit
+                problems=$(visit ann school-{0..19} & for n in 0 1 2 3; do visit $(seq -f visitor-%g $n 4 999) & done; sleep 3)
+                (($(served) == before)) || { echo "web-v2 still gets requests"; exit 1; }
+                [[ -z $problems ]] || { echo "$problems"; exit 1; }
+            timeout: 30s
         - text: the stable version answers the visitors
           expect: rate{from=nginx,to=web-v1} > 75/s
           window: 4s
