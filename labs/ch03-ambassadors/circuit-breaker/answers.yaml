@@ -24,7 +24,7 @@ breaker:
   wrong:
     - about: very short timeouts, and no breaker
       edits: [{file: haproxy.cfg, old: " 10s", new: " 300ms"}]
-      fails: marks the slow service as down
+      fails: twenty failed payments
     - about: a breaker that opens at the first error
       edits: [*breaker, {file: haproxy.cfg, old: rise 2 observe layer7 error-limit 10, new: rise 5 observe layer7 error-limit 1}]
       fails: on a good day
@@ -32,11 +32,17 @@ breaker:
       edits: [*timeouts, *breaker, {file: haproxy.cfg, old: option httpchk GET /readyz, new: ""}]
       fails: waits for a response
     - about: health checks alone
-      edits: [*breaker, {file: haproxy.cfg, old: " observe layer7 error-limit 10 on-error mark-down", new: ""}]
-      fails: observes the responses
+      edits: [*timeouts, *breaker, {file: haproxy.cfg, old: " observe layer7 error-limit 10 on-error mark-down", new: ""}]
+      fails: twenty failed payments
     - about: a limit so high that only the health checks open the breaker
       edits: [*timeouts, *breaker, {file: haproxy.cfg, old: error-limit 10, new: error-limit 1000}]
       fails: twenty failed payments
+    - about: an open breaker that confirms payments
+      edits: [*timeouts, *breaker, {file: haproxy.cfg, new: "    http-request return status 200 if { nbsrv(payments) eq 0 }\n"}]
+      fails: twenty failed payments
+    - about: retries that hide the errors
+      edits: [*timeouts, *breaker, {file: haproxy.cfg, old: retries 0, new: "retries 5\n    retry-on 500"}]
+      fails: does not hide
   explanation: |
     After enough failed payments in a row, the breaker is *open*: the server is marked as down, and each payment gets an error within milliseconds. So no worker waits, and visitors do not
     notice anything. The health checks are the *half-open* state: they find out whether the payment service is well again, without risking a payment. After two good checks, the breaker is

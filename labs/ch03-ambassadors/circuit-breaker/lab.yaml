@@ -146,6 +146,7 @@ exercises:
       - A payment fails after two seconds without a response, or sooner.
       - Twenty failed payments in a row must open the breaker at once, whatever the health checks say.
       - Three in a row must not open it, because one payment in twenty fails even on a good day. Leave that as it is.
+      - The shop must get an error for every payment that fails or is rejected.
       - Visitors get their pages again about five seconds after the service becomes slow. Buyers can pay about ten seconds after it recovers, or sooner.
 
       HAProxy has these parts:
@@ -155,7 +156,7 @@ exercises:
       - `check`, on the same line, finds out when it is healthy again. It needs the lines `option httpchk GET /readyz` and `timeout check 500ms`.
 
       Make a copy of the lab (`ddsctl lab init circuit-breaker ./my-circuit-breaker`), change its `haproxy.cfg`, and apply the change
-      (`ddsctl lab apply ./my-circuit-breaker`). The checks take about half a minute.
+      (`ddsctl lab apply ./my-circuit-breaker`). The checks take about 40 seconds.
     edit:
       files: [haproxy.cfg]
       all: true
@@ -167,6 +168,50 @@ exercises:
             - until: max(stat:in_queue{node=shop}) < 1
           expect: errors{workload=buyers} < 20%
           window: 10s
+        - text: the ambassador does not hide the errors of the payment service
+          command:
+            node: ambassador
+            run:
+              - bash
+              - -c
+              - |
+                for _ in {1..250}; do
+                  { printf 'GET / HTTP/1.0\r\n\r\n' >&0; read -r _ status _; } <>/dev/tcp/127.0.0.1/8080
+                  [[ $status == 5* ]] && exit
+                done
+                echo "none of 250 payments has failed"
+                exit 1
+            timeout: 30s
+        # Only these payments are slow, so health checks still succeed. HAProxy counts how often it has marked a server as down.
+        - text: twenty failed payments in a row open the breaker, three do not, and each fails within two seconds
+          steps:
+            - traffic: {workload: buyers, rate: 0}
+          command:
+            node: ambassador
+            run:
+              - bash
+              - -c
+              - |
+                fail() { echo "$*"; exit 1; }
+                send() { exec {fd}<>/dev/tcp/127.0.0.1/$1; printf 'GET %s HTTP/1.0\r\n\r\n' "$2" >&$fd; }
+                opened() { send 8404 /metrics; awk '/^haproxy_server_check_up_down_total/ { n += $2 } END { print n + 0 }' <&$fd; }
+                pay() { # until a payment succeeds, which also ends a series of errors
+                  until send 8080 /$$; read -rd '' -u $fd page; [[ $page == *"payments v1 /$$"* ]]; do
+                    [[ ${page:9:1} != 2 ]] || fail "the ambassador confirms a payment that the service has not made"
+                    ((SECONDS < 25)) && sleep 0.1 || fail "the breaker does not close again"
+                  done
+                }
+                opens() {
+                  pay; before=$(opened) waiting=
+                  for _ in $(seq $1); do send 8080 '/?sleep=2100ms'; waiting+=" $fd"; done
+                  for fd in $waiting; do read -t 3 -u $fd _ status _; [[ $status == [45]* ]] || fail "a slow payment has not failed after two seconds"; done
+                  (($(opened) > before))
+                }
+                opens 3 && fail "three failed payments have opened the breaker"
+                opens 20 || fail "twenty failed payments have not opened the breaker"
+                pay
+            timeout: 40s
+          within: 6s # a health check in the middle of a series resets the count
         - text: visitors get their pages while the payment service is slow
           steps:
             - inject: [delay, "payments->ambassador", --delay, 4s]
@@ -187,19 +232,6 @@ exercises:
         - text: their payments reach the payment service
           expect: rate{from=ambassador,to=payments} > 10/s
           window: 3s
-        # A delay hits health checks too. A fault on payments alone is not available in a cluster.
-        - text: the breaker observes the responses to payments, because a health check can succeed while they fail
-          file: {path: haproxy.cfg, match: '^[^#]*\bobserve\s+layer7\b'}
-        # Such a series is too rare to wait for. The default limit is ten.
-        - text: three failed payments in a row do not open the breaker
-          file: {path: haproxy.cfg, match: '^[^#]*\berror-limit\W+0*[1-3]\b', absent: true}
-        - text: twenty failed payments in a row are enough to open it
-          file: {path: haproxy.cfg, match: '^[^#]*\berror-limit\W+0*(2[1-9]|[3-9]\d|[1-9]\d\d+)\b', absent: true}
-        # With `fall 1`, the one failed health check that HAProxy simulates by default has the same effect.
-        - text: at that limit, the server is marked as down at once
-          file: {path: haproxy.cfg, match: '^[^#]*\b(on-error\W+mark-down|fall\W+1)\b'}
-        - text: a payment fails after at most two seconds without a response
-          file: {path: haproxy.cfg, match: '^[^#]*\btimeout\s+server\W+([12]s|(1?\d{1,3}|2000)(ms)?|(1?\d{1,6}|2000000)us)\b'}
         # A delay also holds back new connections, which a service that is slow by itself still accepts.
         - text: the health check waits for a response, because an open port does not show that the service is fast again
           file: {path: haproxy.cfg, match: '^[^#]*\b(option\s+httpchk|tcp-check\s+expect)\b'}
