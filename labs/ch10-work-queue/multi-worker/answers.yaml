@@ -57,8 +57,11 @@ remember:
         - {file: detect.sh, old: /work/films/$film.mp4, new: /work/$WORK_ITEM.mp4}
         - file: detect.sh
           old: ffmpeg -hide_banner
-          new: '[ -f "/work/$WORK_ITEM.mp4" ] || cp "/work/films/$film.mp4" "/work/$WORK_ITEM.mp4"; ffmpeg -hide_banner'
+          new: '[ -f "/work/$WORK_ITEM.mp4" ] || cp "/work/films/$film.mp4" "/work/$WORK_ITEM.mp4"; /usr/bin/ffmpeg -hide_banner'
       fails: not analysed again
+    - about: nothing is analysed, and the known results of the lab's films are printed
+      edits: [{file: detect.sh, old: set -eu, new: 'echo "black 3-4,cut 3,cut 4,black 0-2,cut 2"; exit'}]
+      fails: repeats its result
   explanation: |
     Now each item is analysed only once, unless the analysis itself fails. The chain is as simple as before, and a retry repeats only the
     part that failed.

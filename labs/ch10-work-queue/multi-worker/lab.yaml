@@ -161,29 +161,34 @@ exercises:
                 run:
                   - sh
                   - -ec
-                  # The arguments are the item, the attempt, and the film that exists during this request, if any.
+                  # The arguments are the item and the attempt. The film exists only during attempt 1. Item N has a black second that
+                  # starts at a random time between N and N + 1, except for item 0.
                   - &send |
-                    name=$(cat /work/.check)
+                    name=$(cat /work/.check) S=size=320x180:rate=10
                     trap 'rm -f "/work/films/$name.mp4"' EXIT
-                    [ -z "$3" ] || cp "/work/films/$3.mp4" "/work/films/$name.mp4"
-                    /program/ddsctl node fetch --timeout 30s --method POST --body "{\"item\":\"$name-$1\",\"data\":\"$name\",\"attempt\":$2}" http://127.0.0.1:8080/work
+                    tenth=$((${name#check-} / 1000 % 9 + 1))
+                    from=$1.$tenth to=$(($1 + 1)).$tenth
+                    film="testsrc2=$S:duration=$from,format=yuv420p[a];color=black:$S:duration=1,format=yuv420p[b];smptebars=$S:duration=1,format=yuv420p[c];[a][b][c]concat=n=3"
+                    want="black $from-$to,cut $from,cut $to"
+                    [ "$1" != 0 ] || film=testsrc2=$S:duration=2,format=yuv420p want=
+                    [ "$2" != 1 ] || ffmpeg -nostdin -v error -threads 1 -f lavfi -i "$film" -c:v mpeg4 -q:v 6 -y "/work/films/$name.mp4"
+                    got=$(/program/ddsctl node fetch --timeout 30s --method POST --body "{\"item\":\"$name-$1\",\"data\":\"$name\",\"attempt\":$2}" http://127.0.0.1:8080/work)
+                    [ "$got" = "$want" ] || { echo "the result is '$got' instead of '$want'"; exit 1; }
                   - send
-                  - a
                   - "1"
-                  - film-0
-                match: "black 3-4,cut 3,cut 4"
+                  - "1"
                 timeout: 35s
-          command: {node: detect, run: [sh, -ec, *send, send, a, "2"], match: "black 3-4,cut 3,cut 4", timeout: 35s}
+          command: {node: detect, run: [sh, -ec, *send, send, "1", "2"], timeout: 35s}
         - text: a new item gets a new result if its film was replaced
-          command: {node: detect, run: [sh, -ec, *send, send, b, "1", film-2], match: "black 0-2,cut 2", timeout: 35s}
+          command: {node: detect, run: [sh, -ec, *send, send, "3", "1"], timeout: 35s}
         - text: after a restart, the stage still knows the result of each item
           steps:
             - inject: [kill, detect]
             - heal: all
             - run: {node: worker, run: [/ddsctl, node, fetch, --timeout, 2s, "http://detect:8080/healthz"]}
               within: 20s
-            - run: {node: detect, run: [sh, -ec, *send, send, a, "3"], match: "black 3-4,cut 3,cut 4", timeout: 35s}
-          command: {node: detect, run: [sh, -ec, *send, send, b, "2"], match: "black 0-2,cut 2", timeout: 35s}
+            - run: {node: detect, run: [sh, -ec, *send, send, "1", "3"], timeout: 35s}
+          command: {node: detect, run: [sh, -ec, *send, send, "3", "2"], timeout: 35s}
         - text: items are finished as before
           steps:
             - traffic: {workload: orders, rate: 3}
@@ -192,25 +197,24 @@ exercises:
           within: 10s
         - text: a repeated item is not analysed again, even if nothing was found in its film
           steps:
-            - run: {node: detect, run: [sh, -ec, *send, send, c, "1", film-3], timeout: 35s}
+            - run: {node: detect, run: [sh, -ec, *send, send, "0", "1"], timeout: 35s}
+            - run: {node: detect, run: [sh, -ec, *send, send, "0", "2"], timeout: 35s}
           command:
             node: detect
             run:
               - sh
               - -ec
-              # Runs the script with an ffmpeg that only records the call. Programs in /tmp cannot be executed.
+              # With FFREPORT, ffmpeg writes a report of each run, however it is called.
               - |
                 name=$(cat /work/.check) job=$(mktemp -d /work/.job-XXXXXX)
                 trap 'rm -rf "$job" "/work/films/$name.mp4"' EXIT
                 cd "$job"
-                mkdir bin results
-                printf '#!/bin/sh\ntouch %s/bin/called\n' "$job" > bin/ffmpeg
-                chmod +x bin/ffmpeg
+                mkdir results
                 printf %s "$name" > item
                 cp /work/films/film-3.mp4 "/work/films/$name.mp4"
-                export PATH="$job/bin:$PATH" WORK_ATTEMPT=4 WORK_ITEM_FILE="$job/item" WORK_RESULTS="$job/results"
-                for item in a c; do WORK_ITEM=$name-$item sh /etc/lab/detect.sh > /dev/null 2>&1 || true; done
-                [ ! -e bin/called ] || { echo the script has run ffmpeg again; exit 1; }
+                export FFREPORT="file=$job/ffmpeg-report" WORK_ATTEMPT=4 WORK_ITEM_FILE="$job/item" WORK_RESULTS="$job/results"
+                for item in 0 1 3; do WORK_ITEM=$name-$item sh /etc/lab/detect.sh > /dev/null 2>&1 || true; done
+                [ ! -e ffmpeg-report ] || { echo the script has run ffmpeg again; exit 1; }
     hints:
       - text: Store the result in a file with the item's name. If the file exists, `cat` it and `exit`.
       - text: "At the start: `mkdir -p /work/found; if [ -f \"/work/found/$WORK_ITEM\" ]; then cat \"/work/found/$WORK_ITEM\"; exit; fi`. At the end, write the file under a different name first, and then move it into place with `mv`."
