@@ -16,6 +16,10 @@ ring:
     - about: a ring of the paths
       edits: [*ring, {file: haproxy.cfg, old: balance hash req.cook(session), new: balance uri}]
       fails: starts one session
+    - about: no ring, and a header that hides the lost sessions
+      edits:
+        - {file: haproxy.cfg, new: "    http-response set-header X-Session kept if { nbsrv(replicas) lt 4 }\n"}
+      fails: only its own sessions
   explanation: |
     On a ring, a hash belongs to the next point after it. When a replica dies, its points disappear. Hashes just before them now belong to the next point of
     another replica, and all other hashes keep theirs. You lose only what the dead replica held, one session in four, and its readers are spread over the

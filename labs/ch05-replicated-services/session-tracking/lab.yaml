@@ -139,6 +139,7 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init session-tracking ./my-session-tracking`) and run it in the lab's place (`ddsctl lab up ./my-session-tracking`). Change `haproxy.cfg` so that
       when a replica dies, only the sessions on that replica are lost. One method for this is called *consistent* hashing.
+      The other replicas must take over its readers.
       Keep identifying readers by their cookie, and give each of the four replicas at least a tenth of them. Apply the change (`ddsctl lab apply ./my-session-tracking`).
     edit:
       files: [haproxy.cfg]
@@ -178,20 +179,43 @@ exercises:
             timeout: 30s
             number: {min: 4}
           within: 3s
-        - text: with replica-3 dead, about a quarter of the sessions is lost
+        - text: if a replica dies, only its own sessions are lost
           steps:
             - *all-up
-            - run: {node: replica-1, run: *forget}
-            - run: {node: replica-2, run: *forget}
-            - run: {node: replica-3, run: *forget}
-            - run: {node: replica-4, run: *forget}
-            - *known
-            - traffic: {workload: readers, rate: 0}
-            - inject: [kill, replica-3]
+            - run:
+                node: balancer
+                run:
+                  - bash
+                  - -c
+                  # Notes the replica of each of a hundred new readers.
+                  - |
+                    for _ in {1..100}; do
+                      reader=reader-$SRANDOM
+                      { printf 'GET /%s HTTP/1.0\r\nCookie: session=%s\r\n\r\n' $RANDOM $reader >&0; read -rd ''; } <>/dev/tcp/127.0.0.1/8080
+                      [[ $REPLY =~ \"by\":\"([^\"]+) ]] || { echo "a new reader got no entry"; exit 1; }
+                      echo $reader ${BASH_REMATCH[1]}
+                    done >/dev/shm/readers
+                timeout: 30s
+            - inject: [kill, replica-2, replica-3, replica-4, --random]
             - *noticed
-            - *slowly
-          expect: share{workload=readers,by=new} < 38%
-          window: 3s
+          command:
+            node: balancer
+            run:
+              - bash
+              - -c
+              # The same readers come back. A replica counts the lookups of a session, so 1 means that it is new.
+              - |
+                declare -A alive lost
+                while read -r reader before; do
+                  { printf 'GET /%s HTTP/1.0\r\nCookie: session=%s\r\n\r\n' $RANDOM $reader >&0; read -rd ''; } <>/dev/tcp/127.0.0.1/8080
+                  [[ $REPLY =~ \"by\":\"([^\"]+)\",\"lookups\":([0-9]+) ]] || { echo "a reader of $before gets no entry"; exit 1; }
+                  alive[${BASH_REMATCH[1]}]=1
+                  ((BASH_REMATCH[2] > 1)) || lost[$before]+=x
+                done </dev/shm/readers
+                for replica in ${!alive[@]}; do needless+=${lost[$replica]}; done
+                echo "${#alive[@]} replicas still answer, and ${#needless} of 100 readers have lost a session on one of them"
+                ((${#alive[@]} == 3 && ${#needless} <= 5))
+            timeout: 30s
           weight: 2
     hints:
       - text: HAProxy has two ways to get from a hash to a server. Look up `hash-type` in its manual.
