@@ -27,6 +27,16 @@ by-service:
         - {file: rules.yml, old: "> 0.1", new: "> 0.015"}
         - {file: rules.yml, old: "expr: |", new: "expr: |\n          topk(1, rate(haproxy_backend_http_responses_total{code=\"5xx\"}[5s])) and on()"}
       fails: with simulated metrics
+    - about: two rules for the average, which guess the service from the fraction of errors
+      edits:
+        - {file: rules.yml, old: "> 0.1", new: "> 0.8"}
+        - file: rules.yml
+          new: |2
+                  - record: errors
+                    expr: sum(rate(haproxy_backend_http_responses_total{code="5xx"}[5s])) / sum(rate(haproxy_backend_http_responses_total[5s]))
+                  - alert: PaymentErrors
+                    expr: errors > 0.01 < 0.1 or errors > 0.99
+      fails: whatever its share
   explanation: |
     `sum by (service)` returns one value for each service instead of one for all. Prometheus compares each of them with the threshold, and the alert has the label `service`. So the person on call also learns which
     service fails.

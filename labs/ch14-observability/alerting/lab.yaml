@@ -183,7 +183,7 @@ exercises:
             run: [promtool, query, instant, "http://localhost:9090", 'count(max_over_time(ALERTS{alertstate="firing"}[25s]) unless ALERTS) or vector(0)']
             match: '=> (\d+)'
             number: {min: 1}
-        - text: with simulated metrics, the alert of each service starts and ends in time
+        - text: with simulated metrics, the alert of each service starts and ends in time, whatever its share of the requests is
           command:
             node: prometheus
             timeout: 1m
@@ -201,7 +201,7 @@ exercises:
                   end=$3 errors=$4 probe='job="probe",instance="blackbox:9115"' proxy='job="proxy",instance="proxy:8404"'
                   {
                     printf 'rule_files: [/etc/prometheus/rules.yml]\nevaluation_interval: 1s\ntests:\n- interval: 1s\n  input_series:\n'
-                    for s in shop:19 payments:1; do
+                    for s in shop:$((20 - ${share:-1})) payments:${share:-1}; do
                       name="haproxy_backend_http_responses_total{$proxy,service=\"${s%:*}\""
                       series "$name,code=\"5xx\"}" "${s%:*}" "n += ${users:-1} * ${s#*:} * e"
                       series "$name,code=\"2xx\"}" "${s%:*}" "n += ${users:-1} * ${s#*:} * (100 - e)"
@@ -218,12 +218,14 @@ exercises:
                 }
                 eval "$0"
               - |
-                for service in shop payments; do
-                  alert 1 60 68 '100 * (t > 60)' 'no alert after 8 seconds'
-                  alert 0 91 95 '100 * (t > 60 && t <= 80)' 'the alert still fires 10 seconds after the outage'
+                for share in 1 $((5 + $(date +%s) % 11)); do # payments among 20 requests
+                  for service in shop payments; do
+                    alert 1 60 68 '100 * (t > 60)' "no alert after 8 seconds, if $share of 20 requests are payments"
+                    alert 0 91 95 '100 * (t > 60 && t <= 80)' 'the alert still fires 10 seconds after the outage'
+                  done
+                  service='shop and payments'
+                  alert 2 66 68 '100 * (t > 60)' 'both fail, but there are not two alerts'
                 done
-                service='shop and payments'
-                alert 2 66 68 '100 * (t > 60)' 'both fail, but there are not two alerts'
     hints:
       - text: The rule divides two sums. Both of them have to be made for each service.
       - text: "Write `sum by (service) (...)` instead of `sum(...)`, twice."
