@@ -42,6 +42,9 @@ rotate:
         - ddsctl lab exec certs /ddsctl node certs issue --host legacy
         - ddsctl fault inject restart nginx
       fails: has not restarted
+    - about: a restart with a false date
+      commands: [ddsctl lab exec nginx touch -t 200001010000 /tmp/nginx.pid]
+      fails: has not restarted
     - about: another new file, which hides the restart
       commands: [ddsctl lab exec certs /ddsctl node certs issue --host legacy]
       fails: the latest certificate
@@ -79,7 +82,15 @@ strict:
       edits:
         - {file: nginx.conf, new: 'map $status $strict { 200 ""; default max-age=86400; }'}
         - {file: nginx.conf, old: "location / {", new: "location / { add_header Strict-Transport-Security $strict always;"}
-      fails: a successful response
+      fails: every response
+    - about: one path without the header
+      edits:
+        - {file: nginx.conf, old: "location / {", new: "location /feed { proxy_pass http://legacy; } location / { add_header Strict-Transport-Security max-age=86400 always;"}
+      fails: every response
+    - about: nginx answers in place of the service
+      edits:
+        - {file: nginx.conf, old: "location / {", new: "add_header Strict-Transport-Security max-age=86400 always; location /page { return 200; } location / {"}
+      fails: every response
   explanation: |
     One line does this for every service behind such a sidecar, whatever language it is written in. That is the other half of the pattern. A sidecar adds what
     an application cannot do, and it is also the place for what all applications should do in the same way.

@@ -239,7 +239,7 @@ exercises:
           window: 4s
           within: 6s
           weight: 2
-        # nginx writes the file with its PID when it starts, but not when it reloads.
+        # nginx writes the file with its PID when it starts, but not when it reloads. Only the kernel sets the time of change (%Z).
         - text: the certificate is new, and nginx has not restarted since it was issued
           command:
             node: nginx
@@ -247,7 +247,7 @@ exercises:
               - sh
               - -c
               - |
-                [ /tls/server.pem -nt /tmp/nginx.pid ] && exit
+                [ "$(stat -Lc %.6Z /tls/server.pem | tr -d .)" -gt "$(stat -c %.6Z /tmp/nginx.pid | tr -d .)" ] && exit
                 echo "nginx started after the certificate was issued: issue another one, and keep nginx running"
                 exit 1
     hints:
@@ -279,21 +279,28 @@ exercises:
             match: 'max-age=(\d+)'
             number: {min: 86400, max: 86400}
           within: 2s
-        - text: the old service still writes the response
+        # Compares each response with that of the service itself. No image here has both a shell and a TLS client, so a second nginx adds the TLS.
+        - text: every response of the old service arrives unchanged, and has the header
           command:
-            node: certs
-            run: [/ddsctl, node, fetch, --insecure, --print, "header:X-Served-By", "https://legacy:8443/"]
-            match: "^legacy"
-        - text: an error is still an error
-          command:
-            node: certs
-            run: [/ddsctl, node, fetch, --insecure, --any-status, --method, POST, --print, status, "https://legacy:8443/hog?for=never"]
-            match: "^400"
-        - text: a successful response has the same header
-          command:
-            node: certs
-            run: [/ddsctl, node, fetch, --insecure, --print, "header:Strict-Transport-Security", "https://legacy:8443/"]
-            match: 'max-age=86400\b'
+            node: nginx
+            run:
+              - bash
+              - -c
+              - |
+                echo "pid /tmp/probe.pid; master_process off; events {} http { access_log off; $(printf '%s_temp_path /tmp; ' client_body proxy fastcgi uwsgi scgi)
+                  server { listen 127.0.0.1:8444; location / { proxy_pass https://127.0.0.1:8443; } } }" >/tmp/probe.conf
+                nginx -e /dev/null -c /tmp/probe.conf && trap 'kill $(</tmp/probe.pid)' EXIT
+                ask() { printf '%s HTTP/1.0\r\n\r\n' "$request" >&0; IFS= read -rd '' page; body=${page#*$'\r\n\r\n'}; got="${page:9:3} ${body%%$'\n'*}"; } <>/dev/tcp/127.0.0.1/$1
+                paths=" / /feed /page/$((RANDOM % 100)) /$RANDOM/$RANDOM.html /hello /healthz /readyz /config /metrics /reload /hog "
+                methods=(POST PUT DELETE HEAD OPTIONS) header=$'\nstrict-transport-security: *([^\r]*; *)?max-age=86400[;\r ]'
+                for path in $paths $(grep -oP '^[^#]*\blocation[\s=~*^"]+\K/[\w/.-]+' /etc/nginx/conf.d/default.conf); do
+                  for request in "GET $path" "${methods[n++ % 5]} $path?sleep=0" "GET $path?sleep=never"; do
+                    ask 8080; want=$got; ask 8444
+                    [[ $got != "$want" && $paths != *" $path "* ]] && continue # a page of nginx itself
+                    [[ $got == "$want" ]] || { echo "$request returns '$got', but the old service wrote '$want'"; exit 1; }
+                    [[ ${page,,} =~ $header ]] || { echo "the response to $request (status ${got:0:3}) does not have the header with max-age=86400"; exit 1; }
+                  done
+                done
     hints:
       - text: The directive belongs in the `location` block. Without `always`, nginx adds the header only to successful responses and redirects.
       - text: "In the `location` block: `add_header Strict-Transport-Security max-age=86400 always;`"
