@@ -18,6 +18,9 @@ working-set:
     - about: a few pages are much more popular than the others
       commands: [ddsctl traffic set sharded-memcache readers --keys zipfian --key-count 450 --key-prefix page-]
       fails: all equally often
+    - about: half of the 450 pages get nearly all requests
+      commands: [ddsctl traffic set sharded-memcache readers --keys hotset --hot-fraction 0.45 --key-count 450 --key-prefix page-]
+      fails: all equally often
   explanation: |
     The *working set* is the set of pages that readers request. 450 pages fit into the space for 564.
     Only the ratio of working set to space matters. The same cache answers every request for 450 pages, and misses more than a third of

@@ -113,21 +113,24 @@ exercises:
           window: 3s
           within: 4s
         - text: readers request about 450 pages, all equally often
-          # The highest page number that one shard sees in four seconds. The readiness probe requests page 0.
+          # The lookups of four seconds, without page 0, which the readiness probe requests. The highest number shows how many pages there are.
+          # If all are equally popular, two lookups are for the same page once in that many times.
           command:
             node: cache-1
             run:
               - bash
               - -c
               - |
-                exec 3<>/dev/tcp/127.0.0.1/11211
-                printf 'watch fetchers\r\n' >&3
-                timeout 4 cat <&3 | grep -oP 'key=\S*?\K[1-9]\d*(?= )' | sort -n | uniq -c | awk '
-                  $1 > 9 { uneven = 1 }
-                  { last = $2 }
-                  END { print (uneven ? "a few pages get many of the requests" : last + 1); exit uneven }'
+                for shard in 1 2 3 4; do (
+                  exec 3<>/dev/tcp/cache-$shard/11211 && printf 'watch fetchers\r\n' >&3 && timeout 4 cat <&3 | grep --line-buffered -oP 'key=\S*?\K[1-9]\d*(?= )'
+                ) & done | sort -n | uniq -c | awk '
+                  { lookups += $1; same += $1 * ($1 - 1); pages = $2 + 1 }
+                  END {
+                    uneven = same * pages > 1.35 * lookups * lookups
+                    print (uneven ? "some pages get more of the requests than others" : pages + 0); exit uneven
+                  }'
             timeout: 20s
-            number: {min: 410, max: 450}
+            number: {min: 410, max: 490}
         - text: more than nine in ten requests are hits
           expect: share{workload=readers,by=HIT} > 90%
           window: 2s
