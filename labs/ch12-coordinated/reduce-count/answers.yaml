@@ -31,6 +31,9 @@ combine:
     - about: the counts are not sorted for the merge step
       edits: [{file: count.sh, old: "sort | sed 's/$/ 1/'", new: "awk '{ n[$1]++ } END { for (w in n) print w, n[w] }'"}]
       fails: the result is the same
+    - about: only short words are added up
+      edits: [{file: count.sh, old: "sed 's/$/ 1/'", new: "uniq -c | awk '{ if (length($2) < 9) print $2, $1; else while ($1--) print $2, 1 }'"}]
+      fails: a map step adds up
   explanation: |
     You did not have to change the merge step, because it adds up any numbers that it gets. The map steps wrote 5.6 MB
     before, which is more than the text that they read.

@@ -142,10 +142,17 @@ exercises:
               - -ec
               - |
                 cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
-                printf 'V1 To be or not\nV2 to be\n' > part
-                got=$(sh /etc/lab/count.sh map part | awk 'NF { print $1, $2 }' | sort | head | paste -s -d ,)
-                echo "\"To be or not to be\" becomes: $got"
-                [ "$got" = 'be 2,not 1,or 1,to 2' ]
+                shuf -n 2000 /corpus/kjv.txt > part
+                sh /etc/lab/count.sh map part > got
+                cut -d ' ' -f 2- part | tr A-Z a-z | tr -cs a-z '\n' | awk '
+                  function fail(why) { print "for 2,000 random verses, the map step " why; exit 1 }
+                  NF && FILENAME != "got" { right[$1]++ }
+                  NF && FILENAME == "got" { lines[$1]++; got[$1] = $2 }
+                  END {
+                    for (w in lines) if (lines[w] > 1) fail("prints " lines[w] " lines for the word \"" w "\"")
+                    for (w in lines) right[w] += 0
+                    for (w in right) if (got[w] != right[w] || !right[w]) fail("counts \"" w "\" " (got[w] + 0) " times instead of " right[w])
+                  }' - got
         - text: all map steps together write less than 1 MB
           command: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done".*"map_bytes":([0-9]+)', number: {min: 100000, max: 1000000}, timeout: 2m}
         - text: the result is the same as on a single machine (a merge needs sorted lines)
