@@ -10,8 +10,10 @@ which-shard:
       commands: [redis-cli -p 22121 set found yes]
       undo: *remove
       fails: from which the proxy reads
-    - about: both keys on the first shard
-      commands: ['ddsctl lab exec redis-1 redis-cli mset product:0 mine found yes']
+    - about: both keys on the first shard, with a copy of the real value
+      commands:
+        - ddsctl lab exec redis-1 sh -c 'redis-cli -h twemproxy -p 22121 get product:0 | head -c -1 | redis-cli -x set product:0'
+        - ddsctl lab exec redis-1 redis-cli set found yes
       undo: ['ddsctl lab exec redis-1 redis-cli del product:0 found']
       fails: from which the proxy reads
   explanation: |

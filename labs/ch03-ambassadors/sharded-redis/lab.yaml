@@ -106,14 +106,17 @@ exercises:
               - bash
               - -c
               - |
-                ask() { { printf "$2\r\n" >&0; head -n 1; } <>/dev/tcp/$1; }
-                length='*2\r\n$6\r\nstrlen\r\n$9\r\nproduct:0'
-                real=$(ask 127.0.0.1/22121 "$length")
-                for shard in redis-{1..3}/6379; do
-                  if [[ $real != :0* && $(ask $shard "$length") == "$real" ]]; then
-                    { printf 'get found\nquit\n' >&0; grep -i '^yes.$'; } <>/dev/tcp/$shard && exit
-                  fi
+                ask() { { printf "$2\r\n" >&0; read -r reply; echo "$reply"; } <>/dev/tcp/$1; }
+                proxy() { ask 127.0.0.1/22121 "*$#$(for word; do printf '\\r\\n$%d\\r\\n%s' ${#word} $word; done)" >/dev/null; }
+                # An expiry time, set through the proxy, marks the real key. A write of the shop may remove the mark, so try again.
+                for _ in {1..10}; do
+                  mark=$((RANDOM + 100000))
+                  proxy expire product:0 ${mark}999
+                  owner=$(for shard in redis-{1..3}/6379; do [[ $(ask $shard "ttl product:0") == :$mark* ]] && echo $shard && break; done)
+                  proxy persist product:0
+                  [[ $owner ]] && break
                 done
+                [[ $owner ]] && { printf 'get found\nquit\n' >&0; grep -i '^yes.$'; } <>/dev/tcp/$owner && exit
                 echo "another value, or none"
             match: (?i)yes
     hints:
