@@ -30,13 +30,22 @@ make-it-consistent:
   wrong:
     - about: four shards from the start, so that none is ever added
       edits: [{file: shards.sh, old: 'seq "$shards"', new: seq 4}]
-      fails: about 100 move
+      fails: takes over its share
     - about: the new shard gets only half of its share
       edits: [{file: shards.sh, old: "modulo 'hash $key'", new: "modulo 'hash $key consistent' | sed '/shard-[123]:/s/;/ weight=2;/'"}]
-      fails: about 100 move
+      fails: takes over its share
     - about: any shard may cache any page
       edits: [{file: shards.sh, old: "modulo 'hash $key'", new: modulo random}]
       fails: no others move
+    - about: the ring is used only for three shards or more
+      edits: [{file: shards.sh, old: "modulo 'hash $key'", new: "modulo \"hash \\$key $([ $shards -lt 3 ] || echo consistent)\""}]
+      fails: no others move
+    - about: the ring is used only for the pages of the workload
+      edits:
+        - file: shards.sh
+          old: "way modulo 'hash $key'"
+          new: "echo 'map $key $known { ~^page- $key; }'; way modulo 'hash x$known consistent'"
+      fails: takes over its share
   explanation: |
     With this one word, only a quarter of the keys moves when you add a shard, not three quarters. The switch itself moves most keys one last time, so you would do it at
     night. But if machines come and go by themselves, because of autoscaling or failures, no time of day is quiet. Then you need the ring from the start.

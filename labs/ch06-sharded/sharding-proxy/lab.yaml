@@ -173,42 +173,41 @@ exercises:
     needs: [what-the-store-pays]
     text: |
       Make a copy of the lab (`ddsctl lab init sharding-proxy ./my-sharding-proxy`). Change `shards.sh` so that readers of `/modulo` get no more misses than the others when
-      a shard is added. The new shard must take over its share of their pages at that moment, and no other page may move.
+      a shard is added, whether it is the second, the third or the fourth. The new shard must take over its share of all possible pages at that moment, and no other page may move.
       Run the copy in the lab's place (`ddsctl lab up ./my-sharding-proxy`).
     edit:
       files: [shards.sh]
       all: true
       checks:
-        - text: of 400 pages of /modulo, about 100 move to a new fourth shard, and no others move
+        - text: each new shard takes over its share of the pages of /modulo, and no others move
           command:
             node: proxy
             run:
               - bash
               - -c
               - |
-                owners() {
-                  sh /etc/lab/shards.sh $1 >/dev/null 2>&1
-                  for first in 1 101 201 301; do (
-                    for page in $(seq $first $((first + 99))); do
-                      exec {connection}<>/dev/tcp/127.0.0.1/8080
-                      printf 'GET /modulo/page-%s HTTP/1.0\r\n\r\n' $page >&$connection
-                      open+=($connection)
-                    done
-                    for connection in ${open[@]}; do grep -oP '^X-Shard: \K\S+' <&$connection || echo none; done
-                  ) done
-                }
-                before=($(owners 3))
-                after=($(owners 4))
-                new=0 old=0
-                for i in {0..399}; do
-                  case ${after[i]} in
-                    "${before[i]}") ;;
-                    shard-4) ((new++)) ;;
-                    *) ((old++)) ;;
-                  esac
-                done
-                echo "$new pages move to the new shard, and $old between the old ones"
-                ((new >= 76 && new <= 135 && old == 0))
+                name=$RANDOM
+                owners() for batch in {1..6}; do (
+                  for page in {1..100}; do
+                    exec {connection}<>/dev/tcp/127.0.0.1/8080
+                    printf 'GET /modulo/%s HTTP/1.0\r\n\r\n' $name-$batch-$page >&$connection
+                    open+=($connection)
+                  done
+                  for connection in ${open[@]}; do
+                    read -rd '' response <&$connection
+                    [[ $response =~ X-Shard:\ (shard-.) ]] && echo ${BASH_REMATCH[1]} || echo none
+                  done
+                ) done
+                for n in 2 3 4; do
+                  sh /etc/lab/shards.sh $n >/dev/null 2>&1
+                  before=(${after[@]}) after=($(owners)) new=0 old=0
+                  for i in {0..599}; do
+                    case ${after[i]} in shard-$n) ((new++)) ;; "${before[i]:-shard-1}") ;; *) ((old++)) ;; esac
+                  done
+                  echo "of 600 pages, $new move to shard-$n, whose share is $((600 / n)), and $old move elsewhere"
+                  ((new * n >= 440 && new * n <= 840 && old == 0)) || exit 1
+                done | tail -n 1
+                exit ${PIPESTATUS[0]}
             timeout: 40s
         - text: after a fourth shard is added, fewer than four in ten pages of /modulo are misses
           steps: *add
