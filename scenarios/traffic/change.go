@@ -22,6 +22,7 @@ func (e *engine) change(c workload.Change) error {
 		spec.Values = c.Values.WithDefaults()
 	}
 	spec = spec.WithDefaults()
+	spec.Arrival = e.spec.Arrival // a rate of 0 is not a missing one here
 	if c.Mix != nil || c.Keys != nil || c.Values != nil {
 		p, err := newPlan(spec, e.targets, e.labels)
 		if err != nil {
@@ -33,7 +34,7 @@ func (e *engine) change(c workload.Change) error {
 		if arrival != nil {
 			spec.Arrival = *arrival
 		} else {
-			spec.Arrival.Rate = 0
+			spec.Arrival = steady(spec.Arrival, 0)
 		}
 		e.arrival, e.silenced = arrival, silent
 	}
@@ -64,11 +65,15 @@ func ArrivalAfter(now workload.Arrival, c workload.Change) (arrival *workload.Ar
 	case *c.Rate == 0:
 		return nil, true
 	}
-	process := workload.ProcessConstant
+	return new(steady(now, *c.Rate)), false
+}
+
+// steady returns the arrivals with a fixed rate that replace the given ones.
+func steady(now workload.Arrival, rate float64) workload.Arrival {
 	if now.Process == workload.ProcessPoisson {
-		process = workload.ProcessPoisson
+		return workload.Arrival{Process: workload.ProcessPoisson, Rate: rate}
 	}
-	return &workload.Arrival{Process: process, Rate: *c.Rate}, false
+	return workload.Arrival{Process: workload.ProcessConstant, Rate: rate}
 }
 
 // setPaused stops or releases the workers of a closed loop. The dispatcher of an open loop reads paused itself. The

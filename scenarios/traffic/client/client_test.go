@@ -172,6 +172,32 @@ func TestWorkloadsAreReplacedChangedStoppedAndRestored(t *testing.T) {
 	require.Equal(t, begun, show(t, c)[0].Report.Started, "what is as it was goes on")
 }
 
+func TestASilencedWorkloadIsRestoredWhateverItsArrivalsAre(t *testing.T) {
+	steps := []workload.Step{{Rate: 50, For: workload.Duration(time.Second)}}
+	for name, arrival := range map[string]workload.Arrival{
+		"the default rate": {Rate: 100},
+		"steps":            {Process: workload.ProcessStep, Steps: steps, Repeat: true},
+		"a ramp from 0":    {Process: workload.ProcessRamp, To: 100, Over: workload.Duration(time.Second)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			spec := asks("shop", web(t), 0)
+			spec.Arrival = arrival
+			c := joined(t, spec)
+			running(t, c, "shop")
+			before := show(t, c)[0]
+			for _, change := range []workload.Change{{Rate: new(0.0)}, {Pause: new(false)}} {
+				_, err := c.Set(t.Context(), "shop", change)
+				require.NoError(t, err)
+				require.Equal(t, workload.Arrival{Process: workload.ProcessConstant}, show(t, c)[0].Workload.Arrival)
+			}
+			require.NoError(t, c.Restore(t.Context()))
+			running(t, c, "shop")
+			require.Equal(t, before.Workload, show(t, c)[0].Workload)
+			require.NotEqual(t, before.Report.Started, show(t, c)[0].Report.Started)
+		})
+	}
+}
+
 func TestAWorkloadThatCannotBeIsRefusedAndTheOthersGoOn(t *testing.T) {
 	c := joined(t, asks("steady", web(t), 100))
 	_, err := c.Start(t.Context(), workload.Spec{Name: "bad", Target: workload.Targets{"gopher://x"}})
