@@ -39,6 +39,13 @@ burst:
     - about: no limit for the job
       edits: [{file: limiter.vcl, old: "if (vsthrottle", new: 'if (req.http.X-Api-Key != "batch" && vsthrottle'}]
       fails: the job is limited too
+    - about: the end of a burst gets an empty 200
+      edits:
+        - {file: limiter.vcl, old: "X-Who, 20, 1s", new: "X-Who, 40, 2s"}
+        - file: limiter.vcl
+          old: return (pass);
+          new: 'if (req.http.X-Api-Key == "batch" && vsthrottle.is_denied("job", 20, 1s)) { return (synth(200)); } return (pass);'
+      fails: gets real entries
   explanation: |
     A limit has two parts, a rate and a burst. In Varnish you set them as a number and a period. The number is the size of the bucket, and number / period is
     the rate. 40 in 2 s and 200 in 10 s allow the same average. But the larger the bucket, the larger the burst that can arrive at once. With 200, the greedy

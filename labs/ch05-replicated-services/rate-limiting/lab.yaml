@@ -169,8 +169,8 @@ exercises:
 
       Make a copy of the lab (`ddsctl lab init rate-limiting ./my-rate-limiting`) and run it in the lab's place (`ddsctl lab up ./my-rate-limiting`). Change `limiter.vcl` so that
       fewer than 4% of the job's requests are rejected. Every client, including the job, must still have one bucket that gets 20 tokens per second. No
-      bucket may hold more than 200 tokens. Apply the change (`ddsctl lab apply ./my-rate-limiting`). The check lets each client in turn send
-      100 requests per second.
+      bucket may hold more than 200 tokens. A replica must answer each request that is not rejected. Apply the change
+      (`ddsctl lab apply ./my-rate-limiting`). The check lets each client in turn send 100 requests per second.
     edit:
       files: [limiter.vcl]
       all: true
@@ -201,6 +201,32 @@ exercises:
         - text: the job still sends its requests in bursts
           expect: max(achieved{workload=batch}) > 22/s
           window: 9s
+        - text: the job gets real entries for a burst
+          steps:
+            - traffic: {workload: batch, rate: 1}
+            - wait: 2s # refills its bucket
+          command:
+            node: limiter
+            run:
+              - bash
+              - -c
+              # Sends 40 random lookups at once. The prime factors show that an entry is real.
+              - |
+                while IFS=: read -r number factors; do
+                  exec {fd}<>/dev/tcp/127.0.0.1/8080; sent[fd]=${factors# }
+                  printf 'GET /%s HTTP/1.0\r\nX-Api-Key: batch\r\n\r\n' $number >&$fd
+                done < <(shuf -n 40 -i 2-999999 | factor)
+                for fd in ${!sent[@]}; do
+                  read -rd '' -u $fd
+                  case $REPLY in
+                    HTTP/1.?\ [45]*) ;;
+                    *\"${sent[fd]// /·}\"*) ((++served)) ;;
+                    *) echo "a response is neither the entry nor a rejection"; exit 1 ;;
+                  esac
+                done
+                # The job's own bursts last half a second, so they also get the tokens that are added in that time.
+                ((served >= 28)) || { echo "only ${served:-0} of 40 lookups got their entry"; exit 1; }
+            timeout: 30s
         - text: the greedy client does not get more than before
           expect: succeeded{workload=greedy} < 23/s
           window: 5s
