@@ -29,6 +29,9 @@ squares:
     - about: the square of the sum
       edits: [*format, {file: sum.sh, old: "/ verses[w]", new: "/ verses[w], words[w] ^ 2"}, *add, *merge]
       fails: squares the length of each verse
+    - about: the squares come from a table, which ends with the longest verse of this text
+      edits: [*format, {file: sum.sh, old: "+= NF - 1", new: "+= NF - 1; for (n = 1; n <= 90; n++) table[n] = n * n; squares[wanted[i]] += table[NF - 1]"}, *map, *add, *merge]
+      fails: squares the length of each verse
   explanation: |
     The variance is the mean of the squares minus the square of the mean. Three sums are enough to calculate it exactly, however the text
     is divided.

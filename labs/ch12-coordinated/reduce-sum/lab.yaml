@@ -130,12 +130,18 @@ exercises:
               - |
                 cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
                 step() { sh /etc/lab/sum.sh "$@"; }
-                printf 'V1 daily bread\nV2 bread and water\n' > a
-                printf 'V3 a loaf of bread\n' > b
-                step map a > first; step map b > second
-                got=$(step merge first second | awk '$1 == "bread" { print $5 }')
-                echo "for verses of 2, 3 and 4 words, the fifth column is ${got:-missing}"
-                awk -v got="$got" 'BEGIN { exit got != 4 + 9 + 16 }'
+                for word in begat bread love sword; do
+                  lengths=$(shuf -i 2-150 -n 4 | paste -s -d ' ')
+                  set -- a a b c
+                  for n in $lengths; do echo "V$n $word" $(yes and | head -n $((n - 1))) >> "$1"; shift; done
+                  echo "$word $lengths" >> drawn
+                done
+                for part in a b c; do step map $part > $part.sum; done
+                step merge a.sum b.sum > both; step merge c.sum both > total
+                awk 'FILENAME == "total" { got[$1] = $5; next }
+                  { right = $2 ^ 2 + $3 ^ 2 + $4 ^ 2 + $5 ^ 2 }
+                  got[$1] != right { printf "%s: for verses of %d, %d, %d and %d words, the fifth column is %s instead of %d\n",
+                    $1, $2, $3, $4, $5, got[$1] == "" ? "missing" : got[$1], right; exit 1 }' total drawn
         - text: the sums of the squares are the same as on a single machine
           steps:
             - run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}
