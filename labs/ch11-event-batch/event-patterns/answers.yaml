@@ -22,7 +22,7 @@ a-topic-for-asia:
     edits:
       - &topic {file: compose.yaml, old: '"world:1:3:2"', new: '"world:1:3:2", "asia:1:3:2"'}
       - &branch {file: compose.yaml, old: '"eu=^eu-"', new: '"eu=^eu-", --branch, "asia=^asia-"'}
-      - {file: compose.yaml, old: '"eu,world"', new: '"eu,asia,world"'}
+      - &merge {file: compose.yaml, old: '"eu,world"', new: '"eu,asia,world"'}
   wrong:
     - about: no stage reads the new topic
       edits: [*topic, *branch]
@@ -30,6 +30,9 @@ a-topic-for-asia:
     - about: the merger reads the input of the splitter
       edits: [*topic, *branch, {file: compose.yaml, old: '"eu,world"', new: people}]
       fails: no visits bypass the splitter
+    - about: some visits from the Americas go to asia too
+      edits: [*topic, *branch, *merge, {file: compose.yaml, old: "asia=^asia-", new: "asia=^asia-|^us-2.."}]
+      fails: visits with other keys
   explanation: |
     Stages know topics, and not each other. So you can add a branch while everything runs, and change only the stages next to it. What the
     old splitter had sent to `world` is still read from there.

@@ -152,7 +152,7 @@ exercises:
       splitter and the merger. Other people's visits go to `eu` or to `world`. No visit may get lost, so `all` and the shards must receive
       the same events as before. Start your copy with `ddsctl lab up ./my-event-patterns`.
 
-      The check kills the splitter and counts the events.
+      The check also sends visits with other numbers in their keys. It kills the splitter and counts the events.
     edit:
       files: [compose.yaml]
       settings: [services.topics.command, services.splitter.command, services.merger.command.--from]
@@ -162,7 +162,18 @@ exercises:
           steps:
             # Only visits from now on are counted.
             - run: {node: visits, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/begin"]}
-            - wait: 1s
+            # The audits know only the hundred keys of `visits`. A later check follows these other keys, which pass through meanwhile.
+            - run:
+                node: kafka-1
+                run:
+                  - sh
+                  - -ec
+                  - |
+                    { seq -f us-%g 0 299; for from in eu us asia; do shuf -i 0-999 -n 20 | sed "s/^/$from-/"; echo "$from-$(date +%s)"; done; } |
+                      sed "s/^/check$(date +%s%N):/" | sort -u > /tmp/sent
+                    awk -F : '{ print $2 "\t" $0 }' /tmp/sent |
+                      kafka-console-producer --bootstrap-server kafka-1:9092 --topic visits --property parse.key=true
+                timeout: 60s
           command: {node: visits, run: [/ddsctl, node, events, audit, --exact, --within, 20s, "asia=^asia-"], timeout: 60s}
         - text: eu and world get the other visits, and none from Asia
           command: {node: visits, run: [/ddsctl, node, events, audit, --exact, --within, 20s, "eu,world=^(eu|us)-"], timeout: 60s}
@@ -170,6 +181,21 @@ exercises:
         - text: the merger brings all three branches together
           command: {node: visits, run: [/ddsctl, node, events, audit, --exact, --within, 25s, "all=^(eu|us|asia)-"], timeout: 70s}
           within: 3s
+        - text: visits with other keys take the right branch too
+          command:
+            node: kafka-1
+            run:
+              - sh
+              - -ec
+              - |
+                # This broker has a copy of these topics, and the stages do not compress. Its files are much faster to read than a consumer.
+                stored() { grep -aoh "$(head -n 1 /tmp/sent | cut -d : -f 1):[a-z]*-[0-9]*" "$@" | sort -u; }
+                complain() { awk -F : -v what="$1" '{ print "the visit " $2, what; exit 1 }'; }
+                stored /data/eu-[0-9]*/*.log /data/world-[0-9]*/*.log > /tmp/others
+                grep :asia- /tmp/others | complain "went to eu or world"
+                grep -v :asia- /tmp/sent | comm -23 - /tmp/others | complain "went neither to eu nor to world"
+                stored /data/all-[0-9]*/*.log | comm -23 /tmp/sent - | complain "did not reach the topic all"
+          within: 10s
         - text: no visits bypass the splitter, so the merger has nothing to read while it is dead
           steps:
             - inject: [kill, splitter]
