@@ -28,13 +28,15 @@ sub vcl_recv {
     if (vsthrottle.is_denied(req.http.X-Who, 20, 1s)) {
         return (synth(429, "Too Many Requests"));
     }
+    # Ask now, and not when the response arrives: each call adds the tokens for the time since the last accepted request again.
+    set req.http.X-Remaining = vsthrottle.remaining(req.http.X-Who, 20, 1s);
     # This Varnish limits requests and does not cache anything.
     return (pass);
 }
 
 sub vcl_deliver {
     set resp.http.RateLimit-Limit = "20";
-    set resp.http.RateLimit-Remaining = vsthrottle.remaining(req.http.X-Who, 20, 1s);
+    set resp.http.RateLimit-Remaining = req.http.X-Remaining;
     set resp.http.RateLimit-Reset = "1";
     set resp.http.RateLimit-Policy = "20;w=1";
 }
