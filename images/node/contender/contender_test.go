@@ -232,6 +232,15 @@ func TestItTellsWhatItDid(t *testing.T) {
 	require.Error(t, fenced(t.Context(), "", 5))
 }
 
+func TestTheStatusShowsTheOutageThatAnOwnerOutlasts(t *testing.T) {
+	for giveUp, want := range map[time.Duration]string{0: "6000", time.Second: "0", 5500 * time.Millisecond: "2500", 20 * time.Second: "6000"} {
+		page := httptest.NewRecorder()
+		c := New(Options{TTL: 9 * time.Second, GiveUp: giveUp})
+		c.Handler().ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/status", nil))
+		require.Contains(t, page.Body.String(), `"lease_ms":9000,"outage_ms":`+want+",")
+	}
+}
+
 func TestTheStatusShowsTheMarginOfTheLeaseThatEtcdGrants(t *testing.T) {
 	for giveUp, want := range map[time.Duration]string{0: "0", 7500 * time.Millisecond: "500", 9 * time.Second: "0"} {
 		page := httptest.NewRecorder()

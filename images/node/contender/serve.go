@@ -24,12 +24,22 @@ func (c *Contender) Handler() http.Handler {
 		w.Header().Set("Content-Type", "application/json")
 		_ = json.NewEncoder(w).Encode(struct {
 			Figures
+			Lease  int64 `json:"lease_ms"`
+			Outage int64 `json:"outage_ms"`
 			Margin int64 `json:"margin_ms"`
-		}{c.Figures(), c.margin().Milliseconds()})
+		}{c.Figures(), c.granted().Milliseconds(), c.outage().Milliseconds(), c.margin().Milliseconds()})
 	})
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprintln(w, "ok") })
 	mux.Handle("GET /metrics", promhttp.HandlerFor(registry, promhttp.HandlerOpts{}))
 	return mux
+}
+
+// granted returns the length of the lease, which etcd grants in whole seconds.
+func (c *Contender) granted() time.Duration { return c.options.TTL.Truncate(time.Second) }
+
+// outage returns how long an owner keeps the lock if etcd becomes unreachable just before a renewal.
+func (c *Contender) outage() time.Duration {
+	return max(0, c.granted()-c.margin()-c.options.Renew)
 }
 
 // margin returns how long before the end of its lease an owner gives up, or 0 if it does not.
@@ -37,7 +47,7 @@ func (c *Contender) margin() time.Duration {
 	if c.options.GiveUp <= 0 {
 		return 0
 	}
-	return max(0, c.options.TTL.Truncate(time.Second)-c.options.GiveUp)
+	return max(0, c.granted()-c.options.GiveUp)
 }
 
 // Serve competes for the lock, and serves the pages on listener, until ctx ends.

@@ -52,6 +52,14 @@ longer-lease:
     - about: a lease that survives only an outage right after a renewal
       edits: [{file: compose.yaml, old: *lease, new: "--ttl, 5s, --give-up, 4500ms"}]
       fails: just before a renewal
+    - about: a long lease whose owner gives up too soon after a renewal is due
+      edits: [{file: compose.yaml, old: *lease, new: "--ttl, 9s, --give-up, 5900ms"}]
+      fails: just before a renewal
+    - about: one contender has a lease of a minute
+      edits:
+        - {file: compose.yaml, old: *lease, new: "--ttl, 8s, --give-up, 7s"}
+        - {file: compose.yaml, old: "hostname: contender-3", new: "hostname: contender-3, command: [node, contender, --ttl, 60s, --give-up, 50s]"}
+      fails: dies just after a renewal
   explanation: |
     With `--ttl 8s` and `--give-up 7s`, the owner has more than four seconds left when the outage starts, and can renew in time. That has a
     price: after a death, the vault is unused for up to 8.5 seconds instead of 3.5. No length is right for both. It depends on which

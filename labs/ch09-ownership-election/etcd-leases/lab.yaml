@@ -165,7 +165,7 @@ exercises:
       Now and then, the network between the contenders and etcd fails for three seconds. Each time, the vault changes its owner, which is
       expensive. Choose a lease that survives such an outage, whenever it starts. The owner renews it after a third of its time. Every
       contender must still give up at least half a second before the lease expires. If the owner dies, the next one must take over within
-      ten seconds.
+      ten seconds. This must hold for each contender, and at any moment between two renewals.
 
       Make a copy of the lab (`ddsctl lab init etcd-leases ./my-etcd-leases`), change only `--ttl` and `--give-up` in its `compose.yaml`, and apply
       it (`ddsctl lab apply ./my-etcd-leases`). The check takes about half a minute.
@@ -200,17 +200,24 @@ exercises:
             - run: {node: vault, run: [/ddsctl, node, fetch, --until, "contender-[23]", --timeout, 60s, "http://127.0.0.1:8080/owners"], timeout: 65s}
             - wait: 500ms
           history: {model: lock, counts: {holders: {min: 2}}, command: *kept}
-        - text: the owner gives up at least 500 ms early, in case its clock is slow or its last use is late
-          command: &margin {node: contender-1, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"margin_ms":(\d+)', number: {min: 500}}
-        - text: contender-2 has such a margin too
-          command: {<<: *margin, node: contender-2}
-        - text: contender-3 has such a margin too
+        - text: each contender gives up at least 500 ms early, in case its clock is slow or its last use is late
+          steps:
+            - run: &margin {node: contender-1, run: &status [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"margin_ms":(\d+)', number: {min: 500}}
+            - run: {<<: *margin, node: contender-2}
           command: {<<: *margin, node: contender-3}
         - text: the contenders choose when to renew, which is after a third of the lease
           file: {path: compose.yaml, match: '^[^#]*--renew\b', absent: true}
-        # The first check cannot choose this moment. The shortest lease that works is 6 s, and its owner needs more than 2 s + 3 s.
-        - text: the owner also outlasts an outage that starts just before a renewal
-          file: {path: compose.yaml, match: '^[^#]*--give-up\W+([0-4](\.\d+)?s|5s|[1-4]\d{3}ms|5000ms)\b', absent: true}
+        # The first two checks see only one owner, and cannot choose the worst moment.
+        - text: each contender also outlasts an outage of 3000 ms that starts just before a renewal
+          steps:
+            - run: &outage {node: contender-1, run: *status, match: '"outage_ms":(\d+)', number: {min: 3001}}
+            - run: {<<: *outage, node: contender-2}
+          command: {<<: *outage, node: contender-3}
+        - text: each lease is shorter than 10000 ms, in case its owner dies just after a renewal
+          steps:
+            - run: &lease {node: contender-1, run: *status, match: '"lease_ms":(\d+)', number: {max: 9999}}
+            - run: {<<: *lease, node: contender-2}
+          command: {<<: *lease, node: contender-3}
     hints:
       - text: When the outage starts, the last renewal can be as old as a third of the lease time. When it ends, the owner needs a moment to get through again.
       - text: Use `--ttl, 8s, --give-up, 7s`.
