@@ -11,9 +11,20 @@ move:
     - about: a forced failover
       commands: [ddsctl fault inject pause mysql-1]
       fails: lists mysql-2 first
+    - about: a forced failover, and the catalogue only afterwards
+      commands:
+        - ddsctl lab exec broker /ddsctl node fetch --timeout 30s --until '("well":true,"failures":0.*){2}' http://127.0.0.1:8080/status
+        - &back ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-1:3306 mysql-2:3306"
+        - &on-first ddsctl lab exec broker /ddsctl node fetch --until '"current":"mysql-1' http://127.0.0.1:8080/status
+        - ddsctl fault inject pause mysql-1
+        - ddsctl lab exec broker /ddsctl node fetch --timeout 30s --until '"current":"mysql-2' http://127.0.0.1:8080/status
+        - ddsctl fault heal --all
+        - ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-2:3306 mysql-1:3306"
+      undo: [*back, *on-first]
+      fails: not an outage
     - about: a list without the spare
       commands: ['ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql mysql-2:3306']
-      undo: ['ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-1:3306 mysql-2:3306"']
+      undo: [*back, *on-first]
       fails: a healthy spare
   explanation: |
     The broker closed the connections to `mysql-1`. The application reconnects when a connection closes, and its new connections went to `mysql-2`. A few

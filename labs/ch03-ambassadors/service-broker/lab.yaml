@@ -140,6 +140,12 @@ exercises:
             run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"]
             match: '"address":"mysql-1:3306","well":true,"failures":0'
           within: 8s # a server that was killed has to repair its tables first
+        # The gap is the time for which the previous server had not answered. A restart of the broker resets the switches.
+        - text: the catalogue caused the last move, not an outage or a restart (otherwise, move the application back and try again)
+          command:
+            node: broker
+            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"]
+            match: '"switches":[1-9]\d*,"gap_seconds":([0-3][.,]|[\d.]+e-)'
         - text: the application's requests succeed
           expect: errors{workload=shop} < 3%
           window: 3s
