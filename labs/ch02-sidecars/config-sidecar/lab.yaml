@@ -169,7 +169,16 @@ exercises:
       3. Apply the change: `ddsctl lab apply ./my-config-sidecar`
     edit:
       files: [compose.yaml]
-      settings: [services.config-manager]
+      # With a health check or another image, something other than the sidecar could make the application read its file.
+      settings:
+        - services.config-manager.command
+        - services.config-manager.entrypoint
+        - services.config-manager.environment
+        - services.config-manager.pid
+        - services.config-manager.ipc
+        - services.config-manager.init
+        - services.config-manager.restart
+        - services.config-manager.depends_on
       all: true
       checks:
         # In a cluster, the sidecar survives in any case, so the last check does not cover this one.
