@@ -53,6 +53,15 @@ oops:
     - about: every word that starts with OOPS is accepted
       edits: [*level, {file: syslog-ng.conf, old: "WARN|ERROR", new: "WARN|ERROR|OOPS[A-Z]*"}]
       fails: still malformed
+    - about: the word is replaced in the whole line
+      edits: [{file: syslog-ng.conf, old: "source(s_app);", new: 'source(s_app); rewrite { subst("\\bOOPS@", "ERROR@", flags(global)); };'}]
+      fails: a line with OOPS
+    - about: the record gets the time at which the line was read
+      edits:
+        - *level
+        - {file: syslog-ng.conf, old: "WARN|ERROR", new: "WARN|ERROR|OOPS"}
+        - {file: syslog-ng.conf, old: 'date-parser(format("%s.%f") template("${.line.stamp}"));', new: ""}
+      fails: a line with OOPS
   explanation: |
     You did not have to change the service, and people who read the records never need to know that the level OOPS exists. Only the adapter knows, and you can
     replace the adapter without touching either side. The new normalizer continued where the old one had stopped. Lines that the old one had marked as

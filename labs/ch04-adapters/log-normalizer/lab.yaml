@@ -171,7 +171,8 @@ exercises:
     needs: [malformed-share]
     text: |
       A new version of the service uses the log level `OOPS` for errors. The normalizer does not know this level and marks such lines as malformed.
-      Make them well-formed records with the level `error`. The service's known levels must keep their meaning, and other unknown levels must stay malformed.
+      Make them well-formed records with the level `error`, and with the time and the message of their line. The service's known levels must keep their
+      meaning, and other unknown levels must stay malformed.
 
       1. Make a copy of the lab: `ddsctl lab init log-normalizer ./my-log-normalizer`
       2. Change `my-log-normalizer/syslog-ng.conf`.
@@ -187,15 +188,18 @@ exercises:
               - bash
               - -c
               # Lets app log a line with each given level, and prints what became of it. The text is new each time, because
-              # the records of earlier attempts are still there.
+              # the records of earlier attempts are still there. It contains OOPS, which means nothing in a message.
               - &levels |
                 for level; do
-                  text=check-$(date +%s%N)
+                  [[ $level == '?' ]] && level=$(tr -dc A-Z </dev/urandom | head -c 6)
+                  text=$SRANDOM-OOPS@$SRANDOM
                   { printf 'POST /log?level=%s&text=%s HTTP/1.0\r\n\r\n' $level $text >&0; cat >/dev/null; } <>/dev/tcp/app/8080
                   for _ in {1..25}; do sleep 0.2; record=$(grep -m 1 $text /out/all.json) && break; done
-                  if [[ -z $record ]]; then result=lost
+                  time=$(date -u +%FT%T.%3N -d "$(grep -m 1 $text /logs/app.log | grep -oP '^\w+\K@\S+')")
+                  if [[ -z $record ]]; then result="lost or changed"
                   elif [[ $record == *'"malformed":true'* ]]; then result=malformed
                   elif [[ $record != *"\"message\":\"$text\""* ]]; then result="not parsed"
+                  elif [[ $record != *$time* ]]; then result="not the time of the line"
                   elif [[ $record =~ \"level\":\"([^\"]+) ]]; then result=${BASH_REMATCH[1]}
                   else result="no level"
                   fi
@@ -209,9 +213,9 @@ exercises:
         - text: a line with an unknown level is still malformed
           command:
             node: normalizer
-            run: [bash, -c, *levels, levels, OUCH, FATAL, OOP, OOPSY, WHOOPS]
+            run: [bash, -c, *levels, levels, OUCH, FATAL, OOP, OOPSY, WHOOPS, "?"] # the last one is a random word
             timeout: 45s
-            match: '^(\w+: malformed; ?){5}$'
+            match: '^(\w+: malformed; ?){6}$'
         - text: the known levels keep their meaning
           command:
             node: normalizer
