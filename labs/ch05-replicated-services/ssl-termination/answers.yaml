@@ -13,6 +13,11 @@ one-secret:
     - about: the header calls every handshake resumed
       edits: [{file: tls.conf, old: "default  full;", new: "default  resumed;"}]
       fails: still reports a full handshake
+    - about: the header depends on the name in the request
+      edits:
+        - {file: tls.conf, old: map $ssl_session_reused, new: map $host}
+        - {file: tls.conf, old: "r        resumed;", new: "shop.test resumed;"}
+      fails: still reports a full handshake
     - about: all clients go to one server
       edits:
         - file: compose.yaml

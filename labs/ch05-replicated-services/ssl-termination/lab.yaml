@@ -60,14 +60,14 @@ workloads:
     mix: [{operation: request, path: /1}]
     tls: {ca_file: /volumes/tls/ca.pem}
     answered_by: X-TLS-Session
-  # Strangers have no session to resume. They alternate between the two servers.
+  # Strangers send the same request, but have no session to resume. They alternate between the two servers.
   - name: strangers
     target: ["https://tls-1:8443/", "https://tls-2:8443/"]
     arrival: {process: constant, rate: 20}
     connections: 8
     requests_per_connection: 1
     timeout: 2s
-    mix: [{operation: request, path: /1}]
+    mix: [{operation: request, path: /1, headers: {Host: "shop.test:8443"}}]
     tls: {ca_file: /volumes/tls/ca.pem, server_name: shop.test, no_resumption: true}
     answered_by: X-TLS-Session
 
