@@ -33,6 +33,15 @@ count-the-orders:
     - about: the adapter counts keys instead of orders
       edits: [{file: compose.yaml, old: "500ms]", new: "500ms, -count-keys, db0=orders]"}]
       fails: the current length
+    - about: the adapter measures a copy of the list
+      edits: [{file: compose.yaml, old: "500ms]", new: "500ms, -check-single-keys, db1=orders]"}]
+      commands:
+        - ddsctl traffic set prometheus-adapter orders --pause
+        - ddsctl lab exec redis redis-cli copy orders orders db 1
+      undo:
+        - ddsctl lab exec redis redis-cli -n 1 del orders
+        - ddsctl traffic set prometheus-adapter orders --resume
+      fails: the current length
   explanation: |
     You changed neither the application nor the monitoring. What was missing between them, you added to the adapter, and that is its purpose. The same
     adapter, built once, works for every Redis server you have. Only its options differ. Each metric has a cost, though: the adapter now queries this key on

@@ -192,11 +192,15 @@ exercises:
             run:
               - bash
               - -c
+              # A few orders are added for a moment, so that the length is one that nobody could know before.
               - |
+                extra=$((10 + RANDOM % 20))
+                redis-cli rpush orders $(seq $extra) >/dev/null
                 exec 3<>/dev/tcp/127.0.0.1/9121
                 printf 'GET /metrics HTTP/1.0\r\n\r\n' >&3
                 size=$(grep -m 1 -oP '^redis_key_size\{.*key="orders".*\} \K\d+' <&3)
                 length=$(redis-cli llen orders)
+                redis-cli lpop orders $extra >/dev/null
                 echo "the list has $length orders, and the adapter reports ${size:-nothing}"
                 [ "$size" ] && ((size - length < 4 && length - size < 4))
           within: 3s
