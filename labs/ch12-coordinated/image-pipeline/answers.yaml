@@ -33,9 +33,12 @@ pictures:
       fails: each map step counts
     - about: pictures instead of cars
       edits: [{file: total.sh, old: "for (i = 2; i < NF; i += 2) cars[$i] += $(i + 1)", new: 'cars["pictures"]++'}]
-      fails: the cars are counted as before
+      fails: each map step counts
     - about: pictures without cars are left out
       edits: [{file: total.sh, old: "{ for (i = 2;", new: 'NF > 1 { cars["pictures"]++; for (i = 2;'}]
+      fails: each map step counts
+    - about: the merge step looks the number up, and has a fixed one for other input
+      edits: [{file: total.sh, old: '"$@" | sort', new: '"$@" | sed /^pictures/d | sort; [ -n "${WORK_ITEM:-}" ] && echo pictures $(wc -l < /work/counts) || echo pictures 730'}]
       fails: each map step counts
   explanation: |
     You only added one more name to the map step. The merge step adds up the numbers by name, and does not care what the names mean. That

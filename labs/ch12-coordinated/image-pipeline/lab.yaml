@@ -161,7 +161,7 @@ exercises:
       files: [total.sh]
       all: true
       checks:
-        - text: each map step counts its own pictures, and the merge step adds them up
+        - text: each map step counts its own pictures and cars, and the merge step adds them up
           command:
             node: reducer
             run:
@@ -170,13 +170,16 @@ exercises:
               - |
                 cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
                 step() { sh /etc/lab/total.sh "$@"; }
-                seq -f 'item-%g HAM 2 KEN 1' 1 700 > a
-                seq -f 'item-%g RYE 4' 701 720 > b
-                seq -f 'item-%g ' 721 730 >> b
-                step map a > first; step map b > second
-                got=$(step merge first second | sed -n 's/^pictures //p')
-                echo "parts with 700 and 30 pictures, 10 of them without cars, give ${got:-no} pictures"
-                [ "$got" = 730 ]
+                shuf -i 1-9999 -n "$(shuf -i 300-900 -n 1)" | awk '{
+                  split("HAM KEN RYE WEM", towns); cars = ""
+                  for (i = 1; i <= 4; i++) if (rand() < 0.4) cars = cars " " towns[i] " " (1 + $1 % (i + 1))
+                  print "item-" $1, substr(cars, 2) > ($1 < 6000 ? "a" : $1 < 9000 ? "b" : "c")
+                }'
+                for part in a b c; do step map $part > $part.sum; done
+                step merge a.sum b.sum > both
+                got=$(step merge c.sum both | awk 'NF { print $1, $2 }' | sort | paste -s -d ' ')
+                right=$(awk '{ n["pictures"]++; for (i = 2; i < NF; i += 2) n[$i] += $(i + 1) } END { for (k in n) print k, n[k] }' a b c | sort | paste -s -d ' ')
+                [ "$got" = "$right" ] || { echo "three parts, in which some pictures have no cars, give ${got:-nothing} instead of $right"; exit 1; }
         - text: the total contains the correct number of pictures
           # Stops new pictures, and makes sure that the total includes the last one.
           steps: &added-up
