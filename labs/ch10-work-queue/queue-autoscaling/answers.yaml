@@ -43,7 +43,11 @@ zero:
     - about: the scaler sleeps, and the last slot is removed by hand
       edits: [{file: scaler.yaml, new: "every: 1h\n"}]
       commands: ["curl -s -X PUT 'http://127.0.0.1:21022/slots?n=0'"]
-      fails: a new order is processed
+      fails: there are no slots
+    - about: a loop keeps removing the slot that the scaler provides
+      commands: ["timeout 35 sh -c 'while curl -s -X PUT http://127.0.0.1:21022/slots?n=0; do sleep 0.2; done' > /dev/null 2>&1 &"]
+      fails: there are no slots
+      undo: [sleep 5]
   explanation: |
     With `least: 0`, the rule returns 0 if nothing arrives and nothing waits. The first order then waits until the scaler looks again.
     Here that takes a second; if the workers are machines, it takes minutes.

@@ -154,18 +154,18 @@ exercises:
         - text: without orders, there are no slots
           steps:
             - traffic: {workload: orders, rate: 0}
-          # The queue's averages need ten seconds to fall, and the scaler waits for ten more.
+          # The queue's averages need ten seconds to fall, and the scaler waits for ten more. Anyone can set the worker's slots, so
+          # the scaler's own decision counts too.
           command:
             node: worker
             run:
               - sh
               - -c
               - |
-                slots() { /program/ddsctl node fetch "$@" http://127.0.0.1:8080/slots; }
-                slots --until '"slots":0\b' --timeout 30s 2> /dev/null || slots
+                none() { /program/ddsctl node fetch --until '"slots":0\b' --timeout "$1" "$2" > /dev/null 2>&1; }
+                none 30s http://scaler:8080/state || { echo the scaler still wants slots; exit 1; }
+                none 5s http://127.0.0.1:8080/slots || { echo the worker still has slots; exit 1; }
             timeout: 45s
-            match: '"slots":(\d+)'
-            number: {max: 0}
         - text: a new order is processed
           steps:
             - traffic: {workload: orders, rate: 0}
