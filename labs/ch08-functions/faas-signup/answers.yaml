@@ -27,6 +27,9 @@ name-missing:
     - about: no letter has a name any more
       edits: [{file: welcome.py, old: 'user["name"]', new: '"reader"'}]
       fails: still greeted
+    - about: errors are ignored, so that no event is set aside
+      edits: [*name, {file: welcome.py, old: "status >= 400", new: "False"}]
+      fails: even if mail rejects
     - about: the function is fixed, but the old events are not retried
       edits: [*name]
       fails: no event is set aside

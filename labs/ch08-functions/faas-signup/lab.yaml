@@ -139,14 +139,17 @@ exercises:
       times and were set aside.
 
       1. Make a copy of the lab: `ddsctl lab init faas-signup ./my-faas-signup`.
-      2. Change its `welcome.py` so that these users also get a letter. The others must still be greeted by name. Apply it:
-         `ddsctl lab apply ./my-faas-signup`.
+      2. Change its `welcome.py` so that these users also get a letter. The others must still be greeted by name, and no letter may
+         get lost if `mail` rejects a request. Apply it: `ddsctl lab apply ./my-faas-signup`.
       3. Make the host retry the events that it has set aside: `curl -s -X POST http://127.0.0.1:20820/dead/retry`.
     edit:
       files: [welcome.py]
       all: true
       checks:
-        - text: a user without a name gets a letter
+        - text: a user without a name gets a letter, even if mail rejects the first request
+          steps: &quiet
+            - traffic: {workload: sign-ups, rate: 0}
+            - traffic: {workload: at-once, rate: 0}
           command:
             node: functions
             timeout: 60s
@@ -154,29 +157,33 @@ exercises:
               - python3
               - -c
               - &letter |
-                import sys, time
+                import random, string, sys, time
                 from function import call
-                user = {"email": f"check-{time.time_ns()}@example.com"}
-                if len(sys.argv) > 1:
-                    user["name"] = sys.argv[1]
-                call("POST", "http://127.0.0.1:8080/events/sign-up", user, timeout=10)
-                end = time.monotonic() + 20
-                while not (letters := call("GET", "http://mail:8080/letters?email=" + user["email"])[1]):
-                    if time.monotonic() > end:
-                        sys.exit("no letter arrived within 20 seconds")
-                    time.sleep(0.2)
-                print(letters[0]["data"].get("text") or sys.exit("the letter has no text"))
+                MAIL, word = "http://mail:8080", lambda: "".join(random.choices(string.ascii_lowercase, k=8))
+                user = {"email": f"{word()}@{word()}.example"} | ({"name": word().title()} if "named" in sys.argv else {})
+                def soon(get, seconds):
+                    end = time.monotonic() + seconds
+                    while not (found := get()) and time.monotonic() < end:
+                        time.sleep(0.05)
+                    return found
+                call("POST", MAIL + "/behave?errors=1")
+                try:
+                    failed = call("GET", MAIL + "/counts")[1]["failed"]
+                    call("POST", "http://127.0.0.1:8080/events/sign-up", user, timeout=10)
+                    soon(lambda: call("GET", MAIL + "/counts")[1]["failed"] > failed, 5)
+                finally:
+                    call("POST", MAIL + "/behave?errors=0.1")
+                letters = soon(lambda: call("GET", f"{MAIL}/letters?email={user['email']}")[1], 20) or sys.exit("no letter arrived within 20 seconds")
+                text = letters[0]["data"].get("text") or sys.exit("the letter has no text")
+                print(text if user.get("name", "").lower() in text.lower() else sys.exit(f"the letter to {user['name']} says: {text}"))
         - text: a user with a name is still greeted by it
-          command: {node: functions, run: [python3, -c, *letter, Grace], match: Grace, timeout: 60s}
+          steps: *quiet
+          command: {node: functions, run: [python3, -c, *letter, named], timeout: 60s}
         - text: no event is set aside any more, and no new one will be
-          steps:
-            - traffic: {workload: sign-ups, rate: 0}
-            - traffic: {workload: at-once, rate: 0}
+          steps: *quiet
           command: {node: mail, run: [/ddsctl, node, fetch, --timeout, 40s, "http://functions:8080/settled?within=35s"], match: '"dead":0', timeout: 45s}
         - text: the earlier users without a name have their letters too
-          steps:
-            - traffic: {workload: sign-ups, rate: 0}
-            - traffic: {workload: at-once, rate: 0}
+          steps: *quiet
           command:
             node: functions
             timeout: 60s
