@@ -48,7 +48,7 @@ func TestNoReleasedCriteriaAreForgotten(t *testing.T) {
 		name, fingerprint, _ := strings.Cut(strings.TrimSpace(line), " ")
 		lab, id, _ := strings.Cut(name, "/")
 		if len(earlier(Evidence{Lab: lab, Exercise: id, Criteria: fingerprint})) == 0 {
-			assert.Equal(t, fingerprint, fingerprintOf(today(t, name)), "add the old criteria of %s to earlier.json", name)
+			assert.Equal(t, fingerprint, fingerprintOf(today(t, name)), "earlier.json lacks a version of %s", name)
 		}
 	}
 }

@@ -233,7 +233,9 @@ func TestItTellsWhatItDid(t *testing.T) {
 }
 
 func TestTheStatusShowsTheOutageThatAnOwnerOutlasts(t *testing.T) {
-	for giveUp, want := range map[time.Duration]string{0: "6000", time.Second: "0", 5500 * time.Millisecond: "2500", 20 * time.Second: "6000"} {
+	for giveUp, want := range map[time.Duration]string{
+		0: "6000", time.Second: "0", 5500 * time.Millisecond: "2500", 20 * time.Second: "6000",
+	} {
 		page := httptest.NewRecorder()
 		c := New(Options{TTL: 9 * time.Second, GiveUp: giveUp})
 		c.Handler().ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/status", nil))
