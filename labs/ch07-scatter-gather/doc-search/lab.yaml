@@ -183,8 +183,12 @@ exercises:
             - &late {inject: [delay, "root->leaf-4", --delay, 300ms]}
             - run: {node: root, run: *query}
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_hedges_total (\S+)$', number: {min: 1}}
+        # A cancelled lookup closes its connection, and a new one suffers the delay twice. So the readers pause.
         - text: the root does not give up on a late lookup
-          steps: [*late]
+          steps:
+            - traffic: {workload: readers, rate: 0}
+            - *late
+          within: 4s
           command:
             node: root
             run: [/ddsctl, node, fetch, --print, "header:X-Answer", "http://127.0.0.1:8080/search?q=light+darkness+day+night&hedge=off"]
