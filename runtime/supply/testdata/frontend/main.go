@@ -8,6 +8,7 @@ import (
 	"log"
 	"net"
 	"os"
+	"runtime"
 
 	gateway "github.com/moby/buildkit/frontend/gateway/pb"
 	"github.com/moby/buildkit/solver/pb"
@@ -28,7 +29,8 @@ func main() {
 	result := must(bridge.Solve(ctx, &gateway.SolveRequest{Definition: &pb.Definition{Def: [][]byte{source, last}},
 		AllowResultReturn: true, AllowResultArrayRef: true})).GetResult()
 	note := must(bridge.ReadFile(ctx, &gateway.ReadFileRequest{Ref: result.GetRef().GetId(), FilePath: "note"})).GetData()
-	result.Metadata = map[string][]byte{"containerimage.config": fmt.Appendf(nil, `{"os":"linux","config":{"Labels":{"mark":%q}}}`, note)}
+	const config = `{"os":"linux","architecture":%q,"rootfs":{"type":"layers"},"config":{"Labels":{"mark":%q}}}`
+	result.Metadata = map[string][]byte{"containerimage.config": fmt.Appendf(nil, config, runtime.GOARCH, note)}
 	must(bridge.Return(ctx, &gateway.ReturnRequest{Result: result}))
 }
 
