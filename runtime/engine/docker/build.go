@@ -53,16 +53,32 @@ func (c *Client) BuildImage(ctx context.Context, spec engine.BuildSpec, progress
 		return "", err
 	}
 	defer end()
-	result, err := c.api.ImageBuild(ctx, body, options)
-	if err != nil {
-		return "", c.wrap(err, "build image %s", spec.Tag)
-	}
-	defer func() { _ = result.Body.Close() }()
-	id, err := follow(result.Body, spec.Tag, engine.StageBuild, progress)
+	id, err := c.runBuild(ctx, body, options, progress)
 	if err != nil {
 		return id, adviseOn(c.wrap(err, "build image %s", spec.Tag), builder, logins)
 	}
 	return id, nil
+}
+
+// runBuild sends a build to an API in which local images have priority. On Docker Hub, anyone could own their names.
+func (c *Client) runBuild(
+	ctx context.Context, body io.Reader, options client.ImageBuildOptions, progress func(engine.ImageProgress),
+) (string, error) {
+	tag := options.Tags[0]
+	if options.SessionID != "" {
+		switch prefers, err := c.prefersRegistries(ctx); {
+		case err != nil:
+			return "", err
+		case prefers:
+			return c.solve(ctx, options, newReporter(tag, engine.StageBuild, progress))
+		}
+	}
+	result, err := c.api.ImageBuild(ctx, body, options)
+	if err != nil {
+		return "", err
+	}
+	defer func() { _ = result.Body.Close() }()
+	return follow(result.Body, tag, engine.StageBuild, progress)
 }
 
 // builder chooses between BuildKit and the classic builder, by the rules of Docker's client: DOCKER_BUILDKIT decides; without it, only Windows

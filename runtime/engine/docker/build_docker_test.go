@@ -12,6 +12,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/ssh"
 
@@ -74,4 +75,41 @@ func TestABuildCanCopyFromFurtherFolders(t *testing.T) {
 		"FROM debian:trixie-slim\nCOPY --from="+ref+" /a/file /\nCMD [\"cat\", \"/file\"]\n"))
 	_, err := client(t).Image(t.Context(), ref)
 	require.ErrorIs(t, err, engine.ErrNotFound, "it exists only during the build")
+}
+
+func TestTheOptionsOfABuildReachItsSteps(t *testing.T) {
+	spec := engine.BuildSpec{
+		NoCache: true, Target: "wanted", Network: "none", Args: map[string]string{"WORD": "a,b=c"},
+		ExtraHosts: []string{"named:127.0.0.9"},
+	}
+	require.Equal(t, "a,b=c\n127.0.0.9\nno route\n", built(t, spec, `FROM debian:trixie-slim AS wanted
+ARG WORD
+RUN { echo "$WORD"; grep named /etc/hosts | cut -f1; grep -q 00000000 /proc/net/route || echo no route; } > /said
+CMD ["cat", "/said"]
+FROM wanted
+RUN false
+`))
+}
+
+func TestABuildGetsLimitsAndTheAddressOfTheHost(t *testing.T) {
+	info, err := client(t).Info(t.Context())
+	require.NoError(t, err)
+	if strings.HasPrefix(info.Version, "20.10.") {
+		t.Skip("the BuildKit of Docker 20.10 lacks these options")
+	}
+	spec := engine.BuildSpec{
+		NoCache: true, ShmSize: 8 << 20, Ulimits: map[string]*types.UlimitsConfig{"nofile": {Soft: 321, Hard: 654}},
+		ExtraHosts: []string{"outside:host-gateway"},
+	}
+	require.Regexp(t, `^321\n *8192\n[0-9.]+\s+outside\n`, built(t, spec, `FROM debian:trixie-slim
+RUN { ulimit -n; df -k --output=size /dev/shm | tail -1; grep outside /etc/hosts; } > /said
+CMD ["cat", "/said"]
+`))
+}
+
+func TestAFailedBuildShowsTheOutputOfItsStep(t *testing.T) {
+	folder := fstest.MapFS{"Dockerfile": {Data: []byte("FROM debian:trixie-slim\nRUN echo $((6*7)) words; exit 7\n")}}
+	_, err := client(t).BuildImage(t.Context(), engine.BuildSpec{Tag: "ddsctl-test-fails", Context: folder}, nil)
+	require.ErrorContains(t, err, "\n  42 words")
+	require.NotContains(t, err.Error(), "rpc error")
 }

@@ -4,102 +4,52 @@ import (
 	"encoding/json"
 	"strings"
 
-	"google.golang.org/protobuf/encoding/protowire"
+	control "github.com/moby/buildkit/api/services/control"
 )
 
-// buildKitTrace is the ID of the messages in which BuildKit reports its steps. Each has a StatusResponse of BuildKit's control API, in
-// Protocol Buffers. Only the fields that a person reads are decoded here, which saves the program BuildKit's client.
+// buildKitTrace is the ID of the messages in which the route /build passes on BuildKit's reports.
 const buildKitTrace = "moby.buildkit.trace"
 
-// The fields of StatusResponse, Vertex and VertexLog (moby/buildkit, api/services/control/control.proto).
-const (
-	responseVertexes, responseLogs                       = 1, 3
-	vertexDigest, vertexName, vertexCached, vertexStarts = 1, 3, 4, 5
-	vertexError                                          = 7
-	logMessage                                           = 4
-)
+// reportIn returns the report in such a message, or nil if it is not well-formed.
+func reportIn(aux json.RawMessage) *control.StatusResponse {
+	var raw []byte // encoding/json decodes base64
+	var report control.StatusResponse
+	if json.Unmarshal(aux, &raw) != nil || report.UnmarshalVT(raw) != nil {
+		return nil
+	}
+	return &report
+}
 
 // trace remembers which steps of a build have been reported.
 type trace map[string]bool
 
-// lines returns what is new in a message: the name of each step that has started, and the output of commands.
-func (t trace) lines(aux json.RawMessage) []string {
-	var raw []byte // encoding/json decodes base64
-	if json.Unmarshal(aux, &raw) != nil {
-		return nil
-	}
+// lines returns what is new in a report: the name of each step that has started, and the output of commands.
+func (t trace) lines(report *control.StatusResponse) []string {
 	var lines []string
-	fields(raw, func(number protowire.Number, value []byte, _ uint64) {
-		switch number {
-		case responseVertexes:
-			if line := t.step(value); line != "" {
-				lines = append(lines, line)
-			}
-		case responseLogs:
-			fields(value, func(number protowire.Number, value []byte, _ uint64) {
-				if number == logMessage {
-					lines = append(lines, strings.Split(string(value), "\n")...)
-				}
-			})
+	for _, vertex := range report.GetVertexes() {
+		if line := t.step(vertex); line != "" {
+			lines = append(lines, line)
 		}
-	})
+	}
+	for _, log := range report.GetLogs() {
+		lines = append(lines, strings.Split(string(log.GetMsg()), "\n")...)
+	}
 	return lines
 }
 
 // step returns the name of a step when it starts, and "" for a step that waits, was reported before, or is BuildKit's own.
 // One of BuildKit's own steps is reported if it fails, because only its name tells which image Docker 20.10 could not fetch.
-func (t trace) step(vertex []byte) string {
-	var digest, name string
-	var cached, started, failed bool
-	fields(vertex, func(number protowire.Number, value []byte, flag uint64) {
-		switch number {
-		case vertexDigest:
-			digest = string(value)
-		case vertexName:
-			name = string(value)
-		case vertexCached:
-			cached = flag != 0
-		case vertexStarts:
-			started = true
-		case vertexError:
-			failed = len(value) > 0 && !strings.Contains(string(value), "context canceled")
-		}
-	})
+func (t trace) step(vertex *control.Vertex) string {
+	name := vertex.GetName()
+	failed := vertex.GetError() != "" && !strings.Contains(vertex.GetError(), "context canceled")
 	// A step of the Dockerfile is called "[stage 1/3] RUN ...". Other names are those of BuildKit's own work, such as "[internal] load ..." and "exporting to image".
 	internal := !strings.HasPrefix(name, "[") || strings.HasPrefix(name, "[internal]")
-	if !started || t[digest] || internal && !failed {
+	if vertex.GetStarted() == nil || t[vertex.GetDigest()] || internal && !failed {
 		return ""
 	}
-	t[digest] = true
-	if cached {
+	t[vertex.GetDigest()] = true
+	if vertex.GetCached() {
 		return name + " (cached)"
 	}
 	return name
-}
-
-// fields calls each with the fields of a message in Protocol Buffers: the bytes of strings and messages, the value of numbers. It ends where the
-// message is not well-formed.
-func fields(message []byte, each func(number protowire.Number, value []byte, flag uint64)) {
-	for len(message) > 0 {
-		number, kind, n := protowire.ConsumeTag(message)
-		if n < 0 {
-			return
-		}
-		message = message[n:]
-		var value []byte
-		var flag uint64
-		switch kind {
-		case protowire.BytesType:
-			value, n = protowire.ConsumeBytes(message)
-		case protowire.VarintType:
-			flag, n = protowire.ConsumeVarint(message)
-		default:
-			n = protowire.ConsumeFieldValue(number, kind, message)
-		}
-		if n < 0 {
-			return
-		}
-		message = message[n:]
-		each(number, value, flag)
-	}
 }

@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"io"
 	"io/fs"
@@ -16,7 +17,6 @@ import (
 
 	"github.com/moby/moby/api/types/build"
 	"github.com/stretchr/testify/require"
-	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/ddsctl/ddsctl/internal/hint"
 	"github.com/ddsctl/ddsctl/internal/ostest"
@@ -51,8 +51,10 @@ func TestTheStepsOfBuildKitAreReported(t *testing.T) {
 
 func FuzzTrace(f *testing.F) {
 	f.Add([]byte("\x0a\x07\x0a\x01a\x1a\x02[b\x1a\x04\x22\x02hi"))
-	f.Fuzz(func(_ *testing.T, message []byte) {
-		fields(message, func(_ protowire.Number, value []byte, _ uint64) { trace{}.step(value) })
+	f.Fuzz(func(t *testing.T, message []byte) {
+		aux, err := json.Marshal(message)
+		require.NoError(t, err)
+		trace{}.lines(reportIn(aux))
 	})
 }
 

@@ -6,6 +6,8 @@ import (
 	"io"
 	"strings"
 
+	control "github.com/moby/buildkit/api/services/control"
+
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -39,24 +41,47 @@ func (m message) imageID() string {
 // maxErrorLines is the number of lines of a build's output that an error shows.
 const maxErrorLines = 12
 
-// follow reads such a stream to its end. It passes each line to progress, and returns the stream's error with the last lines of output before it.
+// reporter passes on the progress of one image, and keeps the last lines of output for an error.
+type reporter struct {
+	image, stage string
+	progress     func(engine.ImageProgress) // can be nil
+	steps        trace
+	last         []string
+}
+
+func newReporter(image, stage string, progress func(engine.ImageProgress)) *reporter {
+	return &reporter{image: image, stage: stage, progress: progress, steps: trace{}}
+}
+
+func (r *reporter) say(p engine.ImageProgress, output bool) {
+	p.Image, p.Stage, p.Text = r.image, r.stage, strings.TrimSpace(p.Text)
+	if p.Text == "" {
+		return
+	}
+	if output {
+		r.last = append(r.last, p.Text)
+		r.last = r.last[max(0, len(r.last)-maxErrorLines):]
+	}
+	if r.progress != nil {
+		r.progress(p)
+	}
+}
+
+func (r *reporter) saySteps(report *control.StatusResponse) {
+	for _, line := range r.steps.lines(report) {
+		r.say(engine.ImageProgress{Text: line}, true)
+	}
+}
+
+// failure returns an error with the engine's text and the last lines of output.
+func (r *reporter) failure(text string) error {
+	return errors.New(strings.Join(append([]string{text}, r.last...), "\n  "))
+}
+
+// follow reads a stream of messages to its end. It passes each line to progress, and returns the stream's error.
 func follow(stream io.Reader, image, stage string, progress func(engine.ImageProgress)) (id string, err error) {
 	decoder := json.NewDecoder(stream)
-	var last []string
-	steps := trace{}
-	say := func(p engine.ImageProgress, output bool) {
-		p.Image, p.Stage, p.Text = image, stage, strings.TrimSpace(p.Text)
-		if p.Text == "" {
-			return
-		}
-		if output {
-			last = append(last, p.Text)
-			last = last[max(0, len(last)-maxErrorLines):]
-		}
-		if progress != nil {
-			progress(p)
-		}
-	}
+	out := newReporter(image, stage, progress)
 	for {
 		var m message
 		if err := decoder.Decode(&m); err != nil {
@@ -70,15 +95,10 @@ func follow(stream io.Reader, image, stage string, progress func(engine.ImagePro
 			if m.ErrorDetail != nil {
 				text = m.ErrorDetail.Message
 			}
-			if len(last) > 0 {
-				text += "\n  " + strings.Join(last, "\n  ")
-			}
-			return id, errors.New(text)
+			return id, out.failure(text)
 		}
 		if m.ID == buildKitTrace {
-			for _, line := range steps.lines(m.Aux) {
-				say(engine.ImageProgress{Text: line}, true)
-			}
+			out.saySteps(reportIn(m.Aux))
 			continue
 		}
 		if made := m.imageID(); made != "" {
@@ -91,6 +111,6 @@ func follow(stream io.Reader, image, stage string, progress func(engine.ImagePro
 		if m.Progress != nil {
 			p.Current, p.Total = m.Progress.Current, m.Progress.Total
 		}
-		say(p, m.Stream != "")
+		out.say(p, m.Stream != "")
 	}
 }

@@ -40,7 +40,7 @@ func (c *Client) attach(ctx context.Context, options *client.ImageBuildOptions, 
 			options.RemoteContext = "client-session"
 			return nil, end, nil
 		}
-		if !noSessions(err) {
+		if !notUpgraded(err) {
 			return nil, nil, c.wrap(err, "open a session to build image %s", spec.Tag)
 		}
 	}
@@ -53,8 +53,8 @@ func (c *Client) attach(ctx context.Context, options *client.ImageBuildOptions, 
 	return body, end, nil
 }
 
-// noSessions reports whether the engine has responded, but not with a session. The SDK has no type for this error.
-func noSessions(err error) bool { return strings.Contains(err.Error(), "unable to upgrade to h2c") }
+// notUpgraded reports whether the engine has responded, but not with HTTP/2. The SDK has no type for this error.
+func notUpgraded(err error) bool { return strings.Contains(err.Error(), "unable to upgrade to h2c") }
 
 // openSession opens a connection on which BuildKit calls the given services.
 func (c *Client) openSession(ctx context.Context, services ...session.Attachable) (id string, end func(), err error) {
