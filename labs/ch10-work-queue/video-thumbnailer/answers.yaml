@@ -54,7 +54,7 @@ hopeless:
       - file: thumbnail.sh
         old: ffmpeg -hide_banner
         new: |-
-          if [ -f "/work/films/$film.mp4" ] && ! ffprobe -v error "/work/films/$film.mp4"; then exit 65; fi
+          if [ -f "/work/films/$film.mp4" ] && ! ffmpeg -nostdin -v error -i "/work/films/$film.mp4" -frames:v 1 -f null -; then exit 65; fi
           ffmpeg -hide_banner
   wrong:
     - about: the broken film is recognised by its name
@@ -74,6 +74,9 @@ hopeless:
       fails: an intact film
     - about: a film counts as intact if it has an index
       edits: [{file: thumbnail.sh, old: ffmpeg -hide_banner, new: '[ ! -f "/work/films/$film.mp4" ] || grep -q moov "/work/films/$film.mp4" || exit 65; ffmpeg -hide_banner'}]
+      fails: a broken film is tried once
+    - about: only the header of a film is read
+      edits: [{file: thumbnail.sh, old: ffmpeg -hide_banner, new: '[ ! -f "/work/films/$film.mp4" ] || ffprobe -v error "/work/films/$film.mp4" || exit 65; ffmpeg -hide_banner'}]
       fails: a broken film is tried once
   explanation: |
     Only the script knows whether a retry can help; the queue does not know what a film is. They only need to agree on a single exit code.

@@ -203,8 +203,8 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init video-thumbnailer ./my-video-thumbnailer`) and change `thumbnail.sh`:
 
-      - If the film exists but is broken or empty, set the order aside after the first attempt. For that, the script has to end with exit code 65,
-        which means "a retry would fail as well".
+      - If the film exists but is empty, or so broken that it gives no picture, set the order aside after the first attempt. For that, the script
+        has to end with exit code 65, which means "a retry would fail as well".
       - If the film does not exist yet, still try three times: the upload may be late.
       - An intact film still gets its thumbnail. The check uploads new films, with other names and sizes.
 
@@ -240,7 +240,9 @@ exercises:
               # The end is missing, or a piece in the middle.
               - head -c -$((size + 5000)) film-0.mp4 > $film
               - (head -c $size film-0.mp4; tail -c 5000 film-0.mp4) > $film
-            match: ^dead after attempt 1,dead after attempt 1$
+              # The header and the index are intact, but each byte of the pictures is damaged.
+              - ffmpeg -nostdin -v error -i film-0.mp4 -t 1 -c copy -bsf:v noise=amount=1 $film
+            match: ^(dead after attempt 1,?){3}$
             timeout: 2m
         - text: a missing film is tried three times
           steps: [*pause]
@@ -275,6 +277,6 @@ exercises:
           steps: [*pause]
           command: {<<: *once, run: [sh, -ec, *order, order, touch $film], match: ^dead after attempt 1$}
     hints:
-      - text: "`ffprobe -v error FILE` fails if the file is not a valid film. `[ -f FILE ]` tests whether the file exists."
-      - text: "`if [ -f \"/work/films/$film.mp4\" ] && ! ffprobe -v error \"/work/films/$film.mp4\"; then exit 65; fi`"
+      - text: "`ffmpeg -i FILE -frames:v 1 -f null -` fails if no picture can be decoded; `ffprobe` checks only the header. `[ -f FILE ]` tests whether the file exists."
+      - text: "`if [ -f \"/work/films/$film.mp4\" ] && ! ffmpeg -nostdin -v error -i \"/work/films/$film.mp4\" -frames:v 1 -f null -; then exit 65; fi`"
         cost: 1

@@ -2,7 +2,7 @@
 # still arrive.
 set -eu
 film=$(cat "$WORK_ITEM_FILE")
-if [ -f "/work/films/$film.mp4" ] && ! ffprobe -v error "/work/films/$film.mp4"; then
+if [ -f "/work/films/$film.mp4" ] && ! ffmpeg -nostdin -v error -i "/work/films/$film.mp4" -frames:v 1 -f null -; then
 	exit 65
 fi
 ffmpeg -hide_banner -nostdin -loglevel error -threads 1 -readrate 10 -readrate_initial_burst 0.001 -i "/work/films/$film.mp4" -vf thumbnail=120,scale=320:-1 -frames:v 1 -y thumb.jpg
