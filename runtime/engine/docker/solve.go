@@ -95,7 +95,8 @@ func followSteps(ctx context.Context, api control.ControlClient, build string, o
 func solveRequest(options client.ImageBuildOptions) (*control.SolveRequest, error) {
 	image := &control.Exporter{Type: "moby", Attrs: map[string]string{"name": strings.Join(options.Tags, ",")}}
 	request := &control.SolveRequest{
-		Ref: rand.Text(), Session: options.SessionID, Frontend: "dockerfile.v0", FrontendAttrs: frontendOptions(options),
+		Ref: rand.Text(), Session: options.SessionID,
+		Frontend: "dockerfile.v0", FrontendAttrs: frontendOptions(options),
 		Exporters: []*control.Exporter{image}, Cache: &control.CacheOptions{},
 		ExporterDeprecated: image.GetType(), ExporterAttrsDeprecated: image.GetAttrs(), // for BuildKit before 0.13
 	}
