@@ -242,7 +242,7 @@ exercises:
               - (head -c $size film-0.mp4; tail -c 5000 film-0.mp4) > $film
               # The header and the index are intact, but each byte of the pictures is damaged.
               - ffmpeg -nostdin -v error -i film-0.mp4 -t 1 -c copy -bsf:v noise=amount=1 $film
-            match: ^(dead after attempt 1,?){3}$
+            match: ^dead after attempt 1,dead after attempt 1,dead after attempt 1$
             timeout: 2m
         - text: a missing film is tried three times
           steps: [*pause]
