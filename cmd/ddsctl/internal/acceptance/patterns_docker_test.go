@@ -210,7 +210,7 @@ func solutionIn(t *testing.T, p *implement.Pattern, file string) (string, bool) 
 func failsAt(t *testing.T, result implement.Result, stage int, says, what string) {
 	t.Helper()
 	failed := slices.IndexFunc(result.Stages, func(s implement.StageResult) bool { return s.Verdict != expect.Holds })
-	if !assert.NotEqual(t, -1, failed, "%s: all stages pass with --seed %d", what, result.Seed) {
+	if !assert.NotEqual(t, -1, failed, "%s: all stages pass with --seed %d: %+v", what, result.Seed, result.Stages) {
 		return
 	}
 	s := result.Stages[failed]

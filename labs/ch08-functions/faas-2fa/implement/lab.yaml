@@ -19,7 +19,7 @@ implement:
       calls:
         - {link: functions->sms, kinds: [lose-response, pieces, kill-before, kill-after]}
         - {link: functions->sms, kinds: [error], flags: [--status, "500"]}
-        - {link: functions->sms, kinds: [hold-response], hold: 6s}
+        - {link: functions->sms, kinds: [hold-response], hold: 10s}
         - {link: functions->codes, kinds: [error, lose-response]}
         - {link: functions->codes, operation: "*", kinds: [pieces, kill-after], times: 2}
     schedule:

@@ -19,7 +19,7 @@ implement:
       calls:
         - {link: queue->source, operation: GET /api/v1/items, kinds: [error, lose-response, pieces]}
         - {link: queue->source, operation: GET /api/v1/items/*, kinds: [error, lose-response, pieces, kill-after]}
-        - {link: queue->source, operation: GET /api/v1/items, kinds: [hold-response], hold: 8s}
+        - {link: queue->source, operation: GET /api/v1/items, kinds: [hold-response], hold: 12s}
         - {link: queue->source, operation: GET /api/v1/items/*, kinds: [hold-response], hold: 6s}
         - {link: queue->source, operation: GET /api/v1/items, kinds: [pieces], flags: [--then, drop]}
         - {link: queue->source, operation: GET /api/v1/items/*, kinds: [pieces], flags: [--then, drop], times: 2}
