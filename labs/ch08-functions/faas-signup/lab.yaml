@@ -152,7 +152,7 @@ exercises:
             - traffic: {workload: at-once, rate: 0}
           command:
             node: functions
-            timeout: 60s
+            timeout: 90s
             run:
               - python3
               - -c
@@ -166,11 +166,14 @@ exercises:
                     while not (found := get()) and time.monotonic() < end:
                         time.sleep(0.05)
                     return found
+                def settled(within):
+                    return call("GET", f"http://127.0.0.1:8080/settled?within={within}", timeout=40)[0] == 200
+                settled("35s")  # otherwise the rejected request may be that of another user
                 call("POST", MAIL + "/behave?errors=1")
                 try:
                     failed = call("GET", MAIL + "/counts")[1]["failed"]
                     call("POST", "http://127.0.0.1:8080/events/sign-up", user, timeout=10)
-                    soon(lambda: call("GET", MAIL + "/counts")[1]["failed"] > failed, 5)
+                    soon(lambda: call("GET", MAIL + "/counts")[1]["failed"] > failed or settled("1ms"), 20)
                 finally:
                     call("POST", MAIL + "/behave?errors=0.1")
                 letters = soon(lambda: call("GET", f"{MAIL}/letters?email={user['email']}")[1], 20) or sys.exit("no letter arrived within 20 seconds")
@@ -178,7 +181,7 @@ exercises:
                 print(text if user.get("name", "").lower() in text.lower() else sys.exit(f"the letter to {user['name']} says: {text}"))
         - text: a user with a name is still greeted by it
           steps: *quiet
-          command: {node: functions, run: [python3, -c, *letter, named], timeout: 60s}
+          command: {node: functions, run: [python3, -c, *letter, named], timeout: 90s}
         - text: no event is set aside any more, and no new one will be
           steps: *quiet
           command: {node: mail, run: [/ddsctl, node, fetch, --timeout, 40s, "http://functions:8080/settled?within=35s"], match: '"dead":0', timeout: 45s}
