@@ -35,8 +35,13 @@ late-worker:
     - about: no worker reaches the manager, so none can take over
       commands:
         - *rush
-        - *busy
-        - ddsctl fault inject cut video-thumbnailer 'worker<->queue' --for 8s
+        # Twice, because a worker that is between two items has no lease to lose.
+        - &all-busy ddsctl lab exec video-thumbnailer queue /ddsctl node fetch --timeout 90s --until '"waiting":([3-9]|\d\d+),"in_flight":3' http://127.0.0.1:8080/stats
+        - &cut ddsctl fault inject cut video-thumbnailer 'worker<->queue' --for 8s
+        - ddsctl traffic set video-thumbnailer --rate 1; sleep 9
+        - *rush
+        - *all-busy
+        - *cut
         - ddsctl traffic set video-thumbnailer --rate 1; sleep 16
       fails: another worker has kept
       undo: ["for n in 1 2 3; do ddsctl fault inject kill video-thumbnailer worker-$n; done; ddsctl fault heal --all"]
