@@ -8,7 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -88,19 +87,6 @@ func TestRestartsFollowTheDependencies(t *testing.T) {
 
 	e := explorer{healthy: r.Healthy, options: Options{DependsOn: map[string][]string{"api": {"db", "queue"}, "nginx": {"api"}, "worker": {"db"}}}}
 	require.Equal(t, [][]string{{"db", "queue"}, {"api-1", "api-2", "worker"}, {"nginx"}}, e.waves(nil))
-}
-
-func TestAStormIsEndedByRestartingAllNodesAtOnce(t *testing.T) {
-	a := new(application)
-	healthy := a.explore(t, Options{}).Healthy
-	synctest.Test(t, func(t *testing.T) {
-		e := explorer{lab: a, watcher: observe.Watch(t.Context(), a, observe.Options{}), healthy: healthy}
-		e.options = Options{DependsOn: map[string][]string{"api": {"db"}}}.withDefaults()
-		defer e.watcher.Close()
-		require.NoError(t, e.rest(t.Context()))
-		require.NoError(t, e.repair(t.Context(), Outcome{Storm: &Storm{Node: "api-1", Factor: 9}}))
-	})
-	require.Equal(t, []string{"db queue api-1 api-2 worker nginx"}, a.restarts)
 }
 
 func TestATrialWaitsUntilTheLastNodeHasItsRequestsBack(t *testing.T) {

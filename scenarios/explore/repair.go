@@ -1,13 +1,16 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -90,22 +93,60 @@ func (o Outcome) brokenNodes() []string {
 // repair restarts the nodes that a fault has broken, and all nodes if that is not enough.
 func (e *explorer) repair(ctx context.Context, o Outcome) error {
 	some, all := e.waves(o.brokenNodes()), e.waves(nil)
-	if o.Storm != nil { // callers that still run would keep it going, so all stop at once
-		if err := e.restart(ctx, [][]string{slices.Concat(all...)}); err == nil || ctx.Err() != nil {
+	if o.Storm != nil {
+		if err := e.endStorm(ctx, all); err == nil || ctx.Err() != nil {
 			return err
 		}
 	}
-	err := e.restart(ctx, some)
+	err := e.inWaves(ctx, some, e.restartTogether)
 	if err != nil && ctx.Err() == nil && len(slices.Concat(some...)) < len(slices.Concat(all...)) {
-		return e.restart(ctx, all)
+		return e.inWaves(ctx, all, e.restartTogether)
 	}
 	return err
 }
 
-// restart restarts one wave of nodes after another, and waits until the lab is as healthy as in the beginning.
-func (e *explorer) restart(ctx context.Context, waves [][]string) error {
+// endStorm stops all nodes before it starts the first. A caller that still runs would keep a retry storm going, and
+// one that starts before its server would begin a new one.
+func (e *explorer) endStorm(ctx context.Context, waves [][]string) (err error) {
+	const stopAndStart = 30 * time.Second // of a wave, at most
+	steps := step.Runner{Lab: step.FaultsOnly(e.lab), Expiry: func() time.Duration {
+		return time.Duration(len(waves)) * (stopAndStart + e.options.Recovery)
+	}}
+	defer func() { err = cmp.Or(err, steps.Undo(ctx)) }()
+	before := e.watcher.Last()
+	for _, wave := range slices.Backward(waves) {
+		if running, _ := byExit(before, wave); len(running) > 0 {
+			stop := step.Step{Name: wave[0], Inject: append([]string{"stop"}, running...)}
+			if err := steps.Do(ctx, stop).Err; err != nil {
+				return err
+			}
+		}
+	}
+	return e.inWaves(ctx, waves, func(ctx context.Context, wave []string) error {
+		stopped, exited := byExit(before, wave)
+		if err := e.restartTogether(ctx, exited); err != nil || len(stopped) == 0 {
+			return err
+		}
+		return steps.Do(ctx, step.Step{Heal: wave[0]}).Err
+	})
+}
+
+// byExit divides nodes by whether they have exited.
+func byExit(s telemetry.Snapshot, nodes []string) (running, exited []string) {
+	for _, name := range nodes {
+		if n, _ := nodeOf(s, name); n.Phase == engine.PhaseExited {
+			exited = append(exited, name)
+		} else {
+			running = append(running, name)
+		}
+	}
+	return running, exited
+}
+
+// inWaves starts one wave of nodes after another, and waits until the lab is as healthy as in the beginning.
+func (e *explorer) inWaves(ctx context.Context, waves [][]string, start func(context.Context, []string) error) error {
 	for _, wave := range waves {
-		if err := e.restartTogether(ctx, wave); err != nil {
+		if err := start(ctx, wave); err != nil {
 			return err
 		}
 		// A node that is not ready in time may need one of a later wave.
