@@ -73,9 +73,10 @@ exercises:
         max: 100
         measure:
           steps:
-            - traffic: {workload: readers, rate: 15}
+            # At a higher rate, queries to fifty leaves also become slow by waiting for a processor.
+            - traffic: {workload: readers, rate: 8}
           settle: 2s
-          window: 16s
+          window: 30s
           value: slower{workload=readers,than=400ms}
           scale: 100
         tolerance: {absolute: 11}
