@@ -177,13 +177,14 @@ func (e *explorer) inWaves(ctx context.Context, waves [][]string, start func(con
 }
 
 func (e *explorer) restartTogether(ctx context.Context, nodes []string) error {
-	var running []string
-	for _, name := range nodes {
-		lab, canStart := e.lab.(starter)
-		if n, _ := nodeOf(e.watcher.Last(), name); !canStart || n.Phase != engine.PhaseExited {
-			running = append(running, name)
-		} else if err := lab.StartNode(ctx, name); err != nil {
-			return err
+	running := nodes
+	if lab, canStart := e.lab.(starter); canStart {
+		var exited []string
+		running, exited = byExit(e.watcher.Last(), nodes)
+		for _, name := range exited {
+			if err := lab.StartNode(ctx, name); err != nil {
+				return err
+			}
 		}
 	}
 	if len(running) == 0 {

@@ -21,7 +21,7 @@ late-worker:
   solution:
     commands:
       - &rush ddsctl traffic set video-thumbnailer --rate 3
-      - &busy ddsctl lab exec video-thumbnailer queue /ddsctl node fetch --timeout 90s --until '"waiting":([3-9]|\d\d)' http://127.0.0.1:8080/stats
+      - ddsctl lab exec video-thumbnailer queue /ddsctl node fetch --timeout 90s --until '"waiting":([3-9]|\d\d)' http://127.0.0.1:8080/stats
       # Two workers, because one may be between two items. An engine may fail to freeze a node while its processes start.
       - for w in worker-2 worker-3; do for try in 1 2 3 4 5; do ddsctl fault inject pause video-thumbnailer $w --for 8s && break; done; done
       - ddsctl traffic set video-thumbnailer --rate 1; sleep 8
