@@ -321,6 +321,11 @@ times: ## update the times that lessons show, from the output of ddsctl lab test
 .PHONY: examples
 examples: setup ## run the examples of the manual, and update their output and pictures (PAGE=explore for one; needs Chromium)
 	go test ./cmd/ddsctl/internal/acceptance -run '^TestDocuments$$/$(PAGE)' -count=1 -timeout 30m -update
+	$(MAKE) pictures
+
+.PHONY: pictures
+pictures: ## draw the pictures of the manual from the saved screens (needs no engine)
+	go test ./internal/draw/picture -run '^TestTheManualHasAPicture' -count=1 -update
 
 .PHONY: site
 site: ## build the web site in bin/site, from the documents and the recordings (needs Python and npm, but no engine)

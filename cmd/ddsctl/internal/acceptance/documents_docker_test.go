@@ -104,7 +104,7 @@ func TestDocuments(t *testing.T) {
 			p := params("")
 			p.Dir, p.Files = "", []string{script}
 			p.Cmds["type"], p.Cmds["own"], p.Cmds["cluster"] = r.types, r.has, etcdCluster
-			p.Cmds["omit"] = r.omits
+			p.Cmds["omit"], p.Cmds["screen"] = r.omits, r.captures
 			p.Condition = func(name string) (bool, error) { return name == "update" && *update, nil }
 			p.Setup = func(env *testscript.Env) error {
 				env.Setenv("DOCKER_HOST", client.Address())
@@ -257,6 +257,14 @@ func (r *reader) types(ts *testscript.TestScript, neg bool, args []string) {
 var graded = regexp.MustCompile(
 	`^ddsctl (exercise (answer|check)|incident --seed|(design|implement) .* --once)| --against `)
 
+// asReader gives a command the folder of the script, and all variables that the script has set.
+func asReader(ts *testscript.TestScript, cmd *exec.Cmd) *exec.Cmd {
+	ts.Check(ts.Exec("sh", "-c", "env -0 >.environment"))
+	cmd.Dir = ts.MkAbs(".")
+	cmd.Env = strings.FieldsFunc(ts.ReadFile(".environment"), func(r rune) bool { return r == 0 })
+	return cmd
+}
+
 // enter types a line, and returns its output. Commands that run until the user stops them are stopped, and a class
 // is served in another terminal until the next one starts.
 func (r *reader) enter(ts *testscript.TestScript, line string) (output string) {
@@ -265,9 +273,7 @@ func (r *reader) enter(ts *testscript.TestScript, line string) (output string) {
 		r.serving.end()
 	}
 	cmd := exec.Command("bash", "-euo", "pipefail", "-c", `trap 'echo "exit code $?"' EXIT`+"\n"+line)
-	ts.Check(ts.Exec("sh", "-c", "env -0 >.environment")) // everything that the script has set
-	cmd.Dir, cmd.Env = ts.MkAbs("."), strings.FieldsFunc(ts.ReadFile(".environment"), func(r rune) bool { return r == 0 })
-	s := onTerminal(r.t, cmd, 40, readerColumns)
+	s := onTerminal(r.t, asReader(ts, cmd), 40, readerColumns)
 	shows := func(pattern string, most time.Duration) {
 		if !s.shows(pattern, most) {
 			ts.Fatalf("%q did not appear:\n%s", pattern, ansi.Strip(s.all()))

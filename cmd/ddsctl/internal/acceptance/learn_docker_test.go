@@ -20,14 +20,17 @@ import (
 )
 
 // frame returns what a terminal of the given size shows after everything that it has received.
-func (s *screen) frame(rows, columns int) string {
+func (s *screen) frame(rows, columns int) string { return s.emulated(rows, columns).String() }
+
+// emulated returns a terminal of the given size that has received all output so far.
+func (s *screen) emulated(rows, columns int) *vt.Emulator {
 	terminal := vt.NewEmulator(columns, rows)
 	drained := make(chan struct{})
 	go func() { _, _ = io.Copy(io.Discard, terminal); close(drained) }() // its replies to queries
 	_, _ = terminal.WriteString(s.all())
 	_ = terminal.InputPipe().(io.Closer).Close()
 	<-drained
-	return terminal.String()
+	return terminal
 }
 
 // sees waits until a terminal of 80 by 24 shows all patterns at the same time.

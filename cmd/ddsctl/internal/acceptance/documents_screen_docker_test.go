@@ -1,0 +1,57 @@
+//go:build unix
+
+package acceptance
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/rogpeppe/go-internal/testscript"
+)
+
+// captures is the script command `screen NAME COLUMNS ROWS LINE [PATTERN KEYS]...`. It types a command line, and saves
+// what the terminal shows as testdata/screens/NAME.ansi, which `make pictures` draws. It waits until the terminal shows
+// each pattern, and then presses its keys, such as 'q\r'. The screen is saved before the last keys, which must end the
+// command. Without keys, it is saved when the command has ended.
+func (r *reader) captures(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) < 4 || len(args)%2 != 0 {
+		ts.Fatalf("usage: screen NAME COLUMNS ROWS LINE [PATTERN KEYS]...")
+	}
+	columns, err := strconv.Atoi(args[1])
+	ts.Check(err)
+	rows, err := strconv.Atoi(args[2])
+	ts.Check(err)
+	cmd := asReader(ts, exec.Command("bash", "-c", args[3]))
+	cmd.Env = append(cmd.Env, "COLORTERM=truecolor")
+	s := onTerminal(r.t, cmd, uint16(rows), uint16(columns))
+	var shown string
+	for rest := args[4:]; len(rest) > 0; rest = rest[2:] {
+		pattern, deadline := regexp.MustCompile(rest[0]), time.Now().Add(10*time.Minute)
+		for ; ; time.Sleep(200 * time.Millisecond) {
+			terminal := s.emulated(rows, columns)
+			if shown = terminal.Render(); pattern.MatchString(terminal.String()) {
+				break
+			}
+			if time.Now().After(deadline) {
+				ts.Fatalf("%q did not appear:\n%s", pattern, terminal.String())
+			}
+		}
+		keys, err := strconv.Unquote(`"` + rest[1] + `"`)
+		ts.Check(err)
+		s.press(keys)
+	}
+	_ = cmd.Wait() // a picture may show a negative verdict
+	if shown == "" {
+		ts.Check(s.tty.Close())
+		<-s.done
+		shown = s.emulated(rows, columns).Render()
+	}
+	shown = strings.NewReplacer("\r", "", ts.Getenv("HOME"), "~").Replace(shown)
+	name := filepath.Join(ts.Getenv("DOCS"), "..", "testdata", "screens", args[0]+".ansi")
+	ts.Check(os.WriteFile(name, []byte(strings.TrimRight(shown, " \n")+"\n"), 0o644))
+}
