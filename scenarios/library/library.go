@@ -116,5 +116,3 @@ func openFile(path string) (Found, error) {
 	name := filepath.Base(path)
 	return Found{Name: strings.TrimSuffix(name, filepath.Ext(name)), File: path, Scenario: s, Text: text}, nil
 }
-
-//go:generate go test -run ^TestTheTable . -update

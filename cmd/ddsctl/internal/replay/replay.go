@@ -10,6 +10,8 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 )
 
+//go:generate go test -run ^TestTheListOfLabs . -update
+
 // Folder contains the recordings. Like all paths in this package, it is relative to the root of the repository.
 const Folder = "testdata/recordings"
 

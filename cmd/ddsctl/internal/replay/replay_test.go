@@ -18,7 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 )
 
-var update = flag.Bool("update", false, "write the transcripts, the samples in guides and the syllabus again")
+var update = flag.Bool("update", false, "write the transcripts, and what the guides and the manual take from them")
 
 func TestMain(m *testing.M) {
 	time.Local = time.UTC

@@ -1,0 +1,88 @@
+package replay
+
+import (
+	"fmt"
+	"math"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs"
+)
+
+const labsFile = "docs/labs.md"
+
+const labsIntroduction = `# The labs
+
+<!-- Generated from the labs and their recordings by: make generate -->
+
+The chapters are those of Brendan Burns' *Designing Distributed Systems*. Each link opens a lab's guide, and
+` + "`ddsctl learn LAB`" + ` starts its [lesson](learning.md). The [syllabus](syllabus.md) lists the labs by week and by
+topic.
+
+- The labs in **bold** are the *short path*. Begin with them: they cover the main ideas in a weekend.
+- Allow half an hour to an hour for a lab. The minutes after its name are the part of that time in which commands and
+  measurements run, [as recorded](syllabus.md#about-the-times) on two processors and rounded up.
+- Some labs also have a [program](implement.md) for you to write, or [incidents](incident.md) to solve.
+`
+
+func TestTheListOfLabsIsTheCatalogue(t *testing.T) {
+	generated := listOfLabs(t)
+	if *update {
+		require.NoError(t, os.WriteFile(labsFile, []byte(generated), 0o644))
+	}
+	page, err := os.ReadFile(labsFile)
+	require.NoError(t, err)
+	isGenerated(t, labsFile, string(page), generated)
+}
+
+func listOfLabs(t *testing.T) string {
+	entries, err := labs.Catalogue()
+	require.NoError(t, err)
+	var b strings.Builder
+	b.WriteString(labsIntroduction)
+	chapter := 0
+	for _, entry := range entries {
+		if entry.SecondEdition != chapter {
+			chapter = entry.SecondEdition
+			b.WriteString(chapterHeading(t, entry))
+		}
+		name := fmt.Sprintf("[%s](../labs/%s/guide.md)", entry.Slug, entry.Path)
+		if entry.ShortPath {
+			name = "**" + name + "**"
+		}
+		minutes := math.Ceil(lessonTime(notesOf(t, entry.Slug)).Minutes())
+		fmt.Fprintf(&b, "- %s (%.0f min%s): %s\n", name, minutes, extras(entry), entry.Summary)
+	}
+	return b.String()
+}
+
+// citedChapter matches the title of a chapter in a guide's section about the book.
+var citedChapter = regexp.MustCompile(`(?m)^Chapter \d+(?: of the second edition)?,\s+"([^"]+)"`)
+
+// chapterHeading returns the heading above the first lab of a chapter, with the title that its guide cites.
+func chapterHeading(t *testing.T, entry labs.Entry) string {
+	guide, err := os.ReadFile("labs/" + entry.Path + "/guide.md")
+	require.NoError(t, err)
+	cited := citedChapter.FindSubmatch(guide)
+	require.NotNil(t, cited, "the guide of %s must cite the title of its chapter", entry.Slug)
+	if entry.Chapter == 0 {
+		return fmt.Sprintf("\n## %s\n\nChapter %d of the second edition; the first edition does not have it.\n\n",
+			cited[1], entry.SecondEdition)
+	}
+	return fmt.Sprintf("\n## %s\n\nChapter %d of the first edition, and %d of the second.\n\n",
+		cited[1], entry.Chapter, entry.SecondEdition)
+}
+
+// extras names what a lab has besides its lesson, each after a comma.
+func extras(entry labs.Entry) (names string) {
+	for _, extra := range []struct{ file, name string }{{"implement", "program"}, {"incidents.yaml", "incidents"}} {
+		if _, err := os.Stat("labs/" + entry.Path + "/" + extra.file); err == nil {
+			names += ", " + extra.name
+		}
+	}
+	return names
+}
