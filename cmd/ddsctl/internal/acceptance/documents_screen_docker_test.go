@@ -9,9 +9,11 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"testing"
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
+	"github.com/stretchr/testify/require"
 )
 
 // captures is the script command `screen NAME COLUMNS ROWS LINE [PATTERN KEYS]...`. It types a command line, and saves
@@ -54,4 +56,19 @@ func (r *reader) captures(ts *testscript.TestScript, neg bool, args []string) {
 	shown = strings.NewReplacer("\r", "", ts.Getenv("HOME"), "~").Replace(shown)
 	name := filepath.Join(ts.Getenv("DOCS"), "..", "testdata", "screens", args[0]+".ansi")
 	ts.Check(os.WriteFile(name, []byte(strings.TrimRight(shown, " \n")+"\n"), 0o644))
+}
+
+func TestAScreenIsSavedWithItsColours(t *testing.T) {
+	script := filepath.Join(t.TempDir(), "screen.txtar")
+	require.NoError(t, writeFile(script, `env DOCS=$WORK/docs
+mkdir testdata/screens
+screen ended 20 5 'printf "\033[31mfails\033[m in $HOME"; exit 4'
+grep '^\x1b\[31mfails\x1b\[0?m in ~\n$' testdata/screens/ended.ansi
+screen asked 20 5 'read -p name: a; read -p "hello $a" b; echo bye' name: 'ada\r' 'hello ada' '\r'
+grep 'hello ada' testdata/screens/asked.ansi
+! grep bye testdata/screens/asked.ansi
+`))
+	p := params("")
+	p.Files, p.Cmds["screen"] = []string{script}, (&reader{t: t}).captures
+	testscript.Run(t, p)
 }
