@@ -324,8 +324,8 @@ examples: setup ## run the examples of the manual, and update their output and p
 	$(MAKE) pictures
 
 .PHONY: pictures
-pictures: ## draw the pictures of the manual from the saved screens (needs no engine)
-	go test ./internal/draw/picture -run '^TestTheManualHasAPicture' -count=1 -update
+pictures: ## draw the pictures of the manual from the saved screens and the recordings (needs no engine)
+	go test ./internal/draw/picture ./cmd/ddsctl/internal/site -run '^TestTheManualHasAPicture' -count=1 -update
 
 .PHONY: site
 site: ## build the web site in bin/site, from the documents and the recordings (needs Python and npm, but no engine)

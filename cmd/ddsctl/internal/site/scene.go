@@ -118,6 +118,19 @@ func faultsIn(seen []telemetry.Snapshot) (all []telemetry.Fault) {
 
 func nameOf(f telemetry.Fault) string { return f.Kind + " " + f.Target }
 
+// film draws the frames of the scene, and passes each to show with its time.
+func (s scene) film(ctx context.Context, lab string, show func(*cell.Canvas, *theme.Theme, time.Time) error) error {
+	session := &tui.Session{Project: lab, Lab: lab, Views: s.views, Replay: true,
+		Source: record.Replay{Recorded: s.seen}}
+	return tui.Film(ctx, tui.Options{Session: session}, columns, rows, len(s.seen),
+		func(canvas *cell.Canvas, look *theme.Theme, at time.Time) error {
+			if at.Before(s.from) {
+				return nil
+			}
+			return show(canvas, look, at)
+		})
+}
+
 // cast returns the frames of the scene as an asciicast.
 func (s scene) cast(ctx context.Context, lab string) ([]byte, error) {
 	var file bytes.Buffer
@@ -126,20 +139,14 @@ func (s scene) cast(ctx context.Context, lab string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	session := &tui.Session{Project: lab, Lab: lab, Views: s.views, Replay: true,
-		Source: record.Replay{Recorded: s.seen}}
-	err = tui.Film(ctx, tui.Options{Session: session}, columns, rows, len(s.seen),
-		func(canvas *cell.Canvas, look *theme.Theme, at time.Time) error {
-			if at.Before(s.from) {
-				return nil
-			}
-			const hideCursorAndClear = "\x1b[?25l\x1b[H\x1b[2J"
-			if frames++; frames > 1 { // the player shows the first frame before it starts
-				now = at
-			}
-			frame := strings.ReplaceAll(canvas.Encode(&look.Palette), "\n", "\r\n")
-			_, err := cast.Write([]byte(hideCursorAndClear + frame))
-			return err
-		})
+	err = s.film(ctx, lab, func(canvas *cell.Canvas, look *theme.Theme, at time.Time) error {
+		const hideCursorAndClear = "\x1b[?25l\x1b[H\x1b[2J"
+		if frames++; frames > 1 { // the player shows the first frame before it starts
+			now = at
+		}
+		frame := strings.ReplaceAll(canvas.Encode(&look.Palette), "\n", "\r\n")
+		_, err := cast.Write([]byte(hideCursorAndClear + frame))
+		return err
+	})
 	return file.Bytes(), errors.Join(err, cast.Err())
 }
