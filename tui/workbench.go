@@ -39,7 +39,7 @@ type Stage struct {
 	Title   string
 	Verdict expect.Verdict // "" if it has not run
 	Current bool
-	// Stale marks the verdict of an earlier version of the program.
+	// Stale marks the verdict of an earlier version of the program. It is shown only if it is a pass.
 	Stale bool
 }
 
@@ -128,6 +128,7 @@ func (m *Model) drawStage(r cell.Region, w *Workbench, s Stage, text string) int
 		mark, ink = string(spinner(m)), cell.Warn
 	case s.Verdict == expect.Holds && s.Stale:
 		mark = "✓"
+	case s.Stale: // a failure says nothing about the next version
 	case s.Verdict == expect.Holds:
 		mark, ink, title = "✓", cell.Good, cell.In(cell.Plain)
 	case s.Verdict == expect.Fails:

@@ -41,6 +41,16 @@ func TestASmallTerminalShowsTheEndOfACounterexample(t *testing.T) {
 	}
 }
 
+func TestAFailureOfAnEarlierVersionIsNotShown(t *testing.T) {
+	m := playing(t, 120, 36, recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson LessonScreen) {
+		page := lesson.(WorkbenchScreen)
+		page.Workbench(&Workbench{Stages: []Stage{{Verdict: expect.Holds, Stale: true},
+			{Verdict: expect.Fails, Stale: true}, {Verdict: expect.Fails}}})
+		_, _ = page.Ask(ctx, "Enter: run again")
+	})
+	require.Contains(t, m.plain(), "✓ 1  · 2  ✗ 3")
+}
+
 func TestGoldenFramesOfAWorkbench(t *testing.T) {
 	at := func(ms time.Duration) time.Time { return time.Unix(1_700_000_000, 0).Add(ms * time.Millisecond) }
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {180, 50}} {

@@ -38,7 +38,8 @@ func newFetchCommand(con *console.Console) *cobra.Command {
 	flags.StringVar(&o.ServerName, "server-name", "", "expected name in the server's certificate (default: the host in the URL)")
 	flags.BoolVar(&o.Insecure, "insecure", false, "accept any certificate")
 	flags.DurationVar(&o.Timeout, "timeout", 10*time.Second, "timeout of the whole request")
-	flags.StringArrayVar(&show, "print", show, "what to print: body, status, header:NAME, response, serial or expires (may be repeated)")
+	flags.StringArrayVar(&show, "print", show,
+		"what to print: body, status, header:NAME, head, response, serial or expires (may be repeated)")
 	flags.StringVar(&until, "until", "", "repeat the request until the body matches this regular expression")
 	flags.BoolVar(&anyStatus, "any-status", false, "do not fail if the status is 400 or above")
 	return cmd
@@ -82,10 +83,15 @@ func part(page fetch.Page, what string) (string, error) {
 		return string(page.Body), nil
 	case what == "response":
 		return fmt.Sprintf("HTTP/1.1 %s\n\n%s", page.Status, page.Body), nil
+	case what == "head":
+		var headers strings.Builder
+		err := page.Header.Write(&headers)
+		return fmt.Sprintf("HTTP/1.1 %s\n%s\n", page.Status, strings.ReplaceAll(headers.String(), "\r", "")), err
 	case what == "status":
 		return page.Status, nil
 	case what != "serial" && what != "expires":
-		return "", exit.Usagef("unknown value: --print %s: use body, status, header:NAME, response, serial or expires", what)
+		return "", exit.Usagef(
+			"unknown value: --print %s: use body, status, header:NAME, head, response, serial or expires", what)
 	case page.Certificate == nil:
 		return "", errors.New("the server sent no certificate, because the connection does not use TLS")
 	case what == "serial":

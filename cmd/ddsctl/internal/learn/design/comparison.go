@@ -20,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/compose"
 	"github.com/ddsctl/ddsctl/labs/export"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui/blueprint"
 )
 
@@ -64,16 +65,16 @@ func (d design) graph(title string) export.Graph {
 	return g
 }
 
-// Figures returns what was measured for an objective of a round.
-func (c column) Figures(round, objective string) string {
+// Measured returns the result of an objective of a round.
+func (c column) Measured(round, objective string) Objective {
 	for _, r := range c.Result.Rounds {
 		for _, o := range r.Objectives {
 			if r.ID == round && o.Text == objective {
-				return o.Detail
+				return o
 			}
 		}
 	}
-	return "not measured"
+	return Objective{Verdict: expect.Unknown, Detail: "not measured"}
 }
 
 func (b *Brief) references(ctx context.Context) (columns []column, err error) {

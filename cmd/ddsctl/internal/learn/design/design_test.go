@@ -100,7 +100,7 @@ func TestEveryBriefIsComplete(t *testing.T) {
 			require.True(t, c.Result.Passed && c.Result.Cost == c.Cost, "record %s of %s again", figuresFile, c.Name)
 			for _, round := range b.Rounds() {
 				for _, objective := range round.Checks() {
-					require.NotEqual(t, "not measured", c.Figures(round.ID, objective.Text), c.Name)
+					require.NotEqual(t, "not measured", c.Measured(round.ID, objective.Text).Detail, c.Name)
 				}
 			}
 		}

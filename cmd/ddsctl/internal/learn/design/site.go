@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -36,6 +37,8 @@ type site interface {
 	exercise.Lab
 	// start replaces the running design.
 	start(ctx context.Context, d design) error
+	// runs reports whether a design has started, and is still there.
+	runs(d design) bool
 	// output returns the last lines that a node has printed since a time.
 	output(ctx context.Context, node string, since time.Time) []string
 }
@@ -49,6 +52,7 @@ type containers struct {
 	up     *workspace.Ensured
 	seen   *observe.Buffer
 	muted  *workspace.Workspace
+	design design // the one that has started last
 }
 
 // withSession calls use with a session in the engine, and removes its lab afterwards.
@@ -91,8 +95,9 @@ func (c *containers) start(ctx context.Context, d design) (err error) {
 		}
 	}
 	display := c.ws.Progress()
-	request := workspace.Request{Ref: c.brief.ref, NoClient: true, Adjust: d.addTo, Check: requireNew,
+	request := workspace.Request{Ref: c.brief.ref, Adjust: d.addTo, Check: requireNew,
 		OnImage: console.Steps(display).Image}
+	request.NoClient = c.ws.Page == nil // it only sends the requests that the learner types
 	request.Source.Name = name
 	request.Source.Trust = c.brief.Trusted
 	c.up, err = c.muted.Ensure(ctx, request)
@@ -106,8 +111,11 @@ func (c *containers) start(ctx context.Context, d design) (err error) {
 		return err
 	}
 	c.seen = observe.Watch(ctx, c.Lab, observe.Options{Keep: keptSnapshots})
+	c.design = d
 	return c.follow(ctx, name)
 }
+
+func (c *containers) runs(d design) bool { return c.Lab != nil && reflect.DeepEqual(c.design, d) }
 
 func requireNew(lab *labs.Lab, state engine.State) error {
 	if len(state.Containers) == 0 {

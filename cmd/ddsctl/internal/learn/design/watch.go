@@ -14,7 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 
-const prompt = "Enter: again, 1-%d: only that round, b: brief, h: hint, o: output, q: stop"
+const prompt = "Enter: again, 1-%d: one round, r: request, b: brief, h: hint, o: output, q: stop"
 
 // Watch checks the design now and after each save, until ctx ends or the learner quits. round is the number of the only
 // round to run, or 0. If ws prints to a page of the dashboard, Watch uses the whole page.
@@ -70,13 +70,19 @@ func (w *watcher) react(ctx context.Context, line string) workbench.Work {
 			return w.advance(ctx)
 		}
 	}
+	if workbench.IsRequest(line) {
+		return func(ctx context.Context) error { return w.send(ctx, line) }
+	}
 	var err error
-	text := fmt.Sprintf("Edit `%s` in your editor. Here, enter one of the keys below.", w.mainFile())
+	text := fmt.Sprintf("Edit `%s` in your editor. Here, enter one of the keys below, or a request such as `GET /`.",
+		w.mainFile())
 	switch strings.ToLower(line) {
 	case "":
 		return w.advance
 	case "o", "output":
 		text = *cmp.Or(w.printed.Load(), new("The output of the nodes follows after this run."))
+	case "r", "request":
+		text = w.brief.requestHelp()
 	case "b", "brief":
 		text = w.brief.Page()
 	case "h", "hint":

@@ -14,6 +14,7 @@ import (
 
 	"github.com/adrg/xdg"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -65,7 +66,7 @@ func (r *containers) compile(ctx context.Context) error {
 	}
 	text := strings.TrimPrefix(said.String(), "# program\n")
 	r.output.freezeBuild(text)
-	lines := cleanLines(text) // later errors often follow from the first one
+	lines := workbench.CleanLines(text) // later errors often follow from the first one
 	return buildFailure{failure: "your program does not compile", cause: lines[:min(len(lines), causeLines)]}
 }
 
@@ -92,7 +93,7 @@ func (r *containers) buildImage(ctx context.Context) error {
 	r.output.freezeBuild(text)
 	failed := buildFailure{
 		failure: "the Dockerfile does not build, or its program cannot be started",
-		cause:   causeIn(cleanLines(text)),
+		cause:   causeIn(workbench.CleanLines(text)),
 	}
 	if next := hint.Of(err); !strings.HasPrefix(next, "the lines above") {
 		failed.advice = next

@@ -1,64 +1,31 @@
 package implement
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
-	"net"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/images"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/draw/sequence"
-	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
-const (
-	usualPort     = 8080
-	responseLines = 30
-	// sendTimeout is longer than the timeout of `node fetch`, whose message is the better one.
-	sendTimeout = 20 * time.Second
-)
+var requestInContract = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
 
-// ownRequest is an HTTP request that the learner has typed.
-type ownRequest struct {
-	method, node, url, body string
-}
-
-var (
-	requestLine       = regexp.MustCompile(`^(?i:(GET|HEAD|POST|PUT|PATCH|DELETE))\s+(?:http://)?(\S+)\s*(.*)$`)
-	requestInContract = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
-	replicaSuffix     = regexp.MustCompile(`-[0-9]+$`)
-)
-
-// parseRequest reads a line that requestLine matches: METHOD [NODE[:PORT]]/PATH [BODY].
-func (p *Pattern) parseRequest(line string) (ownRequest, error) {
-	parts := requestLine.FindStringSubmatch(line)
-	address, path, _ := strings.Cut(parts[2], "/")
-	node, port, _ := strings.Cut(address, ":")
-	program := p.Format.Implement
-	if node == "" && program.Port == 0 {
-		return ownRequest{}, hint.Wrap(fmt.Errorf("your program serves no requests, so /%s needs a node", path),
-			"enter r to see the nodes")
+// receivers returns the services of the lab. Requests go to the program, unless they name another node.
+func (p *Pattern) receivers() workbench.Receivers {
+	r := workbench.Receivers{Ports: map[string]uint16{}}
+	if program := p.Format.Implement; program.Port != 0 {
+		r.Default = program.Services[0]
 	}
-	node = cmp.Or(node, program.Services[0])
-	service := node
-	if _, known := p.Project.Services[service]; !known {
-		service = replicaSuffix.ReplaceAllString(node, "")
+	for name := range p.Project.Services {
+		r.Ports[name] = p.portOf(name)
 	}
-	if _, known := p.Project.Services[service]; !known {
-		return ownRequest{}, hint.Wrap(fmt.Errorf("the lab has no node %q", node),
-			"begin a path with /, or name one of %s", strings.Join(p.Project.ServiceNames(), ", "))
-	}
-	address = net.JoinHostPort(node, cmp.Or(port, fmt.Sprint(p.portOf(service))))
-	return ownRequest{method: strings.ToUpper(parts[1]), node: node, url: "http://" + address + "/" + path,
-		body: parts[3]}, nil
+	return r
 }
 
 // portOf returns the port on which a service is called.
@@ -71,23 +38,11 @@ func (p *Pattern) portOf(service string) uint16 {
 			return link.Port
 		}
 	}
-	return usualPort
-}
-
-// command returns the command that sends the request from the lab's traffic client.
-func (o ownRequest) command() format.Command {
-	run := []string{"/ddsctl", "node", "fetch", o.url, "--method", o.method, "--any-status", "--print", "response"}
-	if o.body != "" {
-		run = append(run, "--body="+o.body)
-	}
-	if strings.IndexAny(o.body, "{[") == 0 && json.Valid([]byte(o.body)) {
-		run = append(run, "--header", "Content-Type: application/json")
-	}
-	return format.Command{Node: format.ClientName, Run: run, Timeout: workload.Duration(sendTimeout)}
+	return workbench.UsualPort
 }
 
 // send sends a request, and prints the response. It returns the calls that the program has made in the meantime.
-func (t *tester) send(ctx context.Context, o ownRequest, doing func(string)) (sequence.Diagram, error) {
+func (t *tester) send(ctx context.Context, o workbench.Request, doing func(string)) (sequence.Diagram, error) {
 	if !t.running || t.program.crash(ctx) != nil {
 		if err := t.start(ctx, doing, nil); err != nil {
 			return sequence.Diagram{}, fmt.Errorf("the request was not sent: %w", err)
@@ -97,24 +52,18 @@ func (t *tester) send(ctx context.Context, o ownRequest, doing func(string)) (se
 	doing("sending")
 	t.lab.forget()
 	begin := time.Now()
-	out := check.Run(ctx, t.lab, o.command())
-	if out.Err != nil {
-		return sequence.Diagram{}, fmt.Errorf("send the request: %w", out.Err)
+	if err := o.Send(ctx, t.con, t.lab); err != nil {
+		return sequence.Diagram{}, err
 	}
-	lines := cleanLines(out.Text)
-	if more := len(lines) - responseLines; more > 1 {
-		lines = append(lines[:responseLines], fmt.Sprintf("… and %d more lines", more))
-	}
-	t.con.Tell("%s", strings.Join(lines, "\n"))
 
 	program := t.pattern.Format.Implement.Services
-	if !slices.Contains(program, o.node) {
+	if !slices.Contains(program, o.Node) {
 		return sequence.Diagram{}, nil
 	}
 	t.lab.catchUp(ctx, time.Now())
 	seen := t.lab.recorded()
 	for _, e := range seen.exchanges {
-		if e.From == format.ClientName && e.To == o.node && !e.Time.Before(begin) {
+		if e.From == format.ClientName && e.To == o.Node && !e.Time.Before(begin) {
 			return diagram([]sequence.Call{callOf(e)}, program, seen), nil
 		}
 	}
@@ -127,8 +76,7 @@ func (p *Pattern) fetchCommand() string {
 	if p.Format.Implement.Port == 0 {
 		node = "NODE"
 	}
-	return fmt.Sprintf("ddsctl lab exec %s %s /ddsctl node fetch http://%s:%d/PATH --method GET --any-status",
-		p.Project.Name, format.ClientName, node, p.portOf(node))
+	return workbench.FetchCommand(p.Project.Name, node, p.portOf(node))
 }
 
 // requestHelp returns how to send requests, in Markdown.

@@ -6,12 +6,11 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 )
 
 const (
-	keptLines  = 200
-	keptColumn = 400
+	keptLines = 200
 	// floodLimit is how many bytes a program may print during one stage, and floodLines how many lines.
 	floodLimit = 2 << 20
 	floodLines = 30_000
@@ -62,25 +61,12 @@ func (o *transcript) add(prefix, text string) {
 func (o *transcript) keep(prefix, text string) {
 	for line := range strings.Lines(text) {
 		o.bytes, o.count = o.bytes+len(line), o.count+1
-		o.lines = append(o.lines[max(len(o.lines)+1-keptLines, 0):], prefix+cleanLine(line))
+		o.lines = append(o.lines[max(len(o.lines)+1-keptLines, 0):], prefix+workbench.CleanLine(line))
 	}
 	if (o.bytes > floodLimit || o.count > floodLines) && o.onFlood != nil {
 		o.onFlood()
 		o.onFlood = nil
 	}
-}
-
-// cleanLine returns a line that is short, and safe to show in a terminal.
-func cleanLine(line string) string {
-	line = strings.TrimRight(line[:min(len(line), keptColumn)], "\r\n")
-	return cell.Sanitize(strings.ReplaceAll(line, "\t", "    "))
-}
-
-func cleanLines(text string) (lines []string) {
-	for line := range strings.Lines(text) {
-		lines = append(lines, cleanLine(line))
-	}
-	return lines
 }
 
 // ofProgram is like last, but it leaves out a failed build, whose end says less than its cause.

@@ -118,8 +118,8 @@ func (s *session) react(ctx context.Context, line string) workbench.Work {
 			defer s.doing("")
 			return s.sayComparison(ctx, s.doing)
 		}
-	case requestLine.MatchString(line):
-		request, err := s.pattern.parseRequest(line)
+	case workbench.IsRequest(line):
+		request, err := s.pattern.receivers().Parse(line)
 		if err != nil {
 			s.con.Report(ctx, err)
 			return nil

@@ -1,0 +1,57 @@
+package design
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
+)
+
+var requestInBrief = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
+
+// receivers returns the services of a design. Requests go to its first front, unless they name another node.
+func (d design) receivers() workbench.Receivers {
+	r := workbench.Receivers{Default: d.fronts()[0], Ports: map[string]uint16{}}
+	for _, s := range d.services {
+		r.Ports[s.name] = workbench.UsualPort
+	}
+	return r
+}
+
+// send sends a request that the learner has typed. It first starts the design, unless that is running.
+func (w *watcher) send(ctx context.Context, line string) error {
+	defer w.doing("")
+	if !w.site.runs(w.design) {
+		broken, err := w.start(ctx)
+		if err != nil {
+			return err
+		}
+		if len(broken) > 0 {
+			return fmt.Errorf("the request was not sent, because your design does not start: %s", broken[0].Detail)
+		}
+	}
+	request, err := w.design.receivers().Parse(line)
+	if err != nil {
+		return err
+	}
+	w.doing("sending")
+	err = request.Send(ctx, w.con, w.site)
+	w.printed.Store(new(w.output(ctx)))
+	return err
+}
+
+// requestHelp returns how to send requests, in Markdown.
+func (b *Brief) requestHelp() string {
+	example := "GET /"
+	if found := requestInBrief.FindStringSubmatch(b.Page()); found != nil {
+		example = found[1]
+	}
+	return fmt.Sprintf("Enter `METHOD NODE/PATH BODY` to send a request. It stops a round that is running.\n\n"+
+		"- Without a node, it goes to your first front: `%s`\n"+
+		"- You can also name a service or one of its replicas, with a port unless that is %d: `%s`\n\n"+
+		"In another terminal, you can also set headers:\n\n    %s\n",
+		example, workbench.UsualPort, strings.Replace(example, " /", " NODE:PORT/", 1),
+		workbench.FetchCommand(b.Project.Name, frontPrefix, workbench.UsualPort))
+}
