@@ -28,7 +28,10 @@ import (
 
 const rootLong = `ddsctl starts each exercise of the book "Designing Distributed Systems" as
 containers on this machine. It sends real traffic, injects failures, and shows
-everything live in the terminal.`
+everything live in the terminal.
+
+After a command, -h prints a short help with the usual flags. --help prints the
+whole description and all flags.`
 
 // usesClassLabs matches the commands that first fetch new labs from the student's class.
 var usesClassLabs = regexp.MustCompile(
@@ -52,6 +55,7 @@ func Root(ws *workspace.Workspace) *cobra.Command {
 	root.SetErr(ws.Stderr)
 	root.SetFlagErrorFunc(flagError)
 	root.SetUsageFunc(func(cmd *cobra.Command) error { return printUsage(ws.Console, cmd) })
+	addShortHelp(root, ws.Console)
 	globalFlags(root, ws)
 	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) {
 		if usesClassLabs.MatchString(cmd.CommandPath()) {

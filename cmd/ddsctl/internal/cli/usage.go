@@ -15,20 +15,28 @@ import (
 
 // printUsage prints the part of a command's help that follows its description.
 func printUsage(con *console.Console, cmd *cobra.Command) error {
-	out, width := cmd.OutOrStderr(), 0
-	if _, ok := console.Terminal(con.Stdout); ok {
-		width = con.Width(con.Stdout)
-	}
+	width := helpWidth(con)
 	text := usage(cmd, width) + section("Global Flags", cmd.InheritedFlags().FlagUsagesWrapped(width))
 	if cmd.HasAvailableSubCommands() {
 		text += fmt.Sprintf("\nUse \"%s [command] --help\" for more information about a command.\n", cmd.CommandPath())
 	}
-	_, err := fmt.Fprint(out, text)
+	_, err := fmt.Fprint(cmd.OutOrStderr(), text)
 	return err
 }
 
+// helpWidth returns the width of the terminal, or 0 if the output goes elsewhere.
+func helpWidth(con *console.Console) int {
+	if _, ok := console.Terminal(con.Stdout); !ok {
+		return 0
+	}
+	return con.Width(con.Stdout)
+}
+
 // usage returns the syntax, examples, subcommands and own flags of a command. A width of 0 wraps no line.
-func usage(cmd *cobra.Command, width int) string {
+func usage(cmd *cobra.Command, width int) string { return synopsis(cmd) + flagSections(cmd, width) }
+
+// synopsis returns the syntax, examples and subcommands of a command.
+func synopsis(cmd *cobra.Command) string {
 	text := "Usage:\n"
 	if isGroup := cmd.HasAvailableSubCommands() && cmd.Use == cmd.Name(); !isGroup {
 		text += "  " + cmd.UseLine() + "\n"
@@ -39,7 +47,7 @@ func usage(cmd *cobra.Command, width int) string {
 	if len(cmd.Aliases) > 0 {
 		text += section("Aliases", "  "+cmd.NameAndAliases())
 	}
-	return text + section("Examples", cmd.Example) + commandSections(cmd) + flagSections(cmd, width)
+	return text + section("Examples", cmd.Example) + commandSections(cmd)
 }
 
 // section returns a body below its title, or "" if it is empty.
@@ -79,14 +87,17 @@ func flagSections(cmd *cobra.Command, width int) string {
 	for c := cmd; len(names) > shortList && c != nil && topics == nil; c = c.Parent() {
 		topics = flagTopics[c.CommandPath()]
 	}
-	return byTopic(topics, "Flags", names, func(names []string) string {
-		some := pflag.NewFlagSet("", pflag.ContinueOnError)
-		some.SortFlags = false
-		for _, name := range names {
-			some.AddFlag(flags.Lookup(name))
-		}
-		return some.FlagUsagesWrapped(width)
-	})
+	return byTopic(topics, "Flags", names, func(names []string) string { return flagLines(flags, names, width) })
+}
+
+// flagLines describes the named flags, in the order of the names.
+func flagLines(flags *pflag.FlagSet, names []string, width int) string {
+	some := pflag.NewFlagSet("", pflag.ContinueOnError)
+	some.SortFlags = false
+	for _, name := range names {
+		some.AddFlag(flags.Lookup(name))
+	}
+	return some.FlagUsagesWrapped(width)
 }
 
 // byTopic returns a section for each topic that has some of the names, and a last one for the remaining names.
