@@ -14,13 +14,13 @@ const kindClock = "clock"
 // maxOffset limits --offset. Programs that store the time in 32 bits fail in 2038.
 const maxOffset = 10 * 365 * 24 * time.Hour
 
-// clock shifts the wall clock of a node's programs. A program beside the node changes how they read it.
+// clock shifts the wall clock of a node's processes. A program beside the node changes how they read it.
 type clock struct{ companion }
 
 var clockRole = companion{role: "clock", capabilities: []string{capPtrace}}
 
 func (clock) Help() Help {
-	return Help{Name: kindClock, On: OnNodes, Summary: "shift the wall clock of a node's programs",
+	return Help{Name: kindClock, On: OnNodes, Summary: "shift the wall clock of a node's processes",
 		Params:  []Param{{Name: "offset", Usage: "how far it is ahead, such as 300ms, or behind, such as -2h", Required: true}},
 		Presets: [][]string{{"--offset", "1h"}, {"--offset", "-1h"}, {"--offset", "500ms"}},
 		Example: "clock etcd-1 --offset -2h --for 30s"}

@@ -15,7 +15,8 @@ func (corrupt) Help() Help {
 	return Help{Name: "corrupt", On: OnLinks, Summary: "change one bit in some packets on a link",
 		Params: withSelection(
 			Param{Name: "probability", Usage: "probability for each packet, such as 1%", Required: true},
-			Param{Name: "checksum", Usage: "wrong: the receiver notices it and drops the packet; right: the program gets the wrong data", Default: checksumWrong},
+			Param{Name: "checksum", Default: checksumWrong,
+				Usage: "wrong: the receiver notices it and drops the packet; right: the receiver gets the wrong data"},
 		),
 		Presets: [][]string{{"--probability", "10%"}},
 		Example: "corrupt 'redis-1->twemproxy' --probability 1%"}

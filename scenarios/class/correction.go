@@ -87,7 +87,7 @@ func (m SetMark) Check() error {
 	case math.IsNaN(m.Points) || m.Points < 0 || m.Points > float64(m.Worth):
 		return fmt.Errorf("%s/%s cannot get %g points; the range is 0 to %d", m.Lab, m.Exercise, m.Points, m.Worth)
 	case strings.TrimSpace(m.Reason) == "":
-		return fmt.Errorf("a mark for %s/%s needs a reason", m.Lab, m.Exercise)
+		return fmt.Errorf("a grade for %s/%s needs a reason", m.Lab, m.Exercise)
 	case utf8.RuneCountInString(m.Reason) > maxReason || strings.ContainsFunc(m.Reason, unprintable):
 		return fmt.Errorf("the reason must be one line of at most %d printable characters", maxReason)
 	}

@@ -211,7 +211,7 @@ func (c Config) offer(ctx context.Context, kept *store.Store, handouts []handout
 			if err := kept.Offer(ctx, class.Offer{Lab: o.Lab, Since: now}, nil); err != nil {
 				return nil, err
 			}
-			c.say("no longer offering your %s, which is not in %s; its marks stay", o.Lab, c.Labs)
+			c.say("no longer offering your %s, which is not in %s; its grades stay", o.Lab, c.Labs)
 		}
 	}
 	for _, h := range handouts {

@@ -167,11 +167,11 @@ func Advice(known []class.Student, list []class.Listed) string {
 		"ddsctl class roster --merge 'DUPLICATE' 'STUDENT'"
 	for _, column := range Columns() {
 		if found, bad := CompareBy(known, list, column); len(bad) == 0 && keepsNames(known, found) {
-			return fmt.Sprintf("correct the file; if it is right, add --match %s: marks then stay with the %s, "+
+			return fmt.Sprintf("correct the file; if it is right, add --match %s: grades then stay with the %s, "+
 				"and the other values are corrected (--dry-run shows how)", column, columns[column].name) + merge
 		}
 	}
-	return "correct the file; if it is right, name the column that marks stay with: --match " +
+	return "correct the file; if it is right, name the column that grades stay with: --match " +
 		strings.Join(Columns(), ", ") + " (--dry-run shows the result)" + merge
 }
 

@@ -137,5 +137,5 @@ func TestACopyEarnsNothingInAnyViewOfTheStudent(t *testing.T) {
 		_, page := r.try(r.browser(), r.tokens.Instructor, request{"GET", "/student/" + s.ID, ""})
 		pages += page
 	}
-	require.Contains(t, pages, "<b>5</b> points in 1 doubtful mark, not counted")
+	require.Contains(t, pages, "<b>5</b> points in 1 doubtful grade, not counted")
 }

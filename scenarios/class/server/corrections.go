@@ -239,5 +239,5 @@ func withoutMark(history []class.SetMark, m class.SetMark) ([]class.SetMark, err
 			return slices.Delete(history, i, i+1), nil
 		}
 	}
-	return nil, refusef("no mark was set for %.64s/%.64s, so there is nothing to undo", m.Lab, m.Exercise)
+	return nil, refusef("no grade was set for %.64s/%.64s, so there is nothing to undo", m.Lab, m.Exercise)
 }

@@ -51,7 +51,7 @@ func describe(m board.Mark, stuck bool) studentMark {
 	case m.Excused:
 		out.Result = "Excused"
 	case m.Set:
-		out.Result = "Mark set"
+		out.Result = "Grade set"
 	case m.Accepted:
 		out.Result, out.Tone = "Accepted", "good"
 	case m.Judged.Doubtful():

@@ -22,7 +22,7 @@ func (s *Store) Accept(ctx context.Context, a class.Acceptance, now time.Time) e
 		Then(clientv3.OpPut(s.acceptance(a), now.Format(time.RFC3339))).Commit()
 	switch {
 	case err != nil:
-		return fmt.Errorf("accept the mark: %w", err)
+		return fmt.Errorf("accept the grade: %w", err)
 	case !answer.Succeeded:
 		return ErrNoStudent
 	}
@@ -38,7 +38,7 @@ func (s *Store) Reject(ctx context.Context, a class.Acceptance) error {
 	for _, who := range records {
 		a.Student = who.ID
 		if _, err := s.client.Delete(ctx, s.acceptance(a)); err != nil {
-			return fmt.Errorf("reject the mark: %w", err)
+			return fmt.Errorf("reject the grade: %w", err)
 		}
 	}
 	return nil

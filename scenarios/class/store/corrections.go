@@ -35,7 +35,7 @@ func changeHistory[T any](ctx context.Context, s *Store, key, owner string, chan
 	for range attempts {
 		answer, err := s.client.Get(ctx, key)
 		if err != nil {
-			return fmt.Errorf("read the corrections of marks: %w", err)
+			return fmt.Errorf("read the corrections of grades: %w", err)
 		}
 		var list []T
 		var revision int64
@@ -58,7 +58,7 @@ func changeHistory[T any](ctx context.Context, s *Store, key, owner string, chan
 			Then(clientv3.OpPut(key, string(text))).Else(clientv3.OpGet(owner, clientv3.WithCountOnly())).Commit()
 		switch {
 		case err != nil:
-			return fmt.Errorf("save the corrections of marks: %w", err)
+			return fmt.Errorf("save the corrections of grades: %w", err)
 		case done.Succeeded:
 			return nil
 		case done.Responses[0].GetResponseRange().Count == 0:

@@ -32,7 +32,7 @@ func TestTheInstructorExportsTheClassForOtherPrograms(t *testing.T) {
 	text, words, code = p.call(state, "class", "export", "--data", p.data, "-o", "xlsx", "--file", file)
 	require.Zero(t, code, words)
 	require.Empty(t, text)
-	require.Contains(t, words, "wrote the marks of 1 student to "+file)
+	require.Contains(t, words, "wrote the grades of 1 student to "+file)
 	content, err := os.ReadFile(file)
 	require.NoError(t, err)
 	require.Equal(t, "PK", string(content[:2]))

@@ -129,7 +129,7 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 	require.Regexp(t, preview, c.teach("regrade", "lect-quiz", "--dry-run"))
 	require.Equal(t, []float64{0, 1}, points())
 	require.Regexp(t, preview, c.teach("regrade", "lect-quiz/bits"))
-	require.Contains(t, c.teach("regrade", "lect-quiz/bits"), "no mark changes")
+	require.Contains(t, c.teach("regrade", "lect-quiz/bits"), "no grade changes")
 	require.Equal(t, []float64{1, 0}, points())
 	require.Contains(t, c.ok(c.ada, "exercise", "progress", "lect-quiz"), "1 of 2")
 	require.Regexp(t, `bits +predict +passed +1 of 1`, c.ok(c.ada, "exercise", "list", "lect-quiz"))
@@ -157,7 +157,7 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 		"was not graded again":  "regrade lect-quiz --undo",
 		"has no answer key":     "regrade lect-stale/failing",
 		"has no lect-quiz/bist": "regrade lect-quiz/bist",
-		"no mark was set":       "mark Bob lect-quiz/bits --undo",
+		"no grade was set":      "mark Bob lect-quiz/bits --undo",
 		"the range is 0 to 1":   "mark Bob lect-quiz/bits 2 --reason generous",
 		"has no exercise":       "mark Bob lect-quiz/bist 1 --reason typo",
 	} {

@@ -72,7 +72,8 @@ func useLabs(con *console.Console, m client.Member, offers []class.Offer, fetch 
 			}
 			continue
 		case old >= 0:
-			con.Say("%s has changed the lab %s: you now have version %s, and your marks stay", m.Class, o.Lab, o.Version)
+			con.Say("%s has changed the lab %s: you now have version %s, and your grades stay",
+				m.Class, o.Lab, o.Version)
 		case o.Unconfined || o.OwnCommands:
 			con.Say("fetched the lab %s from %s; if you trust its author with this machine, "+
 				"start it with `ddsctl learn %[1]s --trust`", o.Lab, m.Class)

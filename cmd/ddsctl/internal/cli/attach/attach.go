@@ -89,7 +89,7 @@ The project itself is not changed, and no traffic starts by itself.
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.network, "network", "", "attach to the containers on the network with this name or ID, instead of a Compose project")
-	flags.BoolVar(&o.traffic, "traffic", false, "start the workloads in the project's lab.yaml, except those marked manual")
+	flags.BoolVar(&o.traffic, "traffic", false, "start the workloads in the project's lab.yaml, except manual ones")
 	flags.BoolVar(&o.noWire, "no-wire", false, "do not add the wire, the helper that observes and breaks links")
 	flags.BoolVar(&o.noClient, "no-client", false, "do not add the traffic client, which joins the project's networks as a node")
 	command.FormatFlag(cmd, ws.Console)

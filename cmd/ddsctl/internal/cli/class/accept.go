@@ -15,10 +15,11 @@ func newAcceptCommand(con *console.Console) *cobra.Command {
 	var undo bool
 	cmd := &cobra.Command{
 		Use:   "accept STUDENT LAB/EXERCISE...",
-		Short: "Count doubtful marks after you have checked them",
-		Long: `The points of doubtful marks do not count. If you have looked at the evidence or
+		Short: "Count doubtful grades after you have checked them",
+		Long: `A grade is doubtful if the measurements that the student submitted (the evidence)
+do not confirm it. Its points do not count. If you have looked at the evidence or
 asked the student, this command makes them count. "ddsctl class export" shows
-which marks are doubtful, and why.
+which grades are doubtful, and why.
 
 ` + instructorWords,
 		Example: `  ddsctl class accept 'Ada Lovelace' join-barrier/straggler

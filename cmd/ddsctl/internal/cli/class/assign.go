@@ -40,7 +40,7 @@ func newAssignCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "assign [LAB | LAB/EXERCISE]...",
 		Short: "Assign labs or exercises with a due time, and list the assignments",
-		Long: `Decides what counts: a student's total is then over the assigned exercises only.
+		Long: `Assigns work. Only assigned exercises count towards a student's total.
 Without arguments, it lists the assignments. To change one, name it again with
 the flags that change.
 
@@ -88,7 +88,8 @@ out of their totals. --student, --group and --remove can be repeated.
 	flags.StringVar(&o.change.Tries, "tries", "", "number of answers to a question that can earn points, or any")
 	flags.BoolVar(&personal, "personal", false, "give each student their own numbers and their own order of choices; --personal=false turns it off")
 	flags.StringVar(&o.extend, "extend", "", "extend the due time: a duration such as 2d, a new time, or none")
-	flags.BoolVar(&excuse, "excuse", false, "do not count the assignment for them; --excuse=false takes that back")
+	flags.BoolVar(&excuse, "excuse", false,
+		"do not count the assignment for --student or --group; --excuse=false takes that back")
 	flags.StringArrayVar(&o.students, "student", nil, "`student` who gets the extension or is excused (name or ID)")
 	flags.StringArrayVar(&o.groups, "group", nil, "`group` that gets the extension or is excused")
 	flags.StringArrayVar(&o.remove, "remove", nil, "remove an `assignment`; what students submitted stays")

@@ -84,7 +84,7 @@ func sayLosses(con *console.Console, before, after board.Export) {
 	if len(losses) == 0 {
 		return
 	}
-	con.Say("this has lowered %s; the earlier rules would bring the points back:", console.Count(len(losses), "mark"))
+	con.Say("this has lowered %s; the earlier rules would bring the points back:", console.Count(len(losses), "grade"))
 	for _, c := range losses[:min(maxLosses, len(losses))] {
 		con.Say("  %s: %s/%s from %s to %s of %d", c.Name, c.Lab, c.Exercise,
 			console.Points(c.Before), console.Points(c.After), c.Worth)

@@ -28,7 +28,7 @@ func NewCommand(con *console.Console) *cobra.Command {
 	return command.Group("class", "Run a class, or take part in one",
 		`Students work on the exercises on their own machines. Their work reaches the
 instructor as files, through Moodle or Canvas, or through a class server. Both
-ways lead to the same marks, and can be mixed. Submitting something twice does
+ways lead to the same grades, and can be mixed. Submitting something twice does
 no harm: it counts once.`,
 		newServeCommand(con),
 		newJoinCommand(con),
@@ -66,15 +66,15 @@ func newServeCommand(con *console.Console) *cobra.Command {
 		Long: `Serves a class until Ctrl-C. The first start creates the class, its tokens and a
 certificate authority. The link for students contains the authority's
 fingerprint, so "ddsctl class join" needs no certificate. Browsers warn about it,
-unless you pass --cert and --key. The page behind the link offers this program
-for download, and with --downloads those for other systems.
+unless you pass --cert and --key. Students can download ddsctl from the page
+behind the link; --downloads adds the executables for other systems.
 
 The server acknowledges a submission only after it is stored on disk. The data
 lives in an etcd server inside this process (--data), or in your own etcd
 cluster (--etcd-endpoints, with the password in DDSCTL_ETCD_PASSWORD).
 
 The links contain the class's tokens. They are printed on the terminal, and
-stored in DATA/links.json; "ddsctl class link" prints them again.`,
+stored in links.json in the data folder. "ddsctl class link" prints them again.`,
 		Example: `  ddsctl class serve --name 'Distributed systems, autumn'
   ddsctl class serve --labs ./labs    also offer your own labs
   ddsctl class serve --downloads dist/cross   also offer ddsctl and the images
@@ -89,7 +89,7 @@ stored in DATA/links.json; "ddsctl class link" prints them again.`,
 	flags.StringVar(&o.Data, "data", o.Data, "data folder")
 	flags.StringVar(&o.Labs, "labs", "", "folder with your own labs, which students fetch from the class (default: those of the last start)")
 	flags.StringVar(&o.Downloads, "downloads", "",
-		"folder with the programs of \"make cross\" and the file of \"image export\", for the join page")
+		"folder with the executables of \"make cross\" and the file of \"image export\", for the join page")
 	flags.StringVar(&o.Listen, "listen", o.Listen, "address to listen on")
 	flags.StringVar(&o.URL, "url", "", "URL at which students reach this server (default: an address of this machine)")
 	flags.StringVar(&o.CertFile, "cert", "", "your own certificate with its chain (PEM file)")

@@ -42,8 +42,8 @@ func newExportCommand(con *console.Console) *cobra.Command {
 	o := classExportOptions{format: "json"}
 	cmd := &cobra.Command{
 		Use:   "export",
-		Short: "Export the marks for a spreadsheet, Moodle, Canvas or a program",
-		Long: `Exports all marks, including every submission acknowledged so far.
+		Short: "Export the grades for a spreadsheet, Moodle, Canvas or a script",
+		Long: `Exports all grades, including every submission acknowledged so far.
 
   json, csv    each exercise of each student, with its evidence and verdict
   gradebook    one row per student and one column per lab, as CSV
@@ -57,7 +57,7 @@ In the last four, work that is not due yet is empty and counts in no total.
 ` + instructorWords,
 		Example: `  ddsctl class export -o xlsx --file grades.xlsx
   ddsctl class export -o moodle --file moodle.csv
-  ddsctl class export -o csv > marks.csv
+  ddsctl class export -o csv > grades.csv
   ddsctl class export --evidence ./evidence     also save what was recorded in the labs, as LAB/EXERCISE/STUDENT.json`,
 		Args: command.Positional(cobra.NoArgs),
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -66,8 +66,9 @@ In the last four, work that is not due yet is empty and counts in no total.
 	}
 	dataFlag(cmd, &o.data)
 	cmd.Flags().StringVarP(&o.format, "output", "o", o.format, "output format: "+strings.Join(exportFormats(), ", "))
-	cmd.Flags().StringVar(&o.file, "file", "", "write the marks to this file instead of printing them")
-	cmd.Flags().StringVar(&o.evidence, "evidence", "", "folder to write the evidence to; marks are then printed only if -o is given")
+	cmd.Flags().StringVar(&o.file, "file", "", "write the grades to this file instead of printing them")
+	cmd.Flags().StringVar(&o.evidence, "evidence", "",
+		"folder to write the evidence to; grades are then printed only if -o is given")
 	cmd.Flags().BoolVar(&o.early, "early", false, "also grade started work that is not due yet")
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(exportFormats(), cobra.ShellCompDirectiveNoFileComp)) // the flag exists
 	return cmd
@@ -109,9 +110,9 @@ func classExport(ctx context.Context, con *console.Console, o classExportOptions
 		return err
 	}
 	if err := client.WritePrivate(o.file, text.Bytes()); err != nil {
-		return fmt.Errorf("write the marks: %w", err)
+		return fmt.Errorf("write the grades: %w", err)
 	}
-	con.Say("wrote the marks of %s to %s", console.Count(len(marks.Students), "student"), o.file)
+	con.Say("wrote the grades of %s to %s", console.Count(len(marks.Students), "student"), o.file)
 	return nil
 }
 

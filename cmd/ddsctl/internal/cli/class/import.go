@@ -37,14 +37,14 @@ A file is refused if it is damaged or from another class, or if the course syste
 names another student as its sender. The other files are still imported, and the
 command exits with code 4.
 
-Work counts at the time when it was done, by the student's clock, because the
-archives do not say when a file was uploaded. With --received, your clock decides
+The archives do not record when a file was uploaded. So the student's own clock
+decides whether work is late. With --received, the time that you give decides
 instead. The time of imported work cannot be changed, so try --dry-run first.
 
 ` + instructorWords,
 		Example: `  ddsctl class import submissions.zip --dry-run
   ddsctl class import submissions.zip
-  ddsctl class import submissions.zip --received now     what is new in it counts from now
+  ddsctl class import submissions.zip --received now     treat new work as handed in now
   ddsctl class import submissions.zip --accept-from 'Ada King'`,
 		Args: command.Positional(cobra.MinimumNArgs(1)),
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
@@ -58,7 +58,7 @@ instead. The time of imported work cannot be changed, so try --dry-run first.
 	flags.StringVar(&o.received, "received", "",
 		"count all new work at this time: now, or a time such as '2027-01-15 18:00' in this machine's zone")
 	flags.StringArrayVar(&o.acceptFrom, "accept-from", nil,
-		"import this sender's files even if they have another student's work, or Canvas marks them late (repeatable)")
+		"import this sender's files even if they have another student's work, or Canvas calls them late (repeatable)")
 	command.FormatFlag(cmd, con)
 	return cmd
 }

@@ -78,11 +78,12 @@ func newBackupCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backup FILE",
 		Short: "Back up the database of a class",
-		Long: `Copies the whole database to a file, as "etcdctl snapshot save" does. The copy
-contains hashes of secrets and tokens, not the secrets and tokens themselves, but
-also the key of the personal links: keep it private.
-The certificate authority and the links are not in the database: back up
-DATA/tls and DATA/links.json too.
+		Long: `Copies the whole database to a file, as "etcdctl snapshot save" does. Keep the
+copy private: it has the key from which the students' personal links are made.
+Of secrets and tokens, it has only hashes.
+
+The certificate authority and the links are not in the database. Also back up
+tls and links.json, which are in the data folder.
 
 ` + instructorWords,
 		Example: `  ddsctl class backup class.db
@@ -125,8 +126,8 @@ func newRestoreCommand(con *console.Console) *cobra.Command {
 		Long: `Restores a class into a new or empty data folder, ready for
 "ddsctl class serve --data".
 
-To keep the old links working, also copy DATA/tls and DATA/links.json from the
-old folder. Without them, students have to join again with new links
+To keep the old links working, also copy tls and links.json from the old data
+folder. Without them, students have to join again with new links
 ("ddsctl class serve --new-tokens").
 
 To restore a backup into an etcd cluster, use etcd's own etcdutl.`,

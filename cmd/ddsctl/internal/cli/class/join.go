@@ -31,8 +31,8 @@ func newJoinCommand(con *console.Console) *cobra.Command {
 		Use:   "join LINK|FILE",
 		Short: "Join a class with the link or the file from your instructor",
 		Long: `Joins a class. LINK is the link from your instructor, or its short form. With a
-personal link you need no --name. Your secret is stored below XDG_STATE_HOME;
-without it nobody can submit in your name.
+personal link you need no --name. Joining stores a secret on this machine, and
+only that secret can submit work in your name.
 
 FILE is the class file from your course system, for a class without a server.
 --name is then your name or your e-mail address. When your instructor posts a
@@ -43,8 +43,8 @@ same student, and only the address changes.
 
 On a new machine, join with --as ID and type your secret, which
 "ddsctl class status --secret" shows on the old one. If you have lost it, ask
-your instructor for a new one ("ddsctl class roster --reset NAME"). What you have
-submitted is then known here, too.`,
+your instructor for a new one ("ddsctl class roster --reset NAME"). The new machine
+then gets the points that you have submitted.`,
 		Example: `  ddsctl class join 'https://192.0.2.1:8443/join#token=...' --name 'Ada Lovelace'
   ddsctl class join class.ddsctl --name 'Ada Lovelace'
   ddsctl class join 192.0.2.1:8443/7KQ2M-9XWTP --name 'Ada Lovelace'

@@ -30,10 +30,10 @@ func newMarkCommand(con *console.Console) *cobra.Command {
 		Use:   "mark STUDENT LAB/EXERCISE [POINTS]",
 		Short: "Set a student's points in an exercise, with a reason",
 		Long: `Replaces the calculated points, whatever the student has submitted or submits
-later. No due time, wrong answer or doubt reduces them. The student sees the
-reason, and it is in the export and the audit log.
+later. They count in full, even if the work is late or doubtful, or had wrong
+answers. The student sees the reason, and it is in the export and the audit log.
 
---undo brings back the mark that was set before, or else the calculated one.
+--undo brings back the points that you set before, or else the calculated ones.
 
 ` + instructorWords,
 		Example: `  ddsctl class mark 'Ada Lovelace' join-barrier/straggler 0.5 --reason 'explained in the office hour'
@@ -47,8 +47,8 @@ reason, and it is in the export and the audit log.
 		},
 	}
 	dataFlag(cmd, &o.data)
-	cmd.Flags().StringVar(&o.mark.Reason, "reason", "", "why you set the mark; the student sees it")
-	cmd.Flags().BoolVar(&o.undo, "undo", false, "take back the last mark that you set")
+	cmd.Flags().StringVar(&o.mark.Reason, "reason", "", "why you set the points; the student sees it")
+	cmd.Flags().BoolVar(&o.undo, "undo", false, "take back the last points that you set")
 	command.Excludes(cmd, "undo", "reason")
 	return cmd
 }
@@ -66,7 +66,7 @@ func (o *classMarkOptions) parse(name string, points []string) (err error) {
 	case len(points) == 0:
 		return exit.Usagef("the points are missing: write them after %s", name)
 	case strings.TrimSpace(o.mark.Reason) == "":
-		return exit.Usagef("a mark needs --reason, for example --reason 'the laptop broke'")
+		return exit.Usagef("a grade needs --reason, for example --reason 'the laptop broke'")
 	}
 	o.mark.Points, err = strconv.ParseFloat(points[0], 64)
 	if err != nil || math.IsNaN(o.mark.Points) || math.IsInf(o.mark.Points, 0) {
@@ -124,7 +124,7 @@ func sayMark(con *console.Console, m board.Mark) {
 	points := console.Points(m.Points)
 	switch {
 	case m.Worth == 0:
-		con.Say("%s has no mark, because nothing was submitted", name)
+		con.Say("%s has no grade, because nothing was submitted", name)
 	case m.Excused:
 		con.Say("%s has %s of %d points, which do not count: the student is excused", name, points, m.Worth)
 	case m.Counts:

@@ -20,8 +20,8 @@ import (
 // It is not a flag because other users can read command lines.
 const classLinkVariable = "DDSCTL_CLASS_LINK"
 
-const instructorWords = `The command uses the class on this machine (--data), whether its server runs or
-not, or the one whose instructor link is in DDSCTL_CLASS_LINK.`
+const instructorWords = `The command uses the class on this machine (--data); its server need not run.
+For a class on another machine, set DDSCTL_CLASS_LINK to the instructor's link.`
 
 // instructor returns the instructor's client for the class in a data folder.
 func instructor(ctx context.Context, con *console.Console, data string) (*client.Client, error) {

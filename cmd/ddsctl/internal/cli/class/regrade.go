@@ -29,7 +29,7 @@ func newRegradeCommand(con *console.Console) *cobra.Command {
 all answers to its questions with choices as if the key had always been right,
 under the assignment's rules. That includes answers that arrive later.
 
-It shows who gains and who loses. In a terminal, it asks before it changes marks.
+It shows who gains and who loses. In a terminal, it asks before it changes grades.
 It refuses if the choices have changed so that a stored answer would mean another
 one. To accept several choices, write a list: answer: [b, c].
 
@@ -119,7 +119,7 @@ func printRegraded(con *console.Console, report class.Regraded, undo bool) error
 
 func gainsAndLosses(report class.Regraded) string {
 	if len(report.Changes) == 0 {
-		return "no mark changes"
+		return "no grade changes"
 	}
 	gains := 0
 	for _, c := range report.Changes {
@@ -127,5 +127,5 @@ func gainsAndLosses(report class.Regraded) string {
 			gains++
 		}
 	}
-	return fmt.Sprintf("%s up, %d down", console.Count(gains, "mark"), len(report.Changes)-gains)
+	return fmt.Sprintf("%s up, %d down", console.Count(gains, "grade"), len(report.Changes)-gains)
 }

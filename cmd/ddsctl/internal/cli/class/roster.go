@@ -39,13 +39,15 @@ func newRosterCommand(con *console.Console) *cobra.Command {
 		Short: "Show the students' progress; import, rename or remove students",
 		Long: `Shows the same progress as the class page.
 
-With --import, the students of a file are added to the class, and those whom it
-has already are updated. The file is a list from your university or learning
-platform: CSV or .xlsx, with a column for the name and, if possible, the number,
-the login, the e-mail address and the groups. Students are recognised by these
-identifiers, and last by name. If a line cannot be used, or if its name and
-identifiers disagree with the class, nothing changes. --match then names the
-column that marks stay with, and the other values are corrected.
+--import adds the students of a list to the class, and updates those who are in
+it already. The list is a CSV or .xlsx file from your university or course
+system. It needs a column for the name. It can also have the student number, the
+login, the e-mail address and the groups.
+
+Students are recognised by number, login or address, and otherwise by name. If a
+line cannot be used, or could be about two different students, the import changes
+nothing. Then correct the list, or name the column that you trust with --match:
+grades stay with that column, and the other values are corrected.
 
 Each flag that names a student or a file can be repeated.
 

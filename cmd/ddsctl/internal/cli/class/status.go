@@ -33,10 +33,10 @@ func newStatusCommand(con *console.Console) *cobra.Command {
 	var showSecret bool
 	cmd := &cobra.Command{
 		Use:   "status",
-		Short: "Show your marks in the class",
-		Long: `Shows which class you are in, and your marks on the server. A mark is doubtful
+		Short: "Show your grades in the class",
+		Long: `Shows which class you are in, and your grades on the server. A grade is doubtful
 if the evidence that you submitted does not confirm it: ask your instructor.
-Without a server, it shows the marks that this machine expects.`,
+Without a server, it shows the grades that your work on this machine should earn.`,
 		Example: `  ddsctl class status
   ddsctl class status --secret     show how to continue on a new machine`,
 		Args: command.Positional(cobra.NoArgs),
@@ -93,7 +93,7 @@ func showForecast(ctx context.Context, con *console.Console, m client.Member) er
 	if err != nil {
 		return err
 	}
-	con.Say("%s in %s, by files; your instructor gives the final marks, with your extensions", m.Name, m.Class)
+	con.Say("%s in %s, by files; your instructor gives the final grades, with your extensions", m.Name, m.Class)
 	return printStatus(con, classStatus{Class: m.Class, Name: m.Name, ID: m.ID, Auto: !m.ByHand, Marks: standing.Marks})
 }
 

@@ -81,5 +81,6 @@ func SourceFlags(cmd *cobra.Command, o *workspace.Source) {
 
 // TrustFlag adds the flag --trust to cmd.
 func TrustFlag(cmd *cobra.Command, trust *bool) {
-	cmd.Flags().BoolVar(trust, "trust", false, "let a lab from a folder access things beyond its folder and its containers, and run its guide's commands")
+	cmd.Flags().BoolVar(trust, "trust", false,
+		"allow a lab from a folder to reach outside its folder and containers, and to run its guide's commands")
 }

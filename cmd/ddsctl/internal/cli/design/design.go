@@ -31,9 +31,10 @@ func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "design [BRIEF] [DIR]",
 		Short: "Design a system that meets requirements within a budget",
-		Long: `Writes a brief and a naive design into DIR. You combine the brief's parts in a
-Compose file. Each time you save, ddsctl starts your design, loads it, breaks
-it and prices it.
+		Long: `A brief states the requirements of a system, its budget, and the parts that you
+can use. This command writes one into DIR, with a naive design to start from.
+You combine the parts in a Compose file. Each time you save, ddsctl starts your
+design, sends traffic, injects faults and calculates the cost.
 
 Without a brief, it lists them. The default DIR is ./my-BRIEF.
 With --once, the exit code is 4 if a round does not pass.`,

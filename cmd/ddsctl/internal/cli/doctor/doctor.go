@@ -28,10 +28,10 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "doctor [--fix [LAB...]]",
 		Short: "Check whether this machine can run labs, and how to fix it",
 		Long: `Checks the container engine, its version, memory and platform, where images come
-from, which link faults the engine's kernel supports, and the programs that
-lessons call. For the kernel check, ddsctl asks the wire of a running lab. If no
-lab is running, it starts a wire container for a second or two; --no-wire skips
-this.
+from, which link faults the engine's kernel supports, and the tools that lessons
+call. The kernel is checked by the wire, ddsctl's helper container that breaks
+links. If no lab is running, ddsctl starts a wire for a second or two; --no-wire
+skips this.
 
 Exits with code 3 if no container engine answers, and with code 4 if another
 check fails.

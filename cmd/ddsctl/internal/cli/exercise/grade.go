@@ -31,8 +31,8 @@ func newGradeCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "grade EVIDENCE...",
 		Short: "Grade recorded evidence again, without a lab",
-		Long: `Grades the recorded evidence of attempts again: Snapshots, command output and
-client histories. No lab has to run.
+		Long: `Grades attempts again from their evidence: the measurements, command output and
+client histories that were recorded at the time. No lab has to run.
 
 The evidence files are in ddsctl/progress/evidence below XDG_STATE_HOME, or come
 from "ddsctl class export --evidence". They are graded with the exercises of the

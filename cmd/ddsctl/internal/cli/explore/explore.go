@@ -26,8 +26,8 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 it starts. It measures the healthy lab, and then tries one fault after another
 while the traffic runs: nodes are killed, paused and slowed down; links are cut,
 delayed and lose packets. It heals each fault and waits until the lab has
-recovered. Of several nodes with the same place in the system it tries one. In the
-end, it kills pairs of nodes.
+recovered. If several nodes do the same job, such as replicas, it tries only one
+of them. At the end, it kills pairs of nodes.
 
 The result lists the weak points, the worst first, each with the command that
 repeats it.

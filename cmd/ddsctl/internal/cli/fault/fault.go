@@ -37,9 +37,8 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "list [LAB]",
 		Short: "List active faults, and whether they take effect",
 		Long: `Lists the active faults of a running lab, oldest first. VERIFIED shows whether a
-fault has a measurable effect: the engine checks nodes, the wire checks links.
-It is "not yet" until there has been traffic on the affected links, and
-"unknown" in JSON.`,
+fault has a measurable effect: "yes", "no", or "not yet" if no traffic has passed
+the affected links so far. In JSON, "not yet" is "unknown".`,
 		Example:           "  ddsctl fault list\n  ddsctl fault list sharded-redis -o json",
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteLab(ws),
@@ -101,7 +100,7 @@ func newHealCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "heal [LAB] ID...|--all",
 		Short: "Heal faults: restore nodes and links to how they were",
-		Example: `  ddsctl fault heal f3k2
+		Example: `  ddsctl fault heal delay-1
   ddsctl fault heal --all
   ddsctl fault heal sharded-redis --all`,
 		ValidArgsFunction: completeFaults(ws),

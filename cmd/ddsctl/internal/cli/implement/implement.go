@@ -32,9 +32,10 @@ func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "implement [LAB] [DIR]",
 		Short: "Write a pattern yourself, and test it stage by stage",
-		Long: `Writes a starter and its contract into DIR, and starts the lab with your program
-in place of one service. Each time you save, it restarts the program and runs
-the next stage. A failure shows the requests that broke the rule.
+		Long: `Writes a starter program into DIR, with a contract that says what it must do.
+Then it starts the lab with your program in place of one service. The tests come
+in stages: each time you save, ddsctl restarts your program and runs the next
+one. A failure shows the requests that broke the rule.
 
 You need no compiler. Python, Go, Java and JavaScript have starters, which use
 only the standard library. Any other language or library needs a Dockerfile

@@ -25,14 +25,18 @@ func newTestCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "test DIR",
 		Short: "Test a lab that you have written: its claims, exercises and solutions",
-		Long: `Starts a copy of the lab and plays its lesson. Each claim must hold, each task
-must fail on the untouched lab, and the solution in the answers file must pass.
-Each wrong solution there must fail at the check that it names.
-If the lab has a program, its starters must fail and its solutions must pass.
-Users must feel each incident, its sign must hold, and its remedy must help.
-Your files and your progress stay as they are.
+		Long: `Starts a copy of the lab, and tests its lesson, program and incidents. Your files
+and your progress stay as they are.
 
-The part walkthrough is the lesson without its wrong solutions. --record saves
+  lesson        What the lesson claims must happen. Each task must fail on the
+                untouched lab, and pass with the solution in the answers file.
+                Each wrong solution must fail at the check that it names.
+  program       In "ddsctl implement", the starters must fail and the solutions
+                must pass.
+  incidents     Users must notice each incident. The sign that identifies it
+                must appear, and its remedy must help.
+
+--only walkthrough plays the lesson without its wrong solutions. --record saves
 what was observed in the lesson and the incidents, for ddsctl dash --replay.
 
 The commands of the guide, of solutions and of incidents run only with --trust.

@@ -14,7 +14,7 @@ func newURLCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "url [LAB] [NODE|SERVICE...]",
 		Short: "Print the addresses of a running lab",
 		Long: `Prints the addresses that a running lab publishes on this machine, one per line,
-ready to open or to pass to another program. Use -o table to see which node is
+ready to open or to pass to another command. Use -o table to see which node is
 behind each address.`,
 		Example: `  ddsctl lab url
   ddsctl lab url sharded-redis twemproxy

@@ -42,6 +42,6 @@ could not be evaluated.`,
 	flags.StringVarP(&o.Format, "output", "o", o.Format, "output format: table, json or junit")
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(runs.ResultFormats, cobra.ShellCompDirectiveNoFileComp))
 	command.LabFlag(cmd, ws)
-	cmd.Flags().Lookup("lab").Usage = "running lab to use; unlike with --name, it is never started"
+	cmd.Flags().Lookup("lab").Usage = "use this running lab, and never start one (--name starts it if necessary)"
 	return cmd
 }

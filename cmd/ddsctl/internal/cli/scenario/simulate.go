@@ -21,7 +21,7 @@ well under a second. The result is checked, saved and reported like a run on the
 lab. No container engine is needed.
 
 The service times come from a model file, SCENARIO` + model.Ending + `. It is next to
-the scenario's file, or in the working directory for a scenario of the library.
+the scenario's file, or in the working directory for a built-in scenario.
 "ddsctl scenario measure" writes it from the running lab. You can edit it to try
 thousands of nodes, another timeout, or hedged requests. Without a model file,
 the model is derived from the lab's files with assumed service times, which the
@@ -61,11 +61,11 @@ func newMeasureCommand(ws *workspace.Workspace) *cobra.Command {
 		Short: "Measure the service times of a scenario's lab, for simulations",
 		Long: `Measures how long the services of a scenario's lab take to handle a request, and
 writes a model for "ddsctl scenario simulate". It sends requests directly to each
-service that the scenario's traffic passes through, one at a time and many at
-once. The lab's own traffic is paused meanwhile.
+service that the scenario's traffic passes through: first one request at a time,
+then many at once. The lab's own traffic is paused meanwhile.
 
 The model is written to SCENARIO` + model.Ending + ` next to the scenario's file, or in
-the working directory for a scenario of the library. If the lab is not running,
+the working directory for a built-in scenario. If the lab is not running,
 it is started, and removed afterwards unless you use --keep.`,
 		Example: `  ddsctl scenario measure shard-loss
   ddsctl scenario measure ./tests/loss.yaml --keep`,
@@ -79,6 +79,6 @@ it is started, and removed afterwards unless you use --keep.`,
 	flags.StringVar(&o.Out, "out", "", "file to write the model to")
 	command.TrustFlag(cmd, &o.Trust)
 	command.LabFlag(cmd, ws)
-	cmd.Flags().Lookup("lab").Usage = "running lab to use; unlike with --name, it is never started"
+	cmd.Flags().Lookup("lab").Usage = "use this running lab, and never start one (--name starts it if necessary)"
 	return cmd
 }

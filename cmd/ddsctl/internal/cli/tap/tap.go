@@ -39,13 +39,13 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "tap [LAB] [NODE|LINK]",
 		Short: "Print the requests in a lab as they happen",
 		Long: `Prints each request of a running lab when it ends: the time it was sent, its
-caller and callee, operation, status and duration. Faults appear as marks.
+caller and callee, operation, status and duration. Faults get lines of their own.
 Bodies, headers and query strings are never shown. Paths are, with {id} for
 numbers and long tokens; names and short codes in them remain visible.
 
 NODE is a node, a service or a pattern, and selects requests to and from it. A
 LINK is written as for faults: 'a->b' selects the requests that a sends to b,
-'a<->b' those of both. -o json prints one request per line; marks and notes
+'a<->b' those of both. -o json prints one request per line; faults and notes
 then go to standard error.`,
 		Example: `  ddsctl tap
   ddsctl tap 'twemproxy->redis-*' --slower 10ms

@@ -97,7 +97,7 @@ func newStartCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "start [LAB] [WORKLOAD...]",
 		Short: "Start traffic in a running lab",
 		Long: `Starts workloads of the lab by name, as its lab.yaml declares them now. Without
-names, it starts all that are not running yet, except those marked manual. It
+names, it starts all that are not running yet, except those with manual: true. It
 then also restarts those that you have edited, and stops those that you have
 removed from the file.
 
@@ -248,10 +248,19 @@ func newShowCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "show [LAB] [WORKLOAD...]",
 		Short: "Show a running lab's traffic",
-		Long: `Lists the lab's workloads with their current results. With names, it prints a
-full report of each since its start. --for waits, and reports only that time:
-use it to compare the results before and after a change. --watch keeps updating
-until Ctrl-C; with -o json it prints about two lines of JSON per second.`,
+		Long: `Lists the lab's workloads (streams of requests) with their current results:
+
+  OFFERED     requests per second that were due
+  ACHIEVED    requests per second that completed, with or without success
+  P50, P99    the latency that 50 % and 99 % of the requests stay within
+  ERRORS      the percentage of requests that failed
+  DROPPED     requests that were not sent, because too many were in progress
+  OVER        the period that the figures cover
+
+With the names of workloads, it prints a full report of each, which covers the
+time since its start. --for waits, and reports only that time: use it to compare
+the results before and after a change. --watch keeps updating until Ctrl-C; with
+-o json it prints about two lines of JSON per second.`,
 		Example: `  ddsctl traffic show
   ddsctl traffic show sharded-redis shop
   ddsctl traffic show sharded-redis shop --for 5s

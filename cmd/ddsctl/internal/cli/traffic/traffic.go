@@ -17,7 +17,7 @@ this machine to any address.
 
 Traffic is open-loop by default: requests are sent on schedule, even while
 earlier ones are still waiting for a response. Latency is measured from the time
-a request was due, so a stalled server is charged for every request it delays.`,
+a request was due, so it includes the time that it waited behind a stalled server.`,
 		newRunCommand(ws.Console),
 		newCompareCommand(ws.Console),
 		newStartCommand(ws),

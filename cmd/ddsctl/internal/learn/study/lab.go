@@ -81,9 +81,9 @@ func openLab(ctx context.Context, env environment, name string) (*Lab, error) {
 // sayIfOutdated tells a student whose running lab is not the version that the class offers now.
 func sayIfOutdated(env environment, running workspace.Lab, lab *labs.Lab) {
 	current := classlabs.Resolve(lab.Slug)
-	counts := "This one still earns marks."
+	counts := "This one still earns points."
 	if lab.ClassVersion() == "" {
-		counts = "This one earns no marks."
+		counts = "This one earns no points."
 	}
 	switch {
 	case current == lab.Slug || current == running.Source || current == lab.Original() || running.Attached():
