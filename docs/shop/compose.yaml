@@ -1,4 +1,4 @@
-# A reader's own project: a shop that requests its catalogue for every page.
+# The example project of docs/your-system.md. For every page, web makes one HTTP request to db, which stands in for a database.
 name: shop
 services:
   web:

@@ -1,5 +1,5 @@
 version: 1
-title: A slow catalogue
+title: A slow database
 lab: .
 workloads:
   - {name: customers, target: "http://web:8080/", arrival: {rate: 50}}

@@ -2,6 +2,7 @@ package fault
 
 import (
 	"flag"
+	"fmt"
 	"maps"
 	"os"
 	"slices"
@@ -36,15 +37,15 @@ func TestTheDocumentListsEveryKind(t *testing.T) {
 }
 
 func table() string {
-	names := map[string][]string{}
+	rows := map[string]string{}
 	for _, kind := range Kinds() {
 		help := kind.Help()
-		names[help.On] = append(names[help.On], "[`"+help.Name+"`](commands.md#ddsctl-fault-inject-"+help.Name+")")
+		rows[help.On] += fmt.Sprintf("| [`%s`](commands.md#ddsctl-fault-inject-%[1]s) | %s | `%s` |\n",
+			help.Name, strings.ReplaceAll(help.Summary, "<", `\<`), help.Example)
 	}
 	var b strings.Builder
-	b.WriteString("\n| on | kinds |\n| --- | --- |\n")
-	for _, on := range slices.Sorted(maps.Keys(names)) {
-		b.WriteString("| " + on + " | " + strings.Join(names[on], ", ") + " |\n")
+	for _, on := range slices.Sorted(maps.Keys(rows)) {
+		b.WriteString("\n| on " + on + " | what it does | example |\n| --- | --- | --- |\n" + rows[on])
 	}
 	return b.String() + "\n"
 }
