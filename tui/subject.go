@@ -43,20 +43,13 @@ func (m *Model) subject() Subject {
 	return Subject{}
 }
 
-// StillStep is a step of a lesson for StillLesson.
-type StillStep struct {
-	Subject
-	Title, Markdown string
-}
-
-// StillLesson is like Still, but draws the page of a lesson.
-func StillLesson(ctx context.Context, o Options, step StillStep, width, height, snapshots int) (
+// StillLesson is like Still, but draws the page of a lesson, without its text.
+func StillLesson(ctx context.Context, o Options, subject Subject, width, height, snapshots int) (
 	canvas *cell.Canvas, look *theme.Theme, err error,
 ) {
 	return still(ctx, o, width, height, snapshots, func(m *Model) *cell.Canvas {
-		l := &lesson{input: newInput(""), title: step.Title, subject: step.Subject, prompt: "Enter: continue"}
+		l := &lesson{input: newInput(""), subject: subject, prompt: "Enter: continue"}
 		l.cancel = func() {}
-		l.text.Markdown(step.Markdown)
 		m.lessons[m.project()], m.page = l, pageLearn
 		return m.Frame()
 	})

@@ -70,16 +70,21 @@ func (f Frame) Draw(ctx context.Context, lab string) (*cell.Canvas, *theme.Theme
 	if f.Step == nil {
 		return tui.Still(ctx, o, f.Width, f.Height, len(f.Seen))
 	}
-	step := tui.StillStep{Subject: tui.Subject{View: f.Step.View, Nodes: f.Step.Nodes}}
-	return tui.StillLesson(ctx, o, step, f.Width, f.Height, len(f.Seen))
+	subject := tui.Subject{View: f.Step.View, Nodes: f.Step.Nodes}
+	return tui.StillLesson(ctx, o, subject, f.Width, f.Height, len(f.Seen))
 }
 
-// Text returns a frame as text, below a heading. Of a lesson, it keeps only the part with the lab.
+// Text draws a frame, and returns it as TextOf does.
 func (f Frame) Text(ctx context.Context, lab string) (string, error) {
 	canvas, _, err := f.Draw(ctx, lab)
 	if err != nil {
 		return "", fmt.Errorf("draw the frame %q: %w", f.Title, err)
 	}
+	return f.TextOf(canvas), nil
+}
+
+// TextOf returns a drawn frame as text, below a heading. Of a lesson, it keeps only the part with the lab.
+func (f Frame) TextOf(canvas *cell.Canvas) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "\n# %s, after %.0f s\n\n", f.Title, f.Seen[len(f.Seen)-1].Time.Sub(f.Seen[0].Time).Seconds())
 	for line := range strings.Lines(canvas.Encode(&cell.Palette{Plain: true})) {
@@ -88,7 +93,7 @@ func (f Frame) Text(ctx context.Context, lab string) (string, error) {
 			break
 		}
 	}
-	return text.String(), nil
+	return text.String()
 }
 
 // asksAboutAftermath reports whether a step is a question that heals its faults before it measures.

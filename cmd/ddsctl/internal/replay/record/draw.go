@@ -42,15 +42,11 @@ func drawFrames(ctx context.Context, folder string, s replay.Subject) error {
 		return err
 	}
 	for i, frame := range frames {
-		text, err := frame.Text(ctx, s.Lab)
-		if err != nil {
-			return err
-		}
-		fmt.Print(text)
 		canvas, look, err := frame.Draw(ctx, s.Lab)
 		if err != nil {
 			return err
 		}
+		fmt.Print(frame.TextOf(canvas))
 		name := filepath.Join(folder, fmt.Sprintf("%s-%d.png", s.Name(), i+1))
 		write := func(w io.Writer) error { return picture.PNG(w, canvas, look) }
 		if err := wholefile.Write(name, 0o644, write); err != nil {
