@@ -155,6 +155,36 @@ func TestAFocusHighlightsItsNodesAndDropsOthersOnlyForLackOfRoom(t *testing.T) {
 	require.False(t, v.Fits(60, 2))
 }
 
+func TestTryingSeveralSizesLaysEachOutOnlyOnce(t *testing.T) {
+	m := topology.NewMemory()
+	m.Update(calling("client>web", "web>db"))
+	v := topology.NewView(m)
+	require.Zero(t, testing.AllocsPerRun(3, func() {
+		v.Fits(5, 1)
+		v.Fits(60, 2)
+		v.Fits(100, 20)
+	}))
+	require.True(t, v.Fits(60, 2))
+	m.Update(calling("client>web", "web>cache", "web>db", "web>mail", "web>search"))
+	require.False(t, v.Fits(60, 2), "the lab has grown")
+}
+
+func TestClicksReferToTheDrawnSizeAndNotToATriedOne(t *testing.T) {
+	v := viewOf(calling("client>web", "web>cache", "web>db"))
+	draw(v, 100, 20, still)
+	hits := func() (ids []string) {
+		for i := range 100 * 20 {
+			id, _ := v.Hit(i/20, i%20)
+			ids = append(ids, id)
+		}
+		return ids
+	}
+	drawn := hits()
+	require.Contains(t, drawn, "db")
+	v.Fits(60, 2)
+	require.Equal(t, drawn, hits())
+}
+
 func TestABarePictureHasNoFiguresAndNoMarks(t *testing.T) {
 	states := regexp.MustCompile(`[●‖] \d\b`) // how many nodes of a folded box are in a state
 	spark := func(string) []float64 { return []float64{1, 5, 9} }

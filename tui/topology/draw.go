@@ -34,7 +34,7 @@ func (v *View) Draw(r cell.Region, p Picture) {
 		r.Center(0, r.H/2, r.W, "waiting for the first data", cell.In(cell.Dim))
 		return
 	}
-	v.arrange(r.W, r.H)
+	v.scene, v.key = v.sceneFor(r.W, r.H)
 	v.frame(r.W, r.H)
 	world := r.Shift(-v.ox, -v.oy, v.scene.plan.W, v.scene.plan.H)
 	for i := range v.scene.items {
@@ -51,8 +51,8 @@ func (v *View) Fits(width, height int) bool {
 	if width < 1 || height < 1 || len(v.memory.order) == 0 {
 		return false
 	}
-	v.arrange(width, height)
-	return v.scene.plan.W <= width && v.scene.plan.H <= height
+	s, _ := v.sceneFor(width, height)
+	return s.plan.W <= width && s.plan.H <= height
 }
 
 // drawEdges shows in which directions the topology continues outside the window.

@@ -24,7 +24,8 @@ type View struct {
 	follow   bool // scroll to the selected node when drawing the next frame
 
 	key       sceneKey
-	scene     *scene
+	scene     *scene              // of the last drawn frame; keys and clicks refer to it
+	scenes    map[sceneKey]*scene // for the sizes that were drawn or tried recently
 	lettering lettering
 	wishedKey sceneKey
 	wished    *cell.Rect // the result of Wishes; nil before its first call
@@ -197,11 +198,25 @@ func (v *View) Moving() bool {
 	return slices.ContainsFunc(v.memory.edges, func(l *link) bool { return l.active() })
 }
 
-func (v *View) arrange(w, h int) {
+// maxScenes limits the cached scenes. A frame tries up to four sizes.
+const maxScenes = 8
+
+// sceneFor returns the scene for a size, and its key. It does not change the scene on display.
+func (v *View) sceneFor(w, h int) (*scene, sceneKey) {
 	key := sceneKey{v.memory.version, w, h, v.zoom, v.changes, v.focused}
 	if v.scene != nil && key == v.key {
-		return
+		return v.scene, key
 	}
+	if v.scenes[key] == nil {
+		if v.scenes == nil || len(v.scenes) == maxScenes {
+			v.scenes = map[sceneKey]*scene{}
+		}
+		v.scenes[key] = v.arrange(w, h)
+	}
+	return v.scenes[key], key
+}
+
+func (v *View) arrange(w, h int) *scene {
 	all := v.memory.drawn()
 	p := v.memory.planner(all, v.folds)
 	best := p.best(w, h)
@@ -215,8 +230,9 @@ func (v *View) arrange(w, h int) {
 			p, best = lean, other
 		}
 	}
-	v.scene, v.key = p.build(best, w, h, v.zoom), key
-	v.scene.omitted = all.containers() - p.content.containers()
+	s := p.build(best, w, h, v.zoom)
+	s.omitted = all.containers() - p.content.containers()
+	return s
 }
 
 // Wishes returns the columns in which the picture has whole names and figures on its links, and the rows beyond which
