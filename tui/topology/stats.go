@@ -20,8 +20,8 @@ type Stat struct {
 func (s Stat) Text() string {
 	n := s.Name
 	switch {
-	case strings.HasSuffix(n, "hit_rate"), strings.HasSuffix(n, "miss_rate"), strings.HasSuffix(n, "error_rate"), strings.HasSuffix(n, "_ratio"),
-		strings.HasSuffix(n, "utilization"), n == capacityUsed:
+	case strings.HasSuffix(n, "hit_rate"), strings.HasSuffix(n, "miss_rate"), strings.HasSuffix(n, "error_rate"),
+		strings.HasSuffix(n, "_ratio"), strings.HasSuffix(n, "utilization"), n == capacityUsed:
 		return figure.Percent(s.Value)
 	case strings.HasSuffix(n, "_rate"): // such as an arrival rate
 		return figure.Rate(s.Value)
@@ -86,13 +86,16 @@ var notableStats = []string{
 }
 
 // mainStats are the most useful statistics of components, in order of priority.
-var mainStats = []string{capacityUsed,
-	"version", "batch_size", "correct_percent", "ops_per_second", "requests_per_second", "queries_per_second",
-	"messages_in_per_second", "spans_per_second", "request_seconds", "hit_rate", "lag", "replication_lag",
-	"under_replicated_partitions", "queue_length", "backlog", "term", "keys", "items", "commit_index", "sessions", "active_connections", "connected_clients",
-	"function_processes", "event_pending", "function_cold_start_seconds", "ledger_records",
-	"join_waiting", "join_whole", "reduce_parts_there", "workqueue_backlog", "workqueue_done", "workqueue_dead", "worker_busy", "scaler_slots", "stage_busy", "source_items",
-	"pager_alerts", "pager_false_alarms", "pager_missed_incidents", "vault_token", "log_records", "dictionary_sessions"}
+var mainStats = []string{
+	capacityUsed, "version", "batch_size", "correct_percent", "ops_per_second", "requests_per_second",
+	"queries_per_second", "messages_in_per_second", "spans_per_second", "request_seconds", "hit_rate", "lag",
+	"replication_lag", "under_replicated_partitions", "queue_length", "backlog", "term", "keys", "items",
+	"commit_index", "sessions", "active_connections", "connected_clients", "function_processes", "event_pending",
+	"function_cold_start_seconds", "ledger_records", "join_waiting", "join_whole", "reduce_parts_there",
+	"workqueue_backlog", "workqueue_done", "workqueue_dead", "worker_busy", "scaler_slots", "stage_busy",
+	"source_items", "pager_alerts", "pager_false_alarms", "pager_missed_incidents", "vault_token", "log_records",
+	"dictionary_sessions",
+}
 
 func rank(name string) int {
 	if i := slices.Index(mainStats, name); i >= 0 {

@@ -84,10 +84,5 @@ func ownersLine(name string, owners map[string]string, looks map[string]look) li
 	for _, owner := range owners {
 		counted.add(amount{part: owner, value: 1})
 	}
-	l := line{name: name}
-	for _, a := range counted.amounts {
-		label := a.part + " " + figure.Percent(a.value/float64(len(owners)))
-		l.pieces = append(l.pieces, piece{a.value, looks[a.part], []string{label, a.part, shortName(a.part)}, label})
-	}
-	return l
+	return line{name: name, pieces: piecesOf(&counted, looks)}
 }

@@ -117,16 +117,15 @@ func (v *View) pick(requests []*call) *call {
 // requests returns the requests of a period that the view selects, each with its calls.
 func (v *View) requests(recent []telemetry.Snapshot, from, to time.Time) (selected []*call) {
 	last := recent[len(recent)-1]
-	services := map[string]string{}
-	for _, n := range last.Nodes {
-		services[n.Name] = n.Service
-	}
-	is := func(node, name string) bool { return node == name || services[node] == name }
+	is := func(node, name string) bool { return node == name || series.ServiceOf(last, node) == name }
 	var all []*call
 	for _, s := range recent {
+		if s.Time.Before(from) || s.Time.After(to) {
+			continue
+		}
 		for _, e := range s.Exchanges {
 			left := slices.ContainsFunc(v.Request.Without, func(name string) bool { return is(e.To, name) })
-			if !s.Time.Before(from) && !s.Time.After(to) && !left && !e.Blocking && !chatter.Is(e.Operation) {
+			if !left && !e.Blocking && !chatter.Is(e.Operation) {
 				all = append(all, &call{Exchange: e})
 			}
 		}

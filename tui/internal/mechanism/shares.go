@@ -52,20 +52,26 @@ func (v *View) shares(past history) Picture {
 }
 
 func (v *View) divided(name string, r *row, looks map[string]look) line {
-	l, total := line{name: name}, r.total()
+	l, total := line{name: name, pieces: piecesOf(r, looks)}, r.total()
 	if l.result = (remark{v.withUnit(total), cell.Plain}); total == 0 {
 		l.absent = remark{"none", cell.Dim}
 	}
-	for _, a := range r.amounts {
-		share := figure.Percent(a.value / total)
-		label := a.part + " " + share
-		p := piece{a.value, looks[a.part], []string{label, a.part, shortName(a.part)}, label}
-		if name != "" {
-			p.legend = a.part // the same for all rows
+	if name != "" {
+		for i, a := range r.amounts {
+			l.pieces[i].legend = a.part // the same for all rows
 		}
-		l.pieces = append(l.pieces, p)
 	}
 	return l
+}
+
+// piecesOf returns a piece for each amount of a row, labelled with its share.
+func piecesOf(r *row, looks map[string]look) (pieces []piece) {
+	total := r.total()
+	for _, a := range r.amounts {
+		label := a.part + " " + figure.Percent(a.value/total)
+		pieces = append(pieces, piece{a.value, looks[a.part], []string{label, a.part, shortName(a.part)}, label})
+	}
+	return pieces
 }
 
 // notable is the part of a whole that must have changed hands for the earlier division to be shown.

@@ -60,9 +60,8 @@ func (o classAssignOptions) targets(view board.View, a class.Assignment) (list [
 	}
 	for _, group := range o.groups {
 		isSame := func(other string) bool { return other != "" && class.FoldGroup(other) == class.FoldGroup(group) }
-		isKnown := slices.ContainsFunc(view.Students, func(r board.Row) bool {
-			return class.InGroup(r.Group, group)
-		}) ||
+		isMember := func(r board.Row) bool { return class.InGroup(r.Group, group) }
+		isKnown := slices.ContainsFunc(view.Students, isMember) ||
 			slices.ContainsFunc(a.Extensions, func(e class.Extension) bool { return isSame(e.Group) }) ||
 			slices.ContainsFunc(a.Excused, func(e class.Excuse) bool { return isSame(e.Group) })
 		if !isKnown {
