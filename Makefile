@@ -371,6 +371,7 @@ release-check: ## check .goreleaser.yaml (builds goreleaser once)
 
 .PHONY: release-test
 release-test: setup ## build the Linux archive and the .deb, install each, and start a lab as another user (needs root)
+	.ci/release/snapshot
 	.ci/release/test
 
 .PHONY: release
