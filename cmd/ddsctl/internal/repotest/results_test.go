@@ -1,0 +1,73 @@
+package repotest
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const stamp = `\d{4}-\d\d-\d\d, .[0-9a-f]{8}.`
+
+// withResults runs a script that can use .ci/lib/results, in the root of the checkout.
+func withResults(t *testing.T, input, script string, args ...string) string {
+	t.Helper()
+	if runtime.GOOS != "linux" {
+		t.Skip("needs the bash and sed of Linux, on which these scripts run")
+	}
+	args = append([]string{"-euo", "pipefail", "-c", ". .ci/lib/results; " + script, "bash"}, args...)
+	cmd := exec.CommandContext(t.Context(), "bash", args...)
+	cmd.Dir, cmd.Stdin = root, strings.NewReader(input)
+	out, err := cmd.CombinedOutput()
+	require.NoError(t, err, string(out))
+	return string(out)
+}
+
+func TestAPartialRunKeepsTheOtherRowsWithTheirDates(t *testing.T) {
+	page := func(rows string) string {
+		return "| b | outside |\n\n<!-- runs: made by a test -->\n\n| name | when |\n| --- | --- |\n" + rows +
+			"\n<!-- runs end -->\n\nMore text.\n"
+	}
+	file := filepath.Join(t.TempDir(), "page.md")
+	require.NoError(t, os.WriteFile(file, []byte(page("| a | May |\n| b | May |\n| b2 | May |\n")), 0o600))
+	withResults(t, "", `put_rows "$1" runs "$2"`, file, "| c | June |\n| b | June & \\1 |")
+	assert.Equal(t, page("| a | May |\n| b | June & \\1 |\n| b2 | May |\n| c | June |\n"), read(t, file))
+}
+
+func TestTheSummaryOfAClusterSeparatesRunsAndNamesWhatDidNotPass(t *testing.T) {
+	const results = `| lab: test | result | when |
+| --- | --- | --- |
+| a: export | passed | May |
+| b: export | passed | June |
+| c: export | passed | May |
+| removed: export | passed | May |
+| b: start | passed | June |
+| a: whole | FAILED | May | yes | FAILED |
+`
+	assert.Equal(t, `| test | labs | result | when |
+| --- | --- | --- | --- |
+| export | a, c | passed | May |
+| export | b | passed | June |
+| start | b | passed | June |
+| whole | a | FAILED | May |
+| whole | b, c | not tried | never |
+`, strings.ReplaceAll(withResults(t, results, ".ci/kubernetes/summary a b c"), "`", ""))
+}
+
+func TestEveryResultInTheManualHasItsDateAndCommit(t *testing.T) {
+	dated := regexp.MustCompile(`\| (` + stamp + `[^|]*|not tried \| never) \|\n`)
+	for _, table := range []string{"docs/platforms.md runs", "docs/platforms.md engines", "docs/kubernetes.md labs"} {
+		rows := withResults(t, "", "get_table "+table+" | tail -n +3")
+		require.NotEmpty(t, rows, table)
+		for row := range strings.Lines(rows) {
+			assert.Regexp(t, dated, row, table)
+		}
+	}
+	assert.Regexp(t, `\n\| when \|( `+stamp+`[^|]*\|){3}\n`, withResults(t, "", "get_table docs/platforms.md kernels"))
+}
