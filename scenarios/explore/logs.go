@@ -91,7 +91,7 @@ func (e *explorer) newLogs(ctx context.Context, o Outcome, begin time.Time) []Lo
 	shown := map[string]bool{}
 	for _, name := range nodes {
 		node, _ := nodeOf(e.healthy, name)
-		lines := slices.DeleteFunc(e.logOf(ctx, name, begin), func(line string) bool { return e.isLate(line, name) })
+		lines := slices.DeleteFunc(e.logOf(ctx, name, begin), e.lateLines(name))
 		line := telling(lines, func(kind string) bool { return e.logged[node.Service+kind] })
 		if kind := variable.ReplaceAllString(line, "0"); line != "" && !shown[kind] {
 			shown[kind] = true
@@ -104,14 +104,25 @@ func (e *explorer) newLogs(ctx context.Context, o Outcome, begin time.Time) []Lo
 	return all
 }
 
-// isLate reports whether a node's log line is about the previous fault: it names that fault's target, and not the
-// current one. A call can fail long after its fault was healed.
-func (e *explorer) isLate(line, writer string) bool {
-	named := func(name string) bool {
-		node, known := nodeOf(e.healthy, name)
-		return known && name != writer && regexp.MustCompile(`\b`+regexp.QuoteMeta(node.Service)+`\b`).MatchString(line)
+// lateLines returns a test for the log lines of a node that are about the previous fault: they name that fault's
+// target, and not the current one. A call can fail long after its fault was healed.
+func (e *explorer) lateLines(writer string) func(line string) bool {
+	earlier, current := e.mentions(e.earlier, writer), e.mentions(e.current.nodes(), writer)
+	return func(line string) bool { return earlier(line) && !current(line) }
+}
+
+// mentions returns a test for the lines that name the service of one of some nodes, apart from the lines' writer.
+func (e *explorer) mentions(nodes []string, writer string) func(line string) bool {
+	var services []string
+	for _, name := range nodes {
+		if node, known := nodeOf(e.healthy, name); known && name != writer {
+			services = append(services, regexp.QuoteMeta(node.Service))
+		}
 	}
-	return slices.ContainsFunc(e.earlier, named) && !slices.ContainsFunc(e.current.nodes(), named)
+	if len(services) == 0 {
+		return func(string) bool { return false }
+	}
+	return regexp.MustCompile(`\b(` + strings.Join(services, "|") + `)\b`).MatchString
 }
 
 // telling returns the new line that says most about an error. Of equally telling ones, it returns the most frequent, and

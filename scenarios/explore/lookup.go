@@ -27,10 +27,8 @@ func (e *explorer) slowLookup(ctx context.Context, t Trial) string {
 		if l.to != t.Target || !isTarget(caller) || e.use.packets[l] == 0 {
 			continue
 		}
-		lookup := format.Command{
-			Node: l.from, Run: []string{"getent", "ahostsv4",
-				killed.Service}, Timeout: workload.Duration(lookupTimeout),
-		}
+		getent := []string{"getent", "ahostsv4", killed.Service}
+		lookup := format.Command{Node: l.from, Run: getent, Timeout: workload.Duration(lookupTimeout)}
 		if errors.Is(check.Run(ctx, nodes, lookup).Err, context.DeadlineExceeded) {
 			return l.from
 		}

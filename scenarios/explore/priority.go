@@ -32,8 +32,8 @@ func activityIn(snapshots []telemetry.Snapshot) activity {
 // carriesWork reports whether a link carries more than health checks.
 func carriesWork(l telemetry.Link) bool {
 	if l.Requests == nil || len(l.Requests.Operations) == 0 {
-		return l.Forward.PacketsPerSecond > 0 || l.Forward.BytesPerSecond > 0 || l.Requests != nil &&
-			l.Requests.Rate > 0
+		hasRequests := l.Requests != nil && l.Requests.Rate > 0
+		return hasRequests || l.Forward.PacketsPerSecond > 0 || l.Forward.BytesPerSecond > 0
 	}
 	return slices.ContainsFunc(l.Requests.Operations, func(o telemetry.Operation) bool {
 		return o.Rate > 0 && !chatter.Is(o.Name)
