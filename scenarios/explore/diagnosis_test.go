@@ -215,14 +215,23 @@ func TestOnlyARepetitionInWhichAnInvariantHeldRefutesItsViolation(t *testing.T) 
 	require.Empty(t, confirmed(lost, held).Violations)
 }
 
-func TestAnInvariantMustHoldWithoutAFault(t *testing.T) {
-	for expectation, problem := range map[string]string{"errors > 50%": "does not hold without any fault", "errors{workload=other} < 1%": "cannot be measured"} {
-		synctest.Test(t, func(t *testing.T) {
-			_, err := Run(t.Context(), new(application), nil, Options{Invariants: []format.Invariant{{Name: "x", Expect: expectation}}})
-			require.ErrorIs(t, err, ErrUnfit)
-			require.ErrorContains(t, err, problem)
-		})
-	}
+func TestAnInvariantMustBeMeasurableWithoutAFault(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := Options{Invariants: []format.Invariant{{Name: "x", Expect: "errors{workload=other} < 1%"}}}
+		_, err := Run(t.Context(), new(application), nil, o)
+		require.ErrorIs(t, err, ErrUnfit)
+		require.ErrorContains(t, err, "cannot be measured")
+	})
+}
+
+func TestABrokenInvariantWithoutANumberIsUncheckedAndTheOthersAreJudged(t *testing.T) {
+	none := format.Invariant{Name: "nothing is lost", Command: &format.Command{Match: "^0$"}}
+	kept := format.Invariant{Name: "no job is lost", Command: &format.Command{Number: &format.Range{Max: new(0.0)}}}
+	o := Options{Invariants: []format.Invariant{none, kept}, Once: true}
+	r := (&application{lost: 6, losesJob: true}).explore(t, o, "kill worker")
+	require.Equal(t, []Violation{{none.Name, "6"}, {kept.Name, "6"}}, r.BrokenBefore)
+	require.Equal(t, []string{none.Name}, r.Outcomes[0].Unchecked)
+	require.Equal(t, []Violation{{kept.Name, "7, and 6 before the fault"}}, r.Outcomes[0].Violations)
 }
 
 func TestWhatAnEarlierExplorationHasLostDoesNotBlockTheNext(t *testing.T) {

@@ -124,6 +124,7 @@ type Result struct {
 	Broken string `json:"broken,omitempty"`
 	Repair string `json:"repair,omitempty"`
 	// BrokenBefore are the invariants that did not hold before the first fault. Faults are judged by their numbers.
+	// One without a number is Unchecked in each Outcome, until it holds again.
 	BrokenBefore []Violation `json:"broken_before,omitempty"`
 	// Targets are the nodes and links of the lab, and Invariants the names of those that were checked. Older results have neither.
 	Targets    []string `json:"targets,omitempty"`

@@ -14,7 +14,7 @@ func (e *explorer) invariants() invariant.Lab {
 	return invariant.Lab{Seen: e.watcher, Nodes: nodes, Hide: e.options.Hide, DefaultWithin: e.options.Recovery}
 }
 
-// requireInvariants returns an error unless faults can be judged by all invariants, and notes those that are broken.
+// requireInvariants returns an error unless all invariants can be measured, and notes those that are broken.
 func (e *explorer) requireInvariants(ctx context.Context) error {
 	readings, err := e.invariants().Require(ctx, e.options.Invariants)
 	if err != nil {

@@ -169,3 +169,30 @@ func TestANodeThatATryMakesExitIsStartedAgain(t *testing.T) {
 		require.Equal(t, []string{"pieces api → payments POST /charge"}, triesWith(r, expect.Holds))
 	})
 }
+
+func TestABrokenInvariantWithoutANumberIsNamedAndTheOthersAreJudged(t *testing.T) {
+	o := options(uncounted(heldForever), counted(chargedTwice))
+	o.Select = Selecting([]string{"lose-response", "pieces"}, nil)
+	bubble(t, "a seat is held already", func(t *testing.T) {
+		s := newShop(retrying)
+		s.add(heldForever, 2)
+		r := sweepOf(t, s, o)
+		require.Equal(t, []string{"lose-response api → payments POST /charge"}, triesWith(r, expect.Fails))
+		require.Equal(t, []string{"pieces api → payments POST /charge"}, triesWith(r, expect.Holds))
+		require.Equal(t, []string{chargedTwice}, r.Invariants)
+		const gap = "not checked, because it is broken already and has no `number`: " +
+			`"no seat is held forever" (measured: 2)`
+		require.Equal(t, []string{gap}, r.Gaps())
+		require.Equal(t, expect.Fails, replay(t, s, r.Findings[0]).Verdict)
+	})
+}
+
+func TestACommandThatDoesNotPrintItsNumberIsRefused(t *testing.T) {
+	bubble(t, "a mistake in its query", func(t *testing.T) {
+		s := newShop(correct)
+		s.command = func(string) (string, error) { return "no such table", nil }
+		_, err := Run(t.Context(), s, options(counted(chargedTwice)))
+		require.ErrorIs(t, err, ErrUnfit)
+		require.ErrorContains(t, err, "cannot be measured")
+	})
+}

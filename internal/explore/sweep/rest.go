@@ -196,7 +196,7 @@ func (s *sweeper) drain(ctx context.Context) error {
 		return i.Command == nil
 	})
 	s.invariants, s.before, s.slowest = nil, nil, nil
-	s.result.BrokenBefore = nil
+	s.result.BrokenBefore, s.result.Uncounted = nil, nil
 	return s.require(ctx, commands)
 }
 
@@ -206,13 +206,18 @@ func (s *sweeper) invariantLab() invariant.Lab {
 	return invariant.Lab{Seen: s.seen, Nodes: s.lab, Hide: s.options.Hide, DefaultWithin: s.options.Recovery}
 }
 
-// require adds invariants to those that are checked, with their baselines.
+// require adds invariants to those that are checked, with their baselines. It leaves out those that
+// are broken and have no number, because no fault can make them worse.
 func (s *sweeper) require(ctx context.Context, invariants []format.Invariant) error {
 	readings, err := s.invariantLab().Require(ctx, invariants)
 	if err != nil {
 		return cmp.Or(context.Cause(ctx), fmt.Errorf("%w: %w", ErrUnfit, err))
 	}
 	for k, r := range readings {
+		if !r.Usable() {
+			s.result.Uncounted = append(s.result.Uncounted, Violation{invariants[k].Name, r.Measured})
+			continue
+		}
 		s.invariants = append(s.invariants, invariants[k])
 		s.before = append(s.before, r)
 		s.slowest = append(s.slowest, 0)

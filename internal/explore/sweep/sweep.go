@@ -34,7 +34,8 @@ type Options struct {
 	Actions []Action
 	// Others are further workloads to pause.
 	Others []string
-	// Invariants must hold after each try. One that is broken in the beginning must not get worse. There may be none.
+	// Invariants must hold after each try. One that is broken in the beginning must not get worse, and is left out if
+	// it has no number. There may be none.
 	Invariants []format.Invariant
 	// User is the node that sends the actions. Default: the traffic client.
 	User string
@@ -52,9 +53,9 @@ type Options struct {
 	Recreate func(ctx context.Context) (Lab, error)
 	// Hide removes secrets from the output of commands. It may be nil.
 	Hide func(text string) string
-	// Planned is called once with the actions and their calls, and Progress before and after each try. The verdict of
-	// an Outcome is "" before it. Both may be nil.
-	Planned  func(actions []Recording, tries int)
+	// Planned is called once with what is known before the first try, and Progress before and after each try. The
+	// verdict of an Outcome is "" before it. Both may be nil.
+	Planned  func(sofar Result, tries int)
 	Progress func(o Outcome, index, total int)
 }
 
@@ -78,7 +79,7 @@ func (o Options) withDefaults() Options {
 		o.Hide = func(text string) string { return text }
 	}
 	if o.Planned == nil {
-		o.Planned = func([]Recording, int) {}
+		o.Planned = func(Result, int) {}
 	}
 	if o.Progress == nil {
 		o.Progress = func(Outcome, int, int) {}
@@ -100,9 +101,11 @@ type Result struct {
 	Untried    []Untried `json:"untried"`
 	// Unchecked are the invariants that cannot be measured without traffic.
 	Unchecked []string `json:"unchecked,omitempty"`
+	// Uncounted are the invariants that did not hold in the beginning, and have no number. No try is judged by them.
+	Uncounted []Violation `json:"uncounted,omitempty"`
 	// Unexplained are the violations that no try repeats.
 	Unexplained []Violation `json:"unexplained,omitempty"`
-	// BrokenBefore are the invariants that did not hold in the beginning, and Broken those that do not at the end.
+	// BrokenBefore are the checked invariants that did not hold in the beginning. Broken do not hold at the end.
 	BrokenBefore []Violation `json:"broken_before,omitempty"`
 	Broken       []string    `json:"broken,omitempty"`
 	// Stopped is the reason why Run ended early, or "". Running out of budget is none.
@@ -173,7 +176,7 @@ func Run(ctx context.Context, lab Lab, o Options) (r Result, err error) {
 	for _, i := range s.invariants {
 		s.result.Invariants = append(s.result.Invariants, i.Name)
 	}
-	s.options.Planned(s.result.Actions, len(tries))
+	s.options.Planned(s.result, len(tries))
 	s.tryAll(ctx, tries)
 	s.result.Seconds = time.Since(s.result.Start).Seconds()
 	return s.result, nil

@@ -346,15 +346,12 @@ func TestALabThatCannotShowAnythingIsRefused(t *testing.T) {
 		p.add(heldForever, 1)
 		return nil
 	}
-	wrong := uncounted(heldForever)
-	wrong.Command.Match = "^never$"
 	for problem, c := range map[string]struct {
 		checkout  func(*process) error
 		invariant format.Invariant
 	}{
 		"POST /checkout: it fails without a fault": {failing, counted(heldForever)},
 		"breaks the invariant":                     {leaking, counted(heldForever)},
-		"does not hold without any fault":          {correct, wrong},
 	} {
 		bubble(t, problem, func(t *testing.T) {
 			s := newShop(c.checkout)

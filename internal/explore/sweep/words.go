@@ -34,11 +34,21 @@ func (r Result) Gaps() (all []string) {
 	if len(r.Unchecked) > 0 {
 		all = append(all, "not checked, because it cannot be measured without traffic: "+Quoted(r.Unchecked))
 	}
+	all = append(all, r.UncountedWords()...)
 	for _, v := range r.Unexplained {
 		all = append(all, fmt.Sprintf("%q broke (measured: %s), but no fault repeats that", v.Invariant, v.Measured))
 	}
 	if r.Stopped != "" {
 		all = append(all, "ended early: "+r.Stopped)
+	}
+	return all
+}
+
+// UncountedWords describes each invariant that is left out because it is broken and has no number.
+func (r Result) UncountedWords() (all []string) {
+	for _, v := range r.Uncounted {
+		const text = "not checked, because it is broken already and has no `number`: %q (measured: %s)"
+		all = append(all, fmt.Sprintf(text, v.Invariant, v.Measured))
 	}
 	return all
 }

@@ -133,20 +133,19 @@ func (l Lab) Baseline(ctx context.Context, i format.Invariant, from time.Time) R
 	return best
 }
 
-// Require returns the Baseline of each invariant, or an error if faults cannot be judged against one of them. An
-// invariant that is broken already is accepted if it has a number.
+// Require returns the Baseline of each invariant, or an error if one of them cannot be measured. An invariant that is
+// broken already is accepted, because an earlier fault may have done that. Without a number, its reading is not Usable.
 func (l Lab) Require(ctx context.Context, all []format.Invariant) ([]Reading, error) {
 	const next = "correct it under `invariants` in lab.yaml, or repair the lab"
 	from := l.Seen.Now()
 	readings := make([]Reading, len(all))
 	for k, i := range all {
 		r := l.Baseline(ctx, i, from)
+		if r.Err == nil && !r.Usable() && i.Command != nil && i.Command.Number != nil {
+			r.Err = fmt.Errorf("its command prints no number (%s)", r.Measured)
+		}
 		if r.Err != nil {
 			return nil, hint.Wrap(fmt.Errorf("the invariant %q cannot be measured: %w", i.Name, r.Err), next)
-		}
-		if !r.Usable() {
-			err := fmt.Errorf("the invariant %q does not hold without any fault (measured: %s)", i.Name, r.Measured)
-			return nil, hint.Wrap(err, next+". If its command prints a `number`, faults are judged by the change")
 		}
 		readings[k] = r
 	}

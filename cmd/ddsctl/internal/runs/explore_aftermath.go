@@ -42,8 +42,12 @@ func (o *ExploreOptions) describe(running workspace.Lab, definition *labs.Lab) {
 // tellAftermath prints what could not be confirmed or checked, and what is still wrong with the lab.
 func tellAftermath(con *console.Console, r explore.Result) {
 	for _, v := range r.BrokenBefore {
-		con.Say("%q did not hold in the beginning (measured: %s), so faults were judged by the change",
-			v.Invariant, v.Measured)
+		consequence := "no fault could be judged by it"
+		checked := func(o explore.Outcome) bool { return !slices.Contains(o.Unchecked, v.Invariant) }
+		if slices.ContainsFunc(r.Outcomes, checked) {
+			consequence = "faults were judged by the change"
+		}
+		con.Say("%q did not hold in the beginning (measured: %s), so %s", v.Invariant, v.Measured, consequence)
 	}
 	for _, f := range r.Unconfirmed {
 		con.Say("\nseen in only one of two tries: %s", f.Text)

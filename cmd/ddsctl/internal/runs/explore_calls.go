@@ -68,7 +68,7 @@ func sweepCalls(ctx context.Context, con *console.Console, o ExploreOptions, lab
 	options := sweep.Options{
 		Actions: sweep.ActionsOf(o.traffic), Invariants: o.Invariants, Recovery: o.Recovery, Budget: o.Budget,
 		Kinds: sweep.Kinds(max(o.Hold, time.Millisecond)), Hide: o.Hide, Others: others,
-		Planned: func(actions []sweep.Recording, tries int) { tellActions(con, actions, tries) },
+		Planned: func(sofar sweep.Result, tries int) { tellPlan(con, sofar, tries) },
 		Select: func(all []sweep.Try) ([]sweep.Try, error) {
 			tries, err := sweep.Selecting(o.Only, o.Skip)(all)
 			if err != nil {

@@ -16,9 +16,12 @@ import (
 // diagramWidth is the width of a finding's diagram, unless the terminal is narrower.
 const diagramWidth = 140
 
-func tellActions(con *console.Console, actions []sweep.Recording, tries int) {
+func tellPlan(con *console.Console, sofar sweep.Result, tries int) {
+	for _, line := range sofar.UncountedWords() { // now, because the cause can also be a mistake in its command
+		con.Warn(line)
+	}
 	var parts []string
-	for _, r := range actions {
+	for _, r := range sofar.Actions {
 		if r.Error == "" {
 			parts = append(parts, r.Action.Name+" makes "+console.Count(len(r.Calls), "call"))
 		}

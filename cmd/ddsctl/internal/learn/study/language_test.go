@@ -116,11 +116,11 @@ var places = map[string]func(t *testing.T, lab steadyLab, keys string) expect.Ve
 		invariants := decodeLab(t, "invariants: [{text: a, %s}]", keys).Invariants
 		result, err := explore.Run(t.Context(), lab, nil, explore.Options{Invariants: invariants})
 		switch {
-		case err == nil && len(result.BrokenBefore) > 0: // one with a number does not stop the exploration
+		case err == nil && len(result.BrokenBefore) > 0:
 			return expect.Fails
 		case err == nil:
 			return expect.Holds
-		case strings.Contains(err.Error(), `"a" does not hold`):
+		case strings.Contains(err.Error(), "its command prints no number"):
 			return expect.Fails
 		}
 		require.ErrorContains(t, err, `"a" cannot be measured`)
