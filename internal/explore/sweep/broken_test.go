@@ -165,7 +165,8 @@ func TestANodeThatATryMakesExitIsStartedAgain(t *testing.T) {
 		}), o)
 		require.Empty(t, r.Stopped)
 		require.Equal(t, []string{"error api → payments POST /charge"}, triesWith(r, expect.Unknown))
-		require.Contains(t, r.Outcomes[0].Why, "api is down")
+		require.Equal(t, "api exited", r.Outcomes[0].Why)
+		require.Less(t, r.Outcomes[0].Seconds, defaultRecovery.Seconds()/2, "nothing waits for it to come back")
 		require.Equal(t, []string{"pieces api → payments POST /charge"}, triesWith(r, expect.Holds))
 	})
 }

@@ -11,9 +11,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/invariant"
-	"github.com/ddsctl/ddsctl/internal/judge/rest"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
-	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -47,6 +45,7 @@ func (s *sweeper) tryAll(ctx context.Context, tries []Try) {
 			continue
 		}
 		s.options.Progress(Outcome{Try: t}, index, len(tries))
+		begin := s.seen.Now()
 		o := s.judge(ctx, t, s.quiet)
 		at := len(s.result.Outcomes)
 		s.result.Outcomes = append(s.result.Outcomes, o)
@@ -59,6 +58,7 @@ func (s *sweeper) tryAll(ctx context.Context, tries []Try) {
 			continue
 		}
 		s.judgeOptional(ctx, t)
+		s.result.Outcomes[at].Seconds = s.seen.Now().Sub(begin).Seconds()
 		s.options.Progress(s.result.Outcomes[at], index, len(tries))
 	}
 	if n := len(s.result.Outcomes); n > 0 && len(s.invariants) > 0 && ctx.Err() == nil && s.result.Stopped == "" {
@@ -242,10 +242,9 @@ func (s *sweeper) restore(ctx context.Context, a Action) error {
 // them, or nil if there are none.
 func (s *sweeper) startExited(ctx context.Context) error {
 	var started []string
-	for _, n := range s.seen.Last().Nodes {
-		exited := n.Phase == engine.PhaseExited && rest.Working(s.baseline.nodes[n.Name])
-		if exited && s.lab.StartNode(ctx, n.Name) == nil { // otherwise, the action shows that it is missing
-			started = append(started, n.Name)
+	for _, node := range s.crashed(s.seen.Last(), nil) {
+		if s.lab.StartNode(ctx, node) == nil { // otherwise, the action shows that it is missing
+			started = append(started, node)
 		}
 	}
 	if len(started) == 0 {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/rest"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -124,9 +126,11 @@ func (s *sweeper) carryOut(ctx context.Context, p plan) run {
 
 // busy reports whether a Snapshot shows a call that does not belong to the background.
 func (s *sweeper) busy(now telemetry.Snapshot) bool {
-	return slices.ContainsFunc(now.Exchanges, func(e telemetry.Exchange) bool {
-		return !e.Blocking && !s.baseline.background(e)
-	}) || s.hasOpenCall(now)
+	return slices.ContainsFunc(now.Exchanges, s.belongsToAction) || s.hasOpenCall(now)
+}
+
+func (s *sweeper) belongsToAction(e telemetry.Exchange) bool {
+	return !e.Blocking && !s.baseline.background(e)
 }
 
 func (s *sweeper) hasOpenCall(now telemetry.Snapshot) bool {
@@ -145,10 +149,24 @@ func (s *sweeper) awaitRest(ctx context.Context, r *run, from time.Time, p plan)
 		}
 		return why
 	})
+	// A restart policy shows at once, so nothing starts a node that stays exited while the others are quiet.
+	hopeless := rest.Steady(p.quiet, func(now telemetry.Snapshot) string {
+		if len(s.crashed(now, r.killed)) == 0 || slices.ContainsFunc(now.Exchanges, s.belongsToAction) {
+			return calling
+		}
+		return ""
+	})
+	var crashed []string
 	err := s.seen.Await(ctx, from, s.seen.Now().Add(s.options.Recovery+p.quiet), func(now telemetry.Snapshot) bool {
-		return calm.Reached(now) || s.absentNode(now, *r) == "" && s.wentAsUsual(r.start, p.usual)
+		if hopeless.Reached(now) {
+			crashed = s.crashed(now, r.killed)
+		}
+		return calm.Reached(now) || crashed != nil || s.absentNode(now, *r) == "" && s.wentAsUsual(r.start, p.usual)
 	})
 	r.active = calm.Since()
+	if crashed != nil {
+		return fmt.Errorf("%s exited", strings.Join(crashed, ", "))
+	}
 	if errors.Is(err, observe.ErrTimeout) {
 		why := cmp.Or(calm.Why(), calling)
 		return fmt.Errorf("the lab does not come to rest within %v: %s", s.options.Recovery, why)
@@ -167,6 +185,16 @@ func (s *sweeper) wentAsUsual(start time.Time, usual []Call) bool {
 	failed := slices.ContainsFunc(sofar.exchanges, func(e telemetry.Exchange) bool { return e.Failed })
 	missing := slices.ContainsFunc(usual, func(c Call) bool { return !slices.ContainsFunc(sofar.calls, c.is) })
 	return !failed && !missing && len(sofar.calls) == len(usual) && !s.hasOpenCall(s.seen.Last())
+}
+
+// crashed returns the nodes that have exited, although they work at rest and are not among the killed ones.
+func (s *sweeper) crashed(now telemetry.Snapshot, killed []string) (nodes []string) {
+	for _, n := range now.Nodes {
+		if n.Phase == engine.PhaseExited && rest.Working(s.baseline.nodes[n.Name]) && !slices.Contains(killed, n.Name) {
+			nodes = append(nodes, n.Name)
+		}
+	}
+	return nodes
 }
 
 // absentNode describes a node that is not back at work, or returns "".

@@ -72,6 +72,7 @@ func (s *sweeper) explain(ctx context.Context, v stray) bool {
 		}
 		o := s.judge(ctx, passed.Try, delay+s.quiet)
 		if o.Verdict == expect.Fails {
+			o.Seconds = passed.Seconds
 			s.result.Outcomes[i] = o
 		}
 		if slices.ContainsFunc(o.Violations, v.sameInvariant) {

@@ -131,6 +131,8 @@ type Outcome struct {
 	Why        string         `json:"why,omitempty"` // it is unknown
 	// User is what the user has got, or nil if the fault did not happen as planned.
 	User *Response `json:"user,omitempty"`
+	// Seconds is how long the try took, with its repetitions and the repair of the lab.
+	Seconds float64 `json:"seconds"`
 
 	ended      time.Time
 	didWithout bool // the user's request has succeeded without the call

@@ -106,11 +106,21 @@ func (l Lab) judgeCommand(c format.Command, out check.Output) Reading {
 	return Reading{Excess: math.Inf(1), Measured: measured}
 }
 
+// repeat calls measure until it returns true, or the invariant's time since from is over. No pause outlasts that time.
+func (l Lab) repeat(ctx context.Context, i format.Invariant, from time.Time, measure func() bool) {
+	deadline := from.Add(cmp.Or(i.Within.Std(), l.DefaultWithin))
+	for !measure() {
+		now := l.Seen.Now()
+		if !now.Before(deadline) || l.Seen.SleepUntil(ctx, now.Add(min(pause, deadline.Sub(now)))) != nil {
+			return
+		}
+	}
+}
+
 // Await measures an invariant until it is no worse than before, or its time since from is over.
 func (l Lab) Await(ctx context.Context, i format.Invariant, before Reading, from time.Time) Reading {
 	var r Reading
-	// The reading shows whether the time has run out.
-	_ = l.Seen.Repeat(ctx, from.Add(cmp.Or(i.Within.Std(), l.DefaultWithin)), pause, func() bool {
+	l.repeat(ctx, i, from, func() bool {
 		r = l.Read(ctx, i, from)
 		return r.Err == nil && !r.worseThan(before)
 	})
@@ -122,8 +132,7 @@ func (l Lab) Await(ctx context.Context, i format.Invariant, before Reading, from
 // reading, because work in progress can count as a violation for a moment.
 func (l Lab) Baseline(ctx context.Context, i format.Invariant, from time.Time) Reading {
 	best := Reading{Err: errors.New("it was not measured")}
-	// The reading shows whether the time has run out.
-	_ = l.Seen.Repeat(ctx, from.Add(cmp.Or(i.Within.Std(), l.DefaultWithin)), pause, func() bool {
+	l.repeat(ctx, i, from, func() bool {
 		if r := l.Read(ctx, i, from); best.Err != nil || r.Err == nil && !r.worseThan(best) {
 			best = r
 		}

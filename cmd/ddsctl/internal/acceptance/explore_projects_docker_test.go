@@ -31,6 +31,11 @@ func findingsOf(r sweep.Result) (all []string) {
 
 func TestCallsOfACeleryShopShowALostJobAndADoubleChargeInTheDefaultBudget(t *testing.T) {
 	r := runningProject(t, "celery-shop").explore(t)
+	for _, o := range r.Outcomes {
+		t.Logf("%5.1f s  %-7s  %s  %s", o.Seconds, o.Verdict, o.Words(), o.Why)
+	}
+	t.Logf("%d tries in %.0f s, %.1f per minute: %+v", len(r.Outcomes), r.Seconds,
+		60*float64(len(r.Outcomes))/r.Seconds, r.Spent)
 	require.Subset(t, findingsOf(r), []string{
 		"lose-response worker → redis BRPOP: every order is paid",
 		"lose-response web → db COMMIT: every order is paid",
