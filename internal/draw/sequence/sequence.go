@@ -175,6 +175,9 @@ func (d Diagram) plan() plan {
 	slices.SortStableFunc(p.rows, func(a, b row) int { return a.at.Compare(b.at) })
 	for i, r := range p.rows {
 		if since := r.at.Sub(calls[0].Start); since >= 0 {
+			if since < time.Microsecond { // callers add a nanosecond to put rows in order
+				since = 0
+			}
 			p.rows[i].time = figure.PreciseSeconds(since.Seconds())
 		}
 	}
