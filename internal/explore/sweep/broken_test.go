@@ -3,10 +3,12 @@ package sweep
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -154,23 +156,6 @@ func TestAStoreThatIsEmptyInTheBeginningProvesNothing(t *testing.T) {
 	})
 }
 
-func TestANodeThatATryMakesExitIsStartedAgain(t *testing.T) {
-	bubble(t, "the sweep goes on", func(t *testing.T) {
-		o := options()
-		o.Select = Selecting([]string{"error", "pieces"}, nil)
-		r := sweepOf(t, newShop(func(p *process) error {
-			err := p.charge()
-			p.locked(func() { p.down = p.down || err != nil })
-			return err
-		}), o)
-		require.Empty(t, r.Stopped)
-		require.Equal(t, []string{"error api → payments POST /charge"}, triesWith(r, expect.Unknown))
-		require.Equal(t, "api exited", r.Outcomes[0].Why)
-		require.Less(t, r.Outcomes[0].Seconds, defaultRecovery.Seconds()/2, "nothing waits for it to come back")
-		require.Equal(t, []string{"pieces api → payments POST /charge"}, triesWith(r, expect.Holds))
-	})
-}
-
 func TestABrokenInvariantWithoutANumberIsNamedAndTheOthersAreJudged(t *testing.T) {
 	o := options(uncounted(heldForever), counted(chargedTwice))
 	o.Select = Selecting([]string{"lose-response", "pieces"}, nil)
@@ -196,4 +181,26 @@ func TestACommandThatDoesNotPrintItsNumberIsRefused(t *testing.T) {
 		require.ErrorIs(t, err, ErrUnfit)
 		require.ErrorContains(t, err, "cannot be measured")
 	})
+}
+
+func TestTheWaitForRestIsAPartOfAnInvariantsTime(t *testing.T) {
+	const done = "the job is done"
+	for late, passes := range map[time.Duration]bool{2900 * time.Millisecond: true, 3900 * time.Millisecond: false} {
+		bubble(t, late.String(), func(t *testing.T) {
+			o := options(counted(done))
+			o.Invariants[0].Within = workload.Duration(3 * time.Second)
+			o.Select = Selecting([]string{"lose-response"}, nil)
+			r := sweepOf(t, newShop(func(p *process) error {
+				if p.charge() != nil {
+					p.add(done, 1)
+					p.work.Go(func() {
+						time.Sleep(late)
+						p.add(done, -1)
+					})
+				}
+				return nil
+			}), o)
+			require.Equal(t, passes, r.Outcomes[0].Verdict == expect.Holds, r.Outcomes[0].Why)
+		})
+	}
 }

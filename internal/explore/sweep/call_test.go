@@ -58,7 +58,9 @@ func TestAPollThatReturnsTheJobIsACallOfTheAction(t *testing.T) {
 			require.Equal(t, []string{"lose-response api → redis LPUSH"}, triesWith(r, expect.Holds))
 			require.True(t, r.Findings[0].Repeated)
 			require.Equal(t, minQuiet, r.Findings[0].quiet, "the wait of a poll is no pause of the action")
-			require.Subset(t, drawnRows(t, r.Findings[0]), []string{"BRPOP", "LPUSH"})
+			rows := drawnRows(t, r.Findings[0])
+			require.Subset(t, rows, []string{"BRPOP", "LPUSH"})
+			require.Contains(t, rows[len(rows)-1], "breaks", "the conclusion comes last")
 			require.Equal(t, []string{"monitor → payments GET /state"}, r.Background)
 			require.Equal(t, expect.Fails, replay(t, queueShop(t.Context(), timeout), r.Findings[0]).Verdict)
 		})
@@ -214,6 +216,16 @@ func TestEachLinkGetsATryBeforeAnyGetsASecondAndWritesComeFirst(t *testing.T) {
 			"hold-response api → catalogue GET /items",
 		}, triesWith(sweepOf(t, s, options(counted(chargedTwice))), expect.Holds)[:7])
 	})
+}
+
+func TestThePingOfAConnectionPoolIsTriedLast(t *testing.T) {
+	calls := []Call{
+		{From: "api", To: "redis", Operation: "PING", Number: 1},
+		{From: "api", To: "redis", Operation: "GET", Number: 1},
+	}
+	tries := inTurns(triesOf([]Recording{{Calls: calls}}, Kinds(DefaultHold), "client"), false)
+	first := slices.IndexFunc(tries, func(t Try) bool { return t.Call.Operation == "PING" })
+	require.Equal(t, len(tries)/2, first)
 }
 
 func TestOneTryIsSelectedByItsFaultAndItsCall(t *testing.T) {

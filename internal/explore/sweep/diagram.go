@@ -36,7 +36,8 @@ func (s *sweeper) diagram(t Try, v Violation, r run) sequence.Diagram {
 			Response: e.Status, Failed: e.Failed, Unanswered: e.Status == telemetry.StatusUnanswered,
 		}
 		if call.Start.Before(r.start) { // a poll may have waited for long; the user's column stays the first one
-			call.Start, call.Duration = r.start.Add(1), end(e).Sub(r.start)
+			call.Start = r.start.Add(1)
+			call.Duration = end(e).Sub(call.Start)
 		}
 		if end(e).After(last) {
 			last = end(e)
@@ -46,6 +47,10 @@ func (s *sweeper) diagram(t Try, v Violation, r run) sequence.Diagram {
 	d.Marks = []sequence.Mark{st.faultMark()}
 	conclude := func(text string) { d.Marks = append(d.Marks, sequence.Mark{Time: last.Add(1), Text: text}) }
 	if v.Invariant == OptionalCall {
+		return d
+	}
+	if service := v.crashedService(); service != "" {
+		conclude(service + " exits")
 		return d
 	}
 	if missing := st.missing(); len(missing) > 0 {

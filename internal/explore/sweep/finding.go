@@ -14,8 +14,8 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-// Finding is an invariant that breaks if a call on one link goes wrong, or an optional call that fails the user's
-// request.
+// Finding is an invariant that breaks if a call on one link goes wrong, an optional call that fails the user's
+// request, or a node that a broken call crashes.
 type Finding struct {
 	Text string `json:"text"`
 	Try
@@ -35,12 +35,16 @@ type Finding struct {
 }
 
 func (s *sweeper) finding(t Try, v Violation, r run, repeated bool) Finding {
-	return Finding{
+	f := Finding{
 		Text: fmt.Sprintf("if %s, %q breaks (measured: %s)", t.Situation(), v.Invariant, v.Measured),
 		Try:  t, Violation: v, Repeated: repeated, Exchanges: r.exchanges, Diagram: s.diagram(t, v, r),
 		invariants: s.invariants, quiet: s.quiet, aftermath: r.active.Sub(r.stepsEnd),
 		defaultWithin: s.options.Recovery,
 	}
+	if service := v.crashedService(); service != "" {
+		return f.asCrash(service)
+	}
+	return f
 }
 
 // addToFinding adds a try to an earlier finding about the same invariant and link, and reports whether there is one.

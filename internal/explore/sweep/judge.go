@@ -168,7 +168,9 @@ func (s *sweeper) attempt(ctx context.Context, t Try, p plan) (r run) {
 			return run{err: errors.New(s.result.Stopped)}
 		}
 		r = s.play(ctx, p)
-		r.err = cmp.Or(r.err, r.deviation(t))
+		if r.err = cmp.Or(r.err, r.deviation(t)); r.err == nil {
+			s.noteCrashes(&r)
+		}
 		untouched := r.missed && r.user != nil && !r.user.Failed() && r.restless == nil && len(r.violations) == 0
 		s.needsRestore = r.problem() != nil && !untouched || slices.ContainsFunc(r.killed, s.lacksReadiness)
 		if r.err == nil {
@@ -242,7 +244,7 @@ func (s *sweeper) restore(ctx context.Context, a Action) error {
 // them, or nil if there are none.
 func (s *sweeper) startExited(ctx context.Context) error {
 	var started []string
-	for _, node := range s.crashed(s.seen.Last(), nil) {
+	for _, node := range s.exited(s.seen.Last(), nil) {
 		if s.lab.StartNode(ctx, node) == nil { // otherwise, the action shows that it is missing
 			started = append(started, node)
 		}

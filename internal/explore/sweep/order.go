@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
 	"github.com/ddsctl/ddsctl/internal/base/requests/operation"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -56,6 +57,12 @@ func inTurns(tries []Try, checksData bool) []Try {
 		}
 		return 1
 	}
+	chatterLast := func(t Try) int { // such as the PING with which a pool tests a connection
+		if chatter.Is(t.Call.Operation) {
+			return 1
+		}
+		return 0
+	}
 	rank := func(t Try) int {
 		if t.Call.writes && checksData {
 			return slices.Index(forData, t.Kind)
@@ -64,7 +71,7 @@ func inTurns(tries []Try, checksData bool) []Try {
 	}
 	tries = slices.SortedStableFunc(slices.Values(tries), func(a, b Try) int {
 		repeats := cmp.Compare(max(a.Call.Number, usualRepeats), max(b.Call.Number, usualRepeats))
-		return cmp.Or(repeats, cmp.Compare(rank(a), rank(b)))
+		return cmp.Or(cmp.Compare(chatterLast(a), chatterLast(b)), repeats, cmp.Compare(rank(a), rank(b)))
 	})
 	var turns [][]Try
 	had := map[string]int{}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -34,7 +35,7 @@ func ActionsOf(workloads []workload.Spec) []Action {
 			continue
 		}
 		for i, op := range spec.Mix {
-			a := Action{Name: op.Label(), Send: format.Send{Workload: spec.Name, Operation: i + 1}}
+			a := Action{Name: nameOf(op, spec), Send: format.Send{Workload: spec.Name, Operation: i + 1}}
 			if slices.ContainsFunc(all, func(other Action) bool { return other.Name == a.Name }) {
 				a.Name = fmt.Sprintf("%s (%s, operation %d)", a.Name, a.Workload, a.Operation)
 			}
@@ -42,6 +43,16 @@ func ActionsOf(workloads []workload.Spec) []Action {
 		}
 	}
 	return all
+}
+
+// nameOf returns the name of an operation's action. A request without a path has that of the workload's target.
+func nameOf(op workload.Operation, spec workload.Spec) string {
+	if op.Operation == workload.Request && op.Path == "" && len(spec.Target) > 0 {
+		if target, err := url.Parse(spec.Target[0]); err == nil {
+			op.Path = cmp.Or(target.Path, "/")
+		}
+	}
+	return op.Label()
 }
 
 func (a Action) step() step.Step { return step.Step{Send: &a.Send} }

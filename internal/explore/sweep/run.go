@@ -15,7 +15,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/rest"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -74,7 +73,7 @@ func (s *sweeper) play(ctx context.Context, p plan) run {
 		r.restless = s.awaitRest(ctx, &r, from, p)
 		charge(&spent.Rest)
 		from = s.seen.Last().Time
-		after = s.awaitInvariants(ctx, r.start, p, after)
+		after = s.awaitInvariants(ctx, r, p, after)
 		charge(&spent.Invariants)
 		if r.restless != nil || !slices.ContainsFunc(s.seen.Since(from), s.busy) {
 			break
@@ -151,21 +150,21 @@ func (s *sweeper) awaitRest(ctx context.Context, r *run, from time.Time, p plan)
 	})
 	// A restart policy shows at once, so nothing starts a node that stays exited while the others are quiet.
 	hopeless := rest.Steady(p.quiet, func(now telemetry.Snapshot) string {
-		if len(s.crashed(now, r.killed)) == 0 || slices.ContainsFunc(now.Exchanges, s.belongsToAction) {
+		if len(s.exited(now, r.killed)) == 0 || slices.ContainsFunc(now.Exchanges, s.belongsToAction) {
 			return calling
 		}
 		return ""
 	})
-	var crashed []string
+	var exited []string
 	err := s.seen.Await(ctx, from, s.seen.Now().Add(s.options.Recovery+p.quiet), func(now telemetry.Snapshot) bool {
 		if hopeless.Reached(now) {
-			crashed = s.crashed(now, r.killed)
+			exited = s.exited(now, r.killed)
 		}
-		return calm.Reached(now) || crashed != nil || s.absentNode(now, *r) == "" && s.wentAsUsual(r.start, p.usual)
+		return calm.Reached(now) || exited != nil || s.absentNode(now, *r) == "" && s.wentAsUsual(r.start, p.usual)
 	})
 	r.active = calm.Since()
-	if crashed != nil {
-		return fmt.Errorf("%s exited", strings.Join(crashed, ", "))
+	if exited != nil {
+		return fmt.Errorf("%s exited", strings.Join(exited, ", "))
 	}
 	if errors.Is(err, observe.ErrTimeout) {
 		why := cmp.Or(calm.Why(), calling)
@@ -185,16 +184,6 @@ func (s *sweeper) wentAsUsual(start time.Time, usual []Call) bool {
 	failed := slices.ContainsFunc(sofar.exchanges, func(e telemetry.Exchange) bool { return e.Failed })
 	missing := slices.ContainsFunc(usual, func(c Call) bool { return !slices.ContainsFunc(sofar.calls, c.is) })
 	return !failed && !missing && len(sofar.calls) == len(usual) && !s.hasOpenCall(s.seen.Last())
-}
-
-// crashed returns the nodes that have exited, although they work at rest and are not among the killed ones.
-func (s *sweeper) crashed(now telemetry.Snapshot, killed []string) (nodes []string) {
-	for _, n := range now.Nodes {
-		if n.Phase == engine.PhaseExited && rest.Working(s.baseline.nodes[n.Name]) && !slices.Contains(killed, n.Name) {
-			nodes = append(nodes, n.Name)
-		}
-	}
-	return nodes
 }
 
 // absentNode describes a node that is not back at work, or returns "".
@@ -232,21 +221,22 @@ func (s *sweeper) hasCalled(node string, from, to time.Time) bool {
 
 // awaitInvariants measures all invariants at the same time, each until it is no worse than before. earlier are the
 // readings of the previous check in the same run, or nil.
-func (s *sweeper) awaitInvariants(
-	ctx context.Context, start time.Time, p plan, earlier []invariant.Reading,
-) []invariant.Reading {
+func (s *sweeper) awaitInvariants(ctx context.Context, r run, p plan, earlier []invariant.Reading) []invariant.Reading {
 	from := s.seen.Now()
 	after := make([]invariant.Reading, len(s.invariants))
 	var measuring sync.WaitGroup
 	for k, i := range s.invariants {
+		// The wait for rest is a part of an invariant's time. It is measured at least once.
+		within := max(cmp.Or(i.Within.Std(), s.options.Recovery)-from.Sub(r.active), 1)
 		// An invariant that has just had all of its time gets only as much as it usually needs.
 		overdue := earlier != nil && earlier[k].Excess > s.before[k].Excess
 		if overdue || slices.ContainsFunc(p.confirming, Violation{Invariant: i.Name}.sameInvariant) {
-			i.Within = workload.Duration(min(cmp.Or(i.Within.Std(), s.options.Recovery), minQuiet/2+2*s.slowest[k]))
+			within = min(within, minQuiet/2+2*s.slowest[k])
 		}
+		i.Within = workload.Duration(within)
 		measuring.Go(func() {
 			if !s.before[k].Usable() {
-				after[k] = s.invariantLab().Read(ctx, i, start)
+				after[k] = s.invariantLab().Read(ctx, i, r.start)
 				return
 			}
 			after[k] = s.invariantLab().Await(ctx, i, s.before[k], from)

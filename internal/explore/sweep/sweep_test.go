@@ -370,8 +370,10 @@ func TestEachOperationOfAMixIsAnActionAndStepsAreOne(t *testing.T) {
 		{"POST /cart", format.Send{Workload: "a", Operation: 1}},
 		{"POST /cart (a, operation 2)", format.Send{Workload: "a", Operation: 2}},
 		{"b", format.Send{Workload: "b"}},
+		{"GET /search", format.Send{Workload: "c", Operation: 1}},
 	}, ActionsOf([]workload.Spec{
 		{Name: "a", Target: target, Mix: []workload.Operation{post, post}},
 		{Name: "b", Target: target, Steps: []workload.Operation{post, post}},
+		{Name: "c", Target: workload.Targets{"http://api/search?key=secret"}},
 	}))
 }

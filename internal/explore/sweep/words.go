@@ -12,13 +12,23 @@ import (
 // Quoted lists the names of invariants.
 func Quoted(names []string) string { return `"` + strings.Join(names, `", "`) + `"` }
 
-// Breaks names the invariants that a try has broken.
+// Breaks describes the violations of a try.
 func (o Outcome) Breaks() string {
-	var names []string
+	var names, phrases []string
 	for _, v := range o.Violations {
-		names = append(names, v.Invariant)
+		switch service := v.crashedService(); {
+		case service != "":
+			phrases = append(phrases, "crashes "+service)
+		case v.Invariant == OptionalCall:
+			phrases = append(phrases, "fails the user's request, although the call is optional")
+		default:
+			names = append(names, v.Invariant)
+		}
 	}
-	return "breaks " + Quoted(names)
+	if len(names) > 0 {
+		phrases = append(phrases, "breaks "+Quoted(names))
+	}
+	return strings.Join(phrases, ", and ")
 }
 
 // Gaps returns what a sweep could not judge, apart from single tries.

@@ -20,8 +20,8 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
 
-// sweepInterval is the time between Snapshots during a sweep. Each try waits for one.
-const sweepInterval = 250 * time.Millisecond
+// sweepInterval is the time between Snapshots during a sweep. Each run of an action waits for a few.
+const sweepInterval = 100 * time.Millisecond
 
 // checkCalls refuses the flags whose promise a sweep of calls cannot keep.
 func (o ExploreOptions) checkCalls() error {

@@ -1,0 +1,53 @@
+package sweep
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// crashing exits if its call fails.
+func crashing(p *process) error {
+	err := p.charge()
+	p.locked(func() { p.down = p.down || err != nil })
+	return err
+}
+
+func TestACallThatCrashesANodeIsAFindingAndTheSweepGoesOn(t *testing.T) {
+	bubble(t, "an unhandled error", func(t *testing.T) {
+		o := options()
+		o.Select = Selecting([]string{"error", "lose-response", "pieces"}, nil)
+		r := sweepOf(t, newShop(crashing), o)
+		require.Empty(t, r.Stopped)
+		require.Equal(t, []string{
+			"if api → payments POST /charge is answered with an error, api exits with an error, and stays down",
+		}, texts(r))
+		f := r.Findings[0]
+		require.True(t, f.Repeated)
+		require.Equal(t, []string{"also if the response of api → payments POST /charge is lost"}, f.Others())
+		require.Contains(t, drawnRows(t, f), "api exits")
+		require.Equal(t, "crashes api", r.Outcomes[0].Breaks())
+		require.Less(t, r.Outcomes[0].Seconds, defaultRecovery.Seconds()/2, "nothing waits for it to come back")
+		require.Equal(t, []string{"pieces api → payments POST /charge"}, triesWith(r, expect.Holds))
+
+		require.Equal(t, expect.Fails, replay(t, newShop(crashing), f).Verdict)
+		require.Equal(t, expect.Holds, replay(t, newShop((*process).charge), f).Verdict)
+	})
+}
+
+func TestACrashThatDoesNotRepeatIsNeitherAFindingNorAPass(t *testing.T) {
+	bubble(t, "only the third order", func(t *testing.T) {
+		o := options()
+		o.Select = Selecting([]string{"error"}, nil)
+		r := sweepOf(t, newShop(func(p *process) error {
+			if p.order == "order 3" {
+				return crashing(p)
+			}
+			return p.charge()
+		}), o)
+		require.Empty(t, r.Findings)
+		require.Len(t, triesWith(r, expect.Unknown), 1)
+	})
+}
