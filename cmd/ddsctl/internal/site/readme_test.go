@@ -18,9 +18,10 @@ import (
 
 var update = flag.Bool("update", false, "draw the README's animation again")
 
-// The README's animation is the run on this lab's page of the site, so it gives no graded answer away.
+// The README's animation is the run on this lab's page of the site. If you choose another lab, read its questions:
+// a run can show the answer to one with choices.
 const (
-	readmeLab       = "doc-search"
+	readmeLab       = "reduce-count"
 	readmeAnimation = "docs/dashboard.gif"
 )
 
@@ -44,6 +45,7 @@ func TestTheManualHasAPictureOfAPatternAtWork(t *testing.T) {
 }
 
 func drawAnimation(t *testing.T, shown scene) {
+	shown.from = shown.stop.Add(-2 * time.Second) // some readers see only the first frame, so skip the start of the lab
 	var film picture.Film
 	require.NoError(t, shown.film(t.Context(), readmeLab, func(c *cell.Canvas, look *theme.Theme, at time.Time) error {
 		return film.Add(c, look, at.Sub(shown.from))
