@@ -324,8 +324,9 @@ examples: setup ## run the examples of the manual, and update their output and p
 	$(MAKE) pictures
 
 .PHONY: pictures
-pictures: ## draw the pictures of the manual from the saved screens and the recordings (needs no engine)
+pictures: build ## draw the pictures of the manual from the saved screens and the recordings (needs no engine)
 	go test ./internal/draw/picture ./cmd/ddsctl/internal/site -run '^TestTheManualHasAPicture' -count=1 -update
+	TZ=UTC $(BIN) dash --replay testdata/recordings/caching-layer.case-91.jsonl.zst --after 28s --size 100x28 --snapshot docs/incident.png
 
 .PHONY: site
 site: ## build the web site in bin/site, from the documents and the recordings (needs Python and npm, but no engine)
