@@ -41,7 +41,7 @@ type column struct {
 
 func newColumn(name string, d design) (column, error) {
 	var svg bytes.Buffer
-	err := blueprint.Draw(&svg, d.graph(name))
+	err := blueprint.Draw(&svg, d.graph("Services"))
 	picture := base64.StdEncoding.EncodeToString(svg.Bytes())
 	return column{Name: name, Bill: d.bill(), Cost: d.cost(), Picture: picture}, err
 }

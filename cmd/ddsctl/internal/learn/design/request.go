@@ -9,11 +9,14 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 )
 
-var requestInBrief = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
+var (
+	requestInBrief = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
+	wordInPath     = regexp.MustCompile(`/[A-Z]+\b`)
+)
 
 // receivers returns the services of a design. Requests go to its first front, unless they name another node.
-func (d design) receivers() workbench.Receivers {
-	r := workbench.Receivers{Default: d.fronts()[0], Ports: map[string]uint16{}}
+func (d design) receivers(project string) workbench.Receivers {
+	r := workbench.Receivers{Project: project, Default: d.fronts()[0], Ports: map[string]uint16{}}
 	for _, s := range d.services {
 		r.Ports[s.name] = workbench.UsualPort
 	}
@@ -32,7 +35,7 @@ func (w *watcher) send(ctx context.Context, line string) error {
 			return fmt.Errorf("the request was not sent, because your design does not start: %s", broken[0].Detail)
 		}
 	}
-	request, err := w.design.receivers().Parse(line)
+	request, err := w.design.receivers(w.brief.Project.Name).Parse(line)
 	if err != nil {
 		return err
 	}
@@ -46,7 +49,7 @@ func (w *watcher) send(ctx context.Context, line string) error {
 func (b *Brief) requestHelp() string {
 	example := "GET /"
 	if found := requestInBrief.FindStringSubmatch(b.Page()); found != nil {
-		example = found[1]
+		example = wordInPath.ReplaceAllString(found[1], "/1")
 	}
 	return fmt.Sprintf("Enter `METHOD NODE/PATH BODY` to send a request. It stops a round that is running.\n\n"+
 		"- Without a node, it goes to your first front: `%s`\n"+

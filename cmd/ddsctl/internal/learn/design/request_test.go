@@ -47,10 +47,10 @@ func TestARequestGoesToTheFrontOfADesignThatIsStartedOnce(t *testing.T) {
 		require.NoError(t, w.react(t.Context(), line)(t.Context()))
 	}
 	require.Equal(t, 1, on.starts)
-	require.Regexp(t, `client: .* http://front:8080/products/1 .*--print head.*\n.* http://shop-2:81/products/2 `,
-		shown.String())
+	require.Regexp(t, `client: .* http://front:8080/products/1 .*--print head`, shown.String())
+	require.Contains(t, shown.String(), " http://design-shop-shop-2:81/products/2 ")
 	require.ErrorContains(t, w.send(t.Context(), "GET products/1"), `the lab has no node "products"`)
-	require.Contains(t, w.brief.requestHelp(), "`GET /products/")
+	require.Contains(t, w.brief.requestHelp(), "`GET /products/1`")
 }
 
 func TestNoRequestIsSentToAnInvalidDesign(t *testing.T) {

@@ -18,7 +18,7 @@ var requestInContract = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
 
 // receivers returns the services of the lab. Requests go to the program, unless they name another node.
 func (p *Pattern) receivers() workbench.Receivers {
-	r := workbench.Receivers{Ports: map[string]uint16{}}
+	r := workbench.Receivers{Project: p.Project.Name, Ports: map[string]uint16{}}
 	if program := p.Format.Implement; program.Port != 0 {
 		r.Default = program.Services[0]
 	}
@@ -64,7 +64,7 @@ func (t *tester) send(ctx context.Context, o workbench.Request, doing func(strin
 	seen := t.lab.recorded()
 	for _, e := range seen.exchanges {
 		if e.From == format.ClientName && e.To == o.Node && !e.Time.Before(begin) {
-			return diagram([]sequence.Call{callOf(e)}, program, seen), nil
+			return diagram([]culprit{culpritOf(e)}, program, seen), nil
 		}
 	}
 	return sequence.Diagram{}, nil

@@ -40,6 +40,7 @@ type Request struct {
 
 // Receivers are the services to which a learner can send requests.
 type Receivers struct {
+	Project string
 	// Default gets the requests that name no node. It can be "".
 	Default string
 	// Ports has the port of each service.
@@ -58,12 +59,15 @@ func (r Receivers) Parse(line string) (Request, error) {
 		return Request{}, hint.Wrap(fmt.Errorf("your program serves no requests, so /%s needs a node", path),
 			"enter r to see the nodes")
 	}
-	usual := cmp.Or(r.Ports[node], r.Ports[replicaSuffix.ReplaceAllString(node, "")])
+	host, usual := node, r.Ports[node]
+	if usual == 0 { // only the name of its container leads to one replica
+		host, usual = r.Project+"-"+node, r.Ports[replicaSuffix.ReplaceAllString(node, "")]
+	}
 	if usual == 0 {
 		return Request{}, hint.Wrap(fmt.Errorf("the lab has no node %q", node),
 			"begin a path with /, or name one of %s", strings.Join(slices.Sorted(maps.Keys(r.Ports)), ", "))
 	}
-	url := "http://" + net.JoinHostPort(node, cmp.Or(port, fmt.Sprint(usual))) + "/" + path
+	url := "http://" + net.JoinHostPort(host, cmp.Or(port, fmt.Sprint(usual))) + "/" + path
 	return Request{Method: strings.ToUpper(parts[1]), Node: node, URL: url, Body: parts[3]}, nil
 }
 
