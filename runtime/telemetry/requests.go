@@ -111,7 +111,8 @@ type Exchange struct {
 	Trace string `json:"trace,omitempty"`
 	// Fault is the action of the fault on requests that hit this one, such as lose-response.
 	Fault string `json:"fault,omitempty"`
-	// Target is the path and the query of an HTTP request as they were sent, if the Tap asks for Targets.
+	// Target is the path and the query of an HTTP request as they were sent, or the first key of a Redis command, if
+	// the Tap asks for Targets.
 	Target string `json:"target,omitempty"`
 }
 

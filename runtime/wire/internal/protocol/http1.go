@@ -102,7 +102,7 @@ func (p *http1) beginRequest(line []byte) error {
 	}
 	p.request = Request{Operation: p.operations.text(appendOperation(make([]byte, 0, 256), method, target))}
 	p.request.Blocking, p.request.Limit = longPoll(target)
-	if o, ok := p.observer.(TargetObserver); ok && o.WantsTargets() {
+	if wantsTargets(p.observer) {
 		p.request.Target = string(target)
 	}
 	p.call = httpCall{

@@ -48,9 +48,15 @@ type Observer interface {
 	Messages(m Messages)
 }
 
-// TargetObserver is an Observer that may also want the targets of HTTP/1 requests, with the values in them.
+// TargetObserver is an Observer that may also want the targets of HTTP/1 requests, with the values in them, and the
+// keys of Redis commands.
 type TargetObserver interface {
 	WantsTargets() bool
+}
+
+func wantsTargets(o Observer) bool {
+	t, ok := o.(TargetObserver)
+	return ok && t.WantsTargets()
 }
 
 // Request is the beginning of an exchange.
@@ -58,7 +64,7 @@ type Request struct {
 	Operation string
 	Protocol  string // if it differs from the Protocol's name: grpc
 	Trace     string // the trace's ID in hexadecimal digits, or ""
-	Target    string // the path and the query; only if a TargetObserver wants it
+	Target    string // the path and the query, or the first key; only if a TargetObserver wants it
 	Blocking  bool   // it asks the server to wait, or gets no response, so it has no meaningful latency
 	// Limit is how long a Blocking request asks the server to wait at most. It is 0 if there is no known limit.
 	Limit time.Duration

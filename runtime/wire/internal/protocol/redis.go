@@ -44,6 +44,9 @@ type redisCommand struct {
 	blocking, keys   bool   // keys: the options of XREAD have ended
 	limitAt          int64  // the number of the argument with the time limit, or 0
 	limit            time.Duration
+	keyAt            int64 // the number of the argument with the first key, or 0
+	keepsKey         bool
+	key              string
 }
 
 // redisReply is the reply or push that is being read.
@@ -61,7 +64,11 @@ func (p *redis) Server(data []byte) error { return p.server.in.read(data, p.read
 func (p *redis) readCommand() error {
 	c := &p.command
 	if c.left > 0 {
-		v, err := p.client.value()
+		longest := int64(maxRedisWord)
+		if c.read+1 == c.keyAt {
+			longest = maxRedisKey
+		}
+		v, err := p.client.valueUpTo(longest)
 		if err != nil {
 			return err
 		}
@@ -78,7 +85,7 @@ func (p *redis) readCommand() error {
 	if err != nil {
 		return err
 	}
-	*c = redisCommand{}
+	*c = redisCommand{keepsKey: wantsTargets(p.observer)}
 	if count, array := bytes.CutPrefix(line, []byte("*")); array {
 		if c.left, array = decimal(count); !array {
 			return errMalformed
@@ -95,11 +102,21 @@ func (p *redis) readCommand() error {
 }
 
 func (c *redisCommand) add(argument []byte) {
-	switch c.read++; {
+	if c.read++; c.keepsKey && c.read == c.keyAt {
+		c.key = string(argument)
+	}
+	switch {
 	case c.read == 1:
 		c.name = cmp.Or(redisWord(redisCommands, argument), unknownOperation)
 		c.blocking = redisBlocking[c.name] != ""
 		c.limitAt = redisLimitAt(c.name, c.left)
+		if redisKeyFirst[c.name] != "" {
+			c.keyAt = 2
+		}
+	case c.read == 3 && (c.name == "EVAL" || c.name == "EVALSHA"):
+		if keys, _ := decimal(argument); keys > 0 {
+			c.keyAt = 4
+		}
 	case c.read == c.limitAt:
 		c.limit = redisLimit(c.name, argument)
 	case c.read == 2 && redisContainers[c.name] != "":
@@ -111,7 +128,9 @@ func (c *redisCommand) add(argument []byte) {
 			c.blocking = true
 			c.limitAt = c.read + 1
 		}
-		c.keys = sameWord(argument, "STREAMS")
+		if c.keys = sameWord(argument, "STREAMS"); c.keys {
+			c.keyAt = c.read + 1
+		}
 	}
 }
 
@@ -167,7 +186,7 @@ func (p *redis) reportCommand() error {
 	}
 	id, err := p.open.push(call)
 	if err == nil {
-		p.observer.Request(id, Request{Operation: operation, Blocking: c.blocking, Limit: c.limit})
+		p.observer.Request(id, Request{Operation: operation, Target: c.key, Blocking: c.blocking, Limit: c.limit})
 	}
 	return err
 }
@@ -257,7 +276,10 @@ type respReader struct {
 	size int64 // that length
 }
 
-func (r *respReader) value() (respValue, error) {
+func (r *respReader) value() (respValue, error) { return r.valueUpTo(maxRedisWord) }
+
+// valueUpTo reads a value, and keeps at most longest bytes of a string.
+func (r *respReader) valueUpTo(longest int64) (respValue, error) {
 	if r.bulk == 0 {
 		line, err := r.in.line(maxRedisWord)
 		if err != nil {
@@ -284,7 +306,7 @@ func (r *respReader) value() (respValue, error) {
 		}
 		r.bulk, r.size = kind, size
 	}
-	text, err := r.in.take(int(min(r.size, maxRedisWord)))
+	text, err := r.in.take(int(min(r.size, longest)))
 	if err != nil {
 		return respValue{}, err
 	}
