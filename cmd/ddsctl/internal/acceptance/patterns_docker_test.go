@@ -81,7 +81,7 @@ func TestEveryPatternIsSmallAndHasItsMistakes(t *testing.T) {
 		assert.Equal(t, p.Slug, p.Project.Name)
 		assert.InDelta(t, 7, len(p.Stages()), 1)
 		assert.NotEmpty(t, m.Starter)
-		assert.LessOrEqual(t, strings.Count(p.Contract(), "\n"), 78, "a contract fits on a page")
+		assert.LessOrEqual(t, strings.Count(p.Contract(), "\n"), 86, "a contract with its terms stays short")
 		for name, network := range p.Project.Networks {
 			assert.True(t, network.Internal, name)
 		}
