@@ -5,7 +5,8 @@ RUN apt-get update \
  && apt-get install -y --no-install-recommends python3 \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log
 
-COPY files/tester.py files/contract.py files/outages.py files/ledger.py files/scripted.py /usr/lib/python3/dist-packages/
+COPY files/tester.py files/contract.py files/alone.py files/outages.py files/ledger.py files/scripted.py \
+     /usr/lib/python3/dist-packages/
 COPY files/check.py /usr/local/bin/check
 COPY files/build-program files/run-program /usr/local/bin/
 RUN chmod 755 /usr/local/bin/* \

@@ -90,6 +90,8 @@ func (c *namesCheck) implement(program *Implement, workloads []workload.Spec) {
 	}
 	if program.Search != nil {
 		c.commandNode("implement.search.users", &program.Search.Users)
+		c.commandNode("implement.search.sweep.sequences", program.Search.Sweep.Sequences)
+		c.commandNode("implement.search.sweep.outcomes", program.Search.Sweep.Outcomes)
 	}
 	if program.Compare != nil {
 		c.workload("implement.compare", program.Compare.Workload, workloads)

@@ -25,6 +25,11 @@ type Sweep struct {
 	Stage string `json:"stage" yaml:"stage" jsonschema:"required"`
 	// Calls are what the contract allows to happen to the program's calls.
 	Calls []CallFaults `json:"calls" yaml:"calls" jsonschema:"required,minItems=1"`
+	// Sequences is a command that sends short sequences of requests. It runs first, without users and without faults.
+	Sequences *Command `json:"sequences,omitempty" yaml:"sequences,omitempty"`
+	// Outcomes is the command that brings about the outcomes which calls name. Its further arguments are
+	// "arrange NAME", "send" and "finish". The last one prints the request as a call.
+	Outcomes *Command `json:"outcomes,omitempty" yaml:"outcomes,omitempty"`
 }
 
 // CallFaults are the faults for each operation that a program uses on a link.
@@ -41,6 +46,9 @@ type CallFaults struct {
 	Flags []string `json:"flags,omitempty" yaml:"flags,omitempty"`
 	// Times is how often each fault is tried. Default: 1.
 	Times int `json:"times,omitempty" yaml:"times,omitempty" jsonschema:"minimum=1,maximum=20"`
+	// Outcomes are requests with a known result, such as "an acquisition that wins". Each fault then hits each call
+	// for each of these requests, while no other user acts. Default: it hits the next call, whichever user causes it.
+	Outcomes []string `json:"outcomes,omitempty" yaml:"outcomes,omitempty"`
 }
 
 // Schedule is a stage in which a seed determines the order, the targets and the lengths of faults.
@@ -101,8 +109,17 @@ func (c *check) search(l *Lab) {
 	if s.Sweep.Stage == s.Schedule.Stage {
 		c.add(at+".schedule.stage", "the sweep and the schedule each need a stage of their own")
 	}
+	if s.Sweep.Sequences != nil {
+		c.command(at+".sweep.sequences", *s.Sweep.Sequences)
+	}
+	if s.Sweep.Outcomes != nil {
+		c.command(at+".sweep.outcomes", *s.Sweep.Outcomes)
+	}
 	for i, calls := range s.Sweep.Calls {
 		at := fmt.Sprintf("%s.sweep.calls[%d]", at, i)
+		if len(calls.Outcomes) > 0 && s.Sweep.Outcomes == nil {
+			c.add(at+".outcomes", "the sweep needs the key outcomes, whose command brings them about")
+		}
 		c.duration(at+".hold", calls.Hold, time.Millisecond, time.Minute)
 		if !strings.Contains(calls.Link, "->") || strings.Contains(calls.Link, "<") {
 			c.add(at+".link", "a link names the caller and the server, such as proxy->redis")

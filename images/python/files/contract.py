@@ -21,7 +21,7 @@ from fnmatch import fnmatchcase
 from functools import partial
 from typing import Any
 
-from tester import Call, dialogues, observers, require, rng, rule, step, verdict
+from tester import Broken, Call, dialogues, observers, require, rng, rule, step, verdict
 
 TICK = 0.02  # seconds between two measurements of how long the tester waits for a processor
 MIN_SLACK = 0.2  # seconds that any time limit may be exceeded by
@@ -211,7 +211,8 @@ def stop_users(after: float = 0) -> None:
 
 def _sent(exchange: dict[str, Any]) -> Sent:
     operation, status = exchange["operation"], exchange["status"]
-    request = f"{operation.split()[0]} {exchange['target']}" if exchange.get("target") else operation
+    has_path = exchange.get("target") and " /" in operation
+    request = f"{operation.split()[0]} {exchange['target']}" if has_path else operation
     start = datetime.fromisoformat(exchange["time"]).timestamp()
     made = Sent(exchange["from"], exchange["to"], request, start, exchange["duration_ns"] / 1e9)
     made.fault = exchange.get("fault", "")
@@ -241,6 +242,19 @@ def _receive(news: dict[str, Any], faults: dict[int, Fault]) -> None:
             check()
 
 
+def _excused() -> str:
+    """Returns what would break a rule if the tester had never waited for a processor, or ""."""
+    waits, stage.waits = stage.waits, []
+    try:
+        for check in _rules if waits else []:
+            check()
+    except Broken as broken:
+        return str(broken)
+    finally:
+        stage.waits[:0] = waits
+    return ""
+
+
 def _measure_waits() -> None:
     last = time.time()
     while observers:
@@ -258,8 +272,10 @@ def _follow(lines: Iterable[str]) -> Iterator[str]:
     faults: dict[int, Fault] = {}
     try:
         for line in lines:
-            code, output = verdict("rules", partial(_receive, json.loads(line), faults))
-            yield json.dumps({"exit": code, "output": "\n".join(output)})
+            news = json.loads(line)
+            code, output = verdict("rules", partial(_receive, news, faults))
+            excused = _excused() if code == 0 and news.get("judge", {}).get("last") else ""
+            yield json.dumps({"exit": code, "output": "\n".join(output), "excused": excused})
     finally:
         observers.clear()
         _stopped.set()

@@ -27,6 +27,7 @@ Step = TypeVar("Step", bound=Callable[..., None])
 SOCKET = "/tmp/tester.sock"
 MAX_BODY = 4 << 20
 MAX_SHOWN = 8  # calls in a counterexample
+MAX_ROUTE = 80  # characters
 START_LIMIT = 30  # seconds until a program without a port must have called a neighbour
 WARM_UP_LIMIT = 8  # seconds for all rounds of warm(), and so the timeout of its calls
 
@@ -57,6 +58,10 @@ class Call:
     note: str = ""  # shown in a diagram instead of the body
     sent: Any = None  # the body of the request, as call() got it
     open: bool = False  # it has not ended yet
+    route: str = ""  # the method and the path, also if the request has a label
+    # These words identify the request in the paths and keys of the program's calls. By default, the texts in its JSON.
+    about: list[str] = field(default_factory=list)
+    wanted: tuple[int, ...] = ()  # the statuses that the contract asks for, if it has got another one
 
     @property
     def ok(self) -> bool:
@@ -114,6 +119,16 @@ def shorten(text: str, width: int = 48) -> str:
     return line if len(line) <= width else line[: width - 1] + "…"
 
 
+def difference(got: str, right: str) -> str:
+    """Describes the first place at which a text differs from the right one."""
+    at = len(os.path.commonprefix([got, right]))
+    if at == len(got):
+        return f"it ends after {at} of {len(right)} characters"
+    if at == len(right):
+        return f"it goes on with {got[at : at + 12]!r} after all {at} characters"
+    return f"from character {at + 1} on, it has {got[at : at + 12]!r} instead of {right[at : at + 12]!r}"
+
+
 def call(
     to: str,
     method: str,
@@ -130,7 +145,9 @@ def call(
 
     by and label replace the sender and the request in diagrams and messages.
     """
-    made = Call(by, to, label or f"{method} {path}", time.time(), sent=body, open=True)
+    made = Call(by, to, label or f"{method} {path}", time.time(), sent=body, open=True, route=f"{method} {path}")
+    if isinstance(body, dict):
+        made.about = [shorten(value) for value in body.values() if isinstance(value, str)]
     for observe in observers:
         observe(made)
     text = body if body is None or isinstance(body, str) else json.dumps(body)
@@ -194,6 +211,7 @@ def expect(made: Call, *statuses: int, before: Iterable[Call] = ()) -> Call:
     """Returns a call if it has one of the statuses. Otherwise it fails the stage, and also shows the calls before."""
     if made.status in statuses:
         return made
+    made.wanted = statuses
     if made.error:
         fail(f"{made.request} to {made.to}: {made.error}", *before, made)
     wanted = " or ".join(map(str, statuses))
@@ -276,9 +294,14 @@ class History:
             _printed.append(json.dumps({**event, "time_ns": event["time_ns"] - zero, **began}))
 
 
-def step(function: Step) -> Step:
-    """Lets `check NAME ARGUMENT...` call a function. A hyphen in NAME stands for an underscore."""
-    _steps[function.__name__.replace("_", "-")] = function
+def show(made: Call) -> None:
+    """Adds a call to the output of the current step."""
+    _printed.append(_line(made))
+
+
+def step(function: Step, name: str = "") -> Step:
+    """Lets `check NAME ARGUMENT...` call a function. By default, NAME is its name, with hyphens for underscores."""
+    _steps[name or function.__name__.replace("_", "-")] = function
     return function
 
 
@@ -309,11 +332,14 @@ def _line(made: Call) -> str:
             "from": made.by,
             "to": made.to,
             "request": shorten(made.request),
-            "response": made.response,
+            "response": "no response yet" if made.open else made.response,
             "start": made.start,
-            "seconds": made.seconds,
+            "seconds": time.time() - made.start if made.open else made.seconds,
             "failed": made.status >= 500,
             "unanswered": made.status == 0,
+            "route": made.route[:MAX_ROUTE],
+            "about": made.about,
+            "wanted": made.wanted,
         }
     )
 

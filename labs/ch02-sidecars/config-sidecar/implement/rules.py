@@ -7,7 +7,7 @@ from itertools import pairwise
 from pathlib import Path
 
 from contract import COLD, DEADLY, Fault, always, stage
-from tester import Call, fail, rule, shorten
+from tester import Call, difference, fail, rule, shorten
 
 FILE = Path("/data/app.conf")
 CHANGE_LIMIT = 2  # seconds
@@ -44,7 +44,7 @@ def describe(made: Call, wanted: str) -> str:
     if not made.body:
         return "is empty"
     if title(made.body) == title(wanted):
-        return f"differs from the key: it has {len(made.body.encode())} bytes, and the value has {len(wanted.encode())}"
+        return f"differs from the key: {difference(made.body, wanted)}"
     return f'contains "{title(made.body)}" instead of ' + (f'"{title(wanted)}"' if wanted else "the empty value")
 
 

@@ -7,7 +7,7 @@ from typing import NoReturn
 
 from contract import DEADLY, always, stage
 from scripted import Arrival, Delays, Neighbour, Plan
-from tester import Call, expect, fail, require, rule
+from tester import Call, difference, expect, fail, require, rule
 
 THRESHOLD = 5  # failures in a row
 PAUSE = 2  # seconds, like all that follow
@@ -98,7 +98,8 @@ def responses() -> None:
         require(p.arrivals or p.disturbed, why, made)
         wanted = {"hang": 504, "close": 502}.get(answer.flaw, answer.status) if p.arrivals else 502
         expect(made, wanted, before=p.arrivals)
-        require(answer.flaw, "the shop got another body than the one that payments has sent", *p.arrivals, made)
+        why = f"the shop got another body than the one that payments has sent: {difference(made.body, answer.body)}"
+        require(answer.flaw, why, *p.arrivals, made)
 
 
 @always(8)

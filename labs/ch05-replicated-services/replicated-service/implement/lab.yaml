@@ -89,7 +89,7 @@ exercises:
         - text: a number gets its entry, and an unknown word gets the replica's 404 (rule 7)
           command: {node: tester, run: [check, forward]}
     hints:
-      - text: The starter's function `get` sends one request to a replica. What does the user need from its response?
+      - text: One fixed replica is enough for this stage. Enter `GET dictionary-1/unicorn` and `GET /unicorn`, and compare the statuses and the bodies.
 
   - id: even-shares
     title: even shares

@@ -8,7 +8,7 @@ from functools import lru_cache
 from urllib.parse import unquote
 
 from contract import DEADLY, Fault, Sent, always, stage
-from tester import Call, expect, fail, require
+from tester import Call, difference, expect, fail, require
 
 REPLICAS = ["dictionary-1", "dictionary-2", "dictionary-3"]
 REPLICA = re.compile(r"dictionary-\d")
@@ -103,8 +103,9 @@ def responses() -> None:
         word = made.request.removeprefix("GET /")
         if original := originals.get(made.request):
             expect(made, original.status)
-            same = REPLICA.sub("", made.body).strip() == REPLICA.sub("", original.body).strip()
-            require(same, f"the response to {made.request} does not have the body that a replica returns", made)
+            got, right = (REPLICA.sub("", each.body).strip() for each in (made, original))
+            why = f"the response to {made.request} does not have the body that a replica returns"
+            require(got == right, f"{why}: {difference(got, right)}", made)
         elif expect(made, 200 if word.isdigit() else 404).ok:
             found = made.field("number", int)
             require(found == int(word), f"the lookup of {word} returned the entry of {found}", made)

@@ -10,7 +10,7 @@ from functools import lru_cache
 from urllib.parse import unquote
 
 from contract import DEADLY, Fault, always, stage
-from tester import Call, expect, fail, require, rule, shorten
+from tester import Call, difference, expect, fail, require, rule, shorten
 
 SHARDS = ["shard-1", "shard-2", "shard-3", "shard-4"]
 PAGE = "GET /pages/"
@@ -137,7 +137,8 @@ def require_page(made: Call) -> None:
     key = unquote(made.request.removeprefix(PAGE))
     status, text = (404, "there is no such page") if key.startswith("missing-") else (200, f"this is {key}")
     expect(made, status)
-    require(made.body.strip() == text, f"the body of the response is not the shard's page {shorten(key)}", made)
+    if (got := made.body.strip()) != text:
+        fail(f"the body of the response is not the shard's page {shorten(key)}: {difference(got, text)}", made)
     require(shard(made), "the response has no header X-Shard, so the tester cannot tell which shard answered", made)
 
 

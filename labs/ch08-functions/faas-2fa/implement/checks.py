@@ -6,6 +6,7 @@ import re
 import time
 from functools import partial
 
+from alone import Outcome, each_sequence, outcome
 from contract import pause, stage, stop_users, user
 from rules import RECOVERY, VALID, phones
 from tester import WARM_UP_LIMIT, Call, call, expect, redis, require, rng, rule, serve, step, together, until, warm
@@ -230,6 +231,71 @@ def after_down() -> None:
 @step
 def lost() -> None:
     deliver_during("lose=1", "send, but lose the response").finish("after the gateway's response was lost")
+
+
+@step
+@rule(4)
+def sequences() -> None:
+    """Plays the requests of one user in each order. The rules judge them."""
+    for moves in each_sequence(["type", "mistype", "repeat", "log in"], longest=3):
+        first = latest = log_in(f"user-{next(numbers)}")
+        for index, move in enumerate([*moves, "type", "type"]):
+            if move == "repeat":
+                first.deliver()
+            elif move == "log in":
+                with rule(1):
+                    latest = log_in(first.user, earlier=moves[: index + 1].count(move))
+            else:
+                latest.attempt(latest.code if move == "type" else f"{(int(latest.code) + 1) % 10**6:06d}")
+
+
+@rule(5)
+def complete(login: Login) -> Login:
+    """Delivers an event until it succeeds, as is allowed after a failure, and reads its code."""
+    made = until(RECOVERY + 1, login.deliver, lambda made: made.ok)
+    with rule(6):
+        login.require(made.ok, f"the event still fails ({made.response}), although the gateway and Redis are healthy")
+    login.receive("after its event came several times")
+    return login
+
+
+def new_login() -> Login:
+    return Login(f"user-{next(numbers)}")
+
+
+def use_up(login: Login) -> None:
+    """Types the code before and after one more delivery. The rules judge the responses."""
+    for _ in range(2):
+        complete(login).attempt(login.code)
+
+
+@outcome("the first delivery of an event")
+def first_delivery() -> Outcome:
+    login = new_login()
+    yield login.deliver
+    use_up(login)
+
+
+@outcome("a repeated delivery")
+def repeated_delivery() -> Outcome:
+    login = complete(new_login())
+    yield login.deliver
+    use_up(login)
+
+
+@outcome("an attempt with an unused code")
+def unused_code() -> Outcome:
+    login = complete(new_login())
+    yield partial(login.attempt, login.code)
+    use_up(login)
+
+
+@outcome("an attempt with a used code")
+def used_code() -> Outcome:
+    login = complete(new_login())
+    login.attempt(login.code)
+    yield partial(login.attempt, login.code)
+    use_up(login)
 
 
 def arrive(login: Login, choices: random.Random) -> bool:

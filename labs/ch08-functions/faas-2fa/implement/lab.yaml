@@ -16,7 +16,13 @@ implement:
     users: {node: tester, run: [check, users]}
     sweep:
       stage: every-call
+      sequences: {node: tester, run: [check, sequences], timeout: 2m}
+      outcomes: {node: tester, run: [check, outcome], timeout: 1m}
       calls:
+        - link: functions->codes
+          outcomes: &all [the first delivery of an event, a repeated delivery, an attempt with an unused code, an attempt with a used code]
+          kinds: [error, lose-response]
+        - {link: functions->sms, outcomes: *all, kinds: [lose-response]}
         - {link: functions->sms, kinds: [lose-response, pieces, kill-before, kill-after]}
         - {link: functions->sms, kinds: [error], flags: [--status, "500"]}
         - {link: functions->sms, kinds: [hold-response], hold: 10s}

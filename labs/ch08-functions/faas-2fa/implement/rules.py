@@ -106,7 +106,7 @@ def one_message() -> None:
         visible = sorted((calls for calls in own.logins.values() if calls[0].start > unseen), key=confirmed)
         for count, calls in enumerate(visible, 1):
             if (end := confirmed(calls)) < seen and sum(message.time < end for message in own.messages) < count:
-                shown = [made for made in ended(calls) if made.end <= end]
+                shown = sorted((made for made in calls if made.start < end), key=lambda made: made.end == end)
                 with rule(rule_for(calls[0].start, end, 4)):
                     fail(f"a login of {user} was confirmed with 2xx, but its message had not been sent", *shown[-4:])
 

@@ -5,11 +5,28 @@ import json
 import os
 import random
 import time
+from collections.abc import Sequence
 from typing import Any
 
+from alone import Outcome, each_sequence, outcome
 from contract import Fault, pause, stage, stop_users, user
 from rules import CONTENDERS, FREE_WITHIN, LEASE, LOOK, not_yet, owner_in, requests
-from tester import WARM_UP_LIMIT, Call, History, call, expect, require, rng, rule, serve, step, together, until, warm
+from tester import (
+    WARM_UP_LIMIT,
+    Call,
+    History,
+    call,
+    expect,
+    fail,
+    require,
+    rng,
+    rule,
+    serve,
+    step,
+    together,
+    until,
+    warm,
+)
 
 KEY = base64.b64encode(b"locks/vault").decode()
 
@@ -44,6 +61,10 @@ def try_acquire(name: str) -> Call:
 @rule(7)
 def release(name: str) -> Call:
     return expect(call(name, "POST", "/release"), 200)
+
+
+def post(name: str, path: str) -> Call:
+    return call(name, "POST", path, timeout=20)  # longer than any fault, so that no request is left
 
 
 def token(name: str) -> int:
@@ -87,9 +108,53 @@ def take() -> None:
         require(not owner(), "a has released the lock, but etcd still names an owner", granted["a"], freed)
 
 
+def move(story: list[Call], holder: str, name: str, path: str) -> str:
+    """Sends a request while nothing else happens, and adds it to the story. It returns the lock's next holder."""
+    made = post(name, path)
+    with rule(7):
+        expect(made, *((200, 409) if path == "/acquire" else (200,)), before=story)
+        story.append(made)
+        if path == "/release":
+            holder = "" if holder == name else holder
+        elif not holder:
+            require(made.ok, f"{name} did not take the lock, although it was free", *story)
+            holder = name
+        else:
+            with rule(2):
+                require(not made.ok or holder == name, f"{name} got the lock while {holder} owned it", *story)
+            expect(made, 409, before=story[:-1])
+    seen = expect(look(), 200)
+    found = owner_in(seen)
+    with rule(6):
+        why = f"a release by {name} has taken the lock away from {holder}"
+        require(found == holder or not holder or path == "/acquire", why, *story, seen)
+    with rule(1):
+        require(holder or not found, f"{name} has answered a release with 200, but etcd still names it", *story, seen)
+        require(found == holder, f"{holder} owns the lock, but etcd names {found or 'no owner'}", *story, seen)
+    return holder
+
+
+def play(moves: Sequence[tuple[str, str]]) -> None:
+    """Lets a take the lock, sends some requests, and lets the holder release it."""
+    story: list[Call] = []
+    holder = ""
+    for name, path in [("a", "/acquire"), *moves]:
+        holder = move(story, holder, name, path)
+    if holder:
+        move(story, holder, holder, "/release")
+
+
+@step
+def sequences() -> None:
+    for moves in each_sequence([(name, path) for name in "ab" for path in ("/acquire", "/release")], longest=2):
+        play(moves)
+
+
 @step
 def compete() -> None:
     not_yet.add(5)
+    for name in "ba":
+        play([(name, "/acquire")])
     history = History()
     for _ in range(8):
         tries = together(try_acquire, rng.sample(CONTENDERS, 3))
@@ -148,6 +213,40 @@ def late_release() -> None:
     require(not third.ok, why, granted["a"], granted["b"], late, third)
 
 
+@rule(3)
+def await_free(last: Call, *before: Call) -> None:
+    """Waits until the lock is free, after the last request that can have left it taken."""
+
+    def free(seen: Call) -> bool:
+        return seen.ok and not owner_in(seen)
+
+    seen = until(3 * FREE_WITHIN, look, lambda seen: free(seen) or stage.late(last.end, seen.start, FREE_WITHIN))
+    why = f"{last.to} has answered {last.request} with {last.status or 'nothing'}, so no application uses the lock"
+    require(free(seen), f"{why}, but {FREE_WITHIN} s later etcd still names {seen.note}", *before, last, seen)
+
+
+@outcome("an acquisition that wins")
+def wins() -> Outcome:
+    made = yield lambda: post("a", "/acquire")
+    look()
+    if made.ok:
+        await_free(post("a", "/release"), made)
+    else:
+        await_free(made)
+
+
+@outcome("an acquisition that loses")
+def loses() -> Outcome:
+    grant = until(2 * FREE_WITHIN, lambda: post("b", "/acquire"), lambda made: made.ok)
+    with rule(7):
+        require(grant.ok, "b did not take the lock, although it was free", grant)
+    made = yield lambda: post("a", "/acquire")
+    look()
+    with rule(2):
+        require(not made.ok, "a got the lock while b owned it", grant, made)
+    await_free(post("b", "/release"), grant, made)
+
+
 def faults_on_calls(since: float) -> list[Fault]:
     return [f for f in stage.faults if f.kind == "request" and f.ended > since]
 
@@ -181,29 +280,25 @@ def keeps_working(grant: Call, seconds: float) -> bool:
 @user(len(CONTENDERS))
 def application(number: int, choices: random.Random) -> None:
     name = CONTENDERS[number]
-
-    def post(path: str) -> Call:
-        return call(name, "POST", path, timeout=20)  # longer than any fault, so that no request is left
-
     # A new fault should hit a call that takes or frees the lock, and not one of the many that are in vain.
     while working and any(time.time() < f.active + 2.5 for f in faults_on_calls(time.time())):
         time.sleep(0.05)
     while overtaken() and pause(0.05):
         pass
-    grant = post("/acquire")
+    grant = post(name, "/acquire")
     if grant.ok:
         working.add(name)
         # The first turn is long enough to show how the program renews.
         seconds = choices.choice([0.02, 0.1, 0.3, 0.7, LEASE + 1.2]) if granted else 1.3
         granted[name] = grant
         if choices.random() < 0.3 and not faults_on_calls(stage.began):
-            post("/acquire")
+            post(name, "/acquire")
         while keeps_working(grant, seconds) and pause(0.05):
             pass
         working.discard(name)
-        post("/release")
+        post(name, "/release")
     elif grant.status == 409 and working and choices.random() < 0.2:
-        post("/release")
+        post(name, "/release")
     pause(0.1 if straggling() else choices.uniform(0.15, 0.4))
 
 
@@ -226,7 +321,8 @@ def calm() -> None:
         require(last.ok and not owner_in(last), "no application uses the lock any more, but it is not free", last)
     for name in rng.sample(CONTENDERS, len(CONTENDERS)):
         tries = together(try_acquire, [name, name])
-        require(any(made.ok for made in tries), f"{name} did not take the lock, although it was free", *tries)
+        if not any(made.ok for made in tries):
+            fail(f"{name} did not take the lock, although no application was using it", *tries, look())
         try_acquire(name)
         with rule(3):
             seconds = int(lease_of_owner().get("grantedTTL", LEASE))

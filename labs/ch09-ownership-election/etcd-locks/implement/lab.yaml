@@ -16,7 +16,13 @@ implement:
     users: {node: tester, run: [check, users]}
     sweep:
       stage: every-call
+      sequences: {node: tester, run: [check, sequences], timeout: 2m}
+      outcomes: {node: tester, run: [check, outcome], timeout: 1m}
       calls:
+        - link: "[abc]->etcd"
+          outcomes: &both [an acquisition that wins, an acquisition that loses]
+          kinds: [lose-response, error]
+        - {link: "[abc]->etcd", operation: "POST /v3/kv/*", outcomes: *both, kinds: [hold-request, hold-response], hold: 2200ms}
         - {link: "[abc]->etcd", kinds: [lose-response, error, hold-request, kill-after]}
         - {link: "[abc]->etcd", operation: "POST /v3/kv/*", kinds: [hold-response, pieces], hold: 2200ms}
         # The effect of these depends on what the others do meanwhile, so they get a second try.
@@ -76,7 +82,7 @@ exercises:
         - text: a takes the lock, etcd names it as the owner, and a releases it (rule 1)
           command: {node: tester, run: [check, take]}
     hints:
-      - text: The starter's function `etcd` sends one request to etcd. Keys and values are in base64.
+      - text: One call to etcd is enough for each request, and any whole number will do as the token for now. Try the call first by entering `POST etcd/v3/kv/put` with its JSON, and look at the response.
 
   - id: one-owner
     title: never two owners

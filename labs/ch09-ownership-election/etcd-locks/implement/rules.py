@@ -76,6 +76,10 @@ class Tenure:
         releases = itertools.takewhile(lambda made: made.request == "POST /release", later)
         return next((made for made in releases if made.ok and not made.open), None)
 
+    def further_tries(self, until: float) -> list[Call]:
+        """Returns the acquisitions that the owner has got since, which may have confused it."""
+        return [a for a in requests("/acquire") if a.to == self.name and self.grant.start < a.start < until]
+
     def covers(self, made: Call) -> bool:
         return self.grant.end < made.start < self.possible_until()
 
@@ -152,7 +156,8 @@ def a_release_frees_it() -> None:
                 a for a in tries if a.to == t.name and freed.start - FREE_WITHIN < end_of(a) and a.start < look.end
             )
             if not any(a.start > freed.start or a.status not in (200, 409) for a in recent):
-                fail(f"{t.name} has answered a release with 200, but etcd still names it", t.grant, freed, look)
+                why = f"{t.name} has answered a release with 200, but etcd still names it"
+                fail(why, t.grant, *t.further_tries(freed.start), freed, look)
 
 
 @always(6)
@@ -175,9 +180,8 @@ def etcd_names_the_owner() -> None:
 @always(4)
 def the_owner_keeps_it() -> None:
     for t, look, _ in losses():
-        again = [a for a in requests("/acquire") if a.to == t.name and t.grant.end < a.start < look.start]
         why = f"{t.name} is alive and can reach etcd, but has lost the lock after {look.start - t.grant.end:.1f} s"
-        fail(why, t.grant, *again, look)
+        fail(why, t.grant, *t.further_tries(look.start), look)
 
 
 @always(2)

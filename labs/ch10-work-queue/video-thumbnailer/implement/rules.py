@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from contract import DEADLY, always, stage
 from outages import Outage, excused, failures, period, restarts, slow_disk
-from tester import Call, expect, fail, require, rule, shorten
+from tester import Call, difference, expect, fail, require, rule, shorten
 
 ASK = "POST /tasks"
 LEASE = 2  # seconds
@@ -54,10 +54,9 @@ def lease_in(made: Call) -> Lease:
     item, data, token = (made.field(name, str) for name in ("item", "data", "token"))
     require(re.fullmatch(r"[\w.-]+", token, re.ASCII), f"the token {token!r} cannot be part of a path", made)
     require(item in films, f"queue handed out {item!r}, which is not an item of the source", made)
+    made.note, made.about = item, [item]
     if data != films[item]:
-        right, got = (f"{text[:30]!r} ({len(text)} characters)" for text in (films[item], data))
-        fail(f"the data of {item} is {right}, but the worker got {got}", made)
-    made.note = item
+        fail(f"the worker got wrong data for {item}: {difference(data, films[item])}", made)
     return Lease(item, token, made)
 
 

@@ -9,6 +9,7 @@ import uuid
 from collections.abc import Sequence
 from pathlib import Path
 
+from alone import each_sequence
 from contract import any_name, pause, stop_users, user
 from outages import excused
 from rules import outages, parts_of, reports
@@ -241,6 +242,19 @@ def after_kill() -> None:
     time.sleep(2)  # a second report may still be on its way
     for join in joins.values():
         join.reported()
+
+
+@step
+def sequences() -> None:
+    """Plays the requests for a join with two parts in each order, and then completes it. The rules judge them."""
+    parts = PARTS[:2]
+    for number, moves in enumerate(each_sequence(["create", *PARTS[:3]], longest=3)):
+        for move in [*moves, "create", *parts]:
+            if move == "create":
+                create(f"order-{number}", parts)
+            else:
+                put(f"order-{number}", move, rng.randrange(1001))
+    time.sleep(1.5)  # until the last report is overdue
 
 
 @user(3)

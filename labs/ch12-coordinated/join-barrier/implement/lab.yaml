@@ -16,6 +16,7 @@ implement:
     users: {node: tester, run: [check, users]}
     sweep:
       stage: every-call
+      sequences: {node: tester, run: [check, sequences], timeout: 2m}
       calls:
         - {link: barrier->reports, kinds: [error, lose-response, pieces, kill-before, kill-after]}
         - {link: barrier->reports, kinds: [error], flags: [--status, "500"]}
@@ -69,7 +70,7 @@ exercises:
         - text: reports receives the sum of the three parts (rule 1)
           command: {node: tester, run: [check, three-parts]}
     hints:
-      - text: What do you have to remember about a join to recognise its last part? The starter's function `post` sends a report.
+      - text: The request for a part does not say whether it is the last one. What must you remember from the request that created the join?
 
   - id: straggler
     title: a straggler holds its join

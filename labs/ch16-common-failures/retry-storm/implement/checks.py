@@ -10,7 +10,7 @@ from statistics import mean
 from contract import pause, stage, stop_users, user
 from rules import EARNED, LIMITS, LONGEST, MAX_ATTEMPTS, MAX_BUDGET, RECOVERY, TIMEOUT, TURN, Visit, stock, visited
 from scripted import CLOSE, CLOSE_IN_BODY, FOLDER, HANG, HANG_IN_BODY, TRICKLE, Answer, any_answer
-from tester import WARM_UP_LIMIT, call, expect, require, rng, rule, serve, step, together, until, warm
+from tester import WARM_UP_LIMIT, call, difference, expect, require, rng, rule, serve, step, together, until, warm
 
 CROWD = 24  # requests whose pauses are compared; the budget must pay for three retries of each
 MAX_OPEN = 100
@@ -60,8 +60,9 @@ def require_response(seen: Visit, status: int) -> None:
         why = f"the shop asked again after a {attempt.status}, although stock had given a valid response"
         require(not 0 < attempt.status < 500, why, *seen.calls)
     expect(seen.request, status, before=seen.attempts)
-    same = seen.request.body == seen.attempts[-1].body
-    require(same, "the user got another body than the one that stock has sent", *seen.calls)
+    got, right = seen.request.body, seen.attempts[-1].body
+    why = f"the user got another body than the one that stock has sent: {difference(got, right)}"
+    require(got == right, why, *seen.calls)
 
 
 @rule(3)

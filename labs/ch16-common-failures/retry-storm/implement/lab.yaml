@@ -73,7 +73,7 @@ exercises:
         - text: the user gets the response of stock (rule 8)
           command: {node: tester, run: [check, forward]}
     hints:
-      - text: The starter has a function that calls `stock`. What does the user need from its result?
+      - text: No retry is needed yet. A 404 from `stock` is an answer, not a failure. Does your program pass it on?
 
   - id: retry
     title: retry what may succeed

@@ -9,7 +9,7 @@ from itertools import pairwise
 
 from contract import DEADLY, always, stage
 from scripted import CLOSE, Arrival, Delays, Neighbour
-from tester import Call, expect, fail, require, rule
+from tester import Call, difference, expect, fail, require, rule
 
 MAX_ATTEMPTS = 4
 MAX_BUDGET = 100
@@ -93,8 +93,10 @@ def responses() -> None:
         with rule(1):
             why = f"the shop answered {made.request} with {made.status} without asking stock for this path"
             require(v.attempts or not v.clear and made.status == 503, why, made)
-        same = any((a.status, a.body) == (made.status, made.body) for a in v.attempts)
-        require(same or made.status == 503, "the user got another status or body than stock has sent", *v.calls)
+        bodies = [a.body for a in v.attempts if a.status == made.status]
+        if made.status != 503 and made.body not in bodies:
+            detail = f": {difference(made.body, bodies[-1])}" if bodies else ""
+            fail(f"the user got another status or body than stock has sent{detail}", *v.calls)
         require(not v.late(made.start, made.end, LONGEST), f"a user waited for {made.seconds:.1f} s", *v.calls)
         if v.clear and v.late(over := v.over_by(v.attempts[-1]), made.end, AT_ONCE):
             delays.add(

@@ -139,8 +139,10 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 	if folder.New {
 		ws.Say("wrote %s, and the contract beside it", folder.Main())
 	}
-	watch := func(ctx context.Context, on *workspace.Workspace) error {
-		return implement.Watch(ctx, on, p, folder, o.Options)
+	var failing int
+	watch := func(ctx context.Context, on *workspace.Workspace) (err error) {
+		failing, err = implement.Watch(ctx, on, p, folder, o.Options)
+		return err
 	}
 	if o.plain || !ws.FullScreen() {
 		err = watch(ctx, ws)
@@ -148,8 +150,12 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 		err = screen(ctx, watch)
 	}
 	if score, failure := p.Score(); err == nil && failure == nil {
-		ws.Say("you have passed %d of %d stages. `ddsctl implement %s %s` continues.",
-			score.Passed, score.Stages, quote.Path(p.Name), quote.Path(dir))
+		state := "you have passed"
+		if failing > 0 {
+			state = fmt.Sprintf("your program now fails stage %d; you keep the points of", failing)
+		}
+		ws.Say("%s %d of %d stages. `ddsctl implement %s %s` continues.",
+			state, score.Passed, score.Stages, quote.Path(p.Name), quote.Path(dir))
 	}
 	return err
 }

@@ -44,6 +44,7 @@ func (r *containers) startElsewhere(ctx context.Context, node engine.Container, 
 	if node.Addresses[network].Less(client.Addresses[network]) {
 		first, second = second, first
 	}
+	r.lab.note(func(*recording) { r.lab.moved = node.Service })
 	if err := errors.Join(first(), second(), r.tellWire(ctx)); err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package implement
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -42,7 +41,7 @@ func (f failed) rule(t recording) int {
 }
 
 // explain returns why a check failed, and the calls that show it.
-func (f failed) explain(t recording) (why string, culprits []sequence.Call) {
+func (f failed) explain(t recording) (why string, culprits []culprit) {
 	switch {
 	case f.grade.Verdict == expect.Unknown:
 		return fmt.Sprintf("the rule \"%s\" could not be checked: %s", f.check.Text, f.grade.Why), nil
@@ -64,25 +63,8 @@ func (f failed) explain(t recording) (why string, culprits []sequence.Call) {
 	return why, culprits
 }
 
-// printedCalls reads the output of a command that has failed: the reason, and then one call per line.
-func printedCalls(text string) (why string, calls []sequence.Call) {
-	why, rest, _ := strings.Cut(text, "\n")
-	for line := range strings.Lines(rest) {
-		var c struct {
-			From, To, Request, Response string
-			Start, Seconds              float64
-			Failed, Unanswered          bool
-		}
-		if json.Unmarshal([]byte(line), &c) == nil && c.To != "" {
-			calls = append(calls, sequence.Call{From: c.From, To: c.To, Request: c.Request, Response: c.Response, Failed: c.Failed, Unanswered: c.Unanswered,
-				Start: time.UnixMicro(int64(c.Start * 1e6)), Duration: time.Duration(c.Seconds * float64(time.Second))})
-		}
-	}
-	return why, calls
-}
-
 // violation describes the first violation in a history, or returns "" if there is none.
-func (f failed) violation(t recording) (why string, calls []sequence.Call) {
+func (f failed) violation(t recording) (why string, calls []culprit) {
 	events := f.sample.History
 	result, err := history.Check(events, history.Model(f.check.History.Model), history.Options{})
 	if err != nil || result.First == nil || len(result.First.Calls) == 0 {
@@ -96,9 +78,11 @@ func (f failed) violation(t recording) (why string, calls []sequence.Call) {
 		caller = command.Node
 	}
 	for _, c := range result.First.Calls {
-		calls = append(calls, sequence.Call{From: cmp.Or(c.By, caller), To: cmp.Or(c.Node, f.program[0]), Start: began.Add(c.Start), Duration: max(c.End-c.Start, 0),
-			Request: strings.TrimSpace(string(c.Asked.Function) + " " + valueOf(c.Asked)), Response: strings.TrimSpace(string(c.Outcome) + " " + valueOf(c.Got)),
-			Failed: c.Outcome == history.Fail, Unanswered: c.Outcome == history.Info})
+		calls = append(calls, culprit{Call: sequence.Call{From: cmp.Or(c.By, caller), To: cmp.Or(c.Node, f.program[0]),
+			Start: began.Add(c.Start), Duration: max(c.End-c.Start, 0),
+			Request:  strings.TrimSpace(string(c.Asked.Function) + " " + valueOf(c.Asked)),
+			Response: strings.TrimSpace(string(c.Outcome) + " " + valueOf(c.Got)),
+			Failed:   c.Outcome == history.Fail, Unanswered: c.Outcome == history.Info}})
 	}
 	return findingWords(result) + lastNodeFault(t), calls
 }
@@ -150,7 +134,7 @@ func lastNodeFault(t recording) string {
 }
 
 // worstRequests returns two requests to the program during an expectation's window: those that failed, or else the slowest.
-func (f failed) worstRequests(t recording) (calls []sequence.Call) {
+func (f failed) worstRequests(t recording) (calls []culprit) {
 	candidates := slices.DeleteFunc(slices.Clone(t.exchanges), func(e telemetry.Exchange) bool {
 		return !slices.Contains(f.program, e.To) || e.Time.Before(f.sample.From) || e.Time.After(f.sample.To)
 	})
@@ -161,7 +145,7 @@ func (f failed) worstRequests(t recording) (calls []sequence.Call) {
 		return cmp.Compare(b.Duration, a.Duration)
 	})
 	for _, e := range candidates[:min(len(candidates), 2)] {
-		calls = append(calls, callOf(e))
+		calls = append(calls, culpritOf(e))
 	}
 	return calls
 }

@@ -70,7 +70,7 @@ func TestOneLostItemStandsForAll(t *testing.T) {
 		operation(40, 0, "source", history.Enqueue, history.Of("z")), operation(60, 1, "a", history.Dequeue, history.Of("x")))
 	why, culprits := f.explain(recording{})
 	require.Equal(t, "y, and 1 more like it, went in and never came out", why)
-	require.Equal(t, []string{"tester>source enqueue y"}, arrows(culprits))
+	require.Equal(t, []string{"tester>source enqueue y"}, arrows(callsOf(culprits)))
 }
 
 func TestAnExpectationIsShownByTheWorstRequestsOfItsWindow(t *testing.T) {
@@ -82,12 +82,13 @@ func TestAnExpectationIsShownByTheWorstRequestsOfItsWindow(t *testing.T) {
 	why, culprits := f.explain(recording{exchanges: []telemetry.Exchange{
 		request(50, "before", 9, true), request(110, "quick", 1, false), request(120, "slow", 5, false), request(130, "failed", 1, true)}})
 	require.Equal(t, `the rule "visits succeed" is broken: expected < 1 %, measured 30 %`, why)
-	require.Equal(t, []string{"client>a failed", "client>a slow"}, arrows(culprits))
+	require.Equal(t, []string{"client>a failed", "client>a slow"}, arrows(callsOf(culprits)))
 }
 
 func TestACommandPrintsItsReasonAndItsCalls(t *testing.T) {
 	why, culprits := failed{}.explain(recording{printed: "it is wrong\nno call\n" +
 		`{"from": "tester", "to": "a", "request": "GET /", "start": 1700000000.25, "seconds": 0.5}`})
 	require.Equal(t, "it is wrong", why)
-	require.Equal(t, []sequence.Call{{From: "tester", To: "a", Request: "GET /", Start: at(250), Duration: 500 * time.Millisecond}}, culprits)
+	require.Equal(t, []sequence.Call{{From: "tester", To: "a", Request: "GET /", Start: at(250),
+		Duration: 500 * time.Millisecond}}, callsOf(culprits))
 }

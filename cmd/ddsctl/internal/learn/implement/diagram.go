@@ -1,7 +1,6 @@
 package implement
 
 import (
-	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -20,15 +19,18 @@ const (
 	maxCaused   = 4 // such calls, for each of them
 )
 
+// unsureMark ends the label of a call that may belong to another request.
+const unsureMark = " (?)"
+
 func callOf(e telemetry.Exchange) sequence.Call {
 	return sequence.Call{From: e.From, To: e.To, Start: e.Time, Duration: e.Duration, Request: requestOf(e),
 		Response: e.Status, Failed: e.Failed, Unanswered: e.Status == telemetry.StatusUnanswered}
 }
 
-// requestOf returns the operation of an exchange, with its real path if it has one.
+// requestOf returns the operation of an exchange, with its real path or its key if it has one.
 func requestOf(e telemetry.Exchange) string {
-	method, _, isHTTP := strings.Cut(e.Operation, " /")
-	if !isHTTP || e.Target == "" {
+	method, _, _ := strings.Cut(e.Operation, " /")
+	if e.Target == "" {
 		return e.Operation
 	}
 	return method + " " + e.Target
@@ -36,21 +38,24 @@ func requestOf(e telemetry.Exchange) string {
 
 // diagram returns the culprits together with the faults, and with the calls that the program made in the meantime. The
 // first culprit sets the scene, and the last ones break the rule. If other calls do not fit, the title says so.
-func diagram(culprits []sequence.Call, program []string, t recording) sequence.Diagram {
+func diagram(culprits []culprit, program []string, t recording) sequence.Diagram {
 	if len(culprits) == 0 {
 		return sequence.Diagram{}
 	}
 	const maxMarks = maxRows - 4*rowsPerCall
-	d := sequence.Diagram{Marks: marks(culprits, program, t.faults)}
+	d := sequence.Diagram{Marks: marks(callsOf(culprits), program, t.faults)}
 	d.Marks = d.Marks[max(len(d.Marks)-maxMarks, 0):]
 	room := (maxRows - len(d.Marks)) / rowsPerCall
 	over := max(len(culprits)-room, 0)
 	culprits = slices.Concat(culprits[:1], culprits[1+over:])
 	others := caused(culprits, program, t.exchanges)
 	othersOver := max(len(culprits)+len(others)-room, 0)
-	d.Calls = slices.Concat(culprits, others[othersOver:])
+	d.Calls = slices.Concat(callsOf(culprits), others[othersOver:])
 	if omitted := over + othersOver; omitted > 0 {
 		d.Title = "The diagram has no room for " + console.Count(omitted, "more call") + "."
+	}
+	if slices.ContainsFunc(d.Calls, func(c sequence.Call) bool { return strings.HasSuffix(c.Request, unsureMark) }) {
+		d.Title = strings.TrimSpace("A call with" + unsureMark + " may belong to another user's request. " + d.Title)
 	}
 	return d
 }
@@ -92,37 +97,64 @@ func span(calls []sequence.Call) (first, last time.Time) {
 	return first, last
 }
 
-// caused returns a few calls of the program to its neighbours: those that it made while it handled the last culprits,
-// and those that failed between the culprits. It leaves out the links that culprits show already, and the calls that
-// were made for other users.
-func caused(culprits []sequence.Call, program []string, exchanges []telemetry.Exchange) (calls []sequence.Call) {
+// caused returns a few calls of the program to its neighbours: those that it made for the last culprits, and those that
+// failed between the culprits. It leaves out the links that culprits show already, and the calls for other requests.
+// A call that may be either is shown only if it has failed, and with unsureMark.
+func caused(culprits []culprit, program []string, exchanges []telemetry.Exchange) (calls []sequence.Call) {
+	s, taken := sceneOf(culprits, program, exchanges), map[int]bool{}
 	irrelevant := func(e telemetry.Exchange) bool {
-		shown := func(c sequence.Call) bool { return c.From == e.From && c.To == e.To }
-		taken := slices.ContainsFunc(calls, func(c sequence.Call) bool { return c == callOf(e) || repeats(e, c) })
-		return taken || topology.IsChatter(e.Operation) || slices.ContainsFunc(culprits, shown)
+		shown := func(c culprit) bool { return c.From == e.From && c.To == e.To }
+		repeated := slices.ContainsFunc(calls, func(c sequence.Call) bool { return repeats(e, c) })
+		return repeated || topology.IsChatter(e.Operation) || slices.ContainsFunc(culprits, shown)
 	}
-	take := func(most int, reasons []sequence.Call, wanted func(telemetry.Exchange) bool) {
-		from, to := span(reasons)
-		foreign := foreignWords(reasons, program, exchanges)
-		for _, e := range exchanges {
-			if most == 0 || e.Time.Before(from) || e.Time.After(to) || !wanted(e) || irrelevant(e) {
+	take := func(most int, asking []culprit, wanted func(telemetry.Exchange) bool) {
+		for i, e := range exchanges {
+			if most == 0 || taken[i] || !wanted(e) || irrelevant(e) {
 				continue
 			}
-			if !slices.ContainsFunc(pathWords(e.Target), func(word string) bool { return foreign[word] }) {
-				calls = append(calls, callOf(e))
-				most--
+			call := callOf(e)
+			switch from := s.originOf(e, asking); {
+			case from == foreign, from == unsure && !e.Failed:
+				continue
+			case from == unsure:
+				call.Request += unsureMark
 			}
+			calls, taken[i] = append(calls, call), true
+			most--
 		}
 	}
-	handled := slices.DeleteFunc(slices.Clone(culprits), func(c sequence.Call) bool {
+	handled := slices.DeleteFunc(slices.Clone(culprits), func(c culprit) bool {
 		return !slices.Contains(program, c.To)
 	})
 	for _, c := range handled[max(len(handled)-maxFollowed, 0):] {
-		take(maxCaused, []sequence.Call{c}, func(e telemetry.Exchange) bool { return e.From == c.To })
+		if e, found := download(c, exchanges); found {
+			take(1, []culprit{c}, func(other telemetry.Exchange) bool { return other == e })
+		}
+		take(maxCaused, []culprit{c}, c.isOpenFor)
 	}
 	if !slices.ContainsFunc(calls, func(c sequence.Call) bool { return c.Failed }) {
-		failed := func(e telemetry.Exchange) bool { return e.Failed && slices.Contains(program, e.From) }
-		take(maxFollowed, culprits, failed)
+		from, to := span(callsOf(culprits))
+		take(maxFollowed, culprits, func(e telemetry.Exchange) bool {
+			return e.Failed && slices.Contains(program, e.From) && within(e.Time, from, to.Sub(from))
+		})
+	}
+	return calls
+}
+
+// download returns the last call that has fetched what a culprit is about. The program may have made it in advance.
+func download(c culprit, exchanges []telemetry.Exchange) (telemetry.Exchange, bool) {
+	for _, e := range slices.Backward(exchanges) {
+		fetches := e.From == c.To && strings.HasPrefix(e.Operation, "GET /") && c.isNamedIn(e)
+		if fetches && e.Time.Before(c.Start.Add(c.Duration)) {
+			return e, true
+		}
+	}
+	return telemetry.Exchange{}, false
+}
+
+func callsOf(culprits []culprit) (calls []sequence.Call) {
+	for _, c := range culprits {
+		calls = append(calls, c.Call)
 	}
 	return calls
 }
@@ -130,33 +162,7 @@ func caused(culprits []sequence.Call, program []string, exchanges []telemetry.Ex
 // repeats reports whether an exchange without a path has failed like a call. Under load, such as with refused
 // connections, nothing tells for which user it was made.
 func repeats(e telemetry.Exchange, c sequence.Call) bool {
-	same := e.From == c.From && e.To == c.To && e.Operation == c.Request && e.Status == c.Response
+	same := e.From == c.From && e.To == c.To && e.Status == c.Response &&
+		e.Operation == strings.TrimSuffix(c.Request, unsureMark)
 	return same && e.Failed && e.Target == ""
-}
-
-// foreignWords returns the words in the paths of all requests to the program, except those of some calls. A call of the
-// program that contains one, such as a key, was made for another request.
-func foreignWords(own []sequence.Call, program []string, exchanges []telemetry.Exchange) map[string]bool {
-	words := map[string]bool{}
-	for _, e := range exchanges {
-		if slices.Contains(program, e.To) {
-			for _, word := range pathWords(e.Target) {
-				words[word] = true
-			}
-		}
-	}
-	for _, c := range own {
-		for _, word := range pathWords(c.Request) {
-			delete(words, word)
-		}
-	}
-	return words
-}
-
-// pathWords returns the segments of a path, and the names and the words of its query.
-func pathWords(target string) []string {
-	if plain, err := url.QueryUnescape(target); err == nil {
-		target = plain
-	}
-	return strings.FieldsFunc(target, func(r rune) bool { return strings.ContainsRune("/?&= ", r) })
 }

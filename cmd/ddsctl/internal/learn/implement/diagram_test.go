@@ -32,23 +32,23 @@ func TestUnderLoadOnlyTheCallsForTheFailedRequestAreShown(t *testing.T) {
 	}})
 	failed := sequence.Call{From: "tester", To: "balancer", Request: "GET /772378",
 		Start: at(10), Duration: time.Second}
-	d := diagram([]sequence.Call{failed}, []string{"balancer"}, w.recorded())
+	d := diagram([]culprit{{Call: failed}}, []string{"balancer"}, w.recorded())
 	require.Equal(t, []string{"tester>balancer GET /772378", "balancer>dictionary-2 GET /772378",
 		"balancer>dictionary-3 GET /entries/772378?copy=2", "balancer>dictionary-2 connect"}, arrows(d.Calls))
 }
 
 func TestALongCounterexampleKeepsItsBeginningAndItsViolation(t *testing.T) {
 	seen := recording{faults: []injected{{Spec: fault.Spec{Kind: "pause", Targets: []string{"b"}}, began: at(5)}}}
-	var culprits []sequence.Call
+	var culprits []culprit
 	for i := range 12 {
-		culprits = append(culprits, sequence.Call{From: "tester", To: "a", Request: fmt.Sprint("call ", i),
-			Start: at(10 * i), Duration: 5 * time.Millisecond})
+		culprits = append(culprits, culprit{Call: sequence.Call{From: "tester", To: "a",
+			Request: fmt.Sprint("call ", i), Start: at(10 * i), Duration: 5 * time.Millisecond}})
 		seen.exchanges = append(seen.exchanges, lookup(10*i+1, "a", "b", ""))
 
 		d := diagram(culprits, []string{"a"}, seen)
 		_, height := d.Canvas(78).Size()
 		require.LessOrEqual(t, height, 1+maxRows)
-		require.Subset(t, d.Calls, []sequence.Call{culprits[0], culprits[i]})
+		require.Subset(t, d.Calls, []sequence.Call{culprits[0].Call, culprits[i].Call})
 		require.Equal(t, i >= 4, d.Title != "", "it says if something is missing")
 	}
 }

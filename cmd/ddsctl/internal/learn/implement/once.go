@@ -60,6 +60,8 @@ func (t *tester) once(ctx context.Context, format string) error {
 		if err = t.sayPass(ctx, func(string) {}); err == nil {
 			t.sayNext()
 		}
+	case result.Passed:
+		t.saySeed()
 	}
 	if err != nil {
 		return err

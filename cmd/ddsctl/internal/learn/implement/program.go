@@ -36,6 +36,11 @@ type failure string
 
 func (f failure) Error() string { return string(f) }
 
+// lateStart is the failure of a program that does not listen in time.
+type lateStart struct{ failure }
+
+func (l lateStart) Unwrap() error { return l.failure }
+
 func sleep(ctx context.Context, d time.Duration) { _ = stoppable.Sleep(ctx, d) }
 
 func (r *containers) restart(ctx context.Context, build bool, starting func()) error {
@@ -211,8 +216,8 @@ func (r *containers) await(ctx context.Context, c engine.Container) error {
 	}
 	err := ready.New(r.engine, options).Wait(ctx, ready.Target{ID: c.ID, Name: c.Name, Service: c.Service}, probes)
 	if _, late := errors.AsType[*ready.TimeoutError](err); late {
-		return failure(fmt.Sprintf("your program is running, but after %.0f s nothing listens on port %d; it must listen on all addresses, not only on localhost",
-			timeout.Seconds(), port))
+		return lateStart{failure(fmt.Sprintf("your program is running, but after %.0f s nothing listens on port %d; "+
+			"it must listen on all addresses, not only on localhost", timeout.Seconds(), port))}
 	}
 	if _, exited := errors.AsType[*ready.ExitError](err); exited {
 		return cmp.Or(r.crash(ctx), err)

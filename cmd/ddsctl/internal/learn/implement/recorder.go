@@ -50,6 +50,8 @@ type recorder struct {
 	seen recording
 	// names are the nodes by their addresses at the program's start. The wire forgets that of a dead node.
 	names map[string]string
+	// moved is the node whose old address the traffic client has, or "". A program has no other reason to call that.
+	moved string
 }
 
 // recording is what happened during a stage.
@@ -58,6 +60,8 @@ type recording struct {
 	exchanges []telemetry.Exchange
 	// printed is the output of the last command if that has failed, and "" otherwise.
 	printed string
+	// stale is the last node that the program has called at an old address, or "".
+	stale string
 	// unjudged is what the rules have not been told yet.
 	unjudged judgeNews
 }
@@ -91,7 +95,8 @@ func (w *recorder) remember(nodes map[string][]netip.Addr) {
 
 func (w *recorder) recorded() (copied recording) {
 	w.note(func(t *recording) {
-		copied = recording{faults: slices.Clone(t.faults), exchanges: slices.Clone(t.exchanges), printed: t.printed}
+		copied = recording{faults: slices.Clone(t.faults), exchanges: slices.Clone(t.exchanges), printed: t.printed,
+			stale: t.stale}
 	})
 	return copied
 }
@@ -116,6 +121,9 @@ func (w *recorder) receive(s telemetry.Snapshot) telemetry.Snapshot {
 		for _, e := range s.Exchanges {
 			e.From = cmp.Or(w.names[e.From], e.From)
 			e.To = cmp.Or(w.names[e.To], e.To)
+			if e.To == format.ClientName && w.moved != "" && slices.Contains(w.program, e.From) {
+				e.To, t.stale = w.moved+"'s old address", w.moved
+			}
 			t.exchanges = append(t.exchanges, e)
 			if slices.Contains(w.program, e.From) && len(t.unjudged.Exchanges) < keptExchanges {
 				t.unjudged.Exchanges = append(t.unjudged.Exchanges, e)
@@ -157,17 +165,13 @@ func (w *recorder) stopRules() {
 	w.rules = nil
 }
 
-// judge checks the rules over the stage so far. If one is broken, it returns the reason as a failed command prints it.
-func (w *recorder) judge() (printed string, err error) {
+// judge checks the rules over the stage so far. last is true at the end of a stage or a round.
+func (w *recorder) judge(last bool) (ruling, error) {
 	reported := w.buffer.Last().Time.Add(-wireLag)
 	var n judgeNews
 	w.note(func(t *recording) { n, t.unjudged = t.unjudged, judgeNews{} })
-	n.Lag = time.Since(reported).Seconds()
-	r, err := w.rules.tell(news{Judge: &n})
-	if err != nil || r.Exit == 0 {
-		return "", err
-	}
-	return cmp.Or(r.Output, "a rule is broken"), nil
+	n.Lag, n.Last = time.Since(reported).Seconds(), last
+	return w.rules.tell(news{Judge: &n})
 }
 
 // disturbance returns how busy the machine was during the time that a rule usually looks back.

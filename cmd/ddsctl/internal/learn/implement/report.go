@@ -43,7 +43,7 @@ func (t *tester) saySearch(stage int) {
 
 // details returns what follows the line of a stage that failed: the rule, the diagram, the output, and the seed.
 func (t *tester) details(ctx context.Context, o outcome, color bool) string {
-	parts := []string{t.pattern.quote(o.rule), o.faults}
+	parts := []string{t.pattern.quote(o.rule), o.rows, o.faults}
 	lines, shown := t.output.last(), shownLines
 	if o.diagram != nil && o.rule != 0 {
 		lines = o.output
@@ -100,11 +100,15 @@ func (t *tester) sayPass(ctx context.Context, doing func(string)) error {
 	}
 	t.con.Tell("%s all %d stages pass: you have %s of %d points", t.con.Mark(expect.Holds), score.Stages,
 		console.Points(score.Points), score.Worth)
+	t.saySeed()
 	if !t.Compare {
 		return nil
 	}
 	return t.sayComparison(ctx, doing)
 }
+
+// saySeed prints how to repeat a run that has passed.
+func (t *tester) saySeed() { t.con.Say("to repeat these requests and faults, use --seed %d", t.Seed) }
 
 // sayComparison measures the program and the real component, and prints the result.
 func (t *tester) sayComparison(ctx context.Context, doing func(string)) error {

@@ -11,18 +11,13 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/implement/search"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-const (
-	shownFaults = 4
-	// noticeableDelay is the delay of a request, in seconds, from which the rules excuse much on a busy machine.
-	noticeableDelay = 0.05
-)
+const shownFaults = 4
 
 // Searches reports whether ddsctl chooses the faults of a stage.
 func (p *Pattern) Searches(stage format.Exercise) bool {
@@ -61,17 +56,14 @@ func (t *tester) search(
 		all.Tried += found.Tried
 		all.Untried = append(all.Untried, found.Untried...)
 	}
-	return lab.evidence, survived(all, lab.lenient), nil
+	return lab.evidence, survived(all), nil
 }
 
 // survived returns the outcome of a search without a violation. It proves too little if most faults did not happen.
-func survived(r search.Result, lenient bool) outcome {
+func survived(r search.Result) outcome {
 	o := outcome{verdict: expect.Holds, why: console.Count(r.Tried, "fault")}
 	if len(r.Untried) > 0 {
 		o.why += fmt.Sprintf("; %d more could not be tried, such as: %s", len(r.Untried), r.Untried[0])
-	}
-	if lenient {
-		o.why += "; the checks were more lenient, because " + load.Mark
 	}
 	if r.Tried <= len(r.Untried) {
 		o.verdict = expect.Unknown
@@ -86,12 +78,15 @@ func causeWords(r search.Result) string {
 	title := "The faults before that:"
 	switch {
 	case len(texts) == 0:
-		return "The users alone cause this, without a fault from ddsctl."
+		return "This happens without any fault."
 	case len(texts) > shownFaults:
 		title = fmt.Sprintf("The last of the %d faults before that:", len(texts))
 		texts = texts[len(texts)-shownFaults:]
 	case r.Repeated:
 		title = fmt.Sprintf("Of %s, this was enough to break the rule again:", console.Count(r.Tried, "fault"))
+	}
+	if r.HeldWithout {
+		title = "Without faults, the rules have held. " + title
 	}
 	return title + "\n  - " + strings.Join(texts, "\n  - ")
 }
@@ -103,6 +98,8 @@ func (v violation) Error() string  { return v.why }
 func (v violation) Rule() int      { return v.rule }
 func (v violation) Doubtful() bool { return v.verdict == expect.Unknown }
 
+func (v violation) Suspects(f search.Fault) bool { return f.Moves != "" && f.Moves == v.stale }
+
 // rounds implements search.Lab for a stage.
 type rounds struct {
 	*tester
@@ -110,29 +107,35 @@ type rounds struct {
 	onFlood func()
 
 	begun    bool
-	lenient  bool              // the machine was busy at some time
+	solo     bool              // the current round has no users
 	evidence exercise.Evidence // of the last calm
 }
 
-func (r *rounds) Begin(ctx context.Context) error {
+func (r *rounds) Begin(ctx context.Context, solo bool) error {
 	if r.begun { // a restart would hide a crash in the previous round
 		if err := r.program.crash(ctx); err != nil {
 			return err
 		}
 	}
-	r.begun = true
-	if err := r.start(ctx, func(string) {}, r.onFlood); err != nil {
+	r.begun, r.solo = true, solo
+	if err := r.start(ctx, func(string) {}, r.onFlood); err != nil || solo {
 		return err
 	}
-	users := r.pattern.Format.Implement.Search.Users
-	out := check.Run(ctx, r.lab, users)
+	_, err := r.command(ctx, r.pattern.Format.Implement.Search.Users)
+	return err
+}
+
+// command runs a command of the search, and returns its output. If it rejects the program, the error is a violation.
+func (r *rounds) command(ctx context.Context, c format.Command) (printed string, err error) {
+	out := check.Run(ctx, r.lab, c)
 	if out.Err == nil && out.Exit == 0 {
-		return nil
+		return out.Text, nil
 	}
 	if out.Err == nil && (out.Exit > 1 || out.Text == "") { // not a verdict on the program
-		out.Err = fmt.Errorf("the users have ended with code %d: %s", out.Exit, check.FirstLine(out.Text))
+		out.Err = fmt.Errorf("`%s` has ended with code %d: %s", strings.Join(c.Run, " "), out.Exit,
+			check.FirstLine(out.Text))
 	}
-	return r.ending(ctx, r.ruled(out.Text, out.Err))
+	return "", r.ending(ctx, r.ruled(ruling{Exit: out.Exit, Output: out.Text}, out.Err))
 }
 
 func (r *rounds) Calls() (calls []search.Call) {
@@ -158,14 +161,20 @@ func (r *rounds) Calls() (calls []search.Call) {
 // hasOperation reports whether an exchange is a request, and not a failed attempt to connect.
 func hasOperation(e telemetry.Exchange) bool { return e.Operation != "connect" && e.Operation != "" }
 
-func (r *rounds) Apply(ctx context.Context, f search.Fault) error { return r.program.apply(ctx, f) }
-
-func (r *rounds) Judge(ctx context.Context) error {
-	r.lenient = r.lenient || r.lab.disturbance().Delay(load.Latency) > noticeableDelay
-	return r.ending(ctx, r.ruled(r.lab.judge()))
+func (r *rounds) Apply(ctx context.Context, f search.Fault) error {
+	if f.Outcome != "" {
+		return r.applyTo(ctx, f)
+	}
+	return r.program.apply(ctx, f)
 }
 
+func (r *rounds) Judge(ctx context.Context) error { return r.ending(ctx, r.ruled(r.lab.judge(false))) }
+
 func (r *rounds) Calm(ctx context.Context) error {
+	if r.solo { // the stage's checks are about its users
+		r.lab.catchUp(ctx, time.Now())
+		return r.ending(ctx, r.ruled(r.lab.judge(true)))
+	}
 	evidence, o, err := r.check(ctx, r.stage)
 	if err != nil {
 		return err
@@ -181,5 +190,9 @@ func (r *rounds) ending(ctx context.Context, o outcome) error {
 	}
 	o.output = r.output.last()
 	o.diagram = new(r.counterexample(ctx, o))
+	if o.stale = r.lab.recorded().stale; o.stale != "" {
+		o.advice = fmt.Sprintf("Your program has called the old address of %s, which has a new one since its restart. "+
+			"If that is the cause, look up its name for each new connection.", o.stale)
+	}
 	return violation{o}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // fragileLock is a program for the catalogue's etcd-locks.
@@ -26,6 +27,7 @@ type fragileLock struct {
 	busy     load.Disturbance
 	applied  error
 	judged   error
+	lenient  int // how many rounds pass only because the machine is busy
 }
 
 func (f *fragileLock) setSeed(seed uint64)           { f.seed = seed }
@@ -39,12 +41,16 @@ func (f *fragileLock) apply(_ context.Context, fault search.Fault) error {
 	return f.applied
 }
 
-func (f *fragileLock) judge() (string, error) {
-	if len(f.violated) == 0 {
-		return "", f.judged
+func (f *fragileLock) judge(last bool) (ruling, error) {
+	if last && f.lenient > 0 {
+		f.lenient--
+		return ruling{Excused: "a needed 1.5 s"}, nil
 	}
-	return "b got the lock too\n" + `{"rule": 2}` + "\n" +
-		`{"from": "tester", "to": "b", "request": "POST /acquire", "response": "200", "start": 1}`, nil
+	if len(f.violated) == 0 {
+		return ruling{}, f.judged
+	}
+	return ruling{Exit: 1, Output: "b got the lock too\n" + `{"rule": 2}` + "\n" +
+		`{"from": "tester", "to": "b", "request": "POST /acquire", "response": "200", "start": 1}`}, nil
 }
 
 func TestWhatALearnerReadsAfterASearch(t *testing.T) {
@@ -54,15 +60,19 @@ func TestWhatALearnerReadsAfterASearch(t *testing.T) {
 		want   string
 		passes bool
 	}{
-		"a right program": {want: `at once +✓  \d+ faults`, passes: true},
+		"a right program": {want: `at once +✓  \d+ faults.*\n.*--seed 7`, passes: true},
 		"a wrong program": {lock: fragileLock{badSeed: 7}, want: `(?s)✗  b got the lock too\s+Rule 2: The lock ` +
-			`never has two owners.*:\n  - pause etcd for \S+\n\n.*POST /acquire.*--seed 7`},
+			`never has two owners.*Without faults, the rules have held.*:\n` +
+			`  - pause etcd for \S+\n\n.*POST /acquire.*--seed 7`},
 		"a rare bug":      {lock: fragileLock{badSeed: 9}, want: `✓`, passes: true},
 		"a longer search": {lock: fragileLock{badSeed: 9}, longer: time.Hour, want: `(?s)✗.*--seed 9`},
 		"a busy machine": {lock: fragileLock{badSeed: 7, busy: load.Disturbance{Longest: 2, Stalled: 0.3}},
 			want: `(?s)\?  b got.*has not failed it.*machine was busy`},
 		"a pass on a busy machine": {lock: fragileLock{busy: load.Disturbance{Typical: 0.04, Longest: 0.1}},
-			want: `✓  \d+ faults; the checks were more lenient`, passes: true},
+			want: `✓  \d+ faults`, passes: true},
+		"a lenient pass is repeated": {lock: fragileLock{lenient: load.Tries - 1}, want: `✓`, passes: true},
+		"a pass that stays lenient": {lock: fragileLock{lenient: load.Tries},
+			want: `(?s)\?  .*machine was busy: a needed 1.5 s.*has not failed it`},
 		"no fault is possible": {lock: fragileLock{applied: search.Untried("old kernel")},
 			want: `\?  your program has met only 0 faults.*old kernel`},
 		"a bug in the rules": {lock: fragileLock{judged: errors.New("KeyError")},
@@ -80,6 +90,31 @@ func TestWhatALearnerReadsAfterASearch(t *testing.T) {
 				require.Equal(t, exit.UnmetUnless(c.passes), test.once(t.Context(), "table"))
 			})
 			require.Regexp(t, c.want, f.shown.String())
+		})
+	}
+}
+
+func TestABusyMachineDecidesNoStageWithFixedFaults(t *testing.T) {
+	stalled, late := load.Disturbance{Longest: 2, Stalled: 0.3}, lateStart{"nothing listens"}
+	for _, c := range []struct {
+		lock   fragileLock
+		start  error
+		want   expect.Verdict
+		starts int
+	}{
+		{fragileLock{lenient: 1}, nil, expect.Holds, 2},
+		{fragileLock{lenient: load.Tries}, nil, expect.Unknown, load.Tries},
+		{fragileLock{}, late, expect.Fails, 0},
+		{fragileLock{busy: stalled}, late, expect.Unknown, 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			f, test := newTester(t)
+			f.broken, c.lock.fakeProgram = c.start, f
+			test.program, test.lab = &c.lock, &c.lock
+			test.pattern.Format.Implement.Rules = &format.Command{}
+			o, err := test.run(t.Context(), test.pattern.Stages()[0], func(string) {})
+			require.NoError(t, err)
+			require.Equal(t, []any{c.want, c.starts}, []any{o.verdict, f.starts})
 		})
 	}
 }

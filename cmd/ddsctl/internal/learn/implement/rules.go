@@ -49,12 +49,15 @@ type judgeNews struct {
 	Exchanges []telemetry.Exchange `json:"exchanges,omitempty"`
 	Lag       float64              `json:"lag"`  // seconds for which exchanges are still missing
 	Gaps      bool                 `json:"gaps"` // some were not read
+	Last      bool                 `json:"last"` // the reply should have Excused
 }
 
-// ruling is the reply to news. Its fields mean the same as those of a command in a check.
+// ruling is the reply to news. Exit and Output mean the same as those of a command in a check.
 type ruling struct {
 	Exit   int    `json:"exit"`
 	Output string `json:"output"`
+	// Excused is what would have broken a rule, if the rules had not allowed for a busy machine.
+	Excused string `json:"excused"`
 }
 
 type executor interface {

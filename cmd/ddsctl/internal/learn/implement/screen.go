@@ -69,7 +69,7 @@ func (v screenView) judged(ctx context.Context, stage int, o outcome) {
 	if d := v.counterexample(ctx, o); len(d.Calls) > 0 {
 		v.draw(d)
 	}
-	for _, text := range []string{v.pattern.quote(o.rule), o.faults} {
+	for _, text := range []string{v.pattern.quote(o.rule), o.rows, o.faults} {
 		if text != "" {
 			v.con.Tell("\n%s", text)
 		}

@@ -35,7 +35,7 @@ type recordedLab interface {
 	exercise.Lab
 	forget()
 	setSeed(seed uint64)
-	judge() (printed string, err error)
+	judge(last bool) (ruling, error)
 	disturbance() load.Disturbance
 	recorded() recording
 	catchUp(ctx context.Context, moment time.Time)
@@ -65,15 +65,18 @@ type outcome struct {
 	verdict expect.Verdict
 	why     string // if it holds: what a search has tried, or ""
 	rule    int    // the number of the broken rule, or 0
+	rows    string // of the contract's table
 	// broken is the check that did not hold. It is nil if the program failed in another way.
 	broken *failed
 	ended  time.Time
 	cause  []string // of a failed build
 	advice string
+	busy   bool // the verdict is unknown, because the machine was busy
 
 	// These are set by a search, which has run the program again since.
 	seed    uint64
 	faults  string
+	stale   string // the node that the program has called at an old address
 	diagram *sequence.Diagram
 	output  []string
 }
@@ -105,13 +108,17 @@ func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(stri
 		build, _ := errors.AsType[buildFailure](err)
 		result.verdict, result.why = expect.Fails, string(own)
 		result.cause = build.cause
-		result.rule = 0
+		result.rule, result.rows = 0, ""
 		result.advice = cmp.Or(t.dependencyAdvice(), build.advice)
+		if _, late := errors.AsType[lateStart](err); late && t.lab.disturbance().ExplainsFailure() {
+			result.verdict = expect.Unknown
+			result.advice = "Run the stage again, because " + t.lab.disturbance().Warning()
+		}
 		return result, nil
 	}
 	t.running = err == nil && ctx.Err() == nil
 	if result.verdict == expect.Fails {
-		result.advice = t.dependencyAdvice()
+		result.advice = cmp.Or(t.dependencyAdvice(), result.advice)
 	}
 	if err == nil && result.verdict == expect.Holds && !t.trial {
 		err = t.record(stage, evidence)
@@ -119,15 +126,20 @@ func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(stri
 	return result, errors.Join(err, ctx.Err())
 }
 
-// script runs a stage whose faults are written in its checks.
+// script runs a stage whose faults are written in its checks. It repeats a run that a busy machine may have spoilt.
 func (t *tester) script(
 	ctx context.Context, stage format.Exercise, doing func(string), onFlood func(),
 ) (exercise.Evidence, outcome, error) {
-	if err := t.start(ctx, doing, onFlood); err != nil {
-		return exercise.Evidence{}, outcome{}, err
+	for attempt := 1; ; attempt++ {
+		if err := t.start(ctx, doing, onFlood); err != nil {
+			return exercise.Evidence{}, outcome{}, err
+		}
+		doing("checking")
+		evidence, result, err := t.check(ctx, stage)
+		if err != nil || !result.busy || attempt == load.Tries || t.program.crash(ctx) != nil {
+			return evidence, result, err
+		}
 	}
-	doing("checking")
-	return t.check(ctx, stage)
 }
 
 // start restarts the program, after building it if it has changed. onFlood may be nil.
@@ -162,11 +174,17 @@ func (t *tester) check(
 		if grade := t.pattern.sheet.Grade(single, evidence); !grade.Passed() {
 			broken := &failed{check: check, sample: evidence.Checks[0], grade: grade.Checks[0],
 				program: t.pattern.Format.Implement.Services}
+			if check.History != nil && broken.sample.Disturbance.ExplainsFailure() { // a lease may have expired
+				grade.Verdict = expect.Unknown
+				broken.grade.Verdict, broken.grade.Why = expect.Unknown, load.Mark
+			}
 			seen := t.lab.recorded()
 			why, culprits := broken.explain(seen)
 			result = outcome{verdict: grade.Verdict, why: why, broken: broken, ended: time.Now()}
 			result.rule = broken.rule(seen)
-			unanswered := slices.ContainsFunc(culprits, func(c sequence.Call) bool { return c.Unanswered })
+			result.rows = t.pattern.quoteRows(result.rule, culprits)
+			result.busy = grade.Verdict == expect.Unknown && broken.sample.Disturbance != load.Disturbance{}
+			unanswered := slices.ContainsFunc(culprits, func(c culprit) bool { return c.Unanswered })
 			if unanswered || grade.Verdict == expect.Unknown { // the program may have crashed
 				err = t.program.awaitExit(ctx)
 			}
@@ -181,12 +199,12 @@ func (t *tester) check(
 	if t.pattern.Searches(stage) { // the other stages are too short to wait for the wire
 		t.lab.catchUp(ctx, time.Now())
 	}
-	return evidence, t.ruled(t.lab.judge()), nil
+	return evidence, t.ruled(t.lab.judge(true)), nil
 }
 
-// ruled returns the outcome for what the rules have printed, which is "" if they hold.
-func (t *tester) ruled(printed string, err error) outcome {
-	if err == nil && printed == "" {
+// ruled returns the outcome for the reply of the rules.
+func (t *tester) ruled(r ruling, err error) outcome {
+	if err == nil && r.Exit == 0 && r.Excused == "" {
 		return outcome{verdict: expect.Holds}
 	}
 	broken := &failed{program: t.pattern.Format.Implement.Services}
@@ -195,12 +213,20 @@ func (t *tester) ruled(printed string, err error) outcome {
 		o.why = "the rules could not be checked: " + err.Error()
 		return o
 	}
-	broken.printed = printed
+	if r.Exit == 0 {
+		o.busy = true
+		o.why = fmt.Sprintf("the rules hold only if they excuse this, because %s: %s", load.Mark, r.Excused)
+		broken.printed = o.why
+		return o
+	}
+	broken.printed = cmp.Or(r.Output, "a rule is broken")
 	broken.sample.Disturbance = t.lab.disturbance()
-	o.why, _ = printedCalls(printed)
-	if !broken.sample.Disturbance.ExplainsFailure() {
+	why, culprits := printedCalls(broken.printed)
+	o.why, o.busy = why, broken.sample.Disturbance.ExplainsFailure()
+	if !o.busy {
 		o.verdict = expect.Fails
 		o.rule = broken.rule(recording{})
+		o.rows = t.pattern.quoteRows(o.rule, culprits)
 	}
 	return o
 }

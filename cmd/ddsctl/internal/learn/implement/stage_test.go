@@ -198,6 +198,7 @@ func TestANewVersionContinuesAtTheOpenStageAndThenRepeatsTheOthers(t *testing.T)
 		require.Equal(t, 2, f.builds)
 		require.NotContains(t, f.shown.String(), "all 3 stages pass")
 		require.Equal(t, 3, scoreOf(t, test).Passed, "a pass stays")
+		require.Equal(t, 1, s.failing())
 	})
 }
 
@@ -207,7 +208,8 @@ func TestAChosenStageRunsAloneAndCountsOnlyAfterTheEarlierOnes(t *testing.T) {
 		test.Stage = 3
 		require.NoError(t, test.once(t.Context(), "table"))
 		require.Equal(t, []string{"three"}, f.ran)
-		require.Regexp(t, `^stage 3 of 3: three +✓  it counts once the earlier stages pass\n$`, f.shown.String())
+		require.Regexp(t, `^stage 3 of 3: three +✓  it counts once the earlier stages pass\n.*--seed 0\n$`,
+			f.shown.String())
 		require.Zero(t, scoreOf(t, test).Passed)
 
 		f.exits["three"] = programFails

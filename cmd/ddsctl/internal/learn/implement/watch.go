@@ -46,18 +46,20 @@ type session struct {
 }
 
 // Watch tests the program now and after each save, until ctx ends or the learner quits. If ws prints to a page of the
-// dashboard, it uses the whole page.
-func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, o Options) error {
+// dashboard, it uses the whole page. It returns the number of the stage that the latest version has failed, or 0.
+func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, o Options) (failing int, err error) {
 	page := ws.Page
 	if page != nil {
 		introduce(page, p, f)
 		defer page.Workbench(nil)
 	}
 	member.AnnounceSource(ws.Console, f.Dir)
-	return withTester(ctx, ws, p, f, o, func(t *tester) error {
+	err = withTester(ctx, ws, p, f, o, func(t *tester) error {
+		s := &session{tester: t, view: plainView{t}}
+		defer func() { failing = s.failing() }()
 		if page == nil {
 			ws.Say("to send a request of your own: %s", p.fetchCommand())
-			return t.watch(ctx, plainView{t})
+			return s.watch(ctx)
 		}
 		defer func() {
 			page.Workbench(nil)
@@ -67,17 +69,23 @@ func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, o
 		if err := page.Follow(ctx, p.Project.Name, f.absolute); err != nil {
 			return err
 		}
-		return t.watch(ctx, screenView{t, page})
+		s.view = screenView{t, page}
+		return s.watch(ctx)
 	})
+	return failing, err
 }
 
-func (t *tester) watch(ctx context.Context, v view) error {
-	s := &session{tester: t, view: v}
+// failing returns the number of the stage that has failed in the last run, or 0.
+func (s *session) failing() int {
+	return 1 + slices.IndexFunc(s.stages, func(row tui.Stage) bool { return row.Verdict == expect.Fails && !row.Stale })
+}
+
+func (s *session) watch(ctx context.Context) error {
 	if err := s.resume(); err != nil {
 		return err
 	}
-	loop := workbench.Loop{Console: t.con, Files: t.folder.files(), Check: s.advance, React: s.react}
-	if screen, ok := v.(screenView); ok {
+	loop := workbench.Loop{Console: s.con, Files: s.folder.files(), Check: s.advance, React: s.react}
+	if screen, ok := s.view.(screenView); ok {
 		loop.Page, loop.Prompt = screen.page, fmt.Sprintf(prompt, len(s.stages))
 	}
 	return loop.Run(ctx)

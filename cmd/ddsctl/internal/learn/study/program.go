@@ -55,7 +55,8 @@ func (c *course) write(ctx context.Context, t *teacher, next string, p *implemen
 func (c *course) watchProgram(ctx context.Context, p *implement.Pattern, folder implement.Folder) error {
 	c.farewell = fmt.Sprintf("`ddsctl implement %s %s` continues with your program, and `ddsctl learn` with your path.",
 		quote.Path(p.Name), quote.Path(folder.Dir))
-	return implement.Watch(ctx, c.ws, p, folder, implement.Options{Seed: implement.NewSeed()})
+	_, err := implement.Watch(ctx, c.ws, p, folder, implement.Options{Seed: implement.NewSeed()})
+	return err
 }
 
 // folderFor returns the folder with the learner's program. If there is none yet, it asks for the language and writes the starter.

@@ -46,11 +46,17 @@ wrong:
       - {old: 'print("cannot renew the lease:", error)', new: 'raise SystemExit from error'}
       - {old: 'threading.Thread(target=keep_alive, args=(own,)).start()', new: 'keep_alive(own)'}
     says: has lost the lock after|got the lock while
-  - stage: at-once
-    mistake: an owner that asks again forgets its lease
+  - stage: one-owner
+    mistake: a refused acquisition overwrites the lease that the owner remembers
     replace:
       - {old: '    new = etcd("lease/grant"', new: '    lease = latest = new = etcd("lease/grant"'}
-    says: has lost the lock after|got the lock while|etcd still names|did not take the lock
+    says: a has answered a release with 200, but etcd still names it
+  - stage: every-call
+    mistake: it goes on renewing the lease of an acquisition that has failed
+    replace:
+      - {old: '    put = {', new: "    before, lease = lease, new\n    put = {"}
+      - {old: '        return 409,', new: "        lease = before\n        return 409,"}
+    says: a has answered POST /acquire with 502, .* etcd still names a
   - stage: at-once
     mistake: it looks up the address of etcd only once
     replace:

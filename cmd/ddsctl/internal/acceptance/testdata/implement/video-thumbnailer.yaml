@@ -32,7 +32,7 @@ wrong:
     mistake: it takes an error of the source for the item's data
     replace:
       - {old: 'if response.status != 200:', new: 'if response.status != 200 and path.endswith("/items"):'}
-    says: the data of \S+ is .*but the worker got
+    says: 'the worker got wrong data for \S+: (from character|it ends after|it goes on)'
   - stage: at-once
     mistake: it rewrites its file in place
     replace:
@@ -43,3 +43,8 @@ wrong:
     replace:
       - {old: 'leases: dict', new: "journal.truncate(0)\nleases: dict"}
     says: was handed out again after it was done
+  - stage: every-call
+    mistake: it decodes each piece of a response by itself
+    replace:
+      - {old: 'response.read().decode()', new: '"".join(p.decode(errors="replace") for p in iter(lambda: response.read(4095), b""))'}
+    says: 'the worker got wrong data for \S+: from character 2048 on'

@@ -34,9 +34,9 @@ func (s *Search) Schedule(ctx context.Context, spec format.Schedule, program []s
 		if err != nil || s.result.Violation != nil {
 			break
 		}
-		err = s.try(ctx, func(ctx context.Context, r *round) error {
+		err = s.try(ctx, script{play: func(ctx context.Context, r *round) error {
 			return r.play(ctx, faults, func(i int) { s.Doing(fmt.Sprintf("fault %d of %d", before+i+1, total)) })
-		})
+		}})
 		before += len(faults)
 	}
 	return s.result, err

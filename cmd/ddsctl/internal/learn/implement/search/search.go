@@ -1,7 +1,8 @@
 // Package search looks for faults under which a program breaks its contract, while users act.
 //
 // A round starts the program, applies faults, and ends with a calm period. Sweep takes its faults from the calls
-// that the program makes, and Schedule from a seed. The faults of a round that fails are shrunk to a few.
+// that the program makes, and Schedule from a seed. The faults of a round that fails are shrunk to a few, or to none.
+// A solo round has no users: its requests are sent one at a time, so that their outcomes are known.
 package search
 
 import (
@@ -24,15 +25,19 @@ const (
 	judgePause = time.Second
 )
 
-// Lab is a program among its neighbours and users. Judge and Calm return a Violation if it has broken a rule.
+// Lab is a program among its neighbours and users. Its methods return a Violation if it has broken a rule.
 type Lab interface {
-	// Begin restores the lab, and starts the program and the users.
-	Begin(ctx context.Context) error
+	// Begin restores the lab, and starts the program. Unless the round is solo, it also starts the users.
+	Begin(ctx context.Context, solo bool) error
+	// Sequences sends short sequences of requests.
+	Sequences(ctx context.Context) error
+	// Rehearse brings an outcome about without a fault, and returns the program's calls for its request.
+	Rehearse(ctx context.Context, outcome string) ([]Call, error)
 	// Calls returns what the program has asked of its neighbours since then.
 	Calls() []Call
 	// Apply injects a fault and heals it. It returns an Untried if the fault could not happen.
 	Apply(ctx context.Context, f Fault) error
-	// Judge checks the rules over everything since Begin. It runs beside Apply.
+	// Judge checks the rules over everything since Begin. It runs beside Apply, unless the round is solo.
 	Judge(ctx context.Context) error
 	// Calm checks that the program works as it did at the start.
 	Calm(ctx context.Context) error
@@ -44,6 +49,8 @@ type Violation interface {
 	Rule() int
 	// Doubtful reports whether a busy machine can have caused it.
 	Doubtful() bool
+	// Suspects reports whether the evidence points to a fault.
+	Suspects(f Fault) bool
 }
 
 // Untried is the reason why a fault could not happen.
@@ -57,6 +64,8 @@ type Fault struct {
 	Steps []step.Step
 	// Moves is the node that gets a new address when the fault is healed, or "".
 	Moves string
+	// Outcome is the request that it hits in a solo round, or "".
+	Outcome string
 
 	at, lasts time.Duration // since the lead-in
 	occupies  []string      // faults that share one of these never overlap
@@ -73,6 +82,8 @@ type Result struct {
 	// Cause are the faults before the violation. If Repeated is true, these alone have broken the same rule again.
 	Cause    []Fault
 	Repeated bool
+	// HeldWithout is true if the rules have held in a round without any fault.
+	HeldWithout bool
 }
 
 // Search is a run of one stage with one seed.
@@ -97,7 +108,10 @@ type round struct {
 }
 
 // script applies the faults of a round.
-type script func(context.Context, *round) error
+type script struct {
+	solo bool
+	play func(context.Context, *round) error
+}
 
 // try runs a round, and adds it to the result. It repeats a round that a busy machine may have spoilt.
 func (s *Search) try(ctx context.Context, faults script) error {
@@ -117,15 +131,17 @@ func (s *Search) try(ctx context.Context, faults script) error {
 			return nil
 		}
 		s.result.Cause = r.faults()
-		s.shrink(ctx)
+		s.shrink(ctx, faults.solo, time.Since(r.start))
 		return ctx.Err()
 	}
 }
 
 func (s *Search) run(ctx context.Context, faults script) (*round, Violation, error) {
-	r := &round{Search: s}
-	err := s.Lab.Begin(ctx)
-	if err == nil {
+	err := s.Lab.Begin(ctx, faults.solo)
+	r := &round{Search: s, start: time.Now()}
+	if err == nil && faults.solo {
+		err = faults.play(ctx, r)
+	} else if err == nil {
 		err = r.judgeDuring(ctx, faults)
 	}
 	if err == nil {
@@ -148,7 +164,7 @@ func (r *round) judgeDuring(ctx context.Context, faults script) error {
 			return err
 		}
 		r.start = time.Now()
-		return faults(ctx, r)
+		return faults.play(ctx, r)
 	})
 	both.Go(func() error {
 		for stoppable.Sleep(applying, judgePause) == nil {

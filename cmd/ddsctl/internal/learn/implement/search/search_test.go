@@ -22,20 +22,26 @@ import (
 type broken struct {
 	rule     int
 	doubtful bool
+	stale    string
 }
 
 func (b broken) Error() string  { return fmt.Sprint("rule ", b.rule) }
 func (b broken) Rule() int      { return b.rule }
 func (b broken) Doubtful() bool { return b.doubtful }
 
+func (b broken) Suspects(f Fault) bool { return b.stale != "" && f.Moves == b.stale }
+
 // fakeLab is a program whose behaviour depends on the faults of the current round, which its functions get as lines.
 type fakeLab struct {
 	judge, calm func(faults string) error
 	calls       func(faults string) []Call
+	outcomes    map[string][]Call
+	sequences   error
 	impossible  string // a part of the text of faults that cannot happen
 
 	mu       sync.Mutex
 	rounds   []string
+	solo     []bool   // of each round
 	active   []string // the targets
 	overlaps [][]string
 }
@@ -57,8 +63,14 @@ func (l *fakeLab) Calls() []Call               { return l.calls(l.faults()) }
 func (l *fakeLab) Judge(context.Context) error { return l.ask(l.judge) }
 func (l *fakeLab) Calm(context.Context) error  { return errors.Join(l.ask(l.judge), l.ask(l.calm)) }
 
-func (l *fakeLab) Begin(context.Context) error {
-	l.rounds = append(l.rounds, "")
+func (l *fakeLab) Sequences(context.Context) error { return l.sequences }
+
+func (l *fakeLab) Rehearse(_ context.Context, outcome string) ([]Call, error) {
+	return l.outcomes[outcome], nil
+}
+
+func (l *fakeLab) Begin(_ context.Context, solo bool) error {
+	l.rounds, l.solo = append(l.rounds, ""), append(l.solo, solo)
 	return nil
 }
 
@@ -78,6 +90,9 @@ func (l *fakeLab) Apply(ctx context.Context, f Fault) (err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.active = slices.DeleteFunc(l.active, func(other string) bool { return other == target })
+	if f.Outcome != "" && l.judge != nil {
+		return l.judge(l.rounds[len(l.rounds)-1])
+	}
 	return err
 }
 
@@ -156,11 +171,46 @@ func TestARestartDoesNotHideALeak(t *testing.T) {
 
 func TestAViolationThatDoesNotRepeatStands(t *testing.T) {
 	lab := &fakeLab{}
-	lab.calm = func(string) error { return broken{rule: len(lab.rounds)} }
+	lab.calm = func(faults string) error {
+		if faults == "" {
+			return nil
+		}
+		return broken{rule: len(lab.rounds)}
+	}
 	r := schedule(t, lab, 1)
 	require.Equal(t, 1, r.Violation.Rule())
 	require.Len(t, r.Cause, 3)
 	require.False(t, r.Repeated)
+}
+
+func TestABugThatNeedsNoFaultIsNotBlamedOnOne(t *testing.T) {
+	lab, begun := &fakeLab{}, map[int]time.Time{}
+	lab.judge = func(string) error { // the users need some seconds to run into it
+		if _, known := begun[len(lab.rounds)]; !known {
+			begun[len(lab.rounds)] = time.Now()
+		}
+		if time.Since(begun[len(lab.rounds)]) > 3*time.Second {
+			return broken{rule: len(lab.rounds)}
+		}
+		return nil
+	}
+	r := schedule(t, lab, 1)
+	require.NotEmpty(t, lab.rounds[0])
+	require.Empty(t, r.Cause)
+	require.Equal(t, 2, r.Violation.Rule(), "that of the round without faults")
+}
+
+func TestACallToAnOldAddressPointsToTheMove(t *testing.T) {
+	for seed := range uint64(20) {
+		lab := &fakeLab{calm: func(faults string) error {
+			if strings.Contains(faults, "new address") {
+				return broken{stale: "db-1"}
+			}
+			return nil
+		}}
+		require.Equal(t, []string{"kill db-1 for 1s, and give it a new address"}, Texts(schedule(t, lab, seed).Cause))
+		require.Len(t, lab.rounds, 3, "the first one, one without faults, and one with the move")
+	}
 }
 
 func TestARoundOnABusyMachineIsRepeated(t *testing.T) {

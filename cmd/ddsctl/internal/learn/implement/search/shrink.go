@@ -5,26 +5,39 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 )
 
-// shrinkLimit is the time after which no further round begins: the learner is waiting for the verdict.
-const shrinkLimit = 45 * time.Second
+const (
+	// shrinkLimit is the time after which no further round begins: the learner is waiting for the verdict.
+	shrinkLimit = 45 * time.Second
+	// controlLimit is the longest time for which the users act in the round without faults.
+	controlLimit = 10 * time.Second
+)
 
 // shrink replaces the cause of the violation with fewer faults that break the same rule, for as long as it finds some.
-func (s *Search) shrink(ctx context.Context) {
+// It first tries none at all, which a solo round has done at its beginning. lasted is how long the round has run.
+func (s *Search) shrink(ctx context.Context, solo bool, lasted time.Duration) {
+	if len(s.result.Cause) == 0 {
+		return
+	}
+	if s.result.HeldWithout = solo; !solo && !s.control(ctx, min(lasted, controlLimit)) {
+		return
+	}
 	deadline := time.Now().Add(shrinkLimit)
 	harmless := map[string]bool{}
-	for candidates := subsets(s.result.Cause); len(candidates) > 0 && time.Now().Before(deadline); {
+	for candidates := s.candidates(solo); len(candidates) > 0 && time.Now().Before(deadline); {
 		faults := candidates[0]
 		candidates = candidates[1:]
 		key := fmt.Sprint(Texts(faults))
-		if harmless[key] {
+		if harmless[key] || len(faults) == 0 || len(faults) == len(s.result.Cause) {
 			continue
 		}
 		s.Doing(fmt.Sprintf("failed; trying %d of %d faults", len(faults), len(s.result.Cause)))
-		r, violation, err := s.run(ctx, func(ctx context.Context, r *round) error {
+		r, violation, err := s.run(ctx, script{solo, func(ctx context.Context, r *round) error {
 			return r.play(ctx, closeGaps(faults), func(int) {})
-		})
+		}})
 		if err != nil { // the violation stands
 			return
 		}
@@ -35,8 +48,33 @@ func (s *Search) shrink(ctx context.Context) {
 		s.result.Violation = violation
 		s.result.Cause = r.faults()
 		s.result.Repeated = true
-		candidates = subsets(s.result.Cause)
+		candidates = s.candidates(solo)
 	}
+}
+
+// control lets the users act without any fault, and reports whether the faults are still suspect. If any rule breaks,
+// that becomes the violation: a bug that needs no fault is the one to fix first.
+func (s *Search) control(ctx context.Context, d time.Duration) bool {
+	s.Doing("failed; trying without faults")
+	wait := func(ctx context.Context, _ *round) error { return stoppable.Sleep(ctx, d) }
+	_, violation, err := s.run(ctx, script{play: wait})
+	if violation != nil && !violation.Doubtful() {
+		s.result.Violation, s.result.Cause = violation, nil
+		return false
+	}
+	s.result.HeldWithout = violation == nil && err == nil
+	return err == nil
+}
+
+// candidates returns the lists of faults to try, the most promising first. In a solo round, the rules are checked after
+// each fault.
+func (s *Search) candidates(solo bool) (lists [][]Fault) {
+	for i, f := range slices.Backward(s.result.Cause) {
+		if s.result.Violation.Suspects(f) || solo && i == len(s.result.Cause)-1 {
+			lists = append(lists, []Fault{f})
+		}
+	}
+	return append(lists, subsets(s.result.Cause)...)
 }
 
 // subsets returns smaller lists of faults, the most promising first. A round stops soon after a violation, so the last

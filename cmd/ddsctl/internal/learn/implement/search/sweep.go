@@ -37,20 +37,27 @@ type callFault struct {
 }
 
 // Sweep applies each fault that the contract allows at each call of the program, including the calls with which the
-// program reacts to these faults. Those that restart the program have a second round, as in Schedule.
+// program reacts to these faults. Those that restart the program have a later round, as in Schedule. A solo round comes
+// first if the contract has sequences or outcomes.
 func (s *Search) Sweep(ctx context.Context, spec format.Sweep) (Result, error) {
-	if err := checkKinds(spec); err != nil {
-		return s.result, err
+	err := checkKinds(spec)
+	next := func(solo bool, play func(context.Context, *round) error) {
+		if err == nil && s.result.Violation == nil {
+			err = s.try(ctx, script{solo, play})
+		}
+	}
+	if hasSolo(spec) {
+		next(true, func(ctx context.Context, r *round) error { return r.solo(ctx, spec) })
 	}
 	var fatal []callFault
-	err := s.try(ctx, func(ctx context.Context, r *round) error {
+	next(false, func(ctx context.Context, r *round) error {
 		return r.sweep(ctx, func() (sparing []callFault) {
 			sparing, fatal = faultsAt(s.Lab.Calls(), spec)
 			return sparing
 		})
 	})
-	if err == nil && s.result.Violation == nil && len(fatal) > 0 {
-		err = s.try(ctx, func(ctx context.Context, r *round) error {
+	if len(fatal) > 0 {
+		next(false, func(ctx context.Context, r *round) error {
 			return r.sweep(ctx, func() []callFault { return slices.Clone(fatal) })
 		})
 	}
@@ -90,9 +97,12 @@ func (r *round) sweep(ctx context.Context, known func() []callFault) error {
 // faultsAt returns the faults for some calls: those that spare the program, and those that restart it.
 func faultsAt(calls []Call, spec format.Sweep) (sparing, fatal []callFault) {
 	for index, entry := range spec.Calls {
+		if len(entry.Outcomes) > 0 {
+			continue
+		}
 		for _, call := range selected(calls, entry) {
-			for _, kind := range sweep.Kinds(cmp.Or(entry.Hold.Std(), sweep.DefaultHold)) {
-				if !slices.Contains(entry.Kinds, kind.Name) || kind.Kills && call.AtStart {
+			for _, kind := range kindsOf(entry) {
+				if kind.Kills && call.AtStart {
 					continue
 				}
 				for i := range max(entry.Times, 1) {
@@ -110,12 +120,23 @@ func faultsAt(calls []Call, spec format.Sweep) (sparing, fatal []callFault) {
 	return sparing, fatal
 }
 
+// kindsOf returns the kinds of an entry, with its flags.
+func kindsOf(entry format.CallFaults) (kinds []sweep.Kind) {
+	for _, kind := range sweep.Kinds(cmp.Or(entry.Hold.Std(), sweep.DefaultHold)) {
+		if !slices.Contains(entry.Kinds, kind.Name) {
+			continue
+		}
+		kind.Flags = slices.Concat(kind.Flags, entry.Flags)
+		if len(entry.Flags) > 0 {
+			kind.Phrase += " (" + strings.Join(entry.Flags, " ") + ")"
+		}
+		kinds = append(kinds, kind)
+	}
+	return kinds
+}
+
 func faultAt(call Call, kind sweep.Kind, entry format.CallFaults) Fault {
 	from, to, _ := strings.Cut(entry.Link, "->")
-	kind.Flags = slices.Concat(kind.Flags, entry.Flags)
-	if len(entry.Flags) > 0 {
-		kind.Phrase += " (" + strings.Join(entry.Flags, " ") + ")"
-	}
 	try := kind.At(from, to, call.Operation)
 	if !call.AtStart {
 		return Fault{Text: try.Situation(), Steps: try.AmidUsers(callTimeout), fatal: kind.Kills}
@@ -128,10 +149,8 @@ func faultAt(call Call, kind sweep.Kind, entry format.CallFaults) Fault {
 
 // selected returns one call for each operation of an entry, by name. It is AtStart only if all like it are.
 func selected(calls []Call, entry format.CallFaults) (list []Call) {
-	from, to, _ := strings.Cut(entry.Link, "->")
-	wanted := operation.CompileGlob(cmp.Or(entry.Operation, "*"))
 	for _, c := range calls {
-		if !namesNode(from, c.From) || !namesNode(to, c.To) || !wanted.Matches(c.Operation) {
+		if !selects(entry, c) {
 			continue
 		}
 		c.Operation = cmp.Or(entry.Operation, c.Operation)
@@ -143,6 +162,12 @@ func selected(calls []Call, entry format.CallFaults) (list []Call) {
 	}
 	slices.SortFunc(list, func(a, b Call) int { return cmp.Compare(a.Operation, b.Operation) })
 	return list
+}
+
+func selects(entry format.CallFaults, c Call) bool {
+	from, to, _ := strings.Cut(entry.Link, "->")
+	wanted := operation.CompileGlob(cmp.Or(entry.Operation, "*"))
+	return namesNode(from, c.From) && namesNode(to, c.To) && wanted.Matches(c.Operation)
 }
 
 // namesNode reports whether one end of a link in a contract matches a node.

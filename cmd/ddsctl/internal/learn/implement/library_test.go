@@ -1,0 +1,45 @@
+package implement
+
+import (
+	"os"
+	"os/exec"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// python runs a script with the tester's library, and returns its output.
+func python(t *testing.T, script string) string {
+	if exec.CommandContext(t.Context(), "python3", "-c", "import tomllib").Run() != nil {
+		t.Skip("needs Python 3.11 or later")
+	}
+	command := exec.CommandContext(t.Context(), "python3", "-B", "-X", "utf8", "-c", script)
+	command.Env = append(os.Environ(), "PYTHONPATH=../../../../../images/python/files")
+	out, err := command.CombinedOutput()
+	require.NoError(t, err, string(out))
+	return string(out)
+}
+
+func TestWrongDataShowsItsFirstDifference(t *testing.T) {
+	require.Equal(t, "from character 5001 on, it has '??éé' instead of 'ééé'; it ends after 1 of 2 characters; "+
+		"it goes on with 'c' after all 2 characters", python(t, `
+from tester import difference
+pairs = [("é" * 5000 + "??éé", "é" * 5003), ("a", "ab"), ("abc", "ab")]
+print("; ".join(difference(*pair) for pair in pairs), end="")`))
+}
+
+func TestTheRulesReportWhatOnlyLoadExcuses(t *testing.T) {
+	require.Equal(t, "[(0, ''), (0, 'too slow'), (1, '')]", python(t, `
+import json
+from contract import always, stage
+from tester import dialogues, require
+
+always(1)(lambda: require(not stage.late(0, seconds, 1), "too slow"))
+stage.waits.append((0.9, 0.5))
+replies = dialogues["rules"](3 * ['{"judge": {"gaps": false, "lag": 0, "last": true}}'])
+found = []
+for seconds in (1.1, 1.5, 3):
+    reply = json.loads(next(replies))
+    found.append((reply["exit"], reply["excused"]))
+print(found, end="")`))
+}
