@@ -44,7 +44,7 @@ func TestTheExamplesOfTheDocumentAreLabs(t *testing.T) {
 
 // TestTheDocumentExplainsEveryKey fails if a key is not documented.
 func TestTheDocumentExplainsEveryKey(t *testing.T) {
-	programs, err := os.ReadFile("../../docs/implement.md") // its examples are no whole labs
+	programs, err := os.ReadFile("../../docs/writing-patterns.md") // its examples are no whole labs
 	require.NoError(t, err)
 	briefs, err := os.ReadFile("../../docs/design.md")
 	require.NoError(t, err)
