@@ -169,3 +169,15 @@ func TestInvariantsAreChecked(t *testing.T) {
 		require.ErrorContains(t, err, problem)
 	}
 }
+
+func TestAStepMayHighlightTheNodesOfItsOwnVariant(t *testing.T) {
+	check := func(variant string) error {
+		text := `{version: 1, title: t, variants: {two: {compose: two.yaml, services: {spare: {role: replica}}}},
+			lesson: [{show: It, nodes: [web, spare, spare-2], variant: "` + variant + `"}]}`
+		lab, err := format.Decode("lab.yaml", []byte(strings.ReplaceAll(text, "\n\t\t\t", " ")))
+		require.NoError(t, err)
+		return lab.CheckNames(map[string]format.ComposeService{"web": {Replicas: 1}})
+	}
+	require.NoError(t, check("two"))
+	require.ErrorContains(t, check(""), `there is no service "spare"`)
+}

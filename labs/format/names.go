@@ -3,6 +3,7 @@ package format
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -52,7 +53,9 @@ func (l *Lab) CheckNames(services map[string]ComposeService) error {
 	for i, s := range l.Lesson {
 		c.stepNames(fmt.Sprintf("lesson[%d].needs", i), s.Needs, l.Workloads)
 		for k, name := range s.Nodes {
-			c.nodeOrService(fmt.Sprintf("lesson[%d].nodes[%d]", i, k), name)
+			if !l.inVariantOf(s, name) {
+				c.nodeOrService(fmt.Sprintf("lesson[%d].nodes[%d]", i, k), name)
+			}
 		}
 		for k, claim := range s.Claims {
 			c.commandNode(fmt.Sprintf("lesson[%d].claims[%d].command", i, k), claim.Command)
@@ -62,6 +65,20 @@ func (l *Lab) CheckNames(services map[string]ComposeService) error {
 	c.design(l.Design)
 	return c.problems.Err()
 }
+
+// inVariantOf reports whether the variant of a step describes a service, or the service of a node. Such a service is
+// checked when the lab is opened with that variant.
+func (l *Lab) inVariantOf(s LessonStep, name string) bool {
+	variant := s.Variant
+	if i := slices.IndexFunc(l.Exercises, func(e Exercise) bool { return e.ID == s.Exercise }); i >= 0 {
+		variant = l.Exercises[i].Variant
+	}
+	_, isService := l.Variants[variant].Services[name]
+	_, isNode := l.Variants[variant].Services[nodeNumber.ReplaceAllString(name, "")]
+	return isService || isNode
+}
+
+var nodeNumber = regexp.MustCompile(`-\d+$`)
 
 type namesCheck struct {
 	check
