@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -30,7 +31,8 @@ func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan s
 	var sample Sample
 	c.observe(ctx)
 	c.say.plan(stepsTake(m.Steps...) + settleOf(m) + sampleTakes(m))
-	if c.restore(ctx) != nil || c.arrange(ctx, m.Steps[:calm]) != nil {
+	early := m.Steps[:cmp.Or(calm, draining(m.Steps, options.Workloads))]
+	if c.restore(ctx) != nil || c.arrange(ctx, early) != nil {
 		return nil
 	}
 	calmed, settle := time.Now(), settleOf(m)
@@ -42,7 +44,8 @@ func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan s
 		case <-time.After(maxAnticipation):
 			return nil
 		}
-		if ctx.Err() != nil || c.changed(calmed) || c.restore(ctx) != nil {
+		repeated := len(early) > calm // then nothing depends on the time of reading
+		if ctx.Err() != nil || !repeated && c.changed(calmed) || c.restore(ctx) != nil {
 			return nil
 		}
 		if calm == len(m.Steps) {
@@ -77,6 +80,28 @@ func calming(steps []format.Step, workloads []workload.Spec) (count int) {
 		}
 	}
 	return count
+}
+
+// draining returns how many of the first steps pause the traffic, let the lab finish or forget its work, and resume the
+// traffic. The next step may rely on that having just happened, so they run again after the answer. By then they are
+// quick, and the screen has not shown the overload that an earlier step left behind.
+func draining(steps []format.Step, workloads []workload.Spec) int {
+	paused := map[string]bool{}
+	for i, step := range steps {
+		switch t := step.Traffic; {
+		case t != nil && t.Rate == 0:
+			paused[t.Workload] = true
+		case len(paused) == 0:
+			return 0
+		case t != nil && ownRate(*t, workloads):
+			if delete(paused, t.Workload); len(paused) == 0 {
+				return i + 1
+			}
+		case step.Until == "" && (len(step.Inject) == 0 || step.Inject[0] != "restart"):
+			return 0
+		}
+	}
+	return 0
 }
 
 // ownRate reports whether a step sets the rate that its workloads start with.

@@ -238,6 +238,22 @@ func TestOnlyWhatGivesNothingAwayHappensBeforeTheAnswer(t *testing.T) {
 	require.Zero(t, waited)
 }
 
+func TestAnOverloadIsDrainedBeforeTheAnswerAndAgainAfterIt(t *testing.T) {
+	ex := storm()
+	steps := ex.Predict.Number.Measure.Steps
+	restart := format.Step{Inject: []string{"restart", "database"}}
+	ex.Predict.Number.Measure.Steps = []format.Step{steps[0], steps[1], restart, steps[2], steps[4]}
+	drain := []string{"heal", "restore", "rate 0", "inject restart", "rate 8"}
+	lab := &shop{rate: 8, failing: always(0)}
+	_, before, _ := anticipated(t, lab, ex, func(func()) {})
+	require.Equal(t, drain, before)
+	require.Equal(t, append(drain, "inject delay"), lab.said[len(drain):2*len(drain)+1])
+
+	restart.Inject[0] = "kill"
+	_, before, _ = anticipated(t, &shop{rate: 8, failing: always(0)}, ex, func(func()) {})
+	require.Equal(t, drain[:2], before, "a fault would show its effect")
+}
+
 func TestAnAnticipatedMeasurementIsDroppedIfTheLabIsChanged(t *testing.T) {
 	lab := &shop{rate: 8, failing: always(0)}
 	sample, _, _ := anticipated(t, lab, storm(), func(cancel func()) { cancel() })
