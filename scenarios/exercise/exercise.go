@@ -181,4 +181,6 @@ type Check struct {
 	Measured string         `json:"measured,omitempty"`
 	Why      string         `json:"why,omitempty"`
 	Points   float64        `json:"points"`
+
+	mistake string // the key of a wrong answer among the question's misconceptions
 }

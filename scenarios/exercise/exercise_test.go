@@ -165,9 +165,11 @@ func TestANumberIsHeldAgainstWhatTheLabMeasures(t *testing.T) {
 }
 
 func TestAWrongNumberShowsHowItWasReadAndInWhichDirectionItIsOff(t *testing.T) {
-	for answer, want := range map[string][2]string{"1/2": {"50 %", "too high"}, "10 percent": {"10 %", "too low"}} {
+	for answer, want := range map[string][2]string{"1/2": {"50 %", "high"}, "10 percent": {"10 %", "low"}} {
 		check := attempt(t, &sandbox{}, number(), answer, Options{}).WithoutSolution(number()).Checks[0]
-		require.Equal(t, Check{Text: "your prediction: " + want[0], Verdict: expect.Fails, Why: want[1]}, check, answer)
+		wrong := Check{Text: "your prediction: " + want[0], Verdict: expect.Fails, Why: "too " + want[1]}
+		wrong.mistake = want[1]
+		require.Equal(t, wrong, check, answer)
 	}
 }
 

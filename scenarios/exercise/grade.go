@@ -111,9 +111,11 @@ func gradeBy(ex format.Exercise, e Evidence) Result {
 }
 
 func gradeChoice(ex format.Exercise, e Evidence) Check {
-	c := Check{Text: yourAnswer + e.Answer, Verdict: expect.Fails}
+	c := Check{Text: "your answer: " + e.Answer, Verdict: expect.Fails}
 	if ex.Predict.Answer.Is(ex.ID, e.Answer) {
 		c.Verdict, c.Points = expect.Holds, float64(ex.Worth())
+	} else {
+		c.mistake = e.Answer
 	}
 	return c
 }
@@ -151,9 +153,9 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 	case math.Abs(guess-measured) <= allowed:
 		c.Verdict, c.Points = expect.Holds, float64(ex.Worth())
 	case guess < measured:
-		c.Verdict, c.Why = expect.Fails, whyTooLow
+		c.Verdict, c.Why, c.mistake = expect.Fails, "too low", format.TooLow
 	default:
-		c.Verdict, c.Why = expect.Fails, whyTooHigh
+		c.Verdict, c.Why, c.mistake = expect.Fails, "too high", format.TooHigh
 	}
 	return c
 }
