@@ -17,7 +17,7 @@ type Subject struct {
 	Nodes []string
 	// Open means that a question has not been answered yet. No view is shown then.
 	Open bool
-	// Measurable means that the open question asks for a figure of the lab as it is. No figure is shown then.
+	// Measurable means that the figures of the lab as it is could answer the open question. None is shown then.
 	Measurable bool
 }
 

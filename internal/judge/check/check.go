@@ -46,6 +46,8 @@ type Lab struct {
 	Printed string
 	// Keep is called by Await with the index of each check and the basis of its last result. It may be nil.
 	Keep func(nth int, b Basis)
+	// Since is when the lab reached the state that Await judges. Zero means when Await is called.
+	Since time.Time
 }
 
 // Window is the period over which figures are judged.
@@ -128,12 +130,12 @@ func (l Lab) figure(ctx context.Context, text string, w Window) Result {
 }
 
 // Await judges checks until all of them hold over the same window, and returns their last results. The first window
-// starts with the next Snapshot, and patience is how long after its end they may take. Await returns an error if ctx
-// ends or the lab cannot be observed.
+// starts with the next Snapshot after Since, or later, and patience is how long after its end they may take. Await
+// returns an error if ctx ends or the lab cannot be observed.
 func (l Lab) Await(ctx context.Context, checks []Check, window, patience time.Duration) ([]Result, error) {
 	var first time.Time
 	now := l.Seen.Now()
-	err := l.Seen.Await(ctx, now, now.Add(window+time.Minute), func(s telemetry.Snapshot) bool {
+	err := l.Seen.Await(ctx, cmp.Or(l.Since, now), now.Add(window+time.Minute), func(s telemetry.Snapshot) bool {
 		first = cmp.Or(first, s.Time)
 		return s.Time.Sub(first) >= window
 	})

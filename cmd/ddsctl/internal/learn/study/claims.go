@@ -58,8 +58,12 @@ func checkClaims(ctx context.Context, step format.LessonStep, printed string, la
 	if len(checked.results) == len(checks) && checked.hold() { // the lab is not needed
 		return checked, nil
 	}
-	judge.Seen = observe.Watch(ctx, lab, observe.Options{})
-	defer judge.Seen.Close()
+	if early, ok := lab.(*lookout); ok {
+		judge.Seen, judge.Since = early.seen, early.since
+	} else {
+		judge.Seen = observe.Watch(ctx, lab, observe.Options{})
+		defer judge.Seen.Close()
+	}
 	judge.Keep = func(nth int, b check.Basis) { checked.bases[nth] = b }
 	var err error
 	checked.results, err = judge.Await(ctx, checks, cmp.Or(claimWindow(step), defaultClaimWindow), claimPatience)

@@ -4,10 +4,18 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
+
+// hostStage is the stage of a host.
+type hostStage struct {
+	stage
+	ahead *ahead
+	early *restored
+}
 
 var _ lesson.Restorer = hostStage{}
 
@@ -15,11 +23,24 @@ var _ lesson.Restorer = hostStage{}
 type restored struct {
 	variant string
 	nodes   []string // nil if that has failed
+	lookout *lookout // nil if the step has no use for one
+
+	closing sync.WaitGroup // dismissed lookouts; wait for them before the lab is removed
+}
+
+// dismiss stops the lookout, if there is one. Its stream ends in the background, because that can take a second.
+func (r *restored) dismiss() {
+	if r.lookout != nil {
+		r.lookout.stop()
+		r.closing.Go(r.lookout.release)
+		r.lookout = nil
+	}
 }
 
 // Restore implements lesson.Restorer. It reports no errors: Establish then does the same again, and reports them.
 func (s hostStage) Restore(ctx context.Context, declared format.LessonStep) (wait func()) {
-	*s.early = restored{}
+	s.early.dismiss()
+	s.early.nodes = nil
 	l, err := openLab(ctx, s.env, s.project)
 	if err != nil || !l.isOurs() {
 		return func() {}
@@ -32,8 +53,15 @@ func (s hostStage) Restore(ctx context.Context, declared format.LessonStep) (wai
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		if restoreLab(ctx, quiet, l, "this step", declared.Variant) == nil {
-			*s.early = restored{declared.Variant, s.nodes(ctx)}
+		if restoreLab(ctx, quiet, l, "this step", declared.Variant) != nil {
+			return
+		}
+		s.early.variant, s.early.nodes = declared.Variant, s.nodes(ctx)
+		if len(declared.Needs) == 0 && claimWindow(declared) == 0 {
+			return
+		}
+		if opened, err := s.env.connect(ctx, *l.running); err == nil {
+			s.early.lookout = newLookout(ctx, opened, declared)
 		}
 	}()
 	return func() {
@@ -61,10 +89,26 @@ func (s hostStage) Establish(ctx context.Context, declared format.LessonStep) er
 	if len(declared.Needs) > 0 {
 		s.ahead.pause()
 	}
-	early := *s.early
-	*s.early = restored{}
-	if early.nodes != nil && early.variant == declared.Variant && slices.Equal(early.nodes, s.nodes(ctx)) {
+	early, nodes := s.early, s.early.nodes
+	early.nodes = nil
+	switch {
+	case nodes == nil || early.variant != declared.Variant || !slices.Equal(nodes, s.nodes(ctx)):
+		early.dismiss()
+		return s.stage.Establish(ctx, declared)
+	case early.lookout == nil:
 		return s.arrange(ctx, declared.Needs)
 	}
-	return s.stage.Establish(ctx, declared)
+	return early.lookout.arrange(ctx, s.stage, declared.Needs)
+}
+
+// Perform implements lesson.Stage.
+func (s hostStage) Perform(ctx context.Context, step lesson.Step) error {
+	if step.Declared == nil || claimWindow(*step.Declared) > 0 {
+		s.ahead.pause()
+	}
+	if s.early.lookout == nil {
+		return s.stage.Perform(ctx, step)
+	}
+	defer s.early.dismiss()
+	return s.early.lookout.stageFor(s.stage, step.Commands).Perform(ctx, step)
 }

@@ -204,8 +204,10 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 		follow(ctx, c.ws, lab.Project.Name)
 	}
 	player := lesson.Player{Screen: h, Lab: h, Tasks: h, Bookmark: bookmark{c.store, lab.Slug, steps}, Turn: h.turn,
-		Stage: hostStage{stage{t.env, t.project, t}, h.ahead, &restored{}}}
+		Stage: hostStage{stage{t.env, t.project, t}, h.ahead, &h.early}}
 	err = player.Play(ctx, steps)
+	h.early.dismiss()
+	h.early.closing.Wait()
 	if ctx.Err() != nil || errors.Is(err, lesson.ErrStopped) || errors.Is(err, io.EOF) {
 		c.farewell = c.stopped(t.lab, steps)
 		return "", nil

@@ -23,19 +23,21 @@ type host struct {
 	*teacher
 	course   *course
 	ahead    *ahead
+	early    restored
 	steps    []lesson.Step
 	subject  tui.Subject // of the current step
 	question bool        // the current step asks for a number, which the lab may measure at any time
 }
 
 func (h *host) turn(number, steps int) {
+	h.early.dismiss()
 	ex := h.steps[number-1].Exercise
 	if h.question = ex != nil && ex.Predict != nil && ex.Predict.Number != nil; h.question {
 		h.ahead.pause()
 	}
 	if page := h.ws.Page; page != nil {
 		page.Turn(number, steps)
-		h.subject = subjectOf(h.steps[number-1])
+		h.subject = subjectOf(h.steps, number-1)
 		page.Present(h.subject)
 	}
 }
@@ -146,24 +148,10 @@ func figureOf(m format.Measure) func([]telemetry.Snapshot) (float64, bool) {
 
 // Run implements lesson.Lab.
 func (h *host) Run(ctx context.Context, command string) error {
+	h.early.dismiss()                  // the command may undo what was rehearsed
 	if !shell.NeedsTerminal(command) { // the time in an editor is the longest without a measurement
 		h.ahead.pause()
 	}
 	prompt := shell.Prompt{Console: h.ws.Console, Terminal: h.course.terminal, Of: "lesson", Execute: h.teacher.Run}
 	return prompt.Run(ctx, command)
-}
-
-// hostStage is the stage of a host.
-type hostStage struct {
-	stage
-	ahead *ahead
-	early *restored
-}
-
-// Perform implements lesson.Stage.
-func (s hostStage) Perform(ctx context.Context, step lesson.Step) error {
-	if step.Declared == nil || claimWindow(*step.Declared) > 0 {
-		s.ahead.pause()
-	}
-	return s.stage.Perform(ctx, step)
 }

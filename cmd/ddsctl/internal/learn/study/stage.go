@@ -81,7 +81,11 @@ func (s stage) Perform(ctx context.Context, step lesson.Step) error {
 	}
 	var checked checkedClaims
 	err = s.env.using(ctx, l, "measuring", func(lab liveLab, doing func(string)) (err error) {
-		doing(fmt.Sprintf("the checks follow in about %.0f s", max(claimWindow(*step.Declared), time.Second).Seconds()))
+		left := claimWindow(*step.Declared)
+		if early, ok := lab.(*lookout); ok && !early.since.IsZero() {
+			left -= time.Since(early.since)
+		}
+		doing(fmt.Sprintf("the checks follow in about %.0f s", max(left, time.Second).Seconds()))
 		checked, err = checkClaims(ctx, *step.Declared, printed.take(), lab)
 		return cmp.Or(err, ctx.Err())
 	})
@@ -93,6 +97,10 @@ func (s stage) Perform(ctx context.Context, step lesson.Step) error {
 
 func (s stage) runAll(ctx context.Context, lines []string, printed io.Writer) error {
 	for _, line := range lines {
+		// Otherwise, nothing would show which of several commands has printed what.
+		if len(lines) > 1 && !strings.HasSuffix(line, "> /dev/null") {
+			s.env.Say("$ %s", line)
+		}
 		if err := s.run(ctx, line, printed); err != nil {
 			return fmt.Errorf("`%s`: %w", line, err)
 		}

@@ -2,6 +2,8 @@ package study
 
 import (
 	"context"
+	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -9,14 +11,29 @@ import (
 )
 
 // subjectOf returns what the screen shows of the lab when a step begins.
-func subjectOf(step lesson.Step) tui.Subject {
+func subjectOf(steps []lesson.Step, at int) tui.Subject {
+	step := steps[at]
 	subject := tui.Subject{View: step.View, Nodes: step.Nodes}
 	if ex := step.Exercise; ex != nil && ex.Predict != nil {
 		subject.Open = true
-		// Without steps, the figure is the one that the lab has already.
-		subject.Measurable = ex.Predict.Number != nil && len(ex.Predict.Number.Measure.Steps) == 0
+		// Without steps, the figure is the one that the lab has already. After a fault, the lab's recovery may show it.
+		subject.Measurable = ex.Predict.Number != nil &&
+			(len(ex.Predict.Number.Measure.Steps) == 0 || at > 0 && injects(steps[at-1]))
 	}
 	return subject
+}
+
+// injects reports whether the commands of a step, what it needs, or its measurement inject a fault.
+func injects(step lesson.Step) bool {
+	var steps []format.Step
+	if step.Declared != nil {
+		steps = step.Declared.Needs
+	}
+	if ex := step.Exercise; ex != nil && ex.Predict != nil && ex.Predict.Number != nil {
+		steps = ex.Predict.Number.Measure.Steps
+	}
+	return slices.ContainsFunc(steps, func(s format.Step) bool { return s.Inject != nil }) ||
+		strings.Contains(strings.Join(step.Commands, "\n"), "ddsctl fault inject ")
 }
 
 // answered shows what an open question has kept off the screen.

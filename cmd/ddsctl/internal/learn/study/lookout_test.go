@@ -1,0 +1,93 @@
+package study
+
+import (
+	"context"
+	"io"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
+)
+
+// typist is a tutor whose command lines are only noted.
+type typist struct {
+	*tutor
+	lab *fakeLabs
+}
+
+func (t typist) run(_ context.Context, line string, _ io.Writer) error {
+	t.lab.calls = append(t.lab.calls, line)
+	return nil
+}
+
+func (f *fakeLabs) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
+	f.calls = append(f.calls, spec.Kind)
+	return nil, nil
+}
+
+// afterReading lets a learner read a step for some time and press Enter. It returns what the lab was told before that
+// and in all, and how long the learner has waited.
+func afterReading(
+	t *testing.T, reading time.Duration, command string, needs ...format.Step,
+) (before, all []string, waited time.Duration) {
+	t.Helper()
+	declared := format.LessonStep{Show: "It", Needs: needs, Window: workload.Duration(10 * time.Second),
+		Claims: []format.Claim{{Text: "active faults", Expect: "faults == 0"}}}
+	f := newFakeLabs(t)
+	synctest.Test(t, func(t *testing.T) {
+		s := hostStage{stage{f.env(), f.files.Slug, typist{f.tutor(), f}}, nil, &restored{}}
+		s.Restore(t.Context(), declared)()
+		time.Sleep(reading)
+		synctest.Wait()
+		before = f.calls
+		enter := time.Now()
+		step := lesson.Step{Commands: []string{command}, Declared: &declared}
+		require.NoError(t, lesson.Player{Stage: s}.Perform(t.Context(), step))
+		waited = time.Since(enter)
+	})
+	require.Contains(t, f.shown.String(), "✓  active faults: 0")
+	return before, f.calls, waited
+}
+
+func TestTheTimeOfReadingCountsForClaimsOnlyIfTheCommandsChangeNothing(t *testing.T) {
+	const get, post = "curl -s http://127.0.0.1/", "curl -s -X POST http://127.0.0.1/"
+	_, _, waited := afterReading(t, time.Minute, get)
+	require.LessOrEqual(t, waited, time.Second)
+
+	_, _, waited = afterReading(t, 4*time.Second, get)
+	require.InDelta(t, 7, waited.Seconds(), 1, "the window is as long as ever")
+
+	_, _, waited = afterReading(t, time.Minute, post)
+	require.GreaterOrEqual(t, waited, 10*time.Second)
+}
+
+func TestEachOfSeveralCommandsIsShownAboveItsOutput(t *testing.T) {
+	f := newFakeLabs(t)
+	s := stage{f.env(), f.files.Slug, typist{f.tutor(), f}}
+	require.NoError(t, s.Perform(t.Context(), lesson.Step{Commands: []string{"alone"}}))
+	require.NoError(t, s.Perform(t.Context(), lesson.Step{Commands: []string{"set", "tidy > /dev/null", "get"}}))
+	require.Equal(t, "$ set\n$ get\n", f.shown.String())
+}
+
+func TestWhatAStepNeedsIsRehearsedUnlessItWouldShow(t *testing.T) {
+	const get = "curl http://127.0.0.1/"
+	reset := format.Step{Run: &format.Command{Node: "web", Run: []string{"reset"}}}
+	before, all, _ := afterReading(t, time.Minute, get, reset)
+	require.Equal(t, []string{"up", "reset"}, before)
+	require.Equal(t, []string{"up", "reset", "reset", get}, all, "the time of reading must not change the result")
+
+	_, all, _ = afterReading(t, time.Second, get, reset, format.Step{Wait: workload.Duration(5 * time.Second)})
+	require.Equal(t, []string{"up", "reset", get}, all, "it has only just ended")
+
+	before, all, waited := afterReading(t, time.Minute, get, reset, format.Step{Inject: []string{"kill", "web"}})
+	require.Equal(t, []string{"up"}, before)
+	require.Equal(t, []string{"up", "reset", "kill", get}, all)
+	require.GreaterOrEqual(t, waited, 10*time.Second)
+}
