@@ -137,17 +137,18 @@ func details(ex format.Exercise) string {
 		for _, c := range ex.Predict.Choices {
 			fmt.Fprintf(&b, "\n- **%s**: %s", c.Key, c.Text)
 		}
-		fmt.Fprintf(&b, "\n\n%s", exercise.Form(ex))
+		fmt.Fprintf(&b, "\n\n%s ", exercise.Form(ex)) // the points follow in this row, to save a page
 	} else {
 		b.WriteString("\nIt is done when:\n")
 		for _, c := range ex.Checks() {
 			fmt.Fprintf(&b, "\n- %s", c.Text)
 		}
+		b.WriteString("\n\n")
 	}
 	points := "points"
 	if ex.Worth() == 1 {
 		points = "point"
 	}
-	fmt.Fprintf(&b, "\n\n%s\n", strings.TrimSpace(fmt.Sprintf("*%d %s.* %s", ex.Worth(), points, exercise.Takes(ex))))
+	fmt.Fprintf(&b, "%s\n", strings.TrimSpace(fmt.Sprintf("*%d %s.* %s", ex.Worth(), points, exercise.Takes(ex))))
 	return b.String()
 }

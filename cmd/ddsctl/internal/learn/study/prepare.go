@@ -109,7 +109,7 @@ func (l *Lab) restoreNote(what, variant string, edited bool) string {
 	switch running := l.running.Asked().Variant; {
 	case edited:
 		return fmt.Sprintf("%s uses the original lab, which now replaces your copy. "+
-			"`ddsctl lab up %s` starts your copy again.", what, quote.Path(l.Source))
+			"`ddsctl lab up %s` starts your copy again.", what, quote.Path(nearby(l.Source)))
 	case running == variant:
 		return ""
 	case variant == "":
