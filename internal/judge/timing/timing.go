@@ -1,4 +1,4 @@
-// Package timing knows how long the steps of the catalogue's lessons took in runs of `ddsctl lab test`.
+// Package timing knows how long the steps of the catalogue's lessons took, mostly in runs of `ddsctl lab test`.
 //
 // A time is found by a fingerprint of what the step runs. So it also applies to a copy of a lab, and no longer applies
 // when the step changes. `make times` updates the table.
