@@ -1,9 +1,11 @@
 package sweep
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/invariant"
 	"github.com/ddsctl/ddsctl/internal/judge/rest"
@@ -15,6 +17,9 @@ import (
 
 // noCrashOf, followed by a service, takes the place of the invariant in a finding about a node that exits.
 const noCrashOf = "a broken call does not crash "
+
+// crashWithin is how long a saved scenario waits for a restart policy.
+const crashWithin = 5 * time.Second
 
 // crashedService returns the service whose crash a violation reports, or "".
 func (v Violation) crashedService() string {
@@ -34,32 +39,55 @@ func (s *sweeper) exited(now telemetry.Snapshot, killed []string) (nodes []strin
 	return nodes
 }
 
-// noteCrashes adds a violation to a run for each service with a node that has failed and stays down.
-func (s *sweeper) noteCrashes(r *run) {
+// restartCrashed notes the nodes that have failed and stay down, and starts them again. It reports whether it has
+// started one. What a node does after its restart, such as repeating a job, then belongs to the same run.
+func (s *sweeper) restartCrashed(ctx context.Context, r *run) (started bool) {
 	now := s.seen.Last()
-	for _, n := range now.Nodes {
-		r.changes[noCrashOf+s.baseline.service(n.Name)] = invariant.Held
-	}
 	exited := s.exited(now, r.killed)
 	for _, n := range now.Nodes {
+		if !slices.Contains(exited, n.Name) || n.Health != telemetry.HealthDown {
+			continue
+		}
 		v := Violation{noCrashOf + s.baseline.service(n.Name), "an error"}
 		if n.ExitCode != nil {
 			v.Measured = fmt.Sprintf("code %d", *n.ExitCode)
 		}
-		down := slices.Contains(exited, n.Name) && n.Health == telemetry.HealthDown
-		if down && r.changes[v.Invariant] != invariant.Worsened {
-			r.changes[v.Invariant] = invariant.Worsened
-			r.violations = append(r.violations, v)
+		if !slices.ContainsFunc(r.crashes, v.sameInvariant) {
+			r.crashes = append(r.crashes, v)
 		}
+		if s.lab.StartNode(ctx, n.Name) == nil { // otherwise, the run does not come to rest
+			started = true
+			r.killed = append(r.killed, n.Name)
+			r.stepsEnd = s.seen.Now()
+			r.active = r.stepsEnd
+		}
+	}
+	return started
+}
+
+// compareCrashes adds the crashes of a run to its violations.
+func (s *sweeper) compareCrashes(r *run) {
+	for node := range s.baseline.nodes {
+		r.changes[noCrashOf+s.baseline.service(node)] = invariant.Held
+	}
+	for _, v := range r.crashes {
+		r.changes[v.Invariant] = invariant.Worsened
+		r.violations = append(r.violations, v)
 	}
 }
 
-// asCrash turns a finding into one about the crash of a service.
-func (f Finding) asCrash(service string) Finding {
-	f.Text = fmt.Sprintf("if %s, %s exits with %s, and stays down", f.Situation(), service, f.Measured)
-	f.invariants = append(slices.Clone(f.invariants), format.Invariant{
-		Name: f.Invariant, Expect: fmt.Sprintf("nodes_down{service=%s} < 1", service),
-		Within: workload.Duration(f.defaultWithin),
-	})
+// withCrashes adds the crashes of its run to a finding. Its scenario does not start those nodes again, so it fails as
+// long as they crash.
+func (f Finding) withCrashes(crashes []Violation) Finding {
+	if service := f.crashedService(); service != "" {
+		f.Text = fmt.Sprintf("if %s, %s exits with %s, and stays down", f.Situation(), service, f.Measured)
+	}
+	f.invariants = slices.Clone(f.invariants)
+	for _, v := range crashes {
+		f.invariants = append(f.invariants, format.Invariant{
+			Name: v.Invariant, Expect: fmt.Sprintf("nodes_down{service=%s} < 1", v.crashedService()),
+			Within: workload.Duration(crashWithin),
+		})
+	}
 	return f
 }

@@ -51,3 +51,23 @@ func TestACrashThatDoesNotRepeatIsNeitherAFindingNorAPass(t *testing.T) {
 		require.Len(t, triesWith(r, expect.Unknown), 1)
 	})
 }
+
+func TestAJobThatIsRepeatedAfterACrashBelongsToTheSameTry(t *testing.T) {
+	redelivering := func() *shop {
+		s := newShop(crashing)
+		s.started = func() { s.add(chargedTwice, 1) }
+		return s
+	}
+	bubble(t, "it was not acknowledged", func(t *testing.T) {
+		o := options(counted(chargedTwice))
+		o.Select = Selecting([]string{"error"}, nil)
+		r := sweepOf(t, redelivering(), o)
+		require.Empty(t, r.Unexplained)
+		require.Equal(t, `crashes api, and breaks "no order is charged twice"`, r.Outcomes[0].Breaks())
+		require.Len(t, r.Findings, 2)
+		for _, f := range r.Findings {
+			require.True(t, f.Repeated, f.Text)
+			require.Equal(t, expect.Fails, replay(t, redelivering(), f).Verdict, f.Text)
+		}
+	})
+}

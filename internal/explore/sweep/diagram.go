@@ -53,6 +53,9 @@ func (s *sweeper) diagram(t Try, v Violation, r run) sequence.Diagram {
 		conclude(service + " exits")
 		return d
 	}
+	for _, crash := range r.crashes {
+		conclude(crash.crashedService() + " has exited, and was started again")
+	}
 	if missing := st.missing(); len(missing) > 0 {
 		conclude("never happens: " + strings.Join(missing, ", "))
 	}

@@ -41,10 +41,7 @@ func (s *sweeper) finding(t Try, v Violation, r run, repeated bool) Finding {
 		invariants: s.invariants, quiet: s.quiet, aftermath: r.active.Sub(r.stepsEnd),
 		defaultWithin: s.options.Recovery,
 	}
-	if service := v.crashedService(); service != "" {
-		return f.asCrash(service)
-	}
-	return f
+	return f.withCrashes(r.crashes)
 }
 
 // addToFinding adds a try to an earlier finding about the same invariant and link, and reports whether there is one.

@@ -160,6 +160,7 @@ func (r run) doubt() error {
 // attempt plays a try until its fault happens as planned. If it does not, the run has an error and no violations.
 func (s *sweeper) attempt(ctx context.Context, t Try, p plan) (r run) {
 	p.steps = t.steps(quickHitTimeout)
+	p.restarts = true
 	if t.kind.onlyDelays() && p.quiet == s.quiet { // a longer time is the search for a late effect
 		p.usual = s.usualCalls(t.Action)
 	}
@@ -168,9 +169,7 @@ func (s *sweeper) attempt(ctx context.Context, t Try, p plan) (r run) {
 			return run{err: errors.New(s.result.Stopped)}
 		}
 		r = s.play(ctx, p)
-		if r.err = cmp.Or(r.err, r.deviation(t)); r.err == nil {
-			s.noteCrashes(&r)
-		}
+		r.err = cmp.Or(r.err, r.deviation(t))
 		untouched := r.missed && r.user != nil && !r.user.Failed() && r.restless == nil && len(r.violations) == 0
 		s.needsRestore = r.problem() != nil && !untouched || slices.ContainsFunc(r.killed, s.lacksReadiness)
 		if r.err == nil {

@@ -36,6 +36,8 @@ type plan struct {
 	confirming []Violation
 	// keepsFaults lets the faults last while calls happen that the user does not wait for.
 	keepsFaults bool
+	// restarts makes the crash of a node a violation, and starts the node again before the invariants are checked.
+	restarts bool
 }
 
 // run is one execution of an action, with or without a fault.
@@ -51,6 +53,7 @@ type run struct {
 	user       *Response                   // nil if the user's request has not ended
 	changes    map[string]invariant.Change // by the name of the invariant
 	violations []Violation
+	crashes    []Violation
 	unchecked  []string // invariants
 	restless   error    // why the lab has not come to rest
 	err        error    // why the steps did not happen as planned
@@ -71,6 +74,10 @@ func (s *sweeper) play(ctx context.Context, p plan) run {
 	from := r.start
 	for range maxChecks {
 		r.restless = s.awaitRest(ctx, &r, from, p)
+		if p.restarts && r.restless != nil && s.restartCrashed(ctx, &r) {
+			p.usual = nil
+			r.restless = s.awaitRest(ctx, &r, r.stepsEnd, p)
+		}
 		charge(&spent.Rest)
 		from = s.seen.Last().Time
 		after = s.awaitInvariants(ctx, r, p, after)
@@ -82,6 +89,7 @@ func (s *sweeper) play(ctx context.Context, p plan) run {
 	}
 	if r.err = cmp.Or(context.Cause(ctx), r.err); ctx.Err() == nil {
 		s.compare(&r, after)
+		s.compareCrashes(&r)
 		s.collect(&r)
 		r.user.describe(r.exchanges, s.options.User)
 	}

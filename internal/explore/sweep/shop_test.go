@@ -26,6 +26,7 @@ type shop struct {
 	checkout func(p *process) error
 	// command returns the output of an invariant's command.
 	command func(name string) (string, error)
+	started func() // is called by StartNode
 	api     string // the node that handles requests
 
 	mu      sync.Mutex
@@ -262,6 +263,9 @@ func (s *shop) Run(_ context.Context, _ string, command []string, _ string, out 
 
 func (s *shop) StartNode(context.Context, string) error {
 	s.locked(func() { s.down = false })
+	if s.started != nil {
+		s.started()
+	}
 	return nil
 }
 
