@@ -12,6 +12,9 @@ type Design struct {
 	Budget int `json:"budget" yaml:"budget" jsonschema:"required,minimum=1"`
 	// Parts are what a design can consist of.
 	Parts []Part `json:"parts" yaml:"parts" jsonschema:"required"`
+	// Change is the ID of the last round, if that changes a requirement. It runs by itself, with any design, once the
+	// earlier rounds are passed.
+	Change string `json:"change,omitempty" yaml:"change,omitempty"`
 	// Advice names the labs that teach the way out of failures. The first entry that matches applies.
 	Advice []Advice `json:"advice,omitempty" yaml:"advice,omitempty"`
 }
@@ -50,6 +53,10 @@ func (c *check) design(l *Lab) {
 	}
 	if len(l.Exercises) == 0 {
 		c.add("design", "a brief needs rounds: add them as exercises")
+	}
+	last := len(l.Exercises) - 1
+	if change := l.Design.Change; change != "" && (last < 1 || l.Exercises[last].ID != change) {
+		c.add("design.change", "name the id of the last round, which needs another round before it")
 	}
 	isOther := func(k Check) bool { return k.Command == nil }
 	for i, e := range l.Exercises {

@@ -46,7 +46,7 @@ func TestTheExamplesOfTheDocumentAreLabs(t *testing.T) {
 func TestTheDocumentExplainsEveryKey(t *testing.T) {
 	programs, err := os.ReadFile("../../docs/writing-patterns.md") // its examples are no whole labs
 	require.NoError(t, err)
-	briefs, err := os.ReadFile("../../docs/design.md")
+	briefs, err := os.ReadFile("../../docs/writing-briefs.md")
 	require.NoError(t, err)
 	text := manual(t) + string(programs) + string(briefs)
 	schematest.Walk(reflect.TypeFor[format.Lab](), func(typ reflect.Type) {

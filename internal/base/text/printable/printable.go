@@ -19,7 +19,10 @@ var (
 )
 
 // Line returns the beginning of a line, without credentials and control characters.
-func Line(line string) string {
+func Line(line string) string { return Cut(line, MaxLength) }
+
+// Cut is like Line, but keeps the given number of characters.
+func Cut(line string, length int) string {
 	line = credential.ReplaceAllString(colours.ReplaceAllString(line, ""), "${1}***")
 	line = userinfo.ReplaceAllString(line, "${1}***@")
 	runes := []rune(strings.TrimSpace(strings.Map(func(r rune) rune {
@@ -28,8 +31,8 @@ func Line(line string) string {
 		}
 		return r
 	}, line)))
-	if len(runes) > MaxLength {
-		return string(runes[:MaxLength]) + "..."
+	if len(runes) > length {
+		return string(runes[:length]) + "..."
 	}
 	return string(runes)
 }

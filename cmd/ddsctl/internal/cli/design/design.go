@@ -37,7 +37,8 @@ You combine the parts in a Compose file. Each time you save, ddsctl starts your
 design, sends traffic, injects faults and calculates the cost.
 
 Without a brief, it lists them. The default DIR is ./my-BRIEF.
-With --once, the exit code is 4 if a round does not pass.`,
+With --once, the exit code is 4 if a round does not pass. The last round, which
+changes a requirement, then runs only with --round.`,
 		Example: `  ddsctl design shop ./my-shop
   ddsctl design shop ./my-shop --once --round 2`,
 		Args:              command.Positional(cobra.MaximumNArgs(2)),

@@ -9,7 +9,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -20,15 +19,12 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/compose"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
-
-const pageFile = "BRIEF.md"
 
 // Brief is a lab in which the learner chooses the architecture.
 type Brief struct {
@@ -68,6 +64,17 @@ func Open(ctx context.Context, name string) (b *Brief, err error) {
 // Rounds returns the rounds in their order.
 func (b *Brief) Rounds() []format.Exercise { return b.Format.Exercises }
 
+// isChange reports whether the round with an index changes a requirement. Only the last one can.
+func (b *Brief) isChange(at int) bool { return at >= 0 && b.Rounds()[at].ID == b.Format.Design.Change }
+
+// originalRounds returns the number of rounds before a requirement changes.
+func (b *Brief) originalRounds() int {
+	if last := len(b.Rounds()) - 1; b.isChange(last) {
+		return last
+	}
+	return len(b.Rounds())
+}
+
 // RoundNumber returns the number of the round that has a number or an ID, or 0 for "".
 func (b *Brief) RoundNumber(name string) (int, error) {
 	return workbench.Number(b.Rounds(), name, b.Name+" has no round")
@@ -95,57 +102,6 @@ func (b *Brief) labFor(o Objective) string {
 		}
 	}
 	return ""
-}
-
-const rules = `
-## Your design
-
-Write 'compose.yaml' with the parts below. The **budget is %d**, for at most %d nodes. Each replica has its price.
-
-- Users connect to port 8080 of the nodes whose names begin with 'front'. They all use one of them, and change only
-  if they cannot reach it within 0.25 s. They do not retry after an error. They accept only responses of the
-  application in the starter's 'front', which a proxy may pass on or cache.
-- A service can have 'image', 'deploy: {replicas: N}', 'depends_on', and what its part lists. ddsctl adds networks
-  and disks, and starts proxies last. Each save starts with empty disks.
-- Settings go under 'environment'. A list has the form '"a,b:1234"', and a service in it stands for all its replicas.
-  "In turn" is round robin, without unreachable nodes. To name single nodes, give each its own service.
-- A kill ends a process. It is no power cut: what the node has written to its disk stays.
-- A part with a capacity listens on port 8080, and answers 'GET /healthz' for free. Beyond its capacity, it queues
-  for up to 0.4 s, and then responds with 503. The other parts can do more than this brief needs.
-- To give a part its file, add 'configs: [{source: NAME, target: FILE}]' to the service, and
-  'configs: {NAME: {file: ./YOURS}}' at the top level.
-
-## The parts
-`
-
-// Page returns the requirements, the rounds and the parts, in Markdown.
-func (b *Brief) Page() string {
-	var page strings.Builder
-	fmt.Fprintf(&page, "%s\n## The rounds\n\n", b.Guide())
-	for i, round := range b.Rounds() {
-		fmt.Fprintf(&page, "%d. **%s.** %s\n", i+1, round.Title, strings.Join(strings.Fields(round.Text), " "))
-		for _, c := range round.Checks() {
-			fmt.Fprintf(&page, "   - %s\n", c.Text)
-		}
-	}
-	fmt.Fprintf(&page, strings.ReplaceAll(rules, "'", "`"), b.Format.Design.Budget, maxNodes)
-	for _, part := range b.Format.Design.Parts {
-		fmt.Fprintf(&page, "\n**`%s`: price %d", images.Prefix+part.Name, part.Price)
-		if part.Capacity > 0 {
-			fmt.Fprintf(&page, ", capacity %d/s", part.Capacity)
-		}
-		fmt.Fprintf(&page, ".** %s\n", part.About)
-		if part.File != "" {
-			fmt.Fprintf(&page, "Its file is `%s`.\n", part.File)
-		}
-		for _, name := range slices.Sorted(maps.Keys(part.Settings)) {
-			fmt.Fprintf(&page, "- `%s`: %s.\n", name, part.Settings[name])
-		}
-		if part.Example != "" {
-			fmt.Fprintf(&page, "\n```\n%s\n```\n", strings.TrimSpace(part.Example))
-		}
-	}
-	return page.String()
 }
 
 // DefaultDir returns the folder for the design if the learner names none.

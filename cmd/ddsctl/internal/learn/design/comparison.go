@@ -24,8 +24,12 @@ import (
 	"github.com/ddsctl/ddsctl/tui/blueprint"
 )
 
-// figuresFile in the folder of a reference has its output of --once -o json.
-const figuresFile = "figures.json"
+// These files in the folder of a reference have its output of --once -o json, without --round and with the round that
+// changes a requirement.
+const (
+	figuresFile       = "figures.json"
+	changeFiguresFile = "figures-change.json"
+)
 
 //go:embed comparison.html
 var comparisonPage string
@@ -109,19 +113,31 @@ func (b *Brief) reference(ctx context.Context, e Example) (c column, err error) 
 	if c, err = newColumn(path.Base(e.Folder), d); err == nil && files[figuresFile] != "" {
 		err = json.Unmarshal([]byte(files[figuresFile]), &c.Result)
 	}
+	if err == nil && files[changeFiguresFile] != "" {
+		var change Result
+		err = json.Unmarshal([]byte(files[changeFiguresFile]), &change)
+		c.Result.Rounds = append(c.Result.Rounds, change.Rounds...)
+	}
 	delete(files, figuresFile)
+	delete(files, changeFiguresFile)
 	c.About, c.Files = e.About, files
 	return c, err
 }
 
 // writeComparison writes the page, and returns its path. That is outside the learner's folder, which may be published.
-func (b *Brief) writeComparison(columns []column) (string, error) {
-	file := filepath.Join(xdg.StateHome, "ddsctl", "designs", b.Slug+".html")
+// It has only the rounds that the learner's design has passed, so it does not show who survives a changed requirement.
+func (b *Brief) writeComparison(own column, references []column) (string, error) {
+	name, rounds := b.Slug, b.Rounds()[:b.originalRounds()]
+	if own.Result.Rounds[0].ID == b.Format.Design.Change {
+		name, rounds = name+"-change", b.Rounds()[len(rounds):]
+	}
+	file := filepath.Join(xdg.StateHome, "ddsctl", "designs", name+".html")
+	columns := append([]column{own}, references...)
 	page, err := template.New("").Parse(comparisonPage)
 	if err := cmp.Or(err, os.MkdirAll(filepath.Dir(file), 0o700)); err != nil {
 		return "", err
 	}
 	return file, wholefile.Write(file, 0o600, func(w io.Writer) error {
-		return page.Execute(w, map[string]any{"Title": b.Title, "Rounds": b.Rounds(), "Designs": columns})
+		return page.Execute(w, map[string]any{"Title": b.Title, "Rounds": rounds, "Designs": columns})
 	})
 }

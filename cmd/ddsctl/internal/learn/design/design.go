@@ -186,15 +186,25 @@ func (d design) fronts() (names []string) {
 
 func (d design) nodes() (all []node) {
 	for _, s := range d.services {
-		if s.replicas == 1 {
-			all = append(all, node{s.name, s.part.Name})
-			continue
-		}
-		for i := range s.replicas {
-			all = append(all, node{engine.ReplicaName(s.name, i+1), s.part.Name})
-		}
+		all = append(all, s.nodes()...)
 	}
 	return all
+}
+
+func (s service) nodes() (all []node) {
+	if s.replicas == 1 {
+		return []node{{s.name, s.part.Name}}
+	}
+	for i := range s.replicas {
+		all = append(all, node{engine.ReplicaName(s.name, i+1), s.part.Name})
+	}
+	return all
+}
+
+// lists reports whether a setting is a list with an item.
+func (s service) lists(setting, item string) bool {
+	value := s.settings[setting]
+	return value != nil && slices.Contains(strings.Fields(strings.ReplaceAll(*value, ",", " ")), item)
 }
 
 func (d design) cost() (sum int) {

@@ -94,7 +94,8 @@ func TestEveryBriefIsComplete(t *testing.T) {
 		}
 		references, err := b.references(t.Context())
 		require.NoError(t, err)
-		require.Len(t, references, 2)
+		require.GreaterOrEqual(t, len(references), 2)
+		outcomes := map[expect.Verdict]bool{}
 		for _, c := range references {
 			require.LessOrEqual(t, c.Cost, b.Format.Design.Budget, c.Name)
 			require.True(t, c.Result.Passed && c.Result.Cost == c.Cost, "record %s of %s again", figuresFile, c.Name)
@@ -103,11 +104,14 @@ func TestEveryBriefIsComplete(t *testing.T) {
 					require.NotEqual(t, "not measured", c.Measured(round.ID, objective.Text).Detail, c.Name)
 				}
 			}
+			outcomes[c.Result.Rounds[b.originalRounds()].Verdict] = true
 		}
+		require.Equal(t, map[expect.Verdict]bool{expect.Holds: true, expect.Fails: true}, outcomes,
+			"the changed requirement of %s must decide between its references", slug)
 		known, err := b.Examples()
 		require.NoError(t, err)
 		require.GreaterOrEqual(t, len(known.Wrong), 4)
-		for _, e := range known.Wrong {
+		for _, e := range slices.Concat(known.Right, known.Wrong) {
 			require.NoError(t, b.Write(e, t.TempDir()))
 		}
 		_, err = b.File("solution/" + examplesFile)

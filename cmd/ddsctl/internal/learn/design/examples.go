@@ -25,7 +25,9 @@ const examplesFile = "designs.yaml" // in the folder solution
 // Examples are the designs of a brief's author.
 type Examples struct {
 	References []Example `yaml:"references"`
-	Wrong      []Example `yaml:"wrong"`
+	// Right designs must pass too, but learners do not see them.
+	Right []Example `yaml:"right"`
+	Wrong []Example `yaml:"wrong"`
 }
 
 // Example is a design in a folder of the brief.
@@ -33,7 +35,7 @@ type Example struct {
 	Folder string `yaml:"folder" jsonschema:"required"`
 	About  string `yaml:"about" jsonschema:"required"`
 	Edits  []Edit `yaml:"edits"`
-	// Round is the only round to run. Default: all.
+	// Round is the only round to run. Default: all but the one that changes a requirement.
 	Round string `yaml:"round"`
 	// Fails is a regular expression for the "OBJECTIVE: REASON" that must reject a wrong design.
 	Fails string `yaml:"fails"`
@@ -61,6 +63,11 @@ func (b *Brief) Examples() (all Examples, err error) {
 	for _, e := range all.References {
 		if e.Fails != "" || e.Round != "" || len(e.Edits) > 0 {
 			return all, fmt.Errorf("%s: the reference %s can have only folder and about", examplesFile, e.Folder)
+		}
+	}
+	for _, e := range all.Right {
+		if e.Fails != "" {
+			return all, fmt.Errorf("%s: the right design %q cannot have fails", examplesFile, e.About)
 		}
 	}
 	for _, e := range all.Wrong {

@@ -14,7 +14,8 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
 
-// Once runs the round with a number, or all rounds for 0, and prints the results as table, json or junit.
+// Once runs the round with a number, and prints the results as table, json or junit. For 0, it runs all rounds but one
+// that changes a requirement, so that a design that meets the brief passes.
 func Once(ctx context.Context, ws *workspace.Workspace, b *Brief, f workbench.Files, round int, as string) error {
 	member.AnnounceSource(ws.Console, f.Dir)
 	return withSession(ctx, ws, b, f, func(s *session) error {
@@ -27,8 +28,11 @@ func Once(ctx context.Context, ws *workspace.Workspace, b *Brief, f workbench.Fi
 			err = output.Print(ws.Stdout, output.JSON, result, output.Rows{})
 		case as == "junit":
 			err = record.JUnit(ws.Stdout, []record.Record{result.record(begin)})
-		case result.Passed && round == 0:
+		case result.Passed && (round == 0 || b.isChange(round-1)):
 			err = s.sayPass(result)
+			if next := s.current + 1; next < len(s.rows) {
+				ws.Say("round %d changes a requirement: read it in %s, and run it with --round %[1]d", next+1, pageFile)
+			}
 		case result.Passed && round > 1:
 			ws.Say("this round earns points only together with the earlier ones: leave out --round")
 		}

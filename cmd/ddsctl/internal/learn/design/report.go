@@ -65,6 +65,8 @@ func (s *session) sayObjective(o Objective) {
 func (s *session) sayAdvice(r Round) {
 	switch at := slices.IndexFunc(r.Objectives, func(o Objective) bool { return o.Lab != "" }); {
 	case s.silent:
+	case s.progress.miswired:
+		s.con.Tell("this has never worked: compare the names, ports and settings with %s", pageFile)
 	case at >= 0:
 		s.con.Tell("this lab shows a way out: ddsctl learn %s", r.Objectives[at].Lab)
 	case r.Verdict == expect.Unknown:
@@ -86,6 +88,10 @@ func (s *session) output(ctx context.Context) string {
 
 // sayPass prints the points, and writes the page that compares the design with the references.
 func (s *session) sayPass(result Result) error {
+	if earns, err := s.earnsPoints(); !earns || err != nil {
+		s.con.Say("this round earns points only after a design has passed the earlier ones")
+		return err
+	}
 	total, err := s.brief.Score()
 	if err != nil {
 		return err
@@ -95,11 +101,17 @@ func (s *session) sayPass(result Result) error {
 		return err
 	}
 	own.Result = result
-	file, err := s.brief.writeComparison(append([]column{own}, s.references...))
+	file, err := s.brief.writeComparison(own, s.references)
 	if err != nil {
 		return fmt.Errorf("write the comparison: %w", err)
 	}
-	s.con.Tell("%s all %d rounds pass: you have %s of %d points", s.con.Mark(expect.Holds), len(s.rows),
+	passed := fmt.Sprintf("all %d rounds pass", len(s.rows))
+	if s.brief.isChange(s.current) {
+		passed = "your design meets the new requirement"
+	} else if s.current+1 < len(s.rows) {
+		passed = fmt.Sprintf("the first %d rounds pass", s.current+1)
+	}
+	s.con.Tell("%s %s: you have %s of %d points", s.con.Mark(expect.Holds), passed,
 		console.Points(total.Points), total.Worth)
 	s.con.Say("to compare it with other designs, open %s", file)
 	return nil

@@ -14,15 +14,9 @@ import (
 // answeringSite answers each request with the node and the command that have sent it.
 type answeringSite struct {
 	fakeSite
-	starts int
 }
 
 func (a *answeringSite) runs(design) bool { return a.starts > 0 }
-
-func (a *answeringSite) start(context.Context, design) error {
-	a.starts++
-	return nil
-}
 
 func (*answeringSite) Run(_ context.Context, node string, command []string, _ string, out io.Writer) (int, error) {
 	_, err := io.WriteString(out, node+": "+strings.Join(command, " "))
@@ -30,12 +24,8 @@ func (*answeringSite) Run(_ context.Context, node string, command []string, _ st
 }
 
 func watcherOf(t *testing.T, on site, shown io.Writer, edits ...Edit) *watcher {
-	b, dir := openBrief(t, "shop"), t.TempDir()
-	require.NoError(t, b.Write(Example{Folder: "solution/edge-cache", Edits: edits}, dir))
-	files, err := b.StartFolder(dir)
-	require.NoError(t, err)
-	s, err := newSession(t.Context(), console.New(nil, shown, shown), b, files, on)
-	require.NoError(t, err)
+	s := sessionOf(t, on, "shop", Example{Folder: "solution/edge-cache", Edits: edits})
+	s.con = console.New(nil, shown, shown)
 	return &watcher{session: s}
 }
 

@@ -10,19 +10,14 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/printable"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-const (
-	// eachNode in a fault repeats its check for every node of the design. {PART} does so for the nodes of a part.
-	eachNode = "{node}"
-	// bottleneckMark begins a line in which a part reports that it is overloaded.
-	bottleneckMark = "bottleneck: "
-	commandTimeout = workload.Duration(time.Minute)
-)
+const commandTimeout = workload.Duration(time.Minute)
 
 // Result is the JSON output of `ddsctl design --once`. It must stay compatible.
 type Result struct {
@@ -51,108 +46,125 @@ type Objective struct {
 
 func (o Objective) String() string { return o.Text + ": " + o.Detail }
 
-// round checks the objectives of a round, and passes on each result. After a failure, it leaves out those with faults.
+// measurement is the result of one run of a check.
+type measurement struct {
+	Objective
+	sample exercise.Sample
+	cause  string // of a failure, if the tester names one
+}
+
+// progress is what has happened in the current round.
+type progress struct {
+	failed    bool           // an objective did not hold
+	miswired  bool           // something has never worked
+	restarted bool           // the design has lost its data, and the users their memory
+	faultless []format.Check // the checks without faults that have run
+}
+
+// round checks the objectives of a round, and passes on each result. After a failure, it leaves out those with steps.
 func (s *session) round(
 	ctx context.Context, round format.Exercise, add func(Objective),
 ) (evidence exercise.Evidence, err error) {
-	s.failed = false
+	s.progress = progress{}
+	p := &s.progress
 	for _, c := range round.Checks() {
-		if s.failed && len(c.Steps) > 0 {
+		if p.restarted || p.failed && len(c.Steps) > 0 {
 			add(Objective{Text: c.Text, Verdict: expect.Unknown, Detail: "not tried after a failure"})
 			continue
 		}
-		o, sample, err := s.objective(ctx, c)
+		m, err := s.objective(ctx, c)
 		if err != nil {
 			return evidence, err
 		}
-		if o.Verdict == expect.Fails {
-			o.Lab = s.brief.labFor(o)
+		p.failed = p.failed || m.Verdict != expect.Holds
+		p.miswired = p.miswired || m.cause == causeWiring
+		if m.Verdict == expect.Fails && !p.miswired {
+			m.Lab = s.brief.labFor(m.Objective)
 		}
-		s.failed = s.failed || o.Verdict != expect.Holds
-		evidence.Checks = append(evidence.Checks, sample)
-		add(o)
+		if !slices.ContainsFunc(c.Steps, injects) {
+			p.faultless = append(p.faultless, c)
+		}
+		evidence.Checks = append(evidence.Checks, m.sample)
+		add(m.Objective)
 	}
 	evidence.Time = time.Now()
 	return evidence, nil
 }
 
-// objective runs a check. If its faults have a placeholder, it runs for one node after another until it does not hold.
-func (s *session) objective(ctx context.Context, c format.Check) (o Objective, sample exercise.Sample, err error) {
-	var victims []node
-	for _, n := range s.design.nodes() {
-		if _, hit := aimedAt(c, n); hit {
-			victims = append(victims, n)
-		}
-	}
+// objective runs a check. If its faults have a placeholder, it runs for one victim after another while it holds.
+func (s *session) objective(ctx context.Context, c format.Check) (m measurement, err error) {
+	victims, selects := s.brief.victims(s.design, c)
 	if len(victims) == 0 {
+		if selects {
+			c = withoutFaults(c)
+		}
 		s.doing("measuring")
-		return s.measure(ctx, c, node{})
+		return s.measure(ctx, c)
 	}
-	for i, n := range victims {
-		s.doing(fmt.Sprintf("without %s, %d of %d", n.name, i+1, len(victims)))
-		if o, sample, err = s.measure(ctx, c, n); err != nil || o.Verdict != expect.Holds {
-			o.Detail = fmt.Sprintf("without %s, %s", n, o.Detail)
-			return o, sample, err
+	for i, v := range victims {
+		s.doing(fmt.Sprintf("without %s, %d of %d", strings.Join(v.names(), " and "), i+1, len(victims)))
+		address, err := s.site.address(ctx, v.nodes[0].name)
+		if err != nil {
+			return m, err
+		}
+		switch m, err = s.measure(ctx, v.aim(c, address)); {
+		case err != nil:
+			return m, err
+		case m.Verdict == expect.Fails:
+			return s.blame(ctx, c, v, m)
+		case m.Verdict != expect.Holds:
+			m.Detail = fmt.Sprintf("without %s, %s", v, m.Detail)
+			return m, nil
 		}
 	}
-	o.Detail = fmt.Sprintf("%d tried; %s", len(victims), o.Detail)
-	return o, sample, nil
+	m.Detail = fmt.Sprintf("%d tried; %s", len(victims), m.Detail)
+	return m, nil
 }
 
-// aimedAt returns a check as it runs for a node, and reports whether one of its placeholders stands for that node.
-func aimedAt(c format.Check, n node) (_ format.Check, hit bool) {
-	c.Command = patient(c.Command)
-	c.Steps = slices.Clone(c.Steps)
-	for i := range c.Steps {
-		step := &c.Steps[i]
-		step.Run = patient(step.Run)
-		step.Inject = slices.Clone(step.Inject)
-		for k, word := range step.Inject {
-			step.Inject[k] = strings.NewReplacer(eachNode, n.name, "{"+n.part+"}", n.name).Replace(word)
-			hit = hit || step.Inject[k] != word
+// measure runs a check, and repeats it if the tester reports that a busy machine can have changed the verdict.
+func (s *session) measure(ctx context.Context, c format.Check) (m measurement, err error) {
+	for range load.Tries {
+		m, err = s.measureOnce(ctx, withTimeouts(c))
+		if err != nil || m.Verdict != expect.Unknown || !strings.Contains(m.Detail, load.Mark) {
+			break
 		}
 	}
-	return c, hit
+	return m, err
 }
 
-// patient returns a command with the default timeout of briefs.
-func patient(c *format.Command) *format.Command {
-	if c != nil && c.Timeout == 0 {
-		c = new(*c)
-		c.Timeout = commandTimeout
-	}
-	return c
-}
-
-func (s *session) measure(ctx context.Context, c format.Check, n node) (Objective, exercise.Sample, error) {
-	c, _ = aimedAt(c, n)
+func (s *session) measureOnce(ctx context.Context, c format.Check) (measurement, error) {
 	single, begin := format.Exercise{Do: &format.Do{Checks: []format.Check{c}}}, time.Now()
 	evidence, err := exercise.Collect(ctx, s.site, single, "", exercise.Options{Slug: s.brief.Slug})
 	if err != nil {
-		return Objective{}, exercise.Sample{}, err
+		return measurement{}, err
 	}
 	grade, sample := s.brief.sheet.Grade(single, evidence).Checks[0], evidence.Checks[0]
-	o := Objective{Text: c.Text, Verdict: grade.Verdict, Detail: printable.Line(cmp.Or(grade.Why, sample.Output))}
-	if o.Verdict == expect.Fails && !s.failed {
-		o.Detail += s.bottlenecks(ctx, begin)
+	output, cause, _ := strings.Cut(sample.Output, causeMark)
+	if cause == causeData { // a busy machine explains no wrong data
+		grade.Verdict, grade.Why = expect.Fails, ""
 	}
-	return o, sample, nil
+	detail := printable.Cut(cmp.Or(grade.Why, output), keptLength)
+	m := measurement{Objective{Text: c.Text, Verdict: grade.Verdict, Detail: detail}, sample, cause}
+	if m.Verdict == expect.Fails && !s.progress.failed {
+		m.Detail += s.clues(ctx, cause, begin)
+	}
+	return m, nil
 }
 
-// bottlenecks returns what overloaded nodes have reported since a time, for one node of each part.
-func (s *session) bottlenecks(ctx context.Context, since time.Time) (text string) {
-	named := map[string]bool{}
-	for _, n := range s.design.nodes() {
-		reports := slices.DeleteFunc(s.site.output(ctx, n.name, since), func(line string) bool {
-			return !strings.HasPrefix(line, bottleneckMark)
-		})
-		if len(reports) > 0 && !named[n.part] {
-			named[n.part] = true
-			typical := reports[len(reports)/2] // the first and the last one may cover a change of the load
-			text += fmt.Sprintf("; %s %s", n, strings.TrimPrefix(typical, bottleneckMark))
+// withTimeouts returns a check whose commands have the default timeout of briefs.
+func withTimeouts(c format.Check) format.Check {
+	limited := func(command *format.Command) *format.Command {
+		if command != nil && command.Timeout == 0 {
+			command = new(*command)
+			command.Timeout = commandTimeout
 		}
+		return command
 	}
-	return text
+	c.Command, c.Steps = limited(c.Command), slices.Clone(c.Steps)
+	for i := range c.Steps {
+		c.Steps[i].Run = limited(c.Steps[i].Run)
+	}
+	return c
 }
 
 // price returns the objective that every round has.
@@ -162,7 +174,7 @@ func (s *session) price() Objective {
 	if cost > budget {
 		o.Verdict = expect.Fails
 		o.Detail += ": " + s.design.bill()
-	} else if len(s.references) > 0 && s.current == len(s.brief.Rounds())-1 {
+	} else if len(s.references) > 0 && s.current == s.brief.originalRounds()-1 {
 		cheapest := slices.MinFunc(s.references, func(a, b column) int { return a.Cost - b.Cost })
 		o.Detail += fmt.Sprintf("; the cheapest reference costs %d", cheapest.Cost)
 	}

@@ -38,9 +38,9 @@ type session struct {
 	current int
 
 	// These belong to the latest version.
-	design design
-	source []exercise.SourceFile
-	failed bool // an objective of the current round did not hold
+	design   design
+	source   []exercise.SourceFile
+	progress progress
 }
 
 func newSession(ctx context.Context, con *console.Console, b *Brief, f workbench.Files, on site) (*session, error) {
@@ -76,7 +76,8 @@ func (s *session) start(ctx context.Context) (broken []Objective, err error) {
 	return nil, err
 }
 
-// once starts the design, and runs the round with a number. For 0, it runs all rounds until one does not pass.
+// once starts the design, and runs the round with a number. For 0, it runs the rounds with the original requirements,
+// until one does not pass.
 func (s *session) once(ctx context.Context, only int) (Result, error) {
 	s.moveTo(max(only-1, 0))
 	defer s.doing("")
@@ -89,7 +90,7 @@ func (s *session) once(ctx context.Context, only int) (Result, error) {
 	}
 	result := Result{Lab: s.brief.Slug, Passed: true, Cost: s.design.cost()}
 	for at, round := range s.brief.Rounds() {
-		if only != 0 && only != at+1 {
+		if only != at+1 && (only != 0 || s.brief.isChange(at)) {
 			continue
 		}
 		r := Round{ID: round.ID, Title: round.Title, Verdict: expect.Unknown, Objectives: []Objective{}}
@@ -135,11 +136,19 @@ func (s *session) play(ctx context.Context, r *Round, broken []Objective) error 
 	return s.record(ctx, evidence)
 }
 
-// record stores the first pass of the current round; a failure is no attempt. The same version must have passed all
-// earlier rounds, so that a learner cannot meet each requirement with another design.
+// earnsPoints reports whether a pass of the current round counts. The same version must have passed all earlier rounds,
+// so that a learner cannot meet each requirement with another design. Only a changed requirement asks for another one.
+func (s *session) earnsPoints() (bool, error) {
+	if s.brief.isChange(s.current) {
+		return s.brief.sheet.Passed(s.brief.Rounds()[s.current-1])
+	}
+	return !slices.ContainsFunc(s.rows[:s.current], func(row tui.Stage) bool { return row.Stale }), nil
+}
+
+// record stores the first pass of the current round; a failure is no attempt.
 func (s *session) record(ctx context.Context, evidence exercise.Evidence) error {
-	if slices.ContainsFunc(s.rows[:s.current], func(row tui.Stage) bool { return row.Stale }) {
-		return nil
+	if earns, err := s.earnsPoints(); !earns || err != nil {
+		return err
 	}
 	sheet, round := s.brief.sheet, s.currentRound()
 	if stored, err := sheet.Passed(round); stored || err != nil {

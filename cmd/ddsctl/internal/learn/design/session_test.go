@@ -1,6 +1,7 @@
 package design
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"iter"
@@ -20,65 +21,100 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-// fakeSite passes every check, except after the death of its vital node.
+// fakeSite passes every check, except after a fault of its vital node.
 type fakeSite struct {
 	site // nil: a call of any other method is a mistake
 
-	vital  string
-	exit   int // of the check that then fails
-	killed []string
+	vital   string
+	exit    int               // of the check that then fails
+	reason  string            // that it prints; default "half fail"
+	lasting bool              // it goes on failing until the design starts afresh
+	always  map[string]string // checks that fail without any fault, with their output
+
+	broken bool
+	starts int
+	faults []string
+	checks []string
 }
 
-func (*fakeSite) start(context.Context, design) error   { return nil }
+func (f *fakeSite) start(context.Context, design) error {
+	f.broken = false
+	f.starts++
+	return nil
+}
+
 func (*fakeSite) Heal(context.Context, ...string) error { return nil }
 func (*fakeSite) HealAll(context.Context) error         { return nil }
+
+func (*fakeSite) address(_ context.Context, node string) (string, error) { return "@" + node, nil }
 
 func (*fakeSite) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(func(telemetry.Snapshot, error) bool) { <-ctx.Done() }
 }
 
 func (f *fakeSite) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
-	f.killed = append(f.killed, spec.Targets...)
+	f.faults = append(f.faults, spec.Kind+" "+strings.Join(spec.Targets, " "))
+	f.broken = f.broken || slices.Contains(spec.Targets, f.vital)
 	return nil, nil
 }
 
 func (f *fakeSite) Run(_ context.Context, _ string, command []string, _ string, out io.Writer) (int, error) {
-	if command[1] == "survived" && slices.Contains(f.killed, f.vital) {
-		_, err := io.WriteString(out, "half fail")
-		return f.exit, err
+	f.checks = append(f.checks, strings.Join(command[1:], " "))
+	exit, text := 0, "<fine>"
+	if reason, fails := f.always[command[1]]; fails {
+		exit, text = 1, reason
+	} else if command[1] == "survived" && f.broken {
+		exit, text, f.broken = f.exit, cmp.Or(f.reason, "half fail"), f.lasting
 	}
-	_, err := io.WriteString(out, "<fine>")
-	return 0, err
+	_, err := io.WriteString(out, text)
+	return exit, err
 }
 
 func (*fakeSite) output(_ context.Context, node string, _ time.Time) []string {
-	return map[string][]string{"db-2": {"started", bottleneckMark + "gets 60/s"}}[node]
+	return map[string][]string{
+		"db-2":    {bottleneckMark + "gets 60/s"},
+		"front-1": {"12:00:01 *1 connect() failed", "12:00:02 *2 connect() failed", "12:00:02 *3 no live upstreams"},
+		"front-2": {"12:00:01 *1 connect() failed"},
+	}[node]
 }
 
-// play checks a design of the shop, and also returns the number of rounds that count.
-func play(t *testing.T, on *fakeSite, round int, edits ...Edit) (*session, Result, int) {
-	b, dir := openBrief(t, "shop"), t.TempDir()
-	require.NoError(t, b.Write(Example{Folder: "solution/edge-cache", Edits: edits}, dir))
+func sessionOf(t *testing.T, on site, brief string, e Example) *session {
+	b, dir := openBrief(t, brief), t.TempDir()
+	require.NoError(t, b.Write(e, dir))
 	files, err := b.StartFolder(dir)
 	require.NoError(t, err)
 	s, err := newSession(t.Context(), console.New(nil, io.Discard, io.Discard), b, files, on)
 	require.NoError(t, err)
+	return s
+}
+
+// run checks a design, and also returns the number of rounds that count.
+func run(t *testing.T, s *session, round int) (Result, int) {
 	result, err := s.once(t.Context(), round)
 	require.NoError(t, err)
-	total, err := b.Score()
+	total, err := s.brief.Score()
 	require.NoError(t, err)
-	return s, result, total.Passed
+	return result, total.Passed
+}
+
+// play runs a design of the shop.
+func play(t *testing.T, on *fakeSite, round int, edits ...Edit) (*session, Result, int) {
+	s := sessionOf(t, on, "shop", Example{Folder: "solution/edge-cache", Edits: edits})
+	result, counted := run(t, s, round)
+	return s, result, counted
 }
 
 func TestAPassNeedsTheDeathOfEveryNodeAndEndsWithAComparison(t *testing.T) {
 	on := &fakeSite{}
 	s, result, counted := play(t, on, 0)
 	require.Equal(t, 3, counted)
-	require.Equal(t, []string{"db-1", "db-2", "front-1", "front-2", "shop-1", "shop-2"}, on.killed)
+	require.Equal(t, []string{"kill db-1", "kill db-2", "kill front-1", "kill front-2", "kill shop-1", "kill shop-2",
+		"isolate db-1", "isolate db-2", "isolate shop-1", "isolate shop-2"}, on.faults)
 	require.NoError(t, s.sayPass(result))
 	page, err := os.ReadFile(filepath.Join(xdg.StateHome, "ddsctl", "designs", "design-shop.html"))
 	require.NoError(t, err)
-	require.Equal(t, 3, strings.Count(string(page), "data:image/svg"))
+	require.Equal(t, 4, strings.Count(string(page), "data:image/svg"))
+	require.NotContains(t, string(page), "Personal pages", "the page must not give the last round away")
 	require.Contains(t, string(page), "6 tried; &lt;fine&gt;")
 }
 
@@ -108,4 +144,23 @@ func TestADesignBeyondTheBudgetEarnsNothing(t *testing.T) {
 		require.Equal(t, expect.Holds, verdict, why)
 		require.Zero(t, counted)
 	}
+}
+
+func TestAChangedRequirementCountsByItselfOnceTheOriginalOnesAreMet(t *testing.T) {
+	s, result, counted := play(t, &fakeSite{}, 4)
+	require.True(t, result.Passed)
+	require.Zero(t, counted)
+
+	result, counted = run(t, s, 0)
+	require.Len(t, result.Rounds, 3, "a script that passed before the last round existed still passes")
+	require.Equal(t, 3, counted)
+	w := &watcher{session: s}
+	require.NoError(t, w.offerChange())
+
+	result, counted = run(t, s, w.only)
+	require.Equal(t, 4, counted)
+	require.NoError(t, s.sayPass(result))
+	page, err := os.ReadFile(filepath.Join(xdg.StateHome, "ddsctl", "designs", "design-shop-change.html"))
+	require.NoError(t, err)
+	require.Regexp(t, `(?s)Personal pages.*✗ \d+ % of`, string(page))
 }

@@ -28,7 +28,8 @@ import (
 )
 
 const (
-	keptLines     = 30 // of each node's output
+	keptLines     = 30  // of each node's output
+	keptLength    = 320 // of a line; nginx names the address that has failed only after 200 characters
 	keptSnapshots = 2 * time.Minute
 )
 
@@ -37,6 +38,8 @@ type site interface {
 	exercise.Lab
 	// start replaces the running design.
 	start(ctx context.Context, d design) error
+	// address returns the IP address of a running node, or "none".
+	address(ctx context.Context, node string) (string, error)
 	// runs reports whether a design has started, and is still there.
 	runs(d design) bool
 	// output returns the last lines that a node has printed since a time.
@@ -167,6 +170,14 @@ func (c *containers) HealAll(ctx context.Context) error {
 	return nil
 }
 
+func (c *containers) address(ctx context.Context, node string) (string, error) {
+	n, err := c.Node(ctx, node)
+	if all := n.AllAddresses(); len(all) > 0 {
+		return all[0].String(), err
+	}
+	return "none", err
+}
+
 func (c *containers) output(ctx context.Context, node string, since time.Time) (lines []string) {
 	if c.Lab == nil {
 		return nil
@@ -174,7 +185,7 @@ func (c *containers) output(ctx context.Context, node string, since time.Time) (
 	var log strings.Builder
 	_ = c.Logs(ctx, node, engine.LogSpec{Since: since, Tail: keptLines}, &log, &log) // it only explains a verdict
 	for line := range strings.Lines(log.String()) {
-		lines = append(lines, printable.Line(strings.TrimSpace(line)))
+		lines = append(lines, printable.Cut(line, keptLength))
 	}
 	return lines
 }

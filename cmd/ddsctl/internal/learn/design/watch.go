@@ -36,7 +36,7 @@ func Watch(ctx context.Context, ws *workspace.Workspace, b *Brief, f workbench.F
 // watcher is a session with a learner at the keyboard.
 type watcher struct {
 	*session
-	only    int                    // the number of the round that a save runs, or 0 for all
+	only    int                    // the number of the round that a save runs, or 0 for the original ones
 	printed atomic.Pointer[string] // by the nodes in the last run
 }
 
@@ -48,18 +48,36 @@ func (w *watcher) advance(ctx context.Context) error {
 	}
 	result, err := w.once(ctx, w.only)
 	w.printed.Store(new(w.output(ctx)))
-	if err == nil && result.Passed && w.only != 0 {
-		w.only = 0
-		w.con.Say("this round passes. The next run has all rounds, which earns the points")
-		return nil
-	}
-	if err == nil && result.Passed {
-		return w.sayPass(result)
-	}
-	if err == nil {
+	switch {
+	case err != nil:
+	case !result.Passed:
 		w.con.Say("save %s to try again; %s has the parts", w.mainFile(), pageFile)
+	case w.only != 0 && !w.brief.isChange(w.only-1):
+		w.only = 0
+		w.con.Say("this round passes. The next run begins with round 1, which earns the points")
+	default:
+		if err = w.sayPass(result); err == nil {
+			return w.offerChange()
+		}
 	}
 	return err
+}
+
+// offerChange shows the changed requirement after a pass of the original ones, and makes it the one that saves try.
+func (w *watcher) offerChange() error {
+	next := w.current + 1
+	if next == len(w.rows) {
+		return nil
+	}
+	w.only = next + 1
+	round := w.brief.Rounds()[next]
+	text := fmt.Sprintf("**Round %d: %s.** %s\n\nWill your design cope? Press Enter to see, or change it first.",
+		w.only, round.Title, round.Text)
+	if w.page == nil {
+		w.con.Tell("%s", text)
+		return nil
+	}
+	return w.page.Markdown(text)
 }
 
 // react returns the work that a line asks for. If it asks for none, react answers it and returns nil.

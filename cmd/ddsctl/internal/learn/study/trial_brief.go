@@ -28,10 +28,10 @@ func (t *trial) designs(ctx context.Context) error {
 		t.add(Finding{Step: b.Slug, Kind: kindSolution, Text: "the brief has right and wrong designs",
 			Verdict: expect.Unknown, Detail: "list them in solution/designs.yaml"})
 	}
-	for _, e := range slices.Concat(known.References, known.Wrong) {
-		f := Finding{Step: b.Slug, Kind: kindSolution, Text: e.Folder + " passes"}
+	for _, e := range slices.Concat(known.References, known.Right, known.Wrong) {
+		f := Finding{Step: cmp.Or(e.Round, b.Slug), Kind: kindSolution, Text: e.Folder + " passes"}
 		if e.Fails != "" {
-			f = Finding{Step: cmp.Or(e.Round, b.Slug), Kind: kindWrong, Text: "rejects " + e.About}
+			f.Kind, f.Text = kindWrong, "rejects "+e.About
 		}
 		result, err := design.Trial(ctx, t.quiet, b, e)
 		if err != nil {
