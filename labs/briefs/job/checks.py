@@ -1,19 +1,22 @@
 """Clerks who start the billing of accounts, and the ledger that sees every run."""
 
 import asyncio
+import contextlib
+import itertools
 import random
 import secrets
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
-from parts import Failed, sign
-from tester import fail, require
-from users import RECOVERY, Action, Users, Wrong, until
+from parts import Failed, Node, caller, sign, spawn
+from tester import Broken, fail, require
+from users import RECOVERY, TIMEOUT, Action, Damage, Users, Wrong, until
 
 ACCOUNTS = random.sample("123456", 6)
-MIN_ACCOUNTS = 2  # that are billed during an outage
-TAKEOVER = 6  # seconds
+CYCLE = 1.5  # seconds in which each account is asked for, at 10 requests/s
+MIN_INTERRUPTION = 8  # seconds; HAProxy's health checks need 6 s by default
+RACE_TICKS = 6  # of 0.05 s, in which a second run can begin. A stall of the machine counts as one
 
 
 @dataclass
@@ -22,24 +25,48 @@ class Run:
     token: int
     read: float
     booked: float = 0
+    ended: bool = False  # it has booked, or was refused
+
+
+@dataclass
+class Hold:
+    """The ledger delays its response to the next run of an account, or of the runner with an address."""
+
+    account: str = ""
+    runner: str = ""
+    run: Run | None = None
+    resumes: bool = False  # the runner was only interrupted, and not killed
+    released: asyncio.Event = field(default_factory=asyncio.Event)
+
+
+def overlap(runs: list[Run]) -> tuple[Run, Run] | None:
+    """Returns the first two runs that have billed the same open items."""
+    last: dict[str, Run] = {}
+    for run in runs:
+        if run.booked:
+            if (other := last.get(run.account)) and run.read < other.booked:
+                return other, run
+            last[run.account] = run
+    return None
 
 
 class Clerks(Users):
     def __init__(self) -> None:
         super().__init__()
         self.runs: list[Run] = []
+        self.runners: set[str] = set()  # their addresses
         self.newest: dict[str, int] = {}  # fencing tokens
         self.billed: dict[str, float] = {}  # when the last successful request started
-        self.available = 0
-        self.takeover = 0.0
-        self.fenced = 0
+        self.hold = Hold()
+        self.inspected = 0  # the number of runs that were compared after a failure
+        self.interruption = float(MIN_INTERRUPTION)  # seconds until a design is assumed to never take over
 
     def action(self, count: int) -> tuple[str, Action]:
         return "requests", lambda: self.bill(ACCOUNTS[count // 2 % len(ACCOUNTS)])
 
-    async def bill(self, account: str) -> None:
+    async def bill(self, account: str, front: Node | None = None) -> None:
         start = time.monotonic()
-        run = self.runs[await self.ask("PUT", f"/bills/{account}", secrets.token_hex(8))]
+        run = self.runs[await self.ask("PUT", f"/bills/{account}", secrets.token_hex(8), front)]
         if run.account != account or run.booked < start:
             raise Wrong(f"account {account} was not billed")
         self.billed[account] = max(start, self.billed.get(account, 0))
@@ -49,47 +76,136 @@ class Clerks(Users):
         if proof != sign(step, account, value):
             raise Failed("only a runner can use the ledger", 403)
         if step == "read":
-            self.newest[account] = max(value, self.newest.get(account, 0))
-            self.runs.append(Run(account, value, time.monotonic()))
-            job = len(self.runs) - 1
-            await self.responsive.wait()
-            return job
-        if 0 < self.runs[value].token < self.newest[account]:
-            self.fenced += 1
+            return await self.read(account, value)
+        run = self.runs[value]
+        run.ended = True
+        if 0 < run.token < self.newest[account]:
             raise Failed("the ledger has seen a newer fencing token", 409)
-        self.runs[value].booked = time.monotonic()
+        run.booked = time.monotonic()
         return value
 
-    def billed_since(self, start: float) -> int:
-        return sum(at > start for at in self.billed.values())
+    async def read(self, account: str, token: int) -> int:
+        self.newest[account] = max(token, self.newest.get(account, 0))
+        self.runners.add(caller.get())
+        self.runs.append(run := Run(account, token, time.monotonic()))
+        job, hold = len(self.runs) - 1, self.hold
+        if not hold.run and (hold.account == account or hold.runner == caller.get()):
+            hold.run = run
+            await hold.released.wait()
+        return job
 
-    async def check_outage(self, at_least: float = 0) -> str:
-        start = time.monotonic()
-        await until(TAKEOVER, lambda: self.billed_since(start) >= MIN_ACCOUNTS)
-        self.available = self.billed_since(start)
-        self.takeover = time.monotonic() - start
-        await asyncio.sleep(at_least - self.takeover)
+    def release(self) -> None:
+        self.hold.released.set()
+        self.hold = Hold()
+
+    def unbilled(self, since: float) -> list[str]:
+        return sorted(account for account in ACCOUNTS if self.billed.get(account, 0) < since)
+
+    async def billed_within(self, seconds: float, needed: int) -> str:
+        """Waits until a number of accounts are billed. Otherwise it returns what has happened."""
+        start, first = time.monotonic(), len(self.visits)
+        if await until(seconds, lambda: len(ACCOUNTS) - len(self.unbilled(start)) >= needed):
+            return ""
+        errors = [visit.error for visit in self.visits[first:] if visit.error]
+        why = f" (mostly {max(errors, key=errors.count)})" if errors else ""
+        return f"{self.through()}{len(ACCOUNTS) - len(self.unbilled(start))} of 6 accounts are billed{why}"
+
+    async def check_hold(self, address: str) -> str:
+        """Waits until a node is in the middle of a run, and keeps it there. A spare or another part has none."""
+        self.release()
+        if address in self.runners:
+            self.hold = Hold(runner=address)
+            for front in self.every_front():
+                self.fronts.prefer(front)
+                if await until(CYCLE, lambda: self.hold.run):
+                    return ""
+            self.release()
+        return ""
+
+    async def check_outage(self) -> str:
+        needed, limit = (len(ACCOUNTS), 10) if self.changed else (2, 6)
+        self.outage_verdict = None
+        for front in self.every_front():
+            self.fronts.prefer(front)
+            start = time.monotonic()
+            if why := await self.billed_within(limit, needed):
+                self.outage_verdict = Broken(f"{why} within {limit} s", [])
+                break
+            self.slowest = max(self.slowest, time.monotonic() - start)
+        return ""
+
+    async def check_takeover(self) -> str:
+        """Is like check_outage, but lasts until the account of the held run has been billed by another runner."""
+        self.hold.resumes = True
+        await self.check_outage()
+        if (run := self.hold.run) and not self.outage_verdict:
+            for front in itertools.cycle(self.every_front()):
+                self.fronts.prefer(front)
+                left = run.read + self.interruption - time.monotonic()
+                if left < 0 or await until(min(left, CYCLE), lambda: run.account not in self.unbilled(run.read)):
+                    break
         return ""
 
     async def check_survived(self) -> str:
-        require(self.available >= MIN_ACCOUNTS, f"{self.available} of 6 accounts are billed within {TAKEOVER} s")
-        start = time.monotonic()
-        if not await until(RECOVERY, lambda: self.billed_since(start) == len(ACCOUNTS)):
-            fail(f"and {RECOVERY} s after its return, only {self.billed_since(start)} of 6 accounts are billed")
-        self.slowest = max(self.slowest, self.takeover)
+        held, resumes = self.hold.run, self.hold.resumes
+        self.release()
+        why = await self.billed_within(RECOVERY, len(ACCOUNTS))
+        await until(TIMEOUT, lambda: not held or not resumes or held.ended)
+        runs, self.inspected = self.runs[self.inspected :], len(self.runs)
+        self.require_once(runs)
+        if self.outage_verdict:
+            raise self.outage_verdict
+        if why:
+            fail(f"and {RECOVERY} s after its return, {why}")
+        if held and not resumes:
+            self.outlast(held)
         return f"billing goes on within {self.slowest:.1f} s"
 
-    async def check_alone(self) -> str:
-        require(booked := [run for run in self.runs if run.booked], "no invoice was booked")
-        last: dict[str, Run] = {}
-        for run in booked:
-            if (other := last.get(run.account)) and run.read < other.booked:
-                fail(
-                    f"account {run.account} was billed twice: a second run began {run.read - other.read:.2f} s "
-                    f"into one that took {other.booked - other.read:.1f} s"
-                )
-            last[run.account] = run
-        return f"{len(booked)} runs" + (f", {self.fenced} more fenced off" if self.fenced else "")
+    def outlast(self, dead: Run) -> None:
+        """Makes later interruptions longer than the design has waited for a dead run, whatever its lease is."""
+        later = (run for run in self.runs if run.account == dead.account and run.read > dead.read and run.booked)
+        self.interruption = max(self.interruption, next(later).read - dead.read + 2 * CYCLE)
+
+    def require_once(self, runs: list[Run]) -> None:
+        if both := overlap(runs):
+            first, second = both
+            raise Damage(
+                f"account {first.account} was billed twice: a second run began {second.read - first.read:.2f} s "
+                f"into one that took {first.booked - first.read:.1f} s, and both booked"
+            )
+
+    async def race(self) -> None:
+        """Holds a run of each account, and asks for the same account through every front."""
+
+        async def attempt(account: str, front: Node) -> None:
+            with contextlib.suppress(Failed):  # a design may refuse the second request
+                await self.bill(account, front)
+
+        fronts = self.every_front()
+        rivals = fronts if len(fronts) > 1 else 2 * fronts  # one of two requests in turn reaches another runner
+        attempts: list[asyncio.Task[None]] = []
+        for account, first in zip(ACCOUNTS, itertools.cycle(fronts)):
+            self.hold = Hold(account=account)
+            attempts.append(spawn(attempt(account, first)))
+            if await until(TIMEOUT, lambda: self.hold.run or attempts[-1].done()) and self.hold.run:
+                attempts.extend(spawn(attempt(account, front)) for front in rivals)
+                for _ in range(RACE_TICKS):
+                    await asyncio.sleep(0.05)
+            self.release()
+        await asyncio.gather(*attempts)
+
+    async def check_race(self) -> str:
+        rate, self.rate = self.rate, 0
+        await self.between(time.monotonic() - TIMEOUT, time.monotonic())
+        await self.race()
+        self.rate, self.inspected = rate, len(self.runs)
+        return await self.check_once()
+
+    async def check_once(self) -> str:
+        require(booked := sum(bool(run.booked) for run in self.runs), "no invoice was booked")
+        self.require_once(self.runs)
+        fenced = sum(run.ended for run in self.runs) - booked
+        return f"{booked} runs" + (f", {fenced} more fenced off" if fenced else "")
 
 
 asyncio.run(Clerks.main())

@@ -9,6 +9,7 @@ import socket
 import sys
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
+from contextvars import ContextVar
 from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any, TypeVar
@@ -19,8 +20,12 @@ Handler = Callable[[str, list[str], Any], Awaitable[Any]]
 CONNECT_TIMEOUT = 0.25
 MAX_BODY = 1 << 20
 CAPACITY_PORT = 9464
+LOG_PAUSE = 2  # seconds between two lines about the same problem
+
+caller: ContextVar[str] = ContextVar("caller")  # in a handler, the address from which the request came
 
 _tasks: set[asyncio.Task[Any]] = set()
+_logged: dict[str, float] = {}
 
 
 class Failed(Exception):
@@ -41,6 +46,13 @@ def spawn(work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
     _tasks.add(task)
     task.add_done_callback(_tasks.discard)
     return task
+
+
+def log(problem: str, detail: str = "") -> None:
+    """Prints a problem, but not for each request."""
+    if time.monotonic() > _logged.get(problem, 0):
+        _logged[problem] = time.monotonic() + LOG_PAUSE
+        print(f"{problem}: {detail}" if detail else problem)
 
 
 def sign(*facts: object) -> str:
@@ -150,8 +162,9 @@ class Node:
                 async with asyncio.timeout(timeout):
                     writer.write(request)
                     yield reader
-        except (OSError, EOFError, ValueError, IndexError, asyncio.LimitOverrunError):
+        except (OSError, EOFError, ValueError, IndexError, asyncio.LimitOverrunError) as error:
             self.silent = time.monotonic()
+            log(f"no response from {self.name}:{self.port}", type(error).__name__)
             raise Unreachable(f"no response from {self.name}") from None
 
     async def http(self, method: str, path: str, body: object = None, timeout: float = 1) -> Any:
@@ -161,6 +174,7 @@ class Node:
             first, content = await _read(reader)
             status = int(first[1])
         if status >= 300:
+            log(f"status {status} from {self.name}", f"{method} {path}: {json.dumps(content)[:120]}")
             why = content.get("error") if isinstance(content, dict) else None
             raise Failed(str(why or f"status {status} from {self.name}"))
         return content
@@ -207,13 +221,21 @@ class Neighbours:
         In turn, a silent node comes last for a second. Otherwise, the first node stays first until it is silent.
         """
         if not (nodes := self.all()):
-            raise Failed(f"{self.setting} names no running node")
+            why = f"{self.setting} names no running node"
+            if self._nodes:  # an optional setting may be empty
+                log(why, ",".join(self._nodes))
+            raise Failed(why)
         if not in_turn:
             return sorted(nodes, key=lambda node: node.silent)
         self._turn += 1
         good = [node for node in nodes if node.silent < time.monotonic() - 1] or nodes
         first = self._turn % len(good)
         return good[first:] + good[:first] + [node for node in nodes if node not in good]
+
+    def prefer(self, first: Node) -> None:
+        """Makes a node the first one, for requests that are not sent in turn."""
+        for node in self.all():
+            node.silent = float("-inf") if node is first else max(node.silent, 0)
 
     async def ask(self, request: Callable[[Node], Awaitable[T]], in_turn: bool = True) -> T:
         """Sends a request to one node after another, until one responds."""
@@ -279,6 +301,7 @@ async def serve(handle: Handler) -> None:
     async def connected(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with contextlib.closing(writer), contextlib.suppress(OSError, EOFError, ValueError):
             (method, path, _), body = await _read(reader)
+            caller.set(writer.get_extra_info("peername")[0])
             status, result = await respond(method, path, body)
             writer.write(_message(f"HTTP/1.1 {status} {HTTPStatus(status).phrase}\r\nConnection: close", result))
 

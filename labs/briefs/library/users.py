@@ -1,7 +1,7 @@
 """The users of a brief. They judge a design only by what they get from it.
 
-A brief's checks.py extends Users. `check NAME ARGUMENT...` calls the method check_NAME with numbers. That returns the
-figures of an objective that holds, or calls tester.fail.
+A brief's checks.py extends Users. `check NAME ARGUMENT...` calls the method check_NAME, with numbers as floats. That
+returns the figures of an objective that holds, or calls tester.fail, or raises Damage, Miswired or Busy.
 """
 
 import asyncio
@@ -11,34 +11,45 @@ import json
 import math
 import time
 import traceback
-from collections import Counter
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass
 from typing import Any
 
-from parts import Failed, Neighbours, serve, sign, spawn
+from parts import Failed, Neighbours, Node, serve, sign, spawn
 from tester import SOCKET, Broken, fail, require, shorten
+from visits import Stalls, Visit, shortfall
 
 Action = Callable[[], Awaitable[None]]
 
 TIMEOUT = 2  # seconds until a user gives up
 IDLE = 180  # seconds without a check until the users leave
+REACTION = 2  # seconds from a failure until users must be served again
+OUTAGE = 3  # seconds that a failure lasts at least, so that an overloaded node fills its queue
+OUTAGE_LIMIT = 1  # seconds for a response during a failure
+LATE_REACTION = 7  # seconds that a failure lasts at most, to tell a late reaction from none
 RECOVERY = 8  # seconds after the return of a node until all must be well
+MIN_SENT = 0.9  # a pass with a smaller fraction of the requests would be too lenient
 
 
 class Wrong(Failed):
     """A response claims success, but has the wrong content."""
 
 
-@dataclass
-class Visit:
-    kind: str
-    start: float
-    seconds: float = float("inf")
-    error: str = ""
+class Damage(Broken):
+    """Data is wrong or lost. ddsctl does not blame that on an overloaded node."""
 
-    def problem(self, limit: float) -> str:
-        return self.error or (f"slower than {limit:g} s" if self.seconds > limit else "")
+    def __init__(self, why: str) -> None:
+        super().__init__(f"{why}\ncause: data", [])
+
+
+class Miswired(Broken):
+    """Something has never worked. ddsctl shows the nodes' logs, and gives no advice about the architecture."""
+
+    def __init__(self, why: str) -> None:
+        super().__init__(f"{why}\ncause: wiring", [])
+
+
+class Busy(Exception):
+    """A busy machine can have changed the verdict. ddsctl measures again."""
 
 
 async def until(seconds: float, done: Callable[[], object]) -> bool:
@@ -49,26 +60,24 @@ async def until(seconds: float, done: Callable[[], object]) -> bool:
     return bool(done())
 
 
-def shortfall(visits: list[Visit], limit: float, allowed: float) -> str:
-    """Describes the failures if there are too many of any kind of visit. One failure among several is forgiven."""
-    bad = [visit for visit in visits if visit.problem(limit)]
-    total = Counter(visit.kind for visit in visits)
-    for kind, count in Counter(visit.kind for visit in bad).most_common():
-        if count > max(1, allowed * total[kind]) or count == total[kind]:
-            (why, _), *others = Counter(visit.problem(limit) for visit in bad if visit.kind == kind).most_common()
-            late = " or are late" if others and any(not visit.error for visit in bad) else ""
-            return f"{100 * count / total[kind]:.0f} % of {kind} fail{late} ({'mostly ' if others else ''}{why})"
-    return ""
+def _argument(word: str) -> float | str:
+    with contextlib.suppress(ValueError):
+        return float(word)
+    return word
 
 
 class Users:
     def __init__(self) -> None:
         self.fronts = Neighbours("FRONTS")
         self.visits: list[Visit] = []
+        self.stalls = Stalls()
         self.wrong: list[str] = []
         self.rate = 0.0
+        self.changed = False  # the requirement of the last round applies
         self.checked = time.monotonic()
         self.outage: list[Visit] = []
+        self.outage_began = 0.0
+        self.outage_verdict: Exception | None = None  # it is reported once the nodes are back
         self.slowest = 0.0  # seconds, in the outages that were survived
         self.responsive = asyncio.Event()
         self.responsive.set()
@@ -80,12 +89,24 @@ class Users:
     async def handle(self, method: str, path: list[str], body: Any) -> Any:
         """Serves the requests that parts send to the tester."""
 
-    async def ask(self, method: str, path: str, body: object = None) -> Any:
+    async def ask(self, method: str, path: str, body: object = None, front: Node | None = None) -> Any:
         """Returns the value in a response, which a part must have signed together with the request."""
-        got = await self.fronts.ask(lambda node: node.http(method, path, body, TIMEOUT), in_turn=False)
+        if front:
+            got = await front.http(method, path, body, TIMEOUT)
+        else:
+            got = await self.fronts.ask(lambda node: node.http(method, path, body, TIMEOUT), in_turn=False)
         if not isinstance(got, dict) or got.get("proof") != sign(method, path.split("/")[1:], body, got.get("value")):
             raise Wrong(f"{shorten(json.dumps(got), 24)} is not the application's response to {method} {path}")
         return got["value"]
+
+    def every_front(self) -> list[Node]:
+        """Returns the fronts, beginning with the one in use."""
+        return self.fronts.order(in_turn=False) if self.fronts.all() else []
+
+    def through(self, front: Node | None = None) -> str:
+        """Names a front, or the one in use, at the beginning of a message. Replicas need no name."""
+        fronts = self.every_front()
+        return f"through {(front or fronts[0]).name}, " if len({node.name for node in fronts}) > 1 else ""
 
     async def _visit(self, kind: str, action: Action) -> None:
         self.visits.append(visit := Visit(kind, time.monotonic()))
@@ -109,14 +130,18 @@ class Users:
             due = max(due, time.monotonic() - 0.1) + 1 / self.rate  # a stall of the machine must not cause a burst
             await asyncio.sleep(due - time.monotonic())
 
+    async def between(self, begin: float, end: float) -> list[Visit]:
+        """Returns the visits that start in a period, or else the next one, once they have ended."""
+        await asyncio.sleep(end - time.monotonic())
+        await until(TIMEOUT, lambda: self.visits and self.visits[-1].start >= begin)
+        since = [visit for visit in self.visits if visit.start >= begin]
+        visits = [visit for visit in since if visit.start < end] or since[:1]
+        await until(TIMEOUT + 1, lambda: all(visit.seconds < float("inf") for visit in visits))
+        return visits
+
     async def watch(self, seconds: float) -> list[Visit]:
         """Returns the visits that start in the next seconds, once they have ended."""
-        first = len(self.visits)
-        await asyncio.sleep(seconds)
-        await until(TIMEOUT, lambda: len(self.visits) > first)
-        visits = self.visits[first:]
-        await until(TIMEOUT, lambda: all(visit.seconds < float("inf") for visit in visits))
-        return visits
+        return await self.between(now := time.monotonic(), now + seconds)
 
     async def calm(self, patience: float) -> str:
         """Waits for a second without failures. Otherwise it returns what still fails."""
@@ -125,23 +150,68 @@ class Users:
             pass
         return why
 
+    def judge(self, visits: list[Visit], seconds: float, limit: float, allowed: float) -> str:
+        """Returns the shortfall of the visits of a period, or raises Busy."""
+        why = shortfall(visits, limit, allowed)
+        if not why and len(visits) < self.rate * seconds * MIN_SENT - 1:
+            raise Busy(f"the users could not send {self.rate:g} requests per second")
+        some_work = any(not visit.problem(limit) for visit in visits)
+        if why and some_work and not shortfall(self.stalls.spared(visits), limit, allowed):
+            raise Busy("requests failed only while the lab waited for a processor")
+        return why and self.through() + why
+
+    async def served_through(self, front: Node, seconds: float) -> tuple[list[Visit], str]:
+        """Moves the users to a front, and returns the visits that count with their shortfall.
+
+        If all is well after the seconds, the design needs no more time. Otherwise it gets the time to react.
+        """
+        self.fronts.prefer(front)
+        begin = time.monotonic()
+        visits, length = await self.between(begin + seconds - 1, begin + seconds), 1
+        if shortfall(visits, OUTAGE_LIMIT, 0):
+            visits, length = await self.between(begin + REACTION, begin + REACTION + 2), 2
+        return visits, self.judge(visits, length, OUTAGE_LIMIT, 0.05)
+
+    def reject(self, visits: list[Visit], why: str) -> None:
+        """Fails for a shortfall without any fault. An overloaded design has served some requests of each kind."""
+        if {visit.kind for visit in visits} - {visit.kind for visit in self.visits if not visit.error}:
+            raise Miswired(why)
+        fail(why)
+
+    async def check_change(self) -> str:
+        self.changed = True
+        return ""
+
     async def check_serve(self, rate: float, seconds: float, limit: float) -> str:
         """Sets the visits per second. After a warm-up, 99 % of them must succeed within the limit."""
         await until(TIMEOUT, self.fronts.all)
         if rate != self.rate:
             self.rate = rate
+            await self._try_spare_fronts()
             await self.calm(3)
         visits = await self.watch(seconds)
-        if len(visits) < rate * seconds * 0.7:
-            raise RuntimeError(f"the machine was too busy to send {rate:g} requests per second")
-        if why := shortfall(visits, limit, 0.01):
-            fail(why)
+        if why := self.judge(visits, seconds, limit, 0.01):
+            self.reject(visits, why)
         times = sorted(1000 * visit.seconds for visit in visits)
-        return f"median {times[len(times) // 2]:.0f} ms, p99 {times[math.ceil(len(times) * 0.99) - 1]:.0f} ms"
+        figures = f"median {times[len(times) // 2]:.0f} ms, p99 {times[math.ceil(len(times) * 0.99) - 1]:.0f} ms"
+        if missed := sum(bool(visit.problem(limit)) for visit in visits):
+            figures += f"; {missed} of {len(visits)} failed or late, which is allowed"
+        return figures
+
+    async def _try_spare_fronts(self) -> None:
+        """Finds a spare front that does not work at all. Its speed is judged when a failure needs it."""
+        fronts = self.every_front()
+        for spare in [front for front in fronts[1:] if front.name != fronts[0].name]:
+            self.fronts.prefer(spare)
+            await self.calm(REACTION)
+            visits = await self.watch(0.5)
+            if all(visit.error for visit in visits):
+                raise Miswired(self.through() + shortfall(visits, TIMEOUT, 0))
+            self.fronts.prefer(fronts[0])
 
     async def check_right(self) -> str:
         if self.wrong:
-            fail(f"{len(self.wrong)} wrong: {self.wrong[-1]}")
+            raise Damage(f"{len(self.wrong)} wrong: {self.wrong[-1]}")
         require(good := sum(not visit.problem(TIMEOUT) for visit in self.visits), "no request has succeeded")
         return f"{good} responses"
 
@@ -152,19 +222,37 @@ class Users:
         return ""
 
     async def check_outage(self) -> str:
-        """Watches the users during a fault, except in its first second."""
-        await asyncio.sleep(1)
-        self.outage = await self.watch(2)
+        """Watches the users during a fault, through one front after another."""
+        self.outage, self.outage_began, self.outage_verdict = [], time.monotonic(), None
+        fronts = self.every_front()
+        try:
+            require(fronts, "no front is running")
+            for front in fronts:
+                begin = time.monotonic()
+                visits, why = await self.served_through(front, max(OUTAGE / len(fronts), 1.5))
+                self.outage += visits
+                if why:
+                    fail(why + await self._late_reaction(begin))
+        except (Broken, Busy) as verdict:
+            self.outage_verdict = verdict
         return ""
+
+    async def _late_reaction(self, begin: float) -> str:
+        """Describes when the failures since a time have ended, if they do."""
+        end = begin + LATE_REACTION
+        if shortfall(await self.between(end - 1, end), OUTAGE_LIMIT, 0):
+            return ""
+        last = max(visit.start for visit in await self.between(begin, end - 1) if visit.problem(OUTAGE_LIMIT))
+        return f"; the failures end after {last - begin:.1f} s, but must end within {REACTION} s"
 
     async def check_survived(self) -> str:
         """Judges the last outage, and the recovery from it."""
-        if why := shortfall(self.outage, 1, 0.05):
-            fail(why)
-        if why := await self.calm(RECOVERY):
-            fail(f"and {RECOVERY} s after its return, {why}")
-        self.slowest = max(self.slowest, *(visit.seconds for visit in self.outage))
-        return f"at most {1000 * self.slowest:.0f} ms after 1 s"
+        why = await self.calm(RECOVERY)
+        if self.outage_verdict:
+            raise self.outage_verdict
+        require(not why, f"and {RECOVERY} s after its return, {why}")
+        self.slowest = max([self.slowest, *(visit.seconds for visit in self.outage)])
+        return f"the slowest response took {1000 * self.slowest:.0f} ms"
 
     async def _check(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with contextlib.closing(writer):
@@ -172,9 +260,11 @@ class Users:
             self.checked = time.monotonic()
             self.responsive.set()
             try:
-                reply = f"0\n{await getattr(self, 'check_' + name)(*map(float, arguments))}"
+                reply = f"0\n{await getattr(self, 'check_' + name)(*map(_argument, arguments))}"
             except Broken as broken:
                 reply = f"1\n{broken}"
+            except Busy as busy:
+                reply = f"2\nthe machine was busy: {busy}"
             except Exception as error:
                 traceback.print_exc()
                 reply = f"2\nthe tester failed in its check {name}: {error}"
@@ -184,4 +274,4 @@ class Users:
     async def main(cls) -> None:
         users = cls()
         async with await asyncio.start_unix_server(users._check, SOCKET):
-            await asyncio.gather(users._arrive(), serve(users.handle))
+            await asyncio.gather(users._arrive(), users.stalls.measure(), serve(users.handle))

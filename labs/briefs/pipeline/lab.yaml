@@ -11,7 +11,8 @@ services:
   nginx: *http
 
 design:
-  budget: 15
+  budget: 20
+  change: change
   parts:
     - name: intake
       price: 1
@@ -19,7 +20,7 @@ design:
       about: Passes each photo on to one node of its list, in turn, and then confirms it. It keeps no state.
       settings:
         WORKERS: instead, a list of workers. It waits until the work is done
-        QUEUES: a list of Redis nodes. It adds the photo to the topic `uploads`
+        QUEUES: a list of Redis nodes. It adds the photo to the topic `uploads`, and confirms it at once
     - name: worker
       price: 4
       capacity: 30
@@ -30,11 +31,13 @@ design:
         FROM: the topic that it shares with other workers; default `uploads`
         TO: a topic to which it adds each photo afterwards; default none
         ACK: >-
-          whether it acknowledges a photo `before` (default) or `after` the work. An unacknowledged photo is
-          handed out again after 3 s
+          whether it acknowledges a photo `before` (default) or `after` the work. That tells Redis that the photo needs
+          no worker any more. An unacknowledged photo is handed out again after 3 s
     - name: redis
       price: 2
-      about: Holds topics, on port 6379. It keeps them only in memory, unless its arguments say otherwise.
+      about: >-
+        Holds topics, on port 6379. It keeps them only in memory, unless you give it arguments: `--save "60 1"` writes all
+        data to its disk every 60 s, and `--appendonly "yes"` writes each change at once.
       arguments: true
       example: 'command: [--appendonly, "no"]'
     - name: haproxy
@@ -63,9 +66,9 @@ design:
             location / { proxy_pass http://pool; proxy_connect_timeout 200ms; }
         }
   advice:
-    - {match: without, lab: replicated-service}
-    - {match: 'after their scan', lab: signup-flow}
+    - {match: 'after their scan|resizing is stuck', lab: signup-flow}
     - {match: 'missing|archive', lab: video-thumbnailer}
+    - {match: without, lab: replicated-service}
     - {match: ., lab: queue-autoscaling}
 
 exercises:
@@ -107,9 +110,10 @@ exercises:
     title: Things break
     points: 6
     text: >-
-      The archive is down for 2 s, and again for a moment before each kill. Each node in turn is killed for 3 s, and
-      returns with its disk. From 1 s after the kill, 95 % of the uploads must succeed within 1 s. The next node dies
-      once users have had a second without failures, which must happen within 8 s.
+      The archive is down for 2 s, and again for a moment before each kill, so that photos are under way. Each node in
+      turn is killed for at least 3 s, and returns with its disk. Then each backend is cut off for as long. From 2 s after a failure,
+      95 % of the uploads must succeed within 1 s. The next failure begins once users have had a second without errors,
+      which must happen within 8 s of the node's return.
     hints:
       - text: "Follow one confirmed photo. Where is its only copy at each moment?"
       - text: "Uploads need a spare of everything that they wait for. Workers can catch up later."
@@ -117,18 +121,50 @@ exercises:
     do:
       all: true
       checks:
-        - text: 20 uploads/s, 99 % within 1 s
+        - &load
+          text: 20 uploads/s, 99 % within 1 s
           command: {node: tester, run: [check, serve, "20", "1", "1"]}
-        - text: uploads go on without the archive
-          command: {node: tester, run: [check, closed, "2"]}
-        - text: any one node may die
+        - &closed
+          text: uploads go on without the archive
+          command: {node: tester, run: [check, closed]}
+        - &dies
+          text: any one node may die
           steps:
             - run: {node: tester, run: [check, stall, "0.6"]}
             - inject: [kill, "{node}"]
             - run: {node: tester, run: [check, outage]}
             - heal: all
           command: {node: tester, run: [check, survived]}
-        - text: every confirmation is genuine
+        - text: any backend may be cut off
+          steps:
+            - inject: [isolate, "{backend}"]
+            - run: {node: tester, run: [check, outage]}
+            - heal: all
+          command: {node: tester, run: [check, survived]}
+        - &genuine
+          text: every confirmation is genuine
           command: {node: tester, run: [check, right]}
-        - text: no photo is lost, or takes over 20 s
+        - &finished
+          text: no photo is lost, or takes over 20 s
           command: {node: tester, run: [check, finished, "20"]}
+
+  - id: change
+    title: The scan is urgent
+    points: 4
+    text: >-
+      The scan now looks for viruses, and must not wait for anything else. The archive refuses resized photos for 4 s,
+      but still takes scans. Each photo must be scanned within 1.5 s all the same. Nodes still die, as in round 3.
+    hints:
+      - text: "What does a worker do while it cannot store a resized photo? Who scans the next one?"
+      - text: "Two steps that must not wait for each other need a topic between them."
+        cost: 1
+    do:
+      all: true
+      checks:
+        - *load
+        - text: scans go on while resizing is stuck
+          command: {node: tester, run: [check, urgent, "4", "1.5"]}
+        - *closed
+        - *dies
+        - *genuine
+        - *finished

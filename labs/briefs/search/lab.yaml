@@ -12,19 +12,22 @@ services:
   varnish: *http
 
 design:
-  budget: 16
+  budget: 20
+  change: change
   parts:
     - name: root
       price: 2
       capacity: 50
       about: >-
-        Sends `GET /segments/N/QUERY` for all segments at once, and merges the results. If a leaf fails, it asks the
-        next one in the list, with three attempts in all.
+        Sends `GET /segments/N/QUERY` for all segments at once, and merges the results. If a leaf fails, accepts no
+        connection within 0.25 s or does not respond within 1.5 s, it asks the next one, with three attempts in all.
       settings:
         SEGMENT_1: a list of the nodes to ask for segment 1, in turn
         SEGMENT_2: the same for segment 2
         SEGMENT_3: the same for segment 3
-        HEDGE_MS: when it begins the next attempt while still waiting, at most ten times per second; default never
+        HEDGE_MS: >-
+          after how many milliseconds without a response it also begins the next attempt, which is called a hedged
+          request. It sends at most ten of them per second, and otherwise just waits; default never
         PARTIAL: "`true` leaves out a segment that fails; default `false`"
     - name: small-leaf
       price: 2
@@ -69,10 +72,11 @@ design:
       file: /etc/varnish/default.vcl
       example: |
         vcl 4.1;
-        probe default { .url = "/healthz"; .interval = 0.3s; .timeout = 0.3s; .window = 2; .threshold = 1; }
+        probe default { .url = "/healthz"; .interval = 0.1s; .timeout = 0.3s; .window = 2; .threshold = 1; }
         backend a { .host = "root"; .port = "8080"; .connect_timeout = 0.2s; }
         sub vcl_backend_response { set beresp.ttl = 60s; set beresp.grace = 0s; }
   advice:
+    - {match: 'lacks the documents', lab: sharded-doc-search}
     - {match: 'without front', lab: replicated-service}
     - {match: 'without| gets ', lab: replicated-shards}
     - {match: slower, lab: leaf-count}
@@ -115,8 +119,10 @@ exercises:
     title: Things break
     points: 6
     text: >-
-      Each node in turn is killed for 3 s, and returns with its disk. From 1 s after the kill, 95 % of the searches
-      must succeed within 1 s. The next node dies once users have had a second without failures, which must happen within 8 s.
+      Each node in turn is killed for at least 3 s. Then each backend is cut off for as long. From 2 s after a failure, 95 % of the
+      searches must succeed within 1 s. The next failure begins once users have had a second without errors, which must
+      happen within 8 s of the node's return. At the end, all leaves with segment 1 are cut off at once. Then every search
+      must fail, because no result can be complete.
     hints:
       - text: "Each segment needs two leaves. What is the cheapest way to hold six copies?"
       - text: "Two leaves can share one segment without sharing the other."
@@ -124,7 +130,8 @@ exercises:
     do:
       all: true
       checks:
-        - text: 30 searches/s, 99 % within 0.5 s
+        - &load
+          text: 30 searches/s, 99 % within 0.5 s
           command: {node: tester, run: [check, serve, "30", "2", "0.5"]}
         - text: any one node may die
           steps:
@@ -132,5 +139,43 @@ exercises:
             - run: {node: tester, run: [check, outage]}
             - heal: all
           command: {node: tester, run: [check, survived]}
-        - text: every result is complete
+        - text: any backend may be cut off
+          steps:
+            - inject: [isolate, "{backend}"]
+            - run: {node: tester, run: [check, outage]}
+            - heal: all
+          command: {node: tester, run: [check, survived]}
+        - &segment
+          text: a lost segment gives an error
+          steps:
+            - inject: [isolate, "{SEGMENTS=1}"]
+            - run: {node: tester, run: [check, gap]}
+            - heal: all
+          command: {node: tester, run: [check, refused]}
+        - &complete
+          text: every result is complete
           command: {node: tester, run: [check, right]}
+
+  - id: change
+    title: A whole rack fails
+    points: 4
+    text: >-
+      The nodes now stand in two racks, and all nodes of a rack can be cut off at once. Sort your services by name, and
+      list their nodes: the first stands in rack A, the second in rack B, the third in rack A, and so on. The limits are
+      those of round 3.
+    hints:
+      - text: "Write each node into its rack. Does each rack hold all three segments, and a front?"
+      - text: "One rack must carry the whole load. How many requests does each of its leaves get?"
+        cost: 1
+    do:
+      all: true
+      checks:
+        - *load
+        - text: either rack may be cut off
+          steps:
+            - inject: [isolate, "{rack}"]
+            - run: {node: tester, run: [check, outage]}
+            - heal: all
+          command: {node: tester, run: [check, survived]}
+        - *segment
+        - *complete

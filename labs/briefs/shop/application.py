@@ -31,6 +31,8 @@ async def shop() -> None:
         match method, path:
             case "GET", ["products", product]:
                 return await price(product)
+            case "GET", ["products", product, "for", customer]:
+                return {"greeting": f"Hello, customer {customer}", "price": await price(product)}
             case ("PUT", ["products" | "orders", _]) | ("GET", ["orders"]):
                 return await databases.http(method, "/" + "/".join(path), body or None)
 
@@ -41,14 +43,14 @@ async def database() -> None:
     capacity = Capacity()
     peers = Neighbours("PEERS")
     disk = Path("/data/rows")
-    log = disk.open("a", buffering=1)
+    journal = disk.open("a", buffering=1)
     rows: dict[str, int] = dict(json.loads(line) for line in disk.read_text().splitlines())
 
     def merge(changes: dict[str, int]) -> None:
         """Keeps the larger value of each row. Prices only rise, so that is the newer one."""
         for key, value in dict(changes).items():
             if value > rows.get(key, 0):
-                print(json.dumps([key, value]), file=log)
+                print(json.dumps([key, value]), file=journal)
                 rows[key] = value
 
     async def push(peer: Node, changes: dict[str, int]) -> None:

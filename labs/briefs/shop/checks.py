@@ -1,16 +1,19 @@
 """Customers who read pages and order, and a merchant who raises prices."""
 
 import asyncio
+import contextlib
 import random
 import secrets
 import time
 
-from parts import Failed
-from tester import fail, require
-from users import Action, Users, Wrong
+from parts import Failed, Node
+from tester import require
+from users import Action, Damage, Users, Wrong
 
 PRODUCTS = 10
 MAX_AGE = 4  # seconds
+CATCH_UP = 2  # seconds that a node has to catch up after it was cut off
+LISTINGS = 3  # in a row must be complete, because each may come from another database
 
 
 class Customers(Users):
@@ -19,7 +22,9 @@ class Customers(Users):
         self.price = 0
         self.sent = [{0} for _ in range(PRODUCTS)]
         self.confirmed: list[dict[int, float]] = [{} for _ in range(PRODUCTS)]  # the time of each price
-        self.orders: set[str] = set()
+        self.orders: list[str] = []
+        self.inspected = 0  # the number of orders that were looked for after a failure
+        self.partitions: dict[float, float] = {}  # from the beginning of each to the end of its catch-up
 
     def action(self, count: int) -> tuple[str, Action]:
         if count % 20 == 2:
@@ -28,14 +33,21 @@ class Customers(Users):
             return "price changes", self.raise_price
         return "pages", self.read
 
+    def known_since(self, changed: float) -> float:
+        """Returns from when every node can have known about a change."""
+        return max([changed, *(end for begin, end in self.partitions.items() if begin < changed)])
+
     async def read(self) -> None:
         product, start = random.randrange(PRODUCTS), time.monotonic()
-        price = await self.ask("GET", f"/products/{product}")
+        if self.changed:
+            price = (await self.ask("GET", f"/products/{product}/for/{secrets.randbelow(10**9)}"))["price"]
+        else:
+            price = await self.ask("GET", f"/products/{product}")
         if price not in self.sent[product]:
             raise Wrong(f"product {product} never had the price {price}")
-        age = start - min((at for newer, at in self.confirmed[product].items() if newer > price), default=start)
-        if age > MAX_AGE:
-            raise Wrong(f"product {product} showed its old price {age:.1f} s after the change")
+        changed = min((at for newer, at in self.confirmed[product].items() if newer > price), default=start)
+        if start - self.known_since(changed) > MAX_AGE:
+            raise Wrong(f"product {product} showed its old price {start - changed:.1f} s after the change")
 
     async def raise_price(self) -> None:
         self.price += random.randint(1, 99)
@@ -47,22 +59,50 @@ class Customers(Users):
     async def order(self) -> None:
         key = f"orders/{secrets.randbelow(10**12)}"
         await self.ask("PUT", "/" + key, 1)
-        self.orders.add(key)
+        self.orders.append(key)
+
+    async def unlisted(self, orders: list[str], front: Node | None) -> str:
+        try:
+            listed = str(await self.ask("GET", "/orders", front=front))
+        except Failed as failed:
+            return f"GET /orders fails ({failed})"
+        lost = sum(key not in listed for key in orders)
+        return f"GET /orders lacks {lost} of {len(orders)} confirmed orders" if lost else ""
+
+    async def require_listed(self, orders: list[str], front: Node | None = None) -> None:
+        deadline, complete = self.known_since(time.monotonic()) + MAX_AGE, 0
+        while complete < LISTINGS:
+            if not (why := await self.unlisted(orders, front)):
+                complete += 1
+            elif time.monotonic() > deadline:
+                raise Damage(self.through(front) + why)
+            else:
+                complete = 0
+                await asyncio.sleep(0.2)
 
     async def check_orders(self) -> str:
-        require(confirmed := set(self.orders), "no order was confirmed")
-        deadline = time.monotonic() + MAX_AGE
-        while True:
-            try:
-                listed = await self.ask("GET", "/orders")
-                if not (lost := [key for key in confirmed if key not in str(listed)]):
-                    return f"{len(confirmed)} orders"
-                why = f"GET /orders lacks {len(lost)} of {len(confirmed)} confirmed orders"
-            except Failed as failed:
-                why = f"GET /orders fails ({failed})"
-            if time.monotonic() > deadline:
-                fail(why)
-            await asyncio.sleep(0.2)
+        fronts = self.every_front()
+        for front in fronts:  # a cache that keeps the list for too long now lacks the next order
+            await self.unlisted([], front)
+        with contextlib.suppress(Failed):
+            await self.order()
+        require(orders := list(self.orders), "no order was confirmed")
+        for front in fronts:
+            await self.require_listed(orders, front)
+        return f"{len(orders)} orders"
+
+    async def check_partition(self) -> str:
+        """Announces that a node is about to miss changes, until the next `check survived`."""
+        self.partitions[time.monotonic()] = float("inf")
+        return ""
+
+    async def check_survived(self) -> str:
+        caught_up = time.monotonic() + CATCH_UP
+        self.partitions = {begin: min(end, caught_up) for begin, end in self.partitions.items()}
+        orders, self.inspected = self.orders[self.inspected :], len(self.orders)
+        figures = await super().check_survived()
+        await self.require_listed(orders)
+        return figures
 
 
 asyncio.run(Customers.main())

@@ -13,7 +13,8 @@ services:
   twemproxy: {ready: [{tcp: 22121, within: 20s}]}
 
 design:
-  budget: 21
+  budget: 24
+  change: change
   parts:
     - name: shop
       price: 2
@@ -29,8 +30,8 @@ design:
       about: Keeps prices and orders on its disk.
       settings:
         PEERS: >-
-          a list of databases, which may include itself. It copies each write to them before confirming it, and catches
-          up after a restart. Copies use no capacity
+          a list of databases, which may include itself. It copies each write to those that it reaches within 0.25 s,
+          and then confirms it. It fetches what it has missed every second, and after a restart. Copies use no capacity
     - name: haproxy
       price: 1
       about: A load balancer, which can route by path and check health.
@@ -58,11 +59,11 @@ design:
         }
     - name: varnish
       price: 2
-      about: An HTTP cache. Each backend is one node; `import directors` balances several.
+      about: An HTTP cache. Each `backend` is one node; `import directors` balances several.
       file: /etc/varnish/default.vcl
       example: |
         vcl 4.1;
-        probe default { .url = "/healthz"; .interval = 0.3s; .timeout = 0.3s; .window = 2; .threshold = 1; }
+        probe default { .url = "/healthz"; .interval = 0.1s; .timeout = 0.3s; .window = 2; .threshold = 1; }
         backend a { .host = "shop"; .port = "8080"; .connect_timeout = 0.2s; }
         sub vcl_backend_response { set beresp.ttl = 60s; set beresp.grace = 0s; }
     - name: redis
@@ -72,7 +73,7 @@ design:
       example: "command: [--maxmemory, 16mb]"
     - name: twemproxy
       price: 1
-      about: Shards keys over several Redis nodes. Name it with its port, 22121.
+      about: Splits the keys among several Redis nodes. Name it with its port, 22121.
       file: /etc/twemproxy/twemproxy.yml
       example: |
         pool:
@@ -128,9 +129,10 @@ exercises:
     title: Things break
     points: 6
     text: >-
-      Each node in turn is killed for 3 s, and returns with its disk. From 1 s after the kill, 95 % of each kind of
-      request must succeed within 1 s. The next node dies once users have had a second without failures, which must happen within
-      8 s.
+      Each node in turn is killed for at least 3 s, and returns with its disk. Then each backend is cut off for as long. From 2 s
+      after a failure, 95 % of each kind of request must succeed within 1 s. The next failure begins once users have had
+      a second without errors, which must happen within 8 s of the node's return. A node that is cut off misses new prices
+      and orders, so their 4 s begin only 2 s after its return.
     hints:
       - text: "Cross out each node on paper. Where does its load go?"
       - text: "A cache that the database cannot do without needs a replica, too. A dead node does not refuse connections, so set a timeout."
@@ -140,13 +142,43 @@ exercises:
       checks:
         - text: 100 requests/s, 99 % within 0.5 s
           command: {node: tester, run: [check, serve, "100", "2", "0.5"]}
-        - text: any one node may die
+        - &dies
+          text: any one node may die
           steps:
             - inject: [kill, "{node}"]
             - run: {node: tester, run: [check, outage]}
             - heal: all
           command: {node: tester, run: [check, survived]}
-        - text: no price is wrong, or 4 s out of date
+        - text: any backend may be cut off
+          steps:
+            - run: {node: tester, run: [check, partition]}
+            - inject: [isolate, "{backend}"]
+            - run: {node: tester, run: [check, outage]}
+            - heal: all
+          command: {node: tester, run: [check, survived]}
+        - &prices
+          text: no price is wrong, or 4 s out of date
           command: {node: tester, run: [check, right]}
-        - text: no confirmed order is lost
+        - &orders
+          text: no confirmed order is lost
           command: {node: tester, run: [check, orders]}
+
+  - id: change
+    title: Personal pages
+    points: 4
+    text: >-
+      Each page now greets its customer. Visitors ask for `GET /products/N/for/CUSTOMER`, and no customer comes twice.
+      The web server needs only the product's price for that. Nodes still die, as in round 3.
+    hints:
+      - text: "How often does your cache now find what it is asked for?"
+      - text: "The pages differ, but they are made from only ten prices. How many requests reach the web servers now?"
+        cost: 1
+    do:
+      all: true
+      checks:
+        - text: 100 requests/s, 99 % within 0.5 s
+          steps: [{run: {node: tester, run: [check, change]}}]
+          command: {node: tester, run: [check, serve, "100", "4", "0.5"]}
+        - *dies
+        - *prices
+        - *orders

@@ -22,7 +22,7 @@ const (
 	labDuration      = 90 * time.Second // its start and its scenario
 	patternDuration  = 10 * time.Minute // with its wrong solutions, which are in Python
 	languageDuration = 5 * time.Minute  // a pattern in another language
-	briefDuration    = 8 * time.Minute
+	briefDuration    = 10 * time.Minute
 	incidentDuration = 2 * time.Minute // of each case
 	imageDuration    = time.Minute
 	pageDuration     = 3 * time.Minute

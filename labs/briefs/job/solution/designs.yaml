@@ -8,6 +8,11 @@ references:
       Any runner bills any account, under a lock in etcd, so no account depends on one node. That takes three more
       nodes, and a ledger that checks tokens. All billing stops while etcd elects a leader.
 
+right:
+  - about: any runner bills any account
+    folder: solution/fenced-locks
+    round: change
+
 wrong:
   - about: the starter
     folder: starter
@@ -35,10 +40,24 @@ wrong:
     edits:
       - {file: nginx.conf, old: "server odd:8080;", new: "server odd:8080 max_fails=0; server even:8080 backup;"}
     round: failures
-    fails: 'wakes up.*was billed twice'
-  - about: locks without fencing
+    fails: 'was billed twice'
+  - about: a long lease instead of fencing
     folder: solution/fenced-locks
     edits:
-      - {file: compose.yaml, old: "\"true\"", new: "\"false\""}
+      - {file: compose.yaml, old: "2, FENCING: \"true\"", new: "8, FENCING: \"false\""}
     round: failures
-    fails: 'wakes up.*was billed twice'
+    fails: 'wakes up.*when runner-a froze.*was billed twice'
+  - about: a runner as the second front
+    folder: solution/runner-as-front
+    round: load
+    fails: 'was billed twice'
+  - about: three members that form no cluster
+    folder: solution/fenced-locks
+    edits:
+      - {file: compose.yaml, old: "    command: [--initial", new: "    # [--initial"}
+    round: works
+    fails: 'runner-. \| status 404 from etcd-.*lease not found'
+  - about: fixed owners, if no account may wait
+    folder: solution/fixed-owners
+    round: change
+    fails: 'without even \(runner\), 3 of 6 accounts are billed'

@@ -8,6 +8,11 @@ references:
       Each step has its own worker, with a topic between them, so it can be scaled and released by itself. Each photo
       is queued twice, and none is finished while the last stage is down.
 
+right:
+  - about: a scan that waits for no resizing
+    folder: solution/stages
+    round: change
+
 wrong:
   - about: the starter
     folder: starter
@@ -40,10 +45,20 @@ wrong:
     edits:
       - {file: compose.yaml, old: "\"yes\"", new: "\"no\""}
     round: failures
-    fails: 'confirmed photos are missing'
+    fails: 'when queue-1 \(redis\) died, \d+ confirmed photos are missing'
+  - about: snapshots instead of a log
+    folder: solution/work-queue
+    edits:
+      - {file: compose.yaml, old: "--appendonly, \"yes\", --appendfsync, always", new: "--save, \"1 1\""}
+    round: failures
+    fails: 'when queue-\d \(redis\) died, \d+ confirmed photos are missing[^;]*$'
   - about: acknowledging before the work
     folder: solution/work-queue
     edits:
       - {file: compose.yaml, old: "ACK: after", new: "ACK: before"}
     round: failures
-    fails: 'confirmed photos are missing'
+    fails: 'when worker-\d died, \d+ confirmed photos are missing'
+  - about: workers that do both steps, if the scan is urgent
+    folder: solution/work-queue
+    round: change
+    fails: 'photos were not scanned in time'

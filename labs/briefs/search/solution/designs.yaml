@@ -8,6 +8,11 @@ references:
       Each segment is a service with two small replicas. It costs more, and a survivor gets twice its load. But each
       shard can grow by itself, and only 3 of the 15 pairs of dead leaves lose a segment.
 
+right:
+  - about: a replica of each shard in each rack
+    folder: solution/replicated-shards
+    round: change
+
 wrong:
   - about: the starter
     folder: starter
@@ -42,3 +47,13 @@ wrong:
       - {file: compose.yaml, old: "HEDGE_MS: 100", new: "HEDGE_MS: 100\n      PARTIAL: \"true\""}
     round: failures
     fails: 'lacks the documents of segment 1'
+  - about: partial results in spite of replicas
+    folder: solution/ring
+    edits:
+      - {file: compose.yaml, old: "HEDGE_MS: 100", new: "HEDGE_MS: 50\n      PARTIAL: \"true\""}
+    round: failures
+    fails: 'lost segment.*lacks the documents of segment 1'
+  - about: a ring, if a whole rack fails
+    folder: solution/ring
+    round: change
+    fails: 'without rack A \(front-1, leaf-a, leaf-c\), 100 % of searches fail'

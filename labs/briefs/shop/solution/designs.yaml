@@ -7,6 +7,18 @@ references:
     about: >-
       The web servers cache prices in Redis. Pages could be personal, but every request reaches a web server, so it
       takes three. The databases cannot do without the cache, so that has a spare.
+  - folder: solution/balancer-cache
+    about: >-
+      HAProxy has a small cache of its own, so the cheapest front can keep whole pages. It caches only what has a
+      Cache-Control header, which the configuration adds. Like nginx's, this cache cannot help with personal pages.
+
+right:
+  - about: Varnish with a slow health check
+    folder: solution/varnish
+    round: failures
+  - about: personal pages from cached prices
+    folder: solution/cache-aside
+    round: change
 
 wrong:
   - about: the starter
@@ -41,3 +53,19 @@ wrong:
       - {file: compose.yaml, old: "redis, deploy: {replicas: 2}", new: "redis"}
     round: failures
     fails: 'without cache .*database\) gets'
+  - about: a spare front that knows only one web server
+    folder: solution/weak-spare
+    round: failures
+    fails: 'without shop-a, through front-b, \d+ % of pages fail'
+  - about: an upstream without its port
+    folder: solution/no-port
+    round: works
+    fails: 'front-\d \| .*Connection refused.*:80/'
+  - about: whole pages in the cache, if they are personal
+    folder: solution/edge-cache
+    round: change
+    fails: 'database\) gets \d+/s'
+  - about: whole pages in HAProxy's cache, if they are personal
+    folder: solution/balancer-cache
+    round: change
+    fails: 'database\) gets \d+/s'

@@ -20,6 +20,7 @@ var additions = []struct {
 	{1, []string{"incident-deadlines"}, []string{"case-89", "case-90"}},
 	{1, []string{"incident-replicated-service"}, []string{"case-95"}},
 	{1, []string{"incident-ten-percent-experiment"}, []string{"case-92"}},
+	{2, []string{"design-job", "design-pipeline", "design-search", "design-shop"}, []string{"change"}},
 	{2, []string{"etcd-locks"}, []string{"ever-two"}},
 	{2, []string{"join-barrier"}, []string{"catch-up"}},
 	{2, []string{"reduce-histogram"}, []string{"sharper"}},

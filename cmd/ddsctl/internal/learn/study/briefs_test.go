@@ -29,7 +29,7 @@ func TestABriefIsOfferedWhenItsChaptersAreDone(t *testing.T) {
 	require.NotContains(t, finish(5), "ready for the brief")
 	require.Contains(t, finish(3), "ready for the brief shop", "sharded-redis teaches sharding")
 	m.enter("d")
-	require.Contains(t, m.markdown(""), "| 4 | shop | A shop that is mostly read | done | 0/3 |")
+	require.Contains(t, m.markdown(""), "| 4 | shop | A shop that is mostly read | done | 0/4 |")
 	chosen, _ := m.enter("4")
 	require.Equal(t, selection{designSystem, "shop"}, chosen)
 }
