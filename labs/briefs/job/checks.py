@@ -11,10 +11,11 @@ from typing import Any
 
 from parts import Failed, Node, caller, sign, spawn
 from tester import Broken, fail, require
-from users import RECOVERY, TIMEOUT, Action, Damage, Users, Wrong, until
+from users import TIMEOUT, Action, Damage, Users, Wrong, until
 
 ACCOUNTS = random.sample("123456", 6)
 CYCLE = 1.5  # seconds in which each account is asked for, at 10 requests/s
+RECOVERY = 12  # seconds after the return of a node; a new leader in etcd starts all leases again
 MIN_INTERRUPTION = 8  # seconds; HAProxy's health checks need 6 s by default
 RACE_TICKS = 6  # of 0.05 s, in which a second run can begin. A stall of the machine counts as one
 

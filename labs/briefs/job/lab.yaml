@@ -57,6 +57,7 @@ design:
             location / { proxy_pass http://pool; proxy_connect_timeout 200ms; }
         }
   advice:
+    - {match: 'account is locked', lab: etcd-leases}
     - {match: 'without \S*( \()?etcd', lab: etcd-cluster}
     - {match: 'without front', lab: replicated-service}
     - {match: 'took 0', lab: etcd-locks}
@@ -107,7 +108,7 @@ exercises:
       Each node in turn is killed for a few seconds, and returns with its disk. Then each runner freezes, and then each backend is cut off.
       A runner is always hit in the middle of a run. It stays frozen or cut off until another one has billed that account,
       or else for at least 8 s. Requests may fail, but at least two accounts must be billed within 6 s of each
-      failure, and all six within 8 s of the node's return.
+      failure, and all six within 12 s of the node's return.
     hints:
       - text: "A frozen runner looks dead, but it will finish its run. It can be frozen for longer than any lease."
       - text: "Either the ledger must refuse the old owner, or there must never be a new one. How much availability does the brief ask for?"
