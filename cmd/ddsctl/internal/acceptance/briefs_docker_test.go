@@ -42,7 +42,7 @@ func TestABriefIsAssignedDesignedAndGraded(t *testing.T) {
 	s.sees("leaf-a")
 	s.sees("✓ 1 It works", "✓ cost at most")
 	s.press("q\r")
-	s.sees("you have passed 1 of 4 rounds")
+	s.sees("you have the points of 1 of 4 rounds")
 	leftNothing(t, u.client, slug)
 
 	u.run("class", "submit") // a busy machine may have missed the automatic submission

@@ -150,8 +150,8 @@ func printImported(con *console.Console, o classImportOptions, results []intake.
 	}
 	con.Say(summary, count[intake.Imported], count[intake.Repeated], count[intake.Refused], count[intake.Skipped])
 	if unverified > 0 {
-		con.Say("note: the sender of %s could not be verified, because the file name does not identify one student",
-			console.Count(unverified, "file"))
+		con.Say("note: the sender of %s could not be verified, because no course system has named one student in "+
+			"the file's name", console.Count(unverified, "file"))
 	}
 	if count[intake.Imported] > 0 && o.received == "" {
 		con.Say("note: the students' clocks decide what is late; with --received, yours does")

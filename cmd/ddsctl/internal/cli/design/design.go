@@ -120,7 +120,7 @@ func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args
 		err = screen(ctx, watch)
 	}
 	if total, failure := b.Score(); err == nil && failure == nil {
-		ws.Say("you have passed %d of %d rounds. `ddsctl design %s %s` continues.",
+		ws.Say("you have the points of %d of %d rounds. `ddsctl design %s %s` continues.",
 			total.Passed, len(b.Rounds()), quote.Path(b.Name), quote.Path(dir))
 	}
 	return err
