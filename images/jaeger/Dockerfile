@@ -18,10 +18,27 @@ RUN mkdir /modules vendor \
       mkdir -p "vendor/$module" && cp -rl "/modules/$module@$version/." "vendor/$module/" || exit 1; done \
  && mv module go.mod \
  && mv modules.txt vendor/ \
- && export CGO_ENABLED=0 GOTOOLCHAIN=local GOCACHE=/tmp/cache \
- && go build -trimpath -ldflags='-s -w' -o /out/traces traces.go \
- && go build -trimpath -ldflags='-s -w' -o /out/jaeger jaeger.go \
- && rm -r /tmp/cache /modules
+ && rm -r /modules
+
+# Without inlining and debug information, the compiler has much less to do.
+ENV CGO_ENABLED=0 GOTOOLCHAIN=local GOCACHE=/tmp/cache GOGC=400 GOFLAGS="-trimpath '-gcflags=all=-l -dwarf=false'"
+
+# A lesson builds the next lab's images while the learner reads, and interrupts that for each measurement. The engine
+# keeps only finished steps, so the packages are compiled in parts, in the order of their dependencies.
+COPY files/compile-part /src/
+RUN sh compile-part 1 10
+RUN sh compile-part 2 10
+RUN sh compile-part 3 10
+RUN sh compile-part 4 10
+RUN sh compile-part 5 10
+RUN sh compile-part 6 10
+RUN sh compile-part 7 10
+RUN sh compile-part 8 10
+RUN sh compile-part 9 10
+RUN sh compile-part 10 10
+
+RUN go build -ldflags='-s -w' -o /out/traces traces.go \
+ && go build -ldflags='-s -w' -o /out/jaeger jaeger.go
 
 FROM debian:trixie-slim
 LABEL ddsctl.image=jaeger

@@ -26,8 +26,9 @@ type ahead struct {
 // reading is how long a learner stays at a prompt before a build is worth starting.
 const reading = 2 * time.Second
 
-// imagesAhead provides the images of a lab. The engine keeps the layers of an interrupted build. An error is not
-// reported, because it occurs again when that lab starts.
+// imagesAhead provides the images of a lab. BuildKit keeps the finished steps of an interrupted build, so each step of
+// an image must be shorter than the reading of a page. An error is not reported, because it occurs again when that lab
+// starts.
 func imagesAhead(ctx context.Context, ws *workspace.Workspace, slug string) *ahead {
 	images, err := ws.Supply(ctx)
 	if slug == "" || err != nil {
