@@ -36,6 +36,11 @@ func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan s
 		return nil
 	}
 	calmed, settle := time.Now(), settleOf(m)
+	select {
+	case <-answered: // no time passes before the next step, so nothing has to be repeated
+		calm = len(early)
+	default:
+	}
 	visible := calm < len(m.Steps) || m.Value == ""
 	if visible {
 		select {

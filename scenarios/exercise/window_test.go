@@ -249,6 +249,14 @@ func TestAnOverloadIsDrainedBeforeTheAnswerAndAgainAfterIt(t *testing.T) {
 	require.Equal(t, drain, before)
 	require.Equal(t, append(drain, "inject delay"), lab.said[len(drain):2*len(drain)+1])
 
+	synctest.Test(t, func(t *testing.T) {
+		lab, answered := &shop{rate: 8, failing: always(0)}, make(chan struct{})
+		close(answered)
+		own := []workload.Spec{{Name: "shop", Arrival: workload.Arrival{Rate: 8}}}
+		require.NotNil(t, Anticipate(t.Context(), lab, *ex.Predict.Number, answered, Options{Workloads: own}))
+		require.Equal(t, 1, strings.Count(strings.Join(lab.said, ","), "rate 0"), "a quick answer needs it only once")
+	})
+
 	restart.Inject[0] = "kill"
 	_, before, _ = anticipated(t, &shop{rate: 8, failing: always(0)}, ex, func(func()) {})
 	require.Equal(t, drain[:2], before, "a fault would show its effect")
