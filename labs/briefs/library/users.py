@@ -16,7 +16,7 @@ from typing import Any
 
 from parts import Failed, Neighbours, Node, serve, sign, spawn
 from tester import SOCKET, Broken, fail, require, shorten
-from visits import Stalls, Visit, shortfall
+from visits import WRONG_CONTENT, Stalls, Visit, ignoring_content, shortfall
 
 Action = Callable[[], Awaitable[None]]
 
@@ -115,7 +115,7 @@ class Users:
         except TimeoutError:
             visit.error = f"no response within {TIMEOUT} s"
         except Wrong as wrong:
-            visit.error = "wrong content"
+            visit.error = WRONG_CONTENT
             self.wrong.append(str(wrong))
         except Failed as failed:
             visit.error = shorten(str(failed), 80)
@@ -146,7 +146,7 @@ class Users:
     async def calm(self, patience: float) -> str:
         """Waits for a second without failures. Otherwise it returns what still fails."""
         deadline = time.monotonic() + patience
-        while (why := shortfall(await self.watch(1), TIMEOUT, 0)) and time.monotonic() < deadline:
+        while (why := shortfall(ignoring_content(await self.watch(1)), TIMEOUT, 0)) and time.monotonic() < deadline:
             pass
         return why
 
@@ -167,9 +167,9 @@ class Users:
         """
         self.fronts.prefer(front)
         begin = time.monotonic()
-        visits, length = await self.between(begin + seconds - 1, begin + seconds), 1
+        visits, length = ignoring_content(await self.between(begin + seconds - 1, begin + seconds)), 1
         if shortfall(visits, OUTAGE_LIMIT, 0):
-            visits, length = await self.between(begin + REACTION, begin + REACTION + 2), 2
+            visits, length = ignoring_content(await self.between(begin + REACTION, begin + REACTION + 2)), 2
         return visits, self.judge(visits, length, OUTAGE_LIMIT, 0.05)
 
     def reject(self, visits: list[Visit], why: str) -> None:

@@ -69,3 +69,7 @@ wrong:
     folder: solution/balancer-cache
     round: change
     fails: 'database\) gets \d+/s'
+  - about: each front forgets only the prices that were changed through it
+    folder: solution/local-invalidation
+    round: failures
+    fails: '^no price is wrong.*showed its old price'
