@@ -130,8 +130,10 @@ func TestOnlyARecentHealthcheckReplacesItsProbe(t *testing.T) {
 		"another command":  {time.Hour, time.Second, []string{"true"}, telemetry.HealthFailing},
 	} {
 		life := engine.Life{Health: "healthy", Started: time.Now().Add(-c.uptime), Passed: time.Now().Add(-c.age)}
-		nodes, err := status.Of(t.Context(), withLife{e, life}, state.Containers, status.Options{Bound: 50 * time.Millisecond,
-			Probes: map[string][]ready.Probe{"web": {{Kind: ready.Command, Command: failing}}}, Healthchecks: map[string][]string{"web": c.healthcheck}})
+		nodes, err := status.Of(t.Context(), withLife{e, life}, state.Containers, status.Options{
+			Bound:        2 * time.Second, // the probe must get its try, also on a busy machine
+			Probes:       map[string][]ready.Probe{"web": {{Kind: ready.Command, Command: failing}}},
+			Healthchecks: map[string][]string{"web": c.healthcheck}})
 		require.NoError(t, err)
 		require.Equal(t, c.want, nodes[0].Health, name)
 	}

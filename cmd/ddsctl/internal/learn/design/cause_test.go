@@ -32,7 +32,8 @@ func TestLostDataNamesItsFailureAndNoBottleneck(t *testing.T) {
 }
 
 func TestAWiringErrorShowsTheLogsAndGetsNoAdvice(t *testing.T) {
-	_, result, _ := play(t, &fakeSite{always: map[string]string{"serve": "all fail\ncause: wiring", "orders": "none"}}, 1)
+	on := &fakeSite{always: map[string]string{"serve": "all fail\ncause: wiring", "orders": "none"}}
+	_, result, _ := play(t, on, 1)
 	objectives := result.Rounds[0].Objectives
 	require.Contains(t, objectives[0].Detail,
 		"\nfront-1 | 12:00:01 *1 connect() failed\nfront-1 | 12:00:02 *3 no live upstreams")

@@ -107,11 +107,13 @@ func findingWords(r history.Result) string {
 	}
 	switch kind := r.First.Kind; {
 	case kind == "overlaps" && r.First.Lasted > 0:
-		return fmt.Sprintf("%s and %s both held the lock for %s", owner(first), owner(last), figure.Seconds(r.First.Lasted.Seconds()))
+		return fmt.Sprintf("%s and %s both held the lock for %s",
+			owner(first), owner(last), figure.Seconds(r.First.Lasted.Seconds()))
 	case kind == "overlaps":
 		return fmt.Sprintf("%s and %s both hold the lock", owner(first), owner(last))
 	case kind == "tokens":
-		return fmt.Sprintf("%s got the token %d after %s had got %d", owner(last), last.Got.Token, owner(first), first.Got.Token)
+		return fmt.Sprintf("%s got the token %d after %s had got %d",
+			owner(last), last.Got.Token, owner(first), first.Got.Token)
 	case kind == "lost":
 		return item + " went in and never came out"
 	case kind == "duplicated":
@@ -133,7 +135,8 @@ func lastNodeFault(t recording) string {
 	return ""
 }
 
-// worstRequests returns two requests to the program during an expectation's window: those that failed, or else the slowest.
+// worstRequests returns two requests to the program during an expectation's window: those that failed, or else the
+// slowest.
 func (f failed) worstRequests(t recording) (calls []culprit) {
 	candidates := slices.DeleteFunc(slices.Clone(t.exchanges), func(e telemetry.Exchange) bool {
 		return !slices.Contains(f.program, e.To) || e.Time.Before(f.sample.From) || e.Time.After(f.sample.To)
