@@ -13,6 +13,9 @@ changes:
     text: Lower the memory limit
     edits:
       - {file: compose.yaml, old: "mem_limit: 64m", new: "mem_limit: 32m"}
+proofs:
+  - alert: answers arrive, but they lack verses
+    expect: "share{workload=readers,by=complete} > 90%"
 cases:
   - seed: 43
     level: medium
