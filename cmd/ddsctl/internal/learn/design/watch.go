@@ -14,7 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 
-const prompt = "Enter: again, 1-%d: one round, r: request, b: brief, h: hint, o: output, q: stop"
+const prompt = "Enter: again, 1-%d: round, r: request, b: brief, h: hint, o: output, q: stop"
 
 // Watch checks the design now and after each save, until ctx ends or the learner quits. round is the number of the only
 // round to run, or 0. If ws prints to a page of the dashboard, Watch uses the whole page.
