@@ -16,7 +16,7 @@ from typing import Any
 
 from parts import Failed, Neighbours, Node, serve, sign, spawn
 from tester import SOCKET, Broken, fail, require, shorten
-from visits import WRONG_CONTENT, Stalls, Visit, ignoring_content, shortfall
+from visits import WRONG_CONTENT, Stalls, Visit, shortfall
 
 Action = Callable[[], Awaitable[None]]
 
@@ -89,6 +89,10 @@ class Users:
     async def handle(self, method: str, path: list[str], body: Any) -> Any:
         """Serves the requests that parts send to the tester."""
 
+    def blamable(self, visits: list[Visit]) -> list[Visit]:
+        """Returns visits with only those errors that the current failure can have caused."""
+        return visits
+
     async def ask(self, method: str, path: str, body: object = None, front: Node | None = None) -> Any:
         """Returns the value in a response, which a part must have signed together with the request."""
         if front:
@@ -146,7 +150,7 @@ class Users:
     async def calm(self, patience: float) -> str:
         """Waits for a second without failures. Otherwise it returns what still fails."""
         deadline = time.monotonic() + patience
-        while (why := shortfall(ignoring_content(await self.watch(1)), TIMEOUT, 0)) and time.monotonic() < deadline:
+        while (why := shortfall(self.blamable(await self.watch(1)), TIMEOUT, 0)) and time.monotonic() < deadline:
             pass
         return why
 
@@ -167,9 +171,9 @@ class Users:
         """
         self.fronts.prefer(front)
         begin = time.monotonic()
-        visits, length = ignoring_content(await self.between(begin + seconds - 1, begin + seconds)), 1
+        visits, length = self.blamable(await self.between(begin + seconds - 1, begin + seconds)), 1
         if shortfall(visits, OUTAGE_LIMIT, 0):
-            visits, length = ignoring_content(await self.between(begin + REACTION, begin + REACTION + 2)), 2
+            visits, length = self.blamable(await self.between(begin + REACTION, begin + REACTION + 2)), 2
         return visits, self.judge(visits, length, OUTAGE_LIMIT, 0.05)
 
     def reject(self, visits: list[Visit], why: str) -> None:

@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections import Counter
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 WRONG_CONTENT = "wrong content"
 
@@ -29,11 +29,6 @@ def shortfall(visits: list[Visit], limit: float, allowed: float) -> str:
             late = " or are late" if others and any(not visit.error for visit in bad) else ""
             return f"{100 * count / total[kind]:.0f} % of {kind} fail{late} ({'mostly ' if others else ''}{why})"
     return ""
-
-
-def ignoring_content(visits: list[Visit]) -> list[Visit]:
-    """Counts a wrong response as a response. An old cache entry, say, is not the fault of the node that is down."""
-    return [replace(visit, error="") if visit.error == WRONG_CONTENT else visit for visit in visits]
 
 
 class Stalls:

@@ -5,10 +5,12 @@ import contextlib
 import random
 import secrets
 import time
+from dataclasses import replace
 
 from parts import Failed, Node
 from tester import require
 from users import Action, Damage, Users, Wrong
+from visits import WRONG_CONTENT, Visit
 
 PRODUCTS = 10
 MAX_AGE = 4  # seconds
@@ -32,6 +34,10 @@ class Customers(Users):
         if count % 100 in (15, 48, 81):
             return "price changes", self.raise_price
         return "pages", self.read
+
+    def blamable(self, visits: list[Visit]) -> list[Visit]:
+        """An old price comes from a cache, and not from the node that happens to be down. `check right` reports it."""
+        return [replace(visit, error="") if visit.error == WRONG_CONTENT else visit for visit in visits]
 
     def known_since(self, changed: float) -> float:
         """Returns from when every node can have known about a change."""
