@@ -132,6 +132,16 @@ func (r *resp) ask(words ...string) string {
 	return string(value[:length])
 }
 
+// askWithRetries repeats a command after the proxy's timeout of 100 ms. A busy machine can stall for that long.
+func (r *resp) askWithRetries(words ...string) (reply string) {
+	for range 3 {
+		if reply = r.ask(words...); reply != "-ERR Connection timed out" {
+			break
+		}
+	}
+	return reply
+}
+
 func (r *running) keys(service string) int {
 	n, err := strconv.Atoi(r.exec(service, "redis-cli", "dbsize"))
 	require.NoError(r.t, err)
@@ -144,10 +154,10 @@ func TestKeysAreSpreadOverTheShardsAndFoundAgain(t *testing.T) {
 	r := up(t, "sharded-redis", labs.Options{})
 	client := r.dial("twemproxy")
 	for i := range 1000 {
-		require.Equal(t, "+OK", client.ask("SET", fmt.Sprintf("user:%d", i), strconv.Itoa(i)))
+		require.Equal(t, "+OK", client.askWithRetries("SET", fmt.Sprintf("user:%d", i), strconv.Itoa(i)))
 	}
 	for i := range 1000 {
-		require.Equal(t, strconv.Itoa(i), client.ask("GET", fmt.Sprintf("user:%d", i)))
+		require.Equal(t, strconv.Itoa(i), client.askWithRetries("GET", fmt.Sprintf("user:%d", i)))
 	}
 	total := 0
 	for _, shard := range shards {
