@@ -9,10 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 )
 
-var (
-	requestInBrief = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
-	wordInPath     = regexp.MustCompile(`/[A-Z]+\b`)
-)
+var wordInPath = regexp.MustCompile(`/[A-Z]+\b`)
 
 // receivers returns the services of a design. Requests go to its first front, unless they name another node.
 func (d design) receivers(project string) workbench.Receivers {
@@ -47,10 +44,7 @@ func (w *watcher) send(ctx context.Context, line string) error {
 
 // requestHelp returns how to send requests, in Markdown.
 func (b *Brief) requestHelp() string {
-	example := "GET /"
-	if found := requestInBrief.FindStringSubmatch(b.Page()); found != nil {
-		example = wordInPath.ReplaceAllString(found[1], "/1")
-	}
+	example := wordInPath.ReplaceAllString(workbench.ExampleRequest(b.Page()), "/1")
 	return fmt.Sprintf("Enter `METHOD NODE/PATH BODY` to send a request. It stops a round that is running.\n\n"+
 		"- Without a node, it goes to your first front: `%s`\n"+
 		"- You can also name a service or one of its replicas, with a port unless that is %d: `%s`\n\n"+

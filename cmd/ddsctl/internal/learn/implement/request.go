@@ -3,7 +3,6 @@ package implement
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -13,8 +12,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/sequence"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
-
-var requestInContract = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
 
 // receivers returns the services of the lab. Requests go to the program, unless they name another node.
 func (p *Pattern) receivers() workbench.Receivers {
@@ -85,10 +82,7 @@ func (p *Pattern) requestHelp() string {
 	b.WriteString("Enter `METHOD NODE/PATH BODY` to send a request. It stops a stage that is running.\n\n")
 	program := p.Format.Implement
 	if program.Port != 0 {
-		example := "GET /"
-		if found := requestInContract.FindStringSubmatch(p.Contract()); found != nil {
-			example = found[1]
-		}
+		example := workbench.ExampleRequest(p.Contract())
 		fmt.Fprintf(&b, "- Without a node, it goes to your program in `%s`: `%s`\n", program.Services[0], example)
 	}
 	var neighbours, databases []string

@@ -30,6 +30,7 @@ const (
 
 var (
 	requestLine   = regexp.MustCompile(`^(?i:(GET|HEAD|POST|PUT|PATCH|DELETE))\s+(?:http://)?(\S+)\s*(.*)$`)
+	requestInText = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
 	replicaSuffix = regexp.MustCompile(`-[0-9]+$`)
 )
 
@@ -49,6 +50,14 @@ type Receivers struct {
 
 // IsRequest reports whether a line has the form METHOD [NODE[:PORT]]/PATH [BODY].
 func IsRequest(line string) bool { return requestLine.MatchString(line) }
+
+// ExampleRequest returns the first request that a Markdown text quotes, or else "GET /".
+func ExampleRequest(text string) string {
+	if found := requestInText.FindStringSubmatch(text); found != nil {
+		return found[1]
+	}
+	return "GET /"
+}
 
 // Parse reads a line for which IsRequest is true.
 func (r Receivers) Parse(line string) (Request, error) {
