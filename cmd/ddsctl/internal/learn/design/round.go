@@ -103,9 +103,11 @@ func (s *session) objective(ctx context.Context, c format.Check) (m measurement,
 	}
 	for i, v := range victims {
 		s.doing(fmt.Sprintf("without %s, %d of %d", strings.Join(v.names(), " and "), i+1, len(victims)))
-		address, err := s.site.address(ctx, v.nodes[0].name)
-		if err != nil {
-			return m, err
+		var address string
+		if slices.ContainsFunc(c.Steps, needsAddress) {
+			if address, err = s.site.address(ctx, v.nodes[0].name); err != nil {
+				return m, err
+			}
 		}
 		switch m, err = s.measure(ctx, v.aim(c, address)); {
 		case err != nil:
