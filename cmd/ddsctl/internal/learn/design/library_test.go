@@ -1,13 +1,12 @@
 package design
 
 import (
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 )
 
 // Each case has 100 visits in 10 s. Those from 4 s on fail, for the given seconds.
@@ -29,15 +28,8 @@ print(verdict(0), verdict(0, rate=12), verdict(1), verdict(1, (3.9, 5)), verdict
       sep="\n", end="")`
 
 func TestOnlyAStallAtTheTimeOfTheFailuresPutsThemInDoubt(t *testing.T) {
-	if exec.CommandContext(t.Context(), "python3", "-c", "import tomllib").Run() != nil {
-		t.Skip("needs Python 3.11 or later")
-	}
 	const root = "../../../../../"
-	command := exec.CommandContext(t.Context(), "python3", "-B", "-c", judgeVisits)
-	command.Env = append(os.Environ(),
-		"PYTHONPATH="+root+"images/python/files"+string(filepath.ListSeparator)+root+"labs/briefs/library")
-	out, err := command.CombinedOutput()
-	require.NoError(t, err, string(out))
+	out := ostest.Python(t, judgeVisits, root+"images/python/files", root+"labs/briefs/library")
 	require.Equal(t, []string{
 		"holds",
 		"busy", // too few requests were sent
@@ -45,5 +37,5 @@ func TestOnlyAStallAtTheTimeOfTheFailuresPutsThemInDoubt(t *testing.T) {
 		"busy",
 		"30 % of pages fail (down)", // the failures outlast the stall
 		"100 % of pages fail (down)",
-	}, strings.Split(strings.ReplaceAll(string(out), "\r", ""), "\n"))
+	}, strings.Split(strings.ReplaceAll(out, "\r", ""), "\n"))
 }

@@ -1,23 +1,16 @@
 package implement
 
 import (
-	"os"
-	"os/exec"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 )
 
 // python runs a script with the tester's library, and returns its output.
 func python(t *testing.T, script string) string {
-	if exec.CommandContext(t.Context(), "python3", "-c", "import tomllib").Run() != nil {
-		t.Skip("needs Python 3.11 or later")
-	}
-	command := exec.CommandContext(t.Context(), "python3", "-B", "-X", "utf8", "-c", script)
-	command.Env = append(os.Environ(), "PYTHONPATH=../../../../../images/python/files")
-	out, err := command.CombinedOutput()
-	require.NoError(t, err, string(out))
-	return string(out)
+	return ostest.Python(t, script, "../../../../../images/python/files")
 }
 
 func TestWrongDataShowsItsFirstDifference(t *testing.T) {
