@@ -114,6 +114,10 @@ lesson:
       - {text: few of them are letters, prints: '(?m)^welcome( +\d+){4} +\d '}
       - {text: median latency of a sign-up through an event, expect: "p50{workload=sign-ups} < 200ms"}
       - {text: median latency of at-once, expect: "p50{workload=at-once} > 2500ms", and: "p50{workload=at-once} < 4s"}
+    moment:
+      when: ["stat:event_pending{function=subscribe} > 10", "succeeded{workload=sign-ups} > 1", "failures{workload=sign-ups} == 0"]
+      mark: wait for subscribe
+      text: The events pile up in front of the slow newsletter, while sign-ups are still accepted.
   - exercise: name-missing
     view: queues
   - exercise: once-each

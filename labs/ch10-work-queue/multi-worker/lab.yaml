@@ -97,6 +97,10 @@ lesson:
     claims:
       - {text: items that are finished, expect: "increase(stat:workqueue_done{node=queue}) == 0"}
       - {text: analyses per second that detect repeats, expect: "avg(stat:stage_redone_total_per_second{node=detect}) > 0.5"}
+    moment:
+      when: ["stat:stage_jobs_total_per_second{node=detect} > 0.3", "stat:worker_jobs_total_per_second{outcome=done} == 0", "faults > 0"]
+      mark: detect works
+      text: detect is healthy and busy, but without tag, no item gets finished.
   - exercise: remember
 
 answers: answers.yaml
