@@ -196,6 +196,16 @@ for (const [device, [width, height]] of Object.entries(devices)) {
   });
 }
 
+test("a run that takes long to load can be started", async (t) => {
+  const page = await open(t, ...devices.phone);
+  await page.route("**/*.cast", (route) => setTimeout(() => route.continue(), 4000));
+  const loaded = page.waitForResponse("**/*.cast");
+  await page.goto("labs/ch03-ambassadors/sharded-redis/guide.html");
+  await loaded;
+  await playToQuestion(page);
+  await assertInView(page, page.locator(".run-question"));
+});
+
 test("a copy button copies neither the prompt nor the output", async (t) => {
   const page = await open(t, 1280, 900);
   await page.context().grantPermissions(["clipboard-read"]);

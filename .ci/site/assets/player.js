@@ -8,9 +8,16 @@ const wideRun = 560;
 // The player pauses this many seconds after a frame, so that it has been drawn.
 const afterFrame = 0.2;
 
-function createPlayer(run, place, options) {
-  const cast = `${run.dataset.cast}${run.clientWidth < wideRun ? "-narrow" : ""}.cast`;
-  return AsciinemaPlayer.create(cast, place, { poster: "npt:0:00.1", controls: true, terminalLineHeight: 1.2, ...options });
+// createPlayer loads the run first. If the player itself waits for more than three seconds, a spinner replaces its start
+// button, and stays.
+async function createPlayer(run, place, options) {
+  const response = await fetch(`${run.dataset.cast}${run.clientWidth < wideRun ? "-narrow" : ""}.cast`).catch(() => null);
+  if (!response?.ok) {
+    place.textContent = "The recorded run could not be loaded. Reload the page to try again.";
+    return null;
+  }
+  const source = { data: await response.text() };
+  return AsciinemaPlayer.create(source, place, { poster: "npt:0:00.1", controls: true, terminalLineHeight: 1.2, ...options });
 }
 
 // guessOf returns the reader's answer as text, and the name of its mistake, which is "" if it is right.
@@ -36,13 +43,16 @@ function writeGuess(result, { text, mistake }) {
   }
 }
 
-function playLesson(run) {
+async function playLesson(run) {
   const question = run.querySelector(".run-question");
   const result = run.querySelector(".run-result");
-  const player = createPlayer(run, run.querySelector(".run-player"), {
+  const player = await createPlayer(run, run.querySelector(".run-player"), {
     markers: [[Number(run.dataset.stop) + afterFrame, "the question"], [Number(run.dataset.moment) + afterFrame, "the moment"]],
     pauseOnMarkers: true,
   });
+  if (!player) {
+    return;
+  }
   const show = (part, focus) => {
     question.hidden = part !== question;
     result.hidden = part !== result;

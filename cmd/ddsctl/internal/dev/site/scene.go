@@ -29,8 +29,8 @@ const (
 
 // A recording has one Snapshot per second, and each is a frame. These are numbers of frames.
 const (
-	leadIn        = 4  // before the question
-	longestSearch = 12 // before the step's fault, for a healthy one
+	leadIn        = int(moment.LeadIn / time.Second) // before the question
+	longestSearch = 12                               // before the step's fault, for a healthy one
 )
 
 // scene is the part of a recording that a lab's page plays: the healthy lab, and then the step up to the main moment.
