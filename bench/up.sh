@@ -42,7 +42,9 @@ down() {
 
 explain Labs "\`lab up\`, \`lab status\` and \`lab down\` are compared with \`docker compose up --detach --wait\`, \`ps\` and \`down --volumes\`, on the same Compose file, \
 with the images present. sharded-redis has four containers, and its proxy waits for three shards. Compose waits for the engine's health checks, here one per second; ddsctl runs them itself. \
-The $many containers are Redis servers without health checks. ddsctl also starts and stops two helpers, and \`lab status\` also tries the readiness probes, and any health check that the engine has not run yet."
+The $many containers are Redis servers without health checks. ddsctl also starts and stops two helpers. \
+The ratio for \`lab status\` differs between machines. ddsctl's process takes more than twice as long to start as Compose's, because it initialises more libraries. \
+It also tries the readiness probes, and runs any health check that the engine has not run yet. If \`lab up\` ends before the engine's first checks, that can triple its time."
 measure up/sharded "start the lab sharded-redis" s less
 measure status/early "show its status, at once" s less
 measure status "show its status, 2 s later" s less
