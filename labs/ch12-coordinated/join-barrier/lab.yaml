@@ -116,7 +116,7 @@ lesson:
     view: parts
     needs: [*patient]
     claims:
-      - {text: the barrier held the report for the part of quarter-3, prints: 'waiting .*quarter-3'}
+      - {text: the barrier held a report that lacked only the part of quarter-3, prints: 'waiting .*quarter-4 \d+ +quarter-3 '}
       - {text: then it released every report, prints: '(?m)^settled +true$'}
     moment:
       when: ["stat:join_part{part=quarter-3, state=awaited} >= 4", "stat:join_part{part!=quarter-3, state=arrived} >= 12", "faults > 0"]
