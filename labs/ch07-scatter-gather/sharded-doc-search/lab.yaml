@@ -100,12 +100,6 @@ lesson:
   - exercise: missing
     view: parts
     nodes: [root, leaf-3]
-    moment:
-      when: ["stat:search_parts_total_per_second{leaf=none} > 15", "answered{by=partial} > 15", "failures < 1", "faults > 0"]
-      window: 5s
-      mark: missing
-      main: true
-      text: The verses of the dead leaf are missing. The answers are partial, but none of them fails.
   - exercise: stuck
   - show: A frozen leaf
     view: parts
@@ -122,6 +116,7 @@ lesson:
       when: ["stat:search_parts_total_per_second{leaf=none} > 10", "answered{by=partial} > 15", "faults > 0"]
       window: 2s
       mark: missing
+      main: true
       text: The root gives up on the frozen leaf, and answers without its verses.
   - exercise: copies
     view: parts

@@ -111,7 +111,7 @@ lesson:
       - *own
       - *reset
       - *used
-      - &seen {wait: 1500ms} # until the view has measured the new owner
+      - wait: 2500ms # until the view has measured the new owner, which can take two seconds
       - inject: [pause, contender-1]
       - &replaced {run: {node: vault, run: [/ddsctl, node, fetch, --until, "contender-[23]", --timeout, 20s, "http://127.0.0.1:8080/owners"], timeout: 25s}}
       - wait: 2500ms # with two owners
@@ -299,7 +299,7 @@ exercises:
             - *own
             - *reset
             - *used
-            - *seen
+            - wait: 1500ms # until the view has measured the new owner
             - inject: [pause, contender-1]
             - *replaced
             - heal: true
