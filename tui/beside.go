@@ -156,7 +156,7 @@ func (m *Model) drawLiveAbove(r cell.Region, l *lesson) int {
 		drawView(live.Sub(r.W-minViewWidth, 0, minViewWidth, live.H))
 	case named:
 		drawView(r.Sub(0, 0, r.W, viewRows))
-		pane.Faults(r.Sub(0, viewRows, r.W, 1), m.data())
+		m.drawFaults(r.Sub(0, viewRows, r.W, 1), m.data())
 		return viewRows + 1
 	case charted && r.W >= minChartBeside:
 		m.drawLab(live.Sub(0, 0, left-1, live.H))
@@ -212,5 +212,5 @@ func (m *Model) drawLab(r cell.Region) {
 		r.Text(1, r.H-1, note, cell.In(cell.Faint), r.W-2)
 		return
 	}
-	pane.Faults(r.Sub(0, r.H-1, r.W, 1), d)
+	m.drawFaults(r.Sub(0, r.H-1, r.W, 1), d)
 }

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -124,4 +125,32 @@ func (m *Model) drawSentence(r cell.Region) cell.Region {
 		r.Text(2, y, line, cell.In(cell.Title).With(cell.Bold).On(cell.Chosen), r.W-2)
 	}
 	return r.Sub(0, len(lines), r.W, r.H-len(lines))
+}
+
+// drawFaults draws the line of faults. At a moment without an active fault, it begins with the step's healed ones,
+// because the picture shows their effect.
+func (m *Model) drawFaults(r cell.Region, d pane.Data) {
+	healed := m.healedFaults()
+	if len(healed) > 0 && len(d.Snapshot.Faults) == 0 {
+		text := "injected and healed: " + strings.Join(healed, ", ")
+		used := r.Text(1, 0, cell.Sanitize(text), cell.In(cell.Warn), r.W*3/4) + 2
+		r = r.Sub(used, 0, r.W-used, 1)
+	}
+	pane.Faults(r, d)
+}
+
+// healedFaults returns the kinds and targets of the faults between the step's beginning and the moment on display.
+func (m *Model) healedFaults() (names []string) {
+	found, seen := m.held(), m.timeline.shown
+	for i := 1; found != nil && i < len(seen); i++ {
+		if !seen[i].Time.After(found.Before) {
+			continue
+		}
+		for _, f := range moment.NewFaults(seen[i-1], seen[i]) {
+			if name := f.Kind + " " + f.Target; !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
 }

@@ -117,3 +117,19 @@ func TestAReplayFollowsTheStepsAndStopsAtAMoment(t *testing.T) {
 	press(m, "{ {")
 	assert.Regexp(t, held, m.plain())
 }
+
+func TestAMomentAfterARecoveryNamesTheHealedFault(t *testing.T) {
+	all, _ := outage(t)
+	recovered := format.Moment{After: shardIsDown.When, When: []string{"faults == 0"}, Text: "The shard is back."}
+	found, err := moment.Find(recovered, all, start, all[len(all)-1].Time)
+	require.NoError(t, err)
+	session := &Session{Project: "shards", Views: shardViews, Lesson: holdingLesson{&found}}
+	now := func() time.Time { return all[len(all)-1].Time }
+	m := shown(t, Options{Now: now, Still: true, Session: session}, 80, 24, all)
+	press(m, "9")
+	m.update(stroke("enter"))
+	wait(m)
+	assert.Contains(t, m.plain(), "injected and healed: kill redis-2")
+	press(m, "space")
+	assert.NotContains(t, m.plain(), "injected and healed")
+}

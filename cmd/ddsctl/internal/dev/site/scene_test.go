@@ -41,7 +41,9 @@ func TestASceneGoesFromTheHealthyLabToItsMainMoment(t *testing.T) {
 		require.Len(t, frames, last+1)
 		text := func(i int) string { return strings.Join(frames[i], "\n") }
 		assert.Contains(t, text(stop), "no faults")
-		assert.Contains(t, text(stop+1), "kill")
+		assert.NotContains(t, text(stop), "down")
+		assert.Contains(t, text(stop+1), "redis-2: ✗ down") // a Snapshot can have this before it has the fault
+		assert.Contains(t, text(last), "kill")
 		assert.NotContains(t, text(last-1), "The requests for the dead shard fail")
 		assert.Contains(t, text(last), "The requests for the dead shard fail")
 		assert.NotRegexp(t, `topology|Enter|esc`, text(last), "no tabs or keys")
