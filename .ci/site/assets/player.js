@@ -64,7 +64,7 @@ async function playLesson(run) {
   };
   player.addEventListener("marker", ({ index }) => {
     if (index === 0) {
-      show(question, question.querySelector("input, button"));
+      show(question, question.querySelector("input, .run-choice")); // the text can have a copy button
     } else {
       show(result, result);
     }
