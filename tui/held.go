@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
+	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
 	"github.com/ddsctl/ddsctl/tui/pane"
@@ -127,25 +128,26 @@ func (m *Model) drawSentence(r cell.Region) cell.Region {
 	return r.Sub(0, len(lines), r.W, r.H-len(lines))
 }
 
-// drawFaults draws the line of faults. At a moment without an active fault, it begins with the step's healed ones,
-// because the picture shows their effect.
+// drawFaults draws the line of faults. If a moment is held and no fault is active, the line first names the step's
+// healed faults, because the picture still shows their effect.
 func (m *Model) drawFaults(r cell.Region, d pane.Data) {
-	healed := m.healedFaults()
-	if len(healed) > 0 && len(d.Snapshot.Faults) == 0 {
-		text := "injected and healed: " + strings.Join(healed, ", ")
+	injected := m.stepFaults()
+	if len(injected) > 0 && len(d.Snapshot.Faults) == 0 {
+		text := "injected and healed: " + strings.Join(injected, ", ")
 		used := r.Text(1, 0, cell.Sanitize(text), cell.In(cell.Warn), r.W*3/4) + 2
 		r = r.Sub(used, 0, r.W-used, 1)
 	}
 	pane.Faults(r, d)
 }
 
-// healedFaults returns the kinds and targets of the faults between the step's beginning and the moment on display.
-func (m *Model) healedFaults() (names []string) {
+// stepFaults returns the kind and target of each fault that the step injected before the held moment. It returns nil
+// if no moment is held.
+func (m *Model) stepFaults() (names []string) {
 	found, seen := m.held(), m.timeline.shown
-	for i := 1; found != nil && i < len(seen); i++ {
-		if !seen[i].Time.After(found.Before) {
-			continue
-		}
+	if found == nil {
+		return nil
+	}
+	for i := max(len(period.Until(seen, found.Before)), 1); i < len(seen); i++ {
 		for _, f := range moment.NewFaults(seen[i-1], seen[i]) {
 			if name := f.Kind + " " + f.Target; !slices.Contains(names, name) {
 				names = append(names, name)
