@@ -15,6 +15,11 @@ x-index: &index
   <<: *server
   configs: [{source: index, target: /etc/index.yaml}]
   depends_on: {library: {condition: service_started}}
+  healthcheck:
+    test: [CMD, bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/8080; printf "GET /readyz HTTP/1.0\r\n\r\n" >&3; grep -q "200 OK" <&3']
+    interval: 5s
+    timeout: 5s
+    retries: 12
 
 services:
   # Copies the text into the volume and exits.
@@ -53,7 +58,12 @@ services:
     # servers.
     dns_opt: ["ndots:1"]
     dns_search: ["."]
-    depends_on: {corpus: {condition: service_completed_successfully}}
+    # It starts when the index servers have read the library, or else its first answers would be errors or incomplete.
+    depends_on:
+      corpus: {condition: service_completed_successfully}
+      index-1: {condition: service_healthy}
+      index-2: {condition: service_healthy}
+      index-3: {condition: service_healthy}
 
 configs:
   index: {file: ./index.yaml}
