@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 scripts=(up implement http redis wire requests) # in the order of the page's rows
-minutes=18                                      # the time limit for all of them together
+minutes=25                                      # the time limit for all of them together
 
 document=docs/benchmarks.md
 [ -z "${BENCH_QUICK:-}" ] || document=bin/benchmarks.md

@@ -7,7 +7,8 @@ cd "$(dirname "$0")/.."
 # shellcheck source=bench/server.sh
 . bench/server.sh
 
-seconds=3 rate=10000
+# Both clients must keep up with the rate on a slow processor, where vegeta reaches its limit below 10000 per second.
+seconds=3 rate=2000
 [ -z "$quick" ] || seconds=1 rate=100
 need wrk
 wrk=$path
@@ -30,10 +31,11 @@ agrees() { valid "$1" "$succeeded <= $requests && $requests <= $succeeded + $con
 
 explain HTTP "Each client has one processor and at most $connections connections. The server has another processor, responds with two bytes, and measures all clients alike. \
 For throughput, each connection sends its next request when it has a response; wrk has one thread. For punctuality, requests are due at a constant rate, \
-and vegeta has \`-max-workers $connections -max-connections $connections\`. The delay lasts from when a request is due until it arrives, relative to the most punctual one."
+and vegeta has \`-max-workers $connections -max-connections $connections\`. The delay lasts from when a request is due until it arrives, relative to the most punctual one. \
+The row has the 90th percentile, because one pause of a virtual machine decides the 99th."
 
 measure http/rate "HTTP requests per second" /s more
-while another 21; do # the difference is smaller than the variation between rounds
+while another 15; do # the difference is smaller than the variation between rounds
 	for who in $(in_turn ddsctl wrk); do
 		if [ "$who" = ddsctl ]; then
 			client "$ddsctl" traffic run "$url" --closed --connections "$connections" --for "${seconds}s" -o json
@@ -54,8 +56,8 @@ done
 # vegeta binds a local port before it connects. If nearly all ports are in TIME_WAIT, each bind searches for so long that vegeta sends only a few
 # requests, and reports no error. So nothing may open thousands of connections in the minute before this, and only the server's count proves the work.
 due=$((rate * seconds))
-measure http/late "delay of requests at $rate per second, p99" s less
-while another 11; do
+measure http/late "delay of requests at $rate per second, p90" s less
+while another 9; do
 	for who in $(in_turn ddsctl vegeta); do
 		if [ "$who" = ddsctl ]; then
 			client "$ddsctl" traffic run "$url" --rate "$rate" --connections "$connections" --max-connections "$connections" --for "${seconds}s" -o json
@@ -67,8 +69,9 @@ while another 11; do
 			succeeded=$(figure 200) failed="$(figure requests) - $succeeded"
 		fi
 		seen "$rate"
-		# The server takes the n-th arrival for the n-th request that was due. So none may be lost, and only the last few may be left unsent.
-		valid "$who" "$requests >= 0.98 * $due && $requests <= 1.02 * $due" "delivered $requests of $due requests"
+		# The server takes the n-th arrival for the n-th request that was due. So none may be lost, and only the last ones may be left unsent:
+		# vegeta stops on time, even if a pause of the machine has just put it behind.
+		valid "$who" "$requests >= 0.9 * $due && $requests <= 1.02 * $due" "delivered $requests of $due requests"
 		valid "$who" "$failed == 0" "reports errors"
 		agrees "$who"
 		valid "$who" "$used <= $connections" "used $used connections instead of at most $connections"

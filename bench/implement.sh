@@ -91,7 +91,7 @@ for language in ${BENCH_LANGUAGES:-Go Java}; do
 	set +m
 	exec 3<"$work/verdicts"
 	verdict
-	while another 9; do
+	while another 7; do
 		edit="edit $round of $name"
 		for who in $(in_turn ddsctl compose); do
 			sleep 1 # until the other program is idle

@@ -58,7 +58,7 @@ for who in ddsctl compose; do # not recorded: builds the images and fills the pa
 	up "$who"
 	down "$who"
 done
-while another 9; do
+while another 7; do
 	for who in $(in_turn ddsctl compose); do
 		up "$who"
 		sample up/sharded "${title[$who]}" "$wall"
