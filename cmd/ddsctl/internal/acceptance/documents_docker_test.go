@@ -39,7 +39,7 @@ import (
 const documentScripts = "testdata/documents"
 
 // elsewhere lists the beginnings of lines that do not use ddsctl but build, test or measure it.
-var elsewhere = regexp.MustCompile(`^(make|go|BENCH_QUICK=1|bench/\S+) `)
+var elsewhere = regexp.MustCompile(`^(make|go|BENCH_QUICK=1|bench/\S+)( |$)`)
 
 // linesToType returns the lines of a document that readers are supposed to type.
 func linesToType(document string) []string {
