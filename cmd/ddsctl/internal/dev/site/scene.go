@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
@@ -82,8 +83,9 @@ func (s *scene) chooseFrames(rest int) {
 }
 
 func (s scene) isHealthy(i int) bool {
+	// A Snapshot can show the effect on a node before it lists the fault.
 	unready := func(n telemetry.Node) bool {
-		return n.Health == telemetry.HealthDown || n.Health == telemetry.HealthStarting
+		return n.Health == telemetry.HealthDown || n.Health == telemetry.HealthStarting || n.Phase == engine.PhasePaused
 	}
 	at := s.seen[i]
 	failing := replay.FailingWorkloads(s.lab, at)

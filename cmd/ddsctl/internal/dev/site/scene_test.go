@@ -64,6 +64,16 @@ func TestASceneBeginsAtRestIfItsStepFindsTheLabBroken(t *testing.T) {
 	assert.Equal(t, []int{35, 36, 37}, s.broken)
 }
 
+func TestTheQuestionComesBeforeANodeIsPaused(t *testing.T) {
+	s, err := sceneOf(recordedLab(t, "etcd-locks"))
+	require.NoError(t, err)
+	frames, err := s.frames(t.Context(), narrowColumns)
+	require.NoError(t, err)
+	question, held := s.positions()
+	assert.NotContains(t, strings.Join(frames[question], "\n"), "paused")
+	assert.Contains(t, strings.Join(frames[held], "\n"), "paused")
+}
+
 func TestANumberIsComparedWithWhatItsRunMeasured(t *testing.T) {
 	lab, recorded := recordedLab(t, "sharded-redis")
 	q, err := questionOf(lab.Format, recorded)
