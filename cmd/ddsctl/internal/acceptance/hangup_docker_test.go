@@ -8,7 +8,6 @@ import (
 	"net/http/httptest"
 	"os"
 	"os/exec"
-	"os/signal"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -21,14 +20,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
-
-// If the tests are started with nohup, their commands would inherit that and survive their terminals. They do not
-// inherit a handler.
-func init() {
-	if signal.Ignored(syscall.SIGHUP) {
-		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
-	}
-}
 
 // hangUp closes the terminal, as its window does.
 func (s *screen) hangUp() {

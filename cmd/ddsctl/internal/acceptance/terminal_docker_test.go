@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"os/signal"
 	"regexp"
 	"strings"
 	"sync"
@@ -54,6 +55,10 @@ func (u *user) screen(rows, columns uint16, env []string, args ...string) *scree
 // onTerminal starts a command on its own terminal.
 func onTerminal(t *testing.T, cmd *exec.Cmd, rows, columns uint16) *screen {
 	t.Helper()
+	// If nohup has started the tests, the command would inherit that and survive its terminal. It inherits no handler.
+	if signal.Ignored(syscall.SIGHUP) {
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
+	}
 	keys, tty, err := pty.Open()
 	require.NoError(t, err)
 	require.NoError(t, pty.Setsize(keys, &pty.Winsize{Rows: rows, Cols: columns}))

@@ -29,6 +29,16 @@ func (d *database) execute(statement string) *pgproto3.CommandComplete {
 	return &pgproto3.CommandComplete{CommandTag: []byte(verb)}
 }
 
+// endsBatch reports whether PostgreSQL sends its buffered responses after a message. If they left earlier, a response
+// could be held before its statement has run.
+func endsBatch(message pgproto3.FrontendMessage) bool {
+	switch message.(type) {
+	case *pgproto3.Query, *pgproto3.Sync, *pgproto3.Flush:
+		return true
+	}
+	return false
+}
+
 func (d *database) serve(conn net.Conn) {
 	defer conn.Close()
 	backend := pgproto3.NewBackend(conn, conn)
@@ -38,11 +48,12 @@ func (d *database) serve(conn net.Conn) {
 	ready, prepared := &pgproto3.ReadyForQuery{TxStatus: 'I'}, ""
 	backend.Send(&pgproto3.AuthenticationOk{})
 	backend.Send(ready)
-	for backend.Flush() == nil {
+	for due := true; !due || backend.Flush() == nil; {
 		message, err := backend.Receive()
 		if err != nil {
 			return
 		}
+		due = endsBatch(message)
 		switch message := message.(type) {
 		case *pgproto3.Query:
 			backend.Send(d.execute(message.String))
