@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 # shellcheck source=bench/server.sh
 . bench/server.sh
 
-# Both clients must keep up with the rate on a slow processor, where vegeta reaches its limit below 10000 per second.
+# Both clients must be able to keep up with this rate. On a slow processor, vegeta cannot send 10000 requests per second.
 seconds=3 rate=2000
 [ -z "$quick" ] || seconds=1 rate=100
 need wrk
@@ -32,7 +32,7 @@ agrees() { valid "$1" "$succeeded <= $requests && $requests <= $succeeded + $con
 explain HTTP "Each client has one processor and at most $connections connections. The server has another processor, responds with two bytes, and measures all clients alike. \
 For throughput, each connection sends its next request when it has a response; wrk has one thread. For punctuality, requests are due at a constant rate, \
 and vegeta has \`-max-workers $connections -max-connections $connections\`. The delay lasts from when a request is due until it arrives, relative to the most punctual one. \
-The row has the 90th percentile, because one pause of a virtual machine decides the 99th."
+The table shows the 90th percentile, because a single pause of a virtual machine would dominate the 99th."
 
 measure http/rate "HTTP requests per second" /s more
 while another 15; do # the difference is smaller than the variation between rounds

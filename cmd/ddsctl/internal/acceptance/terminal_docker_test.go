@@ -55,7 +55,8 @@ func (u *user) screen(rows, columns uint16, env []string, args ...string) *scree
 // onTerminal starts a command on its own terminal.
 func onTerminal(t *testing.T, cmd *exec.Cmd, rows, columns uint16) *screen {
 	t.Helper()
-	// If nohup has started the tests, the command would inherit that and survive its terminal. It inherits no handler.
+	// Under nohup, SIGHUP is ignored, and the command would inherit that and outlive its terminal. A signal that has a
+	// handler here is reset to its default in the command.
 	if signal.Ignored(syscall.SIGHUP) {
 		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
 	}

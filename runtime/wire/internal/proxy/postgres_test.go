@@ -29,8 +29,8 @@ func (d *database) execute(statement string) *pgproto3.CommandComplete {
 	return &pgproto3.CommandComplete{CommandTag: []byte(verb)}
 }
 
-// endsBatch reports whether PostgreSQL sends its buffered responses after a message. If they left earlier, a response
-// could be held before its statement has run.
+// endsBatch reports whether PostgreSQL sends its buffered responses after a message. If they were sent earlier, the
+// proxy could hold a response before its statement has run.
 func endsBatch(message pgproto3.FrontendMessage) bool {
 	switch message.(type) {
 	case *pgproto3.Query, *pgproto3.Sync, *pgproto3.Flush:
@@ -48,12 +48,12 @@ func (d *database) serve(conn net.Conn) {
 	ready, prepared := &pgproto3.ReadyForQuery{TxStatus: 'I'}, ""
 	backend.Send(&pgproto3.AuthenticationOk{})
 	backend.Send(ready)
-	for due := true; !due || backend.Flush() == nil; {
+	_ = backend.Flush() // if the client has left, Receive fails too
+	for {
 		message, err := backend.Receive()
 		if err != nil {
 			return
 		}
-		due = endsBatch(message)
 		switch message := message.(type) {
 		case *pgproto3.Query:
 			backend.Send(d.execute(message.String))
@@ -72,6 +72,9 @@ func (d *database) serve(conn net.Conn) {
 			backend.Send(d.execute(prepared))
 		case *pgproto3.Sync:
 			backend.Send(ready)
+		}
+		if endsBatch(message) && backend.Flush() != nil {
+			return
 		}
 	}
 }
