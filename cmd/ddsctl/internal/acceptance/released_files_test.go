@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
@@ -54,4 +55,21 @@ func TestReleasedViewsKeepTheirSeries(t *testing.T) {
 	requireKept(t, []byte(`{"name": "shards", "widget": "shares", "unit": "/s", "tones": {"failed": "bad"}, "series": [
 		{"value": "outcomes{from=twemproxy, outcome=ok}", "row": "requests", "part": "{to}"},
 		{"value": "failures", "row": "requests", "part": "failed"}]}`), lab.Format.Views[0])
+}
+
+func TestReleasedMomentsKeepTheirConditions(t *testing.T) {
+	dir := filepath.Join(unpack(t, releases+"/a137bd69/lab-copy.tar.gz"), "mine")
+	lab, err := labs.Open(t.Context(), dir, labs.Options{})
+	require.NoError(t, err)
+	var moments []*format.Moment
+	for _, step := range lab.Format.Lesson {
+		if step.Moment != nil {
+			moments = append(moments, step.Moment)
+		}
+	}
+	requireKept(t, []byte(`[
+		{"main": true, "mark": "requests",
+			"text": "The requests for the dead shard fail, and no other shard takes them over.",
+			"when": ["failures > 40", "outcomes{from=twemproxy, to=redis-2, outcome=ok} < 1", "succeeded > 60"]},
+		{}, {"window": "2s"}, {}]`), moments)
 }
