@@ -176,7 +176,6 @@ type place struct {
 	header    string // name of the header
 	url, json bool
 	password  bool // an argument of the Redis command AUTH
-	expected  bool // a text in the response, which has no placeholders
 }
 
 // rewrite returns a copy of the Spec in which change has replaced each text that can contain a variable or a secret.
@@ -196,7 +195,7 @@ func (s Spec) rewrite(change func(in place, text string) string) Spec {
 			op.Path = change(place{url: true}, op.Path)
 			op.Body = change(place{url: op.FormBody(), json: braces.JSONValues(op.Body) > 0}, op.Body)
 			op.Statement = change(place{}, op.Statement)
-			op.ExpectBody = change(place{expected: true}, op.ExpectBody)
+			op.ExpectBody = change(place{}, op.ExpectBody)
 			if last := len(op.Command) - 1; last > 0 && strings.EqualFold(op.Command[0], "AUTH") {
 				op.Command = append(each(place{}, op.Command[:last]), change(place{password: true}, op.Command[last]))
 			} else {

@@ -41,6 +41,7 @@ type Operation struct {
 	// ExpectStatus are the HTTP statuses of a successful response. Default: every status below 400.
 	ExpectStatus []int `json:"expect_status,omitempty" yaml:"expect_status,omitempty" jsonschema:"minimum=100,maximum=599"`
 	// ExpectBody is a text that must occur in the HTTP response. Otherwise the request counts as an error of the kind body.
+	// It can contain placeholders, whose values are not escaped.
 	ExpectBody string `json:"expect_body,omitempty" yaml:"expect_body,omitempty"`
 	// Capture takes values from the response of a step, as placeholders for later steps. Each name has a source:
 	// json.PATH (such as json.items.0.id), header.NAME or cookie.NAME.

@@ -87,9 +87,9 @@ func folded(heading string) string {
 // wordsInBraces returns everything in the workload that may refer to a column.
 func (s Spec) wordsInBraces() words {
 	used := words{}
-	s.rewrite(func(in place, text string) string {
+	s.rewrite(func(_ place, text string) string {
 		for _, found := range inBraces.FindAllString(text, -1) {
-			if word := folded(found[1 : len(found)-1]); word != "" && !in.expected {
+			if word := folded(found[1 : len(found)-1]); word != "" {
 				used[word] = true
 			}
 		}
@@ -172,10 +172,10 @@ func (s Spec) withColumnNames() Spec {
 	if len(names) == 0 {
 		return s
 	}
-	return s.rewrite(func(in place, text string) string {
+	return s.rewrite(func(_ place, text string) string {
 		return inBraces.ReplaceAllStringFunc(text, func(found string) string {
 			word := found[1 : len(found)-1]
-			if in.expected || word != strings.TrimSpace(word) || identifier.MatchString(word) {
+			if word != strings.TrimSpace(word) || identifier.MatchString(word) {
 				return found
 			}
 			return cmp.Or(names[folded(word)], found)

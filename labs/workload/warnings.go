@@ -79,9 +79,9 @@ func (s Spec) escapedLocations() (warnings []string) {
 func (s Spec) columnsInOtherCase() (warnings []string) {
 	t, _ := tableOf(s.Inputs.CSV) // Validate reports the error
 	written := map[string]bool{}
-	s.rewrite(func(in place, text string) string {
+	s.rewrite(func(_ place, text string) string {
 		for _, word := range filled.FindAllString(text, -1) {
-			if word[0] == '{' && !in.expected {
+			if word[0] == '{' {
 				written[word] = true
 			}
 		}

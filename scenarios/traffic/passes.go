@@ -25,6 +25,7 @@ func newNamed(spec workload.Spec) (*named, error) {
 	used := spec.CSV != "" || len(spec.Steps) > 0 || slices.ContainsFunc(spec.Target, uuid)
 	for _, op := range spec.Mix {
 		used = used || uuid(op.Path) || uuid(op.Body) || uuid(op.Statement) || slices.ContainsFunc(op.Command, uuid)
+		used = used || uuid(op.ExpectBody)
 		for _, value := range op.Headers {
 			used = used || uuid(value)
 		}

@@ -148,3 +148,29 @@ mix: [{headers: {content-type: application/x-www-form-urlencoded, X-User: "{user
 			}
 	})
 }
+
+func TestAStepCanExpectWhatAnEarlierOneHasWritten(t *testing.T) {
+	const steps = `
+requests: 20
+steps:
+  - {path: /note, method: PUT, body: "{uuid} {key}"}
+  - {path: /note, expect_body: "{uuid} {key}"}
+`
+	for forgets, succeeded := range map[bool]uint64{false: 20, true: 11} {
+		overHTTP1And2(t, steps, "", func(t *testing.T) (http.HandlerFunc, func(*traffic.Run, traffic.Report)) {
+			var mu sync.Mutex
+			var note []byte
+			store := func(w http.ResponseWriter, r *http.Request) {
+				mu.Lock()
+				defer mu.Unlock()
+				if r.Method == http.MethodPut && (note == nil || !forgets) {
+					note, _ = io.ReadAll(r.Body)
+				}
+				_, _ = w.Write(note)
+			}
+			return store, func(_ *traffic.Run, r traffic.Report) {
+				require.Equal(t, succeeded, r.TotalSucceeded, "%+v", r.Errors)
+			}
+		})
+	}
+}

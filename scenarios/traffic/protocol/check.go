@@ -12,11 +12,21 @@ type expected struct {
 	statuses []int  // any below 400 if empty
 	text     []byte // must occur in the body
 	back     []int  // for each length of a partial match, the longest shorter one that is also possible (Knuth, Morris, Pratt)
+	// varying takes the place of the text if that has placeholders.
+	varying template
 }
 
-func newExpected(op workload.Operation) expected {
-	e := expected{statuses: op.ExpectStatus, text: []byte(op.ExpectBody)}
-	e.back = make([]int, len(e.text)+1)
+func newExpected(op workload.Operation, names []string) expected {
+	e := expected{statuses: op.ExpectStatus}
+	e.setText([]byte(op.ExpectBody))
+	if t := httpTemplate(op.ExpectBody, names); !t.fixed() {
+		e.varying = t
+	}
+	return e
+}
+
+func (e *expected) setText(text []byte) {
+	e.text, e.back = text, append(e.back[:0], make([]int, len(text)+1)...)
 	for i, n := 1, 0; i < len(e.text); i++ {
 		for n > 0 && e.text[i] != e.text[n] {
 			n = e.back[n]
@@ -26,7 +36,6 @@ func newExpected(op workload.Operation) expected {
 		}
 		e.back[i+1] = n
 	}
-	return e
 }
 
 // status reports whether a response with this status is a success.
@@ -42,12 +51,17 @@ type search struct {
 	want  *expected // nil if the body is not searched
 	found int       // how much of the text the last bytes match
 	start []byte    // the beginning of the body, for the error message
+	own   expected  // has the text of the current request, if that varies
 }
 
 const maxBodyStart = 80
 
-func (s *search) begin(e *expected) {
+func (s *search) begin(e *expected, r *Request) {
 	s.want, s.found, s.start = nil, 0, s.start[:0]
+	if e.varying != nil {
+		s.own.setText(e.varying.append(s.own.text[:0], r))
+		e = &s.own
+	}
 	if len(e.text) > 0 {
 		s.want = e
 	}

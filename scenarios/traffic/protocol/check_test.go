@@ -17,9 +17,9 @@ func TestATextIsFoundInABodyThatArrivesInParts(t *testing.T) {
 		letters := rapid.SliceOfN(rapid.SampledFrom([]byte("ab")), 1, 6)
 		text := letters.Draw(t, "text")
 		parts := rapid.SliceOfN(rapid.SliceOfN(rapid.SampledFrom([]byte("ab")), 0, 8), 0, 5).Draw(t, "parts")
-		want := newExpected(workload.Operation{ExpectBody: string(text)})
+		want := newExpected(workload.Operation{ExpectBody: string(text)}, nil)
 		var s search
-		s.begin(&want)
+		s.begin(&want, nil)
 		for _, part := range parts {
 			s.see(part)
 		}

@@ -107,7 +107,7 @@ func (h *http1) Compile(op workload.Operation) (any, error) {
 		body:    bodyTemplate(op, h.config.Names),
 		head:    op.Method == http.MethodHead,
 		again:   idempotent[op.Method],
-		want:    newExpected(op),
+		want:    newExpected(op, h.config.Names),
 	}
 	compiled.sized = op.Body != "" || op.Method == http.MethodPost || op.Method == http.MethodPut || op.Method == http.MethodPatch
 	return compiled, nil
@@ -193,7 +193,7 @@ func (c *http1Conn) Do(ctx context.Context, r *Request, answer *Answer) error {
 	if err := c.send(r.Now); err != nil {
 		return c.told(err, op.again)
 	}
-	c.search.begin(&op.want)
+	c.search.begin(&op.want, r)
 	c.kept.begin(&op.want, r.Keep)
 	if r.Keep {
 		c.kept.to = requested{config: &c.protocol.config, host: op.host, path: string(op.path.appendEscaped(nil, r))}
@@ -267,7 +267,7 @@ func (c *http1Conn) follow(ctx context.Context, op *http1Op, r *Request, status 
 		if err := c.send(time.Now()); err != nil {
 			return 0, err
 		}
-		c.search.begin(&op.want)
+		c.search.begin(&op.want, r)
 		if status, err = c.response(op.head, answer); err != nil || !redirected(status) {
 			return status, err
 		}

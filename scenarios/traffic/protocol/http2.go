@@ -66,7 +66,7 @@ func (p *http2Protocol) Compile(op workload.Operation) (any, error) {
 	}
 	host, headers := requestHeaders(p.config, op)
 	compiled := &http2Op{method: op.Method, host: host, path: pathTemplate(p.config, op),
-		body: bodyTemplate(op, p.config.Names), want: newExpected(op)}
+		body: bodyTemplate(op, p.config.Names), want: newExpected(op, p.config.Names)}
 	if compiled.path.fixed() {
 		fixed, err := p.url(compiled, &Request{})
 		if err != nil {
@@ -181,7 +181,7 @@ func (c *http2Conn) Do(ctx context.Context, r *Request, answer *Answer) error {
 			body = io.TeeReader(body, kept)
 		}
 	}
-	err = op.read(body)
+	err = op.read(body, r)
 	var missing *Failure
 	if errors.As(err, &missing) { // the whole response has arrived
 		err = nil
@@ -230,13 +230,13 @@ func (c *http2Conn) follow(request *http.Request, response *http.Response, op *h
 }
 
 // read reads the whole body, and returns a Failure if it does not contain the expected text.
-func (op *http2Op) read(body io.Reader) error {
+func (op *http2Op) read(body io.Reader, r *Request) error {
 	if len(op.want.text) == 0 {
 		_, err := io.Copy(io.Discard, body)
 		return err
 	}
 	var s search
-	s.begin(&op.want)
+	s.begin(&op.want, r)
 	if _, err := io.Copy(&s, body); err != nil {
 		return err
 	}
