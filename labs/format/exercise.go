@@ -189,6 +189,9 @@ type Send struct {
 	Operation int `json:"operation,omitempty" yaml:"operation,omitempty" jsonschema:"minimum=1"`
 	// Timeout is how long this user waits for each response, if that is longer than the workload's timeout.
 	Timeout workload.Duration `json:"timeout,omitempty" yaml:"timeout,omitempty"`
+	// Prepare is a number of users who send only the workload's steps with prepare, such as a login. The step waits for
+	// them. The next steps with send let these users go on, so a fault in between does not affect their preparation.
+	Prepare int `json:"prepare,omitempty" yaml:"prepare,omitempty" jsonschema:"minimum=1,maximum=256"`
 }
 
 // TrafficStep changes a running workload.

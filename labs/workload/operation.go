@@ -44,8 +44,11 @@ type Operation struct {
 	// It can contain placeholders, whose values are not escaped.
 	ExpectBody string `json:"expect_body,omitempty" yaml:"expect_body,omitempty"`
 	// Capture takes values from the response of a step, as placeholders for later steps. Each name has a source:
-	// json.PATH (such as json.items.0.id), header.NAME or cookie.NAME.
+	// json.PATH (such as json.items.0.id), html.NAME (an input field or a meta element), header.NAME or cookie.NAME.
 	Capture map[string]string `json:"capture,omitempty" yaml:"capture,omitempty"`
+	// Prepare marks a step, such as a login, that only prepares the later ones. `ddsctl explore --calls` sends it for
+	// each user, but does not break its calls. Such steps come first.
+	Prepare bool `json:"prepare,omitempty" yaml:"prepare,omitempty"`
 	// Command is a Redis command, such as [HSET, "{key}", field, "{value}"].
 	Command []string `json:"command,omitempty" yaml:"command,omitempty"`
 	// Statement is an SQL statement. `{key}`, `{number}` and `{value}` are passed as parameters, so do not put them in

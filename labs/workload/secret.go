@@ -16,7 +16,7 @@ var (
 	secretName = regexp.MustCompile(`(?i)authorization|cookie|token($|[^si])|secret|passw(or)?d|passphrase|credential|signature|` +
 		`(api|access|private|subscription|functions)[-_]?key|sess(ion)?[-_]?(id|key)|(^|[-_])(auth|jwt|pass|pwd|session|sid|sig)$`)
 	scheming = regexp.MustCompile(`^(?i:bearer|basic|token|digest|apikey) +`)
-	source   = regexp.MustCompile(`^(json|header|cookie)\.`)
+	source   = regexp.MustCompile(`^(json|html|header|cookie)\.`)
 	counter  = regexp.MustCompile(`(?i)(token|session)=\d{1,5}$`) // such as a fencing token
 
 	// In each of these, the first group is a name, and the last group that matches is its value.

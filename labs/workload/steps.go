@@ -82,6 +82,13 @@ func (c *check) sequence(steps []Operation, known scope) {
 		if step.Weight != 1 {
 			c.add(at+".weight", "can be used only in a mix: every step is sent once")
 		}
+		switch {
+		case !step.Prepare:
+		case i == len(steps)-1:
+			c.add(at+".prepare", "cannot be set for the last step, because nothing would be left to prepare for")
+		case i > 0 && !steps[i-1].Prepare:
+			c.add(at+".prepare", "must also be set for the steps before this one")
+		}
 		c.fields(at, step)
 		c.request(at, step, known)
 		c.placeholders(at, step, known)
@@ -92,8 +99,10 @@ func (c *check) sequence(steps []Operation, known scope) {
 				c.add(field, "is not a name for a placeholder: use only letters, digits and _")
 			case slices.Contains(given, name):
 				c.add(field, "is already a placeholder: choose another name")
-			case what == "" || from != "json" && from != "header" && from != "cookie":
-				c.add(field, fmt.Sprintf("is %q, but must be json.PATH, header.NAME or cookie.NAME, such as json.items.0.id", step.Capture[name]))
+			case what == "" || !slices.Contains([]string{"json", "html", "header", "cookie"}, from):
+				const text = "is %q, but must be json.PATH, html.NAME, header.NAME or cookie.NAME, " +
+					"such as json.items.0.id"
+				c.add(field, fmt.Sprintf(text, step.Capture[name]))
 			case from == "json" && strings.ContainsAny(what, "[]"):
 				c.add(field, "has an index in brackets: write it after a dot, such as json.items.0.id")
 			}

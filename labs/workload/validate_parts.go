@@ -169,8 +169,12 @@ func (c *check) mix(field string, mix []Operation, protocol Protocol, targets Ta
 		c.fields(at, op)
 		c.operation(at, op, targets, known)
 		c.placeholders(at, op, known)
+		const onlyInSteps = "can be used only in steps, because the requests of a mix have no order"
 		if len(op.Capture) > 0 {
-			c.add(at+".capture", "can be used only in steps, because the requests of a mix have no order")
+			c.add(at+".capture", onlyInSteps)
+		}
+		if op.Prepare {
+			c.add(at+".prepare", onlyInSteps)
 		}
 	}
 	if len(mix) > 0 && total <= 0 {

@@ -51,7 +51,8 @@ type Spec struct {
 	// reads for each write.
 	Mix []Operation `json:"mix,omitempty" yaml:"mix,omitempty"`
 	// Steps are HTTP requests that follow each other, in place of a mix. A step can use values that earlier steps have
-	// captured. Each step counts as one request of the rate. After the last step or a failed one, the sequence restarts.
+	// captured, and gets the cookies that they were given.
+	// Each step counts as one request of the rate. After the last step or a failed one, the sequence restarts.
 	Steps []Operation `json:"steps,omitempty" yaml:"steps,omitempty"`
 	// CSV is a CSV file in the folder of the workload's file. Its first line names the columns, which become placeholders.
 	// Each request, or each sequence of steps, takes the next row.

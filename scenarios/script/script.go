@@ -119,8 +119,9 @@ type Step struct {
 	// send have ended (response). In later faults, {caller} stands for the node whose request was hit.
 	// success is like response, but fails if one of the requests has failed. usual learns what users get until
 	// the first fault, and afterwards fails if they get less, or if a node has exited. answer accepts an error, but
-	// fails if a user gets no response in time, or a misleading one.
-	Await string `json:"await,omitempty" yaml:"await,omitempty" jsonschema:"enum=hit,enum=held,enum=response,enum=success,enum=usual,enum=answer"` //nolint:lll // a tag cannot be wrapped
+	// fails if a user gets no response in time, or a misleading one. whole is like answer, but also fails if a
+	// success is shorter than usual.
+	Await string `json:"await,omitempty" yaml:"await,omitempty" jsonschema:"enum=hit,enum=held,enum=response,enum=success,enum=usual,enum=answer,enum=whole"` //nolint:lll // a tag cannot be wrapped
 	// MaxHits makes a step with await: hit fail if the fault has hit more requests than this.
 	MaxHits int `json:"max_hits,omitempty" yaml:"max_hits,omitempty" jsonschema:"minimum=1"`
 	// Release heals the faults on requests, so that held requests and responses go on. Other faults stay.

@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/net/html"
+
 	"github.com/ddsctl/ddsctl/internal/base/files/braces"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
@@ -106,6 +108,9 @@ func (s source) find(response *protocol.Response) (value string, err error) {
 		}
 		return inJSON(response.Body, s.what)
 	}
+	if s.from == "html" {
+		return inHTML(response.Body, s.what)
+	}
 	for line := range strings.Lines(string(response.Header)) { // the last one counts
 		name, content, _ := strings.Cut(line, ":")
 		content = strings.TrimSpace(content)
@@ -122,6 +127,25 @@ func (s source) find(response *protocol.Response) (value string, err error) {
 		return "", fmt.Errorf("the response has no %s %s", s.from, s.what)
 	}
 	return value, nil
+}
+
+// inHTML returns the value of the first input field with a name, or the content of such a meta element.
+func inHTML(body []byte, name string) (string, error) {
+	valueIn := map[string]string{"input": "value", "meta": "content"}
+	for page := html.NewTokenizer(bytes.NewReader(body)); page.Next() != html.ErrorToken; {
+		tag := page.Token()
+		if tag.Type == html.TextToken || valueIn[tag.Data] == "" {
+			continue
+		}
+		attributes := map[string]string{}
+		for _, a := range tag.Attr {
+			attributes[a.Key] = a.Val
+		}
+		if attributes["name"] == name {
+			return attributes[valueIn[tag.Data]], nil
+		}
+	}
+	return "", fmt.Errorf("the response has no <input> or <meta> with the name %s", name)
 }
 
 // inJSON returns the value at a path such as items.0.id: the text of a string, or the JSON of anything else.

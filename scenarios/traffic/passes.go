@@ -1,6 +1,7 @@
 package traffic
 
 import (
+	"context"
 	"encoding/hex"
 	"math/rand/v2"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"sync/atomic"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/traffic/internal/cookies"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 
@@ -78,6 +80,7 @@ type pass struct {
 	request protocol.Request
 	// addresses are the paths for the captured values that steps follow, by their names.
 	addresses map[string]string
+	jar       cookies.Jar
 }
 
 // passes are those of a target that wait for their next request to become due. A due request continues the oldest one,
@@ -117,6 +120,14 @@ func (d *drawer) nextStep(r *protocol.Request) int {
 		r.Address = d.pass.addresses[name]
 	}
 	return d.pass.step
+}
+
+// withCookies returns the context for the request that was drawn last.
+func (d *drawer) withCookies(ctx context.Context) context.Context {
+	if d.pass == nil {
+		return ctx
+	}
+	return cookies.With(ctx, &d.pass.jar)
 }
 
 // stepped captures the values of a step that has succeeded, and lets its pass wait for the next step.

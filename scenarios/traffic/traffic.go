@@ -103,9 +103,10 @@ const (
 
 // Run is a running workload. It is safe for concurrent use.
 type Run struct {
-	engine *engine
-	stop   context.CancelFunc
-	done   chan struct{}
+	prepared preparedUsers
+	engine   *engine
+	stop     context.CancelFunc
+	done     chan struct{}
 
 	mu  sync.Mutex
 	err error

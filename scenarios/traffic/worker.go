@@ -205,7 +205,7 @@ func (w *worker) send(ctx context.Context, due, now time.Duration) (time.Duratio
 		}
 		w.request.Now = e.clock.at(now)
 		w.answer = protocol.Answer{}
-		err = h.conn.Do(ctx, &w.request, &w.answer)
+		err = h.conn.Do(w.drawer.withCookies(ctx), &w.request, &w.answer)
 		end := e.clock.now()
 		if p := w.target.pool; p != nil {
 			p.observe(h.conn, err)

@@ -99,6 +99,9 @@ func numberOf(word string) (float64, bool) {
 type Probe struct {
 	// Timeout is how long the user waits for each response, if that is longer than the workload's timeout.
 	Timeout time.Duration
+	// Prepare ends the action after the steps that only prepare. The next action with the same User goes on there.
+	Prepare bool
+	User    uint64
 	// Reply is nil until the action has ended, and if the traffic client is too old to describe it.
 	Reply *Reply
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"time"
@@ -44,6 +45,8 @@ type calls struct {
 	caller string   // the node whose request await has seen
 	hits   int      // of the fault that await has seen
 	users  []*user  // those that await has not waited for
+	// prepared are the users who have sent only the steps that prepare, by their workload.
+	prepared map[string][]uint64
 }
 
 // user is a step with send in progress. Its results are valid once done is closed.
@@ -132,10 +135,16 @@ func (r *Runner) send(ctx context.Context, s format.Send) error {
 	if err != nil {
 		return err
 	}
+	if s.Prepare > 0 {
+		return r.prepare(ctx, lab, s)
+	}
 	ctx, cancel := context.WithCancel(ctx)
 	u := &user{done: make(chan struct{}), cancel: cancel}
 	r.calls.users = append(r.calls.users, u)
 	probe, start := &reply.Probe{Timeout: s.Timeout.Std()}, r.Seen.Now()
+	if waiting := r.calls.prepared[s.Workload]; len(waiting) > 0 {
+		probe.User, r.calls.prepared[s.Workload] = waiting[0], waiting[1:]
+	}
 	go func() {
 		defer close(u.done)
 		defer cancel()
@@ -149,6 +158,26 @@ func (r *Runner) send(ctx context.Context, s format.Send) error {
 			u.reply = reply.Reply{Failure: failure, Seconds: r.Seen.Now().Sub(start).Seconds()}
 		}
 	}()
+	return nil
+}
+
+// prepare lets users send the steps that only prepare, one after another. They replace those who were still waiting.
+func (r *Runner) prepare(ctx context.Context, lab Calls, s format.Send) error {
+	if r.calls.prepared == nil {
+		r.calls.prepared = map[string][]uint64{}
+	}
+	r.calls.prepared[s.Workload] = nil
+	for range s.Prepare {
+		probe := &reply.Probe{Timeout: s.Timeout.Std(), Prepare: true, User: rand.Uint64()}
+		failure, err := lab.SendNext(reply.WithProbe(ctx, probe), s.Workload, 1)
+		if err != nil {
+			return check.Unmeasured(fmt.Errorf("send: %w", err))
+		}
+		if failure != "" {
+			return check.Unmeasured(errors.New("a step that only prepares has failed: " + failure))
+		}
+		r.calls.prepared[s.Workload] = append(r.calls.prepared[s.Workload], probe.User)
+	}
 	return nil
 }
 
@@ -171,7 +200,7 @@ func (r *Runner) await(ctx context.Context, s Step) (o Outcome) {
 		o.Err = fmt.Errorf("the call was made %d times, and not at most %d", r.calls.hits, s.MaxHits)
 	case s.Await == AwaitSuccess && o.Output != "":
 		return Outcome{Err: errors.New("the user's request failed: " + o.Output)}
-	case s.Await == AwaitUsual, s.Await == AwaitAnswer:
+	case s.Await == AwaitUsual, s.Await == AwaitAnswer, s.Await == AwaitWhole:
 		o.Err = r.compareReplies(s.Await, o.Replies)
 	}
 	return o

@@ -18,6 +18,8 @@ const (
 	AwaitUsual = "usual"
 	// AwaitAnswer accepts an error, but fails if a user gets no response in time, or one that is misleading.
 	AwaitAnswer = "answer"
+	// AwaitWhole is like AwaitAnswer, but also fails if a user gets a success that is shorter than usual.
+	AwaitWhole = "whole"
 )
 
 // control is what a Runner knows about the healthy system.
@@ -49,6 +51,8 @@ func (r *Runner) compareReplies(await string, replies []reply.Reply) error {
 			return errors.New("the user's request failed: " + got.Failure)
 		case d.Hollow, d.Foreign, d.Degraded() && await == AwaitUsual:
 			return fmt.Errorf("the user gets %d, %s", got.Status, d.Words())
+		case d.Smaller && await == AwaitWhole:
+			return fmt.Errorf("the user gets %d with only %d bytes", got.Status, got.Size)
 		case d.Stalled && await == AwaitUsual:
 			return fmt.Errorf("the user waits for %.1fs instead of %.1fs", got.Seconds, c.usual.Typical().Seconds())
 		case d.CountedTwice && await == AwaitAnswer:

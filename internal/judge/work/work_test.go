@@ -69,6 +69,11 @@ func TestTheWorkBehindTheResponsesMustBeAsInTheHealthyLab(t *testing.T) {
 		assert.Contains(t, got, c.want, name)
 		assert.Equal(t, c.want == "", got == "", "%s: %s", name, got)
 	}
+	flaky := func(failed uint64) []telemetry.Snapshot {
+		return shop(healthy(links{"orders primary": {1000 - failed, failed}}))
+	}
+	assert.Empty(t, Compare(flaky(300), flaky(450)), "only the failures beyond the usual ones count")
+	assert.NotEmpty(t, Compare(flaky(300), flaky(550)))
 	checked := healthy(links{"orders shard-1": {60}, "orders shard-2": {0, 30}})
 	assert.Empty(t, Compare(shop(healthy(nil)), shop(checked, "shard-2")), "health checks of a node that is down")
 }

@@ -28,6 +28,8 @@ type nextAsk struct {
 type probeAsk struct {
 	nextAsk
 	Timeout time.Duration `json:"timeout_ns,omitempty"`
+	User    uint64        `json:"user,omitempty"`
+	Prepare bool          `json:"prepare,omitempty"`
 }
 
 // SendNext acts as one more user of a workload that is running or paused, like traffic.Run.SendNext. name may be "" if
@@ -35,7 +37,7 @@ type probeAsk struct {
 func (c *Client) SendNext(ctx context.Context, name string, operation int) (failure string, err error) {
 	ask := nextAsk{Name: name, Operation: operation}
 	if probe := reply.ProbeOf(ctx); probe != nil {
-		err = c.to.Call(ctx, methodProbeNext, probeAsk{ask, probe.Timeout}, &probe.Reply)
+		err = c.to.Call(ctx, methodProbeNext, probeAsk{ask, probe.Timeout, probe.User, probe.Prepare}, &probe.Reply)
 		var refusal *control.Error
 		switch {
 		case errors.As(err, &refusal) && refusal.Code == control.CodeMethod: // an older version has started the lab
@@ -50,7 +52,7 @@ func (c *Client) SendNext(ctx context.Context, name string, operation int) (fail
 }
 
 func (r *Role) probeNext(ctx context.Context, ask probeAsk) (*reply.Reply, error) {
-	probe := &reply.Probe{Timeout: ask.Timeout}
+	probe := &reply.Probe{Timeout: ask.Timeout, User: ask.User, Prepare: ask.Prepare}
 	_, err := r.sendNext(reply.WithProbe(ctx, probe), ask.nextAsk)
 	return probe.Reply, err
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/system/socket"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/traffic/internal/cookies"
 )
 
 // http1 implements HTTP/1.1. It keeps connections alive if the server does, and does not follow redirects.
@@ -41,6 +42,7 @@ type http1Op struct {
 	method  []byte // with the following space
 	path    template
 	headers template // from the space before HTTP/1.1 to the end of the last header line
+	cookie  template // the value of the header Cookie, which is not among the headers
 	body    template // nil for none
 	sized   bool     // send a Content-Length
 	head    bool     // the response has no body
@@ -96,7 +98,12 @@ func (h *http1) Compile(op workload.Operation) (any, error) {
 	host, headers := requestHeaders(h.config, op)
 	var text strings.Builder
 	fmt.Fprintf(&text, " HTTP/1.1\r\nHost: %s\r\n", host)
+	cookie := ""
 	for _, header := range headers {
+		if strings.EqualFold(header[0], "Cookie") && cookie == "" {
+			cookie = header[1]
+			continue
+		}
 		fmt.Fprintf(&text, "%s: %s\r\n", header[0], header[1])
 	}
 	compiled := &http1Op{
@@ -104,6 +111,7 @@ func (h *http1) Compile(op workload.Operation) (any, error) {
 		path:    pathTemplate(h.config, op),
 		host:    host,
 		headers: headerTemplate(text.String(), h.config.Names),
+		cookie:  headerTemplate(cookie, h.config.Names),
 		body:    bodyTemplate(op, h.config.Names),
 		head:    op.Method == http.MethodHead,
 		again:   idempotent[op.Method],
@@ -127,8 +135,10 @@ type http1Conn struct {
 	closing  bool // the server closes the connection after the previous response
 	search   search
 	kept     keeper
-	location []byte   // of the last redirect, if redirects are followed
-	by       []string // values of AnsweredBy on this connection, which are allocated only once
+	jar      *cookies.Jar // of the current request, or nil
+	path     string       // of the current request, if it has a jar
+	location []byte       // of the last redirect, if redirects are followed
+	by       []string     // values of AnsweredBy on this connection, which are allocated only once
 
 	mu     sync.Mutex // for replacing stream while Close may be called
 	closed bool
@@ -182,7 +192,10 @@ func (c *http1Conn) Do(ctx context.Context, r *Request, answer *Answer) error {
 	op := r.Op.(*http1Op)
 	out := append(c.out[:0], op.method...)
 	out = op.path.appendEscaped(out, r)
-	out = op.headers.append(out, r)
+	if c.jar = cookies.Of(ctx); c.jar != nil {
+		c.path = string(out[len(op.method):])
+	}
+	out = c.appendHeaders(out, op, r)
 	if op.sized {
 		out = append(out, "Content-Length: "...)
 		out = strconv.AppendInt(out, int64(op.body.size(r)), 10)
@@ -231,6 +244,18 @@ func (c *http1Conn) Do(ctx context.Context, r *Request, answer *Answer) error {
 	return err
 }
 
+// appendHeaders appends the end of the request line, and the headers except Content-Length.
+func (c *http1Conn) appendHeaders(out []byte, op *http1Op, r *Request) []byte {
+	out = op.headers.append(out, r)
+	if c.jar == nil && op.cookie != nil { // without an allocation
+		return append(op.cookie.append(append(out, "Cookie: "...), r), '\r', '\n')
+	}
+	if cookie := c.jar.Header(c.path, string(op.cookie.append(nil, r))); cookie != "" {
+		return append(out, "Cookie: "+cookie+"\r\n"...)
+	}
+	return out
+}
+
 // follow follows redirects to the same server, and returns the last status.
 func (c *http1Conn) follow(ctx context.Context, op *http1Op, r *Request, status int, answer *Answer) (int, error) {
 	config := c.protocol.config
@@ -252,9 +277,9 @@ func (c *http1Conn) follow(ctx context.Context, op *http1Op, r *Request, status 
 		if !again {
 			method = http.MethodGet
 		}
-		c.kept.to.path = requestTarget(at)
-		out := append(c.out[:0], method+" "+c.kept.to.path...)
-		out = op.headers.append(out, r)
+		c.path = requestTarget(at)
+		c.kept.to.path = c.path
+		out := c.appendHeaders(append(c.out[:0], method+" "+c.path...), op, r)
 		if op.sized && again {
 			out = append(out, "Content-Length: "...)
 			out = strconv.AppendInt(out, int64(op.body.size(r)), 10)

@@ -92,6 +92,9 @@ func (c *http1Conn) headers(answer *Answer) (framing, error) {
 		if c.kept.limit > 0 {
 			c.kept.header(line[:colon], line[colon+1:])
 		}
+		if c.jar != nil && equalFold(line[:colon], "set-cookie") {
+			c.jar.Keep(c.path, string(line[colon+1:]))
+		}
 		if err := c.header(line[:colon], line[colon+1:], &f, answer); err != nil {
 			return f, err
 		}

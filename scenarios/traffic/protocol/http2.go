@@ -15,6 +15,7 @@ import (
 	"golang.org/x/net/http2"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/traffic/internal/cookies"
 )
 
 // http2Protocol implements HTTP/2 with TLS (h2) or without it from the first byte (h2c, RFC 9113 section 3.3). Requests
@@ -154,7 +155,7 @@ func (c *http2Conn) Do(ctx context.Context, r *Request, answer *Answer) error {
 		request.ContentLength = int64(len(body))
 		request.Body = io.NopCloser(bytes.NewReader(body))
 	}
-	response, err := c.conn.RoundTrip(request)
+	response, err := c.roundTrip(request)
 	var kept *keeper // each request needs its own, because they share the connection
 	if err == nil && (r.Keep || len(op.want.text) > 0 || response.StatusCode >= 300 || !op.want.status(response.StatusCode)) {
 		kept = &keeper{want: &op.want, all: r.Keep}
@@ -226,7 +227,28 @@ func (c *http2Conn) follow(request *http.Request, response *http.Response, op *h
 	} else if request.ContentLength > 0 {
 		request.Body = io.NopCloser(bytes.NewReader(op.body.append(nil, r)))
 	}
-	return c.conn.RoundTrip(request)
+	return c.roundTrip(request)
+}
+
+// roundTrip sends a request with the cookies of its context, and keeps those of the response.
+func (c *http2Conn) roundTrip(request *http.Request) (*http.Response, error) {
+	jar := cookies.Of(request.Context())
+	if jar == nil {
+		return c.conn.RoundTrip(request)
+	}
+	path := request.URL.RequestURI()
+	if cookie := jar.Header(path, request.Header.Get("Cookie")); cookie != "" {
+		request = request.Clone(request.Context()) // requests can share their headers
+		request.Header.Set("Cookie", cookie)
+	}
+	response, err := c.conn.RoundTrip(request)
+	if err != nil {
+		return nil, err
+	}
+	for _, header := range response.Header.Values("Set-Cookie") {
+		jar.Keep(path, header)
+	}
+	return response, nil
 }
 
 // read reads the whole body, and returns a Failure if it does not contain the expected text.
