@@ -370,6 +370,9 @@ type Resources struct {
 	NanoCPUs    *int64
 	MemoryBytes *int64
 	PidsLimit   *int64
+	// SwapBytes is the swap that may be used in addition to MemoryBytes, and is set together with it. Zero allows
+	// none; nil or -1 allows any amount. A cluster ignores it.
+	SwapBytes *int64
 }
 
 // Info describes an engine and its capabilities.
@@ -397,5 +400,6 @@ type Life struct {
 	// Health is the result of the engine's healthcheck: healthy, unhealthy, starting, or "" without one.
 	Health string `json:"health,omitempty"`
 	// Passed is when the latest healthcheck began, if it succeeded. It is zero if the engine does not report that.
+	// Until the engine's first check, a client's run of the same command counts too.
 	Passed time.Time `json:"passed,omitzero"`
 }

@@ -12,6 +12,8 @@ type Usage struct {
 	// CPULimit is in cores, MemoryLimit in bytes. nil means no limit or unknown.
 	CPULimit    *float64 `json:"cpu_limit,omitempty"`
 	MemoryLimit *int64   `json:"memory_limit,omitempty"`
+	// Throttled is how often the CPU limit has stopped the container since it was started. Only an engine reports it.
+	Throttled int64 `json:"throttled,omitempty"`
 }
 
 // Detail contains properties that only inspecting a container returns.
@@ -22,7 +24,12 @@ type Detail struct {
 	// NanoCPUs and MemoryBytes are its limits; 0 means none.
 	NanoCPUs    int64
 	MemoryBytes int64
-	Mounts      []BoundedMount
+	// SwapBytes is the swap that it may use in addition to MemoryBytes, or -1 for any amount.
+	SwapBytes int64
+	// OOMKilled reports whether the kernel has killed one of its processes for lack of memory since its last start.
+	// Some engines only report that after the container has ended.
+	OOMKilled bool
+	Mounts    []BoundedMount
 	// PidMode is "host" or "container:ID" if it shares the process namespace of the host or of another container, or "".
 	PidMode string
 }

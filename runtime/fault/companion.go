@@ -129,6 +129,9 @@ func (companion) Holds(node engine.Detail, _ Params, before Before) wire.Verdict
 	return unlessRestarted(node, before)
 }
 
+// exitNoHit is the exit code of a check if the fault is in place, but has affected nothing so far.
+const exitNoHit = 5
+
 // observe lets the program measure whether the fault has the effect that the words describe.
 func (c companion) observe(ctx context.Context, e Engine, node engine.Detail, delay time.Duration, words []string) wire.Verdict {
 	if node.Phase == engine.PhasePaused {
@@ -138,6 +141,8 @@ func (c companion) observe(ctx context.Context, e Engine, node engine.Detail, de
 	defer cancel()
 	code, _, err := asRoot(ctx, e, c.name(node), append([]string{ownProgram, "node", c.role, "--check"}, words...))
 	switch {
+	case err == nil && code == exitNoHit:
+		return wire.Unknown
 	case errors.Is(err, engine.ErrNotFound), errors.Is(err, engine.ErrConflict), err == nil && code != 0:
 		return wire.No
 	case err != nil:

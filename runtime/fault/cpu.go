@@ -36,9 +36,9 @@ func (cpu) nano(p Params) int64 {
 }
 
 func (c cpu) Before(node engine.Detail, p Params, standing []Standing) (Before, error) {
-	before := Before{NanoCPUs: node.NanoCPUs}
+	before := Before{NanoCPUs: node.NanoCPUs, Started: node.Started}
 	if others := of(kindCPU, standing); len(others) > 0 {
-		before = others[0].Before
+		before.NanoCPUs = others[0].Before.NanoCPUs
 	}
 	if limit := before.NanoCPUs; limit > 0 && c.nano(p) >= limit {
 		return before, hint.Wrap(fmt.Errorf("cpu: the node is already limited to %g cores, so %s cores would change nothing", float64(limit)/1e9, p["cores"]),
@@ -73,7 +73,44 @@ func (c cpu) Undo(ctx context.Context, e Engine, node engine.Detail, _ Params, b
 
 func (c cpu) Holds(node engine.Detail, p Params, _ Before) wire.Verdict {
 	if node.NanoCPUs > 0 && node.NanoCPUs <= c.nano(p) {
-		return wire.Yes
+		return wire.Unknown
 	}
 	return wire.No
+}
+
+// meter is implemented by engines that report what a container uses.
+type meter interface {
+	Usage(ctx context.Context, id string) (engine.Usage, error)
+}
+
+// throttled returns how often a limit has stopped a node since its start, or nil if the engine cannot tell.
+func throttled(ctx context.Context, e Engine, id string) *int64 {
+	m, ok := e.(meter)
+	if !ok {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, observeTimeout)
+	defer cancel()
+	usage, err := m.Usage(ctx, id)
+	if err != nil {
+		return nil
+	}
+	return &usage.Throttled
+}
+
+// baseline notes how often earlier limits have stopped the node, because the kernel goes on counting.
+func (cpu) baseline(ctx context.Context, e Engine, n *undoNode) {
+	n.Before.Throttled = throttled(ctx, e, n.ID)
+}
+
+// observe waits for the kernel to stop the node: until then, it has not needed more than the limit.
+func (cpu) observe(ctx context.Context, e Engine, node engine.Detail, _ Params, before Before) wire.Verdict {
+	earlier := before.Throttled
+	if !node.Started.Equal(before.Started) {
+		earlier = new(int64) // each start has a new counter
+	}
+	if now := throttled(ctx, e, node.ID); now != nil && earlier != nil && *now > *earlier {
+		return wire.Yes
+	}
+	return wire.Unknown
 }

@@ -93,15 +93,13 @@ func (disk) Apply(ctx context.Context, e Engine, node engine.Detail, p Params, b
 	if err != nil {
 		return err
 	}
-	blocks := strconv.FormatInt(mount.Bound/65536+16, 10) // more than fits
-	code, said, err := either(ctx, e, node.ID, []string{"/bin/sh", "-c", fillScript, "fill", before.Path, blocks},
-		[]string{"/ddsctl", "node", "fill", before.Path, blocks})
+	code, said, err := fill(ctx, e, node.ID, before.Path, mount.Bound/65536+16) // more than fits
 	switch {
 	case err != nil:
 		return hint.Wrap(fmt.Errorf("fill %s: %w", mount.Target, err), needsShell)
 	case missing(code, nil):
 		return hint.Wrap(fmt.Errorf("fill %s: the node's image has no shell: %s", mount.Target, said), needsShell)
-	case code == 3:
+	case code == exitNotFull:
 		return fmt.Errorf("fill %s: it accepted more than its size of %d bytes", mount.Target, mount.Bound)
 	case code != 0:
 		return fmt.Errorf("fill %s: exit code %d: %s", mount.Target, code, said)
@@ -121,7 +119,7 @@ func (disk) Undo(ctx context.Context, e Engine, node engine.Detail, _ Params, be
 	case !node.Running():
 		return nil // only a tmpfs has a limited size, and it was removed when the node stopped
 	}
-	code, said, err := either(ctx, e, node.ID, []string{"rm", "-f", before.Path}, []string{"/ddsctl", "node", "fill", "--free", before.Path})
+	code, said, err := free(ctx, e, node.ID, before.Path)
 	if noProgram(code, err) {
 		return nil // an image without these programs could not write the file either
 	}
@@ -134,13 +132,43 @@ func (disk) Undo(ctx context.Context, e Engine, node engine.Detail, _ Params, be
 	return nil
 }
 
-// Holds relies on two facts: Apply only succeeds when the disk is full, and the file is gone after the node has
-// stopped.
+// Holds relies on the file, which is gone after the node has stopped.
 func (disk) Holds(node engine.Detail, _ Params, before Before) wire.Verdict {
-	if !node.Running() || !node.Started.Equal(before.Started) {
+	return unlessRestarted(node, before)
+}
+
+// observe tries to write one more block, because the node may have deleted files since the disk was filled.
+func (disk) observe(ctx context.Context, e Engine, node engine.Detail, _ Params, before Before) wire.Verdict {
+	if node.Phase == engine.PhasePaused {
+		return wire.Unknown
+	}
+	ctx, cancel := context.WithTimeout(ctx, observeTimeout)
+	defer cancel()
+	file := before.Path + "-check"
+	code, _, err := fill(ctx, e, node.ID, file, 1)
+	_, _, _ = free(ctx, e, node.ID, file) // at worst, one block remains until the node stops
+	switch {
+	case err == nil && code == 0:
+		return wire.Yes
+	case err == nil && code == exitNotFull:
 		return wire.No
 	}
-	return wire.Yes
+	return wire.Unknown
+}
+
+// exitNotFull is the exit code of fill if all blocks have fitted.
+const exitNotFull = 3
+
+// fill writes blocks of 64 KiB to a file in a node. The exit code is 0 if the disk was full before the last one.
+func fill(ctx context.Context, e Engine, id, file string, blocks int64) (code int, said string, err error) {
+	count := strconv.FormatInt(blocks, 10)
+	return either(ctx, e, id, []string{"/bin/sh", "-c", fillScript, "fill", file, count},
+		[]string{ownProgram, "node", "fill", file, count})
+}
+
+// free removes a file that fill has written.
+func free(ctx context.Context, e Engine, id, file string) (code int, said string, err error) {
+	return either(ctx, e, id, []string{"rm", "-f", file}, []string{ownProgram, "node", "fill", "--free", file})
 }
 
 // either runs the first command that exists in the node's image. If neither exists, the result is that of the first

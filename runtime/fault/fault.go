@@ -91,7 +91,7 @@ type NodeKind interface {
 	// Undo restores the node's previous state as far as the other active faults allow. It returns nil if there is
 	// nothing to undo.
 	Undo(ctx context.Context, e Engine, node engine.Detail, p Params, before Before, standing []Standing) error
-	// Holds reports whether the fault is in effect, as far as the engine can tell.
+	// Holds reports whether the fault has an effect, as far as the node's details show. A setting alone is no effect.
 	Holds(node engine.Detail, p Params, before Before) wire.Verdict
 }
 
@@ -102,6 +102,11 @@ type Before struct {
 	NanoCPUs int64  `json:"nano_cpus,omitempty"`
 	Memory   int64  `json:"memory,omitempty"`
 	Path     string `json:"path,omitempty"` // of the file that fills a disk, or of the link to a process
+	// Swap is the node's engine.Detail.SwapBytes. It is nil in the record of an older version.
+	Swap *int64 `json:"swap,omitempty"`
+	// OOMKilled and Throttled are what the node's limits had done to it already. Throttled is nil if it is unknown.
+	OOMKilled bool   `json:"oom_killed,omitempty"`
+	Throttled *int64 `json:"throttled,omitempty"`
 	// Started is the time of the node's last start.
 	Started time.Time `json:"started,omitzero"`
 	// For is the duration of the fault. 0 means until it is healed.

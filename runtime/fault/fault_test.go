@@ -46,7 +46,11 @@ func TestEachKindOnNodesDoesWhatItSaysAndIsUndone(t *testing.T) {
 			require.NoError(t, err)
 			require.True(t, story.holds(w))
 			require.Len(t, faults, 1)
-			require.Equal(t, "yes", faults[0].Verified)
+			verified := "yes"
+			if name == kindCPU || name == kindMemory { // the node has not reached the limit
+				verified = "unknown"
+			}
+			require.Equal(t, verified, faults[0].Verified)
 			require.Len(t, w.records, 1, "it is in the journal")
 
 			listed, err := w.injector().List(t.Context())

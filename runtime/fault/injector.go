@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -208,6 +207,7 @@ func (i *Injector) injectNodes(ctx context.Context, kind NodeKind, spec Spec) (t
 		details[name] = detail
 		u.Nodes = append(u.Nodes, undoNode{Name: name, ID: detail.ID, Before: before, Sharing: sharing(state, detail.ID)})
 	}
+	i.takeBaselines(ctx, kind, u.Nodes)
 	if spec.Kind == kindRestart && spec.For == 0 && !u.shared() {
 		spec.For = restartShown // otherwise other nodes are without a network until it is healed
 	}
@@ -260,41 +260,6 @@ func (i *Injector) moved(ctx context.Context, kind string) error {
 		return fmt.Errorf("tell the wire the addresses of the nodes: %w", err)
 	}
 	return nil
-}
-
-// observer is a NodeKind that has to look into the node to find out whether it is in effect.
-type observer interface {
-	observe(ctx context.Context, e Engine, node engine.Detail, p Params, before Before) wire.Verdict
-}
-
-// verify asks the engine whether the fault is in effect on all its nodes. It looks at all of them at the same time, because a look into a node
-// takes a moment.
-func (i *Injector) verify(ctx context.Context, kind NodeKind, u undo) wire.Verdict {
-	found := make([]wire.Verdict, len(u.Nodes))
-	var looks sync.WaitGroup
-	for n, node := range u.Nodes {
-		looks.Go(func() { found[n] = i.verifyNode(ctx, kind, u.Params, node) })
-	}
-	looks.Wait()
-	switch {
-	case slices.Contains(found, wire.No):
-		return wire.No
-	case slices.Contains(found, wire.Unknown):
-		return wire.Unknown
-	}
-	return wire.Yes
-}
-
-func (i *Injector) verifyNode(ctx context.Context, kind NodeKind, p Params, n undoNode) wire.Verdict {
-	detail, err := i.detail(ctx, n.ID)
-	if err != nil {
-		return wire.Unknown
-	}
-	found := kind.Holds(detail, p, n.Before)
-	if o, ok := kind.(observer); ok && found == wire.Unknown {
-		return o.observe(ctx, i.engine, detail, p, n.Before)
-	}
-	return found
 }
 
 // detailOf describes the strength of a fault briefly.

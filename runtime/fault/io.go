@@ -105,7 +105,7 @@ func (k fileIO) Apply(ctx context.Context, e Engine, node engine.Detail, p Param
 	return ioRole.start(ctx, e, node, before.For, words)
 }
 
-// observe checks that all programs of the node are affected.
+// observe checks that all programs of the node are followed, and that one of their accesses was affected.
 func (fileIO) observe(ctx context.Context, e Engine, node engine.Detail, _ Params, _ Before) wire.Verdict {
 	return ioRole.observe(ctx, e, node, 0, nil)
 }

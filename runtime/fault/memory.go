@@ -16,7 +16,10 @@ const kindMemory = "memory"
 // minMemory is the minimum limit that engines accept.
 const minMemory = 6 << 20
 
-// memory limits a node's memory. If there are several such faults, the tightest limit applies.
+const noSwap int64 = 0
+
+// memory limits a node's memory, and allows no swap, where its processes would survive. If there are several such
+// faults, the tightest limit applies.
 type memory struct{}
 
 func (memory) Help() Help {
@@ -35,9 +38,9 @@ func (memory) validate(p Params) error {
 }
 
 func (memory) Before(node engine.Detail, p Params, standing []Standing) (Before, error) {
-	before := Before{Memory: node.MemoryBytes}
+	before := Before{Memory: node.MemoryBytes, Swap: &node.SwapBytes, OOMKilled: node.OOMKilled, Started: node.Started}
 	if others := of(kindMemory, standing); len(others) > 0 {
-		before = others[0].Before
+		before.Memory, before.Swap = others[0].Before.Memory, others[0].Before.Swap
 	}
 	if limit, err := p.bytes("limit", 0); err == nil && before.Memory > 0 && limit >= before.Memory {
 		return before, hint.Wrap(fmt.Errorf("memory: the node is already limited to %s, so a limit of %s would change nothing",
@@ -58,7 +61,7 @@ func (memory) limit(before Before, all []Standing) int64 {
 
 func (m memory) Apply(ctx context.Context, e Engine, node engine.Detail, p Params, before Before, standing []Standing) error {
 	limit := m.limit(before, append(standing, Standing{Kind: kindMemory, Params: p}))
-	err := e.UpdateContainer(ctx, node.ID, engine.Resources{MemoryBytes: &limit})
+	err := e.UpdateContainer(ctx, node.ID, engine.Resources{MemoryBytes: &limit, SwapBytes: new(noSwap)})
 	if err != nil {
 		return hint.Wrap(err, "some kernels refuse a limit below the current usage: choose a higher one than `ddsctl lab watch` shows")
 	}
@@ -66,16 +69,24 @@ func (m memory) Apply(ctx context.Context, e Engine, node engine.Detail, p Param
 }
 
 func (m memory) Undo(ctx context.Context, e Engine, node engine.Detail, _ Params, before Before, standing []Standing) error {
-	limit := m.limit(before, standing)
-	if limit == node.MemoryBytes {
+	limit, swap := m.limit(before, standing), before.Swap
+	if len(of(kindMemory, standing)) > 0 {
+		swap = new(noSwap)
+	}
+	if limit == node.MemoryBytes { // Apply has failed, or a tighter fault remains
 		return nil
 	}
-	return e.UpdateContainer(ctx, node.ID, engine.Resources{MemoryBytes: &limit})
+	return e.UpdateContainer(ctx, node.ID, engine.Resources{MemoryBytes: &limit, SwapBytes: swap})
 }
 
-func (memory) Holds(node engine.Detail, p Params, _ Before) wire.Verdict {
-	if limit, err := p.bytes("limit", 0); err == nil && node.MemoryBytes > 0 && node.MemoryBytes <= limit {
+// Holds waits for the kernel to kill a process: until then, the node has not needed more than the limit.
+func (memory) Holds(node engine.Detail, p Params, before Before) wire.Verdict {
+	if limit, err := p.bytes("limit", 0); err != nil || node.MemoryBytes == 0 || node.MemoryBytes > limit {
+		return wire.No
+	}
+	killedEarlier := before.OOMKilled && node.Started.Equal(before.Started)
+	if node.OOMKilled && !killedEarlier {
 		return wire.Yes
 	}
-	return wire.No
+	return wire.Unknown
 }

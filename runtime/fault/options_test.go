@@ -148,7 +148,7 @@ func TestAnOptionHasItsLimits(t *testing.T) {
 		"rate a --rate":                       {"1000bit 100gbit", "999bit 101gbit 1000 kbit NaNbit"},
 		"delay a --delay":                     {"1m", "-1ns 61s 5"},
 		"request a->b --action error --first": {"1", "0 -1"},
-		"cpu a --cores":                       {"0.01 1024", "0.009 1025 NaN"},
+		"cpu a --cores":                       {"0.001 1024", "0.0009 1025 NaN"},
 		"memory a --limit":                    {"6m", "6143k 0"},
 		"stress a --cpu":                      {"1 256", "0 257"},
 		"stress a --io 1 --path":              {"/", "data"},
@@ -182,8 +182,8 @@ func TestAShareMakesAFaultRandom(t *testing.T) {
 	}
 }
 
-func TestALimitIsInEffectOnlyIfTheNodeHasItOrATighterOne(t *testing.T) {
-	for limit, want := range map[int64]wire.Verdict{0: wire.No, 7: wire.Yes, 8: wire.Yes, 9: wire.No} {
+func TestALimitCanHaveAnEffectOnlyIfTheNodeHasItOrATighterOne(t *testing.T) {
+	for limit, want := range map[int64]wire.Verdict{0: wire.No, 7: wire.Unknown, 8: wire.Unknown, 9: wire.No} {
 		var node engine.Detail
 		node.MemoryBytes, node.NanoCPUs = limit<<20, limit*1e9
 		assert.Equal(t, want, memory{}.Holds(node, Params{"limit": "8m"}, Before{}), limit)

@@ -107,8 +107,8 @@ func (p Params) bytes(name string, otherwise int64) (int64, error) {
 
 func (p Params) cores(name string) (float64, error) {
 	v, err := strconv.ParseFloat(p[name], 64)
-	if err != nil || !(v >= 0.01) || v > 1024 {
-		return 0, p.wrong(name, "a number of cores, at least 0.01, such as 0.1")
+	if err != nil || !(v >= 0.001) || v > 1024 {
+		return 0, p.wrong(name, "a number of cores, at least 0.001, such as 0.1")
 	}
 	return v, nil
 }

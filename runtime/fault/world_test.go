@@ -1,6 +1,7 @@
 package fault
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -30,6 +31,10 @@ type world struct {
 	resident   int64 // bytes of memory that a stress gets
 	noShell    bool  // the images have no shell
 	oldHelper  bool  // the wire helper is from an older ddsctl
+
+	throttled int64 // how often a CPU limit has stopped each node
+	fillCode  int   // the exit code of filling a disk
+	checkCode int   // the exit code of a check beside a node
 
 	beside engine.ContainerSpec // of the last program beside a node
 }
@@ -161,9 +166,13 @@ func (w *world) UpdateContainer(_ context.Context, id string, r engine.Resources
 		d.NanoCPUs = *r.NanoCPUs
 	}
 	if r.MemoryBytes != nil {
-		d.MemoryBytes = *r.MemoryBytes
+		d.MemoryBytes, d.SwapBytes = *r.MemoryBytes, *cmp.Or(r.SwapBytes, new(int64(-1)))
 	}
 	return nil
+}
+
+func (w *world) Usage(context.Context, string) (engine.Usage, error) {
+	return engine.Usage{Throttled: w.throttled}, nil
 }
 
 func (w *world) Exec(_ context.Context, id string, spec engine.ExecSpec) (int, error) {
@@ -176,7 +185,7 @@ func (w *world) Exec(_ context.Context, id string, spec engine.ExecSpec) (int, e
 		return 0, engine.ErrNotFound
 	}
 	if spec.Command[0] == "/ddsctl" && w.nodes[id] == nil {
-		return 0, nil // in a companion
+		return w.checkCode, nil // in a companion
 	}
 	if w.noPrograms {
 		return 126, nil
@@ -199,6 +208,9 @@ func (w *world) Exec(_ context.Context, id string, spec engine.ExecSpec) (int, e
 	}
 	if slices.Contains(spec.Command, "--handle") {
 		return w.guest(id, spec)
+	}
+	if spec.Command[0] == "/bin/sh" && w.fillCode != 0 {
+		return w.fillCode, nil
 	}
 	return 0, w.in(id, func(*engine.Detail) {
 		switch spec.Command[0] {
@@ -277,7 +289,7 @@ func (w *world) shape() string {
 	text := ""
 	for _, id := range []string{"c1", "p1", "r1", "r2", "r3"} {
 		d := w.nodes[id]
-		text += fmt.Sprintf("%s %s cpu %d memory %d\n", id, d.Phase, d.NanoCPUs, d.MemoryBytes)
+		text += fmt.Sprintf("%s %s cpu %d memory %d swap %d\n", id, d.Phase, d.NanoCPUs, d.MemoryBytes, d.SwapBytes)
 	}
 	for file := range w.files {
 		text += file + "\n"

@@ -295,7 +295,8 @@ func TestEveryKindOnNodesIsUndone(t *testing.T) {
 		spec.Targets = []string{"redis-2"}
 		faults, err := s.lab.Inject(ctx, spec)
 		require.NoError(t, err, spec.Kind)
-		require.Equal(t, "yes", faults[0].Verified, spec.Kind)
+		want := map[string][]string{"cpu": {"unknown", "yes"}, "memory": {"unknown"}, "disk": {"yes"}, "pause": {"yes"}}
+		require.Contains(t, want[spec.Kind], faults[0].Verified, spec.Kind) // a healthcheck can reach the CPU limit
 	}
 	during := s.detail(t, "redis-2")
 	require.EqualValues(t, 1e8, during.NanoCPUs)
@@ -305,6 +306,7 @@ func TestEveryKindOnNodesIsUndone(t *testing.T) {
 	after := s.detail(t, "redis-2")
 	require.Equal(t, before.NanoCPUs, after.NanoCPUs)
 	require.Equal(t, before.MemoryBytes, after.MemoryBytes)
+	require.Equal(t, before.SwapBytes, after.SwapBytes)
 	require.Equal(t, engine.PhaseRunning, after.Phase)
 	code, err := s.lab.Run(ctx, "redis-2", []string{"dd", "if=/dev/zero", "of=/scratch/free", "bs=1M", "count=2"}, "0", nil)
 	require.NoError(t, err)

@@ -70,14 +70,22 @@ func tracerOf(status []byte) int {
 // checkTimeout is how long a program that has just started may take until it is followed.
 const checkTimeout = time.Second
 
-// Check reports whether all programs of the node are followed by another process of this program's container that runs the same command.
+// hitFile exists in this program's container after Serve has affected an access.
+const hitFile = "/dev/.ddsctl-fileio-hit"
+
+// Check reports whether all programs of the node are followed by another process of this program's container that runs
+// the same command. If they are, but none of their accesses has been affected so far, the error is fs.ErrNotExist.
 func Check(ctx context.Context) (bool, error) {
 	if err := beside.Require(); err != nil {
 		return false, err
 	}
 	for began := time.Now(); ; {
-		if all := followed(); all || time.Since(began) > checkTimeout {
-			return all, nil
+		if followed() {
+			_, err := os.Stat(hitFile)
+			return err == nil, err
+		}
+		if time.Since(began) > checkTimeout {
+			return false, nil
 		}
 		if err := stoppable.Sleep(ctx, scanInterval); err != nil {
 			return false, err

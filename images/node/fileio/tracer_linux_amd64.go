@@ -22,6 +22,7 @@ type tracer struct {
 	waiting []wait       // in the order in which they end
 	failing map[int]bool // threads whose system call was replaced by none, and has to return the error
 	over    bool         // further accesses are not affected
+	noted   bool         // hitFile exists
 }
 
 // wait is a thread that waits before its system call.
@@ -167,6 +168,9 @@ func (t *tracer) called(thread int) {
 	if err != nil || t.over || s.Op != isEntry || s.Arch != archX86 || !t.hit(thread, s) {
 		resume(thread, 0)
 		return
+	}
+	if !t.noted {
+		t.noted = os.WriteFile(hitFile, nil, 0o600) == nil
 	}
 	if t.fault.Errno != 0 && setRegister(thread, callNumber, noCall) == nil {
 		t.failing[thread] = true

@@ -63,7 +63,7 @@ cases:
     prepare: *warm
     fault: [cpu, cache, --cores, "0.01"]
     cause: >-
-      The cache had only 1 % of a processor. A hit is cheap, but it is not free, and every request passes through this one process. So requests
+      The cache had at most 1 % of a processor. A hit is cheap, but it is not free, and every request passes through this one process. So requests
       timed out even if their response was stored, while the replicas had little to do.
     sign:
       text: Both workloads time out, and the nodes behind the cache are almost idle. Compare what each node uses with its limits.

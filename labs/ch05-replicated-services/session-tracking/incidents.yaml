@@ -51,12 +51,12 @@ cases:
     level: medium
     fault: [cpu, replica-3, --cores, "0.01"]
     cause: >-
-      replica-3 had only 1 % of a processor. A balancer that tracks sessions cannot prefer faster replicas, so a quarter of the lookups still
+      replica-3 had at most 1 % of a processor. A balancer that tracks sessions cannot prefer faster replicas, so a quarter of the lookups still
       went there. They occupied the clients' connections, and the other readers had to wait too.
     sign:
       text: One replica answers much more slowly than the others. Compare what it uses with its limits.
       run: [lab, watch, --once]
-      prints: replica-3 .* of 1\.0 %
+      prints: replica-3 .* of (1\.0|0\.\d) %
   - seed: 31
     level: hard
     prepare: *quiet

@@ -51,12 +51,12 @@ cases:
     level: medium
     fault: [cpu, tls-2, --cores, "0.01"]
     cause: >-
-      tls-2 had only 1 % of a processor. A TLS handshake needs much more computation than a request, so new connections queued up and timed
+      tls-2 had at most 1 % of a processor. A TLS handshake needs much more computation than a request, so new connections queued up and timed
       out. Visitors with an open connection to tls-1 noticed nothing.
     sign:
       text: Handshakes with one nginx server take seconds, while the cache answers it quickly. Compare what that server uses with its limits.
       run: [lab, watch, --once]
-      prints: tls-2 .* of 1\.0 %
+      prints: tls-2 .* of (1\.0|0\.\d) %
   - seed: 30
     level: medium
     points: 8

@@ -42,7 +42,7 @@ cases:
     fault: [stress, shard-c, --cpu, "8"]
     decoy: [cpu, shard-c, --cores, "0.1"]
     cause: >-
-      Another program in shard-c computed all the time. The node was limited to a tenth of a core, which is enough for the shard alone,
+      Another program in shard-c computed all the time. The node was limited to at most a tenth of a core, which was enough for the shard alone,
       but the other program used it up. The shard that gets half of all requests could no longer keep up, and its queue grew.
     sign:
       text: shard-c serves fewer pages than before, yet it uses several times as much processor time as the other shards, and never more than a fixed amount.

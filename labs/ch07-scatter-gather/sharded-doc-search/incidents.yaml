@@ -59,7 +59,7 @@ cases:
     prepare: *calm
     fault: [cpu, root, --cores, "0.01"]
     cause: >-
-      The root had a hundredth of a core, too little to send four requests for each query and merge the responses.
+      The root had at most a hundredth of a core, too little to send four requests for each query and merge the responses.
       More leaves would not have helped: every query passes through the one root.
     sign:
       text: The queries wait in the root, not at one of the leaves. Its processor time stays at the same low value, however many queries are waiting.

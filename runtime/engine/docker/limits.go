@@ -1,6 +1,7 @@
 package docker
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,8 +19,14 @@ import (
 // cpuPeriod is the kernel's default period for a CPU quota, in microseconds.
 const cpuPeriod = 100_000
 
+// minQuota is the kernel's lowest CPU quota, in microseconds. A limit that would need less gets a longer period.
+const minQuota = 1000
+
 // unlimited is the highest memory limit of the kernel, in whole pages.
 const unlimited = math.MaxInt64 / 4096 * 4096
+
+// anySwap allows any amount of swap.
+const anySwap = -1
 
 // UpdateContainer changes the limits of a container, running or not. They survive a restart.
 func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resources) error {
@@ -37,7 +44,10 @@ func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resour
 		if resources.Memory = *r.MemoryBytes; resources.Memory == 0 {
 			resources.Memory = unlimited // for the API, zero means "no change", and the minimum is 6 MB
 		}
-		resources.MemorySwap = -1
+		resources.MemorySwap = anySwap
+		if *r.MemoryBytes > 0 && r.SwapBytes != nil && *r.SwapBytes != anySwap {
+			resources.MemorySwap = *r.MemoryBytes + *r.SwapBytes // the API limits their sum
+		}
 	}
 	_, err := c.api.ContainerUpdate(ctx, id, client.ContainerUpdateOptions{Resources: &resources})
 	if errdefs.IsNotFound(err) && strings.HasSuffix(err.Error(), "Not Found") { // the API does not have this call
@@ -45,6 +55,17 @@ func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resour
 			"Podman before 5 cannot change the limits of a container that runs; the faults cpu and memory need Docker, or a later Podman")
 	}
 	return c.wrap(err, "change the limits of container %s", short(id))
+}
+
+// swapOf returns the swap that a container may use, from its limits for memory and for the sum of both.
+func swapOf(memory, sum int64) int64 {
+	switch {
+	case memory == 0 || sum < 0:
+		return anySwap
+	case sum == 0: // the engine's default
+		return memory
+	}
+	return sum - memory
 }
 
 // limitCPUs sets a CPU limit in the form that the container already has, because an engine refuses to change from CPUs to a quota or back.
@@ -56,15 +77,12 @@ func (c *Client) limitCPUs(ctx context.Context, id string, nano int64, into *con
 		return c.wrap(err, "inspect container %s", short(id))
 	}
 	if host := inspected.Container.HostConfig; host != nil && host.NanoCPUs == 0 {
-		period := host.CPUPeriod
-		if period == 0 {
-			period = cpuPeriod
-		}
-		into.CPUQuota = nano * period / 1e9
-		if nano == 0 {
-			into.CPUQuota = -1
-		}
+		into.CPUQuota, into.CPUPeriod = quotaFor(nano, host.Resources)
 		return nil
+	}
+	if nano > 0 && nano*cpuPeriod/1e9 < minQuota {
+		err := fmt.Errorf("limit container %s to less than 0.01 cores: %w", short(id), errors.ErrUnsupported)
+		return hint.Wrap(err, "use at least 0.01, or remove `cpus` from the service in compose.yaml")
 	}
 	into.NanoCPUs = nano
 	if nano == 0 {
@@ -75,6 +93,21 @@ func (c *Client) limitCPUs(ctx context.Context, id string, nano int64, into *con
 		into.NanoCPUs = all
 	}
 	return nil
+}
+
+// quotaFor returns the quota and the period for a CPU limit. A period of 0 leaves the container's own unchanged.
+func quotaFor(nano int64, has container.Resources) (quota, period int64) {
+	usual := cmp.Or(has.CPUPeriod, cpuPeriod)
+	if lengthened := has.CPUQuota == minQuota && usual > cpuPeriod; lengthened {
+		usual, period = cpuPeriod, cpuPeriod
+	}
+	switch quota = nano * usual / 1e9; {
+	case nano == 0:
+		return -1, period
+	case quota < minQuota:
+		return minQuota, (minQuota*1e9 + nano - 1) / nano // rounded up, so that the limit is not exceeded
+	}
+	return quota, period
 }
 
 // allCPUs returns the engine's number of CPUs, in billionths.

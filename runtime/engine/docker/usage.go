@@ -35,6 +35,7 @@ func (c *Client) Usage(ctx context.Context, id string) (engine.Usage, error) {
 
 func usageOf(stats container.StatsResponse) engine.Usage {
 	usage := engine.Usage{Time: stats.Read, CPU: time.Duration(clamp(stats.CPUStats.CPUUsage.TotalUsage))}
+	usage.Throttled = clamp(stats.CPUStats.ThrottlingData.ThrottledPeriods)
 	// Like `docker stats`, subtract the inactive page cache: inactive_file in cgroup v2, total_inactive_file in v1.
 	inactive, v1 := stats.MemoryStats.Stats["total_inactive_file"]
 	if !v1 {
@@ -64,6 +65,7 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 	if inspected.State != nil {
 		d.Started, _ = time.Parse(time.RFC3339Nano, inspected.State.StartedAt) // zero if it was never started
 		d.Phase, d.ExitCode = engine.Phase(inspected.State.Status), inspected.State.ExitCode
+		d.OOMKilled = inspected.State.OOMKilled
 	}
 	host := inspected.HostConfig
 	if host == nil {
@@ -72,6 +74,7 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 	if d.NanoCPUs, d.MemoryBytes, err = c.limits(ctx, host); err != nil {
 		return d, err
 	}
+	d.SwapBytes = swapOf(d.MemoryBytes, host.MemorySwap)
 	if !host.PidMode.IsPrivate() {
 		d.PidMode = string(host.PidMode)
 	}

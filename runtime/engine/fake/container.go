@@ -302,6 +302,9 @@ func (e *Engine) UpdateContainer(ctx context.Context, id string, r engine.Resour
 				*into = &value
 			}
 		}
+		if r.MemoryBytes != nil {
+			b.resources.SwapBytes = r.SwapBytes
+		}
 		e.tell(b.event("update"))
 		return nil
 	})

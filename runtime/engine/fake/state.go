@@ -134,6 +134,10 @@ func (e *Engine) Detail(ctx context.Context, id string) (engine.Detail, error) {
 	if limit := b.resources.MemoryBytes; limit != nil {
 		d.MemoryBytes = *limit
 	}
+	d.SwapBytes = -1
+	if swap := b.resources.SwapBytes; swap != nil {
+		d.SwapBytes = *swap
+	}
 	for _, m := range b.spec.Mounts {
 		bounded := engine.BoundedMount{Mount: m, Bound: m.SizeBytes}
 		bounded.SizeBytes = 0

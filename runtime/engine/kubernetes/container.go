@@ -358,6 +358,10 @@ func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resour
 		if cores == 0 {
 			cores = boundlessCPU
 		}
+		if cores < minCPU {
+			err := fmt.Errorf("limit %s to less than %g cores: %w in a cluster", at.name, minCPU, errors.ErrUnsupported)
+			return hint.Wrap(err, "use at least %g", minCPU)
+		}
 		limits[kube.ResourceCPU], requests[kube.ResourceCPU] = kube.Processors(cores), kube.Processors(min(cores/2, defaultCPURequest))
 	}
 	if r.MemoryBytes != nil {
@@ -373,6 +377,9 @@ func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resour
 	}
 	return nil
 }
+
+// minCPU is the lowest limit that a machine enforces, in cores. It accepts lower ones, and rounds them up.
+const minCPU = 0.01
 
 // Values that have the effect of no limit.
 const (

@@ -293,6 +293,10 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 	if len(pod.Spec.Containers) == 0 {
 		return d, nil
 	}
+	d.OOMKilled = slices.ContainsFunc(pod.Status.ContainerStatuses, func(s kube.ContainerStatus) bool {
+		end := cmp.Or(s.State.Terminated, s.LastState.Terminated)
+		return s.State.Running == nil && end != nil && end.Reason == "OOMKilled"
+	})
 	container := pod.Spec.Containers[0]
 	if cpu := container.Resources.Limits[kube.ResourceCPU]; cpu.Value() < boundlessCPU {
 		d.NanoCPUs = cpu.Nano()

@@ -97,6 +97,7 @@ type Assembler struct {
 	wasReady  map[string]bool
 	roles     map[string]string // by container ID
 	faults    map[string]telemetry.Fault
+	reached   map[string][]string // by the ID of a fault: the nodes that have reached its limit
 	workloads map[string]telemetry.Traffic
 	journal   bool // the journal of faults has been read before
 	concealed bool // when it was last read, it had a curtain
@@ -143,6 +144,7 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 		s.Events = append(s.Events, a.roleEvents(node, in.Time)...)
 		s.Nodes = append(s.Nodes, node)
 	}
+	a.verifyLimits(&s, in.Events)
 	s.Events = append(s.Events, a.faultEvents(in, s.Faults)...)
 	s.Events = append(s.Events, a.trafficEvents(in.Traffic, in.Time)...)
 	slices.SortStableFunc(s.Events, func(x, y telemetry.Event) int { return x.Time.Compare(y.Time) })

@@ -139,7 +139,11 @@ func filesAreSlow(m *meshed) {
 	running := func() (bool, time.Duration) { return result(m.run("echo go >/dev/shm/ask; cat /dev/shm/tell")) }
 
 	const delay = 2 * time.Second
-	m.inject("io", "web", "--delay", delay.String(), "--on", "write", "--path", "/dev/shm/data")
+	inject := func(args ...string) {
+		m.ddsctl(append([]string{"fault", "inject", "io", m.name, "web", "--path", "/dev/shm/data"}, args...)...)
+		require.Equal(m.t, "unknown", m.faults()[0].Verified, "nothing has used the folder yet")
+	}
+	inject("--delay", delay.String(), "--on", "write")
 	m.refused("already has a fault of this kind", "fault", "inject", "io", m.name, "web", "--fail", "eio")
 	m.refused("both would have to control its programs", "fault", "inject", "clock", m.name, "web", "--offset", "1h")
 	for _, access := range []func() (bool, time.Duration){running, func() (bool, time.Duration) { return started("/dev/shm/data/new") }} {
@@ -153,9 +157,10 @@ func filesAreSlow(m *meshed) {
 	_, took = running()
 	require.Less(m.t, took, 2*delay)
 
-	m.inject("io", "web", "--fail", "eio", "--path", "/dev/shm/data")
+	inject("--fail", "eio")
 	failed, _ := running()
 	require.True(m.t, failed)
+	require.Equal(m.t, "yes", m.faults()[0].Verified)
 	failed, _ = started("/dev/shm/other")
 	require.False(m.t, failed)
 	m.killBeside("fileio")

@@ -69,7 +69,7 @@ func (l Lab) named(word string) ([]engine.Container, error) {
 		func(c engine.Container) bool { return names[c.ID] == word },
 		func(c engine.Container) bool { return c.Service == word },
 		func(c engine.Container) bool {
-			return c.Name == word || len(word) >= 12 && strings.HasPrefix(c.ID, word)
+			return c.Name == word || isIDOf(c, word)
 		},
 	} {
 		for _, c := range l.State.Containers {
@@ -87,6 +87,14 @@ func (l Lab) named(word string) ([]engine.Container, error) {
 		return nil, hint.Wrap(err, "did you mean %s? Available: %s", near, strings.Join(known, ", "))
 	}
 	return nil, hint.Wrap(err, "available: %s", strings.Join(known, ", "))
+}
+
+// isIDOf reports whether a word is a container's ID, or a start of it that Docker would print. An ID in a cluster
+// starts with the name of the lab, which does not stand for its containers.
+func isIDOf(c engine.Container, word string) bool {
+	const shortID = 12
+	inCluster := strings.Contains(c.ID, "/")
+	return c.ID == word || (!inCluster && len(word) >= shortID && strings.HasPrefix(c.ID, word))
 }
 
 // Node returns the container that a word refers to. It is an error if there are several.

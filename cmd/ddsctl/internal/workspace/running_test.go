@@ -112,3 +112,14 @@ func TestAWordMeansANodeAServiceOrAContainer(t *testing.T) {
 	_, err = l.Node("rediz-1")
 	require.Equal(t, "did you mean redis-1? Available: redis-1, redis-2, web", hint.Of(err))
 }
+
+func TestTheNameOfALabInAClusterIsNoNode(t *testing.T) {
+	lab := labOf("sharded-redis", "sharded-redis", "catalogue", "twemproxy", "redis")
+	lab.State.Containers[0].ID = "sharded-redis/twemproxy-1/4f2a"
+	lab.State.Containers[1].ID = "0123456789abcdef"
+	_, rest, err := PickFirst([]Lab{lab}, []string{"sharded-redis", "twemproxy<->redis"})
+	require.NoError(t, err)
+	require.Equal(t, []string{"twemproxy<->redis"}, rest)
+	require.True(t, lab.hasNode("sharded-redis/twemproxy-1/4f2a"))
+	require.True(t, lab.hasNode("0123456789ab"))
+}

@@ -37,8 +37,9 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "list [LAB]",
 		Short: "List active faults, and whether they take effect",
 		Long: `Lists the active faults of a running lab, oldest first. VERIFIED shows whether a
-fault has a measurable effect: "yes", "no", or "not yet" if no traffic has passed
-the affected links so far. In JSON, "not yet" is "unknown".`,
+fault has a measurable effect: "yes", "no", or "not yet" if nothing has met it so
+far, such as a link without traffic, or a limit that its node has not reached.
+In JSON, "not yet" is "unknown".`,
 		Example:           "  ddsctl fault list\n  ddsctl fault list sharded-redis -o json",
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteLab(ws),

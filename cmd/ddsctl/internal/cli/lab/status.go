@@ -67,8 +67,8 @@ func newStatusCommand(ws *workspace.Workspace) *cobra.Command {
 right now, its published ports, its image and its uptime. Without LAB, it shows
 all running labs, or only the one named in ` + workspace.LabVariable + `.
 
-A Compose healthcheck is not repeated if the engine has run it successfully in
-the last 10 seconds, unless a fault is active or you add --probe.`,
+A Compose healthcheck is not repeated if the engine or "lab up" has run it
+successfully in the last 10 seconds, unless a fault is active or you add --probe.`,
 		Example: `  ddsctl lab status
   ddsctl lab status sharded-redis -o json`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),

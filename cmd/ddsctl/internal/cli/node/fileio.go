@@ -2,6 +2,8 @@ package node
 
 import (
 	"context"
+	"errors"
+	"io/fs"
 
 	"github.com/spf13/cobra"
 
@@ -32,7 +34,7 @@ func newFileIOCommand(con *console.Console) *cobra.Command {
 			}
 			return companion(cmd.Context(), con, o,
 				func(ctx context.Context, ready func()) error { return fileio.Serve(ctx, fault, ready) },
-				fileio.Check, func() error { return nil })
+				checkFileIO, func() error { return nil })
 		},
 	}
 	flags := cmd.Flags()
@@ -43,4 +45,15 @@ func newFileIOCommand(con *console.Console) *cobra.Command {
 	flags.Float64Var(&fault.Probability, "probability", 0, "share of affected accesses (default: all)")
 	o.addFlags(cmd)
 	return cmd
+}
+
+// exitNoHit is the exit code of --check if no access has been affected so far. runtime/fault checks for it.
+const exitNoHit = 5
+
+func checkFileIO(ctx context.Context) (bool, error) {
+	effective, err := fileio.Check(ctx)
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, exit.Status(exitNoHit)
+	}
+	return effective, err
 }

@@ -71,6 +71,7 @@ type monitor struct {
 	seen    *observe.Buffer
 
 	healthy  telemetry.Snapshot // the last one before the fault
+	used     map[string]float64 // the cores that each healthy node uses; nil if limits cannot be fitted to them
 	users    users
 	goals    goals
 	injected time.Time
@@ -149,7 +150,26 @@ func (m *monitor) rest(ctx context.Context) error {
 			"`ddsctl lab watch` shows its traffic; docs/your-system.md explains how to add some")
 	}
 	m.users = usersOf(m.before(m.healthy.Time, restTime))
+	m.used = coresUsed(m.before(m.healthy.Time, restTime))
 	return err
+}
+
+// coresUsed returns the median of each node's processor use, which a start or a healthcheck does not distort.
+func coresUsed(period expect.Run) map[string]float64 {
+	samples := map[string][]float64{}
+	for _, s := range period.Snapshots {
+		for _, n := range s.Nodes {
+			if n.CPU != nil {
+				samples[n.Name] = append(samples[n.Name], *n.CPU)
+			}
+		}
+	}
+	used := map[string]float64{}
+	for name, values := range samples {
+		slices.Sort(values)
+		used[name] = values[len(values)/2]
+	}
+	return used
 }
 
 // notServing returns "" if all nodes have started and a request has succeeded, and otherwise what is missing.
@@ -211,7 +231,14 @@ func (m *monitor) try(ctx context.Context, c cases.Case) (felt bool, err error) 
 
 // provoke injects the fault of a case, and reports whether users complain. If they do not, it heals the fault.
 func (m *monitor) provoke(ctx context.Context, c cases.Case) (felt bool, err error) {
-	if err := m.inject(ctx, c); err != nil {
+	err = m.inject(ctx, c.Fitted(m.used))
+	if errors.Is(err, errors.ErrUnsupported) && c.Fault != nil { // the engine may have no limit that low
+		m.used = nil
+		if err = m.steps.Undo(ctx); err == nil {
+			err = m.inject(ctx, c)
+		}
+	}
+	if err != nil {
 		return false, err
 	}
 	felt, err = m.awaitTwice(ctx, func(now time.Time) bool {

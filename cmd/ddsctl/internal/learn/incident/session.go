@@ -60,8 +60,8 @@ type session struct {
 }
 
 func newSession(m *monitor, c cases.Case, again string) *session {
-	return &session{monitor: m, Case: c, exercise: c.Exercise(), sheet: score.For(c.Progress(), c.LabVersion),
-		again: again}
+	return &session{monitor: m, Case: c.Fitted(m.used), exercise: c.Exercise(),
+		sheet: score.For(c.Progress(), c.LabVersion), again: again}
 }
 
 // request is a line of the learner. Its reply goes to the screen, and also to another command if that has sent it.

@@ -39,6 +39,7 @@ type fakeShop struct {
 	page     string             // what a command prints
 	unmarked bool               // verdicts are hidden
 	stats    map[string]float64 // of web
+	cores    *float64           // what db uses
 	printed  strings.Builder
 }
 
@@ -67,7 +68,7 @@ func (f *fakeShop) next() telemetry.Snapshot {
 		users.Latency = telemetry.Latency{Count: requests, P50: 1, P99: 1, Max: 1}
 		users.Histogram[0].UpTo = 1
 	}
-	db := telemetry.Node{Name: "db", Phase: engine.PhaseRunning}
+	db := telemetry.Node{Name: "db", Phase: engine.PhaseRunning, CPU: f.cores}
 	if f.dead {
 		db.Phase = engine.PhaseExited
 	}
