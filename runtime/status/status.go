@@ -45,7 +45,7 @@ type Options struct {
 // DefaultBound is how long a node's probes may take together. A node that answers at all answers sooner.
 const DefaultBound = time.Second
 
-// maxHealthAge is how long a successful healthcheck of the engine replaces a probe.
+// maxHealthAge is how long a successful healthcheck replaces a probe.
 const maxHealthAge = 10 * time.Second
 
 // Node is the state of one container at a moment.
@@ -119,6 +119,9 @@ func health(ctx context.Context, waiter *ready.Waiter, n *Node, target ready.Tar
 		probes = slices.DeleteFunc(slices.Clone(probes), func(p ready.Probe) bool {
 			return p.Kind == ready.Command && slices.Equal(p.Command, options.Healthchecks[n.Container.Service])
 		})
+		if len(probes) == 0 && len(options.Probes[n.Container.Service]) > 0 {
+			return telemetry.HealthReady, "" // also if the engine waits for its own first check
+		}
 	}
 	if len(probes) == 0 {
 		switch n.Life.Health {

@@ -129,7 +129,7 @@ func TestOnlyARecentHealthcheckReplacesItsProbe(t *testing.T) {
 		"before a restart": {0, time.Second, failing, telemetry.HealthFailing},
 		"another command":  {time.Hour, time.Second, []string{"true"}, telemetry.HealthFailing},
 	} {
-		life := engine.Life{Health: "healthy", Started: time.Now().Add(-c.uptime), Passed: time.Now().Add(-c.age)}
+		life := engine.Life{Health: "starting", Started: time.Now().Add(-c.uptime), Passed: time.Now().Add(-c.age)}
 		nodes, err := status.Of(t.Context(), withLife{e, life}, state.Containers, status.Options{
 			Bound:        2 * time.Second, // the probe must get its try, also on a busy machine
 			Probes:       map[string][]ready.Probe{"web": {{Kind: ready.Command, Command: failing}}},
