@@ -274,9 +274,14 @@ func (l *Launcher) names(requests []supply.Request) map[string]string {
 }
 
 // Down removes everything that ddsctl created for a project, and then the replaced images that are no longer used. If
-// an image cannot be removed, it returns a warning.
+// an image cannot be removed, or a connection of an attached project must be reset, it returns a warning.
 func (l *Launcher) Down(ctx context.Context, project string, options lifecycle.DownOptions, show Show) (lifecycle.Result, error) {
+	var resets []string
+	if !options.DryRun && l.cluster == nil {
+		resets = l.drain(ctx, project, show)
+	}
 	result, err := l.life.Down(ctx, project, options, show.Step)
+	result.Warnings = append(resets, result.Warnings...)
 	if err == nil && !options.DryRun && l.cluster != nil {
 		return result, l.cluster.Sweep(ctx, project)
 	}

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
+	"github.com/ddsctl/ddsctl/runtime/internal/drain"
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -27,6 +28,7 @@ func (a *Agent) Handlers() control.Handlers {
 		wire.MethodRead:         control.Func(a.Read),
 		wire.MethodCounters:     control.Stream(a.Counters),
 		requests.Method:         control.Stream(a.requests),
+		drain.Method:            control.Stream(a.drain),
 		wire.MethodCapabilities: control.Func(a.Capabilities),
 		wire.MethodPut:          control.Func(a.Put),
 		wire.MethodDelete:       control.Func(a.Delete),

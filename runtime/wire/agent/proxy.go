@@ -3,6 +3,7 @@
 package agent
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net"
@@ -10,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/runtime/internal/drain"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/proxy"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/takeover"
@@ -114,6 +116,27 @@ func (a *Agent) setProxy(faults []*standing) (nft.Diversion, error) {
 	}
 	a.proxy.Set(links)
 	return nft.Diversion{Pairs: a.proxy.Pairs(), Queue: a.proxy.Queue(), Bridges: bridges}, nil
+}
+
+// drain implements drain.Method.
+func (a *Agent) drain(ctx context.Context, ask drain.Ask, emit func(any) error) error {
+	if _, err := a.Heal(ctx, wire.HealAsk{All: true}); err != nil {
+		return err
+	}
+	a.mu.Lock()
+	p, names := a.proxy, a.directory
+	a.mu.Unlock()
+	if p == nil {
+		return nil
+	}
+	var failure error
+	p.Drain(ctx, ask.Limit, func(e takeover.Event) {
+		failure = errors.Join(failure, emit(drain.Event{
+			From: names.name(e.From.Addr()), FromPort: e.From.Port(), To: names.name(e.To.Addr()), ToPort: e.To.Port(),
+			Fate: e.Fate,
+		}))
+	})
+	return errors.Join(failure, ctx.Err())
 }
 
 // closeIdleProxy closes the proxy if the rules send it nothing.

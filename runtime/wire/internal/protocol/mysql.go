@@ -1,8 +1,10 @@
 package protocol
 
 import (
+	"bytes"
 	"encoding/binary"
 	"maps"
+	"slices"
 	"strconv"
 )
 
@@ -72,16 +74,25 @@ func greetsMySQL(packet []byte) bool {
 		packet[4] == mysqlError && looksLikeSQL(packet[7:])
 }
 
-// mysqlStatement returns the text in a command, after the empty list of attributes that MySQL 8 puts first.
-func mysqlStatement(body []byte) []byte {
-	if len(body) < 3 || body[2] != 1 {
-		return body[1:]
+// IsCompressedMySQL reports whether a client's packet begins a command in the compressed protocol. Its header has three
+// more bytes, the size before compression. That is 0 if the command was too short to be compressed.
+func IsCompressedMySQL(packet []byte) bool {
+	const header, shortest = 7, 5
+	if len(packet) < header || packet[3] != 0 || mysqlSize(packet) < shortest {
+		return false
 	}
-	if body[1] != 0 {
-		return []byte("?") // the text follows attributes of many types
+	body := packet[header:]
+	if len(body) == 0 { // mysql2 writes the header separately
+		return true
 	}
-	return body[3:]
+	if string(packet[4:header]) == "\x00\x00\x00" {
+		return len(body) >= shortest && body[3] == 0 && mysqlSize(body) > 0 && mysqlSize(body) < mysqlSize(packet)
+	}
+	return slices.ContainsFunc(compressionMarks, func(mark string) bool { return bytes.HasPrefix(body, []byte(mark)) })
 }
+
+// compressionMarks begin the data of zlib at its four levels, and of zstd.
+var compressionMarks = []string{"\x78\x01", "\x78\x5e", "\x78\x9c", "\x78\xda", "\x28\xb5\x2f\xfd"}
 
 // mysqlStream splits one direction into packets.
 type mysqlStream struct {
@@ -133,6 +144,7 @@ type mysql struct {
 	observer       Observer
 	client, server mysqlStream
 	calls          queue[mysqlCall]
+	newest         mysqlCall
 	phase          mysqlPhase
 	begun          bool // the first packet has passed
 	greeted        bool // the client's next packet contains its capabilities
@@ -145,6 +157,7 @@ type mysql struct {
 type MySQLParser interface {
 	Parser
 	Preparer
+	Rejoiner
 	// Prepared returns the ID that the server has given a statement, and the number of its parameters. The IDs differ
 	// only if the client refers to "the last one". known is false if it was prepared before reading began.
 	Prepared(id uint32) (own uint32, parameters int, known bool)
@@ -152,6 +165,14 @@ type MySQLParser interface {
 
 func (m *mysql) Statements() Statements { return Statements{maps.Clone(m.statements)} }
 func (m *mysql) Learn(s Statements)     { maps.Copy(m.statements, s.known) }
+
+func (m *mysql) Rejoin() {
+	m.calls.keepNewest(0)
+	if m.newest.command != 0 { // an earlier response may have been taken for its own
+		_, _ = m.calls.push(m.newest) // there is room
+	}
+	m.begun, m.phase, m.server, m.uploading = true, mysqlFirst, mysqlStream{}, false
+}
 
 func (m *mysql) Prepared(id uint32) (own uint32, parameters int, known bool) {
 	s, known := m.statements[id]
@@ -217,6 +238,7 @@ func (m *mysql) sent(body []byte) error {
 }
 
 func (m *mysql) request(call mysqlCall, r Request) error {
+	m.newest = call
 	id, err := m.calls.push(call)
 	if err == nil {
 		m.observer.Request(id, r)

@@ -73,6 +73,24 @@ func TestMySQLPacketsOf16MBAreContinued(t *testing.T) {
 	require.Equal(t, []string{"> SELECT", "< SELECT: 1317 failed"}, o.lines)
 }
 
+func TestAStatementOfMySQLKeepsItsNameBehindAttributesAndSettings(t *testing.T) {
+	const insert = "INSERT INTO charges (amount) VALUES (7)"
+	const trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
+	for text, want := range map[string]string{
+		"\x01\x01\x00\x01\xfe\x00\x0btraceparent\x37" + trace + insert: "INSERT charges",
+		// A number, a NULL, a date and a long text.
+		"\x04\x01\x02\x01\x08\x00\x01a\x03\x00\x01b\x0a\x00\x01c\xfc\x00\x01dDROP t;;\x04DO 1\xfc\x2c\x01" +
+			strings.Repeat("DROP ", 60) + insert: "INSERT charges",
+		"\x01\x01\x00\x01\xfe\x00\x01a\x40" + insert:       "",
+		"SET STATEMENT max_statement_time=5 FOR " + insert: "INSERT charges",
+	} {
+		packet, reader := []byte(myPackets(0, "\x03"+text)), &keyReader{name: "no request"}
+		require.True(t, mysqlProtocol.Starts(packet), text)
+		require.NoError(t, mysqlProtocol.New(reader).Client(packet))
+		require.Equal(t, want, reader.name, text)
+	}
+}
+
 func TestMySQLEndsAtTLS(t *testing.T) {
 	packets := []packet{server(myPackets(0, myGreeting)), client(myPackets(1, "\x8d\xaa\x0a\x00"))}
 	require.ErrorIs(t, feed(mysqlProtocol.New(newTranscript(t)), packets, whole), errEncrypted)

@@ -79,12 +79,23 @@ type postgres struct {
 type PostgresParser interface {
 	Parser
 	Preparer
+	Rejoiner
 	// Pending returns the statement that was prepared last, if it has not been executed. Otherwise it has no Operation.
 	Pending() Request
 }
 
 func (p *postgres) Statements() Statements { return Statements{maps.Clone(p.statements)} }
 func (p *postgres) Learn(s Statements)     { maps.Copy(p.statements, s.known) }
+
+func (p *postgres) Rejoin() {
+	open := p.calls.items[p.calls.first:]
+	batch := 1
+	for batch < len(open) && open[len(open)-1-batch].kind == 'E' {
+		batch++
+	}
+	p.calls.keepNewest(batch)
+	p.failure = ""
+}
 
 func (p *postgres) Pending() Request {
 	if !p.parsed {

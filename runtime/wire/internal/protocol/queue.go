@@ -44,6 +44,13 @@ func (q *queue[T]) pop() uint64 {
 	return q.ended
 }
 
+// keepNewest removes all open requests but the last n.
+func (q *queue[T]) keepNewest(n int) {
+	for q.len() > n {
+		q.pop()
+	}
+}
+
 // reportUnanswerable reports a request that gets no response. Its id is none that a queue returns.
 func reportUnanswerable(o Observer, operation string) {
 	o.Request(0, Request{Operation: operation, Blocking: true})

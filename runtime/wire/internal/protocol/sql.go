@@ -75,6 +75,9 @@ func (d dialect) cutVerb(text []byte) (v verb, rest []byte) {
 	for string(token) == "(" {
 		token, text = d.token(text)
 	}
+	if inner := d.afterSettings(token, text); inner != nil {
+		return d.cutVerb(inner)
+	}
 	if first := verbOfWord(token); first != verbWith {
 		return first, text
 	}
@@ -95,6 +98,21 @@ func (d dialect) cutVerb(text []byte) (v verb, rest []byte) {
 		closed = string(token) == ")"
 	}
 	return verbWith, nil
+}
+
+// afterSettings returns the statement in MariaDB's SET STATEMENT ... FOR, or nil. Clients use it for a timeout.
+func (d dialect) afterSettings(first, text []byte) []byte {
+	if d != mysqlDialect || !sameWord(first, "SET") {
+		return nil
+	}
+	token, text := d.token(text)
+	if !sameWord(token, "STATEMENT") {
+		return nil
+	}
+	for token != nil && !sameWord(token, "FOR") {
+		token, text = d.token(text)
+	}
+	return text
 }
 
 // token returns the next word, quoted text or symbol. It returns nothing if the end of a quoted text is uncertain.
@@ -170,6 +188,13 @@ type Statements struct{ known prepared }
 type Preparer interface {
 	Statements() Statements
 	Learn(Statements)
+}
+
+// Rejoiner is a Parser that can be told that the server has answered all earlier requests.
+type Rejoiner interface {
+	// Rejoin forgets the open requests, except the one that the client is sending. The server's next bytes begin a
+	// message, which is no greeting.
+	Rejoin()
 }
 
 func (p prepared) add(id uint32, s statement) {

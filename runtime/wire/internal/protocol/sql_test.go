@@ -19,6 +19,9 @@ func TestTheOperationOfSQLIsItsVerb(t *testing.T) {
 		{"WITH a AS (SELECT $$) DELETE $$) SELECT 1", "WITH", "WITH"},
 		{`WITH a AS (SELECT '\') DELETE ') SELECT 1`, "WITH", "WITH"},
 		{"WITH a AS (SELECT", "WITH", "WITH"},
+		{"SET STATEMENT max_statement_time=5, a='for drop' FOR insert into t", "SET", "INSERT"},
+		{"SET STATEMENT max_statement_time=5", "SET", "SET"},
+		{"SET a = (SELECT b FROM c FOR UPDATE)", "SET", "SET"},
 		{"hunter", "QUERY", "QUERY"},
 		{"", "QUERY", "QUERY"},
 	} {

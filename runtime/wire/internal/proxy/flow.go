@@ -3,10 +3,13 @@ package proxy
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"io"
+	"math"
 	"net"
 	"os"
+	"sync/atomic"
 	"time"
 )
 
@@ -16,20 +19,35 @@ const (
 	maxKept = 1 << 20
 )
 
+const (
+	// decisionTimeout is how long a sender may be silent in a message of which it is not known yet whether a rule
+	// selects it. Then the message goes on.
+	decisionTimeout = 200 * time.Millisecond
+	unlimited       = time.Duration(math.MaxInt64)
+)
+
+var errInterrupted = errors.New("the other direction has interrupted the reading")
+
 // flow is one direction of a connection. A protocol looks at the next bytes with peek and line, and then passes them.
-// Passed bytes are written before the flow waits for more, so that a batch of messages stays one write.
+// Before the flow waits for more, it writes all that has arrived, whether it was passed or not. So a batch of messages
+// stays one write, and a parser that has lost its way holds nothing up.
 type flow struct {
+	ctx    context.Context
 	from   net.Conn
 	to     io.Writer
 	buffer []byte
-	// buffer[written:passed] is still to be written, and buffer[passed:end] has not been passed yet.
+	// buffer[written:end] is still to be written, and buffer[passed:end] has not been passed yet.
 	written, passed, end int
 	offset               uint32 // the number of bytes that were passed
-	keeping              bool   // passed bytes are not written, as long as they fit
+	// patience is how long the next message is withheld while its rest is missing. Passing resets it.
+	patience time.Duration
+	keeping  bool // passed bytes are withheld like that message, as long as they fit
+	// interrupt makes the next read return errInterrupted. Its bytes are not lost.
+	interrupt atomic.Bool
 }
 
-func newFlow(from net.Conn, to io.Writer) *flow {
-	return &flow{from: from, to: to, buffer: make([]byte, bufferSize)}
+func newFlow(ctx context.Context, from net.Conn, to io.Writer) *flow {
+	return &flow{ctx: ctx, from: from, to: to, buffer: make([]byte, bufferSize)}
 }
 
 // restart makes the flow read from another connection, and forgets what it has not written.
@@ -39,6 +57,15 @@ func (f *flow) restart(from net.Conn) {
 
 // buffered returns the number of bytes that have arrived, and were not passed yet.
 func (f *flow) buffered() int { return f.end - f.passed }
+
+// unread returns these bytes. They are valid until the flow reads again.
+func (f *flow) unread() []byte { return f.buffer[f.passed:f.end] }
+
+// escaped reports whether a part of the next message has been written already.
+func (f *flow) escaped() bool { return f.written > f.passed }
+
+// withholds reports whether nothing has been written from an offset on.
+func (f *flow) withholds(offset uint32) bool { return f.passed-f.written >= int(f.offset-offset) }
 
 // drop leaves out the bytes that pass passes.
 func (f *flow) drop(pass func() error) error {
@@ -59,12 +86,30 @@ func (f *flow) insert(data []byte) error {
 	return err
 }
 
-func (f *flow) flush() error {
-	data := f.buffer[f.written:f.passed]
-	f.written, f.keeping = f.passed, false
-	if len(data) == 0 {
+// flush writes the bytes that were passed.
+func (f *flow) flush() error { return f.writeUpTo(f.passed) }
+
+func (f *flow) flushUnlessKept() error {
+	if f.keeping {
 		return nil
 	}
+	return f.flush()
+}
+
+// releaseBefore writes the kept bytes before an offset.
+func (f *flow) releaseBefore(offset uint32) error {
+	keeping := f.keeping
+	defer func() { f.keeping = keeping }()
+	return f.writeUpTo(f.passed - int(f.offset-offset))
+}
+
+func (f *flow) writeUpTo(end int) error {
+	f.keeping = false
+	if end <= f.written {
+		return nil
+	}
+	data := f.buffer[f.written:end]
+	f.written = end
 	_, err := f.to.Write(data)
 	return err
 }
@@ -76,23 +121,62 @@ func (f *flow) fill() error {
 			return err
 		}
 	}
-	size := f.end - f.written
-	if size >= maxKept {
+	if err := f.makeRoom(); err != nil {
+		return err
+	}
+	if f.written == f.end || f.patience == unlimited {
+		return f.read()
+	}
+	if f.patience > 0 && !f.escaped() {
+		if err := f.readWithin(f.patience); !errors.Is(err, os.ErrDeadlineExceeded) {
+			return err
+		}
+	}
+	if err := f.writeUpTo(f.end); err != nil {
+		return err
+	}
+	return f.read()
+}
+
+// makeRoom forgets the bytes that were both passed and written.
+func (f *flow) makeRoom() error {
+	done := min(f.written, f.passed)
+	needed := f.buffer[done:f.end]
+	if len(needed) >= maxKept {
 		return errMalformed
 	}
-	unwritten := f.buffer[f.written:f.end]
-	if size == len(f.buffer) {
-		f.buffer = make([]byte, 2*size)
+	if len(needed) == len(f.buffer) {
+		f.buffer = make([]byte, 2*len(needed))
 	}
-	f.end = copy(f.buffer, unwritten)
-	f.passed -= f.written
-	f.written = 0
+	f.end = copy(f.buffer, needed)
+	f.passed -= done
+	f.written -= done
+	return nil
+}
+
+func (f *flow) read() error {
 	n, err := f.from.Read(f.buffer[f.end:])
 	f.end += n
-	if n > 0 {
-		return nil
+	switch {
+	case n == 0:
+		return err
+	case f.interrupt.CompareAndSwap(true, false):
+		return errInterrupted
 	}
-	return err
+	return nil
+}
+
+// readWithin reads with a timeout. It looks twice, because the first timeout may only mean that this process has not
+// run.
+func (f *flow) readWithin(timeout time.Duration) (err error) {
+	for range 2 {
+		_ = f.from.SetReadDeadline(time.Now().Add(timeout / 2)) // fails only if reading fails, too
+		if err = f.read(); !errors.Is(err, os.ErrDeadlineExceeded) {
+			break
+		}
+	}
+	_ = f.from.SetReadDeadline(time.Time{}) // as above
+	return cmp.Or(f.ctx.Err(), err)         // that may have removed the deadline with which Serve ends
 }
 
 // peek returns the next n bytes. They are valid until the flow reads again.
@@ -108,7 +192,7 @@ func (f *flow) peek(n int) ([]byte, error) {
 // line peeks at the line that begins after `at` bytes. It returns it without its end, and where the next one begins.
 func (f *flow) line(at int) (line []byte, next int, err error) {
 	for searched := at; ; {
-		unread := f.buffer[f.passed:f.end]
+		unread := f.unread()
 		if i := bytes.IndexByte(unread[min(searched, len(unread)):], '\n'); i >= 0 {
 			return bytes.TrimSuffix(unread[at:searched+i], []byte("\r")), searched + i + 1, nil
 		}
@@ -121,6 +205,9 @@ func (f *flow) line(at int) (line []byte, next int, err error) {
 
 // pass passes the next n bytes. The last of them is not written yet when it returns.
 func (f *flow) pass(n int64) error {
+	if !f.keeping {
+		f.patience = 0
+	}
 	for {
 		some := min(n, int64(f.end-f.passed))
 		f.passed += int(some)
@@ -154,47 +241,10 @@ func (f *flow) keep(pass func() error) ([]byte, error) {
 	if err := f.flush(); err != nil {
 		return nil, err
 	}
-	f.keeping = true
-	defer func() { f.keeping = false }()
+	f.keeping, f.patience = true, unlimited
+	defer func() { f.keeping, f.patience = false, 0 }()
 	if err := pass(); err != nil || !f.keeping {
 		return nil, err
 	}
 	return f.buffer[f.written:f.passed], nil
-}
-
-// run calls next for one message after the other. It passes on unread what next cannot parse.
-func (f *flow) run(next func() error) error {
-	for {
-		err := next()
-		switch {
-		case errors.Is(err, errMalformed), errors.Is(err, io.EOF):
-			return f.passAll()
-		case err != nil:
-			return err
-		}
-	}
-}
-
-const (
-	// A server that has been silent for settleTime is taken to have sent all its responses.
-	settleTime = 20 * time.Millisecond
-	maxSettle  = 25 * settleTime
-)
-
-// settle passes bytes until the sender is silent, and reports whether it has become so in time.
-func (f *flow) settle() (bool, error) {
-	defer func() { _ = f.from.SetReadDeadline(time.Time{}) }()
-	for begin := time.Now(); time.Since(begin) < maxSettle; {
-		if err := f.from.SetReadDeadline(time.Now().Add(settleTime)); err != nil {
-			return false, err
-		}
-		err := f.pass(int64(f.end-f.passed) + 1)
-		if errors.Is(err, os.ErrDeadlineExceeded) {
-			return true, nil
-		}
-		if err != nil {
-			return false, err
-		}
-	}
-	return false, nil
 }

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/requests/own"
@@ -21,7 +20,6 @@ import (
 // http1 is HTTP/1.0 and HTTP/1.1. It changes no header of a request, so the server sees what it would see without it.
 type http1 struct {
 	*ordered
-	tunnel atomic.Bool // the server has switched to another protocol
 	replacement
 }
 
@@ -30,6 +28,7 @@ func newHTTP1(ctx context.Context, c *Connection) directions {
 	p.reconnected, p.repeated = make(chan struct{}, 1), make(chan struct{}, 1)
 	p.upstream.conn = c.Server
 	p.requests.to = &p.upstream
+	p.answersItself = true
 	return directions{
 		requests: func() error {
 			err := p.passRequests(p.request)
@@ -38,7 +37,7 @@ func newHTTP1(ctx context.Context, c *Connection) directions {
 			}
 			return err
 		},
-		responses: func() error { return p.responses.run(p.response) },
+		responses: func() error { return p.passResponses(p.response) },
 		wait:      p.upstream.release,
 	}
 }
@@ -169,15 +168,10 @@ func Skip(packet []byte, rules []*Rule) bool {
 
 func (p *http1) request() error {
 	f := p.requests
-	first, err := f.peek(1)
-	switch {
-	case err != nil:
-		return err
-	case p.tunnel.Load():
-		return errMalformed
-	case first[0] == '\r' || first[0] == '\n':
+	switch first := f.unread()[0]; {
+	case first == '\r' || first == '\n':
 		return f.pass(1)
-	case first[0] < 'A' || first[0] > 'Z':
+	case first < 'A' || first > 'Z':
 		return errMalformed
 	}
 	h, err := peekHead(f)
@@ -192,7 +186,9 @@ func (p *http1) request() error {
 	}
 	var c call
 	if !h.own {
-		c.hit = p.choose(q)
+		if c.hit, err = p.admit(p.choose(q), true); err != nil {
+			return err
+		}
 	}
 	if method == http.MethodHead || method == http.MethodConnect {
 		c.method = method
@@ -238,13 +234,10 @@ func hasBody(status int) bool {
 	return status >= http.StatusOK && status != http.StatusNoContent && status != http.StatusNotModified
 }
 
-// answer sends an error after the earlier responses, and ends the connection, which can no longer be handed back.
+// answer sends an error, and ends the connection, which can no longer be handed back.
 func (p *http1) answer(h *hit, method string) error {
 	p.altered.Store(true)
 	if err := p.requests.divert(io.Discard); err != nil {
-		return err
-	}
-	if err := awaitFalse(p.ctx, func() bool { return !p.calls.empty() }); err != nil {
 		return err
 	}
 	status := h.errorStatus()
@@ -270,14 +263,14 @@ func (p *http1) answer(h *hit, method string) error {
 
 func (p *http1) response() error {
 	f := p.responses
-	first, err := f.peek(1)
-	if p.calls.empty() && p.holding.CompareAndSwap(true, false) {
-		return p.awaitReconnection() // an end, or a last response such as 408, although nothing was asked
+	first, c, err := p.nextResponse()
+	if p.calls.empty() && (err != nil || p.isFarewell()) && p.holding.CompareAndSwap(true, false) {
+		return p.awaitReconnection()
 	}
 	if err != nil {
 		return err
 	}
-	if first[0] != 'H' {
+	if first != 'H' {
 		return errMalformed
 	}
 	h, err := peekHead(f)
@@ -288,11 +281,11 @@ func (p *http1) response() error {
 	if err != nil {
 		return errMalformed
 	}
-	c := p.calls.oldest()
 	switches := status == http.StatusSwitchingProtocols || c.method == http.MethodConnect && status/100 == 2
 	if status < http.StatusOK && !switches {
 		return f.pass(int64(h.size))
 	}
+	p.calls.begin()
 	pass := func() error {
 		if f.to == io.Discard && h.length < 0 { // it may have no end
 			_ = f.from.SetReadDeadline(time.Now().Add(responseTimeout(h.events))) // fails only if reading fails, too
@@ -314,13 +307,15 @@ func (p *http1) response() error {
 	if p.repeat(c.hit, switches, pass) {
 		return nil
 	}
-	p.tunnel.Store(switches)
+	if switches {
+		p.unread.Store(true)
+	}
 	if err = p.respond(c.hit, pass); err == nil {
 		err = f.flush()
 	}
 	p.calls.answer()
 	if err == nil && switches {
-		return errMalformed
+		return errSwitched
 	}
 	return err
 }

@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"os"
@@ -94,6 +95,13 @@ func (p *http1) holdOrReconnect(h *hit) error {
 	p.upstream.replace(p.ctx, conn)
 	p.reconnected <- struct{}{}
 	return nil
+}
+
+// isFarewell reports whether a response without a known request ends an idle connection. Otherwise it answers a request
+// from before the proxy.
+func (p *http1) isFarewell() bool {
+	words := bytes.SplitN(p.responses.unread(), []byte(" "), 3)
+	return p.sure.Load() || len(words) > 1 && string(words[1]) == "408"
 }
 
 // awaitReconnection waits until a held request has a new connection, and reads the responses from that one.

@@ -32,7 +32,7 @@ func newHTTP2(ctx context.Context, c *Connection) directions {
 	client, server := newEnd(c.Client), newEnd(c.Server)
 	client.other, server.other = server, client
 	if c.Joined {
-		return moveOn(c, client, server)
+		return moveOn(ctx, c, client, server)
 	}
 	p := &h2{
 		Connection: c, ctx: ctx, client: client, server: server,
@@ -47,6 +47,12 @@ func newHTTP2(ctx context.Context, c *Connection) directions {
 		}
 	}
 	c.retire.Store(&retire)
+	busy := func() bool {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		return len(p.byClient) > 0
+	}
+	c.busy.Store(&busy)
 	return directions{
 		requests: func() error {
 			preface := make([]byte, len(http2.ClientPreface))

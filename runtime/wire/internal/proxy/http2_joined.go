@@ -1,15 +1,37 @@
 package proxy
 
 import (
+	"bytes"
+	"context"
+	"io"
+
 	"golang.org/x/net/http2"
 )
 
+// The frame PING with the proxy's own data, and its acknowledgement.
+const h2Ping, h2Pong = "\x00\x00\x08\x06\x00\x00\x00\x00\x00\xddsctl\xff\x00\xfe",
+	"\x00\x00\x08\x06\x01\x00\x00\x00\x00\xddsctl\xff\x00\xfe"
+
+// findFrame passes the server's bytes up to the beginning of a frame, which only the answer to a probe shows.
+func findFrame(ctx context.Context, client, server *end) error {
+	if _, err := io.WriteString(server.conn, h2Ping); err != nil {
+		return err
+	}
+	responses := newFlow(ctx, server.conn, client.conn)
+	_, err := responses.cut(oneOf(h2Pong))
+	server.in.Reset(io.MultiReader(bytes.NewReader(responses.unread()), server))
+	return err
+}
+
 // moveOn handles an HTTP/2 connection that was open before. Its headers cannot be read without the earlier ones, so it
 // asks the client to repeat its new request on another connection. Streams that are open go on.
-func moveOn(c *Connection, client, server *end) directions {
-	responses := newFlow(c.Server, c.Client)
-	if silent, err := responses.settle(); !silent || err != nil { // the server may be in the middle of a frame
-		return directions{requests: newFlow(c.Client, c.Server).passAll, responses: responses.passAll}
+func moveOn(ctx context.Context, c *Connection, client, server *end) directions {
+	c.altered.Store(true)
+	busy := func() bool { return true } // the client closes the connection after its last stream
+	c.busy.Store(&busy)
+	if err := findFrame(ctx, client, server); err != nil {
+		failed := func() error { return err }
+		return directions{requests: failed, responses: failed}
 	}
 	var refused uint32 // the first stream that the server does not see
 	request := func() error {
@@ -19,7 +41,6 @@ func moveOn(c *Connection, client, server *end) directions {
 		}
 		if refused == 0 && h.Type == http2.FrameHeaders {
 			refused = h.StreamID
-			c.altered.Store(true)
 			err = client.say(func(w *http2.Framer) error {
 				return w.WriteGoAway(max(refused, 2)-2, http2.ErrCodeNo, nil)
 			})

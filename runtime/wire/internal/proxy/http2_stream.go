@@ -119,7 +119,7 @@ func (s *stream) answer(complete bool) error {
 	fault := s.hit.fault
 	var frames []frame
 	if _, isGRPC := protocol.GRPCCode(fault.Status); s.grpc && (isGRPC || fault.Status == "") {
-		frames = append(frames, grpcError(cmp.Or(fault.Status, "UNAVAILABLE"), cmp.Or(fault.Body, injected)))
+		frames = append(frames, grpcError(cmp.Or(fault.Status, "UNAVAILABLE"), s.hit.errorText("")))
 	} else {
 		body, contentType := s.hit.errorBody()
 		bare := body == "" || s.head

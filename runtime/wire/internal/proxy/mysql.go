@@ -4,9 +4,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
-	"sync/atomic"
 
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
@@ -28,8 +27,6 @@ type mysql struct {
 	continuedRow bool
 	responding   bool // a part of the oldest call's response has passed
 
-	// opaque is set if the requests cannot be read, as with TLS. Then the responses have no packets to wait for either.
-	opaque atomic.Bool
 	// outcomes gets whether the server has accepted a command of the proxy's own.
 	outcomes chan bool
 }
@@ -67,10 +64,25 @@ func newMySQL(ctx context.Context, c *Connection) directions {
 		uploaded: map[uint32]bool{}, owedTypes: map[uint32][]byte{},
 	}
 	p.parser = p.newParser(c).(protocol.MySQLParser)
-	return directions{
-		requests:  func() error { return p.passRequests(p.request) },
-		responses: func() error { return p.responses.run(p.response) },
+	p.answersItself = true
+	p.probe = &probe{request: mysqlStatistics, measure: measureStatistics, paired: func([]byte) {
+		p.continuedRow, p.responding = false, false
+		p.parser.Rejoin()
+	}}
+	return p.directions(p.request, p.response)
+}
+
+// mysqlStatistics is the packet of the command that `mysqladmin status` sends. It does not touch the session.
+const mysqlStatistics = "\x01\x00\x00\x00\x09"
+
+// measureStatistics finds its answer: a short line, or the error of a server that does not know the command.
+func measureStatistics(data []byte) int {
+	const line, unknownCommand = "\x00\x00\x01Uptime: ", "\x00\x00\x01\xff\x17\x04"
+	size := mysqlHeader + int(data[0])
+	if size > len(line) && (mayBegin(data[1:], line) || mayBegin(data[1:], unknownCommand)) {
+		return size
 	}
+	return 0
 }
 
 // mysqlPacket is the beginning of a packet. Its bytes are valid until its flow reads again.
@@ -122,6 +134,9 @@ func (p *mysql) parse(beginning []byte, read func([]byte) error) (asked protocol
 
 func (p *mysql) request() error {
 	f := p.requests
+	if len(p.owedTypes) > 0 { // an execution may have to be changed
+		f.patience = unlimited
+	}
 	k, err := peekPacket(f, protocol.MaxStatement)
 	if err != nil {
 		return err
@@ -131,13 +146,11 @@ func (p *mysql) request() error {
 	if continued {
 		return f.pass(k.size())
 	}
-	if p.greets {
-		p.greets = false
-		p.checkCapabilities(k.body())
+	if err := p.checkReadable(k); err != nil {
+		return err
 	}
 	asked, _, err := p.parse(k.beginning, p.parser.Client)
 	if err != nil {
-		p.opaque.Store(true)
 		return err
 	}
 	if k.sequence() == 0 {
@@ -148,7 +161,9 @@ func (p *mysql) request() error {
 	}
 	var h *hit
 	if !asked.Auxiliary && !asked.Blocking && !k.is(mysqlChangeUser) {
-		h = p.statement(k, asked)
+		if h, err = p.admit(p.statement(k, asked), true); err != nil {
+			return err
+		}
 	}
 	if h.isError() {
 		return p.fail(h, k, asked.Operation)
@@ -162,20 +177,20 @@ func (p *mysql) request() error {
 	return f.pass(k.size())
 }
 
-// checkCapabilities tells the rules if the client's answer to the greeting makes the connection unreadable.
-func (p *mysql) checkCapabilities(body []byte) {
-	if len(body) < 4 {
-		return
+// checkReadable stops the reading if a packet of the client shows TLS or compression.
+func (p *mysql) checkReadable(k mysqlPacket) error {
+	var capabilities uint32
+	if p.greets && len(k.body()) >= 4 {
+		capabilities = binary.LittleEndian.Uint32(k.body())
 	}
-	capabilities := binary.LittleEndian.Uint32(body)
-	for _, r := range p.Rules() {
-		if capabilities&mysqlTLS != 0 {
-			r.Unreadable(telemetry.ProtocolTLS)
-		} else if capabilities&mysqlCompression != 0 {
-			r.unreadable("the link is compressed, so its requests cannot be read: turn compression off in the " +
-				"MySQL client, or use reset, delay or cut")
-		}
+	p.greets = false
+	switch {
+	case capabilities&mysqlTLS != 0:
+		return p.stopReading(func(r *Rule) { r.Unreadable(opaque.TLS, opaque.MySQLPort) })
+	case capabilities&mysqlCompression != 0, !p.sure.Load() && protocol.IsCompressedMySQL(k.beginning):
+		return p.stopReading(func(r *Rule) { r.Unreadable(Compressed, 0) })
 	}
+	return nil
 }
 
 // note keeps what an error must know about the commands before it.
@@ -221,18 +236,19 @@ func (p *mysql) prepared(id uint32) (own uint32, parameters int, known bool) {
 }
 
 func (p *mysql) response() error {
-	if _, err := p.responses.peek(1); err != nil {
+	_, c, err := p.nextResponse()
+	if err != nil {
 		return err
-	}
-	if p.opaque.Load() {
-		return errMalformed
 	}
 	k, err := peekPacket(p.responses, mysqlShown)
 	if err != nil {
 		return err
 	}
+	if k.sequence() == 1 {
+		p.calls.begin()
+	}
 	begins := k.sequence() == 1 || p.responding // otherwise it is the rest of the response to a PREPARE
-	switch c := p.calls.oldest(); {
+	switch {
 	case c.discard && k.sequence() == 1:
 		return p.dropOwnResponse(k)
 	case c.hit != nil && begins && !k.is(mysqlInfile): // the client must get the invitation to send a file
@@ -268,9 +284,9 @@ func (p *mysql) passPacket() (answered bool, _ error) {
 			return false, err
 		}
 	}
-	if answered {
-		p.responding = false
-		p.calls.answer()
+	if err := p.responses.pass(k.size()); err != nil || !answered {
+		return false, err
 	}
-	return answered, p.responses.pass(k.size())
+	p.responding = false
+	return true, p.endResponse()
 }

@@ -45,7 +45,8 @@ func (e mysqlEnd) pass(to mysqlEnd, sequence byte, body string) {
 
 const (
 	mysqlOK       = "\x00\x00\x00\x02\x00\x00\x00"
-	mysqlDeadlock = "\xff\xbd\x04#40001injected by ddsctl"
+	mysqlDeadlock = "\xff\xbd\x04#40001Deadlock found when trying to get lock; try restarting transaction " +
+		"(injected by ddsctl)"
 	mysqlRollback = "ROLLBACK AND NO CHAIN NO RELEASE"
 )
 
@@ -80,6 +81,18 @@ func TestADeadlockOfMySQLRollsBackWithOrWithoutAttributes(t *testing.T) {
 		server.send(1, mysqlOK)
 		client.expect(mysqlDeadlock)
 		require.Equal(t, wire.Hits{Seen: 2, Count: 1, Caller: "a"}, hits())
+	}
+}
+
+func TestAnyErrorForACommitOfMySQLRollsBackAndOthersDoNot(t *testing.T) {
+	const timeout = "\xff\xb5\x04#HY000Lock wait timeout exceeded; try restarting transaction (injected by ddsctl)"
+	_, client, server := connectMySQL(t, wire.RequestFault{Action: wire.ActionError, Status: "1205"})
+	logIn(client, server)
+	for _, c := range [][2]string{{"UPDATE a SET n = 1", "\x0e"}, {"COMMIT", "\x03" + mysqlRollback}} {
+		client.send(0, "\x03"+c[0])
+		server.expect(c[1])
+		server.send(1, mysqlOK)
+		client.expect(timeout)
 	}
 }
 
@@ -119,11 +132,14 @@ func TestMySQLLosesAResponseAfterItsLastResult(t *testing.T) {
 }
 
 func TestMySQLWithTLSOrCompressionGivesAReason(t *testing.T) {
-	for capabilities, want := range map[string]string{"\x00\x0a\x00\x00": "TLS", "\x20\x02\x00\x00": "compressed"} {
+	for capabilities, want := range map[string]string{
+		"\x00\x0a\x00\x00": "TLS.*sslMode=DISABLED&allowPublicKeyRetrieval=true.*ssl_disabled=True",
+		"\x20\x02\x00\x00": "compressed",
+	} {
 		hits, client, server := connectMySQL(t, wire.RequestFault{Action: wire.ActionError})
 		client.pass(server, 1, capabilities)
 		client.pass(server, 0, "\x03anything")
-		require.Contains(t, hits().Refused, want)
+		require.Regexp(t, want, hits().Refused)
 		const noPacket = "\x16\x03\x03\x00\x01a"
 		io.WriteString(server, noPacket)
 		got := make([]byte, len(noPacket))

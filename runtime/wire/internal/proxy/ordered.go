@@ -6,107 +6,13 @@ import (
 	"errors"
 	"io"
 	"slices"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // This file contains what the protocols share in which responses have the order of their requests.
-
-// call is what the direction of the responses needs to know about a request. It is zero for nearly all.
-type call struct {
-	hit     *hit
-	method  string // HEAD or CONNECT
-	discard bool   // the client does not get the response
-	instead []byte // but this
-	marker  bool   // in Redis: it is a PING, and the replies before its own belong to unknown commands
-	// rollsBack is set in PostgreSQL if the proxy sends a ROLLBACK after this call.
-	rollsBack bool
-	// unsettled are requests that some rules see only with their response.
-	unsettled []unsettled
-}
-
-// unsettled is a request whose response decides whether a rule selects it.
-type unsettled struct {
-	request
-	index int // in PostgreSQL: its place among the statements that have one response
-}
-
-// maxCalls limits the calls that are not zero and wait for their responses.
-const maxCalls = 100_000
-
-// calls pairs requests with responses by counting both, so that a pipeline of any length fits.
-type calls struct {
-	mu             sync.Mutex
-	sent, answered uint64
-	special        map[uint64]call
-}
-
-// describe sets the call of the next request.
-func (q *calls) describe(c call) error {
-	if c.hit == nil && c.method == "" && !c.discard && c.unsettled == nil {
-		return nil
-	}
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	if len(q.special) >= maxCalls {
-		return errors.New("too many requests wait for their responses")
-	}
-	if q.special == nil {
-		q.special = map[uint64]call{}
-	}
-	q.special[q.sent] = c
-	return nil
-}
-
-// send adds a request. Call it before its last byte is written.
-func (q *calls) send(c call) error {
-	err := q.describe(c)
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	q.sent++
-	return err
-}
-
-// oldest returns the call that the next response belongs to.
-func (q *calls) oldest() call {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	return q.special[q.answered]
-}
-
-// forgetOldest makes the oldest call an ordinary one.
-func (q *calls) forgetOldest() {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	delete(q.special, q.answered)
-}
-
-// answer removes the oldest request, if there is one.
-func (q *calls) answer() {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	if q.answered < q.sent {
-		delete(q.special, q.answered)
-		q.answered++
-	}
-}
-
-// abandon gives the hits back whose responses have not come.
-func (q *calls) abandon() {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	for _, c := range q.special {
-		c.hit.miss("the connection has ended before the response")
-	}
-}
-
-func (q *calls) empty() bool {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	return q.answered == q.sent
-}
 
 // ordered is a connection of such a protocol.
 type ordered struct {
@@ -115,14 +21,83 @@ type ordered struct {
 	requests, responses *flow
 	calls               calls
 	released            time.Time // when the last held request went on
+
+	answersItself bool          // the proxy sends an error without a response of the server to mark its place
+	probe         *probe        // nil if the protocol has none
+	probed        chan struct{} // is closed when its answer has come
+	sure          atomic.Bool   // calls has all open requests
+	unread        atomic.Bool   // a direction is passed on unread, so no further request is hit
+	// explain tells a rule why that is so. It is nil if the protocol has ended on purpose, as for a WebSocket.
+	explain atomic.Pointer[func(*Rule)]
 }
 
 func newOrdered(ctx context.Context, c *Connection) *ordered {
 	o := &ordered{
-		Connection: c, ctx: ctx, requests: newFlow(c.Client, c.Server), responses: newFlow(c.Server, c.Client),
+		Connection: c, ctx: ctx, probed: make(chan struct{}),
+		requests: newFlow(ctx, c.Client, c.Server), responses: newFlow(ctx, c.Server, c.Client),
 	}
+	o.sure.Store(!c.Joined)
+	o.calls.overlapped = c.Earlier.Unanswered
 	c.waiting = &o.calls
+	busy := func() bool { return !o.calls.empty() && !o.calls.oldest().polls() }
+	c.busy.Store(&busy)
 	return o
+}
+
+// directions returns the halves of a protocol that reads a message of the client, or of the server, with each call.
+func (o *ordered) directions(request, response func() error) directions {
+	return directions{
+		requests:  func() error { return o.passRequests(request) },
+		responses: func() error { return o.passResponses(response) },
+	}
+}
+
+// nextRequest waits for the next message of the client. Its beginning is withheld only while a rule could select it.
+func (o *ordered) nextRequest() error {
+	f := o.requests
+	if _, err := f.peek(1); err != nil {
+		return err
+	}
+	if o.unread.Load() {
+		return errSwitched
+	}
+	f.patience = 0
+	if len(o.Rules()) > 0 {
+		f.patience = decisionTimeout
+	}
+	return nil
+}
+
+// stopReading passes the rest of the connection on unread, for a reason that each rule is told. It returns errSwitched.
+func (o *ordered) stopReading(explain func(*Rule)) error {
+	if !o.unread.Swap(true) {
+		o.explain.Store(&explain)
+	}
+	return errSwitched
+}
+
+// passRest passes on the rest of a flow whose parser has ended with an error, unless the connection is broken.
+func (o *ordered) passRest(f *flow, err error) error {
+	switch {
+	case errors.Is(err, errMalformed):
+		_ = o.stopReading(func(r *Rule) { r.unreadable(unparsed) })
+	case errors.Is(err, errSwitched):
+		o.unread.Store(true)
+	case errors.Is(err, io.EOF):
+		return f.passAll()
+	default:
+		return err
+	}
+	for f.keeping = false; ; {
+		if explain := o.explain.Load(); explain != nil {
+			for _, r := range o.Rules() {
+				(*explain)(r)
+			}
+		}
+		if err := cmp.Or(f.pass(int64(f.buffered())), f.fill()); err != nil {
+			return err
+		}
+	}
 }
 
 // holdRequest holds the next request, if that is the hit's action, and the bytes that the flow keeps before it.
@@ -130,10 +105,8 @@ func (o *ordered) holdRequest(h *hit) error {
 	if h.action() != wire.ActionHoldRequest {
 		return nil
 	}
-	if !o.requests.keeping {
-		if err := o.requests.flush(); err != nil {
-			return err
-		}
+	if err := o.requests.flushUnlessKept(); err != nil {
+		return err
 	}
 	err := h.hold(o.ctx)
 	o.released = time.Now()
@@ -146,12 +119,29 @@ func (o *ordered) holdRequest(h *hit) error {
 // passRequests calls next for each request. If the caller has left during a hold, the server learns that only after it
 // has answered, or after lateEffectTimeout.
 func (o *ordered) passRequests(next func() error) error {
-	err := o.requests.run(next)
+	var err error
+	for err == nil {
+		if err = o.nextRequest(); err == nil {
+			err = next()
+		}
+	}
+	err = o.passRest(o.requests, err)
 	if !errors.Is(err, errBroken) {
 		_ = awaitFalse(o.ctx, func() bool { // the connection ends anyway
 			return time.Since(o.released) < lateEffectTimeout && !o.calls.empty() && !o.serverEnded()
 		})
 	}
+	return err
+}
+
+// endResponse notes that a response has been passed. A call stays open until the client has been sent all of it, unless
+// the next response is there already.
+func (o *ordered) endResponse() (err error) {
+	o.calls.begin()
+	if o.responses.buffered() == 0 {
+		err = o.responses.flush()
+	}
+	o.calls.answer()
 	return err
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
@@ -23,6 +24,12 @@ type postgres struct {
 	batch      call
 	statements int
 	begun      bool // the rules that hold requests have seen the next statement already
+
+	// After an error, the server skips all messages up to the next Sync, so it would not answer a probe.
+	failing atomic.Bool // an error has come, and no ReadyForQuery since
+	inBatch bool        // the client has sent a message that can fail, and has not asked for the response yet
+	batchAt uint32      // the offset of the first such message
+	afterE  uint32      // the offset after the last Execute
 }
 
 const (
@@ -33,10 +40,34 @@ const (
 func newPostgres(ctx context.Context, c *Connection) directions {
 	p := &postgres{ordered: newOrdered(ctx, c)}
 	p.parser = p.newParser(c).(protocol.PostgresParser)
-	return directions{
-		requests:  func() error { return p.passRequests(p.request) },
-		responses: func() error { return p.responses.run(p.response) },
+	// Closing a statement that does not exist is no error, and does not touch the transaction.
+	const closings = 7
+	p.probe = &probe{
+		request: strings.Repeat(string(postgresMessage('C', "S"+missing+"\x00")), closings) +
+			string(postgresMessage('H', "")),
+		measure: oneOf(strings.Repeat(string(postgresMessage('3', "")), closings)),
+		paired: func([]byte) {
+			p.failing.Store(false)
+			p.parser.Rejoin()
+		},
 	}
+	return p.directions(p.request, p.response)
+}
+
+// admit is ordered.admit, with a probe before the whole batch.
+func (p *postgres) admit(h *hit) (*hit, error) {
+	batchHasLeft := p.inBatch && !p.requests.withholds(p.batchAt)
+	h, err := p.ordered.admit(h, !batchHasLeft && !p.failing.Load())
+	if h.action() == wire.ActionHoldRequest {
+		err = p.requests.releaseBefore(p.afterE)
+	}
+	return h, err
+}
+
+// keeps reports whether a message of this type still waits with those before it. On a connection that may need a probe,
+// the whole batch does.
+func (p *postgres) keeps(kind byte) bool {
+	return strings.IndexByte("PBDC", kind) >= 0 || kind == 'E' && !p.sure.Load()
 }
 
 // peekMessage returns the type and size of the next message, and the statement that it executes, if any.
@@ -78,7 +109,7 @@ func (p *postgres) request() error {
 	case err != nil:
 		return err
 	case kind == 0 && size <= 16: // it asks for encryption, or cancels a statement
-		return errMalformed
+		return errSwitched
 	case p.last == 'S' && (kind == 'd' || kind == 'c' || kind == 'f'): // the server ignores a Sync during COPY
 		p.calls.answer()
 	case (kind == 'P' || kind == 'B') && !f.keeping:
@@ -94,9 +125,15 @@ func (p *postgres) request() error {
 		}
 	}
 	p.last = kind
+	if !p.inBatch && strings.IndexByte("PBDE", kind) >= 0 {
+		p.inBatch, p.batchAt = true, f.offset
+	}
 	pass := func() error { return f.pass(size) }
 	if asked.Operation != "" {
-		h := p.statement(kind, asked)
+		h, err := p.statement(kind, asked)
+		if err != nil {
+			return err
+		}
 		if err := cmp.Or(p.holdRequest(h), p.calls.describe(p.batch)); err != nil {
 			return err
 		}
@@ -104,11 +141,13 @@ func (p *postgres) request() error {
 			pass = func() error { return p.fail(kind, size) }
 		}
 	}
-	f.keeping = f.keeping && strings.IndexByte("PBDC", kind) >= 0
+	f.keeping = f.keeping && p.keeps(kind)
 	if kind == 'E' {
 		p.statements++
+		p.afterE = f.offset + uint32(size)
 	}
 	synchronizes := kind == 0 || kind == 'Q' || kind == 'S' || kind == 'F'
+	p.inBatch = p.inBatch && !synchronizes && kind != 'H'
 	rollsBack := p.batch.rollsBack
 	if synchronizes || kind == 'H' && !rollsBack {
 		p.batch, p.statements = call{}, 0
@@ -138,13 +177,14 @@ func (p *postgres) holdPreparation() error {
 	p.begun = true
 	q := p.sqlRequest(pending)
 	q.concerns = (*Rule).holdsRequests
-	return p.holdRequest(p.choose(q))
+	h, err := p.admit(p.choose(q))
+	return cmp.Or(err, p.holdRequest(h))
 }
 
 func (r *Rule) holdsRequests() bool { return r.fault.Action == wire.ActionHoldRequest }
 
 // statement shows a statement to the rules, adds it to the batch, and returns its hit.
-func (p *postgres) statement(kind byte, asked protocol.Request) *hit {
+func (p *postgres) statement(kind byte, asked protocol.Request) (*hit, error) {
 	q, operation := p.sqlRequest(asked), asked.Operation
 	p.refuseLater(asked)
 	if kind == 'E' && operation == protocol.Unnamed {
@@ -157,8 +197,9 @@ func (p *postgres) statement(kind byte, asked protocol.Request) *hit {
 	h := p.choose(q)
 	if p.batch.hit.isError() { // the server skips the rest of the batch
 		h.miss("an earlier statement of its batch has failed")
-		return nil
+		return nil, nil
 	}
+	h, err := p.admit(h)
 	if h != nil && p.batch.hit != nil && h.Rule != p.batch.hit.Rule { // a batch has one response
 		p.batch.hit.miss("another fault has hit its batch")
 	}
@@ -166,19 +207,17 @@ func (p *postgres) statement(kind byte, asked protocol.Request) *hit {
 	if h.isError() && (operation == "COMMIT" || operation == "END") {
 		p.batch.rollsBack = true
 	}
-	return h
+	return h, err
 }
 
 // takesUnnamed reports whether the rule selects statements whose verb is not known.
 func (r *Rule) takesUnnamed() bool { return r.matches(request{operation: protocol.Unnamed}) }
 
 func (p *postgres) response() error {
-	f := p.responses
-	first, err := f.peek(1)
+	kind, c, err := p.nextResponse()
 	if err != nil {
 		return err
 	}
-	kind, c := first[0], p.calls.oldest()
 	switch {
 	case kind == 'A' || kind == 'G': // a notification, or the invitation to COPY
 	case c.discard:
@@ -237,7 +276,7 @@ func (p *postgres) settle(unnamed []unsettled) (chosen *hit, _ error) {
 			return chosen, err
 		}
 		if endsStatement(kind) && index == unnamed[0].index {
-			if kind == 'C' {
+			if kind == 'C' && !f.escaped() {
 				tag := strings.TrimSuffix(string(data[at+postgresHeader:]), "\x00")
 				chosen = cmp.Or(chosen, p.chooseLate(unnamed[0].request, tag))
 			}
@@ -276,8 +315,11 @@ func (p *postgres) passMessage() (kind byte, err error) {
 		return 0, err
 	case kind == 0:
 		return 0, errMalformed
+	case kind == 'E':
+		p.failing.Store(true)
 	case kind == 'Z':
-		p.calls.answer()
+		p.failing.Store(false)
+		return kind, cmp.Or(p.responses.pass(size), p.endResponse())
 	}
 	return kind, p.responses.pass(size)
 }

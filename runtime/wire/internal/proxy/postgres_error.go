@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/binary"
+	"strings"
 )
 
 // This file makes a statement fail. The server must fail too, or its transaction would go on while the client considers
@@ -73,8 +74,9 @@ func (p *postgres) passFailure(h *hit, kind byte) error {
 		return err
 	}
 	h.count()
-	message := bytes.ReplaceAll([]byte(cmp.Or(h.fault.Body, injected)), []byte{0}, nil)
-	fields := "SERROR\x00VERROR\x00C" + cmp.Or(h.fault.Status, deadlock) + "\x00M" + string(message) + "\x00\x00"
+	state := cmp.Or(h.fault.Status, deadlock)
+	message := strings.ReplaceAll(h.errorText(postgresErrors[state]), "\x00", "")
+	fields := "SERROR\x00VERROR\x00C" + state + "\x00M" + message + "\x00\x00"
 	return f.insert(postgresMessage('E', fields))
 }
 

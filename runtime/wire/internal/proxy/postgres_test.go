@@ -21,7 +21,10 @@ import (
 // database speaks PostgreSQL's protocol. Each INSERT or COMMIT adds one to a number, which is its count of rows.
 type database struct{ commits atomic.Int64 }
 
-func (d *database) execute(statement string) *pgproto3.CommandComplete {
+func (d *database) execute(statement string) pgproto3.BackendMessage {
+	if column, invalid := strings.CutPrefix(statement, "SELECT "); invalid {
+		return &pgproto3.ErrorResponse{Severity: "ERROR", Code: "42703", Message: "no column " + column}
+	}
 	verb, _, _ := strings.Cut(strings.ToUpper(statement), " ")
 	if verb == "INSERT" || verb == "COMMIT" {
 		verb = fmt.Sprint(verb, " ", d.commits.Add(1))
@@ -137,6 +140,16 @@ func TestAResponseIsLostAlthoughTheClientSendsFlushInsteadOfSync(t *testing.T) {
 	require.NoError(t, ctx.Err(), "the call is broken, and does not hang")
 	require.Equal(t, 1, c.value())
 	require.Equal(t, 1, rule.Hits().Count)
+}
+
+func TestAnErrorOfPostgreSQLHasTheServersWords(t *testing.T) {
+	c := newDatabase(t, "INSERT")
+	c.inject(t, wire.RequestFault{Action: wire.ActionError})
+	conn, err := pgx.Connect(t.Context(), "postgres://lab@"+c.address+"/lab?sslmode=disable")
+	require.NoError(t, err)
+	defer conn.Close(t.Context())
+	_, err = conn.Exec(t.Context(), "insert into a values (1)")
+	require.EqualError(t, err, "ERROR: deadlock detected (injected by ddsctl) (SQLSTATE 40P01)")
 }
 
 func TestPostgreSQLRefusesADuplicate(t *testing.T) {

@@ -1,8 +1,8 @@
 // Package proxy applies faults on requests to one TCP connection, given as its two ends. It knows nothing of the
 // kernel: package takeover provides the ends. Each protocol has one file.
 //
-// Bytes that no Rule selects are passed on as they arrive, so memory does not depend on the size of a body. What cannot
-// be parsed is passed on unread.
+// Bytes that no Rule selects are passed on as they arrive, and do not wait for a parser (flow.go). What cannot be
+// parsed is passed on unread. A response is replaced or left out only if it is certain whose it is (pairing.go).
 package proxy
 
 import (
@@ -44,6 +44,7 @@ type Connection struct {
 
 	altered atomic.Bool
 	retire  atomic.Pointer[func()]
+	busy    atomic.Pointer[func() bool]
 	// serverDone is closed when nothing more is read from the server.
 	serverDone chan struct{}
 	// waiting has the requests without a response, if the protocol answers in order.
@@ -53,6 +54,8 @@ type Connection struct {
 // Earlier is what a reader of packets has learned about a connection before the proxy joined it.
 type Earlier struct {
 	Statements protocol.Statements
+	// Unanswered is true if a request is known to be open.
+	Unanswered bool
 	// Waiting is the operation of a blocking request whose response is the first data, or "". Offset is its place.
 	Waiting, Name string
 	Offset        uint32
@@ -82,12 +85,18 @@ func Speaks(name string) bool { return protocols[name] != nil }
 
 var known = protocol.All()
 
+// Compressed is what Recognize returns for the compressed protocol of MySQL, which the proxy does not speak.
+const Compressed = "compressed mysql"
+
 // Recognize returns the name of the protocol in which a client's packet begins a request, or "".
 func Recognize(packet []byte) string {
 	for _, p := range known {
 		if p.Starts(packet) {
 			return p.Name
 		}
+	}
+	if protocol.IsCompressedMySQL(packet) {
+		return Compressed
 	}
 	return ""
 }
@@ -105,12 +114,10 @@ func Greeting(packet []byte) string {
 var (
 	errBroken    = errors.New("a fault has broken the connection")
 	errMalformed = errors.New("the bytes do not follow the protocol")
+	errSwitched  = errors.New("the connection goes on without requests that can be read")
 )
 
 func isEOF(err error) bool { return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) }
-
-// injected is the message of an error without a body.
-const injected = "injected by ddsctl"
 
 const (
 	// lastWordsTimeout is how long the data of an end that accepts no more is still passed on.
@@ -181,7 +188,7 @@ func (c *Connection) Serve(ctx context.Context) error {
 		d.wait()
 	}
 	if c.waiting != nil {
-		c.waiting.abandon()
+		c.waiting.abandon("the connection has ended before the response")
 	}
 	if err := failed.Load(); err != nil {
 		return *err
@@ -192,6 +199,12 @@ func (c *Connection) Serve(ctx context.Context) error {
 // Altered reports whether an end has received other bytes than the other one has sent. The two can then no longer
 // talk to each other directly.
 func (c *Connection) Altered() bool { return c.altered.Load() }
+
+// Busy reports whether a request waits for its response, other than a poll.
+func (c *Connection) Busy() bool {
+	busy := c.busy.Load()
+	return busy != nil && (*busy)()
+}
 
 // Retire asks the client to use another connection for new requests, if its protocol can say so. It may block.
 func (c *Connection) Retire() {

@@ -16,24 +16,48 @@ import (
 type redis struct {
 	*ordered
 	queued bool // the connection is between MULTI and EXEC
-	// unsure is true as long as replies to commands from before the proxy may be missing.
-	unsure bool
+	// surplus is call.surplus of the transaction so far.
+	surplus int
 }
 
 func newRedis(ctx context.Context, c *Connection) directions {
 	p := &redis{ordered: newOrdered(ctx, c)}
+	p.probe = &probe{request: ping, measure: measurePong, paired: p.afterPong}
 	if name := c.Earlier.Waiting; name != "" {
 		poll := request{protocol: "redis", operation: name, name: c.Earlier.Name, offset: c.Earlier.Offset}
 		_ = p.calls.send(call{unsettled: []unsettled{{request: poll}}}) // there is room for the first call
-	} else if c.Joined { // replies to earlier commands of a pipeline may still be on their way
-		if silent, err := p.responses.settle(); !silent || err != nil {
-			return directions{requests: p.requests.passAll, responses: p.responses.passAll}
-		}
-		p.unsure = true
+		p.sure.Store(true)
 	}
-	return directions{
-		requests:  func() error { return p.requests.run(p.command) },
-		responses: func() error { return p.responses.run(p.reply) },
+	return p.directions(p.command, p.reply)
+}
+
+// ping is the only command without an effect that proxies such as twemproxy know, too.
+const ping = "*1\r\n$4\r\nPING\r\n"
+
+// The replies to it: the usual one, in a transaction, and to a subscriber.
+const pong, pongQueued, pongSubscribed = "+PONG\r\n", "+QUEUED\r\n", "*2\r\n$4\r\npong\r\n$0\r\n\r\n"
+
+var (
+	measureAccepted = oneOf(pong, pongQueued, pongSubscribed)
+	measureRefusal  = oneOf("-LOADING ", "-BUSY ", "-NOAUTH ", "-NOPERM ", "-MASTERDOWN ", "-MISCONF ")
+)
+
+// measurePong finds the reply to a PING, which may be one of the errors that a server gives to every command.
+func measurePong(data []byte) int {
+	if data[0] != '-' || measureRefusal(data) == 0 {
+		return measureAccepted(data)
+	}
+	line, _, _ := bytes.Cut(data, []byte("\n"))
+	return len(line) + 1
+}
+
+// afterPong learns the state of the connection from the reply to the probe.
+func (p *redis) afterPong(reply []byte) {
+	switch string(reply) {
+	case pongQueued:
+		p.queued, p.surplus = true, 1
+	case pongSubscribed:
+		p.unread.Store(true)
 	}
 }
 
@@ -49,12 +73,12 @@ func endsPairing(name, argument string) bool {
 }
 
 // refuseInTransaction refuses the actions that would leave the two ends with different transactions, or have no effect.
-func (p *redis) refuseInTransaction(name string) func(string) string {
+func (p *redis) refuseInTransaction(name string, ends bool) func(string) string {
 	return func(action string) string {
 		switch {
 		case action == wire.ActionDuplicate || action == wire.ActionError && name != "EXEC":
 			return "in a Redis transaction, no command can be duplicated, and only EXEC can get an error"
-		case action == wire.ActionLoseResponse && p.queued && !p.execFollows():
+		case action == wire.ActionLoseResponse && !ends && !p.execFollows():
 			return name + " is only queued until EXEC, so losing its reply loses no result: use --operation EXEC"
 		}
 		return ""
@@ -63,8 +87,7 @@ func (p *redis) refuseInTransaction(name string) func(string) string {
 
 // execFollows reports whether the client has sent the end of its transaction without waiting for the next reply.
 func (p *redis) execFollows() bool {
-	sent, _ := p.requests.peek(p.requests.buffered()) // it reads nothing, so it cannot fail
-	return bytes.Contains(bytes.ToUpper(sent), []byte("\nEXEC\r\n"))
+	return bytes.Contains(bytes.ToUpper(p.requests.unread()), []byte("\nEXEC\r\n"))
 }
 
 // setsUp reports whether clients send a command to prepare a connection or a script.
@@ -95,32 +118,17 @@ func (p *redis) command() error {
 		q.refuses = func(string) string { return name + " cannot be hit, because its replies have no fixed order" }
 		q.concerns = func(r *Rule) bool { return r.operation != nil && strings.EqualFold(r.fault.Operation, name) }
 		p.choose(q)
-		return errMalformed
+		return errSwitched
 	}
-	var c call
-	ends := name == "EXEC" || name == "DISCARD" || name == "RESET"
-	inTransaction := p.queued || ends
-	if inTransaction || name == "MULTI" {
-		q.refuses = p.refuseInTransaction(name)
-		p.queued = !ends
-	} else if protocol.IsRedisPoll(name) {
-		c.unsettled = []unsettled{{request: q}}
-		q.concerns = func(r *Rule) bool { return !r.onResponse() }
+	c, err := p.callOf(q)
+	if err != nil {
+		return err
 	}
-	c.hit = p.choose(q)
-	switch action := c.hit.action(); action {
-	case wire.ActionError, wire.ActionDuplicate, wire.ActionLoseResponse:
-		if !inTransaction {
-			if err := p.synchronize(); err != nil {
-				return err
-			}
-		}
-		if action == wire.ActionError {
-			return p.replace(c.hit, name)
-		}
-		if action == wire.ActionDuplicate {
-			return p.duplicate(c.hit, name)
-		}
+	switch c.hit.action() {
+	case wire.ActionError:
+		return p.replace(c.hit, name)
+	case wire.ActionDuplicate:
+		return p.duplicate(c.hit, name)
 	}
 	if err := cmp.Or(p.holdRequest(c.hit), p.calls.send(c)); err != nil {
 		return err
@@ -128,25 +136,44 @@ func (p *redis) command() error {
 	return pass()
 }
 
-const ping = "*1\r\n$4\r\nPING\r\n"
-
-// synchronize makes sure that the next command is paired with its own reply, although a slow command from before the
-// proxy may still be waiting. It alters the connection, so it is only for the actions that do so anyway.
-func (p *redis) synchronize() error {
-	if !p.unsure {
-		return nil
+// callOf shows a command to the rules, and follows the transaction.
+func (p *redis) callOf(q request) (c call, err error) {
+	name := q.operation
+	ends := name == "EXEC" || name == "DISCARD" || name == "RESET"
+	wasQueued, refuses := p.queued, p.refuseInTransaction(name, ends)
+	if wasQueued || ends || name == "MULTI" {
+		q.refuses = refuses
+	} else if protocol.IsRedisPoll(name) {
+		if c.unsettled, err = p.poll(q); err != nil {
+			return c, err
+		}
+		q.concerns = func(r *Rule) bool { return !r.onResponse() }
 	}
-	p.unsure = false
-	p.altered.Store(true)
-	if err := p.calls.send(call{discard: true, marker: true}); err != nil {
-		return err
+	c.hit, err = p.admit(p.choose(q), true)
+	if why := refuses(c.hit.action()); why != "" && p.queued != wasQueued { // the probe has found a transaction
+		c.hit.refuse(why)
+		c.hit = nil
 	}
-	return p.requests.insert([]byte(ping))
+	p.queued = !ends && (p.queued || name == "MULTI")
+	if name == "EXEC" {
+		c.surplus = p.surplus
+	}
+	if ends {
+		p.surplus = 0
+	} else if p.surplus > 0 {
+		p.surplus++
+	}
+	return c, err
 }
 
-// answersPing reports whether a reply that begins with this line can be that of a PING.
-func answersPing(line []byte) bool {
-	return string(line) == "+PONG" || string(line) == "+QUEUED" || bytes.HasPrefix(line, []byte("-"))
+// poll returns call.unsettled for a command that waits for data. If a rule may hit its reply, and the caller pipelines,
+// the probe must precede it.
+func (p *redis) poll(q request) (polls []unsettled, err error) {
+	polls = []unsettled{{request: q}}
+	if !p.sure.Load() && p.calls.pipelined() && p.maySelect(polls) {
+		err = p.pair(!p.requests.escaped())
+	}
+	return polls, err
 }
 
 // isEmpty reports whether a reply that begins with this line has no data.
@@ -161,7 +188,7 @@ func (p *redis) replace(h *hit, name string) error {
 	if err := f.drop(func() error { return passValue(f) }); err != nil {
 		return err
 	}
-	message := strings.Join(strings.Fields(cmp.Or(h.fault.Body, injected)), " ")
+	message := strings.Join(strings.Fields(h.errorText(redisErrors[h.fault.Status])), " ")
 	reply := "-" + cmp.Or(h.fault.Status, "ERR") + " " + message + "\r\n"
 	if err := p.calls.send(call{discard: true, instead: []byte(reply)}); err != nil {
 		return err
@@ -221,36 +248,42 @@ func afterReply(h *hit, line []byte) *hit {
 }
 
 func (p *redis) reply() error {
-	pass := func() error { return passValue(p.responses) }
-	first, err := p.responses.peek(1)
+	f := p.responses
+	pass := func() error { return passValue(f) }
+	first, c, err := p.nextResponse()
 	if err != nil {
 		return err
 	}
-	if first[0] == '>' { // a push belongs to no command
+	if first == '>' { // a push belongs to no command
 		return pass()
 	}
-	c := p.calls.oldest()
-	if c.marker || c.unsettled != nil || c.hit != nil {
-		line, _, err := p.responses.line(0)
+	if c.surplus > 0 {
+		f.patience = unlimited
+		pass = func() error { return passResults(f, c.surplus) }
+	}
+	if c.unsettled != nil || c.hit != nil {
+		line, _, err := f.line(0)
 		if err != nil {
 			return err
 		}
-		if c.marker && !answersPing(line) {
-			return pass()
-		}
+		inDoubt := f.escaped() || !p.sure.Load() && p.calls.hasOverlapped()
 		for _, poll := range c.unsettled { // only a poll that returns something can lose it
-			poll.concerns, poll.idle = (*Rule).onResponse, isEmpty(line)
+			poll.concerns, poll.idle = (*Rule).onResponse, isEmpty(line) || inDoubt
 			c.hit = p.choose(poll.request).or(c.hit)
 		}
 		c.hit = afterReply(c.hit, line)
 	}
-	p.calls.answer()
-	if !c.discard {
-		return p.respond(c.hit, pass)
+	p.calls.begin()
+	if c.discard {
+		err = f.drop(pass)
+	} else {
+		err = p.respond(c.hit, pass)
 	}
-	if err := p.responses.drop(pass); err != nil || c.instead == nil {
+	if err == nil && c.instead != nil {
+		err = f.insert(c.instead)
+	}
+	if err != nil {
 		return err
 	}
-	_, err = p.Client.Write(c.instead)
-	return err
+	return p.endResponse()
 }

@@ -2,6 +2,8 @@ package proxy
 
 import (
 	"bytes"
+	"cmp"
+	"fmt"
 	"iter"
 	"strconv"
 	"strings"
@@ -103,4 +105,25 @@ func passValue(f *flow) error {
 		}
 	}
 	return nil
+}
+
+// passResults passes the reply to EXEC without one result, whose place is counted from the end and from 1.
+func passResults(f *flow, surplus int) error {
+	line, next, err := f.line(0)
+	if err != nil {
+		return err
+	}
+	results, _ := strconv.Atoi(strings.TrimPrefix(string(line), "*"))
+	if results < surplus { // the transaction has failed
+		return passValue(f)
+	}
+	err = cmp.Or(f.drop(func() error { return f.pass(int64(next)) }), f.insert(fmt.Appendf(nil, "*%d\r\n", results-1)))
+	for left := results; left > 0 && err == nil; left-- {
+		if left == surplus {
+			err = f.drop(func() error { return passValue(f) })
+		} else {
+			err = passValue(f)
+		}
+	}
+	return err
 }

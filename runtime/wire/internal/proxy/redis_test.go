@@ -3,6 +3,7 @@ package proxy_test
 import (
 	"errors"
 	"io"
+	"net"
 	"strconv"
 	"testing"
 
@@ -124,6 +125,50 @@ func TestABlockingCommandIsNotDuplicatedAndDoesNotUseUpFirst(t *testing.T) {
 	n, err := redis.Int(conn.Do("INCR", "n"))
 	require.NoError(t, err)
 	require.Equal(t, 2, n)
+}
+
+func TestATransactionThatBeganBeforeTheProxyKeepsItsResults(t *testing.T) {
+	server, listener := miniredis.RunT(t), listen(t)
+	go func() { // it begins the transaction, and then stands in for the server
+		near, err := listener.Accept()
+		if err != nil {
+			return
+		}
+		defer near.Close()
+		far, err := net.Dial("tcp", server.Addr())
+		if err != nil {
+			return
+		}
+		defer far.Close()
+		begun := redis.NewConn(far, 0, 0)
+		begun.Send("MULTI")
+		begun.Do("INCR", "n")
+		go io.Copy(near, far)
+		io.Copy(far, near)
+	}()
+	l := newLink(t, "redis", listener.Addr().String())
+	l.mu.Lock()
+	l.joined = true
+	l.mu.Unlock()
+	rule := l.inject(t, wire.RequestFault{Action: wire.ActionDuplicate, Operation: "INCRBY"})
+	conn, err := redis.Dial("tcp", l.address)
+	require.NoError(t, err)
+	defer conn.Close()
+	conn.Send("INCRBY", "n", 10)
+	conn.Send("INCR", "n")
+	results, err := redis.Ints(conn.Do("EXEC"))
+	require.NoError(t, err)
+	require.Equal(t, []int{1, 11, 12}, results)
+	require.Contains(t, rule.Hits().Refused, "transaction")
+}
+
+func TestAnErrorOfRedisHasTheServersWords(t *testing.T) {
+	_, l, pool := newRedis(t)
+	l.inject(t, wire.RequestFault{Action: wire.ActionError, Status: "READONLY"})
+	conn := pool.Get()
+	defer conn.Close()
+	_, err := conn.Do("INCR", "n")
+	require.EqualError(t, err, "READONLY You can't write against a read only replica. (injected by ddsctl)")
 }
 
 func TestAnErrorGoesToItsOwnCommandOnAConnectionThatWasEnteredDuringASlowOne(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
 	"github.com/ddsctl/ddsctl/internal/base/requests/operation"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -62,9 +63,16 @@ func (r *Rule) Hits() wire.Hits {
 	return hits
 }
 
-// Unreadable notes that a connection on the rule's links has a protocol that Speaks does not accept.
-func (r *Rule) Unreadable(protocol string) {
-	if err := r.fault.Check(protocol); err != nil {
+// Unreadable notes that a connection on the rule's links has a protocol that Speaks does not accept. port is that of
+// its server.
+func (r *Rule) Unreadable(protocol string, port uint16) {
+	switch err := r.fault.Check(protocol); {
+	case protocol == Compressed:
+		r.unreadable("the link is compressed, so its requests cannot be read: turn compression off in the " +
+			"MySQL client, or use reset, delay or cut")
+	case protocol == opaque.TLS:
+		r.unreadable(err.Error() + ", or " + opaque.TurnOffTLS(port))
+	case err != nil:
 		r.unreadable(err.Error())
 	}
 }
@@ -117,6 +125,12 @@ func refuseAction(refused, reason string) func(string) string {
 func (r *Rule) onResponse() bool {
 	a := r.fault.Action
 	return a == wire.ActionLoseResponse || a == wire.ActionHoldResponse || a == wire.ActionPieces
+}
+
+// changesBytes reports whether the rule's action does more than to delay a message.
+func (r *Rule) changesBytes() bool {
+	a := r.fault.Action
+	return r.fault.Drop || a == wire.ActionError || a == wire.ActionDuplicate || a == wire.ActionLoseResponse
 }
 
 // selects counts a request, and reports whether the rule is to affect it.

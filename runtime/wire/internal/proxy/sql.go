@@ -23,6 +23,9 @@ type observer struct {
 func (o *observer) newParser(c *Connection) protocol.Parser {
 	parser := known[slices.IndexFunc(known, func(p protocol.Protocol) bool { return p.Name == c.Protocol })].New(o)
 	parser.(protocol.Preparer).Learn(c.Earlier.Statements)
+	if c.Joined {
+		parser.(protocol.Rejoiner).Rejoin()
+	}
 	return parser
 }
 

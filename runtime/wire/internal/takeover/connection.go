@@ -69,6 +69,7 @@ func (p *Proxy) takeOver(s *segment, call ends, protocol string, joined bool) er
 	if joined {
 		r := p.recall(call.from, call.to)
 		c.proxy.Earlier.Statements = r.Statements
+		c.proxy.Earlier.Unanswered = r.Open && r.ServerNext == server.next && !after(r.OldestEnd, client.next)
 		if call != s.ends {
 			c.proxy.Earlier.Waiting, c.proxy.Earlier.Offset = r.Waiting, r.Begin-client.next
 			c.proxy.Earlier.Name = r.Name
@@ -100,6 +101,8 @@ func (p *Proxy) serve(ctx context.Context, c *connection) {
 	defer context.AfterFunc(ctx, c.close)()
 	if c.proxy.Serve(ctx) == nil {
 		c.drain(ctx)
+	} else {
+		c.sendRest(ctx)
 	}
 	c.close()
 	p.mu.Lock()
@@ -134,6 +137,18 @@ func (c *connection) drain(ctx context.Context) {
 	}
 }
 
+// restTimeout is how long a reset waits for the responses before the one that was lost.
+const restTimeout = time.Second
+
+// sendRest waits until the caller has been sent what was written, because a reset would discard it.
+func (c *connection) sendRest(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, restTimeout)
+	defer cancel()
+	for c.client.isClogged() && stoppable.Sleep(ctx, time.Millisecond) == nil {
+		continue
+	}
+}
+
 // divert changes where the connection's packets go, and reports whether they go there now. The caller holds the mutex.
 func (p *Proxy) divert(c *connection, on bool) bool {
 	if c.diverted == on {
@@ -149,12 +164,13 @@ func (p *Proxy) divert(c *connection, on bool) bool {
 
 // balanced reports whether each end was sent exactly what the other one has sent.
 func (c *connection) balanced() bool {
-	delivered := func(from, to *socket) bool {
-		info := from.info()
-		return info.State == unix.BPF_TCP_ESTABLISHED && info.Notsent_bytes == 0 &&
-			info.Bytes_received == to.written.Load()
-	}
 	return !c.proxy.Altered() && delivered(c.client, c.server) && delivered(c.server, c.client)
+}
+
+// delivered reports whether one socket has sent all that the other one has received.
+func delivered(from, to *socket) bool {
+	info := from.info()
+	return info.State == unix.BPF_TCP_ESTABLISHED && info.Bytes_received == to.written.Load() && !to.isClogged()
 }
 
 const (
@@ -179,7 +195,7 @@ func (p *Proxy) handBack(c *connection) {
 	p.mu.Unlock()
 
 	var held []waiting
-	free := errors.Join(c.client.deafen(true), c.server.deafen(true)) == nil && c.balanced()
+	free := c.accept(nothing) == nil && c.balanced()
 	if free {
 		held, free = c.acknowledged(leaving)
 	}
@@ -189,7 +205,7 @@ func (p *Proxy) handBack(c *connection) {
 		c.returned = true
 		time.AfterFunc(strayTime, c.cancel)
 	} else if p.connections[c.ends] == c {
-		if errors.Join(c.client.deafen(false), c.server.deafen(false)) != nil || !p.divert(c, true) {
+		if c.accept(everything) != nil || !p.divert(c, true) {
 			c.cancel()
 		}
 	}
@@ -201,6 +217,10 @@ func (p *Proxy) handBack(c *connection) {
 		(<-leaving).pass()
 	}
 	p.mu.Unlock()
+}
+
+func (c *connection) accept(filter []unix.SockFilter) error {
+	return errors.Join(c.client.accept(filter), c.server.accept(filter))
 }
 
 // acknowledged collects packets until they show that both ends have received all that was sent to them.

@@ -71,6 +71,7 @@ type sender struct {
 	size    uint32 // of the largest segment that it accepts
 	answer  uint32 // what it had received when it last sent data
 	turns   int    // how often it has sent data in no known protocol after it had received some
+	single  bool   // its first data was one request of HTTP/1, and no other has followed before the response
 }
 
 // maxSenders limits the memory for connections that are not taken over.
@@ -83,6 +84,19 @@ type senders map[ends]*sender
 func (all senders) inStep(s *segment) bool {
 	own, other := all[s.ends], all[s.reversed()]
 	return (own == nil || own.next == s.Seq) && (other == nil || other.next == s.Ack)
+}
+
+// continues reports whether the segment's sender has received nothing since its last data. The segment is then likely
+// to be in the middle of a message, whatever it looks like.
+func (all senders) continues(s *segment) bool {
+	own := all[s.ends]
+	return own != nil && !own.opening && own.answer == s.Ack
+}
+
+// hadOneExchange reports whether the segment follows a single request and its response, so that no request is open.
+func (all senders) hadOneExchange(s *segment) bool {
+	own := all[s.ends]
+	return own != nil && own.single && own.turns <= 1
 }
 
 func (all senders) forget(e ends) {

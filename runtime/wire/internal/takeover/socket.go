@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"math/bits"
 	"net"
 	"net/netip"
@@ -30,7 +31,12 @@ const (
 	maxScale                = 14
 	defaultSegment          = 1440
 	initialWindow           = 65535
+	flagsAt, finFlag        = 13, 1 // in the header of TCP
 )
+
+// The limits of a socket's buffers. A connection can be handed back only when they are empty, and a slow reader would
+// need minutes for the megabytes that Linux allows.
+const maxUnread, maxUnsent = 256 << 10, 64 << 10
 
 // usualScale returns the window scale that this kernel announces unless a program sets its buffer's size. It stands in
 // for that of a connection whose opening was not seen. A wrong scale can slow a connection down, but not change its
@@ -168,6 +174,8 @@ func restore(fd int, own, peer side) error {
 	); err != nil {
 		return err
 	}
+	_ = unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_RCVBUF, maxUnread) // without them, handing back takes longer
+	_ = setTCP(fd, unix.TCP_NOTSENT_LOWAT, maxUnsent)
 	if err := unix.Connect(fd, sockaddr(peer.address)); err != nil {
 		return err
 	}
@@ -201,16 +209,31 @@ func (s *socket) silence() error {
 	return s.control(func(fd int) error { return setTCP(fd, unix.TCP_REPAIR, unix.TCP_REPAIR_ON) })
 }
 
-// deafen makes the socket drop all packets, or accept them again.
-func (s *socket) deafen(deaf bool) error {
+// The filters for the packets of a socket. They return the number of bytes that it gets, but never cut into the header.
+var (
+	everything = []unix.SockFilter{{Code: unix.BPF_RET | unix.BPF_K, K: math.MaxUint32}}
+	nothing    = []unix.SockFilter{{Code: unix.BPF_RET | unix.BPF_K}}
+	// noData lets acknowledgements through. A FIN without the data before it would cut the connection short.
+	noData = []unix.SockFilter{
+		{Code: unix.BPF_LD | unix.BPF_B | unix.BPF_ABS, K: flagsAt},
+		{Code: unix.BPF_JMP | unix.BPF_JSET | unix.BPF_K, K: finFlag, Jf: 1},
+		{Code: unix.BPF_RET | unix.BPF_K},
+		{Code: unix.BPF_RET | unix.BPF_K, K: 1},
+	}
+)
+
+// accept sets the socket's filter. The other end sends again what it drops.
+func (s *socket) accept(filter []unix.SockFilter) error {
 	return s.control(func(fd int) error {
-		if !deaf {
-			return unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_DETACH_FILTER, 0)
-		}
-		nothing := unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K}
 		return unix.SetsockoptSockFprog(fd, unix.SOL_SOCKET, unix.SO_ATTACH_FILTER,
-			&unix.SockFprog{Len: 1, Filter: &nothing})
+			&unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]})
 	})
+}
+
+// isClogged reports whether the socket has data that its receiver does not take yet.
+func (s *socket) isClogged() bool {
+	info := s.info()
+	return info.Notsent_bytes > 0 && info.State != unix.BPF_TCP_CLOSE
 }
 
 // info returns the state of the socket, which is 0 after an error.

@@ -190,15 +190,19 @@ func (p *Proxy) consider(s *segment) {
 	case protocol == "" || len(rules) == 0:
 	case !proxy.Speaks(protocol):
 		for _, r := range rules {
-			r.Unreadable(protocol)
+			r.Unreadable(protocol, call.to.Port())
 		}
 	case first && int(s.length) == len(s.Payload) && proxy.Skip(s.Payload, rules):
 		// Many connections have only one request, and taking them over would cost more than all the rest.
+		p.senders[s.ends].single = true
+	case p.senders.continues(s) && protocol != "http2": // it may be a body; in HTTP/2, many frames get no answer
+		p.senders[s.ends].single = false
 	case len(p.connections) >= maxConnections:
 		refuse(rules, fmt.Errorf("it has %d already", maxConnections))
 	case p.senders.inStep(s):
-		joined := !first && !bytes.HasPrefix(s.Payload, []byte(http2.ClientPreface))
-		err := p.takeOver(s, call, protocol, joined)
+		opens := first || bytes.HasPrefix(s.Payload, []byte(http2.ClientPreface))
+		idle := protocol == "http" && p.senders.hadOneExchange(s)
+		err := p.takeOver(s, call, protocol, !opens && !idle)
 		if err == nil {
 			return
 		}
@@ -239,7 +243,8 @@ func (p *Proxy) recognize(s *segment, first bool) string {
 		return ""
 	}
 	own := p.senders[s.ends]
-	if protocol == "" && (first || own != nil && own.turns >= maxTurns && !isFrame(s)) {
+	keepsTalking := own != nil && own.turns >= maxTurns && !p.senders.continues(s)
+	if protocol == "" && (first || keepsTalking && !isFrame(s)) {
 		return telemetry.ProtocolUnknown
 	}
 	return protocol
@@ -275,25 +280,6 @@ func (p *Proxy) tidy(after time.Duration) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return !maps.Equal(p.pairs, p.needed())
-}
-
-// closeAttempts is how often Leave tries to hand a busy connection back.
-const closeAttempts = 5
-
-// Leave hands back the connections that it can, and resets the others. The rules must still be in place.
-func (p *Proxy) Leave() {
-	p.Set(nil)
-	for range closeAttempts {
-		p.tidy(0)
-		time.Sleep(2 * strayTime)
-	}
-	p.mu.Lock()
-	for _, c := range p.connections {
-		c.cancel()
-	}
-	p.mu.Unlock()
-	p.stop()
-	p.running.Wait()
 }
 
 // Close closes the queue. Call it when there are no Pairs, after the rules were removed.

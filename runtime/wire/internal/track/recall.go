@@ -15,6 +15,9 @@ type Recalled struct {
 	Name string
 	// Sequence numbers: of the beginning of that request, and of the next byte of each end.
 	Begin, ClientNext, ServerNext uint32
+	// Open is true if a request has no part of its response yet. The oldest one was recognized before OldestEnd.
+	Open      bool
+	OldestEnd uint32
 }
 
 // Recall returns what is known about a connection. That is nothing if it is not read.
@@ -30,6 +33,9 @@ func (t *Tracker) Recall(client, server netip.AddrPort) (r Recalled) {
 	if len(c.open) == 1 && c.open[0].blocking {
 		r.Waiting, r.Protocol, r.Begin = c.open[0].operation, c.open[0].protocol, c.open[0].from
 		r.Name = c.open[0].name
+	}
+	if len(c.open) > 0 && c.open[0].begun == nil {
+		r.Open, r.OldestEnd = true, c.open[0].to
 	}
 	r.ClientNext, r.ServerNext = c.client.next, c.server.next
 	return r

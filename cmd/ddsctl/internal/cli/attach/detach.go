@@ -22,7 +22,10 @@ func NewDetachCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "detach [PROJECT|DIR]",
 		Short: "Remove ddsctl's helpers from an attached Compose project",
 		Long: `Heals all faults in an attached project, then removes ddsctl's helpers and their
-data. The project itself keeps running, unchanged.`,
+data. The project itself keeps running, unchanged.
+
+Connections that a fault on requests has entered get up to 30s to finish. If one
+must be reset, a warning names it.`,
 		Example: `  ddsctl detach
   ddsctl detach shop`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
