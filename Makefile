@@ -357,7 +357,7 @@ site-test: site ## try the web site in Chromium: links, search and a recording, 
 	.ci/site/test
 
 .PHONY: bench
-bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (15 to 20 minutes; BENCH_QUICK=1 for a quick run)
+bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (about 20 minutes; BENCH_QUICK=1 for a quick run)
 	bench/all.sh
 
 .PHONY: bench-go

@@ -1,11 +1,16 @@
 #!/usr/bin/env bash
-# Runs all benchmarks and writes docs/benchmarks.md. If a script fails, the page stays as it is. `make bench` runs this script.
+# Runs benchmarks and writes their rows into docs/benchmarks.md. If a script fails, the page stays as it is. `make bench` runs this script.
+# Usage: bench/all.sh [SCRIPT]..., such as `bench/all.sh status http`; the default is all of them. The other rows come from bench/published.json.
 # BENCH_QUICK=1 makes a trial run with one round, and writes bin/benchmarks.md instead.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts=(up implement http redis wire requests) # in the order of the page's rows
-minutes=25                                      # the time limit for all of them together
+scripts=(up status implement http redis wire requests) # in the order of the page's rows
+minutes=30                                             # the time limit for all of them together
+for script in "$@"; do
+	[[ " ${scripts[*]} " = *" $script "* ]] || { echo "there is no benchmark $script; choose from: ${scripts[*]}" >&2 && exit 2; }
+done
+[ $# = 0 ] || scripts=("$@")
 
 document=docs/benchmarks.md
 [ -z "${BENCH_QUICK:-}" ] || document=bin/benchmarks.md
@@ -31,7 +36,7 @@ busy=$(busy_percent)
 [ -n "${BENCH_QUICK:-}" ] || require_idle "$busy"
 
 commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
-git diff --quiet HEAD -- . ':!docs' 2>/dev/null || commit+=", with uncommitted changes"
+git diff --quiet HEAD -- . ':!docs' ':!bench/published.json' 2>/dev/null || commit+=", with uncommitted changes"
 fact measured "$(date -u +%Y-%m-%d)${BENCH_QUICK:+, a trial run: the values are not meaningful}"
 fact ddsctl "$commit, built with $(go env GOVERSION)"
 fact machine "$(nproc) processors ($(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1)), $(awk '/^MemTotal/ { printf "%.0f GiB", $2 / 1048576 }' /proc/meminfo), Linux $(uname -r | cut -d . -f 1,2)"
@@ -52,7 +57,10 @@ for script in "${scripts[@]}"; do
 done
 
 mkdir -p "$(dirname "$document")"
-go run ./bench/report "$BENCH_RESULTS" >"$work/document"
+if [ $# = 0 ]; then echo '[]'; else cat bench/published.json; fi >"$work/published"
+go run ./bench/report "$BENCH_RESULTS" "$work/published" >"$work/document"
+[ -n "${BENCH_QUICK:-}" ] || mv "$work/published" bench/published.json
 mv "$work/document" "$document"
 echo "wrote $document after $((SECONDS - began)) s" >&2
+grep '| not measured: ' "$document" >&2 || true
 [ -n "${BENCH_QUICK:-}" ] || echo "Next, copy the new values to the figures in README.md; go test ./bench/report compares them." >&2

@@ -48,14 +48,22 @@ record() {
 	echo "{$text}" >>"$results"
 }
 
+record kind script name "$(basename "$0" .sh)"
+
 # explain TITLE TEXT: adds a paragraph about what is measured, and with which settings.
 explain() { record kind explanation name "$1" text "$2"; }
 
 # measure NAME TEXT UNIT less|more: defines a measure, and whether lower or higher is better. It gets a row for each peer.
 measure() { record kind measure name "$1" text "$2" unit "$3" better "$4"; }
 
-# sample MEASURE PROGRAM VALUE: records the result of one run. First check the run with `valid`.
+# sample MEASURE PROGRAM VALUE: records the result of one run, or why it is invalid. First check the run with `valid`.
 sample() {
+	if [ -n "$invalid" ]; then
+		echo "$0: $invalid" >&2
+		record kind invalid name "$1" text "$invalid"
+		invalid=
+		return
+	fi
 	[[ $3 =~ ^[0-9.]+(e[-+]?[0-9]+)?$ ]] || fail "the result of $2 for $1 is not a number: '$3'"
 	record kind sample name "$1" subject "$2" value "$3"
 }
@@ -90,8 +98,10 @@ in_turn() {
 	echo "${@:first+1}" "${@:1:first}"
 }
 
-# valid PROGRAM CONDITION PROBLEM: ends the script unless an awk condition proves that the program did its work. A missing value makes it fail.
-valid() { awk "BEGIN { exit !($2) }" 2>/dev/null || fail "round $round is invalid: $1 $3"; }
+# valid PROGRAM CONDITION PROBLEM: makes the next sample invalid, unless an awk condition proves that the program did its work. A missing value proves nothing.
+# The row of an invalid sample shows the problem instead of figures.
+invalid=
+valid() { awk "BEGIN { exit !($2) }" 2>/dev/null || invalid=${invalid:-"round $round is invalid: $1 $3"}; }
 
 # timed COMMAND...: runs a program with its output in $work/output, and sets $wall to the elapsed seconds. If it fails, the script ends.
 timed() {

@@ -1,52 +1,56 @@
 // Command report generates the document from the results of `make bench`. The results are JSON objects, one per line,
 // each with its kind. The command calculates medians, quartiles and ratios, and decides which program is better; the
-// texts come from the scripts. It fails if the results cannot be those of a fair comparison.
+// texts come from the scripts. If a comparison cannot have been fair, its row shows the reason instead of figures.
+// With PUBLISHED, the results replace those of the same scripts in that file, and the document has all of them.
 //
-//	report RESULTS >docs/benchmarks.md
+//	report RESULTS [PUBLISHED] >docs/benchmarks.md
 package main
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 )
 
 func main() {
-	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: report RESULTS")
+	if len(os.Args) != 2 && len(os.Args) != 3 {
+		fmt.Fprintln(os.Stderr, "usage: report RESULTS [PUBLISHED]")
 		os.Exit(2)
 	}
-	if err := run(os.Args[1], os.Stdout); err != nil {
+	if err := run(os.Args[1], os.Args[2:], os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
 }
 
-func run(name string, out io.Writer) error {
+func run(name string, published []string, out io.Writer) error {
 	file, err := os.Open(name)
 	if err != nil {
 		return err
 	}
-	results, err := read(file)
+	sections, err := read(file)
 	if err := errors.Join(err, file.Close()); err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	document, err := results.document()
-	if err != nil {
-		return err
+	if len(published) > 0 {
+		if sections, err = publish(published[0], sections); err != nil {
+			return err
+		}
 	}
-	_, err = io.WriteString(out, document)
+	_, err = io.WriteString(out, document(sections))
 	return err
 }
 
 // entry is a line of the results. The kind determines which fields it has.
 type entry struct {
-	Kind string `json:"kind"` // fact, program, explanation, measure or sample
-	Name string `json:"name"` // sample: the name of its measure
-	Text string `json:"text"` // measure: what is measured; program: its version
+	Kind string `json:"kind"` // fact, script, program, explanation, measure, sample or invalid
+	Name string `json:"name"` // sample, invalid: the name of its measure
+	Text string `json:"text"` // measure: what is measured; program: its version; invalid: the reason
 
 	Unit   string `json:"unit"`   // measure: the unit, see format
 	Better string `json:"better"` // measure: less or more
@@ -55,50 +59,61 @@ type entry struct {
 	Value   float64 `json:"value,string"`
 }
 
-// results are the results of a run, in their original order.
-type results struct {
-	facts, programs, explanations []entry
-	measures                      []*measure
-}
-
 type measure struct {
 	entry
+	section  *section
 	subjects []string
 	values   map[string][]float64 // by subject, in the order of the rounds
+	invalid  string               // the reason of the first invalid round
 }
 
-func read(r io.Reader) (results, error) {
-	var all results
-	byName := map[string]*measure{}
+// read returns a section for each script. The facts of a run come before its first script.
+func read(r io.Reader) ([]*section, error) {
+	var sections []*section
+	var measures []*measure
+	current := &section{}
 	lines := bufio.NewScanner(r)
 	for number := 1; lines.Scan(); number++ {
 		var e entry
 		if err := json.Unmarshal(lines.Bytes(), &e); err != nil {
-			return all, fmt.Errorf("line %d: %w", number, err)
+			return nil, fmt.Errorf("line %d: %w", number, err)
 		}
 		switch e.Kind {
 		case "fact":
-			all.facts = append(all.facts, e)
+			current.Facts = append(current.Facts, note{e.Name, e.Text})
+		case "script":
+			current = &section{Script: e.Name, Facts: current.Facts}
+			sections = append(sections, current)
 		case "program":
-			all.programs = append(all.programs, e)
+			current.Programs = append(current.Programs, e.Name+" "+e.Text)
 		case "explanation":
-			all.explanations = append(all.explanations, e)
+			current.Explanations = append(current.Explanations, note{e.Name, e.Text})
 		case "measure":
-			m := &measure{entry: e, values: map[string][]float64{}}
-			byName[e.Name] = m
-			all.measures = append(all.measures, m)
-		case "sample":
-			m := byName[e.Name]
-			if m == nil {
-				return all, fmt.Errorf("line %d: a sample of the unknown measure %q", number, e.Name)
+			measures = append(measures, &measure{entry: e, section: current, values: map[string][]float64{}})
+		case "sample", "invalid":
+			i := slices.IndexFunc(measures, func(m *measure) bool { return m.Name == e.Name })
+			if i < 0 {
+				return nil, fmt.Errorf("line %d: a sample of the unknown measure %q", number, e.Name)
 			}
-			if _, ok := m.values[e.Subject]; !ok {
-				m.subjects = append(m.subjects, e.Subject)
-			}
-			m.values[e.Subject] = append(m.values[e.Subject], e.Value)
+			measures[i].add(e)
 		default:
-			return all, fmt.Errorf("line %d: unknown kind %q", number, e.Kind)
+			return nil, fmt.Errorf("line %d: unknown kind %q", number, e.Kind)
 		}
 	}
-	return all, lines.Err()
+	for _, m := range measures {
+		m.section.Rows = append(m.section.Rows, m.rows()...)
+	}
+	return sections, lines.Err()
+}
+
+// add adds the result of a run.
+func (m *measure) add(e entry) {
+	if e.Kind == "invalid" {
+		m.invalid = cmp.Or(m.invalid, e.Text)
+		return
+	}
+	if _, ok := m.values[e.Subject]; !ok {
+		m.subjects = append(m.subjects, e.Subject)
+	}
+	m.values[e.Subject] = append(m.values[e.Subject], e.Value)
 }

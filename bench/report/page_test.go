@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"os"
 	"regexp"
 	"strconv"
@@ -27,6 +28,9 @@ func TestThePublishedPageIsShortAndEveryRowHasEnoughRounds(t *testing.T) {
 	text := readDocument(t, "docs/benchmarks.md")
 	require.LessOrEqual(t, len(strings.Fields(text)), 1500)
 	for _, row := range tableRows(t, text) {
+		if strings.Contains(row, notMeasured) {
+			continue
+		}
 		cells := strings.Split(row, " | ")
 		rounds, err := strconv.Atoi(cells[len(cells)-2])
 		require.NoError(t, err, row)
@@ -43,4 +47,11 @@ func TestTheFiguresOfTheReadmeAreRowsOfThePage(t *testing.T) {
 			t.Errorf("no row of docs/benchmarks.md starts with this row of README.md; copy its first three cells:\n%s", row)
 		}
 	}
+}
+
+func TestThePageHasThePublishedResults(t *testing.T) {
+	var sections []*section
+	require.NoError(t, json.Unmarshal([]byte(readDocument(t, "bench/published.json")), &sections))
+	require.Equal(t, strings.ReplaceAll(document(sections), "\r\n", "\n"), readDocument(t, "docs/benchmarks.md"),
+		"go run ./bench/report /dev/null bench/published.json >docs/benchmarks.md")
 }

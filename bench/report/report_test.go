@@ -2,6 +2,8 @@ package main
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -9,8 +11,9 @@ import (
 )
 
 // report returns the document for a measure with these values of ddsctl and of vegeta.
-func report(t *testing.T, better string, our, their []float64) (string, error) {
+func report(t *testing.T, better string, our, their []float64) string {
 	text := `{"kind":"fact","name":"processors","text":"2"}
+{"kind":"script","name":"http"}
 {"kind":"program","name":"vegeta","text":"v12"}
 {"kind":"program","name":"vegeta","text":"v12"}
 {"kind":"explanation","name":"Traffic","text":"Words."}
@@ -22,12 +25,11 @@ func report(t *testing.T, better string, our, their []float64) (string, error) {
 	}
 	all, err := read(strings.NewReader(text))
 	require.NoError(t, err)
-	return all.document()
+	return document(all)
 }
 
 func TestTheDocumentHasRowsExplanationsAndFacts(t *testing.T) {
-	text, err := report(t, "more", []float64{2000, 6000, 2500, 2250, 2750}, []float64{1000, 2000, 1000, 1000, 1000})
-	require.NoError(t, err)
+	text := report(t, "more", []float64{2000, 6000, 2500, 2250, 2750}, []float64{1000, 2000, 1000, 1000, 1000})
 	require.Contains(t, text, "| --- |\n| requests | 2,500/s | vegeta: 1,000/s | **2.5** (2.25 to 2.75) | 5 | ddsctl |\n")
 	require.Contains(t, text, "\n**Traffic.** Words.\n")
 	require.Contains(t, text, "\n- processors: 2\n- other programs: vegeta v12\n")
@@ -46,8 +48,7 @@ func TestAVerdictNeedsFiveRoundsThatAgree(t *testing.T) {
 		{"less", []float64{20, 20, 20, 20, 20}, "vegeta"},
 		{"less", []float64{5, 5, 5, 11, 11}, "even"},
 	} {
-		text, err := report(t, c.better, c.our, tens[:len(c.our)])
-		require.NoError(t, err)
+		text := report(t, c.better, c.our, tens[:len(c.our)])
 		require.Contains(t, text, fmt.Sprintf(" | %d | %s |\n", len(c.our), c.want), "%v", c)
 	}
 }
@@ -64,9 +65,44 @@ func TestResultsOfAnUnfairComparisonAreRefused(t *testing.T) {
 		{[]float64{24e-6}, []float64{2.22}, "is implausible"},
 		{[]float64{20000}, []float64{8}, "is implausible"},
 	} {
-		_, err := report(t, "less", c.our, c.their)
-		require.ErrorContains(t, err, c.want)
+		require.Regexp(t, `\| requests [| ]+not measured: .*`+c.want, report(t, "less", c.our, c.their))
 	}
+}
+
+// script returns the results of a script that has one valid round of the measure with its name.
+func script(name, value string) string {
+	return strings.ReplaceAll(`{"kind":"script","name":"NAME"}
+{"kind":"explanation","name":"NAME","text":"Words."}
+{"kind":"measure","name":"NAME","text":"NAME","unit":"s","better":"less"}
+{"kind":"sample","name":"NAME","subject":"ddsctl","value":"`+value+`"}
+{"kind":"sample","name":"NAME","subject":"peer","value":"1"}
+`, "NAME", name)
+}
+
+func TestAnInvalidRoundCostsOnlyItsOwnRow(t *testing.T) {
+	const invalid = `{"kind":"invalid","name":"up","text":"round 2 is invalid: peer reports errors"}` + "\n"
+	all, err := read(strings.NewReader(script("up", "2") + invalid + script("http", "3")))
+	require.NoError(t, err)
+	require.Contains(t, document(all),
+		"| up | | | | | not measured: round 2 is invalid: peer reports errors |\n| http | 3 s | peer: 1 s |")
+}
+
+func TestARunOfSomeScriptsKeepsTheRowsAndFactsOfTheOthers(t *testing.T) {
+	results, published := filepath.Join(t.TempDir(), "results"), filepath.Join(t.TempDir(), "published")
+	require.NoError(t, os.WriteFile(published, []byte("[]"), 0o600))
+	measure := func(day, scripts string) string {
+		facts := `{"kind":"fact","name":"measured","text":"` + day + `"}
+{"kind":"fact","name":"processors","text":"2"}
+`
+		require.NoError(t, os.WriteFile(results, []byte(facts+scripts), 0o600))
+		var out strings.Builder
+		require.NoError(t, run(results, []string{published}, &out))
+		return out.String()
+	}
+	measure("Monday", script("up", "2")+script("http", "3")+script("wire", "4"))
+	text := measure("Friday", script("http", "5"))
+	require.Regexp(t, `\| up \| 2 s .*\n\| http \| 5 s .*\n\| wire \| 4 s `, text)
+	require.Contains(t, text, "- measured: Monday (up, wire); Friday (http)\n- processors: 2\n")
 }
 
 func TestValuesAreWrittenInTheMultipleThatFits(t *testing.T) {

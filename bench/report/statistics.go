@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -38,6 +39,9 @@ type comparison struct {
 
 // comparisons returns a comparison for each peer.
 func (m *measure) comparisons() ([]comparison, error) {
+	if m.invalid != "" {
+		return nil, errors.New(m.invalid)
+	}
 	var all []comparison
 	for _, peer := range m.subjects {
 		if peer == ours {
@@ -45,12 +49,12 @@ func (m *measure) comparisons() ([]comparison, error) {
 		}
 		c, err := m.compare(peer)
 		if err != nil {
-			return nil, fmt.Errorf("%s, compared with %s: %w", m.Text, peer, err)
+			return nil, fmt.Errorf("compared with %s, %w", peer, err)
 		}
 		all = append(all, c)
 	}
 	if len(all) == 0 {
-		return nil, fmt.Errorf("%s: no peer was measured", m.Text)
+		return nil, errors.New("no peer was measured")
 	}
 	return all, nil
 }

@@ -108,7 +108,7 @@ func send(address string, requests, connections int, pause time.Duration) error 
 	return nil
 }
 
-func TestARoundInWhichAProgramDoesNotDoItsWorkFailsTheScript(t *testing.T) {
+func TestARoundInWhichAProgramDoesNotDoItsWorkCostsOnlyItsRow(t *testing.T) {
 	self, err := os.Executable()
 	require.NoError(t, err)
 	programs := t.TempDir()
@@ -134,14 +134,20 @@ func TestARoundInWhichAProgramDoesNotDoItsWorkFailsTheScript(t *testing.T) {
 			output, scriptErr := script.CombinedOutput()
 			results, err := os.ReadFile(file)
 			require.NoError(t, err, "%s", output)
-			if want == "" {
-				require.NoError(t, scriptErr, "%s", output)
-				require.Equal(t, 4, strings.Count(string(results), `"kind":"sample"`))
-				return
-			}
-			require.Error(t, scriptErr)
+			require.Equal(t, flaw == "wrk crashes", scriptErr != nil, "%s", output)
 			require.Contains(t, string(output), want)
-			require.NotContains(t, string(results), `"subject":"`+strings.Fields(flaw)[0]+`"`, "the invalid run was recorded")
+			recorded := string(results)
+			require.NotContains(t, recorded, `"subject":"`+strings.Fields(flaw)[0]+`"`, "the invalid run was recorded")
+			switch {
+			case want == "":
+				require.Equal(t, 6, strings.Count(recorded, `"kind":"sample"`))
+				require.Contains(t, recorded, "delay at 100 per second, the most that both sustain, p99")
+				require.Contains(t, recorded, "At 200 per second, round 1 is invalid: ddsctl delivered 100 of 200")
+				require.NotContains(t, recorded, `"kind":"invalid"`)
+			case scriptErr == nil:
+				require.Regexp(t, `"kind":"invalid".*`+want, recorded)
+				require.Contains(t, recorded, `"kind":"sample"`, "the other programs were measured")
+			}
 		})
 	}
 }

@@ -28,21 +28,22 @@ func (s *seen) request() {
 }
 
 // report returns the statistics and resets them: the number of requests, the seconds from the first to the last, the
-// number of new connections, and the 90th percentile of the delay in seconds if the requests were due at the given
-// rate. It must be called while no client is running. Delays are relative to the most punctual request, so a delay
-// that all requests have in common is not visible. They are only meaningful if no request was lost.
+// number of new connections, and the 90th and 99th percentiles of the delay in seconds if the requests were due at the
+// given rate. It must be called while no client is running. Delays are relative to the most punctual request, so a
+// delay that all requests have in common is not visible. They are only meaningful if no request was lost.
 func (s *seen) report(rate string) string {
 	count, connections := s.requests.Swap(0), s.connections.Swap(0)
 	at := s.at[:min(count, kept)]
 	slices.Sort(at)
-	span, p90 := 0.0, 0.0
+	var span, p90, p99 float64
 	if len(at) > 0 {
 		span = time.Duration(at[len(at)-1] - at[0]).Seconds()
 	}
 	if due, err := strconv.ParseFloat(rate, 64); err == nil && due > 0 && len(at) > 0 {
-		p90 = lateness(at, due)[len(at)*90/100]
+		late := lateness(at, due)
+		p90, p99 = late[len(at)*90/100], late[len(at)*99/100]
 	}
-	return fmt.Sprintf("%d %.6f %d %.7f", count, span, connections, p90)
+	return fmt.Sprintf("%d %.6f %d %.7f %.7f", count, span, connections, p90, p99)
 }
 
 // lateness returns the sorted delays of the arrivals in seconds, compared with a schedule of the given rate.

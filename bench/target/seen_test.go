@@ -2,6 +2,7 @@ package main
 
 import (
 	"math"
+	"strings"
 	"testing"
 	"time"
 )
@@ -30,7 +31,21 @@ func TestWhatWasSeenIsForgottenOnceTold(t *testing.T) {
 	if got := s.report("0"); got[:2] != "2 " {
 		t.Errorf("two requests were made, and it says %q", got)
 	}
-	if got := s.report("0"); got != "0 0.000000 0 0.0000000" {
+	if got := s.report("0"); got != "0 0.000000 0 0.0000000 0.0000000" {
 		t.Errorf("nothing new came, and it says %q", got)
+	}
+}
+
+func TestAFewLateRequestsShowOnlyInThe99thPercentile(t *testing.T) {
+	s := newSeen()
+	for i := range 100 {
+		s.at[i] = int64(time.Duration(i) * time.Millisecond)
+		if i >= 95 {
+			s.at[i] += int64(20 * time.Millisecond)
+		}
+	}
+	s.requests.Store(100)
+	if got := s.report("1000"); !strings.HasSuffix(got, " 0.0000000 0.0200000") {
+		t.Errorf("five of 100 requests were 20 ms late, and it says %q", got)
 	}
 }
