@@ -316,6 +316,13 @@ engines-test: setup build ## test current Docker, rootless Docker and Podman, an
 kernels-test: ## measure the wire on kernels like those of Docker Desktop, and update .ci/platforms/kernels.txt (Debian 12, root; a few minutes)
 	.ci/platforms/kernels
 
+# For `make laptop-test`: the parts that .ci/platforms/laptop describes.
+LAPTOP ?= processors swap lid
+
+.PHONY: laptop-test
+laptop-test: setup build ## start every lab with 64 processors, try the faults with swap, and close the lid (45 minutes; LAPTOP=swap or LABS=topz for less; root)
+	$(SELECTED_LABS) .ci/platforms/laptop $(LAPTOP)
+
 .PHONY: kubernetes-test
 kubernetes-test: setup build ## test the Kubernetes engine in a temporary cluster with two nodes (like `make cluster`; PODS=100 for a large lab)
 	.ci/kubernetes/test

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, stalls, advisories, platforms, engines, chaos, labs, guides, lessons, marks, patterns, languages, incidents, briefs, flaws]
+        part: [tests, stalls, advisories, platforms, laptop, engines, chaos, labs, guides, lessons, marks, patterns, languages, incidents, briefs, flaws]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:

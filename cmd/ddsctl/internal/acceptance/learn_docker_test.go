@@ -64,16 +64,21 @@ func finishShortPath(t *testing.T) {
 		}
 		lab, err := labs.Open(t.Context(), e.Slug, labs.Options{})
 		require.NoError(t, err)
-		var steps []string
-		for _, s := range lesson.Of(lab.Guide(), lab.Format) {
-			steps = append(steps, s.ID)
-		}
-		text, err := json.Marshal(map[string]any{"version": 1, "lab": e.Slug, "steps": steps})
-		require.NoError(t, err)
-		folder := filepath.Join(os.Getenv("XDG_STATE_HOME"), "ddsctl", "progress")
-		require.NoError(t, os.MkdirAll(folder, 0o700))
-		require.NoError(t, writeFile(filepath.Join(folder, e.Slug+".json"), string(text)))
+		finishSteps(t, e.Slug, lesson.Of(lab.Guide(), lab.Format))
 	}
+}
+
+// finishSteps marks steps of a lesson as finished.
+func finishSteps(t *testing.T, slug string, steps []lesson.Step) {
+	var ids []string
+	for _, s := range steps {
+		ids = append(ids, s.ID)
+	}
+	text, err := json.Marshal(map[string]any{"version": 1, "lab": slug, "steps": ids})
+	require.NoError(t, err)
+	folder := filepath.Join(os.Getenv("XDG_STATE_HOME"), "ddsctl", "progress")
+	require.NoError(t, os.MkdirAll(folder, 0o700))
+	require.NoError(t, writeFile(filepath.Join(folder, slug+".json"), string(text)))
 }
 
 func TestALessonOnOneScreen(t *testing.T) {

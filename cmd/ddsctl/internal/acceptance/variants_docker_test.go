@@ -18,13 +18,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
 const (
 	// flawlessFor is how long a workload must succeed without any failure.
 	flawlessFor = 5 * time.Second
-	// trafficTimeout is how long a variant may take to get there.
+	// trafficTimeout is how long a lab may take to get there.
 	trafficTimeout = 90 * time.Second
 )
 
@@ -89,13 +90,18 @@ func startVariant(t *testing.T, slug, variant string) {
 		t.Skipf("NOT RUN, because its image must be pulled and no registry responds:\n%s", messages)
 	}
 	require.Zero(t, code, messages)
+	u.watchUntilItWorks(lab.Workloads())
+}
 
+// watchUntilItWorks expects workloads of a running lab to succeed, and its nodes to be well.
+func (u *user) watchUntilItWorks(workloads []workload.Spec) {
+	t := u.t
 	var missing []string
-	_, err = u.watch(func(all []telemetry.Snapshot) bool {
+	_, err := u.watch(func(all []telemetry.Snapshot) bool {
 		missing = nil
 		now := all[len(all)-1]
-		for _, w := range lab.Workloads() {
-			if !succeeds(all, w.Name) {
+		for _, w := range workloads {
+			if !w.Manual && !succeeds(all, w.Name) {
 				missing = append(missing, "the workload "+w.Name+" does not succeed")
 			}
 		}
@@ -138,11 +144,11 @@ var unwell = []telemetry.Health{telemetry.HealthStarting, telemetry.HealthFailin
 
 // succeeds reports whether requests of a workload have succeeded in any period of flawlessFor, and none has failed in
 // it.
-func succeeds(all []telemetry.Snapshot, workload string) bool {
+func succeeds(all []telemetry.Snapshot, name string) bool {
 	var first telemetry.Traffic
 	var since time.Time
 	for _, s := range all {
-		i := slices.IndexFunc(s.Traffic, func(t telemetry.Traffic) bool { return t.Workload == workload })
+		i := slices.IndexFunc(s.Traffic, func(t telemetry.Traffic) bool { return t.Workload == name })
 		switch {
 		case i < 0:
 		case since.IsZero() || s.Traffic[i].TotalFailed > first.TotalFailed:

@@ -19,12 +19,15 @@ var taughtErrors = map[string][]string{
 	"tracing":                {"users"},
 }
 
+// TeachesErrors reports whether requests of a workload fail without a fault, because its lab is about that.
+func TeachesErrors(lab, workload string) bool { return slices.Contains(taughtErrors[lab], workload) }
+
 // FailingWorkloads returns the workloads of a lab that have errors, except for those that always have some.
 func FailingWorkloads(lab string, s telemetry.Snapshot) (names []string) {
 	for _, t := range s.Traffic {
 		// The header of the dashboard shows a longer period, which can reach back to the start of the lab.
 		fails := t.ErrorRate() > 0 || t.Steadied().ErrorRate() > 0
-		if fails && !slices.Contains(taughtErrors[lab], t.Workload) {
+		if fails && !TeachesErrors(lab, t.Workload) {
 			names = append(names, t.Workload)
 		}
 	}
