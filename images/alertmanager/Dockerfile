@@ -11,6 +11,8 @@ RUN mkdir -p /alertmanager && chown prometheus:prometheus /alertmanager
 VOLUME /alertmanager
 WORKDIR /alertmanager
 
+# Go would start a thread for each processor of the machine.
+ENV GOMAXPROCS=2
 USER prometheus
 EXPOSE 9093
 STOPSIGNAL SIGTERM

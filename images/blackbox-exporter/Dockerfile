@@ -7,6 +7,8 @@ RUN apt-get update \
 
 COPY files/blackbox.yml /etc/blackbox/blackbox.yml
 
+# Go would start a thread for each processor of the machine.
+ENV GOMAXPROCS=2
 USER nobody
 EXPOSE 9115
 STOPSIGNAL SIGTERM

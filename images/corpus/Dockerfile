@@ -15,6 +15,8 @@ RUN apt-get update \
 COPY files/start.sh /usr/local/bin/start.sh
 VOLUME /corpus
 
+# For `ddsctl node`, which labs run in this image. Go would start a thread for each processor of the machine.
+ENV GOMAXPROCS=2
 USER nobody
 ENTRYPOINT ["sh", "/usr/local/bin/start.sh"]
 CMD ["/corpus/kjv.txt"]

@@ -13,6 +13,8 @@ ENV PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
 VOLUME /data
 WORKDIR /functions
 
+# For `ddsctl node`, which labs run in this image. Go would start a thread for each processor of the machine.
+ENV GOMAXPROCS=2
 USER nobody
 EXPOSE 8080
 STOPSIGNAL SIGTERM

@@ -12,6 +12,7 @@ RUN useradd --system --home-dir /git --shell /usr/sbin/nologin git \
  && mkdir -p /git && chown git:git /git \
  && git config --system init.defaultBranch main \
  && git config --system safe.directory '*' \
+ && git config --system pack.threads 2 \
  && git config --system http.receivepack true \
  && git config --system uploadpack.allowAnySHA1InWant true
 VOLUME /git

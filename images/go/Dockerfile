@@ -16,6 +16,8 @@ COPY files/build-program files/run-program /usr/local/bin/
 USER root
 RUN chmod 755 /usr/local/bin/*
 
+# Go would start a thread for each processor of the machine.
+ENV GOMAXPROCS=2
 USER nobody
 STOPSIGNAL SIGKILL
 CMD ["run-program"]

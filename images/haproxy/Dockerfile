@@ -5,7 +5,7 @@ RUN apt-get update \
  && apt-get install -y --no-install-recommends haproxy \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log
 
-COPY files/haproxy.cfg /etc/haproxy/haproxy.cfg
+COPY files/haproxy.cfg files/threads.cfg /etc/haproxy/
 COPY files/start.sh /usr/local/bin/start.sh
 
 USER haproxy

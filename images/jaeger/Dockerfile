@@ -47,6 +47,8 @@ COPY --from=0 /out/ /usr/local/bin/
 COPY files/jaeger.yaml /etc/jaeger.yaml
 
 RUN useradd --system --uid 400 --no-create-home --shell /usr/sbin/nologin jaeger
+# Go would start a thread for each processor of the machine.
+ENV GOMAXPROCS=2
 USER jaeger
 EXPOSE 4318 8888 16686
 ENTRYPOINT ["jaeger", "--config=/etc/jaeger.yaml"]

@@ -22,6 +22,8 @@ COPY files/build-program files/run-program /usr/local/bin/
 RUN chmod 755 /usr/local/bin/*
 
 ENV LANG=C.UTF-8
+# The C library would keep up to eight heaps for each processor of the machine.
+ENV MALLOC_ARENA_MAX=16
 USER nobody
 STOPSIGNAL SIGKILL
 CMD ["run-program"]

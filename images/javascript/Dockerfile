@@ -11,6 +11,8 @@ RUN chmod 755 /usr/local/bin/*
 
 # Each DNS lookup takes a thread, and by default four slow ones would hold up all others.
 ENV UV_THREADPOOL_SIZE=32
+# The C library would keep up to eight heaps for each processor of the machine.
+ENV MALLOC_ARENA_MAX=16
 USER nobody
 STOPSIGNAL SIGKILL
 CMD ["run-program"]

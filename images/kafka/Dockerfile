@@ -30,6 +30,8 @@ RUN chmod +x /usr/local/bin/kafka-* /opt/kafka/train \
  && chown -R kafka:kafka /data
 
 VOLUME /data
+# The C library would keep up to eight heaps for each processor of the machine.
+ENV MALLOC_ARENA_MAX=16
 USER kafka
 EXPOSE 9092 9093
 ENTRYPOINT ["kafka-broker"]

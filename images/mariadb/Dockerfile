@@ -11,6 +11,8 @@ COPY files/serve.sh /usr/local/lib/mariadb/serve.sh
 RUN rm -rf /var/lib/mysql && mkdir -p /var/lib/mysql && chown mysql:mysql /var/lib/mysql
 VOLUME /var/lib/mysql
 
+# The C library would keep up to eight heaps for each processor of the machine.
+ENV MALLOC_ARENA_MAX=16
 USER mysql
 EXPOSE 3306
 STOPSIGNAL SIGTERM

@@ -13,6 +13,8 @@ RUN mkdir -p /work && chown nobody:nogroup /work
 VOLUME /work
 WORKDIR /work
 
+# For `ddsctl node`, which labs run in this image. Go would start a thread for each processor of the machine.
+ENV GOMAXPROCS=2
 USER nobody
 ENTRYPOINT ["tesseract"]
 CMD ["--version"]

@@ -11,6 +11,8 @@ RUN mkdir -p /prometheus && chown prometheus:prometheus /prometheus
 VOLUME /prometheus
 WORKDIR /prometheus
 
+# Go would start a thread for each processor of the machine.
+ENV GOMAXPROCS=2
 USER prometheus
 EXPOSE 9090
 STOPSIGNAL SIGTERM

@@ -14,6 +14,8 @@ RUN chmod 755 /usr/local/bin/* \
  && mkdir -p /program /data && chown nobody:nogroup /program /data
 
 ENV PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
+# The C library would keep up to eight heaps for each processor of the machine.
+ENV MALLOC_ARENA_MAX=16
 USER nobody
 STOPSIGNAL SIGKILL
 CMD ["run-program"]

@@ -21,7 +21,7 @@ COPY files/retrieval /usr/local/bin/retrieval
 # With these vectors, an index server starts quickly.
 RUN chmod +x /usr/local/bin/retrieval && retrieval prepare /text && rm /text
 
-ENV PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 OPENBLAS_NUM_THREADS=1
+ENV PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 OPENBLAS_NUM_THREADS=1 MALLOC_ARENA_MAX=16
 USER nobody
 EXPOSE 8080
 STOPSIGNAL SIGTERM

@@ -16,7 +16,7 @@ COPY files/serving /usr/local/bin/serving
 COPY files/collect /tmp/collect
 RUN chmod +x /usr/local/bin/serving && python3 /tmp/collect /files && rm /tmp/collect
 
-ENV PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1
+ENV PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 OPENBLAS_NUM_THREADS=1 OMP_NUM_THREADS=1 MALLOC_ARENA_MAX=16
 USER nobody
 EXPOSE 8080
 STOPSIGNAL SIGTERM

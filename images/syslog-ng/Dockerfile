@@ -10,4 +10,4 @@ COPY files/syslog-ng.conf /etc/syslog-ng/syslog-ng.conf
 USER nobody
 EXPOSE 5514 5514/udp
 STOPSIGNAL SIGTERM
-ENTRYPOINT ["syslog-ng", "--foreground", "--no-caps", "--stderr", "--cfgfile=/etc/syslog-ng/syslog-ng.conf", "--persist-file=/tmp/syslog-ng.persist", "--pidfile=/tmp/syslog-ng.pid", "--control=/tmp/syslog-ng.ctl"]
+ENTRYPOINT ["syslog-ng", "--foreground", "--no-caps", "--stderr", "--worker-threads=2", "--cfgfile=/etc/syslog-ng/syslog-ng.conf", "--persist-file=/tmp/syslog-ng.persist", "--pidfile=/tmp/syslog-ng.pid", "--control=/tmp/syslog-ng.ctl"]

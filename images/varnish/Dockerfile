@@ -11,6 +11,8 @@ COPY files/default.vcl /etc/varnish/default.vcl
 RUN mkdir -p /var/lib/varnish && chown varnish:varnish /var/lib/varnish
 VOLUME /var/lib/varnish
 
+# The allocator would keep four heaps for each processor of the machine.
+ENV MALLOC_CONF=narenas:8
 USER varnish
 EXPOSE 8080
 STOPSIGNAL SIGTERM

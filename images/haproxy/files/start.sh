@@ -5,4 +5,4 @@ if [ -n "${KUBERNETES_SERVICE_HOST:-}" ]; then
 	DOMAIN=${DOMAIN-$(sed -n 's/^search \([^ ]*\).*/.\1/p' /etc/resolv.conf)}
 	export DOMAIN
 fi
-exec haproxy -W -db -f /etc/haproxy/haproxy.cfg "$@"
+exec haproxy -W -db -f /etc/haproxy/threads.cfg -f /etc/haproxy/haproxy.cfg "$@"

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"os"
+	"runtime"
 
 	"github.com/spf13/cobra"
 
@@ -60,7 +62,17 @@ func NewCommand(con *console.Console) *cobra.Command {
 		newWorkQueueCommand(con),
 	)
 	cmd.Hidden = true
+	cmd.PersistentPreRun = func(*cobra.Command, []string) { limitProcessors() }
 	return cmd
+}
+
+// limitProcessors makes a role behave the same on every machine, also if it was copied into an image that is not ours.
+// Our images set the variable, which already limits the threads that Go starts before main.
+func limitProcessors() {
+	const processors = 2
+	if os.Getenv("GOMAXPROCS") == "" {
+		runtime.GOMAXPROCS(processors)
+	}
 }
 
 // listenOn listens on the address of a program inside a lab.
