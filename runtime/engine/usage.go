@@ -14,6 +14,8 @@ type Usage struct {
 	MemoryLimit *int64   `json:"memory_limit,omitempty"`
 	// Throttled is how often the CPU limit has stopped the container since it was started. Only an engine reports it.
 	Throttled int64 `json:"throttled,omitempty"`
+	// AtTaskLimit is true if the container has all the processes and threads that it may have, or was refused one.
+	AtTaskLimit bool `json:"at_task_limit,omitempty"`
 }
 
 // Detail contains properties that only inspecting a container returns.

@@ -45,6 +45,8 @@ func usageOf(stats container.StatsResponse) engine.Usage {
 	if i := clamp(inactive); i < usage.Memory {
 		usage.Memory -= i
 	}
+	tasks := stats.PidsStats
+	usage.AtTaskLimit = tasks.Limit > 0 && tasks.Current >= tasks.Limit
 	return usage
 }
 

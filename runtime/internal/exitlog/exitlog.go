@@ -33,8 +33,16 @@ func Read(ctx context.Context, e Engine, id string, since time.Time, limit int) 
 	return crashlog.Excerpt(log.String(), limit)
 }
 
-// WithHint adds the next step to the error about a service that has exited.
+// ActionNoTasks is the action of an event that ddsctl adds to those of the engine: a container has exited because it
+// could not start a process or a thread.
+const ActionNoTasks = "no-tasks"
+
+// WithHint adds the next step to the error about a service that has exited. The error contains lines of its log.
 func WithHint(err error, service string) error {
+	if crashlog.LacksTasks(err.Error()) {
+		return hint.Wrap(err, "%s has probably reached its limit of processes and threads: "+
+			"let it start fewer, or raise its pids_limit; `ddsctl lab logs %[1]s` shows the whole log", service)
+	}
 	return hint.Wrap(err,
 		"run `ddsctl lab logs %s` to see the whole log; then fix the service and run the same command again", service)
 }

@@ -95,6 +95,7 @@ type Assembler struct {
 	since     time.Time // when the wire helper started to count
 	counted   time.Time // when it last counted
 	wasReady  map[string]bool
+	atLimit   map[string]bool   // by container ID: it was at its limit of tasks
 	roles     map[string]string // by container ID
 	faults    map[string]telemetry.Fault
 	reached   map[string][]string // by the ID of a fault: the nodes that have reached its limit
@@ -111,7 +112,7 @@ func New(about About, window time.Duration) *Assembler {
 		stats: map[string]map[string]*counter{}, links: map[wire.Link]*link{}, wasReady: map[string]bool{}, roles: map[string]string{},
 		faults: map[string]telemetry.Fault{}, workloads: map[string]telemetry.Traffic{}, requests: map[wire.Link]*readLink{},
 		addresses: map[string][]netip.Addr{}, moved: map[string]bool{},
-		series: map[string]map[string]*counter{}}
+		series: map[string]map[string]*counter{}, atLimit: map[string]bool{}}
 }
 
 // Next returns the Snapshot for inputs.
@@ -142,6 +143,7 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 		node := a.node(c, names[c.ID], in)
 		node.NetworkOf = names[c.NetworkOf]
 		s.Events = append(s.Events, a.roleEvents(node, in.Time)...)
+		s.Events = append(s.Events, a.taskLimitEvents(node, in)...)
 		s.Nodes = append(s.Nodes, node)
 	}
 	a.verifyLimits(&s, in.Events)
@@ -175,6 +177,7 @@ func (a *Assembler) forget(state engine.State) {
 		func(gone func(string) bool) { deleteKeys(a.series, gone) },
 		func(gone func(string) bool) { deleteKeys(a.wasReady, gone) },
 		func(gone func(string) bool) { deleteKeys(a.roles, gone) },
+		func(gone func(string) bool) { deleteKeys(a.atLimit, gone) },
 	} {
 		known(func(id string) bool { return !there[id] })
 	}

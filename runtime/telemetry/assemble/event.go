@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/internal/exitlog"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -32,7 +33,11 @@ var lives = map[string]struct{ severity, words string }{
 	"unpause": {info, "resumed"},
 	"destroy": {info, "removed"},
 	"update":  {info, "has new resource limits"},
+
+	exitlog.ActionNoTasks: {failure, atTaskLimit},
 }
+
+const atTaskLimit = "has reached its limit of processes and threads (pids_limit)"
 
 func (a *Assembler) containerEvents(in Inputs) []telemetry.Event {
 	var events []telemetry.Event
@@ -75,6 +80,21 @@ func (a *Assembler) roleEvents(node telemetry.Node, now time.Time) []telemetry.E
 		return nil
 	}
 	return []telemetry.Event{{Time: now, Severity: info, Kind: kindRole, Node: node.Name, Text: fmt.Sprintf("%s is now %s (was %s)", node.Name, node.Role, before)}}
+}
+
+// taskLimitEvents reports that a node can start no more processes or threads. The engine has no event for that.
+func (a *Assembler) taskLimitEvents(node telemetry.Node, in Inputs) []telemetry.Event {
+	usage, known := in.Usage[node.ID]
+	if !known {
+		return nil
+	}
+	reported := a.atLimit[node.ID]
+	a.atLimit[node.ID] = usage.AtTaskLimit
+	if reported || !usage.AtTaskLimit {
+		return nil
+	}
+	return []telemetry.Event{{Time: in.Time, Severity: failure, Kind: kindContainer, Node: node.Name,
+		Text: node.Name + " " + atTaskLimit}}
 }
 
 // faultEvents returns the start and the end of faults. Faults that were active before the first Snapshot cause no

@@ -3,10 +3,13 @@ package collect
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/internal/exitlog"
 )
 
 // looks are the delays, each after the previous one, at which the state is read after an event. The first one combines
@@ -60,6 +63,7 @@ func (c *collector) listen(ctx context.Context) error {
 			if !ok {
 				return <-errs
 			}
+			c.explainExit(ctx, event)
 			if c.take(event) && look != 1 { // otherwise one is about to be read
 				look, next = 1, time.After(looks[0])
 			}
@@ -92,6 +96,31 @@ func (c *collector) take(event engine.Event) bool {
 		}
 	})
 	return true
+}
+
+// crashed reports whether an event is the exit of a program that has failed by itself, not by SIGKILL or SIGTERM.
+func crashed(e engine.Event) bool {
+	return e.Action == "die" && !slices.Contains([]int{0, 137, 143}, e.ExitCode)
+}
+
+// explainExit adds an event if a container has exited at its limit of tasks. Its control group, which counts that, is
+// gone by then, so only its log can tell.
+func (c *collector) explainExit(ctx context.Context, exit engine.Event) {
+	const (
+		lastLines = 20
+		logWithin = time.Second
+		lastWords = 10 * time.Second // older lines may be from an earlier run
+	)
+	logs, canRead := c.engine.(exitlog.Engine)
+	if !canRead || !crashed(exit) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, logWithin)
+	defer cancel()
+	if crashlog.LacksTasks(strings.Join(exitlog.Read(ctx, logs, exit.ID, exit.Time.Add(-lastWords), lastLines), "\n")) {
+		exit.Action = exitlog.ActionNoTasks
+		c.take(exit)
+	}
 }
 
 func (c *collector) refresh(ctx context.Context) error {

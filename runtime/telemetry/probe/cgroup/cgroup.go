@@ -97,6 +97,7 @@ func (r *Reader) readV2(folder string, usage *engine.Usage) error {
 			usage.CPULimit = &cores
 		}
 	}
+	usage.AtTaskLimit = r.refusedTask(folder)
 	return nil
 }
 
@@ -123,7 +124,14 @@ func (r *Reader) readV1(folder string, usage *engine.Usage) error {
 		cores := float64(quota) / float64(period)
 		usage.CPULimit = &cores
 	}
+	usage.AtTaskLimit = r.refusedTask(path.Join("pids", folder))
 	return nil
+}
+
+// refusedTask reports whether a group could not start a process or thread because of its limit.
+func (r *Reader) refusedTask(folder string) bool {
+	refused, _ := r.key(path.Join(folder, "pids.events"), "max") // the controller may be disabled
+	return refused > 0
 }
 
 // number reads a file that contains a single number. In practice, the kernel's counters fit into 63 bits; larger values

@@ -36,6 +36,7 @@ func v2(folder string) map[string]string {
 		folder + "/memory.stat":      "anon 5\ninactive_file 400000\nactive_file 1\n",
 		folder + "/memory.max":       "max\n",
 		folder + "/cpu.max":          "50000 100000\n",
+		folder + "/pids.events":      "max 3\n",
 		"init.scope/cpu.stat":        "usage_usec 1\n",
 		"init.scope/memory.current":  "1\n",
 		"user.slice/a/b/cpu.stat":    "usage_usec 1\n",
@@ -51,12 +52,13 @@ func v1(folder string) map[string]string {
 		"memory/" + folder + "/memory.limit_in_bytes": "9223372036854771712\n",
 		"cpu/" + folder + "/cpu.cfs_quota_us":         "50000\n",
 		"cpu/" + folder + "/cpu.cfs_period_us":        "100000\n",
+		"pids/" + folder + "/pids.events":             "max 3\n",
 	}
 }
 
 func TestBothVersionsTellTheSame(t *testing.T) {
 	half := 0.5
-	want := engine.Usage{Time: at, CPU: 2500 * time.Millisecond, Memory: 600_000, CPULimit: &half}
+	want := engine.Usage{Time: at, CPU: 2500 * time.Millisecond, Memory: 600_000, CPULimit: &half, AtTaskLimit: true}
 	for name, files := range map[string]map[string]string{
 		"2, Docker with systemd":   v2("system.slice/docker-" + id + ".scope"),
 		"2, Docker with cgroupfs":  v2("docker/" + id),
