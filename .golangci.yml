@@ -30,16 +30,17 @@ linters:
       rules:
         shared-code-imports-no-layer:
           list-mode: lax
-          files: ["${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**", "!${config-path}/internal/series/**"]
+          files: ["${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**", "!${config-path}/internal/class/**", "!${config-path}/internal/series/**"]
           allow: [github.com/ddsctl/ddsctl/internal]
           deny:
             - { pkg: github.com/ddsctl/ddsctl, desc: "internal is below every layer" }
         judge-and-explore-are-part-of-scenarios:
           list-mode: lax
-          files: ["${config-path}/images/**", "${config-path}/runtime/**", "${config-path}/labs/**", "${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**"]
+          files: ["${config-path}/images/**", "${config-path}/runtime/**", "${config-path}/labs/**", "${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**", "!${config-path}/internal/class/**"]
           deny:
             - { pkg: github.com/ddsctl/ddsctl/internal/judge, desc: "internal/judge is in the layer of scenarios" }
             - { pkg: github.com/ddsctl/ddsctl/internal/explore, desc: "internal/explore is in the layer of scenarios" }
+            - { pkg: github.com/ddsctl/ddsctl/internal/class, desc: "internal/class is in the layer of scenarios" }
         images-import-nothing-of-the-house:
           list-mode: lax
           files: ["${config-path}/images/**"]
@@ -66,7 +67,7 @@ linters:
             - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "labs is below cmd" }
         scenarios-import-nothing-above:
           list-mode: lax
-          files: ["${config-path}/scenarios/**", "${config-path}/internal/judge/**", "${config-path}/internal/explore/**"]
+          files: ["${config-path}/scenarios/**", "${config-path}/internal/judge/**", "${config-path}/internal/explore/**", "${config-path}/internal/class/**"]
           deny:
             - { pkg: github.com/ddsctl/ddsctl/tui, desc: "scenarios is below tui" }
             - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "scenarios is below cmd" }

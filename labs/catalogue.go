@@ -7,6 +7,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -38,7 +39,26 @@ type Entry struct {
 }
 
 // Catalogue returns the embedded labs in the order of the book. It reads only the header of each lab.yaml.
-func Catalogue() ([]Entry, error) { return catalogueOf(embedded) }
+func Catalogue() ([]Entry, error) {
+	entries, err := embeddedEntries()
+	return slices.Clone(entries), err
+}
+
+var embeddedEntries = sync.OnceValues(func() ([]Entry, error) { return catalogueOf(embedded) })
+
+// Exercises returns the exercises of an embedded lab, with their sealed answers. Unlike Open, it does not load the
+// Compose file.
+func Exercises(slug string) ([]format.Exercise, error) {
+	place, err := originalOf(slug)
+	if err != nil {
+		return nil, err
+	}
+	lab, err := place.format()
+	if err != nil {
+		return nil, err
+	}
+	return lab.Exercises, nil
+}
 
 func catalogueOf(fsys fs.FS) ([]Entry, error) {
 	folders, err := foldersOf(fsys)

@@ -50,6 +50,23 @@ func (b *Board) worthOf(l Lab) (sum int) {
 	return sum
 }
 
+// assignedLabs returns the labs that the assignments name, in the order of the course.
+func (b *Board) assignedLabs() (slugs []string) {
+	named := map[string]bool{}
+	for _, a := range b.assigned {
+		for _, name := range a.Exercises {
+			slug, _, _ := strings.Cut(name, "/")
+			named[slug] = true
+		}
+	}
+	for _, l := range b.course.Labs {
+		if named[l.Slug] {
+			slugs = append(slugs, l.Slug)
+		}
+	}
+	return slugs
+}
+
 // columns returns the labs that make up the totals, in the order of the course, and the points of each. They are the
 // assigned ones, or the opened ones if nothing is assigned.
 func (b *Board) columns(opened []string) ([]string, map[string]int) {
@@ -57,13 +74,14 @@ func (b *Board) columns(opened []string) ([]string, map[string]int) {
 		return opened, nil
 	}
 	labs, worth := []string{}, map[string]int{}
-	for _, l := range b.course.Labs {
-		if len(b.assigned) == 0 && !slices.Contains(opened, l.Slug) {
-			continue
-		}
+	if len(b.assigned) > 0 {
+		opened = b.assignedLabs()
+	}
+	for _, slug := range opened {
+		l, _ := b.course.lab(slug)
 		if sum := b.worthOf(l); sum > 0 {
-			labs = append(labs, l.Slug)
-			worth[l.Slug] = sum
+			labs = append(labs, slug)
+			worth[slug] = sum
 		}
 	}
 	return labs, worth
@@ -97,7 +115,7 @@ func (b *Board) Due(id string) []Due {
 	if s == nil {
 		return list
 	}
-	marks := b.Marks(id)
+	marks, labs := b.Marks(id), b.assignedLabs()
 	for _, a := range b.assigned {
 		d := Due{Name: a.Name, Exercises: a.Exercises, Due: a.DueFor(s.Student), Zone: a.Zone, Late: a.Late, WrongCost: a.WrongCost, Tries: a.Tries}
 		if a.Personal {
@@ -106,7 +124,8 @@ func (b *Board) Due(id string) []Due {
 		d.Edition = a.Edition
 		d.Excused = a.Excuses(s.Student)
 		d.Extended = d.Due.After(a.Due)
-		for _, l := range b.course.Labs {
+		for _, slug := range labs {
+			l, _ := b.course.lab(slug)
 			for _, e := range l.Exercises {
 				if by, _ := b.assigned.find(l.Slug, e.ID); by.Name != a.Name {
 					continue

@@ -31,6 +31,9 @@ type Course struct {
 type Lab struct {
 	Slug      string
 	Exercises []Exercise
+	// Load, unless it is nil, returns the exercises in place of that field. It is called often, but only for labs that
+	// the class uses.
+	Load func() []Exercise
 	// Versions is the history of a lab that the lecturer has added or replaced, the oldest first. Marks keep the version
 	// that they were earned with.
 	Versions []Version
@@ -65,7 +68,11 @@ func (c Course) lab(slug string) (Lab, bool) {
 	if i < 0 {
 		return Lab{}, false
 	}
-	return c.Labs[i], true
+	l := c.Labs[i]
+	if l.Load != nil {
+		l.Exercises = l.Load()
+	}
+	return l, true
 }
 
 // exercise returns an exercise. known is false if the course does not have it.

@@ -32,7 +32,8 @@ func (b *Board) parts(s *student, assignments []string, marks []Mark) (list []Pa
 	if len(assignments) == 0 {
 		return nil
 	}
-	for _, l := range b.course.Labs {
+	for _, slug := range b.assignedLabs() {
+		l, _ := b.course.lab(slug)
 		p := Part{Student: s.ID, Lab: l.Slug}
 		for _, e := range l.Exercises {
 			if a, _ := b.assigned.find(l.Slug, e.ID); slices.Contains(assignments, a.Name) && !e.Optional {

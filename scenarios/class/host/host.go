@@ -13,20 +13,15 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"maps"
 	"net"
 	"net/url"
 	"os"
 	"path/filepath"
-	"slices"
-	"sync"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
-	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/judge"
 	"github.com/ddsctl/ddsctl/scenarios/class/server"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
@@ -102,15 +97,12 @@ func Serve(ctx context.Context, c Config, started func(Links)) (err error) {
 }
 
 // run serves the class in a store until ctx ends. It calls started when requests can be sent.
-func (c Config) run(ctx context.Context, kept *store.Store, handouts []handout, options server.Options,
+func (c Config) run(ctx context.Context, kept *store.Store, handouts []handout.Lab, options server.Options,
 	listener net.Listener, started func(),
 ) (err error) {
-	course, find, err := course(ctx, c.Further)
+	course, find, err := c.course()
 	if err != nil {
 		return err
-	}
-	for _, lab := range course.Labs {
-		markOptional(lab.Slug, lab.Exercises, c.Optional)
 	}
 	if err := kept.IndexNames(ctx); err != nil {
 		return err
@@ -127,7 +119,10 @@ func (c Config) run(ctx context.Context, kept *store.Store, handouts []handout, 
 		return err
 	}
 	options.Course = course
-	options.Offers = c.withTrust(ctx, kept, offered(history))
+	options.Offers = offered(history)
+	if !options.Local { // it loads their Compose files, and only students need the result
+		c.findTrust(ctx, kept, options.Offers)
+	}
 	options.Judge = func(lab, exercise string, compressed []byte, digest string) class.Judgement {
 		version, find := all.of(course, lab, compressed, digest)
 		j := judge.Evidence(find, lab, exercise, compressed, digest)
@@ -159,86 +154,4 @@ func (c Config) check() error {
 		return fmt.Errorf("%q is not a valid server address; write it like https://class.example.org:8443", c.URL)
 	}
 	return nil
-}
-
-type labExercises struct {
-	slug      string
-	exercises []format.Exercise
-}
-
-// catalogue returns the exercises of ddsctl's own labs. Reading them is slow, and a trial import opens two classes.
-var catalogue = sync.OnceValues(func() (all []labExercises, err error) {
-	entries, err := labs.Catalogue()
-	if err != nil {
-		return nil, err
-	}
-	var slugs []string
-	for _, e := range entries {
-		slugs = append(slugs, e.Slug)
-	}
-	slugs = append(slugs, labs.Briefs()...)
-	for i := 0; i < len(slugs); i++ {
-		lab, err := labs.Open(context.Background(), slugs[i], labs.Options{})
-		if err != nil {
-			return nil, fmt.Errorf("open the lab %s: %w", slugs[i], err)
-		}
-		// The stages of a program count as a lab of their own, so that they do not change what a lab is worth.
-		if stages := lab.Implementation(); stages != "" && stages != lab.Slug {
-			slugs = slices.Insert(slugs, i+1, stages)
-		}
-		if lab.Format != nil && len(lab.Format.Exercises) > 0 {
-			all = append(all, labExercises{lab.Slug, lab.Format.Exercises})
-		}
-	}
-	return all, nil
-})
-
-// course returns the labs and points of the catalogue and the further ones, and a function that finds their exercises.
-func course(ctx context.Context, further map[string][]format.Exercise) (board.Course, judge.Find, error) {
-	own, err := stoppable.Call(ctx, catalogue)
-	if err != nil {
-		return board.Course{}, nil, err
-	}
-	var course board.Course
-	exercises := map[string]map[string]format.Exercise{}
-	versions := map[string]board.Version{}
-	add := func(slug string, all []format.Exercise) {
-		versions[slug] = board.VersionOf(all)
-		exercises[slug] = map[string]format.Exercise{}
-		for _, x := range all {
-			exercises[slug][x.ID] = x
-		}
-		course.Labs = append(course.Labs, board.Lab{Slug: slug, Exercises: versions[slug].Exercises})
-	}
-	for _, lab := range own {
-		add(lab.slug, lab.exercises)
-	}
-	for _, slug := range slices.Sorted(maps.Keys(further)) {
-		add(slug, further[slug])
-	}
-	find := func(lab, id string) (format.Exercise, bool) { x, ok := exercises[lab][id]; return x, ok }
-	course.HintCost = func(lab, id string, hints int) int {
-		if v, known := versions[lab]; known {
-			return v.HintCost(lab, id, hints)
-		}
-		return 0
-	}
-	course.Right = func(lab, id, seed, key string) bool {
-		v, known := versions[lab]
-		return known && v.Right(lab, id, seed, key)
-	}
-	course.Choice = func(lab, id, seed, key string) string {
-		if v, known := versions[lab]; known {
-			return v.Choice(lab, id, seed, key)
-		}
-		return ""
-	}
-	return course, find, nil
-}
-
-// markOptional makes those exercises of a lab optional that are named as LAB/EXERCISE.
-func markOptional(lab string, exercises []board.Exercise, names []string) {
-	for i, e := range exercises {
-		exercises[i].Optional = slices.Contains(names, lab+"/"+e.ID)
-	}
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
@@ -18,15 +19,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/class/judge"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
 )
-
-// The stages of a lab's program are a lab of their own, in a subfolder.
-const (
-	stagesFolder = "implement"
-	stagesPrefix = "implement-" // of its name
-)
-
-// incidentsPrefix starts the name under which the incidents of a lab count.
-const incidentsPrefix = "incident-"
 
 // versions finds the exercises of each version of the lecturer's labs. Those of the catalogue have the version "".
 type versions map[string]judge.Find
@@ -60,16 +52,13 @@ func (c Config) addOwn(ctx context.Context, course *board.Course, catalogue judg
 		}
 		other := all[o.Version] // two labs that are named after their folders can have the same files
 		find := func(lab, id string) (format.Exercise, bool) {
-			if i := slices.IndexFunc(exercises[lab], func(x format.Exercise) bool { return x.ID == id }); i >= 0 {
-				return exercises[lab][i], true
-			}
-			if other == nil {
-				return format.Exercise{}, false
+			if x, found := exerciseIn(exercises[lab], id); found || other == nil {
+				return x, found
 			}
 			return other(lab, id)
 		}
 		all[o.Version] = find
-		slugs, incidents := []string{o.Lab, stagesPrefix + o.Lab}, incidentsPrefix+o.Lab
+		slugs, incidents := []string{o.Lab, handout.StagesPrefix + o.Lab}, handout.IncidentsPrefix+o.Lab
 		if !slices.ContainsFunc(history, func(other class.Offer) bool { return other.Lab == incidents }) {
 			slugs = append(slugs, incidents)
 		}
@@ -100,6 +89,9 @@ func addVersion(course *board.Course, slug string, next board.Version) *board.La
 		i, course.Labs = len(course.Labs), append(course.Labs, board.Lab{Slug: slug})
 	}
 	l := &course.Labs[i]
+	if l.Load != nil {
+		l.Exercises, l.Load = l.Load(), nil
+	}
 	if len(l.Versions) == 0 {
 		l.Versions = []board.Version{
 			{Exercises: l.Exercises, HintCost: course.HintCost, Right: course.Right, Choice: course.Choice},
@@ -125,7 +117,11 @@ func (c Config) exercisesOf(ctx context.Context, kept *store.Store, o class.Offe
 	if o.Version == "" {
 		return nil, nil, nil
 	}
-	files, err := filesOf(ctx, kept, o)
+	archive, err := kept.Archive(ctx, o)
+	if err != nil {
+		return nil, nil, err
+	}
+	files, err := handout.Files(archive)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -137,7 +133,7 @@ func (c Config) exercisesOf(ctx context.Context, kept *store.Store, o class.Offe
 		}
 		maps.Copy(found, further)
 	}
-	for slug, folder := range map[string]string{o.Lab: ".", stagesPrefix + o.Lab: stagesFolder} {
+	for slug, folder := range map[string]string{o.Lab: ".", handout.StagesPrefix + o.Lab: handout.StagesFolder} {
 		name := path.Join(folder, labs.FormatFile)
 		text, err := fs.ReadFile(files, name)
 		if errors.Is(err, fs.ErrNotExist) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
@@ -103,18 +104,16 @@ func editionOf(a class.Assignment, existing []class.Assignment) int {
 // assignment, which may be due at another time.
 func (s *Server) assignable(a class.Assignment, others []class.Assignment) error {
 	for _, name := range a.Exercises {
-		if !s.options.Course.Covers(name) {
-			return fmt.Errorf("the server's catalogue has no %s; a lab of your own needs `ddsctl class serve --labs DIR`", name)
+		hadIt := func(old class.Assignment) bool { return old.Name == a.Name && slices.Contains(old.Exercises, name) }
+		if !s.options.Course.Covers(name) && !slices.ContainsFunc(others, hadIt) { // its lab may have lost it since
+			return fmt.Errorf("the server's catalogue has no %s; for a lab of your own, add --labs FOLDER, "+
+				"or restart the server with it", name)
 		}
-	}
-	for _, other := range others {
-		if other.Name == a.Name {
-			continue
-		}
-		for _, lab := range s.options.Course.Labs {
-			for _, x := range lab.Exercises {
-				if a.Includes(lab.Slug, x.ID) && other.Includes(lab.Slug, x.ID) {
-					return fmt.Errorf("%s/%s already belongs to the assignment %s", lab.Slug, x.ID, other.Name)
+		lab, _, _ := strings.Cut(name, "/")
+		for _, other := range others {
+			for _, x := range s.exercises(lab) {
+				if other.Name != a.Name && a.Includes(lab, x.ID) && other.Includes(lab, x.ID) {
+					return fmt.Errorf("%s/%s already belongs to the assignment %s", lab, x.ID, other.Name)
 				}
 			}
 		}

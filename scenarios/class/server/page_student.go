@@ -140,7 +140,11 @@ func (s *Server) studentLabs(now summary, row board.Row) []studentLab {
 // exercises returns the exercises of a lab in the course, or nil if the course does not have the lab.
 func (s *Server) exercises(lab string) []board.Exercise {
 	for _, l := range s.options.Course.Labs {
-		if l.Slug == lab {
+		switch {
+		case l.Slug != lab:
+		case l.Load != nil:
+			return l.Load()
+		default:
 			return l.Exercises
 		}
 	}

@@ -30,7 +30,5 @@ func (s *Server) tooOld(r *http.Request, lab string) string {
 
 // varies reports whether an assignment has an exercise in a lab that can differ between students.
 func (s *Server) varies(a class.Assignment, lab string) bool {
-	return slices.ContainsFunc(s.options.Course.Labs, func(l board.Lab) bool {
-		return l.Slug == lab && slices.ContainsFunc(l.Exercises, func(x board.Exercise) bool { return x.Varies && a.Has(lab, x.ID) })
-	})
+	return slices.ContainsFunc(s.exercises(lab), func(x board.Exercise) bool { return x.Varies && a.Has(lab, x.ID) })
 }
