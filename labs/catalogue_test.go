@@ -129,3 +129,23 @@ func TestTheListOfLabsIsQuick(t *testing.T) {
 	opened := testing.AllocsPerRun(1, func() { _, _ = labs.Open(context.Background(), entries[0].Slug, labs.Options{}) })
 	require.Greater(t, opened, allocated, "the list does not open labs")
 }
+
+// A class counts on it: it reads the exercises only when it needs them, and cannot report an error then.
+func TestEveryEmbeddedLabHasExercisesWithoutBeingOpened(t *testing.T) {
+	entries, err := labs.Catalogue()
+	require.NoError(t, err)
+	programs, err := labs.Implementable()
+	require.NoError(t, err)
+	slugs := labs.Briefs()
+	for _, e := range entries {
+		slugs = append(slugs, e.Slug)
+	}
+	for _, e := range programs {
+		slugs = append(slugs, "implement-"+e.Slug)
+	}
+	for _, slug := range slugs {
+		exercises, err := labs.Exercises(slug)
+		require.NoError(t, err, slug)
+		require.NotEmpty(t, exercises, slug)
+	}
+}

@@ -46,6 +46,10 @@ type Student struct {
 	MergedInto string `json:"merged_into,omitempty"`
 	// Upload is nil if everything that the student has handed in could be used.
 	Upload *Upload `json:"upload,omitempty"`
+	// Uploaded is when an import last had a work file of the student, even one without new work.
+	Uploaded time.Time `json:"uploaded,omitzero"`
+	// WithoutWork has the assignments, separated by spaces, that the instructor grades without work of the student.
+	WithoutWork string `json:"without_work,omitempty"`
 }
 
 // Submission is what a student submits: the state of one lab's exercises at one time.

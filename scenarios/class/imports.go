@@ -30,6 +30,9 @@ type ImportNotes struct {
 	Uploads map[string]Upload `json:"uploads,omitempty"`
 	// Collected is added to Overview.Collected.
 	Collected map[string]time.Time `json:"collected,omitempty"`
+	// Uploaded and WithoutWork replace those fields of some students, by ID.
+	Uploaded    map[string]time.Time `json:"uploaded,omitempty"`
+	WithoutWork map[string]string    `json:"without_work,omitempty"`
 }
 
 // Upload is the last thing that a student has handed in and that could not be used.
@@ -48,14 +51,27 @@ type Attention struct {
 	// Student is the ID. It and Name are "" if the line is not about a known student.
 	Student string `json:"student,omitempty"`
 	Name    string `json:"name,omitempty"`
-	// Kind is withheld, unproved, late, upload or pending.
+	// Students lists those who share an entry. Name then says how many they are. It is empty if the entry is the same
+	// for the whole class.
+	Students []Concerned `json:"students,omitempty"`
+	// Kind is withheld, unproved, late, upload, missing, removed, added, key or pending.
 	Kind string `json:"kind"`
+	// Assignment is that of late or missing work.
+	Assignment string `json:"assignment,omitempty"`
 	// Exercises lists the exercises as LAB/EXERCISE.
 	Exercises []string `json:"exercises,omitempty"`
 	// What says what has happened to the points, and Why gives the reason.
 	What    string   `json:"what"`
 	Why     string   `json:"why"`
 	Choices []Choice `json:"choices,omitempty"`
+}
+
+// Concerned is one of the students who share an Attention.
+type Concerned struct {
+	Student string `json:"student"` // the ID
+	Name    string `json:"name"`
+	// Note has the student's points, if they are not the same for all.
+	Note string `json:"note,omitempty"`
 }
 
 // Choice is a command that settles an Attention.

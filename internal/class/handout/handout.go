@@ -201,4 +201,3 @@ func Listed(names []string) string {
 	}
 	return strings.Join(names, ", ")
 }
-

@@ -17,19 +17,20 @@ import (
 //   - its points count, although the class has not seen evidence that is only this student's, or
 //   - an import has made it late.
 //
-// A student is also listed while the last upload is unusable.
+// A student is also listed while the last upload is unusable, if work is missing (missing.go), and if the lecturer has
+// changed a lab in a way that affects the grade (edited.go).
 
-// attentionList collects the lines of a class.
+// attentionList collects the findings of a class at some time.
 type attentionList struct {
-	board   *Board
-	lines   []class.Attention
-	pending int
+	attention.List
+	board *Board
+	now   time.Time
 	// uses is the number of students whom a name can mean on a command line.
 	uses map[string]int
 }
 
-func (b *Board) newAttentionList(v View) *attentionList {
-	l := &attentionList{board: b, lines: []class.Attention{}, uses: map[string]int{}}
+func (b *Board) newAttentionList(v View, now time.Time) *attentionList {
+	l := &attentionList{board: b, now: now, uses: map[string]int{}}
 	for _, row := range slices.Concat(v.Students, v.Dropped) {
 		for _, name := range []string{row.Name, row.Number, row.Email, row.Login, row.CanvasID} {
 			l.uses[class.Fold(name)]++
@@ -38,30 +39,37 @@ func (b *Board) newAttentionList(v View) *attentionList {
 	return l
 }
 
-// add adds the lines of a student.
+// add adds the findings of a student.
 func (l *attentionList) add(s *student, marks []Mark) {
-	who := attention.Person{ID: s.ID, Name: s.Name, Handle: s.Name}
-	if l.uses[class.Fold(s.Name)] > 1 || strings.HasPrefix(s.Name, "-") {
+	b, who := l.board, attention.Person{ID: s.ID, Name: s.Name, Handle: s.Name}
+	if l.uses[class.Fold(s.Name)] > 1 || strings.HasPrefix(s.Name, "-") || strings.Contains(s.Name, "/") {
 		who.Handle = s.ID
 	}
 	var findings []attention.Finding
-	results := l.board.results(s)
+	results := b.results(s)
 	for _, m := range marks {
-		if m.Set || m.Excused || !l.board.counts(m.Lab, m.Exercise) {
+		add := func(f attention.Finding, found bool) {
+			if found {
+				f.Exercises = []string{m.Lab + "/" + m.Exercise}
+				findings = append(findings, f)
+			}
+		}
+		r := results[m.Lab][m.Exercise]
+		add(b.removedFinding(m, r, marks))
+		if m.Set || m.Excused || !b.counts(m.Lab, m.Exercise) {
 			continue
 		}
 		if m.Judged == class.Pending {
-			l.pending++
+			l.Pending++
 		}
-		if f, found := l.board.finding(s, m, results[m.Lab][m.Exercise]); found {
-			f.Exercise = m.Lab + "/" + m.Exercise
-			findings = append(findings, f)
-		}
+		add(b.finding(s, m, r))
+		add(b.keyFinding(s, m))
 	}
-	l.lines = append(l.lines, attention.Marks(who, findings)...)
-	for _, upload := range l.board.unusableUploads(s) {
-		l.lines = append(l.lines, attention.Upload(who, upload))
+	for _, u := range b.unusableUploads(s) {
+		reason := attention.Reason{Kind: attention.Upload, Why: u.Why}
+		findings = append(findings, attention.Finding{Reason: reason, Files: u.Files, Choices: u.Choices})
 	}
+	l.Add(who, slices.Concat(findings, b.addedFindings(s, marks), b.missingFindings(s, l.now)))
 }
 
 // unusableUploads returns those of a student's records that are not settled.
@@ -73,13 +81,6 @@ func (b *Board) unusableUploads(s *student) (list []class.Upload) {
 		}
 	}
 	return list
-}
-
-func (l *attentionList) all() []class.Attention {
-	if l.pending > 0 {
-		return append(l.lines, attention.Pending(l.pending))
-	}
-	return l.lines
 }
 
 // finding returns what the instructor should decide about a mark.

@@ -80,13 +80,15 @@ type Export struct {
 	Dropped []string `json:"dropped,omitempty"`
 	// Attention lists what the instructor should decide before the grades are final. It is nil from an older server.
 	Attention []class.Attention `json:"attention"`
+	// ByReason is the same list, in which students with the same reason share an entry. It is nil from an older server.
+	ByReason []class.Attention `json:"attention_by_reason"`
 }
 
 // Export returns the marks of the class, with the given time. It leaves out exercises that a student has not tried.
 func (b *Board) Export(at time.Time) Export {
 	v := b.View()
 	out := Export{Time: at, Students: v.Students, Hardest: v.Hardest, Marks: []Mark{}, Submissions: map[string][]string{}}
-	attention := b.newAttentionList(v)
+	attention := b.newAttentionList(v, at)
 	for _, row := range v.Students {
 		s, marks := b.person(row.ID), b.Marks(row.ID)
 		out.Submissions[row.ID] = slices.AppendSeq([]string{}, maps.Keys(s.seen))
@@ -101,7 +103,7 @@ func (b *Board) Export(at time.Time) Export {
 	}
 	out.Labs, out.Worth = b.columns(v.Labs)
 	out.Assigned = b.assignedWorth()
-	out.Attention = attention.all()
+	out.Attention, out.ByReason = attention.ByStudent(), attention.ByReason()
 	return out
 }
 

@@ -3,8 +3,10 @@ package server
 import (
 	"errors"
 	"net/http"
+	"slices"
 
 	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
 )
 
@@ -12,7 +14,7 @@ import (
 func (s *Server) accept(w http.ResponseWriter, r *http.Request) {
 	a := class.Acceptance{Student: r.PathValue("student"), Lab: r.PathValue("lab"), Exercise: r.PathValue("exercise")}
 	e := Entry{Action: "accept", Actor: instructor, About: about(r), Address: address(r), Outcome: done, Detail: a.Lab + "/" + a.Exercise}
-	if !s.options.Course.Covers(a.Lab + "/" + a.Exercise) {
+	if !s.options.Course.Covers(a.Lab+"/"+a.Exercise) && !s.hadExercise(a.Lab, a.Exercise) {
 		s.fail(w, http.StatusUnprocessableEntity, "the server's catalogue has no "+a.Lab+"/"+a.Exercise+", so its points cannot count")
 		return
 	}
@@ -32,4 +34,14 @@ func (s *Server) accept(w http.ResponseWriter, r *http.Request) {
 		s.audit.add(e)
 		w.WriteHeader(http.StatusNoContent)
 	}
+}
+
+// hadExercise reports whether any version of a lecturer's lab has an exercise.
+func (s *Server) hadExercise(lab, id string) bool {
+	has := func(v board.Version) bool {
+		return slices.ContainsFunc(v.Exercises, func(x board.Exercise) bool { return x.ID == id })
+	}
+	return slices.ContainsFunc(s.options.Course.Labs, func(l board.Lab) bool {
+		return l.Slug == lab && slices.ContainsFunc(l.Versions, has)
+	})
 }

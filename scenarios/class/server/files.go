@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -55,8 +56,13 @@ const maxSettings = 8 << 20
 func (s *Server) keepNotes(ctx context.Context, notes class.ImportNotes) error {
 	err := s.store.Edit(ctx, func(all []class.Student) (changed []class.Student, _ error) {
 		for _, who := range all {
-			if upload, found := notes.Uploads[who.ID]; found {
+			upload, hasUpload := notes.Uploads[who.ID]
+			if hasUpload {
 				who.Upload = &upload
+			}
+			who.Uploaded = cmp.Or(notes.Uploaded[who.ID], who.Uploaded)
+			who.WithoutWork = cmp.Or(notes.WithoutWork[who.ID], who.WithoutWork)
+			if hasUpload || !notes.Uploaded[who.ID].IsZero() || notes.WithoutWork[who.ID] != "" {
 				changed = append(changed, who)
 			}
 		}

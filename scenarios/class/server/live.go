@@ -2,19 +2,26 @@ package server
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
 )
 
-const followAgain = time.Second
+const (
+	followAgain = time.Second
+	// dueInterval is how often the server looks whether a due time has passed.
+	dueInterval = time.Second
+)
 
 // live is the current state of the class, according to the store's watch.
 type live struct {
 	course board.Course
+	now    func() time.Time
 	ready  chan struct{} // closed when the class has been read
 	ended  chan struct{} // closed when the server shuts down
 	known  sync.Once
@@ -28,6 +35,8 @@ type live struct {
 	stale   bool
 	version uint64
 	changed chan struct{} // closed at the next change
+	// dueTimes has those of all assignments and extensions, also of replaced ones.
+	dueTimes []time.Time
 
 	summaries sync.Mutex // held while last is computed, so that several open pages do it once
 	last      summary
@@ -42,8 +51,11 @@ type summary struct {
 	attention []class.Attention
 }
 
-func newLive(course board.Course) *live {
-	return &live{course: course, ready: make(chan struct{}), ended: make(chan struct{}), board: board.New(course), changed: make(chan struct{})}
+func newLive(course board.Course, now func() time.Time) *live {
+	return &live{
+		course: course, now: now, board: board.New(course),
+		ready: make(chan struct{}), ended: make(chan struct{}), changed: make(chan struct{}),
+	}
 }
 
 // follow keeps the live class up to date until ctx ends. If the connection to the store is lost, it retries and marks
@@ -66,6 +78,24 @@ func (s *Server) follow(ctx context.Context) {
 	}
 }
 
+// followDueTimes updates the pages whenever a due time passes, because work is missing from then on.
+func (s *Server) followDueTimes(ctx context.Context) {
+	for last := s.options.Now(); stoppable.Sleep(ctx, dueInterval) == nil; {
+		now := s.options.Now()
+		if s.live.hasDueTime(last, now) {
+			s.live.told()
+		}
+		last = now
+	}
+}
+
+// hasDueTime reports whether an assignment or an extension ends in a span of time.
+func (l *live) hasDueTime(from, until time.Time) bool {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	return slices.ContainsFunc(l.dueTimes, func(due time.Time) bool { return !due.Before(from) && due.Before(until) })
+}
+
 func (l *live) apply(c store.Change) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -76,7 +106,12 @@ func (l *live) apply(c store.Change) {
 	rule(target, c)
 	switch {
 	case c.Reset:
-		l.next = board.New(l.course)
+		l.next, l.dueTimes = board.New(l.course), nil
+	case c.Assigned != nil:
+		l.dueTimes = append(l.dueTimes, c.Assigned.Due)
+		for _, e := range c.Assigned.Extensions {
+			l.dueTimes = append(l.dueTimes, e.Due)
+		}
 	case c.Joined != nil:
 		target.Join(*c.Joined)
 	case c.Left != "":
@@ -155,9 +190,9 @@ func (l *live) summary() summary {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	if l.last.version != l.version || l.version == 0 {
-		all := l.board.Export(time.Time{})
+		all := l.board.Export(l.now())
 		l.last = summary{
-			version: l.version, stale: l.stale, view: l.board.View(), marks: all.Marks, attention: all.Attention,
+			version: l.version, stale: l.stale, view: l.board.View(), marks: all.Marks, attention: all.ByReason,
 		}
 	}
 	return l.last

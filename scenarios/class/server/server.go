@@ -115,7 +115,8 @@ func New(s *store.Store, options Options) *Server {
 	}
 	out := &Server{
 		judges:  judging,
-		options: options, store: s, live: newLive(options.Course), errors: log.New(options.Errors, "", log.LstdFlags),
+		options: options, store: s, live: newLive(options.Course, options.Now),
+		errors:   log.New(options.Errors, "", log.LstdFlags),
 		address:  newBuckets(or(options.Address, defaultAddress), options.Now),
 		student:  newBuckets(or(options.Student, defaultStudent), options.Now),
 		failure:  newBuckets(or(options.Failure, defaultFailure), options.Now),
@@ -141,6 +142,7 @@ func (s *Server) Run(ctx context.Context, listener net.Listener) error {
 	defer all.Wait()
 	defer unfollow()
 	all.Go(func() { s.follow(following) })
+	all.Go(func() { s.followDueTimes(following) })
 	if s.judges != nil {
 		for range s.judgesAtOnce() {
 			all.Go(func() { s.judgeEvidence(following) })

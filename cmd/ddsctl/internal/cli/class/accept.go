@@ -1,128 +1,142 @@
 package class
 
 import (
-	"cmp"
 	"context"
-	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/class/board"
+	"github.com/ddsctl/ddsctl/scenarios/class/client"
 )
 
+type classAcceptOptions struct {
+	grading
+	whom
+	exercises           []string
+	assignment          string
+	undo, withoutUpload bool
+}
+
 func newAcceptCommand(con *console.Console) *cobra.Command {
-	var data string
-	var undo, withoutUpload bool
+	var o classAcceptOptions
 	cmd := &cobra.Command{
-		Use:   "accept STUDENT [LAB/EXERCISE]...",
+		Use:   "accept STUDENT... [LAB/EXERCISE]...",
 		Short: "Count doubtful grades after you have checked them",
 		Long: `A grade is doubtful if the measurements that the student submitted (the evidence)
 do not confirm it. Its points do not count. If you have looked at the evidence or
 asked the student, this command makes them count. "ddsctl class export" shows
 which grades are doubtful, and why.
 
-It also confirms a grade that is listed as late or as unproved, without changing
+It also confirms a grade that the export lists for another reason, without changing
 its points. It does not cover what the student hands in afterwards.
 
 ` + instructorWords,
 		Example: `  ddsctl class accept 'Ada Lovelace' join-barrier/straggler
   ddsctl class accept 'Ada Lovelace' join-barrier/straggler --undo
-  ddsctl class accept 'Ada Lovelace' --without-upload`,
-		Args: command.Positional(func(cmd *cobra.Command, args []string) error {
-			if withoutUpload {
-				return cobra.ExactArgs(1)(cmd, args)
-			}
-			return cobra.MinimumNArgs(2)(cmd, args)
-		}),
+  ddsctl class accept 'Ada Lovelace' --without-upload
+  ddsctl class accept 'Ada Lovelace' 'Grace Hopper' --assignment week-1`,
+		Args: command.Positional(cobra.ArbitraryArgs),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if withoutUpload {
-				return settleUpload(cmd.Context(), con, data, args[0], undo)
+			if err := o.parse(args); err != nil {
+				return err
 			}
-			return classAccept(cmd.Context(), con, data, args[0], args[1:], undo)
+			return o.run(cmd.Context(), con, func(con *console.Console, c *client.Client, before board.Export) error {
+				return o.accept(cmd.Context(), con, c, before)
+			})
 		},
 	}
-	dataFlag(cmd, &data)
-	cmd.Flags().BoolVar(&undo, "undo", false, "do not count them any more")
-	cmd.Flags().BoolVar(&withoutUpload, "without-upload", false,
+	o.addFlags(cmd)
+	o.addAllFlag(cmd)
+	cmd.Flags().BoolVar(&o.undo, "undo", false, "do not count them any more")
+	cmd.Flags().BoolVar(&o.withoutUpload, "without-upload", false,
 		"grade the student without the upload that could not be used, and stop listing it")
+	cmd.Flags().StringVar(&o.assignment, "assignment", "",
+		"stop listing the late or missing work in this `assignment`; its points stay as they are")
 	return cmd
 }
 
-// settleUpload takes a student's unusable upload off the list of what needs attention, or with undo puts it back.
-func settleUpload(ctx context.Context, con *console.Console, data, who string, undo bool) error {
-	c, err := instructor(ctx, con, data)
-	if err != nil {
-		return err
-	}
-	defer c.Close()
-	row, err := findStudent(ctx, c, who)
-	if err != nil {
-		return err
-	}
-	overview, err := c.Overview(ctx)
-	if err != nil {
-		return forOlderServer(err)
-	}
-	uploads := map[string]class.Upload{}
-	for _, s := range overview.Students {
-		if s.Upload != nil && cmp.Or(s.MergedInto, s.ID) == row.ID {
-			s.Upload.Settled = !undo
-			uploads[s.ID] = *s.Upload
+func (o *classAcceptOptions) parse(args []string) (err error) {
+	switch {
+	case len(args) == 0 && !o.all:
+		return exit.Usagef("the student is missing: name one or several, or add --all")
+	case o.assignment != "" && (o.undo || o.withoutUpload):
+		return exit.Usagef("--assignment cannot be combined with --undo or --without-upload")
+	case o.assignment == "" && !o.withoutUpload:
+		if o.exercises, err = o.take(args); err != nil {
+			return err
 		}
+		return checkExercises(o.exercises)
+	case o.all && len(args) > 0:
+		return exit.Usagef("unexpected argument %q", args[0])
 	}
-	if len(uploads) == 0 {
-		return fmt.Errorf("%s has no upload that could not be used", row.Name)
-	}
-	if err := c.Set(ctx, class.Settings{Notes: &class.ImportNotes{Uploads: uploads}}); err != nil {
+	o.names = args
+	return nil
+}
+
+func (o classAcceptOptions) accept(ctx context.Context, con *console.Console, c *client.Client,
+	before board.Export,
+) error {
+	rows, err := o.among(ctx, c, before)
+	switch {
+	case err != nil:
 		return err
+	case len(o.exercises) > 0:
+		return o.acceptExercises(ctx, con, c, rows)
 	}
-	if undo {
-		con.Say("%s: the upload is listed again", row.Name)
-	} else {
-		con.Say("%s has %s of %d points without that upload", row.Name, console.Points(row.Points), row.Worth)
+	return o.settle(ctx, con, c, rows, before.Attention)
+}
+
+func (o classAcceptOptions) acceptExercises(ctx context.Context, con *console.Console, c *client.Client,
+	rows []board.Row,
+) error {
+	change := c.Accept
+	if o.undo {
+		change = c.Reject
+	}
+	for _, name := range o.exercises {
+		for _, row := range rows {
+			if err := change(ctx, acceptanceOf(row.ID, name)); err != nil {
+				return forOlderServer(err)
+			}
+		}
+		switch {
+		case len(rows) == 1 && o.undo:
+			con.Say("%s: %s is no longer accepted", rows[0].Name, name)
+		case o.undo:
+			con.Say("%s is no longer accepted for %s", name, console.Count(len(rows), "student"))
+		case len(rows) != 1:
+			con.Say("%s is accepted for %s", name, console.Count(len(rows), "student"))
+		default:
+			if err := sayAccepted(ctx, con, c, rows[0], name); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }
 
-func classAccept(ctx context.Context, con *console.Console, data, who string, exercises []string, undo bool) error {
-	c, err := instructor(ctx, con, data)
+func acceptanceOf(student, exercise string) class.Acceptance {
+	lab, id, _ := strings.Cut(exercise, "/")
+	return class.Acceptance{Student: student, Lab: lab, Exercise: id}
+}
+
+func sayAccepted(ctx context.Context, con *console.Console, c *client.Client, row board.Row, exercise string) error {
+	a := acceptanceOf(row.ID, exercise)
+	m, err := markOf(ctx, c, row, a.Lab, a.Exercise)
 	if err != nil {
 		return err
 	}
-	defer c.Close()
-	row, err := findStudent(ctx, c, who)
-	if err != nil {
-		return err
-	}
-	for _, name := range exercises {
-		lab, id, err := exerciseName(name)
-		if err != nil {
-			return err
-		}
-		change := c.Accept
-		if undo {
-			change = c.Reject
-		}
-		if err := change(ctx, class.Acceptance{Student: row.ID, Lab: lab, Exercise: id}); err != nil {
-			return forOlderServer(err)
-		}
-		if undo {
-			con.Say("%s: %s is no longer accepted", row.Name, name)
-			continue
-		}
-		m, err := markOf(ctx, c, row, lab, id)
-		if err != nil {
-			return err
-		}
-		sayMark(con, m)
-		switch {
-		case m.Late:
-			con.Say("it stays late; `ddsctl class assign --extend` gives more time")
-		case !m.Judged.Doubtful() && m.Unproved == "":
-			con.Say("it is not doubtful; to change its points, use `ddsctl class mark` or `ddsctl class regrade`")
-		}
+	sayMark(con, m)
+	switch {
+	case m.Late:
+		con.Say("it stays late; `ddsctl class assign --extend` gives more time")
+	case !m.Judged.Doubtful() && m.Unproved == "":
+		con.Say("it is not doubtful; to change its points, use `ddsctl class mark` or `ddsctl class regrade`")
 	}
 	return nil
 }

@@ -22,16 +22,16 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/assign"
+	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
-	"github.com/ddsctl/ddsctl/scenarios/class/host"
 )
 
 type classAssignOptions struct {
-	data, extend             string
+	grading
+	extend, file             string
 	remove, students, groups []string
 	excuse                   *bool
 	change                   assign.Change
-	file, labs               string
 }
 
 func newAssignCommand(con *console.Console) *cobra.Command {
@@ -49,7 +49,11 @@ A submission is late if the server receives it after the due time; for files, se
 in --zone.
 
 --file writes the class file, with all assignments and your own labs. Students
-join with it, and need no server. Post it again after each change.
+join with it, and need no server. Post it again after each change. It reads the
+folder of the last --labs again, or warns if it cannot.
+
+The command says whose grades it has changed. To see that first, add --dry-run,
+which also tries --labs while a server runs.
 
 --extend gives more time to everybody, or only to a --student or a --group. It
 takes a time, or a duration after the due time (12h, 2d, 1w). --extend none
@@ -63,6 +67,7 @@ out of their totals. --student, --group and --remove can be repeated.
   ddsctl class assign sharded-redis --excuse --student 'Ada Lovelace'
   ddsctl class assign --name week-2 --wrong-cost 25% --tries 3
   ddsctl class assign sharded-redis --file class.ddsctl
+  ddsctl class assign --labs ./labs --dry-run
   ddsctl class assign --remove week-2`,
 		Args:              command.Positional(cobra.ArbitraryArgs),
 		ValidArgsFunction: command.CompleteFirst(command.CompleteSlugs),
@@ -78,7 +83,7 @@ out of their totals. --student, --group and --remove can be repeated.
 			return classAssign(cmd.Context(), con, o)
 		},
 	}
-	dataFlag(cmd, &o.data)
+	o.addFlags(cmd)
 	flags := cmd.Flags()
 	flags.StringVar(&o.change.Name, "name", "", "name of the assignment (default: its first lab)")
 	flags.StringVar(&o.change.Due, "due", "", "when it is due, such as '2027-01-15 18:00'; a date alone means the end of that day; none removes the due time")
@@ -94,7 +99,8 @@ out of their totals. --student, --group and --remove can be repeated.
 	flags.StringArrayVar(&o.groups, "group", nil, "`group` that gets the extension or is excused")
 	flags.StringArrayVar(&o.remove, "remove", nil, "remove an `assignment`; what students submitted stays")
 	flags.StringVar(&o.file, "file", "", "also write the class file, to post in your course system")
-	flags.StringVar(&o.labs, "labs", "", "folder with your own labs, if no server runs (default: those of last time)")
+	flags.StringVar(&o.labs, "labs", "",
+		"folder with your own labs, if no server runs (default with --file: the last one)")
 	command.FormatFlag(cmd, con)
 	return cmd
 }
@@ -103,6 +109,11 @@ func (o classAssignOptions) namesPeople() bool { return len(o.students)+len(o.gr
 
 // isException reports whether the options change an extension or an excuse.
 func (o classAssignOptions) isException() bool { return o.extend != "" || o.excuse != nil }
+
+// onlyLists reports whether the options change nothing in the class.
+func (o classAssignOptions) onlyLists() bool {
+	return o.change.Empty() && !o.isException() && len(o.remove) == 0 && o.labs == ""
+}
 
 func (o classAssignOptions) check() error {
 	rules := o.change
@@ -133,15 +144,40 @@ func classAssign(ctx context.Context, con *console.Console, o classAssignOptions
 	if err := overwrite.Check("--file", o.file, append(serverFiles(o.data), o.labs)...); err != nil {
 		return err
 	}
-	c, err := openClass(ctx, con, host.Config{Data: o.data, Labs: o.labs})
+	c, err := instructor(ctx, con, o.data)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	if err := changeAssignments(ctx, con, c, o); err != nil || o.file == "" {
+	if o.file != "" && o.labs == "" {
+		var warning string
+		if o.labs, warning, err = labsForFile(ctx, c, o.data); err != nil {
+			return err
+		}
+		if warning != "" {
+			defer con.Warn(warning) // last, so that it is seen
+		}
+	}
+	var posted classFile
+	do := func(voice *console.Console, c *client.Client, _ board.Export) (err error) {
+		if err = changeAssignments(ctx, voice, c, o); err == nil && o.file != "" {
+			posted, err = classFileOf(ctx, con, c, o.file)
+		}
 		return err
 	}
-	return writeClassFile(ctx, con, c, o.file)
+	if o.onlyLists() {
+		err = do(con, c, board.Export{})
+	} else {
+		err = o.apply(ctx, con, c, do)
+	}
+	if err != nil || o.file == "" {
+		return err
+	}
+	if !o.dryRun {
+		err = posted.write(con, o.file)
+	}
+	warnOfUnassigned(con, posted.Class)
+	return err
 }
 
 func changeAssignments(ctx context.Context, con *console.Console, c *client.Client, o classAssignOptions) error {
@@ -164,21 +200,10 @@ func changeAssignments(ctx context.Context, con *console.Console, c *client.Clie
 	if err != nil {
 		return err
 	}
-	before, err := c.Export(ctx)
-	if err != nil {
-		return err
-	}
 	if changed, err = c.Assign(ctx, changed); err != nil {
 		return err
 	}
-	if err := printAssignments(ctx, con, c, []class.Assignment{changed}); err != nil {
-		return err
-	}
-	after, err := c.Export(ctx)
-	if err == nil {
-		sayLosses(con, before, after)
-	}
-	return err
+	return printAssignments(ctx, con, c, []class.Assignment{changed})
 }
 
 func unassign(ctx context.Context, con *console.Console, c *client.Client, names []string) error {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/assign"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
@@ -72,23 +71,4 @@ func (o classAssignOptions) targets(view board.View, a class.Assignment) (list [
 		}
 	}
 	return list, nil
-}
-
-// maxLosses is the number of lowered marks that `class assign` names.
-const maxLosses = 10
-
-// sayLosses names the marks that a change of the rules has lowered.
-func sayLosses(con *console.Console, before, after board.Export) {
-	losses := after.Losses(before)
-	if len(losses) == 0 {
-		return
-	}
-	con.Say("this has lowered %s; the earlier rules would bring the points back:", console.Count(len(losses), "grade"))
-	for _, c := range losses[:min(maxLosses, len(losses))] {
-		con.Say("  %s: %s/%s from %s to %s of %d", c.Name, c.Lab, c.Exercise,
-			console.Points(c.Before), console.Points(c.After), c.Worth)
-	}
-	if more := len(losses) - maxLosses; more > 0 {
-		con.Say("  and %d more", more)
-	}
 }

@@ -56,6 +56,7 @@ type classServeOptions struct {
 	host.Config
 	etcdCA, etcdCert, etcdKey string
 	studentRate, addressRate  float64
+	dryRun                    bool
 }
 
 func newServeCommand(con *console.Console) *cobra.Command {
@@ -88,6 +89,7 @@ stored in links.json in the data folder. "ddsctl class link" prints them again.`
 	flags.StringVar(&o.Name, "name", o.Name, "name of the class, used when it is created or gets new tokens (default \"Class\")")
 	flags.StringVar(&o.Data, "data", o.Data, "data folder")
 	flags.StringVar(&o.Labs, "labs", "", "folder with your own labs, which students fetch from the class (default: those of the last start)")
+	flags.BoolVar(&o.dryRun, "dry-run", false, "only show whose grades --labs would change, and start no server")
 	flags.StringVar(&o.Downloads, "downloads", "",
 		"folder with the executables of \"make cross\" and the file of \"image export\", for the join page")
 	flags.StringVar(&o.Listen, "listen", o.Listen, "address to listen on")
@@ -114,6 +116,9 @@ func classServe(ctx context.Context, con *console.Console, o classServeOptions) 
 	if o.studentRate <= 0 || o.addressRate <= 0 {
 		return exit.Usagef("rate limits must be greater than 0")
 	}
+	if o.dryRun {
+		return grading{data: o.Data, labs: o.Labs, dryRun: true}.run(ctx, con, onlyLabs)
+	}
 	o.Student = server.Rate{PerSecond: o.studentRate, Burst: int(10*o.studentRate) + 1}
 	o.Address = server.Rate{PerSecond: o.addressRate, Burst: int(2*o.addressRate) + 1}
 	o.Cluster.Password = os.Getenv("DDSCTL_ETCD_PASSWORD")
@@ -129,7 +134,13 @@ func classServe(ctx context.Context, con *console.Console, o classServeOptions) 
 		return err
 	}
 	began := time.Now()
+	if err := changeLabsBeforeServing(ctx, con, o.Config); err != nil {
+		return err
+	}
 	return host.Serve(ctx, o.Config, func(links host.Links) {
+		if o.Labs != "" {
+			rememberLabs(con, o.Data, o.Labs)
+		}
 		con.Say("serving the class at %s (started in %.1f s)", links.Server, time.Since(began).Seconds())
 		_, terminal := console.Terminal(con.Stderr)
 		switch {

@@ -20,28 +20,42 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
 )
 
-// writeClassFile writes the file that the instructor posts.
-func writeClassFile(ctx context.Context, con *console.Console, c *client.Client, file string) error {
+// classFile is the file that the instructor posts.
+type classFile struct {
+	classfile.Class
+	enrolled int // the number of students
+}
+
+// classFileOf returns the contents of a class file with some name.
+func classFileOf(ctx context.Context, con *console.Console, c *client.Client, file string) (classFile, error) {
 	overview, err := c.Overview(ctx)
 	if err != nil {
-		return forOlderServer(err)
+		return classFile{}, forOlderServer(err)
 	}
-	students := len(classfile.Enrolled(overview.Students))
-	if students == 0 {
-		return hint.Wrap(errors.New("nobody could join with the class file, because the class has no students"),
+	posted := classFile{classfile.NewClass(overview, time.Now()), len(classfile.Enrolled(overview.Students))}
+	if posted.enrolled == 0 {
+		return posted, hint.Wrap(errors.New("nobody could join with the class file, because the class has no students"),
 			"add them with `ddsctl class roster --import FILE`, and run `ddsctl class assign --file %s`",
 			quote.Path(file))
 	}
-	posted := classfile.NewClass(overview, time.Now())
-	for i, lab := range posted.Labs {
-		if posted.Labs[i].Archive, err = c.LabArchive(ctx, lab.Offer); err != nil {
-			return fmt.Errorf("read the lab %s: %w", lab.Lab, err)
+	for i := range posted.Labs {
+		lab := &posted.Labs[i]
+		if lab.Archive, err = c.LabArchive(ctx, lab.Offer); err != nil {
+			return posted, fmt.Errorf("read the lab %s: %w", lab.Lab, err)
+		}
+		if err := handout.FindTrust(ctx, &lab.Offer, lab.Archive); err != nil {
+			con.Warn(fmt.Sprintf("students may not be able to open %s: %v", lab.Lab, err))
 		}
 	}
+	return posted, nil
+}
+
+func (posted classFile) write(con *console.Console, file string) error {
 	text, err := posted.Encode()
 	if err == nil {
 		err = wholefile.Put(file, 0o644, text)
@@ -51,7 +65,7 @@ func writeClassFile(ctx context.Context, con *console.Console, c *client.Client,
 	}
 	con.Say("wrote %s with %s for %s; post it in your course system, with these commands:\n"+
 		"  ddsctl class join %s --name 'YOUR NAME'\n  ddsctl class submit      writes the file to hand in",
-		file, console.Count(len(posted.Assignments), "assignment"), console.Count(students, "student"),
+		file, console.Count(len(posted.Assignments), "assignment"), console.Count(posted.enrolled, "student"),
 		quote.Path(filepath.Base(file)))
 	return nil
 }

@@ -56,8 +56,8 @@ In the last four, work that is not due yet is empty and counts in no total.
 --early includes it for the students who have started it.
 
 The command ends with the students who need your attention, on stderr: points
-that are withheld or unproved, work that the last import has made late, and
-uploads that could not be used.
+that are withheld or unproved, work that is missing or that the last import has
+made late, uploads that could not be used, and the effects of editing a lab.
 
 ` + instructorWords,
 		Example: `  ddsctl class export -o xlsx --file grades.xlsx
@@ -126,7 +126,7 @@ func classExport(ctx context.Context, con *console.Console, o classExportOptions
 		con.Say("warning: the server's ddsctl is too old to list the students who need your attention")
 		return nil
 	}
-	sayAttention(con, o.data, marks.Attention)
+	sayAttention(con, o.data, entriesOf(marks))
 	return nil
 }
 

@@ -39,12 +39,17 @@ func onlyAssignment(ctx context.Context, c *client.Client, all board.Export, nam
 	out.Worth, out.NotDue, out.Excused = all.Assigned[name], nil, nil
 	out.Labs = slices.DeleteFunc(all.Labs, func(lab string) bool { return out.Worth[lab] == 0 })
 	out.Marks = slices.DeleteFunc(all.Marks, func(m board.Mark) bool { return m.Assignment != name })
-	out.Attention = slices.DeleteFunc(all.Attention, func(line class.Attention) bool {
+	isAboutOther := func(line class.Attention) bool {
+		if line.Assignment != "" {
+			return line.Assignment != name
+		}
 		return len(line.Exercises) > 0 && !slices.ContainsFunc(line.Exercises, func(exercise string) bool {
 			lab, id, _ := strings.Cut(exercise, "/")
 			return a.Includes(lab, id)
 		})
-	})
+	}
+	out.Attention = slices.DeleteFunc(all.Attention, isAboutOther)
+	out.ByReason = slices.DeleteFunc(all.ByReason, isAboutOther)
 	marks, students := map[string][]board.Mark{}, map[string]class.Student{}
 	for _, m := range out.Marks {
 		marks[m.Student] = append(marks[m.Student], m)

@@ -4,9 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,14 +12,12 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/assign"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
 	"github.com/ddsctl/ddsctl/scenarios/class/host"
-	"github.com/ddsctl/ddsctl/scenarios/class/store"
 )
 
 type classImportOptions struct {
@@ -175,6 +170,9 @@ func (o classImportOptions) importInto(ctx context.Context, c *client.Client, fi
 	if r.files, err = planner.Import(ctx, files, c.SubmitFor); err == nil {
 		var notes class.ImportNotes
 		notes, r.unknown = planner.Notes(r.files)
+		if r.before.ByReason == nil {
+			notes.Uploaded = nil // an older server refuses it
+		}
 		err = c.Set(ctx, class.Settings{Notes: &notes})
 	}
 	if err == nil {
@@ -191,49 +189,15 @@ func (o classImportOptions) importInto(ctx context.Context, c *client.Client, fi
 func (o classImportOptions) tryImport(ctx context.Context, con *console.Console, c *client.Client,
 	files []intake.File,
 ) (r importReport, err error) {
-	folder, err := os.MkdirTemp("", "ddsctl-class-")
-	if err != nil {
-		return r, fmt.Errorf("copy the class for --dry-run: %w", err)
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	copied, err := openCopy(ctx, c, folder)
-	if err != nil {
-		con.Say("warning: the grades cannot be shown, because the class cannot be copied: %v", err)
-		return o.listOnly(ctx, c, files)
-	}
-	defer copied.Close()
-	c.Close()
-	return o.importInto(ctx, copied, files)
-}
-
-// openCopy copies a class into an empty folder, and opens it there.
-func openCopy(ctx context.Context, c *client.Client, folder string) (*client.Client, error) {
-	backup := filepath.Join(folder, "class.db")
-	err := wholefile.Write(backup, 0o600, func(w io.Writer) error {
-		_, err := c.Backup(ctx, w)
+	err = onCopy(ctx, c, host.Config{}, func(copied *client.Client) (err error) {
+		r, err = o.importInto(ctx, copied, files)
 		return err
 	})
-	if err != nil {
-		return nil, err
+	if errors.Is(err, errNoCopy) {
+		con.Warn(err.Error())
+		return o.listOnly(ctx, c, files)
 	}
-	config := host.Config{Data: folder}
-	if err := errors.Join(store.Restore(folder, backup), addIncidents(&config)); err != nil {
-		return nil, err
-	}
-	copied, err := host.Open(ctx, config)
-	if err != nil {
-		return nil, err
-	}
-	original, failed := c.Overview(ctx)
-	same, err := copied.Overview(ctx)
-	if err = errors.Join(failed, err); err == nil && !same.Made.Equal(original.Made) {
-		err = errors.New("its etcd cluster has several classes")
-	}
-	if err != nil {
-		copied.Close()
-		return nil, err
-	}
-	return copied, nil
+	return r, err
 }
 
 // listOnly returns what an import would do with each file, without grading anything.

@@ -57,7 +57,7 @@ func (r importReport) print(con *console.Console, o classImportOptions) error {
 		if o.dryRun {
 			con.Say("\nafter the import:")
 		}
-		sayAttention(con, o.data, slices.Concat(r.after.Attention, r.unknown))
+		sayAttention(con, o.data, slices.Concat(entriesOf(r.after), r.unknown))
 	}
 	if count[intake.Skipped] == len(r.files) {
 		return hint.Wrap(errors.New("there is no file of `ddsctl class submit` to import"),
@@ -96,84 +96,17 @@ func (r importReport) sayTimes(con *console.Console, o classImportOptions, hasNe
 // sayChanges lists the students whose totals change. After a real import, it names only those who lose points, or whose
 // time was corrected, because all others gain what they have handed in.
 func (r importReport) sayChanges(con *console.Console, isTrial bool) {
-	changes := markChanges(r.before, r.after)
-	before := map[string]float64{}
-	for _, row := range r.before.Students {
-		before[row.ID] = row.Points
+	changes := gradeChanges(r.before, r.after)
+	if isTrial || len(changes) == 0 {
+		sayChanges(con, changes, len(r.after.Students), isTrial)
+		return
 	}
-	var lines []string
-	for _, row := range r.after.Students {
-		var parts []string
-		isRemarkable := isTrial
-		for _, c := range changes[row.ID] {
-			parts = append(parts, c.String())
-			isRemarkable = isRemarkable || c.after < c.before || c.wasLate && !c.isLate
-		}
-		if len(parts) > 0 && isRemarkable {
-			lines = append(lines, fmt.Sprintf("  %s: from %s to %s of %d points (%s)", row.Name,
-				console.Points(before[row.ID]), console.Points(row.Points), row.Worth, strings.Join(parts, ", ")))
-		}
+	students := console.Count(len(changes), "student")
+	changes = slices.DeleteFunc(changes, func(c gradeChange) bool { return !c.isRemarkable })
+	if len(changes) == 0 {
+		con.Say("the grades of %s have changed; `ddsctl class roster` shows them", students)
+		return
 	}
-	switch {
-	case isTrial && len(changes) == 0:
-		con.Say("no grade would change")
-	case isTrial:
-		con.Say("the grades of %s would change:", console.Count(len(changes), "student"))
-	case len(changes) == 0:
-		con.Say("no grade has changed")
-	case len(lines) == 0:
-		con.Say("the grades of %s have changed; `ddsctl class roster` shows them",
-			console.Count(len(changes), "student"))
-	default:
-		con.Say("the grades of %s have changed; these have fallen, or are no longer late:",
-			console.Count(len(changes), "student"))
-	}
-	for _, line := range lines {
-		con.Say("%s", line)
-	}
-}
-
-// markChange is what an import does to the points that count in an exercise.
-type markChange struct {
-	exercise        string
-	before, after   float64
-	wasLate, isLate bool
-}
-
-func (c markChange) String() string {
-	text := c.exercise + " +" + console.Points(c.after-c.before)
-	if c.after < c.before {
-		text = c.exercise + " -" + console.Points(c.before-c.after)
-	}
-	switch {
-	case c.isLate:
-		return text + " late"
-	case c.wasLate:
-		return text + " no longer late"
-	}
-	return text
-}
-
-// markChanges returns the changes by student. An import removes no mark.
-func markChanges(before, after board.Export) map[string][]markChange {
-	counted := func(m *board.Mark) (points float64, late bool) {
-		if m == nil || !m.Counts {
-			return 0, false
-		}
-		return m.Points, m.Late
-	}
-	old := map[[3]string]*board.Mark{}
-	for i, m := range before.Marks {
-		old[[3]string{m.Student, m.Lab, m.Exercise}] = &before.Marks[i]
-	}
-	changes := map[string][]markChange{}
-	for _, m := range after.Marks {
-		c := markChange{exercise: m.Lab + "/" + m.Exercise}
-		c.before, c.wasLate = counted(old[[3]string{m.Student, m.Lab, m.Exercise}])
-		c.after, c.isLate = counted(&m)
-		if c.before != c.after || c.wasLate != c.isLate {
-			changes[m.Student] = append(changes[m.Student], c)
-		}
-	}
-	return changes
+	con.Say("the grades of %s have changed; these have fallen, or are no longer late:", students)
+	listChanges(con, changes, len(r.after.Students))
 }

@@ -72,11 +72,13 @@ func TestTheHintForALateFileLeavesPunctualStudentsAlone(t *testing.T) {
 		"stonebob_LATE_12_22_work.ddsctl": l.work(bob, l.answer(first)),
 	})
 	l.dueNow("week-1")
+	l.ok("accept", cy, "--assignment", "week-1")
+	before := l.listed()
 	_, trial, code := l.run("import", download, "--dry-run")
 	require.Equal(t, exit.Unmet, code, trial)
 	require.Contains(t, trial, "the grades of 1 student would change:\n  Ada Lovelace: from 0 to 1 of 1 points")
 	require.Equal(t, "0 0 0", l.points())
-	require.Contains(t, l.listed(), nobody, "a trial leaves no trace")
+	require.Equal(t, before, l.listed(), "a trial leaves no trace")
 
 	said := l.choose(trial, bob, "to count Canvas's late files as late")
 	require.Equal(t, "1 0.5 0", l.points())
@@ -156,6 +158,7 @@ func TestAMailedFileDoesNotMakeTheDownloadLate(t *testing.T) {
 	mailed := l.write("work_2026_12_31.ddsctl", l.work(cy, l.answer(first)))
 	download := l.archive(files{inMoodle(ada): l.work(ada, l.answer(first))})
 	l.dueNow("week-1")
+	l.ok("accept", bob, "--assignment", "week-1")
 	require.Contains(t, l.ok("import", mailed), "work_2026_12_31.ddsctl, with the work of Cy Young")
 	require.Contains(t, l.ok("import", download), nobody)
 	require.Equal(t, "1 0 1", l.points())
@@ -210,6 +213,7 @@ func TestAFileUnderAnUnknownNameIsListedWithTheCommandThatImportsIt(t *testing.T
 		inMoodle("Team 1"): l.work(ada, l.answer(first)), inMoodle(bob): l.work(bob, l.answer(first)),
 	})
 	l.dueNow("week-1")
+	l.ok("accept", cy, "--assignment", "week-1")
 	_, said, _ := l.run("import", download)
 	require.Contains(t, said, "your list has no student or group 'Team 1'")
 	require.Contains(t, l.choose(l.listed(), ada, "to count it for Ada Lovelace"), nobody)

@@ -51,11 +51,23 @@ type lecturer struct {
 }
 
 func newLecturer(t *testing.T) *lecturer {
+	l := withoutClass(t)
+	l.serve()
+	l.enrol(ada, bob, cy)
+	return l
+}
+
+func withoutClass(t *testing.T) *lecturer {
 	if runtime.GOOS == "windows" {
 		t.Skip("reads the suggested commands as a Unix shell does")
 	}
 	t.Parallel()
-	l := &lecturer{t: t, data: t.TempDir(), ids: map[string]string{}}
+	return &lecturer{t: t, data: t.TempDir(), ids: map[string]string{}}
+}
+
+// serve starts the server until the test ends.
+func (l *lecturer) serve() {
+	t := l.t
 	free, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	require.NoError(t, free.Close())
@@ -74,12 +86,18 @@ func newLecturer(t *testing.T) *lecturer {
 		stop()
 		require.NoError(t, <-ended)
 	})
-	list := "Name,E-mail\n" + ada + ",ada@example.org\n" + bob + ",bob@example.org\n" + cy + ",cy@example.org\n"
-	l.ok("roster", "--import", l.write("students.csv", []byte(list)))
+}
+
+// enrol adds students, whose addresses are made of their first names. It creates the class if there is none.
+func (l *lecturer) enrol(names ...string) {
+	list := "Name,E-mail\n"
+	for _, name := range names {
+		list += name + "," + strings.ToLower(strings.Fields(name)[0]) + "@example.org\n"
+	}
+	l.ok("roster", "--import", l.write("students.csv", []byte(list)), "--class", "Autumn")
 	for _, row := range l.grades().Students {
 		l.ids[row.Name] = row.ID
 	}
-	return l
 }
 
 // run runs a class command, and returns its output and its exit code.
@@ -109,16 +127,22 @@ func (l *lecturer) ok(arguments ...string) string {
 	return said
 }
 
-// choose types the command that a list offers under a student's name, after the words.
-func (l *lecturer) choose(list, name, words string) string {
+// choose types the commands that a list offers under a student's name, after the words.
+func (l *lecturer) choose(list, name, words string) (said string) {
 	l.t.Helper()
 	_, rest, found := strings.Cut(list, "\n\n"+name+": ")
 	require.True(l.t, found, "%s is not listed:\n%s", name, list)
 	_, rest, found = strings.Cut(rest, "\n  "+words)
 	require.True(l.t, found, "%s is not offered:\n%s", words, list)
-	arguments, err := shell.Fields(strings.Split(rest, "\n")[1], nil)
-	require.NoError(l.t, err)
-	return l.ok(arguments[2:]...)
+	for _, line := range strings.Split(rest, "\n")[1:] {
+		if !strings.HasPrefix(line, "    ") {
+			break
+		}
+		arguments, err := shell.Fields(line, nil)
+		require.NoError(l.t, err)
+		said += l.ok(arguments[2:]...)
+	}
+	return said
 }
 
 func (l *lecturer) grades() (all board.Export) {
@@ -142,7 +166,7 @@ func (l *lecturer) listed() string {
 	l.t.Helper()
 	file, said, code := l.run("export", "-o", "moodle")
 	require.Zero(l.t, code, said)
-	require.Equal(l.t, 4, strings.Count(file, "\n"), file)
+	require.Equal(l.t, 1+len(l.ids), strings.Count(file, "\n"), file)
 	return said
 }
 
@@ -165,7 +189,7 @@ func (l *lecturer) page() string {
 // requireSameListOnPage waits until the page has the list of the export, and no other line.
 func (l *lecturer) requireSameListOnPage() {
 	l.t.Helper()
-	lines := l.grades().Attention
+	lines := l.grades().ByReason
 	require.Eventually(l.t, func() bool {
 		page := l.page()
 		isMissing := func(a class.Attention) bool {

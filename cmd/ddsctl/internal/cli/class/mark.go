@@ -3,9 +3,9 @@ package class
 import (
 	"context"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/spf13/cobra"
 
@@ -13,14 +13,14 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
 )
 
 type classMarkOptions struct {
-	data string
+	grading
+	whom
 	undo bool
 	// mark has the points and the reason for all of the exercises.
 	mark      class.SetMark
@@ -30,43 +30,49 @@ type classMarkOptions struct {
 func newMarkCommand(con *console.Console) *cobra.Command {
 	var o classMarkOptions
 	cmd := &cobra.Command{
-		Use:   "mark STUDENT LAB/EXERCISE... [POINTS]",
-		Short: "Set a student's points in an exercise, with a reason",
+		Use:   "mark STUDENT... LAB/EXERCISE... [POINTS]",
+		Short: "Set students' points in an exercise, with a reason",
 		Long: `Replaces the calculated points, whatever the student has submitted or submits
 later. They count in full, even if the work is late or doubtful, or had wrong
 answers. The student sees the reason, and it is in the export and the audit log.
 
+--all sets them for every student, for example in a question that was unfair.
 --undo brings back the points that you set before, or else the calculated ones.
 
 ` + instructorWords,
 		Example: `  ddsctl class mark 'Ada Lovelace' join-barrier/straggler 0.5 --reason 'explained in the office hour'
-  ddsctl class mark 'Ada Lovelace' join-barrier/straggler --undo`,
-		Args: command.Positional(cobra.MinimumNArgs(2)),
+  ddsctl class mark 'Ada Lovelace' join-barrier/straggler --undo
+  ddsctl class mark --all join-barrier/straggler 1 --reason 'the question was unclear' --dry-run`,
+		Args: command.Positional(cobra.MinimumNArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := o.parse(args[1:]); err != nil {
+			if err := o.parse(args); err != nil {
 				return err
 			}
-			return classMark(cmd.Context(), con, o, args[0])
+			return o.run(cmd.Context(), con, func(con *console.Console, c *client.Client, before board.Export) error {
+				return classMark(cmd.Context(), con, c, before, o)
+			})
 		},
 	}
-	dataFlag(cmd, &o.data)
+	o.addFlags(cmd)
+	o.addAllFlag(cmd)
 	cmd.Flags().StringVar(&o.mark.Reason, "reason", "", "why you set the points; the student sees it")
 	cmd.Flags().BoolVar(&o.undo, "undo", false, "take back the last points that you set")
 	command.Excludes(cmd, "undo", "reason")
 	return cmd
 }
 
-// parse reads the exercises and the points.
+// parse reads the students, the exercises and the points.
 func (o *classMarkOptions) parse(args []string) (err error) {
+	if args, err = o.take(args); err != nil {
+		return err
+	}
 	var points []string
 	o.exercises = args
 	if last := len(args) - 1; last > 0 && !isExercise(args[last]) {
 		o.exercises, points = args[:last], args[last:]
 	}
-	for _, name := range o.exercises {
-		if _, _, err := exerciseName(name); err != nil {
-			return err
-		}
+	if err := checkExercises(o.exercises); err != nil {
+		return err
 	}
 	switch {
 	case o.undo && len(points) > 0:
@@ -85,41 +91,31 @@ func (o *classMarkOptions) parse(args []string) (err error) {
 	return nil
 }
 
-// isExercise reports whether an argument is meant as an exercise, and not as points such as 1/2.
-func isExercise(argument string) bool {
-	return strings.Contains(argument, "/") && strings.ContainsFunc(argument, unicode.IsLetter)
-}
-
-func exerciseName(name string) (lab, id string, err error) {
-	lab, id, _ = strings.Cut(name, "/")
-	if !class.ID(lab) || !class.ID(id) {
-		err = exit.Usagef("%q is not an exercise", name)
-		return "", "", hint.Wrap(err, "write it as LAB/EXERCISE, for example join-barrier/straggler")
-	}
-	return lab, id, nil
-}
-
-func classMark(ctx context.Context, con *console.Console, o classMarkOptions, who string) error {
-	c, err := instructor(ctx, con, o.data)
-	if err != nil {
-		return err
-	}
-	defer c.Close()
-	row, err := findStudent(ctx, c, who)
+func classMark(ctx context.Context, con *console.Console, c *client.Client, before board.Export,
+	o classMarkOptions,
+) error {
+	rows, err := o.among(ctx, c, before)
 	if err != nil {
 		return err
 	}
 	for _, name := range o.exercises {
 		o.mark.Lab, o.mark.Exercise, _ = strings.Cut(name, "/")
-		if o.undo {
-			err = c.UndoMark(ctx, row.ID, o.mark.Lab, o.mark.Exercise)
-		} else {
-			err = c.SetMark(ctx, row.ID, o.mark)
+		for _, row := range rows {
+			isSet := func(m board.Mark) bool { return m.Set && m.Student == row.ID && m.Lab+"/"+m.Exercise == name }
+			switch {
+			case !o.undo:
+				err = c.SetMark(ctx, row.ID, o.mark)
+			case !o.all || slices.ContainsFunc(before.Marks, isSet): // a student may have joined since
+				err = c.UndoMark(ctx, row.ID, o.mark.Lab, o.mark.Exercise)
+			}
+			if err != nil {
+				return forOlderServer(err)
+			}
 		}
-		if err != nil {
-			return forOlderServer(err)
+		if len(rows) != 1 {
+			continue
 		}
-		m, err := markOf(ctx, c, row, o.mark.Lab, o.mark.Exercise)
+		m, err := markOf(ctx, c, rows[0], o.mark.Lab, o.mark.Exercise)
 		if err != nil {
 			return err
 		}

@@ -25,7 +25,7 @@ func newRegradeCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "regrade LAB[/EXERCISE]...",
 		Short: "Grade the stored answers again with a corrected answer key",
-		Long: `Correct the key in your lab, and restart the server, or without one run
+		Long: `Correct the key in your lab, and restart the server with --labs, or without one run
 "ddsctl class assign --labs FOLDER". This command then grades all answers to its
 questions with choices as if the key had always been right, under the
 assignment's rules. That includes answers that arrive later.

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -25,11 +23,12 @@ import (
 )
 
 type classRosterOptions struct {
-	data, match, create          string
+	grading
+	match, create                string
 	files, remove, reset, rename []string
 	drop, readmit                []string
 	merge, unmerge               []string
-	dryRun, yes                  bool
+	yes                          bool
 }
 
 func newRosterCommand(con *console.Console) *cobra.Command {
@@ -70,7 +69,7 @@ Each flag that names a student or a file can be repeated.
 			return classRoster(cmd.Context(), con, o, args)
 		},
 	}
-	dataFlag(cmd, &o.data)
+	o.addFlags(cmd)
 	list := func(to *[]string, name, usage string) { cmd.Flags().StringArrayVar(to, name, nil, usage) }
 	list(&o.files, "import", "add or update the students of a CSV or .xlsx `file` (- for standard input)")
 	list(&o.rename, "rename", "rename a `student` (name, number or ID); the new name follows")
@@ -83,7 +82,6 @@ Each flag that names a student or a file can be repeated.
 	flags := cmd.Flags()
 	flags.StringVar(&o.create, "class", "", "with --import: create a class with this name, if there is none yet")
 	command.Needs(cmd, "class", "import")
-	flags.BoolVar(&o.dryRun, "dry-run", false, "with --import: show what would change")
 	flags.StringVar(&o.match, "match", "",
 		"with --import: the `column` that decides if the others disagree: "+strings.Join(roster.Columns(), ", "))
 	flags.BoolVar(&o.yes, "yes", false, "with --remove: do not ask for confirmation")
@@ -114,12 +112,17 @@ func (o *classRosterOptions) check(args []string) error {
 		return exit.Usagef("the student to keep is missing: ddsctl class roster --merge 'DUPLICATE' 'STUDENT'")
 	case len(args) > pairs:
 		return exit.Usagef("unexpected argument %q", args[pairs])
-	case o.dryRun && len(o.files) == 0:
-		return exit.Usagef("--dry-run needs --import FILE")
+	case o.dryRun && len(o.files) == 0 && !o.movesGrades():
+		return exit.Usagef("--dry-run needs --import FILE, --merge, --unmerge, --drop, --readmit or --remove")
 	case o.match != "" && !slices.Contains(roster.Columns(), o.match):
 		return exit.Usagef("--match takes one of %s, not %q", strings.Join(roster.Columns(), ", "), o.match)
 	}
 	return nil
+}
+
+// movesGrades reports whether the options move work between students, or into or out of the exports.
+func (o classRosterOptions) movesGrades() bool {
+	return len(o.merge)+len(o.unmerge)+len(o.drop)+len(o.readmit)+len(o.remove) > 0
 }
 
 func withoutEmpty(values []string) []string {
@@ -141,9 +144,22 @@ func classRoster(ctx context.Context, con *console.Console, o classRosterOptions
 		return err
 	}
 	defer c.Close()
-	if len(o.files) > 0 {
-		return classImport(ctx, con, c, list, o)
+	do := func(con *console.Console, c *client.Client, _ board.Export) error {
+		return changeRoster(ctx, con, c, o, args)
 	}
+	switch {
+	case len(o.files) > 0:
+		return importRoster(ctx, con, c, list, o)
+	case o.movesGrades():
+		return o.apply(ctx, con, c, do)
+	}
+	return do(con, c, board.Export{})
+}
+
+// changeRoster makes the change that the options ask for, or prints the roster.
+func changeRoster(ctx context.Context, con *console.Console, c *client.Client, o classRosterOptions,
+	args []string,
+) error {
 	view, err := c.Roster(ctx)
 	if err != nil {
 		return err
@@ -166,95 +182,6 @@ func classRoster(ctx context.Context, con *console.Console, o classRosterOptions
 		return change.remove(ctx, o.remove)
 	}
 	return printRoster(con, view)
-}
-
-// rosterFile is a list of students, with the notes on how it was read.
-type rosterFile struct {
-	students []class.Listed
-	notes    []string
-}
-
-// readRosters reads several files as one list.
-func readRosters(con *console.Console, files []string) (all rosterFile, err error) {
-	var lists [][]class.Listed
-	for _, file := range files {
-		one, err := readRoster(con, file)
-		if err != nil || len(files) == 1 {
-			return one, err
-		}
-		lists = append(lists, one.students)
-		for _, note := range one.notes {
-			all.notes = append(all.notes, file+": "+note)
-		}
-	}
-	if len(lists) == 0 {
-		return all, nil
-	}
-	if all.students, err = roster.Combine(lists...); err != nil {
-		return all, fmt.Errorf("%s: %w", strings.Join(files, ", "), err)
-	}
-	return all, nil
-}
-
-func readRoster(con *console.Console, file string) (rosterFile, error) {
-	in := con.Stdin
-	if file != "-" {
-		opened, err := os.Open(file)
-		if err != nil {
-			return rosterFile{}, fmt.Errorf("read the list of students: %w", err)
-		}
-		defer func() { _ = opened.Close() }()
-		in = opened
-	}
-	text, err := io.ReadAll(io.LimitReader(in, roster.MaxFile+1))
-	if err != nil {
-		return rosterFile{}, fmt.Errorf("read the list of students: %w", err)
-	}
-	list, notes, err := roster.ReadWithNotes(text)
-	if err != nil {
-		return rosterFile{}, fmt.Errorf("%s: %w", file, err)
-	}
-	return rosterFile{list, notes}, nil
-}
-
-func classImport(ctx context.Context, con *console.Console, c *client.Client, list rosterFile,
-	o classRosterOptions,
-) error {
-	report, err := c.Import(ctx, class.RosterRequest{Students: list.students, DryRun: o.dryRun, Match: o.match})
-	if err != nil {
-		return err
-	}
-	rows := [][]string{}
-	for _, one := range report.Added {
-		rows = append(rows, []string{fmt.Sprint(one.Line), "add", one.Name, identifiers(one.Number, one.Accounts),
-			one.Email, one.Group})
-	}
-	for _, one := range report.Changed {
-		rows = append(rows, []string{fmt.Sprint(one.Line), "change " + strings.Join(one.What, ", "), one.Name,
-			identifiers(one.Number, one.Accounts), one.Email, one.Group})
-	}
-	if err := con.Print(report, []string{"LINE", "CHANGE", "STUDENT", "NUMBER", "E-MAIL", "GROUP"}, rows); err != nil {
-		return err
-	}
-	did := "added %d, changed %d, unchanged %d"
-	if o.dryRun {
-		did = "nothing was changed yet; without --dry-run: add %d, change %d, leave %d unchanged"
-	}
-	con.Say(did, len(report.Added), len(report.Changed), report.Same)
-	for _, note := range list.notes {
-		con.Say("note: %s", note)
-	}
-	if len(report.Others) > 0 {
-		con.Say("not in the file, and still in the class: %s", strings.Join(report.Others, ", "))
-	}
-	if len(report.Dropped) > 0 {
-		con.Say("in the file, but dropped until you use --readmit: %s", strings.Join(report.Dropped, ", "))
-	}
-	if len(report.Added) > 0 && !o.dryRun {
-		con.Say("they join with the file of `ddsctl class assign --file class.ddsctl`, " +
-			"or on a server with `ddsctl class link --students`")
-	}
-	return nil
 }
 
 // identifiers returns a student's number, login and Canvas ID for a table.

@@ -15,8 +15,12 @@ func (r Result) isUsable() bool { return r.Outcome == Imported || r.Outcome == R
 // Notes returns what the class must remember of an import, and the lines for unusable uploads whose student is unknown.
 func (p *Planner) Notes(results []Result) (notes class.ImportNotes, unknown []class.Attention) {
 	notes = class.ImportNotes{Uploads: map[string]class.Upload{}, Collected: p.collected(results)}
+	notes.Uploaded = map[string]time.Time{}
 	byStudent, bySender := map[string][]Result{}, map[string][]Result{}
 	for _, r := range results {
+		if r.isUsable() {
+			notes.Uploaded[r.about] = p.options.Now
+		}
 		if r.about != "" {
 			byStudent[r.about] = append(byStudent[r.about], r)
 		}

@@ -132,6 +132,9 @@ func (p *Planner) setTimesIn(a class.Assignment, f File, owner class.Student, li
 func (p *Planner) whyClosed(a class.Assignment, owner class.Student) string {
 	collected := p.class.Collected[a.Name]
 	switch {
+	case collected.After(a.DueFor(owner)) && owner.Upload != nil && !owner.Upload.Settled:
+		return fmt.Sprintf("it replaces an upload that could not be used, and you imported the files for %s on %s",
+			a.Name, inWords(collected))
 	case collected.After(a.DueFor(owner)):
 		return fmt.Sprintf("it was not among the files for %s that you imported on %s", a.Name, inWords(collected))
 	case p.late[[2]string{owner.ID, a.Name}]:
