@@ -79,7 +79,7 @@ var argumentKinds = map[string]string{
 	"exercise check": "task", "exercise watch": "task", "implement": "program -", "image export": "assigned",
 	"scenario run": "scenario", "scenario show": "scenario", "scenario simulate": "scenario",
 	"scenario measure": "scenario", "class assign": "assigned", "class regrade": "assigned",
-	"class accept": "- assigned", "class mark": "- assigned -", "class source": "- assigned -",
+	"class accept": "graded", "class mark": "graded", "class source": "- assigned -",
 }
 
 var (
@@ -106,7 +106,8 @@ func (all labNames) check(cmd *cobra.Command) error {
 		case kind == "-", placeholder.MatchString(arg), strings.HasPrefix(arg, "."), strings.Contains(arg, "$"):
 		case kind == "answer":
 			return fmt.Errorf("the answer %s spoils the question or costs points; write NUMBER or LETTER", arg)
-		case kind == "assigned":
+		case kind == "graded" && !strings.Contains(arg, "/"): // a student, or points
+		case kind == "assigned", kind == "graded":
 			if err := all.find(strings.Split("lab "+strings.Replace(arg, "/", "/exercise ", 1), "/")); err != nil {
 				return err
 			}
