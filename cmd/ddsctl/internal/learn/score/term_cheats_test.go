@@ -45,7 +45,7 @@ func (t *term) compareWithCheats() {
 
 	all := t.board().Export(t.now())
 	isNamed := func(m board.Mark) bool {
-		return slices.ContainsFunc(all.Attention, func(a class.Attention) bool {
+		return slices.ContainsFunc(aboutWork(all), func(a class.Attention) bool {
 			return a.Student == m.Student && a.Kind != "late" && slices.Contains(a.Exercises, m.Lab+"/"+m.Exercise)
 		})
 	}
@@ -66,8 +66,16 @@ func (t *term) compareWithCheats() {
 			require.True(t.t, isNamed(m), "%+v", m)
 		}
 	}
-	require.NotEmpty(t.t, all.Attention)
-	require.Empty(t.t, honest.Attention)
+	require.NotEmpty(t.t, aboutWork(all))
+	require.Empty(t.t, aboutWork(honest))
+}
+
+// aboutWork returns the entries about what students have handed in. Honest students can also be listed because they
+// have no work, or because the lecturer has edited a lab.
+func aboutWork(grades board.Export) []class.Attention {
+	return slices.DeleteFunc(slices.Clone(grades.Attention), func(a class.Attention) bool {
+		return slices.Contains([]string{"missing", "removed", "added", "key"}, a.Kind)
+	})
 }
 
 // isInTotal reports whether the points of a mark count if there is no doubt about them.
