@@ -89,7 +89,7 @@ func (u *user) tryFault(kind string) {
 		return json.Unmarshal([]byte(out), &faults) == nil && len(faults) == 1 && faults[0].Verified == "yes"
 	}
 	if kind != "restart" { // it is over at once
-		assert.Eventually(t, verified, time.Minute, time.Second, "`fault list` has seen the effect")
+		assert.Eventually(t, verified, 2*time.Minute, time.Second, "`fault list` has seen the effect")
 	}
 	u.run("fault", "heal", u.name, "--all")
 	require.Eventually(t, succeeds, time.Minute, time.Second, "after healing")

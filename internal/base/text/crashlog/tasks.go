@@ -3,10 +3,9 @@ package crashlog
 import "regexp"
 
 // refusedTask matches what Go, Python, Java, shells and programs in C print if they cannot start a process or thread.
-// ffmpeg prints only the text of EAGAIN, which is also the error of a socket that has timed out.
-var refusedTask = regexp.MustCompile(`(?i)fatal error: newosproc|can't start new thread|unable to create native thread|` +
-	`cannot fork|(fork|thread|error (while )?(opening|initializing|reinitializing)).*resource temporarily unavailable|` +
-	`error code: -11 \(resource temporarily unavailable\)`)
+// The text of EAGAIN does not suffice, because it is also the error of a socket that has timed out.
+var refusedTask = regexp.MustCompile(`(?i)fatal error: newosproc|can't start new thread|cannot fork|` +
+	`unable to create native thread|(fork|thread).*resource temporarily unavailable`)
 
 // LacksTasks reports whether a log shows that its program could not start a process or a thread.
 func LacksTasks(log string) bool { return refusedTask.MatchString(log) }
