@@ -49,6 +49,7 @@ func TestANodeAtItsLimitOfTasksIsReportedWithThatCause(t *testing.T) {
 	require.Subset(t, events, []string{"ends" + cause, "stays" + cause, "fails exited with code 2"})
 	require.NotContains(t, events, "fails"+cause)
 
+	u.run("lab", "down", u.name)
 	atOnce := strings.Replace(forking, "until [ -e /go ]; do sleep 0.1; done; while", "while", 1)
 	waited := "  next: {<<: *node, command: sleep infinity, depends_on: {ends: {condition: service_completed_successfully}}}\n"
 	require.NoError(t, writeFile(file, atOnce+waited))
