@@ -260,7 +260,9 @@ func (l *Lab) guessLinks() []FoundLink {
 		for _, variable := range slices.Sorted(maps.Keys(s.Environment)) {
 			if value := s.Environment[variable]; value != nil {
 				for _, to := range g.mentioned(*value) {
-					add(format.Link{From: name, To: to.service, Port: to.port}, "named in "+variable)
+					if to.explicit || !namesAccount.MatchString(variable) {
+						add(format.Link{From: name, To: to.service, Port: to.port}, "named in "+variable)
+					}
 				}
 			}
 		}
@@ -308,6 +310,9 @@ type mention struct {
 	port     uint16
 	explicit bool // with a port or a scheme
 }
+
+// namesAccount matches the variables for a database or a login, which are often called like the service that uses them.
+var namesAccount = regexp.MustCompile(`(^|_)(DATABASE|POSTGRES_DB|(DB|DATABASE)_?NAME|USER|USERNAME|PASSWORD)$`)
 
 // host matches words that may be hosts, with an optional scheme and port.
 var host = regexp.MustCompile(`([a-z][a-z0-9+.-]*://(?:[^@/\s]*@)?)?([A-Za-z0-9][A-Za-z0-9_.-]*)(?::([0-9]{1,5}))?`)

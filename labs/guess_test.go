@@ -88,3 +88,19 @@ services:
 	require.NoError(t, err)
 	require.Equal(t, []format.Link{{From: "web", To: "store", Port: 1}, {From: "web", To: "queue", Port: 2}, {From: "web", To: "db"}}, lab.Links())
 }
+
+func TestADatabaseThatIsCalledLikeAServiceIsNoLink(t *testing.T) {
+	dir := write(t, filepath.Join(t.TempDir(), "tracker"), map[string]string{"compose.yaml": `
+services:
+  redmine: {image: redmine, environment: {REDMINE_DB_MYSQL: db}}
+  report: {image: report, environment: {DATABASE: "mysql://db/redmine"}}
+  db: {image: mariadb, environment: {MARIADB_DATABASE: redmine, MARIADB_USER: redmine, MARIADB_PASSWORD: redmine}}
+`})
+	lab, err := labs.Open(t.Context(), dir, labs.Options{})
+	require.NoError(t, err)
+	var links []string
+	for _, l := range lab.FoundLinks() {
+		links = append(links, l.From+"->"+l.To)
+	}
+	require.Equal(t, []string{"redmine->db", "report->db"}, links)
+}
