@@ -30,7 +30,6 @@ var dialects = map[string]dialect{
 		inBatch: map[string]string{pgProbe: strings.Repeat(pgMessage('3', ""), 7)}},
 	"mysql": {protocol: "mysql", operation: "UPDATE", begin: beginMySQL, cutAt: "?\x00\x00\x00\x03",
 		own: map[string]string{
-			myPackets(0, "\x09"):                       myPackets(1, "Uptime: 7  Threads: 1  Questions: 9"),
 			myPackets(0, "\x03"+mysqlRollback):         myPackets(1, mysqlOK),
 			myPackets(0, "\x03\x00\x01"+mysqlRollback): myPackets(1, "\xff\x28\x04#42000syntax"),
 		}},
@@ -208,7 +207,6 @@ func beginMySQL(c chance) ([]exchange, func(int, bool) exchange) {
 		{request: myPackets(1, capabilities+"root"), response: myPackets(2, mysqlOK)},
 	}
 	return opening, func(i int, selected bool) exchange {
-		selected = selected && !compressed
 		text := fmt.Sprintf("%s t%d WHERE a = '", map[bool]string{false: "DELETE FROM", true: "UPDATE"}[selected], i)
 		if !compressed || c.oneIn(3) {
 			text += c.payload(myLookalike)
@@ -222,6 +220,13 @@ func beginMySQL(c chance) ([]exchange, func(int, bool) exchange) {
 			[]string{ok}, []string{"\xff\x26\x04#23000" + text[:10]}, []string{"\x01", column, eof, row, row, eof},
 			[]string{"\x01", column, row, end}, []string{"\x00\x00\x00\x0a\x00\x00\x00", ok})...)}
 		e.faulty = []string{myPackets(1, "\xff\xbd\x04#40001"+errorBody)}
+		if selected { // the probe has the size of the request
+			e.replaced[0] = myPackets(0, "\x09"+strings.Repeat(" ", min(len(query+text), 16<<10)-1))
+			e.replaced[1] = myPackets(1, "Uptime: 7"+strings.Repeat("  Threads: 1", 1+c.IntN(12)))
+		}
+		if compressed && selected {
+			e.replaced = [2]string{myCompressed(0, e.replaced[0]), myCompressed(1, e.replaced[1])}
+		}
 		if compressed {
 			e.request, e.response = myCompressed(0, e.request), myCompressed(1, e.response)
 		}

@@ -19,6 +19,7 @@ type mysql struct {
 	// Only the direction of the requests uses these fields.
 	greets     bool // the client's next packet has its capabilities
 	continued  bool // its next packet is the rest of the last one
+	compressed bool // as the answer to the probe has shown
 	attributes queryAttributes
 	uploaded   map[uint32]bool   // the statements for which the server has the data of a parameter
 	owedTypes  map[uint32][]byte // by statement: the types of parameters in an execution that the server has not got
@@ -65,24 +66,8 @@ func newMySQL(ctx context.Context, c *Connection) directions {
 	}
 	p.parser = p.newParser(c).(protocol.MySQLParser)
 	p.answersItself = true
-	p.probe = &probe{request: mysqlStatistics, measure: measureStatistics, paired: func([]byte) {
-		p.continuedRow, p.responding = false, false
-		p.parser.Rejoin()
-	}}
+	p.probe = &probe{measure: measureStatistics, paired: p.afterStatistics}
 	return p.directions(p.request, p.response)
-}
-
-// mysqlStatistics is the packet of the command that `mysqladmin status` sends. It does not touch the session.
-const mysqlStatistics = "\x01\x00\x00\x00\x09"
-
-// measureStatistics finds its answer: a short line, or the error of a server that does not know the command.
-func measureStatistics(data []byte) int {
-	const line, unknownCommand = "\x00\x00\x01Uptime: ", "\x00\x00\x01\xff\x17\x04"
-	size := mysqlHeader + int(data[0])
-	if size > len(line) && (mayBegin(data[1:], line) || mayBegin(data[1:], unknownCommand)) {
-		return size
-	}
-	return 0
 }
 
 // mysqlPacket is the beginning of a packet. Its bytes are valid until its flow reads again.
@@ -161,7 +146,7 @@ func (p *mysql) request() error {
 	}
 	var h *hit
 	if !asked.Auxiliary && !asked.Blocking && !k.is(mysqlChangeUser) {
-		if h, err = p.admit(p.statement(k, asked), true); err != nil {
+		if h, err = p.admit(p.statement(k, asked), k); err != nil {
 			return err
 		}
 	}
@@ -187,8 +172,10 @@ func (p *mysql) checkReadable(k mysqlPacket) error {
 	switch {
 	case capabilities&mysqlTLS != 0:
 		return p.stopReading(func(r *Rule) { r.Unreadable(opaque.TLS, opaque.MySQLPort) })
-	case capabilities&mysqlCompression != 0, !p.sure.Load() && protocol.IsCompressedMySQL(k.beginning):
+	case capabilities&mysqlCompression != 0:
 		return p.stopReading(func(r *Rule) { r.Unreadable(Compressed, 0) })
+	case !p.sure.Load() && protocol.IsCompressedMySQL(k.beginning):
+		return p.stopAtCompression()
 	}
 	return nil
 }

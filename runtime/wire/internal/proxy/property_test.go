@@ -95,7 +95,7 @@ type exchange struct {
 	selected          bool
 	// faulty are the other responses that the client may get if the request is selected.
 	faulty []string
-	// replaced is the request that the server may get instead, with its response.
+	// replaced is the request that the server may get instead or first, with its response.
 	replaced [2]string
 }
 

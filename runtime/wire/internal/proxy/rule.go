@@ -63,13 +63,15 @@ func (r *Rule) Hits() wire.Hits {
 	return hits
 }
 
+const compressed = "the link is compressed, so its requests cannot be read: turn compression off in the MySQL " +
+	"client, or use reset, delay or cut"
+
 // Unreadable notes that a connection on the rule's links has a protocol that Speaks does not accept. port is that of
 // its server.
 func (r *Rule) Unreadable(protocol string, port uint16) {
 	switch err := r.fault.Check(protocol); {
 	case protocol == Compressed:
-		r.unreadable("the link is compressed, so its requests cannot be read: turn compression off in the " +
-			"MySQL client, or use reset, delay or cut")
+		r.unreadable(compressed)
 	case protocol == opaque.TLS:
 		r.unreadable(err.Error() + ", or " + opaque.TurnOffTLS(port))
 	case err != nil:
