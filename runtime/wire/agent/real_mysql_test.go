@@ -4,8 +4,11 @@ package agent_test
 
 import (
 	"context"
+	"crypto/x509"
 	"database/sql"
+	"encoding/pem"
 	"errors"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -29,12 +32,27 @@ const (
 	mysqlAt     = ":3306"
 )
 
-// startMariaDB starts a server in the node b, and returns a session that does not use the link from a.
+// writeCertificate writes the key and the certificate of package httptest into one file, and returns its name.
+func writeCertificate(t *testing.T) string {
+	server := httptest.NewTLSServer(nil)
+	defer server.Close()
+	key, err := x509.MarshalPKCS8PrivateKey(server.TLS.Certificates[0].PrivateKey)
+	require.NoError(t, err)
+	text := slices.Concat(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key}),
+		pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
+	name := filepath.Join(t.TempDir(), "server.pem")
+	require.NoError(t, os.WriteFile(name, text, 0o600))
+	return name
+}
+
+// startMariaDB starts a server in the node b, and returns a session that does not use the link from a. Like current
+// versions by default, it offers TLS. It has its own temporary files, because a starting server deletes all of them.
 func (c *town) startMariaDB(t *testing.T) session {
 	t.Helper()
-	folder := t.TempDir()
+	folder, certificate := t.TempDir(), writeCertificate(t)
 	server := exec.Command("/usr/sbin/mariadbd", "--no-defaults", "--user=root", "--datadir="+folder,
 		"--socket="+filepath.Join(folder, "s"), "--skip-grant-tables", "--skip-name-resolve",
+		"--tmpdir="+t.TempDir(), "--ssl-cert="+certificate, "--ssl-key="+certificate,
 		"--innodb-log-file-size=8M", "--bind-address="+c.Nodes["b"].Address.String())
 	realserver.SignalAtEnd(t, server, os.Kill)
 	c.Nodes["b"].Do(t, server.Start)

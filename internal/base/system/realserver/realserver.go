@@ -1,5 +1,5 @@
-// Package realserver starts servers and clients from PyPI and Debian with their default settings, for the tests of
-// `make servers-test`. Each server counts the charges that it has carried out, and answers with that number.
+// Package realserver starts servers and clients from PyPI, npm and Debian with their default settings, for the tests
+// of `make servers-test`. Each server counts the charges that it has carried out, and answers with that number.
 package realserver
 
 import (
@@ -31,9 +31,17 @@ var commands = map[string]string{
 
 	"mysqli":                          "php statements.php HOST PORT text",
 	"mysqli with prepared statements": "php statements.php HOST PORT prepared",
+	"pymysql":                         "PYTHON charge.py HOST PORT",
+
+	"mariadb":           "node callers.js mariadb HOST PORT",
+	"mysql2":            "node callers.js mysql2 HOST PORT",
+	"mysql2-compressed": "node callers.js mysql2-compressed HOST PORT",
+	"pg":                "node callers.js pg HOST PORT",
+	"ioredis":           "node callers.js ioredis HOST PORT",
+	"fetch":             "node callers.js fetch HOST PORT",
 }
 
-// Need skips the test unless it runs in `make servers-test`. It returns the folder of the Python packages.
+// Need skips the test unless it runs in `make servers-test`. It returns the folder of the packages.
 func Need(t testing.TB) string {
 	t.Helper()
 	folder := os.Getenv("DDSCTL_REAL_SERVERS")
@@ -58,6 +66,7 @@ func Command(t testing.TB, name, address string) *exec.Cmd {
 	command := exec.Command(words[0], words[1:]...)
 	command.Dir = filepath.Join(folder, "testdata")
 	command.Env = append(os.Environ(), "HOME="+folder) // gunicorn creates a socket there
+	command.Env = append(command.Env, "NODE_PATH="+filepath.Join(Need(t), "node_modules"))
 	StopAtEnd(t, command)
 	return command
 }
