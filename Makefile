@@ -253,7 +253,7 @@ stall-test: setup build ## run the tests of `make test` on busy processors, and 
 APPS ?= all
 
 .PHONY: apps-test
-apps-test: setup ## sweep WordPress, Gitea and Spring Boot with only a URL, and repeat the findings (half an hour; needs micromamba and Maven; APPS=gitea,spring for some)
+apps-test: setup ## sweep WordPress, Gitea, Spring Boot and PyMySQL, and repeat the findings (half an hour; needs micromamba, Maven and pip; APPS=gitea,login for some)
 	DDSCTL_APPS="$(APPS)" go test ./cmd/ddsctl/internal/acceptance -run '^TestRealApplications' -count=1 -timeout 120m -v $(TEST_FLAGS)
 
 .PHONY: author-test

@@ -35,7 +35,7 @@ func TestAnUnknownPlaceholderAndAWrongStepAreErrors(t *testing.T) {
 		`steps: [{body: '{"a": "order-{other}"}'}]`:                                       "{other}",
 		`{target: "mysql://db", mix: [{operation: statement, statement: "SELECT {id}"}]}`: "statement: has the unknown placeholder {id}",
 		`steps: [{path: "/{id}", capture: {id: json.id}}]`:                                "only the steps after",
-		`steps: [{capture: {id: body.id}}]`:                                               "must be json.PATH, html.NAME, header.NAME",
+		`steps: [{capture: {id: body.id}}]`:                                               "json.PATH, html.NAME,",
 		`steps: [{prepare: true}]`:                                                        "for the last step",
 		`steps: [{}, {prepare: true}, {}]`:                                                "for the steps before",
 		`mix: [{prepare: true}]`:                                                          "only in steps",

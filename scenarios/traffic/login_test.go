@@ -32,7 +32,8 @@ func (s *tracker) serve(w http.ResponseWriter, r *http.Request) {
 		w.Header().Add("Set-Cookie", "flash=hello; Path=/")
 		w.Header().Add("Set-Cookie", "lang=en; Path=/")
 		w.Header().Add("Set-Cookie", "admin=1; Path=/admin")
-		_, _ = fmt.Fprintf(w, `<!-- <input name="token" value="old"> --><INPUT value='s%d+&amp;' name=token>`, s.sessions)
+		const form = `<!-- <input name="token" value="old"> --><INPUT value='s%d+&amp;' name=token>`
+		_, _ = fmt.Fprintf(w, form, s.sessions)
 	case err != nil:
 		w.WriteHeader(http.StatusForbidden)
 	case route == "POST /login" && r.PostFormValue("token") == session.Value+"+&":

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"context"
 	"hash/fnv"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,6 +37,9 @@ type Reply struct {
 	Location string `json:"location,omitempty"`
 	// Phrases are the lowest hashes of the body's pairs of neighbouring words, in ascending order.
 	Phrases []uint32 `json:"phrases,omitempty"`
+	// Wording is like Phrases, but all words with a digit count as the same, so that times, amounts and IDs do not
+	// change it. It includes the Location.
+	Wording []uint32 `json:"wording,omitempty"`
 	// Numbers are the first ones in the body.
 	Numbers []float64 `json:"numbers,omitempty"`
 	// Echoes is how often the body has one of the values that only this user has sent.
@@ -44,6 +48,11 @@ type Reply struct {
 
 // Failed reports whether the action has failed.
 func (r Reply) Failed() bool { return r.Failure != "" }
+
+// Refuses reports whether the server has told the user that they may not see the page.
+func (r Reply) Refuses() bool {
+	return r.Status == http.StatusUnauthorized || r.Status == http.StatusForbidden
+}
 
 // Of describes an HTTP response. header has a line for each header, and own are the values of the user's request.
 func Of(status int, header, body []byte, own ...[]byte) Reply {
@@ -64,23 +73,44 @@ func Of(status int, header, body []byte, own ...[]byte) Reply {
 			r.Echoes += bytes.Count(body, value)
 		}
 	}
-	previous := ""
-	for word := range strings.FieldsFuncSeq(string(body), separates) {
-		if word = strings.Trim(word, joints[1:]); word == "" {
-			continue
-		}
-		hash := fnv.New32a()
-		_, _ = hash.Write([]byte(previous + " " + word)) // cannot fail
-		r.Phrases = append(r.Phrases, hash.Sum32())
-		previous = word
+	words := wordsOf(string(body))
+	for _, word := range words {
 		if number, ok := numberOf(word); ok && len(r.Numbers) < maxNumbers {
 			r.Numbers = append(r.Numbers, number)
 		}
 	}
-	slices.Sort(r.Phrases)
-	r.Phrases = slices.Compact(r.Phrases)
-	r.Phrases = slices.Clone(r.Phrases[:min(len(r.Phrases), maxPhrases)])
+	r.Phrases = phrasesOf(words)
+	words = append(words, wordsOf(r.Location)...)
+	for i, word := range words {
+		if strings.ContainsFunc(word, unicode.IsDigit) {
+			words[i] = "0"
+		}
+	}
+	r.Wording = phrasesOf(words)
 	return r
+}
+
+func wordsOf(text string) (words []string) {
+	for word := range strings.FieldsFuncSeq(text, separates) {
+		if word = strings.Trim(word, joints[1:]); word != "" {
+			words = append(words, word)
+		}
+	}
+	return words
+}
+
+// phrasesOf returns the lowest hashes of the pairs of neighbouring words.
+func phrasesOf(words []string) (phrases []uint32) {
+	previous := ""
+	for _, word := range words {
+		hash := fnv.New32a()
+		_, _ = hash.Write([]byte(previous + " " + word)) // cannot fail
+		phrases = append(phrases, hash.Sum32())
+		previous = word
+	}
+	slices.Sort(phrases)
+	phrases = slices.Compact(phrases)
+	return slices.Clone(phrases[:min(len(phrases), maxPhrases)])
 }
 
 // joints keep a time or an ID in one word, so that no part of it seems to be constant. Only a sign can begin a word.

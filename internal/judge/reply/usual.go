@@ -14,6 +14,7 @@ import (
 const (
 	// maxSamples is how many replies are remembered, so that a page may grow or change over time.
 	maxSamples = 32
+	maxRare    = 8
 	// minSamples is how many replies must agree on a word before its absence means anything.
 	minSamples = 6
 	// countedSamples is how many replies must show the same step of a number before it is taken for a counter.
@@ -36,12 +37,23 @@ const (
 )
 
 // Usual is what users get from the healthy system. The zero value has no reply, and finds no difference.
-type Usual struct{ samples []Reply }
+type Usual struct {
+	samples []Reply
+	// rare are older replies that are unlike all samples, such as the page for a few of the visitors.
+	rare []Reply
+}
 
 // With returns a Usual that also has these successful replies. It does not change u.
 func (u Usual) With(replies ...Reply) Usual {
 	all := slices.Concat(u.samples, replies)
-	return Usual{all[max(len(all)-maxSamples, 0):]}
+	old := max(len(all)-maxSamples, 0)
+	u.samples = all[old:]
+	for _, r := range all[:old] {
+		if !u.Compare(r).Resembles() {
+			u.rare = slices.Concat(u.rare[max(len(u.rare)+1-maxRare, 0):], []Reply{r})
+		}
+	}
+	return u
 }
 
 // Typical returns the median time of the healthy action.
@@ -67,10 +79,17 @@ type Difference struct {
 	Failed bool
 	// Denied is true if the failure tells the user that the page does not exist, or that they may not see it.
 	Denied bool
+	// Admitted is true if the user is served, although all healthy ones were refused.
+	Admitted bool
 	// Status, Type, Smaller, Larger and Content are the properties that differ.
 	Status, Type, Smaller, Larger, Content bool
 	// Rewritten is true if the Content differs in more than one value, which may be the time of a cached copy.
 	Rewritten bool
+	// Reworded is true if words have come or gone that never change in the healthy system, as in "ok":false. In a long
+	// page, that takes more than a few. Altered is true for any such word, and for such a number.
+	Reworded, Altered bool
+	// Shorter is true if the size is below the healthy ones by more than their spread, however little that is.
+	Shorter bool
 	// Hollow is true if the response claims the usual success, but has lost most of its body, or is of another type.
 	Hollow bool
 	// Foreign is true if the response looks as usual, but lacks values of this user that it usually has.
@@ -92,6 +111,9 @@ func (d Difference) Degraded() bool {
 	return d.Failed || d.Status || d.Type || d.Smaller || d.Rewritten || d.Foreign
 }
 
+// Changed reports whether the user has got less than usual, or has been told something else.
+func (d Difference) Changed() bool { return d.Degraded() || d.Reworded }
+
 // Misleads reports whether the response hides that the server has failed.
 func (d Difference) Misleads() bool { return d.Hollow || d.Denied }
 
@@ -109,17 +131,23 @@ func (u Usual) Compare(r Reply) Difference {
 	d.Late = r.Seconds > slowest+(slowest-fastest)+lateSlack
 	d.Stalled = r.Seconds > stallFactor*slowest+2*lateSlack
 	d.Status = !slices.ContainsFunc(u.samples, func(s Reply) bool { return s.Status == r.Status })
+	served := func(r Reply) bool { return r.Status >= http.StatusOK && r.Status < http.StatusMultipleChoices }
+	d.Admitted = served(r) && !slices.ContainsFunc(u.samples, func(s Reply) bool { return !s.Refuses() })
 	if d.Failed {
 		denials := []int{http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound, http.StatusGone}
 		return Difference{
-			Failed: true, Denied: d.Status && slices.Contains(denials, r.Status), Late: d.Late, Stalled: d.Stalled,
+			Failed: true, Denied: d.Status && slices.Contains(denials, r.Status), Admitted: d.Admitted,
+			Late: d.Late, Stalled: d.Stalled,
 		}
 	}
 	d.Type = !slices.ContainsFunc(u.samples, func(s Reply) bool { return s.Type == r.Type })
-	low, high := u.sizes()
-	size := float64(r.Size)
-	d.Smaller = size < low*(1-sizeMargin)-sizeSlack
-	d.Larger = size > high*(1+sizeMargin)+sizeSlack
+	sizes := u.sorted(func(r Reply) float64 { return float64(r.Size) })
+	smallest, largest, size := sizes[0], sizes[len(sizes)-1], float64(r.Size)
+	// A few samples do not show the whole range of the sizes, so it is widened by their ratio.
+	ratio := max(largest, 1) / max(smallest, 1)
+	low := smallest / ratio
+	d.Smaller, d.Larger = outside(size, low, largest*ratio)
+	d.Shorter = d.Smaller || size < smallest-(largest-smallest)-sizeSlack
 	claimsSuccess := !d.Status || r.Status == http.StatusNoContent
 	d.Hollow = claimsSuccess && (d.Type && r.Type != "" || d.Smaller && size < low*hollowShare)
 	constant := u.constantPhrases()
@@ -128,7 +156,14 @@ func (u Usual) Compare(r Reply) Difference {
 	d.Rewritten = d.Content && missing > phrasesPerWord
 	d.Foreign = !d.Degraded() && !d.Content && !d.Larger && u.lacksEchoes(r)
 	d.CountedTwice = u.countedTwice(r)
+	if len(u.samples) >= minSamples && !u.Accumulates() {
+		d.Reworded, d.Altered = u.rewords(r)
+		d.Altered = d.Altered || u.renumbers(r)
+	}
 	d.words = d.describe(r, u.samples[len(u.samples)-1])
+	if !d.Resembles() && slices.ContainsFunc(u.rare, func(rare Reply) bool { return u.takesFor(r, rare, d) }) {
+		return Difference{Late: d.Late, Stalled: d.Stalled}
+	}
 	return d
 }
 
@@ -145,18 +180,15 @@ func (d Difference) describe(r, usual Reply) string {
 		parts = append(parts, figure.Bytes(float64(r.Size))+" instead of "+figure.Bytes(float64(usual.Size)))
 	case d.Foreign:
 		parts = append(parts, "another user's data")
-	case d.Content && parts == nil:
+	case (d.Content || d.Reworded) && parts == nil:
 		parts = append(parts, "other content")
 	}
 	return strings.Join(parts, ", ")
 }
 
-// sizes returns the range of the healthy sizes. A few samples do not show all of it, so it is widened by their ratio.
-func (u Usual) sizes() (low, high float64) {
-	sizes := u.sorted(func(r Reply) float64 { return float64(r.Size) })
-	smallest, largest := sizes[0], sizes[len(sizes)-1]
-	ratio := max(largest, 1) / max(smallest, 1)
-	return smallest / ratio, largest * ratio
+// outside reports on which side a size leaves a range with its margin.
+func outside(size, low, high float64) (smaller, larger bool) {
+	return size < low*(1-sizeMargin)-sizeSlack, size > high*(1+sizeMargin)+sizeSlack
 }
 
 // constantPhrases returns what all healthy replies have in common.

@@ -2,6 +2,7 @@ package reply
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -142,9 +143,54 @@ func TestACounterThatSkipsAStepIsCountedTwice(t *testing.T) {
 	require.False(t, uneven.Compare(balance(75)).CountedTwice)
 }
 
-func TestOldRepliesAreForgotten(t *testing.T) {
-	old := Usual{}.With(sized(10))
-	u := old.With(usualOf(maxSamples, always(sized(1000))).samples...)
-	require.True(t, u.Compare(sized(10)).Hollow)
-	require.True(t, old.Compare(sized(10)).Resembles())
+func TestARareReplyStaysUsualWithoutExcusingOthers(t *testing.T) {
+	long, short := page(strings.Repeat("a long page ", 100)), page("try it now, for free")
+	u := Usual{}.With(short).With(slices.Repeat([]Reply{long}, 2*maxSamples)...)
+	require.True(t, u.Compare(short).Resembles())
+	require.True(t, u.Compare(page("something went wrong")).Hollow)
+	require.True(t, u.Compare(page(strings.Repeat("a long page ", 20))).Hollow)
+
+	status := func(word string) Reply { return page(`{"shop":"open","status":"` + word + `"}`) }
+	u = Usual{}.With(status("queued")).With(slices.Repeat([]Reply{status("stored")}, maxSamples)...)
+	require.True(t, u.Compare(status("queued")).Resembles())
+	require.True(t, u.Compare(status("failed")).Changed())
+}
+
+func TestAWordMattersInABriefResponseAndANumberIsOnlyNoted(t *testing.T) {
+	var prose string
+	for i := range 150 {
+		prose += fmt.Sprintf("%c%c ", 'a'+i/26, 'a'+i%26)
+	}
+	for _, c := range []struct {
+		healthy, got     string
+		changed, altered bool
+	}{
+		{`{"ok":true,"id":N}`, `{"ok":true,"id":1234}`, false, false},
+		{`{"ok":true,"id":N}`, `{"ok":false,"id":7}`, true, true},
+		{`{"id":N}`, `{"id":7,"error":"closed"}`, true, true},
+		{`{"id":N,"stock":12}`, `{"id":7,"stock":0}`, false, true},
+		{`it is 12:00 now`, `it is 12:01 now`, false, false},
+		{prose + "just now", prose + "a minute ago", false, true},
+	} {
+		u := usualOf(minSamples, func(i int) Reply { return page(strings.ReplaceAll(c.healthy, "N", fmt.Sprint(i))) })
+		d := u.Compare(page(c.got))
+		require.Equal(t, []bool{c.changed, c.altered}, []bool{d.Changed(), d.Altered}, c.got)
+	}
+	redirect := func(to string) Reply { return Of(302, []byte("Location: "+to), nil) }
+	u := usualOf(minSamples, func(i int) Reply { return redirect(fmt.Sprint("/issues/", i)) })
+	require.False(t, u.Compare(redirect("/issues/70")).Changed())
+	require.True(t, u.Compare(redirect("/login")).Changed())
+}
+
+func TestAVariantMayHaveBeenMissedOnlyIfItIsRare(t *testing.T) {
+	every := func(n int) []Reply {
+		return slices.Repeat(append(slices.Repeat([]Reply{sized(1000)}, n-1), sized(10)), 42/n)
+	}
+	for _, c := range []struct {
+		healthy, n      int
+		mixed, byChance bool
+	}{{12, 7, true, true}, {32, 7, true, true}, {12, 2, true, false}, {32, 3, true, false}, {12, 1, false, false}} {
+		mixed, byChance := usualOf(c.healthy, always(sized(1000))).Varies(every(c.n))
+		require.Equal(t, []bool{c.mixed, c.byChance}, []bool{mixed, byChance}, c)
+	}
 }

@@ -28,6 +28,19 @@ type control struct {
 	since time.Time // of the first step that has learnt; zero before
 	// downed are the nodes that faults have ended. Their exits are expected.
 	downed []string
+	// reworded is how many users in a row have been told something else than usual.
+	reworded int
+}
+
+// staysReworded notes a response, and reports whether other words than usual have come so often in a row that they are
+// no variant of the page. A node that was started again may have other words, such as its name.
+func (c *control) staysReworded(d reply.Difference) bool {
+	const inARow = 4
+	c.reworded++
+	if !d.Reworded || len(c.downed) > 0 {
+		c.reworded = 0
+	}
+	return c.reworded >= inARow
 }
 
 // compareReplies judges what the users of a step with await have got.
@@ -46,12 +59,13 @@ func (r *Runner) compareReplies(await string, replies []reply.Reply) error {
 	}
 	for _, got := range replies {
 		d := c.usual.Compare(got)
+		lasts := await == AwaitUsual && c.staysReworded(d)
 		switch {
-		case got.TimedOut, d.Denied, d.Failed && await == AwaitUsual:
+		case got.TimedOut, d.Denied, d.Admitted, d.Failed && await == AwaitUsual:
 			return errors.New("the user's request failed: " + got.Failure)
-		case d.Hollow, d.Foreign, d.Degraded() && await == AwaitUsual:
+		case d.Hollow, d.Foreign, d.Degraded() && await == AwaitUsual, lasts:
 			return fmt.Errorf("the user gets %d, %s", got.Status, d.Words())
-		case d.Smaller && await == AwaitWhole:
+		case d.Shorter && await == AwaitWhole:
 			return fmt.Errorf("the user gets %d with only %d bytes", got.Status, got.Size)
 		case d.Stalled && await == AwaitUsual:
 			return fmt.Errorf("the user waits for %.1fs instead of %.1fs", got.Seconds, c.usual.Typical().Seconds())

@@ -253,7 +253,7 @@ func (r *reader) types(ts *testscript.TestScript, neg bool, args []string) {
 // graded matches the lines that may end with a negative verdict: readers can be wrong, and so can a simulation on a
 // busy machine.
 var graded = regexp.MustCompile(
-	`^ddsctl (exercise (answer|check)|incident --seed|(design|implement) .* --once)| --against `)
+	`^ddsctl (exercise (answer|check)|incident --seed|(design|implement) .* --once|scenario run tests/no-)| --against `)
 
 // asReader gives a command the folder of the script, and all variables that the script has set.
 func asReader(ts *testscript.TestScript, cmd *exec.Cmd) *exec.Cmd {

@@ -33,6 +33,9 @@ type realApp struct {
 	path    string
 	text    string // is on the healthy page
 	links   []string
+	folder  string // default: the name
+	// check takes the place of the usual sweep with only a URL.
+	check func(runningApp)
 }
 
 var realApps = []realApp{
@@ -50,6 +53,11 @@ var realApps = []realApp{
 		fetch: "mvn --batch-mode --quiet package",
 		links: []string{"client->notes", "notes->db"},
 	},
+	{
+		name: "pymysql", service: "web", port: "8000", path: "/", text: "ordered", check: runningApp.checkDefaultTLS,
+		fetch: "python3 -m pip install --quiet --target vendor pymysql==1.2.4",
+	},
+	{name: "login", folder: "wordpress", path: "/", text: "Hello world!", check: runningApp.checkWriteBehindLogin},
 }
 
 // appTry is a try or a finding in the output of a sweep.
@@ -62,13 +70,17 @@ type appTry struct {
 	Verdict  expect.Verdict
 	Text     string
 	Repeated bool
+	Remarks  []string
 }
 
 func (try appTry) link() string { return try.Call.From + "->" + try.Call.To }
 
-type appSweep struct{ Outcomes, Findings []appTry }
+type appSweep struct {
+	Outcomes, Findings []appTry
+	messages           string
+}
 
-func TestRealApplicationsAreSweptWithOnlyAURL(t *testing.T) {
+func TestRealApplicationsAreSwept(t *testing.T) {
 	selected := os.Getenv("DDSCTL_APPS")
 	if selected == "" {
 		t.Skip("takes half an hour: make apps-test")
@@ -85,8 +97,12 @@ func TestRealApplicationsAreSweptWithOnlyAURL(t *testing.T) {
 	for _, app := range apps {
 		t.Run(app.name, func(t *testing.T) {
 			site := startApp(t, app)
+			if app.check != nil {
+				app.check(site)
+				return
+			}
 			scenarios := t.TempDir()
-			result := site.sweep(scenarios)
+			result := site.sweep("--target", site.target(), "--save", scenarios)
 			site.awaitHealthyPage()
 
 			for _, link := range app.links {
@@ -115,14 +131,15 @@ func TestRealApplicationsAreSweptWithOnlyAURL(t *testing.T) {
 // runningApp is an application that ddsctl has started before the sweep, so that the sweep cannot recreate it.
 type runningApp struct {
 	*user
-	app realApp
+	app    realApp
+	folder string
 }
 
 func startApp(t *testing.T, app realApp) runningApp {
 	t.Helper()
 	root := t.TempDir()
 	require.NoError(t, os.CopyFS(root, os.DirFS(repository+"testdata/apps")))
-	folder := filepath.Join(root, app.name)
+	folder := filepath.Join(root, cmp.Or(app.folder, app.name))
 	if app.fetch != "" {
 		words := strings.Fields(app.fetch)
 		fetch := exec.CommandContext(t.Context(), words[0], words[1:]...)
@@ -130,20 +147,27 @@ func startApp(t *testing.T, app realApp) runningApp {
 		out, err := fetch.CombinedOutput()
 		require.NoError(t, err, "%s\n%s", app.fetch, out)
 	}
-	site := runningApp{newUser(t, app.name), app}
+	site := runningApp{newUser(t, app.name), app, folder}
 	t.Cleanup(func() { _ = site.command(context.Background(), "lab", "down", site.name).Run() })
-	// The image of PostgreSQL is built outside the project's folder, which needs --trust.
-	_, messages, code := site.tryWithin(30*time.Minute, "lab", "up", folder, "--name", site.name, "--trust")
-	require.Zero(t, code, messages)
-	site.awaitHealthyPage()
+	site.up()
 	return site
 }
 
-func (s runningApp) sweep(scenarios string) (result appSweep) {
+func (s runningApp) up() {
 	s.t.Helper()
-	target := "http://" + s.app.service + ":" + s.app.port + s.app.path
+	// The image of PostgreSQL is built outside the project's folder, which needs --trust.
+	_, messages, code := s.tryWithin(30*time.Minute, "lab", "up", s.folder, "--name", s.name, "--trust")
+	require.Zero(s.t, code, messages)
+	s.awaitHealthyPage()
+}
+
+func (s runningApp) target() string { return "http://" + s.app.service + ":" + s.app.port + s.app.path }
+
+func (s runningApp) sweep(flags ...string) (result appSweep) {
+	s.t.Helper()
 	out, messages, code := s.tryWithin(20*time.Minute,
-		"explore", s.name, "--calls", "--target", target, "--budget", "3m", "--save", scenarios, "-o", "json")
+		append([]string{"explore", s.name, "--calls", "--budget", "3m", "-o", "json"}, flags...)...)
+	result.messages = messages
 	s.t.Log(messages)
 	require.Zero(s.t, code)
 	require.NoError(s.t, os.WriteFile(filepath.Join(s.t.ArtifactDir(), "sweep.json"), []byte(out), 0o600))

@@ -126,6 +126,18 @@ func TestCallsOfAnEmptyPageAreNotOptional(t *testing.T) {
 	s.requireFailingScenario(t, r.Findings[0], "27 B instead of 14 kB")
 }
 
+func TestCallsOfAForbiddenPageAndOfAnExportShowWhatTheyLetThrough(t *testing.T) {
+	s := runningProject(t, "fails-open")
+	r := s.explore(t, "--target", "http://web:8000/report", "--header", "X-User: guest", "--only", "hold-response")
+	require.Equal(t, "403", r.Actions[0].User.Status)
+	require.Equal(t, []string{"hold-response web → store GET /policy: " + sweep.KeepsOut}, findingsOf(r))
+	s.requireFailingScenario(t, r.Findings[0], "200")
+
+	r = s.explore(t, "--target", "http://web:8000/export", "--only", "error,cut-response")
+	require.Equal(t, []string{"cut-response web → store GET /rows: " + sweep.NoticesCut}, findingsOf(r))
+	s.requireFailingScenario(t, r.Findings[0], "with only")
+}
+
 func TestCallsOfAServiceWithARestartPolicyShowItsCrash(t *testing.T) {
 	s := runningProject(t, "restart-policy")
 	r := s.sweepURL(t, "--only", "error")

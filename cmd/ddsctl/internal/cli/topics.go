@@ -43,6 +43,7 @@ var flagTopics = map[string][]topic{
 	},
 	"ddsctl explore": {
 		{"What to try", "only skip calls budget hold dry-run"},
+		{"The user of --calls", "target header"},
 		{"The lab", "lab trust recovery restart keep"},
 		{"Results", "output html save compare fail-if-worse"},
 		{"Simulation", "simulated model seed"},

@@ -24,7 +24,7 @@ import (
 const sweepInterval = 100 * time.Millisecond
 
 // checkCalls refuses the flags whose promise a sweep of calls cannot keep.
-func (o Options) checkCalls() error {
+func (o *Options) checkCalls() error {
 	switch {
 	case !o.Calls && o.Target != "":
 		return exit.Usagef("--target needs --calls; for other faults, start traffic with `ddsctl traffic start`")
@@ -37,7 +37,7 @@ func (o Options) checkCalls() error {
 	case o.Compare != "":
 		return exit.Usagef("--calls cannot be used with --compare: use --save, -o json or -o junit")
 	case o.Target != "":
-		if err := o.targetWorkload().Validate(); err != nil {
+		if err := o.bindTarget(); err != nil {
 			return exit.Usagef("--target: %v", err)
 		}
 	}
@@ -68,7 +68,9 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	options := sweep.Options{
 		Actions: sweep.ActionsOf(o.traffic), Invariants: o.Invariants, Recovery: o.Recovery, Budget: o.Budget,
 		Hold: max(o.Hold, time.Millisecond), Hide: o.Hide, Others: others,
-		Planned: func(sofar sweep.Result, tries []sweep.Try) { tellPlan(con, sofar, tries, recreate != nil) },
+		Planned: func(sofar sweep.Result, tries []sweep.Try) {
+			tellPlan(con, sofar, tries, o.Budget, recreate != nil)
+		},
 		Select: func(all []sweep.Try) ([]sweep.Try, error) {
 			tries, err := sweep.Selecting(o.Only, o.Skip)(all)
 			if err != nil {

@@ -6,9 +6,11 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/sweep"
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
@@ -17,7 +19,7 @@ import (
 // diagramWidth is the width of a finding's diagram, unless the terminal is narrower.
 const diagramWidth = 140
 
-func tellPlan(con *console.Console, sofar sweep.Result, tries []sweep.Try, recreates bool) {
+func tellPlan(con *console.Console, sofar sweep.Result, tries []sweep.Try, budget time.Duration, recreates bool) {
 	for _, line := range sofar.UncountedWords() { // now, because the cause can also be a mistake in its command
 		con.Warn(line)
 	}
@@ -28,6 +30,12 @@ func tellPlan(con *console.Console, sofar sweep.Result, tries []sweep.Try, recre
 		}
 	}
 	con.Say("%s; trying up to %s", strings.Join(parts, ", "), console.Count(len(tries), "fault"))
+	if len(tries) > 0 {
+		con.Say("%s", lengthText(time.Duration(sofar.Estimate*float64(time.Second)), budget))
+	}
+	for _, line := range sofar.TLSAdvice() { // now, because the sweep may be a waste of time without these links
+		con.Warn(line)
+	}
 	victims := sweep.Victims(tries)
 	var kills []string
 	for _, service := range slices.Sorted(maps.Keys(victims)) {
@@ -47,6 +55,20 @@ func tellPlan(con *console.Console, sofar sweep.Result, tries []sweep.Try, recre
 	if !recreates && len(tries) > 0 {
 		con.Say("if a fault leaves it broken, the services that make calls are restarted")
 	}
+}
+
+// lengthText says how long a whole sweep would take, and what a smaller budget means.
+func lengthText(whole, budget time.Duration) string {
+	const step = 10 * time.Second
+	length := figure.Duration(max(whole.Round(step), step))
+	if whole > time.Minute {
+		length = console.Count(int(whole.Round(time.Minute).Minutes()), "minute")
+	}
+	text := "the whole sweep takes about " + length + ", and longer with findings"
+	if budget > 0 && whole > budget {
+		text += "; the --budget goes first to each fault on each link, and to writes"
+	}
+	return text
 }
 
 // tellSweep prints what the user got in each try, and the findings with their diagrams.
@@ -134,11 +156,18 @@ func tableWidth(rows [][]string) (total int) {
 	return total - gap
 }
 
+func turnsAway(a sweep.Recording) bool {
+	return a.Redirect != "" || a.User != nil && (a.User.Status == "401" || a.User.Status == "403")
+}
+
 // tellAdvice prints what helps to examine more.
 func tellAdvice(con *console.Console, r sweep.Result, recreates bool) {
-	var lines []string
+	lines := r.TLSAdvice()
 	if slices.ContainsFunc(r.Actions, func(a sweep.Recording) bool { return a.Redirect != "" }) {
-		lines = append(lines, "name the page itself, or write a workload with `headers` or `follow_redirects`")
+		lines = append(lines, "name the page itself, or write a workload with `follow_redirects`")
+	}
+	if slices.ContainsFunc(r.Actions, turnsAway) {
+		lines = append(lines, "for a page behind a login, add --header, or write a workload with steps that `prepare`")
 	}
 	if slices.ContainsFunc(r.Untried, func(u sweep.Untried) bool { return u.Why == sweep.OverBudget }) {
 		lines = append(lines, "a larger --budget tries more, and --only selects kinds, services and operations")

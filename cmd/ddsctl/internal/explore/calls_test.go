@@ -13,6 +13,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/sweep"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/draw/sequence"
+	"github.com/ddsctl/ddsctl/internal/explore/saved"
+	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -87,4 +89,23 @@ func TestThePageOfASweepHasItsTableAndADiagramForEachFinding(t *testing.T) {
 	require.Regexp(t, `(?s)id="finding-1"><h3>1\. It breaks &lt;script&gt;\..*<img src="data:image/svg`, page)
 	require.Regexp(t, `(?s)Not examined.*1 try: the budget was used up.*2 of 3 faults were judged`, page)
 	require.NotRegexp(t, "<script|<b>", page)
+}
+
+func TestThePlanSaysHowLongTheWholeSweepTakes(t *testing.T) {
+	require.Equal(t, "the whole sweep takes about 40s, and longer with findings", lengthText(43*time.Second, time.Hour))
+	require.Contains(t, lengthText(2570*time.Second, 5*time.Minute), "about 43 minutes")
+	require.Contains(t, lengthText(2570*time.Second, 5*time.Minute), "the --budget goes first to each fault")
+}
+
+func TestTheHeadersOfATargetCanHaveVariablesAndStayOutOfSavedFiles(t *testing.T) {
+	t.Setenv("TOKEN", "from-the-environment")
+	o := Options{Calls: true, Target: "http://web/", Headers: map[string]string{"X-A": "${TOKEN}", "Cookie": "id=42"}}
+	require.NoError(t, o.checkCalls())
+	sent, err := o.target.Expand()
+	require.NoError(t, err)
+	require.Equal(t, "from-the-environment", sent.Mix[0].Headers["X-A"])
+	require.NotRegexp(t, "from-the-environment|id=42", saved.Head("", "shop", "", []workload.Spec{o.target}))
+
+	o.Headers["X-B"] = "${DDSCTL_NOT_SET}"
+	require.ErrorContains(t, o.checkCalls(), "DDSCTL_NOT_SET is not set")
 }

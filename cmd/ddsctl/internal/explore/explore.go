@@ -39,8 +39,9 @@ type Options struct {
 	explore.Selection
 	Source  workspace.Source
 	DryRun  bool
-	Calls   bool   // break one call at a time, instead of nodes and links
-	Target  string // the URL that the user of a sweep requests, instead of the lab's workloads
+	Calls   bool              // break one call at a time, instead of nodes and links
+	Target  string            // the URL that the user of a sweep requests, instead of the lab's workloads
+	Headers map[string]string // of the requests to Target
 	Keep    bool
 	HTML    string
 	Save    string
@@ -56,6 +57,7 @@ type Options struct {
 	stays    bool
 	attached bool
 	traffic  []workload.Spec
+	target   workload.Spec // for Target
 	// noTraffic is the reason why a dry run is all that is possible, or nil.
 	noTraffic error
 }
@@ -143,7 +145,7 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 // use notes the traffic of the exploration. A dry run needs none.
 func (o *Options) use(traffic []workload.Spec, err error) error {
 	if o.Target != "" && (err == nil || errors.Is(err, setup.ErrNoTraffic)) {
-		o.traffic = []workload.Spec{o.targetWorkload()}
+		o.traffic = []workload.Spec{o.target}
 		return nil
 	}
 	if o.Calls && errors.Is(err, setup.ErrNoTraffic) {

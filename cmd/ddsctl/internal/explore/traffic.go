@@ -8,7 +8,9 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/setup"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
@@ -41,13 +43,21 @@ func runningTraffic(ctx context.Context, lab *live.Lab) ([]workload.Spec, error)
 // targetName is the name of the workload for --target.
 const targetName = "explore-user"
 
-// targetWorkload returns the workload for --target. The sweep pauses it at once, and sends single requests.
-func (o Options) targetWorkload() workload.Spec {
-	return workload.Spec{Name: targetName, Target: workload.Targets{o.Target}, Arrival: workload.Arrival{Rate: 1}}
+// bindTarget makes the workload for --target. The sweep pauses it at once, and sends single requests.
+func (o *Options) bindTarget() (err error) {
+	o.target = workload.Spec{Name: targetName, Target: workload.Targets{o.Target}, Arrival: workload.Arrival{Rate: 1}}
+	if len(o.Headers) > 0 {
+		o.target.Mix = []workload.Operation{{Operation: workload.Request, Headers: o.Headers}}
+	}
+	if err := o.target.Validate(); err != nil {
+		return err
+	}
+	o.target, err = o.target.Bind(workspace.Variables(), nil)
+	return err
 }
 
 // startTarget starts the workload for --target, if there is one. It returns the names of the others that are running.
-func (o Options) startTarget(ctx context.Context, lab *live.Lab) (others []string, err error) {
+func (o *Options) startTarget(ctx context.Context, lab *live.Lab) (others []string, err error) {
 	if o.Target == "" {
 		return nil, nil
 	}
@@ -60,10 +70,25 @@ func (o Options) startTarget(ctx context.Context, lab *live.Lab) (others []strin
 			others = append(others, s.Workload.Name)
 		}
 	}
-	if err := lab.StartTraffic(ctx, o.targetWorkload()); err != nil {
+	if err := lab.StartTraffic(ctx, o.target); err != nil {
 		return nil, fmt.Errorf("send requests to --target: %w", err)
 	}
-	return others, nil
+	return others, o.expectRefusal(ctx, lab)
+}
+
+// expectRefusal makes 401 or 403 the expected status of --target, if that is what its user gets. A permission check is
+// swept like any other page.
+func (o *Options) expectRefusal(ctx context.Context, lab *live.Lab) error {
+	probe := &reply.Probe{Timeout: 30 * time.Second} // the first response can be slow
+	_, _ = lab.SendNext(reply.WithProbe(ctx, probe), targetName, 1) // the sweep reports what is wrong
+	if probe.Reply == nil || !probe.Reply.Failed() || !probe.Reply.Refuses() {
+		return nil
+	}
+	request := workload.Operation{Operation: workload.Request, Headers: o.Headers}
+	request.ExpectStatus = []int{probe.Reply.Status}
+	o.target.Mix = []workload.Operation{request}
+	o.traffic = []workload.Spec{o.target}
+	return lab.SetTraffic(ctx, targetName, workload.Change{Mix: o.target.Mix, Variables: o.target.Inputs.Variables})
 }
 
 // stopTarget removes the workload for --target, even if ctx has ended.

@@ -1,4 +1,5 @@
-// Package access guesses from the name of an operation whether it changes data. The guess only determines an order.
+// Package access guesses from the name of an operation whether it changes data. The guess only determines an order
+// and remarks.
 package access
 
 import (

@@ -19,6 +19,7 @@ import (
 // NewCommand returns `ddsctl explore`.
 func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	o := exploration.Options{}
+	var headers []string
 	cmd := &cobra.Command{
 		Use:   "explore [LAB|DIR]",
 		Short: "Try one fault after another, and measure what users notice",
@@ -50,7 +51,10 @@ in lab.yaml add what users cannot see, such as a lost job.`,
   ddsctl explore shop --calls --target http://web:8000/ --html calls.html`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteSources,
-		RunE: func(cmd *cobra.Command, args []string) error {
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if o.Headers, err = command.Headers(headers); err != nil {
+				return err
+			}
 			if o.Simulated && !cmd.Flags().Changed("budget") {
 				o.Budget = 0 // simulated time costs nearly nothing
 			}
@@ -64,6 +68,8 @@ in lab.yaml add what users cannot see, such as a lost job.`,
 	flags.DurationVar(&o.Budget, "budget", 5*time.Minute, "time for everything (with --simulated: simulated time, and no default); the most informative faults come first")
 	flags.BoolVar(&o.Calls, "calls", false, "break one call of a user's action at a time, and show what the user gets")
 	flags.StringVar(&o.Target, "target", "", "with --calls: the URL that the user requests (default: the workloads)")
+	flags.StringArrayVarP(&headers, "header", "H", nil,
+		"with --target: HTTP header, such as 'Authorization: Bearer ${TOKEN}' (may be repeated)")
 	flags.DurationVar(&o.Hold, "hold", explore.DefaultHold,
 		"how long each fault lasts (with --calls: how long a call is held, by default "+sweep.DefaultHold.String()+")")
 	flags.DurationVar(&o.Recovery, "recovery", explore.DefaultRecovery, "how long the lab may need to recover after a fault")
@@ -86,6 +92,7 @@ in lab.yaml add what users cannot see, such as a lost job.`,
 	command.Excludes(cmd, "dry-run", "html", "save", "compare")
 	command.Excludes(cmd, "simulated", "keep")
 	command.Excludes(cmd, "calls", "restart")
+	command.Needs(cmd, "header", "target")
 	command.Needs(cmd, "seed", "simulated")
 	command.LabArgument(cmd)
 	return cmd

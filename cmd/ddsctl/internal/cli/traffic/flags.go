@@ -388,19 +388,9 @@ func (f *workloadFlags) operations(spec *workload.Spec, flags changed) error {
 		}
 	default:
 		op := workload.Operation{Operation: workload.Request, Method: f.method, Body: f.body}
-		for _, header := range f.headers {
-			name, value, ok := strings.Cut(header, ":")
-			if !ok {
-				return exit.Usagef("--header %q is not NAME: VALUE", header)
-			}
-			if op.Headers == nil {
-				op.Headers = map[string]string{}
-			}
-			name = strings.TrimSpace(name)
-			if _, twice := op.Headers[name]; twice {
-				return exit.Usagef("--header %s is given twice: write its values in one header, separated by commas", name)
-			}
-			op.Headers[name] = strings.TrimSpace(value)
+		var err error
+		if op.Headers, err = command.Headers(f.headers); err != nil {
+			return err
 		}
 		spec.Mix = []workload.Operation{op}
 	}

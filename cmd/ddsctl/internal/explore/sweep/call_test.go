@@ -100,7 +100,7 @@ func TestAPipelineIsOneCall(t *testing.T) {
 		require.Equal(t, "--operation EXEC --nth 2", faults["lose-response"])
 		require.Equal(t, "--operation EXEC --nth 2", faults["error"])
 		require.Equal(t, "--operation MULTI --then drop --nth 2", faults["kill-before"])
-		require.Len(t, r.Untried, 10+2, "each kind at SUBSCRIBE, and the duplicates")
+		require.Len(t, r.Untried, 11+2, "each kind at SUBSCRIBE, and the duplicates")
 	})
 }
 
@@ -196,7 +196,7 @@ func TestACallThatCannotBeHitCostsOneTry(t *testing.T) {
 		r := sweepOf(t, s, o)
 		require.Equal(t, []string{"error api → feed GET /", "hold-response api → feed GET /"},
 			triesWith(r, expect.Unknown), "one for its request, and one for its response")
-		require.Contains(t, r.NotExamined(), "7 tries: "+Unreachable)
+		require.Contains(t, r.NotExamined(), "8 tries: "+Unreachable)
 		require.Less(t, r.Seconds, 30.0, "in virtual time")
 	})
 }
@@ -213,7 +213,7 @@ func TestEachLinkGetsATryBeforeAnyGetsASecondAndWritesComeFirst(t *testing.T) {
 		require.Equal(t, []string{
 			"lose-response api → db INSERT", "lose-response api → payments POST /charge",
 			"duplicate client → api POST /checkout", "error api → catalogue GET /items",
-			"lose-response api → db COMMIT", "error api → payments POST /charge",
+			"error api → db INSERT", "error api → payments POST /charge",
 			"hold-response api → catalogue GET /items",
 		}, triesWith(sweepOf(t, s, options(counted(chargedTwice))), expect.Holds)[:7])
 	})

@@ -12,7 +12,7 @@ import (
 // channels that were open before are made to reconnect, and the action is run again.
 func (s *sweeper) runWithNames(ctx context.Context, a Action) (run, error) {
 	for {
-		r := s.play(ctx, plan{steps: a.steps(firstTimeout), quiet: 2 * s.quiet})
+		r := s.play(ctx, plan{steps: a.prepared(a.steps(firstTimeout)), quiet: 2 * s.quiet})
 		links := s.unnamedLinks(r)
 		if len(links) == 0 || len(r.violations) > 0 || ctx.Err() != nil {
 			return r, nil

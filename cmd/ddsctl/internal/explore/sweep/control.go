@@ -2,13 +2,13 @@ package sweep
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // How long a user waits. All but the first are in addition to a multiple of the healthy action's time.
@@ -23,8 +23,10 @@ const (
 
 const (
 	// controlUsers is how many users show the spread of the healthy responses, if controlLength is enough for them.
-	controlUsers  = 10
-	controlLength = 2 * time.Second
+	// A page that is only read gets controlReaders, who also meet its rarer variants.
+	controlUsers   = 10
+	controlReaders = 40
+	controlLength  = 2 * time.Second
 	// outageLength is how long each half of an outage may last, in addition to the usual time of its users.
 	outageLength = 5 * time.Second
 )
@@ -35,6 +37,12 @@ type control struct {
 	// calls include the user's own requests, whose number is requests.
 	calls    []Call
 	requests int
+	// preparation is how long a user takes for the steps that only prepare.
+	preparation time.Duration
+	// occasional are the other calls that healthy users have caused.
+	occasional []Call
+	// outdated is true if another action has changed data since the latest usual reply.
+	outdated bool
 	// writes is true if the user's own requests change data.
 	writes bool
 	// awaited is true if the user waits for all calls.
@@ -49,16 +57,21 @@ func (c control) timeout(extra time.Duration) time.Duration {
 }
 
 // learnControl completes a recording, and learns the healthy action from its latest run and from some more users.
-func (s *sweeper) learnControl(ctx context.Context, recording *Recording, latest run) error {
+func (s *sweeper) learnControl(ctx context.Context, recording *Recording, first []Call, latest run) error {
 	c := &control{
 		usual: reply.Usual{}.With(latest.replies...), calls: slices.Concat(recording.Requests, recording.Calls),
-		requests: len(recording.Requests),
-		writes:   slices.ContainsFunc(recording.Requests, func(c Call) bool { return c.writes }),
+		requests: len(recording.Requests), preparation: latest.preparation,
+		writes: slices.ContainsFunc(recording.Requests, func(c Call) bool { return c.writes }),
 	}
 	c.awaited, c.workers = backgroundWork(latest, recording.Calls, s.options.User)
 	s.controls[recording.Action] = c
+	s.outdateOthers(recording.Action)
+	a, users := recording.Action, controlReaders
+	if c.writes || a.preparing > 0 {
+		users = controlUsers
+	}
 	r := s.play(ctx, plan{
-		steps:    recording.Action.users(controlUsers, format.AwaitResponse, c.timeout(usualTimeout)),
+		steps:    a.prepared(a.users(users, format.AwaitResponse, c.timeout(usualTimeout))),
 		usersFor: controlLength, quiet: s.quietAfter(*c), requests: c.requests,
 	})
 	if err := s.requireHealth(ctx, recording, r); err != nil || recording.Error != "" {
@@ -66,13 +79,37 @@ func (s *sweeper) learnControl(ctx context.Context, recording *Recording, latest
 		return err
 	}
 	c.usual = c.usual.With(r.replies...)
-	first := latest.replies[0]
-	recording.User = describe(first, reply.Difference{}, latest.exchanges, s.options.User)
+	for _, call := range slices.Concat(first, latest.calls, r.calls) {
+		if call.countLike(c.calls)+call.countLike(c.occasional) == 0 {
+			c.occasional = append(c.occasional, call)
+		}
+	}
+	got := latest.replies[0]
+	recording.User = describe(got, reply.Difference{}, latest.exchanges, s.options.User)
 	recording.User.Seconds = c.usual.Typical().Seconds()
-	if first.Status >= http.StatusMultipleChoices && !c.writes { // after a form, a redirect is the result
-		recording.Redirect = first.Location
+	if got.Status/100 == 3 && !c.writes { // after a form, a redirect is the result
+		recording.Redirect = got.Location
 	}
 	return nil
+}
+
+// outdateOthers notes that an action may change what the users of the others get.
+func (s *sweeper) outdateOthers(a Action) {
+	for other, c := range s.controls {
+		c.outdated = other != a && (c.outdated || s.controls[a].writes)
+	}
+}
+
+// refresh lets the control of an action catch up with what other actions have written, so that no try is blamed for it.
+func (s *sweeper) refresh(ctx context.Context, a Action) {
+	if c := s.controls[a]; c.outdated {
+		r := s.playRound(ctx, a, *c)
+		s.noteStrays(violationsOf(r.crashes))
+		if !slices.ContainsFunc(r.replies, func(got reply.Reply) bool { return c.usual.Compare(got).Degraded() }) {
+			c.usual = c.usual.With(r.replies...)
+		}
+	}
+	s.outdateOthers(a)
 }
 
 // backgroundWork reports whether the user of a run has waited for all of its usual calls. It also returns the services
@@ -133,6 +170,8 @@ type knowledge struct {
 	fallback *Response
 	// held is what the user has got while the call's response was held, or nil.
 	held *Response
+	// required is true if the user's request fails when the call gets an error.
+	required bool
 }
 
 // gaveUpWithin reports whether the user got a response before a hold of the call was over.
@@ -153,6 +192,9 @@ func (s *sweeper) knownAbout(t Try) (k knowledge) {
 		dropped[o.Call] = dropped[o.Call] || o.kind.drops() && o.User != nil
 		if o.Call == t.Call && o.kind.Meanwhile != nil && o.kind.onResponse() {
 			k.held = o.User
+		}
+		if o.Call == t.Call && o.Kind == wire.ActionError {
+			k.required = o.User.Failed()
 		}
 	}
 	k.fallback = fallbacks[t.Call]

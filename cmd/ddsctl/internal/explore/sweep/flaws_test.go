@@ -299,15 +299,15 @@ func TestAFlawIsFoundWithOnlyAURLAndItsScenarioFailsUntilItIsFixed(t *testing.T)
 }
 
 func TestALockThatStaysIsTheFirstFindingAndNamesTheGuiltyTry(t *testing.T) {
-	const text = "if api → redis DEL lock is answered with an error just once, POST /checkout does not work again: " +
+	const text = "if the response of api → redis SET lock is lost just once, POST /checkout does not work again: " +
 		"20s later, users get 503"
 	bubble(t, "in a lab that cannot be repaired", func(t *testing.T) {
 		r := sweepOf(t, locking(time.Hour), onlyURL())
 		require.Equal(t, []string{strings.Replace(text, " just once", "", 1)}, texts(r))
-		require.Equal(t, []string{"error api → redis DEL lock"}, triesWith(r, expect.Fails))
+		require.Equal(t, []string{"lose-response api → redis SET lock"}, triesWith(r, expect.Fails))
 		require.Empty(t, triesWith(r, expect.Unknown))
 		require.Contains(t, r.Findings[0].Others()[0], "unconfirmed")
-		require.Equal(t, "200 6ms [1] once", cellsOf(r)["api → redis DEL lock"][1])
+		require.Equal(t, "503 4ms [1] once", cellsOf(r)["api → redis SET lock"][0])
 		require.Contains(t, r.Summary(), "1 finding. shop is left broken: POST /checkout does not work again")
 		require.Contains(t, r.NotExamined()[0], "ended early")
 		require.Equal(t, expect.Fails, replay(t, locking(time.Hour), r.Findings[0]).Verdict)
@@ -319,6 +319,7 @@ func TestALockThatStaysIsTheFirstFindingAndNamesTheGuiltyTry(t *testing.T) {
 		r := sweepOf(t, locking(time.Hour), o)
 		require.Equal(t, []string{text}, texts(r))
 		require.True(t, r.Findings[0].Repeated)
+		require.Contains(t, triesWith(r, expect.Fails), "error api → redis DEL lock")
 		require.Contains(t, triesWith(r, expect.Fails), "kill-after api → redis SET lock")
 		require.Empty(t, r.Down)
 	})

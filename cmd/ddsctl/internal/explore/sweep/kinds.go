@@ -34,6 +34,7 @@ type Kind struct {
 	OfUsers bool
 
 	lasting bool // the call fails for many users in a row
+	cuts    bool // the response breaks off
 	endless bool // the response is held until the user has an answer, or gives up
 }
 
@@ -64,13 +65,16 @@ func Kinds(hold time.Duration) []Kind {
 
 // The kinds that only a sweep has.
 const (
-	outage = "outage"
-	hang   = "hang"
+	outage      = "outage"
+	hang        = "hang"
+	cutResponse = "cut-response"
 )
 
 // allKinds returns the usual kinds, and those that need an action that runs alone.
 func allKinds(hold time.Duration) []Kind {
 	return append(Kinds(hold),
+		Kind{Name: cutResponse, Action: wire.ActionPieces, Flags: []string{"--then", "drop"}, cuts: true,
+			Phrase: "the response of {call} breaks off", Mark: "the response breaks off"},
 		Kind{Name: outage, Action: wire.ActionError, lasting: true,
 			Phrase: "{call} fails for many users in a row", Mark: "this request fails, and so do the next ones"},
 		Kind{Name: hang, Action: wire.ActionHoldResponse, endless: true,
@@ -90,12 +94,12 @@ func (k Kind) drops() bool { return k.Action == wire.ActionError }
 
 // withholds reports whether the caller has to do without the call's result, at least for a while.
 func (k Kind) withholds() bool {
-	return !k.Kills && (k.holds() || k.drops() || k.Action == wire.ActionLoseResponse)
+	return !k.Kills && (k.holds() || k.drops() || k.cuts || k.Action == wire.ActionLoseResponse)
 }
 
 // onlyDelays reports whether the call has its usual result if the caller waits long enough.
 func (k Kind) onlyDelays() bool {
-	return !k.Kills && !k.endless && (k.holds() || k.Action == wire.ActionPieces)
+	return !k.Kills && !k.endless && !k.cuts && (k.holds() || k.Action == wire.ActionPieces)
 }
 
 // losesResult reports whether the server does the work, and the caller never learns the result.
@@ -109,6 +113,8 @@ type Try struct {
 	Call   Call   `json:"call"`
 	Kind   string `json:"kind"`
 	kind   Kind
+	// leads is true for the first try of its kind on its link.
+	leads bool
 }
 
 // Words describes the try briefly, such as "lose-response api → payments POST /charge".
@@ -175,7 +181,7 @@ func (t Try) check() error {
 	case c.pipeline && t.kind.Action == wire.ActionDuplicate:
 		return errors.New("a pipeline cannot be duplicated")
 	}
-	return wire.RequestFault{Action: t.kind.Action}.Check(t.Call.Protocol)
+	return wire.RequestFault{Action: t.kind.Action, Drop: t.kind.cuts}.Check(t.Call.Protocol)
 }
 
 // KindNames returns the names of the usual kinds.

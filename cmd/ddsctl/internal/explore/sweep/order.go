@@ -18,14 +18,28 @@ func triesOf(actions []Recording, kinds []Kind, user string) []Try {
 		for _, call := range slices.Concat(r.Calls, r.Requests) {
 			for _, kind := range kinds {
 				t := Try{Action: r.Action, Call: call, Kind: kind.Name, kind: kind}
-				covered := kind.lasting && t.target().number > 1 // by the outage of the first such call
-				if (call.From != user || kind.OfUsers) && (!call.Poll || kind.losesResult()) && !covered {
+				if t.makesSense(user) {
 					all = append(all, t)
 				}
 			}
 		}
 	}
 	return all
+}
+
+// makesSense reports whether a try can show something that no other one shows.
+func (t Try) makesSense(user string) bool {
+	switch {
+	case t.Call.From == user:
+		return t.kind.OfUsers
+	case t.kind.lasting && t.target().number > 1: // the outage of the first such call covers it
+		return false
+	case t.Call.Poll:
+		return t.kind.losesResult()
+	case t.kind.cuts: // the response to a write is too brief to be mistaken for a whole one
+		return !t.Call.writes
+	}
+	return true
 }
 
 // The kinds by what they show, the most informative first. Breaking a write shows in the invariants. Otherwise only the
@@ -37,8 +51,8 @@ var (
 		wire.ActionHoldRequest, "kill-before", wire.ActionPieces, hang, outage,
 	}
 	forUsers = []string{
-		wire.ActionError, wire.ActionHoldResponse, wire.ActionLoseResponse, outage, wire.ActionPieces, hang,
-		wire.ActionHoldRequest, wire.ActionDuplicate, "kill-after", "kill-before",
+		wire.ActionError, wire.ActionHoldResponse, wire.ActionLoseResponse, cutResponse, outage, wire.ActionPieces,
+		hang, wire.ActionHoldRequest, wire.ActionDuplicate, "kill-after", "kill-before",
 	}
 )
 
@@ -47,11 +61,11 @@ const (
 	// loop, seldom show anything new.
 	usualRepeats = 2
 	// headStart is how many kinds the writes of a link get before its reads begin.
-	headStart = 2
+	headStart = 3
 )
 
-// inTurns orders tries so that each link gets one before any gets its next. Calls that write come first, both on a link
-// and in each turn. checksData is whether there are invariants.
+// inTurns orders tries so that each link gets one before any gets its next, and each kind before any kind again. Calls
+// that write come first, both on a link and in each turn. checksData is whether there are invariants.
 func inTurns(tries []Try, checksData bool) []Try {
 	readsLast := func(t Try) int {
 		if t.Call.writes {
@@ -75,6 +89,8 @@ func inTurns(tries []Try, checksData bool) []Try {
 		repeats := cmp.Compare(max(a.Call.Number, usualRepeats), max(b.Call.Number, usualRepeats))
 		return cmp.Or(cmp.Compare(chatterLast(a), chatterLast(b)), repeats, cmp.Compare(rank(a), rank(b)))
 	})
+	chooseLeaders(tries)
+	leadersFirst(tries)
 	var turns [][]Try
 	had := map[string]int{}
 	for _, t := range tries {
@@ -98,6 +114,26 @@ func inTurns(tries []Try, checksData bool) []Try {
 	return slices.SortedStableFunc(slices.Values(slices.Concat(turns...)), func(a, b Try) int {
 		return cmp.Compare(last(a), last(b))
 	})
+}
+
+// chooseLeaders marks the first try of each kind on each link. If the link has writes, it is at one of them.
+func chooseLeaders(tries []Try) {
+	leaders := map[[2]string]int{}
+	for i, t := range tries {
+		key := [2]string{t.Call.Link(), t.Kind}
+		if at, known := leaders[key]; !known || t.Call.writes && !tries[at].Call.writes {
+			leaders[key] = i
+		}
+	}
+	for _, at := range leaders {
+		tries[at].leads = true
+	}
+}
+
+// leadersFirst moves the tries that lead to the front, and keeps the order otherwise.
+func leadersFirst(tries []Try) {
+	place := map[bool]int{true: 0, false: 1}
+	slices.SortStableFunc(tries, func(a, b Try) int { return place[a.leads] - place[b.leads] })
 }
 
 // oneKillEach keeps one kill of each service among tries that are in turns, and returns the others separately. It keeps
@@ -126,6 +162,7 @@ func oneKillEach(tries []Try) (kept, spared []Try) {
 		if t.kind.Kills && best[t.Call.From].place() != t.place() {
 			spared = append(spared, t)
 		} else {
+			t.leads = t.leads || t.kind.Kills
 			kept = append(kept, t)
 		}
 	}

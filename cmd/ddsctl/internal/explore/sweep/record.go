@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -22,6 +21,7 @@ import (
 type Action struct {
 	Name string `json:"name"`
 	format.Send
+	preparing int // how many of its steps only prepare
 }
 
 // ActionsOf returns an action for each operation in the mix of each workload, or one for all its steps.
@@ -30,7 +30,8 @@ func ActionsOf(workloads []workload.Spec) []Action {
 	for _, spec := range workloads {
 		spec = spec.WithDefaults()
 		if len(spec.Steps) > 0 {
-			all = append(all, Action{Name: spec.Name, Send: format.Send{Workload: spec.Name}})
+			preparing := slices.IndexFunc(spec.Steps, func(op workload.Operation) bool { return !op.Prepare })
+			all = append(all, Action{Name: spec.Name, Send: format.Send{Workload: spec.Name}, preparing: preparing})
 			continue
 		}
 		for i, op := range spec.Mix {
@@ -68,6 +69,8 @@ type Recording struct {
 	// are left out.
 	Irregular []string `json:"irregular,omitempty"`
 	Unread    []string `json:"unread,omitempty"`
+	// Advice says how to make those of the Unread links readable that use TLS.
+	Advice []string `json:"advice,omitempty"`
 	// Error is why the action cannot be tried, or "".
 	Error string `json:"error,omitempty"`
 }
@@ -125,6 +128,7 @@ func (s *sweeper) record(ctx context.Context, a Action) (Recording, error) {
 	}
 	var calls [2][]Call
 	var latest run
+	before := s.seen.Last()
 	for i := range calls {
 		r, err := s.runWithNames(ctx, a)
 		if err = cmp.Or(err, s.requireHealth(ctx, &recording, r)); err != nil || recording.Error != "" {
@@ -137,8 +141,8 @@ func (s *sweeper) record(ctx context.Context, a Action) (Recording, error) {
 		if i > 0 { // the first run may wait for connections
 			s.allowFor(r.exchanges)
 		}
-		recording.Unread = unread(s.seen.Since(r.start))
 	}
+	recording.Unread, recording.Advice = unread(before, s.seen.Last())
 	if s.dropChangingNames(calls[0], calls[1]) {
 		return s.record(ctx, a)
 	}
@@ -158,7 +162,7 @@ func (s *sweeper) record(ctx context.Context, a Action) (Recording, error) {
 			recording.Irregular = append(recording.Irregular, c.Words())
 		}
 	}
-	err := s.learnControl(ctx, &recording, latest)
+	err := s.learnControl(ctx, &recording, calls[0], latest)
 	return recording, err
 }
 
@@ -221,19 +225,23 @@ func (s *sweeper) allowFor(exchanges []telemetry.Exchange) {
 	}
 }
 
-// unread returns the links that have carried packets whose requests cannot be read.
-func unread(snapshots []telemetry.Snapshot) []string {
-	first, found := map[string]uint64{}, map[string]bool{}
-	for _, s := range snapshots {
-		for _, l := range s.Links {
-			name := fmt.Sprintf("%s → %s:%d", l.From, l.To, l.Port)
-			if _, known := first[name]; !known {
-				first[name] = l.Forward.Packets
-			}
-			if l.Requests != nil && l.Forward.Packets > first[name] && opaque.Is(l.Requests.Protocol) {
-				found[name+" ("+l.Requests.Protocol+")"] = true
+// unread returns the links whose requests cannot be read, if they have carried packets between two Snapshots. It also
+// returns the advice for those with TLS.
+func unread(before, after telemetry.Snapshot) (links, advice []string) {
+	name := func(l telemetry.Link) string { return fmt.Sprintf("%s → %s:%d", l.From, l.To, l.Port) }
+	packets := map[string]uint64{}
+	for _, l := range before.Links {
+		packets[name(l)] = l.Forward.Packets
+	}
+	for _, l := range after.Links {
+		if l.Requests != nil && opaque.Is(l.Requests.Protocol) && l.Forward.Packets > packets[name(l)] {
+			links = append(links, name(l)+" ("+l.Requests.Protocol+")")
+			if l.Requests.Protocol == opaque.TLS {
+				advice = append(advice, "to break the calls on "+name(l)+", "+opaque.TurnOffTLS(l.Port))
 			}
 		}
 	}
-	return slices.Sorted(maps.Keys(found))
+	slices.Sort(links)
+	slices.Sort(advice)
+	return links, advice
 }

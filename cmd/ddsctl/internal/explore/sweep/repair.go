@@ -59,7 +59,7 @@ func (s *sweeper) restartCallers(ctx context.Context, t Try, next aftermath) aft
 		if len(nodes) == 0 {
 			continue
 		}
-		want := recovery{within: s.options.Recovery, started: nodes, needsSubstance: next.hollow}
+		want := recovery{within: s.options.Recovery, started: nodes, repairs: true, wrong: next.wrong}
 		after := s.awaitRecovery(ctx, t.Action, want)
 		s.ownExits = nil
 		after.trouble = cmp.Or(after.trouble, next.trouble)
@@ -120,7 +120,7 @@ func (s *sweeper) renew(ctx context.Context, a Action) bool {
 		return false
 	}
 	// The first action of a lab can make other calls, and its pages begin again without data.
-	want := recovery{within: s.options.Recovery, fresh: true}
+	want := recovery{within: s.options.Recovery, repairs: true}
 	s.stopUnlessRecovered(a, s.awaitRecovery(ctx, a, want))
 	s.noteStrays(s.remeasure(ctx))
 	return s.result.Stopped == ""

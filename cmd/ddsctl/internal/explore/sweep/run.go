@@ -52,11 +52,12 @@ type plan struct {
 
 // run is one execution of an action, with or without a fault.
 type run struct {
-	start    time.Time
-	stepsEnd time.Time
-	active   time.Time // when the lab last did something for the action
-	killed   []string  // nodes
-	death    time.Time // when they were dead
+	start       time.Time
+	stepsEnd    time.Time
+	preparation time.Duration // of all users, before the start
+	active      time.Time     // when the lab last did something for the action
+	killed      []string      // nodes
+	death       time.Time     // when they were dead
 	// exchanges are those of the calls, in the same order. Their times are counted from start.
 	calls      []Call
 	exchanges  []telemetry.Exchange
@@ -107,6 +108,13 @@ func (s *sweeper) carryOut(ctx context.Context, p plan) run {
 	runner := &step.Runner{Lab: s.lab, Seen: s.seen, Expiry: func() time.Duration { return faultExpiry }}
 	skipsUser := false
 	for _, next := range p.steps {
+		if next.Send != nil && next.Send.Prepare > 0 {
+			if r.preparation, r.err = s.prepare(ctx, runner, next, p.quiet); r.err != nil {
+				break
+			}
+			begin = s.seen.Now()
+			continue
+		}
 		if next.Send != nil {
 			skipsUser = p.usersFor > 0 && s.seen.Now().Sub(begin) > p.usersFor
 			r.start = cmp.Or(r.start, s.seen.Now())
@@ -140,6 +148,21 @@ func (s *sweeper) carryOut(ctx context.Context, p plan) run {
 	r.stepsEnd = s.seen.Now()
 	r.active = r.stepsEnd
 	return r
+}
+
+// prepare carries out a step that prepares users, and waits until its calls are over. They do not belong to the run.
+func (s *sweeper) prepare(
+	ctx context.Context, runner *step.Runner, next step.Step, quiet time.Duration,
+) (took time.Duration, err error) {
+	start := s.seen.Now()
+	if err := runner.Do(ctx, next).Err; err != nil {
+		return 0, err
+	}
+	at := slices.IndexFunc(s.options.Actions, func(a Action) bool { return a.Workload == next.Send.Workload })
+	r := run{start: start, stepsEnd: s.seen.Now(), active: s.seen.Now()}
+	r.replies = make([]reply.Reply, next.Send.Prepare)
+	err = s.awaitRest(ctx, &r, start, plan{quiet: quiet, requests: s.options.Actions[at].preparing})
+	return r.stepsEnd.Sub(start), err
 }
 
 // settle waits until the lab is at rest, and notes the nodes that have crashed.

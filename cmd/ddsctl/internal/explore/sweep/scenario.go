@@ -95,7 +95,9 @@ func (f Finding) userCheck() string {
 		return step.AwaitSuccess
 	case ReadsWhole:
 		return step.AwaitUsual
-	case Answered, NotHidden, OwnData, DoneOnce:
+	case NoticesCut:
+		return step.AwaitWhole
+	case Answered, NotHidden, KeepsOut, OwnData, DoneOnce:
 		return step.AwaitAnswer
 	}
 	return format.AwaitResponse
@@ -104,10 +106,10 @@ func (f Finding) userCheck() string {
 // faultSteps returns the steps of the try, with the check that its user or its call has failed.
 func (f Finding) faultSteps() []step.Step {
 	if f.countsCalls() {
-		return f.countingSteps()
+		return f.afterPreparation(f.countingSteps())
 	}
 	steps := f.steps(f.timing)
-	if f.kind.lasting && f.Invariant == NotHidden { // one user shows that
+	if f.kind.lasting && (f.Invariant == NotHidden || f.Invariant == KeepsOut) { // one user shows that
 		hit := step.Step{Await: format.AwaitHit, Within: workload.Duration(hitTimeout)}
 		steps = slices.Concat(steps[:1], f.users(1, format.AwaitResponse), []step.Step{hit})
 	}
@@ -119,13 +121,21 @@ func (f Finding) faultSteps() []step.Step {
 	if !f.kind.holds() {
 		steps = append(steps, step.Step{Release: true})
 	}
-	steps = slices.Repeat(steps, f.times)
-	for i := 1; i < len(steps); i++ {
+	steps = slices.Repeat(f.afterPreparation(steps), f.times)
+	for i := len(steps) / f.times; i < len(steps); i++ {
 		if steps[i].Name == breakStep { // a name is unique
 			steps[i].Name = ""
 		}
 	}
 	return steps
+}
+
+// afterPreparation lets the users of some steps prepare first, and waits for the calls that this causes.
+func (f Finding) afterPreparation(steps []step.Step) []step.Step {
+	if f.Action.preparing == 0 {
+		return steps
+	}
+	return f.Action.prepared(append([]step.Step{{Wait: workload.Duration(wholeSeconds(f.quiet))}}, steps...))
 }
 
 // countingSteps lets the call fail each time for one user, and counts the attempts.

@@ -27,10 +27,13 @@ import (
 // requests act on the calls that this makes.
 type shop struct {
 	checkout func(p *process) error
+	// login is the step that only prepares, or nil.
+	login func(p *process) error
 	// command returns the output of an invariant's command.
 	command func(name string) (string, error)
 	started func()        // is called by StartNode, and after a kill or a restart
 	timeout time.Duration // of calls with HTTP
+	expects int           // the only status that the workload accepts, or 0
 	api     string        // the node that handles requests
 
 	mu      sync.Mutex
@@ -38,6 +41,7 @@ type shop struct {
 	counts  map[string]int // what the servers have done
 	ended   []telemetry.Exchange
 	events  []telemetry.Event
+	links   []telemetry.Link
 	faults  []*activeFault
 	numbers int
 	deaths  int
@@ -113,6 +117,8 @@ func (s *shop) exchange(
 	switch to {
 	case "db":
 		e.Protocol = "postgresql"
+	case "mysql":
+		e.Protocol = "mysql"
 	case "redis":
 		e.Protocol = "redis"
 	}
@@ -205,6 +211,17 @@ func (s *shop) hold(f *activeFault, protocol string) bool {
 func (s *shop) SendNext(ctx context.Context, _ string, _ int) (failure string, _ error) {
 	probe, start := reply.ProbeOf(ctx), time.Now()
 	p := &process{shop: s, order: fmt.Sprint("order ", s.add("orders", 1))}
+	if user := fmt.Sprint("user ", probe.User); s.login != nil && s.add(user, 0) == 0 {
+		var failed error
+		_ = p.exchange("client", p.api, "POST /login", func() { failed = s.login(p) }, func() bool { return false })
+		if failed != nil {
+			return failed.Error(), nil
+		}
+		if probe.Prepare {
+			s.add(user, 1)
+			return "", nil
+		}
+	}
 	refused := false
 	s.locked(func() { p.deaths, refused = s.deaths, s.down || start.Before(s.listensFrom) })
 	answer := make(chan reply.Reply, 1)
@@ -245,7 +262,11 @@ func (p *process) serve(refused bool) reply.Reply {
 	case err != nil:
 		return reply.Reply{Failure: err.Error()}
 	}
-	return reply.Of(cmp.Or(p.status, 200), nil, []byte(p.page), []byte(p.order+";"))
+	got := reply.Of(cmp.Or(p.status, 200), nil, []byte(p.page), []byte(p.order+";"))
+	if p.expects != 0 && got.Status != p.expects {
+		got.Failure = fmt.Sprint("HTTP status ", got.Status)
+	}
+	return got
 }
 
 func (s *shop) Inject(_ context.Context, spec fault.Spec) (injected []telemetry.Fault, err error) {
@@ -319,7 +340,7 @@ func (s *shop) Tap(ctx context.Context, _ telemetry.Tap) iter.Seq2[telemetry.Sna
 					now.Nodes[0].Health = telemetry.HealthDown
 					now.Nodes[0].Phase = engine.PhaseExited
 				}
-				now.Exchanges, now.Events = s.ended, s.events
+				now.Exchanges, now.Events, now.Links = s.ended, s.events, slices.Clone(s.links)
 				s.ended, s.events = nil, nil
 			})
 			check := telemetry.Exchange{Time: now.Time, From: "monitor", To: "payments", Operation: "GET /state"}

@@ -41,6 +41,19 @@ func (a Action) send(timeout time.Duration) step.Step {
 	return step.Step{Send: &a.Send}
 }
 
+// prepared puts a step before others that lets all of their users send the steps that only prepare, if there are any.
+func (a Action) prepared(steps []step.Step) []step.Step {
+	if a.preparing == 0 {
+		return steps
+	}
+	for _, s := range steps {
+		if s.Send != nil {
+			a.Prepare++
+		}
+	}
+	return append([]step.Step{a.send(firstTimeout)}, steps...)
+}
+
 // awaitUser returns the step that waits for a user with a timeout. await is the value of its key.
 func awaitUser(await string, timeout time.Duration) step.Step {
 	const requests = 3 // that may each take that long

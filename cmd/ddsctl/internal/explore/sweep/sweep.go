@@ -5,6 +5,9 @@
 //	result, err := sweep.Run(ctx, lab, sweep.Options{Actions: sweep.ActionsOf(workloads), Invariants: invariants})
 //	for _, finding := range result.Findings { ... }
 //
+// The rules of that comparison are in the package reply, in verdict.go and in aftermath.go. Those for the writes of a
+// try are in writes.go.
+//
 // Each try is a list of ordinary steps, so a scenario can repeat it.
 package sweep
 
@@ -95,10 +98,16 @@ type Result struct {
 	Seconds float64     `json:"seconds"`
 	Actions []Recording `json:"actions"`
 	// Background are the calls that also happen without an action. They are left out.
-	Background []string  `json:"background"`
-	Outcomes   []Outcome `json:"outcomes"`
-	Findings   []Finding `json:"findings"`
-	Untried    []Untried `json:"untried"`
+	Background []string `json:"background"`
+	// Timers are the calls that come at regular times, but too seldom for Background. Others are the remaining calls
+	// that were seen, and that no healthy action makes. Both are left out.
+	Timers []string `json:"timers,omitempty"`
+	Others []string `json:"other_calls,omitempty"`
+	// Estimate is how long all selected tries would take without a budget and without findings, in seconds.
+	Estimate float64   `json:"estimated_seconds"`
+	Outcomes []Outcome `json:"outcomes"`
+	Findings []Finding `json:"findings"`
+	Untried  []Untried `json:"untried"`
 	// Unchecked are the invariants that cannot be measured without traffic.
 	Unchecked []string `json:"unchecked,omitempty"`
 	// Uncounted are the invariants that did not hold in the beginning, and have no number. No try is judged by them.
@@ -185,6 +194,7 @@ func Run(ctx context.Context, lab Lab, o Options) (r Result, err error) {
 	for _, i := range s.invariants {
 		s.result.Invariants = append(s.result.Invariants, i.Name)
 	}
+	s.result.Estimate = (time.Since(s.result.Start) + s.estimate(tries)).Seconds()
 	s.options.Planned(s.result, tries)
 	s.tryAll(ctx, tries)
 	s.result.Seconds = time.Since(s.result.Start).Seconds()

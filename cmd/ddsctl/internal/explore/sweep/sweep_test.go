@@ -375,13 +375,13 @@ func TestEachOperationOfAMixIsAnActionAndStepsAreOne(t *testing.T) {
 	target := workload.Targets{"http://api"}
 	post := workload.Operation{Operation: workload.Request, Method: "POST", Path: "/cart"}
 	require.Equal(t, []Action{
-		{"POST /cart", format.Send{Workload: "a", Operation: 1}},
-		{"POST /cart (a, operation 2)", format.Send{Workload: "a", Operation: 2}},
-		{"b", format.Send{Workload: "b"}},
-		{"GET /search", format.Send{Workload: "c", Operation: 1}},
+		{"POST /cart", format.Send{Workload: "a", Operation: 1}, 0},
+		{"POST /cart (a, operation 2)", format.Send{Workload: "a", Operation: 2}, 0},
+		{"b", format.Send{Workload: "b"}, 1},
+		{"GET /search", format.Send{Workload: "c", Operation: 1}, 0},
 	}, ActionsOf([]workload.Spec{
 		{Name: "a", Target: target, Mix: []workload.Operation{post, post}},
-		{Name: "b", Target: target, Steps: []workload.Operation{post, post}},
+		{Name: "b", Target: target, Steps: []workload.Operation{{Prepare: true}, post}},
 		{Name: "c", Target: workload.Targets{"http://api/search?key=secret"}},
 	}))
 }

@@ -21,6 +21,8 @@ const (
 	NotHidden    = "a failed call does not look like a result"
 	OwnData      = "users get their own data"
 	ReadsWhole   = "a response is read to its end"
+	NoticesCut   = "a response that breaks off is not taken for a whole one"
+	KeepsOut     = "a failed call does not grant access"
 	DoneOnce     = "a retry does not repeat an effect"
 	FewRetries   = "retries do not multiply"
 )
@@ -34,6 +36,8 @@ var rulePhrases = map[string]string{
 	NotHidden:    "hides the failure from the user",
 	OwnData:      "gives a user the data of another one",
 	ReadsWhole:   "changes what the user gets",
+	NoticesCut:   "gives the user a part as if it were the whole",
+	KeepsOut:     "lets in a user who is otherwise refused",
 	DoneOnce:     "repeats an effect",
 	FewRetries:   "multiplies the retries",
 }
@@ -149,8 +153,14 @@ func (e evidence) responseFlaws(user Response) []flaw {
 	timedOut := e.run.replies[0].TimedOut
 	crashed := len(e.run.crashes)+len(e.next.crashes) > 0
 	switch {
+	case d.Admitted:
+		const text = "the user gets %s, although they are refused without the fault"
+		return one(KeepsOut, text, user.Status)
 	case kind.Kills, crashed: // the user's error is a matter of course
 		return nil
+	case e.passesOnAPart():
+		const text = "the user gets %s with only %s, although the request fails if this call gets an error"
+		return one(NoticesCut, text, user.Status, figure.Bytes(float64(user.Bytes)))
 	case d.Misleads() && e.wentWithout():
 		return one(NotHidden, "the user gets %s, and no error of the server", user.gist())
 	case kind.lasting: // its users do not wait for all retries
@@ -170,10 +180,19 @@ func (e evidence) responseFlaws(user Response) []flaw {
 		return one(Answered, "the user still waits after %s: no timeout has ended the call", took)
 	case timedOut:
 		return one(Answered, "the user still waits after %s, although the fault is over", took)
-	case kind.Action == wire.ActionPieces && !d.Resembles() && e.beforeTimeout(user):
+	case e.try.Kind == wire.ActionPieces && !d.Resembles() && e.beforeTimeout(user):
 		return one(ReadsWhole, "the user gets %s, although no byte is lost", user.gist())
 	}
 	return nil
+}
+
+// passesOnAPart reports whether the caller has not noticed that a response broke off. A call that the user needs has no
+// fallback, so a shorter success can only be made of the part that has arrived.
+func (e evidence) passesOnAPart() bool { return e.known.required && e.shortened() }
+
+// shortened reports whether a response has broken off, and the user has got a success that is shorter than usual.
+func (e evidence) shortened() bool {
+	return e.try.kind.cuts && e.wentWithout() && e.difference().Shorter
 }
 
 // beforeTimeout reports whether a response has come well before any caller's timeout could have caused it.
@@ -206,7 +225,8 @@ func (e evidence) fellBack() bool {
 		return false
 	}
 	d := e.difference()
-	return !d.Failed && !d.Hollow && !d.Foreign && !d.Status && !e.try.kind.lasting && e.next.recovered
+	worthHaving := !d.Failed && !d.Hollow && !d.Foreign && !d.Status
+	return worthHaving && !e.try.kind.lasting && !e.try.kind.cuts && e.next.recovered
 }
 
 // executedTwice reports whether the server has carried out a write whose response was lost or late, and also its retry.
@@ -256,24 +276,4 @@ func (e evidence) accumulates() bool {
 	call := e.try.Call
 	return call.Protocol == "redis" && call.countLike(e.control.calls) == 1 &&
 		slices.Contains(accumulating, call.Operation)
-}
-
-// remarks returns the differences that the sweep cannot tell from an intention.
-func (e evidence) remarks(user Response) (all []string) {
-	call := e.try.Call
-	// Stores have many writes that can be repeated or left out, such as those of a cache.
-	matters := call.writes && !e.checksData && (!call.toStore() || call.isSQL())
-	repeatable := slices.Contains([]string{"PUT", "DELETE"}, verb(call.Operation))
-	switch {
-	case matters && e.executedTwice() && !repeatable:
-		all = append(all, "a write is carried out twice, which is only safe if the server recognizes the retry")
-	case matters && e.fellBack() && user.Difference == "":
-		all = append(all, "a write is lost, and the user gets the usual response")
-	case e.fellBack() && user.Difference != "":
-		all = append(all, "the user gets a success that differs from the usual one")
-	}
-	if e.next.waited > noticeable && !e.try.kind.Kills {
-		all = append(all, "the next users also suffer, until the system recovers by itself")
-	}
-	return all
 }

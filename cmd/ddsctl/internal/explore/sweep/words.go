@@ -77,6 +77,15 @@ func (r Result) Gaps() (all []string) {
 	return all
 }
 
+// TLSAdvice says for each link with TLS how its calls become readable.
+func (r Result) TLSAdvice() (all []string) {
+	for _, a := range r.Actions {
+		all = append(all, a.Advice...)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
 // UncountedWords describes each invariant that is left out because it is broken and has no number.
 func (r Result) UncountedWords() (all []string) {
 	for _, v := range r.Uncounted {
@@ -91,7 +100,7 @@ func (r Result) NotExamined() []string {
 	lines := r.Gaps()
 	var untouched []string
 	for _, a := range r.Actions {
-		if a.Error == "" && a.Redirect == "" && len(a.Calls) == 0 {
+		if a.Error == "" && a.Redirect == "" && len(a.Calls)+len(a.Unread) == 0 {
 			lines = append(lines, a.Action.Name+" makes no call that can be broken")
 		}
 		for _, c := range a.Calls {
@@ -106,6 +115,12 @@ func (r Result) NotExamined() []string {
 	lines = append(lines, r.triesWithoutVerdict()...)
 	if len(r.Background) > 0 {
 		lines = append(lines, "calls that also happen without a user: "+listed(r.Background))
+	}
+	if len(r.Timers) > 0 {
+		lines = append(lines, "calls that a timer makes: "+listed(r.Timers))
+	}
+	if len(r.Others) > 0 {
+		lines = append(lines, "calls that prepare, follow a fault, or happen only now and then: "+listed(r.Others))
 	}
 	for _, a := range r.Actions {
 		if len(a.Irregular) > 0 {

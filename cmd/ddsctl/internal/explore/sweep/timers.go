@@ -1,0 +1,72 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+)
+
+// noteOtherCalls adds the calls to the result that have happened during the sweep, and that it has not listed yet.
+func (s *sweeper) noteOtherCalls() {
+	known := map[signature]bool{}
+	for _, c := range s.controls {
+		for _, call := range c.calls {
+			known[call.signature()] = true
+			for part := range strings.SplitSeq(call.name(), pipelineJoint) {
+				known[signature{call.From, call.To, part}] = true
+			}
+		}
+	}
+	all, _ := s.exchangesSince(time.Time{}) // the runs have reported the error
+	moments, unprompted := map[signature][]time.Time{}, map[signature]bool{}
+	var usersWaitUntil time.Time
+	for _, e := range all {
+		sent := s.baseline.signatureOf(e)
+		listed := known[sent] || s.unnamed[signature{sent.from, sent.to, e.Operation}] || s.baseline.background(e)
+		switch {
+		case e.From == s.options.User && end(e).After(usersWaitUntil):
+			usersWaitUntil = end(e)
+		case e.From != s.options.User && !listed && e.Operation != failedConnection:
+			moments[sent] = append(moments[sent], e.Time)
+			unprompted[sent] = unprompted[sent] || e.Time.After(usersWaitUntil)
+		}
+	}
+	for sent, times := range moments {
+		words := Call{From: sent.from, To: sent.to, Operation: sent.operation}.Words()
+		irregular := func(a Recording) bool { return slices.Contains(a.Irregular, words) }
+		if period := periodOf(times, all[0].Time); period > 0 && unprompted[sent] {
+			timer := fmt.Sprintf("%s (every %s)", words, figure.Duration(period))
+			s.result.Timers = append(s.result.Timers, timer)
+		} else if !slices.ContainsFunc(s.result.Actions, irregular) {
+			s.result.Others = append(s.result.Others, words)
+		}
+	}
+	slices.Sort(s.result.Timers)
+	slices.Sort(s.result.Others)
+}
+
+// periodOf returns the usual time between the moments of a call, or 0 if they are irregular. Tries also follow each
+// other regularly, but what they cause has not happened since the start.
+func periodOf(moments []time.Time, start time.Time) time.Duration {
+	var gaps []time.Duration
+	for i, at := range moments[1:] {
+		if gap := at.Sub(moments[i]); gap > minQuiet { // otherwise, both belong to one turn of the timer
+			gaps = append(gaps, gap)
+		}
+	}
+	if len(gaps) == 0 {
+		return 0
+	}
+	slices.Sort(gaps)
+	period := gaps[len(gaps)/2]
+	tolerance := period/10 + briefQuiet
+	all := len(gaps)
+	gaps = slices.DeleteFunc(gaps, func(gap time.Duration) bool { return (gap - period).Abs() > tolerance })
+	if 3*len(gaps) < 2*all || moments[0].Sub(start) > period+tolerance {
+		return 0
+	}
+	return period
+}
