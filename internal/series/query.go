@@ -24,6 +24,7 @@ type Query struct {
 	metric  metric
 	filters []Filter
 	compare func(value float64) bool // nil without a comparison
+	sides   []Query                  // of a difference
 }
 
 // Filter is a condition on a label.
@@ -42,8 +43,11 @@ var (
 	templateSyntax = regexp.MustCompile(`\{(\w*)\}`)
 )
 
-// Parse reads a query such as `answered{workload=shop, by=HIT|MISS}` or `stat:holds > 0`.
+// Parse reads a query such as `answered{workload=shop, by=HIT|MISS}`, `stat:holds > 0` or `stat:sent - stat:done`.
 func Parse(text string) (Query, error) {
+	if parts := arithmetic.FindStringSubmatch(text); parts != nil {
+		return difference(parts[1], parts[2], parts[3])
+	}
 	parts := querySyntax.FindStringSubmatch(strings.TrimSpace(text))
 	if parts == nil {
 		return Query{}, errors.New("write a metric, then labels and a comparison if needed: stat:keys{node=a} > 0")
@@ -116,8 +120,14 @@ func lookUp(name string) (metric, error) {
 		name, strings.Join(names, ", "))
 }
 
-// Filters returns the query's conditions on labels.
-func (q Query) Filters() []Filter { return q.filters }
+// Filters returns the query's conditions on labels. For a difference, these are the conditions of both sides.
+func (q Query) Filters() []Filter {
+	all := slices.Clone(q.filters)
+	for _, side := range q.sides {
+		all = append(all, side.filters...)
+	}
+	return all
+}
 
 // Compares reports whether the query has a comparison, so that its values are 1 or 0.
 func (q Query) Compares() bool { return q.compare != nil }
@@ -143,6 +153,9 @@ type Template string
 // Template checks that the query has the labels that a text uses.
 func (q Query) Template(text string) (Template, error) {
 	for _, found := range templateSyntax.FindAllStringSubmatch(text, -1) {
+		if q.sides != nil {
+			return "", fmt.Errorf("a difference is one number without labels: write a name in place of %s", found[0])
+		}
 		if err := q.metric.has(found[1]); err != nil {
 			return "", err
 		}

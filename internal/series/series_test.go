@@ -55,6 +55,12 @@ func TestAQuerySelectsWhatWasMeasured(t *testing.T) {
 		{"statuses", "{code}", []string{"429=2"}},
 		{"rate{to=redis}", "{to}", []string{"redis-1=11"}},
 		{"outcomes", "{outcome}", []string{"failed=2", "ok=7", "unanswered=1"}},
+		{"stat:keys{node=redis-1} - stat:items{node=queue}", "lag", []string{"lag=2"}},
+		{"stat:items{state=dead} - stat:keys", "lag", []string{"lag=-6"}},
+		{"stat:keys - stat:items > 1", "behind", []string{"behind=1"}},
+		{"answered - statuses{code=500}", "none failed", []string{"none failed=10"}},
+		{"stat:keys{node=redis-1} - stat:keys{node=redis-2}", "paused", nil},
+		{"operations{operation=GET /a - b}", "{to}", nil},
 		{"p99", "{workload}", nil},
 		{"cpu", "{node}", nil},
 	} {
@@ -80,10 +86,29 @@ func TestAMistakeInAQueryIsExplained(t *testing.T) {
 		"rate{from}":       "is not a filter",
 		"p99 > 50ms":       "without a unit",
 		"stat:keys{a=b} +": "write a metric",
+
+		"stat:a{node=a} + stat:a{node=b}": "only arithmetic is the difference",
+		"stat:a - stat:b - stat:c":        "only arithmetic is the difference",
+		"succeeded - answerd":             "did you mean answered?",
 	} {
 		_, err := Parse(query)
 		assert.ErrorContains(t, err, want, query)
 	}
+}
+
+func TestADifferenceHasTheFiltersOfBothSidesAndNoLabels(t *testing.T) {
+	const lag = "stat:keys{node=redis-1} - stat:items{node=queue}"
+	q, err := Parse(lag)
+	require.NoError(t, err)
+	require.Len(t, q.Filters(), 2)
+	assert.Equal(t, []string{"queue"}, q.Filters()[1].Values)
+	_, err = q.Template("{node}")
+	assert.ErrorContains(t, err, "write a name in place of {node}")
+
+	c, err := ParseCondition(lag + " > 1")
+	require.NoError(t, err)
+	sum, measured := c.Sum(lab())
+	assert.Equal(t, []any{2.0, true, true}, []any{sum, measured, c.MetBy(sum)})
 }
 
 func TestALinkKeepsItsRatesBetweenTwoReportsOfTheWire(t *testing.T) {

@@ -203,6 +203,19 @@ func TestAReplicaSaysSo(t *testing.T) {
 	require.Contains(t, r.Gauges, "master_link_up")
 }
 
+func TestARedisThatReplicatesHasAnOffset(t *testing.T) {
+	for role, want := range map[string]bool{
+		"master\r\nmaster_repl_offset:0": false, "master\r\nmaster_repl_offset:14": true,
+		"slave\r\nmaster_repl_offset:0": true,
+	} {
+		info := "redis_version:8.0\r\nrole:" + role + "\r\n"
+		r, err := parseRedisInfo(bufio.NewReader(strings.NewReader(fmt.Sprintf("$%d\r\n%s\r\n", len(info), info))))
+		require.NoError(t, err)
+		_, has := r.Gauges["master_repl_offset"]
+		require.Equal(t, want, has, role)
+	}
+}
+
 func TestRatesSkipACounterThatShrank(t *testing.T) {
 	before := Reading{Counters: map[string]float64{"commands": 100, "hits": 10, "misses": 10, "new": 5}}
 	after := Reading{Counters: map[string]float64{"commands": 300, "hits": 40, "misses": 20, "evictions": 9}}

@@ -83,6 +83,9 @@ func parseRedisInfo(br *bufio.Reader) (Reading, error) {
 	take(r.Counters, "evictions", "evicted_keys")
 	take(r.Counters, "expirations", "expired_keys")
 	take(r.Counters, "connections", "total_connections_received")
+	if info["role"] == "slave" || info["master_repl_offset"] != "0" { // it stays 0 without replication
+		take(r.Gauges, "master_repl_offset", "master_repl_offset")
+	}
 	if info["role"] == "slave" {
 		r.Role = "replica"
 		if info["master_link_status"] == "up" {
