@@ -79,8 +79,12 @@ type Replacement struct {
 	New  string `yaml:"new"`
 }
 
-// Apply returns the text of the file after the replacement.
+// Apply returns the text of the file after the replacement. If the file's lines end with CRLF, so do those of Old and
+// New.
 func (r Replacement) Apply(text string) (string, error) {
+	if crlf := strings.NewReplacer("\r\n", "\r\n", "\n", "\r\n"); endsLinesWithCRLF(text) {
+		r.Old, r.New = crlf.Replace(r.Old), crlf.Replace(r.New)
+	}
 	switch {
 	case r.Old == "":
 		return text + r.New, nil
@@ -88,6 +92,11 @@ func (r Replacement) Apply(text string) (string, error) {
 		return text, fmt.Errorf("%s does not contain %q", r.File, r.Old)
 	}
 	return strings.ReplaceAll(text, r.Old, r.New), nil
+}
+
+func endsLinesWithCRLF(text string) bool {
+	lines := strings.Count(text, "\n")
+	return lines > 0 && strings.Count(text, "\r\n") == lines
 }
 
 // ModelSolutions returns the solutions in the answers file, by exercise.

@@ -65,3 +65,10 @@ func TestWrongSolutionsStayWithTheAuthor(t *testing.T) {
 		require.Equal(t, want, found, dir)
 	}
 }
+
+func TestAnEditWithALineBreakAppliesToAFileWithCRLF(t *testing.T) {
+	edit := labs.Replacement{Old: "    return note\n", New: "    check(note)\n    return note\n"}
+	text, err := edit.Apply("def read():\r\n    return note\r\n")
+	require.NoError(t, err)
+	require.Equal(t, "def read():\r\n    check(note)\r\n    return note\r\n", text)
+}

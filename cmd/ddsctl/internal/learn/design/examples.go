@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -97,10 +98,11 @@ func (b *Brief) filesOf(e Example) (map[string]string, error) {
 		files[entry.Name()] = string(text)
 	}
 	for _, edit := range e.Edits {
-		if !strings.Contains(files[edit.File], edit.Old) || edit.Old == "" {
+		text, err := labs.Replacement(edit).Apply(files[edit.File])
+		if err != nil || edit.Old == "" {
 			return nil, fmt.Errorf("%s/%s does not contain %q: correct %s", e.Folder, edit.File, edit.Old, examplesFile)
 		}
-		files[edit.File] = strings.ReplaceAll(files[edit.File], edit.Old, edit.New)
+		files[edit.File] = text
 	}
 	return files, nil
 }
