@@ -6,6 +6,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"github.com/compose-spec/compose-go/v2/loader"
 )
 
 // classFile marks the folder of a lab that a student got from a class, and the copies of that folder.
@@ -60,14 +62,27 @@ func (m classMark) original() (location, bool) {
 	return location{source: m.Original, dir: m.Original, shown: m.Original, files: files}, markOf(files) == classMark{Version: m.Version}
 }
 
+// inheritedName returns the name of its original for a copy of a class's lab that has only the name of its own folder,
+// because its Compose file has none. Under that name, the student's work would count for no lab of the class.
+func (l *Lab) inheritedName(own string) (string, bool) {
+	original, isCopy := l.class.original()
+	name := filepath.Base(original.dir)
+	ofFolder := own == loader.NormalizeProjectName(filepath.Base(l.Source))
+	return name, isCopy && ofFolder && name != own && name != implementFolder
+}
+
 // ClassVersion returns the version of a lab from a class, or of a copy of one. It is "" for other labs.
 func (l *Lab) ClassVersion() string { return l.class.Version }
 
 // IsOriginal reports whether the lab is from the catalogue or from a class, and not in a folder of the user's own.
 func (l *Lab) IsOriginal() bool { return l.Source == SourceCatalogue || l.class.isOriginal() }
 
-// Original returns the argument for Open of the lab that ChangedFiles compares a copy with.
+// Original returns the argument for Open of the lab that ChangedFiles compares a copy with. For an original, it returns
+// that of the lab itself.
 func (l *Lab) Original() string {
+	if l.class.isOriginal() {
+		return l.Source
+	}
 	if original, ok := l.class.original(); ok {
 		return original.dir
 	}

@@ -158,6 +158,21 @@ func TestALabFromAClassIsTheOriginalOfItsCopies(t *testing.T) {
 	require.Equal(t, "sharded-redis", lab.Original(), "a mark cannot point to any folder")
 }
 
+func TestACopyOfALabFromAClassHasItsNameInAnyFolder(t *testing.T) {
+	dir, mine := filepath.Join(t.TempDir(), "saga"), filepath.Join(t.TempDir(), "my-saga")
+	writeFiles(t, dir, map[string]string{
+		"compose.yaml": "services: {db: {image: ddsctl/redis}}", "lab.yaml": "{version: 1, title: T}",
+	})
+	require.NoError(t, MarkFromClass(dir, "v1"))
+	original, err := Open(t.Context(), dir, Options{})
+	require.NoError(t, err)
+	_, err = InitForLearner(t.Context(), original.Original(), mine)
+	require.NoError(t, err)
+	lab, err := Open(t.Context(), mine, Options{})
+	require.NoError(t, err)
+	require.Equal(t, []string{"saga", "saga"}, []string{lab.Slug, lab.Project.Name})
+}
+
 func TestALabFromAClassIsConfined(t *testing.T) {
 	_, err := Open(t.Context(), fromClass(t, "services:\n  redis-1: {privileged: true}\n"), Options{})
 	require.ErrorContains(t, err, "privileged")

@@ -17,6 +17,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/internal/base/files/mounted"
 	"github.com/ddsctl/ddsctl/labs/compose"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
@@ -379,15 +380,10 @@ func (l *linter) exposure(lab *Lab) {
 			l.at(mark.Warning, "answers", "a config or secret contains %s, so containers and exports show the answers", l.lab.Answers)
 		}
 	}
-	file, err := filepath.EvalSymlinks(filepath.Join(l.place.dir, l.lab.Answers))
-	if err != nil {
-		return // a lab of the catalogue is not on disk, and has no mounts
-	}
 	for name, s := range lab.Project.Services {
-		for _, v := range s.Volumes {
-			if source, err := filepath.EvalSymlinks(v.Source); err == nil && v.Type == types.VolumeTypeBind && within(file, source) {
-				l.at(mark.Warning, "answers", "service %s can read %s through its mount at %s; mount a subfolder instead", name, l.lab.Answers, v.Target)
-			}
+		for _, inside := range mounted.Paths(s, filepath.Join(l.place.dir, l.lab.Answers)) {
+			l.at(mark.Warning, "answers", "service %s can read %s through its mount at %s; mount a subfolder instead",
+				name, l.lab.Answers, inside)
 		}
 	}
 }

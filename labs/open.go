@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/compose-spec/compose-go/v2/consts"
+
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs/compose"
@@ -159,6 +161,12 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 	if err != nil {
 		return nil, err
 	}
+	if name, inherits := lab.inheritedName(loaded.OwnName); inherits {
+		settings.Environment = map[string]string{consts.ComposeProjectName: name}
+		if loaded, err = compose.Load(ctx, in, settings); err != nil {
+			return nil, err
+		}
+	}
 	lab.Project, lab.Contents, lab.Notes, lab.Warnings = loaded.Project, loaded.Contents, loaded.Notes, loaded.Warnings
 	lab.composeInputs = loaded.Files
 	lab.Slug = cmp.Or(lab.Slug, loaded.OwnName)
@@ -173,6 +181,9 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 		if err != nil {
 			return nil, hint.Wrap(err, "the names of services in %s must be those of the Compose file", FormatFile)
 		}
+	}
+	if lab.Format != nil && p.inside == nil {
+		lab.labelMountedTaskFiles()
 	}
 	if lab.IsBrief() && lab.Contents != nil {
 		lab.addLibrary()

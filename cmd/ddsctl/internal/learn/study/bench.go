@@ -1,15 +1,21 @@
 package study
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -33,10 +39,17 @@ func (t *tutor) Copy(ctx context.Context, ex format.Exercise) *lesson.Copy {
 	if err != nil || !l.isOurs() {
 		return nil // Prepare reports the error
 	}
-	dir, err := l.ensureCopy(ctx)
+	dir, earlier, err := l.ensureCopy(ctx)
+	if errors.Is(err, fs.ErrPermission) {
+		err = hint.Wrap(err, "start the lesson again in a folder that you can write to")
+	}
 	if err != nil {
-		t.env.Report(ctx, hint.Wrap(err, "make the copy yourself, in a folder that you can write to"))
+		t.env.Report(ctx, err)
 		return nil
+	}
+	if earlier != nil {
+		t.env.Say("your class has changed this lab, so you have a new copy in %s. %s",
+			quote.Path(nearby(dir)), l.carryOver(ctx, earlier, dir))
 	}
 	b := &bench{task: ex.ID, lab: l, saved: make(chan struct{}, 1)}
 	b.files = workbench.Files{Dir: nearby(dir), Absolute: dir}
@@ -53,29 +66,51 @@ func (t *tutor) Copy(ctx context.Context, ex format.Exercise) *lesson.Copy {
 const maxCopies = 20
 
 // ensureCopy returns the absolute path of the learner's copy. If there is none, it makes one in a new or empty folder.
-func (l *Lab) ensureCopy(ctx context.Context) (string, error) {
-	if dir := l.copyDir(); dir != "" && !l.isOtherLab(ctx, dir) {
-		return filepath.Abs(dir)
+// It also does that if the copy is of another version of a class's lab, which may lack the task, and returns that copy.
+func (l *Lab) ensureCopy(ctx context.Context) (dir string, earlier *labs.Lab, err error) {
+	if dir = l.copyDir(); dir != "" {
+		switch found, unreadable := workspace.Read(ctx, dir); { // a copy that is half edited cannot be read
+		case unreadable != nil || l.Folder() != nil || found.Slug == l.Slug && found.ClassVersion() == l.ClassVersion():
+			dir, err = filepath.Abs(dir)
+			return dir, nil, err
+		case found.Slug == l.Slug:
+			earlier = found
+		}
 	}
 	name := "my-" + l.Slug
 	for n := 2; n <= maxCopies && isTaken(name); n++ {
 		name = fmt.Sprintf("my-%s-%d", l.Slug, n)
 	}
-	dir, err := filepath.Abs(name)
-	if err == nil {
+	if dir, err = filepath.Abs(name); err == nil {
 		_, err = labs.InitForLearner(ctx, l.Original(), dir)
 	}
 	if err != nil {
-		return "", fmt.Errorf("make your copy of the lab: %w", err)
+		return "", nil, fmt.Errorf("make your copy of the lab: %w", err)
 	}
 	l.writeNote("copy", []byte(dir))
-	return dir, nil
+	return dir, earlier, nil
 }
 
-// isOtherLab reports whether a folder has a lab of another name. A copy that is half edited cannot be read.
-func (l *Lab) isOtherLab(ctx context.Context, dir string) bool {
-	found, err := workspace.Read(ctx, dir)
-	return err == nil && l.Folder() == nil && found.Slug != l.Slug
+// carryOver writes the learner's edits of an earlier copy into a new one, except in files that the class has changed
+// too. It returns a sentence about the result.
+func (l *Lab) carryOver(ctx context.Context, earlier *labs.Lab, dir string) string {
+	old := quote.Path(nearby(earlier.Source))
+	edited, changesErr := earlier.ChangedFiles()
+	original, originalErr := labs.Open(ctx, earlier.Original(), labs.Options{Inspect: true})
+	if changesErr != nil || originalErr != nil {
+		return "Your earlier one stays in " + old + "."
+	}
+	left := slices.DeleteFunc(edited, func(name string) bool {
+		before, beforeErr := original.File(name)
+		now, nowErr := l.File(name)
+		own, ownErr := earlier.File(name)
+		mergeable := cmp.Or(beforeErr, nowErr, ownErr) == nil && bytes.Equal(before, now)
+		return mergeable && os.WriteFile(filepath.Join(dir, name), own, 0o644) == nil
+	})
+	if len(left) > 0 {
+		return fmt.Sprintf("Repeat your edits of %s in it: they are in %s.", strings.Join(left, ", "), old)
+	}
+	return "It has your edits from " + old + "."
 }
 
 // isTaken reports whether a name is that of a file, or of a folder with something in it.

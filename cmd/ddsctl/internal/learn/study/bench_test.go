@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"testing"
+	"testing/fstest"
 	"testing/synctest"
 	"time"
 
@@ -38,6 +39,48 @@ func TestALessonMakesOneCopyAndOverwritesNothing(t *testing.T) {
 		text, err := os.ReadFile(name)
 		require.NoError(t, err)
 		require.Equal(t, want, string(text))
+	}
+}
+
+// fromClass lets a version of a class's own lab run. Its task is about a.py and b.py, which a service mounts.
+func (f *fakeLabs) fromClass(t *testing.T, version, b string) format.Exercise {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), "saga")
+	require.NoError(t, os.CopyFS(dir, fstest.MapFS{
+		"a.py": {Data: []byte("given")}, "b.py": {Data: []byte(b)},
+		"compose.yaml": {Data: []byte(`services: {app: {image: ddsctl/python, volumes: [".:/app:ro"]}}`)},
+		"lab.yaml": {Data: []byte(`{version: 1, title: T, exercises: [
+			{id: fix, title: T, text: T, edit: {files: [a.py, b.py], checks: [{text: T, expect: faults == 0}]}}]}`)},
+	}))
+	require.NoError(t, labs.MarkFromClass(dir, version))
+	var err error
+	f.files, err = labs.Open(t.Context(), dir, labs.Options{})
+	require.NoError(t, err)
+	return f.files.Format.Exercises[0]
+}
+
+func TestALessonCopiesALabOfTheClassAndFollowsItsChanges(t *testing.T) {
+	t.Chdir(t.TempDir())
+	f := newFakeLabs(t)
+	ex := f.fromClass(t, "v1", "given")
+	tutor := f.tutor()
+	made := tutor.Copy(t.Context(), ex)
+	require.NotNil(t, made, f.shown.String())
+	require.Contains(t, tutor.bench.editedFiles(ex), editedFile{"app", "/app/a.py", filepath.Join("my-saga", "a.py")})
+	for _, name := range ex.Edit.Files {
+		require.NoError(t, os.WriteFile(filepath.Join(made.Dir, name), []byte("mine"), 0o644))
+	}
+	require.Equal(t, made.Dir, f.tutor().Copy(t.Context(), ex).Dir)
+
+	ex = f.fromClass(t, "v2", "corrected")
+	require.Equal(t, "my-saga-2", filepath.Clean(f.tutor().Copy(t.Context(), ex).Dir))
+	require.Regexp(t, `Repeat\s+your\s+edits\s+of\s+b.py\s+in`, f.shown.String())
+	for name, want := range map[string]string{
+		"my-saga/b.py": "mine", "my-saga-2/a.py": "mine", "my-saga-2/b.py": "corrected",
+	} {
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		require.Equal(t, want, string(text), name)
 	}
 }
 

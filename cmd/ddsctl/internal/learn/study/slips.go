@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/files/mounted"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -23,10 +24,15 @@ type editedFile struct {
 	own     string // the path that the learner edits
 }
 
-// editedFiles returns the files of a task that are configs of services.
+// editedFiles returns the files of a task that services mount, or have as configs.
 func (b *bench) editedFiles(ex format.Exercise) (files []editedFile) {
 	project := b.lab.Project
 	for _, service := range slices.Sorted(maps.Keys(project.Services)) {
+		for _, name := range ex.Edit.Files {
+			for _, inside := range mounted.Paths(project.Services[service], filepath.Join(b.lab.Source, name)) {
+				files = append(files, editedFile{service, inside, filepath.Join(b.files.Dir, name)})
+			}
+		}
 		for _, config := range project.Services[service].Configs {
 			source := "/" + filepath.ToSlash(project.Configs[config.Source].File)
 			for _, name := range ex.Edit.Files {

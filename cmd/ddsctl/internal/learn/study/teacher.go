@@ -82,7 +82,17 @@ func (t *teacher) startLab(ctx context.Context) error {
 	if err := t.ws.HealAll(ctx, l); err != nil {
 		return err
 	}
+	if found, ok := t.ws.Definition(ctx, l); ok && t.supersedes(found) {
+		(&Lab{Lab: found}).rememberCopy()
+		return t.up(ctx, t.lab.Slug, "")
+	}
 	return t.env.update(ctx, t.ws.Console, l.Again())
+}
+
+// supersedes reports whether the lesson is about another version of a class's lab than the one that is running, which
+// may lack its exercises.
+func (t *teacher) supersedes(running *labs.Lab) bool {
+	return t.lab.IsOriginal() && running.Slug == t.lab.Slug && running.ClassVersion() != t.lab.ClassVersion()
 }
 
 // running returns the lab of the lesson, and reports whether it has containers.
