@@ -106,7 +106,8 @@ func TestDocuments(t *testing.T) {
 			p := params("")
 			p.Dir, p.Files = "", []string{script}
 			p.Cmds["type"], p.Cmds["own"], p.Cmds["cluster"] = r.types, r.has, etcdCluster
-			p.Cmds["omit"], p.Cmds["screen"] = r.omits, r.captures
+			p.Cmds["omit"], p.Cmds["screen"], p.Cmds["stop-server"] = r.omits, r.captures, r.stopsServing
+			addStudent(&p, binary)
 			p.Condition = func(name string) (bool, error) { return name == "update" && *update, nil }
 			p.Setup = func(env *testscript.Env) error {
 				env.Setenv("DOCKER_HOST", client.Address())
@@ -125,7 +126,7 @@ func TestDocuments(t *testing.T) {
 						t.Errorf("%v: %s", err, out)
 					}
 					leftNothing(t, client, "shop")
-					leftNothing(t, client, "sharded-redis")
+					leftNothing(t, client, labOf(title))
 				})
 				return provideFiles(env.WorkDir, r.text)
 			}
@@ -138,6 +139,14 @@ func TestDocuments(t *testing.T) {
 			}
 		})
 	}
+}
+
+// labOf returns the lab that a document starts.
+func labOf(title string) string {
+	if title == "write-a-lab" {
+		return exampleName
+	}
+	return "sharded-redis"
 }
 
 // shownFile matches a file that a document shows, with its name after the language of the block.
@@ -250,6 +259,15 @@ func (r *reader) types(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
+// stopsServing is the script command `stop-server`: it ends the class server, if there is one.
+func (r *reader) stopsServing(*testscript.TestScript, bool, []string) {
+	if r.serving != nil {
+		r.serving.press(ctrlC)
+		r.serving.end()
+		r.serving = nil
+	}
+}
+
 // graded matches the lines that may end with a negative verdict: readers can be wrong, and so can a simulation on a
 // busy machine.
 var graded = regexp.MustCompile(
@@ -266,9 +284,8 @@ func asReader(ts *testscript.TestScript, cmd *exec.Cmd) *exec.Cmd {
 // enter types a line, and returns its output. Commands that run until the user stops them are stopped, and a class
 // is served in another terminal until the next one starts.
 func (r *reader) enter(ts *testscript.TestScript, line string) (output string) {
-	if strings.HasPrefix(line, "ddsctl class serve") && r.serving != nil {
-		r.serving.press(ctrlC)
-		r.serving.end()
+	if strings.HasPrefix(line, "ddsctl class serve") {
+		r.stopsServing(ts, false, nil)
 	}
 	cmd := exec.Command("bash", "-euo", "pipefail", "-c", `trap 'echo "exit code $?"' EXIT`+"\n"+line)
 	s := onTerminal(r.t, asReader(ts, cmd), 40, readerColumns)

@@ -20,6 +20,12 @@ import (
 // exampleProject is the Compose project that the manual uses in place of the reader's own.
 const exampleProject = repository + "docs/shop"
 
+// exampleLab is the lab that `ddsctl lab init DIR` writes, and exampleName is the name that it has in the manual.
+const (
+	exampleLab  = repository + "cmd/ddsctl/internal/cli/lab/example"
+	exampleName = "replication-lag"
+)
+
 // labNames contains the names in each lab, with their kind: "node redis-1", "workload shop".
 type labNames map[string][]string
 
@@ -36,6 +42,10 @@ func readLabNames(t *testing.T) labNames {
 		require.NoError(t, err)
 		all[lab.Slug] = namesOf(lab)
 	}
+	example, err := labs.Open(t.Context(), exampleLab, labs.Options{})
+	require.NoError(t, err)
+	example.Slug = exampleName
+	all[exampleName] = namesOf(example)
 	return all
 }
 

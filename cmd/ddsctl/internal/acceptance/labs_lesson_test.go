@@ -33,6 +33,8 @@ import (
 type learner struct {
 	lab      *labs.Lab
 	program  string // ddsctl, alone in its folder
+	flags    []string
+	shown    string // everything so far
 	terminal *os.File
 	kill     func()
 	wait     func() error // for the end of the program
@@ -58,7 +60,7 @@ var (
 // start starts the lesson, and returns its output up to the first prompt.
 func (l *learner) start(ts *testscript.TestScript) string {
 	ctx, cancel := context.WithCancel(context.Background())
-	cmd := exec.CommandContext(ctx, l.program, "learn", l.lab.Slug, "--plain")
+	cmd := exec.CommandContext(ctx, l.program, append([]string{"learn", l.lab.Slug, "--plain"}, l.flags...)...)
 	cmd.Dir, cmd.Env = ts.MkAbs("."), []string{"TERM=dumb", "NO_COLOR=1", "LC_ALL=C.UTF-8"}
 	for _, name := range []string{
 		"PATH", "HOME", "TMPDIR", "XDG_STATE_HOME", "DOCKER_HOST", "KUBECONFIG", "DDSCTL_NODE_BINARY",
@@ -92,6 +94,7 @@ func (l *learner) read(ts *testscript.TestScript) string {
 		text := strings.ReplaceAll(ansi.Strip(string(raw)), "\r", "")
 		if l.prompt = lessonPrompt.FindString(text); l.prompt != "" || err != nil {
 			l.waited += time.Since(began)
+			l.shown += text
 			_, err := fmt.Fprintf(ts.Stdout(), "%s (after %.0f s)\n", text, time.Since(began).Seconds())
 			ts.Check(err)
 			return text

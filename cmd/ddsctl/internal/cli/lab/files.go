@@ -36,16 +36,19 @@ type labCopied struct {
 func newInitCommand(con *console.Console) *cobra.Command {
 	var fromCompose, all bool
 	cmd := &cobra.Command{
-		Use:   "init LAB DIR | --from-compose FILE|DIR [NEWDIR]",
-		Short: "Copy a lab into a folder of your own, to edit it",
+		Use:   "init LAB DIR | ./DIR | --from-compose FILE|DIR [NEWDIR]",
+		Short: "Copy a lab into a folder of your own, or begin a new one",
 		Long: `Copies a lab from the catalogue, or from another folder, into a new or empty
 folder. The copy is a lab of its own: edit its files, then start it with
 "ddsctl lab up DIR".
 
+To write a new lab, give only its folder, with a slash. You get a small,
+complete lab with the name of that folder. docs/write-a-lab.md explains it.
+
 The answers to the exercises are sealed into the copy's lab.yaml. A copy from
 the catalogue contains no other solutions either: the files of variants are left
 out, and hints that cost points are sealed. --variant still works with the copy.
-To write a new lab, start from a complete copy, with --all.
+To adapt a lab for your class, make a complete copy, with --all.
 
 With --from-compose, it turns an existing Compose project into a lab: it writes
 a lab.yaml next to the Compose file. Kinds, links and traffic are guessed from
@@ -54,11 +57,15 @@ guess. If you give NEWDIR, the project's folder is copied there first, and the
 original stays unchanged.`,
 		Example: `  ddsctl lab init sharded-redis ./mine
   ddsctl lab up ./mine
+  ddsctl lab init ./labs/saga
   ddsctl lab init --from-compose ./shop
   ddsctl lab init --from-compose ./shop/prod.yaml ./my-lab`,
 		Args: command.Positional(func(cmd *cobra.Command, args []string) error {
 			if fromCompose {
 				return cobra.RangeArgs(1, 2)(cmd, args)
+			}
+			if len(args) == 1 && workspace.LooksLikePath(args[0]) { // a word alone is a lab whose folder is missing
+				return nil
 			}
 			return cobra.ExactArgs(2)(cmd, args)
 		}),
@@ -74,6 +81,9 @@ original stays unchanged.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if fromCompose {
 				return labGuess(cmd.Context(), con, args)
+			}
+			if len(args) == 1 {
+				return labNew(cmd.Context(), con, args[0])
 			}
 			return labInit(cmd.Context(), con, args[0], args[1], all)
 		},
@@ -129,6 +139,19 @@ func labInit(ctx context.Context, con *console.Console, ref, dir string, all boo
 	if err != nil {
 		return ifCopied(ctx, err, ref, dir)
 	}
+	return printCopy(con, dir, files)
+}
+
+func labNew(ctx context.Context, con *console.Console, dir string) error {
+	files, err := initExample(ctx, dir)
+	if err != nil {
+		return err
+	}
+	return printCopy(con, dir, files)
+}
+
+// printCopy lists the files of a new folder, and the next commands.
+func printCopy(con *console.Console, dir string, files []string) error {
 	if con.Format != output.Table {
 		full, err := filepath.Abs(dir)
 		if err != nil {

@@ -15,7 +15,9 @@ const (
 	acceptance = "cmd/ddsctl/internal/acceptance"
 	commands   = "cmd/ddsctl/internal/cli"
 	learn      = "cmd/ddsctl/internal/learn"
-	timesFile  = "internal/judge/timing/measured.json"
+	// authorsPage is the page whose test follows a lecturer's own lab from its first line to the gradebook.
+	authorsPage = "write-a-lab"
+	timesFile   = "internal/judge/timing/measured.json"
 )
 
 // The estimated durations on two cores. A lab also takes 1.5 times as long as its lesson, for the wrong answers.
@@ -28,6 +30,7 @@ const (
 	sweepDuration    = 4 * time.Minute
 	imageDuration    = time.Minute
 	pageDuration     = 3 * time.Minute
+	termDuration     = 8 * time.Minute // of authorsPage
 )
 
 // languages has the extension of each language of the patterns, except Python. Its name is also that of its image.
@@ -184,6 +187,9 @@ func (c *catalogue) addPages() {
 			page = name + ".md"
 		}
 		s := c.add(pageKind, name, pageDuration, trigger{codeTest, "its files", within(page, script), 0})
+		if name == authorsPage {
+			s.duration = termDuration
+		}
 		if strings.Contains(c.text(within(page), page), "docker compose") {
 			s.needs = []prerequisite{dockerCompose}
 		}

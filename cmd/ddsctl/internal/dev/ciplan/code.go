@@ -45,6 +45,10 @@ func (c *catalogue) addRepresentatives() {
 		{incidentKind, "faas-2fa", []string{learn + "/incident", commands + "/incident"}},
 		{callsKind, shortSweep, []string{program + "/internal/explore", commands + "/explore"}},
 		{pageKind, "explore", []string{"scenarios/explore"}},
+		{pageKind, authorsPage, []string{
+			"scenarios/class", commands + "/class", program + "/internal/class", commands + "/lab/example",
+			"labs/class.go", "labs/handout.go", "labs/mounts.go", learn + "/study/bench.go",
+		}},
 	} {
 		c.addTested(c.find(r.kind, r.name), "the code that runs it", r.paths...)
 	}

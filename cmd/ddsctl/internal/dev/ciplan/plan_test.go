@@ -70,6 +70,9 @@ func TestAChangeChoosesExactlyWhatItCanBreak(t *testing.T) {
 		{"images/node/fill/any.go", fixed + ", slow tests faults"},
 
 		{"docs/faults.md", "page faults"},
+		{"docs/write-a-lab.md", "page write-a-lab"},
+		{"scenarios/class/board/any.go", "slow tests class, page write-a-lab"},
+		{program + "/internal/class/classlabs/any.go", "page write-a-lab"},
 		{"README.md", "page README"},
 		{"tui/model.go", "slow tests dashboard"},
 		{"scenarios/store/any_windows.go", "vet for macOS and Windows, Wine, quick"},

@@ -35,8 +35,8 @@ func documents(root fs.FS) (files, error) {
 }
 
 var (
-	fencedBlock = regexp.MustCompile("(?ms)^```.*?^```$")
-	namedBlock  = regexp.MustCompile("\\A(```\\w+) (\\S.*)")
+	fencedBlock = regexp.MustCompile("(?ms)^````.*?^````$|^```.*?^```$")
+	namedBlock  = regexp.MustCompile("\\A(```+\\w+) (\\S.*)")
 	nestedItem  = regexp.MustCompile(`(?m)^  - `)
 	tableRow    = regexp.MustCompile(`(?m)^\|.*`)
 	codeSpan    = regexp.MustCompile("`[^`\n]+`")
