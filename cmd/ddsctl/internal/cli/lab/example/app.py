@@ -30,4 +30,5 @@ class Notes(BaseHTTPRequestHandler):
         self.wfile.write(text.encode())
 
 
+ThreadingHTTPServer.request_queue_size = 128  # the default of 5 drops connections on a busy machine
 ThreadingHTTPServer(("", 8080), Notes).serve_forever()
