@@ -24,16 +24,20 @@ type solution struct {
 	Wrong       []WrongSolution `yaml:"wrong"`
 
 	Misconceptions format.Misconceptions `yaml:"misconceptions"`
+	WrongNumbers   []string              `yaml:"wrong_numbers"`
+
+	// A lab.yaml has these instead of the numbers.
+	control, personalControl format.Secret
 }
 
 // solutionOf returns the answer and the explanation of an exercise.
 func solutionOf(e format.Exercise) solution {
 	s := solution{Explanation: e.Explanation, Misconceptions: e.Misconceptions}
 	if e.Predict != nil {
-		s.Answer = e.Predict.Answer
+		s.Answer, s.control = e.Predict.Answer, e.Predict.Control
 	}
 	if e.Personal != nil {
-		s.Personal = e.Personal.Explanation
+		s.Personal, s.personalControl = e.Personal.Explanation, e.Personal.Control
 	}
 	return s
 }
@@ -89,6 +93,12 @@ func decodeAnswers(name string, text []byte, lab *format.Lab) (answersFile, erro
 		}
 		if key, why := given.Model.mistake("solution", e); why != "" {
 			refuse(key, "exercise %q %s", e.ID, why)
+		}
+		if len(given.WrongNumbers) > 0 && !given.hasNumber() {
+			refuse(wrongNumbersKey, "exercise %q has wrong numbers, but no right one: add solution.number", e.ID)
+		}
+		if given.hasNumber() && !own.control.IsZero() {
+			refuse("solution.number", "exercise %q also has a control in %s: remove one of them", e.ID, FormatFile)
 		}
 		for k, wrong := range given.Wrong {
 			if key, why := wrong.mistake(fmt.Sprintf("wrong[%d]", k), e); why != "" {
@@ -153,6 +163,9 @@ func (f answersFile) addTo(lab *format.Lab) error {
 		}
 		if !s.Personal.IsZero() {
 			e.Personal.Explanation = s.Personal
+		}
+		if err := s.addControls(e); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -71,7 +71,7 @@ func sameLab(a, b []byte) bool {
 			lab.Exercises[i].Explanation, lab.Exercises[i].Personal = format.Secret{}, nil // older copies have no personal forms
 			lab.Exercises[i].Misconceptions = format.Misconceptions{}
 			if e.Predict != nil {
-				e.Predict.Answer = format.Answer{}
+				e.Predict.Answer, e.Predict.Control = format.Answer{}, format.Secret{}
 			}
 		}
 		return json.Marshal(lab)

@@ -83,8 +83,8 @@ func withSealedAnswers(original location, lab *format.Lab, text []byte) ([]byte,
 		if err == nil && !given.Misconceptions.IsZero() {
 			lines, err = appendEntry(lab, lines, at, misconceptionsKey+": "+written(e.Misconceptions))
 		}
-		if err == nil && !given.Personal.IsZero() {
-			lines, err = appendEntry(lab, lines, at+".personal", "explanation: "+written(e.Personal.Explanation))
+		if err == nil {
+			lines, err = given.appendToNumber(lab, lines, at, e)
 		}
 		if err == nil && !given.Answer.IsZero() {
 			lines, err = appendEntry(lab, lines, at+".predict", "answer: "+written(e.Predict.Answer))

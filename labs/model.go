@@ -9,11 +9,13 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// ModelSolution is how an exercise is passed: the key solution in the answers file. Only `ddsctl lab test` uses it, and
-// a learner's copy does not contain it.
+// ModelSolution is how an exercise is passed: the key solution in the answers file. A learner's copy contains only its
+// numbers, which are sealed.
 type ModelSolution struct {
 	// Number is a right answer to a question about a number, as a learner would type it.
 	Number string `yaml:"number"`
+	// Personal is the right answer to the personal form of that question: a plain number or a placeholder.
+	Personal string `yaml:"personal"`
 	// Edits change the files of a task with files, in order.
 	Edits []Replacement `yaml:"edits"`
 	// Commands are the command lines that a learner types for a task, after the edits.
@@ -154,6 +156,9 @@ func (s *ModelSolution) mistake(at string, e format.Exercise) (key, why string) 
 	}
 	if s.Number != "" && (e.Predict == nil || e.Predict.Number == nil) {
 		return at + ".number", "does not ask for a number: leave out number"
+	}
+	if s.Personal != "" && e.Personal == nil {
+		return at + ".personal", "has no personal form: leave out personal"
 	}
 	for i, round := range s.Rounds() {
 		if key, why := round.mistake(roundKey(at, i), e); why != "" {

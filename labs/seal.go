@@ -24,6 +24,10 @@ func Seal(dir string, random io.Reader) ([]string, error) {
 // changed exercises.
 func Unseal(dir string) ([]string, error) { return rewrite(dir, true, solution.opened) }
 
+func (s *solution) secrets() []*format.Secret {
+	return []*format.Secret{&s.Explanation, &s.Personal, &s.Misconceptions.Secret, &s.control, &s.personalControl}
+}
+
 // sealed returns the solution of an exercise with all its parts sealed.
 func (s solution) sealed(e format.Exercise, random io.Reader) (solution, error) {
 	salt := make([]byte, format.SaltSize)
@@ -33,7 +37,7 @@ func (s solution) sealed(e format.Exercise, random io.Reader) (solution, error) 
 		}
 		s.Answer = format.SealAnswer(e.ID, written(s.Answer), salt)
 	}
-	for _, text := range []*format.Secret{&s.Explanation, &s.Personal, &s.Misconceptions.Secret} {
+	for _, text := range s.secrets() {
 		if text.IsZero() || text.Sealed() {
 			continue
 		}
@@ -53,7 +57,7 @@ func (s solution) opened(e format.Exercise) (solution, error) {
 	if s.Answer.Sealed() {
 		s.Answer = s.Answer.Open(e.ID, e.Predict.Choices)
 	}
-	for _, secret := range []*format.Secret{&s.Explanation, &s.Personal, &s.Misconceptions.Secret} {
+	for _, secret := range s.secrets() {
 		text, err := secret.Open(e.ID)
 		if err == nil {
 			err = secret.UnmarshalText([]byte(text))
@@ -98,6 +102,12 @@ func rewrite(dir string, openHints bool, change func(solution, format.Exercise) 
 			}
 			if s.Misconceptions != old.Misconceptions {
 				values[at+"."+misconceptionsKey] = written(s.Misconceptions)
+			}
+			if s.control != old.control {
+				values[at+".predict."+controlKey] = written(s.control)
+			}
+			if s.personalControl != old.personalControl {
+				values[at+".personal."+controlKey] = written(s.personalControl)
 			}
 			return err
 		}

@@ -91,6 +91,9 @@ type Predict struct {
 	Answer Answer `json:"answer,omitzero" yaml:"answer,omitempty"`
 	// Number is a number to predict. The correct value is measured on the running lab.
 	Number *Number `json:"number,omitempty" yaml:"number,omitempty"`
+	// Control is the right number, followed by the typical wrong ones, with spaces between them. ddsctl writes it into
+	// copies of the lab, from the answers file.
+	Control Secret `json:"control,omitzero" yaml:"control,omitempty"`
 }
 
 // Choice is one possible answer.

@@ -31,6 +31,8 @@ type Personal struct {
 	Hints []Hint `json:"hints,omitempty" yaml:"hints,omitempty"`
 	// Explanation replaces the exercise's explanation. It can be in the answers file instead, with the key personal.
 	Explanation Secret `json:"explanation,omitzero" yaml:"explanation,omitempty"`
+	// Control replaces that of the question, and can contain parameters.
+	Control Secret `json:"control,omitzero" yaml:"control,omitempty"`
 
 	workloads []workload.Spec
 }
@@ -126,7 +128,8 @@ func (e Exercise) With(values map[string]string) (Exercise, error) {
 		return e, err
 	}
 	explanation, err := p.Explanation.Open(e.ID)
-	if err != nil {
+	control, controlErr := p.Control.Open(e.ID)
+	if err := errors.Join(err, controlErr); err != nil {
 		return e, err
 	}
 	personal := e
@@ -137,10 +140,13 @@ func (e Exercise) With(values map[string]string) (Exercise, error) {
 	if explanation != "" {
 		personal.Explanation, err = SealText(e.ID, f.fill(explanation), make([]byte, SaltSize))
 	}
-	if err = errors.Join(err, f.err); err != nil {
+	personal.Predict = &Predict{Number: &Number{}}
+	if control != "" {
+		personal.Predict.Control, controlErr = SealText(e.ID, f.fill(control), make([]byte, SaltSize))
+	}
+	if err = errors.Join(err, controlErr, f.err); err != nil {
 		return e, err
 	}
-	personal.Predict = &Predict{Number: &Number{}}
 	if _, err := strict.Decode("the personal form of "+e.ID, text, personal.Predict.Number, "number"); err != nil {
 		return e, err
 	}

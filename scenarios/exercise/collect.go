@@ -186,7 +186,7 @@ func (c *collector) check(ctx context.Context, task format.Check, starts func())
 	if shown {
 		return sample, expect.Holds
 	}
-	take := func(int) Sample {
+	take := func() Sample {
 		for c.seen.Repeat(ctx, deadline, check.Pause, try) != nil && ctx.Err() == nil {
 			incomplete := passive && c.awaitWire(ctx).After(sample.To) // the stream had only just started
 			if !incomplete {
@@ -195,7 +195,11 @@ func (c *collector) check(ctx context.Context, task format.Check, starts func())
 		}
 		return sample
 	}
-	sample = settled(ctx, take, grade)
+	if byTester(task) && task.Expect == "" {
+		sample = take()
+	} else {
+		sample = c.settled(ctx, take, grade)
+	}
 	return sample, grade(sample).Verdict
 }
 

@@ -136,7 +136,8 @@ type Result struct {
 	Points float64 `json:"points"`
 	Worth  int     `json:"worth"`
 	Checks []Check `json:"checks"`
-	// Strain is a warning if a check is unknown because the machine was busy, and "" otherwise.
+	// Strain is a warning if a check is unknown because the machine was busy, or because it has measured something
+	// else than the author of a question. Otherwise it is "".
 	Strain string `json:"strain,omitempty"`
 	// Obstacles describe the state of the lab if it may be the reason why a task failed, such as a fault that is still active.
 	Obstacles []string `json:"obstacles,omitempty"`
@@ -189,5 +190,6 @@ type Check struct {
 	Why      string         `json:"why,omitempty"`
 	Points   float64        `json:"points"`
 
-	mistake string // the key of a wrong answer among the question's misconceptions
+	mistake string       // the key of a wrong answer among the question's misconceptions
+	weight  load.Outcome // of a failure that was weighed
 }

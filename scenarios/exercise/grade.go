@@ -9,12 +9,12 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/scenarios/internal/answer"
 )
 
 // CheckAnswer returns an error for an invalid answer to a question: an unknown choice, or a number that cannot be read, is
@@ -117,51 +117,6 @@ func gradeChoice(ex format.Exercise, e Evidence) Check {
 	return c
 }
 
-func gradeNumber(ex format.Exercise, e Evidence) Check {
-	n := ex.Predict.Number
-	c := Check{Text: "your prediction: " + e.Answer, Verdict: expect.Unknown}
-	guess, err := parseNumber(e.Answer, n.Unit)
-	if err != nil || e.Measure == nil {
-		c.Why = "nothing was measured"
-		return c
-	}
-	c.Text = strings.TrimSpace("your prediction: " + strconv.FormatFloat(guess, 'f', -1, 64) + " " + n.Unit)
-	if c.Why = spoiled(*e.Measure); c.Why != "" {
-		return c
-	}
-	measured, why := measuredOf(n.Measure, *e.Measure)
-	if why != "" {
-		c.Why = why
-		return c
-	}
-	allowed := allowed(n.Tolerance, measured)
-	c.Measured = withUnit(measured, n.Unit)
-	low, high := measured-allowed, measured+allowed
-	if n.Min != nil {
-		low = max(low, *n.Min)
-	}
-	if n.Max != nil {
-		high = min(high, *n.Max)
-	}
-	c.Expected = fmt.Sprintf("%s to %s", withUnit(low, n.Unit), withUnit(high, n.Unit))
-	switch {
-	case predictionInDoubt(*n, e.Measure.Disturbance, guess, measured):
-		c.Why = whyDisturbed
-	case math.Abs(guess-measured) <= allowed:
-		c.Verdict, c.Points = expect.Holds, float64(ex.Worth())
-	case guess < measured:
-		c.Verdict, c.Why, c.mistake = expect.Fails, "too low", format.TooLow
-	default:
-		c.Verdict, c.Why, c.mistake = expect.Fails, "too high", format.TooHigh
-	}
-	return c
-}
-
-// allowed returns how far a right answer may be from the measured value.
-func allowed(t format.Tolerance, measured float64) float64 {
-	return max(t.Absolute, t.Relative*math.Abs(measured))
-}
-
 // spoiled returns why a sample cannot be evaluated, or "" if it can.
 func spoiled(s Sample) string {
 	switch {
@@ -214,7 +169,11 @@ func counting(command format.Command) format.Command {
 // gradeCheck grades one check, which is worth the given number of points.
 func gradeCheck(task format.Check, s Sample, points float64) Check {
 	c := Check{Text: task.Text, Verdict: expect.Unknown, Why: spoiled(s)}
-	inDoubt := false
+	weigh := func(f load.Failure) {
+		if !byTester(task) {
+			c.weigh(load.Weigh(f))
+		}
+	}
 	switch {
 	case s.Skipped:
 		c.Why = check.Skipped
@@ -223,7 +182,7 @@ func gradeCheck(task format.Check, s Sample, points float64) Check {
 		// failure of ddsctl leaves the result unknown.
 		if s.Problem != "" && !s.Unmeasured {
 			c.Verdict = expect.Fails
-			inDoubt = s.Disturbance.ExplainsFailure() || s.Late && load.Starved(s.Disturbance)
+			weigh(failureOf(s, s.Problem))
 		}
 	case task.Expect != "":
 		e, err := expect.Compile(task.Expect)
@@ -233,25 +192,27 @@ func gradeCheck(task format.Check, s Sample, points float64) Check {
 		}
 		r := e.Judge(runOf(s))
 		c.Verdict, c.Expected, c.Measured, c.Why = r.Verdict, r.Expected, r.Measured, r.Why
-		inDoubt = e.InDoubt(r, s.Disturbance)
+		if r.Verdict == expect.Fails || e.InDoubt(r, s.Disturbance) {
+			c.weigh(weighFigure(e, r, s.Disturbance))
+		}
 	case task.Command != nil:
 		g := check.Judge(*task.Command, s.output())
 		c.Verdict, c.Expected, c.Measured = g.Verdict, g.Expected, g.Measured
-		inDoubt = commandInDoubt(*task.Command, g, s.Disturbance)
+		if g.Verdict == expect.Fails && g.Value != nil {
+			weigh(missOf(*task.Command.Number, *g.Value, s.Disturbance))
+		} else if g.Verdict == expect.Fails {
+			weigh(failureOf(s, s.Output))
+		}
 	case task.File != nil:
 		c.Verdict, c.Why = gradeFile(*task.File, s)
 	case task.Throughout != nil:
 		c.Verdict, c.Why = gradeThroughout(*task.Throughout, s)
 	case task.History != nil:
-		g := gradeHistory(*task.History, s)
-		c.Verdict, c.Expected, c.Measured, c.Why = g.Verdict, g.Expected, g.Measured, g.Why
+		c = gradeHistory(*task.History, s)
 	case task.Survive != nil:
-		g := gradeSurvival(*task.Survive, s)
-		c.Verdict, c.Expected, c.Measured, c.Why = g.Verdict, g.Expected, g.Measured, g.Why
+		c = gradeSurvival(*task.Survive, s)
 	}
-	if inDoubt {
-		c.Verdict, c.Why = expect.Unknown, whyDisturbed
-	}
+	c.Text = task.Text
 	if c.Verdict == expect.Holds && s.Idle != "" {
 		c = Check{Text: task.Text, Verdict: expect.Unknown, Why: "not shown, because " + s.Idle}
 	}

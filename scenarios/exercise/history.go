@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -142,20 +143,19 @@ func gradeHistory(h format.History, s Sample) Check {
 	default:
 		c.Verdict = expect.Fails
 	}
-	inDoubt := false
+	var misses []load.Outcome
 	for _, name := range slices.Sorted(maps.Keys(h.Counts)) {
 		if err := history.Model(h.Model).Counted(name); err != nil {
 			c.Verdict, c.Why = expect.Unknown, err.Error()
 			return c
 		}
-		if count := float64(result.Counts[name]); missInDoubt(h.Counts[name], count, s.Disturbance) {
-			inDoubt = true
-		} else if !h.Counts[name].Contains(count) {
-			c.Verdict = expect.Fails
+		if count := float64(result.Counts[name]); !h.Counts[name].Contains(count) {
+			misses = append(misses, load.Weigh(missOf(h.Counts[name], count, s.Disturbance)))
 		}
 	}
-	if inDoubt && c.Verdict == expect.Holds {
-		c.Verdict, c.Why = expect.Unknown, whyDisturbed
+	if len(misses) > 0 && c.Verdict == expect.Holds { // nothing excuses a violation
+		c.Verdict = expect.Fails
+		c.weigh(slices.Min(misses))
 	}
 	return c
 }

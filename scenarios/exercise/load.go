@@ -1,10 +1,9 @@
 package exercise
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"math"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/check"
@@ -16,49 +15,58 @@ import (
 // whyDisturbed is the reason of a check whose verdict a busy machine can have changed. It does not give that away.
 const whyDisturbed = "the measurement was disturbed"
 
-func (c Check) disturbed() bool { return c.Why == whyDisturbed }
+// weigh applies what load.Weigh has said about the failure of a check.
+func (c *Check) weigh(o load.Outcome) {
+	c.weight = o
+	if o == load.Excused || o == load.Doubtful {
+		c.Verdict, c.Why = expect.Unknown, whyDisturbed
+	}
+}
 
-// strainOf returns the warning for a check whose verdict a busy machine has left unknown, or "". It may have changed a
+// strainOf returns the warning for a check whose verdict the machine has left unknown, or "". It may have changed a
 // figure, or kept it from being measured at all.
 func strainOf(c Check, s *Sample) string {
 	if s == nil || c.Verdict != expect.Unknown || s.Idle != "" {
 		return ""
 	}
+	if c.Why == whyUnlike && s.Disturbance.Warning() == "" {
+		return "the machine was not busy: if this happens again, remove the lab, and start it afresh."
+	}
 	return s.Disturbance.Warning()
 }
 
-// outcomeOf returns what a sample says, given the function that grades it.
-func outcomeOf(s Sample, grade func(Sample) Check) load.Outcome {
-	c := grade(s)
+// outcomeOf returns what a sample with a grade says about the learner's work.
+func outcomeOf(c Check, s Sample) load.Outcome {
 	switch {
 	case c.Verdict == expect.Holds:
 		return load.Held
+	case c.weight != load.Inconclusive:
+		return c.weight
 	case strainOf(c, &s) != "":
 		return load.Inconclusive
-	}
-	s.Disturbance = load.OrNarrow(s.Disturbance)
-	if grade(s).disturbed() {
-		return load.Missed
 	}
 	return load.Failed // or it is unknown for a reason that another try does not remove
 }
 
+// announcer is a Lab that tells the learner of each repetition. Otherwise only Options.Progress does.
+type announcer interface{ Announce(again string) }
+
 // settled takes samples by the rule of load.Settle, and returns the one that counts.
-func settled(ctx context.Context, take func(try int) Sample, grade func(Sample) Check) (last Sample) {
-	var missed Sample
-	outcome, _ := load.Settle(func(try int) (load.Outcome, error) { // the caller reports the end of ctx
-		last = take(try)
-		o := outcomeOf(last, grade)
-		if o == load.Missed {
-			missed = last
+func (c *collector) settled(ctx context.Context, take func() Sample, grade func(Sample) Check) Sample {
+	sample, outcome, _ := load.Settle(func(again string) (Sample, load.Outcome, error) {
+		c.say.repeats(again)
+		if lab, ok := c.lab.(announcer); ok && again != "" {
+			lab.Announce(again)
 		}
-		return o, ctx.Err()
+		s := take()
+		return s, outcomeOf(grade(s), s), ctx.Err() // the caller reports the end of ctx
 	})
+	c.say.repeats("")
 	if outcome == load.Missed {
-		missed.note(check.Unmeasured(errors.New(load.NotRepeated)))
-		return missed
+		sample.Problem = ""
+		sample.note(check.Unmeasured(errors.New(load.NotRepeated)))
 	}
-	return last
+	return sample
 }
 
 // noteDisturbance records how the lab's programs have waited for a processor since the steps of a sample began.
@@ -73,32 +81,39 @@ func (c *collector) noteDisturbance(begin time.Time, sample *Sample) {
 	sample.Disturbance = load.Of(c.seen.Since(begin))
 }
 
-// secondsPer contains the units in which a command or a component may report a latency.
-var secondsPer = map[string]float64{"s": 1, "ms": 1e-3}
-
-// predictionInDoubt reports whether a disturbance can have changed the verdict on a prediction.
-func predictionInDoubt(n format.Number, d load.Disturbance, predicted, measured float64) bool {
-	quantity, scale := load.Other, cmp.Or(n.Measure.Scale, 1)
-	if value, err := expect.CompileValue(n.Measure.Value); err == nil {
-		quantity = value.Quantity()
-	}
-	if seconds, ok := secondsPer[n.Unit]; ok && quantity == load.Other {
-		quantity, scale = load.Latency, 1/seconds
-	}
-	return d.Explains(quantity, measured/scale, predicted/scale, func(v float64) bool {
-		return math.Abs(predicted-v*scale) <= allowed(n.Tolerance, v*scale)
-	})
+// byTester reports whether a check runs the tester of a program or a design. The tester says what kind of failure it
+// has found, so the package that reads its output weighs that failure, and repeats the check.
+func byTester(c format.Check) bool {
+	inStep := func(s format.Step) bool { return check.IsTester(s.Run) }
+	inHistory := c.History != nil && check.IsTester(c.History.Command)
+	return check.IsTester(c.Command) || inHistory || slices.ContainsFunc(c.Steps, inStep)
 }
 
-// commandInDoubt reports whether a disturbance can have caused the failure of a command.
-func commandInDoubt(command format.Command, r expect.Result, d load.Disturbance) bool {
-	if r.Value == nil {
-		return r.Verdict == expect.Fails && d.ExplainsFailure()
+// weighFigure weighs an expectation that has failed.
+func weighFigure(e expect.Expectation, r expect.Result, waits load.Disturbance) load.Outcome {
+	if e.InDoubt(r, waits) {
+		return load.Excused
 	}
-	return missInDoubt(*command.Number, *r.Value, d)
+	f := load.Failure{Waits: waits}
+	if e.InDoubt(r, load.Starving) {
+		f.Kind = load.Late
+	}
+	return load.Weigh(f)
 }
 
-// missInDoubt reports whether a disturbance can have moved a number out of its range.
-func missInDoubt(want format.Range, number float64, d load.Disturbance) bool {
-	return d.Explains(load.Other, number, check.Nearest(want, number), want.Contains)
+// failureOf describes a step or a command that has failed with a message.
+func failureOf(s Sample, message string) load.Failure {
+	f := load.Failure{Kind: load.Unclear, Waits: s.Disturbance}
+	if s.Late || check.TimedOut(message) {
+		f.Kind = load.Late
+	}
+	return f
+}
+
+// missOf describes a number that is out of its range. One that has to be exact is wrong, however near it is.
+func missOf(want format.Range, number float64, waits load.Disturbance) load.Failure {
+	if want.Min != nil && want.Max != nil && *want.Min == *want.Max {
+		return load.Failure{Kind: load.Wrong}
+	}
+	return load.Miss(load.Other, number, check.Nearest(want, number), waits)
 }

@@ -62,12 +62,13 @@ func TestADisturbedMeasurementIsRepeatedForTheSameAnswer(t *testing.T) {
 	}{
 		"a right answer":              {latency(), 0.04, once, "100", expect.Holds, 2},
 		"an answer that load matches": {latency(), 0.04, once, "140", expect.Fails, 2},
-		"a machine that stays busy":   {latency(), 0.04, ever, "100", expect.Unknown, load.Tries},
-		"load earns no points":        {latency(), 0.04, ever, "140", expect.Unknown, load.Tries},
+		"a machine that stays busy":   {latency(), 0.04, ever, "100", expect.Unknown, 2},
+		"load earns no points":        {latency(), 0.04, ever, "140", expect.Unknown, 2},
 		"load makes nothing faster":   {latency(), 0.04, ever, "200", expect.Fails, 1},
 		"a lab that gets its turn":    {latency(), 0.001, ever, "80", expect.Fails, 1},
 		"the right errors":            {number(), 0.04, ever, "33", expect.Holds, 1},
-		"too few errors":              {number(), 0.04, ever, "20", expect.Fails, 1},
+		"too few errors":              {number(), 0.01, ever, "10", expect.Fails, 1},
+		"load turns requests away":    {number(), 0.05, ever, "20", expect.Unknown, 2},
 		"too many errors in stalls":   {number(), 0.3, ever, "70", expect.Fails, 1},
 	} {
 		lab := &crowded{waited: c.waited, lasts: c.lasts}
@@ -110,6 +111,12 @@ func TestLoadExcusesACommandOnlyIfItCanExplainItsResult(t *testing.T) {
 	require.Equal(t, expect.Holds, verdict(yes, "yes", stalls))
 	require.Equal(t, expect.Unknown, verdict(hundred, "97", waits))
 	require.Equal(t, expect.Fails, verdict(hundred, "50", waits))
+	exact := format.Command{Number: &format.Range{Min: new(100.0), Max: new(100.0)}}
+	require.Equal(t, expect.Fails, verdict(exact, "99", stalls))
+	const timeout = "Get https://legacy/: context deadline exceeded"
+	require.Equal(t, expect.Unknown, verdict(yes, timeout, load.Starving))
+	require.Equal(t, expect.Fails, verdict(yes, "no", load.Starving))
+	require.Equal(t, expect.Fails, verdict(yes, timeout, load.Disturbance{}))
 	require.Equal(t, expect.Holds, verdict(hundred, "100", waits))
 
 	ex := task()
@@ -132,8 +139,8 @@ func TestANodeThatIsLateAfterAStepCostsNoPointsOnAStarvedMachine(t *testing.T) {
 	require.Equal(t, expect.Fails, verdict(errors.New("etcd-a has exited"), starved))
 }
 
-func TestANarrowMissOnABusyMachineFailsOnlyIfItRepeats(t *testing.T) {
-	ex := expecting(true, "errors < 32%")
+func TestAMissOnABusyMachineFailsOnlyIfItRepeats(t *testing.T) {
+	ex := expecting(true, "errors < 10%")
 	ex.Do.Checks[0].Steps = []format.Step{{Inject: []string{"kill", "redis-1"}}}
 	for name, c := range map[string]struct {
 		lab     Lab

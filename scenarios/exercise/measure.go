@@ -3,15 +3,11 @@ package exercise
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
@@ -165,28 +161,24 @@ func settleOf(m format.Measure) time.Duration {
 	return defaultSettle
 }
 
-// measureFor adds the measurement to the evidence for a prediction. If a busy machine can have changed the verdict, it
-// measures again for the same answer.
+// measureFor adds the measurement to the evidence for a prediction. If that gives no verdict, it measures again for the
+// same answer.
 func (c *collector) measureFor(ctx context.Context, ex format.Exercise, evidence *Evidence) {
-	grade := func(s Sample) Check { return gradeNumber(ex, Evidence{Answer: evidence.Answer, Measure: &s}) }
-	if earlier := c.options.Measured; c.lab == nil && earlier != nil {
+	earlier := c.options.Measured
+	if c.lab == nil && earlier != nil {
 		evidence.Measure = new(*earlier)
-		if outcomeOf(*earlier, grade) == load.Missed { // the caller has to measure again
-			evidence.Measure.note(check.Unmeasured(errors.New(whyDisturbed)))
-		}
 		return
 	}
-	take := func(try int) Sample {
-		if try == 1 && c.options.Measured != nil {
-			return *c.options.Measured
+	take := func() Sample {
+		s := earlier
+		earlier = nil
+		if s == nil {
+			s = c.measure(ctx, *ex.Predict.Number)
 		}
-		if try > 1 {
-			again := fmt.Sprintf("%s, try %d of %d", load.Mark, try, load.Tries)
-			c.say.change(func(s *story) { *s = story{check: again} })
-		}
-		return *c.measure(ctx, *ex.Predict.Number)
+		return *s
 	}
-	evidence.Measure = new(settled(ctx, take, grade))
+	grade := func(s Sample) Check { return gradeNumber(ex, Evidence{Answer: evidence.Answer, Measure: &s}) }
+	evidence.Measure = new(c.settled(ctx, take, grade))
 }
 
 // measure measures the number of a question once.

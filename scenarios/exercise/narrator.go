@@ -119,6 +119,7 @@ type narrator struct {
 
 	mu    sync.Mutex
 	story story
+	again string // why it is repeated, or ""
 	told  string
 	due   time.Time // the end according to a measured run, or zero
 }
@@ -147,6 +148,9 @@ func (n *narrator) change(change func(*story)) {
 	if !n.due.IsZero() {
 		shown.ends, shown.held = n.due, time.Time{}
 	}
+	if n.again != "" {
+		shown.check = strings.TrimPrefix(shown.check+", "+n.again, ", ")
+	}
 	if text := shown.String(); n.tell != nil && n.story.doing != "" && text != n.told {
 		n.told = text
 		n.tell(text)
@@ -154,6 +158,16 @@ func (n *narrator) change(change func(*story)) {
 }
 
 func (n *narrator) doing(text string) { n.change(func(s *story) { s.doing = text }) }
+
+// repeats adds the reason for a repetition to the line, or removes it if it is "".
+func (n *narrator) repeats(again string) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if again != "" {
+		n.story, n.due = story{}, time.Time{}
+	}
+	n.again = again
+}
 
 // expect counts down from the time of a measured run instead of the planned time, unless it is 0.
 func (n *narrator) expect(measured time.Duration) {

@@ -3,7 +3,6 @@ package exercise
 import (
 	"fmt"
 	"maps"
-	"math"
 	"strconv"
 	"strings"
 	"testing"
@@ -12,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -67,7 +67,7 @@ func checkNeighbours(t *testing.T, common format.Exercise, right line) {
 	require.NotNil(t, common.Personal)
 	require.False(t, common.Personal.Explanation.IsZero(), "the common explanation states the common numbers")
 	require.GreaterOrEqual(t, len(common.Personal.Parameters[right.parameter]), 8)
-	answer := func(values map[string]string) float64 {
+	rightFor := func(values map[string]string) float64 {
 		v, err := strconv.ParseFloat(values[right.parameter], 64)
 		require.NoError(t, err)
 		return right.factor*v + right.offset
@@ -80,12 +80,16 @@ func checkNeighbours(t *testing.T, common format.Exercise, right line) {
 		require.NoError(t, err)
 		require.NotContains(t, fmt.Sprint(ex.Text, ex.Hints, why), "{{")
 		require.Contains(t, strings.Fields(ex.Text), mine[right.parameter])
-		require.NoError(t, CheckAnswer(ex, fmt.Sprintf("%.1f", answer(mine))))
+		require.NoError(t, CheckAnswer(ex, fmt.Sprintf("%.1f", rightFor(mine))))
+		tolerance := ex.Predict.Number.Tolerance
+		if control, _ := answer.ControlOf(ex); control != nil {
+			assert.InDelta(t, rightFor(mine), control.Right, answer.Allowed(tolerance, control.Right)/3, mine)
+		}
 		for k, theirs := range samples {
-			tolerance := ex.Predict.Number.Tolerance
 			for _, off := range []float64{-1.0 / 3, 0, 1.0 / 3} {
-				measured := answer(mine) + off*allowed(tolerance, answer(mine))
-				assert.Equal(t, k == i, math.Abs(answer(theirs)-measured) <= allowed(tolerance, measured), "%v and %v", mine, theirs)
+				measured := rightFor(mine) + off*answer.Allowed(tolerance, rightFor(mine))
+				accepted := answer.Around(tolerance, measured).Contains(rightFor(theirs))
+				assert.Equal(t, k == i, accepted, "%v and %v", mine, theirs)
 			}
 		}
 	}

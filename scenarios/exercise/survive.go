@@ -88,9 +88,8 @@ func gradeSurvival(s format.Survive, sample Sample) Check {
 			c.Verdict, c.Why = expect.Unknown, cmp.Or(o.Error, o.Words()+" could not be measured")
 		}
 	}
-	few := func(failed float64) bool { return failed <= allowed }
-	if sample.Disturbance.Explains(load.FailedShare, worst, allowed, few) {
-		c.Verdict, c.Why = expect.Unknown, whyDisturbed
+	if c.Verdict == expect.Fails {
+		c.weigh(load.Weigh(load.Miss(load.FailedShare, worst, allowed, sample.Disturbance)))
 	}
 	return c
 }

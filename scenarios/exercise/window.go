@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -70,7 +71,7 @@ func (c *collector) watchNumber(ctx context.Context, n format.Number, sample *Sa
 		margin, known := value.Margin(run, window)
 		measured, _ := value.Measure(run)
 		scale := math.Abs(cmp.Or(m.Scale, 1))
-		return known && margin*scale <= maxMargin*allowed(n.Tolerance, measured*scale)
+		return known && margin*scale <= maxMargin*answer.Allowed(n.Tolerance, measured*scale)
 	})
 	stored.Evidence(sample.Snapshots, func(s telemetry.Snapshot) telemetry.Snapshot {
 		less := value.Reduce(s)
@@ -110,7 +111,7 @@ func final(e expect.Expectation, run expect.Run, mayFail bool) bool {
 	}
 	unverified := func(f telemetry.Fault) bool { return f.Verified != string(wire.Yes) }
 	faults := run.Snapshots[len(run.Snapshots)-1].Faults
-	return !slices.ContainsFunc(faults, unverified) && !e.InDoubt(r, load.OrNarrow(load.Of(run.Snapshots)))
+	return !slices.ContainsFunc(faults, unverified) && !e.InDoubt(r, load.Of(run.Snapshots))
 }
 
 // watch collects the Snapshots of a window, or of its beginning if that is enough, and those that show how its requests

@@ -184,13 +184,13 @@ func TestACountEndsItsCheckOnceItHasPassedItsBound(t *testing.T) {
 		within, waited, seconds float64
 		verdict                 expect.Verdict
 	}{
-		"it must stay zero":          {expect: none, verdict: expect.Fails, seconds: 3},
-		"it must happen":             {expect: some, verdict: expect.Holds, seconds: 3.5},
-		"no more chances":            {expect: none, within: 5, verdict: expect.Fails, seconds: 10},
-		"one would be a narrow miss": {expect: none, waited: 0.01, verdict: expect.Fails, seconds: 3.5},
-		"a fault with an effect":     {expect: some, verified: "yes", verdict: expect.Holds, seconds: 3.5},
-		"a fault without proof":      {expect: some, verified: "unknown", verdict: expect.Holds, seconds: 10},
-		"a fault without effect":     {expect: some, verified: "no", verdict: expect.Unknown, seconds: 10},
+		"it must stay zero":         {expect: none, verdict: expect.Fails, seconds: 3},
+		"it must happen":            {expect: some, verdict: expect.Holds, seconds: 3.5},
+		"no more chances":           {expect: none, within: 5, verdict: expect.Fails, seconds: 10},
+		"waits excuse no duplicate": {expect: none, waited: 0.01, verdict: expect.Fails, seconds: 3},
+		"a fault with an effect":    {expect: some, verified: "yes", verdict: expect.Holds, seconds: 3.5},
+		"a fault without proof":     {expect: some, verified: "unknown", verdict: expect.Holds, seconds: 10},
+		"a fault without effect":    {expect: some, verified: "no", verdict: expect.Unknown, seconds: 10},
 	} {
 		ex := expecting(true, c.expect)
 		// After a command, the beginning of a window does not stand for the rest.

@@ -27,6 +27,10 @@ func (v Value) Quantity() load.Quantity { return v.call.quantity() }
 
 // InDoubt reports whether a disturbance of the measurement can have changed the verdict of a result of Judge.
 func (e Expectation) InDoubt(r Result, d load.Disturbance) bool {
-	holds := func(value float64) bool { return compare(value, e.op, e.bound) }
-	return r.Verdict != Unknown && r.Value != nil && d.Explains(e.call.quantity(), *r.Value, e.bound, holds)
+	q := e.call.quantity()
+	exactCount := q == load.Other && e.op == "=="
+	if r.Verdict == Unknown || r.Value == nil || exactCount {
+		return false
+	}
+	return d.Explains(q, *r.Value, e.bound, func(value float64) bool { return compare(value, e.op, e.bound) })
 }

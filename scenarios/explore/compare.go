@@ -162,8 +162,7 @@ func (r Result) loadExplains(median, other float64) bool {
 	if r.AtRest == nil {
 		return r.Strain != ""
 	}
-	similar := func(v float64) bool { return !muchSlower(v, other) }
-	return r.AtRest.Explains(load.Latency, median, other, similar)
+	return r.AtRest.Backlog || !muchSlower(median-r.AtRest.Delay(load.Latency), other)
 }
 
 func effectChanges(first, second Result, before, after Outcome) []Change {

@@ -2,15 +2,17 @@ package lesson
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
 // Authors like to put the right answer second. So a lesson shows the choices of a question in an order that depends
-// only on their texts, with other labels than their keys. The keys keep their meaning in scripts and stored answers.
+// only on their texts, with other labels than their keys. The keys keep their meaning in stored answers.
 const (
 	plainKeys = "abcdefg"
 	// labels has neither a plain key nor a key of the prompt. A question uses the last ones.
@@ -39,4 +41,13 @@ func relabelled(ex format.Exercise) (shown format.Exercise, keys map[string]stri
 	}
 	ex.Predict = &question
 	return ex, keys
+}
+
+// keyOf returns the key of the choice that a line names as the screen shows it, or "".
+func keyOf(shown format.Exercise, keys map[string]string, line string) string {
+	if len(shown.Choices()) == 0 {
+		return ""
+	}
+	label, _ := answer.Read(shown, line) // the line may be something else
+	return cmp.Or(keys[label], label)
 }

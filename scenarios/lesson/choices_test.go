@@ -41,7 +41,7 @@ func TestNoPlaceOrLabelIsAGoodGuessInTheCatalogue(t *testing.T) {
 	}
 }
 
-func TestALabelAnswersWithItsChoiceAndAKeyKeepsItsMeaning(t *testing.T) {
+func TestALabelAnswersWithItsChoiceAndALetterThatIsNotShownDoesNot(t *testing.T) {
 	ex := format.Exercise{ID: "which", Predict: &format.Predict{Answer: format.ClearAnswer("b"),
 		Choices: []format.Choice{{Key: "a", Text: "none"}, {Key: "b", Text: "a third"}, {Key: "c", Text: "all"}}}}
 	answers := func(line string) (screen string, passed bool) {
@@ -51,8 +51,10 @@ func TestALabelAnswersWithItsChoiceAndAKeyKeepsItsMeaning(t *testing.T) {
 		return c.shown.String(), c.Finished(asking(ex))
 	}
 	screen, passed := answers("b")
-	require.True(t, passed)
-	require.Contains(t, screen, "Answer with x, y or z.")
+	require.False(t, passed, "b goes back")
+	require.Equal(t, 2, strings.Count(screen, "a third"))
+	screen, _ = answers("a")
+	require.Contains(t, screen, `That did not count: "a" is not one of the choices. Answer with x, y or z.`)
 	require.NotContains(t, screen, "**b**")
 	for _, label := range []string{"x", "y", "z"} {
 		right := strings.Contains(screen, "**"+label+"**: a third")

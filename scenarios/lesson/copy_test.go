@@ -75,13 +75,13 @@ func TestTheLabShowsTheResultOfAChoiceBeforeItsExplanation(t *testing.T) {
 	question := asking(exercises()[2])
 	show := Step{ID: "show", Commands: []string{"look"}, Declared: &format.LessonStep{Show: "It"}}
 	for input, want := range map[string]string{
-		"a,b,,,r,,q": "choose a,choose b,restore,establish,perform,explain which,establish,perform",
-		"b,,s,q":     "choose b,restore,explain which",
+		"one,two,,,r,,q": "choose a,choose b,restore,establish,perform,explain which,establish,perform",
+		"two,,s,q":       "choose b,restore,explain which",
 	} {
 		did, _ := inWorkshop(t, input, question, show)
 		require.Equal(t, want, did, input)
 	}
-	did, _ := inWorkshop(t, "b,q", question)
+	did, _ := inWorkshop(t, "two,q", question)
 	require.Equal(t, "attempt which b", did, "without a demonstration, nothing is kept back")
 }
 

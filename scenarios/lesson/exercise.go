@@ -1,16 +1,14 @@
 package lesson
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/internal/answer"
 )
 
 // Anticipator is implemented by Tasks that can start on a question while the learner reads it.
@@ -59,11 +57,12 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 		prompt = "save a file, or Enter: check, h: hint, s: skip"
 	}
 	for {
-		line, err := p.askOrSave(ctx, files, prompt, slices.Concat(shown.Choices(), ex.Choices())...)
-		if keys != nil {
-			label, _ := answer.Read(shown, line) // other lines stay as they are
-			line = cmp.Or(keys[label], line)
+		open, offer := p.mayLeaveOpen(ex), prompt
+		if open {
+			offer = strings.Replace(prompt, "h: hint", "n: go on, h: hint", 1)
 		}
+		line, err := p.askOrSave(ctx, files, offer, shown.Choices()...)
+		key := keyOf(shown, keys, line)
 		saved := errors.Is(err, errSaved)
 		if err != nil && !saved {
 			return err
@@ -73,8 +72,12 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 		switch {
 		case saved && !checksOnSave(ex):
 			err = p.Tasks.(Copier).Apply(ctx, ex)
-		case slices.Contains(ex.Choices(), line), ex.Predict == nil && line == "":
+		case key != "":
+			line, answered = key, true
+		case ex.Predict == nil && line == "":
 			answered = true
+		case open && (line == "n" || line == "next"):
+			return errLeftOpen
 		case line == "s" || line == "skip":
 			stop()
 			if err := p.Tasks.Reveal(ctx, ex); err != nil {
@@ -87,7 +90,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			stop()
 			err = p.try(ctx, line)
 		default:
-			why := refusal(ex, shown, line)
+			why := refusal(shown, line)
 			if answered = why == ""; !answered {
 				err = p.Screen.Show(why)
 			}
@@ -107,6 +110,22 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 	}
 }
 
+// undecided is implemented by Tasks whose attempts can end without a verdict.
+type undecided interface {
+	// Undecided reports whether the last attempt at an exercise has had none.
+	Undecided(ex format.Exercise) bool
+}
+
+// errLeftOpen means that the learner goes on, and keeps an exercise for later.
+var errLeftOpen = errors.New("left open")
+
+// mayLeaveOpen reports whether the learner can go on without giving up the points. That is not offered before an
+// attempt, because the next step may show the answer.
+func (p Player) mayLeaveOpen(ex format.Exercise) bool {
+	tasks, ok := p.Tasks.(undecided)
+	return ok && tasks.Undecided(ex)
+}
+
 // finish waits while the learner reads an explanation. If they stop there, the exercise is not asked again.
 func (p Player) finish(ctx context.Context, s Step) error {
 	if err := p.Bookmark.Finish(s); err != nil {
@@ -116,8 +135,8 @@ func (p Player) finish(ctx context.Context, s Step) error {
 }
 
 // refusal returns what to tell a learner whose answer cannot be graded, or "" if it can.
-func refusal(ex, shown format.Exercise, line string) string {
-	_, err := answer.Read(ex, line)
+func refusal(shown format.Exercise, line string) string {
+	_, err := answer.Read(shown, line)
 	if ambiguous, ok := errors.AsType[*answer.AmbiguousError](err); ok {
 		return fmt.Sprintf("Do you mean `%s`? Enter it in one of these ways. Nothing has counted yet.\n",
 			strings.Join(ambiguous.Spellings, "` or `"))

@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -33,4 +34,24 @@ func TestTheWorkOnAQuestionEndsBeforeAnythingElseUsesTheLab(t *testing.T) {
 		require.Equal(t, want, strings.Join(c.did, ","), input)
 		require.Contains(t, c.shown.String(), "Measuring takes about 10 s.")
 	}
+}
+
+// unmeasurable is a classroom in which no attempt has a verdict.
+type unmeasurable struct{ classroom }
+
+func (u *unmeasurable) Undecided(format.Exercise) bool { return slices.Contains(u.did, "attempt n 5") }
+
+func TestAfterAnAttemptWithoutAVerdictTheLearnerGoesOnAndComesBack(t *testing.T) {
+	question := asking(format.Exercise{ID: "n", Predict: &format.Predict{Number: &format.Number{}}})
+	steps := []Step{question, {ID: "why", Text: "Because."}}
+	c := &unmeasurable{classroom{finished: map[string]bool{}, input: []string{"n", "5", "n", ""}}}
+	player := Player{Screen: c, Lab: c, Tasks: c, Bookmark: c}
+	require.NoError(t, player.Play(t.Context(), steps))
+	require.Equal(t, []string{"attempt n 5"}, c.did, "nothing is revealed")
+	require.Regexp(t, `(?s)"n" is not a number.*Because`, c.shown.String())
+	require.Equal(t, map[string]bool{"why": true}, c.finished)
+
+	c.input = []string{"5", "q"}
+	require.ErrorIs(t, player.Play(t.Context(), steps), ErrStopped)
+	require.Len(t, c.did, 2)
 }

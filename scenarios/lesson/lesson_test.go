@@ -153,9 +153,9 @@ func TestAnsweringAndPressingEnterIsEnough(t *testing.T) {
 	c := &classroom{solved: true, input: []string{
 		"", "", "", "", // the situation, two commands, continue
 		"", "", // the task is checked
-		"a", "b", "", // a wrong answer and the right one
+		"one", "two", "", // a wrong answer and the right one
 		"", "", "", "", "", "", // what to look at, a command, two texts, two paragraphs
-		"", "", "", "", "b", "", // the other exercises
+		"", "", "", "", "two", "", // the other exercises
 	}}
 	require.NoError(t, play(c))
 	require.Empty(t, c.input)
@@ -197,7 +197,7 @@ func TestStoppingOnTheLastPageOfTextFinishesALesson(t *testing.T) {
 
 func TestStoppingAtAnExplanationDoesNotRepeatItsQuestion(t *testing.T) {
 	question := asking(exercises()[2])
-	for answer, finished := range map[string]bool{"b": true, "skip": true, "a": false} {
+	for answer, finished := range map[string]bool{"two": true, "skip": true, "one": false} {
 		c := &classroom{finished: map[string]bool{}, input: []string{answer, "q"}}
 		player := Player{Screen: c, Lab: c, Tasks: c, Bookmark: c}
 		require.ErrorIs(t, player.Play(t.Context(), []Step{question, {ID: "why"}}), ErrStopped)
@@ -209,7 +209,7 @@ func TestCommandsCanBeTypedEverywhere(t *testing.T) {
 	c := &classroom{solved: true, fails: map[string]bool{"ddsctl lab up shop": true}, input: []string{
 		"", "", "", "$ curl http://127.0.0.1/", "date", "", // the first command fails once; the second one is typed
 		"redis-cli ping", "h", "", "", // at the task
-		"ddsctl fault list", "$ls", "c", "l", "?", "s", "", "q", // at the question, where b is an answer
+		"ddsctl fault list", "$ls", "c", "l", "?", "s", "", "q", // at the question
 	}}
 	require.ErrorIs(t, play(c), ErrStopped)
 	require.Equal(t, []string{"run ddsctl lab up shop", "run ddsctl lab up shop", "run curl http://127.0.0.1/", "look", "run date",

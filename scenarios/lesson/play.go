@@ -100,6 +100,9 @@ func (p Player) Play(ctx context.Context, steps []Step) error {
 		case errors.Is(err, errBack):
 			at = max(0, at-1)
 			continue
+		case errors.Is(err, errLeftOpen):
+			at++
+			continue
 		case err != nil:
 			return err
 		}
@@ -221,6 +224,7 @@ const help = "" +
 	"- `b` goes back to the previous step. If `b` is one of the answers, enter `back`.\n" +
 	"- `r` runs the commands of a step again.\n" +
 	"- `h` shows a hint for a question or a task, and `s` skips it and shows the explanation.\n" +
+	"- After an attempt without a verdict, `n` goes on, and keeps the exercise open.\n" +
 	"- `q` or Ctrl-C stops. `ddsctl learn` continues where you stopped.\n" +
 	"- Anything else is a command, such as `ddsctl fault list`. At a question, start it with `$`.\n" +
 	"- On a screen, Tab completes a command or a file, and Ctrl-P and Ctrl-N recall earlier commands.\n"

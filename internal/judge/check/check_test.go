@@ -103,7 +103,7 @@ func TestAWindowGrowsOnlyWhileItHasTooFewRequests(t *testing.T) {
 func TestOnlyAFailureThatABusyMachineExplainsIsUnknown(t *testing.T) {
 	busy := func(time.Duration) *telemetry.Snapshot {
 		s := labtest.Requests(100, 0)
-		s.Waited = 0.05
+		s.Waited = 0.02
 		return s
 	}
 	synctest.Test(t, func(t *testing.T) {
@@ -113,6 +113,7 @@ func TestOnlyAFailureThatABusyMachineExplainsIsUnknown(t *testing.T) {
 		assert.Contains(t, judge("achieved > 210/s").Why, load.Mark)
 		assert.Equal(t, expect.Fails, judge("achieved > 900/s").Verdict)
 		assert.Equal(t, expect.Holds, judge("achieved < 210/s").Verdict)
+		assert.Equal(t, expect.Fails, judge("achieved < 195/s").Verdict, "waiting adds no responses")
 	})
 }
 

@@ -68,17 +68,24 @@ func Run(ctx context.Context, nodes Nodes, c format.Command) Output {
 	switch {
 	case err != nil && late: // the engine's message would quote a whole script
 		err = fmt.Errorf("the command in %s has not ended in time: %w", c.Node, limited.Err())
-	case err != nil && (!down || isTester(c)):
+	case err != nil && (!down || IsTester(&c)):
 		err = Unmeasured(err)
-	case err == nil && isTester(c) && crashed(exit, text):
+	case err == nil && IsTester(&c) && crashed(exit, text):
 		err = Unmeasured(errors.New(cmp.Or(lastLine(text), "the tester ended without a result")))
 	}
 	return Output{Exit: exit, Text: text, Raw: printed.text.String(), Cut: printed.cut, Err: err}
 }
 
-// isTester reports whether a command calls the tester of a stage, which is part of the check and not of the lab.
-func isTester(c format.Command) bool {
-	return c.Node == "tester" && len(c.Run) > 0 && c.Run[0] == "check"
+// timeoutWords are those of Run, of Go, of curl and of Python.
+var timeoutWords = regexp.MustCompile(`(?i)deadline exceeded|timed out|i/o timeout`)
+
+// TimedOut reports whether the error or the output of a command says that it has run out of time.
+func TimedOut(message string) bool { return timeoutWords.MatchString(message) }
+
+// IsTester reports whether a command calls the tester of a stage, which is part of the check and not of the lab. c may
+// be nil.
+func IsTester(c *format.Command) bool {
+	return c != nil && c.Node == "tester" && len(c.Run) > 0 && c.Run[0] == "check"
 }
 
 // crashed reports whether the tester has failed itself. It rejects a program with exit code 1 and a reason.

@@ -1,82 +1,63 @@
 package load
 
-import (
-	"fmt"
-	"math"
-)
+import "fmt"
+
+// Tries is how often something is measured before its verdict stays unknown.
+const Tries = 3
 
 // Outcome is what a measurement says about a learner's work.
 type Outcome int
 
-// The outcomes. Only Held and Failed are verdicts. The others are unknown, and cost no points.
+// The outcomes. Only Held and Failed are verdicts. The others are unknown, and cost no points. Those of a
+// failure are in the order of falling certainty.
 const (
-	Inconclusive Outcome = iota // a busy machine can have changed the verdict, or has left nothing to judge
+	Inconclusive Outcome = iota // there was nothing to judge
 	Held
 	Failed
-	Missed // it failed, but one sample does not decide, as after a narrow miss
+	Missed   // it was late, which is a failure if it happens again
+	Excused  // it was late, but so was the machine
+	Doubtful // it failed, perhaps through the machine, and no other try can show that
 )
 
 // NotRepeated is the reason for the unknown verdict if Settle returns Missed.
 const NotRepeated = "that did not happen again in a second measurement"
 
-// Decided reports whether the outcome is a verdict.
-func (o Outcome) Decided() bool { return o == Held || o == Failed }
-
-// Given returns the outcome of a round with faults in the light of its control round, which has none. A failure is
-// only blamed on the learner if the machine was able to measure the control.
-func (o Outcome) Given(control Outcome) Outcome {
-	if o != Held && !control.Decided() {
-		return Inconclusive
-	}
-	return o
+// repetitions has the reason for measuring again after an outcome.
+var repetitions = map[Outcome]string{
+	Inconclusive: "no verdict yet",
+	Missed:       "one miss may be chance",
+	Excused:      Mark,
 }
 
-// Settle is the rule by which lessons, programs and designs get their verdicts. It calls measure, with tries from 1 to
-// at most Tries, until the outcome is certain. An inconclusive measurement is repeated. A narrow miss is a failure if
-// it happens again, and otherwise stays Missed: a pass after it does not count, or luck would earn points.
-// Settle returns the first error of measure.
-func Settle(measure func(try int) (Outcome, error)) (Outcome, error) {
-	undecided := Inconclusive
-	for try := 1; try <= Tries; try++ {
-		o, err := measure(try)
-		switch {
-		case err != nil:
-			return Inconclusive, err
-		case o == Inconclusive:
-		case undecided == Missed && o == Held:
-			return Missed, nil
-		case undecided == Missed:
-			return Failed, nil
-		case o == Missed:
-			undecided = Missed
-		default:
-			return o, nil
+// Settle is the rule by which lessons, programs and designs get their verdicts. It calls measure up to Tries times, and
+// returns the measurement that counts with its outcome, or the first error. again is "" in the first try. In the
+// others, it is a text with the reason, which measure has to show.
+//
+// Luck earns no points: a pass does not count after a miss, and there is no try after two excused failures.
+func Settle[T any](measure func(again string) (T, Outcome, error)) (T, Outcome, error) {
+	var missed T
+	seen, again := map[Outcome]int{}, ""
+	for try := 1; ; try++ {
+		m, o, err := measure(again)
+		if err != nil {
+			return m, Inconclusive, err
 		}
+		seen[o]++
+		if o == Failed || seen[Missed] == 2 {
+			return m, Failed, nil
+		}
+		if o == Missed {
+			missed = m
+		}
+		final := o == Held || o == Doubtful || seen[Excused] == 2 || try == Tries
+		if final && seen[Missed] > 0 {
+			return missed, Missed, nil
+		}
+		if final {
+			return m, o, nil
+		}
+		again = fmt.Sprintf("%s, try %d of %d", repetitions[o], try+1, Tries)
 	}
-	return undecided, nil
-}
-
-// A miss is narrow within this part of its bound. For a fraction of the requests, a few of them are enough.
-const (
-	narrowPart  = 0.25
-	narrowShare = 0.03
-)
-
-// Narrow reports whether a figure has missed its bound so narrowly that the miss has to be repeated. That is never so
-// on a machine that did not make the lab wait, or for a count that has to be zero.
-func Narrow(d Disturbance, q Quantity, measured, bound float64) bool {
-	margin := narrowPart * math.Abs(bound)
-	if q == SlowShare || q == FailedShare {
-		margin = max(margin, narrowShare)
-	}
-	return d != Disturbance{} && margin > 0 && math.Abs(measured-bound) <= margin
-}
-
-// OrNarrow returns a Disturbance that explains what d does, and also each Narrow miss. A failure that only it explains
-// has the outcome Missed.
-func OrNarrow(d Disturbance) Disturbance {
-	d.narrow = d != Disturbance{}
-	return d
 }
 
 // Advice returns what a learner is told with an unknown verdict. again is the next step, such as "check again".

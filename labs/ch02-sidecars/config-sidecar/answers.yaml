@@ -14,6 +14,7 @@ change-it:
 
 how-fast:
   solution: {number: 10}
+  wrong_numbers: [2500, 5000]
   misconceptions:
     low: A change has to be stored in etcd, written to the file, and read again. That takes some time.
     high: "You count on the next comparison. That is only a safeguard: the sidecar learns of a change in another way."
@@ -24,6 +25,7 @@ how-fast:
 
 store-dies:
   solution: {number: 0}
+  wrong_numbers: [100]
   misconceptions:
     high: That assumes that the application needs etcd to answer a request. Does it even know that etcd exists?
   explanation: |

@@ -28,6 +28,7 @@ deploy:
 
 how-long:
   solution: {number: 1.3}
+  wrong_numbers: [0.3, 2.3]
   misconceptions:
     low: Nothing notifies the sidecar of a push. It finds the commit only when it looks again.
     high: The sidecar has to see the commit only once, and nothing is built or restarted. A push also comes somewhere within a period.
@@ -49,6 +50,7 @@ bad-commit:
 
 what-the-check-misses:
   solution: {number: 25}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: You trust the rollback. It happens only if the test of the sidecar fails. Does that test touch the bug?
     high: The program runs once for each request, so an error on one page does not affect the others.

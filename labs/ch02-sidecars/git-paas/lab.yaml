@@ -189,7 +189,7 @@ exercises:
             - traffic: {workload: visitors, rate: 5}
           settle: 1s
           command: {node: developer, run: [sh, /etc/lab/lag.sh], timeout: 120s, match: '([\d.]+) s', number: {min: 0}}
-        tolerance: {absolute: 1.5}
+        tolerance: {absolute: 0.9}
     hints:
       - text: A push happens at a random moment between two checks. How long is it until the next check, on average?
       - text: Half a period, plus a few tenths of a second to fetch and unpack the commit.

@@ -11,7 +11,8 @@ the-other-door:
     way in, nobody can bypass what it adds: encryption here, authentication or rate limits elsewhere.
 
 price-of-a-handshake:
-  solution: {number: 16 packets}
+  solution: {number: 16 packets, personal: "{{rate * 16}}"}
+  wrong_numbers: [3, 6, 10]
   misconceptions:
     low: Opening the connection is only one part. TLS has its own handshake after that of TCP, and closing takes packets too.
     high: The certificate and the keys are small, and fit into a few packets. TLS 1.3 also needs only one round trip.
@@ -24,7 +25,8 @@ price-of-a-handshake:
     which takes most of the CPU time. So TLS is cheap for clients that reuse their connections and expensive for the others.
 
 who-notices:
-  solution: {number: 62%}
+  solution: {number: 62%, personal: "{{visitors + 5}}"}
+  wrong_numbers: [0, 5, 100]
   misconceptions:
     low: A browser does not just warn and go on. If it cannot verify the certificate, it sends no request at all.
     high: nginx does not mind an expired certificate, and the encryption still works. It is each client that decides whether to go on.

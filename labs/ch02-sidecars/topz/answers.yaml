@@ -9,6 +9,7 @@ which-one:
 
 the-limit:
   solution: {number: 25}
+  wrong_numbers: [100]
   misconceptions:
     low: The exports keep the process busy all the time, so it takes all the CPU that it can get.
     high: A process gets what the kernel gives it, which can be less than it wants. What do the settings of its container allow?

@@ -1,5 +1,6 @@
 visitors:
   solution: {number: 100}
+  wrong_numbers: [0, 50]
   misconceptions:
     low: Visitors never call the payment service, but they share something with the buyers who wait for it.
   explanation: |
@@ -8,6 +9,7 @@ visitors:
 
 timeout:
   solution: {number: 100}
+  wrong_numbers: [0, 33]
   misconceptions:
     low: A timeout frees a worker sooner, but the next buyer takes it at once. How many workers do the buyers need now?
   explanation: |
@@ -57,6 +59,7 @@ breaker:
 
 hasty:
   solution: {number: 55}
+  wrong_numbers: [5, 100]
   misconceptions:
     low: You count only the payments that fail by themselves. What happens to the good ones that arrive after each of them?
     high: The breaker does not stay open. The service passes its health checks, so payments flow again until the next one fails.

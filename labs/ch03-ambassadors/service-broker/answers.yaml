@@ -1,5 +1,6 @@
 without-a-second:
   solution: {number: 100}
+  wrong_numbers: [0]
   misconceptions:
     low: The broker only forwards connections. It stores no data, and holds no requests until a database is back.
   explanation: |
@@ -38,6 +39,7 @@ move:
 
 failover:
   solution: {number: 5}
+  wrong_numbers: [0, 1]
   misconceptions:
     low: Switching is quick, but deciding to switch is not. Would you move every client because of one failed check?
     high: "No person is involved, and nothing has to start: the spare is already running. Only the broker has to make up its mind."

@@ -33,8 +33,8 @@ when-it-dies:
     keys work as before.
 
 failing-requests:
-  solution:
-    number: 43%
+  solution: {number: 43%, personal: "{{rate * 0.44}}"}
+  wrong_numbers: [0, 33, 100]
   misconceptions:
     low: That assumes that all keys are requested equally often, or that another shard steps in. Which product have you found on this shard?
     high: The proxy has a separate connection to each shard. Do requests for the other two notice anything?

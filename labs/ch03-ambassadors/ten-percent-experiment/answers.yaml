@@ -14,6 +14,7 @@ how-sure:
 
 failing-part:
   solution: {number: 2}
+  wrong_numbers: [0, 10, 20]
   misconceptions:
     low: nginx does not hide an error of the experiment. It passes the response on, and does not try the other version.
     high: The bug affects only the requests that reach the experiment, and only some of those.
@@ -61,6 +62,7 @@ one-user-one-version:
 
 users-are-not-requests:
   solution: {number: 37}
+  wrong_numbers: [10]
   misconceptions:
     low: A tenth of the accounts sends a tenth of the requests only if all accounts are equally busy. Which schools are these two?
     high: The other eighteen schools are smaller, but together they still send a lot.

@@ -14,6 +14,7 @@ normalizer-dies:
 
 malformed-share:
   solution: {number: 16.7}
+  wrong_numbers: [5]
   misconceptions:
     low: You count requests, but the normalizer reads lines. It does not know that the lines of a stack trace belong together.
     high: Only the lines of the stack traces lack the format. Every request also writes a well-formed line, even if it crashes.

@@ -11,6 +11,7 @@ who-notices:
 
 backup:
   solution: {number: 25}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: A write does not get an error, but it cannot wait for the end of the backup. How long does the shop wait?
     high: A `READ` lock keeps out only writers. The reads pass the waiting writes, as long as the shop has free connections.

@@ -11,6 +11,7 @@ who-is-down:
 
 hit-ratio:
   solution: {number: 66}
+  wrong_numbers: [100]
   misconceptions:
     low: "The share of products that fit is not the share of reads that hit: some products are read much more often. Ask Prometheus."
     high: Divide the hits by all reads, not by the misses. The cache is too small to hold every product.
@@ -24,6 +25,7 @@ hit-ratio:
 
 price-of-watching:
   solution: {number: 7}
+  wrong_numbers: [0, 1]
   misconceptions:
     low: A scrape is one request to the adapter, but the adapter needs more than one command to fill its page.
     high: Leave out all five commands of the shop and the orders, and ask for the rate, not for the counter itself.

@@ -1,5 +1,6 @@
 refused:
   solution: {number: 80}
+  wrong_numbers: [60, 100]
   misconceptions:
     low: The 20 tokens in the bucket are a reserve that is used up once. They do not come on top of the refill every second.
     high: The limiter does not ban a client. It rejects single requests, and each new token lets one through.

@@ -1,5 +1,6 @@
 while-it-starts:
-  solution: {number: 33}
+  solution: {number: 33, personal: "{{rate * 0.333}}"}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: The balancer tries another replica only if it cannot connect. Can it connect to a process that is still loading?
     high: The balancer still takes the replicas in turn, and does not wait for the one that is loading. What do the others do with their lookups?
@@ -57,7 +58,8 @@ probe:
     lost packet removes a healthy replica.
 
 one-less:
-  solution: {number: 17}
+  solution: {number: 17, personal: "{{rate - 200}}"}
+  wrong_numbers: [0, 33, 100]
   misconceptions:
     low: The probe keeps lookups away from the dead replica, but it adds no capacity. Can the others handle them all?
     high: The dead replica gets no lookups, and the others do not collapse. They keep working at their full speed.

@@ -1,5 +1,6 @@
 by-remainder:
   solution: {number: 75}
+  wrong_numbers: [25, 100]
   misconceptions:
     low: You count only the sessions on the dead replica. The balancer divides each hash by the number of replicas that are up, and that has changed.
     high: Some hashes happen to lead to the same replica with both divisors. The survivors still remember those readers.
@@ -34,6 +35,7 @@ ring:
 
 on-return:
   solution: {number: 25}
+  wrong_numbers: [0, 75, 100]
   misconceptions:
     low: The readers do return to their old replica. But it is a new process, and the sessions were only in memory.
     high: On a ring, a replica that returns takes back only its own points. The other readers stay where they are.

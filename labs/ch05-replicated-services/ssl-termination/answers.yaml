@@ -1,5 +1,6 @@
 two-doors:
   solution: {number: 50}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: "Tickets do work: a server accepts those that it has issued itself. How often does a client meet the same server again?"
     high: The certificate proves who a server is, but it does not encrypt the tickets. Where does the key for those come from?
@@ -34,6 +35,7 @@ one-secret:
 
 one-door-expired:
   solution: {number: 50}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: A new file on the disk changes nothing for a process that has already read the old one. These clients do not try the other server.
     high: Each connection sees only the certificate of the server that it reaches. One of the two has the new one.

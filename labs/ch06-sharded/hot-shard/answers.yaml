@@ -1,5 +1,6 @@
 its-share:
-  solution: {number: 51}
+  solution: {number: 51, personal: "{{requests * 0.51}}"}
+  wrong_numbers: [29, 33, 62]
   misconceptions:
     low: Equal numbers of pages do not mean equal numbers of requests. And the first page is not the only one on this shard.
     high: The first page is only one of many. The requests for all the others are spread over three shards.
@@ -11,7 +12,8 @@ its-share:
     about their popularity. The more popularity differs, the less it helps that the number of keys is even.
 
 who-fails:
-  solution: {number: 25}
+  solution: {number: 25, personal: "{{requests * 0.25}}"}
+  wrong_numbers: [12, 50, 100]
   misconceptions:
     low: It is not only the requests beyond the limit that fail. A page that is ready after its reader has left uses up capacity, too.
     high: The overload stays on one shard, and even that one delivers many pages in time. Readers of the other shards notice nothing.

@@ -11,6 +11,7 @@ one-replica-dies:
 
 a-whole-shard:
   solution: {number: 33}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: Four replicas are still healthy, but they belong to other shards. The hash does not look at health.
     high: A request needs only the shard of its own page. The other shards do not depend on the dead one.
@@ -21,6 +22,7 @@ a-whole-shard:
 
 cost-of-a-restart:
   solution: {number: 10}
+  wrong_numbers: [0, 17]
   misconceptions:
     low: A graceful restart saves the requests, but not the cache. Each page of that replica has to come from the store once.
     high: >-

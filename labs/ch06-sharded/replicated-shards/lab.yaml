@@ -180,7 +180,7 @@ exercises:
           window: 4s
           value: share{workload=readers,by=MISS}
           scale: 100
-        tolerance: {absolute: 8}
+        tolerance: {absolute: 6}
     hints:
       - text: What percentage of all requests goes to this replica? At first, it has none of its pages.
       - text: It starts at a sixth and drops every second, because the cache fills up. It has to fetch 100 pages and gets 25 requests per second.

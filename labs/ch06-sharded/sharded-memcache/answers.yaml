@@ -1,5 +1,6 @@
 hit-rate:
   solution: {number: 63}
+  wrong_numbers: [21, 100]
   misconceptions:
     low: The shards are not replicas. Each holds different pages, so their space adds up.
     high: >-
@@ -32,6 +33,7 @@ working-set:
 
 a-shard-less:
   solution: {number: 42}
+  wrong_numbers: [0, 63, 67]
   misconceptions:
     low: The other shards keep their keys and their pages. Only the lookups for one shard are lost.
     high: The lost shard's keys never hit again, and the other shards were not hitting every time either.

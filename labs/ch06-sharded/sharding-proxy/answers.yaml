@@ -1,5 +1,6 @@
 moved-by-consistent:
   solution: {number: 25}
+  wrong_numbers: [0, 75]
   misconceptions:
     low: >-
       The new shard gets no keys of its own: each of its keys belonged to another shard before. How many does it need for a fair share?
@@ -11,6 +12,7 @@ moved-by-consistent:
 
 moved-by-modulo:
   solution: {number: 75}
+  wrong_numbers: [25, 100]
   misconceptions:
     low: That assumes that keys only move to the new shard. A new divisor also changes the remainders of keys that end up on an old one.
     high: Some hashes have the same remainder by both divisors, and their keys stay. Try the first few numbers.
@@ -30,6 +32,7 @@ ten-shards:
 
 what-the-store-pays:
   solution: {number: 50}
+  wrong_numbers: [25, 75, 100]
   misconceptions:
     low: A page that moves does not take its cached copy along. That is also true if it moves between two of the old shards.
     high: A page that stays on its shard is still a hit, and the two groups of readers lose different fractions.

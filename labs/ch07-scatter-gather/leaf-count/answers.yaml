@@ -1,5 +1,6 @@
 fifty:
   solution: {number: 39.5}
+  wrong_numbers: [1, 50]
   misconceptions:
     low: A query is not an average of its leaves. It needs all of them, so each leaf is another chance to be slow.
     high: >-

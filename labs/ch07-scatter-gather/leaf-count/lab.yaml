@@ -112,7 +112,7 @@ exercises:
           window: 30s
           value: slower{workload=readers,than=400ms}
           scale: 100
-        tolerance: {absolute: 11}
+        tolerance: {absolute: 10}
     hints:
       - text: A query is fast only if all fifty answers are fast.
       - text: One answer is fast with probability 0.99. All fifty are fast with probability 0.99 to the power of 50.

@@ -1,5 +1,6 @@
 missing:
   solution: {number: 75}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: The root does not need every leaf for an answer. Each of the others finds the matches among its own verses.
     high: The leaves are not copies of each other. Who else has the verses of the dead one?

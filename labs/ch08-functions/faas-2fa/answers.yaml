@@ -22,7 +22,8 @@ log-in:
     handles which step.
 
 too-many:
-  solution: {number: 33}
+  solution: {number: 33, personal: "{{people * 0.333}}"}
+  wrong_numbers: [25, 133]
   misconceptions:
     low: A retry is a request like any other. What can happen to its response?
     high: Only a lost response causes another message, and the first message of a login is not an extra one.

@@ -206,7 +206,7 @@ exercises:
           window: 20s
           value: increase(stat:ledger_duplicates{node=sms})
           scale: 0.5
-        tolerance: {absolute: 11}
+        tolerance: {absolute: 7.5}
     hints:
       - text: "`curl http://127.0.0.1:20811/counts.txt` shows the number since the start."
       - text: The first message is always sent. The second one is sent with probability 1/4, the third with 1/16, and so on.

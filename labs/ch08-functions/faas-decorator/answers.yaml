@@ -13,6 +13,7 @@ rare-is-cold:
 
 how-many-processes:
   solution: {number: 4}
+  wrong_numbers: [1, 8]
   misconceptions:
     low: A process that waits for `stock` cannot take another request. It counts as busy for the whole time.
     high: A process is free again as soon as it has responded, so one process handles several requests per second.

@@ -14,6 +14,7 @@ slow-stage:
 
 at-once-errors:
   solution: {number: 28}
+  wrong_numbers: [10, 20]
   misconceptions:
     low: The worst service does not decide alone. A sign-up fails if any of its three calls fails.
     high: The calls fail independently, and a sign-up fails only once, however many of its services are in trouble.

@@ -163,8 +163,8 @@ exercises:
           window: 20s
           value: errors{workload=at-once}
           scale: 100
-        # With about 240 sign-ups, the measured value differs from 28 % by more than 9 points only once in 500 runs.
-        tolerance: {absolute: 9}
+        # With about 240 sign-ups, the measured value differs from 28 % by more than 7 points once in 60 runs, and is then repeated.
+        tolerance: {absolute: 7}
     hints:
       - text: All three calls have to succeed.
       - text: "1 - 1 · 0.9 · 0.8"

@@ -32,6 +32,7 @@ too-late:
 
 how-many-are-lost:
   solution: {number: 84}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: "You expect collisions to be rare accidents. But these clients never pause: what are the others doing between one client's read and its write?"
     high: Not every write is in vain. Of those that have read the same value, how many have an effect?
@@ -44,6 +45,7 @@ how-many-are-lost:
 
 what-it-costs:
   solution: {number: 5.5}
+  wrong_numbers: [0.5, 66]
   misconceptions:
     low: An attempt that is repeated can fail again, and each further client is another rival.
     high: "Whenever attempts collide, one of them wins. So the work does not explode: it grows with the number of rivals."

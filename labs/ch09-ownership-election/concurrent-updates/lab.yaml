@@ -163,7 +163,7 @@ exercises:
             number: {min: 0}
         # Repeated runs lose 76 to 88 %, depending on how closely the twelve clients keep in step. Good reasoning leads to an answer between
         # 83 and 92 %.
-        tolerance: {absolute: 16}
+        tolerance: {absolute: 15}
     hints:
       - text: Suppose all twelve clients read before the first one writes. By how much has the number grown when all of them have written?
       - text: It grows by one or two per twelve additions.

@@ -30,6 +30,7 @@ let-it-lead:
 
 write-gap:
   solution: {number: 4 s}
+  wrong_numbers: [0]
   misconceptions:
     low: The followers are not told about the death. They only notice silence, and none of them acts before its timeout ends.
     high: The election does not wait for both followers, and the vote itself takes only one round of messages.

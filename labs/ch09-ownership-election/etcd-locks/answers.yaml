@@ -19,7 +19,8 @@ hand-over:
     contender takes it. The vault is unused for only 100 to 200 ms, because the owner cooperates.
 
 holder-dies:
-  solution: {number: 3 s}
+  solution: {number: 3 s, personal: "{{orders * 2.75}}"}
+  wrong_numbers: [0]
   misconceptions:
     low: A killed owner cannot release the lock, and etcd does not watch its process. What has to happen before the key disappears?
     high: The other contenders watch the key, and react at once. Does the lease start at the death, or earlier?

@@ -12,6 +12,7 @@ whole-item:
 
 in-vain:
   solution: {number: 167}
+  wrong_numbers: [100, 140]
   misconceptions:
     low: "`detect` never fails, but it runs in every attempt. And an item that comes back can fail again."
     high: An item stops coming back as soon as one attempt succeeds, and most attempts do.

@@ -1,5 +1,6 @@
 utilisation:
   solution: {number: 25}
+  wrong_numbers: [8, 100]
   misconceptions:
     low: Several orders are in work at the same time. How many seconds of work arrive in each second?
     high: Random arrivals change when the slots are busy, but not how much work there is. All slots share that work.

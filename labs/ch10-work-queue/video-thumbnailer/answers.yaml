@@ -14,6 +14,7 @@ dead-worker:
 
 poison:
   solution: {number: 30}
+  wrong_numbers: [12.5, 37.5]
   misconceptions:
     low: You have counted items. How many attempts does the broken film get, and how many does an intact one need?
     high: The failed attempts also count among all attempts. Divide by the attempts, not by the orders.

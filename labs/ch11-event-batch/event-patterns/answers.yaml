@@ -1,5 +1,6 @@
 never-arrives:
   solution: {number: 25}
+  wrong_numbers: [0, 50]
   misconceptions:
     low: Not every stage passes on all that it reads. Look at the option `--match`.
     high: A splitter and a sharder choose one output for an event, but do not drop it. Each branch leads on to the shards.

@@ -1,5 +1,6 @@
 no-leader:
   solution: {number: 6}
+  wrong_numbers: [0, 0.5]
   misconceptions:
     low: The other copies are ready, but nobody may replace a leader that could still be alive. When does it count as dead?
     high: The order does not wait for the dead broker to come back. The other copies are complete, and an election is quick.
@@ -13,6 +14,7 @@ no-leader:
 
 one-disk:
   solution: {number: 33}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: An acknowledgement says that all copies have the record. How many copies is that here, and where are they?
     high: A topic with one copy is still spread over all brokers. The other brokers keep their partitions.

@@ -10,6 +10,7 @@ straggler:
 
 pile-up:
   solution: {number: 20}
+  wrong_numbers: [5, 60]
   misconceptions:
     low: Three working producers do not finish three quarters of the reports. Each report needs a part from every one of them.
     high: A join stands for a whole order, however many parts it has.

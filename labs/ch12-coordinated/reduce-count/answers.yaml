@@ -12,7 +12,8 @@ made-twice:
     If each worker added its numbers to one shared total, these words would be counted twice, and nobody would notice.
 
 combiner:
-  solution: {number: 11.3}
+  solution: {number: 11.3, personal: "{{megabytes * 11.7}}"}
+  wrong_numbers: [2]
   misconceptions:
     low: You expect most words of a text to be different. How often does a long text repeat `the`, `and` and `of`?
     high: The frequent words collapse into a few lines, but each rare word keeps its line. A text has many rare words.

@@ -10,6 +10,7 @@ sharper:
 
 how-wide:
   solution: {number: 50}
+  wrong_numbers: [25]
   misconceptions:
     low: The range is a whole bucket, not the distance to its middle. Compare its width with its lower end.
     high: The range covers only the one bucket that contains the median, not those before it.

@@ -1,5 +1,6 @@
 average:
   solution: {number: 0}
+  wrong_numbers: [1]
   misconceptions:
     high: Every payment fails, but the rule does not look at payments. Which responses does it divide the errors by?
   explanation: |

@@ -15,6 +15,7 @@ slow-hop:
 
 head:
   solution: {number: 0.2}
+  wrong_numbers: [10]
   misconceptions:
     low: A slow request is not left out on purpose either. It has the same chance as any other.
     high: That assumes that interesting requests are preferred. What does the gateway know about a request at the moment when it chooses?
@@ -73,6 +74,7 @@ tail:
 
 cost:
   solution: {number: 250}
+  wrong_numbers: [12.5, 50]
   misconceptions:
     low: That is nearer to what is stored. Can a service know whether a trace will be kept when it sends its span?
     high: Each service sends one span for each request, however many calls it makes or gets.

@@ -1,5 +1,6 @@
 one-by-one:
   solution: {number: 1.9}
+  wrong_numbers: [1, 4]
   misconceptions:
     low: There are two servers, and each has its own call in progress. A full queue rejects files, but it does not stop the servers.
     high: The delay does not only make each file later. A server gets nothing new until its call has returned, so the delay also limits its throughput.
@@ -27,6 +28,7 @@ batch:
 
 patient:
   solution: {number: 2000}
+  wrong_numbers: [4000]
   misconceptions:
     low: The model is fast, but the file does not get there at once. When does the queue give up on a full batch?
     high: The queue does not wait for the next file or a full batch at any price. There is a limit for the first file's wait.
@@ -36,6 +38,7 @@ patient:
 
 loading:
   solution: {number: 80}
+  wrong_numbers: [50, 100]
   misconceptions:
     low: >-
       That assumes that the two servers share the files equally. The queue prefers a server that is free: which one is done sooner?
@@ -58,6 +61,7 @@ ready:
 
 canary:
   solution: {number: 70}
+  wrong_numbers: [100]
   misconceptions:
     low: The small model is not worse at everything. Its trouble is with the types that it has never seen.
     high: No errors does not mean right answers. A model can only return a type that it was trained on.

@@ -157,7 +157,7 @@ exercises:
           settle: 3s
           window: 6s
           value: succeeded{workload=users}
-        tolerance: {absolute: 0.9}
+        tolerance: {absolute: 0.8}
     hints:
       - text: How many calls per second can one server get?
       - text: A call takes a second, and a little more for the model. There are two servers.

@@ -1,5 +1,6 @@
 errors:
   solution: {number: 0}
+  wrong_numbers: [33, 100]
   misconceptions:
     high: >-
       That assumes that a question needs the server with its verse. A search for similar passages has no such thing as a missing key: what
@@ -9,6 +10,7 @@ errors:
 
 found:
   solution: {number: 67}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: A user needs only one verse, and it is on one server. The other two still search their parts as well as before.
     high: A response with the status 200 need not contain the right verse. Who else has the verses of the dead server?

@@ -1,5 +1,6 @@
 overload:
   solution: {number: 0}
+  wrong_numbers: [20]
   misconceptions:
     high: An executed query is not yet a successful request. How long has it waited in the queue by then, and is its user still there?
   explanation: |
@@ -8,6 +9,7 @@ overload:
 
 fitting:
   solution: {number: 0}
+  wrong_numbers: [20]
   misconceptions:
     high: That assumes that a timeout takes the query out of the database's queue. Who tells the database that `orders` has left?
   explanation: |

@@ -1,5 +1,6 @@
 dead:
   solution: {number: 0}
+  wrong_numbers: [100]
   misconceptions:
     high: The shop does not need an answer from this service, and a call to a dead one fails at once. What does the shop do next?
   explanation: |
@@ -8,6 +9,7 @@ dead:
 
 slow:
   solution: {number: 100}
+  wrong_numbers: [0]
   misconceptions:
     low: Two seconds are less than three, but only for a page that gets a worker at once. What do the shop's ten workers do during those two seconds?
   explanation: |
@@ -34,6 +36,7 @@ bulkhead:
 
 a-second:
   solution: {number: 25}
+  wrong_numbers: [0, 20, 100]
   misconceptions:
     low: These calls are within the timeout, so each one that is made succeeds. The limit counts calls at a time, not calls per second.
     high: A response within the timeout only helps a page that may make the call. What happens to a page while four others are waiting?

@@ -244,7 +244,7 @@ exercises:
           window: 8s
           value: share{workload=users,by=nothing}
           scale: 100
-        tolerance: {absolute: 7}
+        tolerance: {absolute: 4}
     hints:
       - text: How many calls of 0.8 seconds can be made per second if four are in progress at any time?
       - text: Five calls per second, for 20 pages.

@@ -1,5 +1,6 @@
 multiplied:
-  solution: {number: 216}
+  solution: {number: 216, personal: "{{rate * 27}}"}
+  wrong_numbers: [24, 72, 648]
   misconceptions:
     low: The attempts of the services do not add up. Each attempt of one service is a new request for the next one, which has all of its own attempts again.
     high: Only the three callers repeat their calls, and the first attempt counts as one of their three. The users and the database repeat nothing.
@@ -11,7 +12,8 @@ multiplied:
     services did what each of them was told, and nobody decided on 27 attempts.
 
 afterwards:
-  solution: {number: 100}
+  solution: {number: 100, personal: "{{rate}}"}
+  wrong_numbers: [0]
   misconceptions:
     low: That assumes that a failure ends with its cause. What is in the database's queue when the fault ends, and what does `stock` do if a response is late?
     high: A request can only fail once, however often it is tried. Count the users' requests, not the queries.
@@ -46,7 +48,8 @@ budget:
     a tenth per service. The database keeps up as soon as it is fast again, and the failure ends with its cause.
 
 short-queue:
-  solution: {number: 0}
+  solution: {number: 0, personal: "{{rate}}"}
+  wrong_numbers: [100]
   misconceptions:
     low: A rejected query costs the database almost nothing. Look at how long an accepted one waits, and whether its caller is still there.
     high: A storm needs a queue in which every query waits for longer than its caller does. Can this queue get that long?

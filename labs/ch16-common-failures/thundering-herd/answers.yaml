@@ -1,5 +1,6 @@
 herd:
   solution: {number: 540}
+  wrong_numbers: [200]
   misconceptions:
     low: A user who reloads or gives up does not take the earlier request back. It stays at the frozen server.
     high: Users do not reload forever. Each one sends three requests at most, and the last users have not had time for all three.
@@ -9,6 +10,7 @@ herd:
 
 afterwards:
   solution: {number: 100}
+  wrong_numbers: [0]
   misconceptions:
     low: >-
       Spare capacity only helps a user whose turn comes in time. The server works in order: who is ahead of a new user, and for how long?

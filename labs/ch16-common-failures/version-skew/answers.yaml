@@ -1,5 +1,6 @@
 half:
   solution: {number: 50}
+  wrong_numbers: [0, 25, 100]
   misconceptions:
     low: The balancer does not know which version suits an app. And the new version fails at reading as well as at storing.
     high: One replica is still unchanged, and it gets its share of the requests.
@@ -11,6 +12,7 @@ half:
 
 complete:
   solution: {number: 80}
+  wrong_numbers: [0, 100]
   misconceptions:
     low: All programs agree on the new name, but programs are not all that has a format. Who wrote the orders that they read?
     high: Not every request needs an old order. What happens to one that stores a new order?

@@ -171,7 +171,13 @@ func (l *learner) attempt(ts *testscript.TestScript, neg bool, args []string) (i
 	if id = l.asked(ts); neg || id == "" {
 		ts.Fatalf("usage: wrong|right [ANSWER], after `lesson EXERCISE`")
 	}
-	return id, strings.Join(args, " ")
+	line = strings.Join(args, " ")
+	for _, ex := range l.lab.Format.Exercises { // the screen has other letters than the keys
+		if at := slices.Index(ex.Choices(), line); ex.ID == id && at >= 0 {
+			return id, ex.Predict.Choices[at].Text
+		}
+	}
+	return id, line
 }
 
 func (l *learner) wrong(ts *testscript.TestScript, neg bool, args []string) {

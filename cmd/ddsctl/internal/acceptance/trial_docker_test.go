@@ -55,7 +55,7 @@ func TestALabPassesItsTestAndNothingOfTheAuthorChanges(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "store.jsonl.zst")
 	require.Equal(t, map[string]string{
 		"Ask it commands": "holds: ", "Ask it claim": "holds: ", "letter solution": "holds: ",
-		"sum untouched": "holds: ", "sum solution": "holds: measured 42, accepts 40 to 44",
+		"sum untouched": "holds: ", "sum solution": "holds: measured 42, accepts 39 to 44",
 		"sum term=a untouched": "holds: ", "sum term=a solution": "holds: measured 1, accepts 0 to 3",
 		"set untouched": "holds: ", "set solution": "holds: ", "motto untouched": "holds: ", "motto solution": "holds: ",
 	}, u.labTest(exit.Done, ".", "--trust", "--record", file))
@@ -107,7 +107,7 @@ func TestWithoutTrustTheTestOfALabRunsNoCommands(t *testing.T) {
 	require.Regexp(t, `^unknown: .*--trust`, found["Ask it commands"])
 	require.Regexp(t, `^unknown: not tested`, found["Ask it claim"])
 	require.Regexp(t, `^unknown: .*--trust`, found["set solution"])
-	require.Regexp(t, `^fails: 50 is too high: the lab measured 42`, found["sum solution"])
+	require.Regexp(t, `^fails: the lab measured 42, which is too far from 50`, found["sum solution"])
 	require.Regexp(t, "^unknown: not tested: add a `solution` to answers.yaml", found["motto solution"])
 }
 

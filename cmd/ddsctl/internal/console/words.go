@@ -62,6 +62,9 @@ func (c *Console) Mark(v expect.Verdict) string {
 	return c.Paint(symbols[v], verdictStyles[v])
 }
 
+// Untried is the symbol for a check that was left out. Mark has another one for a check without a verdict.
+const Untried = "-"
+
 // OrNothing returns text, or "nothing" if it is empty.
 func OrNothing(text string) string {
 	if text == "" {

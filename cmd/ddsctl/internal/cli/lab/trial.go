@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
@@ -100,18 +101,27 @@ func checkRecordingName(file, dir string) error {
 }
 
 func labTest(ctx context.Context, ws *workspace.Workspace, dir string, options study.TestOptions) error {
-	count := map[expect.Verdict]int{}
+	count, notStarted := map[expect.Verdict]int{}, 0
 	report, err := study.TestLab(ctx, ws, dir, options, func(f study.Finding) {
-		count[f.Verdict]++
+		sign := ws.Mark(f.Verdict)
+		if f.NotStarted() {
+			sign = console.Untried
+			notStarted++
+		} else {
+			count[f.Verdict]++
+		}
 		if ws.Format != output.Table {
 			return
 		}
 		if f.Seconds > 0 {
 			f.Text += fmt.Sprintf(" (%.0f s)", f.Seconds)
 		}
-		ws.Tell("%s  %s: %s", ws.Mark(f.Verdict), f.Step, f.Text)
+		ws.Tell("%s  %s: %s", sign, f.Step, f.Text)
 		if f.Detail != "" {
 			ws.Tell("     %s", strings.ReplaceAll(output.Plain(f.Detail), "\n", "\n     "))
+		}
+		if f.Warning != "" {
+			ws.Tell("     warning: %s", f.Warning)
 		}
 	})
 	if err != nil {
@@ -123,5 +133,8 @@ func labTest(ctx context.Context, ws *workspace.Workspace, dir string, options s
 		}
 	}
 	ws.Say("%s: %d passed, %d failed, %d not tested", report.Lab, count[expect.Holds], count[expect.Fails], count[expect.Unknown])
+	if notStarted > 0 {
+		ws.Say("%s only kept the lab from starting, which tests no check", console.Count(notStarted, "more saboteur"))
+	}
 	return exit.UnmetUnless(report.Passed)
 }

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -28,10 +29,13 @@ var prose = map[string][]string{
 		"moment", // it is found in the recording
 		"pull",   // Load applies it to the recording
 	},
-	"answers.yaml":   {"answer", "explanation", "misconceptions", "personal", "about", "fails"},
+	"answers.yaml":   {"answer", "explanation", "misconceptions", "wrong_numbers", "personal", "about", "fails"},
 	"incidents.yaml": {"text", "cause", "teaches", "alert", "alike"},
 	"compose.yaml":   nil,
 }
+
+// wrongNumbers matches that key in an answers file with another name, of which everything else counts.
+var wrongNumbers = regexp.MustCompile(`(?m)^  wrong_numbers: .*\n`)
 
 // data lists the keys below which any key can be a setting or a value of the lab, even if it is called text.
 var data = []string{"services", "workloads", "steps", "needs", "files", "parameters"}
@@ -52,11 +56,15 @@ func (s Subject) Sources(ctx context.Context) (map[string]string, error) {
 		if err != nil {
 			return fmt.Errorf("%s/%s: %w", s.Dir, name, err)
 		}
-		sum := sha256.Sum256(content)
-		sources[name] = hex.EncodeToString(sum[:8])
+		sources[name] = fingerprintOf(content)
 		return nil
 	})
 	return sources, err
+}
+
+func fingerprintOf(content []byte) string {
+	sum := sha256.Sum256(content)
+	return hex.EncodeToString(sum[:8])
 }
 
 // dependsOn reports whether a file or folder of the lab can change the recording.
@@ -84,7 +92,7 @@ func (s Subject) essence(ctx context.Context, files fs.FS, name string) ([]byte,
 	content, err := fs.ReadFile(files, name)
 	keys, isYAML := prose[name]
 	if err != nil || !isYAML {
-		return content, err
+		return wrongNumbers.ReplaceAll(content, nil), err
 	}
 	var tree any
 	if err := yaml.Unmarshal(content, &tree); err != nil {
@@ -179,6 +187,9 @@ func (s Subject) Changed(ctx context.Context, r recording.Recording) ([]string, 
 	var changed []string
 	for _, name := range slices.Compact(names) {
 		if now[name] == then[name] {
+			continue
+		}
+		if name == "lab.yaml" && slices.Contains(s.withReleasedTolerances(), then[name]) {
 			continue
 		}
 		unplayed, err := s.unplayed(ctx, name)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -71,7 +72,7 @@ func questionOf(lab *format.Lab, r recording.Recording) (question, error) {
 	return q, nil
 }
 
-// measuredIn returns the value and the range with which a recording has graded a question about a number.
+// measuredIn returns the value and the range that a recording gives for a question about a number.
 func measuredIn(r recording.Recording, ex format.Exercise) (*number, error) {
 	at := slices.IndexFunc(r.Notes, func(n recording.Note) bool {
 		return n.Step == ex.ID && n.Attempt != nil && n.Attempt.Evidence.Seed == ""
@@ -79,7 +80,7 @@ func measuredIn(r recording.Recording, ex format.Exercise) (*number, error) {
 	if at < 0 {
 		return nil, fmt.Errorf("its recording has no measurement for %s", ex.ID)
 	}
-	graded := r.Notes[at].Attempt.Result.Checks[0]
+	graded := exercise.Grade(ex, r.Notes[at].Attempt.Evidence).Checks[0]
 	from, to, _ := strings.Cut(graded.Expected, " to ")
 	low, hasLow := lesson.Predicted(ex, from)
 	high, hasHigh := lesson.Predicted(ex, to)

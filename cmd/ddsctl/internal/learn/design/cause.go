@@ -42,18 +42,18 @@ func (s *session) blame(ctx context.Context, c format.Check, v victim, failure m
 			control, err = s.measure(ctx, withoutFaults(c))
 		}
 	}
+	failure.failure.Control = &load.Control{Outcome: control.outcome, Failure: control.failure}
 	switch {
 	case err != nil:
 		return failure, err
+	case load.Weigh(failure.failure) == load.Excused:
+		failure.Detail = fmt.Sprintf("without %s, %s", v, failure.Detail)
+		return failure.inDoubt(load.Mark + ", and with all nodes, it did not pass either: " + control.Detail), nil
 	case control.Verdict == expect.Fails:
 		control.Detail = "even without a failure, " + control.Detail
 		return control, nil
 	case failure.cause == causeData:
 		failure.Detail = v.damagedBy(c) + ", " + failure.Detail
-	case !load.Failed.Given(control.outcome()).Decided():
-		failure.Verdict = expect.Unknown
-		failure.Detail = fmt.Sprintf("without %s, %s; but with all nodes, nothing could be measured: %s",
-			v, failure.Detail, control.Detail)
 	default:
 		failure.Detail = fmt.Sprintf("without %s, %s", v, failure.Detail)
 	}

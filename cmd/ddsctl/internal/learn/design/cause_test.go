@@ -7,7 +7,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/runtime/ready"
-	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -53,36 +52,20 @@ func TestAVerdictOfABusyMachineIsRepeatedAndThenUnknown(t *testing.T) {
 	require.Equal(t, []string{"kill db-1", "kill db-1", "kill db-1"}, busy.faults)
 }
 
-func TestOnAStarvedMachineOnlyWrongDataIsAFailure(t *testing.T) {
-	weighed := func(cause string, typical float64) Objective {
-		sample := exercise.Sample{Disturbance: load.Disturbance{Typical: typical, Longest: 0.2}}
-		m := measurement{Objective{Verdict: expect.Fails, Detail: "all fail"}, sample, cause}
-		return m.weighed(load.Disturbance{}).Objective
+func TestTheTestersCauseDecidesWhatLoadCanExcuse(t *testing.T) {
+	machines := []load.Disturbance{{}, {Typical: 0.02, Longest: 0.07}, {Typical: 0.06, Longest: 0.2}}
+	for cause, want := range map[string][]load.Outcome{
+		"":                     {load.Failed, load.Missed, load.Excused},
+		causeNarrow:            {load.Missed, load.Missed, load.Excused},
+		causeData:              {load.Failed, load.Failed, load.Failed},
+		causeWiring:            {load.Failed, load.Failed, load.Failed},
+		causeBacklog + "0.948": {load.Failed, load.Excused, load.Excused},
+		causeBacklog + "0.417": {load.Failed, load.Missed, load.Excused},
+	} {
+		for i, waits := range machines {
+			require.Equal(t, want[i], load.Weigh(failureOf(cause, waits, waits)), "%q, %+v", cause, waits)
+		}
 	}
-	require.Equal(t, Objective{Verdict: expect.Unknown, Detail: "all fail; but " + load.Mark}, weighed("", 0.06))
-	require.Equal(t, expect.Fails, weighed("", 0.01).Verdict)
-	require.Equal(t, expect.Fails, weighed(causeData, 0.06).Verdict)
-}
-
-func TestAFailureWhileTheLabWaitedMustRepeat(t *testing.T) {
-	outcome := func(cause string, d load.Disturbance) load.Outcome {
-		return measurement{Objective{Verdict: expect.Fails}, exercise.Sample{Disturbance: d}, cause}.outcome()
-	}
-	waited := load.Disturbance{Typical: 0.02, Longest: 0.07}
-	require.Equal(t, load.Missed, outcome("", waited))
-	require.Equal(t, load.Failed, outcome("", load.Disturbance{}))
-	require.Equal(t, load.Failed, outcome(causeData, waited))
-	require.Equal(t, load.Failed, outcome(causeWiring, waited))
-}
-
-func TestABacklogIsWeighedWithTheWaitsOfItsRound(t *testing.T) {
-	verdict := func(speed string, typical float64) expect.Verdict {
-		late := measurement{Objective: Objective{Verdict: expect.Fails}, cause: causeBacklog + speed}
-		return late.weighed(load.Disturbance{Typical: typical}).Verdict
-	}
-	require.Equal(t, expect.Unknown, verdict("0.948", 0.02))
-	require.Equal(t, expect.Fails, verdict("0.948", 0))
-	require.Equal(t, expect.Fails, verdict("0.417", 0.02))
 }
 
 func TestANarrowMissFailsOnlyIfItRepeats(t *testing.T) {

@@ -53,13 +53,17 @@ func (s *session) sayObjective(o Objective) {
 	for _, c := range s.currentRound().Checks() {
 		column = max(column, utf8.RuneCountInString(c.Text))
 	}
+	sign := s.con.Mark(o.Verdict)
+	if o.Detail == notTried {
+		sign = console.Untried
+	}
 	detail, width := output.Plain(o.Detail), min(s.con.Width(s.con.Stdout), 100)-6
 	if column+utf8.RuneCountInString(detail) <= width && !strings.Contains(detail, "\n") {
-		s.con.Tell("%s %-*s  %s", s.con.Mark(o.Verdict), column, o.Text, detail)
+		s.con.Tell("%s %-*s  %s", sign, column, o.Text, detail)
 		return
 	}
 	detail = strings.ReplaceAll(lipgloss.Wrap(detail, max(width, minDetail), ""), "\n", "\n    ")
-	s.con.Tell("%s %s\n    %s", s.con.Mark(o.Verdict), o.Text, detail)
+	s.con.Tell("%s %s\n    %s", sign, o.Text, detail)
 }
 
 // sayAdvice prints the next step after a round that did not pass.

@@ -17,7 +17,10 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-const commandTimeout = workload.Duration(time.Minute)
+const (
+	commandTimeout = workload.Duration(time.Minute)
+	notTried       = "not tried after a failure"
+)
 
 // Result is the JSON output of `ddsctl design --once`. It must stay compatible.
 type Result struct {
@@ -49,36 +52,27 @@ func (o Objective) String() string { return o.Text + ": " + o.Detail }
 // measurement is the result of one run of a check.
 type measurement struct {
 	Objective
-	sample exercise.Sample
-	cause  string // of a failure, if the tester names one
+	sample  exercise.Sample
+	cause   string // of a failure, if the tester names one
+	failure load.Failure
+	outcome load.Outcome
 }
 
-func (m measurement) outcome() load.Outcome {
-	switch {
-	case m.Verdict == expect.Holds:
-		return load.Held
-	case m.Verdict == expect.Unknown:
-		return load.Inconclusive
-	case m.cause == causeNarrow:
-		return load.Missed
-	case m.cause == "" && m.sample.Disturbance != load.Disturbance{}:
-		return load.Missed // one wait can set off retries or hedges that overload a right design
+// failureOf classifies a failure by the cause that the tester names. Without one, the design has lacked capacity or
+// time. worst is the greatest disturbance of the round so far.
+func failureOf(cause string, waits, worst load.Disturbance) load.Failure {
+	if figure, isBacklog := strings.CutPrefix(cause, causeBacklog); isBacklog {
+		speed, _ := strconv.ParseFloat(strings.TrimSpace(figure), 64) // no speed is not excused
+		return load.Miss(load.Throughput, speed, 1, worst)
 	}
-	return load.Failed
+	kinds := map[string]load.Kind{"": load.Late, causeNarrow: load.Narrow}
+	return load.Failure{Kind: kinds[cause], Waits: waits}
 }
 
-// weighed returns a failure as unknown if the lab was starved. The tester notices only its own waits, but parts that
-// lack processor time fail like a design that lacks capacity. worst is the greatest disturbance of the round so far.
-func (m measurement) weighed(worst load.Disturbance) measurement {
-	explained := load.Starved(m.sample.Disturbance)
-	if figure, isBacklog := strings.CutPrefix(m.cause, causeBacklog); isBacklog {
-		speed, err := strconv.ParseFloat(strings.TrimSpace(figure), 64)
-		explained = err == nil && load.Slowed(worst, speed)
-	}
-	if m.Verdict == expect.Fails && m.cause != causeData && explained {
-		m.Verdict = expect.Unknown
-		m.Detail += "; but " + load.Mark
-	}
+// inDoubt turns a failure into an unknown verdict.
+func (m measurement) inDoubt(reason string) measurement {
+	m.Verdict = expect.Unknown
+	m.Detail += "; but " + reason
 	return m
 }
 
@@ -99,7 +93,7 @@ func (s *session) round(
 	p := &s.progress
 	for _, c := range round.Checks() {
 		if p.restarted || p.failed && len(c.Steps) > 0 {
-			add(Objective{Text: c.Text, Verdict: expect.Unknown, Detail: "not tried after a failure"})
+			add(Objective{Text: c.Text, Verdict: expect.Unknown, Detail: notTried})
 			continue
 		}
 		m, err := s.objective(ctx, c)
@@ -154,22 +148,20 @@ func (s *session) objective(ctx context.Context, c format.Check) (m measurement,
 	return m, nil
 }
 
-// measure runs a check, and repeats it after a narrow miss, or if a busy machine can have changed the verdict.
+// measure runs a check, and repeats it if a busy machine or chance can have changed the verdict.
 func (s *session) measure(ctx context.Context, c format.Check) (measurement, error) {
-	var last, missed measurement
-	settled, err := load.Settle(func(int) (_ load.Outcome, err error) {
-		last, err = s.measureOnce(ctx, withTimeouts(c))
-		if last.outcome() == load.Missed {
-			missed = last
+	m, settled, err := load.Settle(func(again string) (measurement, load.Outcome, error) {
+		if again != "" && !s.silent {
+			s.con.Say("measuring %q again: %s", c.Text, again)
 		}
-		return last.outcome(), err
+		m, err := s.measureOnce(ctx, withTimeouts(c))
+		return m, m.outcome, err
 	})
+	m.outcome = settled
 	if settled == load.Missed {
-		missed.Verdict = expect.Unknown
-		missed.Detail += "; " + load.NotRepeated
-		return missed, err
+		m = m.inDoubt(load.NotRepeated)
 	}
-	return last, err
+	return m, err
 }
 
 func (s *session) measureOnce(ctx context.Context, c format.Check) (measurement, error) {
@@ -180,15 +172,26 @@ func (s *session) measureOnce(ctx context.Context, c format.Check) (measurement,
 	}
 	grade, sample := s.brief.sheet.Grade(single, evidence).Checks[0], evidence.Checks[0]
 	output, cause, _ := strings.Cut(sample.Output, causeMark)
-	if cause == causeData { // a busy machine explains no wrong data
+	if cause == causeData { // even if a fault of the check had no effect
 		grade.Verdict, grade.Why = expect.Fails, ""
 	}
 	detail := printable.Cut(s.withNames(ctx, cmp.Or(grade.Why, output)), keptLength)
 	if sample.Disturbance.Typical > s.progress.worst.Typical {
 		s.progress.worst = sample.Disturbance
 	}
-	m := measurement{Objective{Text: c.Text, Verdict: grade.Verdict, Detail: detail}, sample, cause}
-	m = m.weighed(s.progress.worst)
+	m := measurement{Objective: Objective{Text: c.Text, Verdict: grade.Verdict, Detail: detail}}
+	m.sample, m.cause = sample, cause
+	switch m.Verdict {
+	case expect.Holds:
+		m.outcome = load.Held
+	case expect.Fails:
+		m.failure = failureOf(cause, sample.Disturbance, s.progress.worst)
+		m.outcome = load.Weigh(m.failure)
+	default:
+	}
+	if m.outcome == load.Excused {
+		m = m.inDoubt(load.Mark)
+	}
 	if m.Verdict == expect.Fails && !s.progress.failed {
 		m.Detail += s.clues(ctx, cause, begin)
 	}

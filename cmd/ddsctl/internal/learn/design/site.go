@@ -142,7 +142,7 @@ func (c *containers) starved(ctx context.Context) bool {
 		}
 		seen = append(seen, s)
 	}
-	return ctx.Err() != nil || load.Starved(load.Of(seen))
+	return ctx.Err() != nil || load.ExcusesLateness(load.Of(seen))
 }
 
 func (c *containers) runs(d design) bool { return c.Lab != nil && reflect.DeepEqual(c.design, d) }

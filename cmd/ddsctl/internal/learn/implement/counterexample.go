@@ -11,6 +11,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/sequence"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -38,6 +40,21 @@ func (f failed) rule(t recording) int {
 	}
 	number, _ := strconv.Atoi(found[1] + found[2])
 	return number
+}
+
+// failure classifies what a tester has reported. A failure of another kind was weighed when it was graded.
+func (f failed) failure(t recording) load.Failure {
+	kind := kindOf(cmp.Or(f.printed, t.printed))
+	if f.sample.Late || check.TimedOut(f.sample.Problem) {
+		kind = load.Late
+	}
+	return load.Failure{Kind: kind, Waits: f.sample.Disturbance}
+}
+
+// wasRejected reports whether the command of a check has run to its end, and had another result than it should.
+func (f failed) wasRejected() bool {
+	out := check.Output{Exit: f.sample.Exit, Text: f.sample.Output}
+	return f.sample.Ran && f.sample.Problem == "" && check.Judge(*f.check.Command, out).Verdict == expect.Fails
 }
 
 // explain returns why a check failed, and the calls that show it.
@@ -135,18 +152,22 @@ func lastNodeFault(t recording) string {
 	return ""
 }
 
-// worstRequests returns two requests to the program during an expectation's window: those that failed, or else the
-// slowest.
+// timeLimit finds the time in an expectation such as p99 < 1s or slower{than=400ms} < 10%.
+var timeLimit = regexp.MustCompile(`(?:than=|<=?)\s*([\d.]+[µum]?s)\b`)
+
+// worstRequests returns the two slowest requests to the program that have broken an expectation: those beyond its time
+// limit or, if it has none, those that have failed.
 func (f failed) worstRequests(t recording) (calls []culprit) {
+	breaks := func(e telemetry.Exchange) bool { return e.Failed }
+	if found := timeLimit.FindStringSubmatch(f.check.Expect); found != nil {
+		limit, _ := time.ParseDuration(found[1]) // the expectation was compiled
+		breaks = func(e telemetry.Exchange) bool { return e.Duration > limit }
+	}
 	candidates := slices.DeleteFunc(slices.Clone(t.exchanges), func(e telemetry.Exchange) bool {
-		return !slices.Contains(f.program, e.To) || e.Time.Before(f.sample.From) || e.Time.After(f.sample.To)
+		inWindow := within(e.Time, f.sample.From, f.sample.To.Sub(f.sample.From))
+		return !slices.Contains(f.program, e.To) || !inWindow || !breaks(e)
 	})
-	slices.SortStableFunc(candidates, func(a, b telemetry.Exchange) int {
-		if a.Failed != b.Failed {
-			return map[bool]int{true: -1, false: 1}[a.Failed]
-		}
-		return cmp.Compare(b.Duration, a.Duration)
-	})
+	slices.SortStableFunc(candidates, func(a, b telemetry.Exchange) int { return cmp.Compare(b.Duration, a.Duration) })
 	for _, e := range candidates[:min(len(candidates), 2)] {
 		calls = append(calls, culpritOf(e))
 	}

@@ -82,7 +82,15 @@ func TestAnExpectationIsShownByTheWorstRequestsOfItsWindow(t *testing.T) {
 	why, culprits := f.explain(recording{exchanges: []telemetry.Exchange{
 		request(50, "before", 9, true), request(110, "quick", 1, false), request(120, "slow", 5, false), request(130, "failed", 1, true)}})
 	require.Equal(t, `the rule "visits succeed" is broken: expected < 1 %, measured 30 %`, why)
-	require.Equal(t, []string{"client>a failed", "client>a slow"}, arrows(callsOf(culprits)))
+	require.Equal(t, []string{"client>a failed"}, arrows(callsOf(culprits)))
+
+	seen := recording{exchanges: []telemetry.Exchange{
+		request(110, "quick", 67*time.Millisecond, false), request(120, "slow", 500*time.Millisecond, false)}}
+	for _, f.check.Expect = range []string{"slower{workload=readers,than=400ms} < 10%", "p99 <= 0.4s"} {
+		require.Equal(t, []string{"client>a slow"}, arrows(callsOf(f.worstRequests(seen))), f.check.Expect)
+	}
+	f.check.Expect = "p99 < 1s"
+	require.Empty(t, f.worstRequests(seen))
 }
 
 func TestACommandPrintsItsReasonAndItsCalls(t *testing.T) {

@@ -68,10 +68,7 @@ func diagram(culprits []culprit, program []string, t recording) sequence.Diagram
 func marks(culprits []sequence.Call, program []string, faults []injected) (list []sequence.Mark) {
 	first, last := span(culprits)
 	for _, f := range faults {
-		name := f.Kind + " " + strings.Join(f.Targets, " ")
-		if action := f.Params["action"]; action != "" {
-			name = strings.TrimSpace(action + " " + strings.Join(f.Targets, " ") + " " + f.Params["operation"])
-		}
+		name := f.name()
 		if f.began.After(last) {
 			continue
 		}

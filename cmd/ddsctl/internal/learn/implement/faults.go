@@ -5,9 +5,11 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/implement/search"
+	"github.com/ddsctl/ddsctl/internal/draw/sequence"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -23,6 +25,30 @@ type injected struct {
 	fault.Spec
 	began, healed time.Time
 	ids           []string
+}
+
+func (f injected) name() string {
+	targets := strings.Join(f.Targets, " ")
+	if action := f.Params["action"]; action != "" {
+		return strings.TrimSpace(action + " " + targets + " " + f.Params["operation"])
+	}
+	return f.Kind + " " + targets
+}
+
+// activeFor returns the names of the faults that were injected since a time, and were active during some calls. Without
+// calls, it returns all of them.
+func (t recording) activeFor(calls []sequence.Call, since time.Time) (names []string) {
+	overlaps := func(injected) bool { return true }
+	if len(calls) > 0 {
+		first, last := span(calls)
+		overlaps = func(f injected) bool { return !f.began.After(last) && (f.healed.IsZero() || f.healed.After(first)) }
+	}
+	for _, f := range t.faults {
+		if !f.began.Before(since) && overlaps(f) && !slices.Contains(names, f.name()) {
+			names = append(names, f.name())
+		}
+	}
+	return names
 }
 
 // hits reports whether one of some nodes is a target of the fault.

@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/implement/search"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -36,7 +37,7 @@ func (t *tester) search(
 	for seed, begin := t.Seed, time.Now(); seed == t.Seed || time.Since(begin) < t.Search; seed++ {
 		t.lab.setSeed(seed)
 		doing("starting")
-		s := search.Search{Lab: lab, Seed: seed, Doing: doing}
+		s := search.Search{Lab: lab, Seed: seed, Doing: doing, Again: t.sayAgain}
 		var found search.Result
 		if stage.ID == program.Search.Sweep.Stage {
 			found, err = s.Sweep(ctx, program.Search.Sweep)
@@ -52,8 +53,8 @@ func (t *tester) search(
 			if found.Doubt != "" && !crashed {
 				v.outcome = v.inDoubt(found.Doubt)
 			}
-			if !v.Doubtful() {
-				v.faults = causeWords(found)
+			if v.verdict == expect.Fails {
+				v.faults = causeWords(found, v.scripted)
 			}
 			return lab.evidence, v.outcome, nil
 		}
@@ -76,13 +77,17 @@ func survived(r search.Result) outcome {
 	return o
 }
 
-// causeWords names the faults that have led to a violation.
-func causeWords(r search.Result) string {
+// causeWords names the faults that have led to a violation: those of the search, and the scripted ones.
+func causeWords(r search.Result, scripted []string) string {
+	list := func(title string, texts []string) string { return title + "\n  - " + strings.Join(texts, "\n  - ") }
 	texts := search.Texts(r.Cause)
 	title := "The faults before that:"
 	switch {
-	case len(texts) == 0:
-		return "This happens without any fault."
+	case len(texts) == 0 && len(scripted) > 0:
+		return list("This happens with only the faults of the stage's own checks:", scripted)
+	case len(texts) == 0: // ddsctl does not know what the tester does in the role of a neighbour
+		return "This happens without the faults of the search. Look at what your program was asked, " +
+			"and how its neighbours have answered."
 	case len(texts) > shownFaults:
 		title = fmt.Sprintf("The last of the %d faults before that:", len(texts))
 		texts = texts[len(texts)-shownFaults:]
@@ -92,16 +97,21 @@ func causeWords(r search.Result) string {
 	if r.HeldWithout {
 		title = "Without faults, the rules have held. " + title
 	}
-	return title + "\n  - " + strings.Join(texts, "\n  - ")
+	if len(scripted) > 0 {
+		return list(title, texts) + "\n" + list("These faults of the stage's own checks were active, too:", scripted)
+	}
+	return list(title, texts)
 }
 
 // violation is an outcome that ends a round. It implements search.Violation.
-type violation struct{ outcome }
+type violation struct {
+	outcome
+	scripted []string // the active faults that the stage's checks have injected, and not the search
+}
 
-func (v violation) Error() string  { return v.why }
-func (v violation) Rule() int      { return v.rule }
-func (v violation) Doubtful() bool { return v.verdict == expect.Unknown }
-func (v violation) Narrow() bool   { return v.narrow }
+func (v violation) Error() string         { return v.why }
+func (v violation) Rule() int             { return v.rule }
+func (v violation) Failure() load.Failure { return v.failure }
 
 func (v violation) Suspects(f search.Fault) bool { return f.Moves != "" && f.Moves == v.stale }
 
@@ -113,6 +123,7 @@ type rounds struct {
 
 	begun    bool
 	solo     bool              // the current round has no users
+	checked  time.Time         // when the stage's checks began in this round, or zero
 	evidence exercise.Evidence // of the last calm
 }
 
@@ -122,7 +133,7 @@ func (r *rounds) Begin(ctx context.Context, solo bool) error {
 			return err
 		}
 	}
-	r.begun, r.solo = true, solo
+	r.begun, r.solo, r.checked = true, solo, time.Time{}
 	if err := r.start(ctx, func(string) {}, r.onFlood); err != nil || solo {
 		return err
 	}
@@ -180,6 +191,7 @@ func (r *rounds) Calm(ctx context.Context) error {
 		r.lab.catchUp(ctx, time.Now())
 		return r.ending(ctx, r.ruled(r.lab.judge(true)))
 	}
+	r.checked = time.Now()
 	evidence, o, err := r.check(ctx, r.stage)
 	if err != nil {
 		return err
@@ -198,5 +210,9 @@ func (r *rounds) ending(ctx context.Context, o outcome) error {
 		o.advice = fmt.Sprintf("Your program has called the old address of %s, which has a new one since its restart. "+
 			"If that is the cause, look up its name for each new connection.", o.stale)
 	}
-	return violation{o}
+	v := violation{outcome: o}
+	if !r.checked.IsZero() {
+		v.scripted = r.lab.recorded().activeFor(o.diagram.Calls, r.checked)
+	}
+	return v
 }

@@ -12,9 +12,11 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/implement/search"
+	"github.com/ddsctl/ddsctl/internal/draw/sequence"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -77,12 +79,13 @@ func TestWhatALearnerReadsAfterASearch(t *testing.T) {
 			`  - pause etcd for \S+\n\n.*POST /acquire.*--seed 7`},
 		"a rare bug":      {lock: fragileLock{badSeed: 9}, want: `✓`, passes: true},
 		"a longer search": {lock: fragileLock{badSeed: 9}, longer: time.Hour, want: `(?s)✗.*--seed 9`},
-		"a busy machine": {lock: fragileLock{badSeed: 7, busy: load.Disturbance{Longest: 2, Stalled: 0.3}},
-			want: `(?s)\?  b got.*has not failed it.*machine was busy`},
+		"a second owner on a busy machine": {
+			lock: fragileLock{badSeed: 7, busy: load.Disturbance{Longest: 2, Stalled: 0.3}}, want: `✗  b got`},
 		"a pass on a busy machine": {lock: fragileLock{busy: load.Disturbance{Typical: 0.04, Longest: 0.1}},
 			want: `✓  \d+ faults`, passes: true},
 		"a time limit on a starved machine": {lock: fragileLock{late: 100, busy: starved},
-			want: `(?s)\?  36 of 60 events.*but the machine was busy.*has not failed it`},
+			want: `(?s)again: the machine was busy, try 2 of 3.*` +
+				`\?  36 of 60 events.*but the machine was busy.*has not failed it`},
 		"a time limit that is missed once": {lock: fragileLock{late: 1, busy: crowded},
 			want: `\?  36 of 60 events.*did not happen again`},
 		"a lenient pass is repeated": {lock: fragileLock{lenient: load.Tries - 1}, want: `✓`, passes: true},
@@ -123,7 +126,7 @@ func TestABusyMachineDecidesNoStageWithFixedFaults(t *testing.T) {
 		{fragileLock{late: 1, busy: crowded}, nil, expect.Unknown, 2},
 		{fragileLock{late: 2, busy: crowded}, nil, expect.Fails, 2},
 		{fragileLock{late: 1, busy: starved}, nil, expect.Holds, 2},
-		{fragileLock{late: load.Tries, busy: starved}, nil, expect.Unknown, load.Tries},
+		{fragileLock{late: load.Tries, busy: starved}, nil, expect.Unknown, 2},
 		{fragileLock{}, late, expect.Fails, 0},
 		{fragileLock{busy: stalled}, late, expect.Unknown, 0},
 	} {
@@ -172,4 +175,21 @@ func TestRulesThatDoNotReplyPassNothing(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTheCauseListsTheFaultsOfTheStagesOwnChecks(t *testing.T) {
+	refusal := fault.Spec{Kind: "request", Targets: []string{"balancer->dictionary-[12]"},
+		Params: map[string]string{"action": "error", "operation": "GET /7*"}}
+	kill := func(node string) fault.Spec { return fault.Spec{Kind: "kill", Targets: []string{node}} }
+	seen := recording{faults: []injected{
+		{Spec: kill("of-the-search"), began: at(0)}, {Spec: kill("healed"), began: at(20), healed: at(30)},
+		{Spec: refusal, began: at(40)}, {Spec: kill("later"), began: at(90)},
+	}}
+	scripted := seen.activeFor([]sequence.Call{{Start: at(50), Duration: time.Millisecond}}, at(10))
+	const listed = ":\n  - error balancer->dictionary-[12] GET /7*"
+	require.Equal(t, "This happens with only the faults of the stage's own checks"+listed,
+		causeWords(search.Result{}, scripted))
+	both := causeWords(search.Result{Cause: []search.Fault{{Text: "pause etcd"}}}, scripted)
+	require.Contains(t, both, "  - pause etcd\nThese faults of the stage's own checks were active, too"+listed)
+	require.NotContains(t, causeWords(search.Result{}, nil), "any fault", "a neighbour may have trickled its body")
 }

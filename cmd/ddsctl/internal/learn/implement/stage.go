@@ -71,7 +71,9 @@ type outcome struct {
 	ended  time.Time
 	cause  []string // of a failed build or a crash
 	advice string
-	narrow bool // it fails only if that happens again
+
+	failure load.Failure
+	weight  load.Outcome // of the failure; Inconclusive if it was not weighed
 
 	// These are set if the program has been run again since.
 	seed    uint64
@@ -110,7 +112,7 @@ func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(stri
 		result.cause = explained.cause
 		result.rule, result.rows = 0, ""
 		result.advice = cmp.Or(t.dependencyAdvice(), explained.advice)
-		if _, late := errors.AsType[lateStart](err); late && load.Starved(t.lab.disturbance()) {
+		if _, late := errors.AsType[lateStart](err); late && load.ExcusesLateness(t.lab.disturbance()) {
 			result.verdict = expect.Unknown
 			result.advice = "Run the stage again, because " + t.lab.disturbance().Warning()
 		}
@@ -131,24 +133,24 @@ func (t *tester) script(
 	ctx context.Context, stage format.Exercise, doing func(string), onFlood func(),
 ) (exercise.Evidence, outcome, error) {
 	var evidence exercise.Evidence
-	var last, missed outcome
-	settled, err := load.Settle(func(int) (_ load.Outcome, err error) {
+	o, settled, err := load.Settle(func(again string) (o outcome, _ load.Outcome, err error) {
+		t.sayAgain(again)
 		if err := t.start(ctx, doing, onFlood); err != nil {
-			return load.Inconclusive, err
+			return o, load.Inconclusive, err
 		}
 		doing("checking")
-		if evidence, last, err = t.check(ctx, stage); err != nil || last.verdict == expect.Holds {
-			return load.Held, err
+		if evidence, o, err = t.check(ctx, stage); err != nil || o.verdict == expect.Holds {
+			return o, load.Held, err
 		}
-		if last.narrow {
-			missed = t.preserved(ctx, last)
+		if o.Outcome() == load.Missed {
+			o = t.preserved(ctx, o)
 		}
-		return last.measured(), t.program.crash(ctx) // a restart would hide it
+		return o, o.Outcome(), t.program.crash(ctx) // a restart would hide it
 	})
 	if settled == load.Missed {
-		return evidence, missed.inDoubt(load.NotRepeated), err
+		o = o.inDoubt(load.NotRepeated)
 	}
-	return evidence, last, err
+	return evidence, o, err
 }
 
 // start restarts the program, after building it if it has changed. onFlood may be nil.
@@ -174,25 +176,26 @@ func (t *tester) check(
 	ctx context.Context, stage format.Exercise,
 ) (evidence exercise.Evidence, result outcome, err error) {
 	var samples []exercise.Sample
+	lab := announcing{t.lab, t.sayAgain}
 	for _, check := range stage.Checks() {
 		single := format.Exercise{ID: stage.ID, Do: &format.Do{Checks: []format.Check{check}}}
-		evidence, err = exercise.Collect(ctx, t.lab, single, "", exercise.Options{Slug: t.pattern.Slug})
+		evidence, err = exercise.Collect(ctx, lab, single, "", exercise.Options{Slug: t.pattern.Slug})
 		if err != nil {
 			return evidence, result, err
 		}
 		if grade := t.pattern.sheet.Grade(single, evidence); !grade.Passed() {
 			broken := &failed{check: check, sample: evidence.Checks[0], grade: grade.Checks[0],
 				program: t.pattern.Format.Implement.Services}
-			if check.History != nil && broken.sample.Disturbance.ExplainsFailure() { // a lease may have expired
-				grade.Verdict = expect.Unknown
-				broken.grade.Verdict, broken.grade.Why = expect.Unknown, load.Mark
-			}
 			seen := t.lab.recorded()
 			why, culprits := broken.explain(seen)
 			result = outcome{verdict: grade.Verdict, why: why, broken: broken, ended: time.Now()}
 			result.rule = broken.rule(seen)
 			result.rows = t.pattern.quoteRows(result.rule, culprits)
-			result = result.weighed(seen.printed, broken.sample.Disturbance)
+			if grade.Verdict == expect.Fails {
+				result = result.weighed(broken.failure(seen))
+			} else if grade.Strain != "" && broken.wasRejected() {
+				result.weight = load.Doubtful
+			}
 			unanswered := slices.ContainsFunc(culprits, func(c culprit) bool { return c.Unanswered })
 			if unanswered || grade.Verdict == expect.Unknown { // the program may have crashed
 				err = t.program.awaitExit(ctx)
@@ -230,13 +233,10 @@ func (t *tester) ruled(r ruling, err error) outcome {
 	broken.printed = cmp.Or(r.Output, "a rule is broken")
 	broken.sample.Disturbance = t.lab.disturbance()
 	why, culprits := printedCalls(broken.printed)
-	o.why = why
-	if !broken.sample.Disturbance.ExplainsFailure() {
-		o.verdict = expect.Fails
-		o.rule = broken.rule(recording{})
-		o.rows = t.pattern.quoteRows(o.rule, culprits)
-	}
-	return o.weighed(broken.printed, broken.sample.Disturbance)
+	o.verdict, o.why = expect.Fails, why
+	o.rule = broken.rule(recording{})
+	o.rows = t.pattern.quoteRows(o.rule, culprits)
+	return o.weighed(broken.failure(recording{}))
 }
 
 // preserved returns an outcome with the output and the diagram, which the program's next run would erase.

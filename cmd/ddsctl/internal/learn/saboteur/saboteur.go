@@ -19,6 +19,9 @@ type Saboteur struct {
 // Silence stops the requests of all users.
 var Silence = Saboteur{About: "the users are silenced"}
 
+// DoesNotStart describes a saboteur that has kept the lab from starting. It does not pass, but has tested no check.
+const DoesNotStart = "the lab does not start with it"
+
 // mistake is no valid beginning of a file in any of the languages here.
 const mistake = ")( syntax error {\n"
 

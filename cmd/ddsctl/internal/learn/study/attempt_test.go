@@ -4,6 +4,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/adrg/xdg"
@@ -146,4 +147,30 @@ func TestAMeasurementIsNotReusedIfItMayBeWrong(t *testing.T) {
 		_, reused := l.reuse(t.Context(), ex, answer)
 		require.False(t, reused, name)
 	}
+}
+
+func TestAQuestionThatThisMachineCannotMeasureStaysOpenAndLocksNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ex, next := countQuestion(), pingTask()
+		require.NoError(t, ex.Predict.Control.UnmarshalText([]byte("216")))
+		next.Needs = []string{ex.ID}
+		f := newFakeLabs(t, ex, next)
+		f.prints = func() string { return "90" }
+		tutor := f.tutor()
+		passed, err := tutor.Attempt(t.Context(), ex, "90")
+		require.NoError(t, err)
+		require.False(t, passed)
+		require.Regexp(t, `(?s)this machine has measured something else.*costs no points.*n goes on`, f.shown.String())
+		require.NotRegexp(t, "✗|216", f.shown.String())
+		require.True(t, tutor.Undecided(ex))
+		require.Empty(t, f.progress(t, ex).Attempts)
+		l, err := tutor.exercises(t.Context())
+		require.NoError(t, err)
+		require.NoError(t, l.requireUnlocked(next))
+
+		f.prints = func() string { return "216" }
+		passed, err = tutor.Attempt(t.Context(), ex, "216")
+		require.NoError(t, err)
+		require.False(t, passed || tutor.Undecided(ex), "the prediction was 90")
+	})
 }

@@ -147,12 +147,15 @@ func (l *Lab) Folder() fs.FS {
 }
 
 // missing returns the prerequisites of an exercise that are not passed yet. A corrected answer key can unlock an
-// exercise, but never locks it again.
+// exercise, but never locks it again. A prediction that waits for its verdict locks nothing.
 func (l *Lab) missing(done progress.Lab, ex format.Exercise) []string {
 	if len(done.Missing(ex)) == 0 {
 		return nil
 	}
-	return l.Sheet().Corrected(done).Missing(ex)
+	return slices.DeleteFunc(l.Sheet().Corrected(done).Missing(ex), func(id string) bool {
+		needed, err := l.Find(id)
+		return err == nil && l.openPrediction(needed) != ""
+	})
 }
 
 // requireUnlocked returns an error if the exercise has prerequisites that are not passed yet.

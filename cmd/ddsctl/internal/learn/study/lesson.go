@@ -251,6 +251,9 @@ func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
 	}
 	text := fmt.Sprintf("\n## %s is finished\n\nYou have %s of %d points.",
 		t.lab.Title, console.Points(total.Points), total.Worth)
+	if len(t.open) > 0 {
+		text += fmt.Sprintf(" `ddsctl learn %s` returns to what has no verdict yet.", quote.Path(classlabs.Ref(t.lab)))
+	}
 	next := p.next(t.lab.Slug)
 	if next == "" {
 		text += fmt.Sprintf(" That was the last lab of %s.\n", p.route)

@@ -50,7 +50,7 @@ func summarizeChecks(con *console.Console, ex format.Exercise, r exercise.Result
 		con.Tell("   %s  %d other conditions hold", con.Mark(expect.Holds), len(held))
 	}
 	if skipped > 0 {
-		con.Tell("   %s  %d more %s", con.Mark(expect.Unknown), skipped, check.Skipped)
+		con.Tell("   %s  %d more %s", console.Untried, skipped, check.Skipped)
 	}
 }
 
@@ -59,7 +59,11 @@ var exitCode = regexp.MustCompile(`^exit code \d+: (error: )?`)
 
 // tellCheck prints the check with index i.
 func tellCheck(con *console.Console, ex format.Exercise, i int, c exercise.Check) {
-	con.Tell("   %s  %s", con.Mark(c.Verdict), c.Text)
+	sign := con.Mark(c.Verdict)
+	if c.Why == check.Skipped {
+		sign = console.Untried
+	}
+	con.Tell("   %s  %s", sign, c.Text)
 	switch checks := ex.Checks(); {
 	case ex.Predict == nil && (c.Verdict == expect.Holds || c.Expected == ""), c.Expected == "" && c.Measured == "":
 	case ex.Predict != nil:

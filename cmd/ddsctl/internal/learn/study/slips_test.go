@@ -113,7 +113,7 @@ func TestAVerdictInALessonShowsWhatFailedAndCountsTheRest(t *testing.T) {
 	require.Equal(t, "✓ all 3 conditions hold", summary(task, held, held, held))
 	require.Equal(t, "✗ users get pages ✓ unchanged", summary(task, held, failed))
 	skipped := exercise.Check{Text: "slow", Verdict: expect.Unknown, Why: check.Skipped}
-	require.Equal(t, "✗ users get pages ? 2 more not checked, because an earlier check failed",
+	require.Equal(t, "✗ users get pages - 2 more not checked, because an earlier check failed",
 		summary(task, failed, skipped, skipped))
 
 	question := format.Exercise{ID: "q", Predict: &format.Predict{Answer: format.ClearAnswer("b"),

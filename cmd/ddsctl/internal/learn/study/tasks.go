@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -17,12 +18,13 @@ type tutor struct {
 	env      environment
 	project  string
 	measured map[string]string // by exercise: what the lab measured after the last answer
+	open     map[string]bool   // the exercises whose last attempt has had no verdict
 	early    *anticipation     // nil unless a question is shown
 	bench    *bench            // of the latest task with files, or nil
 }
 
 func newTutor(env environment, project string) *tutor {
-	return &tutor{env: env, project: project, measured: map[string]string{}}
+	return &tutor{env: env, project: project, measured: map[string]string{}, open: map[string]bool{}}
 }
 
 // exercises opens the lab in its current state.
@@ -133,15 +135,24 @@ func (t *tutor) attempt(
 	if err != nil {
 		return false, err
 	}
-	if ex.Predict != nil && len(result.Checks) > 0 {
+	delete(t.open, ex.ID)
+	if result.Verdict == expect.Unknown && state.Passed == nil && state.Revealed == nil {
+		t.open[ex.ID] = true
+	} else if ex.Predict != nil && len(result.Checks) > 0 {
 		t.measured[ex.ID] = result.Checks[0].Measured
 	}
 	if !result.Passed() {
 		l.sayWorth(t.env.Console, ex, result, state, "s shows the explanation")
 	}
+	if t.open[ex.ID] {
+		t.env.Say("n goes on, and keeps this open for the next time that you start the lesson")
+	}
 	l.Sheet().Submit(ctx, t.env.Console, result.Passed())
 	return result.Passed(), nil
 }
+
+// Undecided reports whether the last attempt at an exercise has had no verdict, so that a lesson can leave it open.
+func (t *tutor) Undecided(ex format.Exercise) bool { return t.open[ex.ID] }
 
 // Hint implements lesson.Tasks.
 func (t *tutor) Hint(ctx context.Context, ex format.Exercise) error {
@@ -163,6 +174,7 @@ func (t *tutor) Reveal(ctx context.Context, ex format.Exercise) error {
 	if err != nil {
 		return err
 	}
+	delete(t.open, ex.ID)
 	if measured := t.measured[ex.ID]; measured != "" {
 		t.env.Tell("the lab measured %s", measured)
 	}

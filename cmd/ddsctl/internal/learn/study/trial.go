@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/saboteur"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -44,6 +45,13 @@ type Finding struct {
 	Detail  string         `json:"detail,omitempty"`
 	// Seconds is how long a learner waits for a step, or for the verdict on a solution.
 	Seconds float64 `json:"seconds,omitempty"`
+	// Warning is what may be wrong with a part that has passed.
+	Warning string `json:"warning,omitempty"`
+}
+
+// NotStarted reports whether the finding is about a saboteur that has only kept the lab from starting.
+func (f Finding) NotStarted() bool {
+	return f.Kind == kindSaboteur && f.Detail == saboteur.DoesNotStart
 }
 
 // The kinds of findings.
@@ -355,6 +363,7 @@ func (t *trial) showClaims(checked checkedClaims) { t.checked = checked }
 func (t *trial) step(ctx context.Context, s lesson.Step) (found []Finding, err error) {
 	t.current = t.original
 	commands := Finding{Step: s.Title, Kind: kindCommands, Text: "the step runs", Verdict: expect.Holds}
+	heldBefore := t.holdsBeforeFault(ctx, s)
 	for try := 0; s.Withheld == "" && try < load.Tries; try++ {
 		t.checked = checkedClaims{}
 		began := time.Now()
@@ -384,6 +393,9 @@ func (t *trial) step(ctx context.Context, s lesson.Step) (found []Finding, err e
 		f.Verdict, f.Detail = expect.Unknown, "not tested, because the step did not run"
 		if commands.Verdict == expect.Holds {
 			f.Verdict, f.Detail = t.checked.results[i].Verdict, t.claimDetail(claim, t.checked.results[i])
+		}
+		if heldBefore && f.Verdict == expect.Holds {
+			f.Warning = heldBeforeFault
 		}
 		found = append(found, f)
 	}

@@ -143,12 +143,11 @@ func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Fi
 	r := gradeNow(ex, evidence)
 	c := r.Checks[0]
 	switch {
+	case given != "" && c.Measured != "" && !r.Passed():
+		far := fmt.Sprintf("the lab measured %s, which is too far from %s", c.Measured, given)
+		return errors.New(sentence(far, evidence.Measure.Disturbance.Warning()))
 	case r.Verdict == expect.Unknown:
 		return errors.New(sentence(c.Why, r.Strain))
-	case given != "" && !r.Passed():
-		right.Verdict = expect.Fails
-		right.Detail = fmt.Sprintf("%s is %s: the lab measured %s, and accepts %s",
-			given, c.Why, c.Measured, c.Expected)
 	case t.lab.Format.Answers == "": // it may be a learner's copy
 		right.Verdict = expect.Holds
 	default:

@@ -52,7 +52,7 @@ func (t *trial) testMoment(ctx context.Context, s format.LessonStep, ran bool) [
 	switch {
 	case err == nil:
 		f.Verdict, f.Detail = expect.Holds, fmt.Sprintf("after %.0f s", found.At.Sub(found.Before).Seconds())
-	case disturbance.ExplainsFailure():
+	case load.ExcusesLateness(disturbance):
 		f.Detail = sentence(err.Error(), disturbance.Warning())
 	default:
 		f.Verdict, f.Detail = expect.Fails, "the moment did not come: "+err.Error()

@@ -7,8 +7,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"slices"
+	"strings"
+	"sync"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
@@ -25,7 +26,6 @@ const saboteurFails = "a saboteur fails: "
 // sabotage is a saboteur of a task, with the state that it starts from.
 type sabotage struct {
 	saboteur.Saboteur
-	earlier  []labs.Replacement // of the solutions of the tasks before
 	solution labs.ModelSolution // is carried out before it; empty if it replaces the solution
 }
 
@@ -48,19 +48,24 @@ func (t *trial) textAfter(file string, edits []labs.Replacement) (string, error)
 	return text, err
 }
 
-// sabotages derives the saboteurs of a task. The check of a task with files restores the traffic, so only the others
-// are tried without users.
-func (t *trial) sabotages(ex format.Exercise) (all []sabotage, err error) {
-	var earlier []labs.Replacement
+// editsBefore returns those of the solutions that a task builds on.
+func (t *trial) editsBefore(ex format.Exercise) (earlier []labs.Replacement) {
 	for _, other := range t.lab.Format.Exercises {
 		if other.ID == ex.ID || !(&Lab{Lab: t.lab}).aboutCopy(ex) {
 			break
 		}
 		earlier = append(earlier, editsIn(t.solutions[other.ID])...)
 	}
+	return earlier
+}
+
+// sabotages derives the saboteurs of a task. The check of a task with files restores the traffic, so only the others
+// are tried without users.
+func (t *trial) sabotages(ex format.Exercise) (all []sabotage, err error) {
+	earlier := t.editsBefore(ex)
 	if ex.Edit == nil {
 		if slices.ContainsFunc(t.lab.Workloads(), func(w workload.Spec) bool { return !w.Manual }) {
-			all = append(all, sabotage{Saboteur: saboteur.Silence, earlier: earlier})
+			all = append(all, sabotage{Saboteur: saboteur.Silence})
 		}
 		return all, nil
 	}
@@ -75,10 +80,10 @@ func (t *trial) sabotages(ex format.Exercise) (all []sabotage, err error) {
 			continue
 		}
 		for _, s := range saboteur.Breaking(file, right) {
-			all = append(all, sabotage{s, earlier, solution})
+			all = append(all, sabotage{s, solution})
 		}
 		for _, s := range saboteur.Swallowing(file, wrong, right) {
-			all = append(all, sabotage{Saboteur: s, earlier: earlier})
+			all = append(all, sabotage{Saboteur: s})
 		}
 	}
 	return all, nil
@@ -92,9 +97,15 @@ func (t *trial) saboteurs(ctx context.Context) error {
 			t.add(Finding{Step: ex.ID, Kind: kindSaboteur, Text: "it has saboteurs", Verdict: expect.Unknown,
 				Detail: describe(err)})
 		}
+		control := sync.OnceValues(func() (string, error) { return t.whyUnsolved(ctx, ex) })
 		for _, s := range all {
-			f := Finding{Step: ex.ID, Kind: kindSaboteur, Text: saboteurFails + s.About}
-			f.Verdict, f.Detail, err = t.inNewLab(ctx, ex, s)
+			f := Finding{Step: ex.ID, Kind: kindSaboteur, Text: saboteurFails + s.About, Verdict: expect.Unknown}
+			if f.Detail, err = control(); f.Detail == "" && err == nil {
+				err = t.inNewLab(ctx, ex, func() (err error) {
+					f.Verdict, f.Detail, err = t.trySaboteur(ctx, ex, s)
+					return err
+				})
+			}
 			if ctx.Err() != nil || exit.Code(err) == exit.Unreachable {
 				return cmp.Or(ctx.Err(), err)
 			}
@@ -107,31 +118,45 @@ func (t *trial) saboteurs(ctx context.Context) error {
 	return nil
 }
 
-// inNewLab starts a new copy of the lab, tries a saboteur, and removes both.
-func (t *trial) inNewLab(
-	ctx context.Context, ex format.Exercise, s sabotage,
-) (verdict expect.Verdict, detail string, err error) {
-	if s.solution.Acts() {
-		if why := t.whyNot(ctx, ex.ID, s.solution); why != "" {
-			return expect.Unknown, why, nil
-		}
+// whyUnsolved returns "" if the right solution of a task passes. A check that rejects everything would also reject each
+// saboteur. If the lesson has not tried the solution, a new lab does.
+func (t *trial) whyUnsolved(ctx context.Context, ex format.Exercise) (why string, err error) {
+	const notPassed = "not tested, because the right solution has not passed"
+	solution := t.solutions[ex.ID]
+	if why := t.whyNot(ctx, ex.ID, solution); why != "" {
+		return why, nil
 	}
+	if unsolved, tried := t.unsolved[ex.ID]; tried {
+		return map[bool]string{true: notPassed}[unsolved], nil
+	}
+	err = t.inNewLab(ctx, ex, func() error {
+		r, err := t.try(ctx, ex, solution, backup{})
+		if !r.Passed() {
+			why = notPassed + ":\n" + failures(r)
+		}
+		return err
+	})
+	return why, err
+}
+
+// inNewLab starts a new copy of the lab with the solutions that a task builds on, calls try, and removes both.
+func (t *trial) inNewLab(ctx context.Context, ex format.Exercise, try func() error) (err error) {
 	defer func() { err = errors.Join(err, t.removeLabs(ctx), os.RemoveAll(t.spoilt)) }()
 	if _, err := labs.Init(ctx, t.lab.Source, t.spoilt); err != nil {
-		return "", "", err
+		return err
 	}
 	t.current = t.spoilt
-	for _, edit := range s.earlier {
+	for _, edit := range t.editsBefore(ex) {
 		if err := (backup{}).replace(t.current, edit); err != nil {
-			return "", "", err
+			return err
 		}
 	}
 	up, err := t.quiet.Ensure(ctx, t.request(t.current, ex.Variant))
 	t.started = append(t.started, up)
 	if err != nil {
-		return "", "", err
+		return err
 	}
-	return t.trySaboteur(ctx, ex, s)
+	return try()
 }
 
 // trySaboteur lets a saboteur loose on the running copy, and grades the task.
@@ -141,10 +166,13 @@ func (t *trial) trySaboteur(ctx context.Context, ex format.Exercise, s sabotage)
 		if err := t.stage.arrange(ctx, silence); err != nil {
 			return "", "", err
 		}
-	} else if err := t.spoil(s); err != nil {
+	} else if unspoilt, err := t.spoil(s); err != nil {
 		return "", "", err
 	} else if err := unlessLate(t.apply(ctx, ex.Variant)); err != nil {
-		return rejectedEarly("the lab does not start with it", err)
+		return rejectedEarly(saboteur.DoesNotStart, err)
+	} else if arrived, err := t.arrived(ctx, s, unspoilt); err != nil || !arrived {
+		return expect.Unknown, "not tested, because no node has restarted for the change of " + s.File +
+			": give the file to its service with `configs`", err
 	}
 	if err := t.stage.runAll(ctx, commandLines(s.solution), io.Discard); err != nil {
 		return rejectedEarly("a command of the solution fails with it", err)
@@ -158,18 +186,37 @@ func (t *trial) trySaboteur(ctx context.Context, ex format.Exercise, s sabotage)
 	return verdict, detail, err
 }
 
-// spoil writes the solution and the saboteur into the current copy.
-func (t *trial) spoil(s sabotage) error {
+// spoil writes the solution and the saboteur into the current copy. It returns what the saboteur has replaced.
+func (t *trial) spoil(s sabotage) (unspoilt backup, err error) {
 	for _, edit := range editsIn(s.solution) {
 		if err := (backup{}).replace(t.current, edit); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	root, err := os.OpenRoot(t.current)
-	if err != nil {
-		return err
+	unspoilt = backup{}
+	if err := unspoilt.replace(t.current, labs.Replacement{File: s.File}); err != nil { // it appends nothing
+		return nil, err
 	}
-	return errors.Join(root.WriteFile(filepath.FromSlash(s.File), []byte(s.Text), 0o644), root.Close())
+	return unspoilt, s.files().restore(t.current)
+}
+
+func (s sabotage) files() backup { return backup{s.File: []byte(s.Text)} }
+
+// arrived reports whether the lab runs the file of a saboteur that has been applied: a node would have to be replaced
+// to get the unspoilt one back, or a command of the solution reads it.
+func (t *trial) arrived(ctx context.Context, s sabotage, unspoilt backup) (bool, error) {
+	if strings.Contains(strings.Join(commandLines(s.solution), " "), s.File) {
+		return true, nil
+	}
+	running, err := t.stage.env.find(ctx, t.stage.project)
+	if err == nil {
+		err = unspoilt.restore(t.current)
+	}
+	if err != nil {
+		return false, err
+	}
+	services := t.stage.env.outdated(ctx, running)
+	return len(services) > 0, s.files().restore(t.current)
 }
 
 // rejectedEarly returns the verdict on a saboteur that has not got as far as the checks.

@@ -28,8 +28,8 @@ func TestASaboteurSpoilsOneFileOfTheSolutionOrReplacesIt(t *testing.T) {
 	onTheSolution := map[string]bool{}
 	for _, s := range all {
 		onTheSolution[s.About] = s.solution.Acts()
-		require.Equal(t, editsIn(test.solutions["name-missing"]), s.earlier)
 	}
+	require.Equal(t, editsIn(test.solutions["name-missing"]), test.editsBefore(tasks[at]))
 	require.Equal(t, map[string]bool{
 		"subscribe.py has a syntax error": true, "subscribe.py reports success and does nothing": true,
 		"welcome.py has a syntax error": true, "welcome.py reports success and does nothing": true,
@@ -37,22 +37,43 @@ func TestASaboteurSpoilsOneFileOfTheSolutionOrReplacesIt(t *testing.T) {
 	}, onTheSolution)
 }
 
-func TestASaboteurThatPassesATaskFailsTheTest(t *testing.T) {
-	for reply, want := range map[string]expect.Verdict{"silence": expect.Holds, "PONG": expect.Fails} {
+func TestASaboteurCountsOnlyIfItHasArrivedAndDoesNotPass(t *testing.T) {
+	for name, c := range map[string]struct {
+		reply string
+		users []string // the services that run the file
+		want  expect.Verdict
+	}{
+		"it is rejected":       {"silence", []string{"web"}, expect.Holds},
+		"it passes":            {"PONG", []string{"web"}, expect.Fails},
+		"the old program runs": {"silence", nil, expect.Unknown},
+	} {
 		synctest.Test(t, func(t *testing.T) {
 			ex := pingTask()
 			f := newFakeLabs(t, ex)
+			f.stale = c.users
 			test := newTrial(t, f)
 			test.current = t.TempDir()
+			file := filepath.Join(test.current, "reply")
+			require.NoError(t, os.WriteFile(file, []byte("PONG"), 0o600))
 			f.prints = func() string {
-				text, err := os.ReadFile(filepath.Join(test.current, "reply"))
+				text, err := os.ReadFile(file)
 				require.NoError(t, err)
 				return string(text)
 			}
-			s := sabotage{Saboteur: saboteur.Saboteur{File: "reply", Text: reply}}
+			s := sabotage{Saboteur: saboteur.Saboteur{File: "reply", Text: c.reply}}
 			verdict, detail, err := test.trySaboteur(t.Context(), ex, s)
 			require.NoError(t, err)
-			require.Equal(t, want, verdict, detail)
+			require.Equal(t, c.want, verdict, "%s: %s", name, detail)
 		})
 	}
+}
+
+func TestNoSaboteurCountsIfTheRightSolutionHasFailed(t *testing.T) {
+	ex := pingTask()
+	test := newTrial(t, newFakeLabs(t, ex))
+	test.solutions = map[string]labs.ModelSolution{ex.ID: {Commands: []string{"true"}}}
+	test.sabotaged, test.unsolved[ex.ID], test.found = []format.Exercise{ex}, true, func(Finding) {}
+	require.NoError(t, test.saboteurs(t.Context()))
+	require.Equal(t, []expect.Verdict{expect.Unknown}, verdicts(test.report.Findings))
+	require.Contains(t, test.report.Findings[0].Detail, "the right solution has not passed")
 }

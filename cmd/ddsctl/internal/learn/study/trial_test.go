@@ -82,13 +82,29 @@ func TestAQuestionMustAcceptTheAuthorsAnswerAndNotEveryOther(t *testing.T) {
 		test := newTrial(t, f)
 		try := func(answer string) []expect.Verdict {
 			test.solutions = map[string]labs.ModelSolution{ex.ID: {Number: answer}}
-			found, err := test.exercise(t.Context(), ex)
-			require.NoError(t, err)
+			require.NoError(t, ex.Predict.Control.UnmarshalText([]byte(answer)))
+			found, _ := test.exercise(t.Context(), ex)
 			return verdicts(found)
 		}
 		require.Equal(t, []expect.Verdict{expect.Holds, expect.Holds}, try("210"))
-		require.Equal(t, []expect.Verdict{expect.Holds, expect.Fails}, try("100"))
+		require.Equal(t, []expect.Verdict{expect.Unknown, expect.Fails}, try("100"))
 		ex.Predict.Number.Min, ex.Predict.Number.Max = new(210.0), new(220.0)
 		require.Equal(t, []expect.Verdict{expect.Fails, expect.Holds}, try("216"))
+	})
+}
+
+func TestAClaimThatAlsoHoldsBeforeItsFaultGetsAWarning(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		test := newTrial(t, newFakeLabs(t))
+		for line, warned := range map[string]bool{"echo ddsctl fault inject kill web": true, "echo no fault": false} {
+			declared := &format.LessonStep{Claims: []format.Claim{{Text: "it is over", Expect: "faults == 0"}}}
+			found, err := test.step(t.Context(), lesson.Step{Commands: []string{line}, Declared: declared})
+			require.NoError(t, err)
+			require.Equal(t, []expect.Verdict{expect.Holds, expect.Holds}, verdicts(found))
+			require.Equal(t, warned, found[1].Warning != "", line)
+		}
+		declared := &format.LessonStep{Claims: []format.Claim{{Text: "it is active", Expect: "faults == 1"}}}
+		step := lesson.Step{Commands: []string{"ddsctl fault inject kill web"}, Declared: declared}
+		require.False(t, test.holdsBeforeFault(t.Context(), step))
 	})
 }

@@ -9,20 +9,22 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 )
 
-func TestAViolationIsNoVerdictIfItsControlCannotBeMeasured(t *testing.T) {
+func TestOnlyLatenessIsNoVerdictIfItsControlCannotBeMeasured(t *testing.T) {
 	for want, control := range map[string]error{
-		"could not be measured: rule 1":   broken{rule: 1, doubtful: true},
-		"could not be measured: no reply": errors.New("no reply"),
+		"has not passed either: rule 1":   broken{rule: 1, doubtful: true},
+		"has not passed either: no reply": errors.New("no reply"),
 	} {
-		r := schedule(t, &fakeLab{calm: func(faults string) error {
-			if faults == "" {
-				return control
-			}
-			return broken{rule: 2}
-		}}, 1)
-		require.Equal(t, 2, r.Violation.Rule())
-		require.Contains(t, r.Doubt, want)
-		require.False(t, r.HeldWithout)
+		for late, doubt := range map[bool]string{true: want, false: "^$"} {
+			r := schedule(t, &fakeLab{calm: func(faults string) error {
+				if faults == "" {
+					return control
+				}
+				return broken{rule: 2, late: late}
+			}}, 1)
+			require.Equal(t, 2, r.Violation.Rule())
+			require.Regexp(t, doubt, r.Doubt)
+			require.False(t, r.HeldWithout)
+		}
 	}
 }
 
@@ -31,7 +33,7 @@ func TestANarrowViolationCountsOnlyIfItRepeats(t *testing.T) {
 		lab := &fakeLab{}
 		lab.calm = func(string) error {
 			if len(lab.rounds) <= rounds {
-				return broken{rule: 2, narrow: true}
+				return broken{rule: 2, weight: load.Missed}
 			}
 			return nil
 		}

@@ -47,10 +47,9 @@ type Lab interface {
 type Violation interface {
 	error
 	Rule() int
-	// Doubtful reports whether a busy machine can have caused it.
-	Doubtful() bool
-	// Narrow reports whether it counts only if it happens again.
-	Narrow() bool
+	// Outcome returns what it says about the program, and Failure what has gone wrong.
+	Outcome() load.Outcome
+	Failure() load.Failure
 	// Suspects reports whether the evidence points to a fault.
 	Suspects(f Fault) bool
 }
@@ -85,7 +84,7 @@ type Result struct {
 	Untried []string
 	// Violation is nil if the program has kept the rules.
 	Violation Violation
-	// Doubt is the reason why a violation that is not doubtful itself is no verdict, or "".
+	// Doubt is the reason why a violation that would count by itself is no verdict, or "".
 	Doubt string
 	// Cause are the faults before the violation. If Repeated is true, these alone have broken the same rule again.
 	Cause    []Fault
@@ -100,6 +99,8 @@ type Search struct {
 	Seed uint64
 	// Doing is told what happens, by one goroutine at a time.
 	Doing func(string)
+	// Again is told why a round is repeated. It may be nil.
+	Again func(string)
 
 	overlap int
 	result  Result
@@ -121,39 +122,38 @@ type script struct {
 	play func(context.Context, *round) error
 }
 
-// outcomeOf returns what a round says about the program. v is nil if the rules have held.
-func outcomeOf(v Violation) load.Outcome {
-	switch {
-	case v == nil:
-		return load.Held
-	case v.Doubtful():
-		return load.Inconclusive
-	case v.Narrow():
-		return load.Missed
-	}
-	return load.Failed
+// played is a round with its violation, which is nil if the rules have held.
+type played struct {
+	*round
+	violation Violation
 }
 
-// try runs a round, and adds it to the result. It repeats a round that a busy machine may have spoilt.
-func (s *Search) try(ctx context.Context, faults script) error {
-	var r *round
-	var violation, missed Violation
-	settled, err := load.Settle(func(int) (_ load.Outcome, err error) {
-		r, violation, err = s.run(ctx, faults)
-		if outcomeOf(violation) == load.Missed {
-			missed = violation
+// settle runs a round, and repeats it if a busy machine may have spoilt it.
+func (s *Search) settle(ctx context.Context, faults script) (played, load.Outcome, error) {
+	return load.Settle(func(again string) (played, load.Outcome, error) {
+		if again != "" && s.Again != nil {
+			s.Again(again)
 		}
-		return outcomeOf(violation), err
+		r, violation, err := s.run(ctx, faults)
+		if violation == nil {
+			return played{round: r}, load.Held, err
+		}
+		return played{r, violation}, violation.Outcome(), err
 	})
+}
+
+// try runs a round, and adds it to the result.
+func (s *Search) try(ctx context.Context, faults script) error {
+	r, settled, err := s.settle(ctx, faults)
 	if err != nil {
 		return err
 	}
 	s.result.Tried += len(r.applied)
 	s.result.Untried = append(s.result.Untried, r.untried...)
-	s.result.Violation = violation
+	s.result.Violation = r.violation
 	switch settled {
 	case load.Missed:
-		s.result.Violation, s.result.Doubt = missed, load.NotRepeated
+		s.result.Doubt = load.NotRepeated
 	case load.Failed:
 		s.result.Cause = r.faults()
 		s.shrink(ctx, faults.solo, time.Since(r.start))

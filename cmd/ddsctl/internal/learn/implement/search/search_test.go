@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,15 +22,25 @@ import (
 
 type broken struct {
 	rule     int
+	weight   load.Outcome // by default, it has failed
 	doubtful bool
-	narrow   bool
+	late     bool
 	stale    string
 }
 
-func (b broken) Error() string  { return fmt.Sprint("rule ", b.rule) }
-func (b broken) Rule() int      { return b.rule }
-func (b broken) Doubtful() bool { return b.doubtful }
-func (b broken) Narrow() bool   { return b.narrow }
+func (b broken) Error() string { return fmt.Sprint("rule ", b.rule) }
+func (b broken) Rule() int     { return b.rule }
+
+func (b broken) Outcome() load.Outcome {
+	if b.doubtful {
+		return load.Inconclusive
+	}
+	return cmp.Or(b.weight, load.Failed)
+}
+
+func (b broken) Failure() load.Failure {
+	return load.Failure{Kind: map[bool]load.Kind{true: load.Late}[b.late]}
+}
 
 func (b broken) Suspects(f Fault) bool { return b.stale != "" && f.Moves == b.stale }
 
@@ -227,7 +238,7 @@ func TestARoundOnABusyMachineIsRepeated(t *testing.T) {
 		if r := schedule(t, lab, 1); busy < load.Tries {
 			require.Equal(t, Result{Tried: 9}, r)
 		} else {
-			require.True(t, r.Violation.Doubtful())
+			require.Equal(t, load.Inconclusive, r.Violation.Outcome())
 		}
 	}
 }

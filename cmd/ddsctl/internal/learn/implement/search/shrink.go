@@ -3,7 +3,6 @@ package search
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -45,7 +44,7 @@ func (s *Search) shrink(ctx context.Context, solo bool, lasted time.Duration) {
 		if err != nil { // the violation stands
 			return
 		}
-		if violation == nil || violation.Doubtful() || violation.Rule() != s.result.Violation.Rule() {
+		if !s.repeats(violation) {
 			harmless[key] = true
 			continue
 		}
@@ -56,24 +55,32 @@ func (s *Search) shrink(ctx context.Context, solo bool, lasted time.Duration) {
 	}
 }
 
+// repeats reports whether a round has broken the same rule again. v may be nil.
+func (s *Search) repeats(v Violation) bool {
+	if v == nil || v.Rule() != s.result.Violation.Rule() {
+		return false
+	}
+	return v.Outcome() == load.Failed || v.Outcome() == load.Missed
+}
+
 // control lets the users act without any fault, and reports whether the faults are still suspect. If any rule breaks,
 // that becomes the violation: a bug that needs no fault is the one to fix first.
 func (s *Search) control(ctx context.Context, d time.Duration) bool {
 	s.Doing("failed; trying without faults")
 	wait := func(ctx context.Context, _ *round) error { return stoppable.Sleep(ctx, d) }
-	var violation Violation
-	control, err := load.Settle(func(int) (_ load.Outcome, err error) {
-		_, violation, err = s.run(ctx, script{play: wait})
-		return outcomeOf(violation), err
-	})
-	if !load.Failed.Given(control).Decided() {
-		s.result.Doubt = fmt.Sprint("a round without faults could not be measured: ",
-			cmp.Or(err, error(violation), errors.New(load.NotRepeated)))
+	r, outcome, err := s.settle(ctx, script{play: wait})
+	failure := s.result.Violation.Failure()
+	failure.Control = &load.Control{Outcome: outcome}
+	if r.violation != nil {
+		failure.Control.Failure = r.violation.Failure()
 	}
-	if control == load.Failed {
-		s.result.Violation, s.result.Cause = violation, nil
+	switch {
+	case load.Weigh(failure) == load.Excused:
+		s.result.Doubt = fmt.Sprint("a round without faults has not passed either: ", cmp.Or(err, error(r.violation)))
+	case outcome == load.Failed:
+		s.result.Violation, s.result.Cause = r.violation, nil
 	}
-	s.result.HeldWithout = control == load.Held
+	s.result.HeldWithout = outcome == load.Held
 	return s.result.HeldWithout
 }
 

@@ -3,7 +3,8 @@
 //	answer.Read(question, "(B)") // "b"
 //	answer.Read(question, "2 s") // "2000", if the question's unit is ms
 //
-// It uses only what the learner can see: the choices, the unit, the range and the text of the question.
+// Read uses only what the learner can see: the choices, the unit, the range and the text of the question. A Control has
+// what the author knows.
 package answer
 
 import (

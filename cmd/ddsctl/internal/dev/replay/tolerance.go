@@ -1,0 +1,49 @@
+package replay
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+
+	"github.com/goccy/go-yaml"
+)
+
+// earlierFile has the released criteria of exercises. Its path is relative to the folder of a lab.
+const earlierFile = "../../../scenarios/exercise/earlier.json"
+
+// withReleasedTolerances returns the fingerprints that the lab's lab.yaml has if one of its questions gets back the
+// tolerance in earlierFile. A recording with such a fingerprint is still valid: a tolerance changes nothing in the lab,
+// and a replay grades by today's. If a file cannot be read, there are none.
+func (s Subject) withReleasedTolerances() (fingerprints []string) {
+	read := func(name string, decode func([]byte, any) error) (tree map[string]any) {
+		if text, err := os.ReadFile(filepath.Join(s.Dir, filepath.FromSlash(name))); err == nil {
+			_ = decode(text, &tree)
+		}
+		return tree
+	}
+	released, lab := read(earlierFile, json.Unmarshal), read("lab.yaml", yaml.Unmarshal)
+	exercises, _ := lab["exercises"].([]any)
+	for _, ex := range exercises {
+		keys, _ := ex.(map[string]any)
+		id, _ := keys["id"].(string)
+		now, then := predictedNumber(ex), predictedNumber(released[s.Lab+"/"+id])
+		if now == nil || then == nil {
+			continue
+		}
+		today := now["tolerance"]
+		now["tolerance"] = then["tolerance"]
+		if essence, err := json.Marshal(without(lab, prose["lab.yaml"])); err == nil {
+			fingerprints = append(fingerprints, fingerprintOf(essence))
+		}
+		now["tolerance"] = today
+	}
+	return fingerprints
+}
+
+// predictedNumber returns the key predict.number of an exercise, or nil.
+func predictedNumber(exercise any) map[string]any {
+	keys, _ := exercise.(map[string]any)
+	predict, _ := keys["predict"].(map[string]any)
+	number, _ := predict["number"].(map[string]any)
+	return number
+}
