@@ -28,6 +28,20 @@ proofs:
           sessions() { redis-cli --scan --pattern 'session:*' | wc -l; }
           before=$(sessions); sleep 3; echo $(($(sessions) - before))
       number: {min: 1}
+  - alert: a wrong code is accepted
+    command:
+      node: functions
+      run:
+        - python3
+        - -c
+        - |
+          import os, secrets
+          from function import call, redis
+          stranger, user = secrets.token_hex(8), secrets.token_hex(8)
+          redis(os.environ["CODES"], "SET", "code:" + user, "111111", "EX", 30)
+          for name in stranger, user:
+              print(call("POST", "http://127.0.0.1:8080/verify", {"user": name, "code": "222222"}, timeout=4)[0], end=" ")
+      match: '^4\d\d 4\d\d$'
 cases:
   - seed: 87
     level: hard
@@ -55,3 +69,6 @@ cases:
     remedy:
       text: Let the function that stores the code use EX again, or pass the time in milliseconds.
       revert: true
+    wrong:
+      - about: any code is accepted if none is stored
+        edits: [{file: verify.py, old: '"code:" + user) != code', new: '"code:" + user) not in (code, None)'}]

@@ -83,7 +83,8 @@ type monitor struct {
 
 	// Only a Trial sets these.
 	signBasis check.Basis
-	repaired  time.Time // when the users were found to be content after the remedy
+	written   []expect.Result // of the author's fake remedies
+	repaired  time.Time       // when the users were found to be content after the remedy
 }
 
 // before returns the period that ends at a time.

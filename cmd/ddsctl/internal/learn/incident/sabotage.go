@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/saboteur"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -33,6 +34,25 @@ func (m *monitor) testFakes(ctx context.Context, c cases.Case, fakes []cases.Fak
 	return all, nil
 }
 
+// testWritten tries the author's fake remedies on the broken lab, and takes each one back.
+func (m *monitor) testWritten(ctx context.Context, c cases.Case) (all []expect.Result, err error) {
+	for _, fake := range c.Wrong {
+		r, err := m.testFake(ctx, c, fake)
+		if err == nil {
+			err = m.deploy(ctx, fake.Undo())
+		}
+		if err == nil { // the next remedy must meet users who complain
+			_, err = m.awaitTwice(ctx, m.felt)
+		}
+		if err != nil {
+			return all, err
+		}
+		r.Text = fake.About
+		all = append(all, r)
+	}
+	return all, nil
+}
+
 // undoFake returns "" once the case counts as over again, and otherwise why it does not.
 func (m *monitor) undoFake(ctx context.Context, c cases.Case, fake cases.Fake) (string, error) {
 	if err := m.deploy(ctx, fake.Undo()); err != nil {
@@ -48,7 +68,7 @@ func (m *monitor) testFake(ctx context.Context, c cases.Case, fake cases.Fake) (
 			return expect.Result{}, err
 		}
 	} else if m.deploy(ctx, fake.Edits) != nil {
-		return expect.Result{Verdict: expect.Holds, Why: "the lab does not start with it"}, ctx.Err()
+		return expect.Result{Verdict: expect.Holds, Why: saboteur.DoesNotStart}, ctx.Err()
 	}
 	var complaint string
 	applied := m.seen.Now().Add(2*window + time.Second) // earlier periods have requests from before the fake

@@ -37,7 +37,7 @@ type TrialOptions struct {
 	Ddsctl Command
 	// Recorder may be nil.
 	Recorder *recording.Recorder
-	// Fakes makes the trial try fake remedies after the real one.
+	// Fakes makes the trial try the fake remedies of the author before the real one, and derived ones after it.
 	Fakes bool
 }
 
@@ -60,6 +60,9 @@ func Trial(
 		unposed := expect.Result{Text: "it can be posed", Verdict: expect.Unknown, Why: "not on this machine"}
 		return []expect.Result{unposed}, nil, err
 	}
+	if !o.Fakes {
+		c.Wrong = nil
+	}
 	results, err = m.test(ctx, c, lab, o.Ddsctl)
 	m.record(o.Recorder)
 	repaired := c.Remedy != nil && check.Hold(results[len(results)-1])
@@ -75,7 +78,7 @@ func Trial(
 		return results, nil, err
 	}
 	faked, err = m.testFakes(ctx, c, fakes)
-	return results, faked, err
+	return results, append(m.written, faked...), err
 }
 
 func (m *monitor) test(ctx context.Context, c cases.Case, nodes check.Nodes, ddsctl Command) ([]expect.Result, error) {
@@ -87,6 +90,9 @@ func (m *monitor) test(ctx context.Context, c cases.Case, nodes check.Nodes, dds
 	sign, err := m.testSign(ctx, c.Sign, nodes, ddsctl)
 	sign.Text = signHolds
 	if err != nil || c.Remedy == nil {
+		return []expect.Result{felt, sign}, err
+	}
+	if m.written, err = m.testWritten(ctx, c); err != nil {
 		return []expect.Result{felt, sign}, err
 	}
 	remedy, err := m.testRemedy(ctx, c, ddsctl)

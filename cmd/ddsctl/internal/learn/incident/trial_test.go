@@ -67,3 +67,20 @@ func TestAFakeRemedyMustLeaveTheCaseOpen(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, expect.Unknown, results[1].Verdict, "it would fail for the damage of the first")
 }
+
+func TestAWrittenFakeIsTriedOnTheBrokenLabAndTakenBack(t *testing.T) {
+	f, m := newShop(t)
+	c := deadDatabase
+	c.Wrong = []cases.Fake{
+		{About: "hidden errors", Edits: []labs.Replacement{{Old: "port: 0", New: "optional: true"}}},
+		{About: "it helps", Edits: []labs.Replacement{{Old: "port: 0", New: "port: 5432"}}},
+	}
+	results, err := m.test(t.Context(), c, nil, func(context.Context, []string) (string, error) {
+		f.bypass = true
+		return "", nil
+	})
+	require.NoError(t, err)
+	require.Equal(t, expect.Holds, results[2].Verdict, "the real remedy")
+	require.Equal(t, []expect.Verdict{expect.Holds, expect.Fails},
+		[]expect.Verdict{m.written[0].Verdict, m.written[1].Verdict})
+}

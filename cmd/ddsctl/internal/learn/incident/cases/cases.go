@@ -52,6 +52,7 @@ type Case struct {
 	Cause   string             `yaml:"cause" jsonschema:"required,minLength=1"`
 	Sign    Sign               `yaml:"sign" jsonschema:"required"`
 	Remedy  *Remedy            `yaml:"remedy,omitempty"`
+	Wrong   []Fake             `yaml:"wrong,omitempty"`
 	Teaches string             `yaml:"teaches,omitempty"`
 
 	// Harmless are the recent changes that all cases of the lab list.

@@ -60,7 +60,7 @@ func (c Case) judgeChange(a Answer) (Judgement, error) {
 }
 
 // HasFiles reports whether the learner gets a copy of the lab's files.
-func (c Case) HasFiles() bool { return len(c.Recent())+len(c.Edits)+len(c.Repair()) > 0 }
+func (c Case) HasFiles() bool { return len(c.Recent())+len(c.Edits)+len(c.Repair())+len(c.Wrong) > 0 }
 
 // SharesLab reports whether another case can be tried in the lab that was started for this one.
 func (c Case) SharesLab(other Case) bool {

@@ -54,6 +54,15 @@ func (c Case) lint(open func(variant string) (*labs.Lab, error)) error {
 	if _, err := edited(lab, reverted(editsOf(c.Harmless))); err != nil {
 		return fmt.Errorf("changes: %w", err)
 	}
+	for _, wrong := range c.Wrong {
+		if c.Remedy == nil || len(wrong.Edits) == 0 {
+			return fmt.Errorf("wrong: %q needs edits, and its case needs a remedy", wrong.About)
+		}
+		undone := slices.Concat(c.Setup(), c.Release(), wrong.Edits, wrong.Undo(), c.Repair())
+		if _, err := edited(lab, undone); err != nil {
+			return fmt.Errorf("wrong: %s: %w", wrong.About, err)
+		}
+	}
 	for _, name := range c.namedNodes() {
 		if lacks(lab, name) {
 			return fmt.Errorf("the lab has no node %s", name)

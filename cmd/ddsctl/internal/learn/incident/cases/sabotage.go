@@ -10,12 +10,13 @@ import (
 
 // Fake is a remedy that repairs nothing.
 type Fake struct {
-	About string
-	// Edits turn the repaired lab into the faked one. Without any, the users are silenced.
-	Edits []labs.Replacement
+	About string `yaml:"about" jsonschema:"required,minLength=1"`
+	// Edits turn the lab into the faked one: the broken lab if an author has written them, and otherwise the repaired
+	// one. Without any, the users are silenced.
+	Edits []labs.Replacement `yaml:"edits" jsonschema:"required"`
 }
 
-// Undo returns the edits that bring the repaired lab back.
+// Undo returns the edits that take the fake back.
 func (f Fake) Undo() []labs.Replacement { return reverted(f.Edits) }
 
 // Fakes derives the fake remedies of a case from the files that it shows to the learner. The last one silences the
