@@ -21,7 +21,7 @@ import (
 // checkDefaultTLS follows the advice of a sweep that cannot read the link to the database.
 func (s runningApp) checkDefaultTLS() {
 	blind := s.sweep("--target", s.target())
-	require.Contains(s.t, blind.messages, "links whose requests cannot be read: web → db:3306 (tls)")
+	require.Contains(s.t, blind.messages, "links whose requests cannot be read: web → db:3306 (tls")
 	require.Contains(s.t, blind.messages, "ssl_disabled=True")
 	require.Contains(s.t, blind.messages, "Nothing was found out")
 

@@ -79,7 +79,7 @@ func (o *Options) startTarget(ctx context.Context, lab *live.Lab) (others []stri
 // expectRefusal makes 401 or 403 the expected status of --target, if that is what its user gets. A permission check is
 // swept like any other page.
 func (o *Options) expectRefusal(ctx context.Context, lab *live.Lab) error {
-	probe := &reply.Probe{Timeout: 30 * time.Second} // the first response can be slow
+	probe := &reply.Probe{Timeout: 30 * time.Second}                // the first response can be slow
 	_, _ = lab.SendNext(reply.WithProbe(ctx, probe), targetName, 1) // the sweep reports what is wrong
 	if probe.Reply == nil || !probe.Reply.Failed() || !probe.Reply.Refuses() {
 		return nil

@@ -14,21 +14,29 @@ import (
 )
 
 func TestALinkWithTLSIsNamedHoweverQuickTheActionIs(t *testing.T) {
-	bubble(t, "it is over before the next Snapshot", func(t *testing.T) {
-		s := newShop(func(p *process) error {
-			p.locked(func() { p.links[0].Forward.Packets += 2 })
-			return nil
+	for protocol, requests := range map[string]*telemetry.Requests{
+		"tls": {Protocol: telemetry.ProtocolTLS}, "tls or an unknown protocol": nil,
+	} {
+		bubble(t, protocol, func(t *testing.T) {
+			s := newShop(func(p *process) error { // is over before the next Snapshot
+				p.locked(func() {
+					for i, size := range []uint64{120, emptyPacket} {
+						p.links[i].Forward.Packets++
+						p.links[i].Forward.Bytes += size
+					}
+				})
+				return nil
+			})
+			s.links = []telemetry.Link{
+				{From: "api", To: "api", Port: 3306, Protocol: "tcp", Requests: requests},
+				{From: "api", To: "api", Port: 443, Protocol: "tcp", Requests: requests},
+			}
+			r := sweepOf(t, s, onlyURL())
+			require.Equal(t, "links whose requests cannot be read: api → api:3306 ("+protocol+")", r.NotExamined()[0])
+			require.Len(t, r.TLSAdvice(), 1)
+			require.Contains(t, r.TLSAdvice()[0], "ssl_disabled")
 		})
-		encrypted := &telemetry.Requests{Protocol: telemetry.ProtocolTLS}
-		s.links = []telemetry.Link{
-			{From: "api", To: "db", Port: 3306, Requests: encrypted}, {From: "api", To: "idle", Requests: encrypted},
-		}
-		s.links[1].Forward.Packets = 9
-		r := sweepOf(t, s, onlyURL())
-		require.Equal(t, "links whose requests cannot be read: api → db:3306 (tls)", r.NotExamined()[0])
-		require.Len(t, r.TLSAdvice(), 1)
-		require.Contains(t, r.TLSAdvice()[0], "ssl_disabled")
-	})
+	}
 }
 
 func TestStepsThatOnlyPrepareAreNotBroken(t *testing.T) {

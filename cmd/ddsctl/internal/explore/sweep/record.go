@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -142,7 +141,7 @@ func (s *sweeper) record(ctx context.Context, a Action) (Recording, error) {
 			s.allowFor(r.exchanges)
 		}
 	}
-	recording.Unread, recording.Advice = unread(before, s.seen.Last())
+	recording.Unread, recording.Advice = s.unreadSince(before)
 	if s.dropChangingNames(calls[0], calls[1]) {
 		return s.record(ctx, a)
 	}
@@ -223,25 +222,4 @@ func (s *sweeper) allowFor(exchanges []telemetry.Exchange) {
 			busyUntil = end(e)
 		}
 	}
-}
-
-// unread returns the links whose requests cannot be read, if they have carried packets between two Snapshots. It also
-// returns the advice for those with TLS.
-func unread(before, after telemetry.Snapshot) (links, advice []string) {
-	name := func(l telemetry.Link) string { return fmt.Sprintf("%s → %s:%d", l.From, l.To, l.Port) }
-	packets := map[string]uint64{}
-	for _, l := range before.Links {
-		packets[name(l)] = l.Forward.Packets
-	}
-	for _, l := range after.Links {
-		if l.Requests != nil && opaque.Is(l.Requests.Protocol) && l.Forward.Packets > packets[name(l)] {
-			links = append(links, name(l)+" ("+l.Requests.Protocol+")")
-			if l.Requests.Protocol == opaque.TLS {
-				advice = append(advice, "to break the calls on "+name(l)+", "+opaque.TurnOffTLS(l.Port))
-			}
-		}
-	}
-	slices.Sort(links)
-	slices.Sort(advice)
-	return links, advice
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 )
 
@@ -27,6 +28,7 @@ func (s *sweeper) noteOtherCalls() {
 		sent := s.baseline.signatureOf(e)
 		listed := known[sent] || s.unnamed[signature{sent.from, sent.to, e.Operation}] || s.baseline.background(e)
 		switch {
+		case opaque.Is(e.Protocol): // its link is among the unread ones
 		case e.From == s.options.User && end(e).After(usersWaitUntil):
 			usersWaitUntil = end(e)
 		case e.From != s.options.User && !listed && e.Operation != failedConnection:
