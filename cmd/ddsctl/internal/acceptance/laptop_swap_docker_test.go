@@ -101,26 +101,39 @@ func (u *user) compareFiguresWithLoad() {
 	t := u.t
 	u.run("fault", "inject", "stress", u.name, "box", "--cpu", "1", "--memory", "100m")
 	u.run("fault", "inject", "cpu", u.name, "box", "--cores", fmt.Sprint(cores))
-	all := u.watchFor(20 * time.Second)
+	all := u.watchFor(40 * time.Second)
 	last := func(name string) telemetry.Node {
 		nodes := all[len(all)-1].Nodes
 		n := nodes[slices.IndexFunc(nodes, func(n telemetry.Node) bool { return n.Name == name })]
-		require.True(t, n.CPU != nil && n.Memory != nil && n.MemoryLimit != nil, "%s lacks figures: %+v", name, n)
+		require.True(t, n.Memory != nil && n.MemoryLimit != nil, "%s lacks figures: %+v", name, n)
 		return n
 	}
 	busy, idle := last("box"), last("small")
-	assert.InEpsilon(t, cores, *busy.CPU, 0.3)
+	assert.InEpsilon(t, cores, meanCPU(all, "box"), 0.2)
 	assert.Equal(t, new(cores), busy.CPULimit)
 	assert.InDelta(t, 1.25*memory, *busy.Memory, 0.25*memory, "the load, and the program that holds it")
 	assert.EqualValues(t, 256<<20, *busy.MemoryLimit)
-	assert.Less(t, *idle.CPU, cores/5)
+	assert.Less(t, meanCPU(all, "small"), cores/5)
 	assert.Less(t, *idle.Memory, int64(memory/5))
 
 	file := filepath.Join(t.TempDir(), "frame.txt")
-	u.run("dash", u.name, "--after", "10s", "--size", "120x40", "--snapshot", file)
+	u.run("dash", u.name, "--after", "30s", "--size", "120x40", "--snapshot", file)
 	frame, err := os.ReadFile(file)
 	require.NoError(t, err)
 	t.Logf("\n%s", frame)
-	assert.Regexp(t, `cpu +[123]\d ?%`, string(frame))
-	assert.Regexp(t, `\b1[0-4]\d ?Mi?B`, string(frame))
+	assert.Regexp(t, `box +running +[123]\d %.* 1[0-4]\d MB`, string(frame))
+}
+
+// meanCPU returns the mean of the cores that Snapshots show for a node, or NaN. A single figure depends on how many of
+// the limit's periods its window contains.
+func meanCPU(all []telemetry.Snapshot, node string) float64 {
+	var sum, count float64
+	for _, s := range all {
+		for _, n := range s.Nodes {
+			if n.Name == node && n.CPU != nil {
+				sum, count = sum+*n.CPU, count+1
+			}
+		}
+	}
+	return sum / count
 }

@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -67,7 +68,10 @@ func (a *anticipation) measure(ctx context.Context, env environment, l *Lab, ex 
 	}
 	defer func() { _ = opened.Close() }()
 	options := exercise.Options{Workloads: l.Workloads(), Personal: ex.Drawn != nil, Progress: func(text string) { a.tell(ex, text) }}
-	sample := exercise.Anticipate(ctx, opened, *ex.Predict.Number, a.answered, options)
+	var sample *exercise.Sample
+	if load.Slept(func() { sample = exercise.Anticipate(ctx, opened, *ex.Predict.Number, a.answered, options) }) {
+		return // the attempt measures from the start
+	}
 	select {
 	case <-a.answered:
 		a.sample = sample

@@ -1,6 +1,7 @@
 stale:
   explanation: Every write succeeds, and every read comes too early.
   solution: {number: 50}
+  wrong_numbers: [0, 100]
 own-writes:
   explanation: A replica that has reached the user's version also has her note.
   solution:
