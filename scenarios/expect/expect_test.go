@@ -131,6 +131,7 @@ func TestTextsThatMakeNoSenseAreRefusedWithTheReason(t *testing.T) {
 		{"errors < 50ms", `"50ms" is a duration, but the left side is a ratio`},
 		{"memory < 10MiB/s", "is a bytes/s, but the left side is a bytes"},
 		{"errors", "expected a comparison"},
+		{"stat:sold{node=stock} - stat:paid{node=payment} < 5", "only a view can subtract"},
 		{"errors <", "expected a value"},
 		{"errors < x", `"x" is not a number`},
 		{"errors < 1furlong", `unknown unit "furlong"`},

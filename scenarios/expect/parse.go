@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -91,6 +92,10 @@ func parse(text string, condition bool) (Expectation, error) {
 		return Expectation{}, err
 	}
 	e := Expectation{text: strings.TrimSpace(text), call: c}
+	if p.peek() == "-" {
+		return Expectation{}, errors.New("only a view can subtract: let a node publish the difference as a metric, " +
+			"or calculate it in a `command` check")
+	}
 	if e.op = p.take(); !slices.Contains(comparisons, e.op) {
 		return Expectation{}, fmt.Errorf("expected a comparison (%s), found %s", strings.Join(comparisons, " "), shown(e.op))
 	}

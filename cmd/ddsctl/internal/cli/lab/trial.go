@@ -134,7 +134,8 @@ func labTest(ctx context.Context, ws *workspace.Workspace, dir string, options s
 	}
 	ws.Say("%s: %d passed, %d failed, %d not tested", report.Lab, count[expect.Holds], count[expect.Fails], count[expect.Unknown])
 	if notStarted > 0 {
-		ws.Say("%s only kept the lab from starting, which tests no check", console.Count(notStarted, "more saboteur"))
+		ws.Say("%s only kept the lab from starting, which tests no check and needs no fix",
+			console.Count(notStarted, "more saboteur"))
 	}
 	return exit.UnmetUnless(report.Passed)
 }
