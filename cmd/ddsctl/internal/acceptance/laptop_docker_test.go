@@ -14,9 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
 // onLaptop skips a test unless .ci/platforms/laptop has prepared its engine.
@@ -41,9 +39,7 @@ func TestEveryLabWorksWithManyProcessors(t *testing.T) {
 			u := newShopkeeper(t, e.Slug)
 			began := time.Now()
 			u.up(e.Slug)
-			u.watchUntilItWorks(slices.DeleteFunc(openLab(t, e.Slug).Workloads(), func(w workload.Spec) bool {
-				return replay.TeachesErrors(e.Slug, w.Name)
-			}))
+			u.watchUntilItWorks(openLab(t, e.Slug))
 			u.reachedNoLimit(began)
 		})
 	}

@@ -57,7 +57,7 @@ func TestALessonGoesOnAfterTheLidWasClosed(t *testing.T) {
 	require.Zero(t, s.end())
 	faults, _ := u.run("fault", "list", u.name, "-o", "json")
 	require.JSONEq(t, "[]", faults)
-	u.watchUntilItWorks(openLab(t, u.name).Workloads())
+	u.watchUntilItWorks(openLab(t, u.name))
 }
 
 func openLab(t *testing.T, slug string) *labs.Lab {

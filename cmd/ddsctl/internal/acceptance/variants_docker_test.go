@@ -17,6 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -90,18 +91,18 @@ func startVariant(t *testing.T, slug, variant string) {
 		t.Skipf("NOT RUN, because its image must be pulled and no registry responds:\n%s", messages)
 	}
 	require.Zero(t, code, messages)
-	u.watchUntilItWorks(lab.Workloads())
+	u.watchUntilItWorks(lab)
 }
 
-// watchUntilItWorks expects workloads of a running lab to succeed, and its nodes to be well.
-func (u *user) watchUntilItWorks(workloads []workload.Spec) {
+// watchUntilItWorks expects the traffic of a running lab to succeed, and its nodes to be well.
+func (u *user) watchUntilItWorks(lab *labs.Lab) {
 	t := u.t
 	var missing []string
 	_, err := u.watch(func(all []telemetry.Snapshot) bool {
 		missing = nil
 		now := all[len(all)-1]
-		for _, w := range workloads {
-			if !w.Manual && !succeeds(all, w.Name) {
+		for _, w := range lab.Workloads() {
+			if !waits(w) && !succeeds(all, w.Name, replay.TeachesErrors(lab.Slug, w.Name)) {
 				missing = append(missing, "the workload "+w.Name+" does not succeed")
 			}
 		}
@@ -142,16 +143,21 @@ func undone(all []telemetry.Snapshot) []string {
 
 var unwell = []telemetry.Health{telemetry.HealthStarting, telemetry.HealthFailing, telemetry.HealthDown}
 
-// succeeds reports whether requests of a workload have succeeded in any period of flawlessFor, and none has failed in
-// it.
-func succeeds(all []telemetry.Snapshot, name string) bool {
+// waits reports whether a workload sends nothing until the learner starts it.
+func waits(w workload.Spec) bool {
+	return w.Manual || len(w.Arrival.Steps) > 0 && w.Arrival.Steps[0].Rate == 0
+}
+
+// succeeds reports whether requests of a workload have succeeded in any period of flawlessFor. None may have failed in
+// it, unless the lab is about such errors.
+func succeeds(all []telemetry.Snapshot, name string, teachesErrors bool) bool {
 	var first telemetry.Traffic
 	var since time.Time
 	for _, s := range all {
 		i := slices.IndexFunc(s.Traffic, func(t telemetry.Traffic) bool { return t.Workload == name })
 		switch {
 		case i < 0:
-		case since.IsZero() || s.Traffic[i].TotalFailed > first.TotalFailed:
+		case since.IsZero(), !teachesErrors && s.Traffic[i].TotalFailed > first.TotalFailed:
 			first, since = s.Traffic[i], s.Time
 		case s.Time.Sub(since) >= flawlessFor && s.Traffic[i].TotalSucceeded > first.TotalSucceeded:
 			return true
