@@ -101,7 +101,8 @@ func quotaFor(nano int64, has container.Resources) (quota, period int64) {
 	if lengthened := has.CPUQuota == minQuota && usual > cpuPeriod; lengthened {
 		usual, period = cpuPeriod, cpuPeriod
 	}
-	switch quota = nano * usual / 1e9; {
+	quota = nano * usual / 1e9
+	switch {
 	case nano == 0:
 		return -1, period
 	case quota < minQuota:

@@ -53,7 +53,8 @@ func (a sampleApp) shop() *shop {
 		status, body, _ := strings.Cut(response, " ")
 		_, _ = fmt.Sscan(status, &p.status)
 		fill := strings.NewReplacer("<n>", fmt.Sprint(n), "<time>", time.Now().Format(time.TimeOnly), "<text>", prose)
-		if p.page = fill.Replace(body); p.status >= 400 {
+		p.page = fill.Replace(body)
+		if p.status >= 400 {
 			return errBroken
 		}
 		return nil

@@ -39,7 +39,8 @@ func TestAVariantThatTheControlHasMissedIsNoFinding(t *testing.T) {
 func TestAResponseThatStaysWrongHasAScenario(t *testing.T) {
 	spoilt := func(stays bool) *shop {
 		return forgetting("spoilt", func(p *process) error {
-			if p.page = `{"status":"confirmed"}`; p.add("spoilt", 0) > 0 && stays {
+			p.page = `{"status":"confirmed"}`
+			if p.add("spoilt", 0) > 0 && stays {
 				p.page = `{"status":"failed"}`
 				return nil
 			}

@@ -84,7 +84,8 @@ func TestAnExportThatIgnoresABrokenResultIsAFinding(t *testing.T) {
 			err := p.exchange(p.api, "mysql", "SELECT products", nothing, p.dead, func(e *telemetry.Exchange) {
 				begun = e.Fault == wire.ActionPieces
 			})
-			if p.page = posts; err != nil && begun && !checks {
+			p.page = posts
+			if err != nil && begun && !checks {
 				p.page, err = posts[:len(posts)*9/10], nil
 			}
 			return err
