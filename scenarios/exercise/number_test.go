@@ -66,17 +66,17 @@ func TestPointsForAReleasedToleranceStay(t *testing.T) {
 
 func TestAMeasurementThatIsFarOffIsRepeated(t *testing.T) {
 	for name, c := range map[string]struct {
-		lab     crowded
+		lab     *crowded
 		control string
 		verdict expect.Verdict
 		tries   int
 		strain  string
 	}{
-		"the machine calms down": {crowded{waited: 0.04, lasts: 12 * time.Second}, "100", expect.Holds, 2, "^$"},
-		"it stays busy":          {crowded{waited: 0.04, lasts: time.Hour}, "100", expect.Unknown, 3, load.Mark},
-		"the lab is another one": {crowded{}, "500", expect.Unknown, 3, "not busy.*afresh"},
+		"the machine calms down": {&crowded{waited: 0.04, lasts: 12 * time.Second}, "100", expect.Holds, 2, "^$"},
+		"it stays busy":          {&crowded{waited: 0.04, lasts: time.Hour}, "100", expect.Unknown, 3, load.Mark},
+		"the lab is another one": {&crowded{}, "500", expect.Unknown, 3, "not busy.*afresh"},
 	} {
-		result, _ := timed(t, &c.lab, withControl(t, latency(), c.control), c.control, Options{})
+		result, _ := timed(t, c.lab, withControl(t, latency(), c.control), c.control, Options{})
 		assert.Equal(t, c.verdict, result.Verdict, name)
 		assert.Equal(t, c.tries, strings.Count(strings.Join(c.lab.said, " "), "inject"), name)
 		assert.Regexp(t, c.strain, result.Strain, name)

@@ -75,7 +75,8 @@ func TestMarksStayWithTheirStudent(t *testing.T) {
 	c.settled()
 	require.Regexp(t, `"2","Ada",100,2\s+"1","Bob",0,0\s`, c.teach("export", "-o", "moodle"))
 
-	require.Contains(t, c.teach("assign", "lect-quiz", "--personal"), "Ada: lect-quiz/bits from 1 to 0 of 1")
+	require.Contains(t, c.teach("assign", "lect-quiz", "--personal"),
+		"Ada: from 2 to 0 of 2 points (lect-quiz/bits -1, lect-quiz/newest -1)")
 	c.teach("assign", "lect-quiz", "--personal=false", "--due", "2126-01-15")
 	require.Regexp(t, `"2","Ada",,\s+"1","Bob",,\s`, c.teach("export", "-o", "moodle"))
 	require.Regexp(t, `"2","Ada",100,2\s+"1","Bob",,\s`, c.teach("export", "-o", "moodle", "--early"))

@@ -209,9 +209,10 @@ func TestADryRunChangesNothing(t *testing.T) {
 	}
 	before := u.lives()
 	eachCommand(func(name string, cmd *cobra.Command) {
-		// These need no engine: see TestTheRosterOfALecturerBecomesAClass, TestAWrongAnswerKeyIsRepaired and the
-		// script class-files.txtar.
-		testedElsewhere := []string{"class roster", "class regrade", "class import"}
+		// These need no engine: see TestTheRosterOfALecturerBecomesAClass, TestAWrongAnswerKeyIsRepaired,
+		// TestEveryCommandSaysWhoseGradesChangeAndHasADryRun and the script class-files.txtar.
+		testedElsewhere := []string{"class roster", "class regrade", "class import", "class assign", "class mark",
+			"class accept", "class serve"}
 		if cmd.Flag("dry-run") == nil || slices.Contains(testedElsewhere, name) {
 			return
 		}
