@@ -24,8 +24,8 @@ const EnvNodeBinary = program.EnvNamed
 // nobody owns the files that the programs in ddsctl/node may change.
 const nobody = 65534
 
-// nodeChanges is the configuration of ddsctl/node. Without GOMAXPROCS, a node would start a thread for each processor of
-// the machine, and reach its limit of tasks.
+// nodeChanges is the configuration of ddsctl/node. Without GOMAXPROCS, a node would start a thread for each processor
+// of the machine, and reach its limit of tasks.
 var nodeChanges = []string{`ENTRYPOINT ["/ddsctl"]`, "ENV PATH=/", "ENV GOMAXPROCS=2", "USER 65534:65534",
 	"LABEL " + engine.LabelImage + "=" + images.Node}
 

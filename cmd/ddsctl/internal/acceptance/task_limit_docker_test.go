@@ -51,7 +51,8 @@ func TestANodeAtItsLimitOfTasksIsReportedWithThatCause(t *testing.T) {
 
 	u.run("lab", "down", u.name)
 	atOnce := strings.Replace(forking, "until [ -e /go ]; do sleep 0.1; done; while", "while", 1)
-	waited := "  next: {<<: *node, command: sleep infinity, depends_on: {ends: {condition: service_completed_successfully}}}\n"
+	waited := "  next: {<<: *node, command: sleep infinity, " +
+		"depends_on: {ends: {condition: service_completed_successfully}}}\n"
 	require.NoError(t, writeFile(file, atOnce+waited))
 	_, messages, code := u.try("lab", "up", filepath.Dir(file), "--name", u.name)
 	require.NotZero(t, code)

@@ -81,7 +81,8 @@ func (a *author) answers(keys ...string) class.Submission {
 		packed, err := class.Pack(text)
 		require.NoError(a.t, err)
 		wrong--
-		state.Points, state.Passed, state.Evidence, state.LabVersion = 1/float64(len(keys)), &now, packed.Digest, version
+		state.Points, state.Passed, state.Evidence = 1/float64(len(keys)), &now, packed.Digest
+		state.LabVersion = version
 		s.Evidence = map[string]class.Evidence{id: packed}
 	}
 	s.Exercises = map[string]class.Exercise{id: state}

@@ -102,7 +102,8 @@ func answer(listener uintptr, mask uint64) error {
 	from := []unix.Iovec{{Base: (*byte)(unsafe.Pointer(&mask)), Len: wordBytes}}
 	for {
 		var c call
-		_, _, errno := unix.Syscall(unix.SYS_IOCTL, listener, unix.SECCOMP_IOCTL_NOTIF_RECV, uintptr(unsafe.Pointer(&c)))
+		_, _, errno := unix.Syscall(unix.SYS_IOCTL, listener, unix.SECCOMP_IOCTL_NOTIF_RECV,
+			uintptr(unsafe.Pointer(&c)))
 		if errno == unix.EINTR || errno == unix.ENOENT { // ENOENT: the caller has ended
 			continue
 		}
