@@ -47,6 +47,8 @@ func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resour
 		resources.MemorySwap = anySwap
 		if *r.MemoryBytes > 0 && r.SwapBytes != nil && *r.SwapBytes != anySwap {
 			resources.MemorySwap = *r.MemoryBytes + *r.SwapBytes // the API limits their sum
+		} else if err := c.liftSwapLimit(ctx, id); err != nil {
+			return err
 		}
 	}
 	_, err := c.api.ContainerUpdate(ctx, id, client.ContainerUpdateOptions{Resources: &resources})
@@ -54,6 +56,22 @@ func (c *Client) UpdateContainer(ctx context.Context, id string, r engine.Resour
 		return hint.Wrap(fmt.Errorf("change the limits of container %s: %w by this engine", short(id), errors.ErrUnsupported),
 			"Podman before 5 cannot change the limits of a container that runs; the faults cpu and memory need Docker, or a later Podman")
 	}
+	return c.wrap(err, "change the limits of container %s", short(id))
+}
+
+// liftSwapLimit lets a container swap any amount at once. The engine only stores anySwap for the next start, and until
+// then the kernel would refuse a memory limit above the old sum of memory and swap.
+func (c *Client) liftSwapLimit(ctx context.Context, id string) error {
+	inspected, err := c.api.ContainerInspect(ctx, id, client.ContainerInspectOptions{})
+	if err != nil {
+		return c.wrap(err, "inspect container %s", short(id))
+	}
+	host := inspected.Container.HostConfig
+	if host == nil || swapOf(host.Memory, host.MemorySwap) == anySwap {
+		return nil
+	}
+	lifted := container.Resources{Memory: host.Memory, MemorySwap: unlimited}
+	_, err = c.api.ContainerUpdate(ctx, id, client.ContainerUpdateOptions{Resources: &lifted})
 	return c.wrap(err, "change the limits of container %s", short(id))
 }
 
