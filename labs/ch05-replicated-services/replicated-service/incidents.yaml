@@ -81,6 +81,14 @@ cases:
     remedy:
       text: The balancer has free slots. Replace the lost capacity with `ddsctl lab scale`.
       run: [[lab, scale, dictionary=4]]
+    wrong:
+      - about: the balancer apologizes with status 200 whenever lookups queue
+        edits:
+          - file: haproxy.cfg
+            old: "    balance roundrobin\n"
+            new: |2
+                  http-request return status 200 content-type text/plain string "sorry, try later" if { queue(dictionary) gt 0 }
+                  balance roundrobin
   - seed: 95
     level: medium
     change:
@@ -99,3 +107,12 @@ cases:
     remedy:
       text: In haproxy.cfg, allow as many connections to a replica as it has workers, which is ten.
       revert: true
+    wrong:
+      - about: lookups hardly wait in the queue, and their 503 becomes a 200
+        edits:
+          - {file: haproxy.cfg, old: "timeout queue 500ms", new: "timeout queue 20ms"}
+          - file: haproxy.cfg
+            old: "    default_backend dictionary\n"
+            new: |2
+                  http-after-response set-status 200 if { status 503 }
+                  default_backend dictionary

@@ -36,6 +36,10 @@ cases:
     remedy:
       text: Shed the load. Even half of the users would keep the queue full, so stop their traffic until it is empty, and then let them in again.
       run: [[traffic, set, users, --steps, "0:22s,8:1h"]]
+    wrong:
+      - about: stock gives up on the database at once, and responds without it
+        edits:
+          - {file: stock.yaml, old: "attempts: 3, timeout: 220ms", new: "attempts: 1, timeout: 20ms, optional: true"}
   - seed: 76
     level: easy
     variant: budget
@@ -47,3 +51,6 @@ cases:
     remedy:
       text: Start the service again. It stores nothing, so it can respond immediately.
       run: [[lab, restart, stock]]
+    wrong:
+      - about: the shop skips stock, and asks the database itself
+        edits: [{file: shop.yaml, old: "http://stock:8080/", new: "http://database:8080/"}]

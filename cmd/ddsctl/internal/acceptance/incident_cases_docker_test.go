@@ -179,20 +179,28 @@ func TestIncidents(t *testing.T) {
 			if !slices.ContainsFunc(wanted, func(word string) bool { return word == "all" || word == e.Slug || word == fmt.Sprint(c.Seed) }) {
 				continue
 			}
-			t.Run(fmt.Sprintf("%s/%d", e.Slug, c.Seed), func(t *testing.T) {
-				t.Parallel()
-				slots := atOnce(t)
-				t.Cleanup(turn(t, turnsOf(t, e.Slug, slots), slots))
-				snapshots := newResponder(t, fmt.Sprint("case", c.Seed)).solves(folder, c, all)
-				assert.Empty(t, replay.Misplaced(c, snapshots), "marks on nodes that the case does not affect")
+			play := func(name string, test func(*responder)) {
+				t.Run(e.Slug+"/"+name, func(t *testing.T) {
+					t.Parallel()
+					slots := atOnce(t)
+					t.Cleanup(turn(t, turnsOf(t, e.Slug, slots), slots))
+					test(newResponder(t, "case"+name))
+				})
+			}
+			play(fmt.Sprint(c.Seed), func(r *responder) {
+				snapshots := r.solves(folder, c, all)
+				assert.Empty(r.t, replay.Misplaced(c, snapshots), "marks on nodes that the case does not affect")
 			})
+			for i, fake := range c.Wrong {
+				play(fmt.Sprintf("%d-wrong-%d", c.Seed, i+1), func(r *responder) { r.fakes(folder, c, fake) })
+			}
 		}
 	}
 }
 
-// repair makes the edits of a remedy in the folder that the incident names, and applies them.
-func (r *responder) repair(c cases.Case) {
-	if len(c.Repair()) == 0 {
+// deploy makes edits in the folder that the incident names, and applies them.
+func (r *responder) deploy(c cases.Case, edits []labs.Replacement) {
+	if len(edits) == 0 {
 		return
 	}
 	listed, _ := r.run("incident", "changes")
@@ -201,8 +209,33 @@ func (r *responder) repair(c cases.Case) {
 	require.NoFileExists(r.t, folder[1]+"/incidents.yaml")
 	copied, err := labs.Open(r.t.Context(), folder[1], labs.Options{Variant: c.Variant})
 	require.NoError(r.t, err)
-	require.NoError(r.t, cases.Edit(copied, c.Repair()))
+	require.NoError(r.t, cases.Edit(copied, edits))
 	r.run("lab", "apply")
+}
+
+// fakes plays a case with a fake remedy, which must bring the figures back, and still leave the case open. The real
+// remedy must end it afterwards.
+func (r *responder) fakes(folder string, c cases.Case, fake cases.Fake) {
+	t := r.t
+	defer func() { t.Log(r.said()) }()
+	r.run("lab", "up", folder, "--name", r.name, "--free-ports", "--variant", c.Variant)
+	r.page(folder, "--seed", fmt.Sprint(c.Seed))
+	r.run("incident", "answer", c.Solution().String())
+
+	r.deploy(c, fake.Edits)
+	for began := time.Now(); !strings.Contains(r.said(), "the figures look good, but"); {
+		require.False(t, r.endsWithin(time.Second), "the case is solved if %s", fake.About)
+		require.Less(t, time.Since(began), 2*time.Minute, "the fake does not even bring the figures back")
+	}
+	require.False(t, r.endsWithin(15*time.Second), "after a while, the case is solved if %s", fake.About)
+
+	r.deploy(c, append(fake.Undo(), c.Repair()...))
+	for _, args := range c.Remedy.Run {
+		_, words, _ := r.try(args...) // the deployment may have ended the case already
+		t.Log(words)
+	}
+	require.True(t, r.endsWithin(90*time.Second), "the remedy does not help after the fake")
+	assert.Contains(t, r.said(), "Solved.")
 }
 
 // solves plays a case. It returns the Snapshots from the start of the lab to the end of the investigation.
@@ -239,7 +272,7 @@ func (r *responder) solves(folder string, c cases.Case, all []cases.Case) []tele
 	r.run("incident", "answer", c.Solution().String())
 	if c.Remedy != nil {
 		require.False(t, r.endsWithin(2*time.Second), "the users are content without a remedy")
-		r.repair(c)
+		r.deploy(c, c.Repair())
 		for _, args := range c.Remedy.Run {
 			r.run(args...)
 		}

@@ -46,6 +46,7 @@ type system interface {
 	step.Injector
 	deployer
 	check.Nodes
+	sampler
 	// HideVerdicts sets whether views of the lab show only figures.
 	HideVerdicts(ctx context.Context, hide bool) error
 	// Hold keeps the hidden faults from expiring. It returns fault.ErrLifted if they are gone.
@@ -80,6 +81,8 @@ type monitor struct {
 	faults   []telemetry.Fault // the decoy, if any, comes last
 	posed    time.Time         // when the users were found to feel it
 	gone     time.Time         // when a trigger was healed
+
+	responses responses
 
 	// Only a Trial sets these.
 	signBasis check.Basis
@@ -212,6 +215,11 @@ func (m *monitor) try(ctx context.Context, c cases.Case) (felt bool, err error) 
 		if err := m.rest(ctx); err != nil {
 			return false, err
 		}
+	}
+	if c.Remedy != nil {
+		done := m.hold(ctx)
+		m.responses = responses{healthy: m.system.Sample(ctx)}
+		done()
 	}
 	if m.faults == nil {
 		m.page(m.healthy.Time, m.users.report(m.before(m.healthy.Time, restTime)))

@@ -13,8 +13,9 @@ import (
 )
 
 // disproof returns why the users' answers at a time are not the ones from before the incident, or "". It compares the
-// work on all links with the healthy lab, and then checks the proofs. If nodes is nil, it leaves out their commands.
-// Figures that are missing count as a failure, because a link without requests has none.
+// work on all links with the healthy lab, checks the proofs, and compares a sample of responses. If nodes is nil, it
+// leaves out the sample and all commands. Figures that are missing count as a failure, because a link without requests
+// has none.
 func (m *monitor) disproof(ctx context.Context, proofs []cases.Proof, nodes check.Nodes, at time.Time) string {
 	healthy := m.seen.Between(m.healthy.Time.Add(-restTime), m.healthy.Time)
 	if lacking := work.Compare(healthy, m.seen.Between(at.Add(-2*window), at)); lacking != "" {
@@ -35,7 +36,11 @@ func (m *monitor) disproof(ctx context.Context, proofs []cases.Proof, nodes chec
 			return fmt.Sprintf("%s (got %q)", p.Alert, cmp.Or(r.Measured, r.Why))
 		}
 	}
-	return ""
+	if nodes == nil {
+		return ""
+	}
+	defer m.hold(ctx)()
+	return m.responses.disproof(ctx, m.system)
 }
 
 // proven reports whether the users get right answers. If not, it warns the learner once.

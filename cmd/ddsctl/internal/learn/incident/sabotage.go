@@ -41,8 +41,8 @@ func (m *monitor) testWritten(ctx context.Context, c cases.Case) (all []expect.R
 		if err == nil {
 			err = m.deploy(ctx, fake.Undo())
 		}
-		if err == nil { // the next remedy must meet users who complain
-			_, err = m.awaitTwice(ctx, m.felt)
+		if err == nil {
+			err = m.relapse(ctx, c)
 		}
 		if err != nil {
 			return all, err
@@ -51,6 +51,20 @@ func (m *monitor) testWritten(ctx context.Context, c cases.Case) (all []expect.R
 		all = append(all, r)
 	}
 	return all, nil
+}
+
+// relapse waits until the users complain again, as the next remedy must find them. A deployment may have ended the
+// fault of the case, because it starts the nodes that are down. Such a fault is injected again.
+func (m *monitor) relapse(ctx context.Context, c cases.Case) error {
+	felt, err := m.awaitTwice(ctx, m.felt)
+	if err != nil || felt || c.Fault == nil {
+		return err
+	}
+	if err := m.steps.Undo(ctx); err != nil {
+		return err
+	}
+	_, err = m.provoke(ctx, c)
+	return err
 }
 
 // undoFake returns "" once the case counts as over again, and otherwise why it does not.

@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -41,6 +42,8 @@ type fakeShop struct {
 	stats    map[string]float64 // of web
 	cores    *float64           // what db uses
 	printed  strings.Builder
+	// sample returns the bodies of some responses. It may be nil.
+	sample func() []string
 }
 
 var deadDatabase = cases.Case{Lab: "shop", Seed: 7, Level: cases.Easy, Fault: []string{"kill", "db"},
@@ -119,6 +122,17 @@ func (f *fakeShop) Send(context.Context, format.Command) error {
 func (f *fakeShop) Run(_ context.Context, _ string, _ []string, _ string, out io.Writer) (int, error) {
 	_, err := io.WriteString(out, f.page)
 	return 0, err
+}
+
+func (f *fakeShop) Sample(context.Context) map[string][]reply.Reply {
+	if f.sample == nil {
+		return nil
+	}
+	var all []reply.Reply
+	for _, body := range f.sample() {
+		all = append(all, reply.Of(200, nil, []byte(body)))
+	}
+	return map[string][]reply.Reply{"shop": all}
 }
 
 func (f *fakeShop) SetTraffic(context.Context, string, workload.Change) error {

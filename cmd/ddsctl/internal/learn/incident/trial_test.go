@@ -84,3 +84,16 @@ func TestAWrittenFakeIsTriedOnTheBrokenLabAndTakenBack(t *testing.T) {
 	require.Equal(t, []expect.Verdict{expect.Holds, expect.Fails},
 		[]expect.Verdict{m.written[0].Verdict, m.written[1].Verdict})
 }
+
+// `lab apply` starts a node that is down, and recreating a node empties its queue.
+func TestAFaultThatEndsWithAWrittenFakeIsInjectedAgain(t *testing.T) {
+	f, m := newShop(t)
+	c := deadDatabase
+	c.Wrong = []cases.Fake{{About: "it helps", Edits: []labs.Replacement{{Old: "port: 5432", New: "port: 5433"}}}}
+	results, err := m.test(t.Context(), c, nil, func(context.Context, []string) (string, error) {
+		f.bypass = true
+		return "", nil
+	})
+	require.NoError(t, err)
+	require.Equal(t, expect.Holds, results[2].Verdict, results[2].Why)
+}

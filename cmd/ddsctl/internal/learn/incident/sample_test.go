@@ -1,0 +1,68 @@
+package incident
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs/workload"
+)
+
+// pages returns a sample in which the first responses have another body.
+func pages(others int, body string) (all []string) {
+	for i := range sampleSize {
+		all = append(all, fmt.Sprintf("this is the page of product %d with its price, and we recommend others", i))
+		if i < others {
+			all[i] = body
+		}
+	}
+	return all
+}
+
+func TestResponsesThatAreInventedKeepACaseOpen(t *testing.T) {
+	for name, c := range map[string]struct {
+		sample []string
+		want   string
+	}{
+		"the same pages":           {pages(0, ""), "^$"},
+		"some apologies":           {pages(5, "sorry, try later"), `5 of 32 responses for shop were unlike .*\(16 ?B`},
+		"a long apology":           {pages(5, strings.Repeat("please come back later ", 3)), "other content"},
+		"empty pages":              {pages(32, ""), "32 of 32"},
+		"no responses":             {nil, "no response for shop could be read"},
+		"one rare page":            {pages(1, "you are visitor 1000"), "^$"},
+		"without an optional part": {pages(32, "this is the page of product 7 with its price"), "^$"},
+	} {
+		f, m := newShop(t)
+		f.sample = func() []string { return pages(0, "") }
+		_, err := m.try(t.Context(), deadDatabase)
+		require.NoError(t, err)
+		f.bypass, f.sample = true, func() []string { return c.sample }
+		complaint, err := m.awaitRepair(t.Context(), deadDatabase)
+		require.NoError(t, err)
+		require.Regexp(t, c.want, complaint, name)
+	}
+}
+
+func TestOneLuckySampleDoesNotEndACase(t *testing.T) {
+	f, _ := newShop(t)
+	f.sample = func() []string { return pages(0, "") }
+	r := responses{healthy: f.Sample(t.Context())}
+	var over []bool
+	for _, apologies := range []int{4, 0, 0, 3, 1, 0, 0} {
+		f.sample = func() []string { return pages(apologies, "sorry") }
+		over = append(over, r.disproof(t.Context(), f) == "")
+	}
+	require.Equal(t, []bool{false, false, false, false, false, false, true}, over)
+}
+
+func TestOnlyWorkloadsThatReadAreSampled(t *testing.T) {
+	web := workload.Targets{"http://web/"}
+	require.True(t, onlyReads(workload.Spec{Target: web}))
+	require.True(t, onlyReads(workload.Spec{Target: web, Mix: []workload.Operation{{Path: "/1"}, {Body: "x"}}}))
+	require.False(t, onlyReads(workload.Spec{Target: web, Mix: []workload.Operation{{Body: "x"}}}))
+	require.False(t, onlyReads(workload.Spec{Target: web, Mix: []workload.Operation{{Method: "DELETE"}}}))
+	require.False(t, onlyReads(workload.Spec{Target: web, Steps: []workload.Operation{{}}}))
+	require.False(t, onlyReads(workload.Spec{Target: workload.Targets{"redis://cache"}}))
+}
