@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -147,7 +148,8 @@ func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Fi
 		far := fmt.Sprintf("the lab measured %s, which is too far from %s", c.Measured, given)
 		return errors.New(sentence(far, evidence.Measure.Disturbance.Warning()))
 	case r.Verdict == expect.Unknown:
-		return errors.New(sentence(c.Why, r.Strain))
+		right.Detail = sentence(c.Why, r.Strain)
+		return nil
 	case t.lab.Format.Answers == "": // it may be a learner's copy
 		right.Verdict = expect.Holds
 	default:
@@ -160,7 +162,21 @@ func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Fi
 			wrong.Verdict, wrong.Detail = expect.Holds, ""
 		}
 	}
+	for _, evidence.Answer = range wrongNumbersOf(ex) {
+		if gradeNow(ex, evidence).Passed() {
+			wrong.Verdict, wrong.Detail = expect.Fails, "the wrong number "+evidence.Answer+" passes"
+		}
+	}
 	return nil
+}
+
+// wrongNumbersOf returns the typical mistakes that a question names, as they are in evidence.
+func wrongNumbersOf(ex format.Exercise) []string {
+	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
+	if control == nil {
+		return nil
+	}
+	return strings.Fields(control.String())[1:]
 }
 
 // extremesOf returns the smallest and the largest answer to a question, as they are in evidence.

@@ -1,6 +1,7 @@
 package study
 
 import (
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -80,14 +81,16 @@ func TestAQuestionMustAcceptTheAuthorsAnswerAndNotEveryOther(t *testing.T) {
 		f := newFakeLabs(t, ex)
 		f.prints = func() string { return "216" }
 		test := newTrial(t, f)
-		try := func(answer string) []expect.Verdict {
-			test.solutions = map[string]labs.ModelSolution{ex.ID: {Number: answer}}
-			require.NoError(t, ex.Predict.Control.UnmarshalText([]byte(answer)))
+		try := func(numbers ...string) []expect.Verdict { // the right one, and the wrong ones
+			test.solutions = map[string]labs.ModelSolution{ex.ID: {Number: numbers[0]}}
+			require.NoError(t, ex.Predict.Control.UnmarshalText([]byte(strings.Join(numbers, " "))))
 			found, _ := test.exercise(t.Context(), ex)
 			return verdicts(found)
 		}
 		require.Equal(t, []expect.Verdict{expect.Holds, expect.Holds}, try("210"))
 		require.Equal(t, []expect.Verdict{expect.Unknown, expect.Fails}, try("100"))
+		require.Equal(t, []expect.Verdict{expect.Holds, expect.Holds}, try("210", "24"))
+		require.Equal(t, []expect.Verdict{expect.Fails, expect.Holds}, try("210", "24", "211"), "a wrong number passes")
 		ex.Predict.Number.Min, ex.Predict.Number.Max = new(210.0), new(220.0)
 		require.Equal(t, []expect.Verdict{expect.Fails, expect.Holds}, try("216"))
 	})
