@@ -97,6 +97,9 @@ func decodeAnswers(name string, text []byte, lab *format.Lab) (answersFile, erro
 		if len(given.WrongNumbers) > 0 && !given.hasNumber() {
 			refuse(wrongNumbersKey, "exercise %q has wrong numbers, but no right one: add solution.number", e.ID)
 		}
+		if _, personal := given.wrongNumbers(); len(personal) > 0 && !given.hasPersonalNumber() {
+			refuse(wrongNumbersKey, "exercise %q has wrong numbers with a placeholder: add solution.personal", e.ID)
+		}
 		if given.hasNumber() && !own.control.IsZero() {
 			refuse("solution.number", "exercise %q also has a control in %s: remove one of them", e.ID, FormatFile)
 		}

@@ -3,6 +3,7 @@ package labs
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -19,11 +20,25 @@ func (s solution) numbers(e format.Exercise) (*answer.Control, error) {
 	if !s.hasNumber() {
 		return nil, nil
 	}
-	c, err := answer.NewControl(e, s.Model.Number, s.WrongNumbers)
+	wrong, _ := s.wrongNumbers()
+	c, err := answer.NewControl(e, s.Model.Number, wrong)
 	if err != nil {
 		return nil, err
 	}
 	return &c, nil
+}
+
+// wrongNumbers returns those of the ordinary form of a question, and those of its personal form, which have a
+// placeholder.
+func (s solution) wrongNumbers() (ordinary, personal []string) {
+	for _, number := range s.WrongNumbers {
+		if strings.Contains(number, "{{") {
+			personal = append(personal, number)
+		} else {
+			ordinary = append(ordinary, number)
+		}
+	}
+	return ordinary, personal
 }
 
 // addControls seals the numbers of the answers file into a question. It leaves out those that it cannot read, which
@@ -35,7 +50,9 @@ func (s solution) addControls(e format.Exercise) (err error) {
 	}
 	if err == nil && s.hasPersonalNumber() {
 		salt[0]++
-		e.Personal.Control, err = format.SealText(e.ID, s.Model.Personal, salt)
+		_, wrong := s.wrongNumbers()
+		numbers := append([]string{s.Model.Personal}, wrong...)
+		e.Personal.Control, err = format.SealText(e.ID, strings.Join(numbers, " "), salt)
 	}
 	return err
 }

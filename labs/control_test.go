@@ -69,6 +69,7 @@ func TestLintRefusesAToleranceThatIncludesAWrongNumber(t *testing.T) {
 		{"own", "solution: {number: many}", `warning: exercise count has a number that a learner could not enter`},
 		{"own", "solution: {number: 3}\n  wrong_numbers: [-1]", `\d: exercise count has a number .* minimum is 0`},
 		{"own", "solution: {number: 3, personal: 4}", `has no personal form`},
+		{"own", "solution: {number: 3}\n  wrong_numbers: ['{{rate}}']", `a placeholder: add solution.personal`},
 		{"labs/" + sources[0], "solution: {number: 33}", `names no typical mistake: add wrong_numbers`},
 	} {
 		dir := misled(t, filepath.Join(t.TempDir(), c.folder), countAnswers, countAnswers+"  "+c.answers+"\n")

@@ -1,6 +1,7 @@
 package format
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
@@ -19,7 +20,7 @@ import (
 )
 
 // Personal is the form that a question about a number has in a personal assignment. Its texts and values can contain a
-// parameter as {{rate}}, or with one operation as {{rate * 0.5}}.
+// parameter as {{rate}}, or with a factor, an offset or both, as {{rate * 0.5 + 3}}.
 type Personal struct {
 	// Parameters are the possible values of each parameter, by its name. Each student gets one of them.
 	Parameters map[string]Values `json:"parameters" yaml:"parameters" jsonschema:"required"`
@@ -170,8 +171,9 @@ func (p *Personal) Samples() []map[string]string {
 	return sets
 }
 
-// placeholder matches a parameter in a text, with an optional operation.
-var placeholder = regexp.MustCompile(`\{\{ *([a-z][a-z0-9_]*) *(?:([*+-]) *([0-9]+(?:\.[0-9]+)?) *)?\}\}`)
+// placeholder matches a parameter in a text, with an optional factor and an optional offset.
+var placeholder = regexp.MustCompile(
+	`\{\{ *([a-z][a-z0-9_]*) *(?:\* *([0-9]+(?:\.[0-9]+)?) *)?(?:([+-]) *([0-9]+(?:\.[0-9]+)?) *)?\}\}`)
 
 // filler replaces placeholders, and keeps the first error.
 type filler struct {
@@ -182,7 +184,7 @@ type filler struct {
 func (f *filler) fill(text string) string {
 	return placeholder.ReplaceAllStringFunc(text, func(found string) string {
 		parts := placeholder.FindStringSubmatch(found)
-		value, err := f.value(parts[1], parts[2], parts[3])
+		value, err := f.value(parts[1], parts[2], parts[3]+parts[4])
 		if err != nil && f.err == nil {
 			f.err = fmt.Errorf("%s: %w", found, err)
 		}
@@ -190,27 +192,21 @@ func (f *filler) fill(text string) string {
 	})
 }
 
-func (f *filler) value(name, operation, operand string) (string, error) {
+func (f *filler) value(name, factor, offset string) (string, error) {
 	text, known := f.values[name]
 	if !known {
 		return "", fmt.Errorf("there is no such parameter; use one of %s", strings.Join(slices.Sorted(maps.Keys(f.values)), ", "))
 	}
-	if operation == "" {
+	if factor == "" && offset == "" {
 		return text, nil
 	}
 	v, err := strconv.ParseFloat(text, 64)
 	if err != nil {
 		return "", fmt.Errorf("the value %q is not a number", text)
 	}
-	by, _ := strconv.ParseFloat(operand, 64) // the pattern allows only numbers
-	switch operation {
-	case "*":
-		v *= by
-	case "+":
-		v += by
-	default:
-		v -= by
-	}
+	times, _ := strconv.ParseFloat(cmp.Or(factor, "1"), 64) // the pattern allows only numbers
+	plus, _ := strconv.ParseFloat(cmp.Or(offset, "0"), 64)
+	v = v*times + plus
 	v, _ = strconv.ParseFloat(strconv.FormatFloat(v, 'g', 12, 64), 64) // without the rounding errors of binary fractions
 	return strconv.FormatFloat(v, 'f', -1, 64), nil
 }

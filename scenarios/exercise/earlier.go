@@ -14,7 +14,8 @@ import (
 )
 
 // earlierJSON contains, by "LAB/EXERCISE", the criteria of released exercises that are graded differently today.
-// Further versions of an exercise have the key "LAB/EXERCISE@COMMIT".
+// Further versions of an exercise have the key "LAB/EXERCISE@COMMIT". An entry has the key personal if that form
+// has changed, too.
 //
 //go:embed earlier.json
 var earlierJSON []byte
@@ -32,8 +33,12 @@ func earlier(e Evidence) (fitting []format.Exercise) {
 		if name, _, _ := strings.Cut(key, "@"); name != e.Lab+"/"+e.Exercise || e.LabVersion != "" {
 			continue
 		}
-		if e.Criteria == "" || e.Criteria == fingerprintOf(all[key]) {
-			fitting = append(fitting, all[key])
+		released, err := all[key].For(e.Seed)
+		if personal := released.Drawn != nil; err != nil || personal != (e.Seed != "") {
+			continue
+		}
+		if e.Criteria == "" || e.Criteria == fingerprintOf(released) {
+			fitting = append(fitting, released)
 		}
 	}
 	return fitting

@@ -55,6 +55,11 @@ func Grade(ex format.Exercise, e Evidence) Result {
 	if e.Seed != "" {
 		return gradePersonal(ex, e)
 	}
+	return gradeKeepingPoints(ex, e)
+}
+
+// gradeKeepingPoints grades by today's criteria, unless the evidence passes only the released ones that it is for.
+func gradeKeepingPoints(ex format.Exercise, e Evidence) Result {
 	result := gradeBy(ex, e)
 	if result.Passed() {
 		return result

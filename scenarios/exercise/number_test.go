@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -91,4 +92,62 @@ func TestAPersonalQuestionHasItsOwnControl(t *testing.T) {
 		e := Evidence{Answer: "550", Measure: &Sample{Ran: true, Output: milliseconds}}
 		assert.Equal(t, want, Grade(ex, e).Verdict, milliseconds)
 	}
+}
+
+func TestTheUsualMistakesOfTheCataloguesQuestionsFail(t *testing.T) {
+	for _, c := range []struct {
+		question     string
+		parameters   map[string]string
+		right, wrong string
+		measured     []string // in the unit of the measurement, before its scale
+	}{
+		{"faas-2fa/too-many", map[string]string{"people": "1500"}, "500", "375", []string{"53", "66", "80"}},
+		{"doc-search/four-words", map[string]string{"delay": "15"}, "58", "155", []string{"0.05", "0.08"}},
+		{"faas-signup/at-once-errors", nil, "64", "80", []string{"57", "71"}},
+		{"signup-flow/letters-too-many", nil, "20", "25", []string{"16", "24.5"}},
+		{"thundering-herd/herd", nil, "540", "600", []string{"490", "590"}},
+	} {
+		ex := today(t, c.question)
+		if c.parameters != nil {
+			var err error
+			ex, err = ex.With(c.parameters)
+			require.NoError(t, err)
+		}
+		measure := &ex.Predict.Number.Measure
+		measure.Value, measure.Command = "", &format.Command{}
+		verdict := func(answer, measured string) expect.Verdict {
+			return Grade(ex, Evidence{Answer: answer, Measure: &Sample{Ran: true, Output: measured}}).Verdict
+		}
+		for _, measured := range c.measured {
+			assert.Equal(t, expect.Holds, verdict(c.right, measured), "%s: %s", c.question, measured)
+			assert.Equal(t, expect.Fails, verdict(c.wrong, measured), "%s: %s", c.question, measured)
+		}
+		assert.Equal(t, expect.Unknown, verdict(c.right, "5000"), "%s has a control", c.question)
+	}
+}
+
+func TestPointsForAReleasedPersonalToleranceStay(t *testing.T) {
+	const name, seed = "faas-2fa/too-many", "lab test" // 1,500 people
+	all, err := earlierCriteria()
+	require.NoError(t, err)
+	then, err := all[name].For(seed)
+	require.NoError(t, err)
+	now, err := today(t, name).For(seed)
+	require.NoError(t, err)
+	require.Equal(t, now.Drawn.Parameters, then.Drawn.Parameters)
+
+	shot := func(second int64, duplicates float64) telemetry.Snapshot {
+		sms := telemetry.Node{Name: "sms", Stats: map[string]float64{"ledger_duplicates": duplicates}}
+		return telemetry.Snapshot{Time: time.Unix(second, 0), Nodes: []telemetry.Node{sms},
+			Traffic: []telemetry.Traffic{{Workload: "logins", Asked: 10}}}
+	}
+	e := Evidence{Lab: "faas-2fa", Exercise: now.ID, Seed: seed, Parameters: now.Drawn.Parameters, Answer: "640"}
+	e.Measure = &Sample{From: time.Unix(0, 0), To: time.Unix(20, 0),
+		Snapshots: []telemetry.Snapshot{shot(1, 0), shot(20, 66)}}
+	e.Criteria = fingerprintOf(now)
+	require.Equal(t, expect.Fails, Grade(today(t, name), e).Verdict)
+
+	now.Predict.Number.Tolerance.Absolute = 165 // as it was released
+	e.Criteria = fingerprintOf(now)
+	require.Equal(t, expect.Holds, Grade(today(t, name), e).Verdict)
 }

@@ -32,7 +32,7 @@ func gradePersonal(ex format.Exercise, e Evidence) Result {
 	case !maps.Equal(ex.Drawn.Parameters, e.Parameters):
 		return refuse(expect.Fails, "the evidence has other parameters than its seed gives")
 	}
-	result := gradeBy(ex, e)
+	result := gradeKeepingPoints(ex, e)
 	if n := ex.Predict.Number; n != nil && n.Measure.Value != "" && result.Verdict != expect.Unknown {
 		if why := misfit(n.Measure.Steps, *ex.Drawn, *e.Measure); why != "" {
 			return refuse(expect.Unknown, "the measurement does not fit the parameters: "+why)

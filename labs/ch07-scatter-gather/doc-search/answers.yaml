@@ -1,6 +1,6 @@
 four-words:
-  solution: {number: 28 ms}
-  wrong_numbers: [5, 80]
+  solution: {number: 28 ms, personal: "{{delay * 2 + 28}}"}
+  wrong_numbers: [5, 80, "{{delay * 5 + 80}}"]
   misconceptions:
     low: Four leaves do not make a single lookup faster, and the root needs time for its requests, too.
     high: The root does not wait for one lookup before it starts the next. How many of them are in progress at once?

@@ -23,7 +23,7 @@ log-in:
 
 too-many:
   solution: {number: 33, personal: "{{people * 0.333}}"}
-  wrong_numbers: [25, 133]
+  wrong_numbers: [25, 133, "{{people * 0.25}}", "{{people * 1.33}}"]
   misconceptions:
     low: A retry is a request like any other. What can happen to its response?
     high: Only a lost response causes another message, and the first message of a login is not an extra one.
@@ -84,6 +84,12 @@ once:
         - {file: send_code.py, old: '"/sms", message)', new: '"/sms", message, {"Idempotency-Key": request["id"]} if user.startswith("user-") else {})'}
         - {file: send_code.py, old: "secrets.randbelow(1_000_000)", new: "int(request['id'], 36) % 1_000_000"}
       fails: exactly one message
+    - about: a code from the event's ID, without a secret
+      edits:
+        - *key
+        - {file: send_code.py, old: import secrets, new: import zlib}
+        - {file: send_code.py, old: "secrets.randbelow(1_000_000)", new: "zlib.crc32(request['id'].encode()) % 1_000_000"}
+      fails: cannot compute the code
     - about: the same code for all logins
       edits: [*key, {file: send_code.py, old: "secrets.randbelow(1_000_000)", new: "123456"}]
       fails: gets a new code
@@ -104,3 +110,8 @@ once:
 
     An attempt has two effects, and both must be the same every time. Then "at least once" is as good as "exactly once". This property is
     called *idempotence*. The ID has to come from whatever is retried, which is the event, and not from the single attempt.
+
+    The ID is no secret: the response to a login contains it. If the code depended only on the ID, anyone could start a login for another
+    user and compute her code, without her phone. So mix in a secret that only the host knows, as in
+    `hmac.digest(os.environ["SECRET"].encode(), request["id"].encode(), "sha256")`. Or draw a random code once, and store it under the ID.
+    `ddsctl lab show faas-2fa send_code_careful.py` prints a whole solution.

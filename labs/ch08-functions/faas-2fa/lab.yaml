@@ -222,7 +222,7 @@ exercises:
       number:
         max: 1000000
         measure: {scale: "{{people * 0.005}}"}
-        tolerance: {absolute: "{{people * 0.11}}"}
+        tolerance: {absolute: "{{people * 0.075}}"}
 
   - id: which-code
     title: Two messages, two codes?
@@ -263,11 +263,13 @@ exercises:
     needs: [which-code]
     text: |
       Make a copy of the lab (`ddsctl lab init faas-2fa ./my-faas-2fa`) and start it (`ddsctl lab up ./my-faas-2fa`). Change `send_code.py` so that each
-      login produces exactly one message, with a code that works. A user who logs in again must get a new code. Leave the other files as they are: the
-      gateway still loses responses, it may reject a request, and the host still retries.
+      login produces exactly one message, with a code that works. A user who logs in again must get a new code, and nobody may be able to
+      compute it, even if they know your program. Leave the other files as they are: the gateway still loses responses, it may reject a
+      request, and the host still retries.
 
       The gateway supports the header `Idempotency-Key`. If it has seen a key before, it returns the response of the first request and sends
-      nothing. The fourth argument of `call` is a dictionary of headers. Apply your change with `ddsctl lab apply ./my-faas-2fa`.
+      nothing. The fourth argument of `call` is a dictionary of headers. Only the host knows the environment variable `SECRET`.
+      Apply your change with `ddsctl lab apply ./my-faas-2fa`.
     edit:
       files: [send_code.py]
       all: true
@@ -315,6 +317,38 @@ exercises:
                 finally:
                     call("POST", SMS + "/behave?errors=0&lose=0.25")
                 print("three logins, three codes")
+        - text: a stranger cannot compute the code
+          command:
+            node: functions
+            timeout: 45s
+            run:
+              - python3
+              - -c
+              - |
+                import contextlib, datetime, io, os, re, runpy, secrets, sys, time
+                import function
+                user, end = secrets.token_hex(5), time.monotonic() + 15
+                login = function.call("POST", "http://127.0.0.1:8080/events/login", {"user": user}, timeout=10)[1]["id"]
+                while not (messages := function.call("GET", f"http://sms:8080/sms?user={user}")[1]):
+                    if time.monotonic() > end:
+                        sys.exit("a login produced no message")
+                    time.sleep(0.05)
+                code = str(messages[0]["data"].get("code"))
+                # The stranger runs the program with the login's ID, but without the host's secret, its Redis and its data.
+                seen = []
+                function.redis = lambda *words, **options: seen.append((words, options))
+                function.call = lambda *words, **options: seen.append((words, options)) or (200, {})
+                os.environ["SECRET"] = "unknown"
+                def without_data(event, args):
+                    if event in ("open", "sqlite3.connect") and str(args[0]).startswith(("/tmp/", "/data/")):
+                        raise FileNotFoundError(args[0])
+                sys.addaudithook(without_data)
+                request = {"id": login, "type": "login", "attempt": 1, "time": datetime.datetime.now(datetime.UTC).isoformat(), "data": {"user": user}}
+                with contextlib.suppress(Exception), contextlib.redirect_stdout(io.StringIO()):
+                    runpy.run_path("/functions/send_code.py")["handle"](request)
+                if re.search(rf"\b{re.escape(code)}\b", repr(seen)):
+                    sys.exit(f"your program and the ID in the login's response were enough to compute {code}, without the phone and the variable SECRET")
+                print("the login's ID does not give the code away")
         - text: no login produces two messages
           steps:
             - traffic: {workload: logins, rate: 10}
@@ -338,5 +372,5 @@ exercises:
       - text: "`request[\"id\"]` is the same for all attempts at an event, so you can use it as the key. But what about the code?"
       - text: "Pass `{\"Idempotency-Key\": request[\"id\"]}` to `call`. Now only the first message is sent: which code does Redis hold?"
         cost: 1
-      - text: Derive the code from the event's ID, and it is the same for each attempt. For example, take the first digits of an HMAC of the ID with a secret. `ddsctl lab show faas-2fa send_code_careful.py` prints a solution.
+      - text: Derive the code from the event's ID and the variable `SECRET`, and it is the same for each attempt. For example, take the first digits of their HMAC. `ddsctl lab show faas-2fa send_code_careful.py` prints a solution.
         cost: 2

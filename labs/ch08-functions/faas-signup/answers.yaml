@@ -13,13 +13,14 @@ slow-stage:
     never catches up.
 
 at-once-errors:
-  solution: {number: 28}
-  wrong_numbers: [10, 20]
+  solution: {number: 64}
+  wrong_numbers: [1, 36, 50, 80]
   misconceptions:
     low: The worst service does not decide alone. A sign-up fails if any of its three calls fails.
     high: The calls fail independently, and a sign-up fails only once, however many of its services are in trouble.
   explanation: |
-    28 %. The probabilities of success multiply, so each additional service makes the result worse. The latencies add up as well.
+    64 %. The probabilities of success multiply: 0.5 · 0.9 · 0.8 = 0.36. So each additional service makes the result worse, and even on
+    a good day, 28 % fail. The latencies add up as well.
 
     The pipeline has the same failures, but it retries and nobody sees them. It can do that because nobody is waiting. (Some users who saw
     an error still received a letter: their sign-up was half done.)

@@ -146,11 +146,11 @@ exercises:
     title: While the user waits
     points: 3
     text: |
-      The workload `at-once` does the same work while the user waits: `at_once.py` calls the three services one after another. The accounts
-      service never fails, `mail` fails one request in ten, and the newsletter one in five, independently of each other. What percentage of
-      these sign-ups fails?
+      The workload `at-once` does the same work while the user waits: `at_once.py` calls the three services one after another. `mail` fails
+      one request in ten, and the newsletter one in five. Now the accounts service has a bad day, and fails every second request. All three
+      fail independently of each other. What percentage of these sign-ups fails?
 
-      The check raises the rate and measures.
+      The check raises the rate, lets the accounts service fail, and counts the errors of 240 sign-ups.
     predict:
       number:
         unit: "%"
@@ -160,14 +160,28 @@ exercises:
           steps:
             - traffic: {workload: at-once, rate: 12}
           settle: 2s
-          window: 20s
-          value: errors{workload=at-once}
-          scale: 100
-        # With about 240 sign-ups, the measured value differs from 28 % by more than 7 points once in 60 runs, and is then repeated.
+          command:
+            node: functions
+            timeout: 2m
+            run:
+              - python3
+              - -c
+              - |
+                from concurrent.futures import ThreadPoolExecutor
+                from function import call
+                def fails(n):
+                    return call("POST", "http://127.0.0.1:8080/sign-up", {"email": f"counted-{n}@example.com"}, timeout=10)[0] != 200
+                call("POST", "http://accounts:8080/behave?errors=0.5")
+                try:
+                    print(sum(ThreadPoolExecutor(3).map(fails, range(240))) / 2.4)
+                finally:
+                    call("POST", "http://accounts:8080/behave?errors=0")
+            number: {min: 0, max: 100}
+        # The measured value differs from 64 % by more than 7 points once in 40 runs, and is then repeated.
         tolerance: {absolute: 7}
     hints:
       - text: All three calls have to succeed.
-      - text: "1 - 1 · 0.9 · 0.8"
+      - text: "1 - 0.5 · 0.9 · 0.8"
         cost: 1
 
   - id: name-missing
@@ -215,7 +229,10 @@ exercises:
                     soon(lambda: call("GET", MAIL + "/counts")[1]["failed"] > failed or settled("1ms"), 20)
                 finally:
                     call("POST", MAIL + "/behave?errors=0.1")
-                letters = soon(lambda: call("GET", f"{MAIL}/letters?email={user['email']}")[1], 20) or sys.exit("no letter arrived within 20 seconds")
+                def inbox():
+                    return call("GET", f"{MAIL}/letters?email={user['email']}")[1]
+                soon(lambda: inbox() or settled("1ms"), 20)
+                letters = inbox() or sys.exit("no letter arrived")
                 text = letters[0]["data"].get("text") or sys.exit("the letter has no text")
                 print(text if user.get("name", "").lower() in text.lower() else sys.exit(f"the letter to {user['name']} says: {text}"))
         - text: a user with a name is still greeted by it

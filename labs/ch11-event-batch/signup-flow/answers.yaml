@@ -1,6 +1,6 @@
 letters-too-many:
   solution: {number: 20}
-  wrong_numbers: [0]
+  wrong_numbers: [0, 25]
   misconceptions:
     low: A lost response does not mean a lost letter. What does the mailer do after each one?
     high: You may have compared the duplicates with the users. The question asks for their share of all letters, including the duplicates.

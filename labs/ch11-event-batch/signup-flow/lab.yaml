@@ -190,7 +190,7 @@ exercises:
             - wait: 9s
           settle: 1s
           command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates_percent":([0-9.]+)', number: {min: 0, max: 100}}
-        tolerance: {absolute: 8}
+        tolerance: {absolute: 4.9}
     hints:
       - text: If a response was lost, the letter had already been sent. The next response can get lost as well.
       - text: Each user gets 1 / (1 - 0.2) = 1.25 letters on average, and should get one.

@@ -1,6 +1,6 @@
 herd:
   solution: {number: 540}
-  wrong_numbers: [200]
+  wrong_numbers: [200, 600]
   misconceptions:
     low: A user who reloads or gives up does not take the earlier request back. It stays at the frozen server.
     high: Users do not reload forever. Each one sends three requests at most, and the last users have not had time for all three.

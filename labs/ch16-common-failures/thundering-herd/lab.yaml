@@ -120,7 +120,7 @@ exercises:
     points: 2
     text: |
       The web server does not respond for 20 seconds. During that time, 10 new users per second want a page. Each waits for two seconds, reloads the page twice, and then gives up. The server does not notice
-      that a user has left. How many requests wait for it when it is back?
+      that a user has left. How many requests wait for it at the moment when it is back?
     predict:
       number:
         unit: requests
@@ -137,10 +137,10 @@ exercises:
           settle: 1s
           window: 3s
           value: max(stat:in_queue{node=web})
-        tolerance: {relative: 0.25}
+        tolerance: {relative: 0.1}
     hints:
       - text: How many users come during the outage, and how many requests does each of them send?
-      - text: 200 users came during the outage. Most of them have sent three requests.
+      - text: 200 users came during the outage. Most of them have sent three requests, but those of the last four seconds have not.
         cost: 1
 
   - id: afterwards

@@ -18,7 +18,6 @@ func TestFiguresAreHiddenWhileTheyCouldAnswerAQuestion(t *testing.T) {
 		"replicated-service/while-it-starts": true, // the replica that was killed before is loading now
 		"retry-storm/afterwards":             true, // the storm of the previous measurement goes on
 		"hot-shard/its-share":                true, // its share is the same at any rate
-		"faas-signup/at-once-errors":         true,
 		"https-sidecar/price-of-a-handshake": false,
 		"sharded-redis/failing-requests":     false,
 	} {
