@@ -21,6 +21,8 @@ const (
 	sampleSize  = 32
 	sampleTime  = 5 * time.Second
 	samplePause = 100 * time.Millisecond // so that the sample adds little load
+	// sampleTimeout is how long a slow lab has for the minHealthy responses without which nothing can be compared.
+	sampleTimeout = 30 * time.Second
 	// minHealthy is how many healthy responses show what is usual.
 	minHealthy = 6
 	// minInvented is how many responses of a sample must be invented. One may be a rare page of the healthy lab.
@@ -103,13 +105,13 @@ func (l *runningLab) Sample(ctx context.Context) map[string][]reply.Reply {
 		return nil
 	}
 	running, _ := client.Show(ctx, false)
-	ctx, cancel := context.WithTimeout(ctx, sampleTime)
+	ctx, cancel := context.WithTimeout(ctx, sampleTimeout)
 	defer cancel()
 	samples := make([][]reply.Reply, len(running))
 	var readers sync.WaitGroup
 	for i, status := range running {
 		if status.Now != nil && onlyReads(status.Workload) {
-			readers.Go(func() { samples[i] = l.read(ctx, status.Workload.Name) })
+			readers.Go(func() { samples[i] = readSample(ctx, l, status.Workload.Name) })
 		}
 	}
 	readers.Wait()
@@ -122,9 +124,18 @@ func (l *runningLab) Sample(ctx context.Context) map[string][]reply.Reply {
 	return byName
 }
 
-// read sends the first operation of a workload again and again, until the sample is complete or ctx ends.
-func (l *runningLab) read(ctx context.Context, name string) (sample []reply.Reply) {
+// sender acts as one more user of a workload.
+type sender interface {
+	SendNext(ctx context.Context, name string, operation int) (failure string, err error)
+}
+
+// readSample sends the first operation of a workload again and again, until the sample is complete or ctx ends.
+func readSample(ctx context.Context, l sender, name string) (sample []reply.Reply) {
+	began := time.Now()
 	for range sampleSize {
+		if len(sample) >= minHealthy && time.Since(began) >= sampleTime {
+			break
+		}
 		next, probe := time.Now().Add(samplePause), &reply.Probe{}
 		failure, err := l.SendNext(reply.WithProbe(ctx, probe), name, 1)
 		if err == nil && failure == "" && probe.Reply != nil {
