@@ -21,6 +21,7 @@ type sampleApp struct {
 	Name          string
 	Wrong         bool
 	Says          string
+	Limit         string
 	Before, After []string
 	RestartHelps  bool `yaml:"restart_helps"`
 	Database      string
@@ -85,6 +86,9 @@ func TestAWrongApplicationIsNamedAndAHealthyOneIsNot(t *testing.T) {
 		require.NoError(t, yaml.UnmarshalWithOptions(text, &apps, yaml.Strict(), yaml.AllowDuplicateMapKey()))
 		for _, app := range apps {
 			bubble(t, app.Name, func(t *testing.T) {
+				if app.Limit != "" {
+					t.Skip("a known limit: ", app.Limit)
+				}
 				r := sweepOf(t, app.shop(), onlyURL("error "+app.Fails+" #1"))
 				require.Len(t, r.Outcomes, 1)
 				said := strings.Join(append(texts(r), r.Notes()...), "\n")

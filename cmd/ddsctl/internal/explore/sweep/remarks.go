@@ -1,6 +1,10 @@
 package sweep
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/ddsctl/ddsctl/runtime/wire"
+)
 
 // remarks returns the differences that the sweep cannot tell from an intention.
 func (e evidence) remarks(user Response) (all []string) {
@@ -37,7 +41,8 @@ func (e evidence) writeRemarks(user Response) (all []string) {
 	}
 	now, usual := e.writes(), e.usualWrites()
 	kept := slices.DeleteFunc(slices.Concat(now.committed...), Call.commits)
-	known := func(w Call) bool { return w.countLike(slices.Concat(usual.committed...)) > 0 }
+	expected := slices.Concat(usual.committed...)
+	known := func(w Call) bool { return w.countLike(expected) > 0 }
 	if at := slices.IndexFunc(kept, known); at >= 0 && user.Failed() {
 		all = append(all, "the user gets an error, although "+kept[at].Words()+" has taken effect")
 	}
@@ -47,7 +52,17 @@ func (e evidence) writeRemarks(user Response) (all []string) {
 	if at := slices.IndexFunc(kept, e.isNewWrite); at >= 0 {
 		all = append(all, kept[at].Words()+" is written, which never happens without a fault")
 	}
+	surplus := func(w Call) bool { return known(w) && w.countLike(kept) > w.countLike(expected) }
+	if at := slices.IndexFunc(kept, surplus); at >= 0 && !e.explainsRepeatedWrites() {
+		all = append(all, kept[at].Words()+" is written more often than without a fault")
+	}
 	return all
+}
+
+// explainsRepeatedWrites reports whether more writes than usual are no news: the broken call was carried out twice,
+// which has a remark of its own, or a service has started, and has made the writes of its start.
+func (e evidence) explainsRepeatedWrites() bool {
+	return e.executedTwice() || e.try.kind.Name == wire.ActionDuplicate || len(e.run.started()) > 0
 }
 
 // isNewWrite reports whether a write is a reaction to the fault that no healthy user has caused.
