@@ -111,7 +111,7 @@ func (s sweptProject) requireFailingScenario(t *testing.T, f sweep.Finding, reas
 func TestCallsOfALockShowTheTryAfterWhichNothingWorks(t *testing.T) {
 	s := runningProject(t, "stays-broken")
 	r := s.sweepURL(t, "--recovery", "5s")
-	require.Equal(t, []string{"error web → redis DEL lock: " + sweep.WorksAgain}, findingsOf(r))
+	require.Equal(t, []string{"lose-response web → redis SETNX lock: " + sweep.WorksAgain}, findingsOf(r))
 	require.Contains(t, r.Summary(), "stays-broken is left broken: GET / does not work again: users get 500")
 	s.run(t, "lab", "exec", s.project, "redis", "--", "redis-cli", "DEL", "lock")
 	s.requireFailingScenario(t, r.Findings[0], "500")

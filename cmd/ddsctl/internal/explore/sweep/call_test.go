@@ -211,7 +211,7 @@ func TestEachLinkGetsATryBeforeAnyGetsASecondAndWritesComeFirst(t *testing.T) {
 			return p.call("payments", "POST /charge", func() {})
 		})
 		require.Equal(t, []string{
-			"lose-response api → db INSERT", "lose-response api → payments POST /charge",
+			"lose-response api → db COMMIT", "lose-response api → payments POST /charge",
 			"duplicate client → api POST /checkout", "error api → catalogue GET /items",
 			"error api → db INSERT", "error api → payments POST /charge",
 			"hold-response api → catalogue GET /items",

@@ -116,12 +116,24 @@ func inTurns(tries []Try, checksData bool) []Try {
 	})
 }
 
-// chooseLeaders marks the first try of each kind on each link. If the link has writes, it is at one of them.
+// stake orders the calls of a link by what a try can leave behind there. If the response to a statement in a
+// transaction is lost, the server rolls it back. Only at the COMMIT is the caller left in doubt.
+func (t Try) stake() int {
+	switch {
+	case t.kind.onResponse() && slices.ContainsFunc(t.Call.statements(), Call.commits):
+		return 2
+	case t.Call.writes:
+		return 1
+	}
+	return 0
+}
+
+// chooseLeaders marks one try of each kind on each link: the first of those with the most at stake.
 func chooseLeaders(tries []Try) {
 	leaders := map[[2]string]int{}
 	for i, t := range tries {
 		key := [2]string{t.Call.Link(), t.Kind}
-		if at, known := leaders[key]; !known || t.Call.writes && !tries[at].Call.writes {
+		if at, known := leaders[key]; !known || t.stake() > tries[at].stake() {
 			leaders[key] = i
 		}
 	}
