@@ -39,7 +39,7 @@ func (s runningApp) checkDefaultTLS() {
 func (s runningApp) checkWriteBehindLogin() {
 	const second = "INSERT wp_term_taxonomy"
 	s.run("traffic", "start", s.name, "-f", filepath.Join(s.folder, "editor.yaml"))
-	result := s.sweep("--only", "error INSERT", "--budget", "10m")
+	result := s.sweep("--only", "error INSERT")
 	require.NotContains(s.t, result.messages, "wp-login.php")
 	at := slices.IndexFunc(result.Outcomes, func(try appTry) bool { return try.Call.Name == second })
 	require.NotEqual(s.t, -1, at, "%+v", result.Outcomes)
@@ -86,7 +86,8 @@ func (s runningApp) logIn() func(tag string) string {
 func (s runningApp) rowsOfTag(tag string) (rows [2]int) {
 	for i, from := range []string{"wp_terms", "wp_terms JOIN wp_term_taxonomy USING (term_id)"} {
 		query := "SELECT count(*) FROM " + from + " WHERE name = '" + tag + "'"
-		out, _ := s.run("lab", "exec", s.name, "db", "--", "mariadb", "wordpress", "-Ne", query)
+		out, _ := s.run("lab", "exec", s.name, "db", "--",
+			"mariadb", "-uwordpress", "-psecret", "wordpress", "-Ne", query)
 		n, err := strconv.Atoi(strings.TrimSpace(out))
 		require.NoError(s.t, err, out)
 		rows[i] = n
