@@ -75,6 +75,10 @@ func (m *Model) drawLiveBeside(r cell.Region, l *lesson) {
 	viewRows := min(m.viewReserve(), r.H/3)
 	upper := (r.H - viewRows) * 3 / 5
 	m.drawLab(r.Sub(0, 0, r.W, upper))
+	if cure, ok := m.heldCure(); ok {
+		drawCure(r.Sub(0, upper, r.W, r.H-upper), cure)
+		return
+	}
 	if viewed {
 		drawPicture(r.Sub(0, upper, r.W, viewRows), picture)
 	}
@@ -114,6 +118,9 @@ func (m *Model) lessonLabRows(r cell.Region) int {
 // drawLiveAbove draws as much of the topology, the view and a chart as fits above a lesson, and returns its height.
 // What the step points to comes first.
 func (m *Model) drawLiveAbove(r cell.Region, l *lesson) int {
+	if cure, ok := m.heldCure(); ok {
+		return m.drawCureAbove(r, cure)
+	}
 	live := r.Sub(0, 0, r.W, r.H*2/5)
 	picture, named, viewed := m.stepPicture(l)
 	charted := l != nil && l.measured.begun
@@ -141,6 +148,10 @@ func (m *Model) drawLiveAbove(r cell.Region, l *lesson) int {
 		drawProgress(live, l)
 	case viewed && (named || !charted) && labRows > 0 && labRows+viewRows <= most+borrowedRows*number(named):
 		viewRows = max(viewRows, most-labRows)
+		if m.held() != nil && (!charted || r.W < minChartBeside) { // the result needs the empty rows
+			trimmed, widget, remarks := picture.Trimmed(r.W, viewRows-1)
+			picture, viewRows = trimmed, 1+widget+remarks
+		}
 		m.drawLab(r.Sub(0, 0, r.W, labRows))
 		drawView(r.Sub(0, labRows, r.W, viewRows))
 		return labRows + viewRows

@@ -8,7 +8,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
-	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
 	"github.com/ddsctl/ddsctl/tui/pane"
@@ -32,7 +31,7 @@ func (p *lessonPage) Seen() []telemetry.Snapshot {
 // Hold shows the lab at the moment of the current step, until the learner goes on. nil means that it has none any more.
 func (p *lessonPage) Hold(found *moment.Found) {
 	p.send(func(m *Model) tea.Cmd {
-		p.moment = found
+		p.moment, p.reading = found, false
 		if m.prompting() == p.lesson { // another page may show something that the learner is following
 			m.hold(found)
 		}
@@ -92,8 +91,13 @@ func (m *Model) isStepView(v *mechanism.View) bool {
 	return l != nil && l.subject.View == v.Name
 }
 
-// switchHold goes from the moment of a lesson's step to the live lab, or back.
+// switchHold goes from the moment of a lesson's step to the live lab, or back. It first uncovers a lab that the text
+// has replaced.
 func (m *Model) switchHold(l *lesson) {
+	if l.reading {
+		l.reading = false
+		return
+	}
 	if m.timeline.paused {
 		m.present()
 		return
@@ -104,6 +108,8 @@ func (m *Model) switchHold(l *lesson) {
 // holdHint returns what the space bar does at the empty prompt of a lesson, or "" if it types a space.
 func (m *Model) holdHint(l *lesson) string {
 	switch {
+	case l.input.Value() == "" && l.reading:
+		return "space: the lab"
 	case l.input.Value() != "" || m.timeline.indexOf(l.moment) < 0:
 		return ""
 	case m.timeline.paused:
@@ -143,15 +149,13 @@ func (m *Model) drawFaults(r cell.Region, d pane.Data) {
 // stepFaults returns the kind and target of each fault that the step injected before the held moment. It returns nil
 // if no moment is held.
 func (m *Model) stepFaults() (names []string) {
-	found, seen := m.held(), m.timeline.shown
+	found := m.held()
 	if found == nil {
 		return nil
 	}
-	for i := max(len(period.Until(seen, found.Before)), 1); i < len(seen); i++ {
-		for _, f := range moment.NewFaults(seen[i-1], seen[i]) {
-			if name := f.Kind + " " + f.Target; !slices.Contains(names, name) {
-				names = append(names, name)
-			}
+	for _, f := range found.In(m.timeline.shown).Faults() {
+		if name := f.Kind + " " + f.Target; !slices.Contains(names, name) {
+			names = append(names, name)
 		}
 	}
 	return names

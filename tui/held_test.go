@@ -2,6 +2,8 @@ package tui
 
 import (
 	"context"
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -132,4 +134,38 @@ func TestAMomentAfterARecoveryNamesTheHealedFault(t *testing.T) {
 	assert.Contains(t, m.plain(), "injected and healed: kill redis-2")
 	press(m, "space")
 	assert.NotContains(t, m.plain(), "injected and healed")
+}
+
+// longLesson has a step with a text of many lines, and then another step.
+type longLesson struct{ lines int }
+
+func (l longLesson) Play(ctx context.Context, page LessonPage) (string, error) {
+	for step := range 2 {
+		page.Turn(step+1, 2)
+		for i := range l.lines {
+			fmt.Fprintf(page, "line %d.\n", i+1)
+		}
+		if _, err := page.Ask(ctx, "[Enter: continue] "); err != nil {
+			break
+		}
+	}
+	return "", nil
+}
+
+func TestReadingOnCoversTheLabOnlyIfOneMorePageIsNotEnough(t *testing.T) {
+	all, _ := outage(t)
+	for lines, covered := range map[int]bool{15: false, 28: true} {
+		session := &Session{Project: "shards", Lesson: longLesson{lines}}
+		m := shown(t, Options{Still: true, Session: session}, 80, 24, all)
+		press(m, "9")
+		m.update(stroke("enter"))
+		wait(m)
+		require.Regexp(t, `(?s)twemproxy.*line 1\..*read on`, m.plain())
+		press(m, "enter")
+		assert.Regexp(t, fmt.Sprintf(`(?s)line %d\..*Enter: continue`, lines), m.plain())
+		assert.Equal(t, covered, !strings.Contains(m.plain(), "twemproxy"), m.plain())
+		press(m, "enter")
+		wait(m)
+		assert.Regexp(t, `(?s)twemproxy.*step 2 of 2`, m.plain())
+	}
 }

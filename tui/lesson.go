@@ -21,6 +21,8 @@ import (
 type lesson struct {
 	lineEditor
 	text      pane.Step
+	rows      int    // that the text had when it was last drawn
+	reading   bool   // the text has taken the place of the lab, because the learner reads on
 	place     string // the lab and its place in a course
 	title     string
 	status    atomic.Pointer[string] // the current activity; it changes too often for messages
@@ -190,7 +192,7 @@ func (p *lessonPage) Turn(number, steps int) {
 		p.text.Turn()
 		p.dropLines()
 		p.title, p.measured, p.finished, p.subject = "", measurement{}, nil, Subject{}
-		p.moment = nil
+		p.moment, p.reading = nil, false
 		if steps > 0 {
 			p.title = fmt.Sprintf("step %d of %d", number, steps)
 		}
@@ -224,7 +226,7 @@ func (p *lessonPage) Ask(ctx context.Context, prompt string) (string, error) {
 func (p *lessonPage) Interject(line string) {
 	p.flush()
 	p.tell(func() {
-		p.prompt = ""
+		p.prompt, p.reading = "", false
 		p.text.Answer(line)
 	})
 }

@@ -87,6 +87,7 @@ func (m *Model) submit(l *lesson) {
 	line := strings.TrimSpace(l.input.Value())
 	switch {
 	case line == "" && l.text.Unread() > 0:
+		l.reading = l.reading || m.needsWholePage(l)
 		l.text.Page(1)
 	case l.prompt != "", isCommandLine(line): // a key or a number must wait for the question that it answers
 		l.input.Reset()
@@ -98,6 +99,12 @@ func (m *Model) submit(l *lesson) {
 	}
 }
 
+// needsWholePage reports whether the rest of a step's text is more than the next page below the lab can show.
+func (m *Model) needsWholePage(l *lesson) bool {
+	isStep := l.title != "" && l.workbench == nil && !l.onCall
+	return isStep && l.prompt != "" && !m.lessonBeside() && l.text.Unread() >= l.rows
+}
+
 // submitQueued passes the next entered line to the lesson, if that waits for one.
 func (m *Model) submitQueued(l *lesson) {
 	if l.prompt == "" || len(l.queued) == 0 || len(l.answer) > 0 {
@@ -107,7 +114,7 @@ func (m *Model) submitQueued(l *lesson) {
 	l.queued = l.queued[1:]
 	m.present()
 	l.remember(line)
-	l.prompt = ""
+	l.prompt, l.reading = "", false
 	l.text.Answer(line)
 	l.answer <- line
 }
@@ -129,7 +136,7 @@ func (m *Model) drawLesson(r cell.Region, framed func(title, right string, r cel
 	l := m.lesson()
 	if l != nil && l.workbench != nil {
 		r = m.drawWorkbench(r, l)
-	} else {
+	} else if l == nil || !l.reading {
 		r = m.drawSentence(m.drawLive(r))
 	}
 	if l == nil {
@@ -145,6 +152,7 @@ func (m *Model) drawLesson(r cell.Region, framed func(title, right string, r cel
 	rule(r, cmp.Or(l.place, "learn"), l.title, cell.Focus)
 	body := r.Sub(0, 1, r.W, r.H-2)
 	l.text.Draw(body)
+	l.rows = body.H
 	m.hittable(body, nil, func(by int) { l.text.Move(3 * by) })
 	line := r.Sub(0, r.H-1, r.W, 1)
 	switch {

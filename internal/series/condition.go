@@ -21,22 +21,26 @@ func ParseCondition(text string) (Condition, error) {
 
 // Sum adds up the numbers that the condition selects in a Snapshot. It returns false if they were not measured.
 func (c Condition) Sum(s telemetry.Snapshot) (sum float64, measured bool) {
-	numbers := Query{metric: c.query.metric, filters: c.query.filters}
-	points := numbers.Read(s)
+	return Query{metric: c.query.metric, filters: c.query.filters}.Sum(s)
+}
+
+// Sum adds up the points of a Snapshot. It returns false if they were not measured.
+func (q Query) Sum(s telemetry.Snapshot) (sum float64, measured bool) {
+	points := q.Read(s)
 	for _, p := range points {
 		sum += p.Value
 	}
-	return sum, len(points) > 0 || c.measuresNone(s)
+	return sum, len(points) > 0 || q.measuresNone(s)
 }
 
 // measuresNone reports whether a Snapshot without points shows that there are none. A workload that has no failures
 // was measured, and one that does not run was not.
-func (c Condition) measuresNone(s telemetry.Snapshot) bool {
-	m := c.query.metric
+func (q Query) measuresNone(s telemetry.Snapshot) bool {
+	m := q.metric
 	if m.subjects == nil {
 		return false
 	}
-	ofSubjects := slices.DeleteFunc(slices.Clone(c.query.filters), func(f Filter) bool {
+	ofSubjects := slices.DeleteFunc(slices.Clone(q.filters), func(f Filter) bool {
 		return !slices.Contains(m.subjects.labels, f.Label)
 	})
 	return len(Query{metric: *m.subjects, filters: ofSubjects}.Read(s)) > 0

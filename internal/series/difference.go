@@ -25,7 +25,7 @@ func difference(left, operator, right string) (Query, error) {
 		return Query{}, err
 	}
 	read := func(s telemetry.Snapshot, found func(Point)) {
-		whole, hasWhole := Condition{a}.Sum(s)
+		whole, hasWhole := a.Sum(s)
 		part, hasPart := Condition{b}.Sum(s)
 		if hasWhole && hasPart {
 			found(Point{Value: whole - part})

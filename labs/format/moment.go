@@ -1,6 +1,7 @@
 package format
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -17,6 +18,9 @@ type Moment struct {
 	// When are conditions in the language of series, such as failures{workload=shop} > 20. Each compares the sum of the
 	// numbers that it selects. The moment is the first time after the step's fault at which all of them are met.
 	When []string `json:"when" yaml:"when" jsonschema:"required,minItems=1"`
+	// Before are conditions that describe the lab ahead of the step's fault. Each measurement of its last two seconds
+	// must meet them. Faults and measurements that come earlier are the set-up, which the view leaves out.
+	Before []string `json:"before,omitempty" yaml:"before,omitempty"`
 	// After are conditions that must have been met earlier in the step, in a single measurement.
 	After []string `json:"after,omitempty" yaml:"after,omitempty"`
 	// Window is the period over which the numbers of when are averaged. Default: 3s.
@@ -25,6 +29,20 @@ type Moment struct {
 	Mark string `json:"mark,omitempty" yaml:"mark,omitempty"`
 	// Main makes it the one moment that stands for the whole lab.
 	Main bool `json:"main,omitempty" yaml:"main,omitempty"`
+	// Cure shows the moment together with an earlier one, in which the lab had the same fault without the fix.
+	Cure *Cure `json:"cure,omitempty" yaml:"cure,omitempty"`
+}
+
+// Cure compares a moment with an earlier one. Both are drawn in the view of the later step.
+type Cure struct {
+	// Of is the earlier step: the ID of its exercise, or the heading that it shows.
+	Of string `json:"of" yaml:"of" jsonschema:"required,minLength=1"`
+	// Figure is the name of the one figure that the fix changes, such as requests that fail.
+	Figure string `json:"figure" yaml:"figure" jsonschema:"required,minLength=1,maxLength=40"`
+	// Value is that figure in the language of series. Its numbers are added up, and averaged over each moment's window.
+	Value string `json:"value" yaml:"value" jsonschema:"required,minLength=1"`
+	// Unit is the unit of the value, as in a view.
+	Unit string `json:"unit,omitempty" yaml:"unit,omitempty"`
 }
 
 // moments checks the moments of a lesson. It does not check the names of their nodes, because a variant or the solution
@@ -48,7 +66,21 @@ func (c *check) moments(l *Lab) {
 		hasMain = hasMain || s.Moment.Main
 		c.duration(strict.Join(at, "window"), s.Moment.Window, time.Second, time.Minute)
 		c.conditions(strict.Join(at, "when"), s.Moment.When)
+		c.conditions(strict.Join(at, "before"), s.Moment.Before)
 		c.conditions(strict.Join(at, "after"), s.Moment.After)
+		if s.Moment.Cure != nil {
+			c.cure(strict.Join(at, "cure"), *s.Moment.Cure, l.Lesson[:i])
+		}
+	}
+}
+
+func (c *check) cure(at string, cure Cure, earlier []LessonStep) {
+	cured := func(s LessonStep) bool { return s.Moment != nil && cmp.Or(s.Show, s.Exercise) == cure.Of }
+	if !slices.ContainsFunc(earlier, cured) {
+		c.add(strict.Join(at, "of"), "no earlier step with a moment is called %q: name its exercise or heading", cure.Of)
+	}
+	if _, err := series.Parse(cure.Value); err != nil {
+		c.add(strict.Join(at, "value"), "%s", err)
 	}
 }
 

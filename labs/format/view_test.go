@@ -39,7 +39,9 @@ func TestMistakesInViewsAreReportedWithTheirPlace(t *testing.T) {
 
 		"lesson: [{show: A, moment: {text: t, when: [cpu > 1]}}]": "add view to the step",
 
-		moment("when: [cpu > 1], mark: web, main: true"): "",
+		moment("when: [cpu > 1], mark: web, main: true"):                "",
+		moment("when: [cpu > 1], before: [cpu]"):                        "needs a comparison",
+		moment("when: [cpu > 1], cure: {of: A, figure: f, value: cpu}"): `no earlier step with a moment is called "A"`,
 		moment("when: []"):                           "when",
 		moment("when: [cpu]"):                        "needs a comparison",
 		moment("when: [cpu > 1], after: [cpus > 1]"): "did you mean cpu?",

@@ -159,7 +159,7 @@ func TestANumberIsHeldAgainstWhatTheLabMeasures(t *testing.T) {
 		lab := &sandbox{faults: []telemetry.Fault{{ID: "mine", Kind: "kill", Target: "redis-2"}}}
 		result := attempt(t, lab, number(), answer, Options{})
 		require.Equal(t, want, result.Verdict, "%s: %+v", answer, result)
-		require.Equal(t, "33.33 %", result.Checks[0].Measured)
+		require.Equal(t, "33 %", result.Checks[0].Measured)
 		require.Equal(t, []string{"heal", "restore", "inject kill", "heal"}, lab.said, "the lab is whole before and after, whatever the learner has broken")
 	}
 }

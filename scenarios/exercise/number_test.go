@@ -31,7 +31,7 @@ func TestAMeasurementFarFromTheAuthorsNumberGradesNobody(t *testing.T) {
 	for _, e.Answer = range []string{"17", "55", "100"} {
 		r := Grade(today(t, "replicated-service/one-less"), e)
 		assert.Equal(t, expect.Unknown, r.Verdict, e.Answer)
-		assert.Equal(t, []string{"64.92 %", whyUnlike}, []string{r.Checks[0].Measured, r.Checks[0].Why})
+		assert.Equal(t, []string{"65 %", whyUnlike}, []string{r.Checks[0].Measured, r.Checks[0].Why})
 		assert.Contains(t, r.Strain, load.Mark)
 	}
 }

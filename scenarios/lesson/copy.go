@@ -28,6 +28,29 @@ type Copy struct {
 	Saved <-chan struct{}
 }
 
+// reviser is implemented by a Copier that knows the original of the learner's files, and their solution.
+type reviser interface {
+	// RestoreFile gives a file of a task its original content, and shows the result. If there is only one, name
+	// may be "".
+	RestoreFile(ctx context.Context, ex format.Exercise, name string)
+	// Solution returns how the author's solution of a task differs from the learner's files, in Markdown. It returns ""
+	// if there is none.
+	Solution(ctx context.Context, ex format.Exercise) string
+}
+
+func (p Player) restoreFile(ctx context.Context, ex format.Exercise, name string) {
+	if tasks, ok := p.Tasks.(reviser); ok {
+		tasks.RestoreFile(ctx, ex, name)
+	}
+}
+
+func (p Player) solution(ctx context.Context, ex format.Exercise) string {
+	if tasks, ok := p.Tasks.(reviser); ok {
+		return tasks.Solution(ctx, ex)
+	}
+	return ""
+}
+
 // errSaved ends the wait for a line.
 var errSaved = errors.New("a file was saved")
 

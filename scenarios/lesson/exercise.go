@@ -59,7 +59,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 	for {
 		open, offer := p.mayLeaveOpen(ex), prompt
 		if open {
-			offer = strings.Replace(prompt, "h: hint", "n: go on, h: hint", 1)
+			offer = strings.Replace(prompt, "h: hint", "n: later, h: hint", 1)
 		}
 		line, err := p.askOrSave(ctx, files, offer, shown.Choices()...)
 		key := keyOf(shown, keys, line)
@@ -86,6 +86,8 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			return p.finish(ctx, s)
 		case line == "h" || line == "hint":
 			err = p.Tasks.Hint(ctx, ex)
+		case files != nil && (line == "u" || strings.HasPrefix(line, "u ")):
+			p.restoreFile(ctx, ex, strings.TrimSpace(line[1:]))
 		case ex.Predict == nil || isCommand(line):
 			stop()
 			err = p.try(ctx, line)
@@ -119,17 +121,31 @@ type undecided interface {
 // errLeftOpen means that the learner goes on, and keeps an exercise for later.
 var errLeftOpen = errors.New("left open")
 
-// mayLeaveOpen reports whether the learner can go on without giving up the points. That is not offered before an
-// attempt, because the next step may show the answer.
+// mayLeaveOpen reports whether the learner can go on without giving up the points. For a question, that is not offered
+// before an attempt, because the next step may show the answer.
 func (p Player) mayLeaveOpen(ex format.Exercise) bool {
 	tasks, ok := p.Tasks.(undecided)
-	return ok && tasks.Undecided(ex)
+	return ex.Predict == nil || ok && tasks.Undecided(ex)
 }
 
 // finish waits while the learner reads an explanation. If they stop there, the exercise is not asked again.
 func (p Player) finish(ctx context.Context, s Step) error {
 	if err := p.Bookmark.Finish(s); err != nil {
 		return err
+	}
+	for p.solution(ctx, *s.Exercise) != "" {
+		line, err := p.ask(ctx, "Enter: continue, d: our solution")
+		switch {
+		case err != nil, line == "", line == "s", line == "skip":
+			return err
+		case line == "d":
+			err = p.Screen.Show(p.solution(ctx, *s.Exercise)) // the learner may have edited since
+		default:
+			err = p.try(ctx, line)
+		}
+		if err != nil {
+			return err
+		}
 	}
 	return p.pause(ctx)
 }

@@ -55,3 +55,33 @@ func TestAfterAnAttemptWithoutAVerdictTheLearnerGoesOnAndComesBack(t *testing.T)
 	require.ErrorIs(t, player.Play(t.Context(), steps), ErrStopped)
 	require.Len(t, c.did, 2)
 }
+
+// revising is a classroom with a copy of the lab and a solution.
+type revising struct{ classroom }
+
+func (*revising) Copy(context.Context, format.Exercise) *Copy      { return &Copy{Dir: "mine"} }
+func (*revising) Apply(context.Context, format.Exercise) error     { return nil }
+func (*revising) Solution(context.Context, format.Exercise) string { return "+ a better line" }
+
+func (r *revising) RestoreFile(_ context.Context, _ format.Exercise, name string) {
+	_ = r.do("restore " + name)
+}
+
+func TestTheKeysOfATaskWithFiles(t *testing.T) {
+	task := asking(format.Exercise{ID: "e", Edit: &format.Edit{Files: []string{"a"}}})
+	for input, want := range map[string]struct {
+		did      string
+		finished bool
+	}{
+		"n":       {"prepare e", false},
+		"u a,d,n": {"prepare e,restore a,run d", false},
+		",d,":     {"prepare e,attempt e", true},
+		"s,d,":    {"prepare e,reveal e", true},
+	} {
+		c := &revising{classroom{finished: map[string]bool{}, input: strings.Split(input, ","), solved: true}}
+		require.NoError(t, Player{Screen: c, Lab: c, Tasks: c, Bookmark: c}.Play(t.Context(), []Step{task}))
+		require.Equal(t, want.did, strings.Join(c.did, ","), input)
+		require.Equal(t, want.finished, c.finished[task.ID], input)
+		require.Equal(t, want.finished, strings.Contains(c.shown.String(), "a better line"), input)
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/chore"
 	"github.com/ddsctl/ddsctl/internal/judge/timing"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -71,7 +72,7 @@ func (p Player) perform(ctx context.Context, s Step) error {
 	} else if takes >= noticeable {
 		first += fmt.Sprintf(" (about %.0f s)", takes.Seconds())
 	}
-	if err := p.Screen.Show(listing(s.Commands)); err != nil {
+	if err := p.Screen.Show(folded(s.Commands)); err != nil {
 		return err
 	}
 	restored := func() {}
@@ -90,6 +91,8 @@ func (p Player) perform(ctx context.Context, s Step) error {
 			return err
 		case line == "", line == "r":
 			done, err = p.performOnce(ctx, s)
+		case line == "c":
+			err = p.Screen.Show(listing(s.Commands))
 		default:
 			err = p.try(ctx, line)
 		}
@@ -124,6 +127,15 @@ func (p Player) establish(ctx context.Context, s Step) error {
 		return nil
 	}
 	return p.Stage.Establish(ctx, *s.Declared)
+}
+
+// folded is like listing, but only counts the commands that set the lab up or tidy it.
+func folded(commands []string) string {
+	shown := chore.Trim(commands)
+	if more := len(commands) - len(shown); more > 0 {
+		return listing(shown) + fmt.Sprintf("\n%d more commands set this up and tidy up; `c` lists them all.\n", more)
+	}
+	return listing(commands)
 }
 
 // listing returns commands as a block of Markdown.

@@ -58,6 +58,10 @@ func (l load) parts() (out []part) {
 		}
 		out = append(out, part{[]string{"✗ " + text, "✗" + tight(text), "✗"}, style, rankErrors})
 	}
+	if l.cancelled > 0 {
+		texts := []string{figure.Rate(l.cancelled) + " cancelled", "cancels"}
+		out = append(out, part{texts, cell.In(cell.Dim), rankKind})
+	}
 	switch {
 	case l.waiting > 0:
 		count, style := figure.Count(float64(l.waiting)), cell.In(cell.Dim)

@@ -53,7 +53,7 @@ func (v *View) lines(it *item, n *node, width, count int) []line {
 		add(fitting(width, "called by "+callers+" services", callers+" callers", "← "+callers), cell.Role)
 	}
 	if v.scene.size.label == 0 && !it.broker { // the lines have no room for figures
-		add(n.inbound.brief(width))
+		out = append(out, n.inbound.lines(width, count-len(out))...)
 	}
 	if n.workloads > 0 {
 		add(n.results(width))
@@ -92,6 +92,24 @@ func (v *View) lines(it *item, n *node, width, count int) []line {
 		add(whole(width, n.mark().Word), cell.Dim)
 	}
 	return out[:min(len(out), count)]
+}
+
+// lines returns the figures of a load for the rows that a box has left. If its errors push the rate out, that gets the
+// next row, ahead of the processor usage. In the last row, a cross is enough to say that everything fails.
+func (l load) lines(width, rows int) []line {
+	const everything = 0.995
+	text, ink := l.brief(width)
+	first, rate := line{text, cell.In(ink)}, figure.Rate(l.rate-l.chatter)
+	switch {
+	case text == "":
+		return nil
+	case l.errors() == 0 || strings.Contains(text, rate) || cell.Width(rate) > width:
+	case rows > 1:
+		return []line{first, {rate, cell.In(cell.Plain)}}
+	case l.errors() >= everything && !l.neutral:
+		first.text = fitting(width, rate+" ✗", text)
+	}
+	return []line{first}
 }
 
 // stateLines returns what is wrong with a node.

@@ -12,22 +12,24 @@ import (
 type load struct {
 	neutral bool // errors and waiting requests are drawn without a warning
 
-	known    bool
-	rate     float64
-	chatter  float64 // the part of rate that only checks on the server
-	judged   float64 // the part of rate whose responses can be read
-	failed   float64 // the part of judged that fails
-	lost     float64 // the part of failed that gets no response
-	period   float64
-	p50, p99 float64 // of the slowest link
-	merged   bool    // several links have latencies, so those of all requests together are at most p50 and p99
-	waiting  int     // requests on links that have stopped answering
-	wait     float64 // the age of the oldest one
-	opaque   string  // telemetry.ProtocolTLS or ProtocolUnknown
-	http     bool    // its requests are plain HTTP
-	sampled  bool
-	messages bool                // rate counts the messages of a topic
-	top      telemetry.Operation // the most frequent one
+	known   bool
+	rate    float64
+	chatter float64 // the part of rate that only checks on the server
+	judged  float64 // the part of rate whose responses can be read
+	failed  float64 // the part of judged that fails
+	lost    float64 // the part of failed that gets no response
+	// cancelled is the part of rate that its caller no longer needed. It is not a part of failed.
+	cancelled float64
+	period    float64
+	p50, p99  float64 // of the slowest link
+	merged    bool    // several links have latencies, so those of all requests together are at most p50 and p99
+	waiting   int     // requests on links that have stopped answering
+	wait      float64 // the age of the oldest one
+	opaque    string  // telemetry.ProtocolTLS or ProtocolUnknown
+	http      bool    // its requests are plain HTTP
+	sampled   bool
+	messages  bool                // rate counts the messages of a topic
+	top       telemetry.Operation // the most frequent one
 }
 
 func loadOf(r *telemetry.Requests) load {
@@ -93,6 +95,7 @@ func (l *load) add(o load) {
 	}
 	l.rate, l.chatter, l.judged, l.failed = l.rate+o.rate, l.chatter+o.chatter, l.judged+o.judged, l.failed+o.failed
 	l.lost, l.waiting, l.wait = l.lost+o.lost, l.waiting+o.waiting, max(l.wait, o.wait)
+	l.cancelled += o.cancelled
 	l.sampled, l.period = l.sampled || o.sampled, cmp.Or(l.period, o.period)
 	if o.top.Rate > l.top.Rate {
 		l.top = o.top

@@ -47,6 +47,11 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 			m.strains[name] = all
 		}
 	}
+	for _, seen := range s.Links {
+		if l := m.links[linkName{seen.From, seen.To}]; l != nil && m.marks.Cancels(seen) {
+			l.load.cancelled, l.load.failed, l.load.lost = l.load.lost, 0, 0
+		}
+	}
 	if s.FiguresOnly {
 		m.withholdWarnings()
 	}

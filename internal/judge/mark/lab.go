@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
 	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
+	"github.com/ddsctl/ddsctl/internal/judge/cancel"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -91,6 +92,7 @@ func (t *Tracker) read(s telemetry.Snapshot) *lab {
 		l.peers[n.group] = append(l.peers[n.group], n)
 	}
 	hasClient := slices.ContainsFunc(l.order, (*node).isClient)
+	cancelled := cancel.Among(s.Exchanges)
 	for _, seen := range s.Links {
 		from, to := l.nodes[seen.From], l.nodes[seen.To]
 		probe := hasClient && seen.From == host
@@ -103,6 +105,7 @@ func (t *Tracker) read(s telemetry.Snapshot) *lab {
 		c.faulty = len(seen.Faults) > 0 || slices.ContainsFunc(s.Faults, func(f telemetry.Fault) bool {
 			return slices.Contains(f.Nodes, seen.To)
 		})
+		c.noteCancelled(s.Exchanges, cancelled)
 		l.add(c, seen)
 	}
 	maps.DeleteFunc(t.nodes, func(_ string, n *nodeState) bool { return s.Time.Sub(n.seen) > forgetAfter })
@@ -123,6 +126,7 @@ func (l *lab) add(c *link, seen telemetry.Link) {
 		c.Requests = *seen.Requests
 		c.operations = operationsOf(c.Requests)
 	}
+	c.overlookCancelled()
 	c.overlookHangUp()
 	c.listen(l.seconds)
 	c.countWork(l.seconds)

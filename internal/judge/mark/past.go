@@ -20,6 +20,8 @@ type linkState struct {
 	recentWork, counted float64
 	// dropped is the number of requests without a response in the last Snapshot that had failures.
 	dropped uint64
+	// cancels means that the latest requests without a response were cancelled on purpose.
+	cancels bool
 }
 
 // past is what a link is like while it is healthy.

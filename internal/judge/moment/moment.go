@@ -34,11 +34,17 @@ const (
 // Found is a moment that has come.
 type Found struct {
 	format.Moment
-	// Before is the time of the last Snapshot without the step's first fault. In a step without one, it is when the
-	// conditions of After were met or else when the step began.
-	Before time.Time
+	// From is where its picture begins: LeadIn ahead of Before, or at the end of the set-up if that is later.
+	From time.Time
+	// Before is the time of the last Snapshot without the step's fault. In a step without one, it is when the
+	// conditions of Before or else those of After were met, or else when the step began.
+	Before time.Time `json:"Calm"` // the key before belongs to Moment
 	// At is the time of a Snapshot that meets the conditions: the first one, or one shortly after it.
 	At time.Time
+	// Unhealthy says how the lab has missed the conditions of Before, or is nil. A learner still gets the moment.
+	Unhealthy error `json:"-"`
+	// Without is the moment that a cure is compared with, or nil.
+	Without *Scene `json:"-"`
 }
 
 // Find returns the moment of a step that began and was judged at the given times. If it has not come, the error says
@@ -46,26 +52,28 @@ type Found struct {
 func Find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (Found, error) {
 	when, whenErr := parse(m.When)
 	after, afterErr := parse(m.After)
-	if err := errors.Join(whenErr, afterErr); err != nil {
+	healthy, healthyErr := parse(m.Before)
+	if err := errors.Join(whenErr, afterErr, healthyErr); err != nil {
 		return Found{}, err
 	}
 	seen = period.Until(seen, judged.Add(Patience))
 	if len(seen) == 0 {
 		return Found{}, errNotWatched
 	}
-	first, faulty := before(seen, begun, judged)
+	whole := seen
+	first, fixed := before(seen, healthy, begun, judged)
 	seen = seen[first:]
 	found := Found{Moment: m, Before: seen[0].Time}
-	window, armed := cmp.Or(m.Window.Std(), defaultWindow), len(after) == 0
+	armed := len(after) == 0
 	metAt := func(i int) bool {
-		earlier := len(period.Until(seen, seen[i].Time.Add(jitter-window)))
-		return earlier > 0 && allMet(when, seen[min(earlier, i):i+1])
+		window, complete := windowOf(m, seen[:i+1])
+		return complete && allMet(when, window)
 	}
 	for i := 1; i < len(seen); i++ {
 		switch {
 		case !armed:
 			armed = allMet(after, seen[i:i+1])
-			if !faulty {
+			if !fixed {
 				found.Before = seen[i].Time
 			}
 		case metAt(i):
@@ -74,6 +82,10 @@ func Find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (
 				i++
 			}
 			found.At = seen[i].Time
+			found.From, found.Unhealthy = calmSince(period.Until(whole, found.Before), healthy)
+			if m.Cure != nil && len(healthy) == 0 { // ahead of its fault, the lab was starting with the fix
+				found.From = found.Before
+			}
 			return found, nil
 		}
 	}
@@ -81,6 +93,13 @@ func Find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (
 		return Found{}, whyNot(after)
 	}
 	return Found{}, whyNot(when)
+}
+
+// windowOf returns the last Snapshots, over which a moment is averaged, and whether there are enough.
+func windowOf(m format.Moment, seen []telemetry.Snapshot) (window []telemetry.Snapshot, complete bool) {
+	last := len(seen) - 1
+	earlier := len(period.Until(seen, seen[last].Time.Add(jitter-cmp.Or(m.Window.Std(), defaultWindow))))
+	return seen[min(earlier, last):], earlier > 0
 }
 
 var errNotWatched = errors.New("the lab was not measured for long enough")
@@ -99,17 +118,6 @@ func Await(ctx context.Context, m format.Moment, seen func() []telemetry.Snapsho
 			return Found{}, err
 		}
 	}
-}
-
-// before returns the index of the last Snapshot before a step's first fault or, if it has none, before the step.
-func before(seen []telemetry.Snapshot, begun, judged time.Time) (index int, faulty bool) {
-	first := max(len(period.Until(seen, begun))-1, 0)
-	for i := first + 1; i < len(seen) && seen[i-1].Time.Before(judged); i++ {
-		if len(NewFaults(seen[i-1], seen[i])) > 0 {
-			return i - 1, true
-		}
-	}
-	return first, false
 }
 
 // NewFaults returns the faults that have begun between two Snapshots.
@@ -148,22 +156,27 @@ func allMet(conditions []*condition, window []telemetry.Snapshot) bool {
 	return all
 }
 
-// met compares the mean of a window. As in a view, there is no value unless the last Snapshot has one.
+// met compares the mean of a window.
 func (c *condition) met(window []telemetry.Snapshot) bool {
 	c.tried = true
-	total, count, measured := 0.0, 0.0, false
-	for _, s := range window {
-		var sum float64
-		if sum, measured = c.Sum(s); measured {
-			total += sum
-			count++
-		}
-	}
+	value, measured := mean(window, c.Sum)
 	if !measured {
 		return false
 	}
-	c.values = append(c.values, total/count)
-	return c.MetBy(total / count)
+	c.values = append(c.values, value)
+	return c.MetBy(value)
+}
+
+// mean returns the mean of a window. As in a view, there is no value unless the last Snapshot has one.
+func mean(window []telemetry.Snapshot, read func(telemetry.Snapshot) (float64, bool)) (value float64, measured bool) {
+	total, count := 0.0, 0.0
+	for _, s := range window {
+		if value, measured = read(s); measured {
+			total += value
+			count++
+		}
+	}
+	return total / max(count, 1), measured
 }
 
 // whyNot describes the conditions that were never met.

@@ -88,7 +88,9 @@ func TestFind(t *testing.T) {
 				return
 			}
 			require.NoError(t, err)
-			assert.Equal(t, Found{c.moment, second(c.before), second(c.at)}, found)
+			want := Found{Moment: c.moment, Before: second(c.before), At: second(c.at)}
+			want.From = want.Before.Add(-LeadIn)
+			assert.Equal(t, want, found)
 		})
 	}
 }
@@ -102,5 +104,30 @@ func TestAwaitWaitsForLateStatisticsButNotForEver(t *testing.T) {
 			assert.Equal(t, comes, err == nil, err)
 			assert.Less(t, time.Since(start), Patience+time.Second)
 		})
+	}
+}
+
+func TestAPictureBeginsAfterTheSetUp(t *testing.T) {
+	broken := format.Moment{Before: []string{"failures == 0"}, When: []string{"failures > 5"}}
+	for name, c := range map[string]struct {
+		failures, faults string
+		from, before     int
+		unhealthy        string
+	}{
+		"healthy all the time":      {"000000009999", "        bbbb", 3, 7, ""},
+		"errors of the last step":   {"999990009999", "        bbbb", 5, 7, ""},
+		"a restart as the set-up":   {"222220009999", "   a    bbbb", 5, 7, ""},
+		"a command breaks it":       {"222000999999", "", 3, 5, ""},
+		"no time between the two":   {"999999009999", "        bbbb", 6, 7, "measured 9, 3 s before the fault"},
+		"no traffic in that set-up": {"        9999", "        bbbb", 7, 7, "expected failures == 0, measured nothing"},
+	} {
+		found, err := Find(broken, run(c.failures, c.faults), second(2), second(11))
+		require.NoError(t, err, name)
+		assert.Equal(t, []time.Time{second(c.from), second(c.before)}, []time.Time{found.From, found.Before}, name)
+		if c.unhealthy == "" {
+			assert.NoError(t, found.Unhealthy, name)
+		} else {
+			assert.ErrorContains(t, found.Unhealthy, c.unhealthy, name)
+		}
 	}
 }

@@ -113,6 +113,7 @@ lesson:
   - exercise: who-notices
     view: clients
     moment:
+      before: ["failures == 0"]
       when: ["failures{workload=visitors, kind=tls} > 0", "succeeded{workload=visitors} == 0", "succeeded{workload=robots} > 0"]
       mark: visitors
       main: true
@@ -123,6 +124,7 @@ lesson:
       when: ["succeeded{workload=visitors} > 0", "failures == 0"]
       mark: visitors
       text: The sidecar has a valid certificate, and every kind of client gets its pages again.
+      cure: {of: who-notices, figure: requests that fail, value: failures, unit: /s}
 
 answers: answers.yaml
 exercises:

@@ -82,6 +82,7 @@ lesson:
   - exercise: failing-requests
     view: shards
     moment:
+      before: ["failures < 10", "succeeded > 100"]
       when: ["failures > 40", "outcomes{from=twemproxy, to=redis-2, outcome=ok} < 1", "succeeded > 60"]
       mark: requests
       main: true
@@ -118,6 +119,7 @@ lesson:
       when: ["outcomes{from=twemproxy, to=redis-3, outcome=ok} < 1", "failures < 10", "succeeded > 150"]
       mark: requests
       text: redis-3 is dead, but the two remaining shards now answer its requests.
+      cure: {of: failing-requests, figure: requests that fail, value: failures, unit: /s}
 
 answers: answers.yaml
 exercises:

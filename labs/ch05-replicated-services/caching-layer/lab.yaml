@@ -133,7 +133,7 @@ lesson:
       window: 2s
       mark: wait at the replicas
       main: true
-      text: The cache is empty, so the lookups go to the replicas, and have to queue there.
+      text: The cache has been emptied. While it fills again, many more lookups go to the replicas, and have to queue there.
   - show: The cache fills again
     view: queues
     claims:

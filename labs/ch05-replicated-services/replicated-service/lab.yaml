@@ -65,7 +65,7 @@ views:
       - {value: "failures > 10", row: readers, part: errors}
       - {value: "succeeded > 0", row: readers, part: served}
     tones: {"503 loading": bad, loading: warn, answers: good, errors: bad, served: good}
-    note: "errors: more than 10 per second"
+    note: up to 10 failures per second still count as served
   - name: load
     title: lookups that each replica answers, and those that fail
     widget: levels
@@ -97,6 +97,7 @@ lesson:
   - exercise: while-it-starts
     view: replicas
     moment:
+      before: ["failures < 10", "stat:dictionary_loaded == 3"]
       when: ["stat:dictionary_loaded{node=dictionary-2} == 0", "failures > 10"]
       window: 2s
       mark: readers
@@ -108,9 +109,11 @@ lesson:
       when: ["stat:dictionary_loaded{node=dictionary-3} == 0", "failures < 1", "succeeded > 60"]
       mark: readers
       text: A replica is loading again, but the balancer sends it no readers, so nobody gets an error.
+      cure: {of: while-it-starts, figure: lookups that fail, value: failures, unit: /s}
   - exercise: one-less
     view: load
     moment:
+      before: ["failures < 10"]
       when: ["outcomes{from=balancer, to=dictionary, outcome=ok} > 140", "failures > 15", "faults > 0"]
       window: 4s
       mark: readers
@@ -120,6 +123,7 @@ lesson:
     moment:
       when: ["outcomes{from=balancer, to=dictionary, outcome=ok} > 200", "failures < 5", "faults > 0"]
       text: One replica is dead, and the survivors have enough room for all lookups.
+      cure: {of: one-less, figure: lookups that fail, value: failures, unit: /s}
 
 answers: answers.yaml
 exercises:

@@ -119,6 +119,7 @@ lesson:
       when: ["waiting{from=root, to=shard-c*} < 10", "succeeded > 80", "failures < 1"]
       mark: shard-c
       text: Hardly anybody waits at shard-c any more, and no reader gives up.
+      cure: {of: who-fails, figure: readers who give up, value: failures, unit: /s}
 
 answers: answers.yaml
 exercises:

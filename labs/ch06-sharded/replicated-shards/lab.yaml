@@ -100,6 +100,7 @@ lesson:
       when: ["state{node=shard-b, state=down} == 2", "outcomes{from=root, to=shard-b, outcome=ok} > 30", "failures < 1"]
       mark: shard-b
       text: Two replicas of shard-b are dead, and its readers are still served.
+      cure: {of: a-whole-shard, figure: requests that fail, value: failures, unit: /s}
   - exercise: cost-of-a-restart
     view: caches
     nodes: [shard-b, store]

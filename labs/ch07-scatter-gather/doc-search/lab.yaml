@@ -92,6 +92,7 @@ lesson:
       - {text: median latency of a query, expect: "p50{workload=readers} > 190ms", and: "p50{workload=readers} < 320ms"}
       - {text: queries that fail, expect: "errors{workload=readers} < 1%"}
     moment:
+      before: ["p50{workload=readers} < 0.15"]
       when: ["p50{workload=readers} > 0.15", "faults > 0"]
       window: 5s
       mark: leaf-4
@@ -112,6 +113,11 @@ lesson:
   - exercise: hedge
     view: query
     nodes: [root, leaf-4]
+    moment:
+      when: ["faults > 0", "stat:search_hedges_total_per_second > 2", "p50{workload=readers} < 0.19"]
+      mark: leaf-4
+      text: The root asks a second leaf and cancels the slow call, so the query no longer waits for leaf-4.
+      cure: {of: A slow leaf, figure: median of all queries, value: "p50{workload=readers}", unit: s}
 
 answers: answers.yaml
 exercises:

@@ -150,6 +150,11 @@ lesson:
       text: The gateway has recognized the retry by its key, and has sent no second message.
   - exercise: once
     view: phones
+    moment:
+      when: ["stat:ledger_replayed{node=sms} > 4", "stat:messages{code=other} == 0", "stat:messages{code=current} > 2"]
+      window: 1s
+      text: Responses are still lost, but each user gets one message, and its code works.
+      cure: {of: One lost response, figure: codes that do not work, value: "stat:messages{code=other}"}
 
 answers: answers.yaml
 exercises:

@@ -128,6 +128,7 @@ lesson:
       window: 1s
       mark: vault
       text: The old owner wakes up and tries again, but the vault has seen a newer token, and refuses it.
+      cure: {of: two-owners, figure: late uses accepted, value: "stat:vault_stale"}
 
 answers: answers.yaml
 exercises:

@@ -165,6 +165,7 @@ lesson:
       when: ["stat:ledger_replayed{node=mail} > 20", "stat:ledger_duplicates{node=mail} == 0", "stat:ledger_lost{node=mail} > 20"]
       mark: retries
       text: Responses are still lost, but the retries are recognized, and nobody gets a duplicate.
+      cure: {of: letters-too-many, figure: duplicate letters, value: "stat:ledger_duplicates{node=mail}"}
   - exercise: in-order
     view: choices
     nodes: [choices, profiles, accounts]

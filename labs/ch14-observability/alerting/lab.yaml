@@ -142,6 +142,7 @@ lesson:
       window: 2s
       mark: the pager
       text: The payments are down, and this time the pager rings.
+      cure: {of: average, figure: alerts that fire, value: "stat:pager_firing"}
   - exercise: outside
     view: pager
     nodes: [blackbox, pager]
@@ -150,6 +151,7 @@ lesson:
       window: 2s
       mark: the pager
       text: Users cannot reach either page, and the probe from outside makes the pager ring.
+      cure: {of: The blocked port, figure: alerts that fire, value: "stat:pager_firing"}
   - exercise: burn-rate
     view: pager
 

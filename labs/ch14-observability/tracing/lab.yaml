@@ -117,6 +117,7 @@ lesson:
     view: spans
     nodes: [collector, jaeger]
     moment:
+      before: ["stat:spans_per_second{node=collector} > 180", "stat:spans_per_second{node=collector} < 320"]
       when:
         - "stat:spans_per_second{node=collector} > 180"
         - "stat:spans_per_second{node=jaeger} < 40"

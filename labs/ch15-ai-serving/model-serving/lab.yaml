@@ -108,6 +108,7 @@ lesson:
       when: ["stat:batch_size > 2.5", "stat:in_queue{node=queue} < 6", "faults > 0"]
       mark: in the queue
       text: The servers are just as far away, but calls now carry more files, so the queue stays short.
+      cure: {of: one-by-one, figure: files in the queue, value: "stat:in_queue{node=queue}"}
   - exercise: loading
     view: servers
     nodes: [model-2, store]

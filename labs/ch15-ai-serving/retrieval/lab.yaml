@@ -125,6 +125,7 @@ lesson:
       window: 8s
       mark: of 100 users
       text: An index server is dead, but the others have copies of its verses, so users find theirs.
+      cure: {of: found, figure: wrong per 100 users, value: "stat:missed_percent"}
   - exercise: passages
     nodes: [answers]
 

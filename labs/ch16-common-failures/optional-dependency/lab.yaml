@@ -121,6 +121,7 @@ lesson:
       window: 5s
       mark: recommendations
       text: The recommendations are slow, but they block only some of the workers, so users get their pages.
+      cure: {of: slow, figure: pages that fail, value: failures, unit: /s}
   - exercise: a-second
     view: workers
 

@@ -111,6 +111,12 @@ lesson:
       - {text: queries from stock to the database, expect: "rate{from=stock,to=database} > 100/s"}
   - exercise: budget
     view: storm
+    moment:
+      after: ["faults{kind=delay} > 0"]
+      when: ["faults == 0", "stat:in_queue{node=database} <= 4", "succeeded > 6"]
+      mark: users get
+      text: With a budget, the retries cannot keep the queue long, so users get answers again.
+      cure: {of: afterwards, figure: answers, value: succeeded, unit: /s}
   - exercise: spare
     nodes: [shop, stock]
 

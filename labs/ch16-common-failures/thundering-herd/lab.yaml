@@ -105,6 +105,7 @@ lesson:
       when: ["faults == 0", "stat:in_queue{node=web} <= 80", "succeeded > 5"]
       mark: users get
       text: The server is back, its queue is short, and users get their pages.
+      cure: {of: afterwards, figure: users get pages, value: succeeded, unit: /s}
   - exercise: backoff
     view: outage
     nodes: [browsers]

@@ -129,6 +129,7 @@ lesson:
     view: formats
     nodes: [orders-2]
     moment:
+      before: ["stat:version == 3"]
       when: ["stat:version == 3", "failures{workload=app} > 5", "succeeded{workload=app} > 5"]
       window: 5s
       mark: requests/s

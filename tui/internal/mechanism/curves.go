@@ -2,6 +2,7 @@ package mechanism
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"strings"
 	"time"
@@ -39,6 +40,7 @@ func (v *View) curves(past history) Picture {
 	past, axis := v.period(past)
 	var curves []curve
 	tops := map[scale]float64{}
+	maps.Copy(tops, v.least.tops)
 	for _, name := range past.rows() {
 		parts := past.partsOf(name)
 		for _, a := range parts.amounts {
@@ -51,7 +53,8 @@ func (v *View) curves(past history) Picture {
 		}
 	}
 	body := func(r cell.Region) []remark { return drawCurves(r, curves, tops, past, axis) }
-	return Picture{Rows: v.height(len(curves)), Tallest: v.height(curveHeight * len(curves)), body: body}
+	tallest := v.height(curveHeight * len(curves))
+	return Picture{Rows: v.height(len(curves)), Tallest: tallest, body: body, scales: scales{tops: tops}}
 }
 
 func (v *View) curve(past history, name string, part amount) curve {

@@ -8,8 +8,10 @@
 package mechanism
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
@@ -33,6 +35,11 @@ type View struct {
 	picture Picture
 	drawn   time.Time // the moment of picture
 	before  time.Time // what picture compares with if it is held at the moment of a step, or zero
+	from    time.Time // where such a picture begins
+	mark    string    // the row that it must have
+
+	cure  Cure   // the latest result of Cured
+	least scales // of the picture that this one is compared with
 }
 
 // New returns the view for a declaration.
@@ -56,20 +63,24 @@ type Picture struct {
 	body    func(r cell.Region) []remark
 	remarks []remark
 	mark    string // a text in the row to point at, or ""
+	scales  scales
+	trimmed int // the rows of the widget if Trimmed has found them, or 0
 }
 
 // memory is how far a picture looks back for what has changed, and for the rows that it needs.
 const memory = time.Minute
 
 // At returns the picture for the last of the Snapshots.
-func (v *View) At(snapshots []telemetry.Snapshot) Picture { return v.pictureOf(snapshots, time.Time{}) }
+func (v *View) At(snapshots []telemetry.Snapshot) Picture {
+	return v.pictureOf(snapshots, time.Time{}, time.Time{})
+}
 
-func (v *View) pictureOf(snapshots []telemetry.Snapshot, before time.Time) Picture {
+func (v *View) pictureOf(snapshots []telemetry.Snapshot, from, before time.Time) Picture {
 	if len(snapshots) == 0 {
 		return v.saying("no data yet")
 	}
 	if now := snapshots[len(snapshots)-1]; !now.Time.Equal(v.drawn) || !before.Equal(v.before) {
-		v.before = before
+		v.from, v.before = from, before
 		recent := since(snapshots, v.reach(now.Time))
 		past := v.read(recent)
 		v.survey(snapshots)
@@ -188,11 +199,34 @@ func (p Picture) Draw(r cell.Region) {
 	if r.H < 1 {
 		return
 	}
-	height := max(min(r.H, max(p.Rows, p.Tallest))-1, 1)
+	height := p.widgetRows(r.H)
 	defer drawMark(r.Sub(0, 0, r.W, height), p.mark)
 	r = r.Sub(1, 0, r.W-2, r.H)
 	remarks := slices.Concat(p.body(r.Sub(0, 0, r.W, height)), p.remarks)
 	drawRemarks(r.Sub(0, height, r.W, r.H-height), remarks)
+}
+
+func (p Picture) widgetRows(height int) int {
+	return cmp.Or(p.trimmed, max(min(height, max(p.Rows, p.Tallest))-1, 1))
+}
+
+// Trimmed returns a picture that has no empty rows in a size, and how many its widget and its remarks fill. A picture
+// that is held needs no reserve.
+func (p Picture) Trimmed(width, height int) (trimmed Picture, widget, remarks int) {
+	canvas := cell.New(width, max(height, 0))
+	p.Draw(canvas.All())
+	rows := p.widgetRows(height)
+	for y, line := range strings.Split(canvas.Encode(&cell.Palette{Plain: true}), "\n") {
+		switch {
+		case strings.TrimSpace(line) == "":
+		case y < rows:
+			widget = y + 1
+		default:
+			remarks++
+		}
+	}
+	p.trimmed = widget
+	return p, widget, remarks
 }
 
 // since returns the Snapshots of the last period.

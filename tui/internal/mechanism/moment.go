@@ -14,7 +14,9 @@ import (
 // Held returns the picture of a step's moment, which is the last of the Snapshots. It begins just ahead of the step's
 // fault, and compares with that time.
 func (v *View) Held(snapshots []telemetry.Snapshot, found moment.Found) Picture {
-	p := v.pictureOf(snapshots, found.Before)
+	v.mark = found.Mark
+	p := v.pictureOf(snapshots, found.From, found.Before)
+	v.mark = ""
 	p.mark = found.Mark
 	return p
 }
@@ -24,7 +26,7 @@ func (v *View) reach(now time.Time) time.Duration {
 	if v.before.IsZero() {
 		return max(memory, v.Window.Std())
 	}
-	return now.Sub(v.before) + moment.LeadIn
+	return now.Sub(v.from)
 }
 
 // when returns the label for an earlier time of a picture.

@@ -3,9 +3,11 @@ package mechanism
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
+	"github.com/ddsctl/ddsctl/internal/judge/cancel"
 	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -16,6 +18,8 @@ type call struct {
 	calls    []*call
 	inferred bool // only its time suggests that it belongs to its parent
 	crowded  bool // its server had another request at the same time
+	// cancelled means that its caller no longer needed it. It is then not Failed.
+	cancelled bool
 }
 
 func (c *call) end() time.Time { return c.Time.Add(c.Duration) }
@@ -27,6 +31,10 @@ func (c *call) all() []*call {
 		all = append(all, below.all()...)
 	}
 	return all
+}
+
+func (c *call) cancelsNothing() bool {
+	return !slices.ContainsFunc(c.calls, func(below *call) bool { return below.cancelled })
 }
 
 // doubtful reports whether one of the calls may belong to another request.
@@ -67,14 +75,19 @@ func (v *View) chosen(recent []telemetry.Snapshot) *call {
 		}
 	}
 	// A request from before the latest fault would contradict the rest of the screen.
-	if c := v.chosenAfter(recent, changed); c != nil || changed.IsZero() {
+	if v.mark != "" {
+		if c := v.chosenAfter(recent, changed, v.mark); c != nil {
+			return c
+		}
+	}
+	if c := v.chosenAfter(recent, changed, ""); c != nil || changed.IsZero() {
 		return c
 	}
-	return v.chosenAfter(recent, time.Time{})
+	return v.chosenAfter(recent, time.Time{}, "")
 }
 
-// chosenAfter chooses among the requests that began after a time.
-func (v *View) chosenAfter(recent []telemetry.Snapshot, begun time.Time) *call {
+// chosenAfter chooses among the requests that began after a time, and that reach a node with a text in its name.
+func (v *View) chosenAfter(recent []telemetry.Snapshot, begun time.Time, node string) *call {
 	now := recent[len(recent)-1].Time
 	moment := now.Truncate(hold)
 	for _, attempt := range []struct {
@@ -83,7 +96,8 @@ func (v *View) chosenAfter(recent []telemetry.Snapshot, begun time.Time) *call {
 	}{{moment, moment.Add(-settle), candidatesPeriod}, {now, now, candidatesPeriod}, {now, now, memory}} {
 		requests := v.requests(recent, attempt.ended.Add(-2*attempt.period), attempt.seen)
 		requests = slices.DeleteFunc(requests, func(c *call) bool {
-			return c.Time.Before(begun) ||
+			reaches := func(below *call) bool { return strings.Contains(below.To, node) }
+			return c.Time.Before(begun) || !slices.ContainsFunc(c.all(), reaches) ||
 				c.end().After(attempt.ended) || c.end().Before(attempt.ended.Add(-attempt.period))
 		})
 		if len(requests) > 0 {
@@ -103,6 +117,11 @@ func (v *View) pick(requests []*call) *call {
 		avoid(func(c *call) bool { return len(c.calls) == 0 })
 	}
 	avoid((*call).doubtful)
+	// A call that is cancelled while it connects leaves no request behind, so its row would be missing.
+	cancelling := slices.DeleteFunc(slices.Clone(requests), (*call).cancelsNothing)
+	if common := 4*len(cancelling) >= len(requests); common {
+		requests = cancelling
+	}
 	slices.SortStableFunc(requests, func(a, b *call) int { return cmp.Compare(a.Duration, b.Duration) })
 	switch v.Request.Pick {
 	case "typical":
@@ -123,10 +142,13 @@ func (v *View) requests(recent []telemetry.Snapshot, from, to time.Time) (select
 		if s.Time.Before(from) || s.Time.After(to) {
 			continue
 		}
+		cancelled := cancel.Among(s.Exchanges)
 		for _, e := range s.Exchanges {
 			left := slices.ContainsFunc(v.Request.Without, func(name string) bool { return is(e.To, name) })
 			if !left && !e.Blocking && !chatter.Is(e.Operation) {
-				all = append(all, &call{Exchange: e})
+				c := &call{Exchange: e, cancelled: cancelled(e)}
+				c.Failed = e.Failed && !c.cancelled
+				all = append(all, c)
 			}
 		}
 	}

@@ -57,7 +57,8 @@ func (v *View) waterfall(recent []telemetry.Snapshot) Picture {
 	if slices.ContainsFunc(since(recent, candidatesPeriod), sampled) {
 		p.remarks = append(p.remarks, remark{"a sample: calls may be missing", cell.Dim})
 	}
-	p.body = func(r cell.Region) []remark { return drawTracks(r, root, end) }
+	span := max(end.Sub(root.Time), v.least.span)
+	p.scales.span, p.body = span, func(r cell.Region) []remark { return drawTracks(r, root, span) }
 	return p
 }
 
@@ -135,13 +136,15 @@ func (t *track) result() remark {
 		return remark{fmt.Sprintf("%d calls, %d ✗", len(t.calls), failed), cell.Bad}
 	case len(t.calls) > 1:
 		return remark{fmt.Sprintf("%d calls", len(t.calls)), cell.Plain}
+	case longest.cancelled:
+		return remark{"cancelled", cell.Dim}
 	case failed > 0:
 		return remark{took + " ✗ " + cell.Sanitize(longest.Status), cell.Bad}
 	}
 	return remark{took, cell.Plain}
 }
 
-func drawTracks(r cell.Region, root *call, end time.Time) []remark {
+func drawTracks(r cell.Region, root *call, span time.Duration) []remark {
 	severity := func(t *track) int { return min(t.failures(), 1) * severe }
 	tracks, remarks := fitRows(folded(tracksOf(root), r.H), r.H, severity)
 	var names []string
@@ -150,7 +153,7 @@ func drawTracks(r cell.Region, root *call, end time.Time) []remark {
 		names, right = append(names, t.name()), max(right, cell.Width(t.result().text))
 	}
 	left := nameWidth(names, r.W)
-	axis := timeAxis{root.Time, end.Sub(root.Time), max(r.W-left-right-1, 1)}
+	axis := timeAxis{root.Time, span, max(r.W-left-right-1, 1)}
 	for y, t := range tracks {
 		drawName(r, y, left, names[y], cell.Title)
 		result := t.result()
@@ -163,7 +166,7 @@ func drawTracks(r cell.Region, root *call, end time.Time) []remark {
 					l = toneLooks["warn"]
 				case c.Failed:
 					l = look{cell.Bad, '▇'}
-				case t.others > 0:
+				case t.others > 0, c.cancelled:
 					l = idle
 				}
 				r.Set(left+x, y, l.fill, l.style())
@@ -173,7 +176,7 @@ func drawTracks(r cell.Region, root *call, end time.Time) []remark {
 		for _, c := range t.calls {
 			if x := left + axis.column(c.end()); c.Failed {
 				r.Set(x, y, '✗', cell.In(cell.Bad).With(cell.Bold))
-			} else if len(t.calls) > 1 && t.others == 0 && r.Rune(x, y) != '✗' {
+			} else if len(t.calls) > 1 && t.others == 0 && !c.cancelled && r.Rune(x, y) != '✗' {
 				r.Set(x, y, '✓', cell.In(cell.Good))
 			}
 		}

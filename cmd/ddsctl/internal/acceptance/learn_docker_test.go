@@ -126,10 +126,10 @@ func TestALessonOnOneScreen(t *testing.T) {
 	s.press("0\r")
 	s.sees(`measured, in %`, `you: 0 %`, `1 of 1 points`, `Enter: continue`)
 	s.press("\r")
-	finish(s, `Enter: end, d: remove this lab`)
-	s.press("\r")
+	finish(s, `Enter: remove this lab`) // an earlier sitting has started it
+	s.press("q\r")
 	require.Zero(t, s.end())
-	require.False(t, u.state().Empty(), "this lesson did not start the lab")
+	require.False(t, u.state().Empty())
 
 	s = u.screen(24, 80, noColor, "learn", "--trust", folder, "--restart")
 	s.sees(`step 1 of 4`, `Enter: (continue, q|read on)`)

@@ -73,6 +73,8 @@ func unknownCommand(root *cobra.Command, args []string) error {
 func flagError(cmd *cobra.Command, err error) error {
 	if words := cmd.Flags().Args(); !cmd.HasParent() && len(words) > 0 {
 		return unknownCommand(cmd, words)
+	} else if cmd.HasSubCommands() && len(words) > 0 && cmd.SuggestionsMinimumDistance > 0 {
+		return command.UnknownSubcommand(cmd, words) // the flag belongs to the command that was meant
 	}
 	return exit.Usagef("%w (see `%s --help`)", err, cmd.CommandPath())
 }

@@ -83,6 +83,15 @@ func (s *Shell) Prepare(ctx context.Context, lines ...string) error {
 // Run runs a command line on the workspace's console, and writes a copy of its standard output to printed. If printed
 // is io.Discard, programs keep the terminal.
 func (s *Shell) Run(ctx context.Context, line string, printed io.Writer) error {
+	return s.run(ctx, line, s.ws.Stdout, s.ws.Stderr, printed)
+}
+
+// Capture is like Run, but writes to shown what would appear on the console.
+func (s *Shell) Capture(ctx context.Context, line string, shown, printed io.Writer) error {
+	return s.run(ctx, line, shown, shown, printed)
+}
+
+func (s *Shell) run(ctx context.Context, line string, stdout, stderr, printed io.Writer) error {
 	file, err := parse(line)
 	if err != nil {
 		return err
@@ -95,11 +104,10 @@ func (s *Shell) Run(ctx context.Context, line string, printed io.Writer) error {
 	if f, ok := s.ws.Stdin.(*os.File); ok { // the interpreter would drain any other reader
 		stdin = f
 	}
-	stdout := s.ws.Stdout
 	if printed != io.Discard {
 		stdout = io.MultiWriter(stdout, printed)
 	}
-	stdout, stderr := serialize(stdout, s.ws.Stderr)
+	stdout, stderr = serialize(stdout, stderr)
 	env := append(s.ws.WithLab(s.project).Environ(), "PATH="+s.programs+string(os.PathListSeparator)+os.Getenv("PATH"))
 	if s.home != "" {
 		env = append(env, "XDG_STATE_HOME="+filepath.Join(s.home, ".state"))
@@ -107,7 +115,7 @@ func (s *Shell) Run(ctx context.Context, line string, printed io.Writer) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	s.jobs = append(s.jobs, stop)
 	exec := func(ctx context.Context, args []string) error {
-		err := s.exec(ctx, args)
+		err := s.exec(ctx, withoutMeter(args))
 		if err != nil && !errors.As(err, new(interp.ExitStatus)) {
 			stop(err) // the interpreter would go on after $(...)
 		}

@@ -169,3 +169,14 @@ func TestLessonsOfTheCatalogueNeedNoProgramOfTheHost(t *testing.T) {
 	}
 	require.NotZero(t, calls)
 }
+
+func TestCurlPrintsNoProgressMeter(t *testing.T) {
+	for typed, run := range map[string]string{
+		"curl --data {} http://a": "curl --silent --show-error --data {} http://a",
+		"curl -is http://a":       "curl -is http://a",
+		"curl -q http://a":        "curl -q http://a",
+		"echo curl":               "echo curl",
+	} {
+		require.Equal(t, strings.Fields(run), withoutMeter(strings.Fields(typed)))
+	}
+}

@@ -41,6 +41,7 @@ everything outside the lab's networks, and "client" for the traffic client.`)
   ddsctl fault inject partition etcd-1,etcd-2 etcd-3
   ddsctl fault inject kill 'redis-*' --random --seed 7
   ddsctl fault inject pause 'redis-*' --share 50%`
+	command.Instead(cmd, "freeze", "did you mean pause?")
 	for _, kind := range fault.Kinds() {
 		cmd.AddCommand(newInjectKindCommand(ws, kind.Help()))
 	}

@@ -72,6 +72,8 @@ func (s Subject) Judge(ctx context.Context, r recording.Recording) (Judgement, e
 func (j *Judgement) moments(steps []moment.Played) {
 	for _, step := range steps {
 		switch found := step.Found; {
+		case found != nil && found.Unhealthy != nil:
+			j.mistake("%s: its picture does not begin with a healthy lab: %v", step.Name, found.Unhealthy)
 		case found != nil:
 			j.say("moment of %s: after %.0f s", step.Name, found.At.Sub(found.Before).Seconds())
 		case step.Moment != nil:

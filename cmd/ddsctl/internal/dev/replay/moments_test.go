@@ -30,6 +30,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 	require.NoError(t, err)
 	isMain := func(f Frame) bool { return f.Step != nil && f.Step.Found.Main }
 	assert.True(t, slices.ContainsFunc(frames, isMain), "no moment of the lesson has main: true")
+	showsItsCure(t, s, transcript)
 	drawn := strings.Split(transcript, "\n# ")
 	drawn = drawn[len(drawn)-len(frames):]
 	for i, f := range frames {
@@ -47,6 +48,19 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 		if mark := f.Step.Found.Mark; mark != "" {
 			assert.Contains(t, view, "\n▶", "no row has the mark %q in %s", mark, drawn[i])
 		}
+	}
+}
+
+// showsItsCure checks that a lesson of the short path compares a figure without and with the fix.
+func showsItsCure(t *testing.T, s Subject, transcript string) {
+	lab, err := s.Open(t.Context())
+	require.NoError(t, err)
+	cure := regexp.MustCompile(`(?s)\n─ without the fix [^\n]*: [<\d].*\n─ with the fix [^\n]*: [<\d]`)
+	assert.True(t, !lab.Format.ShortPath || cure.MatchString(transcript), "no moment of the lesson has a cure")
+	if s.Lab == "doc-search" {
+		_, hedged, _ := strings.Cut(transcript, "\n─ with the fix ")
+		assert.Regexp(t, `leaf-4 .* cancelled`, hedged)
+		assert.NotContains(t, transcript, "leaf-4 fails")
 	}
 }
 

@@ -33,12 +33,23 @@ func (r Recording) Played(declared []moment.Step) (played []moment.Played) {
 			found, err := moment.Find(*p.Moment, r.Snapshots, begun, p.To)
 			p.Missed = err
 			if err == nil {
+				found.Without = r.cured(found, played)
 				p.Found = &found
 			}
 		}
 		played = append(played, p)
 	}
 	return played
+}
+
+// cured returns the scene of the earlier step that a moment is the cure of, or nil.
+func (r Recording) cured(found moment.Found, earlier []moment.Played) *moment.Scene {
+	for _, step := range earlier {
+		if found.Cure != nil && step.Name == found.Cure.Of && step.Found != nil {
+			return step.Found.In(r.Snapshots)
+		}
+	}
+	return nil
 }
 
 // Begun returns the time from which the moment of a step can come.

@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
+	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -28,6 +30,9 @@ type bench struct {
 	files workbench.Files
 	saved chan struct{}
 	taken string // the version of the files that was applied last
+
+	changed time.Time   // when that version was new, or zero
+	usual   []complaint // of the nodes before they ran the learner's files for this task
 }
 
 var _ lesson.Copier = (*tutor)(nil)
@@ -154,15 +159,22 @@ func (t *tutor) apply(ctx context.Context, b *bench, ex format.Exercise) bool {
 	default:
 	}
 	if version := b.files.Version(); version != b.taken {
-		b.taken = version
 		t.announceSave()
+		if b.changed.IsZero() {
+			b.usual = t.complaints(ctx, b.editedFiles(ex), time.Time{})
+		}
+		b.taken, b.changed = version, time.Now()
 	}
 	err := t.start(ctx, b, ex)
 	if err != nil && ctx.Err() == nil {
-		t.env.Report(ctx, err)
-		t.env.Say("nothing was checked: correct this, and save again")
+		t.reportSlip(ctx, err)
 	}
 	return err == nil
+}
+
+func (t *tutor) reportSlip(ctx context.Context, err error) {
+	t.env.Report(ctx, err)
+	t.env.Say("nothing was checked: correct this and save again, or enter u to restore the file")
 }
 
 // start makes the lab run the copy, also if the learner has removed the lab. It parses the programs of the task first,
@@ -221,15 +233,25 @@ func (t *tutor) announceSave() {
 func (t *tutor) attemptCopy(ctx context.Context, b *bench, ex format.Exercise) (bool, error) {
 	for t.apply(ctx, b, ex) {
 		checking, stop := context.WithCancel(ctx)
-		outdated := make(chan bool)
-		go func() {
-			saved := b.awaitChange(checking)
+		var watching sync.WaitGroup
+		var again bool
+		var slip error
+		watching.Go(func() {
+			again = b.awaitChange(checking)
 			stop()
-			outdated <- saved
-		}()
+		})
+		watching.Go(func() {
+			if slip = t.awaitSlip(checking, b, ex); slip != nil {
+				stop()
+			}
+		})
 		passed, err := t.attempt(checking, ex, "", sayWhy)
 		stop()
-		if again := <-outdated; passed || ctx.Err() != nil || !again {
+		watching.Wait()
+		if passed || ctx.Err() != nil || !again {
+			if slip != nil && !passed && ctx.Err() == nil {
+				t.reportSlip(ctx, slip)
+			}
 			if err != nil && ctx.Err() == nil && !errors.Is(err, context.Canceled) {
 				t.env.Report(ctx, err)
 			}

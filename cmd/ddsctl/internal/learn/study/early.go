@@ -16,6 +16,8 @@ type hostStage struct {
 	ahead  *ahead
 	early  *restored
 	holder *holder
+	// capture is nil unless the lesson is on a screen.
+	capture capturer
 }
 
 var _ lesson.Restorer = hostStage{}
@@ -113,9 +115,14 @@ func (s hostStage) Perform(ctx context.Context, step lesson.Step) error {
 		defer s.early.dismiss()
 		performing = s.early.watched.stageFor(s.stage, step.Commands)
 	}
-	if err := performing.Perform(ctx, step); err != nil {
-		return err
+	var err error
+	if s.capture != nil && step.Declared != nil && len(step.Declared.Claims) > 0 {
+		err = performing.digested(ctx, step, s.capture)
+	} else {
+		err = performing.Perform(ctx, step)
 	}
-	s.holder.show(ctx)
-	return nil
+	if err == nil {
+		s.holder.show(ctx)
+	}
+	return err
 }

@@ -197,7 +197,7 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 	defer func() { err = errors.Join(err, t.close()) }()
 	t.trusted = trusted
 	h := &host{teacher: t, course: c, steps: steps, ahead: imagesAhead(ctx, c.ws, p.next(lab.Slug))}
-	h.holder.ws = c.ws
+	h.holder.ws, h.holder.lab = c.ws, &Lab{Lab: lab}
 	defer func() {
 		c.ahead.pause()
 		c.ahead = h.ahead
@@ -205,12 +205,14 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 			c.ahead.pause()
 		}
 	}()
+	performing := hostStage{stage: stage{t.env, t.project, t}, ahead: h.ahead, early: &h.early, holder: &h.holder}
 	if c.ws.Page != nil {
+		performing.capture = t.shell.Capture
 		c.ws.Page.Place(p.place(lab.Slug))
 		follow(ctx, c.ws, lab.Project.Name)
 	}
 	player := lesson.Player{Screen: h, Lab: h, Tasks: h, Bookmark: bookmark{c.store, lab.Slug, steps}, Turn: h.turn,
-		Stage: hostStage{stage{t.env, t.project, t}, h.ahead, &h.early, &h.holder}}
+		Stage: performing}
 	err = player.Play(ctx, steps)
 	h.early.dismiss()
 	h.early.closing.Wait()
@@ -222,7 +224,7 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 		return "", err
 	}
 	h.ahead.resume(ctx)
-	return c.finish(ctx, t)
+	return c.finish(ctx, t, steps)
 }
 
 // stopped returns how to go on after the learner has stopped a lesson.
@@ -236,7 +238,7 @@ func (c *course) stopped(lab *labs.Lab, steps []lesson.Step) string {
 }
 
 // finish shows the result of a finished lesson, and asks whether to continue with the next lab.
-func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
+func (c *course) finish(ctx context.Context, t *teacher, steps []lesson.Step) (string, error) {
 	done, err := c.store.Load(t.lab.Slug)
 	if err != nil {
 		return "", err
@@ -251,8 +253,8 @@ func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
 	}
 	text := fmt.Sprintf("\n## %s is finished\n\nYou have %s of %d points.",
 		t.lab.Title, console.Points(total.Points), total.Worth)
-	if len(t.open) > 0 {
-		text += fmt.Sprintf(" `ddsctl learn %s` returns to what has no verdict yet.", quote.Path(classlabs.Ref(t.lab)))
+	if len(stepsLeft(steps, done)) > 0 {
+		text += fmt.Sprintf(" `ddsctl learn %s` returns to what you have left open.", quote.Path(classlabs.Ref(t.lab)))
 	}
 	next := p.next(t.lab.Slug)
 	if next == "" {
@@ -283,10 +285,12 @@ func (c *course) finish(ctx context.Context, t *teacher) (string, error) {
 }
 
 // leave asks whether to continue with the next lab, and returns it, or "" to stop. It removes the finished lab if the
-// lesson started it. Otherwise the lab may hold the learner's data, and is only removed on request.
+// lesson started it, now or in an earlier sitting. Otherwise the lab may hold the learner's data, and is only removed
+// on request.
 func (c *course) leave(ctx context.Context, t *teacher, next string, program *implement.Pattern) (string, error) {
 	name, prompt := t.lab.Project.Name, "[Enter: remove this lab and continue, q: stop] "
-	if t.started == nil {
+	own := t.started != nil || t.startedEarlier(ctx)
+	if !own {
 		prompt = "[Enter: continue, d: remove this lab and continue, q: stop] "
 	}
 	onward := "`ddsctl learn` continues with " + next
@@ -301,13 +305,13 @@ func (c *course) leave(ctx context.Context, t *teacher, next string, program *im
 	switch {
 	case err == nil && line == "w" && program != nil:
 		return c.write(ctx, t, next, program)
-	case err != nil, line != "" && line != "d", line == "" && next == "" && t.started == nil:
+	case err != nil, line != "" && line != "d", line == "" && next == "" && !own:
 		c.farewell = fmt.Sprintf("%s, and `ddsctl lab down %s` removes this lab.", onward, name)
 		return "", nil // the learner has closed the input, or pressed Ctrl-C
 	case t.started != nil:
 		follow(ctx, c.ws, "")
 		err = t.started.Cleanup(ctx)
-	case line == "d":
+	case own, line == "d":
 		follow(ctx, c.ws, "")
 		var result workspace.DownResult
 		if result, err = c.ws.Down(ctx, name, lifecycle.DownOptions{}); err == nil {

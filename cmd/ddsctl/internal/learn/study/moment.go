@@ -2,6 +2,8 @@ package study
 
 import (
 	"context"
+	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -30,6 +32,8 @@ func declarationOf(lab *format.Lab, s lesson.Step) format.LessonStep {
 // holder holds the lab on a lesson's screen at the moment of the current step.
 type holder struct {
 	ws       *workspace.Workspace
+	lab      *Lab
+	step     string         // the name by which a cure refers to it
 	declared *format.Moment // nil if the step has none, or if there is no screen
 	begun    time.Time      // the start of the try in which it can come
 	found    *moment.Found
@@ -51,7 +55,32 @@ func (h *holder) search(ctx context.Context) {
 	defer environmentOf(h.ws).working("waiting for the view")()
 	if found, err := moment.Await(ctx, *h.declared, h.ws.Page.Seen, h.begun); err == nil {
 		h.found = &found
+		h.keepForCure()
+		h.found.Without = h.cured()
 	}
+}
+
+// keepForCure stores the moment if a later one is its cure. By then the lab has other files, and the learner may have
+// stopped the lesson in between.
+func (h *holder) keepForCure() {
+	cures := func(s format.LessonStep) bool {
+		return s.Moment != nil && s.Moment.Cure != nil && s.Moment.Cure.Of == h.step
+	}
+	if !slices.ContainsFunc(h.lab.Format.Lesson, cures) {
+		return
+	}
+	if text, err := json.Marshal(h.found.In(h.ws.Page.Seen())); err == nil {
+		h.lab.writeNote("moment "+h.step, text)
+	}
+}
+
+// cured returns the moment that this one is the cure of, or nil if the learner has not seen that.
+func (h *holder) cured() *moment.Scene {
+	var scene moment.Scene
+	if cure := h.declared.Cure; cure == nil || json.Unmarshal(h.lab.readNote("moment "+cure.Of), &scene) != nil {
+		return nil
+	}
+	return &scene
 }
 
 // show holds the moment, or reports that it has not come.

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -75,6 +76,7 @@ func TestALessonShowsTheSentenceOnlyIfItsMomentCameInTheLastTry(t *testing.T) {
 		page, con := &heldPage{seen: queueOf(20)}, console.New(nil, &shown, &shown)
 		con.Page = page
 		h := holder{ws: workspace.New(workspace.Config{}, con), declared: &queueIsLong}
+		h.lab = &Lab{Lab: &labs.Lab{Format: &format.Lab{}}}
 		h.restart()
 		h.show(t.Context())
 		require.NotNil(t, page.held)
@@ -87,5 +89,28 @@ func TestALessonShowsTheSentenceOnlyIfItsMomentCameInTheLastTry(t *testing.T) {
 		assert.Nil(t, page.held)
 		assert.Contains(t, shown.String(), "did not come in this run")
 		assert.NotContains(t, shown.String(), queueIsLong.Text)
+	})
+}
+
+func TestACureIsComparedWithTheMomentOfAnEarlierSitting(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeLabs(t)
+		short := format.Moment{When: []string{"stat:queue < 10"}, Cure: &format.Cure{Of: "long"}}
+		f.files.Format.Lesson = []format.LessonStep{
+			{Show: "long", Moment: &queueIsLong}, {Show: "short", Moment: &short},
+		}
+		play := func(step int, queue float64) *moment.Found {
+			page, con, declared := &heldPage{seen: queueOf(queue)}, f.env().Console, f.files.Format.Lesson[step]
+			con.Page = page
+			h := holder{ws: workspace.New(workspace.Config{}, con), lab: &Lab{Lab: f.files}}
+			h.step, h.declared = declared.Show, declared.Moment
+			h.restart()
+			h.show(t.Context())
+			return page.held
+		}
+		require.Nil(t, play(1, 2).Without, "the learner has skipped the earlier step")
+		play(0, 20)
+		queue, _ := play(1, 2).Without.Measure("stat:queue")
+		assert.InDelta(t, 20, queue, 0)
 	})
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -40,7 +39,8 @@ func (h *host) turn(number, steps int) {
 		page.Turn(number, steps)
 		h.subject = subjectOf(h.steps, number-1)
 		page.Present(h.subject)
-		h.holder.declared = declarationOf(h.lab.Format, h.steps[number-1]).Moment
+		declared := declarationOf(h.lab.Format, h.steps[number-1])
+		h.holder.declared, h.holder.step = declared.Moment, cmp.Or(declared.Show, declared.Exercise)
 		h.holder.restart()
 	}
 }
@@ -91,10 +91,7 @@ func follow(ctx context.Context, ws *workspace.Workspace, project string) {
 		if l.Name != project || len(l.State.Containers) == 0 {
 			continue
 		}
-		name, version = l.Name, l.Source+" "+l.Asked().Variant
-		if i := slices.IndexFunc(l.State.Containers, func(c engine.Container) bool { return c.Helper() == engine.HelperWire }); i >= 0 {
-			version += " " + l.State.Containers[i].ID // another one if the lab was removed and started again
-		}
+		name, version = l.Name, l.Source+" "+l.Asked().Variant+" "+instanceOf(l)
 	}
 	if err := ws.Page.Follow(ctx, name, version); err != nil && ctx.Err() == nil {
 		ws.Warn("cannot show the lab: " + err.Error())

@@ -35,6 +35,7 @@ type runner interface {
 type liveLab interface {
 	exercise.Lab
 	Faults(ctx context.Context) ([]telemetry.Fault, error)
+	Logs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error
 	Close() error
 }
 

@@ -1,10 +1,12 @@
 package study
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"iter"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -28,12 +30,14 @@ type fakeLabs struct {
 	liveLab // nil: a call of any other method is a mistake
 
 	files   *labs.Lab
+	service string // of its one node; the default is web
 	variant string
 	faults  []telemetry.Fault
 	stale   []string // services that do not run the files
 	// prints returns the output of a command in a node.
 	prints func() string
-	exit   int // of each command
+	logs   [2]string // of each node, before and after the learner's files were applied
+	exit   int       // of each command
 	// calls are the changes and commands so far.
 	calls []string
 	shown strings.Builder
@@ -65,7 +69,7 @@ func (f *fakeLabs) progress(t *testing.T, ex format.Exercise) progress.Exercise 
 
 func (f *fakeLabs) Running(context.Context) ([]workspace.Lab, error) {
 	labels := map[string]string{engine.LabelOptions: fmt.Sprintf(`{"variant":%q}`, f.variant)}
-	node := engine.Container{ID: "1", Service: "web", ConfigHash: f.variant, Labels: labels}
+	node := engine.Container{ID: "1", Service: cmp.Or(f.service, "web"), ConfigHash: f.variant, Labels: labels}
 	state := engine.State{Containers: []engine.Container{node}}
 	return []workspace.Lab{{Name: f.files.Slug, Slug: f.files.Slug, Source: f.files.Source, State: state}}, nil
 }
@@ -92,6 +96,11 @@ func (f *fakeLabs) outdated(context.Context, workspace.Lab) []string { return f.
 func (f *fakeLabs) heal(ctx context.Context, _ workspace.Lab) error { return f.HealAll(ctx) }
 
 func (f *fakeLabs) connect(context.Context, workspace.Lab) (liveLab, error) { return f, nil }
+
+func (f *fakeLabs) Logs(_ context.Context, _ string, _ engine.LogSpec, stdout, _ io.Writer) error {
+	_, err := io.WriteString(stdout, f.logs[min(slices.Index(f.calls, "apply")+1, 1)])
+	return err
+}
 
 func (f *fakeLabs) Close() error { return nil }
 

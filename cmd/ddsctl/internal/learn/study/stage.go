@@ -28,6 +28,8 @@ type stage struct {
 type performer interface {
 	// restoreFiles heals the lab, and starts its original files with a variant.
 	restoreFiles(ctx context.Context, variant string) error
+	// echo shows a command line that is about to run among others.
+	echo(line string)
 	// run runs a command line, and writes a copy of its output to printed.
 	run(ctx context.Context, line string, printed io.Writer) error
 	showClaims(checked checkedClaims)
@@ -40,6 +42,8 @@ func (t *tutor) restoreFiles(ctx context.Context, variant string) error {
 	}
 	return restoreLab(ctx, t.env, l, "this step", variant)
 }
+
+func (t *tutor) echo(line string) { t.env.Say("$ %s", line) }
 
 func (t *tutor) showClaims(checked checkedClaims) { checked.say(t.env.Console) }
 
@@ -99,7 +103,7 @@ func (s stage) runAll(ctx context.Context, lines []string, printed io.Writer) er
 	for _, line := range lines {
 		// Otherwise, nothing would show which of several commands has printed what.
 		if len(lines) > 1 && !strings.HasSuffix(line, "> /dev/null") {
-			s.env.Say("$ %s", line)
+			s.echo(line)
 		}
 		if err := s.run(ctx, line, printed); err != nil {
 			return fmt.Errorf("`%s`: %w", line, err)

@@ -126,7 +126,12 @@ func (t *tutor) attempt(
 			return false, err
 		}
 		t.env.Report(ctx, err) // for example, the task needs a copy of the lab
+		// It may wait for a task that the learner has left for later.
+		t.open[ex.ID] = t.open[ex.ID] || l.requireUnlocked(ex) != nil
 		return false, nil
+	}
+	if b := t.benchOf(ex); b != nil && !result.Passed() {
+		t.tellComplaints(ctx, b, ex)
 	}
 	state, err := tellResult(t.env.Console, l, ex, result, summarizeChecks)
 	if err == nil && result.Passed() && explain != nil {

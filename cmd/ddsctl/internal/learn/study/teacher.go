@@ -138,6 +138,7 @@ func (t *teacher) up(ctx context.Context, ref, variant string) error {
 	up, err := t.ws.Ensure(ctx, r)
 	if own && up.Started() {
 		t.started = up
+		(&Lab{Lab: t.lab}).writeNote("started", []byte(t.instance(ctx)))
 	}
 	switch {
 	case err != nil || up.Files == nil:
@@ -147,6 +148,28 @@ func (t *teacher) up(ctx context.Context, ref, variant string) error {
 		up.SayUp()
 	}
 	return err
+}
+
+// instance identifies the running lab, until it is removed. It returns "" if there is none.
+func (t *teacher) instance(ctx context.Context) string {
+	l, _, _ := t.running(ctx)
+	return instanceOf(l)
+}
+
+// instanceOf returns an ID that changes if a lab is removed and started again.
+func instanceOf(l workspace.Lab) string {
+	for _, c := range l.State.Containers {
+		if c.Helper() == engine.HelperWire {
+			return c.ID
+		}
+	}
+	return ""
+}
+
+// startedEarlier reports whether an earlier sitting of the lesson has started the lab that is running.
+func (t *teacher) startedEarlier(ctx context.Context) bool {
+	started := string((&Lab{Lab: t.lab}).readNote("started"))
+	return started != "" && started == t.instance(ctx)
 }
 
 // building gives the learner something to think about if the start has to build an image.

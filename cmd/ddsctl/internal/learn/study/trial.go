@@ -357,6 +357,8 @@ func notRun(lines []string) string {
 	return ""
 }
 
+func (*trial) echo(string) {}
+
 func (t *trial) showClaims(checked checkedClaims) { t.checked = checked }
 
 // step tests a step without an exercise. The error is in the findings, too.

@@ -48,6 +48,10 @@ func (t *trial) testMoment(ctx context.Context, s format.LessonStep, ran bool) [
 	seen := func() []telemetry.Snapshot { return t.recorder.Recording().Snapshots }
 	found, err := moment.Await(ctx, *declared, seen, begun)
 	all := seen()
+	failure := "the moment did not come: "
+	if err == nil && found.Unhealthy != nil {
+		err, failure = found.Unhealthy, "its picture would not begin with a healthy lab: "
+	}
 	disturbance := load.Of(all[len(period.Until(all, begun)):])
 	switch {
 	case err == nil:
@@ -55,7 +59,7 @@ func (t *trial) testMoment(ctx context.Context, s format.LessonStep, ran bool) [
 	case load.ExcusesLateness(disturbance):
 		f.Detail = sentence(err.Error(), disturbance.Warning())
 	default:
-		f.Verdict, f.Detail = expect.Fails, "the moment did not come: "+err.Error()
+		f.Verdict, f.Detail = expect.Fails, failure+err.Error()
 	}
 	return []Finding{f}
 }

@@ -42,7 +42,7 @@ func afterReading(
 		Claims: []format.Claim{{Text: "active faults", Expect: "faults == 0"}}}
 	f := newFakeLabs(t)
 	synctest.Test(t, func(t *testing.T) {
-		s := hostStage{stage{f.env(), f.files.Slug, typist{f.tutor(), f}}, nil, &restored{}, &holder{}}
+		s := hostStage{stage{f.env(), f.files.Slug, typist{f.tutor(), f}}, nil, &restored{}, &holder{}, nil}
 		s.Restore(t.Context(), declared)()
 		time.Sleep(reading)
 		synctest.Wait()

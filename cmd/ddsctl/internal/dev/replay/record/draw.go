@@ -45,6 +45,9 @@ func drawFrames(ctx context.Context, folder string, s replay.Subject) error {
 		if step.Missed != nil {
 			fmt.Printf("%s: %s: its moment does not come: %v\n", s.Name(), step.Name, step.Missed)
 		}
+		if step.Found != nil && step.Found.Unhealthy != nil {
+			fmt.Printf("%s: %s: its lab is not healthy before: %v\n", s.Name(), step.Name, step.Found.Unhealthy)
+		}
 	}
 	frames, err := s.Frames(ctx, r)
 	if err != nil {

@@ -1,0 +1,155 @@
+package study
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/rogpeppe/go-internal/diff"
+
+	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+// original returns the lab that the learner's copy was made from.
+func (b *bench) original(ctx context.Context) (*labs.Lab, error) {
+	original, err := labs.Open(ctx, b.lab.Original(), labs.Options{Inspect: true})
+	if err != nil {
+		return nil, fmt.Errorf("%s is not a copy of a lab of the catalogue or of your class", b.files.Dir)
+	}
+	return original, nil
+}
+
+// RestoreFile gives a file of a task its original content, and keeps the learner's version beside it.
+func (t *tutor) RestoreFile(ctx context.Context, ex format.Exercise, name string) {
+	done, err := t.bench.restore(ctx, ex, name)
+	if err != nil {
+		t.env.Report(ctx, fmt.Errorf("restore a file: %w", err))
+		return
+	}
+	t.env.Say("%s", done)
+}
+
+// restore returns a sentence about what it has done. name is a path of the learner's, or its end.
+func (b *bench) restore(ctx context.Context, ex format.Exercise, name string) (string, error) {
+	files := slices.DeleteFunc(slices.Clone(ex.Edit.Files), func(file string) bool {
+		return name != "" && filepath.Base(name) != filepath.Base(file)
+	})
+	if len(files) != 1 {
+		return "", hint.Wrap(fmt.Errorf("this task is about %s", strings.Join(ex.Edit.Files, ", ")),
+			"name one of them: `u %s`", ex.Edit.Files[0])
+	}
+	original, err := b.original(ctx)
+	if err != nil {
+		return "", err
+	}
+	given, err := original.File(files[0])
+	if err != nil {
+		return "", err
+	}
+	file := filepath.Join(b.files.Dir, files[0])
+	done := file + " is restored."
+	switch own, err := userfile.ReadRegular(file, userfile.Compose); {
+	case errors.Is(err, fs.ErrNotExist):
+	case err != nil:
+		return "", err
+	case bytes.Equal(own, given):
+		return file + " has not been changed.", nil
+	default:
+		kept := file + ".mine"
+		for n := 2; isTaken(kept); n++ {
+			kept = fmt.Sprint(file, ".mine", n)
+		}
+		if err := os.WriteFile(kept, own, 0o644); err != nil {
+			return "", err
+		}
+		done += " Your version is in " + kept + "."
+	}
+	return done, os.WriteFile(file, given, 0o644)
+}
+
+// Solution returns how the author's solution of a task differs from the learner's files, in Markdown. It returns "" if
+// the lab has none, like those that a class hands out.
+func (t *tutor) Solution(ctx context.Context, ex format.Exercise) string {
+	b := t.benchOf(ex)
+	if b == nil {
+		return ""
+	}
+	ours, err := b.solvedFiles(ctx, ex)
+	if err != nil || len(ours) == 0 {
+		return ""
+	}
+	var text strings.Builder
+	for _, name := range ex.Edit.Files {
+		own, _ := userfile.ReadRegular(filepath.Join(b.files.Dir, name), userfile.Compose) // a missing one is empty
+		if solved, edited := ours[name]; edited {
+			text.WriteString(difference(name, string(own), solved))
+		}
+	}
+	return text.String()
+}
+
+// solvedFiles returns the files that the solution of a task edits, by name. They also have the solutions of the other
+// tasks that the learner is done with, but not of those that are still open.
+func (b *bench) solvedFiles(ctx context.Context, ex format.Exercise) (map[string]string, error) {
+	original, err := b.original(ctx)
+	if err != nil {
+		return nil, err
+	}
+	solutions, solutionsErr := original.ModelSolutions()
+	done, doneErr := b.lab.Sheet().Load()
+	if err := errors.Join(solutionsErr, doneErr); err != nil || !solutions[ex.ID].Acts() {
+		return nil, err
+	}
+	files := map[string]string{}
+	for _, task := range original.Format.Exercises {
+		if state := done.Of(task.ID); task.ID != ex.ID && state.Passed == nil && state.Revealed == nil {
+			continue
+		}
+		for _, round := range solutions[task.ID].Rounds() {
+			for _, edit := range round.Edits {
+				if err := editIn(files, original, edit); err != nil {
+					return nil, err
+				}
+			}
+		}
+	}
+	return files, nil
+}
+
+// editIn applies an edit to a file of a map, which it first reads from a lab if it is not there.
+func editIn(files map[string]string, lab *labs.Lab, edit labs.Replacement) (err error) {
+	if _, read := files[edit.File]; !read {
+		given, err := lab.File(edit.File)
+		if err != nil {
+			return err
+		}
+		files[edit.File] = string(given)
+	}
+	files[edit.File], err = edit.Apply(files[edit.File])
+	return err
+}
+
+// difference returns the lines in which two versions of a file differ, in Markdown.
+func difference(name, yours, ours string) string {
+	const header = 3 // lines
+	whole := func(text string) []byte {
+		return []byte(strings.TrimRight(strings.ReplaceAll(text, "\r", ""), "\n") + "\n")
+	}
+	lines := strings.Split(string(diff.Diff(name, whole(yours), name, whole(ours))), "\n")
+	if len(lines) <= header {
+		return fmt.Sprintf("\nYour `%s` is the same as ours.\n", name)
+	}
+	changed := slices.DeleteFunc(lines[header:], func(line string) bool {
+		return !strings.HasPrefix(line, "-") && !strings.HasPrefix(line, "+")
+	})
+	return fmt.Sprintf("\n`%s`: `-` is yours, `+` is ours.\n\n    %s\n", name, strings.Join(changed, "\n    "))
+}

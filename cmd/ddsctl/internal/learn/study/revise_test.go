@@ -1,0 +1,97 @@
+package study
+
+import (
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+)
+
+// atTask returns a learner at a task of a lab, with the path of its file. The task has one check, which fails.
+func atTask(t *testing.T, slug, id, service string) (*fakeLabs, *tutor, format.Exercise, string) {
+	f := newFakeLabs(t)
+	var err error
+	f.files, err = labs.Open(t.Context(), slug, labs.Options{})
+	require.NoError(t, err)
+	ex, err := (&Lab{Lab: f.files}).Find(id)
+	require.NoError(t, err)
+	ex.Needs, ex.Edit.Checks = nil, pingTask().Do.Checks
+	f.files.Format.Exercises, f.service = []format.Exercise{ex}, service
+	tutor := f.tutor()
+	own := filepath.Join(tutor.Copy(t.Context(), ex).Dir, ex.Edit.Files[0])
+	require.NoError(t, backup{}.replace(filepath.Dir(own), labs.Replacement{File: ex.Edit.Files[0], New: "# mine\n"}))
+	tutor.bench.taken = ""
+	return f, tutor, ex, own
+}
+
+// traceback returns the log of a host whose function has ended with an exception.
+func traceback(file, source, exception string) (log string) {
+	for _, line := range []string{"Traceback (most recent call last):", `  File "/lib/function.py", line 108, in serve`,
+		"    given = handle(request)", `  File "` + file + `", line 14, in handle`, "    " + source, exception} {
+		log += "time=12:00 level=INFO msg=says function=send_code line=" + strconv.Quote(line) + "\n"
+	}
+	return log
+}
+
+func TestAMisspeltNameEndsTheChecks(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f, tutor, ex, own := atTask(t, "faas-2fa", "once", "functions")
+		ex.Edit.Checks[0].Within = workload.Duration(time.Minute)
+		inside := tutor.bench.editedFiles(ex)[0].inside
+		f.logs[1] = traceback(inside, `call(reqest["id"])`, "NameError: name 'reqest' is not defined")
+		began := time.Now()
+		require.False(t, tries(t, tutor, ex, ""))
+		require.Contains(t, f.shown.String(), own+":14: NameError: name 'reqest'")
+		require.Less(t, time.Since(began), ex.Edit.Checks[0].Within.Std()/2)
+		require.Empty(t, f.progress(t, ex).Attempts)
+	})
+}
+
+func TestAFailedTaskBeginsWithWhatIsNewInTheLog(t *testing.T) {
+	down := func(code string) (log string) {
+		for _, n := range []string{"1", "2", "3"} {
+			log += "Server dictionary/place-" + n + " is DOWN, reason: Layer7 wrong status, code: " + code + "\n"
+		}
+		return log
+	}
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f, tutor, ex, _ := atTask(t, "replicated-service", "probe", "balancer")
+		provoked := traceback("/etc/haproxy/haproxy.cfg", "raise OSError()", "OSError: the gateway returned 502")
+		f.logs = [2]string{down("503"), down("503") + provoked + down("404")}
+		require.False(t, tries(t, tutor, ex, ""))
+		require.Regexp(t, `new in the log of balancer: Server .* code: 404\n\S+  Check before`, f.shown.String())
+		require.NotRegexp(t, `50[23]`, f.shown.String())
+	})
+}
+
+func TestAFileIsComparedWithOursAndRestored(t *testing.T) {
+	t.Chdir(t.TempDir())
+	f, tutor, ex, own := atTask(t, "sharded-redis", "eject", "twemproxy")
+	const difference = `(?s)- +auto_eject_hosts: false.*\+ +auto_eject_hosts: true.*-# mine`
+	require.Regexp(t, difference, tutor.Solution(t.Context(), ex))
+
+	tutor.RestoreFile(t.Context(), ex, "compose.yaml")
+	require.Contains(t, f.shown.String(), "`u twemproxy.yml`")
+	for range 2 {
+		tutor.RestoreFile(t.Context(), ex, "")
+	}
+	given, err := f.files.File(ex.Edit.Files[0])
+	require.NoError(t, err)
+	for name, want := range map[string]string{own: string(given), own + ".mine": string(given) + "# mine\n"} {
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		require.Equal(t, want, string(text))
+	}
+	require.Equal(t, 1, strings.Count(f.shown.String(), "is restored"))
+}

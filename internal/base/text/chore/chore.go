@@ -1,0 +1,44 @@
+// Package chore recognizes the command lines of guides that a lesson need not show in full. It errs on the side of
+// showing them.
+package chore
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	discarded = regexp.MustCompile(`> /dev/null$`)
+	// confirming matches a command that only prints what it was told to do, such as a table with the new fault.
+	confirming = regexp.MustCompile(
+		`^(sleep|ddsctl (fault (inject|heal)|traffic (set|start|stop)|lab (up|down|apply|scale))) [^|&]*$`)
+	tidying = regexp.MustCompile(`^ddsctl (traffic set .*--(pause|resume)|fault heal --all)$`)
+)
+
+// Confirms reports whether a line prints nothing but a confirmation.
+func Confirms(line string) bool { return consistsOf(line, confirming) }
+
+// Trim returns the lines of a step without those at both ends that only set the lab up, or tidy it. A single such line
+// stays, because it may be what the step is about. So do all of them if there is nothing else.
+func Trim(lines []string) []string {
+	matters := func(line string) bool { return !consistsOf(line, tidying) }
+	first, end := slices.IndexFunc(lines, matters), len(lines)
+	if first < 0 {
+		return lines
+	}
+	for !matters(lines[end-1]) {
+		end--
+	}
+	if first+len(lines)-end < 2 {
+		return lines
+	}
+	return lines[first:end]
+}
+
+// consistsOf reports whether each command of a line is of a kind, or discards its output.
+func consistsOf(line string, kind *regexp.Regexp) bool {
+	return !slices.ContainsFunc(strings.Split(line, "; "), func(command string) bool {
+		return !kind.MatchString(command) && !discarded.MatchString(command)
+	})
+}

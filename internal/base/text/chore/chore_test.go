@@ -1,0 +1,31 @@
+package chore
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestOnlyTheEndsOfAStepAreFolded(t *testing.T) {
+	const pause, quiet = "ddsctl traffic set shop --pause", "curl a > /dev/null; curl b > /dev/null"
+	const heal, kill = "ddsctl fault heal --all", "ddsctl fault inject kill web"
+	story := []string{kill, "curl a > /dev/null; curl b", heal, "curl b"}
+	assert.Equal(t, story, Trim(append(append([]string{pause, quiet}, story...), heal)))
+	const load = "ddsctl traffic set --rate 9"
+	for _, whole := range [][]string{nil, {heal, "curl b"}, {pause, quiet}, {load, kill, heal}} {
+		assert.Equal(t, whole, Trim(whole))
+	}
+}
+
+func TestConfirms(t *testing.T) {
+	for line, want := range map[string]bool{
+		"ddsctl fault inject cut 'a<->b'":   true,
+		"sleep 6; ddsctl fault heal --all":  true,
+		"ddsctl fault heal --all; curl a":   false,
+		"ddsctl fault heal --all && curl a": false,
+		"ddsctl fault list":                 false,
+		"ddsctl lab show shop app.py":       false,
+	} {
+		assert.Equal(t, want, Confirms(line), line)
+	}
+}

@@ -1,0 +1,39 @@
+package moment
+
+import (
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// Scene is a moment with the Snapshots of its picture, so that it can be drawn after the lab has changed.
+type Scene struct {
+	Found Found
+	Seen  []telemetry.Snapshot
+}
+
+// In returns the scene of a moment that was found in some Snapshots.
+func (f Found) In(seen []telemetry.Snapshot) *Scene {
+	seen = period.Until(seen, f.At)
+	return &Scene{f, seen[len(period.Until(seen, f.From.Add(-time.Nanosecond))):]}
+}
+
+// Measure returns the sum of a series, averaged over the moment's window. It returns false if that was not measured.
+func (s Scene) Measure(value string) (float64, bool) {
+	query, err := series.Parse(value)
+	if err != nil || len(s.Seen) == 0 {
+		return 0, false
+	}
+	window, _ := windowOf(s.Found.Moment, s.Seen)
+	return mean(window, query.Sum)
+}
+
+// Faults returns the faults that have begun since the scene's lab was healthy.
+func (s Scene) Faults() (begun []telemetry.Fault) {
+	for i := max(len(period.Until(s.Seen, s.Found.Before)), 1); i < len(s.Seen); i++ {
+		begun = append(begun, NewFaults(s.Seen[i-1], s.Seen[i])...)
+	}
+	return begun
+}

@@ -1,0 +1,53 @@
+package mechanism
+
+import (
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/judge/moment"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// Cure is a view at the same fault, without and with a fix. The Aside of each picture is the figure that has changed.
+type Cure struct {
+	Without, With Picture
+
+	at time.Time
+}
+
+// scales are the amounts that fill a picture.
+type scales struct {
+	span  time.Duration // of a waterfall
+	level float64
+	tops  map[scale]float64 // of curves
+}
+
+// Cured returns the pictures of a moment that has a scene to be compared with.
+func (v *View) Cured(snapshots []telemetry.Snapshot, found moment.Found) Cure {
+	if v.cure.at.Equal(found.At) {
+		return v.cure
+	}
+	without, with := New(v.View), New(v.View)
+	with.palette = without.palette // a part looks the same in both
+	draw := func(view *View, scene *moment.Scene, title string) Picture {
+		p := view.Held(scene.Seen, scene.Found)
+		p.Title, p.Aside = title, ""
+		if faults := scene.Faults(); len(faults) > 0 {
+			f := faults[len(faults)-1]
+			strength := f.Detail
+			if strings.Contains(strength, " ") { // it would crowd out the rest
+				strength = ""
+			}
+			p.Title += cell.Sanitize(" (" + strings.TrimSpace(f.Kind+" "+f.Target+" "+strength) + ")")
+		}
+		if value, measured := scene.Measure(found.Cure.Value); measured {
+			p.Aside = cell.Sanitize(found.Cure.Figure) + ": " + withUnit(value, found.Cure.Unit)
+		}
+		return p
+	}
+	v.cure = Cure{Without: draw(without, found.Without, "without the fix"), at: found.At}
+	with.least = v.cure.Without.scales // what has become less must look like it
+	v.cure.With = draw(with, found.In(snapshots), "with the fix")
+	return v.cure
+}
