@@ -97,3 +97,11 @@ func (c Control) Accepted(t format.Tolerance, measured float64) Span {
 	}
 	return Span{min(known.Low, seen.Low), max(known.High, seen.High)}
 }
+
+// Right returns the numbers that answer a question after a measurement. control may be nil.
+func Right(n format.Number, control *Control, measured float64) Span {
+	if control == nil {
+		return Around(n.Tolerance, measured)
+	}
+	return control.Accepted(n.Tolerance, measured)
+}

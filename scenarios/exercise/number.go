@@ -34,15 +34,12 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 		return c
 	}
 	c.Measured = withUnit(rounded(measured), n.Unit)
-	accepted := answer.Around(n.Tolerance, measured)
 	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
 	if control != nil && !control.Confirms(n.Tolerance, measured) {
 		c.Expected, c.Why = "about "+withUnit(control.Right, n.Unit), whyUnlike
 		return c
 	}
-	if control != nil {
-		accepted = control.Accepted(n.Tolerance, measured)
-	}
+	accepted := answer.Right(*n, control, measured)
 	low, high := max(accepted.Low, *cmp.Or(n.Min, &accepted.Low)), min(accepted.High, *cmp.Or(n.Max, &accepted.High))
 	c.Expected = fmt.Sprintf("%s to %s", withUnit(low, n.Unit), withUnit(high, n.Unit))
 	switch {

@@ -1,18 +1,15 @@
 package lesson
 
 import (
-	"bytes"
 	"cmp"
-	"crypto/sha256"
-	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// Authors like to put the right answer second. So a lesson shows the choices of a question in an order that depends
-// only on their texts, with other labels than their keys. The keys keep their meaning in stored answers.
+// A lesson shows the choices of a question shuffled, with other labels than their keys. The keys keep their meaning in
+// stored answers.
 const (
 	plainKeys = "abcdefg"
 	// labels has neither a plain key nor a key of the prompt. A question uses the last ones.
@@ -26,14 +23,8 @@ func relabelled(ex format.Exercise) (shown format.Exercise, keys map[string]stri
 	if count == 0 || ex.Drawn != nil || !strings.HasPrefix(plainKeys, strings.Join(ex.Choices(), "")) {
 		return ex, nil
 	}
-	rank := func(c format.Choice) []byte {
-		sum := sha256.Sum256([]byte(ex.ID + "\x00" + c.Text))
-		return sum[:]
-	}
 	question := *ex.Predict
-	question.Choices = slices.SortedStableFunc(slices.Values(question.Choices), func(a, b format.Choice) int {
-		return bytes.Compare(rank(a), rank(b))
-	})
+	question.Choices = answer.Shuffled(ex)
 	keys = map[string]string{}
 	for i, c := range question.Choices {
 		label := string(labels[len(labels)-count+i])

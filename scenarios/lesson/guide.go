@@ -4,6 +4,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
 )
 
 // guide contains the parts of a guide.md.
@@ -22,60 +24,32 @@ func (g guide) situation() Step { return Step{ID: "situation", Title: g.title, T
 // "Further reading".
 func parse(text string) guide {
 	g := guide{sections: subsections(text)}
-	sections := map[string]*strings.Builder{}
-	into := &strings.Builder{}
-	sections[""] = into
-	fenced := false
-	for line := range strings.Lines(text) {
-		if strings.HasPrefix(line, "```") {
-			fenced = !fenced
-		}
-		switch {
-		case !fenced && strings.HasPrefix(line, "# "):
-			g.title = strings.TrimSpace(line[2:])
-			continue
-		case !fenced && strings.HasPrefix(line, "## "):
-			name := sectionOf(line)
-			if sections[name] == nil {
-				sections[name] = &strings.Builder{}
+	texts := map[section.Kind]string{}
+	for _, s := range section.Split(text) {
+		fenced := false
+		for line := range strings.Lines(s.Text) {
+			if strings.HasPrefix(line, "```") {
+				fenced = !fenced
 			}
-			into = sections[name]
-			continue
+			if !fenced && strings.HasPrefix(line, "# ") {
+				g.title = strings.TrimSpace(line[2:])
+			} else {
+				texts[s.Kind] += line
+			}
 		}
-		into.WriteString(line)
 	}
-	section := func(name string) string {
-		if sections[name] == nil {
-			return ""
-		}
-		return strings.TrimSpace(sections[name].String())
-	}
-	g.intro, g.predict, g.watch = section(""), section("predict"), section("watch")
-	g.reading = section("reading")
-	g.do, g.why = commands(section("do")), paragraphs(section("why"))
-	if text := section("book"); text != "" {
+	part := func(kind section.Kind) string { return strings.TrimSpace(texts[kind]) }
+	g.intro, g.predict, g.watch = part(section.Intro), part(section.Predict), part(section.Watch)
+	g.reading = part(section.Reading)
+	g.do, g.why = commands(part(section.Do)), paragraphs(part(section.Why))
+	if text := part(section.Book); text != "" {
 		g.book = []Step{{ID: identify("book", text), Title: "In the book", Text: text}}
 	}
 	return g
 }
 
-// furtherReading is the heading of the section that names a paper or a postmortem.
-const furtherReading = "Further reading"
-
-// sectionOf returns the part of a guide that a heading starts. Other headings belong to the explanation.
-func sectionOf(heading string) string {
-	if strings.EqualFold(strings.Trim(heading, "# \r\n"), furtherReading) {
-		return "reading"
-	}
-	for _, word := range strings.Fields(strings.ToLower(heading)) {
-		word = strings.Trim(word, ",.:!?")
-		switch word {
-		case "predict", "do", "watch", "why", "book":
-			return word
-		}
-	}
-	return "why"
-}
+// furtherReading is the title of the step that names a paper or a postmortem.
+const furtherReading = section.FurtherReading
 
 // Prompt is the beginning of a command in a guide.
 const prompt = "$ "

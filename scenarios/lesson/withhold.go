@@ -5,24 +5,17 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/sample"
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
 )
 
 // WithoutAnswers returns a guide without the parts that answer its questions: what its commands print, what to watch,
 // why it happens, and further reading. The note takes the place of the first hidden section.
 func WithoutAnswers(guide, note string) string {
 	var b strings.Builder
-	fenced, hidden := false, false
-	for line := range strings.Lines(sample.Remove(guide)) {
-		if strings.HasPrefix(line, "```") {
-			fenced = !fenced
-		}
-		if !fenced && strings.HasPrefix(line, "## ") {
-			section := sectionOf(line)
-			hidden = section == "watch" || section == "why" || section == "reading"
-		}
+	for _, s := range section.Split(sample.Remove(guide)) {
 		switch {
-		case !hidden:
-			b.WriteString(line)
+		case !s.Kind.Answers():
+			b.WriteString(s.Heading + s.Text)
 		case note != "":
 			b.WriteString(note + "\n\n")
 			note = ""

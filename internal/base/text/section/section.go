@@ -1,0 +1,61 @@
+// Package section divides a lab's guide at its headings of the second level, for the lesson and for the web site.
+package section
+
+import "strings"
+
+// Kind is the part of a guide to which a section belongs.
+type Kind string
+
+// The kinds of sections. Except for Intro and Reading, a heading contains the word.
+const (
+	Intro   Kind = "" // all that comes before the first section
+	Predict Kind = "predict"
+	Do      Kind = "do"
+	Watch   Kind = "watch"
+	Why     Kind = "why"
+	Book    Kind = "book"
+	Reading Kind = "reading"
+)
+
+// FurtherReading is the heading of the section that names a paper or a postmortem.
+const FurtherReading = "Further reading"
+
+// Answers reports whether sections of the kind can answer the lab's questions.
+func (k Kind) Answers() bool { return k == Watch || k == Why || k == Reading }
+
+// Section is a part of a guide.
+type Section struct {
+	Kind    Kind
+	Heading string // the whole line; "" for Intro
+	Text    string
+}
+
+// Split returns the sections of a guide. The first one is always its Intro.
+func Split(guide string) []Section {
+	all, fenced := []Section{{Kind: Intro}}, false
+	for line := range strings.Lines(guide) {
+		if strings.HasPrefix(line, "```") {
+			fenced = !fenced
+		}
+		if !fenced && strings.HasPrefix(line, "## ") {
+			all = append(all, Section{Kind: kindOf(line), Heading: line})
+		} else {
+			all[len(all)-1].Text += line
+		}
+	}
+	return all
+}
+
+// kindOf returns the part of a guide that a heading starts. Other headings belong to the explanation.
+func kindOf(heading string) Kind {
+	if strings.EqualFold(strings.Trim(heading, "# \r\n"), FurtherReading) {
+		return Reading
+	}
+	for _, word := range strings.Fields(strings.ToLower(heading)) {
+		switch kind := Kind(strings.Trim(word, ",.:!?")); kind {
+		case Predict, Do, Watch, Why, Book:
+			return kind
+		}
+	}
+	return Why
+}
