@@ -7,6 +7,7 @@ use_directory_urls: false # a page and its recording keep their relative paths
 # The site loads nothing from other hosts. So it has no web fonts, and no repo_url, for which the theme would ask GitHub.
 theme:
   font: false
+  custom_dir: overrides
   features: [navigation.footer, content.code.copy, search.highlight]
   palette:
     - {media: "(prefers-color-scheme: light)", scheme: default}

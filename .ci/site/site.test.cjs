@@ -10,8 +10,8 @@ const { chromium } = require("playwright-core");
 
 const root = "bin/site";
 const prefix = "/ddsctl/"; // GitHub Pages serves a project below its name
-const devices = { laptop: [1280, 900], phone: [390, 844] };
-const types = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".svg": "image/svg+xml" };
+const devices = { laptop: [1366, 768], phone: [390, 844] };
+const types = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".svg": "image/svg+xml", ".png": "image/png" };
 
 function serve(request, response) {
   const name = path.join(root, new URL(request.url, "http://site").pathname.slice(prefix.length) || "index.html");
@@ -27,6 +27,8 @@ function pagesIn(folder) {
     return entry.isDirectory() ? pagesIn(name) : name.endsWith(".html") && entry.name !== "404.html" ? [name] : [];
   });
 }
+
+const guidesOfLabs = () => pagesIn(path.join(root, "labs")).filter((name) => name.endsWith("guide.html"));
 
 const server = http.createServer(serve);
 let browser;
@@ -70,67 +72,92 @@ async function assertInView(page, part) {
   assert.ok(box.y >= 0 && box.y + box.height <= page.viewportSize().height + 1, `out of view: ${await part.innerText()}`);
 }
 
-// playToQuestion starts the run of a lab's page, and waits until it asks.
-async function playToQuestion(page) {
-  await page.locator(".run-player .ap-overlay-start").click();
-  await page.locator(".run-question").waitFor();
+// waitForQuestion waits until the player of a lab's page shows the picture for its question.
+async function waitForQuestion(page) {
+  await page.locator(".run .ap-term", { hasText: "ddsctl" }).waitFor();
 }
 
-// sentenceOf returns the beginning of the sentence of a lab's main moment, as its golden frame has it.
-function sentenceOf(lab) {
-  const frame = fs.readFileSync(`testdata/recordings/${lab}.txt`, "utf8").split("# At the main moment")[1].split("\n# ")[0];
-  return frame.match(/^▶ .*/gm).at(-1);
+// assertHoldsAMoment checks that a player ends with the sentence of one of a lab's moments, as its golden frames have it.
+async function assertHoldsAMoment(frame, lab) {
+  const sentences = fs.readFileSync(`testdata/recordings/${lab}.txt`, "utf8").match(/^▶ [^\n]*/gm);
+  const text = await frame.innerText();
+  assert.ok(sentences.some((sentence) => withoutSpace(text).includes(withoutSpace(sentence))), text);
 }
 
 const withoutSpace = (text) => text.replace(/\s/g, "");
 
-test("every page fits a phone and meets WCAG AA, and its links lead somewhere", async (t) => {
+test("every page fits a phone, meets WCAG AA, has its own preview, and has links that lead somewhere", async (t) => {
   const page = await open(t, ...devices.phone);
+  const described = new Map();
+  const meta = (name) => page.locator(`meta[property="${name}"], meta[name="${name}"]`).getAttribute("content");
   for (const name of pagesIn(root)) {
     await page.goto(path.relative(root, name));
     assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), `${name} is too wide`);
     for (const link of await page.evaluate("[...document.links].filter(a => a.host == location.host).map(a => a.pathname)")) {
       assert.ok(fs.existsSync(path.join(root, link.slice(prefix.length))), `${name} links to ${link}`);
     }
+    const description = await meta("description");
+    assert.ok(description.length >= 20, `${name} is described as "${description}"`);
+    assert.equal(await meta("og:description"), description);
+    assert.equal(described.get(description), undefined, `${name} has the description of another page`);
+    described.set(description, name);
+    const image = path.join(root, new URL(await meta("og:image")).pathname.slice(prefix.length));
+    assert.ok(fs.existsSync(image), `${name} has the preview ${image}`);
+    assert.ok(!name.endsWith("guide.html") || path.dirname(image) === path.dirname(name), `${name} has another lab's preview`);
     await assertAccessible(page);
   }
 });
 
 for (const [device, size] of Object.entries(devices)) {
-  test(`on a ${device}, the run of every lab stops, asks, and ends at its moment`, { concurrency: 5 }, async (t) => {
-    const guides = pagesIn(path.join(root, "labs")).filter((name) => name.endsWith("guide.html"));
+  test(`on a ${device}, every lab asks, plays up to its moment, and then plays its cure`, { concurrency: 5 }, async (t) => {
+    const guides = guidesOfLabs();
     assert.equal(guides.length, fs.readdirSync("testdata/recordings").filter((name) => /^[^.]+\.txt$/.test(name)).length);
     await Promise.all(guides.map((name) => t.test(name, async (t) => {
       const lab = path.basename(path.dirname(name));
       const page = await open(t, ...size);
       const picture = (state) => page.screenshot({ path: `bin/site-pictures/${device}/${lab}-${state}.png` });
-      const frame = page.locator(".run-player .ap-term");
+      const frame = page.locator(".run .ap-term");
       const question = page.locator(".run-question");
       await page.goto(path.relative(root, name));
 
-      await playToQuestion(page);
+      await waitForQuestion(page);
+      await page.locator(".run").evaluate((run) => run.scrollIntoView());
       await picture("question");
       const rows = (await frame.innerText()).split("\n").filter((row) => /\w/.test(row));
-      assert.ok(rows.length >= 3, `the frame at the stop is empty: ${rows}`);
-      assert.ok(!withoutSpace(rows.join("")).includes(withoutSpace(sentenceOf(lab))), "the stop gives the result away");
+      assert.ok(rows.length >= 3, `the picture of the question is empty: ${rows}`);
+      assert.doesNotMatch(rows.join("\n"), /^▶/m, "the picture of the question has the result");
+      assert.ok(await page.locator(".run-result").isHidden());
+      await assertInView(page, frame);
       await assertInView(page, question);
-      assert.equal(await question.locator(":focus").count(), 1);
 
+      await question.locator("input, .run-choice").first().focus();
       if (await question.locator("input").count() > 0) {
         await page.keyboard.type("1");
       }
       await page.keyboard.press("Enter");
       await page.locator(".run-guess").waitFor({ timeout: 120_000 });
       await picture("moment");
-      assert.ok(withoutSpace(await frame.innerText()).includes(withoutSpace(sentenceOf(lab))), await frame.innerText());
+      await assertHoldsAMoment(frame, lab);
       await assertInView(page, frame);
       assert.match(await page.locator(".run-result").innerText(), /This run measured|The right answer is/);
+
+      const fix = page.getByRole("button", { name: "Now fix it" });
+      assert.equal(await fix.count() === 1, fs.existsSync(path.join(path.dirname(name), "cure.cast")));
+      if (await fix.count() === 1) {
+        await fix.click();
+        const cured = page.locator(".cure .ap-term");
+        await cured.filter({ hasText: "held" }).waitFor({ timeout: 120_000 });
+        await picture("cure");
+        await assertHoldsAMoment(cured, lab);
+        await assertInView(page, cured);
+        assert.notEqual(await cured.innerText(), await frame.innerText());
+      }
     })));
   });
 }
 
 for (const [lab, guess, verdict, remark] of [
-  ["ch03-ambassadors/sharded-redis", "33", "✗ Too low. You answered: 33 %", /all keys are requested equally often/],
+  ["ch03-ambassadors/sharded-redis", "33", "✗ Too low. You answered: 33 %", /the product that everyone wants/],
   ["ch03-ambassadors/sharded-redis", "44", "✓ Right. You answered: 44 %", null],
   ["ch03-ambassadors/sharded-redis", "100", "✗ Too high. You answered: 100 %", /a separate connection to each shard/],
   ["ch04-adapters/mysql-health", "[data-right]", "✓ Right.", null],
@@ -140,7 +167,7 @@ for (const [lab, guess, verdict, remark] of [
     const page = await open(t, ...devices.laptop);
     await page.emulateMedia({ colorScheme: remark ? "light" : "dark" });
     await page.goto(`labs/${lab}/guide.html`);
-    await playToQuestion(page);
+    await waitForQuestion(page);
     await assertAccessible(page);
     if (/^\d/.test(guess)) {
       await page.getByLabel("Your guess").fill(guess);
@@ -181,30 +208,56 @@ for (const [device, [width, height]] of Object.entries(devices)) {
     const page = await open(t, width, height);
     await page.goto("");
     const run = page.locator(".home-run");
-    const [clock] = (await run.filter({ hasText: "replay" }).innerText()).match(/replay [\d:]+/);
-    await run.filter({ hasText: "replay", hasNotText: clock }).waitFor();
+    await run.filter({ hasText: "What percentage" }).waitFor();
+    await page.screenshot({ path: `bin/site-pictures/${device}-home-question.png` });
+    for (const text of ["Your guess: 33 %", "kill redis-2", "33 % is too low"]) {
+      await run.filter({ hasText: text }).waitFor();
+    }
     await page.screenshot({ path: `bin/site-pictures/${device}-home.png` });
-    for (const [name, content] of [["Watch a lab break", ".run-player"], ["Install", "code:has-text('git clone')"]]) {
+    await assertInView(page, run.locator(".ap-term"));
+    const follow = async (name) => {
       await page.goto("");
       const link = page.locator("article").getByRole("link", { name, exact: true });
-      const box = await link.boundingBox();
-      assert.ok(box.y + box.height <= height, `${name} is not on the first screen`);
+      await assertInView(page, link);
       await link.click();
-      await page.locator(content).waitFor();
-    }
+    };
+    await follow("Watch a lab break");
+    await waitForQuestion(page);
+    await page.screenshot({ path: `bin/site-pictures/${device}-invited.png` });
+    assert.doesNotMatch(page.url(), /sharded-redis/);
+    await assertInView(page, page.locator(".run"));
+    await follow("Install");
+    await page.locator("code:has-text('git clone')").waitFor();
     await page.screenshot({ path: `bin/site-pictures/${device}-install.png` });
+  });
+
+  test(`on a ${device}, the list of labs is a gallery, whose pictures lead to the labs`, async (t) => {
+    const page = await open(t, width, height);
+    await page.goto("docs/labs.html");
+    const pictures = page.locator(".gallery a img");
+    assert.equal(await pictures.count(), guidesOfLabs().length);
+    await page.locator(".gallery").nth(1).evaluate((cards) => cards.scrollIntoView({ block: "center" }));
+    await pictures.nth(4).evaluate((image) => image.decode());
+    await page.screenshot({ path: `bin/site-pictures/${device}-gallery.png` });
+    await pictures.nth(4).click();
+    await waitForQuestion(page);
   });
 }
 
-test("a run that takes long to load can be started", async (t) => {
-  const page = await open(t, ...devices.phone);
-  await page.route("**/*.cast", (route) => setTimeout(() => route.continue(), 4000));
-  const loaded = page.waitForResponse("**/*.cast");
-  await page.goto("labs/ch03-ambassadors/sharded-redis/guide.html");
-  await loaded;
-  await playToQuestion(page);
-  await assertInView(page, page.locator(".run-question"));
-});
+for (const [fate, answer] of [
+  ["takes long to load", (route) => setTimeout(() => route.continue(), 4000)],
+  ["cannot be loaded", (route) => route.abort()],
+]) {
+  test(`a guess gets its result although the run ${fate}`, async (t) => {
+    const page = await open(t, ...devices.phone);
+    await page.route("**/*.cast", answer);
+    await page.goto("labs/ch03-ambassadors/sharded-redis/guide.html");
+    await page.getByLabel("Your guess").fill("44");
+    await page.keyboard.press("Enter");
+    await page.locator(".run-guess", { hasText: "✓ Right." }).waitFor();
+    assert.match(await page.locator(".run .run-player").innerText(), /dead shard|could not be loaded/);
+  });
+}
 
 test("a copy button copies neither the prompt nor the output", async (t) => {
   const page = await open(t, 1280, 900);

@@ -1,12 +1,10 @@
-// Plays recorded runs. On the home page, the run repeats. On a lab's page, it stops before the fault to ask a question, holds
-// the lab's moment, and then compares the guess with the result.
+// Plays recorded runs. On the home page, the run repeats. On a lab's page, it waits for a guess, plays up to the lab's
+// moment, and then compares the guess with the result. A second player shows the cure.
 /* global AsciinemaPlayer */
 "use strict";
 
 // Below this width in pixels, the letters of the wide run are too small to read.
 const wideRun = 560;
-// The player pauses this many seconds after a frame, so that it has been drawn.
-const afterFrame = 0.2;
 
 // createPlayer loads the run first. If the player itself waits for more than three seconds, a spinner replaces its start
 // button, and stays.
@@ -43,44 +41,51 @@ function writeGuess(result, { text, mistake }) {
   }
 }
 
-async function playLesson(run) {
+function bringIntoView(part, focus) {
+  focus.focus({ preventScroll: true });
+  part.scrollIntoView({ block: "start" });
+}
+
+async function playScene(run) {
   const question = run.querySelector(".run-question");
   const result = run.querySelector(".run-result");
-  const player = await createPlayer(run, run.querySelector(".run-player"), {
-    markers: [[Number(run.dataset.stop) + afterFrame, "the question"], [Number(run.dataset.moment) + afterFrame, "the moment"]],
-    pauseOnMarkers: true,
-  });
-  if (!player) {
-    return;
-  }
-  const show = (part, focus) => {
-    question.hidden = part !== question;
-    result.hidden = part !== result;
-    focus.focus({ preventScroll: true });
-    run.scrollIntoView({ block: "start" });
-    if (part === question) {
-      question.scrollIntoView({ block: "nearest" }); // on a small screen, it matters more than the picture
-    }
+  const showResult = () => {
+    question.hidden = true;
+    result.hidden = false;
+    bringIntoView(run, result);
   };
-  player.addEventListener("marker", ({ index }) => {
-    if (index === 0) {
-      show(question, question.querySelector("input, .run-choice")); // the text can have a copy button
-    } else {
-      show(result, result);
-    }
-  });
-  player.addEventListener("ended", () => show(result, result)); // a reader can jump over the moment
-  player.addEventListener("play", () => { question.hidden = true; });
-  question.addEventListener("submit", (event) => {
+  const loading = createPlayer(run, run.querySelector(".run-player"));
+  question.addEventListener("submit", async (event) => {
     event.preventDefault();
     writeGuess(result, guessOf(question, event.submitter));
-    player.play();
+    event.submitter.classList.add("run-chosen");
+    question.inert = true;
     run.scrollIntoView({ block: "start" });
+    const player = await loading;
+    if (player) {
+      player.play();
+    } else {
+      showResult();
+    }
+  });
+  (await loading)?.addEventListener("ended", showResult);
+}
+
+function offerCure(button, cure) {
+  button.addEventListener("click", async () => {
+    button.hidden = true;
+    cure.hidden = false;
+    await createPlayer(cure, cure.querySelector(".run-player"), { autoPlay: true });
+    bringIntoView(cure, cure);
   });
 }
 
 for (const run of document.querySelectorAll(".run")) {
-  playLesson(run);
+  playScene(run);
+}
+
+for (const button of document.querySelectorAll(".run-fix")) {
+  offerCure(button, document.querySelector(".cure"));
 }
 
 for (const run of document.querySelectorAll(".home-run")) {

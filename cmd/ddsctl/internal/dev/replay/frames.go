@@ -24,6 +24,7 @@ type Frame struct {
 	Views         []format.View
 	Step          *moment.Played // the step at whose moment it is held, or nil
 	Lesson        bool           // it shows the page of the lesson instead of the first page
+	Covered       bool           // that page has no figures, as during a question that they could answer
 	Width, Height int
 }
 
@@ -53,7 +54,8 @@ func (s Subject) Frames(ctx context.Context, r recording.Recording) ([]Frame, er
 		if step.Found == nil {
 			continue
 		}
-		held := Frame{"Lesson: " + step.Name, period.Until(r.Snapshots, step.Found.At), views, &step, true, 80, 24}
+		held := Frame{Title: "Lesson: " + step.Name, Views: views, Step: &step, Lesson: true, Width: 80, Height: 24}
+		held.Seen = period.Until(r.Snapshots, step.Found.At)
 		frames = append(frames, held)
 		if step.Found.Main {
 			wide := held
@@ -76,7 +78,7 @@ func (f Frame) Draw(ctx context.Context, lab string) (*cell.Canvas, *theme.Theme
 	if !f.Lesson {
 		return tui.Still(ctx, o, f.Width, f.Height, len(f.Seen))
 	}
-	subject := tui.Subject{View: f.Step.View, Nodes: f.Step.Nodes}
+	subject := tui.Subject{View: f.Step.View, Nodes: f.Step.Nodes, Open: f.Covered, Measurable: f.Covered}
 	return tui.StillLesson(ctx, o, subject, f.Width, f.Height, len(f.Seen))
 }
 

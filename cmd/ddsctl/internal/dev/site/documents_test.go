@@ -44,7 +44,15 @@ func TestTheHomePageIsTheReadmeWithoutItsCommands(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, sentence, "Designing Distributed Systems")
 	home := string(site[homePage])
-	require.Regexp(t, `\[Watch a lab break\]\(labs/\S+/guide\.md\)`, home)
+	require.Regexp(t, `\[Watch a lab break\]\(labs/\S+/doc-search/guide\.md#try-it-in-two-minutes\)`, home)
+	require.Contains(t, home, "/sharded-redis/showcase")
 	require.Contains(t, home, "[Install](docs/install.md)")
 	require.NotContains(t, home, "make lab")
+}
+
+func TestAPageIsDescribedByItsFirstSentences(t *testing.T) {
+	const page = "# Title\n\n<!-- generated -->\n\n```sh\nls\n```\n\nA *short* one. It has a [link](a.md) and `code`,\n" +
+		"and is long enough to tell a reader what to expect. This is too much.\n"
+	const want = "A short one. It has a link and code, and is long enough to tell a reader what to expect."
+	require.Equal(t, want, descriptionOf([]byte(page)))
 }

@@ -7,20 +7,18 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
 	"github.com/ddsctl/ddsctl/internal/base/text/sample"
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
 )
 
-// answering matches the sections of a guide that answer its questions, up to the next section.
-var answering = regexp.MustCompile(`(?s)\A(Watch|Why)\n(.*)`)
-
 // withResultsFolded joins the sections of a guide, and folds the parts that reveal answers.
-func withResultsFolded(sections []string) string {
+func withResultsFolded(sections []section.Section) string {
 	var guide strings.Builder
-	for _, section := range sections {
-		section = fencedBlock.ReplaceAllStringFunc(section, withOutputFolded)
-		if found := answering.FindStringSubmatch(section); found != nil {
-			section = found[1] + "\n\n" + folded("Open this after you have made your predictions", found[2])
+	for _, s := range sections {
+		text := fencedBlock.ReplaceAllStringFunc(s.Text, withOutputFolded)
+		if s.Kind.Answers() {
+			text = "\n" + folded("Open this after you have made your predictions", text) + "\n"
 		}
-		guide.WriteString("\n## " + section)
+		guide.WriteString(s.Heading + text)
 	}
 	return guide.String()
 }

@@ -3,13 +3,12 @@ package main
 import (
 	"errors"
 	"fmt"
-	"path"
 	"regexp"
 	"strings"
 )
 
-// readmeLab is the lab whose run the README shows as an animation, and the home page in the player.
-const readmeLab = "reduce-count"
+// inviteLab is the lab to which the home page leads. It is not the one whose result the visitor has just seen there.
+const inviteLab = "doc-search"
 
 // readmeTop matches the first sentence of the README, and the caption below its animation.
 var readmeTop = regexp.MustCompile(`(?s)\A# [^\n]+\n\n([^\n]+)\n.*?\.gif\)\n\n(\*[^\n]+\*)\n`)
@@ -23,21 +22,21 @@ func (site files) addHome() (string, error) {
 		return "", errors.New("README.md must begin with a title, a sentence, and an animation with its caption")
 	}
 	sentence, caption := top[1], top[2]
-	guide := regexp.MustCompile(`labs/[^/]+/` + readmeLab + `/guide\.md`).FindString(string(site[labsPage]))
-	if guide == "" {
-		return "", fmt.Errorf("there is no lab %s for the home page", readmeLab)
+	showcase, invited := site.folderOf(showcaseLab), site.folderOf(inviteLab)
+	if showcase == "" || invited == "" {
+		return "", fmt.Errorf("the home page needs the labs %s and %s in %s", showcaseLab, inviteLab, labsPage)
 	}
 	page := fmt.Sprintf(`# ddsctl
 
 %s
 
-[Watch a lab break](%s){ .md-button .md-button--primary }
+[Watch a lab break](%s/guide.md#try-it-in-two-minutes){ .md-button .md-button--primary }
 [Install](%s){ .md-button .md-button--primary }
 
-<div class="home-run" data-cast="%s/run"></div>
+<div class="home-run" data-cast="%s/%s"></div>
 
 %s Each of the [labs](%s) has a run that plays in your browser.
-`, sentence, guide, installPage, path.Dir(guide), caption, labsPage)
+`, sentence, invited, installPage, showcase, showcaseFilm, caption, labsPage)
 	for _, heading := range []string{"\n## What you can do\n", "\n## Limits\n"} {
 		_, rest, found := strings.Cut(readme, heading)
 		if !found {
@@ -48,4 +47,9 @@ func (site files) addHome() (string, error) {
 	}
 	site[homePage] = []byte(page)
 	return strings.ReplaceAll(sentence, "*", ""), nil
+}
+
+// folderOf returns the folder of a lab, or "" if the list of labs does not have it.
+func (site files) folderOf(slug string) string {
+	return strings.TrimSuffix(regexp.MustCompile(`labs/[^/]+/`+slug+`/`).FindString(string(site[labsPage])), "/")
 }

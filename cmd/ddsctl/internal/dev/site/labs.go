@@ -13,7 +13,7 @@ import (
 	"strings"
 	"text/template"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/labs"
 )
 
@@ -26,8 +26,8 @@ var labTemplate = template.Must(template.New("lab").Parse(labText))
 type labPage struct {
 	labs.Entry
 	Situation, Guide string
-	Stop, Moment     int // positions in the run, in seconds
 	Question         question
+	Cure             *cure
 	Components       []component
 	Files            []string
 	Next             *labs.Entry // nil for the last lab
@@ -35,58 +35,70 @@ type labPage struct {
 
 type component struct{ Name, Image, Role string }
 
-// addLabs adds a page and a recorded run for each lab.
-func (site files) addLabs(ctx context.Context) error {
+// addLabs adds a page, a scene and a preview for each lab. It returns what describes these pages.
+func (site files) addLabs(ctx context.Context) (map[string]preview, error) {
 	course, err := labs.Catalogue()
 	if err != nil {
-		return err
+		return nil, err
 	}
+	previews := map[string]preview{}
 	for i, entry := range course {
 		page := labPage{Entry: entry}
 		if i+1 < len(course) {
 			page.Next = &course[i+1]
 		}
 		if err := site.addLab(ctx, page); err != nil {
-			return fmt.Errorf("%s: %w", entry.Slug, err)
+			return nil, fmt.Errorf("%s: %w", entry.Slug, err)
 		}
+		folder := path.Join("labs", entry.Path)
+		previews[path.Join(folder, labs.GuideFile)] = preview{entry.Summary, path.Join(folder, previewFile)}
 	}
-	return nil
+	return previews, nil
 }
 
 func (site files) addLab(ctx context.Context, page labPage) error {
+	shown, err := sceneOf(ctx, page.Entry)
+	if err != nil {
+		return err
+	}
 	folder := path.Join("labs", page.Path)
-	subject := replay.Subject{Lab: page.Slug, Dir: filepath.FromSlash(folder)}
-	lab, err := subject.Open(ctx)
-	if err != nil {
+	if err := site.addScene(ctx, folder, shown); err != nil {
 		return err
 	}
-	recorded, err := subject.Load(ctx)
-	if err != nil {
+	if page.Files, err = filesOf(filepath.FromSlash(folder)); err != nil {
 		return err
 	}
-	shown, err := sceneOf(lab, recorded)
-	if err != nil {
-		return err
-	}
-	for name, columns := range map[string]int{"run.cast": wideColumns, "run-narrow.cast": narrowColumns} {
-		if site[folder+"/"+name], err = shown.cast(ctx, columns); err != nil {
-			return err
-		}
-	}
-	page.Stop, page.Moment = shown.positions()
-	if page.Question, err = questionOf(lab.Format, recorded); err != nil {
-		return err
-	}
-	if page.Files, err = filesOf(subject.Dir); err != nil {
-		return err
-	}
-	page.Components = componentsOf(lab)
-	sections := strings.Split(lab.Guide(), "\n## ")
-	_, page.Situation, _ = strings.Cut(sections[0], "\n")
+	page.Question, page.Cure, page.Components = shown.question, shown.script.Cure, componentsOf(shown.lab)
+	sections := section.Split(shown.lab.Guide())
+	_, page.Situation, _ = strings.Cut(sections[0].Text, "\n")
 	page.Guide = withResultsFolded(sections[1:])
 	var text bytes.Buffer
 	err = labTemplate.Execute(&text, page)
 	site[path.Join(folder, labs.GuideFile)] = fromGitHub(text.Bytes())
+	return err
+}
+
+// addScene adds the preview and the films of a scene to a folder.
+func (site files) addScene(ctx context.Context, folder string, s scene) (err error) {
+	films := map[string]drawer{"run": s.film}
+	if s.script.Cure != nil {
+		films["cure"] = s.cured.film
+	}
+	if s.lab.Slug == showcaseLab {
+		films[showcaseFilm] = s.showcase
+	}
+	for name, draw := range films {
+		for suffix, columns := range map[string]int{".cast": wideColumns, "-narrow.cast": narrowColumns} {
+			drawn, err := draw(ctx, columns)
+			if err != nil {
+				return err
+			}
+			if site[path.Join(folder, name+suffix)], err = drawn.cast(s.lab.Slug); err != nil {
+				return err
+			}
+		}
+	}
+	site[path.Join(folder, previewFile)], err = s.preview(ctx)
 	return err
 }
 

@@ -42,7 +42,8 @@ func run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := site.addLabs(ctx); err != nil {
+	previews, err := site.addLabs(ctx)
+	if err != nil {
 		return err
 	}
 	menu, err := site.menu()
@@ -57,7 +58,11 @@ func run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
+	site.addGallery()
 	site.relink(repository)
+	if err := site.addPreviews(previews); err != nil {
+		return err
+	}
 	for name, content := range site {
 		name = filepath.Join(args[0], "pages", filepath.FromSlash(name))
 		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), wholefile.Put(name, 0o644, content)); err != nil {

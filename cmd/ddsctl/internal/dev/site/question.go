@@ -2,12 +2,13 @@ package main
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/answer"
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -16,10 +17,10 @@ import (
 // question is the question that a scene answers. Its texts are in Markdown.
 type question struct {
 	Text, Explanation string
-	// Misconceptions has a remark for each wrong answer: for the key of a choice, or for low and high.
-	Misconceptions map[string]string
-	Choices        []choice
-	Number         *number // nil if there are choices
+	// Replies has a remark for each wrong answer: for the key of a choice, or for low and high.
+	Replies map[string]string
+	Choices []choice
+	Number  *number // nil if there are choices
 }
 
 type choice struct {
@@ -30,45 +31,32 @@ type choice struct {
 // number is what the recorded run has measured.
 type number struct {
 	Unit, Measured string
-	Low, High      float64 // of the answers that are right
+	answer.Span    // of the answers that are right
 }
 
-// mainQuestion returns the exercise that a lab's main moment answers: that of its step, or else a question with
-// choices just before it.
-func mainQuestion(lab *format.Lab) (format.Exercise, error) {
-	step := slices.IndexFunc(lab.Lesson, func(s format.LessonStep) bool { return s.Moment != nil && s.Moment.Main })
-	for at := step; at >= max(step-1, 0); at-- {
-		for _, ex := range lab.Exercises {
-			if ex.ID == lab.Lesson[at].Exercise && ex.Predict != nil && (at == step || ex.Predict.Number == nil) {
-				return ex, nil
-			}
-		}
-	}
-	return format.Exercise{}, errors.New("its main moment answers no question: " +
-		"move `main: true` to a question about a number, or to the step after a question with choices")
-}
-
-// questionOf returns the question of a lab's main moment.
-func questionOf(lab *format.Lab, r recording.Recording) (question, error) {
-	ex, err := mainQuestion(lab)
-	if err != nil {
-		return question{}, err
-	}
+// questionOf returns an exercise in the words of a script.
+func questionOf(s script, ex format.Exercise, r recording.Recording) (question, error) {
 	explanation, explanationErr := ex.Explanation.Open(ex.ID)
-	misconceptions, err := ex.Misconceptions.Sentences(ex.ID)
+	replies, err := ex.Misconceptions.Sentences(ex.ID)
 	if err := cmp.Or(explanationErr, err); err != nil {
 		return question{}, err
 	}
-	q := question{Text: ex.Text, Explanation: explanation, Misconceptions: misconceptions}
+	q := question{Text: s.Ask, Explanation: cmp.Or(s.Explanation, explanation), Replies: map[string]string{}}
+	for mistake, reply := range replies {
+		if !slices.Contains(s.Omit, mistake) {
+			q.Replies[mistake] = cmp.Or(s.Replies[mistake], reply)
+		}
+	}
 	if ex.Predict.Number != nil {
 		q.Number, err = measuredIn(r, ex)
 		return q, err
 	}
-	for _, c := range ex.Predict.Choices {
-		q.Choices = append(q.Choices, choice{c, ex.Predict.Answer.Is(ex.ID, c.Key)})
+	for _, c := range answer.Shuffled(ex) {
+		if !slices.Contains(s.Omit, c.Key) {
+			c.Text = cmp.Or(s.Choices[c.Key], c.Text)
+			q.Choices = append(q.Choices, choice{c, ex.Predict.Answer.Is(ex.ID, c.Key)})
+		}
 	}
-	// Authors like to put the right answer second.
-	slices.SortFunc(q.Choices, func(a, b choice) int { return cmp.Compare(a.Text, b.Text) })
 	return q, nil
 }
 
@@ -81,11 +69,12 @@ func measuredIn(r recording.Recording, ex format.Exercise) (*number, error) {
 		return nil, fmt.Errorf("its recording has no measurement for %s", ex.ID)
 	}
 	graded := exercise.Grade(ex, r.Notes[at].Attempt.Evidence).Checks[0]
-	from, to, _ := strings.Cut(graded.Expected, " to ")
-	low, hasLow := lesson.Predicted(ex, from)
-	high, hasHigh := lesson.Predicted(ex, to)
-	if !hasLow || !hasHigh {
-		return nil, fmt.Errorf("%s: the recorded range %q cannot be read", ex.ID, graded.Expected)
+	measured, ok := lesson.Predicted(ex, graded.Measured)
+	if !ok {
+		return nil, fmt.Errorf("%s: the recorded result %q cannot be read", ex.ID, graded.Measured)
 	}
-	return &number{Unit: ex.Predict.Number.Unit, Measured: graded.Measured, Low: low, High: high}, nil
+	control, err := answer.ControlOf(ex)
+	n := *ex.Predict.Number
+	rounded := strings.TrimSpace(figure.Count(measured) + " " + n.Unit)
+	return &number{Unit: n.Unit, Measured: rounded, Span: answer.Right(n, control, measured)}, err
 }

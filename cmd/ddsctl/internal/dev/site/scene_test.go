@@ -1,106 +1,194 @@
 package main
 
 import (
+	"fmt"
+	"maps"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/answer"
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-// recordedLab returns a lab of the catalogue and its recording. It changes to the root of the repository.
-func recordedLab(t *testing.T, slug string) (*labs.Lab, recording.Recording) {
-	t.Chdir("../../../../..")
-	subjects, err := replay.Subjects()
+const root = "../../../../.."
+
+// recordedScene returns the scene of a lab. It changes to the root of the repository.
+func recordedScene(t *testing.T, slug string) scene {
+	t.Chdir(root)
+	course, err := labs.Catalogue()
 	require.NoError(t, err)
-	subject := subjects[slices.IndexFunc(subjects, func(s replay.Subject) bool { return s.Name() == slug })]
-	lab, err := subject.Open(t.Context())
+	s, err := sceneOf(t.Context(), course[slices.IndexFunc(course, func(e labs.Entry) bool { return e.Slug == slug })])
 	require.NoError(t, err)
-	recorded, err := subject.Load(t.Context())
-	require.NoError(t, err)
-	return lab, recorded
+	return s
 }
 
-func TestASceneGoesFromTheHealthyLabToItsMainMoment(t *testing.T) {
-	shown, err := sceneOf(recordedLab(t, "sharded-redis"))
-	require.NoError(t, err)
+func textOf(c *cell.Canvas) string { return c.Encode(&cell.Palette{Plain: true}) }
+
+func TestASceneGoesFromTheHealthyLabToItsMomentAndItsCure(t *testing.T) {
+	s := recordedScene(t, "sharded-redis")
 	for _, columns := range []int{wideColumns, narrowColumns} {
-		frames, err := shown.frames(t.Context(), columns)
+		frames, err := s.film(t.Context(), columns)
 		require.NoError(t, err)
-		stop, last := shown.positions()
-		require.Positive(t, stop)
-		require.Len(t, frames, last+1)
-		text := func(i int) string { return strings.Join(frames[i], "\n") }
-		assert.Contains(t, text(stop), "no faults")
-		assert.NotContains(t, text(stop), "down")
-		assert.Contains(t, text(stop+1), "redis-2: ✗ down") // a Snapshot can have this before it has the fault
+		const healthy = 1
+		last := len(frames) - 1
+		text := func(i int) string { return textOf(frames[i].Canvas) }
+		assert.NotRegexp(t, `%|/s`, text(0), "the figures are covered")
+		assert.Contains(t, text(healthy), "no faults")
+		assert.NotContains(t, text(healthy), "down")
 		assert.Contains(t, text(last), "kill")
 		assert.NotContains(t, text(last-1), "The requests for the dead shard fail")
 		assert.Contains(t, text(last), "The requests for the dead shard fail")
 		assert.NotRegexp(t, `topology|Enter|esc`, text(last), "no tabs or keys")
+
+		frames, err = s.cured.film(t.Context(), columns)
+		require.NoError(t, err)
+		assert.NotContains(t, text(0), "kill")
+		assert.Contains(t, text(len(frames)-1), "kill")
 	}
 }
 
-func TestASceneBeginsAtRestIfItsStepFindsTheLabBroken(t *testing.T) {
-	failing := telemetry.Snapshot{Traffic: []telemetry.Traffic{{Workload: "users", Achieved: 8}}}
-	s := scene{seen: slices.Concat(make([]telemetry.Snapshot, 8), slices.Repeat([]telemetry.Snapshot{failing}, 30))}
-	for i := range s.seen {
-		s.seen[i].Time = time.Unix(int64(i), 0)
+func TestAClipShowsNoFaultsOfEarlierSteps(t *testing.T) {
+	frames, err := recordedScene(t, "config-sidecar").film(t.Context(), wideColumns)
+	require.NoError(t, err)
+	for _, frame := range frames {
+		require.NotContains(t, textOf(frame.Canvas), "kill etcd")
 	}
-	s.seen[31].Faults = []telemetry.Fault{{ID: "reset"}}
-	s.seen[35].Faults = []telemetry.Fault{{ID: "slow"}}
-	s.step.Found = &moment.Found{Before: s.seen[30].Time}
-	s.chooseFrames(5)
-	assert.Equal(t, []int{1, 2, 3, 4, 5}, s.healthy)
-	assert.Equal(t, []int{35, 36, 37}, s.broken)
-}
-
-func TestTheQuestionComesBeforeANodeIsPaused(t *testing.T) {
-	s, err := sceneOf(recordedLab(t, "etcd-locks"))
-	require.NoError(t, err)
-	frames, err := s.frames(t.Context(), narrowColumns)
-	require.NoError(t, err)
-	question, held := s.positions()
-	assert.NotContains(t, strings.Join(frames[question], "\n"), "paused")
-	assert.Contains(t, strings.Join(frames[held], "\n"), "paused")
+	require.Contains(t, textOf(frames[len(frames)-1].Canvas), "kill app")
 }
 
 func TestANumberIsComparedWithWhatItsRunMeasured(t *testing.T) {
-	lab, recorded := recordedLab(t, "sharded-redis")
-	q, err := questionOf(lab.Format, recorded)
-	require.NoError(t, err)
-	assert.Contains(t, q.Text, "What percentage of all requests fails?")
-	assert.Contains(t, q.Explanation, "hot key")
-	assert.Contains(t, q.Misconceptions[format.TooLow], "equally often")
-	assert.Regexp(t, `^4\d(\.\d+)? %$`, q.Number.Measured)
+	q := recordedScene(t, "sharded-redis").question
+	assert.Contains(t, q.Replies[format.TooLow], "the product that everyone wants", "from the script")
+	assert.Contains(t, q.Replies[format.TooHigh], "a separate connection", "from the lab")
+	assert.Regexp(t, `^4\d %$`, q.Number.Measured)
 	assert.True(t, 33 < q.Number.Low && q.Number.Low < 44 && 44 < q.Number.High, "%+v", q.Number)
 }
 
-func TestTheMainMomentOfEveryLabAnswersAQuestion(t *testing.T) {
+func TestEveryLabHasASceneThatStandsAloneAndKeepsItsAnswer(t *testing.T) {
 	course, err := labs.Catalogue()
 	require.NoError(t, err)
+	all, err := scripts()
+	require.NoError(t, err)
+	assert.Len(t, all, len(course), "%s has a scene for a lab that does not exist", scriptsFile)
 	for _, entry := range course {
-		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
+		t.Run(entry.Slug, func(t *testing.T) {
+			s := recordedScene(t, entry.Slug)
+			assert.True(t, strings.HasSuffix(s.question.Text, "?"), "it must end with its question")
+			for _, text := range textsOf(s) {
+				assert.Empty(t, needsLesson.FindString(text), "replace this in %s: %s", scriptsFile, text)
+			}
+			assert.Empty(t, givenAway(t, s), "set `covered: true` in %s", scriptsFile)
+			fitsItsExercise(t, s)
+		})
+	}
+}
+
+// needsLesson matches what only makes sense in a lesson: a command, or a word about its other steps or its screen.
+var needsLesson = regexp.MustCompile(`(?im)^(?:    |\$ |` + "```" + `)|ddsctl |127\.0\.0\.1|localhost|run the command|` +
+	`\bthe check\b|\b(?:next|last|previous|this) (?:task|question|exercise)|\blesson|\bvariant|original lab|` +
+	`as you know|\byou (?:have )?(?:seen|saw|found)|have you (?:seen|found)|\A[^.]*\bagain\b[^.]*\.[^\n]*\?\z|` +
+	`\bthe (?:view|dashboard)\b`)
+
+// textsOf returns all that a visitor reads in a scene.
+func textsOf(s scene) []string {
+	q := s.question
+	texts := slices.AppendSeq([]string{q.Text, q.Explanation, s.answered.step.Found.Text}, maps.Values(q.Replies))
+	for _, c := range q.Choices {
+		texts = append(texts, c.Text)
+	}
+	if s.script.Cure != nil {
+		texts = append(texts, s.script.Cure.Change, s.cured.step.Found.Text)
+	}
+	return texts
+}
+
+func fitsItsExercise(t *testing.T, s scene) {
+	ex, _, err := s.script.exerciseIn(s.lab.Format)
+	require.NoError(t, err)
+	assert.Subset(t, ex.Choices(), slices.AppendSeq(slices.Clone(s.script.Omit), maps.Keys(s.script.Choices)))
+	assert.Subset(t, slices.Collect(maps.Keys(s.question.Replies)), slices.Collect(maps.Keys(s.script.Replies)))
+	if n := s.question.Number; n != nil {
+		control, err := answer.ControlOf(ex)
 		require.NoError(t, err)
-		_, err = mainQuestion(lab.Format)
-		assert.NoError(t, err, entry.Slug)
+		require.NotNil(t, control, "a visitor cannot guess a number that differs in each run")
+		assert.True(t, n.Contains(control.Right), "%+v", n)
+		return
+	}
+	assert.True(t, slices.ContainsFunc(s.question.Choices, func(c choice) bool { return c.Right }))
+}
+
+var (
+	// figureWithUnit matches a number in a frame, with a percent sign or /s.
+	figureWithUnit = regexp.MustCompile(`(\d+(?:\.\d+)?) ?(%|/s)`)
+	processorUsage = regexp.MustCompile(`cpu [\d.]+ ?%`)
+)
+
+// givenAway returns how the picture that goes with the question shows the answer, or "".
+func givenAway(t *testing.T, s scene) string {
+	picture, err := s.asking(t.Context(), wideColumns)
+	require.NoError(t, err)
+	figures := figureWithUnit.FindAllStringSubmatch(processorUsage.ReplaceAllString(textOf(picture), ""), -1)
+	if s.script.Covered {
+		require.Empty(t, figures)
+		require.NotContains(t, textOf(picture), "▲")
+		return ""
+	}
+	for _, f := range figures {
+		value, err := strconv.ParseFloat(f[1], 64)
+		require.NoError(t, err)
+		n := s.question.Number
+		sameUnit := n != nil && (f[2] == n.Unit || f[2] == "/s" && strings.HasSuffix(n.Unit, "per second"))
+		if sameUnit && n.Contains(value) {
+			return fmt.Sprintf("%s is a right answer in\n%s", f[0], textOf(picture))
+		}
+	}
+	_, err = moment.Find(s.answered.step.Found.Moment, s.asked, s.asked[0].Time, s.asked[len(s.asked)-1].Time)
+	if err == nil {
+		return "nothing changes: the moment has already come in\n" + textOf(picture)
+	}
+	return ""
+}
+
+func TestAnAnswerOnTheScreenIsNoticed(t *testing.T) {
+	for _, slug := range []string{
+		"ten-percent-experiment", "log-normalizer", "rate-limiting", "ssl-termination", "leaf-count",
+		"faas-decorator", "signup-flow", "reduce-histogram", "reduce-sum", "tracing", "sharded-redis",
+	} {
+		t.Run(slug, func(t *testing.T) {
+			s := recordedScene(t, slug)
+			s.script.Covered = false
+			assert.NotEmpty(t, givenAway(t, s))
+		})
+	}
+}
+
+func TestWordsOfALessonAreNoticed(t *testing.T) {
+	for _, text := range []string{
+		"Find it with topz:\n\n    curl --silent http://topz/topz.txt",
+		"Again three shards are warm, and you add a fourth. What percentage of these keys moves?",
+		"In the next task, you make the two disagree.",
+		"The check kills the broker and asks the publisher.",
+		"Which product have you found on this shard?",
+	} {
+		assert.Regexp(t, needsLesson, text)
 	}
 }
 
 func TestAGuideKeepsItsResultsFolded(t *testing.T) {
-	guide := withResultsFolded([]string{
-		"Do\n\n```sh\n$ up\n#> " + replay.SampleLegend + "\n$ get\n#> ada\n```\n", "Why\n\nBecause.\n", "In the book\n",
-	})
-	assert.Equal(t, "\n## Do\n\n```sh\n$ up\n$ get\n```\n\n"+
+	guide := withResultsFolded(section.Split("## Do\n\n```sh\n$ up\n#> " + replay.SampleLegend +
+		"\n$ get\n#> ada\n```\n\n## Why\n\nBecause.\n\n## In the book\n"))
+	assert.Equal(t, "## Do\n\n```sh\n$ up\n$ get\n```\n\n"+
 		"<details markdown>\n<summary>What this printed in a recorded run</summary>\n\n"+
 		"```console\n$ up\n$ get\nada\n```\n\n</details>\n\n"+
 		"\n## Why\n\n<details markdown>\n<summary>Open this after you have made your predictions</summary>\n\n"+

@@ -1,0 +1,92 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/draw/theme"
+	"github.com/ddsctl/ddsctl/tui/markdown"
+	"github.com/ddsctl/ddsctl/tui/record"
+)
+
+// shot is a picture, and how long it stays.
+type shot struct {
+	*cell.Canvas
+	stays time.Duration
+}
+
+// film is a sequence of pictures with the same width.
+type film []shot
+
+// drawer draws a film with a number of columns.
+type drawer func(ctx context.Context, columns int) (film, error)
+
+// size returns the size in which all pictures fit.
+func (f film) size() (columns, rows int) {
+	for _, s := range f {
+		width, height := s.Size()
+		columns, rows = max(columns, width), max(rows, height)
+	}
+	return columns, rows
+}
+
+// look returns the colours of the site's pictures.
+func look() *theme.Theme {
+	t := theme.New(theme.Options{})
+	t.Palette.FG[cell.Faint] = t.Palette.FG[cell.Dim] // faint text has less contrast than WCAG AA requires
+	return t
+}
+
+// cast returns the film as an asciicast.
+func (f film) cast(title string) ([]byte, error) {
+	const hideCursor, clearScreen = "\x1b[?25l", "\x1b[H\x1b[2J"
+	var file bytes.Buffer
+	now := time.Unix(0, 0)
+	columns, rows := f.size()
+	cast, err := record.NewCast(&file, columns, rows, title, func() time.Time { return now })
+	if err != nil {
+		return nil, err
+	}
+	if _, err := cast.Write([]byte(hideCursor)); err != nil {
+		return nil, err
+	}
+	now = now.Add(50 * time.Millisecond) // after its poster, the player does not draw what comes at the time 0
+	palette := look().Palette
+	for _, s := range f {
+		lines := strings.ReplaceAll(s.Encode(&palette), "\n", "\r\n")
+		if _, err := cast.Write([]byte(hideCursor + clearScreen + lines)); err != nil {
+			return nil, err
+		}
+		now = now.Add(s.stays)
+	}
+	_, err = cast.Write([]byte(hideCursor)) // the player ends with the last event
+	return file.Bytes(), errors.Join(err, cast.Err())
+}
+
+// resized returns a copy of a canvas that is cut off or extended at the bottom.
+func resized(c *cell.Canvas, rows int) *cell.Canvas {
+	columns, _ := c.Size()
+	copied := cell.New(columns, rows)
+	for y := range rows {
+		for x := range columns {
+			copied.All().Set(x, y, c.At(x, y).Shown(), c.At(x, y).Style)
+		}
+	}
+	return copied
+}
+
+// caption returns the lines of a text in Markdown below a picture with a number of columns.
+func caption(text string, columns int) []markdown.Line { return markdown.Set(text, columns-2) }
+
+// captioned returns a canvas with a number of rows, in which a caption begins at a row.
+func captioned(c *cell.Canvas, lines []markdown.Line, from, rows int) *cell.Canvas {
+	c = resized(c, rows)
+	for y, line := range lines {
+		line.Draw(c.All(), 1, from+y)
+	}
+	return c
+}
