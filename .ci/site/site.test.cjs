@@ -139,7 +139,7 @@ for (const [device, size] of Object.entries(devices)) {
       await picture("moment");
       await assertHoldsAMoment(frame, lab);
       await assertInView(page, frame);
-      assert.match(await page.locator(".run-result").innerText(), /This run measured|The right answer is/);
+      assert.match(await page.locator(".run-result").innerText(), /The whole run measured|The right answer is/);
 
       const fix = page.getByRole("button", { name: "Now fix it" });
       assert.equal(await fix.count() === 1, fs.existsSync(path.join(path.dirname(name), "cure.cast")));
@@ -236,8 +236,8 @@ for (const [device, [width, height]] of Object.entries(devices)) {
     await page.goto("docs/labs.html");
     const pictures = page.locator(".gallery a img");
     assert.equal(await pictures.count(), guidesOfLabs().length);
-    await page.locator(".gallery").nth(1).evaluate((cards) => cards.scrollIntoView({ block: "center" }));
-    await pictures.nth(4).evaluate((image) => image.decode());
+    await pictures.nth(4).evaluate((image) => image.scrollIntoView({ block: "center" }));
+    await page.waitForFunction((image) => image.naturalWidth > 0, await pictures.nth(4).elementHandle());
     await page.screenshot({ path: `bin/site-pictures/${device}-gallery.png` });
     await pictures.nth(4).click();
     await waitForQuestion(page);

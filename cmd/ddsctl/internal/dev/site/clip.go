@@ -57,10 +57,8 @@ func (c clip) until(t time.Time) []telemetry.Snapshot {
 	if t.Equal(c.step.Found.At) { // the held frame chooses its period itself
 		return c.seen
 	}
-	return period.Until(c.seen, t)[len(period.Until(c.seen, c.from().Add(-history))):]
+	return period.Until(c.seen, t)[len(period.Until(c.seen, c.step.Found.From.Add(-history))):]
 }
-
-func (c clip) from() time.Time { return c.step.Found.Before.Add(-moment.LeadIn) }
 
 // draw returns what a lesson shows of its lab after some Snapshots.
 func (c clip) draw(ctx context.Context, seen []telemetry.Snapshot, columns int, covered bool) (*cell.Canvas, error) {
@@ -75,7 +73,7 @@ func (c clip) draw(ctx context.Context, seen []telemetry.Snapshot, columns int, 
 
 // film draws all frames of the clip.
 func (c clip) film(ctx context.Context, columns int) (all film, err error) {
-	frames := c.seen[len(period.Until(c.seen, c.from())):]
+	frames := c.step.Found.In(c.seen).Seen
 	for _, frame := range frames {
 		canvas, err := c.draw(ctx, c.until(frame.Time), columns, false)
 		if err != nil {

@@ -44,7 +44,7 @@ func TestTheHomePageIsTheReadmeWithoutItsCommands(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, sentence, "Designing Distributed Systems")
 	home := string(site[homePage])
-	require.Regexp(t, `\[Watch a lab break\]\(labs/\S+/doc-search/guide\.md#try-it-in-two-minutes\)`, home)
+	require.Regexp(t, `\[Watch a lab break\]\(labs/\S+/doc-search/guide\.md#scene\)`, home)
 	require.Contains(t, home, "/sharded-redis/showcase")
 	require.Contains(t, home, "[Install](docs/install.md)")
 	require.NotContains(t, home, "make lab")

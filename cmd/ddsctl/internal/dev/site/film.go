@@ -37,7 +37,8 @@ func (f film) size() (columns, rows int) {
 // look returns the colours of the site's pictures.
 func look() *theme.Theme {
 	t := theme.New(theme.Options{})
-	t.Palette.FG[cell.Faint] = t.Palette.FG[cell.Dim] // faint text has less contrast than WCAG AA requires
+	// Faint text has less contrast than WCAG AA requires.
+	t.Palette.FG[cell.Faint], t.Colors[cell.Faint] = t.Palette.FG[cell.Dim], t.Colors[cell.Dim]
 	return t
 }
 

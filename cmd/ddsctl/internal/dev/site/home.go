@@ -30,7 +30,7 @@ func (site files) addHome() (string, error) {
 
 %s
 
-[Watch a lab break](%s/guide.md#try-it-in-two-minutes){ .md-button .md-button--primary }
+[Watch a lab break](%s/guide.md#scene){ .md-button .md-button--primary }
 [Install](%s){ .md-button .md-button--primary }
 
 <div class="home-run" data-cast="%s/%s"></div>

@@ -46,6 +46,7 @@ func run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
+	site.describeManual(previews)
 	menu, err := site.menu()
 	if err != nil {
 		return err

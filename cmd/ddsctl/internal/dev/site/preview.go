@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"path"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/picture"
 )
 
@@ -33,27 +35,36 @@ func (s scene) preview(ctx context.Context) ([]byte, error) {
 		return nil, err
 	}
 	lines := caption(s.question.Text, wideColumns)
-	from := previewRows - len(lines) - 1
-	if _, rows := lab.Size(); rows > from {
+	_, labRows := lab.Size()
+	free := previewRows - labRows
+	if free < len(lines) {
 		return nil, fmt.Errorf("its question does not fit into the preview: shorten it in %s", scriptsFile)
 	}
+	canvas := captioned(lab, lines, labRows+(free-len(lines))/2, previewRows)
+	canvas.All().Tint(0, labRows, wideColumns, free, cell.Chosen)
 	var file bytes.Buffer
-	err = picture.PNG(&file, captioned(lab, lines, from, previewRows), look())
+	err = picture.PNG(&file, canvas, look())
 	return file.Bytes(), err
 }
 
-// addPreviews puts a preview in front of each page. A page that is not among the known ones gets its first paragraph,
-// and the picture of the showcase.
+// topicOfPage matches a row in the README's tables of pages.
+var topicOfPage = regexp.MustCompile(`(?m)^\| \[[^\]]+\]\(([^()]+\.md)\) \| (.+) \|$`)
+
+// describeManual describes the pages that the README lists by their topics.
+func (site files) describeManual(previews map[string]preview) {
+	for _, row := range topicOfPage.FindAllStringSubmatch(string(site[homePage]), -1) {
+		previews[row[1]] = preview{Description: "The manual of ddsctl: " + plain(row[2]) + "."}
+	}
+}
+
+// addPreviews puts a preview in front of each page. By default, that is its first sentences and the showcase's picture.
 func (site files) addPreviews(known map[string]preview) error {
 	image := path.Join(site.folderOf(showcaseLab), previewFile)
 	for name, page := range site {
 		if path.Ext(name) != ".md" {
 			continue
 		}
-		p, ok := known[name]
-		if !ok {
-			p = preview{descriptionOf(page), image}
-		}
+		p := preview{cmp.Or(known[name].Description, descriptionOf(page)), cmp.Or(known[name].Image, image)}
 		head, err := yaml.MarshalWithOptions(p, yaml.JSON())
 		if err != nil {
 			return err
@@ -70,6 +81,9 @@ var (
 	emphasis   = strings.NewReplacer("*", "", "`", "", "\n", " ")
 )
 
+// plain returns a paragraph without its markup.
+func plain(text string) string { return emphasis.Replace(linkedText.ReplaceAllString(text, "$1")) }
+
 // descriptionOf returns the first sentences of a page as plain text.
 func descriptionOf(page []byte) string {
 	const enough = 80 // characters
@@ -77,7 +91,7 @@ func descriptionOf(page []byte) string {
 	if found == nil {
 		return ""
 	}
-	text, description := emphasis.Replace(linkedText.ReplaceAllString(string(found[1]), "$1")), ""
+	text, description := plain(string(found[1])), ""
 	for sentence := range strings.SplitAfterSeq(text, ". ") {
 		if description += sentence; len(description) >= enough {
 			break

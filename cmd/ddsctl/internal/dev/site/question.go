@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/answer"
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -75,6 +73,5 @@ func measuredIn(r recording.Recording, ex format.Exercise) (*number, error) {
 	}
 	control, err := answer.ControlOf(ex)
 	n := *ex.Predict.Number
-	rounded := strings.TrimSpace(figure.Count(measured) + " " + n.Unit)
-	return &number{Unit: n.Unit, Measured: rounded, Span: answer.Right(n, control, measured)}, err
+	return &number{Unit: n.Unit, Measured: graded.Measured, Span: answer.Right(n, control, measured)}, err
 }

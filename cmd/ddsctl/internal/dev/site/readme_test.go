@@ -30,7 +30,7 @@ func TestTheManualHasAPictureOfAPatternAtWork(t *testing.T) {
 		}
 		at += s.stays
 	}
-	require.Regexp(t, `(?s)What percentage.*Your guess: 33 %.*kill redis-2.*too low\. This run measured 4`, story.String())
+	require.Regexp(t, `(?s)What percentage.*Your guess: 33 %.*kill redis-2.*too low.* measured 4`, story.String())
 	require.NotRegexp(t, `\d ?%`, textOf(shown[0].Canvas), "the first frame has no answer")
 	if *update {
 		var file bytes.Buffer

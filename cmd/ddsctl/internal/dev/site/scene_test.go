@@ -54,7 +54,7 @@ func TestASceneGoesFromTheHealthyLabToItsMomentAndItsCure(t *testing.T) {
 		frames, err = s.cured.film(t.Context(), columns)
 		require.NoError(t, err)
 		assert.NotContains(t, text(0), "kill")
-		assert.Contains(t, text(len(frames)-1), "kill")
+		assert.Regexp(t, `(?s)without the fix.*failed.*with the fix`, text(len(frames)-1))
 	}
 }
 

@@ -46,12 +46,10 @@ sharded-redis:
   cure: {step: eject, change: The proxy now removes a dead shard from its ring. Then a shard is killed.}
 
 service-broker:
-  exercise: failover
-  covered: true
+  exercise: without-a-second
   ask: >-
-    An application reaches its database through a broker, which probes `mysql-1` and its spare once a second. The
-    broker gives a server up after five failed probes. `mysql-1` dies. After how many seconds is the application on
-    the spare?
+    An application reaches its database through a broker, which watches the database and can switch to another one.
+    Here there is only `mysql-1`, and it dies. The broker keeps running. What percentage of the requests fails?
 
 ten-percent-experiment:
   exercise: failing-part
@@ -67,7 +65,7 @@ circuit-breaker:
     A shop with ten workers gets 15 buyers and 15 visitors per second. Visitors need no payment, and wait for up to two
     seconds. The payment service becomes four seconds slower. What percentage of the *visitors'* requests fails?
   cure:
-    step: What a buyer sees
+    step: breaker
     change: The ambassador gets a circuit breaker, which stops calling a service that is too slow.
 
 prometheus-adapter:
@@ -164,6 +162,7 @@ doc-search:
   ask: >-
     A search sends the four words of a query to four leaves at the same time, and combines their answers. A lookup
     takes 20 ms. Then one leaf slows down to 200 ms. What happens to the median latency of the queries?
+  cure: {step: hedge, change: "The root now *hedges*: if a leaf takes long, it asks another one as well."}
 
 sharded-doc-search:
   exercise: stuck
@@ -194,7 +193,7 @@ faas-2fa:
     For each login, a function generates a code, stores it under the user's name, and sends it by SMS. One message
     arrives, but the gateway's response is lost, so the function runs again. What do the two messages contain?
   cure:
-    step: The same loss, with an idempotency key
+    step: once
     change: The function now keeps its code, and sends an *idempotency key* that is the same in each attempt.
 
 faas-signup:
@@ -361,6 +360,11 @@ retry-storm:
     Users send 8 requests per second through `gateway`, `shop` and `stock` to a database. Each of the three tries a
     call up to three times. The database becomes so slow that every query times out. How many queries per second does
     it get?
+  cure:
+    step: budget
+    change: >-
+      Such a storm goes on even when the database is fast again. So the services get a *retry budget*, which lets them
+      repeat only a small part of their calls.
 
 thundering-herd:
   exercise: herd

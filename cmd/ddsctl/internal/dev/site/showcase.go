@@ -35,13 +35,13 @@ func (s scene) showcase(ctx context.Context, columns int) (film, error) {
 		return caption(q.Text+"\n\n## Your guess: "+answer, columns)
 	}
 	verdict := markdown.Line{{
-		Text:  fmt.Sprintf("✗ %s is too low. This run measured %s.", guess, q.Number.Measured),
+		Text:  fmt.Sprintf("✗ %s is too low. The whole run measured %s.", guess, q.Number.Measured),
 		Style: cell.In(cell.Bad).With(cell.Bold),
 	}}
 	result := append([]markdown.Line{verdict, nil}, caption(q.Replies[format.TooLow], columns)...)
 
 	_, labRows := run.size()
-	rows := labRows + 1 + max(len(asked(guess)), len(result))
+	rows := labRows + 1 + max(len(asked(guess)), len(result)) + 1
 	var all film
 	add := func(lab *cell.Canvas, lines []markdown.Line, stays time.Duration) {
 		all = append(all, shot{captioned(lab, lines, labRows+1, rows), stays})
