@@ -51,7 +51,8 @@ func TestTheHomePageIsTheReadmeWithoutItsCommands(t *testing.T) {
 }
 
 func TestAPageIsDescribedByItsFirstSentences(t *testing.T) {
-	const page = "# Title\n\n<!-- generated -->\n\n```sh\nls\n```\n\nA *short* one. It has a [link](a.md) and `code`,\n" +
+	const page = "# Title\n\n<!-- generated -->\n\n```sh\nls\n```\n\n" +
+		"A *short* one. It has a [link](a.md) and `code`,\n" +
 		"and is long enough to tell a reader what to expect. This is too much.\n"
 	const want = "A short one. It has a link and code, and is long enough to tell a reader what to expect."
 	require.Equal(t, want, descriptionOf([]byte(page)))

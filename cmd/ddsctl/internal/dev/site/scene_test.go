@@ -95,10 +95,13 @@ func TestEveryLabHasASceneThatStandsAloneAndKeepsItsAnswer(t *testing.T) {
 }
 
 // needsLesson matches what only makes sense in a lesson: a command, or a word about its other steps or its screen.
-var needsLesson = regexp.MustCompile(`(?im)^(?:    |\$ |` + "```" + `)|ddsctl |127\.0\.0\.1|localhost|run the command|` +
-	`\bthe check\b|\b(?:next|last|previous|this) (?:task|question|exercise)|\blesson|\bvariant|original lab|` +
-	`as you know|\byou (?:have )?(?:seen|saw|found)|have you (?:seen|found)|\A[^.]*\bagain\b[^.]*\.[^\n]*\?\z|` +
-	`\bthe (?:view|dashboard)\b`)
+var needsLesson = regexp.MustCompile("(?im)" + strings.Join([]string{
+	`^(?:    |\$ |\x60{3})`, `ddsctl `, `127\.0\.0\.1`, `localhost`, `run the command`,
+	`\bthe (?:check|view|dashboard)\b`, `\b(?:next|last|previous|this) (?:task|question|exercise)`,
+	`\blesson`, `\bvariant`, `original lab`,
+	`as you know`, `\byou (?:have )?(?:seen|saw|found)`, `have you (?:seen|found)`,
+	`\A[^.]*\bagain\b[^.]*\.[^\n]*\?\z`, // a question that begins with something that happens "again"
+}, "|"))
 
 // textsOf returns all that a visitor reads in a scene.
 func textsOf(s scene) []string {
