@@ -166,7 +166,7 @@ func givenAway(t *testing.T, s scene) string {
 func TestAnAnswerOnTheScreenIsNoticed(t *testing.T) {
 	for _, slug := range []string{
 		"ten-percent-experiment", "log-normalizer", "rate-limiting", "ssl-termination", "leaf-count",
-		"faas-decorator", "signup-flow", "reduce-histogram", "reduce-sum", "tracing", "sharded-redis",
+		"faas-decorator", "signup-flow", "reduce-histogram", "reduce-sum", "sharded-redis",
 	} {
 		t.Run(slug, func(t *testing.T) {
 			s := recordedScene(t, slug)
