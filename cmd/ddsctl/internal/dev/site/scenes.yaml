@@ -200,12 +200,12 @@ faas-signup:
   exercise: at-once-errors
   covered: true
   ask: >-
-    A sign-up calls three services, one after another, while the user waits. The first never fails, the second fails
-    one request in ten, and the third one in five. What percentage of these sign-ups fails?
+    A sign-up calls three services, one after another, while the user waits. The first fails every second request, the
+    second one in ten, and the third one in five. What percentage of these sign-ups fails?
   explanation: >-
-    The probabilities of success multiply: 0.9 × 0.8 = 0.72, so 28 % fail, and each additional service makes that
-    worse. The lab's other users only send an event. Their functions meet the same failures, but can retry them,
-    because nobody is waiting.
+    The probabilities of success multiply: 0.5 × 0.9 × 0.8 = 0.36, so 64 % fail, and each additional service makes that
+    worse. The lab's other users only send an event. Their functions can retry a call that fails, because nobody is
+    waiting.
 
 etcd-cluster:
   exercise: minority
