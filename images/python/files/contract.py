@@ -4,7 +4,6 @@ A lab's checks.py marks one function for each rule with @always, and the actions
 stage, ddsctl reports faults and the program's calls to `check rules`. `check users` starts the users.
 """
 
-import bisect
 import contextlib
 import json
 import math
@@ -23,8 +22,7 @@ from typing import Any
 
 from tester import Broken, Call, dialogues, observers, require, rng, rule, step, verdict
 
-TICK = 0.02  # seconds between two measurements of how long the tester waits for a processor
-MIN_SLACK = 0.2  # seconds that any time limit may be exceeded by
+SLACK = 0.2  # seconds that any time limit may be exceeded by
 COLD = 3  # seconds after a restart in which a runtime may still be loading its code
 DEADLY = ("kill", "stop", "restart")
 
@@ -84,7 +82,7 @@ class Stage:
     # sent has all calls that ended before this time. If the wire has missed some, it stops growing.
     seen_until: float = 0
     gaps: bool = False
-    waits: list[tuple[float, float]] = field(default_factory=list)  # for a processor: the end and the length of each
+    clock: float = math.inf  # how far the tester's clock is ahead of ddsctl's, at most
 
     def to(self, *nodes: str) -> list[Call]:
         """Returns the tester's calls to some nodes that had ended by now."""
@@ -117,18 +115,18 @@ class Stage:
         """Reports whether a node was down in a period, or had only just started. It may be slow then."""
         return bool(self.faults_on(node, start - COLD, end, *DEADLY))
 
+    def late(self, start: float, end: float, limit: float) -> bool:
+        """Reports whether something has taken longer than its limit. Report that with on_time or lateness."""
+        return end - start > limit + SLACK
+
+    # Deprecated, for copies of released patterns: ddsctl weighs the waits for a processor.
+    waits = ()
+
     def waited(self, start: float, end: float) -> float:
-        """Returns how long the tester waited for a processor in a period. The other nodes have probably waited too."""
-        first, last = (bisect.bisect(self.waits, (moment, 0)) for moment in (start, end))
-        return sum(length for until, length in self.waits[first : last + 1] if until - length <= end)
+        return 0
 
     def slack(self, start: float, end: float) -> float:
-        """Returns the seconds by which a time in this period may be off, through no fault of the program."""
-        return MIN_SLACK + 2 * self.waited(start, end)
-
-    def late(self, start: float, end: float, limit: float) -> bool:
-        """Reports whether something has certainly taken longer than its limit."""
-        return end - start > limit and end - start > limit + self.slack(start, end)
+        return SLACK
 
 
 stage = Stage()
@@ -151,6 +149,35 @@ def always(number: int) -> Callable[[Check], Check]:
         return check
 
     return mark
+
+
+@contextlib.contextmanager
+def lateness(condition: object = True) -> Iterator[None]:
+    """Marks the failures of a block or a function: the program may only have been too slow.
+
+    ddsctl decides whether a busy machine excuses that, and then another try can pass. So never mark wrong data.
+    """
+    try:
+        yield
+    except Broken as broken:
+        broken.late = broken.late or bool(condition)
+        raise
+
+
+@contextlib.contextmanager
+def unclear(condition: object = True) -> Iterator[None]:
+    """Marks failures that a bug can cause, but also a timeout or a lease that expires while the machine stalls."""
+    try:
+        yield
+    except Broken as broken:
+        broken.unclear = broken.unclear or bool(condition)
+        raise
+
+
+@lateness()
+def on_time(condition: object, why: str, *calls: Call) -> None:
+    """Is like require, for a time limit."""
+    require(condition, why, *calls)
 
 
 def user(count: int = 1) -> Callable[[Action], Action]:
@@ -206,7 +233,7 @@ def stop_users(after: float = 0) -> None:
     for thread in _users:
         thread.join()
     if _complaints:
-        raise _complaints[0]
+        raise min(_complaints, key=_is_late)
 
 
 def _sent(exchange: dict[str, Any]) -> Sent:
@@ -225,6 +252,7 @@ def _sent(exchange: dict[str, Any]) -> Sent:
 
 def _receive(news: dict[str, Any], faults: dict[int, Fault]) -> None:
     now = time.time()
+    stage.clock = min(stage.clock, now - news["time"])
     if told := news.get("fault"):
         if told["id"] not in faults:
             faults[told["id"]] = Fault(told["kind"], told["targets"] or [], told.get("params", {}), now)
@@ -235,47 +263,36 @@ def _receive(news: dict[str, Any], faults: dict[int, Fault]) -> None:
         stage.sent = sorted([*stage.sent, *map(_sent, told.get("exchanges", []))], key=lambda made: made.start)
         stage.gaps = stage.gaps or told["gaps"]
         if not stage.gaps:
-            stage.seen_until = now - told["lag"] - stage.waited(now - told["lag"], now)
-        if _complaints:
-            raise _complaints[0]
-        for check in _rules:
+            stage.seen_until = news["time"] + stage.clock - told["lag"]
+        _judge()
+
+
+def _judge() -> None:
+    """Checks all rules. Lateness comes last, because it may be excused, and must not hide another failure."""
+    failures = list(_complaints)
+    for check in _rules:
+        if not all(map(_is_late, failures)):
+            break
+        try:
             check()
+        except Broken as broken:
+            failures.append(broken)
+    if failures:
+        raise min(failures, key=_is_late)
 
 
-def _excused() -> str:
-    """Returns what would break a rule if the tester had never waited for a processor, or ""."""
-    waits, stage.waits = stage.waits, []
-    try:
-        for check in _rules if waits else []:
-            check()
-    except Broken as broken:
-        return str(broken)
-    finally:
-        stage.waits[:0] = waits
-    return ""
-
-
-def _measure_waits() -> None:
-    last = time.time()
-    while observers:
-        time.sleep(TICK)
-        now = time.time()
-        if now - last > 2 * TICK:
-            stage.waits.append((now, now - last - TICK))
-        last = now
+def _is_late(failure: Exception) -> bool:
+    return isinstance(failure, Broken) and failure.late
 
 
 def _follow(lines: Iterable[str]) -> Iterator[str]:
     stage.began = time.time()
     observers.append(stage.calls.append)
-    threading.Thread(target=_measure_waits, daemon=True).start()
     faults: dict[int, Fault] = {}
     try:
         for line in lines:
-            news = json.loads(line)
-            code, output = verdict("rules", partial(_receive, news, faults))
-            excused = _excused() if code == 0 and news.get("judge", {}).get("last") else ""
-            yield json.dumps({"exit": code, "output": "\n".join(output), "excused": excused})
+            code, output = verdict("rules", partial(_receive, json.loads(line), faults))
+            yield json.dumps({"exit": code, "output": "\n".join(output)})
     finally:
         observers.clear()
         _stopped.set()

@@ -3,7 +3,6 @@
 The two share the volume /data, so plans and records do not depend on the network, and survive a kill.
 """
 
-import bisect
 import contextlib
 import hashlib
 import http.client
@@ -18,12 +17,13 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Literal
 
-from contract import stage
-from tester import Call, fail, observers
+from contract import SLACK, on_time, stage
+from tester import Call, observers
 
 FOLDER = Path("/data")
 RECORDS = FOLDER / "records"
-QUICK = 0.05  # seconds in which the neighbour answers unless the machine is busy
+
+_slow_probes: list[tuple[float, float]] = []  # the start and the end of each
 
 
 @dataclass(frozen=True)
@@ -68,15 +68,16 @@ class Plan:
 
 
 class Delays:
-    """Fails the stage at the second delay of a kind. A single one, or several together, can be the machine's fault."""
+    """Fails the stage at the second delay of a kind. A single one, or several together, can be a lost packet."""
 
     def __init__(self) -> None:
         self._first: Call | None = None
 
     def add(self, why: str, request: Call, *calls: Call) -> None:
+        if any(start < request.end and request.start < end for start, end in _slow_probes):
+            return  # the way to the neighbour was slow for the tester, too
         self._first = self._first or request
-        if request.start > self._first.end:
-            fail(why, request, *calls)
+        on_time(request.start <= self._first.end, why, request, *calls)
 
 
 def _file(request: str, body: bytes) -> Path:
@@ -96,21 +97,20 @@ class Neighbour:
         for path in FOLDER.iterdir():
             path.unlink()
         RECORDS.touch()
-        threading.Thread(target=self._measure_waits, daemon=True).start()
+        threading.Thread(target=self._probe, daemon=True).start()
 
-    def _measure_waits(self) -> None:
-        """Adds to the stage's slack if the way to the neighbour is slow, such as the engine's name server."""
+    def _probe(self) -> None:
+        """Notes when the neighbour is hard to reach. The engine's name server can be slow on an idle machine, too."""
         while True:
-            time.sleep(2 * QUICK)
+            time.sleep(SLACK / 2)
             if not observers:
                 continue
             start, connection = time.time(), http.client.HTTPConnection(self._name, 8080, timeout=3)
             with contextlib.closing(connection), contextlib.suppress(OSError, http.client.HTTPException):
                 connection.request("GET", "/healthz")
                 connection.getresponse().read()
-            end = time.time()
-            if end - start > QUICK and not stage.faults_on(self._name, start, end):
-                bisect.insort(stage.waits, (end, end - start))
+            if stage.late(start, end := time.time(), 0) and not stage.faults_on(self._name, start, end):
+                _slow_probes.append((start, end))
 
     def plan(self, request: str, answers: list[Answer], body: str = "") -> Plan:
         """Sets the answers to a request such as "GET /items/17" with exactly this body."""

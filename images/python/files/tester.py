@@ -37,7 +37,7 @@ rng = random.Random()
 
 _steps: dict[str, Callable[..., None]] = {}
 _printed: list[str] = []
-_thread = threading.local()  # its attribute gave_up is True if the last wait of until() has run out of time
+_thread = threading.local()  # its attribute gave_up is True from a vain wait of until() to the next call
 
 # The module contract fills these: the steps that reply to each line of their input, and the observers of calls.
 dialogues: dict[str, Callable[[Iterable[str]], Iterator[str]]] = {}
@@ -104,7 +104,7 @@ class Broken(Exception):
         shown = list(calls)
         self.calls = shown[:1] + shown[1:][1 - MAX_SHOWN :]  # the last ones break the rule
         self.rule = 0
-        # It may only have been too slow, which a busy machine can explain.
+        self.unclear = False
         self.late = getattr(_thread, "gave_up", False) or any(made.error.startswith(TIMED_OUT) for made in shown[-1:])
 
 
@@ -149,6 +149,7 @@ def call(
 
     by and label replace the sender and the request in diagrams and messages.
     """
+    _thread.gave_up = False
     made = Call(by, to, label or f"{method} {path}", time.time(), sent=body, open=True, route=f"{method} {path}")
     if isinstance(body, dict):
         made.about = [shorten(value) for value in body.values() if isinstance(value, str)]
@@ -321,8 +322,8 @@ def verdict(name: str, work: Callable[[], None]) -> tuple[int, list[str]]:
         work()
     except Broken as broken:
         named = [json.dumps({"rule": broken.rule})] if broken.rule else []
-        late = [json.dumps({"late": True})] if broken.late else []
-        return 1, [str(broken), *named, *late, *(_line(made) for made in broken.calls)]
+        marks = [json.dumps({mark: True}) for mark in ("late", "unclear") if getattr(broken, mark)]
+        return 1, [str(broken), *named, *marks, *(_line(made) for made in broken.calls)]
     except Exception as error:
         traceback.print_exc()
         place = traceback.extract_tb(error.__traceback__)[-1]

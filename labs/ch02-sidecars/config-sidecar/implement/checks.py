@@ -10,15 +10,17 @@ import time
 from collections.abc import Callable
 from typing import BinaryIO
 
-from contract import COLD, pause, stage, stop_users, user
+from contract import COLD, lateness, pause, stage, stop_users, unclear, user
 from rules import (
     CATCH_UP_LIMIT,
     CHANGE_LIMIT,
     FILE,
+    NO_VALUE,
     WITHOUT_APP_LIMIT,
     Change,
     changes,
     describe,
+    is_behind,
     loads,
     not_yet,
     title,
@@ -122,7 +124,8 @@ def wait_for_value(seconds: float, read: Callable[[], Call]) -> Call:
 
 def file_follows(seconds: float = CHANGE_LIMIT, since: str = "the key changed") -> Call:
     made = wait_for_value(seconds, lambda: kept(read_file()))
-    require(is_current(made), f"{seconds} s after {since}, {FILE} {describe(made, puts[-1].body)}", puts[-1], made)
+    with lateness(is_behind(made)):
+        require(is_current(made), f"{seconds} s after {since}, {FILE} {describe(made, puts[-1].body)}", puts[-1], made)
     return made
 
 
@@ -135,7 +138,8 @@ def app_follows(seconds: float = CHANGE_LIMIT, since: str = "the key changed") -
             why = f"{seconds} s after {since}, the app's configuration {describe(made, puts[-1].body)}"
         if file.body != puts[-1].body:
             why = f"{seconds} s after {since}, {FILE} {describe(file, puts[-1].body)}"
-        fail(why, puts[-1], file, made)
+        with lateness(is_behind(made)):
+            fail(why, puts[-1], file, made)
     return made
 
 
@@ -149,7 +153,7 @@ def etcd_reads() -> list[str]:
 def reset() -> None:
     # The application must not keep a value from the previous stage, because the same seed repeats that value.
     clear()
-    FILE.write_text("color: none\n")
+    FILE.write_text(NO_VALUE)
     expect(until(5, lambda: call("app", "POST", "/reload"), lambda made: made.ok), 200)
     clear()
     change_when_ready()
@@ -221,7 +225,8 @@ def quiet() -> None:
     before.note, after.note = f"load number {first}", f"load number {last}"
     count = "once" if last - first == 1 else f"{last - first} times"
     why = f"the app reloaded {count} in {after.end - before.end:.1f} s, although the value stayed the same"
-    require(last == first, why, before, other, puts[-1], after)
+    with unclear():
+        require(last == first, why, before, other, puts[-1], after)
 
 
 @step

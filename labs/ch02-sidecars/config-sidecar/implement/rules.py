@@ -6,10 +6,11 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 from pathlib import Path
 
-from contract import COLD, DEADLY, Fault, always, stage
+from contract import COLD, DEADLY, Fault, always, lateness, stage
 from tester import Call, difference, fail, rule, shorten
 
 FILE = Path("/data/app.conf")
+NO_VALUE = "color: none\n"  # the application has this before a stage
 CHANGE_LIMIT = 2  # seconds
 WITHOUT_APP_LIMIT = 4
 CATCH_UP_LIMIT = 5  # also after a start
@@ -46,6 +47,11 @@ def describe(made: Call, wanted: str) -> str:
     if title(made.body) == title(wanted):
         return f"differs from the key: {difference(made.body, wanted)}"
     return f'contains "{title(made.body)}" instead of ' + (f'"{title(wanted)}"' if wanted else "the empty value")
+
+
+def is_behind(made: Call) -> bool:
+    """Reports whether a read has found nothing, or an earlier value. Any other content is damaged."""
+    return not made.ok or made.body in (NO_VALUE, *(change.value for change in changes))
 
 
 def latest(moment: float) -> int:
@@ -86,7 +92,7 @@ def require_current(reads: list[Call], subject: str, own_rule: int) -> None:
                 limits.append((changed, WITHOUT_APP_LIMIT, "the key changed", 6))
         if all(stage.late(since, made.start, limit) for since, limit, _, _ in limits):
             _, limit, event, number = max(limits, key=lambda entry: entry[0] + entry[1])
-            with rule(number):
+            with rule(number), lateness(is_behind(made)):
                 fail(f"{limit} s after {event}, {subject} {describe(made, change.value)}", change.put, made)
 
 
@@ -148,6 +154,7 @@ def reasons_to_reload(reached: list[float]) -> list[tuple[float, float]]:
 
 
 @always(3)
+@lateness()  # a reload that comes too late seems to have no reason
 def each_reload_has_a_reason() -> None:
     seen: list[Call] = []
     for made in [] if 3 in not_yet else answers():
@@ -156,7 +163,7 @@ def each_reload_has_a_reason() -> None:
     reasons = reasons_to_reload(progress(seen))
     for before, after in pairwise(seen):
         since = before.start - CATCH_UP_LIMIT
-        if loads(after) <= loads(before) or stage.waited(before.start - CHANGE_LIMIT, after.end) > 0.5:
+        if loads(after) <= loads(before):
             continue
         faults = stage.faults_on("sidecar->app", since, after.end)
         if any("nth" not in f.params and not f.hits("sidecar") for f in faults):

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 
-from contract import pause, stage, stop_users, user
+from contract import lateness, on_time, pause, stage, stop_users, user
 from rules import PAUSE, RECOVERY, THRESHOLD, TIMEOUT, plans, service
 from scripted import CLOSE, CLOSE_IN_BODY, HANG, HANG_IN_BODY, TRICKLE, Answer, any_answer
 from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, rule, serve, step, together, until, warm
@@ -98,7 +98,7 @@ def require_open(cause: str, *failed: Call) -> list[Call]:
         why = f"a payment reached payments only {made.start - failed[-1].end:.1f} s after {cause}"
         require(not reached, why, *failed, made)
         expect(made, 503, before=failed)
-        require(made.seconds < 1, f"the breaker is open, but the shop waited {made.seconds:.1f} s for its 503", made)
+        on_time(made.seconds < 1, f"the breaker is open, but the shop waited {made.seconds:.1f} s for its 503", made)
         refused.append(made)
         time.sleep(0.2)
     return refused
@@ -113,7 +113,7 @@ def probe(status: int, failed: Call, *refused: Call) -> Call:
     wait_for_pause(failed)
     made, reached = pay()
     why = f"the breaker still lets no payment through, {made.start - failed.end:.1f} s after the last failure"
-    require(reached, why, failed, *refused[-1:], made)
+    on_time(reached, why, failed, *refused[-1:], made)
     return expect(made, status, before=[failed])
 
 
@@ -155,7 +155,8 @@ def slow_and_lost() -> None:
     behave(paid(SLOW))
     made = send()
     why = f"the ambassador gave up after {made.seconds:.1f} s, although payments needed only {SLOW} s"
-    require(made.status != 504, why, made)
+    with lateness(made.seconds > TIMEOUT):
+        require(made.status != 504, why, made)
     expect(made, 201, before=[lost])
 
 
@@ -164,9 +165,9 @@ def hang() -> None:
     calls = send_together(THRESHOLD - 1)
     for made in calls:
         why = f"payments hangs, and so does the shop: it waited for {made.seconds:.1f} s"
-        if made.seconds > 2 and calls[0].seconds <= 2:
-            fail(f"payments that arrive together wait for each other: one took {made.seconds:.1f} s", *calls)
-        require(made.seconds <= 2, why, made)
+        on_time(calls[0].seconds <= 2 or made.seconds <= 2, why, made)
+        why = f"payments that arrive together wait for each other: one took {made.seconds:.1f} s"
+        on_time(made.seconds <= 2, why, *calls)
         expect(made, 504)
 
 
@@ -223,7 +224,7 @@ def one_probe() -> None:
     require(len(probes) <= 1, why, failed, *probes[:3])
     waited = [made for made in calls if made is not passed[0] and made.end > passed[0].end - 0.05]
     why = f"{len(waited)} payments waited for the end of the probe, instead of failing at once"
-    require(len(waited) < len(calls) - 1, why, passed[0], *waited[:3])
+    on_time(len(waited) < len(calls) - 1, why, passed[0], *waited[:3])
     require_closed(passed[0])
 
 

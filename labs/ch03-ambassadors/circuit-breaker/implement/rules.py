@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import NoReturn
 
-from contract import DEADLY, always, stage
+from contract import DEADLY, SLACK, always, lateness, on_time, stage, unclear
 from scripted import Arrival, Delays, Neighbour, Plan
 from tester import Call, difference, expect, fail, require, rule
 
@@ -82,8 +82,9 @@ def responses() -> None:
     for p in payments():
         made = p.made
         require(made.status, f"a payment got no answer: {made.error}", *p.arrivals, made)
-        if p.relayed and not p.disturbed and stage.late(p.arrivals[0].start, p.arrivals[0].end, TIMEOUT):
-            fail(f"the ambassador waited for {made.seconds:.1f} s for payments, instead of 1 s", *p.arrivals, made)
+        if p.relayed and not p.disturbed:
+            why = f"the ambassador waited for {made.seconds:.1f} s for payments, instead of 1 s"
+            on_time(not stage.late(p.arrivals[0].start, p.arrivals[0].end, TIMEOUT), why, *p.arrivals, made)
         if p.refused or p.relayed:
             continue
         if made.status == 504:
@@ -92,12 +93,13 @@ def responses() -> None:
         if p.disturbed and made.status in (502, 504):
             continue
         answer = plans[made.sent].answers[0]
-        if made.status == 504 and answer.delay + AT_ONCE + stage.slack(made.start, made.end) > TIMEOUT:
+        if made.status == 504 and answer.delay + AT_ONCE + SLACK > TIMEOUT:
             continue
         why = f"payments works, but a payment never reached it, and the shop got {made.response}"
-        require(p.arrivals or p.disturbed, why, made)
-        wanted = {"hang": 504, "close": 502}.get(answer.flaw, answer.status) if p.arrivals else 502
-        expect(made, wanted, before=p.arrivals)
+        with lateness(made.status == 504):
+            require(p.arrivals or p.disturbed, why, made)
+            wanted = {"hang": 504, "close": 502}.get(answer.flaw, answer.status) if p.arrivals else 502
+            expect(made, wanted, before=p.arrivals)
         why = f"the shop got another body than the one that payments has sent: {difference(made.body, answer.body)}"
         require(answer.flaw, why, *p.arrivals, made)
 
@@ -164,6 +166,7 @@ def reachable(states: set[Breaker], now: float) -> set[Breaker]:
     return states
 
 
+@unclear()
 def blame(states: set[Breaker], p: Payment, history: list[Payment]) -> NoReturn:
     state = min(states, key=lambda state: (len(state.uncounted), len(state.undecided), -state.failures))
     before = sorted((old for old in history if old.made.end < p.decided_by), key=lambda old: old.made.end)
@@ -183,7 +186,7 @@ def blame(states: set[Breaker], p: Payment, history: list[Payment]) -> NoReturn:
     cause = "a probe had failed" if reopened else f"{THRESHOLD} failures in a row"
     when = f"{max(p.made.start - opener.end, 0):.1f} s after {cause}"
     if p.refused:
-        with rule(7 if reopened else 4 if late else 5):
+        with rule(7 if reopened else 4 if late else 5), lateness():
             fail(f"the breaker still lets no payment through, {when}", opener, *late, p.made)
     if reopened or late or any(old.refused and old.made.end > opener.end for old in before):
         with rule(7 if reopened else 4):

@@ -6,7 +6,7 @@ import re
 import threading
 import time
 
-from contract import hang_up, pause, stage, stop_users, user, users
+from contract import hang_up, lateness, on_time, pause, stage, stop_users, user, users
 from rules import (
     HITS,
     KEYS,
@@ -21,6 +21,7 @@ from rules import (
     parse,
     sample,
     show,
+    timed_out,
 )
 from tester import (
     WARM_UP_LIMIT,
@@ -111,7 +112,8 @@ def compare(when: str, *before: Call, page: Page | None = None) -> None:
             found = sample(samples, series)
             truth = "is running" if series == UP else f"reports {value:.0f}" if series in wanted else "has no such keys"
             earlier = [show(last, series) for last in pages[-1:]]
-            fail(f"{when}, the page has {found}, but Redis {truth}", *earlier, *before, show(page, series))
+            with lateness(timed_out(page)):
+                fail(f"{when}, the page has {found}, but Redis {truth}", *earlier, *before, show(page, series))
     pages.append(page)
 
 
@@ -138,7 +140,8 @@ def warm_up() -> None:
 @rule(6)
 def first_page() -> None:
     first = scrape()
-    require(first[1][UP] == 1, f"the page has {UP} {first[1][UP]:g}, but Redis is running", show(first, UP))
+    with lateness(timed_out(first)):
+        require(first[1][UP] == 1, f"the page has {UP} {first[1][UP]:g}, but Redis is running", show(first, UP))
 
 
 @step
@@ -205,7 +208,7 @@ def redis_back(event: str) -> None:
     while (latest := scrape())[1][UP] != 1:
         why = f"{RECOVERY_LIMIT} s after {event}, the page still has {UP} 0"
         with rule(6):
-            require(time.monotonic() - since < RECOVERY_LIMIT, why, *before, show(latest, UP))
+            on_time(time.monotonic() - since < RECOVERY_LIMIT, why, *before, show(latest, UP))
         time.sleep(0.1)
     with rule(4 if stage.faults_on("redis", 0, time.time(), "kill") else 1):
         compare(f"after {event}", *before, page=latest)

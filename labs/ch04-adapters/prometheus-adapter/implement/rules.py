@@ -5,7 +5,7 @@ import re
 from dataclasses import dataclass
 from functools import lru_cache
 
-from contract import DEADLY, Fault, always, stage
+from contract import DEADLY, Fault, always, lateness, stage
 from tester import Call, expect, fail, require, rule, shorten
 
 SCRAPE, LINK = "GET /metrics", "exporter->redis"
@@ -41,7 +41,7 @@ class Change:
 changes: list[Change] = []  # of the tester, one after another
 judged: set[int] = set()
 good: list[Call] = []  # the scrapes with redis_up 1
-stalls: list[Call] = []  # those for which a busy machine or a lost packet may have made Redis too slow
+stalls: list[Call] = []  # those for which a lost packet may have made Redis too slow
 
 
 @rule(7)
@@ -73,6 +73,12 @@ def parse(made: Call) -> Samples:
             comment = line.startswith("#") and line.split()[1:2] != ["TYPE"]
             require(comment or not line, f"{rejected} it is neither a sample nor a complete TYPE line", made)
     return {series: value for series, value in samples.items() if series.partition("{")[0] in TYPES}
+
+
+def timed_out(page: Page) -> bool:
+    """Reports whether the exporter has waited for Redis for as long as it must, and has given up."""
+    made, samples = page
+    return not samples[UP] and made.seconds > HEALTHY
 
 
 def show(page: Page, series: str) -> Call:
@@ -123,6 +129,7 @@ def excuses(fault: Fault, made: Call) -> bool:
 
 
 @always(5)
+@lateness()
 def in_time() -> None:
     for made in new_scrapes(stage.now):
         if stage.late(made.start, made.end, SCRAPE_TIMEOUT) and not stage.cold("exporter", made.start, made.end):
@@ -178,7 +185,8 @@ def up_while_healthy() -> None:
         if stalled or any(excuses(f, made) for f in stage.faults_on(LINK, 0, made.end)):
             continue
         # Even a harmless fault can lose a packet, until the wire has left the link.
-        disturbed = stage.faults_on(LINK, made.start - 1.5, made.end) or stage.waited(made.start, made.end) > 0.05
+        disturbed = stage.faults_on(LINK, made.start - 1.5, made.end)
         why = f"the page has {UP} 0, although Redis is healthy and the exporter has had time to notice"
-        require(disturbed and made.seconds > HEALTHY, why, show(page, UP))
+        with lateness(timed_out(page)):
+            require(disturbed and timed_out(page), why, show(page, UP))
         stalls.append(made)

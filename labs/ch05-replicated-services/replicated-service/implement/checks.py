@@ -5,7 +5,7 @@ import random
 import time
 from collections import Counter
 
-from contract import DEADLY, hang_up, pause, stage, stop_users, user
+from contract import DEADLY, SLACK, hang_up, on_time, pause, stage, stop_users, user
 from rules import IMPATIENT, NOTICE, REPLICA, REPLICAS, SAMPLE, count_in, misrouted, originals, ready_after
 from tester import WARM_UP_LIMIT, Call, Load, call, expect, require, rng, rule, serve, step, together, until, warm
 
@@ -96,7 +96,7 @@ def start_lookups() -> None:
 def none_failed(when: str) -> None:
     lookups = load.stop()
     failed = [made for made in lookups if made.status != 200]
-    require(
+    on_time(
         not failed,
         f"{len(failed)} of {len(lookups)} lookups failed {when}, although two replicas were ready",
         *failed[:1],
@@ -107,7 +107,7 @@ def none_failed(when: str) -> None:
 def spared(replica: str) -> None:
     wait_until_ready(replica)
     refused, metrics = counted(replica, 503)
-    require(refused <= 5, f"{replica} got {refused} lookups while it was still loading its dictionary", metrics)
+    on_time(refused <= 5, f"{replica} got {refused} lookups while it was still loading its dictionary", metrics)
     none_failed(f"while {replica} restarted")
 
 
@@ -168,11 +168,10 @@ def auditor(number: int, _: random.Random) -> None:
 @step
 def calm() -> None:
     together(wait_until_ready, REPLICAS)
-    since = time.time()
     time.sleep(NOTICE)
     stop_users()
     hang_up("balancer", "/1000000", times=70)
-    time.sleep(stage.slack(since, time.time()))
+    time.sleep(SLACK)
     together(look_up, [*ODD_WORDS, *map(str, rng.sample(range(1_000_000), SAMPLE))], at_once=6)
     shares()
 

@@ -8,8 +8,8 @@ from functools import lru_cache
 from typing import NoReturn
 from urllib.parse import unquote
 
-from contract import DEADLY, Fault, Sent, always, stage
-from tester import Broken, Call, difference, expect, fail, require
+from contract import DEADLY, SLACK, Fault, Sent, always, lateness, stage
+from tester import Call, difference, expect, fail, require
 
 REPLICAS = ["dictionary-1", "dictionary-2", "dictionary-3"]
 REPLICA = re.compile(r"dictionary-\d")
@@ -22,11 +22,10 @@ originals: dict[str, Call] = {}  # some lookups that the tester has sent to a re
 judged: set[int] = set()
 
 
+@lateness()
 def misrouted(why: str, *calls: Call) -> NoReturn:
-    """Fails for a wrong choice of replicas. On a busy machine, a late probe can explain that, so it must repeat."""
-    broken = Broken(why, calls)
-    broken.late = True
-    raise broken
+    """Fails for a wrong choice of replicas, which a late probe can explain."""
+    fail(why, *calls)
 
 
 def harmless(fault: Fault) -> bool:
@@ -53,10 +52,8 @@ def ready(start: float, end: float) -> list[str]:
 
 
 def usable(start: float, end: float) -> list[str]:
-    """Returns the ready replicas that the balancer had time to notice, unless a busy machine has made them slow."""
-    since = start - NOTICE - stage.slack(start - NOTICE, start)
-    if stage.waited(since, end) > 2 * HEALTHY:
-        return []
+    """Returns the ready replicas that the balancer had time to notice, and that the wire has not seen to be slow."""
+    since = start - NOTICE - SLACK
     slow = {sent.to for sent in stage.sent if sent.seconds > HEALTHY and since < sent.start < end - HEALTHY}
     return [replica for replica in ready(since, end) if replica not in slow]
 
@@ -105,7 +102,8 @@ def responses() -> None:
         judged.add(id(made))
         if not ready(made.start - NOTICE, made.end):
             why = f"while no replica was ready, a lookup ended after {made.seconds:.1f} s: {made.response}"
-            require(made.status and not stage.late(made.start, made.end, 5), why, made)
+            with lateness(made.status):
+                require(made.status and not stage.late(made.start, made.end, 5), why, made)
         if failed(made):
             continue
         word = made.request.removeprefix("GET /")
@@ -141,7 +139,7 @@ def no_lookup_fails() -> None:
         end = min(made.end, made.start + 3)
         if ready(made.start - NOTICE, end) and (able := usable(made.start, end)):
             how = f"failed ({made.response})" if failed(made) else f"took {made.seconds:.1f} s"
-            fail(f"a lookup {how}, although {able[0]} was ready", made)
+            misrouted(f"a lookup {how}, although {able[0]} was ready", made)
 
 
 @always(4)
@@ -160,7 +158,7 @@ def frozen_replicas_are_avoided() -> None:
     for freeze in stage.faults:
         if freeze.kind != "pause" or not reported(freeze.healing):
             continue
-        since = freeze.active + NOTICE + stage.slack(freeze.active, freeze.active + NOTICE)
+        since = freeze.active + NOTICE + SLACK
         during = [(made, sent) for made, sent in attempts(stage.now) if since < made.start < freeze.healing]
         slow = [
             (made, sent[0])
@@ -169,7 +167,7 @@ def frozen_replicas_are_avoided() -> None:
         ]
         if len(during) >= 2 * SAMPLE and len(slow) >= 0.1 * len(during):
             why = f"{len(slow)} of {len(during)} lookups waited for a replica that had been frozen for {NOTICE} s"
-            fail(why, *slow[-1])
+            misrouted(why, *slow[-1])
 
 
 @always(6)
@@ -177,7 +175,7 @@ def used_again() -> None:
     answered = [made for made in lookups() if made.ok]
     for replica in REPLICAS:
         for _, up in outages(replica, stage.now):
-            due = up + NOTICE + stage.slack(up, up + NOTICE)
+            due = up + NOTICE + SLACK
             later = [made for made in answered if made.start > due][:SAMPLE]
             if len(later) < SAMPLE or not reported(later[-1].end):
                 continue

@@ -8,7 +8,7 @@ import time
 from collections import Counter
 from collections.abc import Iterable
 
-from contract import COLD, pause, stage, stop_users, user, users
+from contract import COLD, pause, stage, stop_users, unclear, user, users
 from rules import NOTICE, SHARDS, back_after, deaths, require_page, shard
 from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, rule, serve, step, together, until, warm
 
@@ -60,6 +60,7 @@ def put(shards: list[str]) -> Call:
     return expect(try_put(shards), 200, 204)
 
 
+@unclear()
 def require_unmoved(old: Survey, new: Survey, how: str, *change: Call, changed: str = "") -> None:
     """Fails if a key has moved, unless it moved from or to the shard that has changed."""
     moves = [(old[key], made) for key, made in new.items() if shard(made) != shard(old[key])]
@@ -249,7 +250,7 @@ def calm() -> None:
     together(visit, popular, at_once=7)
     together(wait_for, SHARDS)
     since = put(SHARDS).end
-    while not stage.late(since, time.time(), max(NOTICE, COLD)) and time.time() < since + 3 * NOTICE:
+    while not stage.late(since, time.time(), max(NOTICE, COLD)):
         visit(rng.choice(popular))
         time.sleep(0.05)
     together(visit, popular, at_once=7)

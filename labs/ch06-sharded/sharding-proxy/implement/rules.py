@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from urllib.parse import unquote
 
-from contract import DEADLY, Fault, always, stage
+from contract import DEADLY, SLACK, Fault, always, on_time, stage, unclear
 from tester import Call, difference, expect, fail, require, rule, shorten
 
 SHARDS = ["shard-1", "shard-2", "shard-3", "shard-4"]
@@ -100,7 +100,7 @@ def changes() -> list[Change]:
 def trusted(name: str, made: Call, outages: list[tuple[float, float]], history: list[Change]) -> bool:
     """Reports whether a shard was alive during a request, and the proxy has had time to notice that."""
     back = max((up for down, up in outages if down <= made.end), default=0)
-    since = made.start - NOTICE - stage.slack(made.start - NOTICE, made.start)
+    since = made.start - NOTICE - SLACK
     if back > since:
         return False
     # A proxy need not watch a shard that is not on the list.
@@ -124,7 +124,7 @@ def new_readings(now: float) -> list[Reading]:
         if made.seconds > HEALTHY and (cold or not any(during.values())):
             stalls.append(made)
         since = made.start - NOTICE
-        unsure = cold or stalls and stalls[-1].end > since or stage.waited(since, made.end) > HEALTHY
+        unsure = cold or stalls and stalls[-1].end > since
         healthy = (name for name in SHARDS if not unsure and trusted(name, made, outages[name], history))
         dead = (n for n in SHARDS if stage.throughout(f"proxy->{n}", made.start, made.end, "kill", "pause", "cut"))
         possible = [change for change in history if change.start <= made.end and made.start <= change.replaced]
@@ -145,7 +145,7 @@ def require_page(made: Call) -> None:
 def require_in_time(made: Call) -> None:
     if stage.late(made.start, made.end, 3) and not stage.cold("proxy", made.start, made.end):
         many_dead = sum(bool(deaths(name, made.start - 1, made.start + 3)) for name in SHARDS) > 2
-        require(many_dead, f"the proxy had not answered {made.request} after {made.seconds:.1f} s", made)
+        on_time(many_dead, f"the proxy had not answered {made.request} after {made.seconds:.1f} s", made)
     elif made.seconds < 3:
         require(made.status, f"{made.request} to proxy: {made.error}", made)
 
@@ -206,6 +206,7 @@ def broken_rule(r: Reading, earlier: Reading) -> tuple[int, str]:
 
 
 @always(2)
+@unclear()  # a shard that has timed out seems dead
 def keys_stay() -> None:
     for r in new_readings(stage.now):
         if not answered(r.call):
@@ -232,6 +233,7 @@ def slow_is_not_dead() -> None:
 
 
 @always(6)
+@unclear()
 def same_substitute() -> None:
     for r in new_readings(stage.now):
         shards = r.lists[0]

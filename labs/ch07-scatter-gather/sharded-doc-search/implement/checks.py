@@ -6,7 +6,7 @@ import random
 import time
 from urllib.parse import quote, quote_plus
 
-from contract import hang_up, pause, stage, stop_users, user
+from contract import hang_up, lateness, on_time, pause, stage, stop_users, user
 from rules import (
     DEADLINE,
     IMPATIENT,
@@ -74,8 +74,9 @@ def search(query: str, plus: bool = True) -> Call:
 
 
 def require_complete(query: str, made: Call, although: str) -> None:
-    require(made.status == 200, f"a query failed ({made.response}), although {although}", made)
-    require(made.field("complete", bool), f"the results are incomplete, although {although}", made)
+    with lateness(made.seconds >= 0.9 * DEADLINE):
+        require(made.status == 200, f"a query failed ({made.response}), although {although}", made)
+        require(made.field("complete", bool), f"the results are incomplete, although {although}", made)
     compare(query, made, list(SHARDS))
 
 
@@ -83,7 +84,7 @@ def require_complete(query: str, made: Call, although: str) -> None:
 def require_in_time(made: Call) -> None:
     waited = f"got {made.status} after" if made.status else "had no response after"
     why = f"a user {waited} {made.seconds:.1f} s; paused leaves must not hold up a query for more than {TIME_LIMIT} s"
-    require(made.seconds <= TIME_LIMIT, why, made)
+    on_time(made.seconds <= TIME_LIMIT, why, made)
 
 
 @step
@@ -149,9 +150,9 @@ def hedge() -> None:
         require_complete(query, made, "each shard has a healthy copy")
         if made.seconds >= QUICK:
             late.append(made)
-    # One late response may be the fault of a busy machine.
+    # One late response may be a lost packet.
     why = f"{len(late)} of {len(queries)} queries took {QUICK} s or more, although each shard has a healthy copy"
-    require(len(late) <= 1, why, *late[:2])
+    on_time(len(late) <= 1, why, *late[:2])
 
 
 @user(6)

@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import Any
 from urllib.parse import parse_qs
 
-from contract import DEADLY, Fault, always, stage
+from contract import DEADLY, Fault, always, lateness, on_time, stage
 from tester import Call, expect, fail, require, rule
 
 SHARDS = {"0/2": ["leaf-1", "leaf-2"], "1/2": ["leaf-3", "leaf-4"]}
@@ -32,8 +32,6 @@ class Query:
 
     def able(self) -> list[str]:
         """Returns the shards that have certainly responded in time, if the root has asked both copies."""
-        if self.call.seconds > 0.9 * DEADLINE and stage.waited(self.call.start, self.call.end) > HEALTHY:
-            return []
         return [shard for shard, states in self.states.items() if states & {"healthy", "slow"}]
 
     def unable(self) -> list[str]:
@@ -63,7 +61,7 @@ def starved(made: Call) -> bool:
 
 
 def repeats(number: int, made: Call) -> bool:
-    """Notes a delay, and reports whether it is the third. A busy machine or a lost packet can cause single ones."""
+    """Notes a delay, and reports whether it is the third. A lost packet can cause single ones."""
     if all(earlier.end < made.start for earlier in delays[number]):
         delays[number].append(made)
     return sum(not starved(delayed) for delayed in delays[number]) >= 3
@@ -127,6 +125,7 @@ def compare(query: str, made: Call, shards: list[str]) -> None:
 
 
 @always(8)
+@lateness()
 def requests_are_given_up() -> None:
     kept = []
     for sent in stage.sent:
@@ -147,7 +146,7 @@ def in_time() -> None:
         why = (
             f"a user waited for {made.seconds:.1f} s; the leaves must not hold up a query for more than {TIME_LIMIT} s"
         )
-        require(not stage.late(made.start, made.end, TIME_LIMIT), why, made)
+        on_time(not stage.late(made.start, made.end, TIME_LIMIT), why, made)
 
 
 @always(7)
@@ -167,6 +166,7 @@ def partial_results_say_so() -> None:
 
 
 @always(4)
+@lateness()
 def late_shards_are_left_out() -> None:
     for f in stage.faults:
         if f.params.get("delay") == "1300ms" and f.healing + DEADLINE < stage.now:
@@ -194,7 +194,8 @@ def a_copy_takes_over() -> None:
             shard, made = missing[0][0], query.call
             state = "healthy" if "healthy" in query.states[shard] else "only slow"
             how = "the results are incomplete" if made.ok else f"a query failed ({made.response})"
-            fail(f"{how}, although a copy of shard {shard} is {state}", made)
+            with lateness(made.seconds >= 0.9 * DEADLINE):
+                fail(f"{how}, although a copy of shard {shard} is {state}", made)
 
 
 @always(3)
@@ -214,7 +215,7 @@ def quick() -> None:
         made = query.call
         if all("healthy" in states for states in query.states.values()) and stage.late(made.start, made.end, QUICK):
             why = f"a query took {made.seconds:.1f} s, although each shard has a healthy copy"
-            require(not repeats(5, made), why, made)
+            on_time(not repeats(5, made), why, made)
 
 
 @always(6)

@@ -7,7 +7,7 @@ import time
 from functools import partial
 
 from alone import Outcome, each_sequence, outcome
-from contract import pause, stage, stop_users, user
+from contract import lateness, pause, stage, stop_users, user
 from rules import RECOVERY, VALID, phones
 from tester import WARM_UP_LIMIT, Call, call, expect, redis, require, rng, rule, serve, step, together, until, warm
 
@@ -53,11 +53,14 @@ class Login:
 
     def receive(self, when: str) -> None:
         """Reads the code, and fails unless the login has caused exactly one message."""
-        codes, made = until(1, self.read_phone, lambda found: found[0][self.earlier :])
+        asked = time.time()
+        until(1, self.read_phone, lambda found: found[0][self.earlier :])
+        codes, made = self.read_phone()
         codes = codes[self.earlier :]
         made.note = ", ".join(f"code {code}" for code in codes) or "no message"
         self.calls.append(made)
-        self.require(codes, f"{self.user} got no message {when}, although the event was confirmed with 2xx")
+        with lateness(phones.seen_until < asked):  # if the phone could be read, the message is lost
+            self.require(codes, f"{self.user} got no message {when}, although the event was confirmed with 2xx")
         self.require(len(codes) == 1, f"{self.user} got {len(codes)} messages for one login {when}")
         self.code = codes[0] if isinstance(codes[0], str) else ""
         with rule(1):

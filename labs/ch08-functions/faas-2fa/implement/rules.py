@@ -6,7 +6,7 @@ import re
 from collections import defaultdict
 from dataclasses import dataclass, field
 
-from contract import DEADLY, always, stage
+from contract import DEADLY, always, lateness, stage
 from ledger import Ledger, Record
 from outages import Outage, deaths, excused, failures, period, restarts
 from tester import Call, expect, fail, require, rule
@@ -82,7 +82,8 @@ def responses() -> None:
         if made.error and killed(made.start, made.end):
             continue
         if stage.late(made.start, made.end, 5) and not stage.cold("functions", made.start, made.end):
-            fail(f"functions needed {made.seconds:.1f} s to answer {made.request}", made)
+            with lateness():
+                fail(f"functions needed {made.seconds:.1f} s to answer {made.request}", made)
         if made.error or "code" in made.sent and (made.status < 500 or not excused(made.start, made.end, redis)):
             expect(made, 200, 401)
         if "id" in made.sent and not made.ok and not excused(made.start, made.end, failed):

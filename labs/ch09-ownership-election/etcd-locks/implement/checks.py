@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from alone import Outcome, each_sequence, outcome
-from contract import Fault, pause, stage, stop_users, user
+from contract import Fault, on_time, pause, stage, stop_users, unclear, user
 from rules import CONTENDERS, FREE_WITHIN, LEASE, LOOK, not_yet, owner_in, requests
 from tester import (
     WARM_UP_LIMIT,
@@ -223,10 +223,11 @@ def await_free(last: Call, *before: Call) -> None:
 
     seen = until(3 * FREE_WITHIN, look, lambda seen: free(seen) or stage.late(last.end, seen.start, FREE_WITHIN))
     why = f"{last.to} has answered {last.request} with {last.status or 'nothing'}, so no application uses the lock"
-    require(free(seen), f"{why}, but {FREE_WITHIN} s later etcd still names {seen.note}", *before, last, seen)
+    on_time(free(seen), f"{why}, but {FREE_WITHIN} s later etcd still names {seen.note}", *before, last, seen)
 
 
 @rule(1)
+@unclear()
 def require_lease(grant: Call) -> None:
     """Requires that a slow acquisition has not ended with a lease that has expired."""
     time.sleep(max(grant.end + EXPIRY_LAG - time.time(), 0))

@@ -6,7 +6,7 @@ import json
 from bisect import bisect
 from dataclasses import dataclass
 
-from contract import DEADLY, always, stage
+from contract import DEADLY, SLACK, always, lateness, on_time, stage, unclear
 from tester import Call, expect, fail, require
 
 CONTENDERS = ["a", "b", "c"]
@@ -60,8 +60,7 @@ class Tenure:
         faults = stage.faults_on(f"{self.name}->etcd", start - 1, end)
         renewals = [f for f in faults if "keepalive" in f.params.get("operation", "")]
         risks = [f.began for f in faults if f.kind != "delay" and "nth" not in f.params or f in renewals[1:]]
-        stalls = [until - length for until, length in stage.waits if length > LEASE / 4 and until > start]
-        return min([end, *risks, *stalls])
+        return min([end, *risks])
 
     def possible_until(self) -> float:
         end = end_of(self.release) if self.release else stage.now
@@ -111,8 +110,8 @@ def responses() -> None:
             healthy = last_trouble(made.end) < made.start - FREE_WITHIN
         if healthy or made.status < 500:
             expect(made, *((200, 409) if made.request == "POST /acquire" else (200,)))
-        if stage.late(made.start, made.end, 1 if healthy else 5):
-            fail(f"{made.to} needed {made.seconds:.1f} s to answer {made.request}", made)
+        why = f"{made.to} needed {made.seconds:.1f} s to answer {made.request}"
+        on_time(not stage.late(made.start, made.end, 1 if healthy else 5), why, made)
 
 
 @always(7)
@@ -178,6 +177,7 @@ def etcd_names_the_owner() -> None:
 
 
 @always(4)
+@unclear()
 def the_owner_keeps_it() -> None:
     for t, look, _ in losses():
         why = f"{t.name} is alive and can reach etcd, but has lost the lock after {look.start - t.grant.end:.1f} s"
@@ -188,16 +188,18 @@ def the_owner_keeps_it() -> None:
 def one_owner() -> None:
     for first, second in itertools.pairwise(sorted(tenures(), key=lambda t: t.grant.end)):
         if second.grant.end < min(first.certain_until(), second.certain_until()):
-            fail(f"{second.name} got the lock while {first.name} owned it", first.grant, second.grant)
+            with unclear(second.grant.end > first.grant.start + LEASE):
+                fail(f"{second.name} got the lock while {first.name} owned it", first.grant, second.grant)
 
 
 @always(3)
+@lateness()
 def the_lock_is_freed() -> None:
     claims = [(t.grant, t.possible_until(), t.release) for t in tenures()]
     claims += [(a, end_of(a), None) for a in requests("/acquire") if a.end > stage.now or a.open or a.status >= 500]
     claims += [(a, a.end, None) for a in requests("/acquire") if a.error or a.status == 409 and a.seconds > LEASE]
     for look, name in looks():
-        since = look.start - FREE_WITHIN - stage.slack(look.start - FREE_WITHIN, look.start)
+        since = look.start - FREE_WITHIN - SLACK
         if not name or since < stage.began or stage.faults_on("etcd", since - LEASE, look.end):
             continue  # etcd renews all leases when it is back
         own = sorted((c for c in claims if c[0].to == name and c[0].start < look.end), key=lambda claim: claim[1])

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from alone import Outcome, outcome, recall
-from contract import any_name, pause, stage, stop_users, user
-from rules import ASK, LEASE, RECOVERY, added, films, finishing, lease_in, tokens
+from contract import any_name, lateness, pause, stage, stop_users, unclear, user
+from rules import ASK, CERTAIN, LEASE, RECOVERY, added, films, finishing, lease_in, tokens
 from tester import (
     WARM_UP_LIMIT,
     Call,
@@ -102,9 +102,15 @@ def take(worker: int) -> Task:
     return accept(worker, made) or fail(why, list(added.values())[-1], made)
 
 
+def expired(leased: Call, made: Call) -> bool:
+    """Reports whether a request has come so late that the lease from an earlier one may have been over."""
+    return made.end > leased.start + CERTAIN
+
+
 @rule(2)
 def finish(task: Task) -> Call:
-    return expect(task.finish(), 200, before=[task.taken])
+    with lateness(expired(task.taken, made := task.finish())):
+        return expect(made, 200, before=[task.taken])
 
 
 def work(worker: int, at_least: float, at_most: float) -> None:
@@ -120,7 +126,8 @@ def work(worker: int, at_least: float, at_most: float) -> None:
         if task.item in unfinished():
             silent = made.end - task.taken.end
             why = f"{task.item} is lost: {task.taken.by} took it {silent:.0f} s ago and died, and it never came back"
-            fail(why, task.taken, made)
+            with unclear():
+                fail(why, task.taken, made)
 
 
 def unfinished() -> set[str]:
@@ -220,10 +227,12 @@ def slow_worker() -> None:
     renewals: list[Call] = []
     while time.time() < slow.taken.end + 2 * LEASE + 0.5:
         time.sleep(0.4)
-        renewals.append(expect(slow.send("renew"), 200, before=[slow.taken, *renewals[-2:]]))
+        with lateness(expired([slow.taken, *renewals][-1], made := slow.send("renew"))):
+            renewals.append(expect(made, 200, before=[slow.taken, *renewals[-2:]]))
         if other := accept(2, ask(2)):
             why = f"worker-1 and worker-2 both work on {slow.item}, although worker-1 has just renewed its lease"
-            fail(why, slow.taken, *renewals[-2:], other.taken)
+            with lateness(expired(made, other.taken)):
+                fail(why, slow.taken, *renewals[-2:], other.taken)
     expect(slow.finish(), 200, before=[slow.taken, renewals[-1]])
 
 

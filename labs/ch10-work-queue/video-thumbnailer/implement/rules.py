@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from contract import DEADLY, always, stage
+from contract import DEADLY, always, lateness, stage
 from outages import Outage, excused, failures, period, restarts, slow_disk
 from tester import Call, difference, expect, fail, require, rule, shorten
 
@@ -95,7 +95,8 @@ def responses() -> None:
         if 0 < made.status < 500 or not (hindered or slow and made.request == ASK):
             expect(made, 200, 204 if made.request == ASK else 409)
         if not slow and stage.late(made.start, made.end, 5 if hindered else 1):
-            fail(f"queue needed {made.seconds:.1f} s to answer {made.request}", made)
+            with lateness():
+                fail(f"queue needed {made.seconds:.1f} s to answer {made.request}", made)
 
 
 @always(5)
@@ -163,6 +164,7 @@ def old_tokens_do_not() -> None:
 
 
 @always(1)
+@lateness()
 def items_are_waiting() -> None:
     outages = source_failures() + own_outages()
     calls = [made for made in stage.calls if made.to == "queue"]

@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Any
 
 import kafka
-from contract import pause, stop_users, user
+from contract import lateness, pause, stop_users, user
 from outages import deaths, excused
 from rules import Event, letters_are_in_time, outages, outbox, stream
 from tester import (
@@ -102,6 +102,7 @@ def sending(event: Event, record: Any) -> Call:
     return Call("mailer", "mail", f"letter for {event}", start, status=201)
 
 
+@lateness()
 def require_letters(seconds: float, when: str) -> None:
     if left := missing(seconds):
         why = f"{len(left)} of {len(events)} events have no letter {when}"
@@ -154,11 +155,12 @@ def started() -> None:
     (first,) = events.values()
     require(until(3, has_read), "the mailer has not read the stream `events`", first.published)
     if missing(3):
-        for record in records():
+        for record in (record for record in records() if record["data"].get("event") != first.id):
             found = shorten(json.dumps(record["data"]), 80)
             fail(f'the letter {found} does not have the ID of its event, {first.id}, in "event"', first.published)
         why = f"mail has sent no letter for {first}, which was in the stream when the mailer started"
-        fail(why, first.published, seen("no letters"))
+        with lateness():
+            fail(why, first.published, seen("no letters"))
 
 
 @step
@@ -264,7 +266,8 @@ def rush() -> None:
     publish(*rng.sample(CROWD[:30] * 2, 60))
     if left := missing(4):
         why = f"{len(left)} of 60 events have no letter after 4 s: the mailer falls behind if mail is slow"
-        fail(why, *(sending(*letter) for letter in letters()[:4]), seen(f"{60 - len(left)} letters"))
+        with lateness():
+            fail(why, *(sending(*letter) for letter in letters()[:4]), seen(f"{60 - len(left)} letters"))
 
 
 def require_order() -> None:

@@ -6,7 +6,7 @@ import math
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from contract import COLD, always, stage
+from contract import COLD, SLACK, always, lateness, stage, unclear
 from ledger import Ledger, Record
 from outages import Outage, deaths, excused, failures, hangs, missed, period, restarts
 from tester import Call, fail, require, rule
@@ -108,6 +108,7 @@ def in_order() -> None:
 
 
 @always(1)
+@lateness()
 def letters_are_in_time() -> None:
     for event, limit, shown in overdue(outages()):
         with rule(limit.rule):
@@ -117,6 +118,7 @@ def letters_are_in_time() -> None:
 
 
 @always(1)
+@lateness()
 def a_request_holds_up_one_user() -> None:
     if hanging := sum(map(hangs, failures("mailer", "mail"))):
         held = {event.user: (event.published, shown) for event, _, shown in overdue(outages(hanging=False))}
@@ -125,17 +127,19 @@ def a_request_holds_up_one_user() -> None:
 
 
 @always(3)
+@unclear()
 def slow_responses_are_awaited() -> None:
     failed = [o._replace(grace=0) for o in outages()]
     for sent in stage.sent:
         if sent.to != "mail" or sent.error != "unanswered" or not sent.request.startswith("POST"):
             continue
-        early = 0.2 < sent.seconds < latency(sent.start, sent.start) - stage.slack(sent.start, sent.end)
+        early = 0.2 < sent.seconds < latency(sent.start, sent.start) - SLACK
         if early and not excused(sent.start, sent.end, failed):
             fail(f"the mailer gave a request up after {sent.seconds:.1f} s, while mail was working on it", sent)
 
 
 @always(4)
+@lateness()  # a mailer that saves its position late repeats more
 def old_events_are_left_alone() -> None:
     failed = sorted(outages(), reverse=True)
     counts = [made for made in stage.to("mail") if made.request == "GET /counts" and made.ok]
@@ -147,7 +151,7 @@ def old_events_are_left_alone() -> None:
         during = [made for made in counts if death.active < made.start and made.end < until]
         if not during:
             continue
-        confirmed = death.began - 1 - stage.slack(death.began - 1, death.began)
+        confirmed = death.began - 1 - SLACK
         for o in failed:  # a letter from such a time may never have been confirmed
             if o.start < confirmed < o.over:
                 confirmed = o.start - 1

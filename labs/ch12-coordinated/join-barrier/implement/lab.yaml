@@ -22,7 +22,7 @@ implement:
       calls:
         - {link: barrier->reports, kinds: [error, lose-response, pieces, kill-before, kill-after]}
         - {link: barrier->reports, kinds: [error], flags: [--status, "500"]}
-        # Far longer than the 5 s that the rules allow, because a busy machine extends that limit.
+        # Far longer than the 5 s that the rules allow.
         - {link: barrier->reports, kinds: [hold-request], hold: 12s, flags: [--then, drop]}
         - {link: barrier->reports, kinds: [hold-response], hold: 1500ms}
     schedule:

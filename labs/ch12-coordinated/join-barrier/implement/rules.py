@@ -7,7 +7,7 @@ import re
 from collections import defaultdict
 from dataclasses import dataclass, field
 
-from contract import DEADLY, always, stage
+from contract import DEADLY, always, lateness, stage
 from ledger import Ledger, Record
 from outages import Outage, excused, failures, missed, period, restarts, slow_disk
 from tester import Call, expect, fail, require, rule
@@ -78,7 +78,7 @@ def responses() -> None:
     own = own_outages()
     for made in stage.to("barrier"):
         if stage.late(made.start, made.end, 1) and not excused(made.start, made.end, own):
-            with rule(4):
+            with rule(4), lateness():
                 fail(f"barrier needed {made.seconds:.1f} s to answer {made.request}", made)
         if not (made.error and killed(made.start, made.end)):
             expect(made, *((200, 404) if made.request.startswith("PUT") else (201, 409)))
@@ -145,6 +145,7 @@ def one_report() -> None:
 
 
 @always(1)
+@lateness()
 def reports_are_in_time() -> None:
     seen, unseen = reports.seen_until, reports.unseen_until()
     stored, failed = reports.by("item"), outages()

@@ -7,7 +7,7 @@ import time
 from http import HTTPStatus
 from statistics import mean
 
-from contract import pause, stage, stop_users, user
+from contract import lateness, on_time, pause, stop_users, unclear, user
 from rules import EARNED, LIMITS, LONGEST, MAX_ATTEMPTS, MAX_BUDGET, RECOVERY, TIMEOUT, TURN, Visit, stock, visited
 from scripted import CLOSE, CLOSE_IN_BODY, FOLDER, HANG, HANG_IN_BODY, TRICKLE, Answer, any_answer
 from tester import WARM_UP_LIMIT, call, difference, expect, require, rng, rule, serve, step, together, until, warm
@@ -33,8 +33,8 @@ def play(path: str, answers: list[Answer], crowd: int = 1, timeout: float = LONG
 def answer_for(outcome: str, item: int) -> Answer:
     if outcome in ("200", "slow"):
         return Answer(200, json.dumps({"item": str(item), "count": item * 37 % 100}), 0.5 * (outcome == "slow"))
-    if outcome in ("hang", "close"):
-        return HANG if outcome == "hang" else CLOSE
+    if flawed := {"hang": HANG, "trickle": TRICKLE, "close": CLOSE}.get(outcome):
+        return flawed
     return Answer(int(outcome), json.dumps({"error": HTTPStatus(int(outcome)).phrase.lower()}))
 
 
@@ -56,9 +56,10 @@ def visit_together(count: int, *outcomes: str) -> list[Visit]:
 
 def require_response(seen: Visit, status: int) -> None:
     """Requires that the user got the response to the last attempt, and that all earlier attempts had failed."""
-    for attempt in seen.attempts[:-1]:
+    for attempt, again in itertools.pairwise(seen.attempts):
         why = f"the shop asked again after a {attempt.status}, although stock had given a valid response"
-        require(not 0 < attempt.status < 500, why, *seen.calls)
+        with lateness(again.start > seen.request.start + TIMEOUT):
+            require(not 0 < attempt.status < 500, why, *seen.calls)
     expect(seen.request, status, before=seen.attempts)
     got, right = seen.request.body, seen.attempts[-1].body
     why = f"the user got another body than the one that stock has sent: {difference(got, right)}"
@@ -77,7 +78,7 @@ def require_hidden(seen: Visit, failure: str) -> None:
 def crowd() -> list[Visit]:
     visits = visit_together(CROWD, "503", "503", "503")
     for seen in visits:
-        if seen.clear or len(seen.attempts) < MAX_ATTEMPTS:  # on a busy machine, the last attempt may time out
+        with lateness(seen.attempts[-1].ok and seen.request.status == 503):  # the last attempt has timed out
             require_hidden(seen, f"attempt {len(seen.attempts)} of one of {CROWD} simultaneous requests")
     return visits
 
@@ -107,11 +108,12 @@ def forward() -> None:
 def retry() -> None:
     require_hidden(visit("503"), "a single 503")
     require_hidden(visit("close"), "a closed connection")
-    seen = visit("hang")
-    waited = (seen.attempts[1].start if seen.pauses else seen.request.end) - seen.attempts[0].start
-    with rule(2):
-        require(waited < 2.5, f"an attempt hangs, and the shop waited for it for {waited:.1f} s", *seen.calls)
-    require_hidden(seen, "an attempt without a response")
+    for outcome, what in ("hang", "an attempt hangs"), ("trickle", "the body of a response trickles"):
+        seen = visit(outcome)
+        waited = (seen.attempts[1].start if seen.pauses else seen.request.end) - seen.attempts[0].start
+        with rule(2):
+            on_time(waited < 2.5, f"{what}, and the shop waited for it for {waited:.1f} s", *seen.calls)
+        require_hidden(seen, "an attempt without a whole response")
     seen = visit("500", "503", "500")
     require_hidden(seen, f"attempt {len(seen.attempts)} of {MAX_ATTEMPTS}")
 
@@ -121,7 +123,8 @@ def refrain() -> None:
     require_response(visit(*["404"] * 8), 404)
     seen = visit(*["slow"] * 8)
     patient = len(seen.attempts) == 1 and seen.request.ok
-    require(patient, "the shop did not wait for a response that took only 0.5 s", *seen.calls)
+    with lateness(seen.attempts[-1].start > seen.request.start + TIMEOUT):
+        require(patient, "the shop did not wait for a response that took only 0.5 s", *seen.calls)
     seen = visit(*["500"] * 8)
     why = f"stock keeps failing, and the shop made {len(seen.attempts)} attempts for one request"
     with rule(3):
@@ -134,14 +137,13 @@ def refrain() -> None:
 def backoff() -> None:
     visits = crowd()
     means = [mean(seen.pauses[i] for seen in visits) for i in range(len(LIMITS))]
-    waits = [mean(stage.waited(v.attempts[i].end, v.attempts[i + 1].start) for v in visits) for i in range(len(LIMITS))]
     typical = min(visits, key=lambda seen: sum(abs(a - b) for a, b in zip(seen.pauses, means, strict=True)))
     figures = "on average, the shop paused for {:.0f}, {:.0f} and {:.0f} ms".format(*(1000 * m for m in means))
     require(max(means) > 0.06, f"stock gets no time to recover: {figures}", *typical.calls)
     # With full jitter, the difference is 300 ms with a standard deviation of 49 ms.
-    require(means[-1] - means[0] > 0.08, f"the pauses do not grow while stock keeps failing: {figures}", *typical.calls)
-    short = all(pause < limit + 0.3 + 2 * wait for pause, limit, wait in zip(means, LIMITS, waits, strict=True))
-    require(short, f"users wait for longer than the contract allows: {figures}", *typical.calls)
+    on_time(means[-1] - means[0] > 0.08, f"the pauses do not grow while stock keeps failing: {figures}", *typical.calls)
+    short = all(pause < limit + 0.3 for pause, limit in zip(means, LIMITS, strict=True))
+    on_time(short, f"users wait for longer than the contract allows: {figures}", *typical.calls)
 
 
 @step
@@ -154,7 +156,7 @@ def jitter() -> None:
         f"{len(herd)} of {CROWD} requests that failed together came back together: "
         f"their last pauses were all between {1000 * herd[0].pauses[-1]:.0f} and {1000 * herd[-1].pauses[-1]:.0f} ms"
     )
-    require(len(herd) <= 0.75 * CROWD, why, *(made for seen in herd[:3] for made in seen.attempts[-2:]))
+    on_time(len(herd) <= 0.75 * CROWD, why, *(made for seen in herd[:3] for made in seen.attempts[-2:]))
 
 
 @step
@@ -229,6 +231,7 @@ def use_up() -> None:
 
 
 @rule(1)
+@unclear()
 def same_path() -> None:
     """Comes last: the rules cannot tell whose attempts these are, and stop following the budget."""
     path, count = any_path(rng), 4
@@ -236,8 +239,7 @@ def same_path() -> None:
     calls = together(lambda _: call("shop", "GET", path, timeout=LONGEST), range(count))
     stock.catch_up()
     why = f"{count} failing requests for the same path got {len(plan.arrivals)} attempts, not {MAX_ATTEMPTS} each"
-    stalled = stage.waited(calls[0].start, time.time()) > TIMEOUT / 2
-    require(len(plan.arrivals) == count * MAX_ATTEMPTS or stalled, why, *calls)
+    require(len(plan.arrivals) == count * MAX_ATTEMPTS, why, *calls)
 
 
 @step

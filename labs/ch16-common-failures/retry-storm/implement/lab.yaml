@@ -79,7 +79,7 @@ exercises:
     title: retry what may succeed
     points: 2
     needs: [forward]
-    text: Retry after a status from 500, a broken connection, or one second without a response. Give up after four attempts.
+    text: Retry after a status from 500, a broken connection, or one second without a whole response. Give up after four attempts.
     do:
       checks:
         - text: retries hide failures from the user (rule 3)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from itertools import pairwise
 
-from contract import DEADLY, always, stage
+from contract import DEADLY, always, lateness, on_time, stage
 from scripted import CLOSE, Arrival, Delays, Neighbour
 from tester import Call, difference, expect, fail, require, rule
 
@@ -58,9 +58,15 @@ class Visit:
 
     @cached_property
     def clear(self) -> bool:
-        """Whether the shop has certainly seen the same attempts as stock."""
-        stalled = self.request.seconds > TIMEOUT and stage.waited(self.request.start, self.request.end) > TIMEOUT / 2
-        return not stalled and not self.has_met()
+        """Whether no fault has come between the shop and stock."""
+        return not self.has_met()
+
+    @cached_property
+    def counted(self) -> bool:
+        """Whether stock has seen all attempts: there was no fault, and no gap in which one could time out."""
+        ends = [self.request.start, *map(self.over_by, self.attempts)]
+        starts = [*(attempt.start for attempt in self.attempts), self.request.end]
+        return self.clear and all(start - end < TIMEOUT - EARLY for end, start in zip(ends, starts, strict=True))
 
     def late(self, start: float, end: float, limit: float) -> bool:
         return stage.late(start, end, limit + TURN * self.crowd)
@@ -97,7 +103,7 @@ def responses() -> None:
         if made.status != 503 and made.body not in bodies:
             detail = f": {difference(made.body, bodies[-1])}" if bodies else ""
             fail(f"the user got another status or body than stock has sent{detail}", *v.calls)
-        require(not v.late(made.start, made.end, LONGEST), f"a user waited for {made.seconds:.1f} s", *v.calls)
+        on_time(not v.late(made.start, made.end, LONGEST), f"a user waited for {made.seconds:.1f} s", *v.calls)
         if v.clear and v.late(over := v.over_by(v.attempts[-1]), made.end, AT_ONCE):
             delays.add(
                 f"the user got the response only {made.end - over:.1f} s after the last attempt was over", *v.calls
@@ -118,8 +124,8 @@ def first_attempt_at_once() -> None:
 def only_failures_fail() -> None:
     for v in clear_visits():
         last = v.attempts[-1]
-        if valid(v.request) and v.late(last.start, last.end, TIMEOUT):
-            fail(f"the shop waited for {last.seconds:.1f} s for the response to an attempt", *v.calls)
+        why = f"the shop waited for {last.seconds:.1f} s for the response to an attempt"
+        on_time(not valid(v.request) or not v.late(last.start, last.end, TIMEOUT), why, *v.calls)
         next_steps = [a.start for a in v.attempts[1:]] + [v.request.end] * (v.request.status == 503)
         earliest = v.request.start  # at which the attempt has begun
         for attempt, left in zip(v.attempts, next_steps, strict=False):
@@ -188,11 +194,11 @@ def pauses_fit_their_limits() -> None:
 
 
 @always(5)
+@lateness()  # a wait for a processor ends many pauses together
 def pauses_are_random() -> None:
-    # A wait for a processor ends many pauses together.
-    exact = [p for p in pauses() if stage.waited(p.visit.request.start, p.visit.request.end) < 0.1]
+    seen = list(pauses())
     for number, limit in enumerate(LIMITS):
-        group = sorted((p for p in exact if p.number == number), key=lambda p: p.share)
+        group = sorted((p for p in seen if p.number == number), key=lambda p: p.share)
         shares = [p.share for p in group]
         for first, p in enumerate(group):
             # At most 30% are expected here. With the margin, the one crowd of the stage before jitter proves nothing.
@@ -200,7 +206,7 @@ def pauses_are_random() -> None:
             if no_accident(alike, len(group), 0.55):
                 why = f"{alike} of {len(group)} pauses before retry {number + 1} took about {p.share * limit:.2f} s"
                 fail(why, *p.visit.calls)
-    pairs = [(a, b) for a, b in pairwise(exact) if a.visit is b.visit and a.number == 1]
+    pairs = [(a, b) for a, b in pairwise(seen) if a.visit is b.visit and a.number == 1]
     doubled = [b for a, b in pairs if abs(a.share - b.share) < 0.03]
     if no_accident(len(doubled), len(pairs), 0.55):
         why = f"in {len(doubled)} of {len(pairs)} requests, the third pause was not random, but twice the second"
@@ -222,11 +228,13 @@ class Count:
 
 
 def arrivals(visits: list[Visit]) -> Count:
-    return Count([(v.request.start, v.attempts[0].start if v.clear and v.attempts else v.request.end) for v in visits])
+    return Count(
+        [(v.request.start, v.attempts[0].start if v.counted and v.attempts else v.request.end) for v in visits]
+    )
 
 
 def gave_up_early(v: Visit) -> bool:
-    return v.clear and v.request.status == 503 and 0 < len(v.attempts) < MAX_ATTEMPTS
+    return v.counted and v.request.status == 503 and 0 < len(v.attempts) < MAX_ATTEMPTS
 
 
 def runs() -> Iterator[tuple[list[Visit], float]]:
@@ -245,8 +253,8 @@ def runs() -> Iterator[tuple[list[Visit], float]]:
 def the_budget_is_used() -> None:
     """Follows the least that can be left, which is base + earned - spent. The cap lowers the base."""
     for number, (visits, until) in enumerate(runs()):
-        periods = [(a.start, b.start) for v in visits if v.clear for a, b in pairwise(v.attempts)]
-        periods += [(v.request.start, v.request.end) for v in visits if not v.clear] * (MAX_ATTEMPTS - 1)
+        periods = [(a.start, b.start) for v in visits if v.counted for a, b in pairwise(v.attempts)]
+        periods += [(v.request.start, v.request.end) for v in visits if not v.counted] * (MAX_ATTEMPTS - 1)
         earned, spent = arrivals(visits), Count(periods)
         base = MAX_BUDGET - (0.0 if number else 12)  # a cold program may have retried during the warm-up
         events = [(v.request.start, v) for v in visits] + [(v.request.end, v) for v in visits]
@@ -264,7 +272,7 @@ def the_budget_is_used() -> None:
 def the_budget_is_kept() -> None:
     """Follows the most that can be left. A request that gives up early shows that this is less than 1."""
     for visits, until in runs():
-        retries = [(v, failed, retry) for v in visits if v.clear for failed, retry in v.retries]
+        retries = [(v, failed, retry) for v in visits if v.counted for failed, retry in v.retries]
         earned, spent = arrivals(visits), Count([(failed.start, retry.start) for _, failed, retry in retries])
         base = float(MAX_BUDGET)
         events = [(retry.start, v) for v, _, retry in retries] + [(v.request.end, v) for v in visits]

@@ -1,32 +1,45 @@
 package implement
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-// lateMark is the line with which a command reports that the program may only have been too slow.
-const lateMark = `{"late": true}`
+// The lines with which a command classifies its failure.
+const (
+	lateMark    = `{"late": true}`
+	unclearMark = `{"unclear": true}`
+)
 
-// someSeconds matches a duration in the reason of a failure.
-var someSeconds = regexp.MustCompile(`\d m?s\b`)
-
-// kindOf classifies the output of a command that has rejected the program. Without lateMark, a failure is Unclear if
-// it is about a time, or ends with a request that has failed: the program's own timeouts expire in a stall, too.
+// kindOf classifies the output of a command that has rejected the program. A failure that ends with a failed request
+// needs no mark to be Unclear: the program's own timeouts expire in a stall, too.
 func kindOf(printed string) load.Kind {
-	why, calls := printedCalls(printed)
+	lines := strings.Split(printed, "\n")
+	_, calls := printedCalls(printed)
 	failed := func(c culprit) bool { return c.Failed || c.Unanswered }
 	switch {
-	case slices.Contains(strings.Split(printed, "\n"), lateMark):
+	case slices.Contains(lines, lateMark):
 		return load.Late
-	case someSeconds.MatchString(why), len(calls) > 0 && failed(calls[len(calls)-1]):
+	case slices.Contains(lines, unclearMark), len(calls) > 0 && failed(calls[len(calls)-1]):
 		return load.Unclear
 	}
 	return load.Wrong
+}
+
+// waitsFor returns the disturbance with the longest wait before now, or before the end of any culprit. The rules can
+// find a failure long after it has happened.
+func (t *tester) waitsFor(culprits []culprit) load.Disturbance {
+	worst := t.lab.disturbance(time.Now())
+	for _, c := range culprits {
+		if d := t.lab.disturbance(c.Start.Add(c.Duration + wireLag)); d.Longest > worst.Longest {
+			worst = d
+		}
+	}
+	return worst
 }
 
 // weighed returns a failure in the light of the machine's load.

@@ -74,11 +74,12 @@ func TestAViolationThatWasSeenIsNotForgotten(t *testing.T) {
 		history bool
 		stalled expect.Verdict
 	}{
-		"a wrong sum":          {wrong: "the sum is 7 instead of 8", stalled: expect.Fails},
-		"a second owner":       {wrong: oneOwner + secondOwner + release, history: true, stalled: expect.Fails},
-		"a failed request":     {wrong: failedCall, stalled: expect.Unknown},
-		"a reason with a time": {wrong: "a user waited for 5.2 s", stalled: expect.Unknown},
-		"a timeout":            {wrong: "no letter after 4 s\n" + lateMark, stalled: expect.Holds},
+		"a wrong sum":                {wrong: "the sum is 7 instead of 8", stalled: expect.Fails},
+		"a second owner":             {wrong: oneOwner + secondOwner + release, history: true, stalled: expect.Fails},
+		"a failed request":           {wrong: failedCall, stalled: expect.Unknown},
+		"a wrong result with a time": {wrong: "b got the item only 0.3 s after a", stalled: expect.Fails},
+		"a lease that has expired":   {wrong: "a has lost the lock\n" + unclearMark, stalled: expect.Unknown},
+		"a timeout":                  {wrong: "no letter after 4 s\n" + lateMark, stalled: expect.Holds},
 	} {
 		for stall, want := range map[float64]expect.Verdict{0: expect.Fails, 0.3: c.stalled} {
 			synctest.Test(t, func(t *testing.T) {

@@ -29,6 +29,7 @@ const (
 	seedVariable  = "DDSCTL_SEED"
 	tapLimit      = 1000 // requests per second
 	keptExchanges = 20_000
+	keptTime      = 3 * time.Minute // more than the longest check, after which the rules are asked
 	// wireLag is how long the wire may take to report a request.
 	wireLag = 700 * time.Millisecond
 )
@@ -69,7 +70,7 @@ type recording struct {
 // newRecorder starts to record a lab, and waits until its wire reports. Close its buffer afterwards.
 func newRecorder(ctx context.Context, lab *live.Lab, seed uint64, program []string) *recorder {
 	w := &recorder{Lab: lab, seed: seed, program: program}
-	w.buffer = observe.Watch(ctx, observe.SourceFunc(w.tap), observe.Options{Receive: w.receive, Keep: time.Minute})
+	w.buffer = observe.Watch(ctx, observe.SourceFunc(w.tap), observe.Options{Receive: w.receive, Keep: keptTime})
 	w.await(ctx, func(s telemetry.Snapshot) bool { return s.Busy != nil })
 	return w
 }
@@ -165,18 +166,18 @@ func (w *recorder) stopRules() {
 	w.rules = nil
 }
 
-// judge checks the rules over the stage so far. last is true at the end of a stage or a round.
-func (w *recorder) judge(last bool) (ruling, error) {
+// judge checks the rules over the stage so far.
+func (w *recorder) judge() (ruling, error) {
 	reported := w.buffer.Last().Time.Add(-wireLag)
 	var n judgeNews
 	w.note(func(t *recording) { n, t.unjudged = t.unjudged, judgeNews{} })
-	n.Lag, n.Last = time.Since(reported).Seconds(), last
+	n.Lag = time.Since(reported).Seconds()
 	return w.rules.tell(news{Judge: &n})
 }
 
-// disturbance returns how busy the machine was during the time that a rule usually looks back.
-func (w *recorder) disturbance() load.Disturbance {
-	return load.Of(w.buffer.Since(time.Now().Add(-8 * time.Second)))
+// disturbance returns how busy the machine was before a moment, during the time that a rule usually looks back.
+func (w *recorder) disturbance(until time.Time) load.Disturbance {
+	return load.Of(w.buffer.Between(until.Add(-8*time.Second), until))
 }
 
 // SetTraffic implements exercise.Lab. It starts a workload that is not running, because stages have no traffic of

@@ -151,7 +151,7 @@ func (r *rounds) command(ctx context.Context, c format.Command) (printed string,
 		out.Err = fmt.Errorf("`%s` has ended with code %d: %s", strings.Join(c.Run, " "), out.Exit,
 			check.FirstLine(out.Text))
 	}
-	return "", r.ending(ctx, r.ruled(ruling{Exit: out.Exit, Output: out.Text}, out.Err))
+	return "", r.ending(ctx, r.ruled(ctx, ruling{Exit: out.Exit, Output: out.Text}, out.Err))
 }
 
 func (r *rounds) Calls() (calls []search.Call) {
@@ -184,12 +184,12 @@ func (r *rounds) Apply(ctx context.Context, f search.Fault) error {
 	return r.program.apply(ctx, f)
 }
 
-func (r *rounds) Judge(ctx context.Context) error { return r.ending(ctx, r.ruled(r.lab.judge(false))) }
+func (r *rounds) Judge(ctx context.Context) error { return r.ending(ctx, r.judge(ctx)) }
 
 func (r *rounds) Calm(ctx context.Context) error {
 	if r.solo { // the stage's checks are about its users
 		r.lab.catchUp(ctx, time.Now())
-		return r.ending(ctx, r.ruled(r.lab.judge(true)))
+		return r.ending(ctx, r.judge(ctx))
 	}
 	r.checked = time.Now()
 	evidence, o, err := r.check(ctx, r.stage)

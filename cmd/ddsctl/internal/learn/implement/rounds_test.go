@@ -29,13 +29,19 @@ type fragileLock struct {
 	busy     load.Disturbance
 	applied  error
 	judged   error
-	late     int // how many runs miss a time limit
-	lenient  int // how many rounds pass only because the machine is busy
+	late     int       // how many verdicts report a missed time limit
+	stalled  time.Time // if set, the machine was only busy then
 }
 
-func (f *fragileLock) setSeed(seed uint64)           { f.seed = seed }
-func (f *fragileLock) disturbance() load.Disturbance { return f.busy }
-func (f *fragileLock) forget()                       { f.violated = make(chan struct{}, 20) }
+func (f *fragileLock) setSeed(seed uint64) { f.seed = seed }
+func (f *fragileLock) forget()             { f.violated = make(chan struct{}, 20) }
+
+func (f *fragileLock) disturbance(until time.Time) load.Disturbance {
+	if !f.stalled.IsZero() && until.Sub(f.stalled).Abs() > 8*time.Second {
+		return load.Disturbance{}
+	}
+	return f.busy
+}
 
 func (f *fragileLock) apply(_ context.Context, fault search.Fault) error {
 	if words := fault.Steps[0].Inject; f.seed == f.badSeed && words[0] == "pause" && words[1] == "etcd" {
@@ -44,14 +50,11 @@ func (f *fragileLock) apply(_ context.Context, fault search.Fault) error {
 	return f.applied
 }
 
-func (f *fragileLock) judge(last bool) (ruling, error) {
-	if last && f.lenient > 0 {
-		f.lenient--
-		return ruling{Excused: "a needed 1.5 s"}, nil
-	}
-	if last && f.late > 0 {
+func (f *fragileLock) judge() (ruling, error) {
+	if f.late > 0 {
 		f.late--
-		return ruling{Exit: 1, Output: "36 of 60 events have no letter after 4 s\n" + lateMark}, nil
+		const look = `{"to": "mail", "start": 100}`
+		return ruling{Exit: 1, Output: "36 of 60 events have no letter after 4 s\n" + lateMark + "\n" + look}, nil
 	}
 	if len(f.violated) == 0 {
 		return ruling{}, f.judged
@@ -88,9 +91,6 @@ func TestWhatALearnerReadsAfterASearch(t *testing.T) {
 				`\?  36 of 60 events.*but the machine was busy.*has not failed it`},
 		"a time limit that is missed once": {lock: fragileLock{late: 1, busy: crowded},
 			want: `\?  36 of 60 events.*did not happen again`},
-		"a lenient pass is repeated": {lock: fragileLock{lenient: load.Tries - 1}, want: `✓`, passes: true},
-		"a pass that stays lenient": {lock: fragileLock{lenient: load.Tries},
-			want: `(?s)\?  .*machine was busy: a needed 1.5 s.*has not failed it`},
 		"no fault is possible": {lock: fragileLock{applied: search.Untried("old kernel")},
 			want: `\?  your program has met only 0 faults.*old kernel`},
 		"a bug in the rules": {lock: fragileLock{judged: errors.New("KeyError")},
@@ -120,12 +120,12 @@ func TestABusyMachineDecidesNoStageWithFixedFaults(t *testing.T) {
 		want   expect.Verdict
 		starts int
 	}{
-		{fragileLock{lenient: 1}, nil, expect.Holds, 2},
-		{fragileLock{lenient: load.Tries}, nil, expect.Unknown, load.Tries},
 		{fragileLock{late: 1}, nil, expect.Fails, 1},
 		{fragileLock{late: 1, busy: crowded}, nil, expect.Unknown, 2},
 		{fragileLock{late: 2, busy: crowded}, nil, expect.Fails, 2},
 		{fragileLock{late: 1, busy: starved}, nil, expect.Holds, 2},
+		{fragileLock{late: 1, busy: stalled, stalled: time.Unix(99, 0)}, nil, expect.Holds, 2},
+		{fragileLock{late: 1, busy: stalled, stalled: time.Unix(50, 0)}, nil, expect.Fails, 1},
 		{fragileLock{late: load.Tries, busy: starved}, nil, expect.Unknown, 2},
 		{fragileLock{}, late, expect.Fails, 0},
 		{fragileLock{busy: stalled}, late, expect.Unknown, 0},

@@ -34,6 +34,7 @@ const (
 // news is a line for the command that checks the rules. That command notes the times of faults itself, because the
 // clock of the engine's machine can differ from this one's.
 type news struct {
+	Time  float64    `json:"time"` // when it was sent, in Unix seconds of this machine
 	Fault *faultNews `json:"fault,omitempty"`
 	Judge *judgeNews `json:"judge,omitempty"`
 }
@@ -49,15 +50,12 @@ type judgeNews struct {
 	Exchanges []telemetry.Exchange `json:"exchanges,omitempty"`
 	Lag       float64              `json:"lag"`  // seconds for which exchanges are still missing
 	Gaps      bool                 `json:"gaps"` // some were not read
-	Last      bool                 `json:"last"` // the reply should have Excused
 }
 
 // ruling is the reply to news. Exit and Output mean the same as those of a command in a check.
 type ruling struct {
 	Exit   int    `json:"exit"`
 	Output string `json:"output"`
-	// Excused is what would have broken a rule, if the rules had not allowed for a busy machine.
-	Excused string `json:"excused"`
 }
 
 type executor interface {
@@ -98,6 +96,7 @@ func startRules(ctx context.Context, lab executor, command format.Command) *rule
 
 // tell sends news and waits for the reply. After an error, all further calls fail too.
 func (c *ruleChecker) tell(n news) (r ruling, err error) {
+	n.Time = float64(time.Now().UnixMicro()) / 1e6
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	late := time.AfterFunc(c.timeout, func() { c.stop(fmt.Errorf("no reply within %v", c.timeout)) })

@@ -35,8 +35,8 @@ type recordedLab interface {
 	exercise.Lab
 	forget()
 	setSeed(seed uint64)
-	judge(last bool) (ruling, error)
-	disturbance() load.Disturbance
+	judge() (ruling, error)
+	disturbance(until time.Time) load.Disturbance
 	recorded() recording
 	catchUp(ctx context.Context, moment time.Time)
 }
@@ -112,9 +112,10 @@ func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(stri
 		result.cause = explained.cause
 		result.rule, result.rows = 0, ""
 		result.advice = cmp.Or(t.dependencyAdvice(), explained.advice)
-		if _, late := errors.AsType[lateStart](err); late && load.ExcusesLateness(t.lab.disturbance()) {
+		waits := t.lab.disturbance(time.Now())
+		if _, late := errors.AsType[lateStart](err); late && load.ExcusesLateness(waits) {
 			result.verdict = expect.Unknown
-			result.advice = "Run the stage again, because " + t.lab.disturbance().Warning()
+			result.advice = "Run the stage again, because " + waits.Warning()
 		}
 		return result, nil
 	}
@@ -211,12 +212,18 @@ func (t *tester) check(
 	if t.pattern.Searches(stage) { // the other stages are too short to wait for the wire
 		t.lab.catchUp(ctx, time.Now())
 	}
-	return evidence, t.ruled(t.lab.judge(true)), nil
+	return evidence, t.judge(ctx), nil
+}
+
+// judge checks the rules over the stage so far.
+func (t *tester) judge(ctx context.Context) outcome {
+	r, err := t.lab.judge()
+	return t.ruled(ctx, r, err)
 }
 
 // ruled returns the outcome for the reply of the rules.
-func (t *tester) ruled(r ruling, err error) outcome {
-	if err == nil && r.Exit == 0 && r.Excused == "" {
+func (t *tester) ruled(ctx context.Context, r ruling, err error) outcome {
+	if err == nil && r.Exit == 0 {
 		return outcome{verdict: expect.Holds}
 	}
 	broken := &failed{program: t.pattern.Format.Implement.Services}
@@ -225,14 +232,10 @@ func (t *tester) ruled(r ruling, err error) outcome {
 		o.why = "the rules could not be checked: " + err.Error()
 		return o
 	}
-	if r.Exit == 0 {
-		o.why = fmt.Sprintf("the rules hold only if they excuse this, because %s: %s", load.Mark, r.Excused)
-		broken.printed = o.why
-		return o
-	}
 	broken.printed = cmp.Or(r.Output, "a rule is broken")
-	broken.sample.Disturbance = t.lab.disturbance()
 	why, culprits := printedCalls(broken.printed)
+	t.lab.catchUp(ctx, o.ended) // a stall that has just ended is not reported yet
+	broken.sample.Disturbance = t.waitsFor(culprits)
 	o.verdict, o.why = expect.Fails, why
 	o.rule = broken.rule(recording{})
 	o.rows = t.pattern.quoteRows(o.rule, culprits)

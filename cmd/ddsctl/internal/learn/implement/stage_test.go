@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -59,6 +60,8 @@ func (f *fakeProgram) catchUp(context.Context, time.Time)    {}
 func (f *fakeProgram) Heal(context.Context, ...string) error { return nil }
 func (f *fakeProgram) HealAll(context.Context) error         { return nil }
 func (f *fakeProgram) RestoreTraffic(context.Context) error  { return nil }
+
+func (f *fakeProgram) disturbance(time.Time) load.Disturbance { return load.Disturbance{} }
 
 func (f *fakeProgram) compare(context.Context, func(string)) (string, error) {
 	f.comparisons++

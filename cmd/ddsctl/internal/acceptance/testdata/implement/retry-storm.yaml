@@ -5,6 +5,12 @@ wrong:
     replace:
       - {old: 'if status < 500:', new: 'if status == 200:'}
     says: the shop asked again after a 404
+  - stage: retry
+    mistake: its timeout is for each read, and not for the whole response
+    replace:
+      - {old: '.result(TIMEOUT)', new: '.result()'}
+    says: the body of a response trickles, and the shop waited for it for
+    shows: '(?s)Rule 2: .*trickles in the body'
   - stage: backoff
     mistake: the limit of the pause stays the same
     replace:
