@@ -39,10 +39,12 @@ const handler = "def handle("
 // IsProgram reports whether a file is a program, and not a configuration or data.
 func IsProgram(file string) bool { return idlePrograms[path.Ext(file)] != "" }
 
+func isCompose(file string) bool { return strings.Contains(path.Base(file), "compose") }
+
 // Breaking returns the saboteurs that keep a right file from doing its work.
 func Breaking(file, text string) (all []Saboteur) {
 	// ddsctl itself refuses a mistake in a Compose file.
-	configures := slices.Contains(configurations, path.Ext(file)) && !strings.Contains(path.Base(file), "compose")
+	configures := slices.Contains(configurations, path.Ext(file)) && !isCompose(file)
 	if IsProgram(file) || configures {
 		all = append(all, Saboteur{file + " has a syntax error", file, shebangOf(text) + mistake + text})
 	}
@@ -54,6 +56,39 @@ func Breaking(file, text string) (all []Saboteur) {
 		idle = handler + "request):\n    return None\n"
 	}
 	return append(all, Saboteur{file + " reports success and does nothing", file, idle})
+}
+
+// closedPort is that of the service discard, which no lab has.
+const closedPort = "9"
+
+// serviceStart matches the first line of a service in a Compose file, and of anything else at that depth.
+var serviceStart = regexp.MustCompile(`(?m)^ {0,2}[\w-]+:`)
+
+// Misdirecting returns the saboteur with which a right configuration runs, but calls its neighbours at a closed port.
+// In a Compose file, it spoils only the services that differ from those in wrong.
+func Misdirecting(file, wrong, right string, services []string) []Saboteur {
+	if IsProgram(file) || len(services) == 0 {
+		return nil
+	}
+	var names []string
+	for _, name := range services {
+		names = append(names, regexp.QuoteMeta(name))
+	}
+	// A name can be followed by the number of a replica, and by a variable with the domain.
+	host := `(?:^|[\s"'/=,@\[])(?:` + strings.Join(names, "|") + `)(?:-\d+)?(?:\$\{\w+\})?`
+	// VCL has the port apart. A single digit is no port, but perhaps the partitions of a topic.
+	address := regexp.MustCompile(`(` + host + `:|\.port = ")\d{2,5}\b`)
+	var text strings.Builder
+	for _, part := range strings.Split(serviceStart.ReplaceAllString(right, "\x00$0"), "\x00") {
+		if !isCompose(file) || !strings.Contains(wrong, part) {
+			part = address.ReplaceAllString(part, "${1}"+closedPort)
+		}
+		text.WriteString(part)
+	}
+	if text.String() == right {
+		return nil
+	}
+	return []Saboteur{{file + " calls its neighbours at a closed port", file, text.String()}}
 }
 
 const catchingHandler = `

@@ -1,6 +1,7 @@
 package saboteur
 
 import (
+	"fmt"
 	"os/exec"
 	"testing"
 
@@ -18,6 +19,27 @@ func TestOnlyTheSaboteursThatApplyAreDerived(t *testing.T) {
 	assert.Equal(t, "calls:\n  - {url: \"http://orders:8080/\", timeout: 100ms, optional: true}\n", swallowing[0].Text)
 	assert.Empty(t, Swallowing("gateway.yaml", gateway, swallowing[0].Text), "that is the solution")
 	assert.Empty(t, Swallowing("web.yaml", "work: 1s\n", ""))
+}
+
+func TestOnlyTheAddressesOfNeighboursAreMisdirected(t *testing.T) {
+	const (
+		other = "services:\n  a:\n    command: [--to, db:5432]\n"
+		own   = "  b:\n    ports: [127.0.0.1:80:80]\n    command: [--listen, ':80', --to, 'http://db:%s/']\n"
+	)
+	for _, c := range []struct{ file, wrong, right, want string }{
+		{"a.cfg", "", `bind :80 server db "db-1${DOMAIN}:80" mydb:80`, `bind :80 server db "db-1${DOMAIN}:9" mydb:80`},
+		{"a.vcl", "", `.host = "db"; .port = "80";`, `.host = "db"; .port = "9";`},
+		{"compose.yaml", other, other + fmt.Sprintf(own, "80"), other + fmt.Sprintf(own, "9")},
+		{"compose.yaml", other, other + "  b: {scale: 2}\n", ""},
+		{"a.yaml", "", `topics: ["db:3:2"]`, ""},
+		{"a.py", "", "connect('db:80')", ""},
+	} {
+		var got string
+		for _, s := range Misdirecting(c.file, c.wrong, c.right, []string{"a", "b", "db"}) {
+			got += s.Text
+		}
+		assert.Equal(t, c.want, got)
+	}
 }
 
 func TestSabotagedProgramsDoWhatTheirNamesSay(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -69,7 +70,7 @@ func (t *trial) sabotages(ex format.Exercise) (all []sabotage, err error) {
 		}
 		return all, nil
 	}
-	solution := t.solutions[ex.ID]
+	solution, services := t.solutions[ex.ID], slices.Collect(maps.Keys(t.lab.Project.AllServices()))
 	for i, file := range ex.Edit.Files {
 		wrong, wrongErr := t.textAfter(file, earlier)
 		right, rightErr := t.textAfter(file, slices.Concat(earlier, editsIn(solution)))
@@ -79,7 +80,8 @@ func (t *trial) sabotages(ex format.Exercise) (all []sabotage, err error) {
 		if i > 0 && !saboteur.IsProgram(file) { // one configuration stands for all, because each takes a new lab
 			continue
 		}
-		for _, s := range saboteur.Breaking(file, right) {
+		misdirecting := saboteur.Misdirecting(file, wrong, right, services)
+		for _, s := range append(saboteur.Breaking(file, right), misdirecting...) {
 			all = append(all, sabotage{s, solution})
 		}
 		for _, s := range saboteur.Swallowing(file, wrong, right) {
