@@ -77,7 +77,8 @@ func (c *check) moments(l *Lab) {
 func (c *check) cure(at string, cure Cure, earlier []LessonStep) {
 	cured := func(s LessonStep) bool { return s.Moment != nil && cmp.Or(s.Show, s.Exercise) == cure.Of }
 	if !slices.ContainsFunc(earlier, cured) {
-		c.add(strict.Join(at, "of"), "no earlier step with a moment is called %q: name its exercise or heading", cure.Of)
+		c.add(strict.Join(at, "of"),
+			"no earlier step with a moment is called %q: name its exercise or heading", cure.Of)
 	}
 	if _, err := series.Parse(cure.Value); err != nil {
 		c.add(strict.Join(at, "value"), "%s", err)

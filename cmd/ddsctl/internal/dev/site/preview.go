@@ -93,7 +93,8 @@ func descriptionOf(page []byte) string {
 	}
 	text, description := plain(string(found[1])), ""
 	for sentence := range strings.SplitAfterSeq(text, ". ") {
-		if description += sentence; len(description) >= enough {
+		description += sentence
+		if len(description) >= enough {
 			break
 		}
 	}
