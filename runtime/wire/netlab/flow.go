@@ -63,33 +63,32 @@ func (f Flow) Run(t testing.TB) []Arrival {
 
 	begin := time.Now()
 	sent := make([]atomic.Int64, f.Count) // nanoseconds since begin
-	var done atomic.Pointer[time.Time]    // when everything had been sent
+	var done atomic.Bool                  // everything has been sent
 	arrived := make(chan []Arrival, 1)
 	go func() {
 		var all []Arrival
 		buf := make([]byte, 1<<16)
-		for wait := f.Patience; ; {
-			_ = in.SetReadDeadline(time.Now().Add(wait))
+		// Patience runs out in steps, so that a stop of this process, which also stops its queue, uses up only one.
+		const steps = 10
+		for silent := 0; silent < steps; {
+			allSent := done.Load()
+			_ = in.SetReadDeadline(time.Now().Add(f.Patience / steps))
 			n, err := in.Read(buf)
 			now := time.Now()
-			wait = f.Patience
 			if err != nil {
-				// On a busy machine, a deadline can pass before the last datagram was sent, or before it was read.
-				if since := done.Load(); since != nil && !hasUnread(in) {
-					wait -= now.Sub(*since)
-					if wait <= 0 {
-						arrived <- all
-						return
-					}
+				if allSent && !hasUnread(in) { // on a busy machine, a deadline can pass before a datagram was read
+					silent++
 				}
 				continue
 			}
+			silent = 0
 			if n < 8 {
 				continue
 			}
 			index := int(binary.BigEndian.Uint64(buf))
 			all = append(all, Arrival{Index: index, Took: now.Sub(begin) - time.Duration(sent[index].Load()), At: now})
 		}
+		arrived <- all
 	}()
 	payload := make([]byte, f.Size)
 	for i := range f.Count {
@@ -107,7 +106,7 @@ func (f Flow) Run(t testing.TB) []Arrival {
 	if f.Sent != nil {
 		f.Sent()
 	}
-	done.Store(new(time.Now()))
+	done.Store(true)
 	return <-arrived
 }
 
