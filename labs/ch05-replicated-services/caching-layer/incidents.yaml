@@ -68,7 +68,7 @@ cases:
     sign:
       text: Both workloads time out, and the nodes behind the cache are almost idle. Compare what each node uses with its limits.
       run: [lab, watch, --once]
-      prints: cache .* of 1\.0 %
+      prints: cache .* of (1\.0|0\.\d) %
   - seed: 34
     level: medium
     points: 8

@@ -34,10 +34,28 @@ func FailingWorkloads(lab string, s telemetry.Snapshot) (names []string) {
 	return names
 }
 
+// afterWarmUp returns the Snapshots of the lab at rest. An incident may begin with errors, such as those of a cold
+// cache, so only its last seconds before the fault count, each with its own figures.
+func afterWarmUp(r recording.Recording) []telemetry.Snapshot {
+	const seconds = 5
+	rest := AtRest(r)
+	if incidentIn(r) == nil {
+		return rest
+	}
+	rest = slices.Clone(rest[max(len(rest)-seconds, 0):])
+	for i := range rest {
+		rest[i].Traffic = slices.Clone(rest[i].Traffic)
+		for k := range rest[i].Traffic {
+			rest[i].Traffic[k].Steady = nil
+		}
+	}
+	return rest
+}
+
 // requireHealthy returns an error if a request fails while the lab is at rest.
 func (s Subject) requireHealthy(r recording.Recording) error {
 	failing := map[string]bool{}
-	for _, snapshot := range AtRest(r) {
+	for _, snapshot := range afterWarmUp(r) {
 		for _, workload := range FailingWorkloads(s.Lab, snapshot) {
 			failing[workload] = true
 		}

@@ -89,3 +89,16 @@ func TestARunIsRejectedIfItsHealthyLabHasErrors(t *testing.T) {
 		}
 	}
 }
+
+func TestAnIncidentMayHaveErrorsOnlyWhileItsLabWarmsUp(t *testing.T) {
+	s := Subject{Lab: "caching-layer", Case: 91}
+	r, err := recording.Load(s.File())
+	require.NoError(t, err)
+	rest := AtRest(r)
+	early := rest[len(rest)/3]
+	early.Traffic[0].Succeeded /= 2
+	require.NotEmpty(t, FailingWorkloads(s.Lab, early), "as if the cache were cold")
+	require.NoError(t, s.requireHealthy(r))
+	rest[len(rest)-1].Traffic[0].Succeeded /= 2
+	require.ErrorContains(t, s.requireHealthy(r), "fail in the healthy lab")
+}
