@@ -41,6 +41,7 @@ type learner struct {
 	prompt   string       // "" when the lesson has ended
 	waited   time.Duration
 
+	exercise string // at which the command `lesson` has stopped last
 	finished bool
 	passed   map[string]bool // by exercise
 }
@@ -125,10 +126,21 @@ func (l *learner) asked(ts *testscript.TestScript) string {
 	if !strings.Contains(l.prompt, "h: hint") {
 		return ""
 	}
-	done, err := progress.New(filepath.Join(ts.Getenv("XDG_STATE_HOME"), "ddsctl", "progress"), nil).Load(l.lab.Slug)
+	done, err := progressStore(ts).Load(l.lab.Slug)
 	ts.Check(err)
 	steps := lesson.Of(l.lab.Guide(), l.lab.Format)
 	return steps[slices.IndexFunc(steps, func(s lesson.Step) bool { return !slices.Contains(done.Steps, s.ID) })].Exercise.ID
+}
+
+func progressStore(ts *testscript.TestScript) progress.Store {
+	return progress.New(filepath.Join(ts.Getenv("XDG_STATE_HOME"), "ddsctl", "progress"), nil)
+}
+
+// solvedBySaving reports whether the lesson has noticed an edit, and has passed the task before Enter was pressed.
+func (l *learner) solvedBySaving(ts *testscript.TestScript) bool {
+	done, err := progressStore(ts).Load(l.lab.Slug)
+	ts.Check(err)
+	return l.asked(ts) == "" && !l.passed[l.exercise] && done.Of(l.exercise).Passed != nil
 }
 
 func (l *learner) lesson(ts *testscript.TestScript, neg bool, args []string) {
@@ -149,6 +161,7 @@ func (l *learner) lesson(ts *testscript.TestScript, neg bool, args []string) {
 	if asked, want := l.asked(ts), strings.Join(args, ""); asked != want {
 		ts.Fatalf("the lesson is at the exercise %q, want %q", asked, want)
 	}
+	l.exercise = strings.Join(args, "")
 	if l.finished = len(args) == 0; l.finished {
 		ts.Logf("waiting in the whole lesson: %.0f s", l.waited.Seconds())
 		if l.prompt != "" {
@@ -194,6 +207,10 @@ func (l *learner) wrong(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 func (l *learner) right(ts *testscript.TestScript, neg bool, args []string) {
+	if !neg && len(args) == 0 && l.solvedBySaving(ts) {
+		l.passed[l.exercise] = true
+		return
+	}
 	id, line := l.attempt(ts, neg, args)
 	if _, ok := l.pressInTheEnd(ts, line, line, func(string) bool { return l.asked(ts) == "" }); !ok {
 		ts.Fatalf("%s was not passed", id)
