@@ -30,7 +30,7 @@ type Copy struct {
 
 // reviser is implemented by a Copier that knows the original of the learner's files, and their solution.
 type reviser interface {
-	// RestoreFile gives a file of a task its original content, and shows the result. If there is only one, name
+	// RestoreFile resets a file of a task to its original text, and shows the result. If there is only one, name
 	// may be "".
 	RestoreFile(ctx context.Context, ex format.Exercise, name string)
 	// Solution returns how the author's solution of a task differs from the learner's files, in Markdown. It returns ""

@@ -28,7 +28,7 @@ func (b *bench) original(ctx context.Context) (*labs.Lab, error) {
 	return original, nil
 }
 
-// RestoreFile gives a file of a task its original content, and keeps the learner's version beside it.
+// RestoreFile resets a file of a task to its original text, and keeps the learner's version beside it.
 func (t *tutor) RestoreFile(ctx context.Context, ex format.Exercise, name string) {
 	done, err := t.bench.restore(ctx, ex, name)
 	if err != nil {
