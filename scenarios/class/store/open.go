@@ -78,7 +78,7 @@ func start(ctx context.Context, dir string, unlock func() error) (*Store, error)
 	}
 	config.AdvertisePeerUrls, config.AdvertiseClientUrls = []url.URL{*address}, []url.URL{*address}
 	config.InitialCluster = config.InitialClusterFromName(memberName)
-	config.TickMs, config.ElectionMs = 50, 500 // there are no other members to wait for
+	config.TickMs, config.ElectionMs = 10, 50 // each start waits for an election, although there are no other members
 	config.SnapshotCatchUpEntries, config.SnapshotCount = keptEntries, replayedEntries
 	config.QuotaBackendBytes = quota
 	if _, limited := addressSpaceLeft(); limited {
