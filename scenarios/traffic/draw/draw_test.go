@@ -7,8 +7,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"gonum.org/v1/gonum/stat"
-	"gonum.org/v1/gonum/stat/distuv"
+	"gonum.org/v1/gonum/mathext"
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -17,7 +16,11 @@ import (
 
 // probability returns the chi-squared probability of counts that differ at least this much from the expected ones.
 func probability(seen, expected []float64) float64 {
-	return distuv.ChiSquared{K: float64(len(seen) - 1)}.Survival(stat.ChiSquare(seen, expected))
+	chi := 0.0
+	for i, want := range expected {
+		chi += (seen[i] - want) * (seen[i] - want) / want
+	}
+	return mathext.GammaIncRegComp(float64(len(seen)-1)/2, chi/2)
 }
 
 func zipfExpected(n int, s, draws float64) []float64 {

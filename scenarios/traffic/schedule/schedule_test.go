@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"gonum.org/v1/gonum/stat/distuv"
+	"gonum.org/v1/gonum/mathext"
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -150,6 +150,11 @@ func kolmogorov(sample []float64, cdf func(float64) float64) float64 {
 	return worst * math.Sqrt(n)
 }
 
+// exponential returns the distribution function of the gaps in a Poisson stream.
+func exponential(rate float64) func(float64) float64 {
+	return func(gap float64) float64 { return -math.Expm1(-rate * gap) }
+}
+
 func gaps(all []time.Duration) []float64 {
 	var g []float64
 	for i := 1; i < len(all); i++ {
@@ -159,13 +164,13 @@ func gaps(all []time.Duration) []float64 {
 }
 
 func TestPoissonGapsAreExponential(t *testing.T) {
-	exponential := distuv.Exponential{Rate: 1000}
+	cdf := exponential(1000)
 	poisson := workload.Arrival{Process: workload.ProcessPoisson, Rate: 1000}
 	for seed := range uint64(5) {
-		require.Less(t, kolmogorov(gaps(take(poisson, seed, 20*time.Second)), exponential.CDF), 1.63, "seed %d", seed)
+		require.Less(t, kolmogorov(gaps(take(poisson, seed, 20*time.Second)), cdf), 1.63, "seed %d", seed)
 	}
 	constant := workload.Arrival{Rate: 1000}
-	require.Greater(t, kolmogorov(gaps(take(constant, 1, 20*time.Second)), exponential.CDF), 10.0, "the test tells them apart")
+	require.Greater(t, kolmogorov(gaps(take(constant, 1, 20*time.Second)), cdf), 10.0, "the test tells them apart")
 }
 
 // TestPoissonCountsArePoisson checks that the counts of independent windows follow a Poisson distribution, so that
@@ -181,16 +186,16 @@ func TestPoissonCountsArePoisson(t *testing.T) {
 	for _, c := range counts {
 		seen[min(c, cells-1)]++
 	}
-	law, chi, rest := distuv.Poisson{Lambda: mean}, 0.0, float64(windows)
+	chi, rest := 0.0, float64(windows)
 	for k := range cells {
 		want := rest
 		if k < cells-1 {
-			want = windows * law.Prob(float64(k))
+			want = windows * math.Exp(-mean) * math.Pow(mean, float64(k)) / math.Gamma(float64(k+1))
 			rest -= want
 		}
 		chi += (seen[k] - want) * (seen[k] - want) / want
 	}
-	require.Greater(t, distuv.ChiSquared{K: cells - 1}.Survival(chi), 0.01, "chi-squared %g", chi)
+	require.Greater(t, mathext.GammaIncRegComp(float64(cells-1)/2, chi/2), 0.01, "chi-squared %g", chi)
 }
 
 // TestARandomRampIsPoissonUnderTimeChange checks that the arrivals, mapped through the demand, are those of a stream
@@ -205,7 +210,7 @@ func TestARandomRampIsPoissonUnderTimeChange(t *testing.T) {
 		demand = append(demand, d-last)
 		last = d
 	}
-	require.Less(t, kolmogorov(demand, distuv.Exponential{Rate: 1}.CDF), 1.63)
+	require.Less(t, kolmogorov(demand, exponential(1)), 1.63)
 }
 
 func BenchmarkPoisson(b *testing.B) {
