@@ -19,16 +19,12 @@ func TestEveryServiceOfTheCatalogueIsConfined(t *testing.T) {
 	entries, err := labs.Catalogue()
 	require.NoError(t, err)
 	for _, entry := range entries {
-		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
-		require.NoError(t, err)
 		forms := []string{""}
-		for name := range lab.Format.Variants {
+		for name := range embeddedLab(t, entry.Slug, "").Format.Variants {
 			forms = append(forms, name)
 		}
 		for _, form := range forms {
-			lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{Variant: form})
-			require.NoError(t, err)
-			for _, service := range lab.Project.Services {
+			for _, service := range embeddedLab(t, entry.Slug, form).Project.Services {
 				for _, missing := range unconfined(service) {
 					t.Errorf("%s %s: service %s has not %s", entry.Slug, form, service.Name, missing)
 				}

@@ -17,6 +17,18 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
+var embeddedLabs = map[[2]string]*labs.Lab{}
+
+// embeddedLab opens a lab of the catalogue once for all tests, which must neither change it nor run in parallel.
+func embeddedLab(t *testing.T, slug, variant string) *labs.Lab {
+	t.Helper()
+	key := [2]string{slug, variant}
+	if embeddedLabs[key] == nil {
+		embeddedLabs[key] = openVariant(t, slug, variant)
+	}
+	return embeddedLabs[key]
+}
+
 // TestEveryLabOfTheCatalogueIsInOrder finds the labs in the folders, so a new lab needs no entry here.
 func TestEveryLabOfTheCatalogueIsInOrder(t *testing.T) {
 	folders, err := filepath.Glob("ch*/*")
@@ -38,8 +50,7 @@ func TestEveryLabOfTheCatalogueIsInOrder(t *testing.T) {
 			}
 			require.Positive(t, entry.SecondEdition)
 
-			lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
-			require.NoError(t, err)
+			lab := embeddedLab(t, entry.Slug, "")
 			require.Equal(t, entry.Title, lab.Title)
 			first, second := format.Chapters(lab.Format.Edition, lab.Format.Chapter)
 			require.Equal(t, []any{first, second, lab.Format.Summary}, []any{entry.Chapter, entry.SecondEdition, entry.Summary})
@@ -104,9 +115,7 @@ func TestGuidesLeadBackToTheBook(t *testing.T) {
 	entries, err := labs.Catalogue()
 	require.NoError(t, err)
 	for _, e := range entries {
-		lab, err := labs.Open(t.Context(), e.Slug, labs.Options{})
-		require.NoError(t, err)
-		_, text, found := strings.Cut(lab.Guide(), "\n## In the book\n")
+		_, text, found := strings.Cut(embeddedLab(t, e.Slug, "").Guide(), "\n## In the book\n")
 		require.True(t, found, "%s: the guide has no section \"In the book\"", e.Slug)
 		first, second := e.Chapter, e.SecondEdition
 		if first > 0 {

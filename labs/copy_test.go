@@ -26,7 +26,7 @@ func TestALearnersCopyWorksLikeTheOriginal(t *testing.T) {
 			dir := t.TempDir()
 			_, err := labs.InitForLearner(t.Context(), entry.Slug, dir)
 			require.NoError(t, err)
-			original, mine := openVariant(t, entry.Slug, ""), openVariant(t, dir, "")
+			original, mine := embeddedLab(t, entry.Slug, ""), openVariant(t, dir, "")
 			require.Equal(t, original.Format.Exercises, mine.Format.Exercises)
 			require.NoFileExists(t, filepath.Join(dir, original.Format.Answers))
 			for i, e := range mine.Format.Exercises {
@@ -38,7 +38,7 @@ func TestALearnersCopyWorksLikeTheOriginal(t *testing.T) {
 			require.NoError(t, err)
 			require.Empty(t, changed)
 			for variant := range original.Format.Variants {
-				want, have := openVariant(t, entry.Slug, variant), openVariant(t, dir, variant)
+				want, have := embeddedLab(t, entry.Slug, variant), openVariant(t, dir, variant)
 				require.Equal(t, want.Contents, have.Contents, variant)
 				require.Equal(t, want.Project.Services, have.Project.Services, variant)
 			}

@@ -14,12 +14,21 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-func today(t *testing.T, name string) format.Exercise {
+// today returns an exercise of the catalogue, which the test may change.
+func today(t *testing.T, name string) format.Exercise { return exercisesByLab{}.find(t, name) }
+
+// exercisesByLab reads each lab of the catalogue only once.
+type exercisesByLab map[string][]format.Exercise
+
+func (known exercisesByLab) find(t *testing.T, name string) format.Exercise {
 	name, _, _ = strings.Cut(name, "@")
 	slug, id, _ := strings.Cut(name, "/")
-	lab, err := labs.Open(t.Context(), slug, labs.Options{})
-	require.NoError(t, err)
-	for _, ex := range lab.Format.Exercises {
+	if _, read := known[slug]; !read {
+		exercises, err := labs.Exercises(slug)
+		require.NoError(t, err)
+		known[slug] = exercises
+	}
+	for _, ex := range known[slug] {
 		if ex.ID == id {
 			return ex
 		}
@@ -32,8 +41,9 @@ func TestEarlierCriteriaBelongToExercisesThatHaveChanged(t *testing.T) {
 	all, err := earlierCriteria()
 	require.NoError(t, err)
 	require.NotEmpty(t, all)
+	current := exercisesByLab{}
 	for name, released := range all {
-		ex := today(t, name)
+		ex := current.find(t, name)
 		require.NotEqual(t, fingerprintOf(released), fingerprintOf(ex), name)
 		require.Equal(t, released.Worth(), ex.Worth(), name)
 	}
@@ -44,11 +54,13 @@ func TestNoReleasedCriteriaAreForgotten(t *testing.T) {
 	released, err := os.ReadFile("testdata/released-criteria.txt")
 	require.NoError(t, err)
 	require.NotEmpty(t, released)
+	current := exercisesByLab{}
 	for line := range strings.Lines(string(released)) {
 		name, fingerprint, _ := strings.Cut(strings.TrimSpace(line), " ")
 		lab, id, _ := strings.Cut(name, "/")
 		if len(earlier(Evidence{Lab: lab, Exercise: id, Criteria: fingerprint})) == 0 {
-			assert.Equal(t, fingerprint, fingerprintOf(today(t, name)), "earlier.json lacks a version of %s", name)
+			now := current.find(t, name)
+			assert.Equal(t, fingerprint, fingerprintOf(now), "earlier.json lacks a version of %s", name)
 		}
 	}
 }

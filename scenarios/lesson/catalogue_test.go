@@ -11,14 +11,25 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 )
 
+var sharedLabs = map[string]*labs.Lab{}
+
+// sharedLab opens a lab of the catalogue once for all tests, which must not change it.
+func sharedLab(t *testing.T, slug string) *labs.Lab {
+	if sharedLabs[slug] == nil {
+		lab, err := labs.Open(t.Context(), slug, labs.Options{})
+		require.NoError(t, err)
+		sharedLabs[slug] = lab
+	}
+	return sharedLabs[slug]
+}
+
 // eachLesson runs a test for each lab of the catalogue.
 func eachLesson(t *testing.T, test func(t *testing.T, lab *labs.Lab, steps []Step)) {
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
 	for _, entry := range catalogue {
 		t.Run(entry.Slug, func(t *testing.T) {
-			lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
-			require.NoError(t, err)
+			lab := sharedLab(t, entry.Slug)
 			require.NotEmpty(t, lab.Format.Lesson, "lab.yaml declares the lesson")
 			test(t, lab, Of(lab.Guide(), lab.Format))
 		})

@@ -16,9 +16,7 @@ func TestNoPlaceOrLabelIsAGoodGuessInTheCatalogue(t *testing.T) {
 	require.NoError(t, err)
 	questions, byPlace, byLabel := 0, map[int]int{}, map[string]int{}
 	for _, e := range entries {
-		lab, err := labs.Open(t.Context(), e.Slug, labs.Options{})
-		require.NoError(t, err)
-		for _, ex := range lab.Format.Exercises {
+		for _, ex := range sharedLab(t, e.Slug).Format.Exercises {
 			shown, keys := relabelled(ex)
 			if keys == nil {
 				continue

@@ -17,6 +17,17 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
+var sharedLabs = map[[2]string]*labs.Lab{}
+
+// sharedLab opens a lab of the catalogue once for all cases and tests, which must not change it.
+func sharedLab(t *testing.T, slug, variant string) (lab *labs.Lab, err error) {
+	key := [2]string{slug, variant}
+	if sharedLabs[key] == nil {
+		sharedLabs[key], err = labs.Open(t.Context(), slug, labs.Options{Variant: variant})
+	}
+	return sharedLabs[key], err
+}
+
 func TestTheCatalogueIsBroadAndEachCaseCanBeTested(t *testing.T) {
 	all, err := Catalogue()
 	require.NoError(t, err)
@@ -35,9 +46,9 @@ func TestTheCatalogueIsBroadAndEachCaseCanBeTested(t *testing.T) {
 		if c.Level == Easy {
 			assert.Contains(t, []string{"dead", "frozen"}, c.Truth().Diagnosis.Name, c.Seed)
 		}
-		_, err := labs.Open(t.Context(), c.Lab, labs.Options{Variant: c.Variant})
+		_, err := sharedLab(t, c.Lab, c.Variant)
 		assert.NoError(t, err)
-		_, err = labs.Open(t.Context(), c.Lesson(), labs.Options{})
+		_, err = sharedLab(t, c.Lesson(), "")
 		assert.NoError(t, err)
 	}
 	assert.GreaterOrEqual(t, len(all), 60)

@@ -18,7 +18,7 @@ func TestTheCasesOfTheCatalogueHaveNoProblems(t *testing.T) {
 	require.NoError(t, err)
 	for _, c := range all {
 		require.NoError(t, c.lint(func(variant string) (*labs.Lab, error) {
-			return labs.Open(t.Context(), c.Lab, labs.Options{Variant: variant})
+			return sharedLab(t, c.Lab, variant)
 		}), "case %d", c.Seed)
 	}
 }
