@@ -20,6 +20,7 @@ func TestAClassWithAssignmentsAndStudentsWhoNeedHelp(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	p := startClass(t, "--name", "Autumn")
 	links, err := host.LoadLinks(p.data)
 	require.NoError(t, err)
@@ -91,6 +92,7 @@ func TestAClassExpectsNoCaseThatNeedsAnotherProcessor(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	p := startClass(t)
 	links, err := host.LoadLinks(p.data)
 	require.NoError(t, err)

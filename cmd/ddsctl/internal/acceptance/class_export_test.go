@@ -16,6 +16,7 @@ func TestTheInstructorExportsTheClassForOtherPrograms(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	p := startClass(t, "--name", "Autumn")
 	links, err := host.LoadLinks(p.data)
 	require.NoError(t, err)
@@ -46,6 +47,7 @@ func TestMarksReachTheStudentsOfARosterFromCanvas(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	p := startClass(t)
 	state, file := t.TempDir(), filepath.Join(t.TempDir(), "list")
 	teacher := func(arguments ...string) string {

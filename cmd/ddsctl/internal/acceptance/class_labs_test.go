@@ -52,6 +52,7 @@ func TestALecturersLabChangesDuringTheTerm(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	folder, lecturer, ada, bob := t.TempDir(), t.TempDir(), t.TempDir(), t.TempDir()
 	writeQuiz(t, folder, "a", 4)
 	p := startClass(t, "--name", "Autumn", "--labs", folder)
@@ -110,6 +111,7 @@ func TestAChangedCopyReplacesTheCataloguesLabInItsClass(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	folder, lecturer, ada, bob := t.TempDir(), t.TempDir(), t.TempDir(), t.TempDir()
 	p := startClass(t, "--name", "Autumn")
 	p.ok(ada, "class", "join", p.links().Join, "--name", "Ada")
@@ -153,6 +155,7 @@ func TestJoiningSuggestsTrustOnlyForALabThatNeedsIt(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	folder := t.TempDir()
 	writeQuiz(t, folder, "a", 1)
 	for name, keys := range map[string]string{"quiet": "", "privileged": ", privileged: true"} {

@@ -30,6 +30,7 @@ func startCourse(t *testing.T, prepare func(*course)) *course {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	c := &course{classProcess: &classProcess{t: t}, folder: t.TempDir(), ada: t.TempDir(), bob: t.TempDir()}
 	require.NoError(t, os.CopyFS(c.folder, os.DirFS(filepath.Join("testdata", "lecturer"))))
 	if prepare != nil {

@@ -42,6 +42,7 @@ func TestAnAssignmentBecomesPersonal(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	const lab, id = "sharded-redis", "when-it-dies"
 	p, ada := startClass(t, "--name", "Autumn"), t.TempDir()
 	common := p.question(ada, lab, id)

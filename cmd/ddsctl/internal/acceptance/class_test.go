@@ -42,6 +42,7 @@ func TestAStudentSubmitsWithoutTheServerAndIsSeenOnce(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	p := startClass(t, "--name", "Autumn")
 	links, err := host.LoadLinks(p.data)
 	require.NoError(t, err)
@@ -106,6 +107,7 @@ func TestWhatIsPassedIsHandedInByItselfUnlessTheStudentWillNot(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	p := startClass(t, "--name", "Autumn")
 	links, err := host.LoadLinks(p.data)
 	require.NoError(t, err)

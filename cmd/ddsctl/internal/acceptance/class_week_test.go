@@ -54,6 +54,7 @@ func TestTheRosterOfALecturerBecomesAClass(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	p := startClass(t, "--name", "Autumn")
 	teacher, ada, eve := t.TempDir(), t.TempDir(), t.TempDir()
 	file := filepath.Join(t.TempDir(), "students.csv")
@@ -109,6 +110,7 @@ func TestAClassMovesAndIsRestoredAndLosesNothing(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
 	}
+	t.Parallel()
 	p := startClass(t, "--name", "Autumn")
 	rosa, teacher := t.TempDir(), t.TempDir()
 	p.ok(rosa, "class", "join", p.links().Join, "--name", "Rosa Parks")
