@@ -72,8 +72,12 @@ check: ## before a commit: format, lint and test what has changed, and replay th
 	@.ci/check $(BASE)
 
 # `make test`, `make slow-test` and `make labs-test` together run every test once. gotestsum prints a dot for each, and the failures at the end.
-GO_TEST = "$$(.ci/tool gotestsum)" --format dots --hide-summary skipped -- -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS)
+# `make vet` has all the checks of the vet pass, which would read every dependency a second time.
+GO_TEST = "$$(.ci/tool gotestsum)" --format dots --hide-summary skipped -- -vet=off -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS)
 SLOW_TESTS = "^($$(grep '^Test' .ci/tests/slow.txt | paste -sd '|' -))$$"
+
+# Many tests decode YAML in a heap of a few megabytes, where the default setting collects the garbage all the time.
+test stall-test: export GOGC = 400
 
 .PHONY: test
 test: setup build ## run the tests, including those with Docker, except the slowest

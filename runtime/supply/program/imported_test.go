@@ -19,7 +19,7 @@ func importer(t *testing.T, f Finder, lines string) Finder {
 	dir := t.TempDir()
 	put(t, filepath.Join(dir, "go.mod"), []byte("module example.com/app\n\ngo 1.24\n\nrequire "+tool+" "+version+"\n"+lines))
 	put(t, filepath.Join(dir, "main.go"), []byte(`package main; import _ "`+tool+`/library"; func main() { println("`+dir+`") }`))
-	run(t, dir, "env", "CGO_ENABLED=0", "GOOS=linux", "go", "build", "-mod=mod", "-o", "app.test")
+	run(t, dir, "env", "CGO_ENABLED=0", "GOOS=linux", "go", "build", "-trimpath", "-mod=mod", "-o", "app.test")
 	self := Self{Path: filepath.Join(dir, "app.test"), Platform: "linux/" + runtime.GOARCH, Module: tool, Package: tool + "/cmd/ddsctl",
 		Version: devel}.importedIn(dir)
 	f.Self = &self
