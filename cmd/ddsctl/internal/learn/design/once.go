@@ -9,7 +9,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
@@ -24,13 +23,11 @@ func Once(ctx context.Context, ws *workspace.Workspace, b *Brief, f workbench.Fi
 		result, err := s.once(ctx, round)
 		switch {
 		case err != nil:
-		case as == "json":
-			err = output.Print(ws.Stdout, output.JSON, result, output.Rows{})
-		case as == "junit":
-			err = record.JUnit(ws.Stdout, []record.Record{result.record(begin)})
+		case as != "table":
+			err = workbench.Export(ws.Stdout, as, result, result.record(begin))
 		case result.Passed && (round == 0 || b.isChange(round-1)):
 			err = s.sayPass(result)
-			if next := s.current + 1; next < len(s.rows) {
+			if next := s.rounds.Index() + 1; next < len(s.rounds.Rows) {
 				ws.Say("round %d changes a requirement: read it in %s, and run it with --round %[1]d", next+1, pageFile)
 			}
 		case result.Passed && round > 1:

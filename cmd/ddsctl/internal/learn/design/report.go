@@ -29,14 +29,14 @@ func (s *session) mainFile() string { return filepath.Join(s.files.Dir, s.files.
 // doing shows the rounds and the current activity on the dashboard.
 func (s *session) doing(text string) {
 	if s.page != nil {
-		rows := slices.Clone(s.rows)
-		rows[s.current].Current = true
+		rows := slices.Clone(s.rounds.Rows)
+		rows[s.rounds.Index()].Current = true
 		s.page.Workbench(&tui.Workbench{Title: "rounds", Stages: rows, Doing: text})
 	}
 }
 
 func (s *session) sayRound() {
-	title := fmt.Sprintf("round %d of %d: %s", s.current+1, len(s.rows), s.rows[s.current].Title)
+	title := fmt.Sprintf("round %d of %d: %s", s.rounds.Index()+1, len(s.rounds.Rows), s.rounds.Current().Title)
 	if s.page != nil {
 		s.page.Clear(title)
 	} else if !s.silent {
@@ -50,7 +50,7 @@ func (s *session) sayObjective(o Objective) {
 		return
 	}
 	column := 0
-	for _, c := range s.currentRound().Checks() {
+	for _, c := range s.rounds.Current().Checks() {
 		column = max(column, utf8.RuneCountInString(c.Text))
 	}
 	sign := s.con.Mark(o.Verdict)
@@ -110,11 +110,12 @@ func (s *session) sayPass(result Result) error {
 	if err != nil {
 		return fmt.Errorf("write the comparison: %w", err)
 	}
-	passed := fmt.Sprintf("all %d rounds pass", len(s.rows))
-	if s.brief.isChange(s.current) {
+	at := s.rounds.Index()
+	passed := fmt.Sprintf("all %d rounds pass", len(s.rounds.Rows))
+	if s.brief.isChange(at) {
 		passed = "your design meets the new requirement"
-	} else if s.current+1 < len(s.rows) {
-		passed = fmt.Sprintf("the first %d rounds pass", s.current+1)
+	} else if at+1 < len(s.rounds.Rows) {
+		passed = fmt.Sprintf("the first %d rounds pass", at+1)
 	}
 	s.con.Tell("%s %s: you have %s of %d points", s.con.Mark(expect.Holds), passed,
 		console.Points(total.Points), total.Worth)

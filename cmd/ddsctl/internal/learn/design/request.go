@@ -45,10 +45,11 @@ func (w *watcher) send(ctx context.Context, line string) error {
 // requestHelp returns how to send requests, in Markdown.
 func (b *Brief) requestHelp() string {
 	example := wordInPath.ReplaceAllString(workbench.ExampleRequest(b.Page()), "/1")
-	return fmt.Sprintf("Enter `METHOD NODE/PATH BODY` to send a request. It stops a round that is running.\n\n"+
-		"- Without a node, it goes to your first front: `%s`\n"+
-		"- You can also name a service or one of its replicas, with a port unless that is %d: `%s`\n\n"+
-		"In another terminal, you can also set headers:\n\n    %s\n",
-		example, workbench.UsualPort, strings.Replace(example, " /", " NODE:PORT/", 1),
-		workbench.FetchCommand(b.Project.Name, frontPrefix, workbench.UsualPort))
+	ways := []string{
+		"Without a node, it goes to your first front: `" + example + "`",
+		fmt.Sprintf("You can also name a service or one of its replicas, with a port unless that is %d: `%s`",
+			workbench.UsualPort, strings.Replace(example, " /", " NODE:PORT/", 1)),
+	}
+	fetch := workbench.FetchCommand(b.Project.Name, frontPrefix, workbench.UsualPort)
+	return workbench.RequestHelp("round", ways, fetch)
 }

@@ -34,7 +34,7 @@ func TestARequestGoesToTheFrontOfADesignThatIsStartedOnce(t *testing.T) {
 	on := &answeringSite{}
 	w := watcherOf(t, on, &shown)
 	for _, line := range []string{"GET /products/1", "get shop-2:81/products/2"} {
-		require.NoError(t, w.react(t.Context(), line)(t.Context()))
+		require.NoError(t, w.loop().React(t.Context(), line)(t.Context()))
 	}
 	require.Equal(t, 1, on.starts)
 	require.Regexp(t, `client: .* http://front:8080/products/1 .*--print head`, shown.String())

@@ -221,7 +221,7 @@ func (s *session) price() Objective {
 	if cost > budget {
 		o.Verdict = expect.Fails
 		o.Detail += ": " + s.design.bill()
-	} else if len(s.references) > 0 && s.current == s.brief.originalRounds()-1 {
+	} else if len(s.references) > 0 && s.rounds.Index() == s.brief.originalRounds()-1 {
 		cheapest := slices.MinFunc(s.references, func(a, b column) int { return a.Cost - b.Cost })
 		o.Detail += fmt.Sprintf("; the cheapest reference costs %d", cheapest.Cost)
 	}

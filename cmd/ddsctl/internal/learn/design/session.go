@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
@@ -15,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/compose"
-	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -33,10 +31,7 @@ type session struct {
 	trial  bool                // no learner is at work, so nothing is stored
 
 	references []column
-	rows       []tui.Stage
-
-	mu      sync.Mutex // the rounds run beside the loop that reads the learner's lines
-	current int
+	rounds     *workbench.Stages
 
 	// These belong to the latest version.
 	design   design
@@ -46,11 +41,8 @@ type session struct {
 
 func newSession(ctx context.Context, con *console.Console, b *Brief, f workbench.Files, on site) (*session, error) {
 	references, err := b.references(ctx)
-	s := &session{brief: b, files: f, site: on, con: con, references: references}
-	for _, round := range b.Rounds() {
-		s.rows = append(s.rows, tui.Stage{Title: round.Title})
-	}
-	return s, err
+	rounds := workbench.NewStages(b.sheet, b.Rounds())
+	return &session{brief: b, files: f, site: on, con: con, references: references, rounds: rounds}, err
 }
 
 // start reads and starts the design. If that fails through the design's own fault, it returns the broken objective.
@@ -85,11 +77,9 @@ func (s *session) start(ctx context.Context) (broken []Objective, err error) {
 // once starts the design, and runs the round with a number. For 0, it runs the rounds with the original requirements,
 // until one does not pass.
 func (s *session) once(ctx context.Context, only int) (Result, error) {
-	s.moveTo(max(only-1, 0))
+	s.rounds.MoveTo(max(only-1, 0))
 	defer s.doing("")
-	for i := range s.rows {
-		s.rows[i].Stale = true
-	}
+	s.rounds.Outdate()
 	broken, err := s.start(ctx)
 	if err != nil {
 		return Result{}, err
@@ -101,11 +91,11 @@ func (s *session) once(ctx context.Context, only int) (Result, error) {
 		}
 		r := Round{ID: round.ID, Title: round.Title, Verdict: expect.Unknown, Objectives: []Objective{}}
 		if result.Passed {
-			s.moveTo(at)
+			s.rounds.MoveTo(at)
 			if err := s.play(ctx, &r, broken); err != nil {
 				return result, fmt.Errorf("round %d: %w", at+1, err)
 			}
-			s.rows[at].Verdict, s.rows[at].Stale = r.Verdict, false
+			s.rounds.SetVerdict(r.Verdict)
 			result.Passed = r.Verdict == expect.Holds
 		}
 		result.Rounds = append(result.Rounds, r)
@@ -131,7 +121,7 @@ func (s *session) play(ctx context.Context, r *Round, broken []Objective) error 
 		return nil
 	}
 	begin := time.Now()
-	evidence, err := s.round(ctx, s.currentRound(), add)
+	evidence, err := s.round(ctx, s.rounds.Current(), add)
 	if err != nil {
 		return err
 	}
@@ -147,10 +137,11 @@ func (s *session) play(ctx context.Context, r *Round, broken []Objective) error 
 // earnsPoints reports whether a pass of the current round counts. The same version must have passed all earlier rounds,
 // so that a learner cannot meet each requirement with another design. Only a changed requirement asks for another one.
 func (s *session) earnsPoints() (bool, error) {
-	if s.brief.isChange(s.current) {
-		return s.brief.sheet.Passed(s.brief.Rounds()[s.current-1])
+	at := s.rounds.Index()
+	if s.brief.isChange(at) {
+		return s.brief.sheet.Passed(s.brief.Rounds()[at-1])
 	}
-	return !slices.ContainsFunc(s.rows[:s.current], func(row tui.Stage) bool { return row.Stale }), nil
+	return !slices.ContainsFunc(s.rounds.Rows[:at], func(row tui.Stage) bool { return row.Stale }), nil
 }
 
 // record stores the first pass of the current round; a failure is no attempt.
@@ -158,7 +149,7 @@ func (s *session) record(ctx context.Context, evidence exercise.Evidence) error 
 	if earns, err := s.earnsPoints(); !earns || err != nil {
 		return err
 	}
-	sheet, round := s.brief.sheet, s.currentRound()
+	sheet, round := s.brief.sheet, s.rounds.Current()
 	if stored, err := sheet.Passed(round); stored || err != nil {
 		return err
 	}
@@ -168,16 +159,4 @@ func (s *session) record(ctx context.Context, evidence exercise.Evidence) error 
 	}
 	sheet.Submit(ctx, s.con, true)
 	return nil
-}
-
-func (s *session) moveTo(round int) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.current = round
-}
-
-func (s *session) currentRound() format.Exercise {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.brief.Rounds()[s.current]
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync/atomic"
 
@@ -27,9 +26,7 @@ func Watch(ctx context.Context, ws *workspace.Workspace, b *Brief, f workbench.F
 			defer s.page.Clear("")
 			s.page.Place(s.mainFile())
 		}
-		loop := workbench.Loop{Console: s.con, Files: f, Check: w.advance, React: w.react,
-			Page: s.page, Prompt: fmt.Sprintf(prompt, len(s.rows))}
-		return loop.Run(ctx)
+		return w.loop().Run(ctx)
 	})
 }
 
@@ -38,6 +35,11 @@ type watcher struct {
 	*session
 	only    int                    // the number of the round that a save runs, or 0 for the original ones
 	printed atomic.Pointer[string] // by the nodes in the last run
+}
+
+func (w *watcher) loop() workbench.Loop {
+	return workbench.Loop{Console: w.con, Files: w.files, Stages: w.rounds, Page: w.page, Prompt: prompt,
+		Check: w.advance, Choose: func(index int) { w.only = index + 1 }, Answer: w.answer}
 }
 
 func (w *watcher) advance(ctx context.Context) error {
@@ -65,8 +67,8 @@ func (w *watcher) advance(ctx context.Context) error {
 
 // offerChange shows the changed requirement after a pass of the original ones, and makes it the one that saves try.
 func (w *watcher) offerChange() error {
-	next := w.current + 1
-	if next == len(w.rows) {
+	next := w.rounds.Index() + 1
+	if next == len(w.rounds.Rows) {
 		return nil
 	}
 	w.only = next + 1
@@ -80,34 +82,19 @@ func (w *watcher) offerChange() error {
 	return w.page.Markdown(text)
 }
 
-// react returns the work that a line asks for. If it asks for none, react answers it and returns nil.
-func (w *watcher) react(ctx context.Context, line string) workbench.Work {
-	if number, _ := strconv.Atoi(line); number >= 1 && number <= len(w.brief.Rounds()) {
-		return func(ctx context.Context) error {
-			w.only = number
-			return w.advance(ctx)
-		}
-	}
+// answer returns the work that a line asks for, or else a text in Markdown.
+func (w *watcher) answer(line string) (workbench.Work, string, error) {
 	if workbench.IsRequest(line) {
-		return func(ctx context.Context) error { return w.send(ctx, line) }
+		return func(ctx context.Context) error { return w.send(ctx, line) }, "", nil
 	}
-	var err error
-	text := fmt.Sprintf("Edit `%s` in your editor. Here, enter one of the keys below, or a request such as `GET /`.",
-		w.mainFile())
 	switch strings.ToLower(line) {
-	case "":
-		return w.advance
 	case "o", "output":
-		text = *cmp.Or(w.printed.Load(), new("The output of the nodes follows after this run."))
+		return nil, *cmp.Or(w.printed.Load(), new("The output of the nodes follows after this run.")), nil
 	case "r", "request":
-		text = w.brief.requestHelp()
+		return nil, w.brief.requestHelp(), nil
 	case "b", "brief":
-		text = w.brief.Page()
-	case "h", "hint":
-		text, err = workbench.Hint(ctx, w.con, w.brief.sheet, w.currentRound())
+		return nil, w.brief.Page(), nil
 	}
-	if err := cmp.Or(err, w.page.Markdown(text)); err != nil {
-		w.con.Report(ctx, err)
-	}
-	return nil
+	const keys = "Edit `%s` in your editor. Here, enter one of the keys below, or a request such as `GET /`."
+	return nil, fmt.Sprintf(keys, w.mainFile()), nil
 }

@@ -8,8 +8,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
@@ -52,10 +52,8 @@ func (t *tester) once(ctx context.Context, format string) error {
 	}
 	t.submit(ctx)
 	switch {
-	case format == "json":
-		err = output.Print(t.con.Stdout, output.JSON, result, output.Rows{})
-	case format == "junit":
-		err = record.JUnit(t.con.Stdout, []record.Record{result.record(begin, time.Now())})
+	case format != "table":
+		err = workbench.Export(t.con.Stdout, format, result, result.record(begin))
 	case result.Passed && t.Stage == 0:
 		if err = t.sayPass(ctx, func(string) {}); err == nil {
 			t.sayNext()
@@ -110,8 +108,8 @@ func (t *tester) all(ctx context.Context, tell bool) (Result, error) {
 }
 
 // record returns the result as a run with one expectation per stage.
-func (r Result) record(start, end time.Time) record.Record {
-	run := record.Record{Scenario: "stages", Lab: r.Lab, Start: start, End: end}
+func (r Result) record(start time.Time) record.Record {
+	run := record.Record{Scenario: "stages", Lab: r.Lab, Start: start, End: time.Now()}
 	for _, s := range r.Stages {
 		text := fmt.Sprintf("stage %d: %s", s.number, s.Title)
 		run.Expectations = append(run.Expectations, expect.Result{Text: text, Verdict: s.Verdict,

@@ -78,30 +78,24 @@ func (p *Pattern) fetchCommand() string {
 
 // requestHelp returns how to send requests, in Markdown.
 func (p *Pattern) requestHelp() string {
-	var b strings.Builder
-	b.WriteString("Enter `METHOD NODE/PATH BODY` to send a request. It stops a stage that is running.\n\n")
-	program := p.Format.Implement
+	var ways, neighbours []string
+	commands, program := []string{p.fetchCommand()}, p.Format.Implement
 	if program.Port != 0 {
-		example := workbench.ExampleRequest(p.Contract())
-		fmt.Fprintf(&b, "- Without a node, it goes to your program in `%s`: `%s`\n", program.Services[0], example)
+		ways = append(ways, fmt.Sprintf("Without a node, it goes to your program in `%s`: `%s`",
+			program.Services[0], workbench.ExampleRequest(p.Contract())))
 	}
-	var neighbours, databases []string
 	for _, name := range p.Project.ServiceNames() {
 		called := func(l format.Link) bool { return l.To == name && slices.Contains(program.Services, l.From) }
 		switch {
 		case p.Project.Services[name].Image == images.Prefix+"redis":
-			databases = append(databases, name)
+			commands = append(commands, fmt.Sprintf("ddsctl lab exec %s %s redis-cli", p.Project.Name, name))
 		case slices.ContainsFunc(p.Format.Links, called):
 			neighbours = append(neighbours, name)
 		}
 	}
 	if len(neighbours) > 0 {
-		fmt.Fprintf(&b, "- Its neighbours are `%s`: `POST %s/PATH {\"some\": \"JSON\"}`\n",
-			strings.Join(neighbours, "`, `"), neighbours[0])
+		ways = append(ways, fmt.Sprintf("Its neighbours are `%s`: `POST %s/PATH {\"some\": \"JSON\"}`",
+			strings.Join(neighbours, "`, `"), neighbours[0]))
 	}
-	fmt.Fprintf(&b, "\nIn another terminal, you can also set headers:\n\n    %s\n", p.fetchCommand())
-	for _, name := range databases {
-		fmt.Fprintf(&b, "    ddsctl lab exec %s %s redis-cli\n", p.Project.Name, name)
-	}
-	return b.String()
+	return workbench.RequestHelp("stage", ways, commands...)
 }

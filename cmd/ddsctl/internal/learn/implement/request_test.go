@@ -39,13 +39,13 @@ func TestARequestStartsTheProgramOnlyIfItDoesNotRun(t *testing.T) {
 		test.pattern.Project = &types.Project{Services: types.Services{"a": {}}}
 		s := newSession(t, test)
 		for range 2 {
-			require.NoError(t, s.react(t.Context(), "GET a/")(t.Context()))
+			require.NoError(t, enter(t, s, "GET a/")(t.Context()))
 		}
 		require.Equal(t, 1, f.starts)
 		require.Len(t, f.ran, 2)
 
 		f.crashed = failure("your program has crashed")
 		f.broken = f.crashed
-		require.ErrorContains(t, s.react(t.Context(), "GET a/")(t.Context()), "not sent: your program has crashed")
+		require.ErrorContains(t, enter(t, s, "GET a/")(t.Context()), "not sent: your program has crashed")
 	})
 }

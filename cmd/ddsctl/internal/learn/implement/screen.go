@@ -26,10 +26,7 @@ type screenView struct {
 
 // introduce shows the contract while the lab starts.
 func introduce(page tui.WorkbenchScreen, p *Pattern, f Folder) {
-	var stages []tui.Stage
-	for _, s := range p.Stages() {
-		stages = append(stages, tui.Stage{Title: s.Title})
-	}
+	stages := workbench.NewStages(p.sheet, p.Stages()).Rows
 	page.Workbench(&tui.Workbench{Stages: stages, Output: func() []string { return nil }})
 	page.Place(f.Main())
 	page.Clear("")
@@ -99,39 +96,30 @@ func (v screenView) passed(ctx context.Context, doing func(string)) error {
 	return v.page.Markdown(strings.Join(next, " "))
 }
 
-func (v screenView) answer(ctx context.Context, line string, stage int) {
-	var text string
-	var err error
-	switch line {
+// textFor returns what a key asks for, in Markdown.
+func (t *tester) textFor(key string) (string, error) {
+	switch key {
 	case "c", "contract":
-		text = v.pattern.Contract()
-	case "h", "hint":
-		text, err = workbench.Hint(ctx, v.con, v.pattern.sheet, v.pattern.Stages()[stage])
+		return t.pattern.Contract(), nil
 	case "o", "output":
-		text = "    " + strings.Join(v.output.last(), "\n    ")
+		return "    " + strings.Join(t.output.last(), "\n    "), nil
 	case "r", "request":
-		text = v.pattern.requestHelp()
+		return t.pattern.requestHelp(), nil
 	case "s", "solution":
-		text, err = v.references()
-	default:
-		text = fmt.Sprintf(keys, v.folder.Main())
+		return t.references()
 	}
-	if err != nil {
-		v.con.Report(ctx, err)
-		return
-	}
-	_ = v.page.Markdown(text)
+	return fmt.Sprintf(keys, t.folder.Main()), nil
 }
 
 // references returns both reference solutions in Markdown, that in the learner's language first.
-func (v screenView) references() (string, error) {
+func (t *tester) references() (string, error) {
 	order := []Language{Python, Go}
-	if v.folder.Language.Name == Go.Name {
+	if t.folder.Language.Name == Go.Name {
 		order = []Language{Go, Python}
 	}
 	var b strings.Builder
 	for _, l := range order {
-		text, err := v.pattern.Reference(l)
+		text, err := t.pattern.Reference(l)
 		if err != nil {
 			return "", err
 		}

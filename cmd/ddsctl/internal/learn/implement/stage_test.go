@@ -12,11 +12,13 @@ import (
 	"time"
 
 	"github.com/adrg/xdg"
+	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs"
@@ -25,6 +27,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/tui"
 )
 
 // fakeProgram is a program with its lab. Each stage has one command, whose argument is its name.
@@ -121,9 +124,42 @@ func scoreOf(t *testing.T, test *tester) Score {
 // newSession returns a session at the first stage that is not passed.
 func newSession(t *testing.T, test *tester) *session {
 	t.Helper()
-	s := &session{tester: test, view: plainView{test}}
+	s := test.newSession()
 	require.NoError(t, s.resume())
 	return s
+}
+
+// textPage collects the texts of a page.
+type textPage struct {
+	tui.WorkbenchScreen // nil: a call of any other method is a mistake
+	shown               string
+}
+
+func (p *textPage) Markdown(text string) error {
+	p.shown += text
+	return nil
+}
+
+// enter returns the work that a line asks for.
+func enter(t *testing.T, s *session, line string) workbench.Work {
+	return s.loop(&textPage{}).React(t.Context(), line)
+}
+
+func TestAKeyShowsItsTextAndStartsNothing(t *testing.T) {
+	f, test := newTester(t)
+	test.pattern.Project = &types.Project{Services: types.Services{"a": {}}}
+	test.pattern.Stages()[1].Hints = []format.Hint{{Text: "Count to two."}}
+	s := newSession(t, test)
+	s.stages.MoveTo(1)
+	for line, want := range map[string]string{
+		"H": "**Hint 1.** Count to two.", "r": "It stops a stage that is running", "4": "enter one of the keys below",
+	} {
+		page := &textPage{}
+		require.Nil(t, s.loop(page).React(t.Context(), line))
+		require.Contains(t, page.shown, want)
+	}
+	require.Nil(t, enter(t, s, "GET b/"))
+	require.Contains(t, f.shown.String(), `the lab has no node "b"`)
 }
 
 func TestStagesRunUntilOneFailsAndOnlyPassesAreStored(t *testing.T) {
@@ -226,13 +262,13 @@ func TestAKeyChoosesTheStageToBeginWith(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, test := newTester(t)
 		s := newSession(t, test)
-		require.Nil(t, s.react(t.Context(), "4"))
-		require.NoError(t, s.react(t.Context(), "3")(t.Context()))
+		require.Nil(t, enter(t, s, "4"))
+		require.NoError(t, enter(t, s, "3")(t.Context()))
 		require.Equal(t, []string{"three", "one", "two"}, f.ran)
 		require.Contains(t, f.shown.String(), "all 3 stages pass: you have 6 of 6 points")
 
 		test.Stage = 2
-		require.Equal(t, 1, newSession(t, test).current)
+		require.Equal(t, 1, newSession(t, test).stages.Index())
 	})
 }
 
@@ -240,12 +276,12 @@ func TestNothingIsComparedUnlessTheLearnerAsks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, test := newTester(t)
 		s := newSession(t, test)
-		require.Nil(t, s.react(t.Context(), "m"), "not before all stages pass")
+		require.Nil(t, enter(t, s, "m"), "not before all stages pass")
 		require.NoError(t, s.advance(t.Context()))
 		require.NoError(t, test.once(t.Context(), "table"))
 		require.Zero(t, f.comparisons)
 
-		require.NoError(t, s.react(t.Context(), "m")(t.Context()))
+		require.NoError(t, enter(t, s, "m")(t.Context()))
 		test.Compare = true
 		require.NoError(t, test.once(t.Context(), "table"))
 		require.Equal(t, 2, f.comparisons)

@@ -2,11 +2,8 @@ package implement
 
 import (
 	"context"
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
 	"sync/atomic"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
@@ -30,18 +27,13 @@ type view interface {
 	passed(ctx context.Context, doing func(string)) error
 	// draw shows the calls that a request of the learner has caused.
 	draw(d sequence.Diagram)
-	// answer reacts to a line that asks for a text.
-	answer(ctx context.Context, line string, stage int)
 }
 
 // session runs the stages again and again, while the learner works on the program.
 type session struct {
 	*tester
-	view view
-
-	mu      sync.Mutex // the stages run beside the loop that reads the learner's lines
-	stages  []tui.Stage
-	current int
+	view    view
+	stages  *workbench.Stages
 	allPass atomic.Bool // this version of the program has passed all stages
 }
 
@@ -55,11 +47,11 @@ func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, o
 	}
 	member.AnnounceSource(ws.Console, f.Dir)
 	err = withTester(ctx, ws, p, f, o, func(t *tester) error {
-		s := &session{tester: t, view: plainView{t}}
+		s := t.newSession()
 		defer func() { failing = s.failing() }()
 		if page == nil {
 			ws.Say("to send a request of your own: %s", p.fetchCommand())
-			return s.watch(ctx)
+			return s.watch(ctx, page)
 		}
 		defer func() {
 			page.Workbench(nil)
@@ -70,67 +62,64 @@ func Watch(ctx context.Context, ws *workspace.Workspace, p *Pattern, f Folder, o
 			return err
 		}
 		s.view = screenView{t, page}
-		return s.watch(ctx)
+		return s.watch(ctx, page)
 	})
 	return failing, err
 }
 
-// failing returns the number of the stage that has failed in the last run, or 0.
-func (s *session) failing() int {
-	return 1 + slices.IndexFunc(s.stages, func(row tui.Stage) bool { return row.Verdict == expect.Fails && !row.Stale })
+func (t *tester) newSession() *session {
+	return &session{tester: t, view: plainView{t}, stages: workbench.NewStages(t.pattern.sheet, t.pattern.Stages())}
 }
 
-func (s *session) watch(ctx context.Context) error {
+// failing returns the number of the stage that has failed in the last run, or 0.
+func (s *session) failing() int {
+	fails := func(row tui.Stage) bool { return row.Verdict == expect.Fails && !row.Stale }
+	return 1 + slices.IndexFunc(s.stages.Rows, fails)
+}
+
+// watch runs the stages after each save. page is nil for scrolling text.
+func (s *session) watch(ctx context.Context, page tui.WorkbenchScreen) error {
 	if err := s.resume(); err != nil {
 		return err
 	}
-	loop := workbench.Loop{Console: s.con, Files: s.folder.files(), Check: s.advance, React: s.react}
-	if screen, ok := s.view.(screenView); ok {
-		loop.Page, loop.Prompt = screen.page, fmt.Sprintf(prompt, len(s.stages))
-	}
-	return loop.Run(ctx)
+	return s.loop(page).Run(ctx)
+}
+
+func (s *session) loop(page tui.WorkbenchScreen) workbench.Loop {
+	return workbench.Loop{Console: s.con, Files: s.folder.files(), Stages: s.stages, Page: page, Prompt: prompt,
+		Check: s.advance, Choose: s.stages.MoveTo, Answer: s.answer}
 }
 
 // resume continues at the chosen stage, or else at the first one that the learner has not passed. A new starter has
 // passed none.
 func (s *session) resume() error {
 	done, err := s.pattern.sheet.Load()
-	for _, stage := range s.pattern.Stages() {
-		row := tui.Stage{Title: stage.Title}
+	rows := s.stages.Rows
+	for i, stage := range s.pattern.Stages() {
 		if done.Of(stage.ID).Passed != nil && !s.folder.New {
-			row.Verdict, row.Stale = expect.Holds, true
+			rows[i].Verdict, rows[i].Stale = expect.Holds, true
 		}
-		s.stages = append(s.stages, row)
 	}
-	s.current = max(slices.IndexFunc(s.stages, func(row tui.Stage) bool { return row.Verdict == "" }), 0)
+	s.stages.MoveTo(max(slices.IndexFunc(rows, func(row tui.Stage) bool { return row.Verdict == "" }), 0))
 	if s.Stage != 0 {
-		s.current = s.Stage - 1
+		s.stages.MoveTo(s.Stage - 1)
 	}
 	return err
 }
 
-// react returns the work that a line asks for. If it asks for none, react answers it and returns nil.
-func (s *session) react(ctx context.Context, line string) workbench.Work {
+// answer returns the work that a line asks for, or else a text in Markdown.
+func (s *session) answer(line string) (workbench.Work, string, error) {
 	word := strings.ToLower(line)
-	number, _ := strconv.Atoi(word) // 0 is no stage
 	switch {
-	case word == "":
-		return s.advance
-	case number >= 1 && number <= len(s.pattern.Stages()):
-		return func(ctx context.Context) error {
-			s.moveTo(number - 1)
-			return s.advance(ctx)
-		}
 	case (word == "m" || word == "measure") && s.allPass.Load():
 		return func(ctx context.Context) error {
 			defer s.doing("")
 			return s.sayComparison(ctx, s.doing)
-		}
+		}, "", nil
 	case workbench.IsRequest(line):
 		request, err := s.pattern.receivers().Parse(line)
 		if err != nil {
-			s.con.Report(ctx, err)
-			return nil
+			return nil, "", err
 		}
 		return func(ctx context.Context) error {
 			defer s.doing("")
@@ -139,13 +128,10 @@ func (s *session) react(ctx context.Context, line string) workbench.Work {
 				s.view.draw(d)
 			}
 			return err
-		}
+		}, "", nil
 	}
-	s.mu.Lock()
-	stage := s.current
-	s.mu.Unlock()
-	s.view.answer(ctx, word, stage)
-	return nil
+	text, err := s.textFor(word)
+	return nil, text, err
 }
 
 // advance runs stages from the current one on, until one fails. At the end, it repeats those that only an earlier
@@ -153,48 +139,40 @@ func (s *session) react(ctx context.Context, line string) workbench.Work {
 func (s *session) advance(ctx context.Context) error {
 	s.built = false
 	s.allPass.Store(false)
-	for i := range s.stages {
-		s.stages[i].Stale = true
-	}
+	s.stages.Outdate()
 	defer s.doing("")
 	defer s.submit(ctx)
-	for range s.stages {
-		s.view.begin(s.current)
-		o, err := s.run(ctx, s.pattern.Stages()[s.current], s.doing)
+	for range s.stages.Rows {
+		at := s.stages.Index()
+		s.view.begin(at)
+		o, err := s.run(ctx, s.stages.Current(), s.doing)
 		if err != nil {
 			return err
 		}
-		s.stages[s.current].Verdict, s.stages[s.current].Stale = o.verdict, false
+		s.stages.SetVerdict(o.verdict)
 		s.doing("")
-		s.view.judged(ctx, s.current, o)
+		s.view.judged(ctx, at, o)
 		if o.verdict != expect.Holds {
 			return nil
 		}
-		s.moveTo((s.current + 1) % len(s.stages))
+		s.stages.MoveTo((at + 1) % len(s.stages.Rows))
 	}
-	s.moveTo(0)
+	s.stages.MoveTo(0)
 	s.allPass.Store(true)
 	return s.view.passed(ctx, s.doing)
 }
 
-func (s *session) moveTo(stage int) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.current = stage
-}
-
 func (s *session) doing(text string) {
-	stages := slices.Clone(s.stages)
-	stages[s.current].Current = stages[s.current].Stale || stages[s.current].Verdict != expect.Holds
-	s.view.update(stages, text)
+	rows, at := slices.Clone(s.stages.Rows), s.stages.Index()
+	rows[at].Current = rows[at].Stale || rows[at].Verdict != expect.Holds
+	s.view.update(rows, text)
 }
 
 // plainView prints scrolling text.
 type plainView struct{ *tester }
 
-func (plainView) update([]tui.Stage, string)          {}
-func (plainView) draw(sequence.Diagram)               {}
-func (plainView) answer(context.Context, string, int) {}
+func (plainView) update([]tui.Stage, string) {}
+func (plainView) draw(sequence.Diagram)      {}
 
 func (v plainView) begin(stage int) {
 	if v.pattern.Searches(v.pattern.Stages()[stage]) {

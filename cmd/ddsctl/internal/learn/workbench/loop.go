@@ -1,10 +1,12 @@
 // Package workbench contains what `ddsctl implement` and `ddsctl design` share: a learner's files, the loop that checks
-// them after each save, and the hints and numbers of stages.
+// them after each save, and the state of their stages.
 package workbench
 
 import (
 	"context"
 	"errors"
+	"fmt"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -20,12 +22,17 @@ type Work func(context.Context) error
 type Loop struct {
 	Console *console.Console
 	Files   Files
+	Stages  *Stages
 	Check   Work
+	// Choose makes the next Check begin with the stage that has an index.
+	Choose func(index int)
 	// Page reads the learner's lines. It is nil for scrolling text.
-	Page   tui.WorkbenchScreen
+	Page tui.WorkbenchScreen
+	// Prompt is a format whose argument is the number of stages.
 	Prompt string
-	// React returns the work that a line asks for. If it returns nil, the current work goes on.
-	React func(ctx context.Context, line string) Work
+	// Answer returns the work that a line asks for, or else a text in Markdown. It gets the lines that React does not
+	// know.
+	Answer func(line string) (Work, string, error)
 }
 
 // Run checks the files now and after each save, until ctx ends or the learner quits.
@@ -76,9 +83,36 @@ func (l Loop) round(ctx context.Context, do Work, saved <-chan struct{}, lines <
 	}
 }
 
+// React returns the work that a line asks for. If it asks for none, React answers it on the page and returns nil.
+func (l Loop) React(ctx context.Context, line string) (next Work) {
+	var text string
+	var err error
+	number, _ := strconv.Atoi(line) // 0 is no stage
+	switch word := strings.ToLower(line); {
+	case word == "":
+		return l.Check
+	case number >= 1 && number <= len(l.Stages.exercises):
+		return func(ctx context.Context) error {
+			l.Choose(number - 1)
+			return l.Check(ctx)
+		}
+	case word == "h", word == "hint":
+		text, err = l.Stages.hint(ctx, l.Console)
+	default:
+		next, text, err = l.Answer(line)
+	}
+	if next == nil && err == nil {
+		err = l.Page.Markdown(text)
+	}
+	if err != nil {
+		l.Console.Report(ctx, err)
+	}
+	return next
+}
+
 func (l Loop) listen(ctx context.Context, lines chan<- string) {
 	for l.Page != nil {
-		line, err := l.Page.Ask(ctx, l.Prompt)
+		line, err := l.Page.Ask(ctx, fmt.Sprintf(l.Prompt, len(l.Stages.exercises)))
 		if err != nil {
 			return
 		}

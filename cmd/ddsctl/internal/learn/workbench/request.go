@@ -108,3 +108,13 @@ func FetchCommand(project, node string, port uint16) string {
 	return fmt.Sprintf("ddsctl lab exec %s %s /ddsctl node fetch http://%s:%d/PATH --method GET --any-status",
 		project, format.ClientName, node, port)
 }
+
+// RequestHelp returns how to send requests, in Markdown. stage is the word for one, ways are the items of a list, and
+// commands are for another terminal.
+func RequestHelp(stage string, ways []string, commands ...string) string {
+	text := "Enter `METHOD NODE/PATH BODY` to send a request. It stops a " + stage + " that is running.\n\n"
+	for _, way := range ways {
+		text += "- " + way + "\n"
+	}
+	return text + "\nIn another terminal, you can also set headers:\n\n    " + strings.Join(commands, "\n    ") + "\n"
+}
