@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/chore"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -149,7 +150,7 @@ func (p Player) step(ctx context.Context, s Step, number string) error {
 // conclude shows what follows the commands of a step.
 func (p Player) conclude(ctx context.Context, s Step) error {
 	if s.Declared == nil || s.Declared.Show == "" { // a declared step has claims instead
-		if slices.ContainsFunc(s.Commands, changes) {
+		if slices.ContainsFunc(s.Commands, chore.Changes) {
 			if err := p.Lab.Look(ctx); err != nil {
 				return err
 			}
@@ -167,12 +168,6 @@ func heading(number, title string) string { return fmt.Sprintf("\n## %s  %s\n\n"
 
 // starts reports whether a command starts the lab.
 func starts(command string) bool { return strings.HasPrefix(command, "ddsctl lab up ") }
-
-// changes reports whether a command of the guide changes the lab, so that its figures are worth a look.
-func changes(command string) bool {
-	return slices.ContainsFunc([]string{"ddsctl fault ", "ddsctl traffic set ", "ddsctl lab up ", "ddsctl lab apply ", "ddsctl lab scale "},
-		func(prefix string) bool { return strings.Contains(command, prefix) })
-}
 
 // pause waits until the learner continues.
 func (p Player) pause(ctx context.Context) error {

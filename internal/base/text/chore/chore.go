@@ -1,5 +1,5 @@
-// Package chore recognizes the command lines of guides that a lesson need not show in full. It errs on the side of
-// showing them.
+// Package chore recognizes what the command lines of guides do, and which of them a lesson need not show in full. It
+// errs on the side of showing them.
 package chore
 
 import (
@@ -9,12 +9,24 @@ import (
 )
 
 var (
-	discarded = regexp.MustCompile(`> /dev/null$`)
 	// confirming matches a command that only prints what it was told to do, such as a table with the new fault.
 	confirming = regexp.MustCompile(
 		`^(sleep|ddsctl (fault (inject|heal)|traffic (set|start|stop)|lab (up|down|apply|scale))) [^|&]*$`)
-	tidying = regexp.MustCompile(`^ddsctl (traffic set .*--(pause|resume)|fault heal --all)$`)
+	tidying  = regexp.MustCompile(`^ddsctl (traffic set .*--(pause|resume)|fault heal --all)$`)
+	changing = regexp.MustCompile(`ddsctl (traffic set|lab (up|apply|scale)) `)
 )
+
+// Discards reports whether a line throws the output of its last command away.
+func Discards(line string) bool { return strings.HasSuffix(line, "> /dev/null") }
+
+// AboutFaults reports whether a line injects, heals or lists faults.
+func AboutFaults(line string) bool { return strings.Contains(line, "ddsctl fault ") }
+
+// Injects reports whether a line injects a fault.
+func Injects(line string) bool { return strings.Contains(line, "ddsctl fault inject ") }
+
+// Changes reports whether a line may change the figures of the lab.
+func Changes(line string) bool { return AboutFaults(line) || changing.MatchString(line) }
 
 // Confirms reports whether a line prints nothing but a confirmation.
 func Confirms(line string) bool { return consistsOf(line, confirming) }
@@ -39,6 +51,6 @@ func Trim(lines []string) []string {
 // consistsOf reports whether each command of a line is of a kind, or discards its output.
 func consistsOf(line string, kind *regexp.Regexp) bool {
 	return !slices.ContainsFunc(strings.Split(line, "; "), func(command string) bool {
-		return !kind.MatchString(command) && !discarded.MatchString(command)
+		return !kind.MatchString(command) && !Discards(command)
 	})
 }

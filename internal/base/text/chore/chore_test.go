@@ -29,3 +29,16 @@ func TestConfirms(t *testing.T) {
 		assert.Equal(t, want, Confirms(line), line)
 	}
 }
+
+func TestWhatALineDoes(t *testing.T) {
+	type effects struct{ injects, aboutFaults, changes, discards bool }
+	for line, want := range map[string]effects{
+		"curl a; ddsctl fault inject kill web": {injects: true, aboutFaults: true, changes: true},
+		"ddsctl fault heal --all":              {aboutFaults: true, changes: true},
+		"ddsctl lab scale web 3 > /dev/null":   {changes: true, discards: true},
+		"ddsctl traffic set --rate 9":          {changes: true},
+		"curl a > /dev/null; ddsctl lab list":  {},
+	} {
+		assert.Equal(t, want, effects{Injects(line), AboutFaults(line), Changes(line), Discards(line)}, line)
+	}
+}

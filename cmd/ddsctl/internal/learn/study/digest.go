@@ -68,7 +68,7 @@ func (d *digest) showClaims(checked checkedClaims) {
 			d.env.Tell("%s", r.text())
 		case says(r):
 			d.tell(r)
-		case strings.Contains(r.line, "ddsctl fault "): // it explains why the outputs around it differ
+		case chore.AboutFaults(r.line): // it explains why the outputs around it differ
 			d.tell(ranLine{r.line, &tail{}})
 		}
 	}

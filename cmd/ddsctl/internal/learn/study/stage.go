@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/chore"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -102,7 +103,7 @@ func (s stage) Perform(ctx context.Context, step lesson.Step) error {
 func (s stage) runAll(ctx context.Context, lines []string, printed io.Writer) error {
 	for _, line := range lines {
 		// Otherwise, nothing would show which of several commands has printed what.
-		if len(lines) > 1 && !strings.HasSuffix(line, "> /dev/null") {
+		if len(lines) > 1 && !chore.Discards(line) {
 			s.echo(line)
 		}
 		if err := s.run(ctx, line, printed); err != nil {

@@ -3,8 +3,8 @@ package study
 import (
 	"context"
 	"slices"
-	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/chore"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -46,7 +46,7 @@ func injects(step lesson.Step) bool {
 		steps = ex.Predict.Number.Measure.Steps
 	}
 	return slices.ContainsFunc(steps, func(s format.Step) bool { return s.Inject != nil }) ||
-		strings.Contains(strings.Join(step.Commands, "\n"), "ddsctl fault inject ")
+		slices.ContainsFunc(step.Commands, chore.Injects)
 }
 
 // answered shows what an open question has kept off the screen.

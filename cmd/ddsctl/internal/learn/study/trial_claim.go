@@ -3,8 +3,8 @@ package study
 import (
 	"context"
 	"slices"
-	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/chore"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -29,8 +29,7 @@ func beforeFault(s lesson.Step) (traffic []format.Step, ok bool) {
 			traffic = append(traffic, need)
 		}
 	}
-	injects := func(line string) bool { return strings.Contains(line, "ddsctl fault inject") }
-	return traffic, slices.ContainsFunc(s.Commands, injects)
+	return traffic, slices.ContainsFunc(s.Commands, chore.Injects)
 }
 
 // holdsBeforeFault reports whether all claims of a step hold without its fault. It ignores errors, which the step
