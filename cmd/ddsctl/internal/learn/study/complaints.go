@@ -42,18 +42,40 @@ func (c complaint) String() string {
 // misspelt matches the exceptions of Python that no input and no fault can cause.
 var misspelt = regexp.MustCompile(`^(Name|UnboundLocal|Import|ModuleNotFound)Error\b`)
 
+// logReader reads the logs of a lab. It connects when it is first used, and has to be closed.
+type logReader struct {
+	env     environment
+	project string
+	lab     liveLab
+}
+
+func (r *logReader) close() {
+	if r.lab != nil {
+		_ = r.lab.Close() // it has only read
+	}
+}
+
+// complaints reads the logs once.
+func (t *tutor) complaints(ctx context.Context, files []editedFile, since time.Time) []complaint {
+	logs := &logReader{env: t.env, project: t.project}
+	defer logs.close()
+	return logs.complaints(ctx, files, since)
+}
+
 // complaints returns what the services with some files have complained about since a time. A log that cannot be read
 // has none.
-func (t *tutor) complaints(ctx context.Context, files []editedFile, since time.Time) (all []complaint) {
-	running, err := t.env.find(ctx, t.project)
+func (r *logReader) complaints(ctx context.Context, files []editedFile, since time.Time) (all []complaint) {
+	running, err := r.env.find(ctx, r.project) // a check can replace nodes
 	if err != nil {
 		return nil
 	}
-	lab, err := t.env.connect(ctx, running)
-	if err != nil {
-		return nil
+	if r.lab == nil {
+		lab, err := r.env.connect(ctx, running)
+		if err != nil {
+			return nil
+		}
+		r.lab = lab
 	}
-	defer func() { _ = lab.Close() }()
 	names, read := engine.NodeNames(running.State.Containers), map[string]bool{}
 	for _, node := range running.State.Containers {
 		mounts := func(f editedFile) bool { return f.service == node.Service }
@@ -62,7 +84,7 @@ func (t *tutor) complaints(ctx context.Context, files []editedFile, since time.T
 		}
 		read[node.Service] = true // its replicas would say the same
 		var log tail
-		_ = lab.Logs(ctx, names[node.ID], engine.LogSpec{Tail: readLogLines, Since: since}, &log, &log)
+		_ = r.lab.Logs(ctx, names[node.ID], engine.LogSpec{Tail: readLogLines, Since: since}, &log, &log)
 		for _, found := range crashlog.Complaints(log.String()) {
 			c := complaint{Complaint: found, service: node.Service}
 			for _, f := range files {
@@ -91,8 +113,10 @@ func (t *tutor) tellComplaints(ctx context.Context, b *bench, ex format.Exercise
 // checks would only wait for their timeouts, and then report its consequences.
 func (t *tutor) awaitSlip(ctx context.Context, b *bench, ex format.Exercise) error {
 	files := slices.DeleteFunc(b.editedFiles(ex), func(f editedFile) bool { return filepath.Ext(f.own) != ".py" })
+	logs := &logReader{env: t.env, project: t.project}
+	defer logs.close()
 	for len(files) > 0 && stoppable.Sleep(ctx, logInterval) == nil {
-		for _, c := range t.complaints(ctx, files, b.changed) {
+		for _, c := range logs.complaints(ctx, files, b.changed) {
 			if c.own != "" && misspelt.MatchString(c.Text) {
 				return errors.New(c.String())
 			}

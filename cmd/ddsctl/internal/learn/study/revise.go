@@ -38,11 +38,22 @@ func (t *tutor) RestoreFile(ctx context.Context, ex format.Exercise, name string
 	t.env.Say("%s", done)
 }
 
-// restore returns a sentence about what it has done. name is a path of the learner's, or its end.
-func (b *bench) restore(ctx context.Context, ex format.Exercise, name string) (string, error) {
-	files := slices.DeleteFunc(slices.Clone(ex.Edit.Files), func(file string) bool {
+// filesNamed returns the files that a learner can mean by a path. That is the longest one with which the path ends, or
+// else those with its last element, or all for "".
+func filesNamed(files []string, name string) []string {
+	for end := filepath.ToSlash(name); end != ""; _, end, _ = strings.Cut(end, "/") {
+		if slices.Contains(files, end) {
+			return []string{end}
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(files), func(file string) bool {
 		return name != "" && filepath.Base(name) != filepath.Base(file)
 	})
+}
+
+// restore returns a sentence about what it has done. name is a path of the learner's, or its end.
+func (b *bench) restore(ctx context.Context, ex format.Exercise, name string) (string, error) {
+	files := filesNamed(ex.Edit.Files, name)
 	if len(files) != 1 {
 		return "", hint.Wrap(fmt.Errorf("this task is about %s", strings.Join(ex.Edit.Files, ", ")),
 			"name one of them: `u %s`", ex.Edit.Files[0])

@@ -1,6 +1,7 @@
 package study
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -57,6 +58,18 @@ func TestAMisspeltNameEndsTheChecks(t *testing.T) {
 	})
 }
 
+func TestTheLogsAreWatchedOverOneConnection(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f, tutor, ex, _ := atTask(t, "faas-2fa", "once", "functions")
+		before := f.connections.Load()
+		ctx, cancel := context.WithTimeout(t.Context(), 10*logInterval)
+		defer cancel()
+		require.NoError(t, tutor.awaitSlip(ctx, tutor.bench, ex))
+		require.Equal(t, before+1, f.connections.Load())
+	})
+}
+
 func TestAFailedTaskBeginsWithWhatIsNewInTheLog(t *testing.T) {
 	down := func(code string) (log string) {
 		for _, n := range []string{"1", "2", "3"} {
@@ -94,4 +107,21 @@ func TestAFileIsComparedWithOursAndRestored(t *testing.T) {
 		require.Equal(t, want, string(text))
 	}
 	require.Equal(t, 1, strings.Count(f.shown.String(), "is restored"))
+}
+
+func TestAFolderTellsFilesWithTheSameNameApart(t *testing.T) {
+	files := []string{"app.py", "shop/app.py", "bank/app.py", "bank/rules.py"}
+	for typed, want := range map[string][]string{
+		"":                         files,
+		"rules.py":                 {"bank/rules.py"},
+		"my-lab/rules.py":          {"bank/rules.py"},
+		"app.py":                   {"app.py"},
+		"shop/app.py":              {"shop/app.py"},
+		"./my-lab/bank/app.py":     {"bank/app.py"},
+		"my-lab/app.py":            {"app.py"},
+		"my-lab/bank/no-such-file": nil,
+	} {
+		require.ElementsMatch(t, want, filesNamed(files, filepath.FromSlash(typed)), typed)
+	}
+	require.Len(t, filesNamed(files[1:], "app.py"), 2)
 }

@@ -8,6 +8,7 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -41,6 +42,8 @@ type fakeLabs struct {
 	// calls are the changes and commands so far.
 	calls []string
 	shown strings.Builder
+
+	connections atomic.Int32
 }
 
 // newFakeLabs returns a running lab with these exercises, and a learner without progress.
@@ -95,7 +98,10 @@ func (f *fakeLabs) outdated(context.Context, workspace.Lab) []string { return f.
 
 func (f *fakeLabs) heal(ctx context.Context, _ workspace.Lab) error { return f.HealAll(ctx) }
 
-func (f *fakeLabs) connect(context.Context, workspace.Lab) (liveLab, error) { return f, nil }
+func (f *fakeLabs) connect(context.Context, workspace.Lab) (liveLab, error) {
+	f.connections.Add(1)
+	return f, nil
+}
 
 func (f *fakeLabs) Logs(_ context.Context, _ string, _ engine.LogSpec, stdout, _ io.Writer) error {
 	_, err := io.WriteString(stdout, f.logs[min(slices.Index(f.calls, "apply")+1, 1)])
