@@ -19,12 +19,6 @@ import (
 // exited for a moment before each restart.
 const restartGap = time.Second
 
-// Exit codes of a process that was ended by SIGKILL or SIGTERM.
-const (
-	exitKilled     = 137
-	exitTerminated = 143
-)
-
 // exitWatch notices containers that exit while a run waits for other ones. A container is described by the WaitReady
 // step that it has, or would have.
 type exitWatch struct {
@@ -104,7 +98,7 @@ func (w *exitWatch) exited(step plan.Step, id string, exit *ready.ExitError) {
 	ranBefore := step.ID != "" && w.run.startedAt(id).IsZero()
 	// Many projects have a job without saying so, and a fault may end a node of a running lab at any time.
 	maybeJob := exit.Code == 0 && len(step.Probes) == 0
-	maybeFault := ranBefore && slices.Contains([]int{0, exitKilled, exitTerminated}, exit.Code)
+	maybeFault := ranBefore && !exitlog.Crashed(exit.Code)
 	switch {
 	case exit.Code == 0 && step.Ends:
 	case maybeJob || maybeFault:

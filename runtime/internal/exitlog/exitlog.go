@@ -1,4 +1,4 @@
-// Package exitlog reads why a container has exited from its log.
+// Package exitlog reads why a container has exited from its log and its exit code.
 package exitlog
 
 import (
@@ -16,6 +16,15 @@ import (
 type Engine interface {
 	Logs(ctx context.Context, id string, spec engine.LogSpec, stdout, stderr io.Writer) error
 }
+
+// Exit codes of a process that was ended by SIGKILL or SIGTERM.
+const (
+	exitKilled     = 137
+	exitTerminated = 143
+)
+
+// Crashed reports whether an exit code is that of a program that has failed by itself, and was not stopped or killed.
+func Crashed(code int) bool { return code != 0 && code != exitKilled && code != exitTerminated }
 
 // searched is how many of the last lines are searched for the error. The stacks of a Go program can be long.
 const searched = 2000

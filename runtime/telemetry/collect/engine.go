@@ -3,7 +3,6 @@ package collect
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -98,11 +97,6 @@ func (c *collector) take(event engine.Event) bool {
 	return true
 }
 
-// crashed reports whether an event is the exit of a program that has failed by itself, not by SIGKILL or SIGTERM.
-func crashed(e engine.Event) bool {
-	return e.Action == "die" && !slices.Contains([]int{0, 137, 143}, e.ExitCode)
-}
-
 // explainExit adds an event if a container has exited at its limit of tasks. Its control group, which counts that, is
 // gone by then, so only its log can tell.
 func (c *collector) explainExit(ctx context.Context, exit engine.Event) {
@@ -112,7 +106,8 @@ func (c *collector) explainExit(ctx context.Context, exit engine.Event) {
 		lastWords = 10 * time.Second // older lines may be from an earlier run
 	)
 	logs, canRead := c.engine.(exitlog.Engine)
-	if !canRead || !crashed(exit) {
+	crashed := exit.Action == "die" && exitlog.Crashed(exit.ExitCode)
+	if !canRead || !crashed {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, logWithin)
