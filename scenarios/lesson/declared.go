@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -34,7 +35,7 @@ func Of(guide string, lab *format.Lab) []Step {
 	}
 	// With a step of its own, a lesson that a learner has finished would be open again.
 	if g.reading != "" {
-		why = append(why, "### "+furtherReading, g.reading)
+		why = append(why, "### "+section.FurtherReading, g.reading)
 	}
 	return append(steps, Step{ID: "why", Title: "Why", Text: strings.Join(why, "\n\n")})
 }

@@ -48,9 +48,6 @@ func parse(text string) guide {
 	return g
 }
 
-// furtherReading is the title of the step that names a paper or a postmortem.
-const furtherReading = section.FurtherReading
-
 // Prompt is the beginning of a command in a guide.
 const prompt = "$ "
 

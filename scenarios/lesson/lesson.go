@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -80,7 +81,7 @@ func Steps(guide string, exercises []format.Exercise) []Step {
 	steps = append(append(steps, g.why...), g.book...)
 	steps = append(steps, later...)
 	if g.reading != "" {
-		steps = append(steps, Step{ID: identify("why", g.reading), Title: furtherReading, Text: g.reading})
+		steps = append(steps, Step{ID: identify("why", g.reading), Title: section.FurtherReading, Text: g.reading})
 	}
 	return steps
 }

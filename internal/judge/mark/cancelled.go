@@ -24,10 +24,9 @@ func (c *link) noteCancelled(exchanges []telemetry.Exchange, cancelled func(tele
 func (c *link) overlookCancelled() {
 	const nearlyAll = 0.9
 	failed, _ := c.failures()
-	if c.cancels = c.cancels && c.Unanswered > 0 && c.Unanswered >= nearlyAll*failed; c.cancels {
-		for i := range c.operations {
-			c.operations[i].ErrorRate = 0
-		}
+	c.cancels = c.cancels && c.Unanswered > 0 && c.Unanswered >= nearlyAll*failed
+	if c.cancels {
+		c.overlookFailures()
 	}
 }
 

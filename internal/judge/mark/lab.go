@@ -145,9 +145,14 @@ func (c *link) overlookHangUp() {
 	failed, _ := c.failures()
 	once := c.dropped > 0 && c.count(failed) < float64(c.dropped)+0.5
 	if once && c.Latest.Ended > 0 && c.Latency.P99 < longWait {
-		for i := range c.operations {
-			c.operations[i].ErrorRate = 0
-		}
+		c.overlookFailures()
+	}
+}
+
+// overlookFailures hides the failures of a link's operations from all rules, and from what is learned as usual.
+func (c *link) overlookFailures() {
+	for i := range c.operations {
+		c.operations[i].ErrorRate = 0
 	}
 }
 

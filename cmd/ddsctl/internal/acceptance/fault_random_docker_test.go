@@ -107,9 +107,7 @@ func (m *meshed) try(program string, args ...string) (string, error) {
 
 func (m *meshed) docker(args ...string) string {
 	m.t.Helper()
-	out, err := m.try("docker", args...)
-	require.NoError(m.t, err, "docker %s: %s", strings.Join(args, " "), out)
-	return strings.TrimSpace(out)
+	return dockerOutput(m.t, append([]string{"--host", m.engine.Address()}, args...)...)
 }
 
 func (m *meshed) faults() (all []telemetry.Fault) {

@@ -48,8 +48,11 @@ func TestEveryLabWorksWithManyProcessors(t *testing.T) {
 // dockerOutput runs a command of Docker, and returns what it prints.
 func dockerOutput(t *testing.T, args ...string) string {
 	t.Helper()
-	out, err := exec.CommandContext(t.Context(), "docker", args...).CombinedOutput()
-	require.NoError(t, err, "docker %v: %s", args, out)
+	var said strings.Builder
+	cmd := exec.Command("docker", args...) // a cleanup may call it, after the test's context has ended
+	cmd.Stderr = &said
+	out, err := cmd.Output()
+	require.NoError(t, err, "docker %v: %s%s", args, out, said.String())
 	return strings.TrimSpace(string(out))
 }
 

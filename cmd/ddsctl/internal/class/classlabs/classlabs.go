@@ -20,6 +20,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
@@ -96,7 +97,8 @@ func Resolve(ref string) string {
 		if ref == o.Lab {
 			return folder(o)
 		}
-		if stages := filepath.Join(folder(o), "implement"); ref == "implement-"+o.Lab && isLab(stages) {
+		stages := filepath.Join(folder(o), handout.StagesFolder)
+		if ref == handout.StagesPrefix+o.Lab && isLab(stages) {
 			return stages
 		}
 	}

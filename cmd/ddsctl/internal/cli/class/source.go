@@ -15,20 +15,18 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
-
-// stagesPrefix begins the name of the lab that contains the stages of another lab's program.
-const stagesPrefix = "implement-"
 
 // sayPrograms tells a student how to start the programs and briefs in an assignment, which lists LAB or LAB/EXERCISE.
 func sayPrograms(con *console.Console, assignment string, exercises []string) {
 	var said []string
 	for _, name := range exercises {
 		lab, _, _ := strings.Cut(name, "/")
-		if outer, ok := strings.CutPrefix(lab, stagesPrefix); ok && !slices.Contains(said, lab) {
+		if outer, ok := strings.CutPrefix(lab, handout.StagesPrefix); ok && !slices.Contains(said, lab) {
 			said = append(said, lab)
 			con.Say("%s: write the program with `ddsctl implement %s`; its source is submitted", assignment, outer)
 		}
@@ -96,8 +94,9 @@ func classSource(ctx context.Context, con *console.Console, data, who, what stri
 func stagesOf(marks []board.Mark, student, what string) []board.Mark {
 	lab, stage, _ := strings.Cut(what, "/")
 	marks = slices.DeleteFunc(marks, func(m board.Mark) bool {
-		return m.Student != student || m.Lab != lab && m.Lab != stagesPrefix+lab || stage != "" && m.Exercise != stage ||
-			m.Evidence == "" || m.Passed == nil
+		inLab := m.Lab == lab || m.Lab == handout.StagesPrefix+lab
+		isNamed := m.Student == student && inLab && (stage == "" || m.Exercise == stage)
+		return !isNamed || m.Evidence == "" || m.Passed == nil
 	})
 	slices.SortFunc(marks, func(a, b board.Mark) int { return b.Passed.Compare(*a.Passed) })
 	return marks

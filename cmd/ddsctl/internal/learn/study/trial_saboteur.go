@@ -128,8 +128,11 @@ func (t *trial) whyUnsolved(ctx context.Context, ex format.Exercise) (why string
 	if why := t.whyNot(ctx, ex.ID, solution); why != "" {
 		return why, nil
 	}
-	if unsolved, tried := t.unsolved[ex.ID]; tried {
-		return map[bool]string{true: notPassed}[unsolved], nil
+	switch unsolved, tried := t.unsolved[ex.ID]; {
+	case unsolved:
+		return notPassed, nil
+	case tried:
+		return "", nil
 	}
 	err = t.inNewLab(ctx, ex, func() error {
 		r, err := t.try(ctx, ex, solution, backup{})
