@@ -211,7 +211,7 @@ func (p location) format() (*format.Lab, error) {
 	}
 	answers, err := p.answers(lab)
 	if err != nil {
-		return nil, hint.Wrap(err, "docs/writing-exercises.md explains the answers file")
+		return nil, hint.Wrap(err, "docs/authors/writing-exercises.md explains the answers file")
 	}
 	return lab, answers.addTo(lab)
 }
@@ -227,7 +227,8 @@ func (p location) formatAlone() (*format.Lab, error) {
 	}
 	lab, err := format.Decode(p.shownFile(FormatFile), text)
 	if err != nil {
-		return nil, hint.Wrap(err, "docs/lab-format.md explains the keys; with `ddsctl lab schema`, an editor can complete them")
+		return nil, hint.Wrap(err,
+			"docs/authors/lab-format.md explains the keys; with `ddsctl lab schema`, an editor can complete them")
 	}
 	return lab, nil
 }

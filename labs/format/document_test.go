@@ -17,7 +17,9 @@ import (
 func manual(t *testing.T) string {
 	t.Helper()
 	var text strings.Builder
-	pages := []string{"lab-format.md", "workloads.md", "writing-exercises.md", "histories.md", "checks.md", "views.md"}
+	pages := []string{
+		"authors/lab-format.md", "authors/writing-exercises.md", "authors/views.md", "traffic.md", "checks.md",
+	}
 	for _, page := range pages {
 		raw, err := os.ReadFile("../../docs/" + page)
 		require.NoError(t, err)
@@ -44,9 +46,9 @@ func TestTheExamplesOfTheDocumentAreLabs(t *testing.T) {
 
 // TestTheDocumentExplainsEveryKey fails if a key is not documented.
 func TestTheDocumentExplainsEveryKey(t *testing.T) {
-	programs, err := os.ReadFile("../../docs/writing-patterns.md") // its examples are no whole labs
+	programs, err := os.ReadFile("../../docs/authors/writing-patterns.md") // its examples are no whole labs
 	require.NoError(t, err)
-	briefs, err := os.ReadFile("../../docs/writing-briefs.md")
+	briefs, err := os.ReadFile("../../docs/authors/writing-briefs.md")
 	require.NoError(t, err)
 	text := manual(t) + string(programs) + string(briefs)
 	schematest.Walk(reflect.TypeFor[format.Lab](), func(typ reflect.Type) {

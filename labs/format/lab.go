@@ -5,7 +5,7 @@
 //	schema, err := format.Schema()               // JSON Schema, for editors
 //
 // The Go types define the format. Their tags contain the keys and limits, and their comments become the descriptions in
-// the schema. docs/lab-format.md and the pages that it links to explain each key to authors of labs.
+// the schema. docs/authors/lab-format.md and the pages that it links to explain each key to authors of labs.
 package format
 
 import (

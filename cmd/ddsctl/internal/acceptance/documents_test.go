@@ -26,7 +26,10 @@ import (
 func documents(t *testing.T) []string {
 	t.Helper()
 	var all []string
-	for _, pattern := range []string{"*.md", "docs/*.md", "docs/adr/*.md", "images/*.md", "images/*/README.md", "images/node/*/README.md", "labs/ch*/*/guide.md"} {
+	for _, pattern := range []string{
+		"*.md", "docs/*.md", "docs/*/*.md", "images/*.md", "images/*/README.md", "images/node/*/README.md",
+		"labs/ch*/*/guide.md",
+	} {
 		found, err := filepath.Glob(repository + pattern)
 		require.NoError(t, err)
 		require.NotEmpty(t, found, pattern)

@@ -11,7 +11,7 @@ import (
 )
 
 // example is the lab that `ddsctl lab init DIR` writes. Its Compose file has no name, so each lab that starts from it
-// has the name of its own folder. docs/write-a-lab.md shows these files.
+// has the name of its own folder. docs/authors/write-a-lab.md shows these files.
 //
 //go:embed example
 var example embed.FS

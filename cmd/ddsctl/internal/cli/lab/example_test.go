@@ -15,7 +15,7 @@ var rewrite = flag.Bool("update", false, "write the files of the example into th
 
 // The page shows a file in blocks that have its name. If there are several, each has the next paragraph of the file.
 func TestThePageShowsTheFilesOfTheExample(t *testing.T) {
-	const name = "../../../../../docs/write-a-lab.md"
+	const name = "../../../../../docs/authors/write-a-lab.md"
 	shown, err := os.ReadFile(name)
 	require.NoError(t, err)
 	dir := t.TempDir()

@@ -43,7 +43,7 @@ folder. The copy is a lab of its own: edit its files, then start it with
 "ddsctl lab up DIR".
 
 To write a new lab, give only its folder, with a slash. You get a small,
-complete lab with the name of that folder. docs/write-a-lab.md explains it.
+complete lab with the name of that folder. docs/authors/write-a-lab.md explains it.
 
 The answers to the exercises are sealed into the copy's lab.yaml. A copy from
 the catalogue contains no other solutions either: the files of variants are left

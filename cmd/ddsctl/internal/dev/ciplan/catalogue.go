@@ -182,9 +182,11 @@ func (c *catalogue) addImages() {
 func (c *catalogue) addPages() {
 	for _, script := range c.glob(acceptance + "/testdata/documents/*.txtar") {
 		name := stem(script)
-		page := "docs/" + name + ".md"
-		if !c.exists(page) {
-			page = name + ".md"
+		page := name + ".md"
+		for _, folder := range []string{"docs/authors/", "docs/"} { // docs/ has pointers to the authors' pages
+			if !c.exists(page) {
+				page = folder + name + ".md"
+			}
 		}
 		s := c.add(pageKind, name, pageDuration, trigger{codeTest, "its files", within(page, script), 0})
 		if name == authorsPage {

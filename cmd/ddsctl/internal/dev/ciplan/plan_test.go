@@ -70,7 +70,7 @@ func TestAChangeChoosesExactlyWhatItCanBreak(t *testing.T) {
 		{"images/node/fill/any.go", fixed + ", slow tests faults"},
 
 		{"docs/faults.md", "page faults"},
-		{"docs/write-a-lab.md", "page write-a-lab"},
+		{"docs/authors/write-a-lab.md", "page write-a-lab"},
 		{"scenarios/class/board/any.go", "slow tests class, page write-a-lab"},
 		{program + "/internal/class/classlabs/any.go", "page write-a-lab"},
 		{"README.md", "page README"},

@@ -39,7 +39,7 @@ func direct(t *testing.T) map[string]bool {
 // reasons returns the reason for each module. An item of the document's lists is "- `MODULE`, `MODULE`: REASON".
 func reasons(t *testing.T) map[string]string {
 	t.Helper()
-	text, err := os.ReadFile("docs/dependencies.md")
+	text, err := os.ReadFile("docs/authors/dependencies.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +52,7 @@ func reasons(t *testing.T) map[string]string {
 		names, why, _ := strings.Cut(item, ": ")
 		for name := range strings.SplitSeq(strings.ReplaceAll(names, "`", ""), ", ") {
 			if _, twice := rows[name]; twice {
-				t.Errorf("docs/dependencies.md names %s twice", name)
+				t.Errorf("docs/authors/dependencies.md names %s twice", name)
 			}
 			rows[name] = why
 		}
@@ -66,14 +66,14 @@ func TestEveryDirectDependencyHasItsReason(t *testing.T) {
 	for name := range modules {
 		switch why, ok := rows[name]; {
 		case !ok:
-			t.Errorf("docs/dependencies.md has no line for %s", name)
+			t.Errorf("docs/authors/dependencies.md has no line for %s", name)
 		case len(why) < 10:
-			t.Errorf("docs/dependencies.md gives no reason for %s", name)
+			t.Errorf("docs/authors/dependencies.md gives no reason for %s", name)
 		}
 	}
 	for name := range rows {
 		if !modules[name] {
-			t.Errorf("docs/dependencies.md has a line for %s, which go.mod does not require directly", name)
+			t.Errorf("docs/authors/dependencies.md has a line for %s, which go.mod does not require directly", name)
 		}
 	}
 }

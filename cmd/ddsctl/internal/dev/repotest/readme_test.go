@@ -2,9 +2,11 @@ package repotest
 
 import (
 	"cmp"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,21 +14,36 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestTheReadmeHasARowForEveryPageOfTheDocs(t *testing.T) {
+// hasMoved reports whether a page only points to the page that has replaced it.
+func hasMoved(t *testing.T, page string) bool {
+	t.Helper()
+	return strings.HasSuffix(page, ".md") && strings.HasPrefix(read(t, page), "# Moved\n")
+}
+
+func TestTheListOfPagesHasARowForEveryPage(t *testing.T) {
 	t.Chdir(root)
-	entries, err := os.ReadDir("docs")
-	require.NoError(t, err)
-	var pages, rows []string
-	for _, entry := range entries {
-		if entry.IsDir() || strings.HasSuffix(entry.Name(), ".md") {
-			pages = append(pages, entry.Name())
-		}
+	const list = "docs/README.md"
+	rows := []string{list}
+	row := regexp.MustCompile(`(?m)^\| \[[^]]+\]\(([\w/-]+\.md)\) \| \S.* \|$`)
+	for _, match := range row.FindAllStringSubmatch(read(t, list), -1) {
+		rows = append(rows, "docs/"+match[1])
 	}
-	row := regexp.MustCompile(`(?m)^\| \[[^]]+\]\(docs/([^)/]+)/?\) \| \S.* \|$`)
-	for _, match := range row.FindAllStringSubmatch(read(t, "README.md"), -1) {
-		rows = append(rows, match[1])
+	pages := slices.DeleteFunc(manualPages(t), func(page string) bool { return hasMoved(t, page) })
+	require.ElementsMatch(t, pages, rows, "list A is docs/, list B the tables in %s", list)
+}
+
+// The test of links checks the pointers of the pages that have moved.
+func TestThePagesThatReleasedVersionsNameStillExist(t *testing.T) {
+	t.Chdir(root)
+	for _, page := range []string{
+		"compose-support", "exercises", "histories", "implement", "incident", "kubernetes", "lab-format", "simulation",
+		"workloads", "writing-exercises", "writing-incidents", "writing-patterns", "your-system",
+	} {
+		assert.FileExists(t, "docs/"+page+".md", "leave a page with the title Moved and a link to the new place")
 	}
-	require.ElementsMatch(t, pages, rows, "list A is docs/, list B the table in README.md")
+	// Older messages send authors to these two pages.
+	assert.Contains(t, read(t, "docs/implement.md"), "(authors/writing-patterns.md)")
+	assert.Contains(t, read(t, "docs/incident.md"), "(authors/writing-incidents.md)")
 }
 
 func TestTheAddressOfTheRepositoryIsTheModulePath(t *testing.T) {
@@ -59,23 +76,32 @@ func TestTheManualExplainsEachRoleThatAGuideRuns(t *testing.T) {
 	}
 }
 
-// userPages returns the documents for users, relative to the root of the repository.
-func userPages(t *testing.T) []string {
+// manualPages returns the pages of the manual, relative to the root of the repository.
+func manualPages(t *testing.T) []string {
 	t.Helper()
-	pages, err := filepath.Glob("docs/*.md")
-	require.NoError(t, err)
-	require.NotEmpty(t, pages)
-	return append(pages, "README.md", "CHANGELOG.md", "SECURITY.md")
+	var all []string
+	for _, pattern := range []string{"docs/*.md", "docs/authors/*.md"} {
+		pages, err := fs.Glob(os.DirFS("."), pattern)
+		require.NoError(t, err)
+		require.NotEmpty(t, pages)
+		all = append(all, pages...)
+	}
+	return all
 }
 
 func TestEveryLinkOfTheManualLeadsToAFileAndAHeading(t *testing.T) {
 	t.Chdir(root)
 	link := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]+))?\)`)
 	heading, punctuation := regexp.MustCompile(`(?m)^#+ (.+)$`), regexp.MustCompile(`[^\w -]`)
-	for _, page := range append(userPages(t), "ARCHITECTURE.md", "CONTRIBUTING.md") {
+	others := []string{"README.md", "CHANGELOG.md", "SECURITY.md", "ARCHITECTURE.md", "CONTRIBUTING.md"}
+	for _, page := range append(manualPages(t), others...) {
 		for _, match := range link.FindAllStringSubmatch(read(t, page), -1) {
 			target := filepath.Join(filepath.Dir(page), cmp.Or(match[1], filepath.Base(page)))
-			if _, err := os.Stat(target); !assert.NoError(t, err, page) || match[2] == "" {
+			if _, err := os.Stat(target); !assert.NoError(t, err, page) {
+				continue
+			}
+			assert.False(t, hasMoved(t, target), "%s links to %s, which has moved", page, target)
+			if match[2] == "" {
 				continue
 			}
 			var anchors []string

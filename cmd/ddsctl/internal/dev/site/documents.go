@@ -8,6 +8,9 @@ import (
 	"regexp"
 )
 
+// movedTitle begins a page that only points to another one, for the messages of released versions.
+const movedTitle = "# Moved\n"
+
 // documents returns the manual with its pictures.
 func documents(root fs.FS) (files, error) {
 	site := files{}
@@ -23,7 +26,9 @@ func documents(root fs.FS) (files, error) {
 			if site[name], err = fs.ReadFile(root, name); err != nil {
 				return nil, err
 			}
-			if path.Ext(name) == ".md" {
+			if bytes.HasPrefix(site[name], []byte(movedTitle)) {
+				delete(site, name)
+			} else if path.Ext(name) == ".md" {
 				site[name] = fromGitHub(site[name])
 			}
 		}

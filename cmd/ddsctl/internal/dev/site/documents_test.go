@@ -16,8 +16,8 @@ func TestProseIsTranslatedForTheGeneratorAndCodeStaysAsItIs(t *testing.T) {
 
 func TestTheMenuNamesPagesByTheirTitles(t *testing.T) {
 	site := files{
-		homePage: []byte("# ddsctl\n\n## Documentation\n\n### For learners\n\n" +
-			"| [install](docs/install.md) | a |\n| [labs](docs/labs.md) | b |\n| [incident](docs/incident.md) | c |\n"),
+		manualPage: []byte("# The manual\n\n## For learners\n\n" +
+			"| [install](install.md) | a |\n| [labs](labs.md) | b |\n| [incident](incident.md) | c |\n"),
 		installPage:               []byte("# Install\n"),
 		labsPage:                  []byte("# The labs\n\n## Sidecars\n\n- **[topz](../labs/ch02/topz/guide.md)**\n"),
 		"docs/incident.md":        []byte("# Be on call\n"),
@@ -30,11 +30,20 @@ func TestTheMenuNamesPagesByTheirTitles(t *testing.T) {
 		{"Install": installPage},
 		{"Labs": []entry{{"All labs": labsPage}, {"Sidecars": []entry{{"Who is busy": "labs/ch02/topz/guide.md"}}}}},
 		{"For learners": []entry{{"Be on call": "docs/incident.md"}}},
+		{"All pages": manualPage},
 	}, menu)
 
 	delete(site, "docs/incident.md")
 	_, err = site.menu()
 	require.ErrorContains(t, err, "docs/incident.md is not a page of the site")
+}
+
+func TestTheSiteLeavesOutPagesThatHaveMoved(t *testing.T) {
+	site, err := documents(os.DirFS("../../../../.."))
+	require.NoError(t, err)
+	require.FileExists(t, "../../../../../docs/lab-format.md")
+	require.Nil(t, site["docs/lab-format.md"])
+	require.NotNil(t, site["docs/authors/lab-format.md"])
 }
 
 func TestTheHomePageIsTheReadmeWithoutItsCommands(t *testing.T) {

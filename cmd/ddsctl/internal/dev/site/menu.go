@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 // The pages that have a place of their own in the menu.
 const (
 	homePage    = "README.md"
+	manualPage  = "docs/README.md"
 	installPage = "docs/install.md"
 	labsPage    = "docs/labs.md"
 )
@@ -21,29 +23,28 @@ type entry map[string]any
 // listedPage matches a row of a table, or an item of a list, that begins with a link to a page.
 var listedPage = regexp.MustCompile(`(?m)^(?:\| |- (?:\*\*)?)\[[^\]]+\]\(([^()]+\.md)\)`)
 
-// menu returns the menu of the site: the chapters of the list of labs, and the groups of the README's section
-// Documentation.
+// menu returns the menu of the site: the chapters of the list of labs, and the groups of the list of pages.
 func (site files) menu() ([]entry, error) {
-	chapters, err := site.groups(string(site[labsPage]), "\n## ", path.Dir(labsPage))
+	chapters, err := site.groups(labsPage)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", labsPage, err)
 	}
-	_, listed, _ := strings.Cut(string(site[homePage]), "\n## Documentation\n")
-	manual, err := site.groups(listed, "\n### ", ".")
+	manual, err := site.groups(manualPage)
 	if err != nil {
-		return nil, fmt.Errorf("%s, section Documentation: %w", homePage, err)
+		return nil, fmt.Errorf("%s: %w", manualPage, err)
 	}
 	labs := append([]entry{{"All labs": labsPage}}, chapters...)
-	return append([]entry{{"Home": homePage}, {"Install": installPage}, {"Labs": labs}}, manual...), nil
+	top := []entry{{"Home": homePage}, {"Install": installPage}, {"Labs": labs}}
+	return slices.Concat(top, manual, []entry{{"All pages": manualPage}}), nil
 }
 
-// groups returns an entry for each heading of a text in a folder. It has the pages below that heading, by their titles.
-func (site files) groups(text, heading, folder string) ([]entry, error) {
+// groups returns an entry for each heading of a list of pages. It has the pages below that heading, by their titles.
+func (site files) groups(list string) ([]entry, error) {
 	var groups []entry
-	for _, section := range strings.Split(text, heading)[1:] {
+	for _, section := range strings.Split(string(site[list]), "\n## ")[1:] {
 		var pages []entry
 		for _, link := range listedPage.FindAllStringSubmatch(section, -1) {
-			page := path.Join(folder, link[1])
+			page := path.Join(path.Dir(list), link[1])
 			firstLine, _, _ := strings.Cut(string(site[page]), "\n")
 			title, hasTitle := strings.CutPrefix(firstLine, "# ")
 			if !hasTitle {

@@ -47,13 +47,14 @@ func (s scene) preview(ctx context.Context) ([]byte, error) {
 	return file.Bytes(), err
 }
 
-// topicOfPage matches a row in the README's tables of pages.
+// topicOfPage matches a row in the list of pages.
 var topicOfPage = regexp.MustCompile(`(?m)^\| \[[^\]]+\]\(([^()]+\.md)\) \| (.+) \|$`)
 
-// describeManual describes the pages that the README lists by their topics.
+// describeManual describes the pages of the manual by their topics.
 func (site files) describeManual(previews map[string]preview) {
-	for _, row := range topicOfPage.FindAllStringSubmatch(string(site[homePage]), -1) {
-		previews[row[1]] = preview{Description: "The manual of ddsctl: " + plain(row[2]) + "."}
+	for _, row := range topicOfPage.FindAllStringSubmatch(string(site[manualPage]), -1) {
+		page := path.Join(path.Dir(manualPage), row[1])
+		previews[page] = preview{Description: "The manual of ddsctl: " + plain(row[2]) + "."}
 	}
 }
 

@@ -200,7 +200,7 @@ func (t *trial) open(ctx context.Context, dir string) (steps []lesson.Step, err 
 	if len(steps)+len(t.cases) == 0 && !t.hasProgram() {
 		return nil, hint.Wrap(
 			fmt.Errorf("%s has nothing to test: no commands in its guide, no claims and no exercises", dir),
-			"docs/write-a-lab.md explains how to add them")
+			"docs/authors/write-a-lab.md explains how to add them")
 	}
 	return steps, nil
 }

@@ -34,7 +34,7 @@ const (
 // Levels returns the levels in ascending order.
 func Levels() []Level { return []Level{Easy, Medium, Hard} }
 
-// Case is a fault, a change or a message that users feel. docs/writing-incidents.md has the keys.
+// Case is a fault, a change or a message that users feel. docs/authors/writing-incidents.md has the keys.
 type Case struct {
 	Seed    uint64             `yaml:"seed" jsonschema:"required,minimum=1"`
 	Level   Level              `yaml:"level" jsonschema:"required,enum=easy,enum=medium,enum=hard"`
@@ -170,7 +170,7 @@ func read(slug string, incidents func() (string, []byte, error)) ([]Case, error)
 		Proofs  []Proof  `yaml:"proofs,omitempty"`
 		Cases   []Case   `yaml:"cases" jsonschema:"required"`
 	}
-	const manual = "docs/writing-incidents.md explains the keys"
+	const manual = "docs/authors/writing-incidents.md explains the keys"
 	if _, err := strict.Decode(name, text, &file, "a list of incidents"); err != nil {
 		return nil, hint.Wrap(err, manual)
 	}
