@@ -48,9 +48,9 @@ func (m *Model) whyNoFigures() string {
 	l := m.lesson()
 	switch {
 	case m.subject().Measurable:
-		return "the figures return when you have answered"
+		return "the metrics return when you have answered"
 	case l != nil && m.page == pageLearn && l.workbench != nil && l.workbench.passed():
-		return "no check is running; Esc: figures" // the last ones show the errors that a check has caused
+		return "no check is running; Esc: metrics" // the last ones show the errors that a check has caused
 	}
 	return ""
 }

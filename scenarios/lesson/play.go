@@ -215,7 +215,7 @@ func (p Player) command(ctx context.Context, command string) error {
 
 const help = "" +
 	"- *Enter* continues, or runs the command that is shown.\n" +
-	"- `l` shows the current figures of the lab.\n" +
+	"- `l` shows the current metrics of the lab.\n" +
 	"- `b` goes back to the previous step. If `b` is one of the answers, enter `back`.\n" +
 	"- `r` runs the commands of a step again, and `c` lists all of them.\n" +
 	"- `h` shows a hint for a question or a task, and `s` skips it and shows the explanation.\n" +

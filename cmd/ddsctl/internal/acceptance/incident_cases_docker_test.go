@@ -223,7 +223,7 @@ func (r *responder) fakes(folder string, c cases.Case, fake cases.Fake) {
 	r.run("incident", "answer", c.Solution().String())
 
 	r.deploy(c, fake.Edits)
-	for began := time.Now(); !strings.Contains(r.said(), "the figures look good, but"); {
+	for began := time.Now(); !strings.Contains(r.said(), "the metrics look good, but"); {
 		require.False(t, r.endsWithin(time.Second), "the case is solved if %s", fake.About)
 		require.Less(t, time.Since(began), 2*time.Minute, "the fake does not even bring the figures back")
 	}

@@ -34,7 +34,7 @@ name it, and repair the system if there is a remedy. The prompt runs commands.
 
 Easy: a node is dead or frozen. Medium: a link, a resource, or a change.
 Hard: the cause is far from the symptom or gone, and you must repair the system.
-On medium and hard, the dashboard shows figures, but marks no suspect.
+On medium and hard, the dashboard shows metrics, but marks no suspect.
 
 Without a terminal, it waits for the commands below. The exit code is 4 if the
 case ends unsolved. ` + "`ddsctl fault heal --all`" + ` ends it at any time.`,

@@ -255,7 +255,7 @@ func newShowCommand(ws *workspace.Workspace) *cobra.Command {
   P50, P99    the latency that 50 % and 99 % of the requests stay within
   ERRORS      the percentage of requests that failed
   DROPPED     requests that were not sent, because too many were in progress
-  OVER        the period that the figures cover
+  OVER        the period that the metrics cover
 
 With the names of workloads, it prints a full report of each, which covers the
 time since its start. --for waits, and reports only that time: use it to compare

@@ -117,7 +117,7 @@ rate-limiting:
   exercise: refused
   covered: true
   ask: >-
-    A limiter gives each client a bucket of 20 tokens, and refills it with 20 per second. Every request takes a token.
+    Each client has a bucket of 20 tokens, which a limiter refills with 20 per second. Every request takes a token.
     The client `greedy` keeps sending 100 requests per second. What percentage of them is rejected?
   cure: {step: as-allowed, change: The greedy client slows down to the rate that it is allowed.}
 
@@ -216,7 +216,7 @@ etcd-cluster:
 etcd-locks:
   exercise: ever-two
   ask: >-
-    Three contenders share a vault through a lock that expires. etcd never gives it to two of them, and an owner stops
+    Three contenders share a vault through a lock that expires. etcd never grants it to two of them, and an owner stops
     as soon as it learns that its lock has expired. Can it still use the vault after the next owner has begun?
   explanation: >-
     etcd knows who owns the lock. A contender only knows who owned it when it last asked. Here the owner was paused, as
@@ -313,7 +313,7 @@ reduce-histogram:
   covered: true
   ask: >-
     A histogram counts the lengths of verses in buckets of 50 characters, starting at 0. The median is about 120, but
-    the histogram gives only a range for it. By what percentage is the upper end of that range above its lower end?
+    the histogram shows only a range for it. By what percentage is the upper end of that range above its lower end?
   cure: {step: relative, change: The buckets now grow with the lengths that they count.}
 
 image-pipeline:
@@ -339,7 +339,7 @@ tracing:
 model-serving:
   exercise: loading
   ask: >-
-    A queue gives four files per second to whichever of two model servers is free. A call to `model-1` takes a second.
+    A queue sends four files per second to whichever of two model servers is free. A call to `model-1` takes a second.
     `model-2` is restarted, and returns an error at once until it has loaded its model. What percentage of the files
     fails in that time?
 

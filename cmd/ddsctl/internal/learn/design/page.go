@@ -16,7 +16,8 @@ const terms = `
 ## Terms
 
 - A **node** is one container. A **service** of your Compose file starts one node, or several equal **replicas**.
-- A **front** is a node whose name begins with 'front'. Users connect to its port 8080. The others are **backends**.
+- An **entry point**, or front, is a node whose name begins with 'front'. Users connect to its port 8080. The others
+  are **backends**.
 - A **kill** ends the process of a node. It is no power cut: what the node has written to its disk stays.
 - A node that is **cut off** keeps running, but the network drops all its packets. This is also called a partition.
   Neither such a node nor a dead one refuses connections, so only a timeout notices them.
@@ -36,8 +37,9 @@ const rules = `
 
 Write 'compose.yaml' with the parts below. The **budget is %d**, for at most %d nodes. Each replica has its price.
 
-- Users may choose any front, so each failure is judged through every one. They all use the same one at a time, and
-  change to another if they cannot connect within 0.25 s. They wait 2 s for a response, and do not retry after an error.
+- Users may choose any entry point, so each failure is judged through every one. They all use the same one at a time,
+  and change to another if they cannot connect within 0.25 s. They wait 2 s for a response, and do not retry after an
+  error.
 - Users accept only responses of the part that the starter uses as 'front'. A proxy may pass them on or cache them.
 - A service can have 'image', 'deploy: {replicas: N}', 'depends_on', and what its part lists. ddsctl adds networks
   and disks, and starts proxies last. Each save starts with empty disks.

@@ -46,7 +46,7 @@ func (w *watcher) send(ctx context.Context, line string) error {
 func (b *Brief) requestHelp() string {
 	example := wordInPath.ReplaceAllString(workbench.ExampleRequest(b.Page()), "/1")
 	ways := []string{
-		"Without a node, it goes to your first front: `" + example + "`",
+		"Without a node, it goes to your first entry point: `" + example + "`",
 		fmt.Sprintf("You can also name a service or one of its replicas, with a port unless that is %d: `%s`",
 			workbench.UsualPort, strings.Replace(example, " /", " NODE:PORT/", 1)),
 	}

@@ -54,7 +54,7 @@ func (s *session) proven(ctx context.Context, now time.Time) bool {
 	}
 	s.disproved = now
 	if before == "" && ctx.Err() == nil {
-		s.note("the figures are back, but the answers are wrong")
+		s.note("the metrics are back, but the answers are wrong")
 		s.page(now, s.verdict(now))
 	}
 	return false
@@ -65,6 +65,6 @@ func (s *session) verdict(now time.Time) string {
 	if s.wrongAnswers == "" || s.complaints(now, content) != "" {
 		return s.report(now)
 	}
-	return "the figures look good, but " + s.wrongAnswers +
+	return "the metrics look good, but " + s.wrongAnswers +
 		". Users need the right answer, not only a quick status 200: repair the cause instead of hiding it."
 }

@@ -233,7 +233,7 @@ func (s *session) hint(ctx context.Context) (Reply, error) {
 	case s.hints == 0:
 		s.hints, text = 1, s.exercise.Hints[0].Text
 	case s.Generated || s.Lasts > 0: // only a dashboard that was open has seen a trigger
-		s.hints, text = aboutCause, strings.TrimSpace(s.Sign.Text+" This figure changed first: "+s.firstSign().text+".")
+		s.hints, text = aboutCause, strings.TrimSpace(s.Sign.Text+" This metric changed first: "+s.firstSign().text+".")
 	default:
 		s.hints, text = aboutCause, s.Sign.Text
 	}

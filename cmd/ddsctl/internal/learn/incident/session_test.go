@@ -268,7 +268,7 @@ func TestHiddenErrorsAndSilencedUsersDoNotSolveACaseWithoutProofs(t *testing.T) 
 	require.NoError(t, err)
 	f.hiding = true
 	waits(t, s, time.Minute)
-	require.Contains(t, f.printed.String(), "the figures look good, but 100 % of the requests from web to db fail")
+	require.Contains(t, f.printed.String(), "the metrics look good, but 100 % of the requests from web to db fail")
 	f.bypass, f.silent = true, true
 	waits(t, s, time.Minute)
 	require.False(t, s.outcome.Solved)

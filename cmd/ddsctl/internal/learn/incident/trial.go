@@ -149,7 +149,7 @@ func (m *monitor) testRemedy(ctx context.Context, c cases.Case, ddsctl Command) 
 
 // awaitRepair waits until the case counts as over, and returns "". Otherwise it returns the last complaint.
 func (m *monitor) awaitRepair(ctx context.Context, c cases.Case) (complaint string, err error) {
-	complaint = "the lab has sent no figures"
+	complaint = "the lab has sent no metrics"
 	_, err = m.await(ctx, remedyTimeout, func(s telemetry.Snapshot) bool {
 		m.repaired, complaint = s.Time, m.unrepaired(ctx, c, s.Time)
 		return complaint == ""
