@@ -131,7 +131,8 @@ func newExportCommand(ws *workspace.Workspace) *cobra.Command {
 	return cmd
 }
 
-// githubResult is the format that GitHub Classroom's grading reporter expects from a test runner.
+// githubResult is the format that GitHub Classroom's grading reporter expects from a test runner. The reporter
+// reads it in base64 from the variable ID_RESULTS, for the runner ID.
 type githubResult struct {
 	Version  int          `json:"version"`
 	Status   string       `json:"status"` // pass, fail
