@@ -17,6 +17,7 @@ import (
 const kindIO = "io"
 
 // fileIO delays the file accesses of a node's programs, or makes them fail. A program beside the node stops them before they reach the kernel.
+// No fault limits a disk's bandwidth, because engines set such limits only when they create a container.
 type fileIO struct{ companion }
 
 // ioRole needs DAC_OVERRIDE to read in /proc which files the programs of other users have opened.

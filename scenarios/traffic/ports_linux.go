@@ -7,6 +7,7 @@ import (
 )
 
 // noPortsTo returns the address to which a program on this machine, in a container or not, has used up its ports, or "".
+// It sees into containers only if ddsctl runs as root.
 func noPortsTo() string {
 	low, high := uint64(32768), uint64(60999)
 	if text, err := os.ReadFile("/proc/sys/net/ipv4/ip_local_port_range"); err == nil {

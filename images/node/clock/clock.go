@@ -6,4 +6,7 @@
 // Programs read the clock with functions that the kernel maps into each process, the vDSO. Serve replaces them in the memory of each process, and
 // follows the processes with ptrace to do the same in those that they start. The kernel's own clock is unchanged: system calls, the times of files
 // and timers use it.
+//
+// Meanwhile, each reading of the clock is a system call, signals and new processes take a little longer, and Serve uses
+// up to 5 % of a processor.
 package clock

@@ -80,7 +80,8 @@ func (c *Client) open(ctx context.Context, path string, query url.Values) (io.Re
 	return body, nil
 }
 
-// request returns a request that is retried if the server responds with Retry-After.
+// request returns a request that is retried if the server responds with Retry-After, up to 10 times. Requests that
+// start a command or a port forward are not retried.
 func (c *Client) request(method, path string, query url.Values) *rest.Request {
 	request := c.api.Verb(method).AbsPath(path)
 	for name, values := range query {

@@ -28,6 +28,7 @@ func makeLasting(pod *kube.Pod) {
 	pod.Annotations[noteImage], container.Image = container.Image, stoppedImage
 	pod.Spec.RestartPolicy = kube.RestartPolicyAlways
 	// A tmpfs must be empty at each start, but the Pod's volume stays. So each start gets a new folder in it.
+	// The files in the old folders still count towards the volume's size limit.
 	const variable = "DDSCTL_START"
 	field := kube.ObjectFieldSelector{FieldPath: "metadata.annotations['" + noteStart + "']"}
 	container.Env = append(container.Env, kube.EnvVar{Name: variable, ValueFrom: &kube.EnvVarSource{FieldRef: field}})

@@ -62,10 +62,10 @@ func shopWithLogin(t *testing.T) string {
 	return server.URL
 }
 
-// documentedLogin writes the login workload of docs/workloads.md to a file, and returns its path.
+// documentedLogin writes the login workload of docs/traffic.md to a file, and returns its path.
 func documentedLogin(t *testing.T) string {
 	t.Helper()
-	document, err := os.ReadFile("../../../../docs/workloads.md")
+	document, err := os.ReadFile("../../../../docs/traffic.md")
 	require.NoError(t, err)
 	block := regexp.MustCompile("(?s)```yaml\r?\n(# lab.yaml.*?)```").FindSubmatch(document)
 	require.NotNil(t, block)

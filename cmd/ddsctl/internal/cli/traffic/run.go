@@ -58,7 +58,7 @@ are only counted as errors.
 {key}, {number} and {value} in paths, headers, bodies, commands and statements
 are replaced with the request's key, its number and a value, {uuid} with a
 random UUID, and ${NAME} with an environment variable. A file can also have
-steps, such as a login, and rows from a CSV file: see docs/workloads.md.
+steps, such as a login, and rows from a CSV file: see docs/traffic.md.
 
 With --expect, the command exits with code 4 if an expectation does not hold.
 Expectations can use ` + strings.Join([]string{"p50", "p95", "p99", "mean_latency", "max_latency",

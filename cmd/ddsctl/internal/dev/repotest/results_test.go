@@ -62,7 +62,8 @@ func TestTheSummaryOfAClusterSeparatesRunsAndNamesWhatDidNotPass(t *testing.T) {
 
 func TestEveryResultInTheManualHasItsDate(t *testing.T) {
 	dated := regexp.MustCompile(`\| (` + stamp + `[^|]*|not tried \| never) \|\n`)
-	for _, table := range []string{"docs/platforms.md runs", "docs/platforms.md engines", "docs/kubernetes.md labs"} {
+	tables := []string{"docs/platforms.md runs", ".ci/platforms/engines.txt engines", "docs/kubernetes.md labs"}
+	for _, table := range tables {
 		rows := withResults(t, "", "get_table "+table+" | tail -n +3")
 		require.NotEmpty(t, rows, table)
 		for row := range strings.Lines(rows) {
