@@ -65,7 +65,7 @@ lab: setup build ## start the first lab and print its state (LAB=... for another
 	$(BIN) lab up $(LAB)
 	$(BIN) lab status $(LAB)
 	@[ "$$(command -v ddsctl)" -ef $(BIN) ] || \
-		printf '\nNext, put ddsctl on your PATH and watch the lab:\n\n    export PATH=%q:$$PATH\n    ddsctl dash\n\n' "$$PWD/bin"
+		printf '\nNext, put ddsctl on your PATH and open the course:\n\n    export PATH=%q:$$PATH\n    ddsctl learn\n\n' "$$PWD/bin"
 
 .PHONY: check
 check: ## before a commit: format, lint and test what has changed, and replay the recordings (about 3 minutes)
@@ -313,7 +313,7 @@ arm64-test: setup ## run the short tests of the packages that depend on the proc
 	.ci/platforms/arm64 $(PKG)
 
 .PHONY: engines-test
-engines-test: setup build ## test current Docker, rootless Docker and Podman, and update docs/platforms.md (needs root)
+engines-test: setup build ## test current Docker, rootless Docker and Podman, and update .ci/platforms/engines.txt (needs root)
 	.ci/platforms/engines
 
 .PHONY: kernels-test

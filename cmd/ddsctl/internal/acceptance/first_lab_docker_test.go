@@ -63,7 +63,7 @@ func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
 		t.Cleanup(func() { leftNothing(t, u.client, labOfMake) })
 	}
 
-	lines := append(commandsBetween(t, "README.md", "# ddsctl", "## What you can do"),
+	lines := append(commandsBetween(t, "README.md", "# ddsctl", "## Three examples"),
 		commandsBetween(t, "docs/learning.md", "## Your first lab", "## Choose what to do next")...)
 	require.Subset(t, lines, []string{"make lab", "ddsctl learn"})
 	s, typed := newcomersShell(t, u), 0
