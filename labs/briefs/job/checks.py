@@ -11,8 +11,8 @@ from typing import Any
 
 from failover import slowest_proxy
 from parts import Failed, Node, caller, sign, spawn
-from tester import Broken, fail, require
-from users import TIMEOUT, Action, Busy, Damage, Users, Wrong, until
+from tester import Broken, fail
+from users import TIMEOUT, Action, Damage, Miswired, Users, Wrong, until
 
 ACCOUNTS = random.sample("123456", 6)
 CYCLE = 1.5  # seconds in which each account is asked for, at 10 requests/s
@@ -139,8 +139,7 @@ class Clerks(Users):
             self.fronts.prefer(front)
             start = time.monotonic()
             if why := await self.billed_within(limit, needed):
-                why += f" within {limit} s"
-                self.outage_verdict = Busy(why) if self.stalls.hindered(start) else Broken(why, [])
+                self.outage_verdict = Broken(f"{why} within {limit} s", [])
                 break
             self.slowest = max(self.slowest, time.monotonic() - start)
         return ""
@@ -225,7 +224,8 @@ class Clerks(Users):
         return await self.check_once()
 
     async def check_once(self) -> str:
-        require(booked := sum(bool(run.booked) for run in self.runs), "no invoice was booked")
+        if not (booked := sum(bool(run.booked) for run in self.runs)):
+            raise Miswired("no invoice was booked")
         self.require_once(self.runs)
         fenced = sum(run.ended for run in self.runs) - booked
         return f"{booked} runs" + (f", {fenced} more fenced off" if fenced else "")

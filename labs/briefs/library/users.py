@@ -12,11 +12,12 @@ import math
 import time
 import traceback
 from collections.abc import Awaitable, Callable
+from types import SimpleNamespace
 from typing import Any
 
 from parts import Failed, Neighbours, Node, segments, serve, sign, spawn
 from tester import SOCKET, Broken, fail, require, shorten
-from visits import WRONG_CONTENT, Stalls, Visit, is_narrow, shortfall
+from visits import WRONG_CONTENT, Visit, is_narrow, shortfall
 
 Action = Callable[[], Awaitable[None]]
 
@@ -62,8 +63,11 @@ class Backlog(Broken):
         super().__init__(f"{why}\ncause: backlog {limit / seconds:.3f}", [])
 
 
-class Busy(Exception):
-    """A busy machine can have changed the verdict. ddsctl measures again."""
+class Unmeasured(Exception):
+    """The tester has not done enough for a pass to prove anything. ddsctl measures again."""
+
+
+Busy = Unmeasured  # deprecated, for copies of released briefs
 
 
 async def until(seconds: float, done: Callable[[], object]) -> bool:
@@ -81,10 +85,11 @@ def _argument(word: str) -> float | str:
 
 
 class Users:
+    stalls = SimpleNamespace(hindered=lambda since: False)  # deprecated, like Busy
+
     def __init__(self) -> None:
         self.fronts = Neighbours("FRONTS")
         self.visits: list[Visit] = []
-        self.stalls = Stalls()
         self.wrong: list[str] = []
         self.rate = 0.0
         self.changed = False  # the requirement of the last round applies
@@ -149,9 +154,10 @@ class Users:
             await asyncio.sleep(due - time.monotonic())
 
     async def within(self, seconds: float, done: Callable[[], object]) -> bool:
-        """Is like until, but adds the time for which the machine has stalled. Use it to prepare, not to judge."""
-        begin = time.monotonic()
-        return await until(seconds, done) or await until(self.stalls.lost(begin), done)
+        """Is like until, but counts the time in visits, which a stall cannot skip. Use it to prepare, not to judge."""
+        due = len(self.visits) + self.rate * seconds
+        await until(IDLE, lambda: done() or len(self.visits) >= due)
+        return bool(done())
 
     async def between(self, begin: float, end: float) -> list[Visit]:
         """Returns the visits that start in a period, or else the next one, once they have ended."""
@@ -174,13 +180,10 @@ class Users:
         return why
 
     def judge(self, visits: list[Visit], seconds: float, limit: float, allowed: float) -> str:
-        """Returns the shortfall of the visits of a period, or raises Busy."""
+        """Returns the shortfall of the visits of a period, or raises Unmeasured."""
         why = shortfall(visits, limit, allowed)
         if not why and len(visits) < self.rate * seconds * MIN_SENT - 1:
-            raise Busy(f"the users could not send {self.rate:g} requests per second")
-        some_work = any(not visit.problem(limit) for visit in visits)
-        if why and some_work and not shortfall(self.stalls.spared(visits), limit, allowed):
-            raise Busy("requests failed only while the lab waited for a processor")
+            raise Unmeasured(f"the users could not send {self.rate:g} requests per second")
         return why and self.through() + why
 
     async def served_through(self, front: Node, seconds: float) -> tuple[list[Visit], str]:
@@ -237,11 +240,12 @@ class Users:
     async def check_right(self) -> str:
         if self.wrong:
             raise Damage(f"{len(self.wrong)} wrong: {self.wrong[-1]}")
-        require(good := sum(not visit.problem(TIMEOUT) for visit in self.visits), "no request has succeeded")
+        if not (good := sum(not visit.problem(TIMEOUT) for visit in self.visits)):
+            raise Miswired("no request has succeeded")
         return f"{good} responses"
 
     async def check_stall(self, seconds: float) -> str:
-        """Clears responsive until the next check, so that a fault meets work in progress."""
+        """Clears responsive until the next check. It is deprecated, because it cannot tell whether work waits."""
         self.responsive.clear()
         await asyncio.sleep(seconds)
         return ""
@@ -259,7 +263,7 @@ class Users:
                 if why:
                     why += await self._late_reaction(begin)
                     raise Narrow(why) if is_narrow(visits, OUTAGE_LIMIT, 0.05) else Broken(why, [])
-        except (Broken, Busy) as verdict:
+        except (Broken, Unmeasured) as verdict:
             self.outage_verdict = verdict
         return ""
 
@@ -289,8 +293,8 @@ class Users:
                 reply = f"0\n{await getattr(self, 'check_' + name)(*map(_argument, arguments))}"
             except Broken as broken:
                 reply = f"1\n{broken}"
-            except Busy as busy:
-                reply = f"2\nthe machine was busy: {busy}"
+            except Unmeasured as unmeasured:
+                reply = f"2\n{unmeasured}"
             except Exception as error:
                 traceback.print_exc()
                 reply = f"2\nthe tester failed in its check {name}: {error}"
@@ -300,4 +304,4 @@ class Users:
     async def main(cls) -> None:
         users = cls()
         async with await asyncio.start_unix_server(users._check, SOCKET):
-            await asyncio.gather(users._arrive(), users.stalls.measure(), serve(users.handle))
+            await asyncio.gather(users._arrive(), serve(users.handle))

@@ -66,7 +66,8 @@ design:
             location / { proxy_pass http://pool; proxy_connect_timeout 200ms; }
         }
   advice:
-    - {match: 'after their scan|resizing is stuck', lab: signup-flow}
+    - {match: 'later ones are finished', lab: video-thumbnailer}
+    - {match: 'after the scan|resizing is stuck', lab: signup-flow}
     - {match: 'missing|archive', lab: video-thumbnailer}
     - {match: without, lab: replicated-service}
     - {match: ., lab: queue-autoscaling}
@@ -110,10 +111,10 @@ exercises:
     title: Things break
     points: 6
     text: >-
-      The archive is down for 2 s, and again for a moment before each kill, so that photos are under way. Each node in
-      turn is killed for at least 3 s, and returns with its disk. Then each backend is cut off for as long. From 2 s after a failure,
-      95 % of the uploads must succeed within 1 s. The next failure begins once users have had a second without errors,
-      which must happen within 8 s of the node's return.
+      The archive is down for 2 s. Each node in turn is killed for at least 3 s, and returns with its disk. Before each kill,
+      the archive refuses photos for a moment, so that a worker dies with one, and others wait for each step. Then each backend is cut off for as long.
+      From 2 s after a failure, 95 % of the uploads must succeed within 1 s. Within 8 s of the node's return, users must have had a second without errors.
+      The next failure begins once the backlog is gone.
     hints:
       - text: "Follow one confirmed photo. Where is its only copy at each moment?"
       - text: "Uploads need a spare of everything that they wait for. Workers can catch up later."
@@ -130,7 +131,7 @@ exercises:
         - &dies
           text: any one node may die
           steps:
-            - run: {node: tester, run: [check, stall, "0.6"]}
+            - run: {node: tester, run: [check, hold, "{address}"]}
             - inject: [kill, "{node}"]
             - run: {node: tester, run: [check, outage]}
             - heal: all

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from parts import Failed, Node
 from tester import fail, require
-from users import Action, Damage, Users, Wrong
+from users import Action, Damage, Miswired, Users, Wrong
 from visits import WRONG_CONTENT, Visit
 
 PRODUCTS = 10
@@ -17,6 +17,7 @@ MAX_AGE = 4  # seconds
 CATCH_UP = 2  # seconds that a node has to catch up after it was cut off
 LATE_LISTING = 10  # further seconds for which a cached list is watched, to tell the learner its age
 LISTINGS = 3  # in a row must be complete, because each may come from another database
+LACKS = "GET /orders lacks"
 
 
 class Customers(Users):
@@ -74,7 +75,7 @@ class Customers(Users):
         except Failed as failed:
             return f"GET /orders fails ({failed})"
         lost = sum(key not in listed for key in orders)
-        return f"GET /orders lacks {lost} of {len(orders)} confirmed orders" if lost else ""
+        return f"{LACKS} {lost} of {len(orders)} confirmed orders" if lost else ""
 
     async def unlisted_at(self, deadline: float, orders: list[str], front: Node | None) -> str:
         """Waits until the orders are listed. Otherwise it returns what is wrong at the deadline."""
@@ -91,11 +92,13 @@ class Customers(Users):
 
     async def require_listed(self, orders: list[str], front: Node | None = None) -> None:
         begin = self.known_since(time.monotonic())
-        if not (why := await self.unlisted_at(begin + MAX_AGE, orders, front)):
+        if not await self.unlisted_at(begin + MAX_AGE, orders, front):
             return
         for _ in range(LISTINGS):
-            if await self.unlisted(orders, front, f"?uncached={secrets.token_hex(8)}"):
-                raise Damage(self.through(front) + why)
+            uncached = await self.unlisted(orders, front, f"?uncached={secrets.token_hex(8)}")
+            if uncached.startswith(LACKS):
+                raise Damage(self.through(front) + uncached)
+            require(not uncached, self.through(front) + uncached)  # a request that fails has lost no order
         never = await self.unlisted_at(begin + MAX_AGE + LATE_LISTING, orders, front)
         when = f"{'not even' if never else 'only'} after {time.monotonic() - begin:.0f} s"
         fail(f"{self.through(front)}the orders are stored, but listed {when}; the brief allows {MAX_AGE} s")
@@ -106,7 +109,8 @@ class Customers(Users):
             await self.unlisted([], front)
         with contextlib.suppress(Failed):
             await self.order()
-        require(orders := list(self.orders), "no order was confirmed")
+        if not (orders := list(self.orders)):
+            raise Miswired("no order was confirmed")
         for front in fronts:
             await self.require_listed(orders, front)
         return f"{len(orders)} orders"

@@ -42,11 +42,9 @@ wrong:
     round: failures
     fails: 'was billed twice'
   - about: a long lease instead of fencing
-    folder: solution/fenced-locks
-    edits:
-      - {file: compose.yaml, old: "2, FENCING: \"true\"", new: "8, FENCING: \"false\""}
+    each_service: {environment: {LEASE_SECONDS: "8", FENCING: "false"}}
     round: failures
-    fails: 'wakes up.*when runner-a froze.*was billed twice'
+    fails: 'wakes up.*when runner-. froze.*was billed twice'
   - about: HAProxy's default failover, without a lock
     folder: solution/hashed-owners
     round: failures

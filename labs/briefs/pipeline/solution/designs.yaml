@@ -12,6 +12,11 @@ right:
   - about: a scan that waits for no resizing
     folder: solution/stages
     round: change
+  - about: a spare scanner, which makes the resizer's backlog longer
+    folder: solution/stages
+    edits:
+      - {file: compose.yaml, old: "TO: scanned}", new: "TO: scanned}\n    deploy: {replicas: 2}"}
+    round: change
 
 wrong:
   - about: the starter
@@ -41,23 +46,17 @@ wrong:
     round: failures
     fails: 'without the archive: .* uploads fail'
   - about: queues in memory
-    folder: solution/work-queue
-    edits:
-      - {file: compose.yaml, old: "\"yes\"", new: "\"no\""}
+    each_service: {command: [--appendonly, "no"]}
     round: failures
     fails: 'when queue-1 \(redis\) died, \d+ confirmed photos are missing'
   - about: snapshots instead of a log
-    folder: solution/work-queue
-    edits:
-      - {file: compose.yaml, old: "--appendonly, \"yes\", --appendfsync, always", new: "--save, \"1 1\""}
+    each_service: {command: [--save, "1 1"]}
     round: failures
-    fails: 'when queue-\d \(redis\) died, \d+ confirmed photos are missing[^;]*$'
+    fails: 'when queue-\d \(redis\) died, \d+ confirmed photos? \w+ missing[^;]*$'
   - about: acknowledging before the work
-    folder: solution/work-queue
-    edits:
-      - {file: compose.yaml, old: "ACK: after", new: "ACK: before"}
+    each_service: {environment: {ACK: before}}
     round: failures
-    fails: 'when worker-\d died, \d+ confirmed photos are missing'
+    fails: 'may die: when .* died, \d+ confirmed photos? \w+ missing.*acknowledged'
   - about: workers that do both steps, if the scan is urgent
     folder: solution/work-queue
     round: change

@@ -34,15 +34,11 @@ wrong:
     round: works
     fails: is not the application's response
   - about: no hedged requests
-    folder: solution/ring
-    edits:
-      - {file: compose.yaml, old: "HEDGE_MS: 100", new: ""}
+    each_service: {environment: {HEDGE_MS: ""}}
     round: load
     fails: 'slower than 0.5 s'
   - about: hedges that are wasted on quick requests
-    folder: solution/ring
-    edits:
-      - {file: compose.yaml, old: "HEDGE_MS: 100", new: "HEDGE_MS: 0"}
+    each_service: {environment: {HEDGE_MS: "0"}}
     round: load
     fails: 'slower than 0.5 s.*front-. \(root\) has used up its 10 hedged requests'
   - about: partial results instead of replicas
@@ -53,9 +49,7 @@ wrong:
     round: failures
     fails: 'lacks the documents of segment 1'
   - about: partial results in spite of replicas
-    folder: solution/ring
-    edits:
-      - {file: compose.yaml, old: "HEDGE_MS: 100", new: "HEDGE_MS: 50\n      PARTIAL: \"true\""}
+    each_service: {environment: {HEDGE_MS: "50", PARTIAL: "true"}}
     round: failures
     fails: 'lost segment.*lacks the documents of segment 1'
   - about: a ring, if a whole rack fails

@@ -42,9 +42,7 @@ wrong:
     round: load
     fails: 'showed its old price'
   - about: databases that share nothing
-    folder: solution/edge-cache
-    edits:
-      - {file: compose.yaml, old: "{PEERS: db}", new: "{}"}
+    each_service: {environment: {PEERS: ""}}
     round: load
     fails: 'lacks \d+ of \d+ confirmed orders'
   - about: the list of orders is cached for 7 s

@@ -33,13 +33,18 @@ type Examples struct {
 
 // Example is a design in a folder of the brief.
 type Example struct {
-	Folder string `yaml:"folder" jsonschema:"required"`
+	Folder string `yaml:"folder"`
 	About  string `yaml:"about" jsonschema:"required"`
 	Edits  []Edit `yaml:"edits"`
+	// EachService replaces Folder in a wrong design. It is made in one service of a reference at a time.
+	EachService *Change `yaml:"each_service"`
 	// Round is the only round to run. Default: all but the one that changes a requirement.
 	Round string `yaml:"round"`
 	// Fails is a regular expression for the "OBJECTIVE: REASON" that must reject a wrong design.
 	Fails string `yaml:"fails"`
+
+	service string // the one that EachService has changed
+	compose string // the Compose file with that change
 }
 
 // Edit replaces every occurrence of a text in a file.
@@ -61,6 +66,11 @@ func (b *Brief) Examples() (all Examples, err error) {
 	if _, err := strict.Decode(examplesFile, text, &all, "a list of designs"); err != nil {
 		return all, err
 	}
+	for _, e := range slices.Concat(all.References, all.Right) {
+		if e.Folder == "" || e.EachService != nil {
+			return all, fmt.Errorf("%s: %q needs a folder, and cannot have each_service", examplesFile, e.About)
+		}
+	}
 	for _, e := range all.References {
 		if e.Fails != "" || e.Round != "" || len(e.Edits) > 0 {
 			return all, fmt.Errorf("%s: the reference %s can have only folder and about", examplesFile, e.Folder)
@@ -75,8 +85,12 @@ func (b *Brief) Examples() (all Examples, err error) {
 		if _, err := regexp.Compile(e.Fails); err != nil || e.Fails == "" {
 			return all, fmt.Errorf("%s: %q needs a regular expression in fails", examplesFile, e.About)
 		}
+		if (e.Folder == "") == (e.EachService == nil) {
+			return all, fmt.Errorf("%s: %q needs either folder or each_service", examplesFile, e.About)
+		}
 	}
-	return all, nil
+	all.Wrong, err = b.spread(all.Wrong, all.References)
+	return all, err
 }
 
 // filesOf returns the texts of an example by name. It reads only regular files directly in its folder.
@@ -96,6 +110,9 @@ func (b *Brief) filesOf(e Example) (map[string]string, error) {
 			return nil, err
 		}
 		files[entry.Name()] = string(text)
+	}
+	if e.compose != "" {
+		files[composeIn(files)] = e.compose
 	}
 	for _, edit := range e.Edits {
 		text, err := labs.Replacement(edit).Apply(files[edit.File])
@@ -135,7 +152,7 @@ func Trial(ctx context.Context, ws *workspace.Workspace, b *Brief, e Example) (r
 		return result, err
 	}
 	err = withSession(ctx, ws, b, workbench.Files{Dir: e.Folder, Absolute: dir}, func(s *session) error {
-		s.silent, s.trial = true, true
+		s.silent, s.trial, s.suspect = true, true, e.service
 		result, err = s.once(ctx, round)
 		return err
 	})

@@ -17,33 +17,26 @@ func python(t *testing.T, script string) []string {
 	return strings.Split(strings.TrimSpace(strings.ReplaceAll(out, "\r", "")), "\n")
 }
 
-// Each case has 100 visits in 10 s. Those from 4 s on fail, for the given seconds.
+// Each case has 100 visits in 10 s, of which the first ones fail.
 const judgeVisits = `
-from users import Busy, Users
+from users import Unmeasured, Users
 from visits import Visit
 
-def verdict(failing, stall=None, rate=10):
+def verdict(failing, rate=10):
     users = Users()
-    users.rate, users.stalls.periods = rate, [stall] if stall else []
-    begin = 0 if failing == 10 else 40
-    visits = [Visit("pages", i / 10, 0.01, "down" if begin <= i < begin + 10 * failing else "") for i in range(100)]
+    users.rate = rate
+    visits = [Visit("pages", i / 10, 0.01, "down" if i < failing else "") for i in range(100)]
     try:
         return users.judge(visits, 10, 1, 0.01) or "holds"
-    except Busy:
-        return "busy"
+    except Unmeasured as unmeasured:
+        return unmeasured
 
-print(verdict(0), verdict(0, rate=12), verdict(1), verdict(1, (3.9, 5)), verdict(3, (3.9, 5)), verdict(10, (0, 10)),
-      sep="\n", end="")`
+print(verdict(0), verdict(0, rate=12), verdict(10), verdict(10, rate=12), sep="\n")`
 
-func TestOnlyAStallAtTheTimeOfTheFailuresPutsThemInDoubt(t *testing.T) {
-	require.Equal(t, []string{
-		"holds",
-		"busy", // too few requests were sent
-		"10 % of pages fail (down)",
-		"busy",
-		"30 % of pages fail (down)", // the failures outlast the stall
-		"100 % of pages fail (down)",
-	}, python(t, judgeVisits))
+func TestTheUsersReportEachFailureAndNoPassWithTooFewRequests(t *testing.T) {
+	const failure = "10 % of pages fail (down)"
+	require.Equal(t, []string{"holds", "the users could not send 12 requests per second", failure, failure},
+		python(t, judgeVisits))
 }
 
 func TestOnlyAFewFailuresAreANarrowMiss(t *testing.T) {

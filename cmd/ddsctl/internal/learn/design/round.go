@@ -125,6 +125,7 @@ func (s *session) objective(ctx context.Context, c format.Check) (m measurement,
 		s.doing("measuring")
 		return s.measure(ctx, c)
 	}
+	victims = s.design.suspects(victims, s.suspect)
 	for i, v := range victims {
 		s.doing(fmt.Sprintf("without %s, %d of %d", strings.Join(v.names(), " and "), i+1, len(victims)))
 		var address string

@@ -29,6 +29,8 @@ type session struct {
 	page   tui.WorkbenchScreen // nil for scrolling text
 	silent bool                // it prints no results
 	trial  bool                // no learner is at work, so nothing is stored
+	// suspect is the only wrong service of a trial, or "". It saves the faults that hit only other services.
+	suspect string
 
 	references []column
 	rounds     *workbench.Stages

@@ -87,6 +87,20 @@ func (b *Brief) selected(d design, word string) (all []victim, known bool) {
 	return slices.DeleteFunc(all, func(v victim) bool { return len(v.nodes) == 0 }), true
 }
 
+// suspects returns the victims with a node of a service, or all of them if there are none.
+func (d design) suspects(all []victim, name string) []victim {
+	at := slices.IndexFunc(d.services, func(s service) bool { return s.name == name })
+	if at < 0 {
+		return all
+	}
+	own := func(n node) bool { return slices.Contains(d.services[at].nodes(), n) }
+	hit := slices.DeleteFunc(slices.Clone(all), func(v victim) bool { return !slices.ContainsFunc(v.nodes, own) })
+	if len(hit) == 0 {
+		return all
+	}
+	return hit
+}
+
 // aim returns a check as it runs for the victim. A word with the placeholder is repeated for each node of a group.
 func (v victim) aim(c format.Check, address string) format.Check {
 	c.Steps = slices.Clone(c.Steps)
