@@ -344,10 +344,15 @@ func (m *monitor) felt(now time.Time) bool {
 
 // mended reports whether the users have been content for the two windows before a time.
 func (m *monitor) mended(now time.Time) bool {
-	now = now.Add(-time.Second) // the newest requests are not reported yet, and would look like lost throughput
-	both := m.before(now, 2*window)
-	return m.users.complaints(both, content) == "" && m.complaints(now, content) == "" && m.users.served(both) &&
-		m.goals.missed(m.before(now.Add(-window), window), true) == ""
+	both := m.reportedBefore(now)
+	return m.users.complaints(both, content) == "" && m.complaints(both.End, content) == "" && m.users.served(both) &&
+		m.goals.missed(m.before(both.End.Add(-window), window), true) == ""
+}
+
+// reportedBefore returns two windows that end a second before a time. The newest requests are not reported yet, and
+// would look like lost throughput.
+func (m *monitor) reportedBefore(now time.Time) expect.Run {
+	return m.before(now.Add(-time.Second), 2*window)
 }
 
 // page prints a message of the monitoring.

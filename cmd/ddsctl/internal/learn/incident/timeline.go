@@ -158,11 +158,12 @@ func (s *session) effects(changes []moment) (all []moment) {
 			changes = changes[1:]
 			settled = len(changes) == 0 || changes[0].at.After(now)
 		}
-		turned := complained && s.mended(now) || !complained && s.felt(now)
-		if turned {
-			complained = !complained
-		}
-		if turned || settled && complained && s.felt(now) {
+		switch {
+		case complained && s.mended(now): // a shorter period may have no request, and contradict this verdict
+			complained = false
+			all = append(all, moment{now, "→ " + s.users.report(s.reportedBefore(now))})
+		case (settled || !complained) && s.felt(now):
+			complained = true
 			all = append(all, moment{now, "→ " + s.report(now)})
 		}
 	}
