@@ -62,13 +62,12 @@ try:
 views:
   - &workers
     name: shop
-    title: the shop's ten workers, and the people who wait for them
+    title: "who waits: workers for a payment, people for a page"
     widget: levels
+    draw: history
     series:
-      - {value: "waiting{from=shop, to=ambassador}", row: workers, part: wait for a payment}
-      - {value: in_flight, row: "{workload}", part: wait for their page}
-    window: 2s
-    tones: {wait for a payment: bad, wait for their page: warn}
+      - {value: "waiting{from=shop, to=ambassador}", row: workers, limit: 10}
+      - {value: in_flight, row: "{workload}"}
   - &breaker
     name: breaker
     title: the circuit breaker, and who gets errors
