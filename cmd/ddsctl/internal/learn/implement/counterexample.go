@@ -155,14 +155,21 @@ func lastNodeFault(t recording) string {
 // timeLimit finds the time in an expectation such as p99 < 1s or slower{than=400ms} < 10%.
 var timeLimit = regexp.MustCompile(`(?:than=|<=?)\s*([\d.]+[µum]?s)\b`)
 
-// worstRequests returns the two slowest requests to the program that have broken an expectation: those beyond its time
-// limit or, if it has none, those that have failed.
-func (f failed) worstRequests(t recording) (calls []culprit) {
-	breaks := func(e telemetry.Exchange) bool { return e.Failed }
-	if found := timeLimit.FindStringSubmatch(f.check.Expect); found != nil {
+// breakerOf returns the rule for the requests that break an expectation.
+func breakerOf(expectation string) func(telemetry.Exchange) bool {
+	if found := timeLimit.FindStringSubmatch(expectation); found != nil {
 		limit, _ := time.ParseDuration(found[1]) // the expectation was compiled
-		breaks = func(e telemetry.Exchange) bool { return e.Duration > limit }
+		return func(e telemetry.Exchange) bool { return e.Duration > limit }
 	}
+	if strings.HasPrefix(expectation, "rate{") { // each request adds its calls, even one that succeeds
+		return func(telemetry.Exchange) bool { return true }
+	}
+	return func(e telemetry.Exchange) bool { return e.Failed }
+}
+
+// worstRequests returns the two slowest requests to the program that have broken an expectation.
+func (f failed) worstRequests(t recording) (calls []culprit) {
+	breaks := breakerOf(f.check.Expect)
 	candidates := slices.DeleteFunc(slices.Clone(t.exchanges), func(e telemetry.Exchange) bool {
 		inWindow := within(e.Time, f.sample.From, f.sample.To.Sub(f.sample.From))
 		return !slices.Contains(f.program, e.To) || !inWindow || !breaks(e)

@@ -91,6 +91,8 @@ func TestAnExpectationIsShownByTheWorstRequestsOfItsWindow(t *testing.T) {
 	}
 	f.check.Expect = "p99 < 1s"
 	require.Empty(t, f.worstRequests(seen))
+	f.check.Expect = "rate{from=a} < 90/s"
+	require.Equal(t, []string{"client>a slow", "client>a quick"}, arrows(callsOf(f.worstRequests(seen))))
 }
 
 func TestACommandPrintsItsReasonAndItsCalls(t *testing.T) {
