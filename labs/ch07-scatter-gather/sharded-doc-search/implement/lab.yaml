@@ -180,7 +180,8 @@ exercises:
         - text: 30 queries per second cause fewer than 3 requests each while all leaves are healthy (rule 6)
           steps:
             - traffic: {workload: readers, rate: 30}
-            - wait: 1s
+            # A root that has fallen behind also sends few requests.
+            - {until: "succeeded{workload=readers} > 25/s for 2s", within: 15s}
           expect: rate{from=root} < 90/s
           window: 3s
     hints:
