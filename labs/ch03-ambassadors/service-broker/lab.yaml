@@ -112,6 +112,7 @@ lesson:
   - exercise: failover
     view: servers
     moment:
+      before: ["stat:broker_server{host=mysql-1, state=current} == 1"]
       after: ["failures > 0"]
       when: ["stat:broker_server{host=mysql-2, state=current} == 1", "succeeded > 0", "failures == 0"]
       mark: application
@@ -226,6 +227,7 @@ exercises:
             - *healthy
             - *list
             - *moved
+            - wait: 6s # until the view has shown that mysql-1 is in use
             - inject: [kill, mysql-1]
             - run: {node: broker, run: [/ddsctl, node, fetch, --timeout, 30s, --until, '"current":"mysql-2:3306"', "http://127.0.0.1:8080/status"], timeout: 35s}
           settle: 1s

@@ -141,6 +141,7 @@ exercises:
         max: 100
         measure:
           steps:
+            - until: errors{workload=readers} < 1% for 6s
             - inject: [restart, dictionary-2, --grace, 5s]
           settle: 500ms
           window: 3s

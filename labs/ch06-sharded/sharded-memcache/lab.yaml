@@ -91,6 +91,7 @@ lesson:
     view: lookups
     nodes: [cache-2, store]
     moment:
+      before: ["answered{by=MISS} > 20"]
       when: ["stat:hits_per_second{node=cache-2} < 5", "answered{by=ERROR} > 25", "outcomes{from=app, to=store, outcome=ok} > 40"]
       mark: pages from
       main: true
@@ -202,6 +203,7 @@ exercises:
         measure:
           steps:
             - *full
+            - until: share{workload=readers,by=HIT} < 72% for 5s
             - inject: [cut, "twemproxy<->cache-2"]
           settle: 2s
           window: 6s

@@ -113,6 +113,7 @@ lesson:
   - exercise: write-gap
     view: leader
     moment:
+      before: ["role{node=etcd-1, role=leader} == 1"]
       after: ["role{role=leader} == 0"]
       when: ["role{role=leader} == 1", "succeeded{workload=at-*} > 0", "faults > 0"]
       window: 2s
@@ -195,7 +196,7 @@ exercises:
             # A write through etcd-1 alone succeeds only when that member has caught up with the others.
             - run: {node: etcd-1, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", --command-timeout, 20s, put, color, blue], timeout: 25s}
             - run: *lead
-          settle: 1s
+          settle: 5s # until the view has shown the new leader
           history: &gap
             model: register
             target: ["etcd://etcd-1:2379", "etcd://etcd-2:2379", "etcd://etcd-3:2379"]

@@ -96,12 +96,14 @@ lesson:
     needs:
       - &own {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
       - &reset {run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}}
+      - wait: 5s # until the view has shown the new owner
     claims:
       - {text: the owner gave up by its own clock, prints: no renewal was answered}
       - {text: contenders that believe they own the vault, expect: "max(stat:contender_holds) == 0"}
       - {text: uses of the vault per second, expect: "last(stat:vault_uses_total_per_second{node=vault}) == 0"}
     window: 2s
     moment:
+      before: ["stat:contender_holds{node=contender-1} == 1"]
       when: ["stat:contender_holds == 0", "state{node=etcd, state=down} == 1"]
       mark: vault
       main: true

@@ -81,6 +81,7 @@ lesson:
   - exercise: multiplied
     view: retries
     moment:
+      before: ["succeeded > 3", "failures < 1"]
       when: ["rate{from=gateway} > 18", "rate{to=stock} > 50", "rate{to=database} > 150", "failures > 5"]
       window: 5s
       mark: database
@@ -89,6 +90,7 @@ lesson:
     view: storm
     nodes: [stock, database]
     moment:
+      before: ["succeeded > 3", "failures < 1"]
       after: ["faults{kind=delay} > 0"]
       when: ["faults == 0", "stat:in_queue{node=database} > 100", "succeeded < 1"]
       window: 6s
@@ -99,6 +101,7 @@ lesson:
     view: storm
     nodes: [stock, database]
     moment:
+      before: ["succeeded > 3", "failures < 1"]
       when: ["faults == 0", "stat:in_queue{node=database} <= 4", "succeeded > 6"]
       window: 5s
       mark: users get
@@ -106,12 +109,19 @@ lesson:
   - show: A short cause
     view: storm
     nodes: [stock, database]
+    needs: # a calm lab, even after an earlier storm
+      - traffic: {workload: users, rate: 0}
+      - until: max(stat:calls_per_second{node=stock}) < 1
+      - until: max(stat:in_queue{node=database}) < 1
+      - traffic: {workload: users, rate: 8}
+      - wait: 5s
     claims:
       - {text: queries that wait in the database, expect: "min(stat:in_queue{node=database}) > 100"}
       - {text: queries from stock to the database, expect: "rate{from=stock,to=database} > 100/s"}
   - exercise: budget
     view: storm
     moment:
+      before: ["succeeded > 3", "failures < 1", "faults == 0"]
       after: ["faults{kind=delay} > 0"]
       when: ["faults == 0", "stat:in_queue{node=database} <= 4", "succeeded > 6"]
       mark: users get
@@ -139,6 +149,7 @@ exercises:
             - until: max(stat:calls_per_second{node=stock}) < 1
             - until: max(stat:in_queue{node=database}) < 1
             - traffic: {workload: users, rate: 8}
+            - wait: 5s
             - inject: [delay, "stock->database", --delay, 300ms]
           settle: 8s # a request needs six seconds for its 27 queries
           window: 3s
@@ -182,6 +193,7 @@ exercises:
             - until: max(stat:calls_per_second{node=stock}) < 1
             - inject: [restart, database, --grace, 100ms] # it forgets the queue of an earlier storm
             - traffic: {workload: users, rate: 8}
+            - wait: 6s
             - inject: [delay, "stock->database", --delay, 300ms]
             - wait: 5s
             - heal: true
@@ -223,7 +235,7 @@ exercises:
       Make a copy of the lab (`ddsctl lab init retry-storm ./my-retry-storm`) and run it in the lab's place (`ddsctl lab up ./my-retry-storm`). Change `gateway.yaml`,
       `shop.yaml` and `stock.yaml` so that each service may repeat a tenth of its calls, but no more: the key `budget` of a call is that fraction. Leave `attempts`
       as it is. Apply the change (`ddsctl lab apply ./my-retry-storm`). The check lets all queries fail, and counts them. Then it makes the
-      database slow for a moment, and measures whether the lab recovers.
+      database slow for five seconds, and measures whether the lab recovers.
     edit:
       files: [gateway.yaml, shop.yaml, stock.yaml]
       settings: [calls.*.budget]
@@ -244,8 +256,9 @@ exercises:
         # The queue of an earlier storm has drained in the meantime.
         - text: requests succeed again when the database is fast again
           steps:
+            - until: errors{workload=users} < 1% for 4s
             - inject: [delay, "stock->database", --delay, 300ms]
-            - wait: 2s
+            - wait: 5s
             - heal: true
             - wait: 2s
           expect: errors{workload=users} < 10%
@@ -284,6 +297,7 @@ exercises:
         max: 100
         measure:
           steps:
+            - until: errors{workload=users} < 1% for 5s
             - inject: [delay, "stock->database", --delay, 300ms]
             - wait: 5s
             - heal: true
