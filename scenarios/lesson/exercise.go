@@ -199,7 +199,7 @@ func details(ex format.Exercise) string {
 		}
 		fmt.Fprintf(&b, "\n\n%s ", exercise.Form(ex)) // the points follow in this row, to save a page
 	} else {
-		b.WriteString("\nIt is done when " + conditions(ex.Checks()) + ". ")
+		b.WriteString("\nTo pass: " + conditions(ex.Checks()) + ". ")
 	}
 	points := "points"
 	if ex.Worth() == 1 {

@@ -95,7 +95,7 @@ lesson:
       when: ["stat:contender_holds{node=contender-2|contender-3} == 1"]
       window: 1s
       mark: vault
-      text: Nobody held the lock until that of the dead owner had expired. Only then did another contender get it.
+      text: Nobody used the vault until the dead owner's lock had expired. Only then did another contender get it.
   - exercise: ever-two
   - exercise: two-owners
     view: owners

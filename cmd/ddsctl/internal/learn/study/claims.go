@@ -3,11 +3,14 @@ package study
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
@@ -84,7 +87,7 @@ func (c checkedClaims) say(con *console.Console) {
 	for _, r := range c.results {
 		line := r.Text
 		if r.Measured != "" {
-			line += ": " + r.Measured
+			line += ": " + shownValue(r)
 		}
 		con.Tell("%s  %s", con.Mark(r.Verdict), line)
 		if r.Verdict != expect.Holds {
@@ -95,4 +98,18 @@ func (c checkedClaims) say(con *console.Console) {
 		con.Tell("The lab did not show what the text says. Your points are not affected.")
 	}
 	con.Tell("")
+}
+
+var leadingDecimal = regexp.MustCompile(`^\d+\.\d+`)
+
+// shownValue returns what was measured for a claim. If it holds, the value is rounded. Otherwise, the last digits may
+// be the reason.
+func shownValue(r expect.Result) string {
+	if r.Verdict != expect.Holds || r.Value == nil {
+		return r.Measured
+	}
+	return leadingDecimal.ReplaceAllStringFunc(r.Measured, func(digits string) string {
+		v, _ := strconv.ParseFloat(digits, 64) // the pattern is a number
+		return figure.PreciseCount(v)
+	})
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // queueLab is a simulated lab with a queue that has a length in each second.
@@ -81,4 +82,13 @@ func TestAClaimAboutTheOutputNeedsNoMeasurement(t *testing.T) {
 	shown, _ = claimsShown(t, claim, "wrong code", 0.05, func(int) float64 { return 0 })
 	require.Contains(t, shown, "the commands printed something else")
 	require.NotContains(t, shown, "busy")
+}
+
+func TestTheValueOfAClaimIsRoundedIfItHolds(t *testing.T) {
+	value := new(float64)
+	for measured, want := range map[string]string{"205.8/s": "206/s", "22.33ms": "22.3ms", "0%": "0%"} {
+		require.Equal(t, want, shownValue(expect.Result{Verdict: expect.Holds, Value: value, Measured: measured}))
+		require.Equal(t, measured, shownValue(expect.Result{Verdict: expect.Fails, Value: value, Measured: measured}))
+	}
+	require.Equal(t, "10.0.0.2", shownValue(expect.Result{Verdict: expect.Holds, Measured: "10.0.0.2"}), "an output")
 }

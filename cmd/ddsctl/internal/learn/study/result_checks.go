@@ -45,7 +45,7 @@ func summarizeChecks(con *console.Console, ex format.Exercise, r exercise.Result
 	case 1:
 		tellCheck(con, ex, held[0], r.Checks[held[0]])
 	case len(r.Checks):
-		con.Tell("   %s  all %d conditions hold", con.Mark(expect.Holds), len(held))
+		con.Tell("   %s  all conditions hold", con.Mark(expect.Holds))
 	default:
 		con.Tell("   %s  %d other conditions hold", con.Mark(expect.Holds), len(held))
 	}

@@ -110,7 +110,7 @@ func TestAVerdictInALessonShowsWhatFailedAndCountsTheRest(t *testing.T) {
 	unknown := exercise.Check{Text: "the herd is the same", Verdict: expect.Unknown}
 	require.Equal(t, "✗ users get pages ? the herd is the same ✓ 2 other conditions hold",
 		summary(task, held, failed, held, unknown))
-	require.Equal(t, "✓ all 3 conditions hold", summary(task, held, held, held))
+	require.Equal(t, "✓ all conditions hold", summary(task, held, held, held))
 	require.Equal(t, "✗ users get pages ✓ unchanged", summary(task, held, failed))
 	skipped := exercise.Check{Text: "slow", Verdict: expect.Unknown, Why: check.Skipped}
 	require.Equal(t, "✗ users get pages - 2 more not checked, because an earlier check failed",
