@@ -30,7 +30,8 @@ func introduce(page tui.WorkbenchScreen, p *Pattern, f Folder) {
 	page.Workbench(&tui.Workbench{Stages: stages, Output: func() []string { return nil }})
 	page.Place(f.Main())
 	page.Clear("")
-	_ = page.Markdown(fmt.Sprintf("Open `%s` in your editor. Each time you save it, it is tested here.\n\n%s", f.Main(), p.Contract()))
+	_ = page.Markdown(fmt.Sprintf("Open `%s` in your editor. Each time you save it, it is tested here.\n\n%s",
+		f.Main(), p.Contract()))
 }
 
 func (v screenView) title(stage int) string {
@@ -71,7 +72,8 @@ func (v screenView) judged(ctx context.Context, stage int, o outcome) {
 			v.con.Tell("\n%s", text)
 		}
 	}
-	_ = v.page.Markdown(fmt.Sprintf("%s\n\nSave `%s` to try again; `%s` beside it has the rules. %s", v.task(stage), v.folder.Main(), contractFile, v.note(o)))
+	_ = v.page.Markdown(fmt.Sprintf("%s\n\nSave `%s` to try again; `%s` beside it has the rules. %s",
+		v.task(stage), v.folder.Main(), contractFile, v.note(o)))
 }
 
 func (v screenView) draw(d sequence.Diagram) {
