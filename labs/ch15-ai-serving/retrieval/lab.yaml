@@ -102,6 +102,7 @@ lesson:
     view: found
     nodes: [answers, index-2]
     moment:
+      before: ["stat:missed_percent < 4"]
       when: ["state{node=index-2, state=down} == 1", "stat:missed_percent > 15", "failures == 0", "succeeded > 0"]
       window: 8s
       mark: of 100 users
@@ -165,6 +166,7 @@ exercises:
         max: 100
         measure:
           steps:
+            - until: max(stat:missed_percent{node=answers}) < 4 for 4s
             - inject: [kill, index-2]
             # More users, because the figure covers the last 30 of them.
             - &crowd {traffic: {workload: users, rate: 6}}

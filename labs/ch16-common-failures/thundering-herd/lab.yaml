@@ -82,6 +82,7 @@ lesson:
   - exercise: herd
     view: herd
     moment:
+      before: ["succeeded > 3"]
       when: ["stat:tier_queued{node=web, caller=left} > 200", "stat:tier_queued{node=web, caller=waits} < 100"]
       window: 1s
       mark: user has reloaded or left
@@ -89,6 +90,7 @@ lesson:
   - exercise: afterwards
     view: outage
     moment:
+      before: ["succeeded > 3"]
       when:
         - "state{node=web, state=ready} == 1"
         - "faults == 0"
@@ -132,6 +134,7 @@ exercises:
             - traffic: {workload: users, rate: 0}
             - until: max(stat:in_queue{node=web}) < 1
             - traffic: {workload: users, rate: 10}
+            - wait: 5s
             - inject: [pause, web]
             - wait: 20s
             - heal: true
@@ -160,6 +163,7 @@ exercises:
             - traffic: {workload: users, rate: 0}
             - until: max(stat:in_queue{node=web}) < 1
             - traffic: {workload: users, rate: 10}
+            - wait: 5s
             - inject: [pause, web]
             - wait: 20s
             - heal: true
