@@ -135,28 +135,34 @@ func (m *Model) drawSentence(r cell.Region) cell.Region {
 }
 
 // drawFaults draws the line of faults. If a moment is held and no fault is active, the line first names the step's
-// healed faults, because the picture still shows their effect.
+// faults, because the picture still shows their effect.
 func (m *Model) drawFaults(r cell.Region, d pane.Data) {
-	injected := m.stepFaults()
-	if len(injected) > 0 && len(d.Snapshot.Faults) == 0 {
-		text := "injected and healed: " + strings.Join(injected, ", ")
-		used := r.Text(1, 0, cell.Sanitize(text), cell.In(cell.Warn), r.W*3/4) + 2
+	if past := m.stepFaults(); len(past) > 0 && len(d.Snapshot.Faults) == 0 {
+		used := r.Text(1, 0, cell.Sanitize(pastFaultsText(past)), cell.In(cell.Warn), r.W*3/4) + 2
 		r = r.Sub(used, 0, r.W-used, 1)
 	}
 	pane.Faults(r, d)
 }
 
-// stepFaults returns the kind and target of each fault that the step injected before the held moment. It returns nil
-// if no moment is held.
-func (m *Model) stepFaults() (names []string) {
+// stepFaults returns the faults that the step injected before the held moment. It returns nil if no moment is held.
+func (m *Model) stepFaults() []telemetry.Fault {
 	found := m.held()
 	if found == nil {
 		return nil
 	}
-	for _, f := range found.In(m.timeline.shown).Faults() {
+	return found.In(m.timeline.shown).Faults()
+}
+
+// pastFaultsText names the kind and the target of faults that have ended.
+func pastFaultsText(faults []telemetry.Fault) string {
+	var names []string
+	for _, f := range faults {
 		if name := f.Kind + " " + f.Target; !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}
-	return names
+	if slices.ContainsFunc(faults, mechanism.NeedsHealing) {
+		return "injected and healed: " + strings.Join(names, ", ")
+	}
+	return "injected: " + strings.Join(names, ", ")
 }

@@ -136,6 +136,11 @@ func TestAMomentAfterARecoveryNamesTheHealedFault(t *testing.T) {
 	assert.NotContains(t, m.plain(), "injected and healed")
 }
 
+func TestARestartIsNotCalledHealed(t *testing.T) {
+	restart := telemetry.Fault{Kind: "restart", Target: "dictionary-2"}
+	assert.Equal(t, "injected: restart dictionary-2", pastFaultsText([]telemetry.Fault{restart, restart}))
+}
+
 // longLesson has a step with a text of many lines, and then another step.
 type longLesson struct{ lines int }
 

@@ -3,11 +3,11 @@ package exercise
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/answer"
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -33,7 +33,7 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 		c.Why = why
 		return c
 	}
-	c.Measured = withUnit(rounded(measured), n.Unit)
+	c.Measured = withUnit(figure.Rounded(measured), n.Unit)
 	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
 	if control != nil && !control.Confirms(n.Tolerance, measured) {
 		c.Expected, c.Why = "about "+withUnit(control.Right, n.Unit), whyUnlike
@@ -72,18 +72,4 @@ func predictionInDoubt(n format.Number, d load.Disturbance, predicted, measured 
 	return d.Explains(quantity, measured/scale, bound/scale, func(v float64) bool {
 		return answer.Around(n.Tolerance, v*scale).Contains(predicted)
 	})
-}
-
-// rounded returns a measurement with two significant digits, like the figures of the dashboard beside it. It keeps all
-// whole digits, and those that tell 99.7 from 100.
-func rounded(v float64) float64 {
-	switch size := math.Abs(v); {
-	case size == 0, size > 99 && size < 100:
-		return v
-	case size >= 10:
-		return math.Round(v)
-	default:
-		unit := math.Pow(10, math.Floor(math.Log10(size))-1)
-		return math.Round(v/unit) * unit
-	}
 }

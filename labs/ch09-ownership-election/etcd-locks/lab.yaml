@@ -171,7 +171,7 @@ exercises:
     points: 2
     needs: [hand-over]
     text: |
-      The owner of the lock is killed, and never comes back. The lock expires after 3 s, and its owner renews it every second. For how many
+      The owner of the lock is killed, and cannot release it. The lock expires after 3 s, and its owner renews it every second. For how many
       milliseconds does nobody use the vault?
 
       The check makes `contender-1` the owner, kills it, and asks the vault.
@@ -202,7 +202,7 @@ exercises:
       parameters:
         orders: [2, 10, 50, 200, 800, 4000, 20000, 100000]
       text: |
-        The owner of the lock is killed, and never comes back. The lock expires after 3 s, and its owner renews it every second. Suppose that {{orders}} orders
+        The owner of the lock is killed, and cannot release it. The lock expires after 3 s, and its owner renews it every second. Suppose that {{orders}} orders
         arrive per second, and only the owner may write them into the vault. How many orders pile up while nobody uses the vault?
 
         The check makes `contender-1` the owner, kills it, and asks the vault for how long it was not used.

@@ -20,6 +20,20 @@ func PreciseCount(v float64) string {
 	return strconv.FormatFloat(v, 'g', 3, 64) + unit
 }
 
+// Rounded returns a measurement with two significant digits, like the figures of the dashboard beside it. It keeps all
+// whole digits, and those that tell 99.7 from 100.
+func Rounded(v float64) float64 {
+	switch size := math.Abs(v); {
+	case size == 0, size > 99 && size < 100:
+		return v
+	case size >= 10:
+		return math.Round(v)
+	default:
+		unit := math.Pow(10, math.Floor(math.Log10(size))-1)
+		return math.Round(v/unit) * unit
+	}
+}
+
 // PreciseSeconds formats a duration in seconds with three significant digits.
 func PreciseSeconds(s float64) string {
 	switch {

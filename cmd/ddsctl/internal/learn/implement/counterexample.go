@@ -161,8 +161,8 @@ func breakerOf(expectation string) func(telemetry.Exchange) bool {
 		limit, _ := time.ParseDuration(found[1]) // the expectation was compiled
 		return func(e telemetry.Exchange) bool { return e.Duration > limit }
 	}
-	if strings.HasPrefix(expectation, "rate{") { // each request adds its calls, even one that succeeds
-		return func(telemetry.Exchange) bool { return true }
+	if e, err := expect.Compile(expectation); err == nil && e.Dimension() == expect.Rate {
+		return func(telemetry.Exchange) bool { return true } // each request adds its calls, even one that succeeds
 	}
 	return func(e telemetry.Exchange) bool { return e.Failed }
 }

@@ -102,14 +102,14 @@ func (c checkedClaims) say(con *console.Console) {
 
 var leadingDecimal = regexp.MustCompile(`^\d+\.\d+`)
 
-// shownValue returns what was measured for a claim. If it holds, the value is rounded. Otherwise, the last digits may
-// be the reason.
+// shownValue returns what was measured for a claim. If it holds, the value is rounded like that of a prediction.
+// Otherwise, the last digits may be the reason.
 func shownValue(r expect.Result) string {
 	if r.Verdict != expect.Holds || r.Value == nil {
 		return r.Measured
 	}
 	return leadingDecimal.ReplaceAllStringFunc(r.Measured, func(digits string) string {
 		v, _ := strconv.ParseFloat(digits, 64) // the pattern is a number
-		return figure.PreciseCount(v)
+		return figure.PreciseCount(figure.Rounded(v))
 	})
 }

@@ -86,7 +86,7 @@ func TestAClaimAboutTheOutputNeedsNoMeasurement(t *testing.T) {
 
 func TestTheValueOfAClaimIsRoundedIfItHolds(t *testing.T) {
 	value := new(float64)
-	for measured, want := range map[string]string{"205.8/s": "206/s", "22.33ms": "22.3ms", "0%": "0%"} {
+	for measured, want := range map[string]string{"205.8/s": "206/s", "22.33ms": "22ms", "46.53%": "47%", "0%": "0%"} {
 		require.Equal(t, want, shownValue(expect.Result{Verdict: expect.Holds, Value: value, Measured: measured}))
 		require.Equal(t, measured, shownValue(expect.Result{Verdict: expect.Fails, Value: value, Measured: measured}))
 	}
