@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/netip"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -25,6 +26,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/supply"
 	"github.com/ddsctl/ddsctl/runtime/supply/program/programtest"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/handover"
 	"github.com/ddsctl/ddsctl/runtime/wire/netlab"
 )
 
@@ -170,7 +172,9 @@ func (d *district) down() {
 	_, err := d.life.Down(context.Background(), d.name, lifecycle.DownOptions{}, nil)
 	require.NoError(d.t, err)
 	require.True(d.t, d.state().Empty(), "down leaves nothing")
-	require.NotContains(d.t, d.rules(), d.name)
+	require.Empty(d.t, d.activeRules())
+	require.Eventually(d.t, func() bool { return d.rules() == "" || handover.Needed() }, 10*time.Second,
+		5*time.Millisecond, "empty chains stay only for another lab")
 }
 
 // rules returns the rules of this lab.
@@ -190,10 +194,21 @@ func (d *district) rules() string {
 	return own.String()
 }
 
+var (
+	emptyChains = regexp.MustCompile(`(?m)^(?:  chain .*\n)+(  chain |table |\z)`)
+	emptyTables = regexp.MustCompile(`(?m)^(?:table .*\n)+(table |\z)`)
+)
+
+// activeRules leaves out empty chains and their tables, which stay while another lab on this machine delays packets.
+func (d *district) activeRules() string {
+	d.t.Helper()
+	return emptyTables.ReplaceAllString(emptyChains.ReplaceAllString(d.rules(), "$1"), "$1")
+}
+
 func TestTheWireOnRealContainers(t *testing.T) {
 	d := newDistrict(t)
 	a, b := d.Nodes["a"], d.Nodes["b"]
-	healthy := d.rules()
+	healthy := d.activeRules()
 	require.NotEmpty(t, healthy)
 	capabilities, err := d.Capabilities(t.Context())
 	require.NoError(t, err)
@@ -240,11 +255,11 @@ func TestTheWireOnRealContainers(t *testing.T) {
 	})
 	step("a fault on requests enters and leaves open connections", func(t *testing.T) {
 		d.healthy = healthy
-		d.ownRules = d.rules
+		d.ownRules = d.activeRules
 		d.measureProxy(t, false, func(string, string, ...any) {})
 	})
 	step("healed, all is as it was", func(t *testing.T) {
-		require.Equal(t, healthy, d.rules())
+		require.Equal(t, healthy, d.activeRules())
 		require.Equal(t, 20, d.arrive(t, "a", "b", 20))
 	})
 	{ // a killed helper leaves no rules, and the next one continues its faults

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -119,8 +120,8 @@ func (c *town) awaitHealthyRules(t *testing.T) {
 	if rules == nil {
 		rules = func() string { return c.Rules(t) }
 	}
-	require.Eventually(t, func() bool { return rules() == c.healthy }, time.Minute, 50*time.Millisecond,
-		"the proxy leaves the links")
+	require.EventuallyWithT(t, func(now *assert.CollectT) { assert.Equal(now, c.healthy, rules()) },
+		time.Minute, 50*time.Millisecond, "the proxy leaves the links")
 }
 
 func (c *town) awaitHeld(t *testing.T, id string) {
