@@ -54,7 +54,8 @@ func TestASceneGoesFromTheHealthyLabToItsMomentAndItsCure(t *testing.T) {
 		frames, err = s.cured.film(t.Context(), columns)
 		require.NoError(t, err)
 		assert.NotContains(t, text(0), "kill")
-		assert.Regexp(t, `(?s)without the fix.*failed.*with the fix`, text(len(frames)-1))
+		assert.Regexp(t, `(?s)without the fix[^\n]*: \d+/s .*failed.*with the fix[^\n]*: [\d.]+/s `,
+			text(len(frames)-1), "the values stay whole")
 	}
 }
 
