@@ -123,30 +123,25 @@ func TestRequestsPreferTheConnectionThatIsOpen(t *testing.T) {
 
 func TestAFixedPoolUsesAllItsConnectionsInTurn(t *testing.T) {
 	s := newStore(t)
-	run := start(t, workload.Spec{Target: target(s.url()), Arrival: never, Connections: 6})
+	var opened atomic.Int64
+	run := start(t, workload.Spec{Target: target(s.url()), Arrival: never, Connections: 6}, counting(&opened))
 	defer run.Stop()
-	oneByOne(t, run, 2)
-	require.Equal(t, 2, s.acceptances())
-	oneByOne(t, run, 10)
-	require.Equal(t, 6, s.acceptances())
+	oneByOne(t, run, 1) // the second request may be due before the other workers have started
+	require.EqualValues(t, 1, opened.Load(), "no connection is opened in advance")
+	oneByOne(t, run, 11)
+	require.EqualValues(t, 6, opened.Load())
 }
 
 func TestALargePoolIsFilledOnceTheServerHasKeptAConnection(t *testing.T) {
-	var accepted atomic.Int64
-	s := httptest.NewUnstartedServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
-	s.Config.ConnState = func(_ net.Conn, state http.ConnState) {
-		if state == http.StateNew {
-			accepted.Add(1)
-		}
-	}
-	s.Start()
+	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(s.Close)
-	run := start(t, workload.Spec{Target: target(s.URL), Arrival: never, Connections: 40})
+	var opened atomic.Int64
+	run := start(t, workload.Spec{Target: target(s.URL), Arrival: never, Connections: 40}, counting(&opened))
 	defer run.Stop()
 	oneByOne(t, run, 1)
-	require.Eventually(t, func() bool { return accepted.Load() == 40 }, 20*time.Second, time.Millisecond)
+	require.Eventually(t, func() bool { return opened.Load() == 40 }, 20*time.Second, time.Millisecond)
 	require.Equal(t, uint64(6), oneByOne(t, run, 5).TotalSucceeded)
-	require.EqualValues(t, 40, accepted.Load())
+	require.EqualValues(t, 40, opened.Load())
 }
 
 func TestARequestWhoseConnectionIsRefusedUsesAnOpenOne(t *testing.T) {

@@ -2,11 +2,13 @@ package traffic_test
 
 import (
 	"bufio"
+	"context"
 	"io"
 	"net"
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -29,7 +31,6 @@ type store struct {
 	asked    []string                         // keys in their order of arrival
 	before   func(words []string) (hang bool) // called for each command, without the lock
 	conns    map[net.Conn]bool
-	accepted int
 	refusals int // writes that will still be answered with an error
 }
 
@@ -55,7 +56,6 @@ func (s *store) start() {
 			}
 			s.mu.Lock()
 			s.conns[conn] = true
-			s.accepted++
 			s.mu.Unlock()
 			s.serving.Go(func() {
 				defer conn.Close()
@@ -137,10 +137,18 @@ func (s *store) refuse(n int) {
 	s.refusals = n
 }
 
-func (s *store) acceptances() int {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.accepted
+// counting counts the connections that a run opens. A server cannot count them: the client of another test may still
+// call its port, which that test's server had before.
+func counting(opened *atomic.Int64) func(*traffic.Options) {
+	return func(o *traffic.Options) {
+		o.Dial = func(ctx context.Context, network, address string) (net.Conn, error) {
+			conn, err := new(net.Dialer).DialContext(ctx, network, address)
+			if err == nil {
+				opened.Add(1)
+			}
+			return conn, err
+		}
+	}
 }
 
 func command(in *bufio.Reader) ([]string, error) {
