@@ -19,6 +19,9 @@ const kindDisk = "disk"
 // fillFile is the name of the file that fills a disk. There is only one per mount, even if several faults fill it.
 const fillFile = ".ddsctl-fill"
 
+// checkSuffix is added to fillFile for the file that tests whether the disk is still full.
+const checkSuffix = "-check"
+
 // maxFill is the maximum number of bytes to write, because a tmpfs uses the host's memory.
 const maxFill = 2 << 30
 
@@ -119,15 +122,17 @@ func (disk) Undo(ctx context.Context, e Engine, node engine.Detail, _ Params, be
 	case !node.Running():
 		return nil // only a tmpfs has a limited size, and it was removed when the node stopped
 	}
-	code, said, err := free(ctx, e, node.ID, before.Path)
-	if noProgram(code, err) {
-		return nil // an image without these programs could not write the file either
-	}
-	if err == nil && code != 0 {
-		err = fmt.Errorf("exit code %d: %s", code, said)
-	}
-	if err != nil {
-		return fmt.Errorf("free %s: %w", path.Dir(before.Path), err)
+	for _, file := range []string{before.Path, before.Path + checkSuffix} {
+		code, said, err := free(ctx, e, node.ID, file)
+		if noProgram(code, err) {
+			return nil // an image without these programs could not write the file either
+		}
+		if err == nil && code != 0 {
+			err = fmt.Errorf("exit code %d: %s", code, said)
+		}
+		if err != nil {
+			return fmt.Errorf("free %s: %w", path.Dir(before.Path), err)
+		}
 	}
 	return nil
 }
@@ -144,9 +149,9 @@ func (disk) observe(ctx context.Context, e Engine, node engine.Detail, _ Params,
 	}
 	ctx, cancel := context.WithTimeout(ctx, observeTimeout)
 	defer cancel()
-	file := before.Path + "-check"
+	file := before.Path + checkSuffix
 	code, _, err := fill(ctx, e, node.ID, file, 1)
-	_, _, _ = free(ctx, e, node.ID, file) // at worst, one block remains until the node stops
+	_, _, _ = free(ctx, e, node.ID, file) // if this fails, healing removes it
 	switch {
 	case err == nil && code == 0:
 		return wire.Yes

@@ -366,6 +366,19 @@ func TestADiskFaultOnAnImageWithoutAShellLeavesNothingBehind(t *testing.T) {
 	require.Equal(t, healthy, w.shape())
 }
 
+func TestHealingADiskRemovesTheFileThatACheckCouldNotRemove(t *testing.T) {
+	w := newWorld()
+	healthy := w.shape()
+	w.fail["exec rm"] = errors.New("busy")
+	_, err := w.injector().Inject(t.Context(), Spec{Kind: "disk", Targets: []string{"proxy"}})
+	require.NoError(t, err)
+	require.Contains(t, w.shape(), fillFile+checkSuffix)
+	clear(w.fail)
+	_, err = w.injector().HealAll(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, healthy, w.shape())
+}
+
 func TestHealingStartsANodeThatTheFaultHasEnded(t *testing.T) {
 	w := newWorld()
 	_, err := w.injector().Inject(t.Context(), Spec{Kind: "memory", Targets: []string{"redis-1"}, Params: Params{"limit": "32m"}})
