@@ -2,7 +2,6 @@ package tui
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
@@ -26,33 +25,45 @@ func drawCure(r cell.Region, cure mechanism.Cure) int {
 	with, lower, lowerRemarks := cure.With.Trimmed(r.W, min(r.H-titles-upper+remark, alike))
 	lower = min(lower+lowerRemarks, r.H-titles-upper)
 	upper = min(upper+upperRemarks, r.H-titles-lower)
-	shortenHeadings(r.W, &without, &with)
-	draw := func(r cell.Region, p mechanism.Picture, ink cell.Ink) {
-		rule(r, p.Title, "", ink)
-		if p.Aside != "" {
-			r.Right(r.W-1, 0, " "+p.Aside+" ", cell.In(ink).With(cell.Bold), r.W)
+	headings := cureHeadings(cure, r.W)
+	draw := func(r cell.Region, h cureHeading, p mechanism.Picture, ink cell.Ink) {
+		rule(r, h.title, "", ink)
+		if h.aside != "" {
+			r.Right(r.W-1, 0, " "+h.aside+" ", cell.In(ink).With(cell.Bold), r.W)
 		}
 		p.Draw(r.Sub(0, 1, r.W, r.H-1))
 	}
-	draw(r.Sub(0, 0, r.W, 1+upper), without, cell.Bad)
-	draw(r.Sub(0, 1+upper, r.W, 1+lower), with, cell.Good)
+	draw(r.Sub(0, 0, r.W, 1+upper), headings[0], without, cell.Bad)
+	draw(r.Sub(0, 1+upper, r.W, 1+lower), headings[1], with, cell.Good)
 	return titles + upper + lower
 }
 
-// shortenHeadings makes room for the values that have changed. It drops the faults, and then the name of the value.
-func shortenHeadings(width int, pictures ...*mechanism.Picture) {
+// cureHeading is the line above one half of a cure.
+type cureHeading struct{ title, aside string }
+
+// cureHeadings returns the headings of both halves. To make room for the values that have changed, it drops the faults,
+// and then the name of the value.
+func cureHeadings(cure mechanism.Cure, width int) []cureHeading {
 	const margins = 7
-	tooWide := func(p *mechanism.Picture) bool { return cell.Width(p.Title)+cell.Width(p.Aside)+margins > width }
-	if slices.ContainsFunc(pictures, tooWide) {
-		for _, p := range pictures {
-			p.Title, _, _ = strings.Cut(p.Title, " (")
+	tooWide := func(h cureHeading) bool { return cell.Width(h.title)+cell.Width(h.aside)+margins > width }
+	var headings []cureHeading
+	for _, with := range []struct{ fault, name bool }{{true, true}, {false, true}, {false, false}} {
+		headings = nil
+		for _, o := range []mechanism.Outcome{cure.Without, cure.With} {
+			h := cureHeading{title: o.Title, aside: o.Value}
+			if with.fault && o.Fault != "" {
+				h.title += " (" + o.Fault + ")"
+			}
+			if with.name && o.Value != "" {
+				h.aside = cure.Figure + ": " + o.Value
+			}
+			headings = append(headings, h)
+		}
+		if !slices.ContainsFunc(headings, tooWide) {
+			break
 		}
 	}
-	if slices.ContainsFunc(pictures, tooWide) {
-		for _, p := range pictures {
-			p.Aside = strings.TrimSpace(p.Aside[strings.LastIndex(p.Aside, ":")+1:])
-		}
-	}
+	return headings
 }
 
 // drawCureAbove draws a cure above a lesson, and the topology if both fit. It returns their height.

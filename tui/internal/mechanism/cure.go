@@ -9,11 +9,20 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-// Cure is a view at the same fault, without and with a fix. The Aside of each picture is the figure that has changed.
+// Cure is a view at the same fault, without and with a fix.
 type Cure struct {
-	Without, With Picture
+	Without, With Outcome
+	// Figure names the value that the fix has changed.
+	Figure string
 
 	at time.Time
+}
+
+// Outcome is one half of a Cure.
+type Outcome struct {
+	Picture
+	Fault string // the latest one, or ""
+	Value string // with its unit, or "" if it was not measured
 }
 
 // scales are the amounts that fill a picture.
@@ -30,23 +39,24 @@ func (v *View) Cured(snapshots []telemetry.Snapshot, found moment.Found) Cure {
 	}
 	without, with := New(v.View), New(v.View)
 	with.palette = without.palette // a part looks the same in both
-	draw := func(view *View, scene *moment.Scene, title string) Picture {
-		p := view.Held(scene.Seen, scene.Found)
-		p.Title, p.Aside = title, ""
+	draw := func(view *View, scene *moment.Scene, title string) Outcome {
+		o := Outcome{Picture: view.Held(scene.Seen, scene.Found)}
+		o.Title = title
 		if faults := scene.Faults(); len(faults) > 0 {
 			f := faults[len(faults)-1]
 			strength := f.Detail
 			if strings.Contains(strength, " ") { // it would crowd out the rest
 				strength = ""
 			}
-			p.Title += cell.Sanitize(" (" + strings.TrimSpace(f.Kind+" "+f.Target+" "+strength) + ")")
+			o.Fault = cell.Sanitize(strings.TrimSpace(f.Kind + " " + f.Target + " " + strength))
 		}
 		if value, measured := scene.Measure(found.Cure.Value); measured {
-			p.Aside = cell.Sanitize(found.Cure.Figure) + ": " + withUnit(value, found.Cure.Unit)
+			o.Value = withUnit(value, found.Cure.Unit)
 		}
-		return p
+		return o
 	}
-	v.cure = Cure{Without: draw(without, found.Without, "without the fix"), at: found.At}
+	v.cure = Cure{Figure: cell.Sanitize(found.Cure.Figure), at: found.At}
+	v.cure.Without = draw(without, found.Without, "without the fix")
 	with.least = v.cure.Without.scales // what has become less must look like it
 	v.cure.With = draw(with, found.In(snapshots), "with the fix")
 	return v.cure
