@@ -10,6 +10,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -142,8 +143,15 @@ func Offered() ([]Case, error) {
 	return all, err
 }
 
-// Catalogue returns the cases of all labs of the catalogue.
+// Catalogue returns the cases of all labs of the catalogue. Callers share what a case points to, and must not change it.
 func Catalogue() ([]Case, error) {
+	all, err := embeddedCases()
+	return slices.Clone(all), err
+}
+
+var embeddedCases = sync.OnceValues(readCatalogue)
+
+func readCatalogue() ([]Case, error) {
 	entries, err := labs.Catalogue()
 	if err != nil {
 		return nil, err
