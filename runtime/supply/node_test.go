@@ -18,18 +18,21 @@ import (
 )
 
 // program compiles testdata/node for Linux. flags are linker flags.
-func program(t *testing.T, flags string, env ...string) string {
+func program(t *testing.T, flags string) string {
 	t.Helper()
 	ostest.NeedsGo(t)
 	path := filepath.Join(t.TempDir(), "node")
 	cmd := exec.CommandContext(t.Context(), "go", "build", "-o", path, "-ldflags", flags, "testdata/node/main.go")
-	cmd.Env = append(append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux"), env...)
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux")
 	out, err := cmd.CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	return path
 }
 
-var engineArch = map[string]string{"amd64": "x86_64", "arm64": "aarch64"}[runtime.GOARCH]
+var (
+	engineArchs = map[string]string{"amd64": "x86_64", "arm64": "aarch64"}
+	engineArch  = engineArchs[runtime.GOARCH]
+)
 
 func TestTheExecutableIsAnImageAndFollowsItsChanges(t *testing.T) {
 	b := newBench(t)
@@ -183,8 +186,10 @@ func TestAnExecutableWithoutABuildIDIsKnownByItsContent(t *testing.T) {
 func TestAnExecutableThatCannotRunInTheEngineIsRefused(t *testing.T) {
 	text := filepath.Join(t.TempDir(), "script")
 	require.NoError(t, os.WriteFile(text, []byte("#!/bin/sh\n"), 0o700))
+	other := map[string]string{"amd64": "arm64", "arm64": "amd64"}[runtime.GOARCH]
 	for _, c := range []struct{ name, path, arch, want, next string }{
-		{"another architecture", program(t, "", "GOARCH=arm64"), "x86_64", "is for linux/arm64, but the engine runs linux/amd64", "GOARCH=amd64"},
+		{"another architecture", program(t, ""), engineArchs[other],
+			"is for linux/" + runtime.GOARCH + ", but the engine runs linux/" + other, "GOARCH=" + other},
 		{"not there", "/no/such/file", "x86_64", ostest.NotFound(t, "/no/such/file"), ""},
 		{"not an executable", text, "x86_64", "is not a Linux executable", ""},
 		{"linked dynamically", "/bin/sh", engineArch, "is linked dynamically", "CGO_ENABLED=0"},

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"runtime"
@@ -124,7 +125,7 @@ func (j *judges) wait(ctx context.Context) {
 func (s *Server) awaitJudgements(ctx context.Context) {
 	if !s.options.Local {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, judgeTimeout)
+		ctx, cancel = context.WithTimeout(ctx, cmp.Or(s.options.judgeTimeout, judgeTimeout))
 		defer cancel()
 	}
 	s.judges.wait(ctx)

@@ -55,6 +55,8 @@ type Options struct {
 	Now  func() time.Time
 	// Local is for a listener that only this process can reach. Every request then counts as the instructor's.
 	Local bool
+
+	judgeTimeout time.Duration // replaces the constant in tests
 }
 
 // The default limits. A whole class may share one address.

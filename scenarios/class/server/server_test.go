@@ -403,6 +403,7 @@ func claim(t *testing.T, points float64, evidence string, with bool) class.Submi
 func TestTheServerGradesEvidenceItselfAndMarksWhatDoesNotMatch(t *testing.T) {
 	held := make(chan struct{})
 	r := serve(t, func(o *Options) {
+		o.judgeTimeout = 200 * time.Millisecond
 		o.Judge = func(lab, exercise string, compressed []byte, digest string) class.Judgement {
 			text, err := class.Unpack(compressed, digest)
 			switch {

@@ -38,6 +38,8 @@ type Subject struct {
 	Lab  string // the slug
 	Dir  string // the lab's folder
 	Case uint64 // the seed of the incident, or 0 for the lesson
+
+	opened *labs.Lab // see KeptOpen
 }
 
 // Subjects returns everything that must have a recording.

@@ -40,6 +40,8 @@ func TestRecordings(t *testing.T) {
 	for _, s := range subjects(t) {
 		t.Run(s.Name(), func(t *testing.T) {
 			t.Parallel()
+			s, err := s.KeptOpen(t.Context())
+			require.NoError(t, err)
 			r, err := s.Load(t.Context())
 			require.NoError(t, err)
 			judged, err := s.Judge(t.Context(), r)
