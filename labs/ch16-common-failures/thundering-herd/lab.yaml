@@ -162,6 +162,7 @@ exercises:
           steps:
             - traffic: {workload: users, rate: 0}
             - until: max(stat:in_queue{node=web}) < 1
+            - until: max(stat:in_vain_per_second{node=web}) < 1
             - traffic: {workload: users, rate: 10}
             - wait: 5s
             - inject: [pause, web]
