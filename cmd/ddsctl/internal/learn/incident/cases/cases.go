@@ -143,7 +143,7 @@ func Offered() ([]Case, error) {
 	return all, err
 }
 
-// Catalogue returns the cases of all labs of the catalogue. Callers share what a case points to, and must not change it.
+// Catalogue returns the cases of all labs of the catalogue. Callers must not change what a case points to.
 func Catalogue() ([]Case, error) {
 	all, err := embeddedCases()
 	return slices.Clone(all), err
