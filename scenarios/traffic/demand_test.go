@@ -124,9 +124,10 @@ func TestRequestsPreferTheConnectionThatIsOpen(t *testing.T) {
 func TestAFixedPoolUsesAllItsConnectionsInTurn(t *testing.T) {
 	s := newStore(t)
 	var opened atomic.Int64
-	run := start(t, workload.Spec{Target: target(s.url()), Arrival: never, Connections: 6}, counting(&opened))
+	run := start(t, workload.Spec{Target: target(s.url()), Arrival: never, Connections: 6},
+		counting(s.address, &opened))
 	defer run.Stop()
-	oneByOne(t, run, 1) // the second request may be due before the other workers have started
+	oneByOne(t, run, 1) // a second request could reuse this connection if no other worker has started yet
 	require.EqualValues(t, 1, opened.Load(), "no connection is opened in advance")
 	oneByOne(t, run, 11)
 	require.EqualValues(t, 6, opened.Load())
@@ -136,7 +137,8 @@ func TestALargePoolIsFilledOnceTheServerHasKeptAConnection(t *testing.T) {
 	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(s.Close)
 	var opened atomic.Int64
-	run := start(t, workload.Spec{Target: target(s.URL), Arrival: never, Connections: 40}, counting(&opened))
+	run := start(t, workload.Spec{Target: target(s.URL), Arrival: never, Connections: 40},
+		counting(s.Listener.Addr().String(), &opened))
 	defer run.Stop()
 	oneByOne(t, run, 1)
 	require.Eventually(t, func() bool { return opened.Load() == 40 }, 20*time.Second, time.Millisecond)

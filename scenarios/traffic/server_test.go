@@ -137,13 +137,13 @@ func (s *store) refuse(n int) {
 	s.refusals = n
 }
 
-// counting counts the connections that a run opens. A server cannot count them: the client of another test may still
-// call its port, which that test's server had before.
-func counting(opened *atomic.Int64) func(*traffic.Options) {
+// counting returns an option that counts the connections that a run opens to a server. Counting in the server is
+// unreliable: if its port has been reused, another test's client may still connect to it.
+func counting(server string, opened *atomic.Int64) func(*traffic.Options) {
 	return func(o *traffic.Options) {
 		o.Dial = func(ctx context.Context, network, address string) (net.Conn, error) {
 			conn, err := new(net.Dialer).DialContext(ctx, network, address)
-			if err == nil {
+			if err == nil && address == server {
 				opened.Add(1)
 			}
 			return conn, err

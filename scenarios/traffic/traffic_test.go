@@ -250,7 +250,7 @@ func TestEveryKeyIsPreloadedAtEveryTarget(t *testing.T) {
 	a, b := newStore(t), newStore(t)
 	var opened atomic.Int64
 	r := start(t, workload.Spec{Target: workload.Targets{a.url(), b.url()}, Keys: workload.Keys{Count: 777, Preload: true}, Duration: lasting(100 * time.Millisecond),
-		Arrival: workload.Arrival{Rate: 500}}, counting(&opened)).Wait()
+		Arrival: workload.Arrival{Rate: 500}}, counting(a.address, &opened)).Wait()
 	balanced(t, r)
 	for _, s := range []*store{a, b} {
 		s.mu.Lock()
@@ -260,7 +260,7 @@ func TestEveryKeyIsPreloadedAtEveryTarget(t *testing.T) {
 	require.Zero(t, r.Misses)
 	require.Len(t, r.Parts, 2)
 	require.Equal(t, r.Parts[0].Count, r.Parts[1].Count, "turn by turn")
-	require.EqualValues(t, 2*(16+16), opened.Load(), "at each target, sixteen for the preload and sixteen for the run")
+	require.EqualValues(t, 16+16, opened.Load(), "sixteen for the preload, sixteen for the run")
 }
 
 func TestPreparationsWaitForATargetThatComesLater(t *testing.T) {
@@ -315,7 +315,7 @@ func TestConnectionsAreClosedAfterAsManyRequestsAsSaid(t *testing.T) {
 	s := newStore(t)
 	var opened atomic.Int64
 	r := start(t, workload.Spec{Target: target(s.url()), Arrival: workload.Arrival{Rate: 500}, Connections: 2, RequestsPerConnection: 10,
-		Duration: lasting(400 * time.Millisecond)}, counting(&opened)).Wait()
+		Duration: lasting(400 * time.Millisecond)}, counting(s.address, &opened)).Wait()
 	balanced(t, r)
 	require.Zero(t, r.TotalFailed)
 	require.GreaterOrEqual(t, opened.Load(), int64(20))
