@@ -38,8 +38,8 @@ type Subject struct {
 	Lab  string // the slug
 	Dir  string // the lab's folder
 	Case uint64 // the seed of the incident, or 0 for the lesson
-
-	opened *labs.Lab // see KeptOpen
+	// Opened is the lab, if the caller has already opened it. If it is nil, each method reads Dir again.
+	Opened *labs.Lab
 }
 
 // Subjects returns everything that must have a recording.

@@ -40,8 +40,9 @@ func TestRecordings(t *testing.T) {
 	for _, s := range subjects(t) {
 		t.Run(s.Name(), func(t *testing.T) {
 			t.Parallel()
-			s, err := s.KeptOpen(t.Context())
+			lab, err := s.Open(t.Context())
 			require.NoError(t, err)
+			s.Opened = lab
 			r, err := s.Load(t.Context())
 			require.NoError(t, err)
 			judged, err := s.Judge(t.Context(), r)

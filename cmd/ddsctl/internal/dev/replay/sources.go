@@ -116,18 +116,12 @@ func (s Subject) guideCommands(ctx context.Context) ([]byte, error) {
 	return json.Marshal(commands)
 }
 
-// Open reads the lab's folder.
+// Open returns s.Opened if it is set, and otherwise reads the lab's folder.
 func (s Subject) Open(ctx context.Context) (*labs.Lab, error) {
-	if s.opened != nil {
-		return s.opened, nil
+	if s.Opened != nil {
+		return s.Opened, nil
 	}
 	return labs.Open(ctx, s.Dir, labs.Options{})
-}
-
-// KeptOpen returns the subject for a folder that does not change, so that its methods need not read the lab again.
-func (s Subject) KeptOpen(ctx context.Context) (_ Subject, err error) {
-	s.opened, err = s.Open(ctx)
-	return s, err
 }
 
 // without returns a copy of a YAML tree without some keys.

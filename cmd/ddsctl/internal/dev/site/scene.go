@@ -33,12 +33,10 @@ func sceneOf(ctx context.Context, entry labs.Entry) (s scene, err error) {
 		return s, fmt.Errorf("it has no scene with a question: add one to %s", scriptsFile)
 	}
 	subject := replay.Subject{Lab: entry.Slug, Dir: filepath.Join("labs", filepath.FromSlash(entry.Path))}
-	if subject, err = subject.KeptOpen(ctx); err != nil {
-		return s, err
-	}
 	if s.lab, err = subject.Open(ctx); err != nil {
 		return s, err
 	}
+	subject.Opened = s.lab
 	ex, step, err := s.script.exerciseIn(s.lab.Format)
 	if err != nil {
 		return s, err
