@@ -41,8 +41,8 @@ func drawCure(r cell.Region, cure mechanism.Cure) int {
 // cureHeading is the line above one half of a cure.
 type cureHeading struct{ title, aside string }
 
-// cureHeadings returns the headings of both halves. To make room for the values that have changed, it drops the faults,
-// and then the name of the value.
+// cureHeadings returns the headings of both halves. If either is too wide, it drops the faults from both, and then the
+// name of the value, so that the values stay readable.
 func cureHeadings(cure mechanism.Cure, width int) []cureHeading {
 	const margins = 7
 	tooWide := func(h cureHeading) bool { return cell.Width(h.title)+cell.Width(h.aside)+margins > width }

@@ -19,7 +19,7 @@ const kindDisk = "disk"
 // fillFile is the name of the file that fills a disk. There is only one per mount, even if several faults fill it.
 const fillFile = ".ddsctl-fill"
 
-// checkSuffix is added to fillFile for the file that tests whether the disk is still full.
+// checkSuffix is appended to fillFile to name the file that tests whether the disk is still full.
 const checkSuffix = "-check"
 
 // maxFill is the maximum number of bytes to write, because a tmpfs uses the host's memory.

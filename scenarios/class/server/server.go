@@ -56,7 +56,7 @@ type Options struct {
 	// Local is for a listener that only this process can reach. Every request then counts as the instructor's.
 	Local bool
 
-	judgeTimeout time.Duration // replaces the constant in tests
+	judgeTimeout time.Duration // if not zero, overrides the default; set only by tests
 }
 
 // The default limits. A whole class may share one address.

@@ -21,7 +21,7 @@ type Cure struct {
 // Outcome is one half of a Cure.
 type Outcome struct {
 	Picture
-	Fault string // the latest one, or ""
+	Fault string // the most recent fault, or "" if there is none
 	Value string // with its unit, or "" if it was not measured
 }
 

@@ -143,7 +143,8 @@ func Offered() ([]Case, error) {
 	return all, err
 }
 
-// Catalogue returns the cases of all labs of the catalogue. Callers must not change what a case points to.
+// Catalogue returns the cases of all labs of the catalogue. The result is a shallow copy, so callers must not modify
+// the slices and pointers inside a case.
 func Catalogue() ([]Case, error) {
 	all, err := embeddedCases()
 	return slices.Clone(all), err
