@@ -73,3 +73,12 @@ func TestReleasedMomentsKeepTheirConditions(t *testing.T) {
 			"when": ["failures > 40", "outcomes{from=twemproxy, to=redis-2, outcome=ok} < 1", "succeeded > 60"]},
 		{}, {"window": "2s"}, {}]`), moments)
 }
+
+func TestReleasedCuresKeepTheirComparison(t *testing.T) {
+	dir := filepath.Join(unpack(t, releases+"/2f5ad40e/lab-copy.tar.gz"), "mine")
+	lab, err := labs.Open(t.Context(), dir, labs.Options{})
+	require.NoError(t, err)
+	requireKept(t, []byte(`{"cure":
+		{"of": "failing-requests", "figure": "requests that fail", "value": "failures", "unit": "/s"}}`),
+		lab.Format.Lesson[len(lab.Format.Lesson)-1].Moment)
+}
