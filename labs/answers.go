@@ -2,6 +2,7 @@ package labs
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -61,12 +62,24 @@ func (p location) answers(lab *format.Lab) (answersFile, error) {
 	return decodeAnswers(p.shownFile(lab.Answers), text, lab)
 }
 
+// withPlaceOfAnswer adds where the key answer belongs, if an answers file has it in another place.
+func withPlaceOfAnswer(err error) error {
+	const unknown = `unknown key "answer"`
+	problems, _ := errors.AsType[mark.Problems](err)
+	for i, p := range problems {
+		if strings.HasPrefix(p.Text, unknown) {
+			problems[i].Text = unknown + ": write the right choice directly under the exercise's id, beside explanation"
+		}
+	}
+	return err
+}
+
 // decodeAnswers decodes an answers file, and checks it against the exercises of the lab. The error is mark.Problems.
 func decodeAnswers(name string, text []byte, lab *format.Lab) (answersFile, error) {
 	file := answersFile{text: text}
 	var err error
 	if file.Places, err = strict.Decode(name, text, &file.byID, "the answers file"); err != nil {
-		return answersFile{}, err
+		return answersFile{}, withPlaceOfAnswer(err)
 	}
 	var problems mark.Problems
 	var ids []string

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
@@ -74,17 +75,29 @@ func (l *linter) guide() {
 			}
 		}
 	}
-	for _, want := range GuideHeadings() {
-		if !headings[want] {
-			l.found = append(l.found, Finding{File: l.file(GuideFile), Severity: mark.Error, Text: fmt.Sprintf("has no heading with the word %q: a guide explains what to predict, do and watch, and why", want)})
-		}
-	}
+	l.guideParts(text, headings)
 	if l.lab == nil {
 		return
 	}
 	for i, s := range l.lab.Lesson {
 		if s.Show != "" && !slices.Contains(sections, s.Show) {
 			l.at(mark.Error, fmt.Sprintf("lesson[%d].show", i), "%s has no heading \"### %s\"%s", GuideFile, s.Show, meant(s.Show, sections))
+		}
+	}
+}
+
+// guideParts reports the parts that a guide lacks. words are those of its headings.
+func (l *linter) guideParts(guide string, words map[string]bool) {
+	sections := section.Split(guide)
+	hasLesson := l.lab != nil && len(l.lab.Lesson) > 0
+	for _, word := range GuideHeadings() {
+		kind := section.Kind(word)
+		isThere := slices.ContainsFunc(sections, func(s section.Section) bool { return s.Kind == kind })
+		isShown := !hasLesson || kind == section.Do || kind == section.Why
+		if isShown && !isThere && !words[word] {
+			text := fmt.Sprintf("has no heading with the word %q: a guide explains what to predict, do and watch, "+
+				"and why; in another language, write these four headings with ## and in this order", word)
+			l.found = append(l.found, Finding{File: l.file(GuideFile), Severity: mark.Error, Text: text})
 		}
 	}
 }

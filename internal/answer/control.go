@@ -3,9 +3,11 @@ package answer
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -79,9 +81,11 @@ func Around(t format.Tolerance, v float64) Span {
 // Allowed returns how far a right answer may be from a value.
 func Allowed(t format.Tolerance, v float64) float64 { return max(t.Absolute, t.Relative*math.Abs(v)) }
 
-// Confirms reports whether a lab has measured what it measures for its author.
+// Confirms reports whether a lab has measured what it measures for its author. A measurement that would be a wrong
+// answer confirms nothing, and neither does one that the screen rounds to a typical mistake.
 func (c Control) Confirms(t format.Tolerance, measured float64) bool {
-	return Around(t, c.Right).Contains(measured) || Around(t, measured).Contains(c.Right)
+	isNear := Around(t, c.Right).Contains(measured) || Around(t, measured).Contains(c.Right)
+	return isNear && c.Accepted(t, measured).Contains(measured) && !slices.Contains(c.Wrong, figure.Rounded(measured))
 }
 
 // Accepted returns the right answers after a measurement that the control Confirms. They are those near the author's

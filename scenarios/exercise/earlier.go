@@ -15,7 +15,7 @@ import (
 
 // earlierJSON contains, by "LAB/EXERCISE", the criteria of released exercises that are graded differently today.
 // Further versions of an exercise have the key "LAB/EXERCISE@COMMIT". An entry has the key personal if that form
-// has changed, too.
+// has changed, too. `go test ./scenarios/exercise -run Released -update` adds the missing entries.
 //
 //go:embed earlier.json
 var earlierJSON []byte
@@ -24,6 +24,41 @@ var earlierCriteria = sync.OnceValues(func() (all map[string]format.Exercise, er
 	err = json.Unmarshal(earlierJSON, &all)
 	return all, err
 })
+
+// isFor reports whether evidence can have been collected for the criteria of an exercise.
+func (e Evidence) isFor(ex format.Exercise) bool {
+	return e.Criteria == "" || e.Criteria == fingerprintOf(ex) || e.Criteria == fingerprintWith(ex, "")
+}
+
+// rulesFor returns the forms of an exercise, besides today's, by which the ddsctl that collected evidence can have
+// graded it. Evidence that names no lab has none.
+func rulesFor(ex format.Exercise, e Evidence) []format.Exercise {
+	if e.Lab == "" {
+		return nil
+	}
+	rules := earlier(e)
+	for _, version := range append(slices.Clone(rules), ex) {
+		if e.isFor(version) && e.Criteria != fingerprintOf(version) {
+			rules = append(rules, beforeControls(version)...)
+		}
+	}
+	return rules
+}
+
+// beforeControls returns the rules for evidence whose fingerprint lacks the control of its question. It does not tell
+// whether its release accepted the numbers near the measurement, or also those near the author's number.
+func beforeControls(ex format.Exercise) (rules []format.Exercise) {
+	numbers := strings.Fields(keyOf(ex))
+	if len(numbers) == 0 || ex.Predict.Number == nil {
+		return nil
+	}
+	for _, control := range []string{"", numbers[0]} {
+		ex.Predict = &format.Predict{Number: ex.Predict.Number}
+		_ = ex.Predict.Control.UnmarshalText([]byte(control)) // only a sealed text can be invalid
+		rules = append(rules, ex)
+	}
+	return rules
+}
 
 // earlier returns the released criteria of an exercise if the evidence was collected for them: by a released ddsctl, or
 // from a copy of the lab that one has made. Samples belong to checks by their position, so today's checks do not fit.
@@ -37,7 +72,7 @@ func earlier(e Evidence) (fitting []format.Exercise) {
 		if personal := released.Drawn != nil; err != nil || personal != (e.Seed != "") {
 			continue
 		}
-		if e.Criteria == "" || e.Criteria == fingerprintOf(released) {
+		if e.isFor(released) {
 			fitting = append(fitting, released)
 		}
 	}
@@ -70,9 +105,26 @@ func criteria(ex format.Exercise) format.Exercise {
 	return kept
 }
 
-// fingerprintOf identifies the criteria of an exercise.
-func fingerprintOf(ex format.Exercise) string {
+// keyOf returns the right choices or the control of a question, or "" if it has neither.
+func keyOf(ex format.Exercise) string {
+	switch {
+	case ex.Predict == nil:
+		return ""
+	case ex.Predict.Number != nil:
+		control, _ := ex.Predict.Control.Open(ex.ID) // the linter reports one that cannot be read
+		return control
+	}
+	isWrong := func(key string) bool { return !ex.Predict.Answer.Is(ex.ID, key) }
+	return strings.Join(slices.DeleteFunc(ex.Choices(), isWrong), " ")
+}
+
+// fingerprintOf identifies the criteria of an exercise, with its key.
+func fingerprintOf(ex format.Exercise) string { return fingerprintWith(ex, keyOf(ex)) }
+
+// fingerprintWith returns the fingerprint for a key. The releases up to 2f5ad40e used "".
+func fingerprintWith(ex format.Exercise, key string) string {
 	sum := sha256.New()
 	_ = json.NewEncoder(sum).Encode(criteria(ex)) // a hash accepts everything
+	sum.Write([]byte(key))
 	return hex.EncodeToString(sum.Sum(nil)[:8])
 }

@@ -1,12 +1,10 @@
 package exercise
 
 import (
-	"os"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
@@ -44,24 +42,8 @@ func TestEarlierCriteriaBelongToExercisesThatHaveChanged(t *testing.T) {
 	current := exercisesByLab{}
 	for name, released := range all {
 		ex := current.find(t, name)
-		require.NotEqual(t, fingerprintOf(released), fingerprintOf(ex), name)
+		require.NotEqual(t, essenceOf(released), essenceOf(ex), name)
 		require.Equal(t, released.Worth(), ex.Worth(), name)
-	}
-}
-
-// The file lists each number and task of the released commits, with each fingerprint that it has had there.
-func TestNoReleasedCriteriaAreForgotten(t *testing.T) {
-	released, err := os.ReadFile("testdata/released-criteria.txt")
-	require.NoError(t, err)
-	require.NotEmpty(t, released)
-	current := exercisesByLab{}
-	for line := range strings.Lines(string(released)) {
-		name, fingerprint, _ := strings.Cut(strings.TrimSpace(line), " ")
-		lab, id, _ := strings.Cut(name, "/")
-		if len(earlier(Evidence{Lab: lab, Exercise: id, Criteria: fingerprint})) == 0 {
-			now := current.find(t, name)
-			assert.Equal(t, fingerprint, fingerprintOf(now), "earlier.json lacks a version of %s", name)
-		}
 	}
 }
 

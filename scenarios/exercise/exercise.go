@@ -136,6 +136,9 @@ type Result struct {
 	Points float64 `json:"points"`
 	Worth  int     `json:"worth"`
 	Checks []Check `json:"checks"`
+	// Criteria is the fingerprint of the rules that gave this grade. It is "" if the evidence has not passed, and was
+	// collected for rules that this ddsctl does not know.
+	Criteria string `json:"criteria,omitempty"`
 	// Strain is a warning if a check is unknown because the machine was busy, or because it has measured something
 	// else than the author of a question. Otherwise it is "".
 	Strain string `json:"strain,omitempty"`

@@ -58,16 +58,26 @@ func Grade(ex format.Exercise, e Evidence) Result {
 	return gradeKeepingPoints(ex, e)
 }
 
-// gradeKeepingPoints grades by today's criteria, unless the evidence passes only the released ones that it is for.
+// gradeKeepingPoints grades by today's criteria, unless the evidence earns more by the released ones that it is for.
 func gradeKeepingPoints(ex format.Exercise, e Evidence) Result {
 	result := gradeBy(ex, e)
+	result.Criteria = fingerprintOf(ex)
 	if result.Passed() {
 		return result
 	}
-	for _, released := range earlier(e) {
-		if then := gradeBy(released, e); then.Passed() {
+	rules := rulesFor(ex, e)
+	for _, released := range rules {
+		then := gradeBy(released, e)
+		then.Criteria = fingerprintOf(released)
+		if then.Passed() {
 			return then
 		}
+		if e.Criteria != "" && then.Points > result.Points { // without a fingerprint, a part may fit by chance
+			result = then
+		}
+	}
+	if len(rules) == 0 && !e.isFor(ex) {
+		result.Criteria = ""
 	}
 	return result
 }

@@ -45,7 +45,7 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 	switch {
 	case control == nil && predictionInDoubt(*n, e.Measure.Disturbance, guess, measured):
 		c.weigh(load.Excused)
-	case accepted.Contains(guess):
+	case accepted.Contains(guess), withUnit(guess, n.Unit) == c.Measured: // the screen shows it rounded
 		c.Verdict, c.Points = expect.Holds, float64(ex.Worth())
 	case guess < accepted.Low:
 		c.Verdict, c.Why, c.mistake = expect.Fails, "too low", format.TooLow

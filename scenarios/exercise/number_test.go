@@ -28,6 +28,7 @@ func TestAMeasurementFarFromTheAuthorsNumberGradesNobody(t *testing.T) {
 	require.NoError(t, err)
 	var e Evidence
 	require.NoError(t, json.Unmarshal(text, &e))
+	e.Criteria = fingerprintOf(today(t, "replicated-service/one-less"))
 	for _, e.Answer = range []string{"17", "55", "100"} {
 		r := Grade(today(t, "replicated-service/one-less"), e)
 		assert.Equal(t, expect.Unknown, r.Verdict, e.Answer)
@@ -104,7 +105,7 @@ func TestTheUsualMistakesOfTheCataloguesQuestionsFail(t *testing.T) {
 		{"faas-2fa/too-many", map[string]string{"people": "1500"}, "500", "375", []string{"53", "66", "80"}},
 		{"doc-search/four-words", map[string]string{"delay": "15"}, "58", "155", []string{"0.05", "0.08"}},
 		{"faas-signup/at-once-errors", nil, "64", "80", []string{"57", "71"}},
-		{"signup-flow/letters-too-many", nil, "20", "25", []string{"16", "24.5"}},
+		{"signup-flow/letters-too-many", nil, "20", "25", []string{"16", "24.4"}},
 		{"thundering-herd/herd", nil, "540", "600", []string{"490", "590"}},
 	} {
 		ex := today(t, c.question)
@@ -148,6 +149,6 @@ func TestPointsForAReleasedPersonalToleranceStay(t *testing.T) {
 	require.Equal(t, expect.Fails, Grade(today(t, name), e).Verdict)
 
 	now.Predict.Number.Tolerance.Absolute = 165 // as it was released
-	e.Criteria = fingerprintOf(now)
+	e.Criteria = fingerprintWith(now, "")
 	require.Equal(t, expect.Holds, Grade(today(t, name), e).Verdict)
 }

@@ -36,7 +36,8 @@ type Disturbance struct {
 	// Stalled is the fraction of the time that was spent in waits that are long enough to make requests fail.
 	Stalled float64 `json:"stalled,omitempty"`
 	// Backlog is true if the waits were long, and requests piled up without a fault. A lab that lacks processor time
-	// has a queue that grows for ever, so the waits no longer limit how much slower it became.
+	// has a queue that grows for ever, so the waits no longer limit how much slower it became. On a starved machine,
+	// it is also true if most requests have timed out, with or without a fault.
 	Backlog bool `json:"backlog,omitempty"`
 }
 
@@ -58,8 +59,20 @@ func Of(snapshots []telemetry.Snapshot) Disturbance {
 		return Disturbance{}
 	}
 	unexplained := slices.ContainsFunc(snapshots, piledUp) && !slices.ContainsFunc(snapshots, faulty)
-	d.Backlog = d.Typical >= starving && unexplained
+	d.Backlog = (d.Typical >= starving && unexplained) || (d.starved() && mostlyTimedOut(snapshots))
 	return d
+}
+
+// mostlyTimedOut reports whether most requests have failed for lack of time.
+func mostlyTimedOut(snapshots []telemetry.Snapshot) bool {
+	var late, all float64
+	for _, s := range snapshots {
+		for _, t := range s.Traffic {
+			late += t.Errors["timeout"] + t.Dropped
+			all += t.Achieved + t.Dropped
+		}
+	}
+	return late > all/2
 }
 
 // piledUp reports whether the requests of more than a second are open in an open loop.

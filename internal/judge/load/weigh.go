@@ -104,6 +104,14 @@ func Miss(q Quantity, measured, bound float64, waits Disturbance) Failure {
 	return f
 }
 
+// Behind returns the failure of work that has reached only a fraction of the necessary speed. Another try sees the same
+// work again, and cannot confirm the miss. So any noticeable waits excuse half of the speed, and long ones all of it.
+func Behind(speed float64, waits Disturbance) Failure {
+	f := Miss(Throughput, speed, 1, waits)
+	f.withinWaits = (waits.noticed() && speed >= 0.5) || waits.Typical >= starving || waits.Longest >= stall
+	return f
+}
+
 // isLate reports whether a slow lab misses a bound in this way. If no request has succeeded, the lab is broken and not
 // slow, unless the requests have piled up.
 func isLate(q Quantity, measured, bound float64, piledUp bool) bool {

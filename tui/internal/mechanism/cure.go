@@ -51,7 +51,8 @@ func (v *View) Cured(snapshots []telemetry.Snapshot, found moment.Found) Cure {
 			o.Fault = cell.Sanitize(strings.TrimSpace(f.Kind + " " + f.Target + " " + strength))
 		}
 		if value, measured := scene.Measure(found.Cure.Value); measured {
-			o.Value = withUnit(value, found.Cure.Unit)
+			unit, _ := baseUnit(found.Cure.Value, found.Cure.Unit)
+			o.Value = withUnit(value, unit)
 		}
 		return o
 	}

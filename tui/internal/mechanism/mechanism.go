@@ -44,6 +44,7 @@ type View struct {
 
 // New returns the view for a declaration.
 func New(declared format.View) *View {
+	declared = inBaseUnits(declared)
 	v := &View{View: declared, palette: newPalette(declared.Tones), tables: map[int64]*table{}}
 	v.series, v.mistake = place(declared.Series)
 	return v

@@ -1,12 +1,16 @@
 // Package section divides a lab's guide at its headings of the second level, for the lesson and for the web site.
 package section
 
-import "strings"
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
 
 // Kind is the part of a guide to which a section belongs.
 type Kind string
 
-// The kinds of sections. Except for Intro and Reading, a heading contains the word.
+// The kinds of sections. Except for Intro and Reading, an English heading contains the word.
 const (
 	Intro   Kind = "" // all that comes before the first section
 	Predict Kind = "predict"
@@ -43,7 +47,29 @@ func Split(guide string) []Section {
 			all[len(all)-1].Text += line
 		}
 	}
+	byPosition(all[1:])
 	return all
+}
+
+// english matches a heading in English. The word do is also Portuguese, Polish and Czech.
+var english = regexp.MustCompile(`(?i)\b(predict|watch|why)\b|^## do\s*$`)
+
+// byPosition sets the kinds of sections whose headings are in another language. Two are Do and Why, and four or more
+// begin with Predict, Do and Watch.
+func byPosition(sections []Section) {
+	kinds := []Kind{Predict, Do, Watch, Why}
+	if len(sections) == 2 {
+		kinds = []Kind{Do, Why}
+	}
+	isEnglish := func(s Section) bool { return english.MatchString(s.Heading) }
+	if len(sections) < len(kinds) || slices.ContainsFunc(sections, isEnglish) {
+		return
+	}
+	for i, s := range sections {
+		if s.Kind != Reading && s.Kind != Book {
+			sections[i].Kind = kinds[min(i, len(kinds)-1)]
+		}
+	}
 }
 
 // kindOf returns the part of a guide that a heading starts. Other headings belong to the explanation.

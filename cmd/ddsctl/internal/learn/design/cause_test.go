@@ -60,6 +60,7 @@ func TestTheTestersCauseDecidesWhatLoadCanExcuse(t *testing.T) {
 		causeData:              {load.Failed, load.Failed, load.Failed},
 		causeWiring:            {load.Failed, load.Failed, load.Failed},
 		causeBacklog + "0.948": {load.Failed, load.Excused, load.Excused},
+		causeBacklog + "0.652": {load.Failed, load.Excused, load.Excused}, // 2.3 s instead of 1.5 s
 		causeBacklog + "0.417": {load.Failed, load.Missed, load.Excused},
 	} {
 		for i, waits := range machines {

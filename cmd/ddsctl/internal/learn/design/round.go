@@ -63,7 +63,7 @@ type measurement struct {
 func failureOf(cause string, waits, worst load.Disturbance) load.Failure {
 	if figure, isBacklog := strings.CutPrefix(cause, causeBacklog); isBacklog {
 		speed, _ := strconv.ParseFloat(strings.TrimSpace(figure), 64) // no speed is not excused
-		return load.Miss(load.Throughput, speed, 1, worst)
+		return load.Behind(speed, worst)
 	}
 	kinds := map[string]load.Kind{"": load.Late, causeNarrow: load.Narrow}
 	return load.Failure{Kind: kinds[cause], Waits: waits}

@@ -201,7 +201,7 @@ func (t *tester) check(
 			if unanswered || grade.Verdict == expect.Unknown { // the program may have crashed
 				err = t.program.awaitExit(ctx)
 			}
-			return evidence, result, err
+			return evidence, t.unlessRuleIsBroken(ctx, result), err
 		}
 		samples = append(samples, evidence.Checks...)
 	}
@@ -213,6 +213,18 @@ func (t *tester) check(
 		t.lab.catchUp(ctx, time.Now())
 	}
 	return evidence, t.judge(ctx), nil
+}
+
+// unlessRuleIsBroken returns the outcome of a check that did not hold. If another run could still pass the stage, it
+// asks the rules first, because that run would hide what they have seen.
+func (t *tester) unlessRuleIsBroken(ctx context.Context, o outcome) outcome {
+	if o.Outcome() == load.Failed || t.pattern.Format.Implement.Rules == nil {
+		return o
+	}
+	if ruled := t.judge(ctx); ruled.failure.Kind == load.Wrong && ruled.Outcome() == load.Failed {
+		return ruled
+	}
+	return o
 }
 
 // judge checks the rules over the stage so far.

@@ -143,8 +143,9 @@ func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Fi
 	}
 	r := gradeNow(ex, evidence)
 	c := r.Checks[0]
+	isDisturbed := r.Verdict == expect.Unknown && load.ExcusesLateness(evidence.Measure.Disturbance)
 	switch {
-	case given != "" && c.Measured != "" && !r.Passed():
+	case given != "" && c.Measured != "" && !r.Passed() && !isDisturbed:
 		far := fmt.Sprintf("the lab measured %s, which is too far from %s", c.Measured, given)
 		return errors.New(sentence(far, evidence.Measure.Disturbance.Warning()))
 	case r.Verdict == expect.Unknown:
@@ -215,4 +216,27 @@ func failures(r exercise.Result) string {
 		lines = append(lines, r.Strain)
 	}
 	return strings.Join(lines, "\n")
+}
+
+// commonestError returns a further line for failures, which names how most requests have failed in the checks that do
+// not hold. It is "" if none has.
+func commonestError(r exercise.Result, e exercise.Evidence) string {
+	rates := map[string]float64{}
+	for i, c := range r.Checks[:min(len(r.Checks), len(e.Checks))] {
+		if c.Verdict == expect.Holds {
+			continue
+		}
+		for _, s := range e.Checks[i].Snapshots {
+			for _, t := range s.Traffic {
+				for kind, rate := range t.Errors {
+					rates[kind] += rate
+				}
+			}
+		}
+	}
+	if len(rates) == 0 {
+		return ""
+	}
+	byRate := func(a, b string) int { return cmp.Compare(rates[a], rates[b]) }
+	return "\nthe most frequent kind of failed request: " + slices.MaxFunc(slices.Sorted(maps.Keys(rates)), byRate)
 }

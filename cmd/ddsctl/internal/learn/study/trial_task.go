@@ -53,7 +53,7 @@ func (t *trial) task(
 		return err
 	}
 	t.recordAttempt(recording.Solution, 0, r)
-	right.Verdict, right.Detail = r.Verdict, failures(r)
+	right.Verdict, right.Detail = r.Verdict, failures(r)+commonestError(r, t.evidence)
 	return nil
 }
 
