@@ -19,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/incident"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/lab"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/learn"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/lecture"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/node"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/scenario"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/tap"
@@ -67,7 +68,7 @@ func Root(ws *workspace.Workspace) *cobra.Command {
 	screen := dash.LessonScreen(ws, execute)
 	root.AddCommand(
 		learn.NewCommand(ws, screen), implement.NewCommand(ws, screen), design.NewCommand(ws, screen),
-		incident.NewCommand(ws, screen),
+		incident.NewCommand(ws, screen), lecture.NewCommand(ws),
 		exercise.NewCommand(ws), lab.NewCommand(ws), dash.NewCommand(ws, execute), tap.NewCommand(ws),
 		fault.NewCommand(ws), traffic.NewCommand(ws), attach.NewCommand(ws), attach.NewDetachCommand(ws),
 		scenario.NewCommand(ws), explore.NewCommand(ws), class.NewCommand(ws.Console), node.NewCommand(ws.Console),

@@ -12,7 +12,7 @@ var commandTopics = map[string][]topic{
 		{"For learners", "learn implement design incident exercise"},
 		{"For anyone who runs a lab", "lab dash tap fault traffic"},
 		{"For engineers with a system of their own", "attach detach scenario explore"},
-		{"For instructors and their students", "class"},
+		{"For instructors and their students", "lecture class"},
 		{"This machine", "doctor image version completion help"},
 	},
 	"ddsctl lab": {

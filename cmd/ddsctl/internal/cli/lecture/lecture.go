@@ -1,0 +1,56 @@
+// Package lecture contains `ddsctl lecture`.
+package lecture
+
+import (
+	"net/url"
+
+	"github.com/spf13/cobra"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+)
+
+// NewCommand returns `ddsctl lecture`.
+func NewCommand(ws *workspace.Workspace) *cobra.Command {
+	var o lecture.Options
+	cmd := &cobra.Command{
+		Use:   "lecture LAB|DIR",
+		Short: "Let a room predict on its phones, and the lab decide",
+		Long: `Shows a lab's lesson as slides. Students scan a QR code, vote on each question,
+discuss it, and vote again. Then the lab runs, and measures the answer. Enter
+does what comes next, and ? lists the keys.
+
+Only the voting page is reachable from the network, and only this terminal
+controls the lecture. Votes are anonymous, and give no points.
+
+The lecture starts the lab, and removes it at the end. It asks before it uses a
+lab that is running. Without an engine, it plays the lab's recording.`,
+		Example: `  ddsctl lecture sharded-redis
+  ddsctl lecture ./my-lab --trust --recording my-lab.jsonl.zst
+  ddsctl lecture hot-shard --listen 127.0.0.1:7070 --url https://example.org`,
+		Args:              command.Positional(cobra.ExactArgs(1)),
+		ValidArgsFunction: command.CompleteSources,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if o.URL != "" && !isWebAddress(o.URL) {
+				return exit.Usagef("invalid address: --url %s: use one such as https://vote.example.org", o.URL)
+			}
+			o.Lab = args[0]
+			return lecture.Give(cmd.Context(), ws, o)
+		},
+	}
+	cmd.Flags().StringVar(&o.Listen, "listen", ":7070", "address and port of the voting page")
+	cmd.Flags().StringVar(&o.URL, "url", "", "address that students open, if a proxy or a tunnel is in front")
+	cmd.Flags().StringVar(&o.Recording, "recording", "",
+		"recorded lesson to play if the lab fails (default: the one in testdata/recordings of ddsctl's repository)")
+	_ = cmd.MarkFlagFilename("recording")
+	command.TrustFlag(cmd, &o.Trust)
+	command.LabArgument(cmd)
+	return cmd
+}
+
+func isWebAddress(text string) bool {
+	u, err := url.Parse(text)
+	return err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != ""
+}

@@ -1,0 +1,80 @@
+package lecture
+
+import (
+	"encoding/csv"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/poll"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/labs"
+)
+
+// recordingOf reads the recording in a file. Without a name, it returns that of a lab of the catalogue, or nil.
+func recordingOf(lab *labs.Lab, name string) (*recording.Recording, error) {
+	if name == "" {
+		return shippedRecording(lab), nil
+	}
+	r, err := recording.Load(name)
+	if err != nil {
+		return nil, err
+	}
+	if of := r.Snapshots[0].Lab; of != lab.Slug || len(r.Played(nil)) == 0 {
+		return nil, hint.Wrap(fmt.Errorf("%s is not a recording of the lesson of %s", name, lab.Slug),
+			"`ddsctl lab test DIR --record FILE` makes one")
+	}
+	return &r, nil
+}
+
+// shippedRecording looks in the repository in which the executable was built, and in the current folder.
+func shippedRecording(lab *labs.Lab) *recording.Recording {
+	if lab.Source != labs.SourceCatalogue {
+		return nil
+	}
+	program, _ := os.Executable() // if either fails, the current folder remains
+	program, _ = filepath.EvalSymlinks(program)
+	for _, root := range []string{filepath.Dir(filepath.Dir(program)), "."} {
+		if r, err := recordingOf(lab, filepath.Join(root, "testdata", "recordings", lab.Slug+".jsonl.zst")); err == nil {
+			return r
+		}
+	}
+	return nil
+}
+
+// save writes the distributions into a new file in the current folder.
+func (l *lecture) save() {
+	name := fmt.Sprintf("lecture-%s-%s.csv", l.lab.Project.Name, l.now().Format("20060102-150405"))
+	rows := [][]string{{"question", "round", "answer", "votes", "verdict", "result"}}
+	for _, it := range l.items {
+		for round, votes := range l.hall.Votes(it.question) {
+			for _, vote := range votes.Sorted() {
+				verdict, result := "", ""
+				if r := it.outcome.result; r != nil {
+					verdict, result = r.Verdict(vote), fmt.Sprint(r.Source, " ", r.Spell(r.Answer))
+				}
+				rows = append(rows, []string{it.question.ID, strconv.Itoa(round + 1), withText(it.question, vote),
+					strconv.Itoa(votes[vote]), verdict, result})
+			}
+		}
+	}
+	l.notice = "saved " + name
+	if err := wholefile.Write(name, 0o644, func(w io.Writer) error { return csv.NewWriter(w).WriteAll(rows) }); err != nil {
+		l.notice = "not saved: " + err.Error()
+	}
+}
+
+// withText adds the text of a choice to its letter.
+func withText(q *poll.Question, vote string) string {
+	for _, c := range q.Options {
+		if c.Key == vote {
+			return vote + ": " + strings.TrimSpace(c.Text)
+		}
+	}
+	return vote
+}

@@ -1,0 +1,121 @@
+package lecture
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/charmbracelet/x/ansi"
+	"github.com/muesli/cancelreader"
+	"golang.org/x/term"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/slide"
+	"github.com/ddsctl/ddsctl/internal/draw/theme"
+)
+
+const (
+	redrawInterval = 200 * time.Millisecond
+	ctrlC          = "\x03"
+)
+
+// keyNames has the keys that mean Enter or back: also the arrows, Page Down and Page Up.
+var keyNames = map[string]string{
+	"\r": enter, "\n": enter, " ": enter, "\x1b[C": enter, "\x1b[B": enter, "\x1b[6~": enter,
+	"b": back, "\x1b[D": back, "\x1b[A": back, "\x1b[5~": back,
+}
+
+// present shows the lecture on the terminal and obeys its keys. It stores each slide in shown.
+func (l *lecture) present(ctx context.Context, con *console.Console, shown *atomic.Pointer[slide.Slide]) error {
+	look := theme.Options{NoColor: !con.Color(con.Stdout), ASCII: con.ASCII()}
+	look.Light = !look.NoColor && con.LightBackground()
+	keys, release, err := readKeys(con)
+	if err != nil {
+		return fmt.Errorf("read the keyboard: %w", err)
+	}
+	defer release()
+	fmt.Fprint(con.Stdout, ansi.SetModeAltScreenSaveCursor, ansi.HideCursor)
+	defer fmt.Fprint(con.Stdout, ansi.ShowCursor, ansi.ResetModeAltScreenSaveCursor)
+	ticker := time.NewTicker(redrawInterval)
+	defer ticker.Stop()
+	for last := ""; !l.ended; {
+		l.advance(ctx)
+		s := l.slide(ctx)
+		shown.Store(&s)
+		if frame := centred(s, look, con.Width(con.Stdout), con.Height(con.Stdout)); frame != last {
+			_, _ = io.WriteString(con.Stdout, con.FitColors(frame)) // a closed terminal ends the keys
+			last = frame
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-ticker.C:
+		case key, open := <-keys:
+			if !open || key == ctrlC {
+				return nil
+			}
+			l.press(ctx, cmp.Or(keyNames[key], strings.ToLower(key)))
+		}
+	}
+	return nil
+}
+
+// centred returns the sequences that fill a terminal with a slide in its middle.
+func centred(s slide.Slide, look theme.Options, width, height int) string {
+	lines := strings.Split(s.Draw().Encode(&s.Theme(look).Palette), "\n")
+	if width < slide.Width || height < slide.Height { // the slide may be in a browser, so the keys matter most
+		lines = append([]string{"The slides need a terminal of 80x24."}, lines[slide.Height-2:]...)
+	}
+	left, top := max(0, width-slide.Width)/2, max(0, height-slide.Height)/2
+	var b strings.Builder
+	for y := range height {
+		b.WriteString(ansi.CursorPosition(left+1, y+1) + ansi.EraseEntireLine)
+		if y >= top && y-top < len(lines) {
+			b.WriteString(ansi.Truncate(lines[y-top], width, ""))
+		}
+	}
+	return ansi.SetModeSynchronizedOutput + b.String() + ansi.ResetModeSynchronizedOutput
+}
+
+// readKeys returns single keys, until release is called or the terminal is closed.
+func readKeys(con *console.Console) (_ <-chan string, release func(), err error) {
+	in, _ := console.Terminal(con.Stdin)
+	before, err := term.MakeRaw(int(in.Fd()))
+	if err != nil {
+		return nil, nil, err
+	}
+	restore := func() { _ = term.Restore(int(in.Fd()), before) } // the terminal may be gone
+	reader, err := cancelreader.NewReader(in)
+	if err != nil {
+		restore()
+		return nil, nil, err
+	}
+	keys := make(chan string, 64)
+	var reading sync.WaitGroup
+	reading.Go(func() {
+		defer close(keys)
+		for buffer := make([]byte, 256); ; {
+			n, err := reader.Read(buffer)
+			if err != nil {
+				return
+			}
+			for text := string(buffer[:n]); text != "" && len(keys) < cap(keys); {
+				key, _, length, _ := ansi.DecodeSequence(text, ansi.NormalState, nil)
+				keys <- key
+				text = text[max(1, length):]
+			}
+		}
+	})
+	return keys, func() {
+		if reader.Cancel() {
+			reading.Wait()
+		}
+		_ = reader.Close()
+		restore()
+	}, nil
+}

@@ -1,0 +1,218 @@
+package study
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
+)
+
+// Demonstrator plays single steps of a lesson for an audience, in any order, and tasks with their model solutions.
+// Like `lab test`, it never opens a learner's progress. It does one thing at a time: further calls wait.
+type Demonstrator struct {
+	Lab   *labs.Lab
+	Steps []lesson.Step
+	// Borrowed is the running lab of the same name, if its owner has agreed that it is used. Close restores it.
+	Borrowed *workspace.Lab
+
+	busy      sync.Mutex
+	trial     *trial
+	temporary string
+	edits     backup
+	claimed   bool // the project is this Demonstrator's to change
+}
+
+// NewDemonstrator reads a lab. It needs no engine yet. doing gets what the lab is busy with. Close it afterwards.
+func NewDemonstrator(
+	ctx context.Context, config workspace.Config, ref string, trusted bool, doing func(string),
+) (*Demonstrator, error) {
+	lab, steps, err := openLesson(ctx, ref, trusted)
+	if err != nil {
+		return nil, err
+	}
+	t := &trial{lab: lab, trusted: trusted, original: classlabs.Ref(lab), paced: true}
+	if t.solutions, err = lab.ModelSolutions(); err != nil {
+		return nil, err
+	}
+	t.quiet = workspace.New(config, console.New(nil, &t.output, &statusWriter{&t.output, doing}))
+	t.ws, t.stage = t.quiet, stage{environmentOf(t.quiet), lab.Project.Name, t}
+	return &Demonstrator{Lab: lab, Steps: steps, trial: t, edits: backup{}}, nil
+}
+
+// statusWriter is an output.Status.
+type statusWriter struct {
+	io.Writer
+	doing func(string)
+}
+
+func (w *statusWriter) Status(text string) { w.doing(text) }
+
+// Start starts the lab, so that the first step need not wait for it.
+func (d *Demonstrator) Start(ctx context.Context) error {
+	d.busy.Lock()
+	defer d.busy.Unlock()
+	return d.start(ctx)
+}
+
+func (d *Demonstrator) start(ctx context.Context) (err error) {
+	t := d.trial
+	if t.shell != nil {
+		return nil
+	}
+	if !d.claimed && d.Borrowed == nil {
+		if err := t.requireAbsent(ctx, t.lab); err != nil {
+			return err
+		}
+	}
+	d.claimed = true
+	up, err := t.ws.Ensure(ctx, t.request(t.original, ""))
+	t.started = append(t.started, up)
+	if err != nil {
+		return err
+	}
+	if d.temporary, err = os.MkdirTemp("", "ddsctl-lecture-"); err != nil {
+		return err
+	}
+	if t.shell, err = shell.New(t.quiet, t.lab.Project.Name); err != nil {
+		return err
+	}
+	_ = t.shell.Prepare(ctx, commandsOf(d.Steps)...) // the first line that needs it tries again, and reports the error
+	return t.shell.Isolate(filepath.Join(d.temporary, "home"))
+}
+
+// Play brings the lab into the state that a step needs, plays the step, and waits for its moment. The recorder gets the
+// Snapshots and the verdicts, under the step's name.
+func (d *Demonstrator) Play(ctx context.Context, s lesson.Step, name string, recorder *recording.Recorder) error {
+	d.busy.Lock()
+	defer d.busy.Unlock()
+	if s.Withheld != "" {
+		return errors.New(needsTrust)
+	}
+	if err := d.start(ctx); err != nil {
+		return err
+	}
+	t := d.trial
+	t.recorder, t.current, t.checked = recorder, t.original, checkedClaims{}
+	recorder.Begin(name)
+	ctx, cancel := context.WithCancel(ctx)
+	var following sync.WaitGroup
+	defer following.Wait()
+	defer cancel()
+	following.Go(func() {
+		for ctx.Err() == nil {
+			t.followLab(ctx)
+			_ = stoppable.Sleep(ctx, recordedInterval)
+		}
+	})
+	var err error
+	if s.Exercise == nil {
+		err = lesson.Player{Stage: t.stage}.Perform(ctx, s)
+		t.recordClaims()
+	} else {
+		err = d.exercise(ctx, *s.Exercise)
+	}
+	t.testMoment(ctx, declarationOf(t.lab.Format, s), err == nil)
+	return err
+}
+
+// exercise measures the number of a question, or solves a task.
+func (d *Demonstrator) exercise(ctx context.Context, ex format.Exercise) error {
+	t := d.trial
+	dir, err := d.filesFor(ctx, ex)
+	if err != nil {
+		return err
+	}
+	if err := t.restore(ctx, dir, ex.Variant); err != nil {
+		return err
+	}
+	if ex.Predict != nil {
+		l, err := t.running(ctx)
+		if err != nil {
+			return err
+		}
+		// Whether a disturbed measurement is repeated depends on the answer, so it should be a right one.
+		evidence, err := t.attempt(ctx, l, ex, cmp.Or(t.givenNumber(ex), anyAnswer(ex)))
+		t.recordAttempt(recording.Measured, 0, gradeNow(ex, evidence))
+		return err
+	}
+	if why := t.whyNot(ctx, ex.ID, t.solutions[ex.ID]); why != "" {
+		return errors.New(why)
+	}
+	result, err := t.try(ctx, ex, t.solutions[ex.ID], d.edits)
+	t.recordAttempt(recording.Solution, 0, result)
+	return err
+}
+
+// filesFor returns the lab that an exercise starts with: the original, or a copy with the edits of all earlier tasks,
+// whether they were played or not.
+func (d *Demonstrator) filesFor(ctx context.Context, ex format.Exercise) (string, error) {
+	t := d.trial
+	if !(&Lab{Lab: t.lab}).aboutCopy(ex) {
+		return t.original, nil
+	}
+	if t.edited == "" {
+		dir := filepath.Join(d.temporary, "edited", t.lab.Slug)
+		if _, err := labs.Init(ctx, classlabs.Resolve(t.original), dir); err != nil {
+			return "", err
+		}
+		t.edited = dir
+	}
+	err := d.edits.restore(t.edited)
+	for _, s := range d.Steps {
+		switch {
+		case s.Exercise == nil:
+		case s.Exercise.ID == ex.ID:
+			return t.edited, err
+		case s.Exercise.Edit != nil:
+			err = errors.Join(err, d.edit(s.Exercise.ID))
+		}
+	}
+	return t.edited, err
+}
+
+// edit writes the solution of a task into the copy.
+func (d *Demonstrator) edit(task string) (err error) {
+	solution := d.trial.solutions[task]
+	if !solution.Acts() {
+		return fmt.Errorf("the earlier task %s has no `solution` in the answers file", task)
+	}
+	for _, round := range solution.Rounds() {
+		for _, edit := range round.Edits {
+			err = errors.Join(err, d.edits.replace(d.trial.edited, edit))
+		}
+	}
+	return err
+}
+
+// Close removes the lab, or brings a borrowed one back to its own files. It does so even if ctx has ended.
+func (d *Demonstrator) Close(ctx context.Context) (err error) {
+	d.busy.Lock()
+	defer d.busy.Unlock()
+	t, env := d.trial, d.trial.stage.env
+	defer t.ws.Close()
+	ctx = context.WithoutCancel(ctx)
+	if t.shell != nil {
+		err = t.shell.Close()
+	}
+	if d.claimed && d.Borrowed != nil {
+		if l, missing := env.find(ctx, d.Borrowed.Name); missing == nil {
+			err = errors.Join(err, env.heal(ctx, l), env.update(ctx, env.Console, d.Borrowed.Again()))
+			err = errors.Join(err, t.stage.arrange(ctx, nil))
+		}
+	}
+	return errors.Join(err, t.removeLabs(ctx), os.RemoveAll(d.temporary))
+}
