@@ -367,6 +367,10 @@ site: ## build the web site in bin/site, from the documents and the recordings (
 site-test: site ## try the web site in Chromium: links, search and a recording, also at a phone's width
 	.ci/site/test
 
+.PHONY: lecture-test
+lecture-test: build ## give a lecture on sharded-redis to a phone in Chromium, with and without the engine
+	.ci/tests/lecture
+
 .PHONY: bench
 bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (about 20 minutes; BENCH_QUICK=1 for a quick run)
 	bench/all.sh

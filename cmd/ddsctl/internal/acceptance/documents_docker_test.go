@@ -310,6 +310,9 @@ func (r *reader) enter(ts *testscript.TestScript, line string) (output string) {
 		shows(`Enter: (continue|read on)`, 10*time.Minute) // the lab starts first
 		output = s.frame(40, readerColumns)
 		s.press("q\r")
+	case strings.HasPrefix(line, "ddsctl lecture"):
+		shows(`The lab is ready`, 10*time.Minute)
+		s.press("qq")
 	case strings.HasPrefix(line, "ddsctl incident --seed"):
 		shows(`q: quit\]`, 10*time.Minute)
 		output = s.frame(40, readerColumns)

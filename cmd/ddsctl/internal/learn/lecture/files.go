@@ -40,7 +40,8 @@ func shippedRecording(lab *labs.Lab) *recording.Recording {
 	program, _ := os.Executable() // if either fails, the current folder remains
 	program, _ = filepath.EvalSymlinks(program)
 	for _, root := range []string{filepath.Dir(filepath.Dir(program)), "."} {
-		if r, err := recordingOf(lab, filepath.Join(root, "testdata", "recordings", lab.Slug+".jsonl.zst")); err == nil {
+		name := filepath.Join(root, "testdata", "recordings", lab.Slug+".jsonl.zst")
+		if r, err := recordingOf(lab, name); err == nil {
 			return r
 		}
 	}
@@ -64,7 +65,8 @@ func (l *lecture) save() {
 		}
 	}
 	l.notice = "saved " + name
-	if err := wholefile.Write(name, 0o644, func(w io.Writer) error { return csv.NewWriter(w).WriteAll(rows) }); err != nil {
+	write := func(w io.Writer) error { return csv.NewWriter(w).WriteAll(rows) }
+	if err := wholefile.Write(name, 0o644, write); err != nil {
 		l.notice = "not saved: " + err.Error()
 	}
 }

@@ -25,6 +25,7 @@ const (
 type item struct {
 	lesson.Step
 	question *poll.Question // nil unless the room votes
+	known    *poll.Result   // the author's answer to it, or nil
 	solution labs.ModelSolution
 	demo     *lesson.Step // what the lab plays for it, or nil
 	scene    moment.Step  // of the demo
@@ -45,6 +46,7 @@ func itemsOf(lab *labs.Lab, steps []lesson.Step) (items []*item, err error) {
 			runs = it.solution.Acts()
 			if ex.Predict != nil {
 				it.question, runs = poll.New(*ex), ex.Predict.Number != nil
+				it.known, _ = it.question.Known() // without one, only the lab can answer
 			}
 		}
 		if last := len(items) - 1; last >= 0 && items[last].isShownBy(s) {

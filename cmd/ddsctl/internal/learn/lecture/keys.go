@@ -82,12 +82,12 @@ func (l *lecture) steps(ctx context.Context) (all []action) {
 	replay := func() { l.replay(it) }
 	if l.run == nil && (it.phase == undecided || l.startError() != nil) { // Enter never tries the same in vain
 		offer(canReplay && it.outcome.source != recorded, "p", "play the recording", replay)
-		offer(open, "a", "give the answer", l.reveal)
+		offer(open && it.known != nil, "a", "give the answer", l.reveal)
 		offer(true, "n", "next", func() { l.move(1) })
 	}
 	offer(it.demo != nil && l.run == nil, "r", "run the lab", func() { l.demonstrate(ctx, it) })
-	offer(canReplay, "p", "recording", replay)
-	offer(open, "a", "answer", l.reveal)
+	offer(canReplay && (l.run == nil || l.run.source == live), "p", "recording", replay)
+	offer(open && it.known != nil, "a", "answer", l.reveal)
 	offer(open && l.run == nil && it.phase != voting, "v", "vote", l.vote)
 	return all
 }
@@ -132,13 +132,8 @@ func (l *lecture) vote() {
 // reveal resolves a question without the lab.
 func (l *lecture) reveal() {
 	it := l.items[l.at]
-	result, err := it.question.Known()
-	if err != nil {
-		l.notice = err.Error()
-		return
-	}
 	l.stop()
-	it.outcome = outcome{result: result}
+	it.outcome = outcome{result: it.known}
 	l.turn(resolved)
 }
 

@@ -88,7 +88,6 @@ func (r *room) screen() string {
 
 func (r *room) shows(patterns ...string) {
 	r.t.Helper()
-	r.t.Log("\n" + r.screen())
 	for _, pattern := range patterns {
 		assert.Regexp(r.t, pattern, r.screen())
 	}
@@ -305,8 +304,13 @@ func TestEveryQuestionCanBePutToAVote(t *testing.T) {
 				continue
 			}
 			asked = append(asked, q.ID)
-			known, err := q.Known()
-			require.NoError(t, err, q.ID)
+			known, resolve := r.items[r.at].known, "a"
+			if known == nil { // its number differs from run to run
+				r.loadRecording()
+				o := outcome{seen: *r.recorded}
+				require.NoError(t, o.judge(t.Context(), r.items[r.at]))
+				known, resolve = o.result, "p"
+			}
 			r.keys("v")
 			r.votes(1, q.Spell(known.Answer))
 			r.shows("is open: 1 vote")
@@ -316,7 +320,8 @@ func TestEveryQuestionCanBePutToAVote(t *testing.T) {
 			for _, c := range q.Options {
 				r.votes(1, c.Key)
 			}
-			r.keys("a")
+			r.keys(resolve)
+			r.wait(longestReplay)
 			r.shows("first vote: 1 of 1 right")
 		}
 		for _, ex := range r.lab.Format.Exercises {

@@ -11,6 +11,17 @@ The guide's commands:
   - TestOnlyACopyWithTheCataloguesCommandsIsNoStranger
   - TestWithheldCommandsAreShownAndOnlyWhatTheLearnerTypesRuns
 
+Control:
+  - TestAPhoneCanOnlyVote
+  - TestTheProjectorAnswersOnlyToItsOwnName
+
+Votes:
+  - TestAPhoneCanOnlyVote
+  - TestNoAnswerReachesAPhoneBeforeTheResult
+
+Floods of votes:
+  - TestAFloodStopsNoOtherVoterAtItsAddress
+
 Programs under test:
   - TestAProgramIsConfinedWhateverItsLabSays
   - TestOnlyRegularSourceFilesLeaveTheFolder
