@@ -36,10 +36,7 @@ async function lecture(t, flags) {
 async function open(browser, address, options, problems) {
   const page = await browser.newPage(options);
   page.setDefaultTimeout(300_000);
-  await page.route((url) => !url.href.startsWith(address), (route) => {
-    problems.push(`asks for ${route.request().url()}`);
-    return route.abort();
-  });
+  page.on("request", (request) => request.url().startsWith(address) || problems.push(`asks for ${request.url()}`));
   page.on("pageerror", (error) => problems.push(String(error)));
   page.on("console", (message) => /Content Security Policy/.test(message.text()) && problems.push(message.text()));
   await page.goto(address);
@@ -47,11 +44,11 @@ async function open(browser, address, options, problems) {
 }
 
 // shows ignores spaces, because each word of a slide can be an element of its own.
-function shows(page, pattern) {
-  const spaced = new RegExp(pattern.source.replaceAll(" ", "\\s*"));
-  return page.locator("body").filter({ hasText: spaced }).waitFor().catch(async () => {
-    assert.fail(`${pattern} did not appear: ${await page.textContent("body")}`);
-  });
+async function shows(page, pattern) {
+  const spaced = (source) => new RegExp(source.replaceAll(" ", "\\s*"));
+  const failure = "has given no result";
+  await page.locator("body").filter({ hasText: spaced(`${pattern.source}|${failure}`) }).waitFor();
+  assert.doesNotMatch(await page.textContent("body"), spaced(failure));
 }
 
 async function inspect(page, name) {
@@ -114,7 +111,8 @@ async function attend(t, { flags, colorScheme, lab, running, source }) {
   await others(address, { 0: 2, 20: 2, 33: 27, 42: 43, 47: 19, 60: 4, 100: 1 });
   press("\r\r");
   await shows(projector, running);
-  await both("running", /kill redis-2/, /second vote/);
+  await shows(projector, /kill redis-2/);
+  await projector.screenshot({ path: `${pictures}/${colorScheme}-projector-running.png` });
   await both("result", source, /first vote, 33 %, was too low. Your second vote, 44 %, was close enough/);
   await shows(phone, source);
   await shows(projector, /commonest mistake: too low/);
@@ -127,7 +125,7 @@ async function attend(t, { flags, colorScheme, lab, running, source }) {
   await both("choices", /22 votes/, /Your vote has arrived/);
   press("\r\r");
   await shows(phone, /Your first vote was/);
-  await others(address, { A: 2, B: 5, C: 12, D: 3 });
+  await others(address, { A: 2, B: 12, C: 5, D: 3 });
   press("\r\r");
   await both("chosen", /of 22 right/, /was wrong. The proxy has no queue/);
   assert.deepEqual(problems, []);

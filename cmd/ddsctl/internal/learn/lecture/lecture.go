@@ -9,8 +9,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -80,8 +80,8 @@ func Give(ctx context.Context, ws *workspace.Workspace, o Options) (err error) {
 	if !ws.FullScreen() {
 		return hint.Wrap(errors.New("a lecture needs a terminal"), "to read its steps, run `ddsctl learn LAB | less`")
 	}
-	var shown atomic.Pointer[slide.Slide]
-	shown.Store(&slide.Slide{})
+	var shown atomic.Pointer[projection]
+	shown.Store(project(slide.Slide{}))
 	stop, err := l.serve(o, &shown)
 	if err != nil {
 		return err
@@ -100,8 +100,25 @@ func Give(ctx context.Context, ws *workspace.Workspace, o Options) (err error) {
 	return l.present(ctx, ws.Console, &shown)
 }
 
+// projection is a slide with its pictures for a light and a dark browser, which are drawn when they are first needed.
+type projection struct {
+	slide.Slide
+	svg map[bool]func() string
+}
+
+func project(s slide.Slide) *projection {
+	draw := func(light bool) func() string {
+		return sync.OnceValue(func() string {
+			var b strings.Builder
+			_ = picture.SVG(&b, s.Draw(), s.Theme(theme.Options{Light: light}), s.Title) // a Builder does not fail
+			return b.String()
+		})
+	}
+	return &projection{s, map[bool]func() string{true: draw(true), false: draw(false)}}
+}
+
 // serve starts both pages. The projector has a port of its own, so that a proxy for the phones does not publish it.
-func (l *lecture) serve(o Options, shown *atomic.Pointer[slide.Slide]) (stop func(), err error) {
+func (l *lecture) serve(o Options, shown *atomic.Pointer[projection]) (stop func(), err error) {
 	phones, err := net.Listen("tcp", o.Listen)
 	if err != nil {
 		return nil, hint.Wrap(fmt.Errorf("serve the voting page: %w", err), "choose another address: --listen :7071")
@@ -113,10 +130,7 @@ func (l *lecture) serve(o Options, shown *atomic.Pointer[slide.Slide]) (stop fun
 	l.address, l.projector = cmp.Or(o.URL, hall.URL(phones)), hall.URL(projector)
 	l.hall.Show(l.topic())
 	stopPhones := hall.Serve(phones, l.hall.Handler())
-	stopProjector := hall.Serve(projector, hall.Projector(func(w io.Writer, light bool) error {
-		s := shown.Load()
-		return picture.SVG(w, s.Draw(), s.Theme(theme.Options{Light: light}), s.Title)
-	}))
+	stopProjector := hall.Serve(projector, hall.Projector(func(light bool) string { return shown.Load().svg[light]() }))
 	return func() {
 		stopPhones()
 		stopProjector()

@@ -22,8 +22,9 @@ const (
 	live, recorded = poll.Live, poll.Recorded
 	// longestReplay is how long the room waits for a recorded result. A longer recording is played faster.
 	longestReplay = 15 * time.Second
-	// drawnSnapshots limits the work for a frame.
-	drawnSnapshots = 90
+	// A frame is drawn from the last drawnSnapshots. The pause after it is drawingPause times as long as the drawing,
+	// so that a slow laptop has time for the keys and the lab.
+	drawnSnapshots, drawingPause = 40, 9
 )
 
 // run is a demonstration in progress. The live lab is recorded too, so that both kinds are drawn and judged alike.
@@ -35,6 +36,7 @@ type run struct {
 	cancel   func()
 
 	drawn time.Time // of the last Snapshot in body
+	due   time.Time // of the next frame
 	body  slide.Block
 }
 
@@ -118,14 +120,15 @@ func (l *lecture) advance(ctx context.Context) {
 		l.conclude(ctx, it, r, err)
 		return
 	}
-	seen := sinceSetUp(r, it, r.Snapshots)
-	if len(seen) < 2 || seen[len(seen)-1].Time.Equal(run.drawn) { // the first Snapshot has no rates
+	seen, began := sinceSetUp(r, it, r.Snapshots), l.now()
+	if len(seen) < 2 || seen[len(seen)-1].Time.Equal(run.drawn) || began.Before(run.due) { // rates need two Snapshots
 		return
 	}
 	run.drawn = seen[len(seen)-1].Time
 	frame, lines := l.frame(ctx, moment.Played{Step: it.scene}, seen), transcript(r, it, run.drawn)
 	room := max(0, slide.Rows-len(frame)-1)
 	run.body = slide.Stack(frame, lines[max(0, len(lines)-room):])
+	run.due = l.now().Add(drawingPause * l.now().Sub(began))
 }
 
 // sinceSetUp returns the last Snapshots, without those that show an earlier step.

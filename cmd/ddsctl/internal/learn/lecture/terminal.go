@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
+	"reflect"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -31,7 +31,7 @@ var keyNames = map[string]string{
 }
 
 // present shows the lecture on the terminal and obeys its keys. It stores each slide in shown.
-func (l *lecture) present(ctx context.Context, con *console.Console, shown *atomic.Pointer[slide.Slide]) error {
+func (l *lecture) present(ctx context.Context, con *console.Console, shown *atomic.Pointer[projection]) error {
 	look := theme.Options{NoColor: !con.Color(con.Stdout), ASCII: con.ASCII()}
 	look.Light = !look.NoColor && con.LightBackground()
 	keys, release, err := readKeys(con)
@@ -43,13 +43,15 @@ func (l *lecture) present(ctx context.Context, con *console.Console, shown *atom
 	defer fmt.Fprint(con.Stdout, ansi.ShowCursor, ansi.ResetModeAltScreenSaveCursor)
 	ticker := time.NewTicker(redrawInterval)
 	defer ticker.Stop()
-	for last := ""; !l.ended; {
+	var size [2]int
+	for !l.ended {
 		l.advance(ctx)
 		s := l.slide(ctx)
-		shown.Store(&s)
-		if frame := centred(s, look, con.Width(con.Stdout), con.Height(con.Stdout)); frame != last {
-			_, _ = io.WriteString(con.Stdout, con.FitColors(frame)) // a closed terminal ends the keys
-			last = frame
+		width, height := con.Width(con.Stdout), con.Height(con.Stdout)
+		if size != [2]int{width, height} || !reflect.DeepEqual(s, shown.Load().Slide) {
+			fmt.Fprint(con.Stdout, con.FitColors(centred(s, look, width, height)))
+			size = [2]int{width, height}
+			shown.Store(project(s))
 		}
 		select {
 		case <-ctx.Done():

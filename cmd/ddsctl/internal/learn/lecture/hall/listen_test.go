@@ -1,7 +1,6 @@
 package hall
 
 import (
-	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -25,7 +24,7 @@ func TestTheRoomGetsTheAddressOfTheWiFi(t *testing.T) {
 }
 
 func TestTheProjectorAnswersOnlyToItsOwnName(t *testing.T) {
-	page := Projector(func(io.Writer, bool) error { return nil })
+	page := Projector(func(bool) string { return "" })
 	for host, want := range map[string]int{"127.0.0.1:1": http.StatusOK, "other.test:1": http.StatusForbidden} {
 		response := httptest.NewRecorder()
 		page.ServeHTTP(response, httptest.NewRequest("GET", "http://"+host+"/screen", nil))

@@ -151,16 +151,16 @@ func (h *Hall) vote(r *http.Request, text string) reply {
 	return reply{status: http.StatusOK, view: h.viewOf(v)}
 }
 
-// Projector returns a page that shows the lecturer's screen, which draw writes as SVG. It is for a listener on
+// Projector returns a page that shows the lecturer's screen, which draw returns as SVG. It is for a listener on
 // 127.0.0.1, and refuses other names, with which a foreign page in the lecturer's browser could read it.
-func Projector(draw func(w io.Writer, light bool) error) http.Handler {
+func Projector(draw func(light bool) string) http.Handler {
 	routes := http.NewServeMux()
 	routes.Handle("GET /{$}", file("projector.html"))
 	routes.Handle("GET /projector.js", file("projector.js"))
 	routes.Handle("GET /page.css", file("page.css"))
 	routes.HandleFunc("GET /screen", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "image/svg+xml")
-		_ = draw(w, r.URL.Query().Has("light")) // the page asks again
+		_, _ = io.WriteString(w, draw(r.URL.Query().Has("light"))) // the page asks again
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		protect(w)

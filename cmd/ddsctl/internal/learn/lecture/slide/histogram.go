@@ -88,10 +88,14 @@ func histogram(n format.Number, rounds []poll.Votes, r *poll.Result, rows int) B
 	if len(rounds) > 1 {
 		width = 3
 	}
+	unit := ""
+	if n.Unit != "" && len(n.Unit) <= len("ms") {
+		unit = " " + n.Unit
+	}
 	highest := max(slices.Max(counts[0][:]), slices.Max(counts[1][:]))
 	for bin, label := range labels {
-		if cell.Width(label+" "+n.Unit) < binWidth && cell.Width(n.Unit) <= 2 && n.Unit != "" {
-			label += " " + n.Unit
+		if cell.Width(label+unit) < binWidth {
+			label += unit
 		}
 		area.Text(bin*binWidth, base, "───┬───", cell.In(cell.Dim), binWidth)
 		area.Center(bin*binWidth, base+1, binWidth, label, bold(cell.Plain))
@@ -109,7 +113,7 @@ func histogram(n format.Number, rounds []poll.Votes, r *poll.Result, rows int) B
 			area.Set(x, y, '┃', bold(cell.Good))
 		}
 		area.Set(x, base, '▲', bold(cell.Good))
-		flag := " " + r.Answer + " "
+		flag := " " + r.Answer + unit + " "
 		area.Text(min(max(0, x-len(flag)/2), columns-len(flag)), 0, flag, bold(cell.Good).With(cell.Reverse), columns)
 	}
 	return Picture(canvas)

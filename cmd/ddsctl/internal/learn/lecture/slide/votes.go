@@ -63,7 +63,7 @@ func (b Block) WithCount(votes, round int) Block {
 // Answers shows how the room has voted, below the question if there is room.
 func Answers(q *poll.Question, rounds poll.Rounds) Block {
 	text := Text(q.Text)
-	if all := Stack(text, chart(q, rounds, nil, Rows-len(text)-1)); len(all) <= Rows {
+	if all := Stack(text, chart(q, rounds, nil, Rows-len(text)-2)); len(all) <= Rows {
 		return all
 	}
 	return chart(q, rounds, nil, Rows-1)

@@ -30,7 +30,7 @@ function element(name, properties, ...children) {
 function showQuestion() {
   $("text").innerHTML = view.text ?? "";
   $("label").textContent = view.form ?? "";
-  $("number").value = "";
+  $("number").value = view.vote ?? "";
   $("choices").replaceChildren(...(view.choices ?? []).map(({ letter, text }) =>
     element("button", { value: letter, onclick: () => cast(letter) }, element("b", {}, letter), element("span", { innerHTML: text }))));
 }
@@ -67,9 +67,9 @@ function show(next) {
 }
 
 function status() {
-  if (pending) return connected ? ["", "Sending your vote …"] : ["bad", "No connection. Your vote is not confirmed yet. Trying again …"];
+  if (pending) return connected ? ["", "Sending your vote …"] : ["bad", "No connection. Your vote is not confirmed yet. Trying again."];
   const arrived = view.vote && !view.result ? `Your vote has arrived: ${view.vote}.` : "";
-  if (!connected) return ["bad", `No connection to the lecture. Trying again … ${arrived}`];
+  if (!connected) return ["bad", `No connection to the lecture. Trying again. ${arrived}`];
   if (refusal) return ["bad", `Not counted: ${refusal} ${view.vote ? `Your vote is still ${view.vote}.` : ""}`];
   if (!view.poll) return ["good", "You have joined."];
   if (view.result) return ["", view.result.verdicts ? "The result is in." : "You did not vote on this question."];
