@@ -29,7 +29,7 @@ func luminance(c theme.RGB) float64 {
 
 func TestWordsCanBeReadOnEveryBackground(t *testing.T) {
 	words := []cell.Ink{cell.Dim, cell.Focus, cell.Title, cell.Accent, cell.Good, cell.Warn, cell.Bad, cell.Info, cell.Role, cell.First, cell.Second, cell.Third}
-	for _, look := range []*theme.Theme{theme.New(theme.Options{}), theme.New(theme.Options{Light: true})} {
+	for _, look := range measurable(t) {
 		papers := map[string]theme.RGB{"paper": look.Paper, "banner": look.Colors[cell.Banner], "chosen": look.Colors[cell.Chosen], "band": look.Colors[cell.Band]}
 		for name, paper := range papers {
 			for _, ink := range words {
@@ -44,7 +44,7 @@ func TestWordsCanBeReadOnEveryBackground(t *testing.T) {
 }
 
 func TestHeatGrowsTowardsTheContrast(t *testing.T) {
-	for _, look := range []*theme.Theme{theme.New(theme.Options{}), theme.New(theme.Options{Light: true})} {
+	for _, look := range measurable(t) {
 		before := 1.0
 		for ink := cell.Heat0; ink < cell.Heat0+cell.HeatShades; ink++ {
 			now := contrast(look.Colors[ink], look.Paper)

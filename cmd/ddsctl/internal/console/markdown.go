@@ -28,7 +28,7 @@ func (c *Console) Markdown(text string) error {
 		return err
 	}
 	color := c.Color(c.Stdout)
-	look := theme.New(theme.Options{Light: color && c.LightBackground(), NoColor: !color, ASCII: c.ASCII()})
+	look := c.Theme(theme.Options{Light: color && c.LightBackground(), NoColor: !color, ASCII: c.ASCII()})
 	look.Palette.Plain = !color
 	set := markdown.Canvas(markdown.Set(text, min(c.Width(c.Stdout), maxTextWidth))).Encode(&look.Palette)
 	_, err := lipgloss.Fprintln(c.Stdout, set) // in colours that the terminal supports
