@@ -3,6 +3,7 @@ package tui
 import (
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"charm.land/bubbles/v2/key"
@@ -105,9 +106,10 @@ func (m *Model) rate(up int) tea.Cmd {
 		m.rates[t.Workload] = to
 		change := m.lab().Rate(t.Workload, from, to)
 		if n := len(m.acts.waiting); n > 0 {
-			if _, ok := m.acts.waiting[n-1].rateOf(t.Workload); ok { // only the last of several waiting numbers matters
+			// Only the last of several waiting numbers matters.
+			if _, ok := m.acts.waiting[n-1].rateOf(t.Workload); ok && m.acts.waiting[n-1].act.Undo != nil {
 				change.Undo = m.acts.waiting[n-1].act.Undo
-				m.acts.waiting = m.acts.waiting[:n-1]
+				m.acts.drop(m.acts.waiting[n-1])
 			}
 		}
 		return m.do(change, false, nil)
@@ -147,6 +149,11 @@ func (m *Model) scale(node string, by int) tea.Cmd {
 	for _, o := range m.last.Nodes {
 		if o.Service == n.Service {
 			count++
+		}
+	}
+	for _, j := range slices.Concat(m.unseenChanges(), m.acts.jobs, m.acts.waiting) {
+		if asked, ok := j.replicasOf(n.Service); ok {
+			count = asked
 		}
 	}
 	if n.Service == "" || count+by < 0 {
@@ -198,4 +205,15 @@ func (j *job) rateOf(workload string) (float64, bool) {
 		return 0, false
 	}
 	return parseFloat(j.act.Args[i+1])
+}
+
+// replicasOf returns the number of replicas that a command sets for a service.
+func (j *job) replicasOf(service string) (int, bool) {
+	args := j.act.Args
+	if len(args) < 3 || args[1] != "scale" {
+		return 0, false
+	}
+	number, named := strings.CutPrefix(args[len(args)-1], service+"=")
+	count, err := strconv.Atoi(number)
+	return count, named && err == nil
 }

@@ -14,7 +14,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/act"
 )
 
@@ -23,7 +22,8 @@ import (
 type acts struct {
 	jobs    []*job
 	waiting []*job // changes that start when the current one has finished
-	undo    []*job // the finished actions that u undoes, the latest last
+	undo    []*job // the actions that u undoes, in the order of their keys
+	changed []*job // the latest changes that have succeeded
 	said    *job   // the action shown in the bottom line
 	note    string
 	wg      sync.WaitGroup
@@ -45,8 +45,8 @@ type job struct {
 	// shown is set if the output is worth a window.
 	shown bool
 	after func(m *Model, j *job) tea.Cmd
-	// undo is set for the wish to undo the action that runs before this one.
-	undo bool
+	// turn replaces the command for a key that only waits for the changes before it.
+	turn func() tea.Cmd
 }
 
 type (
@@ -74,6 +74,11 @@ const keptOutput = 1000
 
 // do runs an action. If after is not nil, it is called when the action has finished.
 func (m *Model) do(a act.Act, shown bool, after func(*Model, *job) tea.Cmd) tea.Cmd {
+	return m.doIn(m.project(), a, shown, after)
+}
+
+// doIn runs an action on a lab that may no longer be on display.
+func (m *Model) doIn(project string, a act.Act, shown bool, after func(*Model, *job) tea.Cmd) tea.Cmd {
 	m.acts.note = ""
 	if m.options.Commander == nil {
 		m.acts.note = "not possible during a replay: " + a.Command()
@@ -83,13 +88,37 @@ func (m *Model) do(a act.Act, shown bool, after func(*Model, *job) tea.Cmd) tea.
 	if a.Terminal {
 		return m.inTerminal(a)
 	}
-	j := &job{act: a, lab: m.project(), started: m.options.Now(), shown: shown, after: after}
+	j := &job{act: a, lab: project, started: m.options.Now(), shown: shown, after: after}
 	m.acts.said = j
-	if ordered(a.Args) && m.acts.changing() != nil {
+	if j.undoable() {
+		m.acts.undo = append(m.acts.undo, j)
+	}
+	if j.ordered() && m.acts.changing() != nil {
 		m.acts.waiting = append(m.acts.waiting, j)
 		return nil
 	}
 	return m.launch(j)
+}
+
+// inTurn calls f when the changes of all earlier keys have finished.
+func (m *Model) inTurn(f func() tea.Cmd) tea.Cmd {
+	if m.acts.changing() == nil {
+		return f()
+	}
+	m.acts.waiting = append(m.acts.waiting, &job{turn: f})
+	return nil
+}
+
+// drop forgets a job if it has not started.
+func (a *acts) drop(j *job) {
+	if !slices.Contains(a.waiting, j) {
+		return
+	}
+	same := func(o *job) bool { return o == j }
+	a.waiting, a.undo = slices.DeleteFunc(a.waiting, same), slices.DeleteFunc(a.undo, same)
+	if a.said == j {
+		a.said = a.changing()
+	}
 }
 
 // inTerminal runs a command that needs the terminal. The dashboard hides its messages when it returns, so it shows the
@@ -122,9 +151,12 @@ func ordered(args []string) bool {
 	return len(args) > 1 && slices.Contains([]string{"fault inject", "fault heal", "traffic set", "traffic start", "traffic stop", "lab scale"}, args[0]+" "+args[1])
 }
 
+// ordered reports whether a job waits for earlier changes, and later ones wait for it. A guide's line can be a fault.
+func (j *job) ordered() bool { return j.act.Faults || ordered(j.act.Args) }
+
 // changing returns the running command that others wait for, or nil if there is none.
 func (a *acts) changing() *job {
-	if i := slices.IndexFunc(a.jobs, func(j *job) bool { return ordered(j.act.Args) }); i >= 0 {
+	if i := slices.IndexFunc(a.jobs, (*job).ordered); i >= 0 {
 		return a.jobs[i]
 	}
 	return nil
@@ -256,8 +288,8 @@ func (m *Model) jobDone(j *job, err error) tea.Cmd {
 			m.overlay = &output{job: j}
 		}
 	} else {
-		if j.act.Faults || j.act.Undo != nil {
-			m.acts.undo = append(m.acts.undo, j)
+		if ordered(j.act.Args) {
+			m.acts.changed = append(m.unseenChanges(), j)
 		}
 		if j.shown && len(j.lines) > 1 && m.overlay == nil {
 			m.overlay = &output{job: j}
@@ -270,71 +302,14 @@ func (m *Model) jobDone(j *job, err error) tea.Cmd {
 	for len(m.acts.waiting) > 0 && m.acts.changing() == nil {
 		next := m.acts.waiting[0]
 		m.acts.waiting = m.acts.waiting[1:]
-		if next.undo {
-			cmds = append(cmds, m.undoLast())
+		if next.turn != nil {
+			cmds = append(cmds, next.turn())
 			continue
 		}
+		m.acts.said = next
 		cmds = append(cmds, m.launch(next))
 	}
 	return tea.Batch(cmds...)
-}
-
-// undoLast undoes the last action: it restores a changed setting, or heals an injected fault. If the action has not
-// finished, it is undone afterwards; if it has not even started, it never runs.
-func (m *Model) undoLast() tea.Cmd {
-	if n := len(m.acts.waiting); n > 0 && !m.acts.waiting[n-1].undo {
-		m.acts.note = "did not run: " + m.acts.waiting[n-1].act.Command()
-		m.acts.waiting = m.acts.waiting[:n-1]
-		clear(m.rates)
-		return nil
-	}
-	if m.acts.changing() != nil {
-		m.acts.waiting = append(m.acts.waiting, &job{undo: true})
-		return nil
-	}
-	for len(m.acts.undo) > 0 {
-		last := m.acts.undo[len(m.acts.undo)-1]
-		m.acts.undo = m.acts.undo[:len(m.acts.undo)-1]
-		if last.act.Undo != nil {
-			clear(m.rates)
-			return m.do(act.Act{Title: "undo " + last.act.Title, Args: last.act.Undo}, false, nil)
-		}
-		if id := last.fault(); id != "" {
-			if m.last.Time.Before(last.ended.Add(faultSeen)) || slices.ContainsFunc(m.last.Faults, func(f telemetry.Fault) bool { return f.ID == id }) {
-				return m.do(m.lab().Heal(id), false, nil)
-			}
-			continue // it has ended by itself
-		}
-		if len(m.last.Faults) > 0 {
-			break
-		}
-	}
-	if n := len(m.last.Faults); n > 0 {
-		newest := m.last.Faults[0]
-		for _, f := range m.last.Faults {
-			if f.Start.After(newest.Start) {
-				newest = f
-			}
-		}
-		return m.do(m.lab().Heal(newest.ID), false, nil)
-	}
-	m.acts.note = "nothing to undo"
-	return nil
-}
-
-// faultSeen is the time after which a Snapshot contains a new fault.
-const faultSeen = 2 * time.Second
-
-// fault returns the ID of the fault that a command has injected. It is in the first column of the table that the command
-// prints. fault returns "" if the command printed no table, or one with several faults.
-func (j *job) fault() string {
-	for i, line := range j.lines {
-		if strings.HasPrefix(line, "ID ") && len(j.lines) == i+2 {
-			id, _, _ := strings.Cut(j.lines[i+1], " ")
-			return id
-		}
-	}
-	return ""
 }
 
 // message returns what the bottom line shows about the last action, with its symbol and colour.
@@ -361,7 +336,7 @@ func (m *Model) message() (mark rune, ink cell.Ink, text string) {
 		return '✗', cell.Bad, text
 	}
 	text = j.act.Command()
-	if j.act.Faults || j.act.Undo != nil {
+	if j.undoable() {
 		text += "  (u undoes it)"
 	}
 	return '✓', cell.Good, text

@@ -49,9 +49,9 @@ func (m *Model) between(from, to time.Time) []telemetry.Snapshot {
 	return shown[first:min(max(index(to), first)+1, len(shown))]
 }
 
-func exchangesOf(snapshots []telemetry.Snapshot) (all []telemetry.Exchange) {
+func (m *Model) exchangesOf(snapshots []telemetry.Snapshot) (all []telemetry.Exchange) {
 	for _, s := range snapshots {
-		all = append(all, s.Exchanges...)
+		all = append(all, m.timeline.archive.Requests(s)...)
 	}
 	return all
 }
@@ -88,9 +88,14 @@ func around(all []telemetry.Exchange, e telemetry.Exchange) (found []telemetry.E
 // telling returns the recent request that makes the best diagram: the one with the largest trace or, without traces,
 // the one during which most links were used, preferably a failed one, and with the fewest other requests.
 func (m *Model) telling() *telemetry.Exchange {
-	all, selects := exchangesOf(m.between(m.last.Time.Add(-reach/3), m.last.Time)), m.requests.selects()
+	all, selects := m.exchangesOf(m.between(m.last.Time.Add(-reach/3), m.last.Time)), m.requests.selects()
 	if !slices.ContainsFunc(all, selects) {
-		all = exchangesOf(m.timeline.shown)
+		for _, s := range slices.Backward(m.timeline.shown) {
+			if len(m.timeline.archive.Select(s, selects)) > 0 {
+				all = m.exchangesOf(m.between(s.Time.Add(-reach), s.Time.Add(reach)))
+				break
+			}
+		}
 	}
 	traces, called := map[string]int{}, map[string]bool{}
 	for _, e := range all {
@@ -167,7 +172,7 @@ func (m *Model) buildDiagram() {
 		return
 	}
 	e := *d.anchor
-	all := exchangesOf(m.between(e.Time.Add(-reach), endOf(e).Add(reach)))
+	all := m.exchangesOf(m.between(e.Time.Add(-reach), endOf(e).Add(reach)))
 	if e.Trace == "" {
 		e = outermost(all, e)
 		e.Trace = ""

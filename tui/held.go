@@ -13,11 +13,23 @@ import (
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
-// Seen returns the Snapshots that the dashboard has of the lab on display, oldest first.
+// Seen returns the Snapshots that the dashboard has of the lab on display, oldest first, without single requests.
 func (p *lessonPage) Seen() []telemetry.Snapshot {
+	return p.snapshots(func(t *timeline) []telemetry.Snapshot { return t.all })
+}
+
+// Scene returns a moment with its Snapshots, including their single requests.
+func (p *lessonPage) Scene(found moment.Found) *moment.Scene {
+	return found.In(p.snapshots(func(t *timeline) []telemetry.Snapshot {
+		return t.archive.Whole(found.In(t.all).Seen...)
+	}))
+}
+
+// snapshots reads the timeline in the dashboard's goroutine.
+func (p *lessonPage) snapshots(read func(*timeline) []telemetry.Snapshot) []telemetry.Snapshot {
 	seen := make(chan []telemetry.Snapshot, 1)
 	p.send(func(m *Model) tea.Cmd {
-		seen <- m.timeline.all
+		seen <- read(&m.timeline)
 		return nil
 	})
 	select {

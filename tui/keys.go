@@ -16,6 +16,7 @@ func bind(group, keys, shown, help string, more ...string) binding {
 
 var (
 	keyQuit    = bind("general", "q", "q", "quit", "ctrl+c")
+	keySuspend = bind("general", "ctrl+z", "ctrl+z", "go to the shell; fg returns")
 	keyHelp    = bind("general", "?", "?", "show this help")
 	keyPalette = bind("general", ":", ":", "run any ddsctl command")
 	keyFilter  = bind("general", "/", "/", "filter")
@@ -74,7 +75,7 @@ var (
 	keyKill     = bind("actions", "x", "x", "kill the node; on page 4, cut the link")
 	keyPause    = bind("actions", "p", "p", "pause the node")
 	keyFaults   = bind("actions", "f", "f", "all faults for the node or the link")
-	keyUndo     = bind("actions", "u", "u", "undo: heal the last fault")
+	keyUndo     = bind("actions", "u", "u", "undo the last action")
 	keyHealAll  = bind("actions", "U", "U", "heal all faults")
 	keyFaster   = bind("actions", ">", "> <", "increase or reduce traffic", ".")
 	keySlower   = bind("", "<", "<", "", ",")
@@ -93,5 +94,6 @@ func shownKeys() []binding {
 		keyIn, keyReset, keyFold, keyPan, keyForget, keyLesson,
 		keyRequests, keySequence, keyFailed, keyFreeze, keyStepBack, keyEarlier, keyFaultBefore,
 		keyKill, keyPause, keyFaults, keyUndo, keyHealAll, keyFaster, keyGrow, keyShell, keyLogs, keyScenario, keyCheck, keyOutput,
-		keyPalette, keyFilter, keyBack, keyPage, keyBefore, keyCopy, keyMouse, keyPicture, keyVector, keyFilm, keyLabs, keyHelp, keyQuit}
+		keyPalette, keyFilter, keyBack, keyPage, keyBefore, keyCopy, keyMouse,
+		keyPicture, keyVector, keyFilm, keyLabs, keyHelp, keySuspend, keyQuit}
 }

@@ -279,7 +279,7 @@ func (p *lessonPage) Predict(prediction Prediction) {
 
 func (p *lessonPage) Measure() (done func()) {
 	p.send(func(m *Model) tea.Cmd {
-		p.measured.begin(m.timeline.all)
+		p.measured.begin(m.timeline.latest)
 		return nil
 	})
 	return func() { p.tell(func() { p.measured.live = false }) }

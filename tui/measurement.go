@@ -43,9 +43,7 @@ func (c *measurement) begin(past []telemetry.Snapshot) {
 	}
 	*c = measurement{Prediction: c.Prediction, begun: true, live: true}
 	for _, s := range past {
-		if past[len(past)-1].Time.Sub(s.Time) <= leadIn {
-			c.add(s)
-		}
+		c.add(s)
 	}
 }
 

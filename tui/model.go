@@ -9,6 +9,7 @@ import (
 	"time"
 
 	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
@@ -80,6 +81,7 @@ type Model struct {
 	ctx     context.Context // of the program, for the goroutines that messages start
 	options Options
 	theme   *theme.Theme
+	colors  colorprofile.Profile // of the terminal
 	width   int
 	height  int
 	screen  screen
@@ -136,6 +138,7 @@ type Model struct {
 	phase      int
 	drawn      time.Time
 	dirty      bool
+	stale      bool        // the next step of the dots draws the whole frame
 	moved      bool        // the dots have moved since the last frame
 	graph      cell.Region // the place of the topology in the last frame
 	canvas     *cell.Canvas
@@ -191,7 +194,7 @@ func (m *Model) show(s *Session) {
 	if m.options.Opened != nil {
 		m.options.Opened(s)
 	}
-	m.views = newViews(s.Views)
+	m.views = newViews(s.Views, &m.timeline.archive)
 	m.guide = pane.NewGuide(s.Guide)
 	m.guide.Marks = true
 	m.screen = screenLab
@@ -272,6 +275,13 @@ func (m *Model) motion() tea.Cmd {
 	return tea.Tick(motionInterval, func(time.Time) tea.Msg { return motionMsg{} })
 }
 
+// redrawSoon draws a new frame, together with the next step of the dots if they move. Sending a frame to the terminal
+// costs more than computing it, however little has changed.
+func (m *Model) redrawSoon() {
+	m.stale = m.ticking
+	m.dirty = m.dirty || !m.ticking
+}
+
 func (m *Model) moves() bool {
 	return m.focused && !m.timeline.paused && !m.options.Still && m.screen == screenLab && (m.page == pageTopology || m.graphBeside()) && !m.table && !m.detail &&
 		m.overlay == nil && m.tier() != tierTable && m.lost == nil && !m.ended && m.view.Moving() && (m.page != pageLearn || m.graph.W > 0)
@@ -320,10 +330,14 @@ func (m *Model) update(msg tea.Msg) tea.Cmd {
 			m.setTheme(!msg.IsDark())
 		}
 	case secondMsg:
-		m.dirty = m.dirty || m.focused
+		if m.focused {
+			m.redrawSoon()
+		}
 		return second()
 	case motionMsg:
 		m.ticking = false
+		m.dirty = m.dirty || m.stale
+		m.stale = false
 		if m.moves() {
 			m.phase++
 			m.moved = true
@@ -369,7 +383,7 @@ func (m *Model) take(msg tea.Msg) tea.Cmd {
 		shells := m.findShells()
 		// Without focus, one update per second is enough.
 		if m.focused || m.options.Now().Sub(m.drawn) >= time.Second {
-			m.dirty = true
+			m.redrawSoon()
 		}
 		return shells
 	case shellsMsg:
@@ -444,7 +458,7 @@ func (m *Model) data() pane.Data {
 
 func (m *Model) setTheme(light bool) {
 	m.options.Theme.Light = light
-	m.theme = theme.New(m.options.Theme)
+	m.theme = theme.For(m.colors, m.options.Theme)
 	m.dirty = true
 }
 

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
@@ -278,6 +279,19 @@ func TestOutOfSightFewFramesAreDrawn(t *testing.T) {
 	m.update(tea.BlurMsg{})
 	require.LessOrEqual(t, frames(), 11)
 	require.False(t, m.moves(), "nothing moves while it is out of sight")
+}
+
+func TestNewDataIsDrawnTogetherWithTheNextStepOfTheDots(t *testing.T) {
+	m, _, lab := acting(t, synth.ShardedRedis())
+	m.options.Still = false
+	m.Update(tea.FocusMsg{})
+	before := m.View().Content
+	lab.Kill("redis-2")
+	m.Update(watched{m.watch, snapshotMsg{m.watch, lab.Next()}})
+	require.Equal(t, before, m.View().Content)
+	m.Update(motionMsg{})
+	require.NotContains(t, ansi.Strip(before), "1 fault")
+	require.Contains(t, ansi.Strip(m.View().Content), "1 fault")
 }
 
 func TestAnUnchangedViewIsNotDrawnAgain(t *testing.T) {

@@ -21,6 +21,15 @@ func (m *Model) hittable(r cell.Region, click func(x, y int) tea.Cmd, scroll fun
 	m.hits = append(m.hits, hit{r.Place(), click, scroll})
 }
 
+// coverPage keeps clicks from reaching the page behind an overlay. A click beside the overlay closes it.
+func (m *Model) coverPage(overlay cell.Region) {
+	m.hittable(m.canvas.All(), func(int, int) tea.Cmd {
+		m.overlay = nil
+		return nil
+	}, nil)
+	m.hittable(overlay, func(int, int) tea.Cmd { return nil }, nil)
+}
+
 func (m *Model) mouse(msg tea.MouseMsg) tea.Cmd {
 	e := msg.Mouse()
 	if m.overlay != nil {

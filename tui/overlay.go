@@ -2,7 +2,6 @@ package tui
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"charm.land/bubbles/v2/key"
@@ -11,7 +10,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
@@ -21,11 +19,12 @@ type overlay interface {
 	draw(m *Model, r cell.Region)
 }
 
-// window clears a rectangle in the middle of a region and draws a frame around it.
-func window(r cell.Region, w, h int, title, right string) cell.Region {
+// window clears a rectangle in the middle of a region and draws a frame around it. A click beside it closes it.
+func (m *Model) window(r cell.Region, w, h int, title, right string) cell.Region {
 	w, h = min(w, r.W), min(h, r.H)
 	box := r.Sub((r.W-w)/2, (r.H-h)/2, w, h)
 	box.Fill(0, 0, w, h, cell.Plain)
+	m.coverPage(box)
 	return box.Panel(title, right, true)
 }
 
@@ -82,121 +81,6 @@ func (f *filter) update(m *Model, msg tea.Msg) tea.Cmd {
 
 func (f *filter) draw(m *Model, r cell.Region) { drawInput(m, r.Sub(0, r.H-1, r.W, 1), "/", &f.input) }
 
-// menu is a list of actions to choose from.
-type menu struct {
-	title  string
-	acts   []act.Act
-	at     int
-	scroll int
-	word   string // typed text that filters the list
-}
-
-func newMenu(title string, acts []act.Act) *menu { return &menu{title: title, acts: acts} }
-
-func (u *menu) shown() []act.Act {
-	var out []act.Act
-	for _, a := range u.acts {
-		if fuzzy(u.word, a.Title) {
-			out = append(out, a)
-		}
-	}
-	return out
-}
-
-func (u *menu) update(m *Model, msg tea.Msg) tea.Cmd {
-	shown := u.shown()
-	if wheel, ok := msg.(tea.MouseWheelMsg); ok {
-		u.at += map[tea.MouseButton]int{tea.MouseWheelUp: -1, tea.MouseWheelDown: 1}[wheel.Button]
-	}
-	k, ok := msg.(tea.KeyPressMsg)
-	if ok {
-		switch k.String() {
-		case "esc":
-			if u.word != "" {
-				u.word = ""
-				return nil
-			}
-			m.overlay = nil
-			return nil
-		case "up", "ctrl+p":
-			u.at--
-		case "down", "ctrl+n":
-			u.at++
-		case "pgup":
-			u.at -= 8
-		case "pgdown":
-			u.at += 8
-		case "backspace":
-			if n := len(u.word); n > 0 {
-				u.word = u.word[:n-1]
-			}
-		case "tab":
-			if u.at < len(shown) {
-				m.overlay = newPalette(m, strings.TrimPrefix(shown[u.at].Command(), "ddsctl ")+" ")
-			}
-			return nil
-		case "enter":
-			if u.at >= len(shown) {
-				return nil
-			}
-			chosen := shown[u.at]
-			m.overlay = nil
-			if chosen.Incomplete {
-				m.overlay = newPalette(m, strings.TrimPrefix(chosen.Command(), "ddsctl ")+" ")
-				return nil
-			}
-			return m.do(chosen, !chosen.Faults, nil)
-		default:
-			if len(k.Text) == 1 && k.Text[0] > ' ' {
-				u.word += k.Text
-				u.at = 0
-			} else if k.Text == " " {
-				u.word += " "
-			}
-		}
-	}
-	u.at = min(max(u.at, 0), max(len(u.shown())-1, 0))
-	return nil
-}
-
-func (u *menu) draw(m *Model, r cell.Region) {
-	shown := u.shown()
-	wide := 40
-	for _, a := range u.acts {
-		wide = max(wide, cell.Width(a.Title)+4, cell.Width(a.Command())+6)
-	}
-	title := u.title
-	if u.word != "" {
-		title += ": " + u.word
-	}
-	box := window(r, min(wide, r.W-4), min(len(u.acts)+5, r.H-2), title, "type to search")
-	rows := max(box.H-2, 1)
-	if u.at < u.scroll {
-		u.scroll = u.at
-	}
-	if u.at >= u.scroll+rows {
-		u.scroll = u.at - rows + 1
-	}
-	if len(shown) == 0 {
-		box.Text(1, 0, "nothing to choose from", cell.In(cell.Dim), box.W-2)
-	}
-	for y := 0; y < rows && u.scroll+y < len(shown); y++ {
-		style := cell.In(cell.Plain)
-		if u.scroll+y == u.at {
-			box.Fill(0, y, box.W, 1, cell.Chosen)
-			style = cell.In(cell.Title).On(cell.Chosen).With(cell.Bold)
-			box.Set(0, y, '▸', cell.In(cell.Focus).On(cell.Chosen))
-		}
-		box.Text(2, y, shown[u.scroll+y].Title, style, box.W-3)
-	}
-	if u.at < len(shown) && box.H >= 3 {
-		box.Text(1, box.H-2, "$ "+shown[u.at].Command(), cell.In(cell.Accent), box.W-2)
-	}
-	if box.H >= 2 {
-		box.Text(1, box.H-1, "enter runs it   tab edits it   esc closes", cell.In(cell.Dim), box.W-2)
-	}
-}
-
 // help lists the keys.
 type help struct{ scroll pane.Scroll }
 
@@ -249,7 +133,7 @@ func (h *help) draw(m *Model, r cell.Region) {
 	}
 	columns := min(max(r.W/55, 1), 3)
 	per := (len(rows) + columns - 1) / columns
-	box := window(r, min(56*columns+2, r.W), min(per+2, r.H), "help", "esc: close")
+	box := m.window(r, min(56*columns+2, r.W), min(per+2, r.H), "help", "esc: close")
 	h.scroll.Back = min(max(h.scroll.Back, 0), max(per-box.H, 0))
 	for i, line := range rows {
 		x, y := i/per*(box.W/columns)+1, i%per-h.scroll.Back
@@ -290,7 +174,7 @@ func (o *output) update(m *Model, msg tea.Msg) tea.Cmd {
 			if o.job.cancel != nil {
 				o.job.cancel()
 			}
-			m.acts.waiting = slices.DeleteFunc(m.acts.waiting, func(j *job) bool { return j == o.job })
+			m.acts.drop(o.job)
 			m.overlay, m.acts.note = nil, "stopped: "+o.job.act.Command()
 		case key.Matches(msg, keyCopy.Binding):
 			m.acts.note = "copied the output"
@@ -325,7 +209,7 @@ func (o *output) draw(m *Model, r cell.Region) {
 	if o.job.status != "" && !o.job.done {
 		lines = append(lines, string(spinner(m))+" "+o.job.status)
 	}
-	box := window(r, wide, min(max(len(lines), 3)+2, r.H-2), title, state)
+	box := m.window(r, wide, min(max(len(lines), 3)+2, r.H-2), title, state)
 	o.scroll.Back = min(max(o.scroll.Back, 0), max(len(lines)-box.H, 0))
 	first := max(len(lines)-box.H-o.scroll.Back, 0)
 	for y := 0; y < box.H && first+y < len(lines); y++ {

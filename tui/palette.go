@@ -9,7 +9,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/draw/theme"
 	"github.com/ddsctl/ddsctl/tui/act"
 )
 
@@ -199,6 +198,10 @@ func (p *palette) draw(m *Model, r cell.Region) {
 	}
 	box := r.Sub(0, r.H-1-n, min(wide, r.W), n)
 	box.Fill(0, 0, box.W, n, cell.Banner)
+	m.hittable(box, func(_, y int) tea.Cmd {
+		p.at = n - 1 - y
+		return nil
+	}, nil)
 	for i := range n {
 		style := cell.In(cell.Plain).On(cell.Banner)
 		y := n - 1 - i
@@ -247,8 +250,7 @@ func (m *Model) ownWord(words []string) (tea.Cmd, bool) {
 	if len(words) == 2 && words[0] == "theme" {
 		m.options.AutoTheme = false
 		m.options.Theme.NoColor = words[1] == "none"
-		m.options.Theme.Light = words[1] == "light"
-		m.theme = theme.New(m.options.Theme)
+		m.setTheme(words[1] == "light")
 		return nil, true
 	}
 	if len(words) != 1 {
@@ -276,7 +278,7 @@ func (m *Model) ownWord(words []string) (tea.Cmd, bool) {
 	case "help":
 		m.overlay = &help{}
 	case "quit", "q", "exit":
-		return m.quit(), true
+		return m.quitInTurn(), true
 	default:
 		return nil, false
 	}

@@ -63,9 +63,9 @@ func (m *Model) followStep() {
 		step = *r.current()
 	}
 	if step.Views != nil || r.views != nil {
-		r.views, m.views = step.Views, newViews(m.watch.session.Views)
+		r.views, m.views = step.Views, newViews(m.watch.session.Views, nil)
 		if step.Views != nil {
-			m.views = newViews(step.Views)
+			m.views = newViews(step.Views, nil)
 		}
 	}
 	if i := slices.IndexFunc(m.views.all, m.isStepView); i >= 0 {

@@ -150,11 +150,9 @@ func (m *Model) collectRequests() (rows []pane.RequestRow) {
 				rows = append(rows, pane.RequestRow{Exchange: telemetry.Exchange{Time: e.Time.In(zone)}, Fault: e.Text})
 			}
 		}
-		for _, e := range slices.Backward(s.Exchanges) {
-			if selects(e) {
-				e.Time = e.Time.In(zone)
-				rows = append(rows, pane.RequestRow{Exchange: e})
-			}
+		for _, e := range slices.Backward(m.timeline.archive.Select(s, selects)) {
+			e.Time = e.Time.In(zone)
+			rows = append(rows, pane.RequestRow{Exchange: e})
 		}
 		if len(rows) >= keptRequests {
 			break
@@ -189,7 +187,8 @@ func (m *Model) drawRequests(framed func(title, right string) cell.Region) {
 }
 
 func (m *Model) noRequests() string {
-	if m.watch.session.Replay && !slices.ContainsFunc(m.timeline.all, func(s telemetry.Snapshot) bool { return len(s.Exchanges) > 0 }) {
+	hasRequests := func(s telemetry.Snapshot) bool { return len(m.timeline.archive.Requests(s)) > 0 }
+	if m.watch.session.Replay && !slices.ContainsFunc(m.timeline.all, hasRequests) {
 		return "this recording contains no single requests"
 	}
 	return "no " + m.requests.title() + " until now"
@@ -202,7 +201,7 @@ const omittedLength = 10
 func (m *Model) missingRequests(snapshots []telemetry.Snapshot) string {
 	var omitted, kept uint64
 	why := ""
-	for _, s := range snapshots {
+	for _, s := range m.timeline.archive.Whole(snapshots...) {
 		omitted, kept, why = omitted+s.ExchangesOmitted, kept+uint64(len(s.Exchanges)), s.RequestsMissing()
 	}
 	if why != "" || omitted == 0 {

@@ -49,7 +49,7 @@ func TestAMarkedRequestCanBeBroken(t *testing.T) {
 	press(r.Model, "4 enter f")
 	require.Contains(t, r.plain(), "mark a request first")
 	press(r.Model, "up f")
-	require.Regexp(t, `(?s)break the next [GS]ET.*request client->twemproxy lose-response`, r.plain())
+	require.Regexp(t, `(?s)break the next [GS]ET.*request client->twemproxy .*lose the response`, r.plain())
 }
 
 func TestTheLinksOfANodeAreReachedFromTheTopology(t *testing.T) {

@@ -56,7 +56,7 @@ const filmLength = 60
 
 // film saves an animation of the last Snapshots, drawn on the current page.
 func (m *Model) film() tea.Cmd {
-	past := tail(m.timeline.shown, filmLength)
+	past := m.timeline.archive.Whole(tail(m.timeline.shown, filmLength)...)
 	for _, gap := range m.timeline.gaps {
 		if i := slices.IndexFunc(past, func(s telemetry.Snapshot) bool { return s.Time.Equal(gap) }); i+1 < len(past) {
 			past = past[i+1:]

@@ -9,8 +9,10 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/judge/lean"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
+	"github.com/ddsctl/ddsctl/tui/internal/archive"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
@@ -24,6 +26,10 @@ type timeline struct {
 	lines  []pane.LogLine
 	replay *record.Replay // nil unless all is a recording
 	paused bool
+	// archive has the single requests of a live lab, which its Snapshots in all and shown lack.
+	archive archive.Archive
+	// latest are the complete Snapshots with which the chart of a prediction begins.
+	latest []telemetry.Snapshot
 }
 
 const (
@@ -31,6 +37,8 @@ const (
 	jump = 10 * time.Second
 	// settleLength is the number of Snapshots from which the topology of a moment is rebuilt.
 	settleLength = 120
+	// spareLength is the number of Snapshots after which the memory of dropped ones is released.
+	spareLength = 20
 	// pastLines is the number of log lines that are kept for going back.
 	pastLines = 10 * keptLines
 )
@@ -39,13 +47,25 @@ const (
 func (t *timeline) add(s telemetry.Snapshot) {
 	switch {
 	case t.replay == nil && t.paused:
-		t.all = tail(append(t.all, s), 2*history.Keep)
+		t.push(s, 2*history.Keep)
 	case t.replay == nil:
-		t.all = tail(append(t.all, s), history.Keep)
+		t.push(s, history.Keep)
 		t.shown = t.all
 	case !t.paused:
 		t.shown = t.all[:min(len(t.shown)+1, len(t.all))]
 	}
+}
+
+// push appends a Snapshot of a live lab, and drops those beyond a limit.
+func (t *timeline) push(s telemetry.Snapshot, limit int) {
+	if len(t.all) == cap(t.all) { // append would make room for hundreds, and keep as many dropped ones alive
+		t.all = append(make([]telemetry.Snapshot, 0, len(t.all)+spareLength), t.all...)
+		t.archive.Keep(t.all, t.shown)
+	}
+	t.all = tail(append(t.all, t.archive.Take(lean.Snapshot(s))), limit)
+	t.latest = slices.DeleteFunc(append(t.latest, s), func(old telemetry.Snapshot) bool {
+		return s.Time.Sub(old.Time).Abs() > leadIn
+	})
 }
 
 func tail[T any](list []T, n int) []T { return list[max(len(list)-n, 0):] }
@@ -163,7 +183,7 @@ func (m *Model) seek(at int) {
 		}
 		m.history.Add(t.all[i])
 		if at-i < settleLength && len(t.all[i].Nodes) > 0 {
-			m.memory.Update(t.all[i])
+			m.memory.Update(t.archive.Whole(t.all[i])[0])
 		}
 	}
 	if t.replay != nil {

@@ -3,12 +3,17 @@ package tui
 import (
 	"context"
 	"fmt"
+	"reflect"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/base/requests/due"
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/pane"
@@ -141,4 +146,47 @@ func TestKeysMoveThroughAWholeRecording(t *testing.T) {
 	require.Contains(t, m.plain(), "replay 12:00:38")
 	press(m, "( t")
 	require.Contains(t, m.plain(), "paused at 12:00:37.5")
+}
+
+func TestTheHistoryKeepsEveryRequestInAFractionOfItsSize(t *testing.T) {
+	const each = 200
+	snapshot := func(n int) telemetry.Snapshot {
+		s := telemetry.Snapshot{Time: start.Add(time.Duration(n) * time.Second)}
+		for i := range time.Duration(each) {
+			s.Exchanges = append(s.Exchanges,
+				telemetry.Exchange{Time: s.Time.Add(-i), Duration: i, From: "a", To: "b", Failed: i%7 == 0})
+		}
+		s.Traffic = []telemetry.Traffic{{Due: &due.Report{Timed: make([]due.Group, each)}}}
+		s.Links = []telemetry.Link{{Requests: &telemetry.Requests{Due: s.Traffic[0].Due}}}
+		if n%10 == 0 {
+			s.Exchanges[1].Trace = fmt.Sprint(n)
+		}
+		return s
+	}
+	var line timeline
+	before := ostest.LiveHeap()
+	for n := range 3 * history.Keep {
+		line.add(snapshot(n))
+	}
+	unpacked := int64(history.Keep * each * reflect.TypeFor[telemetry.Exchange]().Size())
+	require.Less(t, ostest.LiveHeap()-before, unpacked/4)
+	require.NotNil(t, line.latest[0].Traffic[0].Due, "the chart of a prediction needs it")
+	require.NotNil(t, line.latest[0].Links[0].Requests.Due)
+	require.Len(t, line.all, history.Keep)
+	for i, s := range line.all {
+		require.True(t, slices.Equal(snapshot(2*history.Keep+i).Exchanges, line.archive.Requests(s)), "Snapshot %d", i)
+	}
+}
+
+func TestAWaterfallOfALiveLabHasItsRequestsAlsoInThePast(t *testing.T) {
+	r := newRunning(t, synth.ShardedRedis())
+	r.show(&Session{Project: "other", Source: none{}, Views: []format.View{
+		{Title: "one request", Widget: format.WidgetWaterfall, Request: &format.ViewRequest{To: "twemproxy"}},
+	}})
+	r.pass(20)
+	const drawn = `one request.*\n.*twemproxy.*\n.*redis-\d`
+	require.Regexp(t, drawn, r.plain())
+	r.pass(40)
+	press(r.Model, "b b")
+	require.Regexp(t, drawn, r.plain())
 }

@@ -4,6 +4,7 @@ import (
 	"charm.land/bubbles/v2/key"
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/jobcontrol"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 )
 
@@ -12,6 +13,11 @@ func (m *Model) other(msg tea.Msg) tea.Cmd {
 	switch msg := msg.(type) {
 	case jobMsg:
 		return m.jobSaid(msg)
+	case tea.ColorProfileMsg:
+		m.colors = msg.Profile
+		m.setTheme(m.options.Theme.Light)
+	case tea.ResumeMsg:
+		m.dirty = true
 	case terminalMsg:
 		m.dirty = true
 		m.acts.note = ""
@@ -47,6 +53,9 @@ func (m *Model) key(k tea.KeyPressMsg) tea.Cmd {
 		}
 		return m.quit()
 	}
+	if key.Matches(k, keySuspend.Binding) {
+		return m.suspend()
+	}
 	if m.overlay != nil {
 		return m.overlay.update(m, k)
 	}
@@ -56,7 +65,7 @@ func (m *Model) key(k tea.KeyPressMsg) tea.Cmd {
 	}
 	switch {
 	case key.Matches(k, keyQuit.Binding):
-		return m.quit()
+		return m.quitInTurn()
 	case key.Matches(k, keyHelp.Binding):
 		m.overlay = &help{}
 		return nil
@@ -101,6 +110,23 @@ func (m *Model) key(k tea.KeyPressMsg) tea.Cmd {
 func (m *Model) quit() tea.Cmd {
 	m.quitting = true
 	return tea.Quit
+}
+
+// quitInTurn quits without cancelling the changes of earlier keys.
+func (m *Model) quitInTurn() tea.Cmd {
+	if m.acts.changing() != nil {
+		m.acts.note = "quitting when your changes have finished; ctrl+c quits at once"
+	}
+	return m.inTurn(m.quit)
+}
+
+// suspend returns to the shell. It waits for changes, because they hold a lock that other commands need.
+func (m *Model) suspend() tea.Cmd {
+	if !jobcontrol.Available() {
+		m.acts.note = "there is no shell that could resume the dashboard; q quits"
+		return nil
+	}
+	return m.inTurn(func() tea.Cmd { return tea.Suspend })
 }
 
 // pageKey handles keys that switch to another page, lab or window.

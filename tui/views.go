@@ -6,6 +6,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/tui/internal/archive"
 	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
 )
 
@@ -18,9 +19,11 @@ type views struct {
 	chosen int // on the first page; len(all) means none
 }
 
-func newViews(declared []format.View) (v views) {
+func newViews(declared []format.View, requests *archive.Archive) (v views) {
 	for _, d := range declared {
-		v.all = append(v.all, mechanism.New(d))
+		view := mechanism.New(d)
+		view.Archive = requests
+		v.all = append(v.all, view)
 	}
 	return v
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
 	"github.com/ddsctl/ddsctl/internal/base/requests/reconnect"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -204,7 +205,9 @@ func (l Lab) Faults(node string, links []telemetry.Link) []Act {
 	for _, kind := range fault.Kinds() {
 		help := kind.Help()
 		switch {
-		case help.On != fault.OnLinks || help.Name == "partition":
+		case help.On != fault.OnLinks:
+		case help.Name == "partition":
+			out = append(out, l.partition(node, links)...)
 		case help.Name == string(wire.Request):
 			for _, link := range links {
 				if link.From == node || link.To == node {
@@ -220,6 +223,27 @@ func (l Lab) Faults(node string, links []telemetry.Link) []Act {
 		}
 	}
 	return out
+}
+
+// partition returns the fault that splits a node from those that it has links with, if there are any. Unlike with
+// isolate, the traffic client still reaches both sides.
+func (l Lab) partition(node string, links []telemetry.Link) []Act {
+	var peers []string
+	for _, link := range links {
+		if !link.Loopback && (link.From == node || link.To == node) {
+			peers = append(peers, link.From, link.To)
+		}
+	}
+	peers = slices.DeleteFunc(peers, func(name string) bool {
+		return slices.Contains([]string{node, wire.Host, wire.Outside, engine.HelperClient}, name)
+	})
+	if len(peers) == 0 {
+		return nil
+	}
+	slices.Sort(peers)
+	a := l.Fault("partition", []string{node, strings.Join(slices.Compact(peers), ",")})
+	a.Title = "partition " + node
+	return []Act{a}
 }
 
 // LinkFaults returns the faults that can be injected into a link, in either direction.
@@ -305,10 +329,7 @@ func (l Lab) kind(help fault.Help, target string) []Act {
 	var out []Act
 	for _, params := range help.Presets {
 		a := l.Fault(help.Name, []string{target}, params...)
-		a.Title = help.Name + " " + target + " " + params[1]
-		if len(params) > 3 {
-			a.Title += " ±" + params[3]
-		}
+		a.Title += " " + strings.Join(params, " ")
 		out = append(out, a)
 	}
 	return out

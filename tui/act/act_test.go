@@ -51,9 +51,7 @@ func TestWhatIsOfferedIsWhatFaultInjectTakes(t *testing.T) {
 		require.NotContains(t, a.Title, "x->y")
 	}
 	for _, kind := range fault.Kinds() {
-		if name := kind.Help().Name; name != "partition" { // needs groups of nodes
-			require.True(t, kinds[name], name)
-		}
+		require.True(t, kinds[kind.Help().Name], kind.Help().Name)
 	}
 }
 

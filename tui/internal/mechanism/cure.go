@@ -39,6 +39,7 @@ func (v *View) Cured(snapshots []telemetry.Snapshot, found moment.Found) Cure {
 	}
 	without, with := New(v.View), New(v.View)
 	with.palette = without.palette // a part looks the same in both
+	with.Archive = v.Archive
 	draw := func(view *View, scene *moment.Scene, title string) Outcome {
 		o := Outcome{Picture: view.Held(scene.Seen, scene.Found)}
 		o.Title = title

@@ -18,11 +18,15 @@ import (
 	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/archive"
 )
 
 // View turns Snapshots into pictures. It remembers what it has read from each Snapshot.
 type View struct {
 	format.View
+	// Archive has the requests that were taken from the Snapshots. It may be nil.
+	Archive *archive.Archive
+
 	series  []placed
 	palette *palette
 	mistake error // in a declaration that was not checked, such as that of a recording

@@ -142,6 +142,7 @@ func (v *View) requests(recent []telemetry.Snapshot, from, to time.Time) (select
 		if s.Time.Before(from) || s.Time.After(to) {
 			continue
 		}
+		s.Exchanges = v.Archive.Requests(s)
 		cancelled := cancel.Among(s.Exchanges)
 		for _, e := range s.Exchanges {
 			left := slices.ContainsFunc(v.Request.Without, func(name string) bool { return is(e.To, name) })

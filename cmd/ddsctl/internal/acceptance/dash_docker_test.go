@@ -134,8 +134,10 @@ func TestDashInATerminal(t *testing.T) {
 	s.hides("what the exercise's check found", `0 of 2 points`)
 	require.Contains(t, s.text(), project, "all of it on the lab that is watched")
 
-	s.keys("q")
+	s.keys("p", "u", "Up", "x", "q") // faster than their commands
 	s.shows("the end", `left with 0`)
+	require.Contains(t, s.text(), "still active in "+project+": kill redis-1")
+	require.NotContains(t, s.text(), "pause redis-2")
 	s.shows("that the terminal echoes again", `[^-]echo\b`) // stty shows it shortly after the exit
 	s.shows("that the terminal reads lines again", `[^-]icanon`)
 	require.NotContains(t, s.text(), "topology", "the screen is restored")
@@ -162,4 +164,30 @@ func TestDashGivesTheTerminalBackOnSIGTERM(t *testing.T) {
 	s.shows("the end", `left`)
 	s.shows("that the terminal reads lines again", `[^-]icanon`)
 	require.NotContains(t, s.text(), "topology")
+}
+
+func TestCtrlZSuspendsTheDashboardIfAShellCanResumeIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("drives tmux")
+	}
+	recording, err := filepath.Abs(repository + "tui/testdata/recorded/sharded-redis.jsonl")
+	require.NoError(t, err)
+	dash := buildStatic(t) + " dash --replay " + recording
+	s := dashScreen{t, filepath.Join(t.TempDir(), "tmux")}
+	t.Cleanup(func() { _ = exec.Command("tmux", "-S", s.socket, "kill-server").Run() })
+	s.tmux("-f", "/dev/null", "new-session", "-d", "-x", "130", "-y", "42", "env LC_ALL=C.UTF-8 HISTFILE= bash --norc")
+	s.keys(dash, "Enter")
+	s.shows("the dashboard", `topology`)
+	s.keys("C-z")
+	s.shows("the shell", `Stopped`)
+	require.NotContains(t, s.text(), "topology")
+	s.keys("fg", "Enter")
+	s.shows("the dashboard again", `topology`)
+	s.keys("?")
+	s.shows("that keys work", `fg returns`)
+
+	s.tmux("new-window", dash)
+	s.shows("a dashboard without a shell", `topology`)
+	s.keys("C-z")
+	s.shows("why it stays", `no shell that could resume`)
 }

@@ -47,8 +47,10 @@ type Page interface {
 	tui.WorkbenchScreen
 	// OnCall makes the page that of an incident, and brings it to the front.
 	OnCall()
-	// Seen returns the Snapshots of the lab on display, oldest first.
+	// Seen returns the Snapshots of the lab on display, oldest first, without single requests.
 	Seen() []telemetry.Snapshot
+	// Scene returns a moment with its Snapshots, including their single requests.
+	Scene(found moment.Found) *moment.Scene
 	// Hold shows the lab at the moment of the current step. nil withdraws that moment.
 	Hold(found *moment.Found)
 }

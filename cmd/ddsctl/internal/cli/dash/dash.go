@@ -65,6 +65,7 @@ If no lab is running, the dashboard opens the catalogue.`,
   ddsctl dash --replay demo.jsonl --speed 4
   ddsctl dash --snapshot lab.svg --size 120x40    save one frame as an image (svg, png) or text (txt, -)
   ddsctl dash --snapshot lab.gif --after 20s      save twenty seconds as an animation`,
+		SuggestFor:        []string{"dashboard", "tui", "ui", "gui", "top", "monitor"},
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteLab(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -129,6 +130,9 @@ func dash(ctx context.Context, ws *workspace.Workspace, o dashOptions, execute E
 	if o.snapshot == "" {
 		err := dashRun(ctx, ws.Console, o, options)
 		home.past.save(time.Now())
+		if err == nil {
+			home.sayActiveFaults(ctx)
+		}
 		return err
 	}
 	if options.Session == nil {
@@ -251,7 +255,7 @@ func dashStill(ctx context.Context, con *console.Console, o dashOptions, options
 		return err
 	}
 	if o.snapshot == "-" {
-		palette := look.Palette
+		palette := con.Theme(options.Theme).Palette
 		palette.Plain = !con.Color(con.Stdout)
 		_, err := fmt.Fprintln(con.Stdout, con.FitColors(canvas.Encode(&palette)))
 		return err

@@ -15,6 +15,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/internal/judge/lean"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -45,12 +46,16 @@ func (p *dashPast) add(s telemetry.Snapshot) error {
 	s.Exchanges, s.ExchangesOmitted = nil, 0
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
-	list := append(p.labs[s.Project], s)
-	if len(list) > 2*pastSnapshots {
-		list = append(list[:0], list[len(list)-pastSnapshots:]...)
-	}
-	p.labs[s.Project] = list
+	list := append(p.labs[s.Project], lean.Snapshot(s))
+	p.labs[s.Project] = slices.Delete(list, 0, max(len(list)-pastSnapshots, 0))
 	return nil
+}
+
+// has reports whether the dashboard has shown a lab.
+func (p *dashPast) has(project string) bool {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	return len(p.labs[project]) > 0
 }
 
 // save writes what add has remembered, and removes what is too old.
@@ -73,7 +78,7 @@ func (p *dashPast) save(now time.Time) {
 			if err != nil {
 				return err
 			}
-			for _, s := range list[max(len(list)-pastSnapshots, 0):] {
+			for _, s := range list {
 				if err := telemetry.Write(packed, s); err != nil {
 					return err
 				}

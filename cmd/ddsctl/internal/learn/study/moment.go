@@ -69,7 +69,7 @@ func (h *holder) keepForCure() {
 	if !slices.ContainsFunc(h.lab.Format.Lesson, cures) {
 		return
 	}
-	if text, err := json.Marshal(h.found.In(h.ws.Page.Seen())); err == nil {
+	if text, err := json.Marshal(h.ws.Page.Scene(*h.found)); err == nil {
 		h.lab.writeNote("moment "+h.step, text)
 	}
 }

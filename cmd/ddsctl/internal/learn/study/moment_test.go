@@ -66,6 +66,8 @@ type heldPage struct {
 	held *moment.Found
 }
 
+func (p *heldPage) Scene(found moment.Found) *moment.Scene { return found.In(p.seen) }
+
 func (p *heldPage) Progress() io.Writer        { return io.Discard }
 func (p *heldPage) Seen() []telemetry.Snapshot { return p.seen }
 func (p *heldPage) Hold(found *moment.Found)   { p.held = found }

@@ -1,0 +1,78 @@
+package tui
+
+import (
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/tui/synth"
+)
+
+func TestEachFaultOfTheMenuIsDescribedInASmallTerminal(t *testing.T) {
+	m, _, _ := acting(t, synth.ShardedRedis())
+	m.watch.session.Named = true
+	press(m, "right right right f")
+	m.width, m.height = 80, 24
+	var seen []string
+	for _, row := range m.overlay.(*menu).rows {
+		require.NotEmpty(t, row.about, "add %s to the package faultword", row.Title)
+		require.Greater(t, len(row.names), 1, "add synonyms of %s to the package faultword", row.Title)
+		text := row.label + " " + row.about
+		require.Contains(t, strings.Join(strings.Fields(m.plain()), " "), "▸ "+text)
+		require.NotContains(t, seen, text)
+		seen = append(seen, text)
+		press(m, "down")
+	}
+	require.Contains(t, seen, "io redis-2 fail each write of a file with an error")
+	require.Contains(t, seen, "stress redis-2 keep its processors busy with 2 threads")
+}
+
+func TestFaultsAreFoundByEverydayWords(t *testing.T) {
+	for words, want := range map[string]string{
+		"slow":      "delay twemproxy->redis-2 --delay 100ms",
+		"Latency":   "delay twemproxy->redis-2 --delay 100ms",
+		"slow disk": "io redis-2 --delay 20ms",
+		"partition": "partition redis-2 twemproxy",
+		"crash":     "kill redis-2",
+		"hang":      "pause redis-2",
+		"stop":      "stop redis-2",
+		"cut":       "cut twemproxy->redis-2",
+	} {
+		m, c, _ := acting(t, synth.ShardedRedis())
+		press(m, "right right right f")
+		typeText(m, words)
+		press(m, "enter")
+		require.Equal(t, "fault inject "+want, c.last(), words)
+	}
+}
+
+// click clicks on the first place where the screen shows a text.
+func click(t *testing.T, m *Model, text string) {
+	t.Helper()
+	before, _, found := strings.Cut(m.plain(), text)
+	require.True(t, found, text)
+	lines := strings.Split(before, "\n")
+	y := len(lines) - 1
+	settle(m, m.update(tea.MouseClickMsg{X: cell.Width(lines[y]), Y: y, Button: tea.MouseLeft}))
+}
+
+func TestClicksGoToTheMenuAndNotToThePageBehindIt(t *testing.T) {
+	m, c, _ := acting(t, synth.ShardedRedis())
+	press(m, "right right right f")
+	click(t, m, "faults for")
+	click(t, m, "crash it")
+	click(t, m, "freeze it")
+	require.Contains(t, m.plain(), "$ ddsctl fault inject pause redis-2")
+	require.Empty(t, c.ran)
+	click(t, m, "freeze it")
+	require.Equal(t, "fault inject pause redis-2", c.last())
+
+	press(m, "f")
+	click(t, m, "5events")
+	require.NotContains(t, m.plain(), "faults for")
+	require.Equal(t, pageTopology, m.page)
+	require.Equal(t, "redis-2", m.view.Selected())
+}
