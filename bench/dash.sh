@@ -1,0 +1,58 @@
+#!/usr/bin/env bash
+# Compares the memory and the processor time of `ddsctl dash` with those of lazydocker. Usage: bench/dash.sh
+set -euo pipefail
+cd "$(dirname "$0")/.."
+# shellcheck source=bench/measure.sh
+. bench/measure.sh
+
+name=bench-dash-$$ warm_up=300 seconds=15
+[ -z "$quick" ] || warm_up=5 seconds=5
+peer tmux >/dev/null || fail "tmux is missing; install it"
+need lazydocker
+terminal() { LANG=C.UTF-8 tmux -u -f /dev/null -S "$work/tmux" "$@"; }
+clean_up() {
+	terminal kill-server 2>/dev/null
+	"$ddsctl" lab down "$name" >/dev/null 2>&1
+}
+
+declare -A pid ticks screen
+# open PROGRAM COMMAND...: starts a program on a terminal of its own, and waits until it shows the lab.
+open() {
+	pid[$1]=$(terminal new-session -d -P -F '#{pane_pid}' -s "$1" -c "$work" -x 120 -y 40 "${@:2}")
+	await bench-dash terminal capture-pane -p -t "$1"
+}
+
+# ticks_of PROGRAM: prints the processor time of a program and of its finished children.
+ticks_of() { awk '{ print $14 + $15 + $16 + $17 }' "/proc/${pid[$1]}/stat"; }
+
+explain Dashboard "Both programs show sharded-redis with its traffic at the same time, in 120 columns and 40 rows. \
+The rounds begin after five minutes, when ddsctl's history is full. lazydocker draws the charts of one container; ddsctl also follows links and single requests. \
+Memory is the resident size, including the executable, and processor time is a share of one processor. Both leave out the engine and ddsctl's helpers."
+measure dash/memory "memory of the dashboard" MB less
+measure dash/processor "its processor time" % less
+
+timed "$ddsctl" lab up sharded-redis --name "$name" --free-ports
+open ddsctl "$ddsctl" dash "$name"
+open lazydocker env CONFIG_DIR="$work/lazydocker" "$path"
+terminal send-keys -t lazydocker / "$name" Enter
+await "$name" terminal capture-pane -p -t lazydocker
+terminal send-keys -t lazydocker ']'
+await 'CPU (%)' terminal capture-pane -p -t lazydocker
+sleep "$warm_up"
+
+while another 5; do
+	for who in ddsctl lazydocker; do
+		screen[$who]=$(terminal capture-pane -p -t "$who")
+		ticks[$who]=$(ticks_of "$who")
+	done
+	timed sleep "$seconds"
+	for who in ddsctl lazydocker; do
+		used=$(($(ticks_of "$who") - ${ticks[$who]}))
+		now=$(terminal capture-pane -p -t "$who") live=0
+		[[ $now = "${screen[$who]}" || ! $now =~ '● live'|'CPU (%)' ]] || live=1
+		valid "$who" "$live" "did not show the lab live"
+		sample dash/processor "$who" "$(compute "100 * $used / $(getconf CLK_TCK) / $wall")"
+		valid "$who" "$live" "did not show the lab live"
+		sample dash/memory "$who" "$(awk '/^VmRSS/ { print $2 * 1024 / 1e6 }' "/proc/${pid[$who]}/status")"
+	done
+done
