@@ -64,8 +64,9 @@ build: ## build the static binary bin/ddsctl, and outside Linux its copy for con
 lab: setup build ## start the first lab and print its state (LAB=... for another one)
 	$(BIN) lab up $(LAB)
 	$(BIN) lab status $(LAB)
-	@[ "$$(command -v ddsctl)" -ef $(BIN) ] || \
-		printf '\nNext, put ddsctl on your PATH and open the course:\n\n    export PATH=%q:$$PATH\n    ddsctl learn\n\n' "$$PWD/bin"
+	@printf '\nNext, open the dashboard, and break the lab with a key:\n\n'
+	@[ "$$(command -v ddsctl)" -ef $(BIN) ] || printf '    export PATH=%q:$$PATH\n' "$$PWD/bin"
+	@printf '    ddsctl dash\n\nOr open the course:\n\n    ddsctl learn\n\n'
 
 .PHONY: check
 check: ## before a commit: format, lint and test what has changed, and replay the recordings (about 3 minutes)
@@ -372,7 +373,7 @@ lecture-test: build ## give a lecture on sharded-redis to a phone in Chromium, w
 	.ci/tests/lecture
 
 .PHONY: bench
-bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (about 20 minutes; BENCH_QUICK=1 for a quick run)
+bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (about 27 minutes; BENCH_QUICK=1 for a quick run)
 	bench/all.sh
 
 .PHONY: bench-go

@@ -13,7 +13,7 @@ type Rows struct {
 	Header []string
 	Cells  [][]string // may contain colours
 	// Width is the maximum width in columns; 0 means no limit. If the table is too wide, the texts in its widest
-	// columns are shortened.
+	// columns are shortened. The first column has the names that users type, so it stays whole if others follow.
 	Width int
 	Color bool
 	ASCII bool
@@ -50,9 +50,9 @@ func (t Rows) widths() []int {
 		total += n
 	}
 	for ; total > t.Width; total-- {
-		widest := 0
-		for i, n := range widths {
-			if n >= widths[widest] {
+		widest := min(1, len(widths)-1)
+		for i := widest; i < len(widths); i++ {
+			if widths[i] >= widths[widest] {
 				widest = i
 			}
 		}

@@ -30,8 +30,8 @@ func TestOnANarrowTerminalTheWidestColumnGivesWay(t *testing.T) {
 	}
 }
 
-func TestColumnsNeverVanish(t *testing.T) {
+func TestNamesStayWholeAndColumnsNeverVanish(t *testing.T) {
 	var out bytes.Buffer
 	require.NoError(t, Print(&out, Table, nil, Rows{Width: 3, ASCII: true, Header: []string{"NAME", "TEXT"}, Cells: [][]string{{"redis-1234", "abcdefghij"}}}))
-	require.Equal(t, "NAME     TEXT\nredis~   abcde~\n", out.String())
+	require.Equal(t, "NAME         TEXT\nredis-1234   abcde~\n", out.String())
 }

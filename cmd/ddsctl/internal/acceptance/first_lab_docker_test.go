@@ -65,7 +65,7 @@ func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
 
 	lines := append(commandsBetween(t, "README.md", "# ddsctl", "## Three examples"),
 		commandsBetween(t, "docs/learning.md", "## Your first lab", "## Choose what to do next")...)
-	require.Subset(t, lines, []string{"make lab", "ddsctl learn"})
+	require.Subset(t, lines, []string{"make lab", "ddsctl dash", "ddsctl learn"})
 	s, typed := newcomersShell(t, u), 0
 	ended := func() {
 		prompt := fmt.Sprintf(`\[command %d ended with `, typed)
@@ -79,6 +79,10 @@ func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
 		}
 		t.Log("$", line)
 		s.press(line + "\r")
+		if line == "ddsctl dash" {
+			s.sees(`topology|choose a lab`) // other labs may be running
+			s.press("q")
+		}
 		if line == "ddsctl learn" {
 			s.sees(`next: `+firstLesson, `Enter: continue`)
 			s.press("\r")

@@ -27,9 +27,11 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 
-const rootLong = `ddsctl starts each exercise of the book "Designing Distributed Systems" as
+const rootSummary = `ddsctl starts each exercise of the book "Designing Distributed Systems" as
 containers on this machine. It sends real traffic, injects failures, and shows
-everything live in the terminal.
+everything live in the terminal.`
+
+const rootLong = rootSummary + `
 
 After a command, -h prints a short help with the usual flags. --help prints the
 whole description and all flags.`
@@ -58,6 +60,7 @@ func Root(ws *workspace.Workspace) *cobra.Command {
 	root.SetUsageFunc(func(cmd *cobra.Command) error { return printUsage(ws.Console, cmd) })
 	addShortHelp(root, ws.Console)
 	globalFlags(root, ws)
+	addVersionFlag(root, ws.Console)
 	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) {
 		if usesClassLabs.MatchString(cmd.CommandPath()) {
 			member.RefreshLabs(cmd.Context(), ws.Console)

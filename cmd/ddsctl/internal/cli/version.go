@@ -15,12 +15,25 @@ func newVersionCommand(con *console.Console) *cobra.Command {
 		Use:   "version",
 		Short: "Show the version of ddsctl",
 		Args:  command.Positional(cobra.NoArgs),
-		RunE: func(*cobra.Command, []string) error {
-			v := version.Get()
-			return con.Print(v, []string{"VERSION", "COMMIT", "GO", "PLATFORM"},
-				[][]string{{v.Version, fmt.Sprintf("%.12s", v.Commit), v.Go, v.Platform}})
-		},
+		RunE:  func(*cobra.Command, []string) error { return printVersion(con) },
 	}
 	command.FormatFlag(cmd, con)
 	return cmd
+}
+
+// addVersionFlag makes `ddsctl --version` do the same as `ddsctl version`.
+func addVersionFlag(root *cobra.Command, con *console.Console) {
+	asked, run := root.Flags().Bool("version", false, "show the version of ddsctl"), root.RunE
+	root.RunE = func(cmd *cobra.Command, args []string) error {
+		if *asked {
+			return printVersion(con)
+		}
+		return run(cmd, args)
+	}
+}
+
+func printVersion(con *console.Console) error {
+	v := version.Get()
+	return con.Print(v, []string{"VERSION", "COMMIT", "GO", "PLATFORM"},
+		[][]string{{v.Version, fmt.Sprintf("%.12s", v.Commit), v.Go, v.Platform}})
 }

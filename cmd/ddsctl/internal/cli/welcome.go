@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -12,14 +11,17 @@ import (
 )
 
 // welcomeText must fit into 80 columns and 24 rows.
-const welcomeText = rootLong + `
+const welcomeText = rootSummary + `
+
+Open the live dashboard, choose a lab, and break it with a key:
+
+  ddsctl dash
 
 %s
 
   ddsctl learn
 
 You can also:
-
   ddsctl implement              write a pattern yourself, and test it
   ddsctl design                 design a system within a budget
   ddsctl incident               be on call, and find a hidden fault
@@ -33,7 +35,7 @@ You can also:
 // welcome is the action of ddsctl without a known command.
 func welcome(root *cobra.Command, args []string) error {
 	if len(args) > 0 {
-		return unknownCommand(root, args)
+		return command.UnknownSubcommand(root, args)
 	}
 	next, err := study.Invitation(root.Context())
 	if err != nil {
@@ -43,37 +45,9 @@ func welcome(root *cobra.Command, args []string) error {
 	return err
 }
 
-// composeWords maps commands of Docker Compose to those of `ddsctl lab` that have another name.
-var composeWords = map[string]string{"ps": "status", "start": "up", "stop": "down"}
-
-// unknownCommand returns the error for a word that is no command. If the word is a command of some groups, such as
-// "up", the error names them.
-func unknownCommand(root *cobra.Command, args []string) error {
-	var meant []string
-	for _, group := range root.Commands() {
-		for _, cmd := range group.Commands() {
-			isLab := group.Name() == "lab"
-			matches := cmd.Name() == args[0] || isLab && cmd.Name() == composeWords[args[0]]
-			switch name := "`" + cmd.CommandPath() + "`"; {
-			case !matches || group.Hidden || cmd.Hidden:
-			case isLab: // the most likely one
-				meant = append([]string{name}, meant...)
-			default:
-				meant = append(meant, name)
-			}
-		}
-	}
-	if len(meant) == 0 {
-		return command.UnknownSubcommand(root, args)
-	}
-	return exit.Usagef("unknown command %q for %q; did you mean %s?", args[0], root.Name(), strings.Join(meant, " or "))
-}
-
 // flagError returns the error for a wrong flag. In `ddsctl up -d`, the mistake is the command before it.
 func flagError(cmd *cobra.Command, err error) error {
-	if words := cmd.Flags().Args(); !cmd.HasParent() && len(words) > 0 {
-		return unknownCommand(cmd, words)
-	} else if cmd.HasSubCommands() && len(words) > 0 && cmd.SuggestionsMinimumDistance > 0 {
+	if words := cmd.Flags().Args(); cmd.HasSubCommands() && len(words) > 0 && cmd.SuggestionsMinimumDistance > 0 {
 		return command.UnknownSubcommand(cmd, words) // the flag belongs to the command that was meant
 	}
 	return exit.Usagef("%w (see `%s --help`)", err, cmd.CommandPath())

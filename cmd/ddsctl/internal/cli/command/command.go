@@ -20,7 +20,7 @@ func UnknownSubcommand(cmd *cobra.Command, args []string) error {
 	if advice := cmd.Annotations[instead+args[0]]; advice != "" {
 		return exit.Usagef("%s: %s", text, advice)
 	}
-	if near := cmd.SuggestionsFor(args[0]); len(near) > 0 {
+	if near := suggestions(cmd, args); len(near) > 0 {
 		text += fmt.Sprintf("; did you mean %s?", strings.Join(near, " or "))
 	}
 	return exit.Usagef("%s (see `%s --help`)", text, cmd.CommandPath())

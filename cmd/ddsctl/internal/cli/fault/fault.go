@@ -104,6 +104,7 @@ func newHealCommand(ws *workspace.Workspace) *cobra.Command {
 		Example: `  ddsctl fault heal delay-1
   ddsctl fault heal --all
   ddsctl fault heal sharded-redis --all`,
+		SuggestFor:        []string{"undo", "rm", "remove", "delete", "clear"},
 		ValidArgsFunction: completeFaults(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return faultHeal(cmd.Context(), ws, args, all)

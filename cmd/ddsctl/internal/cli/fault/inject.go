@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/base/text/faultword"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -41,7 +42,6 @@ everything outside the lab's networks, and "client" for the traffic client.`)
   ddsctl fault inject partition etcd-1,etcd-2 etcd-3
   ddsctl fault inject kill 'redis-*' --random --seed 7
   ddsctl fault inject pause 'redis-*' --share 50%`
-	command.Instead(cmd, "freeze", "did you mean pause?")
 	for _, kind := range fault.Kinds() {
 		cmd.AddCommand(newInjectKindCommand(ws, kind.Help()))
 	}
@@ -53,6 +53,7 @@ func newInjectKindCommand(ws *workspace.Workspace, help fault.Help) *cobra.Comma
 	cmd := &cobra.Command{
 		Use:               help.Name + " [LAB] TARGET...",
 		Short:             strings.ToUpper(help.Summary[:1]) + help.Summary[1:],
+		SuggestFor:        faultword.Synonyms(help.Name),
 		Example:           "  ddsctl fault inject " + help.Example,
 		ValidArgsFunction: command.CompleteNodes(ws, 0, true),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -35,6 +35,7 @@ gone. An attached project is only detached, and keeps running.`,
   ddsctl lab down --keep-volumes      keep its data for next time`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteLab(ws),
+		SuggestFor:        []string{"stop", "rm", "remove", "delete", "destroy"},
 		RunE:              func(cmd *cobra.Command, args []string) error { return labDown(cmd.Context(), ws, cmd, o, args) },
 	}
 	flags := cmd.Flags()

@@ -50,6 +50,7 @@ it stopped.`,
                                                  a second copy next to the first
   ddsctl lab up ./my-folder                      any folder with a Compose file
   ddsctl lab up ./my-folder --dry-run            show what it would do`,
+		SuggestFor:        []string{"start", "run", "create"},
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteSources,
 		RunE:              func(cmd *cobra.Command, args []string) error { return labUp(cmd.Context(), ws, o, args) },
@@ -178,6 +179,8 @@ func sayTry(con *console.Console, lab *labs.Lab, data upResult) {
 		}
 		commands = append([]format.Try{learn}, commands...)
 	}
+	dash := format.Try{Run: "ddsctl dash " + name, About: "watch it live, and break it with a key"}
+	commands = append([]format.Try{dash}, commands...)
 	guide := format.Try{Run: "ddsctl lab show " + lab.Slug, About: "its guide: what to predict, do and watch"}
 	if lab.Guide() != "" && !slices.ContainsFunc(commands, func(t format.Try) bool { return t.Run == guide.Run }) {
 		commands = append(commands, guide)

@@ -171,7 +171,7 @@ func Invitation(ctx context.Context) (string, error) {
 		return "", err
 	}
 	if !slices.ContainsFunc(p.all, func(s stop) bool { return s.steps > 0 }) {
-		return "Start here, with the map of the course and your first lesson:", nil
+		return "To learn step by step, open the course and your first lesson:", nil
 	}
 	lessons := finishedLessons(p.stops(p.route))
 	text := fmt.Sprintf("You have finished %d of the %d labs of %s.\n", lessons.done, lessons.of, p.route)
