@@ -47,7 +47,10 @@ func (p *dashPast) add(s telemetry.Snapshot) error {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	list := append(p.labs[s.Project], lean.Snapshot(s))
-	p.labs[s.Project] = slices.Delete(list, 0, max(len(list)-pastSnapshots, 0))
+	if len(list) > pastSnapshots+pastSnapshots/10 {
+		list = slices.Delete(list, 0, len(list)-pastSnapshots)
+	}
+	p.labs[s.Project] = list
 	return nil
 }
 
@@ -78,7 +81,7 @@ func (p *dashPast) save(now time.Time) {
 			if err != nil {
 				return err
 			}
-			for _, s := range list {
+			for _, s := range list[max(len(list)-pastSnapshots, 0):] {
 				if err := telemetry.Write(packed, s); err != nil {
 					return err
 				}
