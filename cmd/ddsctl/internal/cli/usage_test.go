@@ -55,7 +55,7 @@ func TestTheCommandReferenceIsTheHelp(t *testing.T) {
 	classData := strconv.Quote(filepath.Join(xdg.DataHome, "ddsctl", "class"))
 	want := "# Commands\n\n<!-- Generated from the help texts by: make generate -->\n\n" +
 		"`ddsctl COMMAND --help` prints the same texts, and `-h` a short help with the usual flags. " +
-		"The flags of `ddsctl` itself work with every command.\n" +
+		"The flags of `ddsctl` itself, except `--version`, work with every command.\n" +
 		"The [glossary](glossary.md) explains the terms. Some guides also run `/ddsctl node` inside a container: " +
 		"[its tools](images.md#the-tools-in-ddsctl-node) are listed with the images.\n\n" +
 		strings.Join(index, " · ") + "\n" +
