@@ -41,7 +41,8 @@ app-dies:
     d: The sidecar looks for the process only when the configuration changes, and tries again if it finds none.
   explanation: |
     It is killed too. `pid: service:app` puts the sidecar into the application's PID namespace, and when process 1 of a namespace ends, the kernel kills every
-    other process in it. The namespace that lets the sidecar signal the application also ties the sidecar's life to it.
+    other process in it. The namespace that lets the sidecar signal the application also ties the sidecar's life to it. In a Kubernetes Pod, a separate
+    container is process 1, so the sidecar would survive.
 
 without-signals:
   solution:

@@ -186,7 +186,7 @@ exercises:
     title: The application's process dies
     text: |
       The sidecar runs in its own container, with its own files and limits. It can see the application's processes (`pid: service:app`), so that it
-      can signal them. The application is killed. What happens to the sidecar?
+      can signal them. The application, which is process 1 of that namespace, is killed. What happens to the sidecar?
     predict:
       choices:
         - {key: a, text: "it keeps running, and signals the application once that is back"}

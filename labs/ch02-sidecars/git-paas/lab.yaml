@@ -198,7 +198,7 @@ exercises:
   - id: bad-commit
     title: A commit that cannot run
     text: |
-      The sidecar tests each new commit by requesting a page from the site, and rejects it after three errors within a second. A developer pushes a
+      The sidecar tests each new commit by requesting a page from the live site, and rejects it after three errors within a second. A developer pushes a
       program that the shell cannot parse, so every page would be an error. Nobody does anything about it. What do visitors see during the next minute?
     predict:
       choices:
@@ -216,9 +216,9 @@ exercises:
     points: 3
     needs: [bad-commit]
     text: |
-      The sidecar has just rolled back a bad commit by itself. Now a developer pushes one in which every item page, `/item/NUMBER`, returns an error.
-      One request in four is for such a page, and the others are for the front page. What percentage of the visitors' requests fails a few seconds
-      later?
+      The sidecar, which tests the front page, has just rolled back a bad commit by itself. Now a developer pushes one in which every item page, `/item/NUMBER`,
+      returns an error. One request in four is for such a page, and the others are for the front page. What percentage of the visitors' requests fails a few
+      seconds later?
 
       The check pushes that commit.
     predict:

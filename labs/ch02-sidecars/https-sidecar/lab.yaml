@@ -131,8 +131,8 @@ exercises:
   - id: the-other-door
     title: Bypass the sidecar
     text: |
-      The container `certs` is on the same network as the service and its sidecar. It requests `http://legacy:8080/` from the old service directly, in plain
-      HTTP. What does it get?
+      The container `certs` is on the same network as the service and its sidecar. The old service listens on `127.0.0.1:8080`, and `certs` requests
+      `http://legacy:8080/` in plain HTTP. What does it get?
     predict:
       choices:
         - {key: a, text: "the page, because every port is open on the lab's network"}

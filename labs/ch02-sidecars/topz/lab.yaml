@@ -164,8 +164,8 @@ exercises:
     title: A process that never rests
     points: 3
     text: |
-      A client now requests exports from `app` without a break, and each export computes as fast as it can. How much CPU does topz show for the
-      process of `app`, in percent of one processor?
+      A client now requests exports from `app` without a break, and each export computes as fast as it can. Its container has the setting `cpus: 0.25`. How much
+      CPU does topz show for the process of `app`, in percent of one processor?
     predict:
       number:
         unit: "%"

@@ -176,8 +176,8 @@ exercises:
     title: A slow payment service
     points: 2
     text: |
-      Each response of the payment service now takes four seconds longer. The shop gets 15 buyers and 15 visitors per second. Visitors need no
-      payment, and wait for up to two seconds. What percentage of the *visitors'* requests fails after a few seconds?
+      Each response of the payment service now takes four seconds longer. The shop has ten workers, and gets 15 buyers and 15 visitors per second. Visitors need
+      no payment, and wait for up to two seconds. What percentage of the *visitors'* requests fails after a few seconds?
     predict:
       number:
         unit: "%"

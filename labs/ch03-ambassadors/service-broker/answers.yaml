@@ -62,7 +62,8 @@ last-orders:
     too, so is the order.
 
     You can configure a database to confirm a write only when a second server has it, with semi-synchronous replication or with a cluster that agrees on every
-    write. Then every write waits for the slower of two machines. If one of them is dead and you enforce the rule strictly, no write succeeds at all.
+    write. Then every write waits for the slower of two machines. If one of them is dead and you enforce the rule strictly, no write succeeds at all. So by
+    default, MariaDB's semi-synchronous replication gives up the rule after ten seconds.
 
 patience:
   solution:

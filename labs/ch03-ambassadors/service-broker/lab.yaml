@@ -213,9 +213,9 @@ exercises:
     needs: [move]
     variant: cloud
     text: |
-      In the cloud, the application uses `mysql-1`, which dies. `mysql-2` is running, healthy and up to date, and the broker checks both once a
-      second. How many seconds pass from the last successful check until the application is on `mysql-2`? The check moves the application to
-      `mysql-1`, kills that server, and reads the time that the broker measured.
+      In the cloud, the application uses `mysql-1`, which dies. `mysql-2` is running, healthy and up to date, and the broker checks both once a second. It gives
+      a server up after five failed checks. How many seconds pass from the last successful check until the application is on `mysql-2`? The check moves the
+      application to `mysql-1`, kills that server, and reads the time that the broker measured.
     predict:
       number:
         unit: s

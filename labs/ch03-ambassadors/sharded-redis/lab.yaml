@@ -197,7 +197,8 @@ exercises:
     title: How many requests fail
     points: 3
     text: |
-      The shop requests 5,000 products, and `redis-2` holds a third of them. It dies and stays down. What percentage of all requests fails?
+      The shop requests 5,000 products, and `redis-2` holds a third of them, including the bestseller. It dies and stays down. What percentage of all requests
+      fails?
     predict:
       number:
         unit: "%"
@@ -219,7 +220,7 @@ exercises:
       parameters:
         rate: [100, 125, 160, 200, 250, 320, 400, 500, 630, 800]
       text: |
-        The shop requests 5,000 products, and `redis-2` holds a third of them. The shop sends {{rate}} requests per second.
+        The shop requests 5,000 products, and `redis-2` holds a third of them, including the bestseller. The shop sends {{rate}} requests per second.
         `redis-2` dies and stays down. How many requests per second fail?
       number:
         unit: requests per second

@@ -266,9 +266,9 @@ exercises:
     points: 3
     needs: [one-user-one-version]
     text: |
-      Your copy chooses a version for each user. The workload `schools` comes from twenty accounts of schools, large and small. The hash of their
-      names puts exactly a tenth of them into the experiment: `school-0` and `school-2`. What percentage of the schools' requests does the experiment
-      get?
+      Your copy chooses a version for each user. The workload `schools` comes from twenty accounts of schools. `school-0` sends the most, `school-1` half as
+      much, `school-2` a third, and so on. The hash of their names puts exactly a tenth of them into the experiment: `school-0` and `school-2`. What percentage
+      of the schools' requests does the experiment get?
     predict:
       number:
         unit: "%"

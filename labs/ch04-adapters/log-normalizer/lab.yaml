@@ -118,8 +118,8 @@ exercises:
   - id: normalizer-dies
     title: The normalizer dies
     text: |
-      The container `normalizer` is killed and comes back ten seconds later. The services and their traffic continue. What happens to the lines that are written
-      in the meantime?
+      The container `normalizer` is killed and comes back ten seconds later. The services and their traffic continue. The normalizer keeps its position in the
+      files on a volume, and parses each line's timestamp. What happens to the lines that are written in the meantime?
     predict:
       choices:
         - {key: a, text: "they are lost, because nothing was reading them"}
@@ -135,8 +135,8 @@ exercises:
     title: The percentage of malformed records
     points: 2
     text: |
-      Each request to `app` writes a line to the log. One request in twenty, which is 5%, crashes and also writes a stack trace, which has no format
-      at all. What percentage of the records from `app` is marked as malformed?
+      Each request to `app` writes a line to the log. One request in twenty, which is 5%, crashes and also writes a stack trace of four lines, which has no
+      format at all. What percentage of the records from `app` is marked as malformed?
     predict:
       number:
         unit: "%"

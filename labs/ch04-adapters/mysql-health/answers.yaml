@@ -60,9 +60,9 @@ full-disk:
     b: A confirmed row must be in a file, or a crash would lose it. Memory cannot replace the disk.
     c: Both write, but writing over old bytes is not the same as needing more of them.
   explanation: |
-    InnoDB stores rows in the pages of a file, and allocates pages in advance. Reads need no new space. An update in place needs none either, because the log
-    file was allocated in full at the start. Only a new row can need a new page, and only when the pages allocated in advance are used up. In this lab, that
-    takes a few seconds.
+    InnoDB stores rows in the pages of a file, and allocates pages in advance. Reads need no new space. An update in place needs none either, because the redo
+    log was allocated in full at the start. That holds only for a while, and only without a binary log: undo records and the binary log grow with every change.
+    A new row needs more space as soon as the pages allocated in advance are used up. In this lab, that takes a few seconds.
 
     So a check notices a full disk only if it does what the affected users do, with rows as large as theirs.
 

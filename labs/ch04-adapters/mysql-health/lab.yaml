@@ -161,7 +161,7 @@ exercises:
     title: Who notices a locked table?
     text: |
       A maintenance job changes a table and locks `orders`, so nobody else can read or write it. No request from the shop succeeds. Three checks watch the
-      database: one opens the port, one runs `mariadb-admin ping`, and the adapter runs the statements in `health.sql`. Which of them report a problem?
+      database: one opens the port, one runs `mariadb-admin ping`, and the adapter places a test order, with a timeout. Which of them report a problem?
     predict:
       choices:
         - {key: a, text: "all three"}
@@ -242,7 +242,8 @@ exercises:
   - id: full-disk
     title: What still works when the disk is full?
     text: |
-      The disk of the database is full. The shop reads orders (`SELECT`), changes the stock (`UPDATE`) and adds orders (`INSERT`). What fails?
+      The disk of the database has been full for a few seconds. It uses InnoDB, without a binary log. The shop reads orders (`SELECT`), changes the stock
+      (`UPDATE`) and adds orders (`INSERT`). What fails?
     predict:
       choices:
         - {key: a, text: "all three, because the database stops"}

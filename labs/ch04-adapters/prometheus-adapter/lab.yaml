@@ -154,8 +154,8 @@ exercises:
   - id: who-is-down
     title: Redis freezes
     text: |
-      Redis freezes: its port is open, but it does not respond. The adapter is running, and needs Redis for each of its pages. What does Prometheus
-      show a few seconds later?
+      Redis freezes: its port is open, but it does not respond. The adapter is running, and needs Redis for each of its pages. It waits 500 ms for Redis, and
+      Prometheus waits a second for the adapter. What does Prometheus show a few seconds later?
     predict:
       choices:
         - {key: a, text: '`up{job="redis"}` is 0, and `redis_up` is 0'}

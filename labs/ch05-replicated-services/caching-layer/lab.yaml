@@ -190,8 +190,8 @@ exercises:
     title: Everyone wants the same page
     points: 3
     text: |
-      `/front` takes half a second to generate and may be cached for two seconds. Fifty visitors per second request it, so about 25 of them find it
-      missing each time. How many requests per second reach the service `front`?
+      `/front` takes half a second to generate and may be cached for two seconds. Fifty visitors per second request it, so about 25 of them find it missing each
+      time. Varnish has its default behaviour for simultaneous misses. How many requests per second reach the service `front`?
     predict:
       number:
         unit: requests/s

@@ -131,9 +131,9 @@ exercises:
     title: An orderly restart
     points: 2
     text: |
-      A replica has died without warning, and the readers hardly noticed. Now a replica is restarted in an orderly way. It needs five seconds to load
-      its dictionary, and the other two have enough capacity. What percentage of the lookups fails *while it is loading*? The check restarts
-      `dictionary-2`.
+      A replica has died without warning, and the readers hardly noticed. Now a replica is restarted in an orderly way. It needs five seconds to load its
+      dictionary, and responds with 503 until then. The other two have enough capacity, but the balancer has no health checks. What percentage of the lookups
+      fails *while it is loading*? The check restarts `dictionary-2`.
     predict:
       number:
         unit: "%"

@@ -145,8 +145,8 @@ exercises:
     title: One of four replicas dies
     points: 3
     text: |
-      Six hundred readers have their sessions in the memory of four replicas, about 150 on each. `replica-2` dies, and the balancer stops using it.
-      What percentage of the six hundred readers is unknown at their next lookup?
+      Six hundred readers have their sessions in the memory of four replicas, about 150 on each. `replica-2` dies, and the balancer stops using it. It chooses
+      by the hash of a cookie, modulo the number of replicas that are up. What percentage of the six hundred readers is unknown at their next lookup?
     predict:
       number:
         unit: "%"

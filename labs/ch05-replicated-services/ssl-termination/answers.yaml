@@ -29,8 +29,8 @@ one-secret:
           new: "[lab]\n    ports: [\"127.0.0.1:20541"
       fails: both servers still have the name
   explanation: |
-    Now all of them resume. The price is a secret that exists in several places and lives as long as its file. Anyone who gets it can decrypt the sessions
-    that were resumed with its tickets, unless these also agreed on new keys, as TLS 1.3 does. So replace the secret every few hours
+    Now all of them resume. The price is a secret that exists in several places and lives as long as its file. Anyone who gets it can decrypt recorded TLS 1.2
+    sessions that got or used one of its tickets. TLS 1.3 usually agrees on new keys when it resumes. So replace the secret every few hours
     (`/ddsctl node certs ticket-key`, then a reload). Keep the previous one for a while, so that older tickets still work.
 
 one-door-expired:

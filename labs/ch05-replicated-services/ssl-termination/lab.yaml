@@ -174,8 +174,8 @@ exercises:
     points: 3
     text: |
       The clients of the workload `returning` keep coming back, each time on a new connection. After each handshake they get a *session ticket*, and
-      at the next handshake they present the latest one. Both nginx servers have the same configuration, the same certificate and the same private
-      key. Each connection goes to one of them at random. What percentage of the handshakes resumes a session?
+      at the next handshake they present the latest one. Both nginx servers have the same configuration, the same certificate and the same private key. No key
+      for tickets is configured. Each connection goes to one of them at random. What percentage of the handshakes resumes a session?
     predict:
       number:
         unit: "%"

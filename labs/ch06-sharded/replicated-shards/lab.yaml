@@ -120,8 +120,8 @@ exercises:
   - id: one-replica-dies
     title: One of six replicas dies
     text: |
-      HAProxy needs up to a second to notice that a replica is down. `shard-b-1` is killed without a graceful shutdown.
-      What do readers of this shard's pages get in the next few seconds?
+      HAProxy needs up to a second to notice that a replica is down. If a connection fails, it retries on another replica of the shard. `shard-b-1` is killed
+      without a graceful shutdown. What do readers of this shard's pages get in the next few seconds?
     predict:
       choices:
         - {key: a, text: "an error for every second request, until HAProxy notices"}

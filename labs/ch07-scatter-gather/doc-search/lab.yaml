@@ -178,8 +178,8 @@ exercises:
   - id: dead-leaf
     title: A leaf dies
     text: |
-      One slow leaf has delayed every query. Now a leaf does not answer at all: `leaf-2` dies. What fraction of the queries fails in the next
-      ten seconds?
+      One slow leaf has delayed every query. Each leaf holds the whole index, and the root repeats a lookup that fails. Now a leaf does not answer at all:
+      `leaf-2` dies. What fraction of the queries fails in the next ten seconds?
     predict:
       choices:
         - {key: a, text: "all of them: each query has four words, and one of the words goes to leaf-2"}

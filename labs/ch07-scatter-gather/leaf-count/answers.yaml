@@ -19,7 +19,7 @@ the-other-way:
     d: Probabilities multiply if all leaves have to be slow at once. How many slow leaves does it take to make a query slow?
   explanation: |
     p is 0.0002, one in five thousand. The 99th percentile of a query to fifty leaves is about the 99.98th percentile of a single leaf.
-    The latency that nobody looks at is the one that every user waits for.
+    So a latency that nobody looks at decides how long users wait.
 
     Making a leaf that reliable is expensive and often impossible. It is cheaper to accept slow answers, and not to wait for them.
 

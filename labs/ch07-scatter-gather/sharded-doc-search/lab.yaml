@@ -175,7 +175,7 @@ exercises:
     title: A leaf that stops answering
     text: |
       In the original lab, with one copy of each part, `leaf-2` freezes: it still accepts connections, and never answers. The root waits
-      for its leaves for up to 400 ms. What do clients see?
+      for its leaves for up to 400 ms, and suspends one that fails three times in a row. What do clients see?
     predict:
       choices:
         - {key: a, text: each query takes 400 ms (the deadline) as long as the leaf is frozen; all answers are partial}

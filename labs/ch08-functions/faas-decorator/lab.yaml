@@ -163,8 +163,8 @@ exercises:
     title: Who waits longer?
     text: |
       The function `cancel` only prints a line, and the workload `rare` calls it every two seconds. The function `defaults` has to call
-      another service, and the workload `shoppers` calls it twelve times per second. As you know, the host stops processes that have no
-      work. Whose requests take longer?
+      another service, and the workload `shoppers` calls it twelve times per second. The host stops an idle process of `cancel` after half a second, and one of
+      `defaults` after two. Whose requests take longer?
     predict:
       choices:
         - {key: a, text: "neither: only the first request of each workload is slow"}

@@ -219,8 +219,8 @@ exercises:
     title: An isolated member
     points: 2
     text: |
-      `etcd-1` is cut off from the other two members, but not from its clients. A client sends it a write. What response does the client
-      get?
+      `etcd-1` is cut off from the other two members, but not from its clients. A client sends it a write, with the default options. What response does the
+      client get?
     predict:
       choices:
         - {key: a, text: "OK: the member stores the write and tells the others when it can reach them again"}

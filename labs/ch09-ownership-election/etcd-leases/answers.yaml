@@ -7,7 +7,7 @@ cut-off:
   explanation: |
     About 0.5 to 1 second: half a second between giving up and the expiry, and up to half a second until etcd notices the expiry. Until it gave
     up, the old owner kept working. The gap between its last use and the new owner's first must never become negative. So it has to be
-    larger than anything that can go wrong, such as a clock that runs slightly fast or a use that takes slightly longer.
+    larger than anything that can go wrong, such as an owner's clock that runs slightly slow or a use that takes slightly longer.
 
     A dead owner, in contrast, stops at once, and then the vault is unused for almost the whole lease time.
 

@@ -152,7 +152,7 @@ exercises:
   - id: etcd-away
     title: The lock service is down
     text: |
-      In the original lab, etcd is killed, and stays down for a minute. The owner and the vault
+      In the original lab, etcd is killed, and comes back with its data after a minute. The owner and the vault
       are fine, and can talk to each other. What happens?
     predict:
       choices:

@@ -74,7 +74,7 @@ look-at-the-clock:
     b: The owner only measures a duration on its own clock, so the other clocks play no part.
     d: etcd ran without a fault when you made two owners. The comparison does not involve it either.
   explanation: |
-    Checking the clock makes two owners less likely, and it solves the problem completely if an owner is only cut off: see the lab
+    Checking the clock makes two owners less likely, and it helps if an owner is only cut off from etcd: see the lab
     `etcd-leases`. But the step from "I may" to "it is done" takes time in the process, in the kernel and on the network. Nothing that the
     owner does beforehand can limit that time. Only the resource can help, because it sees the order in which the requests arrive.
 

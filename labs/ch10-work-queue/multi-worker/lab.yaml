@@ -108,7 +108,7 @@ exercises:
   - id: whole-item
     title: The second stage fails
     text: |
-      `detect` has analysed a film, and then `tag` fails. What has to be repeated?
+      `detect` has analysed a film, and then `tag` fails. The worker stores nothing, and reports a failed attempt to the queue. What has to be repeated?
     predict:
       choices:
         - {key: a, text: "only tag: the worker still has the result of detect"}

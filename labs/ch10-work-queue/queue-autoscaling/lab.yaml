@@ -159,8 +159,8 @@ exercises:
   - id: after-the-rush
     title: When are the most slots there?
     text: |
-      For ten seconds, five orders arrive per second instead of one. Then the rush is over. The scaler decides once per second. When does
-      the worker have the most slots?
+      For ten seconds, five orders arrive per second instead of one. Then the rush is over. The scaler decides once per second, from averages over ten seconds,
+      and is slow to remove slots. When does the worker have the most slots?
     predict:
       choices:
         - {key: a, text: "in the first seconds of the rush, when the backlog appears"}

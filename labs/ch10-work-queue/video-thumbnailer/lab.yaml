@@ -130,8 +130,8 @@ exercises:
   - id: dead-worker
     title: A worker dies in the middle of its work
     text: |
-      A worker has taken an item, and is killed while ffmpeg works on it. It is not restarted for a minute. The other two workers are idle.
-      What happens to the item?
+      A worker has taken an item, and is killed while ffmpeg works on it. It is not restarted for a minute. The other two workers are idle. A worker holds its
+      item with a lease of six seconds. What happens to the item?
     predict:
       choices:
         - {key: a, text: it is lost together with the worker}

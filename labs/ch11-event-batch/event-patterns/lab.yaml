@@ -185,8 +185,8 @@ exercises:
     title: Half a batch
     text: |
       The splitter has read 60 visits and sent 35 of them on when it is killed. Four seconds later it is restarted. A stage writes each batch
-      of events, together with its position in the input, in one transaction of Kafka. Which of these 60 visits does the next stage, the merger,
-      receive?
+      of events, together with its position in the input, in one transaction of Kafka, and reads only committed events. Which of these 60 visits does the next
+      stage, the merger, receive?
     predict:
       choices:
         - {key: a, text: "35 immediately, and all 60 when the splitter is back: 35 of them twice"}

@@ -20,8 +20,8 @@ one-disk:
     high: A topic with one copy is still spread over all brokers. The other brokers keep their partitions.
   explanation: |
     One third: two of the six partitions existed only on that disk. Their records had been *acknowledged*. The publisher was told that all
-    in-sync copies had them, which was true, because there was only one copy. An acknowledgement is worth as much as the number of disks
-    behind it.
+    in-sync copies had them, which was true, because there was only one copy. An acknowledgement is worth as much as the number of brokers behind it: by
+    default, Kafka does not even wait for their disks.
 
     With three copies, two of them in sync, nothing would be lost, as `orders` shows.
 
@@ -46,9 +46,8 @@ each-its-own:
       commands: [ddsctl lab scale kafka-pubsub billing=7 --no-wait, sleep 5]
       fails: no reader is idle
   explanation: |
-    A partition is read by one member of a group, in order. So the number of partitions limits how many readers can share the work, and
-    you choose it when you create the topic. Six readers have one partition each. A seventh would be idle, and take over when one of them
-    dies.
+    A partition is read by one member of a group, in order. So the number of partitions limits how many readers can share the work, and you can raise it later,
+    but not lower it. Six readers have one partition each. A seventh would be idle, and take over when one of them dies.
 
 three-copies:
   solution:

@@ -200,8 +200,8 @@ exercises:
   - id: held-up
     title: A paused reader
     text: |
-      User 7 chooses *no newsletter*, and a second later changes it to *weekly*. Kafka accepts both events, in this order. Just then,
-      one of the two readers is paused for three seconds. No event is lost. What is stored in `accounts` five seconds later?
+      User 7 chooses *no newsletter*, and a second later changes it to *weekly*. Kafka accepts both events, in this order. They have no key, and their topic has
+      four partitions. Just then, one of the two readers is paused for three seconds. No event is lost. What is stored in `accounts` five seconds later?
     predict:
       choices:
         - {key: a, text: "always weekly: the brokers deliver events in the order in which they arrived"}

@@ -207,7 +207,8 @@ exercises:
   - id: killed-barrier
     title: The barrier dies at the worst moment
     text: |
-      The barrier has sent a finished join to the next stage, and is killed before it can record that. What happens when it comes back?
+      The barrier has sent a finished join to the next stage, and is killed before it can record that. Each join is sent with its name as an idempotency key.
+      What happens when it comes back?
     predict:
       choices:
         - {key: a, text: the report is lost}

@@ -112,7 +112,7 @@ exercises:
   - id: made-twice
     title: Counted twice?
     text: |
-      A worker has counted its part of the text and stored the result. It is killed before it can tell the queue. When its lease has
+      A worker has counted its part of the text and stored the result under the name of that part. It is killed before it can tell the queue. When its lease has
       expired, another worker gets the same step and does it again. How many times do the words of this part count in the end?
     predict:
       choices:

@@ -23,8 +23,9 @@ batch:
       fails: large enough
   explanation: |
     A batch of several files pays the fixed cost of a call only once. With `wait: 0ms`, a free server takes what is in the queue, and never waits for more. The batches adapt to the load: they contain one file if there are few
-    users, and several if all servers are busy. Model servers such as vLLM and Triton do the same, and call it dynamic or continuous batching.
-    A larger batch also takes longer to compute, and all files in it wait until the last one is done. So there is a limit, although the throughput would still increase.
+    users, and several if all servers are busy. The model server Triton does the same, and calls it *dynamic batching*. Servers for language models go further,
+    and change a batch after each token. A larger batch also takes longer to compute, and all files in it wait until the last one is done. So there is a limit,
+    although the throughput would still increase.
 
 patient:
   solution: {number: 2000}

@@ -135,8 +135,8 @@ exercises:
   - id: errors
     title: A third of the index is missing
     text: |
-      The library has three parts, and each of the three index servers holds the vectors of one. Each question goes to all three.
-      `index-2` dies. What percentage of the users' requests fails?
+      The library has three parts, and each of the three index servers holds the vectors of one. Each question goes to all three, and `answers` uses the
+      responses that it gets. `index-2` dies. What percentage of the users' requests fails?
     predict:
       number:
         unit: "%"

@@ -98,8 +98,8 @@ exercises:
     title: More requests than the database can answer
     points: 3
     text: |
-      The database can execute 20 queries per second. After an advertisement, users send 30 requests per second, and each needs one query. The gateway waits for two seconds for a response.
-      Ten seconds later: how many requests per second succeed?
+      The database can execute 20 queries per second, in the order of their arrival, and cancels none. After an advertisement, users send 30 requests per
+      second, and each needs one query. The gateway waits for two seconds for a response. Ten seconds later: how many requests per second succeed?
     predict:
       number:
         unit: requests per second

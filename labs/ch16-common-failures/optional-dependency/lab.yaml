@@ -130,7 +130,7 @@ exercises:
   - id: dead
     title: The recommendations are down
     text: |
-      The service `recommendations` dies. What percentage of the users' requests fails?
+      The service `recommendations` dies, so calls to it fail at once. What percentage of the users' requests fails?
     predict:
       number:
         unit: "%"
@@ -153,8 +153,8 @@ exercises:
     points: 3
     needs: [dead]
     text: |
-      `recommendations` is running again, but each of its responses takes four seconds longer. The shop waits for them for two seconds, and then returns the page
-      without recommendations. Users request 20 pages per second, and wait for three seconds. What percentage of their requests fails?
+      `recommendations` is running again, but each of its responses takes four seconds longer. The shop has ten workers, waits for them for two seconds, and
+      then returns the page without recommendations. Users request 20 pages per second, and wait for three seconds. What percentage of their requests fails?
     predict:
       number:
         unit: "%"

@@ -180,8 +180,9 @@ exercises:
     points: 3
     needs: [multiplied]
     text: |
-      The database is slow for five seconds, and then as fast as before. Users still send 8 requests per second, and the database can execute 40 queries per
-      second. What percentage of the requests fails more than five seconds after the end of the fault?
+      The database is slow for five seconds, and then as fast as before. Its queue holds 400 queries, and `stock` waits 220 ms for each. Users still send 8
+      requests per second, and the database can execute 40 queries per second. What percentage of the requests fails more than five seconds after the end of the
+      fault?
     predict:
       number:
         unit: "%"
@@ -210,9 +211,9 @@ exercises:
       parameters:
         rate: [5, 6, 7, 8, 10, 12, 14, 16]
       text: |
-        The database is slow for five seconds, and then as fast as before. Users send {{rate}} requests per second all the time, and the database can execute 40
-        queries per second. How many requests per second fail more than five seconds after
-        the end of the fault?
+        The database is slow for five seconds, and then as fast as before. Its queue holds 400 queries, and `stock` waits 220 ms for each. Users send {{rate}}
+        requests per second all the time, and the database can execute 40 queries per second. How many requests per second fail more than five seconds after the
+        end of the fault?
       number:
         unit: requests per second
         measure:
@@ -288,8 +289,8 @@ exercises:
     needs: [afterwards]
     variant: shedding
     text: |
-      In the variant `shedding`, the services repeat their calls without a budget, but only four queries may wait in the database, which takes 100 ms. It rejects all others
-      immediately. The database is slow for five seconds again. What percentage of the requests fails more than five seconds after the end of the fault?
+      In the variant `shedding`, the services repeat their calls as before, but only four queries may wait in the database, which takes 100 ms. It rejects all
+      others immediately. The database is slow for five seconds again. What percentage of the requests fails more than five seconds after the end of the fault?
     predict:
       number:
         unit: "%"
@@ -314,7 +315,7 @@ exercises:
       parameters:
         rate: [2, 2.5, 3, 4, 5, 6, 8, 10]
       text: |
-        In the variant `shedding`, the services repeat their calls without a budget, but only four queries may wait in the database, which takes 100 ms. It rejects
+        In the variant `shedding`, the services repeat their calls as before, but only four queries may wait in the database, which takes 100 ms. It rejects
         all others immediately. Users send {{rate}} requests per second, and the database is slow for five seconds again. How many requests per second *succeed*
         more than five seconds after the end of the fault?
       number:

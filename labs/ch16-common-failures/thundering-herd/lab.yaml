@@ -152,7 +152,8 @@ exercises:
     points: 3
     needs: [herd]
     text: |
-      The web server can handle 40 requests per second, and there are 10 users per second. It was away for 20 seconds, and has been back for ten seconds. What percentage of the users still gets no page?
+      The web server can handle 40 requests per second, and there are 10 users per second. It was away for 20 seconds, and has been back for ten seconds. It
+      handles the waiting requests in order, and drops none. What percentage of the users still gets no page?
     predict:
       number:
         unit: "%"

@@ -13,7 +13,8 @@ config-sidecar:
   exercise: app-dies
   ask: >-
     A sidecar runs in its own container, with its own files and limits. It shares the PID namespace of an application,
-    so that it can send it signals. The application is killed. What happens to the sidecar?
+    so that it can send it signals. The application, which is process 1 of that namespace, is killed. What happens to
+    the sidecar?
 
 topz:
   exercise: the-limit
@@ -72,7 +73,8 @@ prometheus-adapter:
   exercise: who-is-down
   ask: >-
     An adapter turns the figures of Redis into metrics. Prometheus sets `up` to 1 if the adapter answers, and the
-    adapter sets `redis_up` to 1 if Redis does. Redis freezes, with its port open. What does Prometheus show?
+    adapter sets `redis_up` to 1 if Redis does. The adapter has the shorter timeout. Redis freezes, with its port open.
+    What does Prometheus show?
 
 log-normalizer:
   exercise: malformed-share
@@ -85,13 +87,15 @@ mysql-health:
   exercise: who-notices
   ask: >-
     A job locks a shop's table of orders, so that no request succeeds. Three health checks watch the database: one
-    opens its port, one sends a ping, and an adapter places a test order. Which of them report a problem?
+    opens its port, one sends a ping, and an adapter places a test order, with a timeout. Which of them report a
+    problem?
 
 replicated-service:
   exercise: while-it-starts
   ask: >-
     A load balancer spreads lookups over three replicas, and skips one that refuses connections. One replica is
-    restarted, and needs five seconds to load its dictionary. What percentage of the lookups fails while it loads?
+    restarted, and responds with 503 for the five seconds in which it loads its dictionary. What percentage of the
+    lookups fails while it loads?
   cure: {step: probe, change: The balancer now asks each replica whether it is ready. Then a replica is restarted.}
 
 caching-layer:
@@ -125,8 +129,9 @@ ssl-termination:
   exercise: two-doors
   covered: true
   ask: >-
-    Two nginx servers have the same configuration and certificate. A returning client reaches one of them at random,
-    and presents the TLS session ticket from its last visit. What percentage of these handshakes resumes a session?
+    Two nginx servers have the same configuration and certificate, and no key for tickets is configured. A returning
+    client reaches one of them at random, and presents the TLS session ticket from its last visit. What percentage of
+    these handshakes resumes a session?
   cure: {step: one-secret, change: Both servers get the same key for their tickets.}
 
 sharded-memcache:
@@ -145,8 +150,9 @@ sharding-proxy:
 replicated-shards:
   exercise: one-replica-dies
   ask: >-
-    Each shard of a cache has two replicas. The proxy in front of them needs up to a second to notice that one is
-    down. `shard-b-1` is killed. What do the readers of this shard's pages get in the next few seconds?
+    Each shard of a cache has two replicas. The proxy in front of them needs up to a second to notice that one is down.
+    If a connection fails, it retries on another replica. `shard-b-1` is killed. What do the readers of this shard's
+    pages get in the next few seconds?
 
 hot-shard:
   exercise: who-fails
@@ -167,8 +173,8 @@ doc-search:
 sharded-doc-search:
   exercise: stuck
   ask: >-
-    Four leaves each search a quarter of a text, and a root waits for them for up to 400 ms. `leaf-2` freezes: it
-    accepts connections, and never answers. What do clients see?
+    Four leaves each search a quarter of a text, and a root waits for them for up to 400 ms. It suspends a leaf that
+    fails three times in a row. `leaf-2` freezes: it accepts connections, and never answers. What do clients see?
   cure: {step: copies, change: Each part of the text is now on two leaves. Then a leaf is killed.}
 
 leaf-count:
@@ -184,7 +190,8 @@ faas-decorator:
   covered: true
   ask: >-
     A host runs functions, and stops processes that have no work. The client `rare` calls a trivial function every two
-    seconds. `shoppers` call one that needs another service, twelve times per second. Whose requests take longer?
+    seconds, whose process may be idle for half a second. `shoppers` call one that needs another service, twelve times
+    per second. Whose requests take longer?
 
 faas-2fa:
   exercise: which-code
@@ -244,14 +251,15 @@ concurrent-updates:
 video-thumbnailer:
   exercise: dead-worker
   ask: >-
-    Workers take items from a queue. A new one, called `me`, takes an item and dies without a word. The other workers
-    have time to spare. What happens to the item?
+    Workers take items from a queue, each with a lease of six seconds. A new one, called `me`, takes an item and dies
+    without a word. The other workers have time to spare. What happens to the item?
 
 queue-autoscaling:
   exercise: after-the-rush
   ask: >-
-    Once per second, a scaler fits the number of a worker's slots to the orders that it has measured. For ten seconds,
-    five orders arrive per second instead of one. When does the worker have the most slots?
+    Once per second, a scaler fits the number of a worker's slots to the orders of the last ten seconds, and is slow to
+    remove slots. For ten seconds, five orders arrive per second instead of one. When does the worker have the most
+    slots?
 
 multi-worker:
   exercise: in-vain
