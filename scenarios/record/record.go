@@ -75,6 +75,7 @@ func (r *Record) SetTraffic(specs []workload.Spec) {
 type Paragraph struct {
 	Heading string `json:"heading"`
 	Text    string `json:"text"`
+	Diff    string `json:"diff,omitempty"` // the changed lines of files
 }
 
 // Environment describes the machine of the run.

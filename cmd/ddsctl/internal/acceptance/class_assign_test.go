@@ -103,7 +103,9 @@ func TestAClassExpectsNoCaseThatNeedsAnotherProcessor(t *testing.T) {
 		return text + words
 	}
 	call("join", links.Join, "--name", "Ada")
-	require.NotContains(t, call("assign", "incident-sharded-redis/case-1", "--data", p.data), "x86-64")
+	assigned := call("assign", "incident-sharded-redis/case-1", "--data", p.data)
+	require.NotContains(t, assigned, "x86-64")
+	require.Contains(t, assigned, "practice and no proof")
 
 	const note = "incident-etcd-cluster/case-62 needs an x86-64 processor"
 	require.Contains(t, call("assign", "incident-etcd-cluster", "--data", p.data), note)

@@ -20,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/assign"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
@@ -258,6 +259,9 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 		for _, note := range optionalNotes(one.Exercises) {
 			con.Tell("   %s", note)
 		}
+		if slices.ContainsFunc(one.Exercises, isIncident) {
+			con.Tell("   the repair of an incident is judged only by its symptoms, so it is practice and no proof")
+		}
 		if one.Personal {
 			con.Tell("   personal: each student gets their own form of the questions; answers to the common form do not count")
 		}
@@ -270,6 +274,8 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 	}
 	return nil
 }
+
+func isIncident(assigned string) bool { return strings.HasPrefix(assigned, handout.IncidentsPrefix) }
 
 // optionalNotes describes the cases among assigned labs and exercises that not every machine can run.
 func optionalNotes(assigned []string) (notes []string) {

@@ -21,7 +21,10 @@ type debriefing struct {
 	timeline []moment
 }
 
-type part struct{ heading, text string }
+type part struct {
+	heading, text string
+	diff          string // the changed lines of files, or ""
+}
 
 // maxMoments limits the timeline in the terminal. The page has all of them.
 const maxMoments = 24
@@ -41,15 +44,16 @@ func (s *session) debrief(ended time.Time) debriefing {
 		cause += fmt.Sprintf(". A second one, `%s`, would have done no harm alone", strings.Join(s.Decoy, " "))
 	}
 	d.timeline = inOrder(slices.Concat(moments, s.noted(), changes, s.effects(changes)))
-	d.parts = []part{{"The cause", cause + "."}, {"The first sign", fmt.Sprintf("After %.0f s: %s.", first.at.Sub(s.injected).Seconds(), first.text)}}
+	sign := fmt.Sprintf("After %.0f s: %s.", first.at.Sub(s.injected).Seconds(), first.text)
+	d.parts = []part{{heading: "The cause", text: cause + "."}, {heading: "The first sign", text: sign}}
 	if !s.Generated {
-		d.parts = append(d.parts, part{"How to tell", s.Sign.Text + commands(s.Sign.Run)})
+		d.parts = append(d.parts, part{heading: "How to tell", text: s.Sign.Text + commands(s.Sign.Run)})
 	}
 	if s.Remedy != nil {
-		d.parts = append(d.parts, part{"A remedy", s.Remedy.Text + commands(s.Remedy.Run...)})
+		d.parts = append(d.parts, s.remedies()...)
 	}
 	if lab := s.Lesson(); lab != "" {
-		d.parts = append(d.parts, part{"The pattern", fmt.Sprintf("`ddsctl learn %s` teaches it.", lab)})
+		d.parts = append(d.parts, part{heading: "The pattern", text: fmt.Sprintf("`ddsctl learn %s` teaches it.", lab)})
 	}
 	return d
 }
@@ -91,6 +95,9 @@ func (d debriefing) markdown() string {
 	fmt.Fprintf(&b, "## Debriefing: %s\n\n", d.exercise.Title)
 	for _, p := range d.parts {
 		fmt.Fprintf(&b, "**%s.** %s\n\n", p.heading, strings.Join(strings.Fields(p.text), " "))
+		if p.diff != "" {
+			fmt.Fprintf(&b, "```diff\n%s```\n\n", p.diff)
+		}
 	}
 	for i, m := range d.timeline {
 		switch left := len(d.timeline) - maxMoments; {
@@ -117,7 +124,8 @@ func (d debriefing) save(result string) (string, error) {
 		r.Verdict = expect.Holds
 	}
 	for _, p := range d.parts {
-		r.Debriefing = append(r.Debriefing, record.Paragraph{Heading: p.heading, Text: strings.ReplaceAll(p.text, "`", "")})
+		text := strings.ReplaceAll(p.text, "`", "")
+		r.Debriefing = append(r.Debriefing, record.Paragraph{Heading: p.heading, Text: text, Diff: p.diff})
 	}
 	for _, m := range d.timeline {
 		r.Steps = append(r.Steps, record.Step{Phase: "incident", Kind: "note", Text: m.text, State: record.Done, At: since(m.at)})

@@ -61,6 +61,11 @@ func (l *runningLab) Deploy(ctx context.Context, edits []labs.Replacement) error
 	return err
 }
 
+func (l *runningLab) Unapplied(ctx context.Context) bool {
+	running, err := l.ws.Find(ctx, l.Project)
+	return err == nil && len(l.ws.Outdated(ctx, running)) > 0
+}
+
 // recentChanges lists the changes with their edits, in Markdown.
 func (s *session) recentChanges() string {
 	var b strings.Builder

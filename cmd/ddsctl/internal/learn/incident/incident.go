@@ -79,7 +79,7 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 	}
 	s := newSession(m, c, p.command(c))
 	s.environment = runs.Environment(ctx, ws)
-	s.files = lab.copied
+	s.handOver(lab.copied)
 	sh, err := s.openShell(ws, o.Terminal)
 	if err != nil {
 		return outcome, err

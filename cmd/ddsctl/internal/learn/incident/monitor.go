@@ -60,6 +60,8 @@ type system interface {
 type deployer interface {
 	// Deploy edits the lab's files, and recreates the nodes that differ.
 	Deploy(ctx context.Context, edits []labs.Replacement) error
+	// Unapplied reports whether the running nodes differ from the lab's files.
+	Unapplied(ctx context.Context) bool
 	// Send runs a command that sends a message.
 	Send(ctx context.Context, command format.Command) error
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -32,6 +33,9 @@ func (s *session) openShell(ws *workspace.Workspace, terminal *console.Console) 
 	return sh, nil
 }
 
+// ownCommand matches the commands for other terminals. The shell would print their reply a second time.
+var ownCommand = regexp.MustCompile(`^ddsctl +incident +(?:(changes|hint|reveal)|answer((?: +\w[\w.-]*){2,}))$`)
+
 // read runs the learner's commands and sends the other lines, until listening ends. At the end of the input, the case
 // goes on for other terminals.
 func (s *session) read(ctx, listening context.Context, requests chan<- request) {
@@ -45,7 +49,9 @@ func (s *session) read(ctx, listening context.Context, requests chan<- request) 
 			return
 		}
 		line = strings.TrimSpace(line)
-		switch {
+		switch own := ownCommand.FindStringSubmatch(commandIn(line)); {
+		case own != nil:
+			submit(listening, requests, own[1]+own[2])
 		case line == "q":
 			submit(listening, requests, quit)
 		case !s.isCommand(line):

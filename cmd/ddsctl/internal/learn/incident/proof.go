@@ -43,18 +43,30 @@ func (m *monitor) disproof(ctx context.Context, proofs []cases.Proof, nodes chec
 	return m.responses.disproof(ctx, m.system)
 }
 
+// objection returns why a lab whose metrics are back does not count as repaired, or "".
+func (s *session) objection(ctx context.Context, now time.Time) string {
+	if edited := s.editedCost(ctx); edited != "" {
+		return edited
+	}
+	return s.disproof(ctx, s.Proofs, s.system, now)
+}
+
 // proven reports whether the users get right answers. If not, it warns the learner once.
 func (s *session) proven(ctx context.Context, now time.Time) bool {
 	if now.Sub(s.disproved) < window/2 { // a command takes time, in which the prompt waits
 		return false
 	}
 	before := s.wrongAnswers
-	if s.wrongAnswers = s.disproof(ctx, s.Proofs, s.system, now); s.wrongAnswers == "" {
+	if s.wrongAnswers = s.objection(ctx, now); s.wrongAnswers == "" {
 		return true
 	}
 	s.disproved = now
 	if before == "" && ctx.Err() == nil {
-		s.note("the metrics are back, but the answers are wrong")
+		why := "the answers are wrong"
+		if s.costWasEdited {
+			why = "a simulated cost was edited"
+		}
+		s.note("the metrics are back, but " + why)
 		s.page(now, s.verdict(now))
 	}
 	return false
@@ -65,6 +77,10 @@ func (s *session) verdict(now time.Time) string {
 	if s.wrongAnswers == "" || s.complaints(now, content) != "" {
 		return s.report(now)
 	}
-	return "the metrics look good, but " + s.wrongAnswers +
-		". Users need the right answer, not only a quick status 200: repair the cause instead of hiding it."
+	objection := "the metrics look good, but " + s.wrongAnswers + "."
+	if s.costWasEdited {
+		return objection
+	}
+	return objection +
+		" Users need the right answer, not only a quick status 200: repair the cause instead of hiding it."
 }

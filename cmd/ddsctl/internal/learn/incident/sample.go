@@ -53,7 +53,7 @@ func (r *responses) disproof(ctx context.Context, from sampler) string {
 	if len(r.healthy) == 0 {
 		return ""
 	}
-	r.owed = max(r.owed-1, 0)
+	owed := max(r.owed-1, 0)
 	samples := from.Sample(ctx)
 	for _, name := range slices.Sorted(maps.Keys(r.healthy)) {
 		sample := samples[name]
@@ -61,11 +61,12 @@ func (r *responses) disproof(ctx context.Context, from sampler) string {
 			return "no response for " + name + " could be read"
 		}
 		if found := invented(r.healthy[name], sample); len(found) >= minInvented {
-			r.owed = cleanSamples
+			r.owed, owed = cleanSamples, cleanSamples
 			r.complaint = fmt.Sprintf("%d of %d responses for %s were unlike any before the incident (%s)",
 				len(found), len(sample), name, found[0].Words())
 		}
 	}
+	r.owed = owed
 	if r.owed > 0 {
 		return r.complaint
 	}
@@ -87,7 +88,8 @@ func invented(healthy, sample []reply.Reply) (found []reply.Difference) {
 	return found
 }
 
-// knownShare returns the share of the phrases of a response that a healthy one has, too.
+// knownShare returns the share of the phrases of a response that a healthy one has, too. It counts at least as many
+// phrases as the shortest healthy one has, so that an empty list does not pass by its few familiar words.
 func knownShare(healthy []reply.Reply, r reply.Reply) float64 {
 	known := 0
 	for _, phrase := range r.Phrases {
@@ -95,7 +97,8 @@ func knownShare(healthy []reply.Reply, r reply.Reply) float64 {
 			known++
 		}
 	}
-	return float64(known) / float64(max(len(r.Phrases), 1))
+	shortest := slices.MinFunc(healthy, func(a, b reply.Reply) int { return len(a.Phrases) - len(b.Phrases) })
+	return float64(known) / float64(max(len(r.Phrases), len(shortest.Phrases), 1))
 }
 
 // Sample implements sampler. It ignores errors: the users' figures show them.

@@ -86,3 +86,34 @@ func TestASlowLabStillGivesEnoughResponsesForAComparison(t *testing.T) {
 		require.Len(t, readSample(t.Context(), respondsAfter(2*time.Second), "shop"), minHealthy)
 	})
 }
+
+func products() (all []string) {
+	const product = `{"items":[{"id":%d,"name":"product %d","price":%d,"stock":%d,"seller":"shop %d"}],"total":1}`
+	for i := range sampleSize {
+		all = append(all, fmt.Sprintf(product, i, i, 100+i, 200+i, i%3))
+	}
+	return all
+}
+
+func TestAnEmptyResponseCountsAsInvented(t *testing.T) {
+	for _, stub := range []string{
+		`{"items":[]}`, `{"items":[],"error":"unavailable"}`, `{"items":[{"id":0,"name":"","price":0}]}`,
+	} {
+		f, _ := newShop(t)
+		f.sample = products
+		r := responses{healthy: f.Sample(t.Context())}
+		require.Empty(t, r.disproof(t.Context(), f))
+		f.sample = func() []string { return pages(sampleSize, stub) }
+		require.Contains(t, r.disproof(t.Context(), f), "32 of 32", stub)
+	}
+}
+
+func TestASampleWithoutResponsesIsNotInOrder(t *testing.T) {
+	f, _ := newShop(t)
+	f.sample = products
+	r := responses{healthy: f.Sample(t.Context())}
+	for _, sample := range [][]string{pages(sampleSize, "sorry"), nil, nil, products()} {
+		f.sample = func() []string { return sample }
+		require.NotEmpty(t, r.disproof(t.Context(), f))
+	}
+}

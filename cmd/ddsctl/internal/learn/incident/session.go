@@ -14,6 +14,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/scope"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs"
@@ -44,7 +45,8 @@ type session struct {
 	sheet       score.Sheet
 	again       string // the command that poses the same case
 	environment record.Environment
-	files       *labs.Lab // the copy that the lab runs from, or nil
+	files       *labs.Lab     // the copy that the lab runs from, or nil
+	given       scope.Version // its texts when the case was posed
 	execute     func(ctx context.Context, line string) error
 
 	noting    sync.Mutex // commands are noted while the case goes on
@@ -55,8 +57,9 @@ type session struct {
 	ending    string // why the case is over; "" until then
 	outcome   Outcome
 
-	wrongAnswers string    // the complaint of the proof that failed last, or ""
-	disproved    time.Time // when it did
+	wrongAnswers  string    // the complaint of the proof that failed last, or ""
+	disproved     time.Time // when it did
+	costWasEdited bool      // and the lab may still run with that edit
 }
 
 func newSession(m *monitor, c cases.Case, again string) *session {
@@ -195,7 +198,7 @@ func (s *session) respond(ctx context.Context, line string) (Reply, error) {
 	case "":
 		now := s.seen.Last().Time
 		if s.diagnosed && s.complaints(now, content) == "" {
-			s.wrongAnswers = s.disproof(ctx, s.Proofs, s.system, now)
+			s.wrongAnswers = s.objection(ctx, now)
 		}
 		return Reply{Text: now.Local().Format("15:04") + "  " + s.verdict(now)}, nil
 	case "k", "kinds", "?":

@@ -29,19 +29,20 @@ import (
 
 // fakeShop is a system in virtual time. Its users send 100 requests per second, half of which fail while db is dead.
 type fakeShop struct {
-	now      time.Time
-	dead     bool
-	bypass   bool        // a remedy is in place
-	lifted   error       // what Hold returns
-	slow     func() bool // reports whether requests take a second; it may be nil
-	faulty   bool
-	hiding   bool // web responds although its calls fail
-	silent   bool
-	page     string             // what a command prints
-	unmarked bool               // verdicts are hidden
-	stats    map[string]float64 // of web
-	cores    *float64           // what db uses
-	printed  strings.Builder
+	now       time.Time
+	dead      bool
+	bypass    bool        // a remedy is in place
+	lifted    error       // what Hold returns
+	slow      func() bool // reports whether requests take a second; it may be nil
+	faulty    bool
+	hiding    bool // web responds although its calls fail
+	silent    bool
+	unapplied bool
+	page      string             // what a command prints
+	unmarked  bool               // verdicts are hidden
+	stats     map[string]float64 // of web
+	cores     *float64           // what db uses
+	printed   strings.Builder
 	// sample returns the bodies of some responses. It may be nil.
 	sample func() []string
 }
@@ -113,6 +114,8 @@ func (f *fakeShop) Deploy(_ context.Context, edits []labs.Replacement) error {
 	f.dead = last == "port: 0" || f.hiding
 	return nil
 }
+
+func (f *fakeShop) Unapplied(context.Context) bool { return f.unapplied }
 
 func (f *fakeShop) Send(context.Context, format.Command) error {
 	f.stats = map[string]float64{"backlog": 50}

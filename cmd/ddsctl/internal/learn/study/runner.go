@@ -3,14 +3,12 @@ package study
 import (
 	"context"
 	"io"
-	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -112,23 +110,5 @@ func (e engineRunner) apply(ctx context.Context, r workspace.Request) error {
 }
 
 func (e engineRunner) outdated(ctx context.Context, l workspace.Lab) (services []string) {
-	ws, again := *e.Workspace, l.Again()
-	ws.Console, again.DryRun = console.New(nil, io.Discard, io.Discard), true
-	up, err := ws.Ensure(ctx, again)
-	if err != nil {
-		return nil
-	}
-	replaced := slices.Concat(up.Result.Containers(plan.Recreated), up.Result.Containers(plan.Removed))
-	for _, c := range l.State.Containers {
-		if c.Labels[engine.LabelHelper] == "" && slices.Contains(replaced, c.Name) {
-			services = append(services, c.Service)
-		}
-	}
-	for _, o := range up.Result.Outcomes {
-		if _, own := up.Files.Project.Services[o.Service]; own && o.Change == plan.Created {
-			services = append(services, o.Service)
-		}
-	}
-	slices.Sort(services)
-	return slices.Compact(services)
+	return e.Outdated(ctx, l)
 }

@@ -96,6 +96,9 @@ func (c Case) Repair() []labs.Replacement {
 	return c.Remedy.Edits
 }
 
+// Rollback returns the edits that take all recent changes back.
+func (c Case) Rollback() []labs.Replacement { return reverted(editsOf(c.Recent())) }
+
 func editsOf(changes []Change) (all []labs.Replacement) {
 	for _, change := range changes {
 		all = append(all, change.Edits...)

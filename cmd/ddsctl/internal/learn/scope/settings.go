@@ -15,7 +15,6 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/strict"
 )
@@ -29,7 +28,7 @@ var comment = regexp.MustCompile(`(?m)(^|\s)#.*`)
 func isYAML(file string) bool { return path.Ext(file) == ".yaml" || path.Ext(file) == ".yml" }
 
 // read returns the settings of a file, or none if it is missing.
-func read(lab *labs.Lab, file string) settings {
+func read(lab Files, file string) settings {
 	text, err := lab.File(file)
 	if err == nil {
 		text, err = mark.Text(file, text)
