@@ -58,7 +58,8 @@ func TestEveryLessonEndsWithOneSourceThatOpenQuestionsHide(t *testing.T) {
 	eachLesson(t, func(t *testing.T, lab *labs.Lab, steps []Step) {
 		found := source.FindStringSubmatch(lab.Guide())
 		require.NotNil(t, found, "the guide ends with [TITLE](URL) (AUTHOR, YEAR), and what to look for there")
-		require.True(t, strings.HasSuffix(steps[len(steps)-1].Text, "### Further reading\n\n"+found[1]))
+		require.True(t, strings.HasSuffix(steps[len(steps)-1].more, "### Further reading\n\n"+found[1]))
+		require.NotRegexp(t, `kind: |Further reading`, steps[len(steps)-1].Text)
 		undeclared := Steps(lab.Guide(), lab.Format.Exercises)
 		require.Equal(t, found[1], undeclared[len(undeclared)-1].Text)
 		require.NotContains(t, WithoutAnswers(lab.Guide(), ""), found[1])

@@ -29,15 +29,19 @@ func Of(guide string, lab *format.Lab) []Step {
 		s.View, s.Nodes = declared.View, declared.Nodes
 		steps = append(steps, s)
 	}
-	var why []string
-	for _, s := range slices.Concat(g.why, g.book) {
+	var why, more []string
+	for _, s := range g.why {
 		why = append(why, s.Text)
+	}
+	for _, s := range g.book {
+		more = append(more, s.Text)
 	}
 	// With a step of its own, a lesson that a learner has finished would be open again.
 	if g.reading != "" {
-		why = append(why, "### "+section.FurtherReading, g.reading)
+		more = append(more, "### "+section.FurtherReading, g.reading)
 	}
-	return append(steps, Step{ID: "why", Title: "Why", Text: strings.Join(why, "\n\n")})
+	last := Step{ID: "why", Title: "Why", Text: strings.Join(why, "\n\n"), more: strings.Join(more, "\n\n")}
+	return append(steps, last)
 }
 
 // showing returns the step for a section of the guide. It leaves out commands that only start the lab, because the

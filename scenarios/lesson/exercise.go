@@ -133,21 +133,7 @@ func (p Player) finish(ctx context.Context, s Step) error {
 	if err := p.Bookmark.Finish(s); err != nil {
 		return err
 	}
-	for p.solution(ctx, *s.Exercise) != "" {
-		line, err := p.ask(ctx, "Enter: continue, d: our solution")
-		switch {
-		case err != nil, line == "", line == "s", line == "skip":
-			return err
-		case line == "d":
-			err = p.Screen.Show(p.solution(ctx, *s.Exercise)) // the learner may have edited since
-		default:
-			err = p.try(ctx, line)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return p.pause(ctx)
+	return p.offer(ctx, "d", "our solution", func() string { return p.solution(ctx, *s.Exercise) })
 }
 
 // refusal returns what to tell a learner whose answer cannot be graded, or "" if it can.

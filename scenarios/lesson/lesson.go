@@ -38,6 +38,7 @@ type Step struct {
 	// Withheld is why the commands are only shown and never run, in Markdown, or "".
 	Withheld string
 
+	more           string       // Markdown that is offered by a key, and not paged through
 	explainedLater bool         // the next step shows the result of this question, and then its explanation
 	explanation    func() error // shows that of the previous step; it may be nil
 }
@@ -127,6 +128,9 @@ func Outline(steps []Step) string {
 		b.WriteString(listing(s.Commands))
 		if s.Afterwards != "" {
 			b.WriteString("\n" + s.Afterwards + "\n")
+		}
+		if s.more != "" {
+			b.WriteString("\n" + s.more + "\n")
 		}
 		if s.Exercise != nil {
 			b.WriteString(details(*s.Exercise))

@@ -232,3 +232,16 @@ func TestOnlyTheQuestionsOfAGuideAreShownDuringABuild(t *testing.T) {
 		1)
 	require.Equal(t, "1. What\n   happens?\n2. Why?", Predictions(guide))
 }
+
+func TestAKeyShowsTheBookAndFurtherReading(t *testing.T) {
+	const more = "\n## In the book\n\nkind: Service\n\n## Further reading\n\nA paper.\n"
+	steps := Of(text+more, &format.Lab{Lesson: []format.LessonStep{{Show: "Nothing"}}})
+	shown := func(input ...string) string {
+		c := &classroom{input: input, finished: map[string]bool{}}
+		require.NoError(t, Player{Screen: c, Lab: c, Tasks: c, Bookmark: c}.Play(t.Context(), steps[len(steps)-1:]))
+		return c.shown.String()
+	}
+	require.NotRegexp(t, `Service|paper`, shown(""))
+	require.Regexp(t, `(?s)A store.*Service.*paper`, shown("m", ""))
+	require.Contains(t, Outline(steps), "A paper.")
+}

@@ -144,7 +144,7 @@ func (p Player) step(ctx context.Context, s Step, number string) error {
 	if err := p.conclude(ctx, s); err != nil {
 		return err
 	}
-	return p.pause(ctx)
+	return p.offer(ctx, "m", "the book and more", func() string { return s.more })
 }
 
 // conclude shows what follows the commands of a step.
@@ -180,6 +180,25 @@ func (p Player) pause(ctx context.Context) error {
 			return err
 		}
 	}
+}
+
+// offer is like pause, but also lets a key show a text, unless that is empty.
+func (p Player) offer(ctx context.Context, key, label string, text func() string) error {
+	for text() != "" {
+		line, err := p.ask(ctx, "Enter: continue, "+key+": "+label)
+		switch {
+		case err != nil, line == "", line == "s", line == "skip":
+			return err
+		case line == key:
+			err = p.Screen.Show(strings.TrimSuffix(text(), "\n") + "\n") // it may have changed in the meantime
+		default:
+			err = p.try(ctx, line)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return p.pause(ctx)
 }
 
 // command offers a command of the guide until it has succeeded or the learner skips it.

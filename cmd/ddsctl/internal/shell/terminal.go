@@ -62,6 +62,7 @@ type Prompt struct {
 
 // Run runs a command line. On a page, Ctrl-C stops only the command, and a program that needs the terminal gets it.
 func (p Prompt) Run(ctx context.Context, command string) error {
+	command = quoteLinks(command)
 	page := p.Console.Page
 	if page == nil {
 		return p.Execute(ctx, command)
@@ -80,6 +81,22 @@ func (p Prompt) Run(ctx context.Context, command string) error {
 		return errors.New("you have stopped it")
 	}
 	return err
+}
+
+// linkOrQuoted matches a link as the dashboard names it, such as web->db or web<->db, or a text in quotes.
+var linkOrQuoted = regexp.MustCompile(quoted.String() + `|[\w*][\w.*,-]*<?->[\w*][\w.*,:-]*`)
+
+// quoteLinks puts the links in a command of ddsctl into quotes. A shell would read their arrows as redirections.
+func quoteLinks(line string) string {
+	if !strings.HasPrefix(line, "ddsctl ") {
+		return line
+	}
+	return linkOrQuoted.ReplaceAllStringFunc(line, func(found string) string {
+		if quoted.MatchString(found) {
+			return found
+		}
+		return "'" + found + "'"
+	})
 }
 
 // onTerminal runs a command line on the terminal itself, while the screen is suspended.

@@ -25,11 +25,12 @@ import (
 
 // bench is the learner's copy during a task with files.
 type bench struct {
-	task  string // the ID of the exercise
-	lab   *Lab   // as it was when the task began
-	files workbench.Files
-	saved chan struct{}
-	taken string // the version of the files that was applied last
+	task     string // the ID of the exercise
+	lab      *Lab   // as it was when the task began
+	files    workbench.Files
+	saved    chan struct{}
+	taken    string // the version of the files that was applied last
+	restored string // their version after the learner has restored one, until that is applied
 
 	changed time.Time   // when that version was new, or zero
 	usual   []complaint // of the nodes before they ran the learner's files for this task
@@ -195,7 +196,7 @@ func (t *tutor) start(ctx context.Context, b *bench, ex format.Exercise) error {
 	}
 	again.Source.Variant = ex.Variant
 	if err := t.env.apply(ctx, again); err != nil {
-		return asSlip(err, files)
+		return asSlip(err, files, b.editedWords(ctx, ex)...)
 	}
 	_, err = t.parse(ctx, unparsed)
 	return err
@@ -231,6 +232,11 @@ func (t *tutor) announceSave() {
 // attemptCopy applies the copy and checks it. A save during the checks starts both again. It never interrupts the
 // update of the lab, which would leave nodes missing.
 func (t *tutor) attemptCopy(ctx context.Context, b *bench, ex format.Exercise) (bool, error) {
+	onlyRestored := b.restored != b.taken && b.restored == b.files.Version()
+	b.restored = ""
+	if onlyRestored { // that is no attempt at the task
+		return false, t.Apply(ctx, ex)
+	}
 	for t.apply(ctx, b, ex) {
 		checking, stop := context.WithCancel(ctx)
 		var watching sync.WaitGroup

@@ -11,8 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rogpeppe/go-internal/diff"
-
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/scope"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs"
@@ -35,6 +34,7 @@ func (t *tutor) RestoreFile(ctx context.Context, ex format.Exercise, name string
 		t.env.Report(ctx, fmt.Errorf("restore a file: %w", err))
 		return
 	}
+	t.bench.restored = t.bench.files.Version()
 	t.env.Say("%s", done)
 }
 
@@ -151,16 +151,9 @@ func editIn(files map[string]string, lab *labs.Lab, edit labs.Replacement) (err 
 
 // difference returns the lines in which two versions of a file differ, in Markdown.
 func difference(name, yours, ours string) string {
-	const header = 3 // lines
-	whole := func(text string) []byte {
-		return []byte(strings.TrimRight(strings.ReplaceAll(text, "\r", ""), "\n") + "\n")
-	}
-	lines := strings.Split(string(diff.Diff(name, whole(yours), name, whole(ours))), "\n")
-	if len(lines) <= header {
+	changed := scope.ChangedLines(yours, ours)
+	if len(changed) == 0 {
 		return fmt.Sprintf("\nYour `%s` is the same as ours.\n", name)
 	}
-	changed := slices.DeleteFunc(lines[header:], func(line string) bool {
-		return !strings.HasPrefix(line, "-") && !strings.HasPrefix(line, "+")
-	})
 	return fmt.Sprintf("\n`%s`: `-` is yours, `+` is ours.\n\n    %s\n", name, strings.Join(changed, "\n    "))
 }

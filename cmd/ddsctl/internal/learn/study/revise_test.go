@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/ready"
 )
 
 // atTask returns a learner at a task of a lab, with the path of its file. The task has one check, which fails.
@@ -124,4 +125,31 @@ func TestAFolderTellsFilesWithTheSameNameApart(t *testing.T) {
 		require.ElementsMatch(t, want, filesNamed(files, filepath.FromSlash(typed)), typed)
 	}
 	require.Len(t, filesNamed(files[1:], "app.py"), 2)
+}
+
+func TestARestoredFileIsAppliedWithoutACheck(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f, tutor, ex, _ := atTask(t, "sharded-redis", "eject", "twemproxy")
+		tutor.RestoreFile(t.Context(), ex, "")
+		require.False(t, tries(t, tutor, ex, ""))
+		require.Contains(t, f.calls, "apply")
+		require.NotContains(t, f.shown.String(), ex.Title)
+		require.False(t, tries(t, tutor, ex, ""))
+		require.Contains(t, f.shown.String(), ex.Title, "Enter still checks it")
+	})
+}
+
+func TestAProgramThatDoesNotStartIsQuotedFromTheCauseOn(t *testing.T) {
+	t.Chdir(t.TempDir())
+	_, tutor, ex, own := atTask(t, "sharded-redis", "eject", "twemproxy")
+	typo := labs.Replacement{File: ex.Edit.Files[0], Old: "auto_eject_hosts: false", New: "auto_eject_hosts: ture"}
+	require.NoError(t, backup{}.replace(filepath.Dir(own), typo))
+	exited := &ready.ExitError{Service: "twemproxy", Log: []string{
+		"nc.c:182 nutcracker-0.5.0 built for Linux started on pid 1",
+		`nc_conf.c:529 conf: directive "auto_eject_hosts" is not "true" or "false"`,
+		"nutcracker: configuration file '/etc/twemproxy/twemproxy.yml' syntax is invalid",
+	}}
+	slip := asSlip(exited, tutor.bench.editedFiles(ex), tutor.bench.editedWords(t.Context(), ex)...)
+	require.ErrorContains(t, slip, "with your change:\n"+exited.Log[1])
 }

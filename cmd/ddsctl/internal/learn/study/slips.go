@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/scope"
 	"github.com/ddsctl/ddsctl/internal/base/files/mounted"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -47,8 +48,8 @@ func (b *bench) editedFiles(ex format.Exercise) (files []editedFile) {
 }
 
 // asSlip words the exit of a service as a mistake in the learner's file, if its log names that file. It returns other
-// errors as they are. Services may have different files at the same path.
-func asSlip(err error, files []editedFile) error {
+// errors as they are. Services may have different files at the same path. edited are the words in the changed lines.
+func asSlip(err error, files []editedFile, edited ...string) error {
 	exited, ok := errors.AsType[*ready.ExitError](err)
 	if !ok {
 		return err
@@ -63,12 +64,48 @@ func asSlip(err error, files []editedFile) error {
 		if found := located.FindStringSubmatch(log); found != nil {
 			return errors.New(f.own + found[1])
 		}
-		log = strings.ReplaceAll(log, f.inside, f.own)
+		log = strings.ReplaceAll(fromCause(log, f.inside, edited), f.inside, f.own)
 	}
 	if log == original {
 		return err
 	}
 	return fmt.Errorf("%s does not start with your change:\n%s", exited.Service, log)
+}
+
+// fromCause leaves out the greeting of a program: the lines before the first one that quotes an edited word. That line
+// must come before the name of the file, because later ones may only repeat its text.
+func fromCause(log, file string, edited []string) string {
+	head, _, _ := strings.Cut(log, file)
+	if head == log {
+		return log
+	}
+	for _, at := range quotedWord.FindAllStringSubmatchIndex(head, -1) {
+		if slices.Contains(edited, head[at[2]:at[3]]) {
+			return log[strings.LastIndexByte(head[:at[0]], '\n')+1:]
+		}
+	}
+	return log
+}
+
+var (
+	settingWord = regexp.MustCompile(`\w[\w.-]*`)
+	quotedWord  = regexp.MustCompile(`["'](` + settingWord.String() + `)["']`)
+)
+
+// editedWords returns the words in the lines that the learner has changed in the files of a task.
+func (b *bench) editedWords(ctx context.Context, ex format.Exercise) (words []string) {
+	original, err := b.original(ctx)
+	if err != nil {
+		return nil
+	}
+	for _, name := range ex.Edit.Files {
+		given, _ := original.File(name) // a missing file is empty
+		own, _ := userfile.ReadRegular(filepath.Join(b.files.Dir, name), userfile.Compose)
+		for _, line := range scope.ChangedLines(string(given), string(own)) {
+			words = append(words, settingWord.FindAllString(line, -1)...)
+		}
+	}
+	return words
 }
 
 // sourceName is what the parsers call the program that they read.
