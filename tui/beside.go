@@ -138,6 +138,7 @@ func (m *Model) drawLiveAbove(r cell.Region, l *lesson) int {
 		case charted && r.W >= minChartBeside:
 			m.drawMeasurement(r.Sub(left, 0, r.W-left, r.H), &l.measured)
 			r = r.Sub(0, 0, left-1, r.H)
+		case charted && m.held() != nil && m.held().Measured != "": // the view has that number in its heading
 		case charted:
 			picture.Aside = l.measured.summary()
 		}

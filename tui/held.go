@@ -3,6 +3,7 @@ package tui
 import (
 	"slices"
 	"strings"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -85,13 +86,38 @@ func (m *Model) held() *moment.Found {
 func (m *Model) pictureOf(v *mechanism.View) mechanism.Picture {
 	found := m.held()
 	if found == nil {
-		return v.At(m.timeline.shown)
+		return v.Since(m.timeline.shown, m.stepBegun())
 	}
 	if !m.isStepView(v) {
 		unmarked := *found
 		unmarked.Mark, found = "", &unmarked
 	}
 	return v.Held(m.timeline.shown, *found)
+}
+
+// stepBegun returns when the step on the lesson's page began, or zero if there is none at the time on display.
+func (m *Model) stepBegun() time.Time {
+	if l := m.lesson(); l != nil && !l.over && m.page == pageLearn && !l.begun.After(m.last.Time) {
+		return l.begun
+	}
+	return time.Time{}
+}
+
+// displayed returns the last of the shown Snapshots. At a moment, its figures cover the same period as the view.
+func (m *Model) displayed(s telemetry.Snapshot) telemetry.Snapshot {
+	var moments []*moment.Found
+	if l := m.lesson(); l != nil && !l.over {
+		moments = append(moments, l.moment)
+	}
+	for _, step := range m.recorded.steps {
+		moments = append(moments, step.Found)
+	}
+	for _, found := range moments {
+		if found != nil && found.At.Equal(s.Time) {
+			return found.In(m.timeline.shown).Averaged()
+		}
+	}
+	return s
 }
 
 // isStepView reports whether the step of the lesson or of the recording names a view.
@@ -133,7 +159,7 @@ func (m *Model) holdHint(l *lesson) string {
 // drawSentence draws the sentence of the moment on display at the top of a region, and returns the rest.
 func (m *Model) drawSentence(r cell.Region) cell.Region {
 	found := m.held()
-	if found == nil {
+	if found == nil || found.Text == "" {
 		return r
 	}
 	lines := pane.Wrap([]string{cell.Sanitize(found.Text)}, r.W-2)

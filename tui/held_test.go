@@ -81,6 +81,7 @@ func TestALessonHoldsItsMomentUntilTheLearnerGoesOn(t *testing.T) {
 	wait(m)
 	assert.Regexp(t, `(?s)live.*step 2 of 2`, m.plain())
 	assert.NotRegexp(t, `One shard|space`, m.plain())
+	assert.NotContains(t, m.plain(), "↑kill", "the view begins with its step")
 }
 
 type recordedSteps struct {

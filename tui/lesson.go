@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"charm.land/bubbles/v2/textinput"
 	tea "charm.land/bubbletea/v2"
@@ -31,6 +32,7 @@ type lesson struct {
 	input     textinput.Model
 	measured  measurement // of this step
 	subject   Subject
+	begun     time.Time     // of this step; its view shows nothing earlier
 	moment    *moment.Found // of this step, once it has been judged
 	workbench *Workbench    // nil unless the learner writes a program
 	onCall    bool          // it is an incident
@@ -193,6 +195,7 @@ func (p *lessonPage) Turn(number, steps int) {
 		p.dropLines()
 		p.title, p.measured, p.finished, p.subject = "", measurement{}, nil, Subject{}
 		p.moment, p.reading = nil, false
+		p.begun = m.last.Time
 		if steps > 0 {
 			p.title = fmt.Sprintf("step %d of %d", number, steps)
 		}

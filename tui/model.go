@@ -423,6 +423,7 @@ func (m *Model) absorb(s telemetry.Snapshot) {
 		return
 	}
 	m.history.Add(s)
+	s = m.displayed(s)
 	if l := m.lesson(); l != nil && l.workbench != nil {
 		s = withoutIdleClient(s)
 	}

@@ -65,6 +65,9 @@ func StillLesson(ctx context.Context, o Options, subject Subject, width, height,
 		l.cancel = func() {}
 		m.lessons[m.project()], m.page = l, pageLearn
 		l.moment = m.held()
+		if step := m.recorded.current(); step != nil && step.Found != nil {
+			l.begun = step.Found.From
+		}
 		m.timeline.paused, m.recorded = l.moment != nil, recordedLesson{}
 		return m.Frame()
 	})

@@ -174,7 +174,8 @@ func (m *Model) seek(at int) {
 		return
 	}
 	at = min(max(at, 0), len(t.all)-1)
-	t.paused, t.shown, m.last = true, t.all[:at+1], t.all[at]
+	t.paused, t.shown = true, t.all[:at+1]
+	m.last = m.displayed(t.all[at])
 	m.history = history.New()
 	m.memory.Reset()
 	for i := max(at+1-history.Keep, 0); i <= at; i++ {
@@ -182,7 +183,11 @@ func (m *Model) seek(at int) {
 			m.history.Add(telemetry.Snapshot{Time: t.all[i].Time})
 		}
 		m.history.Add(t.all[i])
-		if at-i < settleLength && len(t.all[i].Nodes) > 0 {
+		switch {
+		case len(t.all[i].Nodes) == 0:
+		case i == at:
+			m.memory.Update(t.archive.Whole(m.last)[0])
+		case at-i < settleLength:
 			m.memory.Update(t.archive.Whole(t.all[i])[0])
 		}
 	}

@@ -159,6 +159,7 @@ for (const [device, size] of Object.entries(devices)) {
 for (const [lab, guess, verdict, remark] of [
   ["ch03-ambassadors/sharded-redis", "33", "✗ Too low. You answered: 33 %", /the product that everyone wants/],
   ["ch03-ambassadors/sharded-redis", "44", "✓ Right. You answered: 44 %", null],
+  ["ch03-ambassadors/sharded-redis", "50", "✓ Close. You answered: 50 %", null],
   ["ch03-ambassadors/sharded-redis", "100", "✗ Too high. You answered: 100 %", /a separate connection to each shard/],
   ["ch04-adapters/mysql-health", "[data-right]", "✓ Right.", null],
   ["ch04-adapters/mysql-health", ".run-choice:not([data-right])", "✗ Wrong.", /\w/],
@@ -177,6 +178,7 @@ for (const [lab, guess, verdict, remark] of [
     }
     assert.ok(await page.locator(".run-result").isHidden(), "the result must wait for the moment");
     await page.locator(".run-guess", { hasText: verdict }).waitFor();
+    assert.match(await page.locator(".run-question:visible").innerText(), /\?\s*$/, "the question stays, without its form");
     assert.match((await page.locator("[data-mistake]:visible").allInnerTexts()).join(""), remark ?? /^$/);
     await assertAccessible(page);
   });

@@ -28,12 +28,16 @@ function guessOf(form, button) {
   if (input.valueAsNumber < Number(input.dataset.low)) {
     return { text, mistake: "low" };
   }
-  return { text, mistake: input.valueAsNumber > Number(input.dataset.high) ? "high" : "" };
+  if (input.valueAsNumber > Number(input.dataset.high)) {
+    return { text, mistake: "high" };
+  }
+  const accurate = input.valueAsNumber >= Number(input.dataset.rightFrom) && input.valueAsNumber <= Number(input.dataset.rightTo);
+  return { text, mistake: accurate ? "" : "close" };
 }
 
 function writeGuess(result, { text, mistake }) {
   const line = result.querySelector(".run-guess");
-  line.querySelector("strong").textContent = { "": "✓ Right.", low: "✗ Too low.", high: "✗ Too high." }[mistake] ?? "✗ Wrong.";
+  line.querySelector("strong").textContent = { "": "✓ Right.", close: "✓ Close.", low: "✗ Too low.", high: "✗ Too high." }[mistake] ?? "✗ Wrong.";
   line.querySelector("span").textContent = text;
   line.hidden = false;
   for (const remark of result.querySelectorAll("[data-mistake]")) {
@@ -50,7 +54,8 @@ async function playScene(run) {
   const question = run.querySelector(".run-question");
   const result = run.querySelector(".run-result");
   const showResult = () => {
-    question.hidden = true;
+    question.classList.add("run-answered");
+    question.inert = false;
     result.hidden = false;
     bringIntoView(run, result);
   };

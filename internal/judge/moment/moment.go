@@ -41,6 +41,10 @@ type Found struct {
 	Before time.Time `json:"Calm"` // the key before belongs to Moment
 	// At is the time of a Snapshot that meets the conditions: the first one, or one shortly after it.
 	At time.Time
+	// Period is the time up to At that all rates of its picture cover. If it is zero, that is the moment's Window.
+	Period time.Duration `json:",omitempty"`
+	// Measured is the number that the step has asked for, with its unit, or "".
+	Measured string `json:"-"`
 	// Unhealthy says how the lab has missed the conditions of Before, or is nil. A learner still gets the moment.
 	Unhealthy error `json:"-"`
 	// Without is the moment that a cure is compared with, or nil.
@@ -50,6 +54,20 @@ type Found struct {
 // Find returns the moment of a step that began and was judged at the given times. If it has not come, the error says
 // what was measured instead.
 func Find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (Found, error) {
+	found, err := find(m, seen, begun, judged)
+	if err == nil || m.Cure == nil || len(m.After) == 0 {
+		return found, err
+	}
+	// The cure of an overload has no fault, although a later check of its task may inject one.
+	if last, faulty := before(seen, nil, begun, judged); faulty {
+		if earlier, missed := find(m, seen[:last+1], begun, judged); missed == nil {
+			return earlier, nil
+		}
+	}
+	return found, err
+}
+
+func find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (Found, error) {
 	when, whenErr := parse(m.When)
 	after, afterErr := parse(m.After)
 	healthy, healthyErr := parse(m.Before)
@@ -66,7 +84,7 @@ func Find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (
 	found := Found{Moment: m, Before: seen[0].Time}
 	armed := len(after) == 0
 	metAt := func(i int) bool {
-		window, complete := windowOf(m, seen[:i+1])
+		window, complete := found.windowOf(seen[:i+1])
 		return complete && allMet(when, window)
 	}
 	for i := 1; i < len(seen); i++ {
@@ -95,10 +113,15 @@ func Find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (
 	return Found{}, whyNot(when)
 }
 
+// Averaging returns how much older than the moment a Snapshot may be to count for its averages.
+func (f Found) Averaging() time.Duration {
+	return cmp.Or(f.Period, f.Window.Std(), defaultWindow) - jitter
+}
+
 // windowOf returns the last Snapshots, over which a moment is averaged, and whether there are enough.
-func windowOf(m format.Moment, seen []telemetry.Snapshot) (window []telemetry.Snapshot, complete bool) {
+func (f Found) windowOf(seen []telemetry.Snapshot) (window []telemetry.Snapshot, complete bool) {
 	last := len(seen) - 1
-	earlier := len(period.Until(seen, seen[last].Time.Add(jitter-cmp.Or(m.Window.Std(), defaultWindow))))
+	earlier := len(period.Until(seen, seen[last].Time.Add(-f.Averaging())))
 	return seen[min(earlier, last):], earlier > 0
 }
 

@@ -26,7 +26,7 @@ func (s Scene) Measure(value string) (float64, bool) {
 	if err != nil || len(s.Seen) == 0 {
 		return 0, false
 	}
-	window, _ := windowOf(s.Found.Moment, s.Seen)
+	window, _ := s.Found.windowOf(s.Seen)
 	return mean(window, query.Sum)
 }
 
@@ -36,4 +36,11 @@ func (s Scene) Faults() (begun []telemetry.Fault) {
 		begun = append(begun, NewFaults(s.Seen[i-1], s.Seen[i])...)
 	}
 	return begun
+}
+
+// Uneventful reports whether the scene has no fault, and meets its conditions before its step has done anything.
+func (s Scene) Uneventful() bool {
+	when, err := parse(s.Found.When)
+	hasEvent := len(s.Faults()) > 0 || len(s.Found.After) > 0 || len(s.Found.Moment.Before) > 0
+	return err == nil && !hasEvent && allMet(when, period.Until(s.Seen, s.Found.Before))
 }

@@ -109,6 +109,12 @@ lesson:
       main: true
       text: Only the application was killed, but its sidecar has ended with it.
   - exercise: without-signals
+    view: colors
+    moment:
+      when: ["state{node=app, state=down} == 1", "state{node=config-manager, state=ready|running} == 1"]
+      window: 1s
+      text: The application is killed again, and this time its sidecar keeps running.
+      cure: {of: The application dies, figure: running sidecars, value: "state{node=config-manager, state=ready|running}"}
 
 answers: answers.yaml
 exercises:

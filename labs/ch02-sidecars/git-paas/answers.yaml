@@ -59,7 +59,7 @@ what-the-check-misses:
     have been enough to test one page of each kind. But no check of this kind finds a bug that shows up only on the thousandth item, under load, or tomorrow.
     To find those, watch the error rate of real visitors after each deployment.
 
-    Compare the lane of the visitors with the last bad commit: this time, the errors do not end.
+    Unlike with the last bad commit, the errors do not end.
 
 take-it-back:
   solution:

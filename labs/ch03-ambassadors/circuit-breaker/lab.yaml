@@ -117,14 +117,14 @@ lesson:
   - exercise: visitors
     view: shop
     moment:
-      when: ["waiting{from=shop, to=ambassador} > 9", "in_flight{workload=visitors} > 15"]
+      when: ["waiting{from=shop, to=ambassador} > 9", "succeeded{workload=visitors} < 5"]
       mark: workers
       main: true
-      text: All workers wait for a payment, so the visitors wait too, although they need none.
+      text: All workers wait for a payment, so visitors get no pages, although they need no payment.
   - exercise: timeout
     view: shop
     moment:
-      when: ["waiting{from=shop, to=ambassador} > 8", "in_flight{workload=visitors} > 10"]
+      when: ["waiting{from=shop, to=ambassador} > 8", "in_flight{workload=visitors} > 5"]
       mark: workers
       text: Even with the short timeout, the workers wait for payments, and the visitors wait for the workers.
   - exercise: breaker

@@ -131,6 +131,11 @@ lesson:
       cure: {of: refused, figure: requests rejected, value: "failures{workload=greedy}", unit: /s}
   - exercise: burst
     view: clients
+    moment:
+      when: ["succeeded{workload=batch} > 1", "failures{workload=batch} < 1", "failures{workload=greedy} > 50", "failures{workload=polite} == 0"]
+      window: 8s
+      mark: batch
+      text: The bursts of the job fit into its bucket, and the greedy client is still limited.
   - exercise: two-limiters
   - show: Two limiters at work
     view: clients

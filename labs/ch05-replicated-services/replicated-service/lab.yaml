@@ -157,7 +157,8 @@ exercises:
         rate: [32, 40, 50, 63, 80, 100, 125, 156, 195]
       text: |
         A replica has died without warning, and the readers hardly noticed. Now they send {{rate}} lookups per second. One of the three replicas is restarted
-        in an orderly way, and needs five seconds to load its dictionary. How many lookups per second fail *while it is loading*?
+        in an orderly way, and responds with 503 for the five seconds in which it loads its dictionary. The balancer has no health checks. How many lookups per
+        second fail *while it is loading*?
       number:
         unit: lookups per second
         max: 1000

@@ -129,6 +129,10 @@ lesson:
       text: The readers have been divided again, among the three replicas that are left.
   - exercise: ring
     view: readers
+    moment:
+      when: ["state{node=replica-*, state=down} == 1", "stat:route > 80", "answered{workload=readers, by=new} < 60"]
+      window: 2s
+      text: A replica is dead again, but on the ring, most readers stay where they are.
   - exercise: on-return
     view: readers
   - exercise: one-address

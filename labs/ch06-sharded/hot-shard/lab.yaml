@@ -88,6 +88,10 @@ lesson:
       - {text: requests of other that fail, expect: "errors{workload=other} < 5%"}
   - exercise: its-share
     view: load
+    moment:
+      when: ["outcomes{from=root, to=shard-c} > 25", "outcomes{from=root, to=shard-a} < 25", "outcomes{from=root, to=shard-b} < 25"]
+      mark: shard-c
+      text: Each shard has a third of the pages, but shard-c gets the most requests.
   - exercise: who-fails
     view: load
     nodes: [shard-c]

@@ -105,7 +105,7 @@ lesson:
     view: caches
     nodes: [shard-b, store]
     moment:
-      when: ["rate{from=shard-b-1, to=store} > 2", "state{node=shard-b-1, state=ready} == 1", "faults == 0"]
+      when: ["rate{from=shard-b-1, to=store} > 2", "state{node=shard-b-1, state=ready} == 1"]
       window: 2s
       mark: shard-b-1
       text: The replica is running again, but its cache is empty, so it fetches its pages from the store.

@@ -109,6 +109,12 @@ lesson:
       - {text: a hash of the page's name selects one of the servers, prints: 'hash \$key;\s+server shard-1'}
   - exercise: make-it-consistent
     view: owners
+    moment:
+      after: ["answered{workload=modulo} > 150", "stat:owner{way=modulo, shard!=shard-4} > 80"]
+      when: ["stat:owner{way=modulo, shard=shard-4} > 15", "answered{workload=modulo, by=MISS} < 55"]
+      window: 1s
+      text: Both groups of readers now use the ring, so a fourth shard leaves most pages where they are.
+      cure: {of: moved-by-modulo, figure: misses, value: "answered{workload=modulo, by=MISS}", unit: /s}
   - exercise: ten-shards
 
 answers: answers.yaml

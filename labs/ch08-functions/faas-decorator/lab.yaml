@@ -156,6 +156,12 @@ lesson:
       - {text: no process of cancel is left, prints: '(?m)^cancel +0 '}
   - exercise: keep-one-warm
     view: starts
+    moment:
+      when: ["stat:function_idle{function=cancel} > 0.7", "answered{workload=rare, by=cold} == 0", "answered{workload=shoppers} > 3"]
+      window: 5s
+      mark: rare
+      text: A process waits for the rare requests, so none of them needs a cold start.
+      cure: {of: Cold and warm, figure: cold starts of rare, value: "answered{workload=rare, by=cold}", unit: /s}
 
 answers: answers.yaml
 exercises:

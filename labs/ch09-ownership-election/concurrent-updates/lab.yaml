@@ -80,13 +80,13 @@ lesson:
       - {text: votes that fail, expect: "errors{workload=votes} < 1%"}
     window: 2s
   - exercise: how-many-are-lost
-    view: writes
+    view: audits
     moment:
-      when: ["stat:tally_replaced_total_per_second{version=newer} > 50"]
-      window: 2s
-      mark: overwrite a newer value
+      when: ["stat:tally_audit{clients=12, outcome=lost} > 150"]
+      window: 1s
+      mark: 12 clients
       main: true
-      text: Many writes replace a newer value than the one that their replica had read, and so lose an addition.
+      text: Every addition was acknowledged, but most of them are missing from the number.
   - show: Only two clients
     view: audits
     claims:
@@ -99,7 +99,12 @@ lesson:
       text: Even with only two clients, additions are lost.
   - exercise: too-late
   - exercise: lose-nothing
-    view: writes
+    view: audits
+    moment:
+      when: ["stat:tally_audit{clients=12, outcome=lost} == 0", "stat:tally_audit{clients=12, outcome=counted} > 0"]
+      window: 1s
+      mark: 12 clients
+      text: The same twelve clients add again, and every addition is counted.
   - show: Replicas that compare
     view: writes
     variant: compare

@@ -122,6 +122,10 @@ lesson:
       text: The cluster had no leader after the kill. Now another member has been elected, and clients get answers again.
   - exercise: faster
     view: leader
+    moment:
+      when: ["role{role=leader} == 1", "succeeded{workload=at-*} > 0", "state{node=etcd-*, state=down} == 1"]
+      window: 2s
+      text: The leader was killed again. Another member has already taken over, and clients get answers.
 
 answers: answers.yaml
 exercises:

@@ -90,6 +90,12 @@ lesson:
       text: The owner cannot renew its lease, so it stops by its own clock.
   - exercise: longer-lease
     view: owners
+    moment:
+      after: ["faults{kind=cut} > 0"]
+      when: ["faults == 0", "stat:contender_holds{node=contender-1} == 1"]
+      window: 2s
+      mark: vault
+      text: The outage is over, and the vault has the same owner as before.
   - exercise: etcd-away
   - show: Without etcd
     view: owners
@@ -112,7 +118,7 @@ lesson:
     view: owners
     moment:
       when: ["stat:contender_holds == 2", "stat:vault_last_use_seconds{outcome=stale} < 2"]
-      mark: contender-1
+      mark: vault
       text: The owner that is cut off has no clock, so it goes on using the vault although another contender has the lease.
 
 answers: answers.yaml

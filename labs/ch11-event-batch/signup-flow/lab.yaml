@@ -169,6 +169,11 @@ lesson:
   - exercise: in-order
     view: choices
     nodes: [choices, profiles, accounts]
+    moment:
+      after: ["faults > 0"]
+      when: ["faults == 0", "stat:ledger_back{node=accounts} == 0", "stat:consumer_records_total_per_second{node=profiles} > 20"]
+      text: The paused reader is back, and no old choice has overwritten a newer one.
+      cure: {of: Pause a reader, figure: overwritten choices, value: "stat:ledger_back{node=accounts}"}
 
 answers: answers.yaml
 exercises:

@@ -88,7 +88,7 @@ lesson:
   - exercise: combine
     view: sizes
     moment:
-      when: ["stat:reduce_map_bytes < 2000000", "stat:reduce_read_bytes > 4000000"]
+      when: ["stat:reduce_map_bytes < 500000", "stat:reduce_read_bytes > 4000000"]
       mark: the maps have written
       text: With the combiner, the maps write much less than they read.
       cure: {of: combiner, figure: the maps write, value: "stat:reduce_map_bytes", unit: B}

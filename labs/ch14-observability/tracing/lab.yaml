@@ -128,6 +128,10 @@ lesson:
   - exercise: tail
     view: spans
     nodes: [collector, jaeger]
+    moment:
+      when: ["stat:spans_per_second{node=collector} > 180", "stat:spans_per_second{node=collector} < 270", "stat:spans_per_second{node=jaeger} < 60", "stat:spans_per_second{node=jaeger} > 1"]
+      window: 8s
+      text: The collector gets all spans, and passes on only a few of them to Jaeger.
 
 answers: answers.yaml
 exercises:

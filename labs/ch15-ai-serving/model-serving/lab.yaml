@@ -124,6 +124,9 @@ lesson:
   - exercise: ready
     view: servers
     nodes: [queue, model-2]
+    moment:
+      when: ["faults > 0", "operations{from=queue, to=model-2, operation=POST*} < 0.2", "failures == 0", "succeeded > 0"]
+      text: model-2 is loading its model again, but the queue sends the files to model-1, so no user gets an error.
   - exercise: patient
     view: batches
     nodes: [queue]

@@ -122,7 +122,7 @@ lesson:
   - exercise: copies
     view: found
     moment:
-      when: ["state{node=index-*, state=down} == 1", "stat:missed_percent < 10", "succeeded > 0"]
+      when: ["state{node=index-2, state=down} == 1", "stat:missed_percent < 10", "succeeded > 0"]
       window: 8s
       mark: of 100 users
       text: An index server is dead, but the others have copies of its verses, so users find theirs.

@@ -124,6 +124,9 @@ lesson:
       cure: {of: slow, figure: pages that fail, value: failures, unit: /s}
   - exercise: a-second
     view: workers
+    moment:
+      when: ["stat:tier_blocked_workers{node=shop, callee=recommendations} > 3", "answered{by=recommendations} > 10", "failures < 1"]
+      text: The bulkhead is full, so most pages go out without recommendations.
 
 answers: answers.yaml
 exercises:

@@ -118,6 +118,12 @@ lesson:
     claims:
       - {text: queries that wait in the database, expect: "min(stat:in_queue{node=database}) > 100"}
       - {text: queries from stock to the database, expect: "rate{from=stock,to=database} > 100/s"}
+    moment:
+      before: ["succeeded > 3", "failures < 1"]
+      after: ["faults{kind=delay} > 0"]
+      when: ["faults == 0", "stat:in_queue{node=database} > 100", "succeeded < 1"]
+      mark: users get
+      text: Users got answers until the fault began. It has ended, and they still get none.
   - exercise: budget
     view: storm
     moment:

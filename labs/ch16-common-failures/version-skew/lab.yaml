@@ -162,6 +162,10 @@ lesson:
   - exercise: first-replica
     view: formats
     nodes: [orders-2]
+    moment:
+      when: ["stat:version > 2.9", "failures{workload=app} == 0", "succeeded{workload=app} > 10"]
+      text: Two versions run side by side again, and the old app works with both.
+      cure: {of: half, figure: requests that fail, value: "failures{workload=app}", unit: /s}
   - exercise: new-app
     view: formats
   - exercise: contract

@@ -171,7 +171,12 @@ func count(value float64) string {
 
 // averaged returns the period over which shares and levels are averaged.
 func (v *View) averaged() time.Duration {
-	if v.Window == 0 && strings.HasSuffix(v.Unit, "/s") {
+	switch {
+	case v.Window == 0 && !strings.HasSuffix(v.Unit, "/s"):
+		return 0
+	case !v.before.IsZero():
+		return v.averaging
+	case v.Window == 0:
 		return 3 * time.Second
 	}
 	return v.Window.Std()

@@ -51,7 +51,11 @@ func (v *View) Cured(snapshots []telemetry.Snapshot, found moment.Found) Cure {
 			}
 			o.Fault = cell.Sanitize(strings.TrimSpace(f.Kind + " " + f.Target + " " + strength))
 		}
-		if value, measured := scene.Measure(found.Cure.Value); measured {
+		counted := *scene
+		if showsLatest := v.overTime() || v.Window == 0; showsLatest && !strings.HasSuffix(found.Cure.Unit, "/s") {
+			counted.Seen = scene.Seen[max(len(scene.Seen)-1, 0):]
+		}
+		if value, measured := counted.Measure(found.Cure.Value); measured {
 			unit, _ := baseUnit(found.Cure.Value, found.Cure.Unit)
 			o.Value = withUnit(value, unit)
 		}

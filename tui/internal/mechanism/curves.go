@@ -66,6 +66,9 @@ func (v *View) curve(past history, name string, part amount) curve {
 		period = smoothing
 	}
 	for i, t := range past {
+		if i == len(past)-1 && period > 0 && !v.before.IsZero() { // this value is printed
+			period = v.averaging
+		}
 		r := past[:i+1].mean(name, period)
 		if r == nil {
 			c.values[i], c.gaps[i] = math.NaN(), absent(t.absence(name, part.source))

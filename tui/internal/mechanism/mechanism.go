@@ -35,12 +35,14 @@ type View struct {
 	newest   *table    // its table
 	mostRows int
 
-	tables  map[int64]*table // by the time of their Snapshot
-	picture Picture
-	drawn   time.Time // the moment of picture
-	before  time.Time // what picture compares with if it is held at the moment of a step, or zero
-	from    time.Time // where such a picture begins
-	mark    string    // the row that it must have
+	tables     map[int64]*table // by the time of their Snapshot
+	picture    Picture
+	drawn      time.Time     // the moment of picture
+	before     time.Time     // what picture compares with if it is held at the moment of a step, or zero
+	from       time.Time     // where picture begins at the earliest, or zero
+	averaging  time.Duration // the period of its rates
+	uneventful bool          // it has no earlier state to compare with
+	mark       string        // the row that it must have
 
 	cure  Cure   // the latest result of Cured
 	least scales // of the picture that this one is compared with
@@ -77,14 +79,20 @@ const memory = time.Minute
 
 // At returns the picture for the last of the Snapshots.
 func (v *View) At(snapshots []telemetry.Snapshot) Picture {
-	return v.pictureOf(snapshots, time.Time{}, time.Time{})
+	return v.Since(snapshots, time.Time{})
+}
+
+// Since is like At, but shows nothing from before a time.
+func (v *View) Since(snapshots []telemetry.Snapshot, from time.Time) Picture {
+	return v.pictureOf(snapshots, from, time.Time{})
 }
 
 func (v *View) pictureOf(snapshots []telemetry.Snapshot, from, before time.Time) Picture {
 	if len(snapshots) == 0 {
 		return v.saying("no data yet")
 	}
-	if now := snapshots[len(snapshots)-1]; !now.Time.Equal(v.drawn) || !before.Equal(v.before) {
+	now := snapshots[len(snapshots)-1]
+	if !now.Time.Equal(v.drawn) || !before.Equal(v.before) || !from.Equal(v.from) {
 		v.from, v.before = from, before
 		recent := since(snapshots, v.reach(now.Time))
 		past := v.read(recent)

@@ -12,19 +12,26 @@ import (
 )
 
 // Held returns the picture of a step's moment, which is the last of the Snapshots. It begins just ahead of the step's
-// fault, and compares with that time.
+// fault, and compares with that time. It averages over the moment's period, and not over the view's own window.
 func (v *View) Held(snapshots []telemetry.Snapshot, found moment.Found) Picture {
+	if !found.At.Equal(v.drawn) || !found.Before.Equal(v.before) {
+		justStarted := found.Cure == nil && found.Before.Sub(found.From) < time.Second
+		v.averaging, v.uneventful = found.Averaging(), justStarted || found.In(snapshots).Uneventful()
+	}
 	v.mark = found.Mark
 	p := v.pictureOf(snapshots, found.From, found.Before)
 	v.mark = ""
 	p.mark = found.Mark
+	if found.Measured != "" {
+		p.Aside = "measured: " + cell.Sanitize(found.Measured)
+	}
 	return p
 }
 
 // reach returns how far the picture for a time looks back.
 func (v *View) reach(now time.Time) time.Duration {
 	if v.before.IsZero() {
-		return max(memory, v.Window.Std())
+		return min(max(memory, v.Window.Std()), now.Sub(v.from))
 	}
 	return now.Sub(v.from)
 }

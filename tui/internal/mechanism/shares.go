@@ -107,7 +107,7 @@ func (v *View) otherDivision(past history, name string, now *row) (*row, time.Ti
 	end := past.now().time
 	at := func(t time.Time) *row { return past.until(t).mean(name, v.averaged()) }
 	if !v.before.IsZero() {
-		if then := at(v.before); changedHands(then, now) >= notable {
+		if then := at(v.before); !v.uneventful && changedHands(then, now) >= notable {
 			return then, v.before
 		}
 		return nil, time.Time{}

@@ -10,8 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
 var (
@@ -41,6 +45,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 		if !f.Lesson {
 			continue
 		}
+		showsItsVerdict(t, s, r, f, drawn[i])
 		_, view, _ := strings.Cut(drawn[i], "\n─ ")
 		view = view[:max(strings.LastIndex(view, "\n▶ "), 0)] // its sentence
 		assert.Regexp(t, filled, view, "the view is empty in %s", drawn[i])
@@ -48,6 +53,38 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 		if mark := f.Step.Found.Mark; mark != "" {
 			assert.Contains(t, view, "\n▶", "no row has the mark %q in %s", mark, drawn[i])
 		}
+	}
+}
+
+// headerErrors matches the share of failed requests in the first line of a frame.
+var headerErrors = regexp.MustCompile(`ddsctl ▸ .* errors ([\d.]+) ?%`)
+
+// showsItsVerdict checks that the frame of a question about a number has that number, and covers its period.
+func showsItsVerdict(t *testing.T, s Subject, r recording.Recording, f Frame, drawn string) {
+	at := slices.IndexFunc(r.Notes, func(n recording.Note) bool { return n.Step == f.Step.Name && n.Attempt != nil })
+	if at < 0 || r.Notes[at].Attempt.Evidence.Measure == nil {
+		return
+	}
+	all, evidence := s.Opened.Format.Exercises, r.Notes[at].Attempt.Evidence
+	ex := all[slices.IndexFunc(all, func(ex format.Exercise) bool { return ex.ID == f.Step.Name })]
+	verdict, value := exercise.Grade(ex, evidence).Checks[0].Measured, ex.Predict.Number.Measure.Value
+	assert.Contains(t, drawn, "measured: "+verdict)
+	if value == "" || s.Lab == "sharding-proxy" { // its view knows the owner of a page only seconds after the verdict
+		return
+	}
+	found := f.Step.Found
+	const why = "the sentence of %s must be true in the period of its verdict"
+	assert.WithinDuration(t, evidence.Measure.From, found.At.Add(-found.Period), period.Lag, why, ex.ID)
+	assert.WithinDuration(t, evidence.Measure.To, found.At, period.Lag, why, ex.ID)
+	unsettled := ex.ID == "one-less" // it is measured while its queue still fills, so its failures end too late
+	if strings.HasPrefix(value, "errors") && len(f.Seen[len(f.Seen)-1].Traffic) == 1 && !unsettled {
+		// A verdict counts a request when it was due, and a frame when it ends.
+		const percentagePoints = 5
+		header := headerErrors.FindStringSubmatch(drawn)
+		require.NotNil(t, header, drawn)
+		shown, _ := lesson.Predicted(ex, header[1])
+		measured, _ := lesson.Predicted(ex, verdict)
+		assert.InDelta(t, measured, shown, percentagePoints, drawn)
 	}
 }
 

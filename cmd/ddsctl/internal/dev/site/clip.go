@@ -71,9 +71,13 @@ func (c clip) draw(ctx context.Context, seen []telemetry.Snapshot, columns int, 
 	return resized(canvas, len(replay.LabLines(canvas, &cell.Palette{Plain: true}))), nil
 }
 
-// film draws all frames of the clip.
+// film draws all frames of the clip, or only the last one if nothing happens in it.
 func (c clip) film(ctx context.Context, columns int) (all film, err error) {
-	frames := c.step.Found.In(c.seen).Seen
+	scene := c.step.Found.In(c.seen)
+	frames := scene.Seen
+	if scene.Uneventful() {
+		frames = frames[len(frames)-1:]
+	}
 	for _, frame := range frames {
 		canvas, err := c.draw(ctx, c.until(frame.Time), columns, false)
 		if err != nil {

@@ -29,7 +29,8 @@ type choice struct {
 // number is what the recorded run has measured.
 type number struct {
 	Unit, Measured string
-	answer.Span    // of the answers that are right
+	answer.Span                // of the answers that count
+	Accurate       answer.Span // those of them that are right, and not only close
 }
 
 // questionOf returns an exercise in the words of a script.
@@ -73,5 +74,6 @@ func measuredIn(r recording.Recording, ex format.Exercise) (*number, error) {
 	}
 	control, err := answer.ControlOf(ex)
 	n := *ex.Predict.Number
-	return &number{Unit: n.Unit, Measured: graded.Measured, Span: answer.Right(n, control, measured)}, err
+	return &number{Unit: n.Unit, Measured: graded.Measured, Span: answer.Right(n, control, measured),
+		Accurate: answer.Accurate(n, control, measured)}, err
 }

@@ -56,7 +56,9 @@ func sceneOf(ctx context.Context, entry labs.Entry) (s scene, err error) {
 		s.asked = s.answered.until(played.Found.Before)
 	}
 	if s.script.Cure != nil {
-		s.cured, err = clipOf(s.lab, recorded, s.script.Cure.Step)
+		if s.cured, err = clipOf(s.lab, recorded, s.script.Cure.Step); err == nil {
+			s.cured.step.Found.Measured = "" // the visitor was not asked for it
+		}
 	}
 	return s, err
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -197,4 +198,50 @@ func TestAGuideKeepsItsResultsFolded(t *testing.T) {
 		"```console\n$ up\n$ get\nada\n```\n\n</details>\n\n"+
 		"\n## Why\n\n<details markdown>\n<summary>Open this after you have made your predictions</summary>\n\n"+
 		"Because.\n\n</details>\n\n## In the book\n", guide)
+}
+
+func TestAGuessAtTheEdgeOfTheToleranceIsOnlyClose(t *testing.T) {
+	for lab, guess := range map[string]struct{ right, near float64 }{
+		"reduce-count": {12, 7}, "sharded-redis": {44, 50}, "etcd-leases": {700, 1300},
+	} {
+		n := recordedScene(t, lab).question.Number
+		assert.True(t, n.Accurate.Contains(guess.right), "%s: %+v", lab, n)
+		assert.True(t, n.Contains(guess.near) && !n.Accurate.Contains(guess.near), "%s: %+v", lab, n)
+	}
+}
+
+func TestASceneInWhichNothingChangesAnswersAtOnce(t *testing.T) {
+	for _, lab := range []string{"reduce-count", "reduce-sum", "rate-limiting", "ssl-termination"} {
+		s := recordedScene(t, lab)
+		frames, err := s.answered.film(t.Context(), narrowColumns)
+		require.NoError(t, err)
+		require.Len(t, frames, 1, lab)
+		assert.Contains(t, textOf(frames[0].Canvas), "measured: "+s.question.Number.Measured)
+	}
+}
+
+func TestAQuestionStatesTheFactThatDecidesIt(t *testing.T) {
+	for lab, fact := range map[string]string{
+		"config-sidecar": "process 1", "replicated-shards": "retries", "sharded-doc-search": "suspends",
+		"faas-decorator": "half a second",
+	} {
+		s := recordedScene(t, lab)
+		ex, _, err := s.script.exerciseIn(s.lab.Format)
+		require.NoError(t, err)
+		assert.Contains(t, s.question.Text, fact)
+		assert.Contains(t, strings.Join(strings.Fields(ex.Text), " "), fact)
+	}
+}
+
+func TestTheExampleForAuthorsHasTheNumberThatItsLabMeasures(t *testing.T) {
+	n := recordedScene(t, "sharded-redis").question.Number
+	manual, err := os.ReadFile("docs/authors/writing-exercises.md")
+	require.NoError(t, err)
+	examples := regexp.MustCompile(`solution: \{number: (\d+)`).FindAllSubmatch(manual, -1)
+	require.NotEmpty(t, examples)
+	for _, example := range examples {
+		number, err := strconv.ParseFloat(string(example[1]), 64)
+		require.NoError(t, err)
+		assert.True(t, n.Accurate.Contains(number), "%s", example[0])
+	}
 }

@@ -15,6 +15,9 @@ config-sidecar:
     A sidecar runs in its own container, with its own files and limits. It shares the PID namespace of an application,
     so that it can send it signals. The application, which is process 1 of that namespace, is killed. What happens to
     the sidecar?
+  cure:
+    step: without-signals
+    change: The sidecar now asks for a reload over HTTP, and shares no processes. Then the application is killed.
 
 topz:
   exercise: the-limit
@@ -32,6 +35,9 @@ git-paas:
   ask: >-
     A sidecar deploys each commit, requests a page from the site, and rejects the commit after three errors within a
     second. A developer pushes a commit in which every page fails, and goes home. What do visitors see?
+  cure:
+    step: before-not-after
+    change: The sidecar now tests each commit before visitors see it. Then a commit breaks some of the pages.
 
 sharded-redis:
   exercise: failing-requests
@@ -51,6 +57,9 @@ service-broker:
   ask: >-
     An application reaches its database through a broker, which watches the database and can switch to another one.
     Here there is only `mysql-1`, and it dies. The broker keeps running. What percentage of the requests fails?
+  cure:
+    step: failover
+    change: The broker gets a second database, which is a replica of the first. Then `mysql-1` is killed.
 
 ten-percent-experiment:
   exercise: failing-part
@@ -116,6 +125,9 @@ session-tracking:
   ask: >-
     Four replicas keep their readers' sessions in memory. The balancer chooses a replica by the hash of a cookie,
     modulo the number of replicas that are up. One replica dies. What percentage of the readers loses its session?
+  cure:
+    step: ring
+    change: The balancer now uses *consistent hashing*. Then a replica is killed.
 
 rate-limiting:
   exercise: refused
@@ -146,6 +158,9 @@ sharding-proxy:
   ask: >-
     A proxy finds the shard of a page by the page's hash, modulo the number of shards. There are three shards, and you
     add a fourth. What percentage of the pages moves to another shard?
+  cure:
+    step: make-it-consistent
+    change: The proxy now uses *consistent hashing* for all readers. Then a fourth shard is added.
 
 replicated-shards:
   exercise: one-replica-dies
@@ -153,6 +168,9 @@ replicated-shards:
     Each shard of a cache has two replicas. The proxy in front of them needs up to a second to notice that one is down.
     If a connection fails, it retries on another replica. `shard-b-1` is killed. What do the readers of this shard's
     pages get in the next few seconds?
+  cure:
+    step: a-third-replica
+    change: Two replicas survive only one death, so `shard-b` gets a third. Then two of them are killed.
 
 hot-shard:
   exercise: who-fails
@@ -192,6 +210,9 @@ faas-decorator:
     A host runs functions, and stops processes that have no work. The client `rare` calls a trivial function every two
     seconds, whose process may be idle for half a second. `shoppers` call one that needs another service, twelve times
     per second. Whose requests take longer?
+  cure:
+    step: keep-one-warm
+    change: The host now keeps one process of the rarely called function running.
 
 faas-2fa:
   exercise: which-code
@@ -237,6 +258,9 @@ etcd-leases:
   ask: >-
     The owner of a vault is cut off from etcd, but can still reach the vault. Its lease expires 3 s after its last
     renewal, and it stops by its own clock after 2.5 s. For how many milliseconds does nobody use the vault?
+  cure:
+    step: longer-lease
+    change: A short outage should not change the owner, so the lease gets longer. Then the owner is cut off for 3 s.
 
 concurrent-updates:
   exercise: how-many-are-lost
@@ -343,6 +367,9 @@ tracing:
   ask: >-
     50 requests per second pass through five services, which create one span each. A collector stores only the traces
     that are slow or have failed, and a few others: one in twenty. How many spans per second do the services send to it?
+  cure:
+    step: head
+    change: With *head sampling*, the first service chooses a few requests at random. That misses most slow ones.
 
 model-serving:
   exercise: loading
@@ -350,6 +377,9 @@ model-serving:
     A queue sends four files per second to whichever of two model servers is free. A call to `model-1` takes a second.
     `model-2` is restarted, and returns an error at once until it has loaded its model. What percentage of the files
     fails in that time?
+  cure:
+    step: ready
+    change: The queue now asks each server whether it is ready. Then `model-2` is restarted.
 
 retrieval:
   exercise: found
@@ -386,6 +416,9 @@ deadlines:
   ask: >-
     A database executes 20 queries per second, in the order of their arrival. Users begin to send 30 requests per
     second, and each waits for two seconds. Ten seconds later, how many requests per second succeed?
+  cure:
+    step: pass-on
+    change: Each call now carries a *deadline*, so the database knows how long its user will wait.
 
 optional-dependency:
   exercise: slow
@@ -403,3 +436,6 @@ version-skew:
   ask: >-
     A rolling update has reached one of two replicas. The new version calls the field `zip` of an order `postcode`. All
     users have the old app, which reads and stores orders with a `zip`. What percentage of its requests fails?
+  cure:
+    step: first-replica
+    change: The new version now reads and writes both names of the field.

@@ -5,10 +5,14 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
@@ -24,7 +28,7 @@ func (r Recording) Played(declared []moment.Step) (played []moment.Played) {
 		if at := slices.IndexFunc(declared, func(s moment.Step) bool { return s.Name == n.Step }); at >= 0 {
 			p.Step = declared[at]
 		}
-		begun, judged := r.lastTry(n.Step)
+		begun, judged, verdict := r.lastTry(n.Step)
 		if judged.IsZero() && p.Moment == nil {
 			continue
 		}
@@ -33,6 +37,7 @@ func (r Recording) Played(declared []moment.Step) (played []moment.Played) {
 			found, err := moment.Find(*p.Moment, r.Snapshots, begun, p.To)
 			p.Missed = err
 			if err == nil {
+				found = found.For(verdict, r.Snapshots)
 				found.Without = r.cured(found, played)
 				p.Found = &found
 			}
@@ -54,13 +59,13 @@ func (r Recording) cured(found moment.Found, earlier []moment.Played) *moment.Sc
 
 // Begun returns the time from which the moment of a step can come.
 func (r Recording) Begun(step string) time.Time {
-	begun, _ := r.lastTry(step)
+	begun, _, _ := r.lastTry(step)
 	return begun
 }
 
 // lastTry returns when a step began and when it was judged, which is zero if it was not. Of a task, only the try with
 // its solution counts, and of an exercise with personal forms, only the general one.
-func (r Recording) lastTry(step string) (begun, judged time.Time) {
+func (r Recording) lastTry(step string) (begun, judged time.Time, verdict moment.Verdict) {
 	for _, n := range r.Notes {
 		switch {
 		case n.Step != step:
@@ -71,10 +76,39 @@ func (r Recording) lastTry(step string) (begun, judged time.Time) {
 		case n.Attempt.Try == Untouched || n.Attempt.Try == Wrong:
 			begun, judged = n.Time, n.Time
 		default:
-			return begun, n.Time
+			return cmp.Or(n.Attempt.Applied(), begun), n.Time, n.Attempt.Verdict()
 		}
 	}
-	return begun, judged
+	return begun, judged, verdict
+}
+
+// Applied returns since when the lab has run the files that the attempt has checked, or zero if it checks none.
+func (a Attempt) Applied() time.Time {
+	if len(a.Evidence.Files) == 0 {
+		return time.Time{}
+	}
+	return a.Evidence.Time
+}
+
+// Verdict returns what the attempt was graded by.
+func (a Attempt) Verdict() (v moment.Verdict) {
+	v.Applied = a.Applied()
+	sample := a.Evidence.Measure
+	if sample == nil || len(a.Result.Checks) == 0 || a.Result.Verdict == expect.Unknown {
+		return v
+	}
+	v.Measured = rounded(a.Result.Checks[0].Measured)
+	v.From, v.To, v.Printed = sample.From, sample.To, len(sample.Snapshots) == 0
+	return v
+}
+
+// rounded writes a number with its unit as verdicts do today. Older recordings have more digits.
+func rounded(measured string) string {
+	digits, unit, _ := strings.Cut(measured, " ")
+	if number, err := strconv.ParseFloat(digits, 64); err == nil {
+		digits = strconv.FormatFloat(figure.Rounded(number), 'f', -1, 64)
+	}
+	return strings.TrimSpace(digits + " " + unit)
 }
 
 // WithNotes returns a recording of Snapshots that were read from lines of JSON, with the notes and the steps in these

@@ -113,6 +113,7 @@ func collectLive(
 // record grades evidence, and stores the attempt if it counts.
 func (l *Lab) record(ex format.Exercise, evidence exercise.Evidence) (exercise.Result, error) {
 	result := l.Sheet().Grade(ex, evidence)
+	l.graded.Evidence, l.graded.Result = evidence, result
 	l.keepMeasurement(ex, evidence, result.Verdict)
 	_, err := l.Sheet().Record(ex, evidence, result)
 	return result, err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -25,8 +26,9 @@ type Lab struct {
 	*labs.Lab
 	running *workspace.Lab // nil if it is not running
 	Done    progress.Lab
-	unseen  []string // questions that the learner's class has just changed
-	applied bool     // the lesson has just applied the learner's copy
+	unseen  []string          // questions that the learner's class has just changed
+	applied bool              // the lesson has just applied the learner's copy
+	graded  recording.Attempt // the latest one
 }
 
 // Sheet returns the learner's record in the lab.

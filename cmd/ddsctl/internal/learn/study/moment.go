@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -37,13 +38,34 @@ type holder struct {
 	declared *format.Moment // nil if the step has none, or if there is no screen
 	begun    time.Time      // the start of the try in which it can come
 	found    *moment.Found
+	verdict  moment.Verdict // of the try, if it has measured a number
+	judged   time.Time      // when found was searched
 }
 
 // restart begins another try, and forgets the moment of the previous one.
 func (h *holder) restart() {
-	h.begun, h.found = time.Now(), nil
+	h.begun, h.found, h.verdict = time.Now(), nil, moment.Verdict{}
 	if h.declared != nil {
 		h.ws.Page.Hold(nil)
+	}
+}
+
+// follow limits the try to what an attempt was graded by: the last files of a task, or the last measurement.
+func (h *holder) follow(a recording.Attempt) {
+	if applied := a.Applied(); applied.After(h.begun) {
+		h.begun = applied
+	}
+	if sample := a.Evidence.Measure; h.found != nil && sample != nil && sample.From.After(h.judged) {
+		h.begun, h.found = h.judged, nil
+	}
+	h.verdict = a.Verdict()
+}
+
+// showUnexplained holds the moment after a wrong number, without its sentence and the right one.
+func (h *holder) showUnexplained(ctx context.Context) {
+	h.search(ctx)
+	if h.found != nil && h.verdict.Measured != "" {
+		h.ws.Page.Hold(h.found.Unexplained())
 	}
 }
 
@@ -54,7 +76,7 @@ func (h *holder) search(ctx context.Context) {
 	}
 	defer environmentOf(h.ws).working("waiting for the view")()
 	if found, err := moment.Await(ctx, *h.declared, h.ws.Page.Seen, h.begun); err == nil {
-		h.found = &found
+		h.found, h.judged = new(found.For(h.verdict, h.ws.Page.Seen())), time.Now()
 		h.keepForCure()
 		h.found.Without = h.cured()
 	}

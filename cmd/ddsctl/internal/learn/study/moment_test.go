@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
@@ -114,5 +115,48 @@ func TestACureIsComparedWithTheMomentOfAnEarlierSitting(t *testing.T) {
 		play(0, 20)
 		queue, _ := play(1, 2).Without.Measure("stat:queue")
 		assert.InDelta(t, 20, queue, 0)
+	})
+}
+
+// holding returns the holder of a step that has just begun, and in which the queue is long.
+func holding() (*heldPage, *holder) {
+	page, con := &heldPage{seen: queueOf(20)}, console.New(nil, io.Discard, io.Discard)
+	con.Page = page
+	h := &holder{ws: workspace.New(workspace.Config{}, con), declared: &queueIsLong}
+	h.lab = &Lab{Lab: &labs.Lab{Format: &format.Lab{}}}
+	h.restart()
+	return page, h
+}
+
+func TestAWrongNumberGetsTheFrameOfTheRightOneWithoutItsAnswer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		page, h := holding()
+		var a recording.Attempt
+		end := page.seen[len(page.seen)-1].Time
+		a.Evidence.Measure = &exercise.Sample{From: page.seen[1].Time, To: end, Snapshots: page.seen[2:]}
+		a.Result = exercise.Result{Verdict: expect.Fails, Checks: []exercise.Check{{Measured: "20 items"}}}
+		time.Sleep(time.Until(end))
+		h.follow(a)
+		h.showUnexplained(t.Context())
+		assert.Equal(t, end, page.held.At)
+		assert.Empty(t, page.held.Text+page.held.Measured)
+
+		a.Result.Verdict = expect.Holds
+		h.follow(a)
+		h.show(t.Context())
+		assert.Equal(t, end, page.held.At)
+		assert.Equal(t, "20 items", page.held.Measured)
+	})
+}
+
+func TestTheMomentOfATaskComesAfterItsLastSave(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		page, h := holding()
+		time.Sleep(time.Minute)
+		saved := time.Now()
+		page.seen = append(page.seen, queueOf(30)...)
+		h.follow(recording.Attempt{Evidence: exercise.Evidence{Time: saved, Files: map[string]string{"a": "1"}}})
+		h.show(t.Context())
+		assert.True(t, page.held.At.After(saved))
 	})
 }

@@ -115,12 +115,13 @@ func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (
 		h.holder.restart()
 	}
 	passed, err := h.teacher.Attempt(ctx, ex, answer)
+	h.holder.follow(h.graded)
 	switch {
 	case passed:
 		h.answered()
 		h.holder.show(ctx)
 	case h.question: // the sentence must wait for the right number, which may get this measurement again
-		h.holder.search(ctx)
+		h.holder.showUnexplained(ctx)
 	default:
 		h.holder.restart()
 	}

@@ -3,12 +3,15 @@ package study
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
 // checkPrinter prints the checks of a result.
@@ -54,6 +57,18 @@ func summarizeChecks(con *console.Console, ex format.Exercise, r exercise.Result
 	}
 }
 
+// accuracyOf returns the words for a predicted number that has earned its points.
+func accuracyOf(ex format.Exercise, c exercise.Check) string {
+	_, typed, _ := strings.Cut(c.Text, ": ")
+	guess, isNumber := lesson.Predicted(ex, typed)
+	measured, isMeasured := lesson.Predicted(ex, c.Measured)
+	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
+	if isNumber && isMeasured && answer.Accurate(*ex.Predict.Number, control, measured).Contains(guess) {
+		return "right"
+	}
+	return "close, which counts"
+}
+
 // exitCode matches the start of a failed command's result. Like the pattern of a check, it means nothing to a learner.
 var exitCode = regexp.MustCompile(`^exit code \d+: (error: )?`)
 
@@ -67,7 +82,7 @@ func tellCheck(con *console.Console, ex format.Exercise, i int, c exercise.Check
 	switch checks := ex.Checks(); {
 	case ex.Predict == nil && (c.Verdict == expect.Holds || c.Expected == ""), c.Expected == "" && c.Measured == "":
 	case ex.Predict != nil:
-		con.Tell("        the lab measured %s, so your prediction is close enough", c.Measured)
+		con.Tell("        the lab measured %s, so your prediction is %s", c.Measured, accuracyOf(ex, c))
 	case i < len(checks) && checks[i].Command != nil && checks[i].Command.Number == nil:
 		con.Tell("        found: %s", console.OrNothing(exitCode.ReplaceAllString(c.Measured, "")))
 	default:

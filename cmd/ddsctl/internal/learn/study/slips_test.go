@@ -121,3 +121,13 @@ func TestAVerdictInALessonShowsWhatFailedAndCountsTheRest(t *testing.T) {
 	graded := exercise.Grade(question, exercise.Evidence{Version: 1, Exercise: "q", Answer: "a"})
 	require.Equal(t, "✗ your answer: none", summary(question, graded.Checks...))
 }
+
+func TestAPredictionAtTheEdgeOfItsToleranceIsCalledClose(t *testing.T) {
+	n := format.Number{Unit: "%", Tolerance: format.Tolerance{Absolute: 8}}
+	for guess, want := range map[string]string{"44 %": "is right", "52 %": "is close"} {
+		var shown strings.Builder
+		c := exercise.Check{Text: "your prediction: " + guess, Verdict: expect.Holds, Measured: "45 %"}
+		tellCheck(console.New(nil, &shown, &shown), format.Exercise{Predict: &format.Predict{Number: &n}}, 0, c)
+		require.Contains(t, shown.String(), want)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
@@ -21,6 +22,7 @@ type tutor struct {
 	open     map[string]bool   // the exercises whose last attempt has had no verdict
 	early    *anticipation     // nil unless a question is shown
 	bench    *bench            // of the latest task with files, or nil
+	graded   recording.Attempt // the latest one; zero if it could not be graded
 }
 
 func newTutor(env environment, project string) *tutor {
@@ -121,6 +123,7 @@ func (t *tutor) attempt(
 	if err == nil {
 		result, err = attempt(ctx, t.env, l, ex, answer, measured)
 	}
+	t.graded = l.graded
 	if err != nil {
 		if ctx.Err() != nil {
 			return false, err
