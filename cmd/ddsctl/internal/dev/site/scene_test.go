@@ -204,19 +204,23 @@ func TestAGuessAtTheEdgeOfTheToleranceIsOnlyClose(t *testing.T) {
 	for lab, guess := range map[string]struct{ right, near float64 }{
 		"reduce-count": {12, 7}, "sharded-redis": {44, 50}, "etcd-leases": {700, 1300},
 	} {
-		n := recordedScene(t, lab).question.Number
-		assert.True(t, n.Accurate.Contains(guess.right), "%s: %+v", lab, n)
-		assert.True(t, n.Contains(guess.near) && !n.Accurate.Contains(guess.near), "%s: %+v", lab, n)
+		t.Run(lab, func(t *testing.T) {
+			n := recordedScene(t, lab).question.Number
+			assert.True(t, n.Accurate.Contains(guess.right), "%s: %+v", lab, n)
+			assert.True(t, n.Contains(guess.near) && !n.Accurate.Contains(guess.near), "%s: %+v", lab, n)
+		})
 	}
 }
 
 func TestASceneInWhichNothingChangesAnswersAtOnce(t *testing.T) {
 	for _, lab := range []string{"reduce-count", "reduce-sum", "rate-limiting", "ssl-termination"} {
-		s := recordedScene(t, lab)
-		frames, err := s.answered.film(t.Context(), narrowColumns)
-		require.NoError(t, err)
-		require.Len(t, frames, 1, lab)
-		assert.Contains(t, textOf(frames[0].Canvas), "measured: "+s.question.Number.Measured)
+		t.Run(lab, func(t *testing.T) {
+			s := recordedScene(t, lab)
+			frames, err := s.answered.film(t.Context(), narrowColumns)
+			require.NoError(t, err)
+			require.Len(t, frames, 1, lab)
+			assert.Contains(t, textOf(frames[0].Canvas), "measured: "+s.question.Number.Measured)
+		})
 	}
 }
 
@@ -225,11 +229,13 @@ func TestAQuestionStatesTheFactThatDecidesIt(t *testing.T) {
 		"config-sidecar": "process 1", "replicated-shards": "retries", "sharded-doc-search": "suspends",
 		"faas-decorator": "half a second",
 	} {
-		s := recordedScene(t, lab)
-		ex, _, err := s.script.exerciseIn(s.lab.Format)
-		require.NoError(t, err)
-		assert.Contains(t, s.question.Text, fact)
-		assert.Contains(t, strings.Join(strings.Fields(ex.Text), " "), fact)
+		t.Run(lab, func(t *testing.T) {
+			s := recordedScene(t, lab)
+			ex, _, err := s.script.exerciseIn(s.lab.Format)
+			require.NoError(t, err)
+			assert.Contains(t, s.question.Text, fact)
+			assert.Contains(t, strings.Join(strings.Fields(ex.Text), " "), fact)
+		})
 	}
 }
 

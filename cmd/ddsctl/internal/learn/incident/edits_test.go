@@ -45,7 +45,7 @@ func TestACaseStaysOpenWhileASimulatedCostIsEdited(t *testing.T) {
 	edit(t, s, "compose.yaml", "--latency, 25ms", "--latency, 5ms")
 	waits(t, s, time.Minute)
 	require.False(t, s.outcome.Solved)
-	require.Contains(t, f.printed.String(), "services.replica.command.--latency")
+	require.Contains(t, f.printed.String(), "services.replica-1.command.--latency")
 
 	edit(t, s, "compose.yaml", "--latency, 5ms", "--latency, 25ms")
 	f.unapplied = true

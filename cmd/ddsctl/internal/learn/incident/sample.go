@@ -81,15 +81,27 @@ func invented(healthy, sample []reply.Reply) (found []reply.Difference) {
 	}
 	usual := reply.Usual{}.With(healthy...)
 	for _, r := range sample {
-		if d := usual.Compare(r); d.Degraded() && knownShare(healthy, r) < minKnown {
+		if d := usual.Compare(r); d.Degraded() && (knownShare(healthy, r) < minKnown || isEmpty(healthy, r)) {
 			found = append(found, d)
 		}
 	}
 	return found
 }
 
-// knownShare returns the share of the phrases of a response that a healthy one has, too. It counts at least as many
-// phrases as the shortest healthy one has, so that an empty list does not pass by its few familiar words.
+// isEmpty reports whether a response is less than half as long as any healthy one, and lacks most of the phrases that
+// they all have. The few words of an empty list are familiar, so knownShare does not find it.
+func isEmpty(healthy []reply.Reply, r reply.Reply) bool {
+	common := slices.Clone(healthy[0].Phrases)
+	for _, h := range healthy {
+		if 2*r.Size >= h.Size {
+			return false
+		}
+		common = slices.DeleteFunc(common, func(phrase uint32) bool { return !slices.Contains(h.Phrases, phrase) })
+	}
+	return len(common) > 0 && knownShare([]reply.Reply{r}, reply.Reply{Phrases: common}) < 0.5
+}
+
+// knownShare returns the share of the phrases of a response that a healthy one has, too.
 func knownShare(healthy []reply.Reply, r reply.Reply) float64 {
 	known := 0
 	for _, phrase := range r.Phrases {
@@ -97,8 +109,7 @@ func knownShare(healthy []reply.Reply, r reply.Reply) float64 {
 			known++
 		}
 	}
-	shortest := slices.MinFunc(healthy, func(a, b reply.Reply) int { return len(a.Phrases) - len(b.Phrases) })
-	return float64(known) / float64(max(len(r.Phrases), len(shortest.Phrases), 1))
+	return float64(known) / float64(max(len(r.Phrases), 1))
 }
 
 // Sample implements sampler. It ignores errors: the users' figures show them.
