@@ -42,5 +42,5 @@ func (s Scene) Faults() (begun []telemetry.Fault) {
 func (s Scene) Uneventful() bool {
 	when, err := parse(s.Found.When)
 	hasEvent := len(s.Faults()) > 0 || len(s.Found.After) > 0 || len(s.Found.Moment.Before) > 0
-	return err == nil && !hasEvent && allMet(when, period.Until(s.Seen, s.Found.Before))
+	return err == nil && len(when) > 0 && !hasEvent && allMet(when, period.Until(s.Seen, s.Found.Before))
 }
