@@ -18,6 +18,8 @@ type Assignment struct {
 	Exercises []string `json:"exercises"`
 	// Edition is that of its whole labs when they were chosen. The server sets it.
 	Edition int `json:"edition,omitempty"`
+	// Added has the time at which it got each exercise (LAB/EXERCISE) that it lacked at first. The server sets it.
+	Added map[string]time.Time `json:"added,omitempty"`
 	// Due is zero if the exercises can be submitted at any time. Zone is the time zone in which the instructor gave it,
 	// such as Europe/Berlin, or "" for a fixed offset.
 	Due  time.Time `json:"due,omitzero"`
@@ -45,6 +47,8 @@ type Extension struct {
 	Student string    `json:"student,omitempty"` // the ID
 	Group   string    `json:"group,omitempty"`
 	Due     time.Time `json:"due"`
+	// Standing is the duration, such as 2d, if the student or the group gets it for every assignment.
+	Standing string `json:"standing,omitempty"`
 }
 
 // Excuse frees one student or one group from an assignment.
@@ -64,16 +68,19 @@ type Acceptance struct {
 
 // Has reports whether the assignment names an exercise or its lab.
 func (a Assignment) Has(lab, exercise string) bool {
-	return slices.Contains(a.Exercises, lab) || slices.Contains(a.Exercises, lab+"/"+exercise)
+	return slices.ContainsFunc(a.Exercises, func(name string) bool {
+		rest, isInLab := strings.CutPrefix(name, lab)
+		return isInLab && (rest == "" || rest == "/"+exercise)
+	})
 }
 
 // Includes reports whether an exercise belongs to the assignment. One that the catalogue has added to an assigned lab
 // since then does not.
 func (a Assignment) Includes(lab, exercise string) bool {
-	if edition.Of(lab, exercise) > a.Edition {
-		return slices.Contains(a.Exercises, lab+"/"+exercise)
+	if !a.Has(lab, exercise) {
+		return false
 	}
-	return a.Has(lab, exercise)
+	return edition.Of(lab, exercise) <= a.Edition || slices.Contains(a.Exercises, lab+"/"+exercise)
 }
 
 // DueFor returns when the assignment is due for a student: the latest time of the student's extensions.

@@ -64,7 +64,7 @@ type Submission struct {
 	Exercises map[string]Exercise `json:"exercises"`
 	// Evidence is the data collected from the lab when an exercise was passed, by exercise.
 	Evidence map[string]Evidence `json:"evidence,omitempty"`
-	// Answers are those to questions with choices, by exercise and in their order. Older versions leave them out.
+	// Answers are those to questions, by exercise and in their order. Older versions leave them out.
 	Answers map[string][]Answer `json:"answers,omitempty"`
 	// Parts is the evidence of tasks that are done only in part, by exercise. Older versions leave it out.
 	Parts map[string]Evidence `json:"parts,omitempty"`

@@ -8,10 +8,10 @@ import (
 	"unicode/utf8"
 )
 
-// Answer is a student's answer to a question with choices, right or wrong. It is stored, so that the question can be
+// Answer is a student's answer to a question, right or wrong. It is stored, so that the question can be
 // graded again with a corrected answer key.
 type Answer struct {
-	// Key is that of the choice, in the form of the question that Seed and LabVersion name.
+	// Key is that of the choice, or the number, in the form of the question that Seed and LabVersion name.
 	Key        string `json:"key"`
 	Seed       string `json:"seed,omitempty"`
 	LabVersion string `json:"lab_version,omitempty"`

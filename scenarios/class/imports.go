@@ -54,10 +54,12 @@ type Attention struct {
 	// Students lists those who share an entry. Name then says how many they are. It is empty if the entry is the same
 	// for the whole class.
 	Students []Concerned `json:"students,omitempty"`
-	// Kind is withheld, unproved, late, upload, missing, removed, added, key or pending.
+	// Kind is withheld, unproved, late, upload, missing, removed, added, key, withdrawn or pending.
 	Kind string `json:"kind"`
 	// Assignment is that of late or missing work.
 	Assignment string `json:"assignment,omitempty"`
+	// Assignments replaces it in the entry of the students who have handed in nothing for several.
+	Assignments []string `json:"assignments,omitempty"`
 	// Exercises lists the exercises as LAB/EXERCISE.
 	Exercises []string `json:"exercises,omitempty"`
 	// What says what has happened to the points, and Why gives the reason.

@@ -43,6 +43,9 @@ type Judgement struct {
 	Seed string `json:"seed,omitempty"`
 	// LabVersion is the version of the lecturer's lab that the evidence was graded by, or "" for the catalogue's.
 	LabVersion string `json:"lab_version,omitempty"`
+	// Criteria is the fingerprint of the rules that the evidence was graded by. A judgement with one is stored, and no
+	// update of ddsctl changes it.
+	Criteria string `json:"criteria,omitempty"`
 	// Measured identifies what was measured: fingerprints of the times and figures, separated by spaces. Two students
 	// who measured independently have no fingerprint in common.
 	Measured string `json:"measured,omitempty"`

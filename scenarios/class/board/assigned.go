@@ -1,6 +1,7 @@
 package board
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -17,20 +18,23 @@ func (b *Board) Assign(a class.Assignment) {
 	b.Unassign(a.Name)
 	b.assigned = append(b.assigned, a)
 	slices.SortFunc(b.assigned, byDue)
+	b.labsAssigned = b.labsOf(b.assigned...)
 }
 
 // Unassign removes an assignment.
 func (b *Board) Unassign(name string) {
 	b.assigned = slices.DeleteFunc(slices.Clone(b.assigned), func(a class.Assignment) bool { return a.Name == name })
+	b.labsAssigned = b.labsOf(b.assigned...)
 }
 
 // find returns the assignment that an exercise belongs to.
 func (list assigned) find(lab, id string) (class.Assignment, bool) {
-	i := slices.IndexFunc(list, func(a class.Assignment) bool { return a.Includes(lab, id) })
-	if i < 0 {
-		return class.Assignment{}, false
+	for i := range list {
+		if list[i].Includes(lab, id) {
+			return list[i], true
+		}
 	}
-	return list[i], true
+	return class.Assignment{}, false
 }
 
 // counts reports whether an exercise is part of the totals. That is the same for all students.
@@ -50,21 +54,29 @@ func (b *Board) worthOf(l Lab) (sum int) {
 	return sum
 }
 
-// assignedLabs returns the labs that the assignments name, in the order of the course.
-func (b *Board) assignedLabs() (slugs []string) {
-	named := map[string]bool{}
-	for _, a := range b.assigned {
+// labsOf returns the labs that some assignments name, in the order of the course.
+func (b *Board) labsOf(assignments ...class.Assignment) (slugs []string) {
+	for _, a := range assignments {
 		for _, name := range a.Exercises {
 			slug, _, _ := strings.Cut(name, "/")
-			named[slug] = true
+			if _, known := b.course.positions[slug]; known {
+				slugs = append(slugs, slug)
+			}
 		}
 	}
-	for _, l := range b.course.Labs {
-		if named[l.Slug] {
-			slugs = append(slugs, l.Slug)
+	slices.SortFunc(slugs, b.course.compareLabs)
+	return slices.Compact(slugs)
+}
+
+// compareLabs sorts labs in the order of the course, and unknown ones by name after them.
+func (c Course) compareLabs(x, y string) int {
+	position := func(slug string) int {
+		if i, known := c.positions[slug]; known {
+			return i
 		}
+		return len(c.Labs)
 	}
-	return slugs
+	return cmp.Or(position(x)-position(y), strings.Compare(x, y))
 }
 
 // columns returns the labs that make up the totals, in the order of the course, and the points of each. They are the
@@ -75,7 +87,7 @@ func (b *Board) columns(opened []string) ([]string, map[string]int) {
 	}
 	labs, worth := []string{}, map[string]int{}
 	if len(b.assigned) > 0 {
-		opened = b.assignedLabs()
+		opened = b.labsAssigned
 	}
 	for _, slug := range opened {
 		l, _ := b.course.lab(slug)
@@ -115,7 +127,7 @@ func (b *Board) Due(id string) []Due {
 	if s == nil {
 		return list
 	}
-	marks, labs := b.Marks(id), b.assignedLabs()
+	marks, labs := b.Marks(id), b.labsAssigned
 	for _, a := range b.assigned {
 		d := Due{Name: a.Name, Exercises: a.Exercises, Due: a.DueFor(s.Student), Zone: a.Zone, Late: a.Late, WrongCost: a.WrongCost, Tries: a.Tries}
 		if a.Personal {

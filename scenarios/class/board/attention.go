@@ -18,7 +18,7 @@ import (
 //   - an import has made it late.
 //
 // A student is also listed while the last upload is unusable, if work is missing (missing.go), and if the lecturer has
-// changed a lab in a way that affects the grade (edited.go).
+// changed a lab in a way that affects the grade (edited.go, added.go).
 
 // attentionList collects the findings of a class at some time.
 type attentionList struct {
@@ -69,7 +69,13 @@ func (l *attentionList) add(s *student, marks []Mark) {
 		reason := attention.Reason{Kind: attention.Upload, Why: u.Why}
 		findings = append(findings, attention.Finding{Reason: reason, Files: u.Files, Choices: u.Choices})
 	}
-	l.Add(who, slices.Concat(findings, b.addedFindings(s, marks), b.missingFindings(s, l.now)))
+	for _, a := range b.assigned {
+		if !a.Excuses(s.Student) {
+			findings = append(findings, b.addedFindings(s, a, marks, l.now)...)
+			findings = append(findings, b.withdrawnFindings(s, a, l.now)...)
+		}
+	}
+	l.Add(who, slices.Concat(findings, b.missingFindings(s, l.now)))
 }
 
 // unusableUploads returns those of a student's records that are not settled.

@@ -25,6 +25,8 @@ type Course struct {
 	Right func(lab, exercise, seed, key string) bool
 	// Choice returns the text of the choice with a key in that form, or "" if there is none.
 	Choice func(lab, exercise, seed, key string) string
+
+	positions map[string]int // in Labs, by slug; only the course of a Board has them
 }
 
 // Lab is one lab of the course.
@@ -51,6 +53,8 @@ type Exercise struct {
 	Varies bool
 	// Optional is set if not every machine can run the exercise. Its points are extra points.
 	Optional bool
+
+	hasControl bool // the author has given the right number
 }
 
 // Kind is the kind of an exercise.
@@ -64,7 +68,10 @@ const (
 )
 
 func (c Course) lab(slug string) (Lab, bool) {
-	i := slices.IndexFunc(c.Labs, func(l Lab) bool { return l.Slug == slug })
+	i, isIndexed := c.positions[slug]
+	if !isIndexed {
+		i = slices.IndexFunc(c.Labs, func(l Lab) bool { return l.Slug == slug })
+	}
 	if i < 0 {
 		return Lab{}, false
 	}
@@ -89,17 +96,18 @@ func (c Course) exercise(lab, id string) (e Exercise, known bool) {
 // Board is the state of a class. Create it with New; the zero value is not usable. It is not safe for concurrent use,
 // except that several goroutines may read it at the same time.
 type Board struct {
-	course      Course
-	made        time.Time
-	students    map[string]*student
-	submissions int
-	assigned    assigned
-	shared      sharing
-	accepted    map[place]time.Time // marks that the instructor has accepted, and when
-	lastImport  time.Time           // when an import last stored work, or corrected its time
-	opened      map[string]bool     // labs that count as opened, whatever the students have submitted
-	regrades    map[exerciseID]class.Regrade
-	whole       *Board // of the class, if this is the board of one student
+	course       Course
+	made         time.Time
+	students     map[string]*student
+	submissions  int
+	assigned     assigned
+	labsAssigned []string // in the order of the course
+	shared       sharing
+	accepted     map[place]time.Time // marks that the instructor has accepted, and when
+	lastImport   time.Time           // when an import last stored work, or corrected its time
+	opened       map[string]bool     // labs that count as opened, whatever the students have submitted
+	regrades     map[exerciseID]class.Regrade
+	whole        *Board // of the class, if this is the board of one student
 }
 
 type student struct {
@@ -117,6 +125,10 @@ type student struct {
 
 // New returns the board of a class without students.
 func New(course Course) *Board {
+	course.positions = make(map[string]int, len(course.Labs))
+	for i, l := range slices.Backward(course.Labs) {
+		course.positions[l.Slug] = i
+	}
 	return &Board{
 		course: course, students: map[string]*student{}, opened: map[string]bool{}, accepted: map[place]time.Time{},
 	}

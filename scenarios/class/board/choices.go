@@ -78,5 +78,8 @@ func (b *Board) WrongChoices(id, lab, exercise string) (texts []string) {
 }
 
 func (x versioned) isRight(lab string, a answer) bool {
+	if x.Kind == Number && a.Right { // its measurement has decided
+		return true
+	}
 	return x.right != nil && x.right(lab, x.ID, a.Seed, a.Key)
 }

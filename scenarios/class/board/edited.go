@@ -1,7 +1,6 @@
 package board
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -87,68 +86,11 @@ func markAmong(marks []Mark, lab, id string) Mark {
 	return Mark{}
 }
 
-// addedAfter returns the exercises that a lab has got after a time, unless they replace others.
-func (c Course) addedAfter(lab string, due time.Time) []Exercise {
-	history := c.history(lab)
-	if due.IsZero() || len(history) < 2 {
-		return nil
-	}
-	then, now := history[0], history[len(history)-1]
-	for _, v := range history {
-		if !v.Since.After(due) {
-			then = v
-		}
-	}
-	if len(renamings(then, now)) > 0 {
-		return nil
-	}
-	return now.without(then)
-}
-
-// addedFindings returns the findings for points that a student could not earn in time.
-func (b *Board) addedFindings(s *student, marks []Mark) (list []attention.Finding) {
-	for _, lab := range b.assignedLabs() {
-		if len(b.course.history(lab)) < 2 {
-			continue
-		}
-		for _, a := range b.assigned {
-			for _, x := range b.course.addedAfter(lab, a.DueFor(s.Student)) {
-				m := markAmong(marks, lab, x.ID)
-				isOwed := a.Includes(lab, x.ID) && !x.Optional && !a.Excuses(s.Student) && m.Points < float64(x.Worth)
-				if isOwed && !m.Set && !m.doubtful() && !b.isAccepted(place{s.ID, lab, x.ID}, time.Time{}) {
-					list = append(list, b.addedFinding(a, lab, x, m.Points))
-				}
-			}
-		}
-	}
-	return list
-}
-
-func (b *Board) addedFinding(a class.Assignment, lab string, x Exercise, earned float64) attention.Finding {
-	name := lab + "/" + x.ID
-	f := attention.Finding{Exercises: []string{name}, Points: float64(x.Worth) - earned}
-	f.Reason = attention.Reason{Kind: attention.Added, Why: "the exercise was added after " + a.Name + " was due"}
-	var others []string
-	for _, other := range b.exercisesIn(a) {
-		isOther := func(added Exercise) bool { return added.ID == other.id }
-		if !slices.ContainsFunc(b.course.addedAfter(other.lab, a.Due), isOther) {
-			others = append(others, other.lab+"/"+other.id)
-		}
-	}
-	if len(others) > 0 {
-		keep := append(others, "--name", a.Name)
-		f.Choices = append(f.Choices, attention.Choice("to leave it out of "+a.Name, "assign", keep...))
-	}
-	f.Choices = append(f.Choices, attention.Choice("to give everybody its points", "mark",
-		"--all", name, fmt.Sprint(x.Worth), "--reason", "added after the due time"))
-	return f
-}
-
 // keyFinding returns the finding for a mark that `class regrade` would change.
 func (b *Board) keyFinding(s *student, m Mark) (f attention.Finding, found bool) {
 	at, r := place{s.ID, m.Lab, m.Exercise}, s.labs[m.Lab][m.Exercise]
 	history := b.course.history(m.Lab)
-	if x, _ := b.course.exercise(m.Lab, m.Exercise); x.Kind != Choice || !x.Varies || len(history) < 2 || m.doubtful() {
+	if x, _ := b.course.exercise(m.Lab, m.Exercise); !x.hasKey() || len(history) < 2 || m.doubtful() {
 		return f, false
 	}
 	by := func(v Version) class.Regrade {
@@ -170,4 +112,26 @@ func (b *Board) keyFinding(s *student, m Mark) (f attention.Finding, found bool)
 	f.Reason = attention.Reason{Kind: attention.Key, Why: "the answer key has changed, and the old one was applied"}
 	f.Points = cents(points - m.reliable())
 	return f, !b.isAccepted(at, latest(r.changed(), history[first].Since))
+}
+
+// withdrawnFindings returns the labs that a student can no longer get, although their assignment is open.
+func (b *Board) withdrawnFindings(s *student, a class.Assignment, now time.Time) (list []attention.Finding) {
+	if !a.Due.IsZero() && !a.DueFor(s.Student).After(now) {
+		return nil
+	}
+	for _, slug := range b.labsOf(a) {
+		l, _ := b.course.lab(slug)
+		if len(l.Versions) == 0 || len(l.Versions[len(l.Versions)-1].Exercises) > 0 {
+			continue
+		}
+		f := attention.Finding{Reason: attention.Reason{Kind: attention.Withdrawn, Assignment: a.Name}}
+		f.Why = "it is still open, but the class no longer offers your lab " + slug
+		f.Choices = []class.Choice{attention.Choice("when FOLDER has the lab again", "assign", "--labs", "FOLDER")}
+		if a.Due.IsZero() || a.Due.After(now) { // otherwise only extensions are left
+			since := l.Versions[len(l.Versions)-1].Since.Format(time.RFC3339Nano)
+			f.Choices = append(f.Choices, attention.Choice("to end it", "assign", "--name", a.Name, "--due", since))
+		}
+		list = append(list, f)
+	}
+	return list
 }

@@ -82,6 +82,8 @@ type Export struct {
 	Attention []class.Attention `json:"attention"`
 	// ByReason is the same list, in which students with the same reason share an entry. It is nil from an older server.
 	ByReason []class.Attention `json:"attention_by_reason"`
+	// Pending is the number of pieces of evidence that the server has not judged yet. No gradebook is written then.
+	Pending int `json:"pending,omitempty"`
 }
 
 // Export returns the marks of the class, with the given time. It leaves out exercises that a student has not tried.
@@ -90,10 +92,11 @@ func (b *Board) Export(at time.Time) Export {
 	out := Export{Time: at, Students: v.Students, Hardest: v.Hardest, Marks: []Mark{}, Submissions: map[string][]string{}}
 	attention := b.newAttentionList(v, at)
 	for _, row := range v.Students {
-		s, marks := b.person(row.ID), b.Marks(row.ID)
+		s, first := b.person(row.ID), len(out.Marks)
 		out.Submissions[row.ID] = slices.AppendSeq([]string{}, maps.Keys(s.seen))
 		slices.Sort(out.Submissions[row.ID])
-		out.Marks = append(out.Marks, marks...)
+		out.Marks = b.appendMarks(out.Marks, s)
+		marks := out.Marks[first:]
 		attention.add(s, marks)
 		out.NotDue = append(out.NotDue, b.partsNotDue(s, marks, at)...)
 		out.Excused = append(out.Excused, b.parts(s, row.Excused, nil)...)
@@ -109,18 +112,17 @@ func (b *Board) Export(at time.Time) Export {
 
 // Marks returns a student's marks in the order of the course. Every total is a sum of those that count.
 func (b *Board) Marks(id string) []Mark {
-	marks := []Mark{}
 	s := b.person(id)
 	if s == nil {
-		return marks
+		return []Mark{}
 	}
 	b.shared.update(b.course.Judged)
-	var slugs []string
-	for _, l := range b.course.Labs {
-		slugs = append(slugs, l.Slug)
-	}
+	return b.appendMarks([]Mark{}, s)
+}
+
+func (b *Board) appendMarks(marks []Mark, s *student) []Mark {
 	results := b.results(s)
-	for _, lab := range ordered(slugs, results) {
+	for _, lab := range slices.SortedFunc(maps.Keys(results), b.course.compareLabs) {
 		for _, id := range ordered(b.exercises(lab), results[lab]) {
 			marks = append(marks, b.mark(s, lab, id, results[lab][id]))
 		}

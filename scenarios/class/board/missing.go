@@ -19,6 +19,7 @@ func (b *Board) missingFindings(s *student, now time.Time) (list []attention.Fin
 		}
 		list = append(list, attention.Finding{
 			Reason:  attention.Reason{Kind: attention.Missing, Assignment: a.Name, Why: b.whyMissing(s, a)},
+			IsIdle:  len(s.seen) == 0 && len(b.unusableUploads(s)) == 0,
 			Choices: []class.Choice{attention.Choice("when you have a FILE with the work", "import", "FILE")},
 		})
 	}
@@ -46,7 +47,7 @@ func (b *Board) needsWork(s *student, a class.Assignment) bool {
 
 // exercisesIn returns the exercises that an assignment has now.
 func (b *Board) exercisesIn(a class.Assignment) (list []exerciseID) {
-	for _, lab := range b.assignedLabs() {
+	for _, lab := range b.labsOf(a) {
 		for _, id := range b.exercises(lab) {
 			if a.Includes(lab, id) {
 				list = append(list, exerciseID{lab, id})

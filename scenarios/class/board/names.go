@@ -41,8 +41,12 @@ func sortStudents(rows []Row) {
 		}
 		return sortKey(r.Name[strings.LastIndex(r.Name, " ")+1:]) + "\x00" + sortKey(r.Name)
 	}
+	keys := make(map[string]string, len(rows))
+	for _, r := range rows {
+		keys[r.ID] = key(r)
+	}
 	slices.SortFunc(rows, func(x, y Row) int {
-		return cmp.Or(strings.Compare(key(x), key(y)), strings.Compare(x.Name, y.Name), strings.Compare(x.ID, y.ID))
+		return cmp.Or(cmp.Compare(keys[x.ID], keys[y.ID]), cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID))
 	})
 }
 

@@ -32,7 +32,7 @@ func (b *Board) parts(s *student, assignments []string, marks []Mark) (list []Pa
 	if len(assignments) == 0 {
 		return nil
 	}
-	for _, slug := range b.assignedLabs() {
+	for _, slug := range b.labsAssigned {
 		l, _ := b.course.lab(slug)
 		p := Part{Student: s.ID, Lab: l.Slug}
 		for _, e := range l.Exercises {

@@ -11,12 +11,13 @@ import (
 )
 
 // Questions returns the decisions that grade a lab (LAB) or a question (LAB/EXERCISE) again by its current version.
-// Only questions with choices have an answer key.
+// Students submit wrong numbers only in a lecturer's lab.
 func (c Course) Questions(name string, at time.Time) (list []class.Regrade) {
 	slug, id, single := strings.Cut(name, "/")
 	l, _ := c.lab(slug)
 	for _, e := range l.Exercises {
-		if e.Kind == Choice && e.Varies && (!single || e.ID == id) {
+		hasAnswers := e.Kind == Choice || len(l.Versions) > 0
+		if e.hasKey() && hasAnswers && (!single || e.ID == id) {
 			list = append(list, class.Regrade{Lab: slug, Exercise: e.ID, LabVersion: l.current(), Time: at})
 		}
 	}
@@ -155,7 +156,8 @@ func (b *Board) regraded(p place, by class.Regrade, r *result) *result {
 		// One of the wrong answers that were only counted may have been this one.
 		counted := int(r.unstored.until(a.first.received.Add(-1)))
 		before := max(len(wrong), a.Before, counted-1)
-		if !changed && before >= counted {
+		mayLose := a.Right || (r.passed.exists() && *cmp.Or(r.passed.Wrong, new(0)) < before)
+		if (!changed && before >= counted) || (x.Kind == Number && mayLose) {
 			return r
 		}
 		return r.passedWith(a, x, before)

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
+	numbers "github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
@@ -30,7 +32,9 @@ func VersionOf(exercises []format.Exercise) Version {
 	byID := map[string]format.Exercise{}
 	for _, x := range exercises {
 		byID[x.ID] = x
-		v.Exercises = append(v.Exercises, Exercise{ID: x.ID, Worth: x.Worth(), Kind: kindOf(x), Varies: x.Varies()})
+		e := Exercise{ID: x.ID, Worth: x.Worth(), Kind: kindOf(x), Varies: x.Varies()}
+		e.hasControl = e.Kind == Number && !x.Predict.Control.IsZero()
+		v.Exercises = append(v.Exercises, e)
 	}
 	v.HintCost = func(_, id string, hints int) (cost int) {
 		all := byID[id].Hints
@@ -41,6 +45,9 @@ func VersionOf(exercises []format.Exercise) Version {
 	}
 	v.Right = func(_, id, seed, key string) bool {
 		x, err := byID[id].For(seed)
+		if err == nil && kindOf(x) == Number {
+			return isNearControl(x, key)
+		}
 		return err == nil && x.Predict != nil && x.Predict.Answer.Is(id, key)
 	}
 	v.Choice = func(_, id, seed, key string) string {
@@ -52,6 +59,16 @@ func VersionOf(exercises []format.Exercise) Version {
 	}
 	return v
 }
+
+// isNearControl reports whether a number is right after any measurement that grades answers.
+func isNearControl(x format.Exercise, number string) bool {
+	control, _ := numbers.ControlOf(x) // the linter reports one that cannot be read
+	guess, err := strconv.ParseFloat(number, 64)
+	return err == nil && control != nil && numbers.Around(x.Predict.Number.Tolerance, control.Right).Contains(guess)
+}
+
+// hasKey reports whether answers to an exercise can be graded without evidence.
+func (e Exercise) hasKey() bool { return e.hasControl || (e.Kind == Choice && e.Varies) }
 
 func kindOf(x format.Exercise) Kind {
 	switch {

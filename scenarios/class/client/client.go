@@ -23,6 +23,7 @@ const (
 	answerTimeout  = 30 * time.Second // until the response starts
 	maxErrorSize   = 64 << 10         // bytes read from an error response
 	maxDataSize    = 64 << 20         // bytes of a response that are kept in memory
+	maxExportSize  = 1 << 30          // the same for the marks of a whole class
 )
 
 // Refusal is an error response from the server.
@@ -132,7 +133,11 @@ func (c *Client) get(ctx context.Context, method, path string, body, into any) e
 	if into == nil {
 		return nil
 	}
-	if err := json.NewDecoder(io.LimitReader(answer.Body, maxDataSize)).Decode(into); err != nil {
+	limit := int64(maxDataSize)
+	if _, isExport := into.(*board.Export); isExport {
+		limit = maxExportSize
+	}
+	if err := json.NewDecoder(io.LimitReader(answer.Body, limit)).Decode(into); err != nil {
 		return fmt.Errorf("read the response from %s: %w", c.server, err)
 	}
 	return nil

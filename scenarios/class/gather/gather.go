@@ -137,7 +137,7 @@ func wrong(e progress.Exercise) int {
 	return e.Wrong(answer)
 }
 
-// answers returns the different answers to a question with choices, until its answer was revealed.
+// answers returns the different answers to a question, until its answer was revealed.
 func answers(e progress.Exercise) (list []class.Answer) {
 	var keys []string
 	for _, a := range e.Attempts {

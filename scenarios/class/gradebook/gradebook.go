@@ -50,6 +50,10 @@ func (f Format) Write(w io.Writer, marks board.Export) (missing []string, err er
 	if slices.ContainsFunc(marks.Students, hasOwnMaximum) {
 		return nil, errOlderServer
 	}
+	isPending := func(m board.Mark) bool { return m.Judged == class.Pending } // an older server does not count them
+	if marks.Pending > 0 || slices.ContainsFunc(marks.Marks, isPending) {
+		return nil, errPending
+	}
 	table, missing, err := f.table(marks)
 	if err != nil {
 		return missing, err
@@ -59,6 +63,9 @@ func (f Format) Write(w io.Writer, marks board.Export) (missing []string, err er
 
 // ErrNobody means that no student could be identified in the program that imports the file.
 var ErrNobody = errors.New("Moodle identifies students by username, e-mail address or ID number, and no student of this class has one") //nolint:staticcheck // Moodle is a name
+
+var errPending = errors.New("no gradebook was written, because the server is still grading evidence: " +
+	"try again in a minute")
 
 var errOlderServer = errors.New("the server's ddsctl adds up wrong totals after a lab has changed: " +
 	"start it again with this version")
@@ -211,7 +218,7 @@ func moodle(marks board.Export) (sheet.Table, []string, error) {
 
 func percent(g grade) any {
 	if g.worth == 0 {
-		return g.cell()
+		return nil
 	}
 	return float64(int(10000*g.points/float64(g.worth)+0.5)) / 100
 }

@@ -67,6 +67,7 @@ func (c Config) offer(ctx context.Context, kept *store.Store, handouts []handout
 				return nil, err
 			}
 			c.say("no longer offering your %s, which is not in %s; its grades stay", o.Lab, c.Labs)
+			c.warnIfOpen(ctx, kept, o.Lab)
 		}
 	}
 	for _, h := range handouts {
@@ -80,6 +81,21 @@ func (c Config) offer(ctx context.Context, kept *store.Store, handouts []handout
 		c.sayNew(h, o.Version)
 	}
 	return kept.Offers(ctx)
+}
+
+// warnIfOpen warns of the open assignments that need a lab which was withdrawn.
+func (c Config) warnIfOpen(ctx context.Context, kept *store.Store, lab string) {
+	needsIt := func(name string) bool {
+		slug, _, _ := strings.Cut(name, "/")
+		return slices.Contains([]string{lab, handout.StagesPrefix + lab, handout.IncidentsPrefix + lab}, slug)
+	}
+	assignments, _ := kept.Assignments(ctx) // the next read of the store reports the error
+	for _, a := range assignments {
+		if isOpen := a.Due.IsZero() || a.Due.After(time.Now()); isOpen && slices.ContainsFunc(a.Exercises, needsIt) {
+			c.say("warning: the assignment %s is still open, but students no longer get your %s; "+
+				"if they need it, put it into %s", a.Name, lab, c.Labs)
+		}
+	}
 }
 
 func (c Config) sayNew(h handout.Lab, version string) {

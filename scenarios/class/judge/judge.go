@@ -47,6 +47,7 @@ func Evidence(find Find, lab, id string, compressed []byte, digest string) class
 	}
 	result := exercise.Grade(ex, e)
 	out := class.Judgement{Verdict: class.Unclear, Points: result.Points, Time: e.Time, Seed: e.Seed, Measured: fingerprints(e), Source: len(e.Source) > 0}
+	out.Criteria = result.Criteria
 	if slices.Contains(ex.Choices(), e.Answer) {
 		out.Answer = e.Answer
 	}

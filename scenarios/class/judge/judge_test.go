@@ -82,7 +82,9 @@ func TestEvidenceIsGradedAnew(t *testing.T) {
 			if c.want.Verdict != class.Confirmed {
 				require.NotEmpty(t, got.Why)
 			}
-			got.Why = ""
+			wasGraded := c.want.Answer != "" || c.want.Points > 0
+			require.Equal(t, wasGraded, got.Criteria != "", "only then is it stored")
+			got.Why, got.Criteria = "", ""
 			require.Equal(t, c.want, got)
 		})
 	}

@@ -378,24 +378,14 @@ func fold(b *board.Board) func(store.Change) {
 	}
 }
 
-// export reads the class from the store. The response includes everything that was acknowledged before the request,
-// even if the watch is behind.
+// export responds with everything that was acknowledged before the request, even if the watch is behind.
 func (s *Server) export(w http.ResponseWriter, r *http.Request) {
 	e := Entry{Action: "export", Actor: instructor, Address: address(r), Outcome: done}
-	whole := board.New(s.options.Course)
-	add := fold(whole)
-	err := s.store.Read(r.Context(), func(c store.Change) {
-		add(c)
-		if c.Submitted != nil && s.judges != nil {
-			s.judges.take(*c.Submitted) // the watch may not have reported it yet
-		}
-	})
+	marks, err := s.grades(r.Context())
 	if err != nil {
 		s.broken(w, r, e, err)
 		return
 	}
-	s.awaitJudgements(r.Context())
-	marks := whole.Export(s.options.Now().UTC())
 	s.audit.add(e)
 	switch r.FormValue("format") {
 	case "", "json":

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
@@ -73,6 +74,10 @@ func (s *Server) assign(w http.ResponseWriter, r *http.Request) {
 	if old >= 0 && a.Excused == nil {
 		a.Excused = others[old].Excused
 	}
+	a.Added = nil
+	if old >= 0 {
+		a.Added = s.addedTo(others[old], a)
+	}
 	if err := s.assignable(a, others); err != nil {
 		s.fail(w, http.StatusUnprocessableEntity, err.Error())
 		return
@@ -88,6 +93,24 @@ func (s *Server) assign(w http.ResponseWriter, r *http.Request) {
 	}
 	s.audit.add(e)
 	s.answer(w, kept)
+}
+
+// addedTo returns Assignment.Added for the next state of an assignment.
+func (s *Server) addedTo(old, next class.Assignment) map[string]time.Time {
+	added := map[string]time.Time{}
+	for _, name := range next.Exercises {
+		lab, _, _ := strings.Cut(name, "/")
+		for _, x := range s.exercises(lab) {
+			since := old.Added[lab+"/"+x.ID]
+			if !old.Includes(lab, x.ID) {
+				since = s.options.Now().UTC()
+			}
+			if next.Includes(lab, x.ID) && !since.IsZero() {
+				added[lab+"/"+x.ID] = since
+			}
+		}
+	}
+	return added
 }
 
 // editionOf returns the current edition, unless only the rules of an existing assignment change.

@@ -10,18 +10,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
 )
 
-const (
-	maxCorrection = 16 << 10 // size of a request, in bytes
-	// A regrading follows a restart, so it waits this long for the evidence to be judged.
-	judgedTimeout = 20 * time.Second
-	judgedPause   = 200 * time.Millisecond
-)
+const maxCorrection = 16 << 10 // size of a request, in bytes
 
 // refusalError is the reason why a correction is not possible.
 type refusalError struct{ error }
@@ -99,7 +93,8 @@ func (s *Server) withRegrade(history []class.Regrade, names []string) (all, ques
 		case !s.options.Course.Covers(name):
 			return nil, nil, refusef("the class has no %.140s", name)
 		case len(found) == 0:
-			return nil, nil, refusef("%s has no answer key: only questions with choices can be graded again; "+
+			return nil, nil, refusef("%s has no answer key: only questions with choices can be graded again, and "+
+				"those about a number that your own answers file has; "+
 				"`ddsctl class mark` sets a student's points", name)
 		}
 		for _, q := range found {
@@ -151,17 +146,15 @@ func withoutRegrade(history []class.Regrade, names []string) (rest, questions []
 
 // judgedBoard returns the whole class, after its evidence has been judged.
 func (s *Server) judgedBoard(ctx context.Context) (*board.Board, error) {
-	whole := board.New(s.options.Course)
-	if err := s.store.Read(ctx, fold(whole)); err != nil {
+	whole, err := s.readBoard(ctx)
+	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, judgedTimeout)
+	ctx, cancel := context.WithTimeout(ctx, judgeTimeout)
 	defer cancel()
-	isPending := func(m board.Mark) bool { return m.Judged == class.Pending }
-	for slices.ContainsFunc(whole.Export(time.Time{}).Marks, isPending) {
-		if stoppable.Sleep(ctx, judgedPause) != nil {
-			return nil, refusef("the server is still grading evidence; try again in a minute")
-		}
+	s.awaitJudgements(ctx)
+	if ctx.Err() != nil {
+		return nil, refusef("the server is still grading evidence; try again in a minute")
 	}
 	return whole, nil
 }

@@ -25,8 +25,8 @@ type live struct {
 	ready  chan struct{} // closed when the class has been read
 	ended  chan struct{} // closed when the server shuts down
 	known  sync.Once
-	// submitted receives each submission that the watch reports. It may be nil.
-	submitted func(class.Record)
+	// note receives each change that the watch reports, while nobody reads the board.
+	note func(store.Change)
 
 	mu      sync.RWMutex
 	board   *board.Board
@@ -35,6 +35,8 @@ type live struct {
 	stale   bool
 	version uint64
 	changed chan struct{} // closed at the next change
+	// revision is that of the store, up to which all changes are applied.
+	revision int64
 	// dueTimes has those of all assignments and extensions, also of replaced ones.
 	dueTimes []time.Time
 
@@ -53,7 +55,7 @@ type summary struct {
 
 func newLive(course board.Course, now func() time.Time) *live {
 	return &live{
-		course: course, now: now, board: board.New(course),
+		course: course, now: now, board: board.New(course), note: func(store.Change) {},
 		ready: make(chan struct{}), ended: make(chan struct{}), changed: make(chan struct{}),
 	}
 }
@@ -104,6 +106,7 @@ func (l *live) apply(c store.Change) {
 		target = l.next
 	}
 	rule(target, c)
+	l.note(c)
 	switch {
 	case c.Reset:
 		l.next, l.dueTimes = board.New(l.course), nil
@@ -118,9 +121,8 @@ func (l *live) apply(c store.Change) {
 		target.Leave(c.Left)
 	case c.Submitted != nil:
 		target.Submit(*c.Submitted)
-		if l.submitted != nil {
-			l.submitted(*c.Submitted)
-		}
+	case c.Revision > 0:
+		l.revision = c.Revision
 	case c.Class != nil:
 		l.class = *c.Class
 	}
@@ -168,6 +170,29 @@ func (l *live) wait(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+}
+
+// reaches waits until the board has a revision of the store. It returns false if ctx ends first.
+func (l *live) reaches(ctx context.Context, revision int64) bool {
+	for {
+		l.mu.RLock()
+		isReached, changed := l.revision >= revision && l.next == nil, l.changed
+		l.mu.RUnlock()
+		if isReached {
+			return true
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return false
+		}
+	}
+}
+
+func (l *live) read(use func(*board.Board)) {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	use(l.board)
 }
 
 // state returns the current state, and a channel that is closed when it changes.

@@ -31,6 +31,7 @@ var pages = sync.OnceValue(func() *template.Template {
 		"stamp":   func(t time.Time) string { return t.UTC().Format(time.RFC3339) },
 		"clock":   func(t time.Time) string { return t.Local().Format("2 Jan 15:04") },
 		"share":   share,
+		"apart":   namesApart,
 		"anchor":  func(exercise string) string { return strings.Replace(exercise, "/", ".", 1) },
 		"plural": func(n int, thing string) string {
 			if n == 1 {

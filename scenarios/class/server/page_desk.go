@@ -3,13 +3,17 @@ package server
 import (
 	"math"
 	"net/http"
+	"net/url"
 
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/gradebook"
 )
 
-const maxHardest = 15 // exercises in the list of the hardest ones
+const (
+	maxHardest = 15 // exercises in the list of the hardest ones
+	maxListed  = 50 // entries in each of the lists above the table
+)
 
 // desk is the data of the instructor's page.
 type desk struct {
@@ -23,12 +27,14 @@ type deskBoard struct {
 	board.View
 	Version   uint64
 	Stale     bool
-	Rows      []deskRow
+	Table     table
 	Columns   []tally
 	Attention []class.Attention
-	Passed    int
-	Active    int     // students with at least one submission
-	Mean      float64 // points per student
+	// MoreStuck and MoreAttention are the numbers of entries that are left out.
+	MoreStuck, MoreAttention int
+	Passed                   int
+	Active                   int     // students with at least one submission
+	Mean                     float64 // points per student
 }
 
 // deskRow is a student with one cell per lab.
@@ -38,6 +44,7 @@ type deskRow struct {
 	// Check is larger for students whom the instructor should look at first.
 	Check      int
 	FirstDoubt string // fragment of the student's page
+	position   int    // by name
 }
 
 // tally is a lab or an exercise with the number of times that the class has passed it, out of those possible.
@@ -46,10 +53,11 @@ type tally struct {
 	Passed, Of int
 }
 
-func (s *Server) deskBoard() deskBoard {
+func (s *Server) deskBoard(query url.Values) deskBoard {
 	now := s.live.summary()
 	out := deskBoard{View: now.view, Version: now.version, Stale: now.stale, Columns: make([]tally, len(now.view.Labs))}
-	out.Attention = now.attention
+	out.Attention, out.MoreAttention = firstEntries(now.attention)
+	out.Stuck, out.MoreStuck = firstEntries(out.Stuck)
 	first := map[string]string{}
 	for _, m := range now.marks {
 		if !m.Judged.Doubtful() || m.Accepted {
@@ -72,6 +80,7 @@ func (s *Server) deskBoard() deskBoard {
 		out.Columns[i].Of = exercises * len(now.view.Students)
 	}
 	sum := 0.0
+	var rows []deskRow
 	for _, row := range now.view.Students {
 		r := deskRow{Row: row, Cells: make([]board.Progress, len(now.view.Labs)), Check: 1000*row.Doubtful + 10*len(row.Stuck) + min(9, row.Late), FirstDoubt: first[row.ID]}
 		for i, lab := range now.view.Labs {
@@ -82,11 +91,17 @@ func (s *Server) deskBoard() deskBoard {
 		if row.Last != nil {
 			out.Active++
 		}
-		out.Rows = append(out.Rows, r)
+		r.position = len(rows)
+		rows = append(rows, r)
 	}
-	out.Mean = math.Round(10*sum/float64(max(1, len(out.Rows)))) / 10
+	out.Table = tableOf(rows, query)
+	out.Mean = math.Round(10*sum/float64(max(1, len(rows)))) / 10
 	out.Hardest = out.Hardest[:min(maxHardest, len(out.Hardest))]
 	return out
+}
+
+func firstEntries[T any](all []T) (first []T, more int) {
+	return all[:min(maxListed, len(all))], max(0, len(all)-maxListed)
 }
 
 // inLab returns a student's progress in a lab, and false if the student has not started it.
@@ -106,7 +121,7 @@ func (s *Server) home(w http.ResponseWriter, r *http.Request) {
 		s.render(w, http.StatusOK, "login.html", entrance{Class: kept.Name})
 		return
 	}
-	now := s.deskBoard()
+	now := s.deskBoard(r.URL.Query())
 	if unchanged(w, r, now.Version) {
 		return
 	}
@@ -120,7 +135,7 @@ func (s *Server) boardPart(w http.ResponseWriter, r *http.Request) {
 		s.fail(w, http.StatusUnauthorized, "only the instructor may do this")
 		return
 	}
-	if now := s.deskBoard(); !unchanged(w, r, now.Version) {
+	if now := s.deskBoard(r.URL.Query()); !unchanged(w, r, now.Version) {
 		s.render(w, http.StatusOK, "board.html", now)
 	}
 }

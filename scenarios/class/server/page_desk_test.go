@@ -68,9 +68,10 @@ func sortsAndSearches(t *testing.T, _ *room, b *browser) {
 	require.NotEqual(t, pupils, b.names())
 
 	b.value(`{ const s = document.getElementById("search"); s.value = "emile"; s.dispatchEvent(new Event("input", { bubbles: true })); }`)
+	b.until(`document.getElementById("found").textContent`, "1 of 30")
 	require.Equal(t, []string{"Émile Lefèvre"}, b.names(), "without the accent")
-	require.Equal(t, "1 of 30", b.value(`document.getElementById("found").textContent`))
 	b.value(`{ const s = document.getElementById("search"); s.value = "004711"; s.dispatchEvent(new Event("input", { bubbles: true })); }`)
+	b.until(`document.querySelector("#roster tbody a").textContent`, "Aylin Yılmaz")
 	require.Equal(t, []string{"Aylin Yılmaz"}, b.names(), "by number")
 }
 

@@ -19,7 +19,7 @@ func (s *Server) download(w http.ResponseWriter, format string, marks board.Expo
 	var file bytes.Buffer
 	_, err := f.Write(&file, marks)
 	switch {
-	case errors.Is(err, gradebook.ErrNobody):
+	case errors.Is(err, gradebook.ErrNobody), err != nil && marks.Pending > 0:
 		s.fail(w, http.StatusConflict, err.Error())
 		return
 	case err != nil:

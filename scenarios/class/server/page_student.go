@@ -117,7 +117,7 @@ func (s *Server) studentLabs(now summary, row board.Row) []studentLab {
 			mark.Decide = m.Judged.Doubtful() && !m.Set && s.inCourse(name, m.Exercise)
 			mark.WrongChoices = s.live.wrongChoices(m)
 			if s.judges != nil {
-				judged, _ := s.judges.known(name, m.Exercise, m.Evidence)
+				judged, _ := s.judges.Known(name, m.Exercise, m.Evidence)
 				mark.HasSource = judged.Source
 			}
 			one.Marks = append(one.Marks, mark)

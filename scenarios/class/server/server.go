@@ -23,6 +23,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/internal/download"
+	"github.com/ddsctl/ddsctl/scenarios/class/internal/judged"
 	"github.com/ddsctl/ddsctl/scenarios/class/store"
 )
 
@@ -82,7 +83,7 @@ type Server struct {
 	options  Options
 	store    *store.Store
 	live     *live
-	judges   *judges // nil if evidence is not graded
+	judges   *judged.Queue // nil if evidence is not graded
 	audit    *audit
 	errors   *log.Logger
 	address  *buckets
@@ -110,10 +111,10 @@ func New(s *store.Store, options Options) *Server {
 		}
 		return r
 	}
-	var judging *judges
+	var judging *judged.Queue
 	if options.Judge != nil {
-		judging = newJudges(options.Judge)
-		options.Course.Judged = judging.known
+		judging = judged.NewQueue()
+		options.Course.Judged = judging.Known
 	}
 	out := &Server{
 		judges:  judging,
@@ -126,9 +127,7 @@ func New(s *store.Store, options Options) *Server {
 		secure:   options.Certificate != nil || strings.HasPrefix(options.url(), "https://"),
 	}
 	out.audit = &audit{out: options.Audit, now: options.Now, broken: func(err error) { out.errors.Printf("write the audit log: %v", err) }}
-	if judging != nil {
-		out.live.submitted = judging.take
-	}
+	out.live.note = out.noteEvidence
 	// Another site must not be able to make a browser act with the instructor's ticket.
 	out.handler = out.guard(sameOrigin(options.URLs).Handler(out.routes()))
 	return out
@@ -143,18 +142,18 @@ func (s *Server) Run(ctx context.Context, listener net.Listener) error {
 	var all sync.WaitGroup
 	defer all.Wait()
 	defer unfollow()
-	all.Go(func() { s.follow(following) })
+	follow := sync.OnceFunc(func() { all.Go(func() { s.follow(following) }) })
 	all.Go(func() { s.followDueTimes(following) })
 	if s.judges != nil {
 		for range s.judgesAtOnce() {
 			all.Go(func() { s.judgeEvidence(following) })
 		}
 	}
-	if err := s.live.wait(ctx); err != nil {
-		if ctx.Err() != nil {
-			err = nil // also ends a server that is stopped before it has read the class
+	if !s.options.Local {
+		follow()
+		if s.live.wait(ctx) != nil { // it was stopped before it has read the class
+			return listener.Close()
 		}
-		return errors.Join(err, listener.Close())
 	}
 
 	web := &http.Server{
@@ -169,7 +168,7 @@ func (s *Server) Run(ctx context.Context, listener net.Listener) error {
 		listener = redirecting{listener}
 	}
 	if s.options.Local {
-		s.local(web)
+		s.local(web, follow)
 	} else {
 		s.audit.add(Entry{Action: "start", Actor: nobody, Outcome: done})
 	}

@@ -453,7 +453,10 @@ func TestTheServerGradesEvidenceItselfAndMarksWhatDoesNotMatch(t *testing.T) {
 	require.NoError(t, err)
 	want["slow"] = class.Pending
 	require.True(t, maps.Equal(want, judged()))
+	code, text := r.try(r.browser(), r.tokens.Instructor, request{"GET", "/api/export?format=canvas", ""})
 	close(held)
+	require.Equal(t, http.StatusConflict, code)
+	require.Contains(t, text, "no gradebook was written")
 	want["slow"] = class.Confirmed
 	require.Eventually(t, func() bool { return maps.Equal(want, judged()) }, time.Minute, 20*time.Millisecond)
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/class/internal/judged"
 )
 
 // Change is a change to a class. Exactly one field is set.
@@ -31,12 +32,17 @@ type Change struct {
 	// Regrades is the whole history of regradings, and Set that of the marks that were set for one student.
 	Regrades *[]class.Regrade
 	Set      *SetMarks
+	// Judged is the judgement on a piece of evidence.
+	Judged *judged.Stored
+	// Revision means that Follow has reported all changes up to this revision of the store.
+	Revision int64
 }
 
 // errCorrected means that a submission has changed. Changes can only add submissions, so the class is read again.
 var errCorrected = errors.New("the time of a submission was corrected")
 
-const page = 1000 // keys per read
+// page is the number of keys per read. For each page, etcd walks the index of all remaining keys.
+const page = 10_000
 
 // Read passes the whole class to told, at one revision of the store.
 func (s *Store) Read(ctx context.Context, tell func(Change)) error {
@@ -121,6 +127,9 @@ func (s *Store) tell(kv *mvccpb.KeyValue, deleted bool, tell func(Change)) error
 		return say(kv, func(list *[]class.Regrade) { tell(Change{Regrades: list}) })
 	case kind == "submission" && len(parts) == 3:
 		return say(kv, func(list *[]class.SetMark) { tell(Change{Set: &SetMarks{parts[0], *list}}) })
+	case kind == "submission" && len(parts) == 5:
+		p := judged.Piece{Student: parts[0], Matter: judged.Matter{Lab: parts[2], Exercise: parts[3], Digest: parts[4]}}
+		return say(kv, func(j *class.Judgement) { tell(Change{Judged: &judged.Stored{Piece: p, Judgement: *j}}) })
 	case kind == "student" && len(parts) == 1:
 		return say(kv, func(who *class.Student) { tell(Change{Joined: who}) })
 	case kind == "assignment" && len(parts) == 1:
@@ -140,6 +149,15 @@ func say[T any](kv *mvccpb.KeyValue, tell func(*T)) error {
 	return nil
 }
 
+// Revision returns the current revision of the store. In a cluster, changes outside the class raise it, too.
+func (s *Store) Revision(ctx context.Context) (int64, error) {
+	answer, err := s.client.Get(ctx, s.key("class"), clientv3.WithCountOnly())
+	if err != nil {
+		return 0, fmt.Errorf("read the class: %w", err)
+	}
+	return answer.Header.Revision, nil
+}
+
 // Follow reports the current class, and then every change as it happens, until ctx ends. It calls told after each group
 // of changes. Changes come from etcd's watch, so those made by other servers are included.
 //
@@ -153,6 +171,7 @@ func (s *Store) Follow(ctx context.Context, tell func(Change), told func()) erro
 		if err != nil {
 			return err
 		}
+		tell(Change{Revision: revision})
 		told()
 		err = s.watch(ctx, revision+1, tell, told)
 		if ctx.Err() != nil {
@@ -205,6 +224,9 @@ func (s *Store) watch(ctx context.Context, from int64, tell func(Change), told f
 				if err := s.tell(event.Kv, event.Type == clientv3.EventTypeDelete, tell); err != nil {
 					return err
 				}
+			}
+			if n := len(answer.Events); n > 0 {
+				tell(Change{Revision: answer.Events[n-1].Kv.ModRevision})
 			}
 			told()
 		}

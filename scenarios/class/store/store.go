@@ -15,6 +15,7 @@
 //	PREFIX/lab/VERSION/N                    a part of the archive of such a lab
 //	PREFIX/submission/ID/accepted/LAB/EXERCISE  when the instructor accepted a doubtful mark
 //	PREFIX/submission/ID/set/marks          []class.SetMark: the history of the marks that the instructor has set
+//	PREFIX/submission/ID/judged/LAB/EXERCISE/DIGEST  class.Judgement, which is written once
 //	PREFIX/regrades                         []class.Regrade: the history of regradings
 package store
 

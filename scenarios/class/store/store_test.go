@@ -184,7 +184,11 @@ func TestFollowersSeeTheClassAndEachChange(t *testing.T) {
 	changes := make(chan Change, 100)
 	ended := make(chan error, 1)
 	go func() {
-		ended <- s.Follow(ctx, func(c Change) { changes <- c }, func() {})
+		ended <- s.Follow(ctx, func(c Change) {
+			if c.Revision == 0 {
+				changes <- c
+			}
+		}, func() {})
 	}()
 	require.True(t, (<-changes).Reset)
 	require.Equal(t, ada, *(<-changes).Joined)

@@ -156,7 +156,7 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 	}
 	for want, arguments := range map[string]string{
 		"was not graded again":  "regrade lect-quiz --undo",
-		"has no answer key":     "regrade lect-stale/failing",
+		"has no answer key":     "regrade lect-stale/refuse",
 		"has no lect-quiz/bist": "regrade lect-quiz/bist",
 		"no grade was set":      "mark Bob lect-quiz/bits --undo",
 		"the range is 0 to 1":   "mark Bob lect-quiz/bits 2 --reason generous",

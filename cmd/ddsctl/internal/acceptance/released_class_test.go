@@ -156,3 +156,23 @@ func TestAReleasedClassWithOwnLabsKeepsItsGrades(t *testing.T) {
 		require.Equal(t, string(released), grades.String())
 	})
 }
+
+func TestAReleasedClassStoresItsJudgementsAtItsFirstCommand(t *testing.T) {
+	eachRelease(t, "class-data.tar.gz", func(t *testing.T, path string) {
+		data := filepath.Join(unpack(t, path), "class")
+		code, _, words := called(t.Context(), "", "class", "roster", "--data", data)
+		require.Zero(t, code, words)
+		kept, err := store.Embedded(t.Context(), data)
+		require.NoError(t, err)
+		verdicts := map[string]class.Verdict{}
+		require.NoError(t, kept.Read(t.Context(), func(c store.Change) {
+			if c.Judged != nil {
+				verdicts[c.Judged.Digest] = c.Judged.Judgement.Verdict
+			}
+		}))
+		require.NoError(t, kept.Close())
+		require.Equal(t, class.Confirmed, verdicts[releasedMarks(t, path).Marks[0].Evidence])
+		_, instructor := serveReleased(t, data, false)
+		requireReleasedMarks(t, instructor, releasedMarks(t, path))
+	})
+}

@@ -61,7 +61,7 @@ var flagTopics = map[string][]topic{
 	"ddsctl class assign": {
 		{"The assignment", "name personal remove"},
 		{"Due time", "due zone"},
-		{"Exceptions", "extend excuse student group"},
+		{"Exceptions", "extend all excuse student group"},
 		{"Points", "late wrong-cost tries"},
 		{"Without a server", "file labs"},
 	},

@@ -16,14 +16,15 @@ type Kind string
 
 // The kinds of findings.
 const (
-	Withheld Kind = "withheld" // the points do not count
-	Unproved Kind = "unproved" // the points count, although there is a doubt
-	Late     Kind = "late"
-	Upload   Kind = "upload"  // it could not be used
-	Missing  Kind = "missing" // there is no work for an assignment that is over
-	Removed  Kind = "removed" // the lab has lost an exercise that had earned points
-	Added    Kind = "added"   // the lab has got an exercise after its due time
-	Key      Kind = "key"     // the answer key has changed, and the grade is by the old one
+	Withheld  Kind = "withheld" // the points do not count
+	Unproved  Kind = "unproved" // the points count, although there is a doubt
+	Late      Kind = "late"
+	Upload    Kind = "upload"    // it could not be used
+	Missing   Kind = "missing"   // there is no work for an assignment that is over
+	Removed   Kind = "removed"   // the lab has lost an exercise that had earned points
+	Added     Kind = "added"     // an exercise came after the due time, or after the student's work
+	Key       Kind = "key"       // the answer key has changed, and the grade is by the old one
+	Withdrawn Kind = "withdrawn" // an open assignment has lost its lab
 )
 
 // Person is a student. Handle is the word that names only this student on a command line.
@@ -38,6 +39,8 @@ type Finding struct {
 	Points float64
 	// Received is when late work counts.
 	Received time.Time
+	// IsIdle is set for the missing work of a student who has never handed in anything.
+	IsIdle bool
 	// Files are those of an upload.
 	Files []string
 	// Choices are offered besides those of the kind. They name no student.
@@ -103,10 +106,24 @@ func (l *List) ByStudent() []class.Attention {
 // ByReason returns an entry for each reason, which students share.
 func (l *List) ByReason() []class.Attention {
 	list := []class.Attention{}
-	for _, lines := range grouped(l.lines, line.sharedBy) {
-		list = append(list, entry{lines, len(lines) > 1 && len(lines) == l.students}.written())
+	others := l.lines
+	idle := slices.DeleteFunc(slices.Clone(l.lines), func(one line) bool { return !one.IsIdle })
+	assignments := grouped(idle, func(one line) string { return one.Assignment })
+	if len(assignments) > 1 {
+		others = slices.DeleteFunc(slices.Clone(l.lines), func(one line) bool { return one.IsIdle })
+	}
+	for _, lines := range grouped(others, line.sharedBy) {
+		list = append(list, l.entryOf(lines).written())
+	}
+	if len(assignments) > 1 {
+		students := slices.CompactFunc(idle, func(a, b line) bool { return a.ID == b.ID })
+		list = append(list, l.entryOf(students).writtenAsIdle(assignments))
 	}
 	return l.withPending(list)
+}
+
+func (l *List) entryOf(lines []line) entry {
+	return entry{lines, len(lines) > 1 && len(lines) == l.students}
 }
 
 // sharedBy returns what lines have in common if the same commands settle them. Those for late work name its assignment,

@@ -45,6 +45,20 @@ func (e entry) written() class.Attention {
 	return out
 }
 
+// writtenAsIdle returns the one entry of all students without any work, whose lines are given by assignment.
+func (e entry) writtenAsIdle(assignments [][]line) class.Attention {
+	out := e.written()
+	var flags []string
+	for _, lines := range assignments {
+		out.Assignments = append(out.Assignments, lines[0].Assignment)
+		flags = append(flags, "--assignment", lines[0].Assignment)
+	}
+	out.Assignment, out.What = "", "no work for any assignment"
+	confirm := Choice("to grade without it", "accept", e.withStudents(flags...)...)
+	out.Choices = append(slices.Clone(e.lines[0].Choices), confirm)
+	return out
+}
+
 func (e entry) exercises() (all []string) {
 	for _, one := range e.lines {
 		for _, name := range one.Exercises {
@@ -94,6 +108,8 @@ func (e entry) what() string {
 		return points + " lost for late work in " + where
 	case Missing:
 		return "no work for " + first.Assignment
+	case Withdrawn:
+		return "no lab for " + first.Assignment
 	case Removed:
 		return points + " no longer counted in " + where
 	case Added:
@@ -152,6 +168,8 @@ func (e entry) choices() []class.Choice {
 		}
 		excuse := e.withStudentFlags("--name", first.Assignment, "--excuse")
 		return append(choices, Choice("to leave it out of the total", "assign", excuse...))
+	case Withdrawn:
+		return nil
 	case Removed:
 		return append(e.moves(), accept("to grade without the exercise"))
 	case Added:

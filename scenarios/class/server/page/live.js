@@ -40,7 +40,7 @@ export function localTimes() {
 }
 
 // own lists attributes that this page sets itself: the server does not know them.
-const own = ["aria-sort", "hidden", "open", "title"];
+const own = ["hidden", "open", "title"];
 
 // update makes an element equal to a fresh one. It keeps the elements that are in both, so that scrolling, typing and the
 // focus are not disturbed. Elements are recognized by
@@ -76,17 +76,21 @@ function update(old, fresh) {
   });
 }
 
+let shown = location.search; // the query that the board was loaded with
 let loading = false;
 let again = false;
 let failing = 0; // when the server was first out of reach
 
 // load shows the current version.
-async function load() {
+export async function load() {
   again = loading;
   if (loading) return;
   loading = true;
   try {
-    const answer = await fetch(location.pathname + "?since=" + board().dataset.version, { cache: "no-store" });
+    const wanted = location.search;
+    const query = new URLSearchParams(wanted);
+    if (wanted === shown) query.set("since", board().dataset.version);
+    const answer = await fetch(location.pathname + "?" + query, { cache: "no-store" });
     if (answer.status >= 500 || answer.status === 429) throw new Error(answer.statusText);
     if (answer.status !== 204) {
       const page = new DOMParser().parseFromString(await answer.text(), "text/html");
@@ -98,7 +102,7 @@ async function load() {
       const focus = document.activeElement;
       update(board(), document.adoptNode(fresh));
       localTimes();
-      document.dispatchEvent(new Event("updated"));
+      shown = wanted;
       if (focus !== document.activeElement && focus.isConnected) focus.focus({ preventScroll: true });
     }
     failing = 0;

@@ -15,6 +15,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/adrg/xdg"
 
@@ -103,6 +104,23 @@ func Resolve(ref string) string {
 		}
 	}
 	return ref
+}
+
+// Earlier returns the exercises in a version of a lab or of its stages, and since when the class offers another one.
+// It returns none if that version is the current one, or is not on this disk.
+func Earlier(name, version string) (exercises []format.Exercise, until time.Time) {
+	for _, now := range Offered() {
+		then := class.Offer{Lab: now.Lab, Version: version}
+		part, isMeant := map[string]string{now.Lab: ".", handout.StagesPrefix + now.Lab: handout.StagesFolder}[name]
+		if !isMeant || version == now.Version || !Has(then) {
+			continue
+		}
+		text, _ := userfile.ReadRegular(filepath.Join(folder(then), part, labs.FormatFile), userfile.Text) // or none
+		if lab, err := format.Decode(labs.FormatFile, text); err == nil {
+			return lab.Exercises, now.Since
+		}
+	}
+	return nil, until
 }
 
 // Ref returns what a user types for a lab: its name if that finds it, and otherwise its folder.

@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
 // A student without a server has the same queue as any other, but nothing leaves it. The work file is a copy of the
@@ -149,22 +151,52 @@ func Forecast(ctx context.Context, m client.Member) (Standing, error) {
 	for _, s := range submissions {
 		labs[s.Lab] = true
 	}
-	b := board.New(courseOf(ctx, slices.Sorted(maps.Keys(labs))))
+	course := courseOf(ctx, slices.Sorted(maps.Keys(labs)))
+	for i, lab := range course.Labs {
+		current := board.Version{Exercises: lab.Exercises, HintCost: course.HintCost}
+		course.Labs[i].Versions = historyOf(lab.Slug, current, submissions)
+	}
+	b := board.New(course)
 	b.Join(class.Student{ID: m.ID, Name: m.Name})
 	for _, a := range posted.Assignments {
 		b.Assign(a)
 	}
 	for _, s := range submissions {
-		for id, e := range s.Exercises {
-			e.LabVersion = "" // this machine has only the current version
-			s.Exercises[id] = e
-		}
 		b.Submit(class.Record{
 			Student: m.ID, Received: s.Time, Key: s.Key, Lab: s.Lab, Exercises: s.Exercises, Answers: s.Answers,
 		})
 	}
 	standing := Standing{Assignments: b.Due(m.ID), Marks: b.Marks(m.ID)}
 	return standing, standing.keep(m)
+}
+
+// historyOf returns the versions of a lab that submissions were made with, so that their points are converted as in
+// the class. The current version stands in for one that this machine does not have.
+func historyOf(lab string, current board.Version, submissions []class.Submission) []board.Version {
+	standIns, earlier, seen := []board.Version{current}, []board.Version{}, map[string]bool{"": true}
+	last := current
+	for _, s := range submissions {
+		if s.Lab != lab {
+			continue
+		}
+		for id, e := range s.Exercises {
+			part, _ := class.Unpack(s.Parts[id].Gzip, e.Part) // most exercises have none
+			name := cmp.Or(e.LabVersion, exercise.LabVersionOf(part))
+			if seen[name] {
+				continue
+			}
+			seen[name], current.Name = true, name
+			exercises, until := classlabs.Earlier(lab, name)
+			if exercises == nil {
+				standIns = append(standIns, current)
+				continue
+			}
+			v := board.VersionOf(exercises)
+			v.Name, v.Since, last.Since = name, s.Time, until
+			earlier = append(earlier, v)
+		}
+	}
+	return slices.Concat(standIns, earlier, []board.Version{last})
 }
 
 // courseOf returns a course with the labs as they are on this machine.

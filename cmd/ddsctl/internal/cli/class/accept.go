@@ -18,7 +18,7 @@ type classAcceptOptions struct {
 	grading
 	whom
 	exercises           []string
-	assignment          string
+	assignments         []string
 	undo, withoutUpload bool
 }
 
@@ -55,18 +55,19 @@ its points. It does not cover what the student hands in afterwards.
 	cmd.Flags().BoolVar(&o.undo, "undo", false, "do not count them any more")
 	cmd.Flags().BoolVar(&o.withoutUpload, "without-upload", false,
 		"grade the student without the upload that could not be used, and stop listing it")
-	cmd.Flags().StringVar(&o.assignment, "assignment", "",
-		"stop listing the late or missing work in this `assignment`; its points stay as they are")
+	cmd.Flags().StringArrayVar(&o.assignments, "assignment", nil,
+		"stop listing the late or missing work in this `assignment` (repeatable); its points stay as they are")
 	return cmd
 }
 
 func (o *classAcceptOptions) parse(args []string) (err error) {
+	o.assignments = withoutEmpty(o.assignments)
 	switch {
 	case len(args) == 0 && !o.all:
 		return exit.Usagef("the student is missing: name one or several, or add --all")
-	case o.assignment != "" && (o.undo || o.withoutUpload):
+	case len(o.assignments) > 0 && (o.undo || o.withoutUpload):
 		return exit.Usagef("--assignment cannot be combined with --undo or --without-upload")
-	case o.assignment == "" && !o.withoutUpload:
+	case len(o.assignments) == 0 && !o.withoutUpload:
 		if o.exercises, err = o.take(args); err != nil {
 			return err
 		}

@@ -22,8 +22,8 @@ func (o classAcceptOptions) settle(ctx context.Context, con *console.Console, c 
 	if err != nil {
 		return forOlderServer(err)
 	}
-	if o.assignment != "" {
-		if _, err := assignmentNamed(overview.Assignments, o.assignment); err != nil {
+	for _, name := range o.assignments {
+		if _, err := assignmentNamed(overview.Assignments, name); err != nil {
 			return err
 		}
 	}
@@ -34,7 +34,11 @@ func (o classAcceptOptions) settle(ctx context.Context, con *console.Console, c 
 		lines := slices.DeleteFunc(slices.Clone(listed), func(line class.Attention) bool {
 			return line.Student != row.ID || !o.settles(line)
 		})
-		if o.withoutUpload && !noteUploads(notes, overview, row, !o.undo) || o.assignment != "" && len(lines) == 0 {
+		isListed := len(lines) > 0
+		if o.withoutUpload {
+			isListed = noteUploads(notes, overview, row, !o.undo)
+		}
+		if !isListed {
 			if o.all {
 				continue
 			}
@@ -72,14 +76,14 @@ func (o classAcceptOptions) settles(line class.Attention) bool {
 	if o.withoutUpload {
 		return line.Kind == missingWork && !o.undo
 	}
-	return line.Assignment == o.assignment
+	return (line.Kind == lateWork || line.Kind == missingWork) && slices.Contains(o.assignments, line.Assignment)
 }
 
 func (o classAcceptOptions) notListed(row board.Row) error {
 	if o.withoutUpload {
 		return fmt.Errorf("%s has no upload that could not be used", row.Name)
 	}
-	return fmt.Errorf("%s is not listed with late or missing work for %s", row.Name, o.assignment)
+	return fmt.Errorf("%s is not listed with late or missing work for %s", row.Name, strings.Join(o.assignments, ", "))
 }
 
 // noteUploads notes whether a student's unusable uploads are settled. It reports whether there are any.

@@ -32,6 +32,7 @@ type classAssignOptions struct {
 	extend, file             string
 	remove, students, groups []string
 	excuse                   *bool
+	all                      bool
 	change                   assign.Change
 }
 
@@ -59,12 +60,14 @@ which also tries --labs while a server runs.
 --extend gives more time to everybody, or only to a --student or a --group. It
 takes a time, or a duration after the due time (12h, 2d, 1w). --extend none
 withdraws the extension of a student or a group. --excuse leaves the assignment
-out of their totals. --student, --group and --remove can be repeated.
+out of their totals. --student, --group and --remove can be repeated. With --all,
+they get the duration for every assignment, including those that you add later.
 
 ` + instructorWords,
 		Example: `  ddsctl class assign sharded-redis --due '2027-01-15 18:00' --zone Europe/Berlin
   ddsctl class assign join-barrier service-broker/last-orders --name week-2 --due 2027-01-22 --late 50%
   ddsctl class assign sharded-redis --extend 2d --student 'Ada Lovelace'
+  ddsctl class assign --all --extend 2d --student 'Ada Lovelace'
   ddsctl class assign sharded-redis --excuse --student 'Ada Lovelace'
   ddsctl class assign --name week-2 --wrong-cost 25% --tries 3
   ddsctl class assign sharded-redis --file class.ddsctl
@@ -94,6 +97,7 @@ out of their totals. --student, --group and --remove can be repeated.
 	flags.StringVar(&o.change.Tries, "tries", "", "number of answers to a question that can earn points, or any")
 	flags.BoolVar(&personal, "personal", false, "give each student their own numbers and their own order of choices; --personal=false turns it off")
 	flags.StringVar(&o.extend, "extend", "", "extend the due time: a duration such as 2d, a new time, or none")
+	flags.BoolVar(&o.all, "all", false, "with --extend for a student or a group: all present and future assignments")
 	flags.BoolVar(&excuse, "excuse", false,
 		"do not count the assignment for --student or --group; --excuse=false takes that back")
 	flags.StringArrayVar(&o.students, "student", nil, "`student` who gets the extension or is excused (name or ID)")
@@ -120,6 +124,8 @@ func (o classAssignOptions) check() error {
 	rules := o.change
 	rules.Name, rules.Exercises, rules.Zone = "", nil, ""
 	switch {
+	case o.all && (o.extend == "" || !o.namesPeople() || !o.change.Empty()):
+		return exit.Usagef("--all needs --extend with --student or --group, and no assignment")
 	case o.namesPeople() && !o.isException():
 		return exit.Usagef("--student and --group need --extend or --excuse, for example --extend 2d")
 	case o.extend != "" && o.excuse != nil:
@@ -191,12 +197,17 @@ func changeAssignments(ctx context.Context, con *console.Console, c *client.Clie
 	}
 	var changed class.Assignment
 	switch {
+	case o.all:
+		return o.extendAll(ctx, con, c, existing)
 	case o.isException():
 		changed, err = o.withExceptions(ctx, c, existing)
 	case o.change.Empty():
 		return printAssignments(ctx, con, c, existing)
 	default:
 		changed, err = o.change.Apply(existing)
+	}
+	if err == nil {
+		changed, err = withStanding(changed, existing)
 	}
 	if err != nil {
 		return err
@@ -227,16 +238,9 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 		con.Say("nothing is assigned: all labs count that a student has opened; next: ddsctl class assign LAB --due '2027-01-15 18:00'")
 		return nil
 	}
-	view, err := c.Roster(ctx)
+	names, err := namesIn(ctx, c, list)
 	if err != nil {
 		return err
-	}
-	names := map[string]string{}
-	for _, row := range slices.Concat(view.Students, view.Dropped) {
-		names[row.ID] = row.Name
-		for _, other := range row.Merged {
-			names[other.ID] = row.Name
-		}
 	}
 	who := func(student, group string) string {
 		if group != "" {

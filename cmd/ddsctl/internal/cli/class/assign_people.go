@@ -72,3 +72,19 @@ func (o classAssignOptions) targets(view board.View, a class.Assignment) (list [
 	}
 	return list, nil
 }
+
+// namesIn returns the names of students by the IDs of their records, if the assignments mention any.
+func namesIn(ctx context.Context, c *client.Client, list []class.Assignment) (map[string]string, error) {
+	names := map[string]string{}
+	if !slices.ContainsFunc(list, func(a class.Assignment) bool { return len(a.Extensions)+len(a.Excused) > 0 }) {
+		return names, nil
+	}
+	view, err := c.Roster(ctx)
+	for _, row := range slices.Concat(view.Students, view.Dropped) {
+		names[row.ID] = row.Name
+		for _, other := range row.Merged {
+			names[other.ID] = row.Name
+		}
+	}
+	return names, err
+}

@@ -86,6 +86,9 @@ func (g grading) report(con *console.Console, before, after board.Export, isDone
 	if len(changes) > 0 || isDone && (g.dryRun || len(after.Marks) > 0) {
 		sayChanges(con, changes, len(after.Students), g.dryRun)
 	}
+	if before.Pending+after.Pending > 0 {
+		con.Warn("the server was still grading evidence, so other grades may change, too")
+	}
 	sayNewAttention(con, g.data, before, after)
 	if g.dryRun && isDone {
 		con.Say("nothing was changed yet, because of --dry-run")

@@ -40,8 +40,8 @@ func onlyAssignment(ctx context.Context, c *client.Client, all board.Export, nam
 	out.Labs = slices.DeleteFunc(all.Labs, func(lab string) bool { return out.Worth[lab] == 0 })
 	out.Marks = slices.DeleteFunc(all.Marks, func(m board.Mark) bool { return m.Assignment != name })
 	isAboutOther := func(line class.Attention) bool {
-		if line.Assignment != "" {
-			return line.Assignment != name
+		if line.Assignment != "" || len(line.Assignments) > 0 {
+			return line.Assignment != name && !slices.Contains(line.Assignments, name)
 		}
 		return len(line.Exercises) > 0 && !slices.ContainsFunc(line.Exercises, func(exercise string) bool {
 			lab, id, _ := strings.Cut(exercise, "/")

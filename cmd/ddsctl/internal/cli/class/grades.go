@@ -2,6 +2,7 @@ package class
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -16,10 +17,11 @@ type gradeChange struct {
 	isRemarkable bool
 }
 
-// gradeChanges returns the students whose grades differ between two exports. Work that is not due yet changes nobody's
-// grade merely by being assigned.
+// gradeChanges returns the students for whom two exports differ: in a cell of the gradebooks, or in the points of an
+// exercise, even if that is not due yet.
 func gradeChanges(before, after board.Export) (list []gradeChange) {
 	marks := markChanges(before, after)
+	oldBook, newBook := gradebookOf(before), gradebookOf(after)
 	old := map[string]board.Row{}
 	for _, row := range before.Students {
 		old[row.ID] = row
@@ -27,12 +29,14 @@ func gradeChanges(before, after board.Export) (list []gradeChange) {
 	for _, now := range after.Students {
 		then, wasThere := old[now.ID]
 		delete(old, now.ID)
-		hasNewMaximum := then.Worth != now.Worth && worthDue(before, then) != worthDue(after, now)
+		hasOtherCells := !maps.Equal(oldBook[now.ID].cells, newBook[now.ID].cells)
 		switch {
-		case !wasThere && now.Submissions > 0:
+		case !wasThere && (now.Submissions > 0 || hasOtherCells):
 			list = append(list, gradeChange{name: now.Name, text: "in the exports, with " + total(now)})
-		case wasThere && (len(marks[now.ID]) > 0 || hasNewMaximum && len(after.Marks) > 0):
+		case wasThere && len(marks[now.ID]) > 0:
 			list = append(list, changeOf(then, now, marks[now.ID]))
+		case hasOtherCells:
+			list = append(list, gradeChange{name: now.Name, text: oldBook[now.ID].changeTo(newBook[now.ID])})
 		}
 	}
 	for _, then := range before.Students {
@@ -47,25 +51,9 @@ func total(row board.Row) string {
 	return fmt.Sprintf("%s of %d points", console.Points(row.Points), row.Worth)
 }
 
-// worthDue returns a student's maximum in a gradebook.
-func worthDue(grades board.Export, row board.Row) int {
-	for _, p := range grades.NotDue {
-		if p.Student == row.ID {
-			row.Worth -= p.Worth
-		}
-	}
-	return row.Worth
-}
-
 func changeOf(then, now board.Row, marks []markChange) gradeChange {
-	c := gradeChange{name: now.Name}
-	switch {
-	case len(marks) == 0: // without the points, it is the same for many students
-		c.text = fmt.Sprintf("the same points, but of %d instead of %d", now.Worth, then.Worth)
-		return c
-	case then.Worth == now.Worth:
-		c.text = "from " + console.Points(then.Points) + " to " + total(now)
-	default:
+	c := gradeChange{name: now.Name, text: "from " + console.Points(then.Points) + " to " + total(now)}
+	if then.Worth != now.Worth {
 		c.text = fmt.Sprintf("from %s of %d to %s", console.Points(then.Points), then.Worth, total(now))
 	}
 	var parts []string

@@ -93,8 +93,8 @@ func (r importReport) sayTimes(con *console.Console, o classImportOptions, hasNe
 	}
 }
 
-// sayChanges lists the students whose totals change. After a real import, it names only those who lose points, or whose
-// time was corrected, because all others gain what they have handed in.
+// sayChanges lists the students whose totals change. After a real import, it leaves out those who only gain what they
+// have handed in, because the table of files names them.
 func (r importReport) sayChanges(con *console.Console, isTrial bool) {
 	changes := gradeChanges(r.before, r.after)
 	if isTrial || len(changes) == 0 {
@@ -102,11 +102,16 @@ func (r importReport) sayChanges(con *console.Console, isTrial bool) {
 		return
 	}
 	students := console.Count(len(changes), "student")
-	changes = slices.DeleteFunc(changes, func(c gradeChange) bool { return !c.isRemarkable })
+	hasNewWork := map[string]bool{}
+	for _, f := range r.files {
+		hasNewWork[f.Name] = hasNewWork[f.Name] || f.Outcome == intake.Imported
+	}
+	changes = slices.DeleteFunc(changes, func(c gradeChange) bool { return hasNewWork[c.name] && !c.isRemarkable })
 	if len(changes) == 0 {
 		con.Say("the grades of %s have changed; `ddsctl class roster` shows them", students)
 		return
 	}
-	con.Say("the grades of %s have changed; these have fallen, or are no longer late:", students)
+	con.Say("the grades of %s have changed; these have fallen, are no longer late, or have no new work:",
+		students)
 	listChanges(con, changes, len(r.after.Students))
 }

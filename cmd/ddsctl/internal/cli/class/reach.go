@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
@@ -49,6 +50,14 @@ func openClass(ctx context.Context, con *console.Console, config host.Config) (*
 		return nil, err
 	}
 	return throughServer(ctx, links.Instructor, config)
+}
+
+// mayHaveClass reports whether a command finds a class without creating one.
+func mayHaveClass(data string) bool {
+	return os.Getenv(classLinkVariable) != "" || slices.ContainsFunc(serverFiles(data), func(file string) bool {
+		_, err := os.Stat(file)
+		return !errors.Is(err, fs.ErrNotExist)
+	})
 }
 
 // isServed reports whether a client reaches its class through a running server.

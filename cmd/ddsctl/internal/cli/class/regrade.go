@@ -28,7 +28,8 @@ func newRegradeCommand(con *console.Console) *cobra.Command {
 		Long: `Correct the key in your lab, and restart the server with --labs, or without one run
 "ddsctl class assign --labs FOLDER". This command then grades all answers to its
 questions with choices as if the key had always been right, under the
-assignment's rules. That includes answers that arrive later.
+assignment's rules. That includes answers that arrive later. A wrong number
+becomes right if it is within the new tolerance of the one in your answers file.
 
 It shows who gains and who loses. In a terminal, it asks before it changes grades.
 It refuses if the choices have changed so that a stored answer would mean another

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -139,7 +140,16 @@ func classRoster(ctx context.Context, con *console.Console, o classRosterOptions
 	if len(o.files) > 0 {
 		config.Name = o.create
 	}
-	c, err := openClass(ctx, con, config)
+	voice := con
+	if o.dryRun && config.Name != "" && !mayHaveClass(o.data) {
+		if config.Data, err = os.MkdirTemp("", "ddsctl-class-"); err != nil {
+			return err
+		}
+		defer func() { _ = os.RemoveAll(config.Data) }()
+		con.Say("would create the class %s in %s", config.Name, o.data)
+		voice = con.Muted()
+	}
+	c, err := openClass(ctx, voice, config)
 	if err != nil {
 		return err
 	}

@@ -83,7 +83,7 @@ func (s Sheet) Record(ex format.Exercise, e exercise.Evidence, r exercise.Result
 		}
 	}
 	attempt := progress.Attempt{Answer: e.Answer, Passed: r.Passed(), Points: r.Points, Verdict: string(r.Verdict)}
-	if len(ex.Choices()) > 0 {
+	if len(ex.Choices()) > 0 || (e.Measure != nil && s.version != "") {
 		attempt.Asked = &progress.Asked{
 			LabVersion: s.version, Seed: e.Seed, Hints: state.Hints, Revealed: state.Revealed != nil,
 		}
