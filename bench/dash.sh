@@ -34,8 +34,6 @@ measure dash/processor "its processor time" % less
 timed "$ddsctl" lab up sharded-redis --name "$name" --free-ports
 open ddsctl "$ddsctl" dash "$name"
 open lazydocker env CONFIG_DIR="$work/lazydocker" "$path"
-terminal send-keys -t lazydocker / "$name" Enter
-await "$name" terminal capture-pane -p -t lazydocker
 terminal send-keys -t lazydocker ']'
 await 'CPU (%)' terminal capture-pane -p -t lazydocker
 sleep "$warm_up"
