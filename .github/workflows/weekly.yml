@@ -14,6 +14,10 @@ jobs:
       fail-fast: false
       matrix:
         part: [tests, stalls, advisories, platforms, laptop, engines, chaos, labs, guides, lessons, marks, patterns, languages, incidents, briefs, flaws]
+        go: [1.26.x]
+        include: # the current Go, which users get from go.dev
+          - {part: tests, go: stable}
+          - {part: platforms, go: stable}
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
@@ -23,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
         with:
-          go-version: 1.26.x
+          go-version: ${{ matrix.go }}
           check-latest: true
           cache: false # root has its own caches
       - name: Install micromamba, for the real servers, applications and the cluster

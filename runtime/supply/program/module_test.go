@@ -80,3 +80,13 @@ func release(t *testing.T, v, arch string) []byte {
 	builds.Store(v+arch, content)
 	return content
 }
+
+func TestTheModuleOfABuildNamesAToolchainThatExists(t *testing.T) {
+	ostest.NeedsGo(t)
+	dir := filepath.Join(t.TempDir(), "module")
+	_, err := Self{Module: tool, Version: version}.require(t.Context(), dir)
+	require.NoError(t, err)
+	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	require.NoError(t, err)
+	require.Regexp(t, `(?m)^go 1\.\d+\.0$`, string(text))
+}
