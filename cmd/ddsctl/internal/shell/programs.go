@@ -6,7 +6,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -102,18 +101,6 @@ func readsInput(args []string) bool {
 		}
 	}
 	return true
-}
-
-// curlChoice matches the options with which curl is told what to do about its progress meter, or that must come first.
-var curlChoice = regexp.MustCompile(`^(-[a-zA-Z]*[sq#][a-zA-Z]*|--silent|--disable|--(no-)?progress-(bar|meter))$`)
-
-// withoutMeter turns off the progress meter of curl, which it prints whenever its output is not a terminal. Older
-// versions lack the option --no-progress-meter.
-func withoutMeter(args []string) []string {
-	if programName(args[0]) != "curl" || slices.ContainsFunc(args, curlChoice.MatchString) {
-		return args
-	}
-	return slices.Concat(args[:1], []string{"--silent", "--show-error"}, args[1:])
 }
 
 // sleep waits for a number of seconds, or for a duration with a unit.

@@ -20,6 +20,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/base/system/proxyenv"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 )
 
@@ -109,13 +110,15 @@ func (s *Shell) run(ctx context.Context, line string, stdout, stderr, printed io
 	}
 	stdout, stderr = serialize(stdout, stderr)
 	env := append(s.ws.WithLab(s.project).Environ(), "PATH="+s.programs+string(os.PathListSeparator)+os.Getenv("PATH"))
+	env = append(env, proxyenv.Direct(os.Getenv)...)
 	if s.home != "" {
 		env = append(env, "XDG_STATE_HOME="+filepath.Join(s.home, ".state"))
 	}
 	ctx, stop := context.WithCancelCause(ctx)
 	s.jobs = append(s.jobs, stop)
+	var hidden hiddenError
 	exec := func(ctx context.Context, args []string) error {
-		err := s.exec(ctx, withoutMeter(args))
+		err := hidden.run(ctx, withoutMeter(args), s.exec)
 		if err != nil && !errors.As(err, new(interp.ExitStatus)) {
 			stop(err) // the interpreter would go on after $(...)
 		}
@@ -134,7 +137,7 @@ func (s *Shell) run(ctx context.Context, line string, stdout, stderr, printed io
 	if called := calls(file); err == nil && len(called) > 0 && called[len(called)-1] == "cd" {
 		s.ws.Say("note: `cd` lasts only until the end of its line. Write `cd FOLDER && COMMAND`, or put the folder into the path.")
 	}
-	return err
+	return hidden.explain(err)
 }
 
 func parse(line string) (*syntax.File, error) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/base/system/proxyenv"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -115,9 +117,17 @@ func labShow(ctx context.Context, ws *workspace.Workspace, source workspace.Sour
 		if _, terminal := console.Terminal(ws.Stdout); terminal && !all {
 			guide = study.GuideSoFar(lab, progress.New("", nil))
 		}
+		defer sayProxy(ws, lab)
 		return ws.Markdown(guide)
 	}
 	return ws.Markdown(outline(lab))
+}
+
+// sayProxy tells those who type the commands of a guide themselves if a proxy would get their requests.
+func sayProxy(ws *workspace.Workspace, lab *labs.Lab) {
+	if proxyenv.CatchesLoopback(os.Getenv) && strings.Contains(lab.Guide(), "curl ") {
+		ws.Say("\nnote: your proxy cannot reach the lab. Before you run curl yourself, add 127.0.0.1 to no_proxy.")
+	}
 }
 
 // opened returns the lab that args name: a lab of the catalogue, a folder or a running lab. Without a name, it returns

@@ -124,6 +124,7 @@ func bringUp(ctx context.Context, ws *workspace.Workspace, r workspace.Request, 
 		sayAddresses(ws.Console, data.Addresses)
 		sayTry(ws.Console, lab, data)
 		sayMissing(ws, lab, missing)
+		sayProxy(ws, lab)
 	}
 	return printUp(ws.Console, data)
 }
