@@ -205,9 +205,7 @@ func addClient(spec plan.Spec, options Options) error {
 		}
 	}
 	client := service(ClientService, engine.HelperClient, options)
-	// A stopped node has no DNS name. With ndots:1, the engine reports this immediately. Otherwise it also asks the
-	// host's name servers, and a client that looks up the node meanwhile has to wait for their response, seconds after
-	// the node is back.
+	// The client keeps the names of stopped nodes inside the lab, also in a project whose own services do not.
 	client.DNSOpts, client.DNSSearch = []string{"ndots:1"}, []string{"."}
 	client.Networks = map[string]*types.ServiceNetworkConfig{}
 	for _, key := range networks {

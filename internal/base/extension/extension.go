@@ -1,4 +1,4 @@
-// Package extension names the marks that ddsctl puts on the Compose services that it makes itself. They are Compose
+// Package extension names the marks that ddsctl puts on the Compose services that it starts. They are Compose
 // extensions, so they are no reason to recreate a container.
 package extension
 
@@ -13,6 +13,8 @@ const (
 	MayCrash = "x-ddsctl-may-crash"
 	// NoProxy marks a service that does not get the proxies from the configuration of Docker's client.
 	NoProxy = "x-ddsctl-no-proxy"
+
+	privateNames = "x-ddsctl-private-names"
 )
 
 // With returns a copy of a service that also has some marks.
@@ -30,4 +32,17 @@ func With(s types.ServiceConfig, marks ...string) types.ServiceConfig {
 func Has(s types.ServiceConfig, mark string) bool {
 	set, _ := s.Extensions[mark].(bool)
 	return set
+}
+
+// WithPrivateNames returns a copy of a service that asks no name server or proxy outside its lab for these hosts.
+func WithPrivateNames(s types.ServiceConfig, hosts []string) types.ServiceConfig {
+	s = With(s)
+	s.Extensions[privateNames] = hosts
+	return s
+}
+
+// PrivateNames returns the hosts of WithPrivateNames.
+func PrivateNames(s types.ServiceConfig) []string {
+	hosts, _ := s.Extensions[privateNames].([]string)
+	return hosts
 }

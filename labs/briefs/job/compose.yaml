@@ -9,8 +9,7 @@ x-node: &node
   mem_limit: 128m
   pids_limit: 100
   stop_signal: SIGKILL
-  dns_opt: ["ndots:1", "timeout:1", "attempts:1"]
-  dns_search: ["."]
+  dns_opt: ["timeout:1", "attempts:1"]
 
 x-part: &part
   <<: *node

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/extension"
+	"github.com/ddsctl/ddsctl/internal/base/system/proxyenv"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -24,6 +25,10 @@ func (c *Client) containerProxies(spec engine.ContainerSpec) []string {
 		return nil
 	}
 	all := c.proxies()
+	if nodes := extension.PrivateNames(spec.Service); len(nodes) > 0 && len(all) > 0 {
+		list := proxyenv.Exempt(all.ToMapping()["no_proxy"]+",127.0.0.1,localhost", nodes...)
+		all["no_proxy"], all["NO_PROXY"] = &list, &list
+	}
 	maps.DeleteFunc(all, func(name string, _ *string) bool { _, set := spec.Service.Environment[name]; return set })
 	return environment(all)
 }

@@ -38,11 +38,12 @@ func createOptions(spec engine.ContainerSpec) (client.ContainerCreateOptions, []
 		IpcMode: container.IpcMode(s.Ipc), UTSMode: container.UTSMode(s.Uts), UsernsMode: container.UsernsMode(s.UserNSMode),
 		CgroupnsMode: container.CgroupnsMode(s.Cgroup), Annotations: s.Annotations,
 		CapAdd: s.CapAdd, CapDrop: s.CapDrop, SecurityOpt: s.SecurityOpt, Privileged: s.Privileged, ReadonlyRootfs: s.ReadOnly,
-		DNSOptions: s.DNSOpts, DNSSearch: s.DNSSearch, ExtraHosts: s.ExtraHosts.AsList(":"), GroupAdd: s.GroupAdd,
+		ExtraHosts: s.ExtraHosts.AsList(":"), GroupAdd: s.GroupAdd,
 		OomScoreAdj: int(s.OomScoreAdj), ShmSize: int64(s.ShmSize), Sysctls: s.Sysctls, Runtime: s.Runtime, Init: s.Init,
 		StorageOpt: s.StorageOpt, VolumeDriver: s.VolumeDriver, VolumesFrom: spec.VolumesFrom, Resources: resources(s),
 		Tmpfs: tmpfs(s), Umask: s.Umask,
 	}
+	host.DNSOptions, host.DNSSearch = resolverOf(spec)
 	if i := slices.Index(host.SecurityOpt, "systempaths=unconfined"); i >= 0 { // an option of Docker's client
 		host.SecurityOpt = slices.Delete(slices.Clone(host.SecurityOpt), i, i+1)
 		host.MaskedPaths, host.ReadonlyPaths = []string{}, []string{}

@@ -4,8 +4,6 @@ x-hardened: &hardened
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  dns_opt: ["ndots:1"]
-  dns_search: ["."]
 
 services:
   kafka:
