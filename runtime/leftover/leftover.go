@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/internal/owner"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/lock"
@@ -124,6 +125,9 @@ func (p Place) Find(ctx context.Context) (Found, error) {
 		}
 		if name == "" || len(p.Labs) > 0 && !slices.Contains(p.Labs, name) {
 			continue // an object without a project was not created by ddsctl, whatever its labels are
+		}
+		if owner.Current().Check(name, state) != nil {
+			continue
 		}
 		held, interrupted, err := p.Life.Under(name)
 		if err != nil {

@@ -45,7 +45,7 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 	report := newReporter(progress, l.options)
 	result := Result{Project: project}
 	if options.DryRun {
-		state, err := l.engine.State(ctx, project)
+		state, err := l.ownState(ctx, project)
 		if err != nil {
 			return result, err
 		}
@@ -62,7 +62,7 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		return result, err
 	}
 	for round := 0; ; round++ {
-		state, err := l.engine.State(ctx, project)
+		state, err := l.ownState(ctx, project)
 		if err != nil {
 			return result, err
 		}

@@ -27,6 +27,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/internal/base/system/paths"
+	"github.com/ddsctl/ddsctl/internal/owner"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/plan"
@@ -152,6 +153,9 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 		}
 		run := newRun(l, p, report)
 		run.noWait = options.NoWait
+		if !spec.Pods { // a cluster has its own accounts
+			run.owner = owner.Current().Heir(actual)
+		}
 		run.mayCrash = func(name string) bool { return extension.Has(spec.Project.Services[name], extension.MayCrash) }
 		if len(p.Steps) > 0 && len(options.Services) == 0 && !options.Beside {
 			run.others = unprobed(desired, actual, p)
@@ -237,7 +241,7 @@ func (l *Lifecycle) plan(
 	var claims []engine.Claim
 	group, asking := errgroup.WithContext(ctx)
 	group.Go(func() (err error) {
-		actual, err = l.engine.State(asking, desired.Project)
+		actual, err = l.ownState(asking, desired.Project)
 		return err
 	})
 	if names := desired.Names(); !names.Empty() {
@@ -255,6 +259,15 @@ func (l *Lifecycle) plan(
 	p, err := plan.Make(desired, actual, plan.Options{ForceRecreate: options.ForceRecreate, Services: options.Services,
 		NoDeps: options.NoDeps, KeepOrphans: options.KeepOrphans, Beside: options.Beside, Claims: claims})
 	return p, actual, err
+}
+
+// ownState returns the state of a project, or an error if it belongs to another user.
+func (l *Lifecycle) ownState(ctx context.Context, project string) (engine.State, error) {
+	state, err := l.engine.State(ctx, project)
+	if err != nil {
+		return state, err
+	}
+	return state, owner.Current().Check(project, state)
 }
 
 func (l *Lifecycle) lock(ctx context.Context, project string, report *reporter) (*lock.Lock, error) {

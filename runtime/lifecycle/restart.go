@@ -45,7 +45,7 @@ func (l *Lifecycle) Restart(ctx context.Context, project string, options Restart
 			return Result{}, err
 		}
 	}
-	state, err := l.engine.State(ctx, project)
+	state, err := l.ownState(ctx, project)
 	if err != nil {
 		return Result{}, err
 	}

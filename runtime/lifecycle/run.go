@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/owner"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
@@ -26,6 +27,7 @@ type run struct {
 	// mayCrash reports whether the exits of a service are ignored. nil means none.
 	mayCrash func(service string) bool
 	exits    *exitWatch
+	owner    owner.User // of the objects that it creates
 
 	workers chan struct{}
 	over    []chan struct{} // by step

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -17,11 +16,15 @@ import (
 func (r *run) do(ctx context.Context, step plan.Step) error {
 	switch step.Kind {
 	case plan.CreateNetwork:
-		return r.l.createNetwork(ctx, *step.Network)
+		spec := *step.Network
+		spec.Labels = r.owner.Mark(spec.Labels)
+		return r.l.createNetwork(ctx, spec)
 	case plan.RemoveNetwork:
 		return r.l.removeNetwork(ctx, step)
 	case plan.CreateVolume:
-		_, err := r.l.engine.CreateVolume(ctx, *step.Volume)
+		spec := *step.Volume
+		spec.Labels = r.owner.Mark(spec.Labels)
+		_, err := r.l.engine.CreateVolume(ctx, spec)
 		return err
 	case plan.RemoveVolume:
 		return gone(r.l.engine.RemoveVolume(ctx, step.ID))
@@ -117,8 +120,8 @@ func (r *run) createContainer(ctx context.Context, step plan.Step) error {
 			spec.Service.Ipc = "container:" + id
 		}
 	}
+	spec.Labels = r.owner.Mark(spec.Labels)
 	if len(shares) > 0 {
-		spec.Labels = maps.Clone(spec.Labels)
 		spec.Labels[plan.LabelShares] = plan.SharesLabel(shares, ids)
 	}
 	id, err := r.l.engine.CreateContainer(ctx, spec)

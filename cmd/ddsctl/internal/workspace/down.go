@@ -93,6 +93,7 @@ func (ws *Workspace) DownName(ctx context.Context, running []Lab, args []string)
 		return lab.Name, err
 	}
 	lab, err := Pick(running, args[0])
+	err = ws.OrForeign(ctx, err, args[0])
 	if err == nil || !errors.Is(err, engine.ErrNotFound) {
 		return lab.Name, err
 	}

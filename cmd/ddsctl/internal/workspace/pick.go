@@ -93,7 +93,8 @@ func (ws *Workspace) Find(ctx context.Context, word string) (Lab, error) {
 	if err != nil {
 		return Lab{}, err
 	}
-	return Pick(running, word)
+	lab, err := Pick(running, word)
+	return lab, ws.OrForeign(ctx, err, word)
 }
 
 // Splitter splits arguments of the form [LAB] WORD... into one of the running labs and the words.
@@ -109,7 +110,8 @@ func (ws *Workspace) Split(ctx context.Context, args []string, split Splitter) (
 	if err != nil {
 		return Lab{}, nil, err
 	}
-	return split(running, args)
+	lab, rest, err := split(running, args)
+	return lab, rest, ws.OrForeign(ctx, err, args...)
 }
 
 // PickFirst splits arguments of the form [LAB] NODE... The first argument is the lab if it names one. If only one lab

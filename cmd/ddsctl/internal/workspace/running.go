@@ -26,8 +26,13 @@ type Lab struct {
 	Lenient   bool      // read its files with labs.Options.Lenient
 }
 
-// Running returns the labs in the engine, sorted by name.
+// Running returns the labs in the engine, sorted by name. Only root gets those of other users.
 func (ws *Workspace) Running(ctx context.Context) ([]Lab, error) {
+	all, err := ws.everyLab(ctx)
+	return slices.DeleteFunc(all, Lab.isForeign), err
+}
+
+func (ws *Workspace) everyLab(ctx context.Context) ([]Lab, error) {
 	client, err := ws.Engine(ctx)
 	if err != nil {
 		return nil, err

@@ -28,10 +28,11 @@ func newDownCommand(ws *workspace.Workspace) *cobra.Command {
 		Short: "Remove a running lab with its containers, networks and volumes",
 		Long: `Removes everything that ddsctl created for a lab, and nothing else. It also
 works if the lab was interrupted while it was starting, or if its folder is
-gone. An attached project is only detached, and keeps running.`,
+gone. An attached project is only detached, and keeps running. Only root can
+remove the lab of another user.`,
 		Example: `  ddsctl lab down                     the only running lab
   ddsctl lab down sharded-redis
-  ddsctl lab down --all               every lab
+  ddsctl lab down --all               all your labs
   ddsctl lab down --keep-volumes      keep its data for next time`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteLab(ws),
@@ -39,7 +40,7 @@ gone. An attached project is only detached, and keeps running.`,
 		RunE:              func(cmd *cobra.Command, args []string) error { return labDown(cmd.Context(), ws, cmd, o, args) },
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&o.all, "all", false, "remove all running labs")
+	flags.BoolVar(&o.all, "all", false, "remove all your running labs")
 	flags.BoolVar(&o.keepVolumes, "keep-volumes", false, "do not remove the lab's volumes")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "show what would be removed, without removing anything")
 	flags.DurationVar(&o.timeout, "timeout", 0, "how long containers may take to stop before they are killed, such as 10s (default: their own stop_grace_period, or a short time)")
@@ -81,7 +82,7 @@ func labDown(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o
 			results = append(results, result)
 		}
 	}
-	if len(names) == 0 {
+	if others := o.all && ws.SayForeign(ctx); len(names) == 0 && !others {
 		ws.Say("no lab is running: nothing to remove")
 	}
 	if ws.Format != output.Table {

@@ -94,7 +94,7 @@ func showStatus(ctx context.Context, ws *workspace.Workspace, o statusOptions, a
 	case len(args) == 1 || preferred >= 0:
 		lab, err := workspace.Pick(running, strings.Join(args, ""))
 		if err != nil {
-			return err
+			return ws.OrForeign(ctx, err, args...)
 		}
 		one, err := ask(lab)
 		if err != nil {
@@ -109,7 +109,7 @@ func showStatus(ctx context.Context, ws *workspace.Workspace, o statusOptions, a
 	if ws.Format != output.Table {
 		return ws.Print(all, nil, nil)
 	}
-	if len(all) == 0 {
+	if len(all) == 0 && !ws.SayForeign(ctx) {
 		ws.Say("no lab is running; `ddsctl lab list` shows the labs you can start")
 		return nil
 	}
