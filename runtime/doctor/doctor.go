@@ -4,6 +4,7 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,7 +25,7 @@ const (
 	OK      State = "ok"
 	Warning State = "warning"
 	Failed  State = "failed"
-	Skipped State = "skipped" // not checked because an earlier check failed
+	Skipped State = "skipped" // not checked, usually because an earlier check failed
 )
 
 // Result is the result of a check.
@@ -54,7 +55,7 @@ type Host struct {
 const (
 	minAPI        = "1.41"
 	minMemory     = 2 << 30
-	minFree       = 2 << 30
+	minFree       = 512 << 20 // in the temporary folder
 	baseImage     = "debian:trixie-slim"
 	bootstrapTool = "mmdebstrap"
 )
@@ -90,20 +91,21 @@ func Healthy(results []Result) bool {
 }
 
 func temporaryFiles(host Host) Result {
+	const name = "temporary folder"
 	free, err := host.FreeBytes(host.TempDir)
 	switch {
 	case err != nil:
-		return Result{"disk", Warning, fmt.Sprintf("cannot read the free space of %s: %v", host.TempDir, err), ""}
+		return Result{name, Warning, fmt.Sprintf("cannot read the free space of %s: %v", host.TempDir, err), ""}
 	case free < minFree:
-		return Result{"disk", Warning, fmt.Sprintf("%s free in %s", gib(int64(free)), host.TempDir),
-			"images and labs need about 2 GiB: free some space; `docker system df` shows what the engine uses"}
+		return Result{name, Warning, fmt.Sprintf("%s free in %s", gib(int64(free)), host.TempDir),
+			"ddsctl prepares images there: free some space"}
 	}
-	return Result{"disk", OK, fmt.Sprintf("%s free in %s", gib(int64(free)), host.TempDir), ""}
+	return Result{name, OK, fmt.Sprintf("%s free in %s", gib(int64(free)), host.TempDir), ""}
 }
 
 func installation(info engine.Info) Result {
 	text := strings.TrimSpace(fmt.Sprintf("%s %s at %s", info.Name, info.Version, info.Address))
-	if err := restriction.Snap(info); err != nil {
+	if err := cmp.Or(restriction.Snap(info), restriction.Remap(info)); err != nil {
 		return Result{"engine", Failed, text + ": " + err.Error(), hint.Of(err)}
 	}
 	return Result{"engine", OK, text, ""}

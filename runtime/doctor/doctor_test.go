@@ -73,6 +73,7 @@ func TestEachIllnessIsNamedWithItsCure(t *testing.T) {
 		{"Windows containers", with(func(i *engine.Info) { i.OS = "windows" }), "engine platform", Failed, "Linux containers"},
 		{"little memory", with(func(i *engine.Info) { i.MemoryBytes = 1 << 30 }), "engine memory", Warning, "more memory"},
 		{"a rootless engine", with(func(i *engine.Info) { i.Rootless = true }), "control groups", Warning, "runs as root"},
+		{"userns-remap", with(func(i *engine.Info) { i.RemapsUsers = true }), "engine", Failed, "`userns-remap`"},
 		{"Docker's snap", with(func(i *engine.Info) { i.ConfinedSnap = true }), "engine", Failed, "snap remove docker"},
 	}
 	for _, tc := range tests {
@@ -103,7 +104,7 @@ func TestAFullDiskAndAMissingBootstrapToolAreWarnings(t *testing.T) {
 	poor.LookPath = func(string) (string, error) { return "", errors.New("not found") }
 	results := Run(t.Context(), poor, func(context.Context) (Engine, error) { return fakeEngine{info: healthy}, nil })
 	require.True(t, Healthy(results))
-	require.Equal(t, Warning, check(t, results, "disk").State)
+	require.Equal(t, Warning, check(t, results, "temporary folder").State)
 	require.Contains(t, base(t.Context(), poor, fakeEngine{}, "linux").Next, bootstrapTool)
 	for _, goos := range []string{"darwin", "windows"} {
 		want := Result{"base image", OK, baseImage + " is not available yet; it will be pulled from Docker Hub", ""}

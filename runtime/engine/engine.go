@@ -390,6 +390,8 @@ type Info struct {
 	Address       string `json:"address"` // the address at which it was reached
 	// ConfinedSnap means that the engine is Docker's snap, on a machine on which AppArmor confines snaps.
 	ConfinedSnap bool `json:"confined_snap,omitempty"`
+	// RemapsUsers means that Docker runs with the setting userns-remap.
+	RemapsUsers bool `json:"remaps_users,omitempty"`
 }
 
 // Life describes the current run of a container, or its last one if it is not running.

@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/spread"
 )
@@ -36,6 +37,11 @@ func Dial(ctx context.Context, e Engine, project, kind string) (*control.Client,
 // DialIn is like Dial, for callers that have just read the project's state.
 func DialIn(ctx context.Context, e Engine, state engine.State, project, kind string) (*control.Client, error) {
 	container, err := Find(state, kind)
+	if err != nil && kind == engine.HelperWire {
+		if cause := restriction.Remap(restriction.InfoOf(ctx, e)); cause != nil {
+			return nil, fmt.Errorf("project %s: %w: %w", project, err, cause)
+		}
+	}
 	if err != nil && state.Attached() {
 		return nil, hint.Wrap(fmt.Errorf("project %s: %w", project, err), "run `ddsctl attach %s` to restore the helpers; Compose removes them with --remove-orphans", project)
 	}

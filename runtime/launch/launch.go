@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -139,7 +140,11 @@ func (l *Launcher) configure(ctx context.Context, project string, result lifecyc
 			return result, err
 		}
 	}
-	if err := helper.Configure(ctx, l.engine, project); err != nil && !errors.Is(err, helper.ErrAbsent) {
+	err := helper.Configure(ctx, l.engine, project)
+	if cause := diagnosis.RemappedUsers; errors.Is(err, cause) {
+		result.Warnings = append(result.Warnings, cause.Text+"\n"+cause.Advice)
+	}
+	if err != nil && !errors.Is(err, helper.ErrAbsent) {
 		if ctx.Err() != nil {
 			return result, err
 		}

@@ -6,21 +6,16 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
 )
 
 // cannotConfine returns an error if the engine is known to start no container with no-new-privileges. Such a container
 // only exits with "operation not permitted", after minutes of building its image.
 func (l *Launcher) cannotConfine(ctx context.Context) error {
-	described, ok := l.engine.(interface {
-		Info(ctx context.Context) (engine.Info, error)
-	})
-	if !ok || l.cluster != nil {
+	if l.cluster != nil {
 		return nil
 	}
-	info, _ := described.Info(ctx) // the next call reports an engine that does not respond
-	return restriction.Snap(info)
+	return restriction.Snap(restriction.InfoOf(ctx, l.engine))
 }
 
 // isConfined reports whether a service of the project sets no-new-privileges.

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 )
@@ -110,8 +111,6 @@ func diagnose(err error) error {
 		return hint.Wrap(err, "install Debian's keys: `sudo apt-get install debian-archive-keyring`")
 	case strings.Contains(text, "unshare"), strings.Contains(text, "subuid"), strings.Contains(text, "newuidmap"):
 		return hint.Wrap(err, "run it as root, or enable user namespaces: install the packages uidmap and fakeroot, and add a line for the user to /etc/subuid and /etc/subgid")
-	case strings.Contains(text, "Could not resolve"), strings.Contains(text, "Could not connect"), strings.Contains(text, "Connection failed"), strings.Contains(text, "Unable to connect"):
-		return hint.Wrap(err, "no Debian mirror can be reached: check the network, or `docker load` an image named %s", Base)
 	}
-	return err
+	return diagnosis.Mirror(err)
 }

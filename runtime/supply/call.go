@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/lock"
@@ -211,10 +211,10 @@ func (s *Supply) removeNameless(ctx context.Context, list []engine.Image) (remov
 	return removed, nil
 }
 
-// explain adds a hint to failures that can happen at any point.
+// explain puts the advice for a known cause before the general one of the step that has failed.
 func explain(err error) error {
-	if strings.Contains(err.Error(), "no space left on device") {
-		return hint.Wrap(err, "free some disk space: `docker system df` shows what the engine uses, `docker image prune` and `docker builder prune` remove unused data")
+	if diagnosis.LacksSpace(err) { // unless the engine has reported it, it can be any disk
+		err = hint.Wrap(err, "free some disk space: `ddsctl doctor` and `docker system df` show where it is missing")
 	}
-	return err
+	return diagnosis.Prefer(err)
 }

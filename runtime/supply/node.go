@@ -50,7 +50,7 @@ func (c *call) node(ctx context.Context, r Request) (id, how string, err error) 
 		return "", "", err
 	}
 	defer release()
-	unlock, err := c.lockImage(ctx, r.Ref, engine.StageImport)
+	unlock, err := c.lockImage(ctx, asked, engine.StageImport)
 	if err != nil {
 		return "", "", err
 	}

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
+	"github.com/ddsctl/ddsctl/internal/base/system/proxyenv"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -56,7 +58,8 @@ func (c *call) ownFolder(ctx context.Context, t *task, r Request, name string) (
 		return "", "", err
 	}
 	if err != nil {
-		return "", "", hint.Wrap(err, "the lines above are the last ones of the build; `ddsctl image build %s` tries again. Packages come from Debian's mirror: check whether it is reachable", name)
+		return "", "", diagnosis.Mirror(hint.Wrap(err, "the lines above are the last ones of the build; "+
+			"`ddsctl image build %s` tries again, and `ddsctl doctor` checks what a build needs", name))
 	}
 	return id, built, nil
 }
@@ -146,20 +149,9 @@ func (c *call) labelled(ctx context.Context, label string) (map[string]bool, err
 }
 
 // proxies passes the proxies of the environment to the build; the engine's client adds those of Docker's configuration.
-// It skips proxies on loopback addresses, which a container cannot reach.
 func (c *call) proxies(spec *engine.BuildSpec) {
-	args := map[string]string{}
-	for _, name := range []string{"http_proxy", "https_proxy", "no_proxy", "ftp_proxy", "all_proxy"} {
-		for _, name := range []string{name, strings.ToUpper(name)} {
-			value := c.options.Environment(name)
-			if value != "" && !strings.Contains(value, "://localhost") && !strings.Contains(value, "://127.") {
-				args[name] = value
-			}
-		}
-	}
-	for name, value := range spec.Args {
-		args[name] = value
-	}
+	args := proxyenv.ForBuilds(c.options.Environment)
+	maps.Copy(args, spec.Args)
 	spec.Args = args
 }
 

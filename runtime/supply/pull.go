@@ -10,6 +10,7 @@ import (
 
 	"github.com/distribution/reference"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -67,6 +68,7 @@ func (c *call) pullFor(ctx context.Context, ref, platform string, otherwise bool
 	if err == nil || ctx.Err() != nil {
 		return err
 	}
+	err = diagnosis.Registry(err)
 	if !answered(err) {
 		err = fmt.Errorf("registry %s: %w", registry, err)
 		c.mu.Lock()
@@ -122,7 +124,7 @@ func (c *call) endProgress(ref string) {
 
 // answered reports whether the registry responded, for example that it does not have the image.
 func answered(err error) bool {
-	if errors.Is(err, engine.ErrNotFound) {
+	if _, known := errors.AsType[*diagnosis.Cause](err); known || errors.Is(err, engine.ErrNotFound) {
 		return true
 	}
 	text := strings.ToLower(err.Error())

@@ -15,6 +15,7 @@ import (
 	"github.com/moby/moby/client"
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -44,17 +45,20 @@ func (c *Client) BuildImage(ctx context.Context, spec engine.BuildSpec, progress
 	if spec.Platform != "" {
 		options.Platforms = []ocispec.Platform{*platform(spec.Platform)}
 	}
-	logins := c.logins()
-	body, end, err := c.attach(ctx, &options, spec, logins)
-	if err != nil {
-		return "", err
-	}
-	defer end()
-	id, err := c.runBuild(ctx, body, options, progress)
-	if err != nil {
-		return id, adviseOn(c.wrap(err, "build image %s", spec.Tag), builder, logins)
-	}
-	return id, nil
+	var id string
+	err = c.withLogins(newReporter(spec.Tag, engine.StageBuild, progress), func(logins *logins) error {
+		options := options // each try has its own session
+		body, end, err := c.attach(ctx, &options, spec, logins)
+		if err != nil {
+			return err
+		}
+		defer end()
+		if id, err = c.runBuild(ctx, body, options, progress); err != nil {
+			return diagnosis.Registry(adviseOn(c.wrap(err, "build image %s", spec.Tag), builder, logins))
+		}
+		return nil
+	})
+	return id, err
 }
 
 // runBuild sends a build to an API in which local images have priority. On Docker Hub, anyone could own their names.

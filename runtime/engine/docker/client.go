@@ -21,6 +21,7 @@ import (
 	"github.com/containerd/errdefs"
 	"github.com/moby/moby/client"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
@@ -108,6 +109,9 @@ func (c *Client) Info(ctx context.Context) (engine.Info, error) {
 		if strings.Contains(option, "rootless") {
 			info.Rootless = true
 		}
+		if option == "name=userns" {
+			info.RemapsUsers = true
+		}
 		if strings.Contains(option, "apparmor") && strings.HasPrefix(i.DockerRootDir, "/var/snap/") {
 			info.ConfinedSnap = true
 		}
@@ -134,6 +138,8 @@ func (c *Client) wrap(err error, format string, args ...any) error {
 		}
 		return hint.Wrap(err, "%s, or name the engine with DOCKER_HOST or --host; `ddsctl doctor` checks more",
 			adviceFor(runtime.GOOS).start)
+	case diagnosis.LacksSpace(err):
+		return diagnosis.FullDisk.Explain(fmt.Errorf("%s: %w", tried, err))
 	case lostTask.MatchString(err.Error()):
 		return hint.Wrap(fmt.Errorf("%s: %w: %w", tried, engine.ErrLost, err), "`ddsctl lab up` makes a new one")
 	case noController.MatchString(err.Error()):

@@ -74,7 +74,14 @@ func (c *Client) PullImage(ctx context.Context, ref string, progress func(engine
 
 // PullPlatform pulls an image for a platform, such as linux/amd64. "" means the engine's.
 func (c *Client) PullPlatform(ctx context.Context, ref, os string, progress func(engine.ImageProgress)) error {
-	logins := c.logins()
+	return c.withLogins(newReporter(ref, engine.StagePull, progress), func(l *logins) error {
+		return c.pullWith(ctx, l, ref, os, progress)
+	})
+}
+
+func (c *Client) pullWith(
+	ctx context.Context, logins *logins, ref, os string, progress func(engine.ImageProgress),
+) error {
 	// The program that stores logins may wait for the user, and cannot be cancelled.
 	auth, err := stoppable.Call(ctx, func() (string, error) { return logins.header(ref) })
 	if err != nil {

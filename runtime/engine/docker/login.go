@@ -14,7 +14,9 @@ import (
 	"github.com/moby/moby/api/types/registry"
 	"google.golang.org/grpc"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
 // logins finds what `docker login` has stored, for one pull or build: in the configuration file, or in the program that
@@ -26,9 +28,10 @@ import (
 type logins struct {
 	auth.UnimplementedAuthServer
 
-	mu     sync.Mutex // macOS's helper can hang if it runs twice at the same time
-	file   *configfile.ConfigFile
+	mu     sync.Mutex             // macOS's helper can hang if it runs twice at the same time
+	file   *configfile.ConfigFile // nil means no logins
 	failed error
+	used   bool // a login was handed out
 }
 
 // logins reads the configuration again, because the user may log in while a long command runs.
@@ -40,15 +43,40 @@ func (c *Client) logins() *logins {
 	return &logins{file: file}
 }
 
+// withLogins runs a pull or build. If a registry refuses a login, it tries again without any, which is enough for
+// public images.
+func (c *Client) withLogins(out *reporter, try func(*logins) error) error {
+	stored := c.logins()
+	err := try(stored)
+	if !diagnosis.RefusesLogin(err) || !stored.wereUsed() {
+		return err
+	}
+	out.say(engine.ImageProgress{Text: diagnosis.ExpiredLogin.Text}, false)
+	if again := try(&logins{}); !diagnosis.NeedsLogin(again) {
+		return again
+	}
+	return diagnosis.ExpiredLogin.Explain(err)
+}
+
+func (l *logins) wereUsed() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.used
+}
+
 // of returns the login for a registry. It is empty if there is none.
 func (l *logins) of(host string) registry.AuthConfig {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.file == nil {
+		return registry.AuthConfig{}
+	}
 	login, err := l.file.GetAuthConfig(host)
 	if err != nil {
 		l.fail("the login for "+host, err)
 		return registry.AuthConfig{}
 	}
+	l.used = l.used || !isEmpty(forEngine(login))
 	return forEngine(login)
 }
 
@@ -56,6 +84,9 @@ func (l *logins) of(host string) registry.AuthConfig {
 func (l *logins) all() map[string]registry.AuthConfig {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.file == nil {
+		return nil
+	}
 	stored, err := l.file.GetAllCredentials()
 	if err != nil {
 		l.fail("the registry logins", err)
@@ -63,6 +94,7 @@ func (l *logins) all() map[string]registry.AuthConfig {
 	all := map[string]registry.AuthConfig{}
 	for host, login := range stored {
 		all[host] = forEngine(login)
+		l.used = true
 	}
 	return all
 }
@@ -87,6 +119,10 @@ func forEngine(login types.AuthConfig) registry.AuthConfig {
 		IdentityToken: login.IdentityToken, RegistryToken: login.RegistryToken}
 }
 
+func isEmpty(login registry.AuthConfig) bool {
+	return login.Username == "" && login.Password == "" && login.IdentityToken == "" && login.RegistryToken == ""
+}
+
 // header returns the login for ref's registry, encoded for a pull, or "" if there is none.
 func (l *logins) header(ref string) (string, error) {
 	named, err := reference.ParseNormalizedNamed(ref)
@@ -94,7 +130,7 @@ func (l *logins) header(ref string) (string, error) {
 		return "", nil // the engine reports the invalid name
 	}
 	login := l.of(reference.Domain(named))
-	if login.Username == "" && login.Password == "" && login.IdentityToken == "" && login.RegistryToken == "" {
+	if isEmpty(login) {
 		return "", nil
 	}
 	return authconfig.Encode(login)

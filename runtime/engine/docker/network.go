@@ -4,12 +4,14 @@ import (
 	"context"
 	"fmt"
 	"net/netip"
+	"os"
 	"strings"
 
 	"github.com/containerd/errdefs"
 	"github.com/moby/moby/api/types/network"
 	"github.com/moby/moby/client"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -32,11 +34,22 @@ func (c *Client) CreateNetwork(ctx context.Context, spec engine.NetworkSpec) (en
 	}
 	created, err := c.api.NetworkCreate(ctx, spec.Name, options)
 	if err != nil {
-		err = c.wrap(err, "create network %s", spec.Name)
-		return engine.Network{}, hint.Wrap(err, "when address pools have run out or overlap, `docker network ls` shows who has them and `docker network prune` frees unused ones")
+		return engine.Network{}, c.adviseOnNetwork(c.wrap(err, "create network %s", spec.Name))
 	}
 	out := networkOf(network.Network{ID: created.ID, Name: spec.Name, Driver: orBridge(n.Driver), Options: n.DriverOpts, Labels: spec.Labels})
 	return out, nil
+}
+
+// adviseOnNetwork adds the cause and the next step if the addresses for a network are not free.
+func (c *Client) adviseOnNetwork(err error) error {
+	if strings.Contains(err.Error(), "overlaps with") {
+		return hint.Wrap(err, "choose another subnet, or remove the network that has it: see `docker network ls`")
+	}
+	var routes []byte
+	if strings.HasPrefix(c.endpoint.Host, "unix://") {
+		routes, _ = os.ReadFile("/proc/net/route") // only Linux has it; elsewhere, the advice names no route
+	}
+	return diagnosis.Network(err, string(routes))
 }
 
 func orBridge(driver string) string {

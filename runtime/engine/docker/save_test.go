@@ -27,5 +27,5 @@ func TestALoadFailsIfTheContainerdStoreCannotUnpackAnImage(t *testing.T) {
 	const full = "Error unpacking image ddsctl/redis:latest: apply layer: no space left on device"
 	require.NoError(t, load("Loaded image: ddsctl/redis:latest", "Loaded image: ddsctl/node:latest"))
 	require.EqualError(t, load("Loaded image: ddsctl/redis:latest", full, "Loaded image: ddsctl/node:latest"),
-		"load images: "+full)
+		"the engine's disk is full: load images: "+full)
 }

@@ -1,14 +1,16 @@
 // Package restriction recognizes and explains the ways of installing an engine that restrict labs, whatever its kernel
-// offers: Docker's snap, rootless engines and SELinux.
+// offers: Docker's snap, userns-remap, rootless engines and SELinux.
 package restriction
 
 import (
+	"context"
 	"errors"
 	"io/fs"
 	"os"
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -23,6 +25,25 @@ func Snap(info engine.Info) error {
 	return hint.Wrap(errors.New("this Docker is a snap, which cannot start containers with no-new-privileges"),
 		"install Docker from packages instead: `sudo snap remove docker` (this removes its containers, images and "+
 			"volumes), then `sudo apt-get install docker.io`")
+}
+
+// Remap returns an error if the engine cannot start a wire, which keeps the journal of all faults. To start it all the
+// same, ddsctl would have to run it as the machine's real root, which the administrator has chosen to prevent.
+func Remap(info engine.Info) error {
+	if !info.RemapsUsers {
+		return nil
+	}
+	return diagnosis.RemappedUsers.Explain(errors.New("it keeps ddsctl's helper out of the machine's network"))
+}
+
+// InfoOf returns what an engine says about itself, or the zero value, which has no restrictions.
+func InfoOf(ctx context.Context, e any) (info engine.Info) {
+	if described, ok := e.(interface {
+		Info(ctx context.Context) (engine.Info, error)
+	}); ok {
+		info, _ = described.Info(ctx) // the next call reports an engine that does not respond
+	}
+	return info
 }
 
 // Rootless is the reason why a wire can do nothing if its "host" network is the real one of the machine: the bridges

@@ -57,5 +57,6 @@ func TestACourseStartsFromAFileWithoutANetwork(t *testing.T) {
 	program := folderWith(t, "main.py", g.answering(`body = self.path.encode()`))
 	require.Contains(t, room.must("implement", g.lab, program, "--once", "-o", "json"), `"passed": true`)
 	require.Equal(t, imported, room.docker("images", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"), "nothing was built")
-	require.Contains(t, refused("image", "build", "nginx"), "Debian's mirror", "an image that is not in the file cannot be built here")
+	require.Contains(t, refused("image", "build", "nginx"), "no Debian mirror can be reached",
+		"an image that is not in the file cannot be built here")
 }

@@ -9,6 +9,7 @@ import (
 	"charm.land/lipgloss/v2"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/rehearsal"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
@@ -101,6 +102,9 @@ func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 		return e, err
 	}
 	e.Lab = labFrom(e.Files.Project.Name, before)
+	if err := r.mayTake(e.Lab, e.Files); err != nil {
+		return e, err
+	}
 	if err := r.mayReplace(e.Lab, e.Files); err != nil {
 		return e, err
 	}
@@ -213,7 +217,7 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	progress.Close()
 	defer func() { ws.Warn(e.Result.Warnings...) }()
 	if err != nil || r.DryRun {
-		return err
+		return rehearsal.Explain(ctx, client, err)
 	}
 	e.started = e.started && e.Result.Changed() // otherwise another command was faster
 	state, err := client.State(ctx, e.Lab.Name)

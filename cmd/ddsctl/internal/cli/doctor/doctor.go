@@ -5,6 +5,7 @@ import (
 	"context"
 	"os"
 	"os/exec"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/rehearsal"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/doctor"
@@ -27,11 +29,14 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "doctor [--fix [LAB...]]",
 		Short: "Check whether this machine can run labs, and how to fix it",
-		Long: `Checks the container engine, its version, memory and platform, where images come
-from, which link faults the engine's kernel supports, and the tools that lessons
-call. The kernel is checked by the wire, ddsctl's helper container that breaks
-links. If no lab is running, ddsctl starts a wire for a second or two; --no-wire
-skips this.
+		Long: `Checks the container engine, its version, memory and platform, and the tools
+that lessons call. It rehearses a first start inside the engine: it gets the
+base image if that is missing, and tries the disk, Debian's mirror, a new
+network and a published port. Only the images that labs need stay afterwards.
+
+The wire, ddsctl's helper container that breaks links, checks which faults the
+engine's kernel supports. If no lab is running, ddsctl starts a wire for a
+second or two; --no-wire skips this.
 
 Exits with code 3 if no container engine answers, and with code 4 if another
 check fails.
@@ -85,6 +90,9 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 		results = doctor.Run(ctx, doctorHost(), reached[doctor.Engine](reach))
 		if refused == nil {
 			startsLabs := doctor.Healthy(results)
+			if startsLabs {
+				results = rehearse(ctx, ws, results)
+			}
 			found, err := findProgram(ctx, ws)
 			results = append(results, doctor.Program(found, err))
 			switch {
@@ -99,6 +107,9 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 	if refused == nil {
 		results = append(results, lessonPrograms(ctx, ws))
 	}
+	if ctx.Err() != nil { // the checks that it has ended say nothing about the machine
+		return ctx.Err()
+	}
 	rows := make([][]string, 0, len(results))
 	for _, r := range results {
 		rows = append(rows, []string{r.Check, string(r.State), r.Text})
@@ -106,8 +117,10 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 	if err := ws.Print(results, []string{"CHECK", "STATE", "FOUND"}, rows); err != nil {
 		return err
 	}
+	said := map[string]bool{"": true}
 	for _, r := range results {
-		if r.Next != "" {
+		if !said[r.Next] {
+			said[r.Next] = true
 			ws.Say("%s: %s", r.Check, r.Next)
 		}
 	}
@@ -118,6 +131,21 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 		return exit.Status(exit.Unmet)
 	}
 	return nil
+}
+
+// rehearse adds the results of a rehearsed first start. They replace earlier ones of the same check.
+func rehearse(ctx context.Context, ws *workspace.Workspace, results []doctor.Result) []doctor.Result {
+	client, _ := ws.Engine(ctx) // it is connected, and a container engine
+	progress := ws.Progress()
+	tried, err := rehearsal.Run(ctx, client.(rehearsal.Engine), console.Steps(progress).Image)
+	progress.Close()
+	if err != nil {
+		ws.Warn(err.Error())
+	}
+	for _, r := range tried {
+		results = append(slices.DeleteFunc(results, func(old doctor.Result) bool { return old.Check == r.Check }), r)
+	}
+	return results
 }
 
 // reached returns an engine as the interface that its checks need.

@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/rehearsal"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
@@ -121,7 +122,8 @@ func imageBuild(ctx context.Context, ws *workspace.Workspace, o imageBuildOption
 	})
 	progress.Close()
 	if err != nil {
-		return err
+		client, _ := ws.Engine(ctx) // it is connected
+		return rehearsal.Explain(ctx, client, err)
 	}
 	if o.prune {
 		removed, err := s.Prune(ctx)
