@@ -89,10 +89,10 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 	} else {
 		results = doctor.Run(ctx, doctorHost(), reached[doctor.Engine](reach))
 		if refused == nil {
-			startsLabs := doctor.Healthy(results)
-			if startsLabs {
+			if doctor.Healthy(results) {
 				results = rehearse(ctx, ws, results)
 			}
+			startsLabs := doctor.Healthy(results)
 			found, err := findProgram(ctx, ws)
 			results = append(results, doctor.Program(found, err))
 			switch {
