@@ -53,7 +53,10 @@ func build(place Place, networks []wire.Network, effects map[wire.Pair]wire.Effe
 		counted := accept()
 		if faults.any {
 			counted = goTo(f.chain("faults"))
-			atHooks = append(atHooks, at.exits(f, Rule{inSet(f.chain("watched"), f.saddr(), f.daddr()), count(f.chain("passed"), f.saddr(), f.daddr())})...)
+			passing := f.passing(gateways)
+			faults.chains = append(faults.chains, passing)
+			watched := inSet(f.chain("watched"), f.saddr(), f.daddr())
+			atHooks = append(atHooks, at.exits(f, Rule{watched, jump(passing.Name)})...)
 		}
 		sets = append(sets, faults.sets...)
 		chains := append([]Chain{f.counting("count", "links")}, f.entrances(gateways, counted)...)
@@ -160,6 +163,14 @@ func (f family) exempt(address, port field, gateways []netip.Addr) []Rule {
 		}
 	}
 	return append(rules, f.unowned()...)
+}
+
+// passing returns the chain that counts the packets that the faults have let through. Exempt ones always pass, so they
+// say nothing about a fault.
+func (f family) passing(gateways []netip.Addr) Chain {
+	rules := slices.Concat(f.exempt(f.saddr(), sport, gateways), f.exempt(f.daddr(), dport, gateways))
+	counted := Rule{count(f.chain("passed"), f.saddr(), f.daddr())}
+	return Chain{Name: f.chain("count_passed"), Rules: append(rules, counted)}
 }
 
 // outside matches addresses that are in none of the subnets.

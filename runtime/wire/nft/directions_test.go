@@ -123,7 +123,7 @@ func testProbes(t *testing.T, refused refusal) {
 	for _, v6 := range []bool{false, true} {
 		require.Len(t, netlab.Flow{From: host, To: a, V6: v6, Count: 20, FromPort: wire.ProbePortFirst + 7}.Run(t), 20, "asked")
 		require.Len(t, netlab.Flow{From: a, To: host, V6: v6, Count: 20, ToPort: wire.ProbePortLast - 7}.Run(t), 20, "answered")
-		for _, set := range []string{LinksSet(v6), DroppedSet(v6)} {
+		for _, set := range []string{LinksSet(v6), DroppedSet(v6), PassedSet(v6)} {
 			counts, err := c.table.Read(set)
 			require.NoError(t, err)
 			require.Empty(t, counts, set)
