@@ -19,7 +19,8 @@ const labelPrefix = "label:"
 
 // IsTarget reports whether a word can only be a target, and not the name of a lab.
 func IsTarget(word string) bool {
-	return strings.HasPrefix(word, labelPrefix) || wire.IsPattern(word) || word == wire.Any || strings.ContainsAny(word, ">,")
+	return strings.HasPrefix(word, labelPrefix) || wire.IsPattern(word) || word == wire.Any ||
+		strings.ContainsAny(word, ">,|")
 }
 
 // checkTargets checks the form of patterns and labels.

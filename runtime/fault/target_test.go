@@ -109,3 +109,7 @@ func TestTargetsCanBePatternsLabelsAndShares(t *testing.T) {
 		require.ErrorContains(t, err, text)
 	}
 }
+
+func TestAPartitionOfTwoNodesIsNotTakenForALab(t *testing.T) {
+	require.True(t, IsTarget("etcd-1|etcd-2"))
+}
