@@ -240,6 +240,8 @@ func (m *maker) decide(a *action) (Change, string) {
 		return Recreated, "requested"
 	case m.networkMoves(a):
 		return Recreated, "its network changed"
+	case a.disconnected():
+		return Recreated, "it was disconnected from its networks"
 	case c.Labels[LabelShares] != m.wantedShares(s):
 		return Recreated, "the container whose namespace it shares was replaced"
 	}
@@ -284,6 +286,12 @@ func (m *maker) wantedShares(s *Service) string {
 		}
 	}
 	return SharesLabel(s.Shares, ids)
+}
+
+// disconnected reports whether a running container has lost all its networks.
+func (a *action) disconnected() bool {
+	c := a.existing
+	return c.Phase == engine.PhaseRunning && len(a.spec.Networks) > 0 && len(c.Addresses) == 0
 }
 
 func (m *maker) networkMoves(a *action) bool {

@@ -30,6 +30,10 @@ type Snapshot struct {
 	Faults  []Fault   `json:"faults"`  // active faults, oldest first
 	Events  []Event   `json:"events"`  // since the previous Snapshot, oldest first
 	Sources []Source  `json:"sources"` // the sources of the figures, and what could not be read
+	// Missing is what the lab declares, but has no container for. It is nil if nothing is missing.
+	Missing *Missing `json:"missing,omitempty"`
+	// Attached is set for a project that ddsctl did not start.
+	Attached bool `json:"attached,omitempty"`
 	// Concealed is set during an incident, whose faults are not in Faults.
 	Concealed bool `json:"concealed,omitempty"`
 	// FiguresOnly is set during an incident in which views must not point to a suspect.
@@ -38,6 +42,12 @@ type Snapshot struct {
 	// number of those beyond its Limit.
 	Exchanges        []Exchange `json:"exchanges,omitempty"`
 	ExchangesOmitted uint64     `json:"exchanges_omitted,omitempty"`
+}
+
+// Missing contains the declared nodes that have no container, and their declared links.
+type Missing struct {
+	Nodes []Node `json:"nodes"`
+	Links []Link `json:"links,omitempty"`
 }
 
 // Node is a container of the lab.
@@ -95,6 +105,8 @@ const (
 	HealthDown      Health = "down"
 	HealthCompleted Health = "completed"
 	HealthUnknown   Health = "unknown"
+	HealthOffline   Health = "offline" // it runs, but was disconnected from all its networks
+	HealthMissing   Health = "missing" // only in Snapshot.Missing
 )
 
 // Link is a directed link: From opened the connections that To serves on Port. Forward counts what From sent to To,

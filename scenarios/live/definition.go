@@ -31,7 +31,11 @@ func (l *Lab) watching() collect.Options {
 	spec := l.Definition.Spec()
 	ends := endings(spec)
 	readers, commands := component.Readers(), component.CommandReaders()
+	options.Healthchecks = map[string]ready.Probe{}
 	for _, name := range l.Definition.Project.ServiceNames() {
+		if check, has := ready.FromHealthcheck(l.Definition.Project.Services[name].HealthCheck); has {
+			options.Healthchecks[name] = check
+		}
 		service := l.Definition.Service(name)
 		options.About.Services[name] = assemble.Service{Kind: service.Kind, Role: service.Role, Ends: ends[name]}
 		c := probe.Component{Kind: service.Kind}

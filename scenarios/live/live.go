@@ -72,6 +72,8 @@ type Lab struct {
 	Definition      *labs.Lab
 	DefinitionError error
 
+	attached bool // ddsctl did not start it
+
 	engine  Engine
 	options Options
 	faults  *fault.Injector
@@ -101,9 +103,9 @@ func Open(ctx context.Context, e Engine, project string, options Options) (*Lab,
 	}
 	l := &Lab{Project: project, Slug: origin.Of(state).Slug, engine: e, options: options, helpers: map[string]*control.Client{}}
 	l.life, l.end = context.WithCancel(context.WithoutCancel(ctx))
-	define := options.Definition
-	if define == nil {
-		define = func(ctx context.Context, project string, state engine.State) (*labs.Lab, error) {
+	l.attached = origin.Of(state).Attached
+	if options.Definition == nil {
+		l.options.Definition = func(ctx context.Context, project string, state engine.State) (*labs.Lab, error) {
 			from := origin.Of(state)
 			if from.Attached {
 				return attached.Open(ctx, e, project, state, nil)
@@ -111,7 +113,7 @@ func Open(ctx context.Context, e Engine, project string, options Options) (*Lab,
 			return from.Open(ctx, project, nil)
 		}
 	}
-	if l.Definition, l.DefinitionError = define(ctx, project, state); l.DefinitionError != nil {
+	if l.Definition, l.DefinitionError = l.options.Definition(ctx, project, state); l.DefinitionError != nil {
 		l.Definition = nil
 	}
 	faultOptions := fault.Options{Project: project, Lock: l.lockFaults, Moved: l.configure}
@@ -245,14 +247,14 @@ func (l *Lab) helper(ctx context.Context, kind string) (*control.Client, error) 
 // Snapshots yields the state of the lab at every interval, until the caller leaves the loop or ctx ends. Each call
 // reads the lab independently.
 func (l *Lab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
-	return collect.Watch(ctx, l.engine, l.watching())
+	return l.watch(ctx, l.watching())
 }
 
 // Tap is like Snapshots, but the Snapshots also contain the single requests that tap selects.
 func (l *Lab) Tap(ctx context.Context, tap telemetry.Tap) iter.Seq2[telemetry.Snapshot, error] {
 	options := l.watching()
 	options.Tap = &tap
-	return collect.Watch(ctx, l.engine, options)
+	return l.watch(ctx, options)
 }
 
 // TapWithViews is like Tap, but also measures what the lab's views need. That can include commands in its nodes.
@@ -266,7 +268,7 @@ func (l *Lab) TapWithViews(ctx context.Context, tap telemetry.Tap) iter.Seq2[tel
 			options.Printers = append(options.Printers, printer)
 		}
 	}
-	return collect.Watch(ctx, l.engine, options)
+	return l.watch(ctx, options)
 }
 
 // SetInterval changes the time between Snapshots for later calls of Snapshots.

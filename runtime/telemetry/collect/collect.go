@@ -50,6 +50,8 @@ type Options struct {
 	Probes   map[string][]ready.Probe
 	Interval time.Duration // between Snapshots; 0 means DefaultInterval
 	Window   time.Duration // for rates; 0 means assemble.DefaultWindow
+	// Healthchecks contains the checks that the engine runs by itself, by service.
+	Healthchecks map[string]ready.Probe
 	// Tap selects single requests for Snapshot.Exchanges. nil means none.
 	Tap *telemetry.Tap
 	// Routes are what the project declares about its requests.
@@ -83,6 +85,7 @@ func Watch(ctx context.Context, e Engine, options Options) iter.Seq2[telemetry.S
 		for _, follow := range []func(context.Context){c.followEngine, c.followWire, c.followClient, c.pollUsage, c.pollInside, c.followLoopbacks} {
 			all.Go(func() { follow(ctx) })
 		}
+		all.Go(func() { c.pollStarting(ctx) })
 		for i := range options.Printers {
 			all.Go(func() { c.pollPrinter(ctx, i) })
 		}

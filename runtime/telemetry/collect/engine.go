@@ -93,6 +93,9 @@ func (c *collector) take(event engine.Event) bool {
 		if event.Kind == engine.KindContainer && (event.Action == "update" || event.Action == "start") {
 			delete(c.latest.limits, event.ID)
 		}
+		if event.Action == "die" || event.Action == "start" {
+			delete(c.latest.passed, event.ID)
+		}
 	})
 	return true
 }

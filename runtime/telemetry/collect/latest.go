@@ -53,6 +53,7 @@ type latest struct {
 	refused  map[string]string           // why a command failed, by container ID
 	printed  map[int][]printout          // by the index of the Printer
 	commands map[string]bool             // whether the readiness commands succeed
+	passed   map[string]bool             // the containers that have passed their healthcheck since their start
 
 	sidecars sidecar.Names
 	unread   map[string]error // why the loopback interface of a shared namespace is not read, by the ID of its owner
@@ -63,7 +64,8 @@ type latest struct {
 func newLatest(state engine.State) *latest {
 	return &latest{state: state, changed: make(chan struct{}), usage: map[string]engine.Usage{}, limits: map[string]engine.Detail{},
 		inside: map[string]assemble.Reading{}, refused: map[string]string{}, commands: map[string]bool{}, sources: map[string]telemetry.Source{},
-		requests: map[string]*requestStream{}, unread: map[string]error{}, printed: map[int][]printout{}}
+		requests: map[string]*requestStream{}, unread: map[string]error{}, printed: map[int][]printout{},
+		passed: map[string]bool{}}
 }
 
 // set changes the data.
@@ -99,7 +101,8 @@ const silence = 6
 func (l *latest) inputs(now time.Time, options Options) assemble.Inputs {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	in := assemble.Inputs{Time: now, State: l.state, Events: l.events, Records: l.records, States: l.states,
+	in := assemble.Inputs{Time: now, State: l.withPassed(l.state), Events: l.events,
+		Records: l.records, States: l.states,
 		Usage: map[string]engine.Usage{}, Readings: map[string]assemble.Reading{}, Ready: map[string]bool{}}
 	l.events = nil
 	bound := max(silence*options.Interval, 3*time.Second)

@@ -94,7 +94,7 @@ func (t *table) health(n telemetry.Node) string {
 	switch n.Health {
 	case telemetry.HealthReady:
 		return t.paint(text, lipgloss.NewStyle().Foreground(lipgloss.Green))
-	case telemetry.HealthFailing, telemetry.HealthDown:
+	case telemetry.HealthFailing, telemetry.HealthDown, telemetry.HealthOffline:
 		return t.paint(text, lipgloss.NewStyle().Foreground(lipgloss.Red).Bold(true))
 	case telemetry.HealthStarting:
 		return t.paint(text, lipgloss.NewStyle().Foreground(lipgloss.Yellow))

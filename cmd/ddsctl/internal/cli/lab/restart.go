@@ -60,14 +60,14 @@ kill a node without warning, as in a crash, use "ddsctl fault inject kill".`,
 func labRestart(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o restartOptions, args []string) error {
 	lab, words, err := ws.Split(ctx, args, workspace.PickFirst)
 	if err != nil {
-		return err
+		return explainMissing(ctx, ws, "", args, err)
 	}
 	if err := lab.RequireOwn("restart", fmt.Sprintf("use `docker compose -p %s restart`, or `ddsctl fault inject restart %s NODE` to restart a node as a fault", lab.Name, lab.Name)); err != nil {
 		return err
 	}
 	options := lifecycle.RestartOptions{NoWait: o.noWait, DryRun: o.dryRun}
 	if options.Only, err = lab.Selection(words); err != nil {
-		return err
+		return explainMissing(ctx, ws, lab.Name, words, err)
 	}
 	if cmd.Flags().Changed("timeout") {
 		options.Grace = &o.timeout

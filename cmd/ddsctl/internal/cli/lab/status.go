@@ -18,6 +18,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/judge/diagram"
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -35,6 +37,8 @@ type labStatus struct {
 	Nodes    []nodeStatus `json:"nodes"`
 	Networks []string     `json:"networks"`
 	Volumes  []string     `json:"volumes"`
+	Missing  []string     `json:"missing,omitempty"`  // declared nodes without a container
+	Problems []string     `json:"problems,omitempty"` // each with the command that solves it
 }
 
 type nodeStatus struct {
@@ -174,6 +178,7 @@ func statusOf(ctx context.Context, ws *workspace.Workspace, lab workspace.Lab, o
 		result.Volumes = append(result.Volumes, v.Name)
 	}
 	result.Ready = result.Ready && len(nodes) > 0
+	result.compareWith(diagram.Declare(lab.Opened), lab.State.Containers)
 	return result, nil
 }
 
@@ -182,14 +187,17 @@ func statusOf(ctx context.Context, ws *workspace.Workspace, lab workspace.Lab, o
 func prepare(ctx context.Context, ws *workspace.Workspace, lab workspace.Lab) (workspace.Lab, status.Options, error) {
 	lab.Lenient = true
 	var options status.Options
+	var files *labs.Lab
 	var reading sync.WaitGroup
 	reading.Go(func() {
-		if spec, ok := ws.SpecOf(ctx, lab); ok {
-			options = lookOptions(spec)
+		if read, ok := ws.Definition(ctx, lab); ok {
+			files = read
+			options = lookOptions(files.Spec())
 		}
 	})
 	healed, opened, err := ws.HealOverdue(ctx, lab)
 	reading.Wait()
+	healed.Opened = files
 	if opened != nil { // a lab is only opened if faults may be active
 		options.Healthchecks = nil
 	}
@@ -238,7 +246,19 @@ func printStatus(con *console.Console, s labStatus) error {
 	for _, n := range s.Nodes {
 		rows = append(rows, []string{"  " + n.Name, phase(con, n), health(con, n), portWords(n.Ports), imageWords(n.Image), uptime(n, time.Now())})
 	}
-	return con.Print(s, []string{"  NODE", "PHASE", "HEALTH", "PORTS", "IMAGE", "UPTIME"}, rows)
+	for _, name := range s.Missing {
+		missing := health(con, nodeStatus{Health: telemetry.HealthMissing})
+		rows = append(rows, []string{"  " + name, "-", missing, "", "", ""})
+	}
+	if err := con.Print(s, []string{"  NODE", "PHASE", "HEALTH", "PORTS", "IMAGE", "UPTIME"}, rows); err != nil {
+		return err
+	}
+	for _, problem := range s.Problems {
+		if _, err := fmt.Fprintln(con.Stdout, problem); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func phase(con *console.Console, n nodeStatus) string {
@@ -257,7 +277,7 @@ func health(con *console.Console, n nodeStatus) string {
 	switch n.Health {
 	case telemetry.HealthReady:
 		style = style.Foreground(lipgloss.Green)
-	case telemetry.HealthFailing, telemetry.HealthDown:
+	case telemetry.HealthFailing, telemetry.HealthDown, telemetry.HealthOffline, telemetry.HealthMissing:
 		style = style.Foreground(lipgloss.Red)
 	case telemetry.HealthUnknown:
 		text = "-"
