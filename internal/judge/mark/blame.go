@@ -15,11 +15,13 @@ type findings struct {
 	causes  map[*node]Mark
 	cutOff  map[*node]Mark
 	victims map[*node]bool // their own calls explain their trouble
+	excused map[*node]bool // something that is known to be broken explains it
 }
 
 // blame follows each symptom to its cause, starting with those of the users.
 func (l *lab) blame() findings {
-	f := findings{lab: l, causes: map[*node]Mark{}, cutOff: map[*node]Mark{}, victims: map[*node]bool{}}
+	f := findings{lab: l, causes: map[*node]Mark{}, cutOff: map[*node]Mark{}, victims: map[*node]bool{},
+		excused: map[*node]bool{}}
 	for _, users := range []bool{true, false} {
 		for _, c := range l.links {
 			if c.from.isUser() != users || c.internal() {
@@ -67,18 +69,26 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 		f.victims[c.to] = true
 		return
 	}
+	if c.hasKnownCause() {
+		f.excused[c.to] = true
+		return
+	}
 	other := f.lab.servedCaller(c, s)
 	if other != nil {
 		s.why = ", while " + c.to.Name + " serves " + other.Name + " as usual"
 	}
 	if s.delay >= minDelay && s.delay <= slowerBy*f.lab.noiseOn(c, load.TailLatency) { // a short timeout expires, too
+		c.busyAt = c.seen
+	}
+	if c.covers(c.busyAt) {
 		s.why += "; the machine is busy, which may be the cause"
 	}
 	if other != nil {
-		f.cutOff[c.from] = cmp.Or(f.cutOff[c.from], callersMark(s))
+		f.cutOff[c.from] = cmp.Or(f.cutOff[c.from], callersMark(s, c.isConclusive()))
 		return
 	}
-	f.causes[c.to] = cmp.Or(f.causes[c.to], Mark{Kind: s.Kind, Text: text(s), Reason: sentence(s), Cause: true})
+	found := Mark{Kind: s.Kind, Text: text(s), Reason: sentence(s), Cause: c.isConclusive()}
+	f.causes[c.to] = cmp.Or(f.causes[c.to], found)
 }
 
 // explains returns the symptom with which a node's call explains the symptom of one of its callers. That is reason
@@ -141,7 +151,7 @@ func (c *link) passesFailuresTo(caller *link, s Symptom) (operation, bool) {
 // servedCaller returns another caller that the target of a link serves well, or nil. The trouble is then on the way
 // or in the caller. Errors in responses are always the server's.
 func (l *lab) servedCaller(c *link, s Symptom) *node {
-	if c.from.isUser() || s.Kind == Fails && !s.lost {
+	if c.from.isUser() || c.covers(c.to.brokenAt) || (s.Kind == Fails && !s.lost) {
 		return nil
 	}
 	for _, other := range c.to.in {
@@ -170,11 +180,11 @@ func text(s Symptom) string {
 }
 
 // callersMark returns the mark of a caller that has trouble with a healthy server.
-func callersMark(s Symptom) Mark {
+func callersMark(s Symptom, cause bool) Mark {
 	if s.Kind == Slow {
-		return Mark{Kind: SlowLink, Text: "slow link to " + s.To, Reason: sentence(s), Cause: true}
+		return Mark{Kind: SlowLink, Text: "slow link to " + s.To, Reason: sentence(s), Cause: cause}
 	}
-	return Mark{Kind: CutOff, Text: "cannot reach " + s.To, Reason: sentence(s), Cause: true}
+	return Mark{Kind: CutOff, Text: "cannot reach " + s.To, Reason: sentence(s), Cause: cause}
 }
 
 // sentence returns a symptom as a sentence. The name of a node or an operation keeps its case.

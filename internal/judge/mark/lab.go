@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
 	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
 	"github.com/ddsctl/ddsctl/internal/judge/cancel"
+	"github.com/ddsctl/ddsctl/internal/judge/diagram"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -83,6 +84,7 @@ func (t *Tracker) read(s telemetry.Snapshot) *lab {
 		l.seconds = min(s.Time.Sub(t.clock).Seconds(), maxInterval)
 	}
 	t.clock = s.Time
+	s = diagram.WithMissing(s)
 	l.waits = t.disturbance(s)
 	for _, seen := range slices.Concat(s.Nodes, []telemetry.Node{{Name: host}, {Name: outside}}) {
 		n := &node{Node: seen, nodeState: remembered(t.nodes, seen.Name), group: groupOf(seen)}
@@ -105,11 +107,15 @@ func (t *Tracker) read(s telemetry.Snapshot) *lab {
 		c.faulty = len(seen.Faults) > 0 || slices.ContainsFunc(s.Faults, func(f telemetry.Fault) bool {
 			return slices.Contains(f.Nodes, seen.To)
 		})
+		if len(seen.Faults) > 0 {
+			c.faultAt = s.Time
+		}
 		c.noteCancelled(s.Exchanges, cancelled)
 		l.add(c, seen)
 	}
 	maps.DeleteFunc(t.nodes, func(_ string, n *nodeState) bool { return s.Time.Sub(n.seen) > forgetAfter })
 	maps.DeleteFunc(t.links, func(_ key, c *linkState) bool { return s.Time.Sub(c.seen) > forgetAfter })
+	l.noteBroken(s)
 	l.harm = l.findHarm()
 	return l
 }
@@ -197,7 +203,9 @@ func groupOf(n telemetry.Node) string {
 // isOut reports whether a node is known not to serve requests.
 func (n *node) isOut() bool {
 	running := n.Phase == engine.PhaseRunning || n.Phase == ""
-	return !running || n.Health == telemetry.HealthStarting || n.Health == telemetry.HealthDown
+	return !running || slices.Contains([]telemetry.Health{
+		telemetry.HealthStarting, telemetry.HealthDown, telemetry.HealthOffline, telemetry.HealthMissing,
+	}, n.Health)
 }
 
 func (n *node) isClient() bool { return n.Role == "client" || n.Kind == engine.HelperClient }

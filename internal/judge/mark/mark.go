@@ -6,7 +6,8 @@
 //   - harm that reaches users.
 //
 // The last two need no past, so they also work for an observer who arrives in the middle of a fault. Trouble is
-// followed down the links, and the mark goes to the last node whose own calls do not explain it.
+// followed down the links, and the mark goes to the last node whose own calls do not explain it. Trouble that a
+// known fault explains is never blamed on another node.
 //
 // A Tracker follows a running lab, and Compare judges a period against a healthy one. Both only calculate.
 package mark
@@ -33,6 +34,7 @@ const (
 	CPULimit Kind = "CPU limit"
 	Memory   Kind = "memory"
 	Queue    Kind = "queue"
+	Overload Kind = "at limit" // ddsctl's client does not send all the requests that are due
 )
 
 // Mark is a finding about a running node.
@@ -40,7 +42,7 @@ type Mark struct {
 	Kind   Kind
 	Text   string // a few words with a figure, such as "fails 35 %"
 	Reason string // one sentence
-	// Cause is true if others suffer from the node, and false if it is only strained.
+	// Cause is true if others suffer from the node, and false if it is only strained, or if that is not certain.
 	Cause bool
 }
 

@@ -18,6 +18,9 @@ type nodeState struct {
 	cpu, memory           gauge              // fractions of the limits
 	queue                 gauge              // requests
 	lowestLags            map[string]float64 // by topic
+	// When it last had a fault or was out of action, and when that was last true of something that it depends on.
+	brokenAt, dependedAt time.Time
+	untroubledAt         time.Time // when it last had no trouble of its own
 }
 
 // gauge is a figure of a node.
@@ -48,16 +51,20 @@ func (g *gauge) wasBelow(value float64) bool { return g.watched >= minWatched &&
 // judge updates the marks of a node.
 func (n *node) judge(l *lab, f findings) {
 	if n.isOut() {
-		*n.nodeState = nodeState{seen: n.seen}
+		*n.nodeState = nodeState{seen: n.seen, brokenAt: n.brokenAt}
 		return
 	}
 	own := cmp.Or(f.of(n), l.behind(n))
+	if own.Kind == "" && n.trouble.shown.Kind == "" {
+		n.untroubledAt = n.seen
+	}
+	own.Cause = own.Cause && !n.mayBePassingOn()
 	n.trouble.see(own)
-	if own.Kind == "" && f.victims[n] {
+	if own.Kind == "" && (f.victims[n] || f.excused[n]) {
 		n.trouble = settled{}
 	}
 	n.heat.see(l.heatOf(n))
-	strain := cmp.Or(l.strainOf(n, f.of(n).Kind != ""), l.slowReplica(n))
+	strain := cmp.Or(l.clientLimit(n), l.strainOf(n, f.of(n).Kind != ""), l.slowReplica(n))
 	if f.victims[n] && (strain.Kind == Queue || strain.Kind == Slow) { // it only waits for others
 		n.strain = settled{}
 		return

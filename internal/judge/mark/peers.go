@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
@@ -152,9 +153,14 @@ func (l *lab) groupWork(group string) groupWork {
 	return sum
 }
 
-// hindered reports whether calls to a node fail. It may then get less than its share, which makes no peer hot.
+// hindered reports whether calls to a node fail, or it has just been broken. It may then get less than its share, which
+// makes no peer hot.
 func (n *node) hindered() bool {
-	return slices.ContainsFunc(n.in, func(c *link) bool { return c.ErrorRate != nil && *c.ErrorRate > minErrors })
+	const averaged = 20 * time.Second // for so long, a gap lowers recentWork noticeably
+	return slices.ContainsFunc(n.in, func(c *link) bool {
+		fails := c.ErrorRate != nil && *c.ErrorRate > minErrors
+		return fails || min(c.seen.Sub(c.faultAt), c.seen.Sub(n.brokenAt)) < averaged
+	})
 }
 
 func (n *node) isBroker() bool {

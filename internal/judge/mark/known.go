@@ -1,0 +1,78 @@
+package mark
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/judge/diagram"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// What is known to be broken is not guessed from figures: a fault, or a node that is out of action.
+
+// aftermath is how long after a fault its requests may still end: they wait for a timeout, or for TCP to try again.
+const aftermath = 5 * time.Second
+
+// noteBroken remembers which nodes are broken now, and which depend on something that is.
+func (l *lab) noteBroken(s telemetry.Snapshot) {
+	for _, n := range l.order {
+		carried := func(f telemetry.Fault) bool { return diagram.Carries(n.Node, f) }
+		if slices.ContainsFunc(s.Faults, carried) || (n.isOut() && n.Health != telemetry.HealthCompleted) {
+			n.brokenAt = s.Time
+		}
+	}
+	for _, seen := range s.Links {
+		from, to := l.nodes[seen.From], l.nodes[seen.To]
+		if from == nil || to == nil {
+			continue
+		}
+		if len(seen.Faults) > 0 || to.brokenAt.Equal(s.Time) {
+			from.depend(s.Time)
+		}
+		if from.group == to.group && (len(seen.Faults) > 0 || from.brokenAt.Equal(s.Time)) {
+			to.depend(s.Time)
+		}
+	}
+}
+
+// depend notes that a node depends on something broken, and so do its callers and the other members of its cluster.
+func (n *node) depend(now time.Time) {
+	if n.dependedAt.Equal(now) {
+		return
+	}
+	n.dependedAt = now
+	for _, c := range n.in {
+		c.from.depend(now)
+	}
+	for _, c := range n.out {
+		if c.internal() {
+			c.to.depend(now)
+		}
+	}
+}
+
+// covers reports whether the figures of a link can include the effects of something that was last seen at a time.
+func (c *link) covers(at time.Time) bool { return c.seen.Sub(at) <= c.Period+aftermath }
+
+// hasKnownCause reports whether something broken, other than its target, explains the trouble on a link: the link
+// itself, its caller, or something that its target depends on.
+func (c *link) hasKnownCause() bool {
+	if c.to.brokenAt.Equal(c.seen) {
+		return false
+	}
+	return c.covers(c.faultAt) || c.covers(c.from.brokenAt) || c.covers(c.to.dependedAt)
+}
+
+// isConclusive reports whether the trouble on a link is enough to name a cause. It is not if the machine was busy, or
+// if the caller struggles with something else that is broken, which can also spoil its other calls.
+func (c *link) isConclusive() bool {
+	return c.to.brokenAt.Equal(c.seen) || (!c.covers(c.busyAt) && !c.covers(c.from.dependedAt))
+}
+
+// reportWithin is how long the engine may take to report that a container was removed or disconnected.
+const reportWithin = 3 * time.Second
+
+// mayBePassingOn reports whether a node's trouble is so new that the loss of a node that it calls may be unknown yet.
+func (n *node) mayBePassingOn() bool {
+	return len(n.out) > 0 && !n.brokenAt.Equal(n.seen) && n.seen.Sub(n.untroubledAt) < reportWithin
+}

@@ -1,0 +1,54 @@
+package mark_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/judge/mark"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// causes returns the nodes that are named as a cause at the end.
+func causes(phases ...phase) (names []string) {
+	var tracker mark.Tracker
+	snapshots := play(phases...)
+	for _, s := range snapshots {
+		tracker.Add(s)
+	}
+	for _, n := range snapshots[len(snapshots)-1].Nodes {
+		if found := tracker.Of(n.Name); len(found) > 0 && found[0].Cause {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}
+
+func TestTroubleThatAKnownFaultExplainsIsBlamedOnNoOtherNode(t *testing.T) {
+	slow := during(5, get("client>web", 20, 0, 0.3), back)
+	delayed := slow.with(func(s *telemetry.Snapshot) {
+		s.Faults = []telemetry.Fault{{ID: "1", Kind: "delay", Target: "client->web", Nodes: []string{"client", "web"}}}
+		s.Links[0].Faults = []string{"1"}
+	})
+	limited := slow.with(func(s *telemetry.Snapshot) {
+		s.Faults = []telemetry.Fault{{ID: "1", Kind: "cpu", Target: "web", Nodes: []string{"web"}}}
+	})
+	require.Equal(t, []string{"web"}, causes(healthy, slow))
+	require.Equal(t, []string{"web"}, causes(healthy, limited), "the fault is its own")
+	_, ever := marks(play(healthy, delayed, slow))
+	require.Empty(t, ever, "the figures still cover the delay")
+	require.Equal(t, []string{"web"}, causes(healthy, delayed, slow, slow, slow), "the trouble outlasts the delay")
+	require.Empty(t, causes(healthy, slow.with(func(s *telemetry.Snapshot) { s.Waited = 0.03 })))
+}
+
+func TestAClientThatCannotSendItsRequestsNamesItsLimit(t *testing.T) {
+	for late, want := range map[float64]string{0: "all its connections are in use", 2: "lacks the processor time"} {
+		last, _ := marks(play(healthy, healthy.with(func(s *telemetry.Snapshot) {
+			users := &s.Traffic[0]
+			users.Asked, users.Achieved, users.Late = 200, 200, late
+			users.Errors = map[string]float64{"no_connection": 180}
+		})))
+		require.Len(t, last, 1)
+		require.Regexp(t, "^client .*"+want, last[0])
+	}
+}
