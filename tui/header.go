@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -127,10 +128,14 @@ func (m *Model) headline(words bool) []headPiece {
 			headPiece{figure.Percent(share), ink, cell.Bold})
 	}
 	if p99 > 0 {
-		out = append(out, headPiece{"  p99 ", cell.Dim, 0}, headPiece{figure.Seconds(p99), cell.Third, cell.Bold})
+		text := figure.Seconds(p99)
+		if len(m.last.Traffic) > 1 { // it is that of the slowest workload
+			text = "≤" + text
+		}
+		out = append(out, headPiece{"  p99 ", cell.Dim, 0}, headPiece{text, cell.Third, cell.Bold})
 	}
 	if period > 0 {
-		out = append(out, headPiece{"  last " + figure.Duration(period), cell.Dim, 0})
+		out = append(out, headPiece{"  last " + figure.Duration(max(period, time.Second)), cell.Dim, 0})
 	}
 	return out
 }
@@ -161,6 +166,9 @@ func (m *Model) state() (string, cell.Ink) {
 	}
 	if age := m.options.Now().Sub(m.seen); age > stale {
 		return "◐ data is " + figure.Duration(age) + " old", cell.Warn
+	}
+	if series.LinksUnmeasured(m.last) {
+		return "◐ links not measured", cell.Warn
 	}
 	return clock + " ● live", cell.Good
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
+	drawn "github.com/ddsctl/ddsctl/internal/judge/diagram"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/history"
@@ -453,7 +454,8 @@ func (m *Model) data() pane.Data {
 	if m.timeline.paused || m.watch != nil && m.watch.session.Replay {
 		now = m.last.Time
 	}
-	return pane.Data{Snapshot: m.last, History: m.history, Now: now, Braille: m.theme.Braille, ASCII: m.theme.ASCII, Color: !m.theme.NoColor,
+	return pane.Data{Snapshot: drawn.WithMissing(m.last), History: m.history, Now: now,
+		Braille: m.theme.Braille, ASCII: m.theme.ASCII, Color: !m.theme.NoColor,
 		Strains: m.memory.Strains(), Shells: m.shells}
 }
 

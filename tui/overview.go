@@ -132,7 +132,7 @@ func (m *Model) drawGraph(r cell.Region) {
 		m.drawNodes(r.Panel("nodes", right, true), m.data())
 		return
 	}
-	if legend := linkLegend(m.data().Snapshot.Links); cell.Width(legend+right)+20 <= r.W {
+	if legend := linkLegend(m.last); cell.Width(legend+right)+20 <= r.W {
 		right = legend + right
 	}
 	box := r.Panel("topology", right, true)
@@ -143,9 +143,9 @@ func (m *Model) drawGraph(r cell.Region) {
 }
 
 // linkLegend names the figures on the links and their period, or returns "" if there are only bytes.
-func linkLegend(links []telemetry.Link) string {
+func linkLegend(s telemetry.Snapshot) string {
 	var shortest, longest time.Duration
-	for _, l := range links {
+	for _, l := range s.Links {
 		if r := l.Requests; r != nil && r.Rate > 0 && l.From != "host" {
 			shortest, longest = min(cmp.Or(shortest, r.Period), r.Period), max(longest, r.Period)
 		}
@@ -153,8 +153,13 @@ func linkLegend(links []telemetry.Link) string {
 	if longest == 0 {
 		return ""
 	}
-	period := figure.Duration(longest)
-	if from := figure.Duration(shortest); from != period {
+	for _, t := range s.Traffic { // the client's links can have its figures
+		if t.Steady != nil {
+			shortest, longest = min(shortest, t.Steady.Period), max(longest, t.Steady.Period)
+		}
+	}
+	period := figure.Duration(max(longest, time.Second))
+	if from := figure.Duration(max(shortest, time.Second)); from != period {
 		period = from + " to " + period
 	}
 	return "rate, errors and p99 of the last " + period + "   "

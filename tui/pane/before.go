@@ -49,7 +49,8 @@ func before(d Data, w *history.Workload) []piece {
 		return nil
 	}
 	failed, _ := mean(&w.Failed)
-	out := []piece{say(cell.Dim, "before the fault "), say(cell.First, figure.Rate(math.Round(achieved))), say(cell.Plain, "  "+figure.Percent(failed/achieved)), say(cell.Dim, " errors")}
+	out := []piece{say(cell.Dim, "before the fault "), say(cell.First, figure.Rate(achieved)),
+		say(cell.Plain, "  "+figure.Percent(failed/achieved)), say(cell.Dim, " errors")}
 	if p99, n := mean(&w.P99); n > 0 {
 		out = append(out, say(cell.Dim, "  p99 "), say(cell.Third, figure.Seconds(p99)))
 	}

@@ -3,10 +3,14 @@ package pane
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/judge/diagram"
+	"github.com/ddsctl/ddsctl/internal/judge/mark"
+	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
@@ -210,21 +214,21 @@ func Exercises(r cell.Region, exercises []Exercise, selected int, scroll *Scroll
 
 // troubles describes the nodes that need attention although no fault explains it.
 func troubles(d Data) [][]piece {
-	explained := map[string]bool{}
-	for _, f := range d.Snapshot.Faults {
-		for _, n := range f.Nodes {
-			explained[n] = true
-		}
-	}
 	var bad, strained [][]piece
 	for _, n := range d.Snapshot.Nodes {
-		mark, strain := topology.Of(n), d.Strains[n.Name]
+		state, strain := topology.Of(n), d.Strains[n.Name]
+		restore := diagram.Restore(d.Snapshot.Project, d.Snapshot.Attached, n)
 		switch {
-		case explained[n.Name]:
-		case mark.Ink == cell.Bad:
-			bad = append(bad, []piece{loud(cell.Bad, string(mark.Symbol)+" "+n.Name+" "), say(cell.Bad, mark.Word)})
+		case restore != "":
+			bad = append(bad, []piece{loud(cell.Bad, "✗ "+n.Name+" "), say(cell.Bad, state.Word),
+				say(cell.Dim, ", restore it: "), say(cell.Plain, restore)})
+		case slices.ContainsFunc(d.Snapshot.Faults, func(f telemetry.Fault) bool { return diagram.Carries(n, f) }):
+		case state.Ink == cell.Bad:
+			bad = append(bad, []piece{loud(cell.Bad, string(state.Symbol)+" "+n.Name+" "), say(cell.Bad, state.Word)})
 		case strain.Cause:
 			bad = append(bad, []piece{loud(cell.Bad, "▲ "+n.Name+" "), say(cell.Bad, strain.Text)})
+		case strain.Word == string(mark.Overload) && len(d.Snapshot.Faults) == 0: // nothing else explains the errors
+			strained = slices.Insert(strained, 0, []piece{say(cell.Warn, strain.Reason)})
 		case strain.Text != "":
 			strained = append(strained, []piece{loud(cell.Warn, n.Name+" "), say(cell.Warn, strain.Text)})
 		}
@@ -239,6 +243,10 @@ func Faults(r cell.Region, d Data) {
 		all = append(all, FaultWords(f, d.Now))
 	}
 	all = append(all, troubles(d)...)
+	if s := d.Snapshot; series.WireLost(s) {
+		all = append(all, []piece{loud(cell.Warn, "the wire is down"), say(cell.Dim, ", restore it: "),
+			say(cell.Plain, diagram.RestoreWire(s.Project, s.Attached))})
+	}
 	if d.Snapshot.FiguresOnly {
 		all = append(all, []piece{say(cell.Faint, "on call: faults and marks are hidden")})
 	} else if d.Snapshot.Concealed {

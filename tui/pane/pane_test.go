@@ -154,3 +154,16 @@ func TestPanelsStandAtEverySizeWithEverySnapshot(t *testing.T) {
 		})
 	})
 }
+
+func TestALowRateBeforeTheFaultIsNotRoundedAway(t *testing.T) {
+	lab, d := watched(synth.ShardedRedis(), 1)
+	for i := range 60 {
+		if i == 55 {
+			lab.Kill("redis-2")
+		}
+		d.Snapshot = lab.Next()
+		d.Snapshot.Traffic = []telemetry.Traffic{{Workload: "kv", Achieved: 0.4, Succeeded: 0.4}}
+		d.History.Add(d.Snapshot)
+	}
+	require.Contains(t, draw(60, 16, func(r cell.Region) { pane.Traffic(r, d, "kv") }), "before the fault 0.40/s")
+}

@@ -7,6 +7,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/judge/diagram"
+	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/chart"
 	"github.com/ddsctl/ddsctl/tui/topology"
@@ -33,8 +35,10 @@ func contains(filter string, texts ...string) bool {
 func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scroll *Scroll) int {
 	faulted := map[string]telemetry.Fault{}
 	for _, f := range d.Snapshot.Faults {
-		for _, n := range f.Nodes {
-			faulted[n] = f
+		for _, n := range nodes {
+			if diagram.Carries(n, f) {
+				faulted[n.Name] = f
+			}
 		}
 	}
 	const stateWidth = 9
@@ -95,7 +99,7 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 				chart.Spark(r, x, y, w, filled(&h.CPU, w), cell.In(cell.First).On(base.BG))
 			}
 		}},
-		{title: "METRICS", width: 13, rank: 3, grow: true, draw: metrics},
+		{title: "OWN METRICS", width: 13, rank: 3, grow: true, draw: metrics},
 	}
 	row := slices.IndexFunc(nodes, func(n telemetry.Node) bool { return n.Name == selected })
 	return table(r, columns, len(nodes), row, scroll)
@@ -145,8 +149,12 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 	to := widest(links, "TO", func(l telemetry.Link) string { return fmt.Sprintf("%s:%d", l.To, l.Port) })
 	const rateAndErrors = 21
 	from, to = share(from, to, max(r.W-rateAndErrors, 46))
+	unmeasured := series.LinksUnmeasured(d.Snapshot)
 	flow := func(pick func(telemetry.Link) telemetry.LinkFlow, value func(telemetry.LinkFlow) string) func(int) (string, cell.Style) {
 		return func(i int) (string, cell.Style) {
+			if unmeasured {
+				return "-", cell.In(cell.Faint)
+			}
 			ink := cell.Plain
 			if pick(links[i]).BytesPerSecond == 0 {
 				ink = cell.Faint
@@ -156,8 +164,8 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 	}
 	trend := func(r cell.Region, x, y, w, row int, base cell.Style) {
 		w = min(w, 40)
-		series := d.History.Links[[2]string{links[row].From, links[row].To}]
-		chart.Spark(r, x, y, w, filled(series, w), cell.In(cell.Info).On(base.BG))
+		past := d.History.Links[[2]string{links[row].From, links[row].To}]
+		chart.Spark(r, x, y, w, filled(past, w), cell.In(cell.Info).On(base.BG))
 	}
 	forward := func(l telemetry.Link) telemetry.LinkFlow { return l.Forward }
 	backward := func(l telemetry.Link) telemetry.LinkFlow { return l.Backward }
@@ -179,6 +187,9 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 		textColumn("←", 8, behind+3, true, flow(backward, func(f telemetry.LinkFlow) string { return figure.ByteRate(f.BytesPerSecond) })),
 		textColumn("PACKETS", 8, behind+5, true, flow(forward, func(f telemetry.LinkFlow) string { return figure.Rate(f.PacketsPerSecond) })),
 		textColumn("DROPPED", 8, behind+6, true, func(i int) (string, cell.Style) {
+			if unmeasured {
+				return "-", cell.In(cell.Faint)
+			}
 			n := links[i].Forward.Dropped + links[i].Backward.Dropped
 			if n == 0 {
 				return "0", cell.In(cell.Faint)
@@ -205,6 +216,8 @@ func linkState(l telemetry.Link, d Data) (string, cell.Style) {
 		}
 	}
 	switch {
+	case !l.Observed && series.LinksUnmeasured(d.Snapshot):
+		return "unmeasured", cell.In(cell.Warn)
 	case !l.Observed:
 		return "silent", cell.In(cell.Faint)
 	case l.Forward.BytesPerSecond+l.Backward.BytesPerSecond == 0 && (l.Requests == nil || l.Requests.Rate == 0):

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
@@ -109,7 +110,7 @@ func rates(r cell.Region, t telemetry.Traffic) int {
 	}
 	pieces = append(pieces, say(cell.Dim, "  errors "), loud(errorInk(share), figure.Percent(share)))
 	if t.Steady != nil {
-		pieces = append(pieces, say(cell.Dim, "  last "+figure.Duration(t.Steady.Period)))
+		pieces = append(pieces, say(cell.Dim, "  last "+figure.Duration(max(t.Steady.Period, time.Second))))
 	}
 	if t.Dropped > 0 {
 		pieces = append(pieces, say(cell.Dim, "  dropped "), loud(cell.Bad, figure.Rate(t.Dropped)))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/chart"
 )
 
@@ -130,6 +131,7 @@ func (v *View) drawBox(r cell.Region, i int, p Picture) {
 			inner = b.Sub(1, 1, b.W-2, b.H-2)
 		}
 		v.drawGroup(inner, it, dimmed)
+		drawInnerFaults(b.Sub(1, b.H-1, b.W-2, 1), it, v.memory.innerFaults(it))
 		return
 	}
 	rows := inner.H
@@ -221,6 +223,8 @@ func (it *item) border(worst *node, chosen bool) (cell.Style, cell.Weight) {
 		border, weight = cell.In(cell.Focus).With(cell.Bold), cell.Heavy
 	case mark == ghost:
 		border, weight = cell.In(cell.Faint), cell.Dashed
+	case worst.Health == telemetry.HealthMissing:
+		border, weight = cell.In(cell.Bad), cell.Dashed
 	case worst.severity == 3:
 		border, weight = cell.In(cell.Bad).With(cell.Bold), cell.Heavy
 	case worst.severity > 0:
@@ -246,6 +250,8 @@ func (v *View) drawLine(b cell.Region, it *item, n *node, name string, title cel
 	if it.folded() {
 		if n.severity > 0 {
 			drawCounts(b, used+1, it, b.W-used-1)
+		} else {
+			drawInnerFaults(b.Sub(used, 0, b.W-used, 1), it, v.memory.innerFaults(it))
 		}
 		return
 	}

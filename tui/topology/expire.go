@@ -2,7 +2,6 @@ package topology
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -48,12 +47,9 @@ func inUse(l telemetry.Link) bool {
 }
 
 // expire removes what no longer exists, and reports whether the picture has changed.
-func (m *Memory) expire(s telemetry.Snapshot) (changed bool) {
-	counted := !slices.ContainsFunc(s.Sources, func(source telemetry.Source) bool {
-		return source.Name == "wire" && source.State == telemetry.SourceAbsent
-	})
+func (m *Memory) expire() (changed bool) {
 	for name, n := range m.nodes {
-		if n.present || n.outsider && !counted {
+		if n.present || (n.outsider && m.unmeasured) {
 			continue
 		}
 		if m.clock.Sub(n.seen) > ghostTime || m.renamed(n) {
@@ -64,7 +60,7 @@ func (m *Memory) expire(s telemetry.Snapshot) (changed bool) {
 	if changed {
 		m.dropLooseEnds()
 	}
-	if !counted { // nothing is known about the links
+	if m.unmeasured {
 		return changed
 	}
 	for name, l := range m.links {

@@ -102,6 +102,8 @@ func (s *stroke) parts() (out []part) {
 		return s.attributed(append(out, s.load.parts()...))
 	case len(out) > 0:
 		return out
+	case s.unknown:
+		return []part{word(cell.Warn, "not measured", "no data", "?")}
 	case !s.observed:
 		return []part{word(cell.Faint, "silent")}
 	case s.bytes == 0:

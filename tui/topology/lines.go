@@ -58,6 +58,9 @@ func (v *View) lines(it *item, n *node, width, count int) []line {
 	if n.workloads > 0 {
 		add(n.results(width))
 		if p99 := figure.Seconds(n.p99); n.p99 > 0 {
+			if n.workloads > 1 {
+				p99 = "≤" + p99
+			}
 			add(whole(width, "p99 "+p99, p99), cell.Dim)
 		}
 	}
@@ -126,7 +129,7 @@ func (n *node) stateLines(width int) (out []line) {
 	}
 	for _, f := range n.faults {
 		if len(out) == 0 || f.Kind != "kill" && f.Kind != "pause" && f.Kind != "stop" {
-			kind := fmt.Sprintf("%c %s", FaultMark, f.Kind)
+			kind := fmt.Sprintf("%c %s", FaultSymbol(f.Kind), f.Kind)
 			add(fitting(width, kind+" "+f.Detail, kind), cell.Warn)
 		}
 	}

@@ -27,6 +27,7 @@ type stroke struct {
 	present   bool
 	pulled    bool
 	bare      bool // it has no figures
+	unknown   bool // nothing measures it
 	decrypted bool // it carries plain HTTP from a node that gets TLS
 	faults    []telemetry.Fault
 	lit       bool // connected to the selected node
@@ -84,7 +85,7 @@ func (v *View) strokes(p Picture) []*stroke {
 	out := make([]*stroke, 0, len(v.scene.routes))
 	topRate, topBytes := 0.0, 0.0
 	for i, b := range v.scene.routes {
-		s := &stroke{route: &v.scene.plan.Routes[i], pulled: b.pulled(), bare: p.Bare}
+		s := &stroke{route: &v.scene.plan.Routes[i], pulled: b.pulled(), bare: p.Bare, unknown: v.memory.unmeasured}
 		if len(s.route.Steps) == 0 {
 			continue
 		}

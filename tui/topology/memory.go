@@ -5,10 +5,11 @@ package topology
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/diagram"
 	"github.com/ddsctl/ddsctl/internal/judge/mark"
+	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -98,6 +99,7 @@ type Memory struct {
 	byNeed  []telemetry.Node // nil after a change
 
 	client, declared bool // the lab has had a client, and declared links
+	unmeasured       bool // nothing is known about the traffic on links
 }
 
 // NewMemory returns an empty Memory.
@@ -116,6 +118,8 @@ func (m *Memory) Reset() {
 func (m *Memory) Update(s telemetry.Snapshot) {
 	m.clock, m.byNeed = s.Time, nil
 	m.updates++
+	m.unmeasured = series.LinksUnmeasured(s)
+	s = diagram.WithMissing(s)
 	for _, n := range m.nodes {
 		n.present = false
 	}
@@ -141,7 +145,7 @@ func (m *Memory) Update(s telemetry.Snapshot) {
 	changed = m.dropRenamed() || changed
 	changed = m.seeDiagram(s) || changed
 	changed = m.findCasual() || changed
-	if m.expire(s) || changed {
+	if m.expire() || changed {
 		m.arrange()
 	}
 	m.listen(s.Links)
@@ -217,14 +221,12 @@ func (m *Memory) see(seen telemetry.Node, s telemetry.Snapshot, outsider bool) (
 		n.machine, fresh = "", true
 	}
 	for _, f := range s.Faults {
-		if slices.Contains(f.Nodes, seen.Name) && !isLinkFault(f) {
+		if diagram.Carries(seen, f) {
 			n.faults = append(n.faults, f)
 		}
 	}
 	return fresh
 }
-
-func isLinkFault(f telemetry.Fault) bool { return strings.ContainsAny(f.Target, ">|") }
 
 func (m *Memory) seeLink(seen telemetry.Link, faults []telemetry.Fault) (fresh bool) {
 	if m.nodes[seen.From] == nil || m.nodes[seen.To] == nil || seen.From == seen.To {
@@ -247,63 +249,6 @@ func (m *Memory) seeLink(seen telemetry.Link, faults []telemetry.Fault) (fresh b
 		}
 	}
 	return fresh
-}
-
-// traffic adds the results of workloads to the links of their clients, and to those of their links whose responses the wire cannot
-// read.
-func (m *Memory) traffic(all []telemetry.Traffic) {
-	measured := map[*link]load{}
-	for _, t := range all {
-		t = t.Steadied()
-		if client := m.nodes[t.Client]; client != nil {
-			client.workloads++
-			client.achieved += t.Achieved
-			client.errs += t.Achieved - t.Succeeded
-			client.p99 = max(client.p99, t.Latency.P99)
-		}
-		host := targetHost(t.Target)
-		for name, l := range m.links {
-			if name.from != t.Client {
-				continue
-			}
-			if to := m.nodes[name.to]; to != nil && (to.Name == host || to.Service == host && m.replicas(host) == 1) {
-				sum := measured[l]
-				sum.add(load{known: true, rate: t.Achieved, judged: t.Achieved, failed: t.Achieved - t.Succeeded, p99: t.Latency.P99})
-				measured[l] = sum
-			}
-		}
-	}
-	for l, sum := range measured {
-		switch {
-		case !l.load.known, l.load.rate == 0 && l.load.waiting == 0: // such as connections that the server closes at once
-			l.load = sum
-		case l.load.opaque != "":
-			l.load.judged, l.load.failed = sum.judged, sum.failed
-		}
-	}
-}
-
-func (m *Memory) replicas(service string) int {
-	n := 0
-	for _, o := range m.nodes {
-		if o.Service == service {
-			n++
-		}
-	}
-	return n
-}
-
-func targetHost(target string) string {
-	if _, rest, ok := strings.Cut(target, "://"); ok {
-		target = rest
-	}
-	if _, rest, ok := strings.Cut(target, "@"); ok {
-		target = rest
-	}
-	if i := strings.IndexAny(target, ":/,"); i >= 0 {
-		target = target[:i]
-	}
-	return target
 }
 
 func (m *Memory) arrange() {

@@ -39,7 +39,7 @@ func TestThePictureOfARealLabShowsWhatItTeaches(t *testing.T) {
 		{lab: "hot-shard", causes: []string{"shard-c"},
 			shows: []string{`▲ shard-c`, `hot: 2\.\d×`, `6\d/s.*\n.*✗ 4\d %.*\n.*p99 2\.\ds`}},
 		{lab: "deadlines", causes: []string{"database"}, shows: []string{`▲ database`, `\d+ in queue`}},
-		{lab: "caching-layer", shows: []string{`hit 89 %`, `247/s`}, never: "op/s"},
+		{lab: "caching-layer", shows: []string{`hit 89 %`, `│ 242/s +┝━+ 242/s`}, never: "op/s"},
 		{lab: "etcd-locks", shows: []string{`contender-3.*\n.*holds the lock`}},
 		{lab: "https-sidecar", shows: []string{`TLS +\d+/s.*▶.*\d+/s.*▶`}, never: "╌"},
 		{lab: "signup-flow", shows: []string{`≡ choices`, `lag 86`, `≡ sign-ups`}},

@@ -26,9 +26,8 @@ func TestARetryStormShowsItsRatesAndItsCause(t *testing.T) {
 	}
 	frame := draw(v, wide, high, still)
 	require.Regexp(t, ` 8/s .* 24/s .* 72/s .* 216/s `, frame)
-	require.Len(t, m.Strains(), 1)
-	require.Equal(t, "fails 100 %", m.Strains()["database"].Text)
-	require.Contains(t, frame, "▲ database")
+	require.Empty(t, m.Strains(), "the cause is on a link")
+	require.Regexp(t, `↯ (delay )?300ms`, frame)
 	require.Contains(t, draw(v, narrow, low, still), "✗")
 }
 
@@ -39,6 +38,9 @@ func TestAnIncidentShowsTheFiguresOfAStormButNoSuspect(t *testing.T) {
 		for range 4 {
 			s := lab.Next()
 			s.Faults = nil
+			for i := range s.Links {
+				s.Links[i].Faults = nil
+			}
 			s.FiguresOnly = hidden
 			m.Update(s)
 		}

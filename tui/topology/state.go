@@ -28,6 +28,8 @@ func Of(n telemetry.Node) Mark {
 		return Mark{'✗', cell.Bad, "down"}
 	}
 	switch n.Health {
+	case telemetry.HealthMissing, telemetry.HealthOffline:
+		return Mark{'✗', cell.Bad, string(n.Health)}
 	case telemetry.HealthReady:
 		return Mark{'●', cell.Good, "ready"}
 	case telemetry.HealthStarting:

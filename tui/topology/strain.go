@@ -48,7 +48,7 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 		}
 	}
 	for _, seen := range s.Links {
-		if l := m.links[linkName{seen.From, seen.To}]; l != nil && m.marks.Cancels(seen) {
+		if l := m.links[linkName{seen.From, seen.To}]; l != nil && l.load.lost > 0 && m.marks.Cancels(seen) {
 			l.load.cancelled, l.load.failed, l.load.lost = l.load.lost, 0, 0
 		}
 	}
@@ -81,7 +81,7 @@ func (n *node) isCause() bool { return len(n.strains) > 0 && n.strains[0].Cause 
 // out reports whether a node is known not to serve requests.
 func (n *node) out() bool {
 	state := n.mark()
-	return !n.present || state.Ink == cell.Warn || state.Word == "down"
+	return !n.present || state.Ink == cell.Warn || state.Symbol == '✗'
 }
 
 // need returns how much attention a node needs: 3 if it is down or failing or causes trouble, 2 if it is not ready or has

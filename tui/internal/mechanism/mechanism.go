@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -161,6 +162,9 @@ func (v *View) compose(recent []telemetry.Snapshot, past history) Picture {
 	}
 	measured, why := past.lastMeasured()
 	p := v.present(measured)
+	if period := v.averaged(); p.Aside == "" && period > 0 && v.before.IsZero() { // the header has a period of its own
+		p.Aside = "last " + figure.Duration(period)
+	}
 	if len(measured) < len(past) {
 		p.Aside = "as it was " + ago(past.now().time, measured.now().time)
 		p.remarks = append(p.remarks, why)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/judge/diagram"
 	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -119,8 +120,11 @@ func (v *View) tableOf(s telemetry.Snapshot) *table {
 	}
 	t := &table{time: s.Time, rows: rows{}, runs: map[string]rows{}, states: map[string]string{},
 		reporting: map[string]bool{}, faults: s.Faults}
-	for _, n := range s.Nodes {
+	for _, n := range diagram.WithMissing(s).Nodes {
 		t.states[n.Name], t.reporting[n.Name] = series.StateOf(n), len(n.Stats)+len(n.Series) > 0
+	}
+	if v.lacksLinks(s) { // its other series would look like the whole
+		return t
 	}
 	for i, p := range v.series {
 		for _, point := range p.query.Read(s) {
@@ -140,6 +144,12 @@ func (v *View) tableOf(s telemetry.Snapshot) *table {
 		}
 	}
 	return t
+}
+
+// lacksLinks reports whether the view needs figures of links that were not measured.
+func (v *View) lacksLinks(s telemetry.Snapshot) bool {
+	return series.LinksUnmeasured(s) &&
+		slices.ContainsFunc(v.series, func(p placed) bool { return p.query.ReadsLinks() })
 }
 
 // parts returns the parts of all rows, in the order in which they are drawn.
@@ -282,6 +292,8 @@ func (h history) mean(name string, period time.Duration) *row {
 // inaction describes the states in which a node measures nothing.
 var inaction = map[string]remark{
 	string(telemetry.HealthDown):      {"✗ down", cell.Bad},
+	string(telemetry.HealthMissing):   {"✗ missing", cell.Bad},
+	string(telemetry.HealthOffline):   {"✗ offline", cell.Bad},
 	series.Paused:                     {"‖ paused", cell.Warn},
 	string(telemetry.HealthStarting):  {"◐ starting", cell.Warn},
 	string(telemetry.HealthCompleted): {"■ completed", cell.Dim},

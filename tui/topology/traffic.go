@@ -1,0 +1,78 @@
+package topology
+
+import (
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/judge/mark"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// traffic adds the results of workloads to their clients and their links. If the wire has counted the same requests,
+// the client's figures replace the wire's, whose period differs, so that the link agrees with the header.
+func (m *Memory) traffic(all []telemetry.Traffic) {
+	measured := map[*link]load{}
+	same := true
+	for _, t := range all {
+		t = t.Steadied()
+		if client := m.nodes[t.Client]; client != nil {
+			client.workloads++
+			client.achieved += t.Achieved
+			client.errs += t.Achieved - t.Succeeded
+			client.p99 = max(client.p99, t.Latency.P99)
+		}
+		host, linked := targetHost(t.Target), false
+		for name, l := range m.links {
+			if name.from != t.Client {
+				continue
+			}
+			if to := m.nodes[name.to]; to != nil && (to.Name == host || (to.Service == host && m.replicas(host) == 1)) {
+				sum := measured[l]
+				sum.add(load{known: true, rate: t.Achieved, judged: t.Achieved, failed: t.Achieved - t.Succeeded,
+					p99: t.Latency.P99})
+				measured[l] = sum
+				linked = true
+			}
+		}
+		same = same && linked && describesLink(t)
+	}
+	for l, sum := range measured {
+		switch {
+		case !l.load.known, l.load.rate == 0 && l.load.waiting == 0: // such as connections that are closed at once
+			l.load = sum
+		case same && l.load.waiting == 0 && !l.load.background():
+			sum.opaque, sum.http, sum.top = l.load.opaque, l.load.http, l.load.top
+			l.load = sum
+		case l.load.opaque != "":
+			l.load.judged, l.load.failed = sum.judged, sum.failed
+		}
+	}
+}
+
+func (m *Memory) replicas(service string) int {
+	n := 0
+	for _, o := range m.nodes {
+		if o.Service == service {
+			n++
+		}
+	}
+	return n
+}
+
+func targetHost(target string) string {
+	if _, rest, ok := strings.Cut(target, "://"); ok {
+		target = rest
+	}
+	if _, rest, ok := strings.Cut(target, "@"); ok {
+		target = rest
+	}
+	if i := strings.IndexAny(target, ":/,"); i >= 0 {
+		target = target[:i]
+	}
+	return target
+}
+
+// describesLink reports whether the figures of a workload are also those of the link to its target. A Kafka client
+// sends batches, also to other brokers.
+func describesLink(t telemetry.Traffic) bool {
+	return t.OtherTargets == 0 && t.Protocol != "kafka" && mark.Unsent(t) == 0
+}
