@@ -274,6 +274,14 @@ FIRST ?= 0
 chaos: setup ## kill ddsctl, its helpers, containers and a separate engine at random moments (ROUNDS=20 SEED=1; needs root)
 	DDSCTL_CHAOS_ROUNDS="$(ROUNDS)" DDSCTL_CHAOS_SEED="$(SEED)" DDSCTL_CHAOS_FIRST="$(FIRST)" go test ./cmd/ddsctl/internal/acceptance -run '^TestChaos$$' -count=1 -timeout 12h -v
 
+DASHBOARD_LABS = sharded-redis,etcd-cluster,video-thumbnailer
+RUNS ?= bin/dashboard-runs
+
+.PHONY: dashboard-test
+dashboard-test: setup build ## do everything to three labs that a curious user does, and judge each frame of the dashboard (20 minutes each; LABS=deadlines SEED=2 ONLY=isolate)
+	go test ./cmd/ddsctl/internal/dev/curious -run OnLiveLabs -count=1 -parallel 1 -timeout 5h -v -args -ddsctl "$(abspath $(BIN))" \
+		-runs "$(abspath $(RUNS))" -labs "$(or $(LABS),$(DASHBOARD_LABS))" -seed "$(SEED)" -only "$(ONLY)"
+
 .PHONY: faults-test
 faults-test: setup ## compare what nodes reach with `ddsctl fault list` during random faults, restarts and scalings (ROUNDS=50 SEED=1; root)
 	DDSCTL_FAULT_ROUNDS="$(ROUNDS)" DDSCTL_FAULT_FIRST="$(SEED)" go test ./cmd/ddsctl/internal/acceptance -run '^TestRandomFaults' -count=1 -timeout 12h -v

@@ -1,0 +1,100 @@
+package curious
+
+import (
+	"encoding/json"
+	"flag"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/draw/theme"
+	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/record"
+	"github.com/ddsctl/ddsctl/tui/topology"
+)
+
+var folder = flag.String("runs", "testdata", "the folder of the saved runs")
+
+// A run is saved in two files. `ddsctl dash --replay` plays the first.
+const snapshotsSuffix, triesSuffix = ".jsonl.zst", ".tries.json"
+
+func TestTheDashboardIsTrueInRecordedRuns(t *testing.T) {
+	files, err := filepath.Glob(filepath.Join(*folder, "*"+triesSuffix))
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		run := strings.TrimSuffix(file, triesSuffix)
+		t.Run(filepath.Base(run), func(t *testing.T) {
+			t.Parallel()
+			judge(t, run)
+		})
+	}
+}
+
+// judge applies the rules to each frame of a saved run. It prints the first frame of a try that breaks a rule.
+func judge(t *testing.T, run string) {
+	seen, err := recording.Load(run + snapshotsSuffix)
+	require.NoError(t, err)
+	text, err := os.ReadFile(run + triesSuffix)
+	require.NoError(t, err)
+	var tries []try
+	require.NoError(t, json.Unmarshal(text, &tries))
+
+	judged, rejected, harmful := 0, 0, 0
+	broken := map[string][]string{} // the rules, by the title of the try
+	inEffect := map[string]bool{}
+	eachFrame(t, seen, tries, func(one try, f frame) {
+		wrong := slices.DeleteFunc(slices.Sorted(maps.Keys(rules)), func(r string) bool { return rules[r](one, f) })
+		for _, rule := range wrong {
+			if !slices.Contains(broken[one.Title], rule) {
+				broken[one.Title] = append(broken[one.Title], rule)
+				t.Errorf("%s breaks the rule: %s (at %.1f s, healed at %.1f s) %v\n%s", one.Title, rule,
+					f.Time.Sub(one.Done).Seconds(), one.Healing.Sub(one.Done).Seconds(), f.strains, f.text)
+			}
+		}
+		judged++
+		rejected += min(len(wrong), 1)
+		if harmed(f.Snapshot) {
+			harmful++
+		}
+		if !one.Refused && one.Recovered && f.Time.After(one.Done.Add(showWithin)) && f.Time.Before(one.Healing) {
+			inEffect[one.Title] = true
+		}
+	})
+	t.Logf("rejected %d of %d frames, in %d of %d tries; %d tries were seen from their effect to the recovery",
+		rejected, judged, len(broken), len(tries), len(inEffect))
+	assert.Greater(t, len(inEffect), len(tries)*3/4, "too few tries were seen from their effect to the recovery")
+	assert.Positive(t, harmful, "no try has harmed a request")
+}
+
+// eachFrame draws a run in one dashboard, and passes on the frames that belong to a try.
+func eachFrame(t *testing.T, seen recording.Recording, tries []try, see func(try, frame)) {
+	const width, height = 120, 40
+	lab, rest, memory := seen.Snapshots[0].Lab, seen.Snapshots, topology.NewMemory()
+	session := &tui.Session{Project: lab, Lab: lab, Views: seen.Views, Replay: true,
+		Source: record.Replay{Recorded: seen.Snapshots}}
+	show := func(canvas *cell.Canvas, _ *theme.Theme, at time.Time) error {
+		var f frame
+		for ; len(rest) > 0 && !rest[0].Time.After(at); rest = rest[1:] {
+			f.Snapshot = rest[0]
+			memory.Update(f.Snapshot)
+		}
+		if i := slices.IndexFunc(tries, func(t try) bool { return at.After(t.Begun) && at.Before(t.Ended) }); i >= 0 {
+			f.strains, f.last = memory.Strains(), len(rest) == 0 || !rest[0].Time.Before(tries[i].Ended)
+			f.read(canvas)
+			see(tries[i], f)
+		}
+		return nil
+	}
+	options := tui.Options{Session: session, Still: true}
+	require.NoError(t, tui.Film(t.Context(), options, width, height, len(rest), show))
+}
