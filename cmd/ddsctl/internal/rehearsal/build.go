@@ -21,7 +21,7 @@ import (
 // Free space on the engine's disk.
 const (
 	minFree   = 200 << 20 // less is not enough for the lists and packages of one build
-	roomyFree = 1 << 30   // the images of the short path, as in docs/install.md
+	roomyFree = 1 << 30   // enough to build the largest image
 )
 
 // mirrorTimeout limits the download of one small file.
