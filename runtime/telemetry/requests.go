@@ -119,6 +119,18 @@ type Exchange struct {
 	// Name is the Operation with the table of an SQL statement or the shape of a Redis key, such as "SELECT orders" or
 	// "GET user:<id>", if the Tap asks for Names. It is "" if there is nothing to add. A fault can select by it.
 	Name string `json:"name,omitempty"`
+	// Write is set if the Tap asks for Names.
+	Write WriteEffect `json:"write,omitzero"`
+}
+
+// WriteEffect is what a request and its response show about their effect on data.
+type WriteEffect struct {
+	// Key is a hash of the request's header Idempotency-Key, or "".
+	Key string `json:"key,omitempty"`
+	// Idempotent is true for an UPDATE or an upsert that computes no column from its old value.
+	Idempotent bool `json:"idempotent,omitempty"`
+	// NoRows is true if an SQL statement has affected no row.
+	NoRows bool `json:"no_rows,omitempty"`
 }
 
 // Tap selects the Exchanges that Snapshots contain. All conditions must be true.

@@ -149,6 +149,6 @@ func TestABodyThatLooksLikeARequestIsNotHit(t *testing.T) {
 	status, err := bufio.NewReader(conn).ReadString('\n')
 	require.NoError(t, err)
 	require.Equal(t, "HTTP/1.1 200 OK\r\n", status)
-	require.Equal(t, "503 ", conn.post("/charge"))
+	require.Regexp(t, "^503 .*injected by ddsctl", conn.post("/charge"))
 	require.Equal(t, 1, c.heal(t, id).Hits.Count)
 }

@@ -88,7 +88,7 @@ func (a *Agent) setProxy(faults []*standing) (nft.Diversion, error) {
 	}
 	if a.proxy == nil {
 		opened, err := takeover.Open(takeover.Options{
-			Queues: a.queues(), Table: a.table, Marks: &a.reader.Marks, Recall: a.reader.Recall, Log: a.log,
+			Queues: a.queues(), Table: a.table, Marks: &a.reader.Marks, Reader: a.reader, Log: a.log,
 			Changed: a.proxyChanged,
 		})
 		if err != nil {

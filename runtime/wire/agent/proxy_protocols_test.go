@@ -241,6 +241,24 @@ func TestTheProxyHasNoPortAndSeesNoOtherLink(t *testing.T) {
 	require.NoError(t, err)
 	defer conn.Close()
 	require.Equal(t, "200 1", (&customer{conn, bufio.NewReader(conn)}).post("/charge"))
-	require.Equal(t, "503 ", own.post("/charge"))
+	require.Regexp(t, "^503 .*injected by ddsctl", own.post("/charge"))
 	require.Equal(t, wire.Hits{Seen: 3, Count: 1, Caller: "a"}, c.state(t, id).Hits)
+}
+
+func TestAnUploadThatLooksLikeSelectedRequestsArrives(t *testing.T) {
+	const entry = "POST /charge HTTP/1.1\r\nHost: b\r\nContent-Length: 0\r\n\r\n"
+	c := newTown(t, "a", "b")
+	s, w := c.openShop(t, false), c.watch(t)
+	upload := s.connect(t)
+	fmt.Fprintf(upload, "POST /logs HTTP/1.1\r\nHost: b\r\nContent-Length: %d\r\n\r\n", len(entry))
+	require.Equal(t, "200 1", s.connect(t).post("/charge"))
+	w.marked(t, 1) // the wire has read both
+
+	id := c.onRequests(t, wire.RequestFault{Action: wire.ActionError, Operation: "POST /charge"})
+	fmt.Fprint(upload, entry)
+	response, err := http.ReadResponse(upload.in, nil)
+	require.NoError(t, err)
+	require.Equal(t, http.StatusOK, response.StatusCode)
+	require.Contains(t, c.state(t, id).Hits.Refused, "an earlier request was still open")
+	require.Equal(t, "503 injected by ddsctl", s.connect(t).post("/charge"), "plain text, like the healthy response")
 }

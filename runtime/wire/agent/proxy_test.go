@@ -193,7 +193,7 @@ func TestInjectingAndHealingFailsNoRequest(t *testing.T) {
 		id := c.onRequests(t, wire.RequestFault{Action: wire.ActionError, Operation: "POST /charge"})
 		require.Eventually(t, func() bool { return c.state(t, id).Hits.Seen > 10 }, time.Minute, time.Millisecond)
 		conn := s.connect(t)
-		require.Equal(t, "503 ", conn.post("/charge"))
+		require.Regexp(t, "^503 .*injected by ddsctl", conn.post("/charge"))
 		conn.Close()
 		require.Equal(t, 1, c.heal(t, id).Hits.Count)
 		if round%10 == 9 {

@@ -30,7 +30,10 @@ func zip[T any](ctx context.Context, w wires, method string, ask func(Wire) any,
 		group.Go(func() error {
 			for raw, err := range one.Client.Stream(ctx, method, ask(one)) {
 				next := arrival{from: i}
-				if err := cmp.Or(err, json.Unmarshal(raw, &next.item)); err != nil {
+				if err == nil {
+					err = json.Unmarshal(raw, &next.item)
+				}
+				if err != nil {
 					return fmt.Errorf("on %s: %w", one.Machine, err)
 				}
 				select {

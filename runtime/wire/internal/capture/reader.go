@@ -70,6 +70,16 @@ func (r *Reader) Recall(client, server netip.AddrPort) track.Recalled {
 	return r.session.tracker.Recall(client, server)
 }
 
+// UsualType is like track.Tracker.UsualType. It returns "" while no stream is open.
+func (r *Reader) UsualType(server netip.AddrPort, operation string) string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.session == nil {
+		return ""
+	}
+	return r.session.tracker.UsualType(server, operation)
+}
+
 // Stream implements requests.Method. The first stream opens the socket, in the network namespace of the calling thread.
 // While emit blocks, the next report covers a longer period.
 func (r *Reader) Stream(ctx context.Context, ask requests.Ask, emit func(any) error) error {

@@ -52,7 +52,7 @@ func (s *stream) offer(e *telemetry.Exchange) {
 			kept.Target = ""
 		}
 		if !s.wantsNames() {
-			kept.Name = ""
+			kept.Name, kept.Write = "", telemetry.WriteEffect{}
 		}
 		s.exchanges = append(s.exchanges, kept)
 	default:

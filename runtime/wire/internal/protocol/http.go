@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"bytes"
+	"hash/maphash"
 	"net/http"
 	"strconv"
 	"strings"
@@ -24,9 +25,9 @@ func httpStatus(text []byte) (int, bool) {
 	return int(status), ok && len(text) == 3 && status >= 100
 }
 
-func httpResponse(status int) Response {
+func httpResponse(status int, mediaType string) Response {
 	failed := status >= 500 || status == http.StatusRequestTimeout || status == http.StatusTooManyRequests
-	return Response{Status: httpStatuses[status], Failed: failed}
+	return Response{Status: httpStatuses[status], Failed: failed, Type: mediaType}
 }
 
 func isMethod(text []byte) bool {
@@ -88,4 +89,41 @@ func traceID(name, value []byte) string {
 		return ""
 	}
 	return strings.Repeat("0", 32-len(id)) + strings.ToLower(string(id))
+}
+
+// The media types that MediaType tells apart.
+const JSON, HTML, XML, Text = "application/json", "text/html", "application/xml", "text/plain"
+
+// MediaType returns the kind of the first type in a header Content-Type or Accept, or "" if it allows any.
+func MediaType(value []byte) string {
+	value, _ = cutAt(value, ',')
+	switch {
+	case len(value) == 0, value[0] == '*':
+		return ""
+	case bytes.Contains(value, []byte("json")):
+		return JSON
+	case bytes.Contains(value, []byte("html")):
+		return HTML
+	case bytes.Contains(value, []byte("xml")):
+		return XML
+	}
+	return Text
+}
+
+// HTTPOperation returns the Request.Operation of an HTTP request.
+func HTTPOperation(method, target string) string {
+	return string(appendOperation(nil, []byte(method), []byte(target)))
+}
+
+// keySeed keeps the hashes of idempotency keys from revealing them.
+var keySeed = maphash.MakeSeed()
+
+// idempotencyKey returns a hash of the value of a header such as Idempotency-Key or X-Idempotency-Token, or else "".
+func idempotencyKey(name, value []byte) string {
+	for word := range bytes.SplitSeq(name, []byte("-")) {
+		if len(value) > 0 && (sameWord(word, "idempotency") || sameWord(word, "idempotence")) {
+			return strconv.FormatUint(maphash.Bytes(keySeed, value), 16)
+		}
+	}
+	return ""
 }

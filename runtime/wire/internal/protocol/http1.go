@@ -54,7 +54,7 @@ func (p *http1) Server(data []byte) error {
 	}
 	err := p.server.in.read(data, p.readResponse)
 	if p.pending && p.rest != 0 { // most responses end in their first packet
-		p.observer.Begun(p.open.ended+1, httpResponse(p.status), p.rest)
+		p.observer.Begun(p.open.ended+1, httpResponse(p.status, p.server.mediaType), p.rest)
 	}
 	p.rest = 0
 	return err
@@ -87,6 +87,7 @@ func (p *http1) readRequest() error {
 	case len(line) > 0:
 		name, value, err := m.header(line)
 		p.request.Trace = cmp.Or(p.request.Trace, traceID(name, value))
+		p.request.Key = cmp.Or(p.request.Key, idempotencyKey(name, value))
 		p.request.Blocking = p.request.Blocking || asksForStream(name, value)
 		p.request.Own = p.request.Own || own.IsMark(name, value)
 		return err
@@ -181,7 +182,10 @@ func (p *http1) endHeaders() error {
 	switch {
 	case p.status == http.StatusSwitchingProtocols && m.h2c && p.open.len() == 1:
 		p.next = upgradedHTTP2(p.observer, p.open.pop())
-		return cmp.Or(p.next.Server(m.in.data), errMore)
+		if err := p.next.Server(m.in.data); err != nil {
+			return err
+		}
+		return errMore
 	case p.status == http.StatusSwitchingProtocols, call.connect && p.status/100 == 2:
 		p.reportResponse()
 		p.next = tunnel{}
@@ -206,7 +210,7 @@ func (p *http1) endHeaders() error {
 func (p *http1) reportResponse() {
 	if p.pending {
 		p.pending = false
-		p.observer.Response(p.open.pop(), httpResponse(p.status))
+		p.observer.Response(p.open.pop(), httpResponse(p.status, p.server.mediaType))
 	}
 }
 

@@ -22,6 +22,7 @@ type httpMessage struct {
 	part                 httpPart
 	length               int64 // of the body, or -1
 	chunked, events, h2c bool
+	mediaType            string
 }
 
 func (m *httpMessage) begin() { *m = httpMessage{in: m.in, part: httpHeaders, length: -1} }
@@ -39,7 +40,7 @@ func (m *httpMessage) header(line []byte) (name, value []byte, err error) {
 	case sameWord(name, "transfer-encoding"):
 		m.chunked = sameWord(value[max(0, len(value)-len("chunked")):], "chunked")
 	case sameWord(name, "content-type"):
-		m.events = isStream(value)
+		m.events, m.mediaType = isStream(value), MediaType(value)
 	case sameWord(name, "upgrade"):
 		m.h2c = sameWord(value, "h2c")
 	}

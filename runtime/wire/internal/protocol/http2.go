@@ -45,14 +45,15 @@ type http2Parser struct {
 
 // http2Stream is an open request.
 type http2Stream struct {
-	number  uint32
-	id      uint64
-	held    *heldRequest
-	grpc    bool
-	endless bool
-	sent    bool // the request is complete
-	rest    Rest // as last reported
-	status  int  // 0 until it is known
+	number         uint32
+	id             uint64
+	held           *heldRequest
+	grpc           bool
+	endless        bool
+	sent           bool   // the request is complete
+	rest           Rest   // as last reported
+	status         int    // 0 until it is known
+	key, mediaType string // as in Request and Response
 	// received counts the bytes of the response's body, and message is the size of the first gRPC message in it.
 	received, message int64
 }
@@ -112,7 +113,8 @@ func (p *http2Parser) open(r *frameReader) error {
 	}
 	p.lastStream = r.frame.StreamID
 	p.lastID++
-	p.streams = append(p.streams, http2Stream{number: p.lastStream, id: p.lastID, sent: r.endsStream()})
+	opened := http2Stream{number: p.lastStream, id: p.lastID, sent: r.endsStream(), key: r.headers.key}
+	p.streams = append(p.streams, opened)
 	switch s, h := &p.streams[len(p.streams)-1], &r.headers.headerBlock; {
 	case h.isGRPC():
 		p.report(s, grpcRequest(grpcMethod(h.path), h.trace))
@@ -159,6 +161,7 @@ func (p *http2Parser) release(s *http2Stream, grpc bool) {
 
 func (p *http2Parser) report(s *http2Stream, request Request) {
 	s.held = nil
+	request.Key = s.key
 	s.grpc = request.Protocol == grpcName
 	if s.grpc {
 		_, s.endless = grpcWaits(request.Operation)
@@ -207,7 +210,7 @@ func (p *http2Parser) responseHeaders(i int, r *frameReader) {
 	s, h := &p.streams[i], &r.headers.headerBlock
 	p.release(s, p.grpc || h.isGRPC())
 	if status, ok := httpStatus([]byte(h.status)); ok && status >= 200 {
-		s.status = status
+		s.status, s.mediaType = status, MediaType([]byte(h.contentType))
 	}
 	switch {
 	case r.endsStream() && s.grpc && (s.status == http.StatusOK || h.grpcStatus != ""):
@@ -273,5 +276,5 @@ func (s *http2Stream) response() Response {
 	case s.grpc && s.status != http.StatusOK: // a proxy has responded
 		return Response{Status: httpStatuses[s.status], Failed: true}
 	}
-	return httpResponse(s.status)
+	return httpResponse(s.status, s.mediaType)
 }

@@ -17,7 +17,7 @@ const (
 type headerBlock struct {
 	request, wantsStream             bool
 	method, path, contentType, trace string
-	status, grpcStatus               string
+	status, grpcStatus, key          string
 	unknown                          [4]hpack.HeaderField // the first fields whose names are unknown
 	unknowns                         int                  // how many of those are set
 }
@@ -69,6 +69,7 @@ func (d *headerDecoder) field(f hpack.HeaderField) {
 	case "accept":
 		d.wantsStream = asksForStream([]byte(f.Name), []byte(f.Value))
 	default:
+		d.key = cmp.Or(d.key, idempotencyKey([]byte(f.Name), []byte(f.Value)))
 		if len(f.Name) == 1 && f.Name[0] >= 0x80 && d.unknowns < len(d.unknown) {
 			d.unknown[d.unknowns] = f
 			d.unknowns++

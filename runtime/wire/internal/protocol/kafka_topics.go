@@ -231,6 +231,7 @@ func (k *kafka) commit(f *kafkaFields) kafkaStep {
 
 func (k *kafka) committed(f *kafkaFields) kafkaStep {
 	f.Span(4)
-	k.code = cmp.Or(k.code, f.Int16())
+	code := f.Int16()
+	k.code = cmp.Or(k.code, code)
 	return k.responses.endPartition
 }

@@ -296,7 +296,7 @@ func (m *mysql) result(call *mysqlCall, body []byte) error {
 	case call.command != mysqlQuery && call.command != mysqlExecute && call.command != mysqlBulk && call.command != mysqlProcesses:
 		m.end(Response{Status: "ok"})
 	case body[0] == mysqlOK:
-		m.endResult(mysqlStatus(body))
+		m.endResult(mysqlStatus(body), m.phase == mysqlFirst && beginsWith(body, "\x00\x00"))
 	case body[0] == mysqlInfile:
 		m.uploading = true
 	case m.server.size > 4: // not a number of columns
@@ -317,13 +317,13 @@ func (m *mysql) row(call *mysqlCall, body []byte) {
 		m.phase = mysqlRows
 		return
 	}
-	m.endResult(status)
+	m.endResult(status, false)
 }
 
-func (m *mysql) endResult(status byte) {
+func (m *mysql) endResult(status byte, noRows bool) {
 	m.phase = mysqlResult
 	if status&mysqlMoreResults == 0 {
-		m.end(Response{Status: "ok"})
+		m.end(Response{Status: "ok", NoRows: noRows})
 	}
 }
 

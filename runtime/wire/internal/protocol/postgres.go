@@ -57,6 +57,7 @@ type postgresCall struct {
 	kind      byte   // Q for Query and FunctionCall, E for Execute, S for Sync, U for the startup
 	open      bool   // it was reported as a request, and has not ended
 	complete  bool   // its statement has succeeded, but the commit or further statements may still fail
+	noRows    bool   // as in Response
 	statement uint32 // of an Execute whose verb is unknown; otherwise 0
 }
 
@@ -283,6 +284,7 @@ func asksForPassword(body []byte) bool {
 func (p *postgres) end(r Response) {
 	if call := p.calls.oldest(); call != nil && call.open {
 		call.open = false
+		r.NoRows = call.noRows
 		p.observer.Response(p.calls.ended+1, r)
 	}
 }
@@ -295,8 +297,12 @@ func (p *postgres) another(v verb, r Response) {
 
 func (p *postgres) completed(tag []byte) {
 	call := p.calls.oldest()
+	if call != nil && !call.complete {
+		call.noRows = bytes.HasSuffix(tag, []byte(" 0\x00"))
+	}
 	switch {
 	case call == nil:
+		reportStray(p.observer)
 	case call.kind == 'Q' && call.open && !call.complete:
 		call.complete = true // it ends with the whole Query, for which the client waits
 	case call.kind == 'Q':

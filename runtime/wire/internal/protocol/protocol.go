@@ -7,6 +7,9 @@ package protocol
 
 import "time"
 
+// IdleTime is the silence after which the sender of a connection is taken to be between two messages.
+const IdleTime = 500 * time.Millisecond
+
 // Protocol is a protocol that can be read.
 type Protocol struct {
 	Name string // as in telemetry.Requests
@@ -54,6 +57,17 @@ type TargetObserver interface {
 	WantsTargets() bool
 }
 
+// StrayObserver is an Observer that also wants to know about responses for which no request is open.
+type StrayObserver interface {
+	Stray()
+}
+
+func reportStray(o Observer) {
+	if s, ok := o.(StrayObserver); ok {
+		s.Stray()
+	}
+}
+
 func wantsTargets(o Observer) bool {
 	t, ok := o.(TargetObserver)
 	return ok && t.WantsTargets()
@@ -74,6 +88,9 @@ type Request struct {
 	Auxiliary bool
 	// Own is true for a request of ddsctl that a proxy has passed on. It does not count at all.
 	Own bool
+	// Key and Idempotent are as in telemetry.WriteEffect.
+	Key        string
+	Idempotent bool
 	// Later are the further statements of an SQL query that has several.
 	Later []Request
 }
@@ -82,7 +99,9 @@ type Request struct {
 type Response struct {
 	Status   string // telemetry.StatusUnanswered if the client has cancelled the request
 	Failed   bool
-	Blocking bool // like Request.Blocking, if only the response shows it
+	Blocking bool   // like Request.Blocking, if only the response shows it
+	NoRows   bool   // an SQL statement has affected no row
+	Type     string // of an HTTP body, as MediaType returns it
 }
 
 // Rest is what is missing of a response that has begun.

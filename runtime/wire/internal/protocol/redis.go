@@ -244,6 +244,9 @@ func (p *redis) readSync() error {
 func (p *redis) reportReply() {
 	r, call := &p.reply, p.open.oldest()
 	if call == nil {
+		if !r.unasked {
+			reportStray(p.observer)
+		}
 		return
 	}
 	if r.confirmation && call.confirmations > 0 {

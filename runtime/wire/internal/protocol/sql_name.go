@@ -14,9 +14,12 @@ type statement struct {
 	name string // as in Request.Name
 	// parameters is their number in a prepared statement of MySQL.
 	parameters uint16
+	idempotent bool // as in Request
 }
 
-func (s statement) request() Request { return Request{Operation: s.verb.String(), Name: s.name} }
+func (s statement) request() Request {
+	return Request{Operation: s.verb.String(), Name: s.name, Idempotent: s.idempotent}
+}
 
 // These stand in for the table, so that the name differs from the bare verb, which selects all tables.
 const (
@@ -59,7 +62,34 @@ func (d dialect) statement(text []byte) statement {
 	if table == nil {
 		return statement{verb: v, name: UnseenName(v.String())}
 	}
-	return statement{verb: v, name: v.String() + " " + string(table)}
+	return statement{verb: v, name: v.String() + " " + string(table), idempotent: d.isIdempotent(v, rest)}
+}
+
+// isIdempotent reports whether a statement is an UPDATE or an upsert that computes no column from its old value. text
+// follows the verb.
+func (d dialect) isIdempotent(v verb, text []byte) bool {
+	assigns := v.String() == "UPDATE"
+	if !assigns && v.String() != "INSERT" {
+		return false
+	}
+	var column, previous []byte
+	readsColumn := false
+	for token, rest := d.token(text); token != nil && string(token) != ";"; token, rest = d.token(rest) {
+		switch {
+		case !assigns:
+			assigns = sameWord(token, "UPDATE") && !sameWord(previous, "FOR")
+		case sameWord(token, "WHERE"):
+			return true
+		case string(token) == "=":
+			column, readsColumn = previous, false
+		case bytes.EqualFold(token, column):
+			readsColumn = true
+		case readsColumn && bytes.ContainsAny(token[:1], "+-*/|"):
+			return false
+		}
+		previous = token
+	}
+	return assigns
 }
 
 // withoutTable describes what follows SELECT if there is no FROM: by its function, as in SELECT get_lock('a').

@@ -143,6 +143,12 @@ func (q *calls) abandon(reason string) {
 	q.answered, q.begun = q.sent, false
 }
 
+func (q *calls) hasSent() bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.sent > 0
+}
+
 func (q *calls) empty() bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()

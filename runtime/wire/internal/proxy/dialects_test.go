@@ -8,27 +8,34 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 )
 
 // dialect generates the conversations of a protocol in which responses have the order of their requests.
 type dialect struct {
 	protocol, operation string
 	// begin returns the opening of a connection, and a function that returns its further exchanges.
-	begin func(chance) (opening []exchange, next func(i int, selected bool) exchange)
+	begin func(c chance, lookalike string) (opening []exchange, next func(i int, selected bool) exchange)
 	// own has the responses to the requests that the proxy may add between two others, and inBatch to those that
 	// it may add between any two messages.
 	own, inBatch map[string]string
-	// cutAt is the beginning of a request that also occurs inside others. A leading ? stands for any byte.
+	// selected and other are requests that also occur in payloads, with and without the operation.
+	selected, other string
+	// cutAt is the beginning of such a request, if it is not the whole. A leading ? stands for any byte.
 	cutAt string
 }
 
 var dialects = map[string]dialect{
-	"http": {protocol: "http", operation: "/hit/*", begin: beginHTTP, cutAt: httpLookalike},
-	"redis": {protocol: "redis", operation: "APPEND", begin: beginRedis, cutAt: redisLookalike,
-		own: map[string]string{redisArray("PING"): "+PONG\r\n"}},
-	"postgresql": {protocol: "postgresql", operation: "INSERT", begin: beginPostgres, cutAt: pgLookalike,
-		inBatch: map[string]string{pgProbe: strings.Repeat(pgMessage('3', ""), 7)}},
+	"http": {protocol: "http", operation: "/hit/*", begin: beginHTTP, other: httpLookalike,
+		selected: "POST /hit/inner HTTP/1.1\r\nHost: b\r\nContent-Length: 0\r\n\r\n"},
+	"redis": {protocol: "redis", operation: "APPEND", begin: beginRedis, other: redisLookalike,
+		selected: redisArray("APPEND", "inner", "y"),
+		own:      map[string]string{redisArray("PING"): "+PONG\r\n"}},
+	"postgresql": {protocol: "postgresql", operation: "INSERT", begin: beginPostgres, other: pgLookalike,
+		selected: pgMessage('Q', "INSERT inner\x00"),
+		inBatch:  map[string]string{pgProbe: pgAnswer}},
 	"mysql": {protocol: "mysql", operation: "UPDATE", begin: beginMySQL, cutAt: "?\x00\x00\x00\x03",
+		selected: myPackets(0, "\x03UPDATE inner"), other: myLookalike,
 		own: map[string]string{
 			myPackets(0, "\x03"+mysqlRollback):         myPackets(1, mysqlOK),
 			myPackets(0, "\x03\x00\x01"+mysqlRollback): myPackets(1, "\xff\x28\x04#42000syntax"),
@@ -68,7 +75,7 @@ func httpBody(c chance, body string) string {
 	return text + "0\r\n\r\n"
 }
 
-func beginHTTP(c chance) ([]exchange, func(int, bool) exchange) {
+func beginHTTP(c chance, lookalike string) ([]exchange, func(int, bool) exchange) {
 	return nil, func(i int, selected bool) exchange {
 		const status = "HTTP/1.1 200 OK\r\n"
 		method, path := pick(c, "GET", "POST", "POST", "HEAD"), map[bool]string{false: "other", true: "hit"}[selected]
@@ -77,7 +84,7 @@ func beginHTTP(c chance) ([]exchange, func(int, bool) exchange) {
 		failure := "HTTP/1.1 503 Service Unavailable\r\nContent-Type: text/plain; charset=utf-8\r\n" +
 			"Content-Length: 2\r\nConnection: close\r\n\r\n"
 		if method == "POST" {
-			request += httpBody(c, c.payload(httpLookalike))
+			request += httpBody(c, c.payload(lookalike))
 		} else {
 			request += "\r\n"
 		}
@@ -104,16 +111,26 @@ func redisArray(words ...string) string {
 	return text
 }
 
-func beginRedis(c chance) ([]exchange, func(int, bool) exchange) {
+func beginRedis(c chance, lookalike string) ([]exchange, func(int, bool) exchange) {
 	return nil, func(i int, selected bool) exchange {
 		name, key := pick(c, "SET", "RPUSH", "BRPOP"), fmt.Sprint("key:", i)
 		if selected {
 			name = "APPEND"
 		}
+		if !selected && c.oneIn(5) {
+			return exchange{
+				request:  redisArray("MULTI") + redisArray("SET", key, "y") + redisArray("EXEC"),
+				response: "+OK\r\n+QUEUED\r\n*1\r\n+OK\r\n",
+			}
+		}
+		var blocked time.Duration
+		if name == "BRPOP" {
+			blocked = pick(c, 0, 3*time.Second, 40*time.Second)
+		}
 		return exchange{
-			request: redisArray(name, key, c.payload(redisLookalike)), selected: selected,
+			work: blocked, request: redisArray(name, key, c.payload(lookalike)), selected: selected,
 			response: pick(c, fmt.Sprintf(":%d\r\n", i), "-ERR "+key+"\r\n", "%1\r\n+"+key+"\r\n_\r\n",
-				redisArray(key, c.payload("+OK\r\n$9999\r\n"))),
+				redisArray(key, c.payload(pick(c, "+OK\r\n$9999\r\n", "+PONG\r\n", "+QUEUED\r\n")))),
 			faulty: []string{"-ERR " + errorBody + "\r\n"},
 		}
 	}
@@ -129,11 +146,17 @@ var pgLookalike, pgReady = pgMessage('Q', "SELECT inner\x00"), pgMessage('Z', "I
 
 var pgProbe = strings.Repeat(pgMessage('C', "S"+pgMissing+"\x00"), 7) + pgMessage('H', "")
 
+var pgAnswer = strings.Repeat(pgMessage('3', ""), 7)
+
+// pgFailing is a statement that fails, with a Flush instead of a Sync.
+var pgFailing = pgMessage('P', "\x00SELECT 1/0\x00\x00\x00") + pgMessage('B', "\x00\x00") +
+	pgMessage('E', "\x00\x00\x00\x00\x00") + pgMessage('H', "")
+
 func pgError(state, text string) string {
 	return pgMessage('E', "SERROR\x00VERROR\x00C"+state+"\x00M"+text+"\x00\x00")
 }
 
-func beginPostgres(c chance) ([]exchange, func(int, bool) exchange) {
+func beginPostgres(c chance, lookalike string) ([]exchange, func(int, bool) exchange) {
 	startup := pgMessage(0, "\x00\x03\x00\x00user\x00lab\x00\x00")[1:]
 	opening := []exchange{{request: startup, response: pgMessage('R', "\x00\x00\x00\x00") + pgReady}}
 	execute := func(portal string) string { return pgMessage('E', portal+"\x00\x00\x00\x00\x00") }
@@ -144,7 +167,7 @@ func beginPostgres(c chance) ([]exchange, func(int, bool) exchange) {
 	return opening, func(i int, selected bool) exchange {
 		verb := map[bool]string{false: "SELECT", true: "INSERT"}[selected]
 		text := fmt.Sprintf("%s %d", verb, i)
-		result := pgMessage('D', c.payload(pgReady)) + pgMessage('C', text+"\x00")
+		result := pgMessage('D', c.payload(pick(c, pgReady, pgAnswer))) + pgMessage('C', text+"\x00")
 		if c.oneIn(6) {
 			result = pgError("22012", text)
 		}
@@ -153,7 +176,7 @@ func beginPostgres(c chance) ([]exchange, func(int, bool) exchange) {
 		e := exchange{request: pgMessage('Q', text+comment+"\x00"), selected: selected}
 		e.replaced[0] = pgMessage('Q', "SELECT "+pgMissing+"\x00")
 		if !c.oneIn(3) {
-			batch := prepare(text, c.payload(pgLookalike))
+			batch := prepare(text, c.payload(lookalike))
 			before = prepared
 			if c.oneIn(2) {
 				batch = prepare(fmt.Sprint("BEGIN -- ", i), "") + execute("") + batch
@@ -163,6 +186,10 @@ func beginPostgres(c chance) ([]exchange, func(int, bool) exchange) {
 		}
 		e.response, e.replaced[1] = before+result+pgReady, before+pgError("42703", pgMissing)+pgReady
 		e.faulty = []string{before + pgError("40P01", errorBody) + pgReady}
+		if before != "" && c.oneIn(4) {
+			e.request, e.response, e.faulty = pgFailing+e.request, prepared+pgError("22012", text)+pgReady, nil
+			e.replaced = [2]string{pgFailing + e.replaced[0], e.response}
+		}
 		if !selected {
 			e.replaced = [2]string{}
 		}
@@ -198,7 +225,7 @@ func myCompressed(sequence byte, packets string) string {
 
 var myLookalike = myPackets(0, "\x03SELECT inner")
 
-func beginMySQL(c chance) ([]exchange, func(int, bool) exchange) {
+func beginMySQL(c chance, lookalike string) ([]exchange, func(int, bool) exchange) {
 	const column, eof, end = "\x03def\x00\x00\x00\x01a", "\xfe\x00\x00\x02\x00", "\xfe\x00\x00\x02\x00\x00\x00"
 	compressed, query := c.oneIn(5), pick(c, "\x03", "\x03\x00\x01")
 	capabilities := map[bool]string{false: "\x00\x02\x00\x00", true: "\x20\x02\x00\x00"}[compressed]
@@ -209,9 +236,9 @@ func beginMySQL(c chance) ([]exchange, func(int, bool) exchange) {
 	return opening, func(i int, selected bool) exchange {
 		text := fmt.Sprintf("%s t%d WHERE a = '", map[bool]string{false: "DELETE FROM", true: "UPDATE"}[selected], i)
 		if !compressed || c.oneIn(3) {
-			text += c.payload(myLookalike)
+			text += c.payload(lookalike)
 		}
-		row := "\x01" + c.payload(myPackets(1, mysqlOK))
+		row := "\x01" + c.payload(myPackets(1, pick(c, mysqlOK, "Uptime: 7  Threads: 1")))
 		if !compressed && c.oneIn(1000) {
 			row += strings.Repeat("y", 1<<24) // more than one packet
 		}

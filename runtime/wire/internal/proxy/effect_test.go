@@ -56,7 +56,7 @@ func TestAProbeThatAProxyPassesOnIsNoRequest(t *testing.T) {
 	require.NoError(t, err)
 	response.Body.Close()
 	require.Equal(t, http.StatusOK, response.StatusCode)
-	require.Equal(t, "503 ", s.ask("GET", "/", nil))
+	require.Regexp(t, "^503 .*injected by ddsctl", s.ask("GET", "/", nil))
 	require.Equal(t, 1, rule.Hits().Seen)
 }
 

@@ -23,7 +23,9 @@ const (
 	// decisionTimeout is how long a sender may be silent in a message of which it is not known yet whether a rule
 	// selects it. Then the message goes on.
 	decisionTimeout = 200 * time.Millisecond
-	unlimited       = time.Duration(math.MaxInt64)
+	// keepTimeout is the same for a request that is to be delivered twice.
+	keepTimeout = 5 * time.Second
+	unlimited   = time.Duration(math.MaxInt64)
 )
 
 var errInterrupted = errors.New("the other direction has interrupted the reading")
@@ -74,7 +76,15 @@ func (f *flow) drop(pass func() error) error {
 		return err
 	}
 	err := pass()
-	return cmp.Or(f.divert(to), err)
+	if err := f.divert(to); err != nil {
+		return err
+	}
+	return err
+}
+
+// dropBytes leaves out the next n bytes.
+func (f *flow) dropBytes(n int) error {
+	return f.drop(func() error { return f.pass(int64(n)) })
 }
 
 // insert writes bytes of the proxy's own after those that were passed.
@@ -179,6 +189,26 @@ func (f *flow) readWithin(timeout time.Duration) (err error) {
 	return cmp.Or(f.ctx.Err(), err)         // that may have removed the deadline with which Serve ends
 }
 
+// lookAhead reports whether more bytes arrive within a time. It writes nothing, and what was peeked stays valid.
+func (f *flow) lookAhead(timeout time.Duration) (bool, error) {
+	if f.end == len(f.buffer) {
+		f.buffer = append(f.buffer, make([]byte, bufferSize)...)
+	}
+	err := f.readWithin(timeout)
+	if errors.Is(err, os.ErrDeadlineExceeded) || isEOF(err) { // the next read meets the end again
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// contains reports whether all has arrived that pass would pass.
+func (f *flow) contains(pass func(*flow) error) bool {
+	ended, other := net.Pipe()
+	_ = other.Close() // cannot fail
+	arrived := &flow{ctx: f.ctx, from: ended, to: io.Discard, buffer: bytes.Clone(f.unread()), end: f.buffered()}
+	return pass(arrived) == nil
+}
+
 // peek returns the next n bytes. They are valid until the flow reads again.
 func (f *flow) peek(n int) ([]byte, error) {
 	for f.end-f.passed < n {
@@ -236,12 +266,12 @@ func (f *flow) divert(to io.Writer) error {
 }
 
 // keep calls pass, and returns the bytes that it has passed, before they are written. It returns nil if they are too
-// many.
+// many, or stall.
 func (f *flow) keep(pass func() error) ([]byte, error) {
 	if err := f.flush(); err != nil {
 		return nil, err
 	}
-	f.keeping, f.patience = true, unlimited
+	f.keeping, f.patience = true, keepTimeout
 	defer func() { f.keeping, f.patience = false, 0 }()
 	if err := pass(); err != nil || !f.keeping {
 		return nil, err

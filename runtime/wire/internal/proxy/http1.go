@@ -2,9 +2,7 @@ package proxy
 
 import (
 	"bytes"
-	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -15,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/requests/own"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
 
 // http1 is HTTP/1.0 and HTTP/1.1. It changes no header of a request, so the server sees what it would see without it.
@@ -24,7 +23,7 @@ type http1 struct {
 }
 
 func newHTTP1(ctx context.Context, c *Connection) directions {
-	p := &http1{ordered: newOrdered(ctx, c)}
+	p := &http1{ordered: newOrdered(ctx, c, passRequest)}
 	p.reconnected, p.repeated = make(chan struct{}, 1), make(chan struct{}, 1)
 	p.upstream.conn = c.Server
 	p.requests.to = &p.upstream
@@ -44,12 +43,13 @@ func newHTTP1(ctx context.Context, c *Connection) directions {
 
 // head is the first line and the headers of a message.
 type head struct {
-	words            [3]string // of the first line
-	size             int
-	length           int64 // of the body, or -1
-	chunked, expects bool
-	events           bool // the body is a stream of events
-	own              bool // the request is one of ddsctl's that a proxy has passed on
+	words              [3]string // of the first line
+	size               int
+	length             int64  // of the body, or -1
+	mediaType, accepts string // as protocol.MediaType returns them
+	chunked, expects   bool
+	events             bool // the body is a stream of events
+	own                bool // the request is one of ddsctl's that a proxy has passed on
 }
 
 // peekHead reads the next head without passing it.
@@ -84,6 +84,9 @@ func peekHead(f *flow) (head, error) {
 			h.own = true
 		case isWord(name, "content-type"):
 			h.events = bytes.HasPrefix(value, []byte(eventStream))
+			h.mediaType = protocol.MediaType(value)
+		case isWord(name, "accept"):
+			h.accepts = protocol.MediaType(value)
 		}
 	}
 }
@@ -100,6 +103,22 @@ func responseTimeout(isStream bool) time.Duration {
 
 func isWord(text []byte, word string) bool {
 	return len(text) == len(word) && bytes.EqualFold(text, []byte(word))
+}
+
+func passRequest(f *flow) error {
+	h, err := peekHead(f)
+	if err != nil {
+		return err
+	}
+	return h.pass(f)
+}
+
+// pass passes the head of a request, and its body.
+func (h head) pass(f *flow) error {
+	if err := f.pass(int64(h.size)); err != nil {
+		return err
+	}
+	return h.passBody(f)
 }
 
 // passBody passes a body that has a length or chunks.
@@ -132,8 +151,8 @@ func (h head) passBody(f *flow) error {
 }
 
 // httpRequest describes a request by its method and its path.
-func httpRequest(protocol, method, target string) request {
-	q := request{protocol: protocol}
+func httpRequest(version, method, target string) request {
+	q := request{protocol: version}
 	if at := strings.IndexByte(target, '?'); at >= 0 {
 		target, q.query = target[:at], target[at:]
 	}
@@ -180,7 +199,7 @@ func (p *http1) request() error {
 	}
 	method := h.words[0]
 	q := httpRequest("http", method, h.words[1])
-	q.offset = f.offset
+	q.offset, q.accepts = f.offset, h.accepts
 	if h.expects {
 		q.refuses = refuseAction(wire.ActionDuplicate, "a request with the header Expect cannot be duplicated")
 	}
@@ -194,40 +213,19 @@ func (p *http1) request() error {
 		c.method = method
 	}
 	if c.hit.action() == wire.ActionError {
-		return p.answer(c.hit, method)
+		return p.answer(c.hit, q, method)
 	}
-	if err := cmp.Or(p.holdOrReconnect(c.hit), p.calls.send(c)); err != nil {
+	if err := p.holdOrReconnect(c.hit); err != nil {
 		return err
 	}
-	pass := func() error {
-		if err := f.pass(int64(h.size)); err != nil {
-			return err
-		}
-		return h.passBody(f)
+	if err := p.calls.send(c); err != nil {
+		return err
 	}
+	pass := func() error { return h.pass(f) }
 	if c.hit.action() == wire.ActionDuplicate {
 		return p.duplicate(c.hit, pass)
 	}
 	return pass()
-}
-
-// errorStatus returns the HTTP status of an error.
-func (h *hit) errorStatus() int {
-	if status, err := strconv.Atoi(h.fault.Status); err == nil {
-		return status
-	}
-	return http.StatusServiceUnavailable
-}
-
-// errorBody returns the body of an error, and its type.
-func (h *hit) errorBody() (body, contentType string) {
-	if !hasBody(h.errorStatus()) {
-		return "", "text/plain"
-	}
-	if json.Valid([]byte(h.fault.Body)) {
-		return h.fault.Body, "application/json"
-	}
-	return h.fault.Body, "text/plain; charset=utf-8"
 }
 
 func hasBody(status int) bool {
@@ -235,13 +233,13 @@ func hasBody(status int) bool {
 }
 
 // answer sends an error, and ends the connection, which can no longer be handed back.
-func (p *http1) answer(h *hit, method string) error {
+func (p *http1) answer(h *hit, q request, method string) error {
 	p.altered.Store(true)
 	if err := p.requests.divert(io.Discard); err != nil {
 		return err
 	}
 	status := h.errorStatus()
-	body, contentType := h.errorBody()
+	body, contentType := h.errorBody(q)
 	text := fmt.Sprintf("HTTP/1.1 %d %s\r\nContent-Type: %s\r\nContent-Length: %d\r\n",
 		status, http.StatusText(status), contentType, len(body))
 	if seconds := h.fault.RetryAfter; seconds > 0 {
@@ -286,6 +284,9 @@ func (p *http1) response() error {
 		return f.pass(int64(h.size))
 	}
 	p.calls.begin()
+	if status < http.StatusMultipleChoices && p.latestType.Load() != h.mediaType {
+		p.latestType.Store(h.mediaType)
+	}
 	pass := func() error {
 		if f.to == io.Discard && h.length < 0 { // it may have no end
 			_ = f.from.SetReadDeadline(time.Now().Add(responseTimeout(h.events))) // fails only if reading fails, too

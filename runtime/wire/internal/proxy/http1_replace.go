@@ -122,7 +122,7 @@ func (p *http1) readReplacement() {
 	p.replaced = true
 }
 
-const tooLarge = "the request is too large to be duplicated"
+const tooLarge = "the request is too large to be duplicated, or arrives too slowly"
 
 // duplicate passes the request, and returns when the direction of the responses has sent it a second time.
 func (p *http1) duplicate(h *hit, pass func() error) error {

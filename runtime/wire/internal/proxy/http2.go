@@ -8,6 +8,8 @@ import (
 	"sync"
 
 	"golang.org/x/net/http2"
+
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
 
 // h2 is cleartext HTTP/2, and gRPC in it. It passes frames on, so the two ends still control each other's flow. Streams
@@ -186,12 +188,16 @@ func (p *h2) open(headers *http2.MetaHeadersFrame, offset uint32) {
 	q := httpRequest("http2", headers.PseudoValue("method"), path)
 	q.offset = offset
 	for _, field := range headers.Fields {
+		if field.Name == "accept" {
+			q.accepts = protocol.MediaType([]byte(field.Value))
+		}
 		if field.Name == "content-type" && strings.HasPrefix(field.Value, "application/grpc") {
 			q.protocol, q.operation, q.detailed = "grpc", strings.TrimPrefix(path, "/"), q.operation
 		}
 	}
 	s.grpc = q.protocol == "grpc"
 	s.head = headers.PseudoValue("method") == "HEAD"
+	s.asked = q
 	s.hit = p.choose(q)
 }
 

@@ -2,7 +2,6 @@ package proxy
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"sync"
 )
@@ -44,7 +43,9 @@ func (d *detour) push(ctx context.Context, f frame) error {
 func (d *detour) drain() {
 	d.first()
 	for d.hasMore() {
-		_ = cmp.Or(d.send(<-d.frames), d.to.flush()) // an error in writing also ends the reading
+		// An error in writing also ends the reading.
+		_ = d.send(<-d.frames)
+		_ = d.to.flush()
 	}
 }
 

@@ -3,24 +3,50 @@ package proxy
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"io"
+	"math/rand/v2"
+	"time"
 
 	"golang.org/x/net/http2"
 )
 
-// The frame PING with the proxy's own data, and its acknowledgement.
-const h2Ping, h2Pong = "\x00\x00\x08\x06\x00\x00\x00\x00\x00\xddsctl\xff\x00\xfe",
-	"\x00\x00\x08\x06\x01\x00\x00\x00\x00\xddsctl\xff\x00\xfe"
+// The headers of the frame PING and of its acknowledgement.
+const h2Ping, h2Pong = "\x00\x00\x08\x06\x00\x00\x00\x00\x00", "\x00\x00\x08\x06\x01\x00\x00\x00\x00"
 
-// findFrame passes the server's bytes up to the beginning of a frame, which only the answer to a probe shows.
+// findFrame passes the server's bytes up to the beginning of a frame, which only the answer to a PING shows. Its data
+// is random, so that no body can contain it.
 func findFrame(ctx context.Context, client, server *end) error {
-	if _, err := io.WriteString(server.conn, h2Ping); err != nil {
+	data := string(binary.BigEndian.AppendUint64(nil, rand.Uint64()))
+	if _, err := io.WriteString(server.conn, h2Ping+data); err != nil {
 		return err
 	}
+	limit := time.AfterFunc(probeTimeout, func() { _ = server.conn.SetReadDeadline(time.Now()) })
+	defer limit.Stop()
 	responses := newFlow(ctx, server.conn, client.conn)
-	_, err := responses.cut(oneOf(h2Pong))
+	err := responses.cut(h2Pong + data)
 	server.in.Reset(io.MultiReader(bytes.NewReader(responses.unread()), server))
 	return err
+}
+
+// cut passes bytes up to a text, and leaves that out.
+func (f *flow) cut(text string) error {
+	for {
+		at := 0
+		for !mayBegin(f.unread()[at:], text) {
+			at++
+		}
+		if err := f.pass(int64(at)); err != nil {
+			return err
+		}
+		if f.buffered() >= len(text) {
+			return f.dropBytes(len(text))
+		}
+		f.patience = unlimited
+		if err := f.fill(); err != nil {
+			return err
+		}
+	}
 }
 
 // moveOn handles an HTTP/2 connection that was open before. Its headers cannot be read without the earlier ones, so it

@@ -1,7 +1,6 @@
 package proxy
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -90,13 +89,26 @@ func (s *stream) deliverOnNewConnection(request []frame) (response []frame, deli
 	defer context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now()) })()
 	server := newEnd(conn)
 	server.other = server // it sends what it has written before it waits
-	_, err = io.WriteString(server.out, http2.ClientPreface)
-	noPush := http2.Setting{ID: http2.SettingEnablePush}
-	if cmp.Or(err, server.writer.WriteSettings(noPush), server.send(1, request...), server.flush()) != nil {
+	if err := server.openWith(request); err != nil {
 		return nil, false
 	}
 	response, err = server.readResponse()
 	return response, !errors.Is(err, errRefused)
+}
+
+// openWith begins a connection to a server, and sends its only request.
+func (e *end) openWith(request []frame) error {
+	if _, err := io.WriteString(e.out, http2.ClientPreface); err != nil {
+		return err
+	}
+	noPush := http2.Setting{ID: http2.SettingEnablePush}
+	if err := e.writer.WriteSettings(noPush); err != nil {
+		return err
+	}
+	if err := e.send(1, request...); err != nil {
+		return err
+	}
+	return e.flush()
 }
 
 var errRefused = errors.New("the server has refused the stream")

@@ -24,6 +24,7 @@ type stream struct {
 	*h2
 	clientID   uint32
 	grpc, head bool
+	asked      request
 	hit        *hit
 
 	// h2.mu guards these fields.
@@ -121,7 +122,7 @@ func (s *stream) answer(complete bool) error {
 	if _, isGRPC := protocol.GRPCCode(fault.Status); s.grpc && (isGRPC || fault.Status == "") {
 		frames = append(frames, grpcError(cmp.Or(fault.Status, "UNAVAILABLE"), s.hit.errorText("")))
 	} else {
-		body, contentType := s.hit.errorBody()
+		body, contentType := s.hit.errorBody(s.asked)
 		bare := body == "" || s.head
 		status := strconv.Itoa(s.hit.errorStatus())
 		pairs := []string{":status", status, "content-type", contentType}
@@ -172,7 +173,10 @@ func (s *stream) response(id uint32, f frame) error {
 		s.limitWait(f)
 		return s.server.refund(len(f.data), 0, id)
 	}
-	return cmp.Or(s.server.refund(len(f.data), 0), s.afterResponse(true))
+	if err := s.server.refund(len(f.data), 0); err != nil {
+		return err
+	}
+	return s.afterResponse(true)
 }
 
 // limitWait ends the wait for a response that is left out and may have no end: when the fault is healed, or after
@@ -257,7 +261,10 @@ func (s *stream) hold() {
 // inPieces returns a function that sends the frames of the response, and its data in pieces.
 func (s *stream) inPieces() func(frame) error {
 	small := &pieces{hit: s.hit, ctx: s.ctx, write: func(piece []byte) error {
-		return cmp.Or(s.toClient(frame{kind: http2.FrameData, data: piece}), s.client.flush())
+		if err := s.toClient(frame{kind: http2.FrameData, data: piece}); err != nil {
+			return err
+		}
+		return s.client.flush()
 	}}
 	return func(f frame) error {
 		if _, err := small.Write(f.data); err != nil || f.kind == http2.FrameData && !f.last {
@@ -307,11 +314,17 @@ func (s *stream) finish(frames ...frame) error {
 		return nil
 	}
 	if serverID != 0 {
-		if err := cmp.Or(s.server.send(serverID, reset(http2.ErrCodeCancel)), s.server.flush()); err != nil {
+		if err := s.server.send(serverID, reset(http2.ErrCodeCancel)); err != nil {
+			return err
+		}
+		if err := s.server.flush(); err != nil {
 			return err
 		}
 	}
-	return cmp.Or(s.client.send(s.clientID, frames...), s.client.flush())
+	if err := s.client.send(s.clientID, frames...); err != nil {
+		return err
+	}
+	return s.client.flush()
 }
 
 // forget removes the stream. The caller holds the mutex.

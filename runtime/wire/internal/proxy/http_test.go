@@ -170,7 +170,7 @@ func TestOperationsAreSelectedAsTapNamesThem(t *testing.T) {
 	} {
 		s := newWeb(t, "http")
 		s.inject(t, wire.RequestFault{Action: wire.ActionError, Operation: operation})
-		require.Equal(t, want, s.ask("GET", "/a/7/b.json?c=d", nil) == "503 ", operation)
+		require.Equal(t, want, strings.HasPrefix(s.ask("GET", "/a/7/b.json?c=d", nil), "503 "), operation)
 	}
 }
 

@@ -14,11 +14,11 @@ func TestAHealthCheckIsCountedOnlyIfTheFaultNamesIt(t *testing.T) {
 		fault wire.RequestFault
 		want  []string
 	}{
-		{wire.RequestFault{First: 1}, []string{check, "503 "}},
-		{wire.RequestFault{Nth: 1, Operation: "GET /*"}, []string{check, "503 "}},
-		{wire.RequestFault{First: 1, Operation: "GET /health/"}, []string{"503 ", work}},
-		{wire.RequestFault{First: 1, Operation: "*health*"}, []string{"503 ", work}},
-		{wire.RequestFault{}, []string{"503 ", "503 "}},
+		{wire.RequestFault{First: 1}, []string{check, "503 injected by ddsctl"}},
+		{wire.RequestFault{Nth: 1, Operation: "GET /*"}, []string{check, "503 injected by ddsctl"}},
+		{wire.RequestFault{First: 1, Operation: "GET /health/"}, []string{injected, work}},
+		{wire.RequestFault{First: 1, Operation: "*health*"}, []string{injected, work}},
+		{wire.RequestFault{}, []string{injected, injected}},
 	} {
 		s := newWeb(t, "http")
 		c.fault.Action = wire.ActionError
@@ -65,3 +65,6 @@ func TestAnOperationThatCannotOccurIsRefused(t *testing.T) {
 		}
 	}
 }
+
+// injected is the error on a connection that has had no response yet.
+const injected = `503 {"error":"injected by ddsctl"}`

@@ -1,7 +1,6 @@
 package proxy
 
 import (
-	"cmp"
 	"context"
 	"encoding/binary"
 
@@ -61,7 +60,7 @@ const (
 
 func newMySQL(ctx context.Context, c *Connection) directions {
 	p := &mysql{
-		ordered: newOrdered(ctx, c), greets: !c.Joined, outcomes: make(chan bool, 1),
+		ordered: newOrdered(ctx, c, passMySQLPacket), greets: !c.Joined, outcomes: make(chan bool, 1),
 		uploaded: map[uint32]bool{}, owedTypes: map[uint32][]byte{},
 	}
 	p.parser = p.newParser(c).(protocol.MySQLParser)
@@ -99,6 +98,14 @@ func peekPacket(f *flow, limit int) (mysqlPacket, error) {
 	length := int(binary.LittleEndian.Uint32(header) & mysqlMaxPacket)
 	beginning, err := f.peek(mysqlHeader + min(length, limit))
 	return mysqlPacket{beginning, length}, err
+}
+
+func passMySQLPacket(f *flow) error {
+	k, err := peekPacket(f, 0)
+	if err != nil {
+		return err
+	}
+	return f.pass(k.size())
 }
 
 func mysqlPacketHeader(length int, sequence byte) []byte {
@@ -153,7 +160,10 @@ func (p *mysql) request() error {
 	if h.isError() {
 		return p.fail(h, k, asked.Operation)
 	}
-	if err := cmp.Or(p.holdRequest(h), p.calls.send(call{hit: h})); err != nil {
+	if err := p.holdRequest(h); err != nil {
+		return err
+	}
+	if err := p.calls.send(call{hit: h}); err != nil {
 		return err
 	}
 	if k.is(mysqlExecute) {

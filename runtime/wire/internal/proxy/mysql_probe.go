@@ -2,7 +2,6 @@ package proxy
 
 import (
 	"bytes"
-	"cmp"
 	"compress/zlib"
 	"io"
 	"strings"
@@ -87,7 +86,10 @@ func (p *mysql) admit(h *hit, k mysqlPacket) (*hit, error) {
 		h.refuse(compressed)
 	}
 	usedUp := append(mysqlPacketHeader(int(k.size()), 0), 0, 0, 0) // the probe has taken the client's header
-	return nil, cmp.Or(p.requests.insert(usedUp), p.stopAtCompression())
+	if err := p.requests.insert(usedUp); err != nil {
+		return nil, err
+	}
+	return nil, p.stopAtCompression()
 }
 
 // stopAtCompression ends the reading of a connection that was joined behind the header of a compressed packet. The

@@ -21,6 +21,10 @@ type ordered struct {
 	requests, responses *flow
 	calls               calls
 	released            time.Time // when the last held request went on
+	// passWhole passes one message, and notes nothing.
+	passWhole func(*flow) error
+	aligned   bool // the parser of the requests is known to have begun at one
+	behind    bool // the latest wait for earlier responses was in vain
 
 	answersItself bool          // the proxy sends an error without a response of the server to mark its place
 	probe         *probe        // nil if the protocol has none
@@ -31,13 +35,13 @@ type ordered struct {
 	explain atomic.Pointer[func(*Rule)]
 }
 
-func newOrdered(ctx context.Context, c *Connection) *ordered {
+func newOrdered(ctx context.Context, c *Connection, passWhole func(*flow) error) *ordered {
 	o := &ordered{
 		Connection: c, ctx: ctx, probed: make(chan struct{}),
+		passWhole: passWhole, aligned: !c.Joined || c.Earlier.Boundary,
 		requests: newFlow(ctx, c.Client, c.Server), responses: newFlow(ctx, c.Server, c.Client),
 	}
 	o.sure.Store(!c.Joined)
-	o.calls.overlapped = c.Earlier.Unanswered
 	c.waiting = &o.calls
 	busy := func() bool { return !o.calls.empty() && !o.calls.oldest().polls() }
 	c.busy.Store(&busy)
@@ -61,6 +65,7 @@ func (o *ordered) nextRequest() error {
 	if o.unread.Load() {
 		return errSwitched
 	}
+	o.behind = o.behind && !o.calls.empty()
 	f.patience = 0
 	if len(o.Rules()) > 0 {
 		f.patience = decisionTimeout
@@ -80,7 +85,7 @@ func (o *ordered) stopReading(explain func(*Rule)) error {
 func (o *ordered) passRest(f *flow, err error) error {
 	switch {
 	case errors.Is(err, errMalformed):
-		_ = o.stopReading(func(r *Rule) { r.unreadable(unparsed) })
+		_ = o.stopReading(func(r *Rule) { r.PassedOver(unparsed) })
 	case errors.Is(err, errSwitched):
 		o.unread.Store(true)
 	case errors.Is(err, io.EOF):
@@ -94,7 +99,10 @@ func (o *ordered) passRest(f *flow, err error) error {
 				(*explain)(r)
 			}
 		}
-		if err := cmp.Or(f.pass(int64(f.buffered())), f.fill()); err != nil {
+		if err := f.pass(int64(f.buffered())); err != nil {
+			return err
+		}
+		if err := f.fill(); err != nil {
 			return err
 		}
 	}
@@ -192,7 +200,10 @@ func (o *ordered) breakOff(h *hit, pass func() error) error {
 	if err := o.divert(&pieces{hit: h, ctx: o.ctx, write: write}, pass); err != nil {
 		return err
 	}
-	return cmp.Or(o.Client.CloseWrite(), o.responses.divert(io.Discard))
+	if err := o.Client.CloseWrite(); err != nil {
+		return err
+	}
+	return o.responses.divert(io.Discard)
 }
 
 // divert sends the part of the responses that pass passes to another writer.
@@ -201,7 +212,10 @@ func (o *ordered) divert(to io.Writer, pass func() error) error {
 		return err
 	}
 	err := pass()
-	return cmp.Or(o.responses.divert(o.Client), err)
+	if err := o.responses.divert(o.Client); err != nil {
+		return err
+	}
+	return err
 }
 
 // defaultPause is the time between two pieces.

@@ -1,10 +1,8 @@
 package proxy
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
-	"io"
 	"slices"
 	"time"
 
@@ -13,72 +11,19 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
 
-// This file decides whether a hit can be carried out without harm to other requests.
-//
-// Counting pairs responses with requests only if no request was open when the proxy joined, and the bytes cannot show
-// that. So before the first hit that changes a joined connection, the proxy sends the server a probe. Everything before
-// the probe's answer belongs to earlier requests.
-
-// probe is a request that has no effect, and whose answer no other response resembles.
-type probe struct {
-	request string
-	// measure returns 0 if data cannot begin with the answer. Otherwise it returns the size of the answer, or any
-	// larger number than that of the data if the rest is missing.
-	measure func(data []byte) int
-	// paired is called when no earlier request is open any more. Both directions stand still meanwhile.
-	paired func(answer []byte)
-}
-
-// mayBegin reports whether data begins with a text, or could do so with more bytes.
-func mayBegin(data []byte, text string) bool {
-	n := min(len(data), len(text))
-	return string(data[:n]) == text[:n]
-}
-
-// oneOf returns a probe.measure for answers that are known exactly.
-func oneOf(answers ...string) func([]byte) int {
-	return func(data []byte) int {
-		for _, answer := range answers {
-			if mayBegin(data, answer) {
-				return len(answer)
-			}
-		}
-		return 0
-	}
-}
-
-// cut passes bytes without parsing them, up to the answer of a probe. It leaves that out, and returns it.
-func (f *flow) cut(measure func([]byte) int) ([]byte, error) {
-	if err := f.pass(int64(max(0, f.written-f.passed))); err != nil {
-		return nil, err
-	}
-	for {
-		data, at, size := f.unread(), 0, 0
-		for ; at < len(data); at++ {
-			if size = measure(data[at:]); size > 0 {
-				break
-			}
-		}
-		if err := f.pass(int64(at)); err != nil {
-			return nil, err
-		}
-		if size > 0 && size <= f.buffered() {
-			return bytes.Clone(f.unread()[:size]), f.drop(func() error { return f.pass(int64(size)) })
-		}
-		f.patience = unlimited
-		if err := f.fill(); err != nil {
-			return nil, err
-		}
-	}
-}
+// This file decides whether a hit can be carried out without harm to other requests. On a connection that was open
+// before, two things must be known: that the bytes are a request, and not a part of one (findBoundary); and, before
+// anything is changed, that no earlier request is open (pair).
 
 const (
 	// settleTime is how long the server gets to answer the quick requests from before the proxy.
 	settleTime = 20 * time.Millisecond
-	// maxSettle is how long the responses to later requests are awaited before a probe. A parser that has begun in the
-	// middle of a response may never find them.
+	// maxSettle is how long a selected request waits for the responses to earlier ones.
 	maxSettle = time.Second
 )
+
+// EarlierOpen is the reason why a request is left alone if its connection is busy with another one.
+const EarlierOpen = "an earlier request was still open on the connection, so ddsctl has passed the data on unchanged"
 
 // The reasons why a selected request is left alone.
 const (
@@ -108,70 +53,110 @@ func (o *ordered) prepareFor(h *hit, canProbe bool) (why string, err error) {
 	if o.requests.escaped() {
 		return tooSlow, nil
 	}
+	if found, err := o.findBoundary(); !found {
+		return EarlierOpen, err
+	}
 	if o.needsPairing(h.Rule) {
-		if err := o.pair(canProbe); err != nil || !o.sure.Load() {
-			return unpaired, err
+		if why, err := o.pair(canProbe); why != "" {
+			return why, err
 		}
 	}
 	if o.overtakes(h) {
-		err = o.awaitResponses(unlimited)
+		if answered, err := o.awaitResponses(); !answered {
+			return EarlierOpen, err
+		}
 	}
 	if o.unread.Load() {
-		return unparsed, err
+		return unparsed, nil
 	}
-	return "", err
+	return "", nil
+}
+
+// findBoundary reports whether the client's next bytes begin a request. A body can look like one, but the server does
+// not answer it, and the client does not wait after it.
+func (o *ordered) findBoundary() (found bool, err error) {
+	switch {
+	case o.aligned:
+	case o.calls.hasSent():
+		o.aligned, err = o.awaitResponses()
+	default:
+		o.aligned, err = o.clientWaits()
+	}
+	return o.aligned, err
+}
+
+// clientWaits reports whether the client sends nothing after its next request.
+func (o *ordered) clientWaits() (bool, error) {
+	f := o.requests
+	if err := f.flushUnlessKept(); err != nil {
+		return false, err
+	}
+	for begin := time.Now(); f.buffered() < maxKept/4 && time.Since(begin) < maxSettle; {
+		whole := f.contains(o.passWhole)
+		more, err := f.lookAhead(protocol.IdleTime)
+		if err != nil {
+			return false, err
+		}
+		if whole || !more {
+			return !more, nil
+		}
+	}
+	return false, nil
 }
 
 // needsPairing reports whether the proxy must find out which response is whose before it applies a rule. A probe keeps
 // the connection in the proxy for good. So a mere delay gets one only if the caller has shown that it pipelines.
 func (o *ordered) needsPairing(r *Rule) bool {
-	return !o.sure.Load() && (r.changesBytes() || r.onResponse() && o.calls.pipelined())
+	mayDelayAnother := r.onResponse() && o.calls.pipelined()
+	return !o.sure.Load() && (r.changesBytes() || mayDelayAnother)
 }
 
 // overtakes reports whether the caller would notice a hit before it has got the responses to its earlier requests.
 func (o *ordered) overtakes(h *hit) bool {
 	drops := h.fault.Action == wire.ActionHoldRequest && h.fault.Drop
-	return drops || h.isError() && o.answersItself
+	return drops || (h.isError() && o.answersItself)
 }
 
-// awaitResponses writes the earlier requests, and returns when they are answered, or after a time.
-func (o *ordered) awaitResponses(limit time.Duration) error {
+// awaitResponses writes the earlier requests, and reports whether they are answered soon. After it has waited in vain,
+// it does not wait again until the connection has caught up.
+func (o *ordered) awaitResponses() (answered bool, _ error) {
 	if err := o.requests.flushUnlessKept(); err != nil {
-		return err
+		return false, err
 	}
 	begin := time.Now()
-	return awaitFalse(o.ctx, func() bool {
+	err := awaitFalse(o.ctx, func() bool {
 		readsOn := !o.serverEnded() && !o.unread.Load()
-		return !o.calls.empty() && readsOn && time.Since(begin) < limit
+		hopeful := !o.behind && time.Since(begin) < maxSettle
+		return !o.calls.empty() && readsOn && hopeful
 	})
+	o.behind = !o.calls.empty()
+	return !o.behind && err == nil, err
 }
 
-// pair tries to make the connection sure. A protocol without a probe is taken to be so if its caller does not pipeline.
-func (o *ordered) pair(canProbe bool) error {
-	hasProbe := o.probe != nil
-	if !canProbe || !hasProbe && o.calls.pipelined() {
-		return nil
+// pair makes the connection sure, or returns why it cannot. A protocol without a probe is taken to be so if its caller
+// does not pipeline.
+func (o *ordered) pair(canProbe bool) (why string, err error) {
+	if !canProbe {
+		return EarlierOpen, nil
 	}
-	if err := cmp.Or(o.awaitResponses(maxSettle), stoppable.Sleep(o.ctx, settleTime)); err != nil {
-		return err
+	if o.probe == nil && o.calls.pipelined() {
+		return unpaired, nil
 	}
-	if !hasProbe {
-		o.sure.Store(o.calls.empty() && !o.calls.pipelined())
-		return nil
+	if answered, err := o.awaitResponses(); !answered {
+		return EarlierOpen, err
 	}
-	o.altered.Store(true)
-	o.responses.interrupt.Store(true)
-	if _, err := io.WriteString(o.Server, o.probe.request); err != nil {
-		return err
+	if err := stoppable.Sleep(o.ctx, settleTime); err != nil {
+		return unpaired, err
 	}
-	select {
-	case <-o.probed:
-		return nil
-	case <-o.serverDone:
-		return io.ErrUnexpectedEOF
-	case <-o.ctx.Done():
-		return o.ctx.Err()
+	if o.probe == nil {
+		o.sure.Store(!o.calls.pipelined())
+	} else if !o.unread.Load() {
+		err = o.sendProbe()
 	}
+	if err != nil || !o.sure.Load() {
+		return unpaired, err
+	}
+	return "", nil
 }
 
 // passResponses calls next for each message of the server.
@@ -190,18 +175,6 @@ func (o *ordered) passResponses(next func() error) error {
 			return o.passRest(f, err)
 		}
 	}
-}
-
-func (o *ordered) finishProbe() error {
-	answer, err := o.responses.cut(o.probe.measure)
-	if err != nil {
-		return err
-	}
-	o.calls.abandon("its response could not be told from those of earlier requests")
-	o.sure.Store(true)
-	o.probe.paired(answer)
-	close(o.probed)
-	return nil
 }
 
 // nextResponse waits for the next message of the server, and returns its first byte and the oldest call. Only a message

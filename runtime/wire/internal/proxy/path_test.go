@@ -198,8 +198,8 @@ type network struct {
 	faults   []wire.RequestFault
 	cutAt    string            // for chance.cutter
 	accept   func(end pipeEnd) // serves a connection
-	// earlier returns what a reader of packets knows when so many bytes have passed. It may be nil.
-	earlier func(sent, received int) proxy.Earlier
+	// open reports whether a request is open when so many bytes have passed. It is nil if no packets are read.
+	open    func(sent, received int) bool
 	running sync.WaitGroup
 
 	mu     sync.Mutex
@@ -280,9 +280,7 @@ func (n *network) dial(after int) *path {
 		if c.Joined && !n.bypass(p, after) {
 			return
 		}
-		if c.Joined && n.earlier != nil {
-			c.Earlier = n.earlier(p.near.in.read, p.far.in.read)
-		}
+		c.Earlier.Boundary = n.open != nil
 		p.proxy = c
 		_ = c.Serve(n.ctx) // the ends notice an error
 	})
@@ -307,7 +305,10 @@ func (n *network) bypass(p *path, after int) bool {
 		if err != nil {
 			return false
 		}
-		if p.near.in.read >= after && proxy.Recognize(data) == n.protocol {
+		var received int
+		p.near.out.change(func() { received = len(p.near.out.data) })
+		busy := n.open != nil && n.open(p.near.in.read, received)
+		if p.near.in.read >= after && !busy && proxy.Recognize(data) == n.protocol {
 			return true
 		}
 		io.CopyN(p.far, p.near, int64(len(data)))

@@ -28,6 +28,7 @@ type postgres struct {
 	// After an error, the server skips all messages up to the next Sync, so it would not answer a probe.
 	failing atomic.Bool // an error has come, and no ReadyForQuery since
 	inBatch bool        // the client has sent a message that can fail, and has not asked for the response yet
+	flushed bool        // it has executed a statement with Flush, which may still fail, and has sent no Sync since
 	batchAt uint32      // the offset of the first such message
 	afterE  uint32      // the offset after the last Execute
 }
@@ -38,7 +39,7 @@ const (
 )
 
 func newPostgres(ctx context.Context, c *Connection) directions {
-	p := &postgres{ordered: newOrdered(ctx, c)}
+	p := &postgres{ordered: newOrdered(ctx, c, passPostgresMessage)}
 	p.parser = p.newParser(c).(protocol.PostgresParser)
 	// Closing a statement that does not exist is no error, and does not touch the transaction.
 	const closings = 7
@@ -46,6 +47,7 @@ func newPostgres(ctx context.Context, c *Connection) directions {
 		request: strings.Repeat(string(postgresMessage('C', "S"+missing+"\x00")), closings) +
 			string(postgresMessage('H', "")),
 		measure: oneOf(strings.Repeat(string(postgresMessage('3', "")), closings)),
+		unasked: []string{"A\x00\x00", "N\x00\x00", "S\x00\x00"}, // notifications, notices and settings
 		paired: func([]byte) {
 			p.failing.Store(false)
 			p.parser.Rejoin()
@@ -54,10 +56,18 @@ func newPostgres(ctx context.Context, c *Connection) directions {
 	return p.directions(p.request, p.response)
 }
 
+func passPostgresMessage(f *flow) error {
+	header, err := f.peek(postgresHeader)
+	if err != nil {
+		return err
+	}
+	return f.pass(1 + int64(binary.BigEndian.Uint32(header[1:])))
+}
+
 // admit is ordered.admit, with a probe before the whole batch.
 func (p *postgres) admit(h *hit) (*hit, error) {
 	batchHasLeft := p.inBatch && !p.requests.withholds(p.batchAt)
-	h, err := p.ordered.admit(h, !batchHasLeft && !p.failing.Load())
+	h, err := p.ordered.admit(h, !batchHasLeft && !p.flushed && !p.failing.Load())
 	if h.action() == wire.ActionHoldRequest {
 		err = p.requests.releaseBefore(p.afterE)
 	}
@@ -134,7 +144,10 @@ func (p *postgres) request() error {
 		if err != nil {
 			return err
 		}
-		if err := cmp.Or(p.holdRequest(h), p.calls.describe(p.batch)); err != nil {
+		if err := p.holdRequest(h); err != nil {
+			return err
+		}
+		if err := p.calls.describe(p.batch); err != nil {
 			return err
 		}
 		if h.isError() {
@@ -148,6 +161,9 @@ func (p *postgres) request() error {
 	}
 	synchronizes := kind == 0 || kind == 'Q' || kind == 'S' || kind == 'F'
 	p.inBatch = p.inBatch && !synchronizes && kind != 'H'
+	if synchronizes || (kind == 'H' && p.statements > 0) {
+		p.flushed = !synchronizes
+	}
 	rollsBack := p.batch.rollsBack
 	if synchronizes || kind == 'H' && !rollsBack {
 		p.batch, p.statements = call{}, 0
@@ -178,7 +194,10 @@ func (p *postgres) holdPreparation() error {
 	q := p.sqlRequest(pending)
 	q.concerns = (*Rule).holdsRequests
 	h, err := p.admit(p.choose(q))
-	return cmp.Or(err, p.holdRequest(h))
+	if err != nil {
+		return err
+	}
+	return p.holdRequest(h)
 }
 
 func (r *Rule) holdsRequests() bool { return r.fault.Action == wire.ActionHoldRequest }
@@ -278,7 +297,8 @@ func (p *postgres) settle(unnamed []unsettled) (chosen *hit, _ error) {
 		if endsStatement(kind) && index == unnamed[0].index {
 			if kind == 'C' && !f.escaped() {
 				tag := strings.TrimSuffix(string(data[at+postgresHeader:]), "\x00")
-				chosen = cmp.Or(chosen, p.chooseLate(unnamed[0].request, tag))
+				late := p.chooseLate(unnamed[0].request, tag)
+				chosen = cmp.Or(chosen, late)
 			}
 			unnamed = unnamed[1:]
 		}
@@ -319,7 +339,10 @@ func (p *postgres) passMessage() (kind byte, err error) {
 		p.failing.Store(true)
 	case kind == 'Z':
 		p.failing.Store(false)
-		return kind, cmp.Or(p.responses.pass(size), p.endResponse())
+		if err := p.responses.pass(size); err != nil {
+			return kind, err
+		}
+		return kind, p.endResponse()
 	}
 	return kind, p.responses.pass(size)
 }

@@ -36,7 +36,10 @@ func (p *postgres) fail(kind byte, size int64) error {
 
 // rollBackAfter passes the message that ends a batch, and then ends the transaction, as a failed COMMIT does.
 func (p *postgres) rollBackAfter(pass func() error) error {
-	if err := cmp.Or(p.calls.send(call{discard: true}), pass()); err != nil {
+	if err := p.calls.send(call{discard: true}); err != nil {
+		return err
+	}
+	if err := pass(); err != nil {
 		return err
 	}
 	return p.requests.insert(postgresMessage('Q', "ROLLBACK\x00"))

@@ -2,6 +2,7 @@ package proxy_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -111,12 +112,18 @@ type script struct {
 func (d dialect) play(t *testing.T, n *network, joins bool) {
 	c := n.fork()
 	s := &script{dialect: d, depth: pick(c, 1, 1, 2, 5)}
-	opening, next := d.begin(c)
+	// HTTP has no probe, so only a reader of packets knows about its open requests. Nor does anything else tell the
+	// last segment of a body from a selected request.
+	watched, lookalike := d.protocol == "http" || !joins || c.oneIn(3), d.other
+	if watched {
+		lookalike = pick(c, d.other, d.selected)
+	}
+	opening, next := d.begin(c, lookalike)
 	s.exchanges, s.opening = opening, len(opening)
 	selectsSome := !c.oneIn(4)
 	for i := range 4 + c.IntN(12) {
 		e := next(i, selectsSome && c.oneIn(3))
-		e.work = pick(c, 0, 0, time.Millisecond, 100*time.Millisecond, 1500*time.Millisecond)
+		e.work += pick(c, 0, 0, time.Millisecond, 100*time.Millisecond, 1500*time.Millisecond)
 		s.exchanges = append(s.exchanges, e)
 	}
 	after := 0
@@ -127,9 +134,9 @@ func (d dialect) play(t *testing.T, n *network, joins bool) {
 			after += len(e.request)
 		}
 	}
-	n.cutAt, n.accept = d.cutAt, func(end pipeEnd) { s.serve(t, end) }
-	if d.protocol == "http" { // it has no probe, so only a reader of packets can know this
-		n.earlier = s.earlier
+	n.cutAt, n.accept = cmp.Or(d.cutAt, lookalike), func(end pipeEnd) { s.serve(t, end) }
+	if watched {
+		n.open = s.isOpen
 	}
 	n.disturb()
 	p := n.dial(after)
@@ -147,13 +154,13 @@ func (d dialect) play(t *testing.T, n *network, joins bool) {
 	}
 }
 
-func (s *script) earlier(sent, received int) proxy.Earlier {
+func (s *script) isOpen(sent, received int) bool {
 	for _, e := range s.exchanges {
 		if sent > 0 {
 			sent, received = sent-len(e.request), received-len(e.response)
 		}
 	}
-	return proxy.Earlier{Unanswered: received < 0}
+	return received < 0
 }
 
 // reader finds known messages in what an end receives.
@@ -187,7 +194,9 @@ func (r *reader) next(messages ...string) (int, error) {
 		}
 		if response, isOwn := r.own[string(segment)]; isOwn {
 			io.CopyN(io.Discard, r, int64(len(segment)))
-			io.WriteString(r, response)
+			if !bytes.Contains(data, []byte(pgFailing)) { // after which the server skips all up to a Sync
+				io.WriteString(r, response)
+			}
 		} else {
 			io.CopyN(&r.data, r, int64(len(segment)))
 		}

@@ -27,7 +27,7 @@ type Conn interface {
 // Connection is a connection between a caller and a server.
 type Connection struct {
 	Client, Server Conn
-	// Protocol is the name of a protocol.Protocol that Speaks accepts. The client's first byte begins a request.
+	// Protocol is the name of a protocol.Protocol that Speaks accepts. The client's first bytes look like a request.
 	Protocol string
 	// Joined is true if the two ends have exchanged data before.
 	Joined bool
@@ -41,21 +41,24 @@ type Connection struct {
 	Dial func(context.Context) (Conn, error)
 	// Mark is told about each hit. offset is the number of bytes that the client sent before the request.
 	Mark func(offset uint32, action string)
+	// UsualType returns the media type with which the server has answered an HTTP operation, or "". It may be nil.
+	UsualType func(operation string) string
 
-	altered atomic.Bool
-	retire  atomic.Pointer[func()]
-	busy    atomic.Pointer[func() bool]
+	latestType atomic.Value // the same for the latest success on this connection, as a string
+	altered    atomic.Bool
+	retire     atomic.Pointer[func()]
+	busy       atomic.Pointer[func() bool]
 	// serverDone is closed when nothing more is read from the server.
 	serverDone chan struct{}
 	// waiting has the requests without a response, if the protocol answers in order.
 	waiting *calls
 }
 
-// Earlier is what a reader of packets has learned about a connection before the proxy joined it.
+// Earlier is what the packets have shown about a connection before the proxy joined it.
 type Earlier struct {
 	Statements protocol.Statements
-	// Unanswered is true if a request is known to be open.
-	Unanswered bool
+	// Boundary is true if the client's first bytes were seen to follow a response, or protocol.IdleTime of silence.
+	Boundary bool
 	// Waiting is the operation of a blocking request whose response is the first data, or "". Offset is its place.
 	Waiting, Name string
 	Offset        uint32

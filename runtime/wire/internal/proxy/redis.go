@@ -21,11 +21,15 @@ type redis struct {
 }
 
 func newRedis(ctx context.Context, c *Connection) directions {
-	p := &redis{ordered: newOrdered(ctx, c)}
-	p.probe = &probe{request: ping, measure: measurePong, paired: p.afterPong}
+	p := &redis{ordered: newOrdered(ctx, c, passValue)}
+	p.probe = &probe{
+		request: ping, measure: measurePong, paired: p.afterPong, immediate: pongQueued,
+		unasked: []string{">", "*3\r\n$7\r\nmessage", "*3\r\n$8\r\nsmessage", "*4\r\n$8\r\npmessage"},
+	}
 	if name := c.Earlier.Waiting; name != "" {
 		poll := request{protocol: "redis", operation: name, name: c.Earlier.Name, offset: c.Earlier.Offset}
 		_ = p.calls.send(call{unsettled: []unsettled{{request: poll}}}) // there is room for the first call
+		p.aligned = true
 		p.sure.Store(true)
 	}
 	return p.directions(p.command, p.reply)
@@ -130,7 +134,10 @@ func (p *redis) command() error {
 	case wire.ActionDuplicate:
 		return p.duplicate(c.hit, name)
 	}
-	if err := cmp.Or(p.holdRequest(c.hit), p.calls.send(c)); err != nil {
+	if err := p.holdRequest(c.hit); err != nil {
+		return err
+	}
+	if err := p.calls.send(c); err != nil {
 		return err
 	}
 	return pass()
@@ -171,7 +178,7 @@ func (p *redis) callOf(q request) (c call, err error) {
 func (p *redis) poll(q request) (polls []unsettled, err error) {
 	polls = []unsettled{{request: q}}
 	if !p.sure.Load() && p.calls.pipelined() && p.maySelect(polls) {
-		err = p.pair(!p.requests.escaped())
+		_, err = p.pair(!p.requests.escaped())
 	}
 	return polls, err
 }
@@ -217,7 +224,10 @@ func (p *redis) duplicate(h *hit, name string) error {
 		return p.calls.send(call{})
 	}
 	p.altered.Store(true)
-	if err := cmp.Or(p.calls.send(call{discard: true, hit: h}), p.calls.send(call{})); err != nil {
+	if err := p.calls.send(call{discard: true, hit: h}); err != nil {
+		return err
+	}
+	if err := p.calls.send(call{}); err != nil {
 		return err
 	}
 	_, err = p.Server.Write(text)

@@ -2,7 +2,6 @@ package proxy
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"iter"
 	"strconv"
@@ -117,7 +116,10 @@ func passResults(f *flow, surplus int) error {
 	if results < surplus { // the transaction has failed
 		return passValue(f)
 	}
-	err = cmp.Or(f.drop(func() error { return f.pass(int64(next)) }), f.insert(fmt.Appendf(nil, "*%d\r\n", results-1)))
+	if err := f.drop(func() error { return f.pass(int64(next)) }); err != nil {
+		return err
+	}
+	err = f.insert(fmt.Appendf(nil, "*%d\r\n", results-1))
 	for left := results; left > 0 && err == nil; left-- {
 		if left == surplus {
 			err = f.drop(func() error { return passValue(f) })

@@ -71,16 +71,16 @@ const compressed = "the link is compressed, so its requests cannot be read: turn
 func (r *Rule) Unreadable(protocol string, port uint16) {
 	switch err := r.fault.Check(protocol); {
 	case protocol == Compressed:
-		r.unreadable(compressed)
+		r.PassedOver(compressed)
 	case protocol == opaque.TLS:
-		r.unreadable(err.Error() + ", or " + opaque.TurnOffTLS(port))
+		r.PassedOver(err.Error() + ", or " + opaque.TurnOffTLS(port))
 	case err != nil:
-		r.unreadable(err.Error())
+		r.PassedOver(err.Error())
 	}
 }
 
-// unreadable notes a reason that holds unless the rule's links also have requests that it could affect.
-func (r *Rule) unreadable(reason string) {
+// PassedOver notes a reason that holds unless the rule's links also have requests that it could affect.
+func (r *Rule) PassedOver(reason string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.unread = reason
@@ -100,6 +100,7 @@ type request struct {
 	detailed  string // in Redis: the operation with its first argument
 	name      string // as in telemetry.Exchange
 	query     string // of an HTTP request, with its question mark
+	accepts   string // the media type that an HTTP request prefers, or ""
 	offset    uint32
 	// refuses returns the reason why an action is impossible for this request, or "". It may be nil.
 	refuses func(action string) string
@@ -142,7 +143,8 @@ func (r *Rule) selects(q request) bool {
 	defer r.mu.Unlock()
 	r.hits.Seen++
 	if !matches {
-		if why := cmp.Or(r.whyForeign(q.protocol), q.unnamed); why != "" {
+		foreign := r.whyForeign(q.protocol)
+		if why := cmp.Or(foreign, q.unnamed); why != "" {
 			r.unread = why
 		} else {
 			r.possible = true

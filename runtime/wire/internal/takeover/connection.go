@@ -65,11 +65,13 @@ func (p *Proxy) takeOver(s *segment, call ends, protocol string, joined bool) er
 		Rules: func() []*proxy.Rule { return *c.rules.Load() },
 		Dial:  func(ctx context.Context) (proxy.Conn, error) { return p.dial(ctx, call) },
 		Mark:  func(offset uint32, action string) { p.marks.Add(call.from, call.to, client.next+offset, action) },
+
+		UsualType: func(operation string) string { return p.reader.UsualType(call.to, operation) },
 	}
 	if joined {
-		r := p.recall(call.from, call.to)
+		r := p.reader.Recall(call.from, call.to)
 		c.proxy.Earlier.Statements = r.Statements
-		c.proxy.Earlier.Unanswered = r.Open && r.ServerNext == server.next && !after(r.OldestEnd, client.next)
+		c.proxy.Earlier.Boundary = r.Watched || p.followsBoundary(s)
 		if call != s.ends {
 			c.proxy.Earlier.Waiting, c.proxy.Earlier.Offset = r.Waiting, r.Begin-client.next
 			c.proxy.Earlier.Name = r.Name

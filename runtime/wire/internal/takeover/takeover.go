@@ -31,13 +31,18 @@ type Table interface {
 	Divert(a, b netip.AddrPort, on bool) error
 }
 
+// Reader knows what the packets have shown so far. *capture.Reader implements it.
+type Reader interface {
+	Recall(client, server netip.AddrPort) track.Recalled
+	UsualType(server netip.AddrPort, operation string) string
+}
+
 // Options configure a Proxy.
 type Options struct {
 	Queues []uint16 // the numbers of the kernel's queues to choose from
 	Table  Table
 	Marks  *track.Marks // gets the hits
-	// Recall returns what the reader of packets knows about a connection.
-	Recall func(client, server netip.AddrPort) track.Recalled
+	Reader Reader
 	// Changed is called when Pairs has changed without a call of Set. It must not block.
 	Changed func()
 	Log     *slog.Logger
@@ -59,7 +64,7 @@ type Fault struct {
 type Proxy struct {
 	table   Table
 	marks   *track.Marks
-	recall  func(client, server netip.AddrPort) track.Recalled
+	reader  Reader
 	log     *slog.Logger
 	gate    *queue.Gate
 	stop    context.CancelFunc
@@ -68,7 +73,8 @@ type Proxy struct {
 
 	mu          sync.Mutex // guards the fields below
 	links       map[wire.Pair]Link
-	pairs       map[wire.Pair]bool // the last result of Pairs
+	watched     map[wire.Pair]time.Time // since when each link has had a fault
+	pairs       map[wire.Pair]bool      // the last result of Pairs
 	connections map[ends]*connection
 	senders     senders
 	warned      bool
@@ -77,7 +83,7 @@ type Proxy struct {
 // Open opens a kernel queue. Rules must send it the packets of the Pairs.
 func Open(o Options) (*Proxy, error) {
 	p := &Proxy{
-		table: o.Table, marks: o.Marks, recall: o.Recall, log: o.Log,
+		table: o.Table, marks: o.Marks, reader: o.Reader, log: o.Log,
 		connections: map[ends]*connection{}, senders: senders{},
 	}
 	var err error
@@ -103,7 +109,11 @@ func (p *Proxy) Queue() uint16 { return p.gate.Number() }
 func (p *Proxy) Set(links map[wire.Pair]Link) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.links = links
+	watched := map[wire.Pair]time.Time{}
+	for pair := range links {
+		watched[pair] = cmp.Or(p.watched[pair], time.Now())
+	}
+	p.links, p.watched = links, watched
 	for _, c := range p.connections {
 		c.setRules(p.rulesFor(c.ends))
 	}
@@ -197,6 +207,10 @@ func (p *Proxy) consider(s *segment) {
 		p.senders[s.ends].single = true
 	case p.senders.continues(s) && protocol != "http2": // it may be a body; in HTTP/2, many frames get no answer
 		p.senders[s.ends].single = false
+	case !first && protocol != "http2" && p.followsOpenRequest(s):
+		for _, r := range rules {
+			r.PassedOver(proxy.EarlierOpen)
+		}
 	case len(p.connections) >= maxConnections:
 		refuse(rules, fmt.Errorf("it has %d already", maxConnections))
 	case p.senders.inStep(s):
@@ -215,6 +229,18 @@ func (p *Proxy) consider(s *segment) {
 	p.senders.passed(s)
 }
 
+// followsOpenRequest reports whether a caller's segment is known to come before the response to an earlier request. It
+// may then be a part of that request, whatever it looks like.
+func (p *Proxy) followsOpenRequest(s *segment) bool {
+	r := p.reader.Recall(s.from, s.to)
+	return r.Open && r.ServerNext == s.Ack && !after(r.OldestEnd, s.Seq)
+}
+
+// followsBoundary reports whether a caller's segment was seen to come after data of the server, or after silence.
+func (p *Proxy) followsBoundary(s *segment) bool {
+	return p.senders[s.reversed()] != nil || time.Since(p.watched[s.pair()]) >= protocol.IdleTime
+}
+
 // refuse tells the rules why a connection goes past them.
 func refuse(rules []*proxy.Rule, why error) {
 	for _, r := range rules {
@@ -228,7 +254,7 @@ func (p *Proxy) answersPoll(s *segment) bool {
 	if p.senders[s.ends] != nil || len(p.rulesFor(s.reversed())) == 0 {
 		return false
 	}
-	r := p.recall(s.to, s.from)
+	r := p.reader.Recall(s.to, s.from)
 	return r.Protocol == "redis" && protocol.IsRedisPoll(r.Waiting) && r.ServerNext == s.Seq && r.ClientNext == s.Ack
 }
 

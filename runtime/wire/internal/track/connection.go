@@ -165,6 +165,9 @@ func (c *connection) segment(p *packet, h *half, fromClient bool) {
 		// A response that was sent before the first request that is read belongs to an earlier one.
 		stale := !fromClient && c.joining && !after(p.Ack, c.joinedAt)
 		h.next = end
+		if !fromClient {
+			c.received = p.Ack
+		}
 		if !stale {
 			c.read(data, fromClient)
 		}

@@ -2,6 +2,7 @@ package track
 
 import (
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -34,6 +35,11 @@ type conversation struct {
 	joining  bool   // and has not seen the server's data yet
 	joinedAt uint32 // the sequence number of its first byte
 	placed   uint32 // the client's sequence number at which it has reported the last request
+
+	pairing     pairing
+	received    uint32               // what the server had received when it last sent data
+	responding  bool                 // the parser is reading such data
+	unconfirmed []telemetry.Exchange // what it has found in it, unless the connection is paired
 }
 
 // read takes the next data of one direction.
@@ -66,7 +72,7 @@ func (c *connection) read(data []byte, fromClient bool) {
 		}
 		return
 	}
-	parse := c.parser.Server
+	parse := c.parseResponses
 	if fromClient {
 		parse = c.parser.Client
 	}
@@ -98,6 +104,9 @@ func (c *connection) choose(data []byte, fresh bool) {
 			c.parse(p, p.Ambiguous != nil && p.Ambiguous(data))
 			c.joined, c.joining, c.joinedAt = !fresh, !fresh, c.client.next-uint32(len(data))
 			c.placed = c.joinedAt
+			if !fresh && !slices.Contains(numbered, p.Name) {
+				c.pairing = presumed
+			}
 		}
 	}
 }
@@ -188,7 +197,7 @@ func (c *connection) misread() {
 func (c *connection) lose() {
 	c.tracker.open -= len(c.open)
 	c.parser, c.open, c.fresh, c.joined, c.joining = nil, nil, false, false, false
-	c.ambiguous = false
+	c.ambiguous, c.pairing = false, paired
 	c.turn = turn{}
 }
 

@@ -22,6 +22,7 @@ type request struct {
 	at                         time.Time
 	operation, protocol, trace string
 	target, name               string
+	write                      telemetry.WriteEffect
 	blocking, auxiliary, own   bool
 	limit                      time.Duration // of a blocking request; 0 if it has none
 	expected                   []string      // statuses that are no failures
@@ -41,6 +42,8 @@ type outcome struct {
 	status             string
 	failed, unanswered bool
 	blocking           bool
+	noRows             bool
+	mediaType          string
 	untimed            bool // its duration is no latency
 }
 
@@ -85,6 +88,9 @@ func (c *connection) WantsTargets() bool { return c.tracker.targets }
 
 // Request implements protocol.Observer.
 func (c *connection) Request(id uint64, r protocol.Request) {
+	if !c.responding {
+		c.noteOverlap()
+	}
 	from := c.placed
 	if parser, ok := c.parser.(protocol.Placer); ok {
 		c.placed = c.client.next - uint32(parser.Unread())
@@ -93,6 +99,7 @@ func (c *connection) Request(id uint64, r protocol.Request) {
 		operation: printable(r.Operation), protocol: cmp.Or(r.Protocol, c.protocol.Name), trace: printable(r.Trace),
 		blocking: r.Blocking, limit: r.Limit, auxiliary: r.Auxiliary, from: from, to: c.placed,
 		target: printable(r.Target), name: printable(r.Name), own: r.Own,
+		write: telemetry.WriteEffect{Key: r.Key, Idempotent: r.Idempotent},
 	})
 }
 
@@ -125,6 +132,7 @@ func outcomeOf(r protocol.Response) outcome {
 	cancelled := r.Status == telemetry.StatusUnanswered
 	return outcome{
 		status: printable(r.Status), failed: r.Failed || cancelled, unanswered: cancelled, blocking: r.Blocking,
+		noRows: r.NoRows, mediaType: r.Type,
 	}
 }
 
@@ -264,15 +272,15 @@ func (c *connection) end(r request, o outcome) {
 		Protocol: r.protocol, Operation: c.link.routes.Template(r.operation, o.status != "404"), Status: o.status,
 		Failed: o.failed, Blocking: r.blocking || o.blocking || r.streams(now), Trace: r.trace,
 		Fault:  c.tracker.options.Marks.take(c.ends, r.from, r.to),
-		Target: r.target, Name: r.name,
+		Target: r.target, Name: r.name, Write: r.write,
 	}
+	e.Write.NoRows = o.noRows
 	if o.unanswered && r.begun != nil {
 		e.Begun = r.begun.outcome.status
 	}
 	c.link.ended(&e, o, chatter.Is(r.operation))
-	if ended := c.tracker.options.Ended; ended != nil {
-		ended(e)
-	}
+	c.noteType(r.operation, o)
+	c.report(e)
 }
 
 // maxText is the maximum length of a text from a packet, in bytes.

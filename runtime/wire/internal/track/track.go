@@ -57,6 +57,7 @@ type Tracker struct {
 
 	options Options
 	now     time.Time
+	since   time.Time // no packet has been missed after it
 	steps   int
 	swept   time.Time
 
@@ -72,6 +73,7 @@ type Tracker struct {
 	services []uint16
 	routes   []route
 	offsets  offsets
+	types    map[endpoint]string // see UsualType
 	panicked bool
 }
 
@@ -81,7 +83,7 @@ func New(options Options, now time.Time) *Tracker {
 		options.Log = slog.New(slog.DiscardHandler)
 	}
 	t := &Tracker{
-		options: options, now: now, swept: now,
+		options: options, now: now, swept: now, since: now, types: map[endpoint]string{},
 		connections: map[ends]*connection{}, links: map[wire.Link]*link{}, offsets: newOffsets(),
 	}
 	for i := range t.closed {
@@ -215,6 +217,7 @@ func (t *Tracker) Lost(share float64) {
 	for _, c := range t.connections {
 		c.lose() // its response may be among them
 	}
+	t.since = t.now
 	share = min(share, 0.99)
 	for _, l := range t.links {
 		l.unread += l.read * share / (1 - share)
