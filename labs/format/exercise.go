@@ -195,6 +195,8 @@ type Send struct {
 	// Prepare is a number of users who send only the workload's steps with prepare, such as a login. The step waits for
 	// them. The next steps with send let these users go on, so a fault in between does not affect their preparation.
 	Prepare int `json:"prepare,omitempty" yaml:"prepare,omitempty" jsonschema:"minimum=1,maximum=256"`
+	// Again lets the user for whom a step has last waited repeat their request, if it has failed.
+	Again bool `json:"again,omitempty" yaml:"again,omitempty"`
 }
 
 // TrafficStep changes a running workload.

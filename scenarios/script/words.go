@@ -52,6 +52,8 @@ func (s Step) Words() string {
 		return "run in " + s.Run.Node + ": " + strings.Join(s.Run.Run, " ")
 	case s.Send != nil && s.Send.Prepare > 0:
 		return strings.TrimSpace("prepare users " + s.Send.Workload)
+	case s.Send != nil && s.Send.Again:
+		return "send a failed request again"
 	case s.Send != nil && s.Send.Operation > 1:
 		return strings.TrimSpace(fmt.Sprintf("send operation %d %s", s.Send.Operation, s.Send.Workload))
 	case s.Send != nil:

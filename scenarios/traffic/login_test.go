@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -99,4 +100,29 @@ func TestAMissingFieldOfAFormIsNamed(t *testing.T) {
 			require.Contains(t, fmt.Sprint(r.Errors), "no <input> or <meta> with the name csrf")
 		}
 	})
+}
+
+func TestAUserSendsOnlyTheFailedRequestAgain(t *testing.T) {
+	for spec, requests := range map[string]int{
+		"requests: 1\nmix: [{operation: request, path: '/pay/{uuid}'}]": 2,
+		"requests: 2\nsteps: [{path: /cart}, {path: '/pay/{uuid}'}]":    3,
+	} {
+		overHTTP1And2(t, "\n"+spec+"\n", "", func(t *testing.T) (http.HandlerFunc, func(*traffic.Run, traffic.Report)) {
+			var seen sync.Map
+			var count atomic.Int64
+			failsOnce := func(w http.ResponseWriter, r *http.Request) {
+				count.Add(1)
+				if _, again := seen.LoadOrStore(r.URL.Path, true); !again && r.URL.Path != "/cart" {
+					w.WriteHeader(http.StatusServiceUnavailable)
+				}
+			}
+			return failsOnce, func(run *traffic.Run, _ traffic.Report) {
+				count.Store(0)
+				var first reply.Probe
+				require.Error(t, run.SendNext(reply.WithProbe(t.Context(), &first), 1))
+				require.NoError(t, run.SendNext(reply.WithProbe(t.Context(), &reply.Probe{User: first.Reply.User}), 1))
+				require.EqualValues(t, requests, count.Load())
+			}
+		})
+	}
 }

@@ -37,12 +37,7 @@ func (r *Run) SendNext(ctx context.Context, operation int) error {
 			return hiddenError{err, r.Workload()}
 		}
 	}
-	var err error
-	if own.passes == nil {
-		err = u.sendOperation(ctx, newDrawer(&own, 0, 0), operation-1)
-	} else {
-		err = u.sendSteps(ctx, &own, &r.prepared)
-	}
+	err := u.act(ctx, &own, operation-1, &r.waiting)
 	if err != nil {
 		u.reply.TimedOut = protocol.KindOf(err) == protocol.KindTimeout
 		err = hiddenError{err, r.Workload()}
@@ -65,49 +60,77 @@ type loneUser struct {
 	start  time.Time    // of the action, after the steps that prepare
 }
 
-// sendOperation sends the operation of the mix with an index.
-func (u *loneUser) sendOperation(ctx context.Context, d *drawer, operation int) error {
-	var request protocol.Request
-	d.next(&request)
-	request.Op = d.ops[operation]
-	return u.exchange(ctx, &request, func(*protocol.Response) error { return nil })
+// progress is how far a user has come.
+type progress struct {
+	*drawer
+	step int // the index of the next one
+	// request is the next one, or nil if it has not been drawn. One that has failed stays the next one.
+	request *protocol.Request
 }
 
-// sendSteps sends a whole pass. If the probe asks for that, it ends after the steps that prepare, or begins there.
-func (u *loneUser) sendSteps(ctx context.Context, p *plan, prepared *preparedUsers) error {
+// act sends the operation of the mix with an index, or a whole pass. If the probe asks for that, it ends after the
+// steps that prepare, or lets a waiting user go on.
+func (u *loneUser) act(ctx context.Context, p *plan, operation int, waiting *waitingUsers) error {
 	var wanted reply.Probe
 	if u.probe != nil {
 		wanted = *u.probe
 	}
-	d := prepared.take(wanted.User)
-	if d == nil {
-		d = newDrawer(p, 0, 0)
-		if err := u.sendRange(ctx, d, 0, d.preparingSteps()); err != nil {
-			return err
-		}
+	at := waiting.take(wanted.User)
+	if at == nil {
+		at = &progress{drawer: newDrawer(p, 0, 0)}
 	}
-	if wanted.Prepare {
-		prepared.put(wanted.User, d)
-		return nil
+	var err error
+	if p.passes == nil {
+		err = u.sendOperation(ctx, at, operation)
+	} else {
+		err = u.sendSteps(ctx, at, wanted.Prepare)
 	}
-	u.start = time.Now()
-	return u.sendRange(ctx, d, d.preparingSteps(), len(d.ops))
+	switch {
+	case err != nil && u.probe != nil:
+		u.reply.User = rand.Uint64()
+		waiting.put(u.reply.User, at)
+	case wanted.Prepare && p.passes != nil:
+		waiting.put(wanted.User, at)
+	}
+	return err
 }
 
-// sendRange sends the steps from one index up to another.
-func (u *loneUser) sendRange(ctx context.Context, d *drawer, from, to int) error {
-	var request protocol.Request
-	for step := from; step < to; step++ {
-		d.next(&request)
-		err := u.exchange(d.withCookies(ctx), &request, d.stepped)
+func (u *loneUser) sendOperation(ctx context.Context, at *progress, operation int) error {
+	request := at.nextRequest()
+	request.Op = at.ops[operation]
+	return u.exchange(ctx, request, func(*protocol.Response) error { return nil })
+}
+
+func (u *loneUser) sendSteps(ctx context.Context, at *progress, onlyPrepares bool) error {
+	if err := u.sendUpTo(ctx, at, at.preparingSteps()); err != nil || onlyPrepares {
+		return err
+	}
+	u.start = time.Now()
+	return u.sendUpTo(ctx, at, len(at.ops))
+}
+
+// sendUpTo sends the remaining steps before an index.
+func (u *loneUser) sendUpTo(ctx context.Context, at *progress, end int) error {
+	for ; at.step < end; at.step++ {
+		request := at.nextRequest()
+		err := u.exchange(at.withCookies(ctx), request, at.stepped)
 		if failure := (*protocol.Failure)(nil); errors.As(err, &failure) && failure.Kind == protocol.KindBody {
-			err = &protocol.Failure{Kind: failure.Kind, Text: d.hideNamed(failure.Text, &request)}
+			err = &protocol.Failure{Kind: failure.Kind, Text: at.hideNamed(failure.Text, request)}
 		}
 		if err != nil {
-			return fmt.Errorf("step %d: %w", step+1, err)
+			return fmt.Errorf("step %d: %w", at.step+1, err)
 		}
+		at.request = nil
 	}
 	return nil
+}
+
+func (at *progress) nextRequest() *protocol.Request {
+	if at.request == nil {
+		at.request = &protocol.Request{}
+		at.next(at.request)
+	}
+	return at.request
 }
 
 // preparingSteps returns how many steps only prepare. They come first, and the last step is not among them.
@@ -115,37 +138,37 @@ func (d *drawer) preparingSteps() int {
 	return slices.IndexFunc(d.plan.spec.Steps, func(step workload.Operation) bool { return !step.Prepare })
 }
 
-// preparedUsers have sent the steps that prepare, and wait for the others. Some never go on, so only the latest ones
-// are kept.
-type preparedUsers struct {
+// waitingUsers have sent the steps that prepare, or a request that has failed. Some never go on, so only the latest
+// ones are kept.
+type waitingUsers struct {
 	mu      sync.Mutex
-	waiting []preparedUser
+	waiting []waitingUser
 }
 
-type preparedUser struct {
-	id     uint64
-	drawer *drawer
+type waitingUser struct {
+	id uint64
+	at *progress
 }
 
-const maxPreparedUsers = 256
+const maxWaitingUsers = 1024
 
-func (p *preparedUsers) put(id uint64, d *drawer) {
+func (p *waitingUsers) put(id uint64, at *progress) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.waiting = append(p.waiting[max(len(p.waiting)+1-maxPreparedUsers, 0):], preparedUser{id, d})
+	p.waiting = append(p.waiting[max(len(p.waiting)+1-maxWaitingUsers, 0):], waitingUser{id, at})
 }
 
 // take returns nil if there is no such user.
-func (p *preparedUsers) take(id uint64) *drawer {
+func (p *waitingUsers) take(id uint64) *progress {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	at := slices.IndexFunc(p.waiting, func(u preparedUser) bool { return u.id == id })
+	at := slices.IndexFunc(p.waiting, func(u waitingUser) bool { return u.id == id })
 	if at < 0 {
 		return nil
 	}
-	d := p.waiting[at].drawer
+	found := p.waiting[at].at
 	p.waiting = slices.Delete(p.waiting, at, at+1)
-	return d
+	return found
 }
 
 // exchange sends a request over a new connection, and passes the response to use.

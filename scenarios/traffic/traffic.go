@@ -103,10 +103,10 @@ const (
 
 // Run is a running workload. It is safe for concurrent use.
 type Run struct {
-	prepared preparedUsers
-	engine   *engine
-	stop     context.CancelFunc
-	done     chan struct{}
+	waiting waitingUsers
+	engine  *engine
+	stop    context.CancelFunc
+	done    chan struct{}
 
 	mu  sync.Mutex
 	err error

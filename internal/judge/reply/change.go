@@ -24,8 +24,8 @@ func (u Usual) Accumulates() bool {
 	return grown && slices.IsSortedFunc(u.samples, func(a, b Reply) int { return a.Size - b.Size }) || u.slides()
 }
 
-// rewords reports whether much of a reply's wording differs from what never changes, and whether any of it does.
-func (u Usual) rewords(r Reply) (much, some bool) {
+// hasOtherWords reports whether much of a reply's wording differs from what never changes, and whether any of it does.
+func (u Usual) hasOtherWords(r Reply) (much, some bool) {
 	known := uint32(math.MaxUint32) // a long page tells nothing about the hashes above this one
 	for _, s := range append([]Reply{r}, u.samples...) {
 		if len(s.Wording) == maxPhrases {
@@ -63,8 +63,8 @@ func (u Usual) rewords(r Reply) (much, some bool) {
 	return float64(changed) > tolerated, changed > 0
 }
 
-// renumbers reports whether a reply has another number in a place where all healthy ones have the same.
-func (u Usual) renumbers(r Reply) bool {
+// hasOtherNumber reports whether a reply has another number in a place where all healthy ones have the same.
+func (u Usual) hasOtherNumber(r Reply) bool {
 	if slices.ContainsFunc(u.samples, func(s Reply) bool { return len(s.Numbers) != len(r.Numbers) }) {
 		return false
 	}
@@ -79,18 +79,18 @@ func (u Usual) renumbers(r Reply) bool {
 
 // TakesFor reports whether a reply is of the same kind as an unusual one, and not like the usual ones.
 func (u Usual) TakesFor(r, unusual Reply) bool {
-	d := u.Compare(r)
-	return d.Changed() && u.takesFor(r, unusual, d)
+	return u.Compare(r).Changed() && u.takesFor(r, unusual)
 }
 
 // takesFor is like TakesFor for a reply with a difference.
-func (u Usual) takesFor(r, unusual Reply, d Difference) bool {
+func (u Usual) takesFor(r, unusual Reply) bool {
 	smaller, larger := outside(float64(r.Size), float64(unusual.Size), float64(unusual.Size))
+	belowUsual, aboveUsual := u.compareSize(r)
 	near := distance(r, unusual)
 	switch {
 	case r.Status != unusual.Status, r.Type != unusual.Type, smaller, larger, near > maxDistance:
 		return false
-	case d.Status, d.Type, d.Smaller, d.Larger:
+	case !u.hasStatus(r), !u.hasType(r), belowUsual, aboveUsual:
 		return true
 	}
 	return !slices.ContainsFunc(u.samples, func(s Reply) bool { return distance(r, s) <= near })
@@ -109,7 +109,7 @@ func (u Usual) Varies(later []Reply) (mixed, byChance bool) {
 	usual, changed, chance := 0, 0, 1.0
 	for _, r := range later {
 		switch d := u.Compare(r); {
-		case d.Failed, d.Foreign:
+		case d.Failed(), d.Outcome == WrongUser:
 			return false, false
 		case d.Changed(): // Fisher's exact test: how likely is it that this one is among the later replies, too?
 			chance *= float64(len(later)-changed) / float64(len(later)+len(u.samples)-changed)

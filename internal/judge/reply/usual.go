@@ -1,14 +1,8 @@
 package reply
 
 import (
-	"cmp"
-	"fmt"
-	"net/http"
 	"slices"
-	"strings"
 	"time"
-
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 )
 
 const (
@@ -23,9 +17,9 @@ const (
 	// sizeMargin and sizeSlack, in bytes, are added to the range of the healthy sizes.
 	sizeMargin = 0.2
 	sizeSlack  = 16
-	// hollowShare is the share of the smallest healthy size below which a page has lost its substance, and not only
+	// emptyShare is the share of the smallest healthy size below which a page has lost its substance, and not only
 	// an optional part.
-	hollowShare = 1.0 / 3
+	emptyShare = 1.0 / 3
 	// lostShare is the share of its constant words that a page may lose, as when its date changes.
 	lostShare      = 0.1
 	phrasesPerWord = 2
@@ -72,118 +66,6 @@ func (u Usual) sorted(value func(Reply) float64) []float64 {
 	}
 	slices.Sort(values)
 	return values
-}
-
-// Difference is how a Reply differs from the usual ones. A failed one is only compared by its time.
-type Difference struct {
-	Failed bool
-	// Denied is true if the failure tells the user that the page does not exist, or that they may not see it.
-	Denied bool
-	// Admitted is true if the user is served, although all healthy ones were refused.
-	Admitted bool
-	// Status, Type, Smaller, Larger and Content are the properties that differ.
-	Status, Type, Smaller, Larger, Content bool
-	// Rewritten is true if the Content differs in more than one value, which may be the time of a cached copy.
-	Rewritten bool
-	// Reworded is true if words have come or gone that never change in the healthy system, as in "ok":false. In a long
-	// page, that takes more than a few. Altered is true for any such word, and for such a number.
-	Reworded, Altered bool
-	// Shorter is true if the size is below the healthy ones by more than their spread, however little that is.
-	Shorter bool
-	// Hollow is true if the response claims the usual success, but has lost most of its body, or is of another type.
-	Hollow bool
-	// Foreign is true if the response looks as usual, but lacks values of this user that it usually has.
-	Foreign bool
-	// CountedTwice is true if a number that moves by the same step with each user has moved by two steps.
-	CountedTwice bool
-	// Late is true if it took longer than the spread of the healthy times explains, and Stalled if it took so long
-	// that a busy machine does not explain it either.
-	Late, Stalled bool
-
-	words string
-}
-
-// Resembles reports whether the response is a success like the usual ones, however late.
-func (d Difference) Resembles() bool { return !d.Failed && d.words == "" }
-
-// Degraded reports whether the user has got less than usual. A page that has only grown is not degraded.
-func (d Difference) Degraded() bool {
-	return d.Failed || d.Status || d.Type || d.Smaller || d.Rewritten || d.Foreign
-}
-
-// Changed reports whether the user has got less than usual, or has been told something else.
-func (d Difference) Changed() bool { return d.Degraded() || d.Reworded }
-
-// Misleads reports whether the response hides that the server has failed.
-func (d Difference) Misleads() bool { return d.Hollow || d.Denied }
-
-// Words describes how a successful response differs, such as "27 B instead of 14 kB", or returns "".
-func (d Difference) Words() string { return d.words }
-
-// Compare returns how a reply differs from the usual ones.
-func (u Usual) Compare(r Reply) Difference {
-	d := Difference{Failed: r.Failed()}
-	if len(u.samples) == 0 {
-		return d
-	}
-	times := u.sorted(func(r Reply) float64 { return r.Seconds })
-	fastest, slowest := times[0], times[len(times)-1]
-	d.Late = r.Seconds > slowest+(slowest-fastest)+lateSlack
-	d.Stalled = r.Seconds > stallFactor*slowest+2*lateSlack
-	d.Status = !slices.ContainsFunc(u.samples, func(s Reply) bool { return s.Status == r.Status })
-	served := func(r Reply) bool { return r.Status >= http.StatusOK && r.Status < http.StatusMultipleChoices }
-	d.Admitted = served(r) && !slices.ContainsFunc(u.samples, func(s Reply) bool { return !s.Refuses() })
-	if d.Failed {
-		denials := []int{http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound, http.StatusGone}
-		return Difference{
-			Failed: true, Denied: d.Status && slices.Contains(denials, r.Status), Admitted: d.Admitted,
-			Late: d.Late, Stalled: d.Stalled,
-		}
-	}
-	d.Type = !slices.ContainsFunc(u.samples, func(s Reply) bool { return s.Type == r.Type })
-	sizes := u.sorted(func(r Reply) float64 { return float64(r.Size) })
-	smallest, largest, size := sizes[0], sizes[len(sizes)-1], float64(r.Size)
-	// A few samples do not show the whole range of the sizes, so it is widened by their ratio.
-	ratio := max(largest, 1) / max(smallest, 1)
-	low := smallest / ratio
-	d.Smaller, d.Larger = outside(size, low, largest*ratio)
-	d.Shorter = d.Smaller || size < smallest-(largest-smallest)-sizeSlack
-	claimsSuccess := !d.Status || r.Status == http.StatusNoContent
-	d.Hollow = claimsSuccess && (d.Type && r.Type != "" || d.Smaller && size < low*hollowShare)
-	constant := u.constantPhrases()
-	share, missing := r.lacks(constant)
-	d.Content = share > lostShare
-	d.Rewritten = d.Content && missing > phrasesPerWord
-	d.Foreign = !d.Degraded() && !d.Content && !d.Larger && u.lacksEchoes(r)
-	d.CountedTwice = u.countedTwice(r)
-	if len(u.samples) >= minSamples && !u.Accumulates() {
-		d.Reworded, d.Altered = u.rewords(r)
-		d.Altered = d.Altered || u.renumbers(r)
-	}
-	d.words = d.describe(r, u.samples[len(u.samples)-1])
-	if !d.Resembles() && slices.ContainsFunc(u.rare, func(rare Reply) bool { return u.takesFor(r, rare, d) }) {
-		return Difference{Late: d.Late, Stalled: d.Stalled}
-	}
-	return d
-}
-
-func (d Difference) describe(r, usual Reply) string {
-	var parts []string
-	switch {
-	case d.Status:
-		parts = append(parts, fmt.Sprint("not ", usual.Status))
-	case d.Type:
-		parts = append(parts, cmp.Or(r.Type, "no type")+" instead of "+cmp.Or(usual.Type, "none"))
-	}
-	switch {
-	case d.Smaller || d.Larger:
-		parts = append(parts, figure.Bytes(float64(r.Size))+" instead of "+figure.Bytes(float64(usual.Size)))
-	case d.Foreign:
-		parts = append(parts, "another user's data")
-	case (d.Content || d.Reworded) && parts == nil:
-		parts = append(parts, "other content")
-	}
-	return strings.Join(parts, ", ")
 }
 
 // outside reports on which side a size leaves a range with its margin.
@@ -241,8 +123,9 @@ func (u Usual) lacksEchoes(r Reply) bool {
 	return len(u.samples) >= minSamples && !varies && r.Echoes < usual
 }
 
-func (u Usual) countedTwice(r Reply) bool {
-	if len(u.samples) < countedSamples {
+// CountedTwice reports whether a number that moves by the same step with each user has moved by two steps.
+func (u Usual) CountedTwice(r Reply) bool {
+	if r.Failed() || len(u.samples) < countedSamples {
 		return false
 	}
 	latest := u.samples[len(u.samples)-countedSamples:]

@@ -41,10 +41,10 @@ func TestASizeIsComparedWithTheSpreadOfTheHealthyOnes(t *testing.T) {
 	steady := usualOf(3, always(sized(1000)))
 	varying := Usual{}.With(sized(1000), sized(2000))
 	for _, c := range []struct {
-		usual  Usual
-		size   int
-		words  string
-		hollow bool
+		usual Usual
+		size  int
+		words string
+		empty bool
 	}{
 		{steady, 784, "", false}, {steady, 783, "783 B instead of 1 kB", false},
 		{steady, 1216, "", false}, {steady, 1217, "1.2 kB instead of 1 kB", false},
@@ -55,7 +55,7 @@ func TestASizeIsComparedWithTheSpreadOfTheHealthyOnes(t *testing.T) {
 		d := c.usual.Compare(sized(c.size))
 		require.Equal(t, c.words, d.Words(), c.size)
 		require.Equal(t, c.words == "", d.Resembles(), c.size)
-		require.Equal(t, c.hollow, d.Misleads(), c.size)
+		require.Equal(t, c.empty, d.Misleads(), c.size)
 		require.Equal(t, c.words != "" && c.size < 1000, d.Degraded(), c.size)
 	}
 }
@@ -85,9 +85,9 @@ func TestOnlyAClaimOfTheUsualSuccessOrADenialMisleads(t *testing.T) {
 func TestATimeIsComparedWithTheSpreadOfTheHealthyOnes(t *testing.T) {
 	u := Usual{}.With(Reply{Seconds: 1}, Reply{Seconds: 3}, Reply{Seconds: 2})
 	require.Equal(t, 2*time.Second, u.Typical())
-	for seconds, want := range map[float64][2]bool{6: {}, 6.1: {true, false}, 17: {true, false}, 17.1: {true, true}} {
+	for seconds, want := range map[float64]Latency{6: OnTime, 6.1: Late, 17: Late, 17.1: Stalled} {
 		d := u.Compare(Reply{Seconds: seconds})
-		require.Equal(t, want, [2]bool{d.Late, d.Stalled}, seconds)
+		require.Equal(t, want, d.Latency, seconds)
 		require.True(t, d.Resembles())
 	}
 }
@@ -115,40 +115,40 @@ func TestAListThatSlidesOrGrowsKeepsItsContent(t *testing.T) {
 		}
 		return page(body.String())
 	}
-	require.False(t, usualOf(10, func(i int) Reply { return orders(i, i+50) }).Compare(orders(40, 90)).Content)
+	require.Zero(t, usualOf(10, func(i int) Reply { return orders(i, i+50) }).lostPhrases(orders(40, 90)))
 	long := usualOf(10, always(orders(0, 1000)))
-	require.False(t, long.Compare(orders(0, 3000)).Content)
-	require.True(t, long.Compare(orders(500, 1500)).Content)
+	require.Zero(t, long.lostPhrases(orders(0, 3000)))
+	require.Positive(t, long.lostPhrases(orders(500, 1500)))
 }
 
 func TestTheUsualPageWithoutTheUsersOwnValuesIsForeign(t *testing.T) {
 	own, other := page("a profile of user-me with its words"), page("a profile of user-it with its words")
 	own.Phrases = other.Phrases // in a healthy system, the name differs for each user
 	u := usualOf(minSamples, always(own))
-	require.False(t, u.Compare(own).Foreign)
+	require.NotEqual(t, WrongUser, u.Compare(own).Outcome)
 	require.Equal(t, "another user's data", u.Compare(other).Words())
-	require.False(t, u.Compare(page("this is some other text, as long as that")).Foreign)
-	require.False(t, u.With(other).Compare(other).Foreign, "healthy replies can lack them, too")
+	require.NotEqual(t, WrongUser, u.Compare(page("this is some other text, as long as that")).Outcome)
+	require.NotEqual(t, WrongUser, u.With(other).Compare(other).Outcome, "healthy replies can lack them, too")
 }
 
 func TestACounterThatSkipsAStepIsCountedTwice(t *testing.T) {
 	balance := func(n int) Reply { return page(fmt.Sprint("account 7 has ", n)) }
 	steady := Usual{}.With(balance(100), balance(95), balance(90), balance(85))
-	require.True(t, steady.Compare(balance(75)).CountedTwice)
+	require.True(t, steady.CountedTwice(balance(75)))
 	for _, n := range []int{85, 80, 70} {
-		require.False(t, steady.Compare(balance(n)).CountedTwice, n)
+		require.False(t, steady.CountedTwice(balance(n)), n)
 	}
-	require.False(t, steady.Compare(page("no number")).CountedTwice)
+	require.False(t, steady.CountedTwice(page("no number")))
 	uneven := Usual{}.With(balance(100), balance(95), balance(91), balance(85))
-	require.False(t, uneven.Compare(balance(75)).CountedTwice)
+	require.False(t, uneven.CountedTwice(balance(75)))
 }
 
 func TestARareReplyStaysUsualWithoutExcusingOthers(t *testing.T) {
 	long, short := page(strings.Repeat("a long page ", 100)), page("try it now, for free")
 	u := Usual{}.With(short).With(slices.Repeat([]Reply{long}, 2*maxSamples)...)
 	require.True(t, u.Compare(short).Resembles())
-	require.True(t, u.Compare(page("something went wrong")).Hollow)
-	require.True(t, u.Compare(page(strings.Repeat("a long page ", 20))).Hollow)
+	require.Equal(t, Empty, u.Compare(page("something went wrong")).Outcome)
+	require.Equal(t, Empty, u.Compare(page(strings.Repeat("a long page ", 20))).Outcome)
 
 	status := func(word string) Reply { return page(`{"shop":"open","status":"` + word + `"}`) }
 	u = Usual{}.With(status("queued")).With(slices.Repeat([]Reply{status("stored")}, maxSamples)...)
@@ -174,7 +174,7 @@ func TestAWordMattersInABriefResponseAndANumberIsOnlyNoted(t *testing.T) {
 	} {
 		u := usualOf(minSamples, func(i int) Reply { return page(strings.ReplaceAll(c.healthy, "N", fmt.Sprint(i))) })
 		d := u.Compare(page(c.got))
-		require.Equal(t, []bool{c.changed, c.altered}, []bool{d.Changed(), d.Altered}, c.got)
+		require.Equal(t, []bool{c.changed, c.altered}, []bool{d.Changed(), d.Outcome >= MinorChange}, c.got)
 	}
 	redirect := func(to string) Reply { return Of(302, []byte("Location: "+to), nil) }
 	u := usualOf(minSamples, func(i int) Reply { return redirect(fmt.Sprint("/issues/", i)) })
@@ -192,5 +192,23 @@ func TestAVariantMayHaveBeenMissedOnlyIfItIsRare(t *testing.T) {
 	}{{12, 7, true, true}, {32, 7, true, true}, {12, 2, true, false}, {32, 3, true, false}, {12, 1, false, false}} {
 		mixed, byChance := usualOf(c.healthy, always(sized(1000))).Varies(every(c.n))
 		require.Equal(t, []bool{c.mixed, c.byChance}, []bool{mixed, byChance}, c)
+	}
+}
+
+func TestEachOutcomeHasItsCase(t *testing.T) {
+	mine := sized(1000)
+	mine.Echoes = 1
+	for want, c := range map[Outcome]struct{ healthy, got Reply }{
+		OK:          {sized(14_000), sized(20_000)},
+		MinorChange: {page(`{"stock":12}`), page(`{"stock":0}`)},
+		WrongText:   {page(`{"ok":true}`), page(`{"ok":false}`)},
+		Partial:     {sized(14_000), sized(9000)},
+		WrongStatus: {sized(14_000), Reply{Status: 302}},
+		WrongUser:   {mine, sized(1000)},
+		Empty:       {sized(14_000), sized(27)},
+		Error:       {sized(14_000), Reply{Status: 503, Failure: "503"}},
+		Denied:      {sized(14_000), Reply{Status: 404, Failure: "404"}},
+	} {
+		require.Equal(t, want, usualOf(minSamples, always(c.healthy)).Compare(c.got).Outcome)
 	}
 }

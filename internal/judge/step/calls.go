@@ -138,11 +138,23 @@ func (r *Runner) send(ctx context.Context, s format.Send) error {
 	if s.Prepare > 0 {
 		return r.prepare(ctx, lab, s)
 	}
+	if s.Again && (r.Latest == nil || (r.Latest.Failed() && r.Latest.User == 0)) {
+		return check.Unmeasured(errors.New("no request can be sent again: add steps with send and await before this " +
+			"one, and use a lab that this version of ddsctl has started"))
+	}
 	ctx, cancel := context.WithCancel(ctx)
 	u := &user{done: make(chan struct{}), cancel: cancel}
 	r.calls.users = append(r.calls.users, u)
 	probe, start := &reply.Probe{Timeout: s.Timeout.Std()}, r.Seen.Now()
-	if waiting := r.calls.prepared[s.Workload]; len(waiting) > 0 {
+	switch waiting := r.calls.prepared[s.Workload]; {
+	case s.Again && !r.Latest.Failed():
+		u.reply = *r.Latest
+		cancel()
+		close(u.done)
+		return nil
+	case s.Again:
+		probe.User = r.Latest.User
+	case len(waiting) > 0:
 		probe.User, r.calls.prepared[s.Workload] = waiting[0], waiting[1:]
 	}
 	go func() {
@@ -192,6 +204,7 @@ func (r *Runner) await(ctx context.Context, s Step) (o Outcome) {
 	}
 	for _, got := range o.Replies {
 		o.Output = cmp.Or(o.Output, got.Failure)
+		r.Latest = &got
 	}
 	switch {
 	case o.Err != nil:

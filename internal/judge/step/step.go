@@ -71,6 +71,8 @@ type Runner struct {
 	Expiry func() time.Duration
 	// TrafficChanged makes Undo restore the lab's own traffic.
 	TrafficChanged bool
+	// Latest is what the last user has got for whom a step has waited. A step with again repeats their request.
+	Latest *reply.Reply
 
 	number   int                 // of the current step in a scenario
 	injected []string            // IDs of all faults

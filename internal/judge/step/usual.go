@@ -28,19 +28,19 @@ type control struct {
 	since time.Time // of the first step that has learnt; zero before
 	// downed are the nodes that faults have ended. Their exits are expected.
 	downed []string
-	// reworded is how many users in a row have been told something else than usual.
-	reworded int
+	// wrongTexts is how many users in a row have been told something else than usual.
+	wrongTexts int
 }
 
-// staysReworded notes a response, and reports whether other words than usual have come so often in a row that they are
+// keepsWrongText notes a response, and reports whether other words than usual have come so often in a row that they are
 // no variant of the page. A node that was started again may have other words, such as its name.
-func (c *control) staysReworded(d reply.Difference) bool {
+func (c *control) keepsWrongText(d reply.Difference) bool {
 	const inARow = 4
-	c.reworded++
-	if !d.Reworded || len(c.downed) > 0 {
-		c.reworded = 0
+	c.wrongTexts++
+	if d.Outcome != reply.WrongText || len(c.downed) > 0 {
+		c.wrongTexts = 0
 	}
-	return c.reworded >= inARow
+	return c.wrongTexts >= inARow
 }
 
 // compareReplies judges what the users of a step with await have got.
@@ -59,17 +59,17 @@ func (r *Runner) compareReplies(await string, replies []reply.Reply) error {
 	}
 	for _, got := range replies {
 		d := c.usual.Compare(got)
-		lasts := await == AwaitUsual && c.staysReworded(d)
+		lasts := await == AwaitUsual && c.keepsWrongText(d)
 		switch {
-		case got.TimedOut, d.Denied, d.Admitted, d.Failed && await == AwaitUsual:
+		case got.TimedOut, d.Outcome == reply.Denied, c.usual.FailsOpen(got), d.Failed() && await == AwaitUsual:
 			return errors.New("the user's request failed: " + got.Failure)
-		case d.Hollow, d.Foreign, d.Degraded() && await == AwaitUsual, lasts:
+		case d.Outcome == reply.Empty, d.Outcome == reply.WrongUser, d.Degraded() && await == AwaitUsual, lasts:
 			return fmt.Errorf("the user gets %d, %s", got.Status, d.Words())
-		case d.Shorter && await == AwaitWhole:
+		case c.usual.Truncated(got) && await == AwaitWhole:
 			return fmt.Errorf("the user gets %d with only %d bytes", got.Status, got.Size)
-		case d.Stalled && await == AwaitUsual:
+		case d.Latency == reply.Stalled && await == AwaitUsual:
 			return fmt.Errorf("the user waits for %.1fs instead of %.1fs", got.Seconds, c.usual.Typical().Seconds())
-		case d.CountedTwice && await == AwaitAnswer:
+		case c.usual.CountedTwice(got) && await == AwaitAnswer:
 			return errors.New("a number in the response has moved twice as far as usual")
 		}
 	}

@@ -43,8 +43,9 @@ func (s runningApp) checkWriteBehindLogin() {
 	require.NotContains(s.t, result.messages, "wp-login.php")
 	at := slices.IndexFunc(result.Outcomes, func(try appTry) bool { return try.Call.Name == second })
 	require.NotEqual(s.t, -1, at, "%+v", result.Outcomes)
-	require.Contains(s.t, result.Outcomes[at].Remarks,
-		"the user gets an error, although wordpress → db INSERT wp_terms has taken effect")
+	require.True(s.t, slices.ContainsFunc(result.Findings, func(try appTry) bool {
+		return try.Call.Name == second && strings.HasSuffix(try.Text, "made twice: wordpress → db INSERT wp_terms")
+	}), "%+v", result.Findings)
 	s.run("traffic", "stop", s.name)
 
 	post := s.logIn()

@@ -2,9 +2,12 @@ package explore
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
@@ -13,6 +16,9 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/page"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/sweep"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
@@ -34,8 +40,6 @@ func (o *Options) checkCalls() error {
 		return exit.Usagef("--calls needs real containers, because a simulation has no calls: leave out --simulated")
 	case o.DryRun:
 		return exit.Usagef("--calls has no --dry-run, because it learns the calls by sending requests")
-	case o.Compare != "":
-		return exit.Usagef("--calls cannot be used with --compare: use --save, -o json or -o junit")
 	case o.Target != "":
 		if err := o.bindTarget(); err != nil {
 			return exit.Usagef("--target: %v", err)
@@ -67,7 +71,11 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	}
 	options := sweep.Options{
 		Actions: sweep.ActionsOf(o.traffic), Invariants: o.Invariants, Recovery: o.Recovery, Budget: o.Budget,
-		Hold: max(o.Hold, time.Millisecond), Hide: o.Hide, Others: others,
+		Hold: max(o.Hold, time.Millisecond), Hide: o.Hide, Others: others, Spares: sweep.Sparing(o.Skip),
+		Restarting: func(services []string) {
+			const text = "restarting %s, to see new connections and empty caches (--skip 'kill-*' leaves that out)"
+			con.Say(text, strings.Join(services, ", "))
+		},
 		Planned: func(sofar sweep.Result, tries []sweep.Try) {
 			tellPlan(con, sofar, tries, o.Budget, recreate != nil)
 		},
@@ -108,7 +116,41 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	if len(result.Outcomes)+len(result.Untried) == 0 && err != nil {
 		return err
 	}
-	return errors.Join(err, reportSweep(con, o, lab.Definition, result, recreate != nil), ctx.Err())
+	err = errors.Join(err, reportSweep(con, o, lab.Definition, result, recreate != nil), ctx.Err())
+	if err != nil || o.Compare == "" {
+		return err
+	}
+	return compareSweeps(con, result, o.earlierSweep, o.Compare)
+}
+
+// compareSweeps fails if a sweep has a finding that the earlier one in a file has not, or has judged nothing.
+func compareSweeps(con *console.Console, r, earlier sweep.Result, file string) error {
+	added := r.NewSince(earlier)
+	switch {
+	case len(added) > 0:
+		con.Say("\nNew since %s:", file)
+		for _, f := range added {
+			con.Say("  - %s", f.Text)
+		}
+		con.Say("to accept that, replace the file with the output of -o json")
+	case !r.HasJudged():
+		con.Say("\nNo call could be judged, so it is unknown whether there is a new bug.")
+	default:
+		con.Say("\nNo new finding since %s.", file)
+	}
+	return exit.UnmetUnless(len(added) == 0 && r.HasJudged())
+}
+
+func readSweep(file string) (r sweep.Result, err error) {
+	raw, err := userfile.Read(file, userfile.Data)
+	if err != nil {
+		return r, fmt.Errorf("earlier result: %w", err)
+	}
+	if err := json.Unmarshal(raw, &r); err != nil || r.Actions == nil {
+		return r, hint.Wrap(fmt.Errorf("%s is not a result of ddsctl explore --calls", file),
+			"`ddsctl explore LAB --calls -o json > %s` writes one", quote.Path(file))
+	}
+	return r, nil
 }
 
 func showTry(p *output.Progress, o sweep.Outcome, index, total int) {
@@ -130,7 +172,7 @@ func reportSweep(con *console.Console, o Options, definition *labs.Lab, r sweep.
 	var err error
 	switch {
 	case o.JUnit:
-		err = record.JUnit(con.Stdout, []record.Record{gate.TryCases(r)})
+		err = record.JUnit(con.Stdout, []record.Record{gate.TryCases(r, o.earlierSweep)})
 	case con.Format != output.Table:
 		err = con.Print(r, nil, nil)
 	default:
@@ -144,8 +186,12 @@ func reportSweep(con *console.Console, o Options, definition *labs.Lab, r sweep.
 		con.Say("\n%s keeps what the faults have done, so this does not hold: %s", r.Project, sweep.Quoted(r.Broken))
 	}
 	err = errors.Join(err, o.writePage(con, func(w io.Writer) error { return page.Write(w, r) }))
+	repeatable := slices.DeleteFunc(slices.Clone(r.Findings), func(f sweep.Finding) bool { return !f.HasScenario() })
+	if o.Save != "" && len(repeatable) < len(r.Findings) {
+		con.Say("\nno scenario can check a write that is missing or made twice: use --compare, or add an invariant")
+	}
 	switch {
-	case len(r.Findings) == 0:
+	case len(repeatable) == 0:
 		return err
 	case o.Save == "":
 		con.Say("\nwith --save FOLDER, each broken call becomes a scenario that repeats it")
@@ -153,7 +199,7 @@ func reportSweep(con *console.Console, o Options, definition *labs.Lab, r sweep.
 	}
 	needs := o.testSetup(definition, r.Lab, r.Project)
 	var tests []explore.Test
-	for _, f := range r.Findings {
+	for _, f := range repeatable {
 		for _, atCall := range f.PerCall() {
 			text := atCall.Scenario(needs.Lab, needs.Variant, needs.Workloads)
 			tests = append(tests, explore.Test{Name: atCall.Name(), Text: text, Fails: true})

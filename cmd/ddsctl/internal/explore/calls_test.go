@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"strings"
@@ -48,7 +49,7 @@ func TestASweepWithoutVerdictsDoesNotLookLikeAPass(t *testing.T) {
 	require.Contains(t, text, `Not examined:
   - ? error api → payments POST /charge (the fault has hit no request)
   - 1 try: the budget was used up
-  - lost or repeated work that no response shows: that needs invariants
+  - lost or repeated work that no response or call shows: that needs invariants
 
 Nothing was found out`)
 	require.Equal(t, 2, strings.Count(sweepReport(t, Options{JUnit: true}, unfinishedSweep()), "<error"))
@@ -108,4 +109,36 @@ func TestTheHeadersOfATargetCanHaveVariablesAndStayOutOfSavedFiles(t *testing.T)
 
 	o.Headers["X-B"] = "${DDSCTL_NOT_SET}"
 	require.ErrorContains(t, o.checkCalls(), "DDSCTL_NOT_SET is not set")
+}
+
+func TestABuildFailsOnANewFindingAndIfNothingIsJudged(t *testing.T) {
+	stored := func(change func(*sweep.Finding)) sweep.Result {
+		r, file := sweepWithFinding(), filepath.Join(t.TempDir(), "known.json")
+		change(&r.Findings[0])
+		text, err := json.Marshal(r)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(file, text, 0o600))
+		r, err = readSweep(file)
+		require.NoError(t, err)
+		return r
+	}
+	const isNew, isKnown = "New since known.json:\n  - it breaks", "No new finding"
+	found, fixed := sweepWithFinding(), sweepWithFinding()
+	fixed.Findings = nil
+	for name, c := range map[string]struct {
+		now, earlier sweep.Result
+		text         string
+	}{
+		"the first finding": {found, fixed, isNew},
+		"another call":      {found, stored(func(f *sweep.Finding) { f.Call.Operation = "POST /refund" }), isNew},
+		"another rule":      {found, stored(func(f *sweep.Finding) { f.Invariant = sweep.WorksAgain }), isNew},
+		"another fault":     {found, stored(func(f *sweep.Finding) { f.Kind = "kill-after" }), isKnown},
+		"a fix":             {fixed, found, isKnown},
+		"no verdict":        {unfinishedSweep(), found, "No call could be judged"},
+	} {
+		var printed strings.Builder
+		err := compareSweeps(console.New(strings.NewReader(""), &printed, &printed), c.now, c.earlier, "known.json")
+		require.Contains(t, printed.String(), c.text, name)
+		require.Equal(t, c.text == isKnown, err == nil, name)
+	}
 }

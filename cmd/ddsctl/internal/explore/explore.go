@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/gate"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/setup"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/sweep"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -60,6 +61,8 @@ type Options struct {
 	target   workload.Spec // for Target
 	// noTraffic is the reason why a dry run is all that is possible, or nil.
 	noTraffic error
+	// earlierSweep is the result in Compare, for Calls.
+	earlierSweep sweep.Result
 }
 
 // Run tries one fault after another on the lab that ref names, and prints its weak points.
@@ -71,10 +74,15 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 		return err
 	}
 	var before explore.Result
-	if o.Compare != "" {
-		if before, err = stoppable.Call(ctx, func() (explore.Result, error) { return readExplored(o.Compare) }); err != nil {
-			return err
-		}
+	switch {
+	case o.Compare == "":
+	case o.Calls:
+		o.earlierSweep, err = stoppable.Call(ctx, func() (sweep.Result, error) { return readSweep(o.Compare) })
+	default:
+		before, err = stoppable.Call(ctx, func() (explore.Result, error) { return readExplored(o.Compare) })
+	}
+	if err != nil {
+		return err
 	}
 	if o.HTML != "" { // before minutes are spent on a result that cannot be saved
 		if info, err := os.Stat(filepath.Dir(o.HTML)); err != nil || !info.IsDir() {

@@ -37,8 +37,8 @@ With --calls, it looks for the bugs between two calls instead. It runs one actio
 of a user alone, and repeats it with each fault at each call that it causes: the
 response is lost, the request arrives twice, the caller dies before or after it,
 and more. It compares each try with the healthy system: the response, the exits of
-containers, and the next action. It needs only --target or a workload. Invariants
-in lab.yaml add what users cannot see, such as a lost job.`,
+containers, the writes, and the next action. It needs only --target or a workload.
+Invariants in lab.yaml add what users cannot see, such as a lost job.`,
 		Example: `  ddsctl explore sharded-redis --dry-run          what it would try, and how long that takes
   ddsctl explore sharded-redis --budget 3m
   ddsctl explore sharded-redis --simulated        a simulation, in seconds and without containers
@@ -82,7 +82,8 @@ in lab.yaml add what users cannot see, such as a lost job.`,
 	command.TrustFlag(cmd, &o.Source.Trust)
 	flags.StringVar(&o.HTML, "html", "", "also write the result into this file, as a page")
 	flags.StringVar(&o.Save, "save", "", "folder for scenarios that repeat the faults, with their traffic")
-	flags.StringVar(&o.Compare, "compare", "", "earlier result (-o json) to compare with")
+	flags.StringVar(&o.Compare, "compare", "",
+		"earlier result (-o json) to compare with; with --calls, a new finding gives exit code 4")
 	flags.BoolVar(&o.FailIfWorse, "fail-if-worse", false, "with --compare: exit with code 4 if anything got worse, or nothing could be compared")
 	flags.BoolVar(&o.Simulated, "simulated", false, "explore a simulation of the lab, without containers")
 	flags.StringVar(&o.Model, "model", "", "with --simulated: file with service times, from \"ddsctl scenario measure\"")

@@ -2,6 +2,7 @@ package gate
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -77,7 +78,8 @@ func ChangeCases(r explore.Result, c explore.Comparison) record.Record {
 }
 
 // TryCases returns a run with an expectation for each try, for JUnit. A try that the budget has left out is unknown.
-func TryCases(r sweep.Result) record.Record {
+// One that only has findings of the earlier result holds.
+func TryCases(r, earlier sweep.Result) record.Record {
 	end := r.Start.Add(time.Duration(r.Seconds * float64(time.Second)))
 	run := record.Record{Scenario: "explore --calls", Lab: r.Lab, Start: r.Start, End: end}
 	result := func(t sweep.Try, verdict expect.Verdict, why string) expect.Result {
@@ -88,6 +90,9 @@ func TryCases(r sweep.Result) record.Record {
 		e := result(o.Try, o.Verdict, o.Why)
 		if o.Verdict == expect.Fails {
 			e.Measured = o.Breaks()
+			if !slices.ContainsFunc(o.Violations, func(v sweep.Violation) bool { return !earlier.Has(o.Try, v) }) {
+				e.Verdict, e.Expected = expect.Holds, "no new finding"
+			}
 		} else if o.User != nil {
 			e.Measured = "the user gets " + o.User.Words()
 		}

@@ -25,7 +25,10 @@ type Call struct {
 	Protocol string `json:"protocol"`
 	// Poll is true if the call waits for work, and returns the action's job.
 	Poll bool `json:"poll,omitempty"`
+	// Cold is true if only the first user after a start of the caller causes the call.
+	Cold bool `json:"cold,omitempty"`
 
+	startup     time.Duration // of the caller of a cold call
 	after       time.Duration // since the start of the action; for a poll, until its response
 	took        time.Duration
 	ordinal     int  // its place among the calls with the same Operation
@@ -162,8 +165,10 @@ func (r *run) add(c Call, e telemetry.Exchange) {
 	if last < 0 || !sentAtOnce(r.exchanges[last], e) {
 		r.calls = append(r.calls, c)
 		r.exchanges = append(r.exchanges, e)
+		r.batches = append(r.batches, []request{{c, e}})
 		return
 	}
+	r.batches[last] = append(r.batches[last], request{c, e})
 	whole, exchange := &r.calls[last], &r.exchanges[last]
 	name := joined(whole.name(), c.name())
 	whole.Operation, whole.Name = joined(whole.Operation, c.Operation), ""
@@ -205,4 +210,21 @@ func (r run) hit(t Try) int {
 		}
 	}
 	return slices.IndexFunc(r.calls, t.Call.is)
+}
+
+func (c Call) commits() bool { return c.isSQL() && (c.Operation == "COMMIT" || c.Operation == "END") }
+
+func (c Call) begins() bool { return c.isSQL() && (c.Operation == "BEGIN" || c.Operation == "START") }
+
+// statements returns the parts of a pipeline, or else the call itself. They have no number.
+func (c Call) statements() (all []Call) {
+	c.Number = 0
+	if !c.pipeline {
+		return []Call{c}
+	}
+	for name := range strings.SplitSeq(c.name(), pipelineJoint) {
+		c.Name, c.Operation, c.writes = name, verb(name), access.Writes(c.Protocol, name)
+		all = append(all, c)
+	}
+	return all
 }

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -29,10 +31,37 @@ type sampleApp struct {
 	Fails         string
 	Then          []string
 	User          string
+	Fault         string
+	Again         []string
+	UserAgain     string `yaml:"user_again"`
+}
+
+// parse returns the server and the operation of a call, and what the wire sees of its suffixes.
+func (a sampleApp) parse(call, order string) (server, operation string, edit func(*telemetry.Exchange)) {
+	call, result, _ := strings.Cut(call, " => ")
+	call, idempotent := strings.CutSuffix(call, " idempotent")
+	operation, key, hasKey := strings.Cut(call, " key=")
+	server = map[string]string{"": "db", "postgresql": "db", "mysql": "mysql"}[a.Database]
+	if first, rest, _ := strings.Cut(operation, " "); first == strings.ToLower(first) {
+		server, operation = first, rest
+	}
+	return server, operation, func(e *telemetry.Exchange) {
+		e.Write = telemetry.WriteEffect{Idempotent: idempotent, NoRows: result == "0 rows"}
+		if hasKey {
+			e.Write.Key = order + key
+		}
+		if result == "rejected" {
+			e.Status = "409"
+		}
+	}
+}
+
+func (a sampleApp) call(p *process, call string) error {
+	server, operation, edit := a.parse(call, p.order)
+	return p.exchange(p.api, server, operation, nothing, p.dead, edit)
 }
 
 func (a sampleApp) shop() *shop {
-	server := map[string]string{"": "db", "postgresql": "db", "mysql": "mysql"}[a.Database]
 	s := newShop(func(p *process) error {
 		responses := a.Before
 		if p.add("faulted", 0) > 0 && a.After != nil {
@@ -40,13 +69,20 @@ func (a sampleApp) shop() *shop {
 		}
 		n := p.add("users", 1)
 		response := responses[(n-1)%len(responses)]
-		for _, statement := range a.Calls {
-			if p.call(server, statement, nothing) == nil {
+		calls := a.Calls
+		if p.again {
+			response = cmp.Or(a.UserAgain, response)
+		}
+		if p.again && a.Again != nil {
+			calls = a.Again
+		}
+		for _, statement := range calls {
+			if a.call(p, statement) == nil {
 				continue
 			}
 			p.set("faulted", 1)
 			for _, reaction := range a.Then {
-				_ = p.call(server, reaction, nothing)
+				_ = a.call(p, reaction)
 			}
 			response = cmp.Or(a.User, "500")
 			break
@@ -78,6 +114,8 @@ func TestAWrongApplicationIsNamedAndAHealthyOneIsNot(t *testing.T) {
 	files, err := filepath.Glob("testdata/cases/*.yaml")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
+	manual, err := os.ReadFile("../../../../../docs/explore-calls.md")
+	require.NoError(t, err)
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
@@ -86,12 +124,17 @@ func TestAWrongApplicationIsNamedAndAHealthyOneIsNot(t *testing.T) {
 		require.NoError(t, yaml.UnmarshalWithOptions(text, &apps, yaml.Strict(), yaml.AllowDuplicateMapKey()))
 		for _, app := range apps {
 			bubble(t, app.Name, func(t *testing.T) {
-				if app.Limit != "" {
-					t.Skip("a known limit: ", app.Limit)
-				}
-				r := sweepOf(t, app.shop(), onlyURL("error "+app.Fails+" #1"))
-				require.Len(t, r.Outcomes, 1)
+				server, operation, _ := app.parse(app.Fails, "")
+				only := fmt.Sprintf("%s %s %s #1", cmp.Or(app.Fault, "error"), server, operation)
+				r, err := Run(t.Context(), app.shop(), onlyURL(only))
 				said := strings.Join(append(texts(r), r.Notes()...), "\n")
+				if app.Limit != "" {
+					assert.NotEqual(t, app.Wrong, said != "" || err != nil, "the limit is gone")
+					assert.True(t, bytes.Contains(manual, []byte(app.Limit)), "the manual lacks %q", app.Limit)
+					return
+				}
+				require.NoError(t, err)
+				require.Len(t, r.Outcomes, 1)
 				assert.Equal(t, app.Wrong, said != "", said)
 				assert.Contains(t, said, app.Says)
 				if !app.Wrong {

@@ -13,6 +13,9 @@ import (
 // independent flaw on the same link: it retries a failed charge at once, without a key.
 func redelivering(retries bool) *shop {
 	return newShop(func(p *process) error {
+		if p.again && !retries {
+			return nil
+		}
 		err := p.charge()
 		switch {
 		case p.dead():
@@ -99,7 +102,8 @@ func TestAWorkerWhoseLoopHasEndedLeavesTheActionBroken(t *testing.T) {
 		require.Contains(t, r.Findings[0].Text, "worker does not do its part")
 		require.NotEqual(t, expect.Holds, replay(t, working(false), r.Findings[0]).Verdict)
 		require.Equal(t, expect.Holds, replay(t, working(true), r.Findings[0]).Verdict)
-		require.Empty(t, sweepOf(t, working(true), onlyURL("error")).Findings)
+		r = sweepOf(t, working(true), onlyURL("error"))
+		require.Equal(t, []Violation{{NoLostWrite, "worker → mail POST /send"}}, r.Outcomes[0].Violations)
 	})
 }
 

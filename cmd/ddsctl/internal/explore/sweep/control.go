@@ -40,8 +40,9 @@ type control struct {
 	// preparation is how long a user takes for the steps that only prepare.
 	preparation time.Duration
 	// occasional are the other calls that healthy users have caused.
-	occasional []Call
-	// outdated is true if another action has changed data since the latest usual reply.
+	occasional  []Call
+	usualWrites []usualWrite
+	// outdated is true if another action or a retry has changed data since the latest usual reply.
 	outdated bool
 	// writes is true if the user's own requests change data.
 	writes bool
@@ -79,11 +80,14 @@ func (s *sweeper) learnControl(ctx context.Context, recording *Recording, first 
 		return err
 	}
 	c.usual = c.usual.With(r.replies...)
-	for _, call := range slices.Concat(first, latest.calls, r.calls) {
+	for _, call := range slices.Concat(first, latest.calls, r.calls, s.firstCalls[a]) {
 		if call.countLike(c.calls)+call.countLike(c.occasional) == 0 {
 			c.occasional = append(c.occasional, call)
 		}
 	}
+	one, others := writesOf(latest, c.calls, Kind{}, s.options.User), writesOf(r, c.calls, Kind{}, s.options.User)
+	c.usualWrites = usualWrites(one, others, len(r.replies))
+	recording.Calls = append(recording.Calls, s.coldCalls(a)...)
 	got := latest.replies[0]
 	recording.User = describe(got, reply.Difference{}, latest.exchanges, s.options.User)
 	recording.User.Seconds = c.usual.Typical().Seconds()

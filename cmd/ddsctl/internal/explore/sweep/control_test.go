@@ -66,10 +66,16 @@ func TestAServiceThatIsEmptyForEverAfterItsRestartIsAFinding(t *testing.T) {
 			if p.add("restarted", 0) == 0 {
 				p.page = posts
 			}
-			return p.call("db", "UPDATE visits", nothing)
+			return p.call("db", "SELECT visits", nothing)
 		})
 		s.started = func() { s.set("restarted", 1) }
-		r := sweepOf(t, s, onlyURL())
+		_, err := Run(t.Context(), s, onlyURL())
+		require.ErrorContains(t, err, "does not work after a restart of api: users get 200 (0 B instead of 14 kB)")
+
+		s.set("restarted", 0)
+		o := onlyURL()
+		o.Spares = Sparing([]string{"api"})
+		r := sweepOf(t, s, o)
 		require.Len(t, r.Findings, 1)
 		require.Regexp(t, `^if api dies .* users get 200 \(0 B instead of 14 kB\)$`, r.Findings[0].Text)
 		require.NotEmpty(t, r.Down)

@@ -53,6 +53,12 @@ func (s *sweeper) diagram(t Try, v Violation, r run) sequence.Diagram {
 	case v.Invariant == WorksAgain:
 		conclude("the next users, without a fault: " + v.Measured)
 		return d
+	case v.Invariant == NoLostWrite:
+		conclude("missing: " + v.Measured)
+		return d
+	case v.Invariant == NoDoubleWrite:
+		conclude("made twice: " + v.Measured)
+		return d
 	case rulePhrases[v.Invariant] != "":
 		return d
 	}
@@ -121,6 +127,7 @@ func (st story) choose(user string) (chosen []int) {
 	pick(1, func(i int, _ Call) bool { return i == st.at })
 	pick(maxRepeats-1, func(i int, c Call) bool { return i > st.at && c.isLike(st.Call) && st.surplus(c) > 0 })
 	pickLast(func(_ int, c Call) bool { return c.From == user })
+	pick(1, func(i int, c Call) bool { return i > st.at && c.From == user && st.surplus(c) > 0 }) // the user's retry
 	pick(maxRepeats, func(i int, c Call) bool { return st.exchanges[i].Failed && c.countLike(st.usual) > 0 })
 	for _, effect := range st.writes(func(c Call) bool { return st.surplus(c) > 0 }) {
 		pick(maxRepeats, func(_ int, c Call) bool { return c.isLike(effect) })

@@ -25,7 +25,13 @@ func (s *sweeper) estimate(tries []Try) (total time.Duration) {
 		if len(s.invariants) > 0 {
 			total += invariantCost
 		}
+		hasData := len(s.invariants) > 0 || len(c.usualWrites) > 0
+		if hasData && t.hasOneRequest() && !t.kind.onlyDelays() { // the user may try again
+			total += user + 2*quiet
+		}
 		switch {
+		case t.Call.Cold:
+			total += restartCost + 2*t.Call.startup
 		case t.kind.Kills:
 			total += restartCost
 		case t.kind.endless:

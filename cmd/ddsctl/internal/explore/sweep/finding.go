@@ -39,10 +39,10 @@ type Finding struct {
 
 // finding returns the finding for a flaw. times is how often its try was repeated.
 func (s *sweeper) finding(e evidence, seen flaw, repeated bool, times int) Finding {
-	t, r := e.try, e.run
+	t, r := e.try, e.runBehind(seen.Violation)
 	situation := t.Situation()
 	switch {
-	case seen.Invariant != WorksAgain || t.kind.lasting:
+	case seen.Invariant != WorksAgain || t.kind.lasting || t.Call.Cold:
 		times = 1
 	case times > 1:
 		situation += fmt.Sprintf(" %d times", times)
@@ -67,6 +67,10 @@ func (s *sweeper) addFinding(f Finding) {
 		return
 	}
 	first := &s.result.Findings[at]
+	same := func(t Try) bool { return t.place() == f.place() }
+	if same(first.Try) || slices.ContainsFunc(first.Also, same) {
+		return
+	}
 	first.Also = append(first.Also, f.Try)
 	if !f.Repeated {
 		first.Unconfirmed = append(first.Unconfirmed, f.Try)

@@ -161,6 +161,9 @@ func mixing(closes bool) *shop {
 // repeating makes a call up to some times, and shows how often it has taken effect.
 func repeating(to, operation string, attempts int, shows bool) *shop {
 	return newShop(func(p *process) (err error) {
+		if p.again && shows { // it knows the order
+			return errBroken
+		}
 		for range attempts {
 			if err = p.within(time.Second, to, operation, func() { p.add("effects", 1) }); err == nil {
 				break
@@ -328,9 +331,9 @@ func TestALockThatStaysIsTheFirstFindingAndNamesTheGuiltyTry(t *testing.T) {
 func TestALeakThatSingleFaultsUseUpIsRepeatedUntilItShowsAgain(t *testing.T) {
 	bubble(t, "one connection is left", func(t *testing.T) {
 		s := pooling(true)
-		s.set("leaked", 9)
 		o := onlyURL("error")
-		o.Budget = 15 * time.Second // ends before the confirmation
+		o.Planned = func(Result, []Try) { s.set("leaked", 9) }
+		o.Budget = 25 * time.Second // ends before the confirmation
 		r := sweepOf(t, s, o)
 		require.Equal(t, []string{"if api → db SELECT orders is answered with an error 10 times, " +
 			"POST /checkout does not work again: 20s later, users get 503"}, texts(r))

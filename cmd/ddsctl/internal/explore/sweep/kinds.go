@@ -123,6 +123,9 @@ func (t Try) Words() string { return t.Kind + " " + t.Call.Words() }
 // Situation describes what happens, such as "the response of api → payments POST /charge is lost".
 func (t Try) Situation() string {
 	words := strings.NewReplacer("{call}", t.Call.Words(), "{caller}", t.Call.From, "{request}", t.Call.request())
+	if t.Call.Cold {
+		return words.Replace(t.kind.Phrase + " for the first user after a start")
+	}
 	return words.Replace(t.kind.Phrase)
 }
 

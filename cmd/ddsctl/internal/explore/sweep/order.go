@@ -32,6 +32,8 @@ func (t Try) makesSense(user string) bool {
 	switch {
 	case t.Call.From == user:
 		return t.kind.OfUsers
+	case t.Call.Cold: // each try takes a restart
+		return t.Kind == wire.ActionError
 	case t.kind.lasting && t.target().number > 1: // the outage of the first such call covers it
 		return false
 	case t.Call.Poll:
@@ -116,6 +118,28 @@ func inTurns(tries []Try, checksData bool) []Try {
 	})
 }
 
+// isSlow reports whether a try takes as long as several others.
+func (t Try) isSlow() bool { return t.kind.Kills || t.kind.lasting || t.kind.endless || t.Call.Cold }
+
+// writesFirst lets each write have one try before the first slow one, also if the budget is short.
+func writesFirst(tries []Try) []Try {
+	var early, late []Try
+	had := map[place]bool{}
+	for _, t := range tries {
+		write := place{action: t.Action, call: t.Call}
+		first := t.Call.writes && t.Call.Number <= usualRepeats && !t.isSlow() && !had[write]
+		if first {
+			had[write], t.leads = true, true
+		}
+		if first || (late == nil && !t.isSlow()) {
+			early = append(early, t)
+		} else {
+			late = append(late, t)
+		}
+	}
+	return append(early, late...)
+}
+
 // stake orders the calls of a link by what a try can leave behind there. If the response to a statement in a
 // transaction is lost, the server rolls it back. Only at the COMMIT is the caller left in doubt.
 func (t Try) stake() int {
@@ -132,7 +156,7 @@ func (t Try) stake() int {
 func chooseLeaders(tries []Try) {
 	leaders := map[[2]string]int{}
 	for i, t := range tries {
-		key := [2]string{t.Call.Link(), t.Kind}
+		key := [2]string{t.Call.Link(), fmt.Sprint(t.Kind, t.Call.Cold)}
 		if at, known := leaders[key]; !known || t.stake() > tries[at].stake() {
 			leaders[key] = i
 		}

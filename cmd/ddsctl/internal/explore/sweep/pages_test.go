@@ -105,7 +105,7 @@ func TestAnExportThatIgnoresABrokenResultIsAFinding(t *testing.T) {
 func largePage(p *process) error {
 	_ = p.within(time.Second, "redis", "GET page", nothing)
 	for i := range 17 {
-		statement := map[bool]string{true: "SELECT", false: "INSERT"}[i < 14]
+		statement := map[bool]string{true: "SELECT", false: "DELETE"}[i < 14]
 		if err := p.call("db", fmt.Sprint(statement, " t", i), nothing); err != nil {
 			return err
 		}
@@ -114,9 +114,9 @@ func largePage(p *process) error {
 }
 
 func TestASmallBudgetGoesToEachKindOnEachLinkAndThenToWrites(t *testing.T) {
-	bubble(t, "18 calls in 70 s", func(t *testing.T) {
+	bubble(t, "18 calls in 90 s", func(t *testing.T) {
 		o := onlyURL()
-		o.Budget = 70 * time.Second
+		o.Budget = 90 * time.Second
 		r := sweepOf(t, newShop(largePage), o)
 		kinds := map[string]bool{}
 		for _, try := range r.Outcomes {
@@ -126,7 +126,7 @@ func TestASmallBudgetGoesToEachKindOnEachLinkAndThenToWrites(t *testing.T) {
 		}
 		require.Len(t, kinds, 8, "all but duplicate, hang and a second kill: %v", kinds)
 		made := triesWith(r, expect.Holds)
-		require.Contains(t, made[:slices.Index(made, "error api → db SELECT t0")], "lose-response api → db INSERT t16")
+		require.Contains(t, made[:slices.Index(made, "error api → db SELECT t0")], "lose-response api → db DELETE t16")
 		require.Greater(t, r.Estimate, 2*o.Budget.Seconds())
 	})
 }

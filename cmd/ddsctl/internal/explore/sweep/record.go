@@ -57,7 +57,7 @@ func nameOf(op workload.Operation, spec workload.Spec) string {
 // Recording is what an action does without a fault.
 type Recording struct {
 	Action Action `json:"action"`
-	// Requests are the user's own, and Calls those that they cause each time.
+	// Requests are the user's own, and Calls those that they cause each time, or after each start.
 	Requests []Call `json:"requests"`
 	Calls    []Call `json:"calls"`
 	// User is what the user gets.
@@ -80,6 +80,9 @@ func (s *sweeper) plan(ctx context.Context) ([]Try, error) {
 		return nil, fmt.Errorf("%w: there is no action", ErrUnfit)
 	}
 	if err := s.open(ctx); err != nil {
+		return nil, err
+	}
+	if err := s.restartServices(ctx); err != nil {
 		return nil, err
 	}
 	var failures []string
@@ -114,7 +117,7 @@ func (s *sweeper) plan(ctx context.Context) ([]Try, error) {
 			s.result.Untried = append(s.result.Untried, Untried{t, KilledOnce})
 		}
 	}
-	return tries, err
+	return writesFirst(tries), err
 }
 
 // record runs an action twice, and keeps the calls of both runs. That leaves out those that open a connection or fill

@@ -59,6 +59,11 @@ func (s *sweeper) restartCallers(ctx context.Context, t Try, next aftermath) aft
 		if len(nodes) == 0 {
 			continue
 		}
+		for _, node := range nodes {
+			if service := s.baseline.service(node); !slices.Contains(s.result.Restarted, service) {
+				s.result.Restarted = append(s.result.Restarted, service)
+			}
+		}
 		want := recovery{within: s.options.Recovery, started: nodes, repairs: true, wrong: next.wrong}
 		after := s.awaitRecovery(ctx, t.Action, want)
 		s.ownExits = nil
@@ -82,9 +87,6 @@ func (s *sweeper) restart(ctx context.Context, services []string) (nodes []strin
 			continue
 		}
 		nodes = append(nodes, n.Name)
-		if !slices.Contains(s.result.Restarted, n.Service) {
-			s.result.Restarted = append(s.result.Restarted, n.Service)
-		}
 	}
 	_ = runner.Undo(ctx) // a restart leaves the list of faults by itself
 	s.ownExits = append(s.ownExits, nodes...)

@@ -56,6 +56,7 @@ type sweeper struct {
 
 	unnamed     map[signature]bool // operations whose names change from one user to the next
 	polls       map[signature]bool // those that return the job of an action
+	firstCalls  map[Action][]Call  // those of the first user after each restart
 	reconnected []string           // links
 	misses      map[aim]int        // how often in a row a call has passed its fault
 	strays      []stray

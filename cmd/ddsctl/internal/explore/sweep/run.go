@@ -48,6 +48,8 @@ type plan struct {
 	keepsFaults bool
 	// restarts starts a node that has crashed again before the invariants are checked.
 	restarts bool
+	// repeats is the failure whose request the steps send again, or nil.
+	repeats *reply.Reply
 }
 
 // run is one execution of an action, with or without a fault.
@@ -61,6 +63,7 @@ type run struct {
 	// exchanges are those of the calls, in the same order. Their times are counted from start.
 	calls      []Call
 	exchanges  []telemetry.Exchange
+	batches    [][]request                 // the parts of each call
 	replies    []reply.Reply               // of the users whose requests have ended
 	firstUsers int                         // how many of them came before the second fault
 	changes    map[string]invariant.Change // by the name of the invariant
@@ -106,6 +109,7 @@ func (s *sweeper) carryOut(ctx context.Context, p plan) run {
 	defer s.charge(&s.result.Spent.Steps, begin)
 	var r run
 	runner := &step.Runner{Lab: s.lab, Seen: s.seen, Expiry: func() time.Duration { return faultExpiry }}
+	runner.Latest = p.repeats
 	skipsUser := false
 	for _, next := range p.steps {
 		if next.Send != nil && next.Send.Prepare > 0 {
@@ -127,7 +131,7 @@ func (s *sweeper) carryOut(ctx context.Context, p plan) run {
 		if next.Inject != nil {
 			begin, r.firstUsers = s.seen.Now(), cmp.Or(r.firstUsers, len(r.replies))
 		}
-		if next.Name == deathStep {
+		if next.Name == deathStep || next.Name == restartStep {
 			r.death = s.seen.Now()
 			for _, f := range o.Faults {
 				r.killed = append(r.killed, f.Nodes...)

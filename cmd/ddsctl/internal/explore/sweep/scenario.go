@@ -48,11 +48,26 @@ func (f Finding) Scenario(lab, variant string, workloads []workload.Spec) string
 	phase("before", briefPhase, f.checks(slices.DeleteFunc(slices.Clone(f.invariants), func(i format.Invariant) bool {
 		return i.Command == nil && i.Name != f.Invariant
 	})))
-	during, later := f.faultSteps(), f.laterUsers()
+	during, later := slices.Concat(f.coldStart(hitTimeout), f.faultSteps()), f.laterUsers()
 	phase("fault", lengthOf(during), text(during))
 	phase("aftermath", f.aftermathLength(), "")
+	if f.evidence.showsOnRetry(f.Violation) {
+		retry := f.retrySteps()
+		phase("retry", lengthOf(retry), text(retry))
+	}
 	phase("after", lengthOf(later), f.checks(f.invariants)+text(later))
 	return b.String()
+}
+
+// HasScenario reports whether a scenario can check the finding. Only a sweep compares writes.
+func (f Finding) HasScenario() bool { return !f.comparesWrites() }
+
+// retrySteps let the user try again, after as long as the system has needed to recover.
+func (f Finding) retrySteps() []step.Step {
+	e := f.evidence
+	wait := func(d time.Duration) []step.Step { return []step.Step{{Wait: workload.Duration(wholeSeconds(d))}} }
+	return slices.Concat(wait(e.next.waited*3/2+f.quiet), f.Action.again(e.control.timeout(usualTimeout)),
+		wait(e.retry.active.Sub(e.retry.stepsEnd)*3/2+f.quiet))
 }
 
 // lengthOf returns the length of a phase with some steps.

@@ -83,6 +83,7 @@ func (s *shop) add(name string, n int) (sum int) {
 type process struct {
 	*shop
 	order  string
+	again  bool // the user has sent it before
 	deaths int
 	page   string // the body of the response
 	status int    // default: 200, or 503 for a failure
@@ -122,6 +123,9 @@ func (s *shop) exchange(
 	case "redis":
 		e.Protocol = "redis"
 	}
+	if e.Protocol != "http" {
+		e.Status = "ok"
+	}
 	if bare, _, named := strings.Cut(operation, " "); named && e.Protocol != "http" {
 		e.Operation, e.Name = bare, operation
 	}
@@ -146,6 +150,9 @@ func (s *shop) exchange(
 	}
 	if e.Failed = dropped || timedOut || e.Fault == wire.ActionLoseResponse || dead(); e.Failed {
 		e.Status = telemetry.StatusUnanswered
+	}
+	if e.Fault == wire.ActionError && e.Protocol != "http" {
+		e.Status = "error"
 	}
 	for _, edit := range edits {
 		edit(&e)
@@ -210,8 +217,14 @@ func (s *shop) hold(f *activeFault, protocol string) bool {
 
 func (s *shop) SendNext(ctx context.Context, _ string, _ int) (failure string, _ error) {
 	probe, start := reply.ProbeOf(ctx), time.Now()
-	p := &process{shop: s, order: fmt.Sprint("order ", s.add("orders", 1))}
-	if user := fmt.Sprint("user ", probe.User); s.login != nil && s.add(user, 0) == 0 {
+	number := s.add(fmt.Sprint("failed ", probe.User), 0)
+	again := number > 0
+	if !again {
+		number = s.add("orders", 1)
+	}
+	p := &process{shop: s, order: fmt.Sprint("order ", number), again: again}
+	s.locked(func() { p.deaths = s.deaths })
+	if user := fmt.Sprint("user ", probe.User); s.login != nil && !again && s.add(user, 0) == 0 {
 		var failed error
 		_ = p.exchange("client", p.api, "POST /login", func() { failed = s.login(p) }, func() bool { return false })
 		if failed != nil {
@@ -235,6 +248,10 @@ func (s *shop) SendNext(ctx context.Context, _ string, _ int) (failure string, _
 		return "", ctx.Err()
 	}
 	got.Seconds = time.Since(start).Seconds()
+	if got.Failed() {
+		got.User = uint64(number)
+		s.set(fmt.Sprint("failed ", got.User), number)
+	}
 	probe.Reply = &got
 	return got.Failure, nil
 }

@@ -12,8 +12,9 @@ import (
 
 // The names of the steps that inject faults.
 const (
-	breakStep = "break"
-	deathStep = "death"
+	breakStep   = "break"
+	deathStep   = "death"
+	restartStep = "restart"
 )
 
 // How much longer than in the recording a call may take to happen: in the first attempt of a try, and after that.

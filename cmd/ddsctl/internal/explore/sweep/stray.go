@@ -75,7 +75,8 @@ func (s *sweeper) explain(ctx context.Context, v stray) bool {
 		if delay > s.options.Recovery || s.obstacle(ctx) != "" {
 			return false
 		}
-		if passed.Verdict != expect.Holds || delay < 0 {
+		passedAtFirst := passed.Verdict == expect.Holds || passed.evidence.showsOnRetry(v.Violation)
+		if !passedAtFirst || delay < 0 {
 			continue
 		}
 		o := s.judge(ctx, passed.Try, delay+s.quiet)
@@ -83,7 +84,7 @@ func (s *sweeper) explain(ctx context.Context, v stray) bool {
 			o.Seconds = passed.Seconds
 			s.result.Outcomes[i] = o
 		}
-		if slices.ContainsFunc(o.Violations, v.sameInvariant) {
+		if slices.ContainsFunc(o.Violations, v.sameInvariant) && !o.evidence.showsOnRetry(v.Violation) {
 			s.quiet += delay
 			return true
 		}

@@ -54,6 +54,10 @@ type Options struct {
 	// Recreate replaces the lab with a new one, if a fault has left it in a state that hides what later tries
 	// do. If it is nil, the calling services are restarted instead, and what cannot be checked then is unknown.
 	Recreate func(ctx context.Context) (Lab, error)
+	// Spares reports whether a service must not be restarted before the recording. Restarting is told the others first.
+	// Both may be nil.
+	Spares     func(service string) bool
+	Restarting func(services []string)
 	// Hide removes secrets from the output of commands. It may be nil.
 	Hide func(text string) string
 	// Planned is called once with what is known before the first try, and Progress before and after each try. The
@@ -77,6 +81,12 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Select == nil {
 		o.Select = func(all []Try) ([]Try, error) { return all, nil }
+	}
+	if o.Spares == nil {
+		o.Spares = Sparing(nil)
+	}
+	if o.Restarting == nil {
+		o.Restarting = func([]string) {}
 	}
 	if o.Hide == nil {
 		o.Hide = func(text string) string { return text }
@@ -145,6 +155,8 @@ type Outcome struct {
 	Why        string         `json:"why,omitempty"` // it is unknown
 	// User is what the user has got, or nil if the fault did not happen as planned.
 	User *Response `json:"user,omitempty"`
+	// Retry is what the user has got for sending a failed request again, or nil.
+	Retry *Response `json:"retry,omitempty"`
 	// Remarks are differences from the healthy system that can be a flaw, or intended.
 	Remarks []string `json:"remarks,omitempty"`
 	// Seconds is how long the try took, with its repetitions and the repair of the lab.
@@ -182,6 +194,7 @@ func Run(ctx context.Context, lab Lab, o Options) (r Result, err error) {
 	s := &sweeper{
 		lab: lab, options: o.withDefaults(), quiet: minQuiet, polls: map[signature]bool{}, misses: map[aim]int{},
 		controls: map[Action]*control{}, unnamed: map[signature]bool{}, exitsAnyway: map[string]bool{},
+		firstCalls: map[Action][]Call{},
 	}
 	s.result = Result{
 		Start: time.Now(), Background: []string{}, Outcomes: []Outcome{}, Findings: []Finding{}, Untried: []Untried{},

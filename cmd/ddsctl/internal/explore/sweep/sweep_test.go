@@ -26,7 +26,7 @@ const (
 )
 
 // healthyOrders is how many users come before the first try.
-const healthyOrders = 2 + controlUsers
+const healthyOrders = 4 + 2*roundWriters + controlUsers
 
 // counted returns an invariant whose command prints the shop's count with its name.
 func counted(name string) format.Invariant {
@@ -82,9 +82,9 @@ func flawed(p *process) error {
 	return p.charge()
 }
 
-// correct has calls that can be repeated. The first order also opens a connection.
+// correct has calls that can be repeated. The first order of the recording also opens a connection.
 func correct(p *process) error {
-	if p.order == "order 1" {
+	if p.order == fmt.Sprint("order ", healthyOrders-controlUsers-1) {
 		_ = p.call("redis", "HELLO", func() {})
 	}
 	return errors.Join(p.call("payments", "POST /charge", func() {}), p.call("db", "COMMIT", func() {}))
@@ -226,8 +226,8 @@ func TestAnInvariantThatStaysBrokenDoesNotJudgeLaterTries(t *testing.T) {
 		o.Recreate = func(context.Context) (Lab, error) { return newShop(charging), nil }
 		r := sweepOf(t, newShop(charging), o)
 		require.True(t, r.Findings[0].Repeated)
-		require.Len(t, triesWith(r, expect.Fails), 4)
-		require.Len(t, triesWith(r, expect.Holds), 6)
+		require.Len(t, triesWith(r, expect.Fails), 5, "the user tries again after kill-after")
+		require.Len(t, triesWith(r, expect.Holds), 5)
 	})
 }
 
@@ -322,13 +322,13 @@ func TestWhatCouldNotBeMeasuredIsNoPass(t *testing.T) {
 func TestTheBudgetAndAnInterruptionLeaveTriesOut(t *testing.T) {
 	bubble(t, "budget", func(t *testing.T) {
 		o := options(counted(chargedTwice))
-		o.Budget = 15 * time.Second
+		o.Budget = 25 * time.Second
 		r := sweepOf(t, newShop(correct), o)
 		late := slices.DeleteFunc(r.Untried, func(u Untried) bool { return u.Why != OverBudget })
 		require.NotEmpty(t, r.Outcomes)
 		require.NotEmpty(t, late)
 		require.Len(t, late, 19-len(r.Outcomes))
-		require.Less(t, r.Seconds, 25.0)
+		require.Less(t, r.Seconds, 35.0)
 	})
 	bubble(t, "interruption while a call is held", func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())

@@ -13,8 +13,8 @@ import (
 // noteOtherCalls adds the calls to the result that have happened during the sweep, and that it has not listed yet.
 func (s *sweeper) noteOtherCalls() {
 	known := map[signature]bool{}
-	for _, c := range s.controls {
-		for _, call := range c.calls {
+	for a, c := range s.controls {
+		for _, call := range slices.Concat(c.calls, s.coldCalls(a)) {
 			known[call.signature()] = true
 			for part := range strings.SplitSeq(call.name(), pipelineJoint) {
 				known[signature{call.From, call.To, part}] = true

@@ -52,7 +52,7 @@ func (r *Response) Failed() bool { return r != nil && r.Failure != "" }
 func describe(got reply.Reply, d reply.Difference, exchanges []telemetry.Exchange, user string) *Response {
 	r := &Response{
 		Seconds: got.Seconds, Failure: got.Failure, Type: got.Type, Bytes: got.Size, Difference: d.Words(),
-		Late: d.Late && !d.Failed,
+		Late: d.Latency != reply.OnTime && !d.Failed(),
 	}
 	for _, e := range exchanges {
 		if e.From == user {

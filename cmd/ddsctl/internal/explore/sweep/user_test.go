@@ -83,7 +83,9 @@ func TestACallThatIsRetriedOrConfirmedIsNotOptional(t *testing.T) {
 			o.Select = Selecting([]string{"error", "lose-response", "hold-response"}, nil)
 			r := sweepOf(t, newShop(checkout), o)
 			require.Contains(t, r.Summary(), "3 of 3 faults were judged, and the user's request failed with 1 of them")
-			require.Empty(t, r.Findings)
+			for _, f := range r.Findings { // a repeated charge has no key
+				require.Equal(t, NoDoubleWrite, f.Invariant)
+			}
 		})
 	}
 }

@@ -14,32 +14,36 @@ import (
 
 // The rules that hold for every system. Each takes the place of the invariant in a finding.
 const (
-	WorksAgain   = "the action works again after a fault"
-	OptionalCall = "an optional call does not fail the user's request"
-	FallsBack    = "a call with a fallback does not fail the user's request"
-	Answered     = "the user gets a response"
-	NotHidden    = "a failed call does not look like a result"
-	OwnData      = "users get their own data"
-	ReadsWhole   = "a response is read to its end"
-	NoticesCut   = "a response that breaks off is not taken for a whole one"
-	KeepsOut     = "a failed call does not grant access"
-	DoneOnce     = "a retry does not repeat an effect"
-	FewRetries   = "retries do not multiply"
+	WorksAgain    = "the action works again after a fault"
+	OptionalCall  = "an optional call does not fail the user's request"
+	FallsBack     = "a call with a fallback does not fail the user's request"
+	Answered      = "the user gets a response"
+	NotHidden     = "a failed call does not look like a result"
+	OwnData       = "users get their own data"
+	ReadsWhole    = "a response is read to its end"
+	NoticesCut    = "a response that breaks off is not taken for a whole one"
+	KeepsOut      = "a failed call does not grant access"
+	DoneOnce      = "a retry does not repeat an effect"
+	FewRetries    = "retries do not multiply"
+	NoLostWrite   = "no write is missing"
+	NoDoubleWrite = "no write is made twice"
 )
 
 // rulePhrases describe a try that breaks a rule.
 var rulePhrases = map[string]string{
-	WorksAgain:   "leaves the action broken",
-	OptionalCall: "fails the user's request, although the call is optional",
-	FallsBack:    "fails the user's request, although there is a fallback",
-	Answered:     "leaves the user waiting",
-	NotHidden:    "hides the failure from the user",
-	OwnData:      "gives a user the data of another one",
-	ReadsWhole:   "changes what the user gets",
-	NoticesCut:   "gives the user a part as if it were the whole",
-	KeepsOut:     "lets in a user who is otherwise refused",
-	DoneOnce:     "repeats an effect",
-	FewRetries:   "multiplies the retries",
+	WorksAgain:    "leaves the action broken",
+	OptionalCall:  "fails the user's request, although the call is optional",
+	FallsBack:     "fails the user's request, although there is a fallback",
+	Answered:      "leaves the user waiting",
+	NotHidden:     "hides the failure from the user",
+	OwnData:       "gives a user the data of another one",
+	ReadsWhole:    "changes what the user gets",
+	NoticesCut:    "gives the user a part as if it were the whole",
+	KeepsOut:      "lets in a user who is otherwise refused",
+	DoneOnce:      "repeats an effect",
+	FewRetries:    "multiplies the retries",
+	NoLostWrite:   "loses a write",
+	NoDoubleWrite: "makes a write twice",
 }
 
 // isRule reports whether a violation is not that of one of the lab's invariants.
@@ -63,6 +67,8 @@ type evidence struct {
 	userNode   string
 	run        run
 	next       aftermath
+	// retry is the run in which the user has sent their failed request again, or nil.
+	retry *run
 }
 
 // flaw is a violation with the words for its finding.
@@ -91,10 +97,16 @@ func verdictOf(e evidence) verdict {
 	v.flaws = slices.Concat(e.lastingFlaws(), e.crashFlaws(), e.responseFlaws(*v.user), e.repetitionFlaws())
 	for _, broken := range e.run.violations {
 		effect := fmt.Sprintf("%q breaks (measured: %s)", broken.Invariant, broken.Measured)
+		if e.showsOnRetry(broken) {
+			effect = e.userStory() + ", and " + effect
+		}
 		v.flaws = append(v.flaws, flaw{broken, effect})
 	}
+	if len(v.flaws) == 0 && v.doubt == nil {
+		v.flaws, v.remarks = e.judgeWrites()
+	}
 	if len(v.flaws) == 0 {
-		v.remarks = e.remarks(*v.user)
+		v.remarks = append(v.remarks, e.remarks(*v.user)...)
 	}
 	return v
 }
@@ -108,6 +120,9 @@ func (e evidence) doubt() error {
 	}
 	if !e.next.recovered {
 		return fmt.Errorf("%s was not seen to work again", e.try.Action.Name)
+	}
+	if err := e.retryError(); err != nil {
+		return fmt.Errorf("the user's second request could not be judged: %w", err)
 	}
 	if len(e.run.unchecked) > 0 {
 		return fmt.Errorf("%s could not be measured, or did not hold before", Quoted(e.run.unchecked))
@@ -153,7 +168,7 @@ func (e evidence) responseFlaws(user Response) []flaw {
 	timedOut := e.run.replies[0].TimedOut
 	crashed := len(e.run.crashes)+len(e.next.crashes) > 0
 	switch {
-	case d.Admitted:
+	case e.control.usual.FailsOpen(e.run.replies[0]):
 		const text = "the user gets %s, although they are refused without the fault"
 		return one(KeepsOut, text, user.Status)
 	case kind.Kills, crashed: // the user's error is a matter of course
@@ -165,9 +180,9 @@ func (e evidence) responseFlaws(user Response) []flaw {
 		return one(NotHidden, "the user gets %s, and no error of the server", user.gist())
 	case kind.lasting: // its users do not wait for all retries
 		return nil
-	case d.Foreign && !e.next.foreign:
+	case d.Outcome == reply.WrongUser && !e.next.foreign:
 		return one(OwnData, "the user gets the data of another one")
-	case d.Failed && fallback != nil && kind.withholds() && !kind.drops():
+	case d.Failed() && fallback != nil && kind.withholds() && !kind.drops():
 		outcome := fmt.Sprintf("the user's request fails (%s after %s)", user.Status, took)
 		if timedOut {
 			outcome = "the user still waits after " + took
@@ -192,7 +207,7 @@ func (e evidence) passesOnAPart() bool { return e.known.required && e.shortened(
 
 // shortened reports whether a response has broken off, and the user has got a success that is shorter than usual.
 func (e evidence) shortened() bool {
-	return e.try.kind.cuts && e.wentWithout() && e.difference().Shorter
+	return e.try.kind.cuts && e.wentWithout() && e.control.usual.Truncated(e.run.replies[0])
 }
 
 // beforeTimeout reports whether a response has come well before any caller's timeout could have caused it.
@@ -224,8 +239,7 @@ func (e evidence) fellBack() bool {
 	if e.run.err != nil || len(e.run.replies) == 0 || hit < 0 || !e.run.exchanges[hit].Failed || !e.wentWithout() {
 		return false
 	}
-	d := e.difference()
-	worthHaving := !d.Failed && !d.Hollow && !d.Foreign && !d.Status
+	worthHaving := e.difference().Outcome <= reply.Partial
 	return worthHaving && !e.try.kind.lasting && !e.try.kind.cuts && e.next.recovered
 }
 
@@ -264,7 +278,7 @@ func (e evidence) repetitionFlaws() []flaw {
 	case e.checksData, !e.executedTwice():
 	case e.accumulates():
 		return []flaw{{Violation{DoneOnce, "2 times"}, call.From + " sends it again, and it takes effect twice"}}
-	case e.difference().CountedTwice:
+	case e.control.usual.CountedTwice(e.run.replies[0]):
 		effect := call.From + " sends it again, and a number in the user's response moves twice as far as usual"
 		return []flaw{{Violation{DoneOnce, "2 times"}, effect}}
 	}

@@ -221,8 +221,6 @@ func TestACallHasAFallbackOnlyIfTheUserGetsSomethingWorthHaving(t *testing.T) {
 func TestWhatCanBeIntendedIsARemark(t *testing.T) {
 	slowly := func(d time.Duration) change { return afterwards(aftermath{recovered: true, trouble: "x", waited: d}) }
 	for start, cases := range map[string][]evidence{
-		"a write is carried out twice": {tried("lose-response", pay, retried), tried("lose-response", commit, retried)},
-		"a write is lost":              {tried("error", pay), tried("error", insertOrder)},
 		"the user gets a success that": {
 			tried("error", pay, gets(pageOf(600, 7))), tried("error", readPosts, gets(pageOf(600, 7))),
 		},

@@ -128,7 +128,7 @@ func (r Result) NotExamined() []string {
 		}
 	}
 	if len(r.Invariants) == 0 {
-		lines = append(lines, "lost or repeated work that no response shows: that needs invariants")
+		lines = append(lines, "lost or repeated work that no response or call shows: that needs invariants")
 	}
 	return lines
 }
@@ -178,7 +178,7 @@ func (r Result) Usual() (all []string) {
 
 // Summary describes the coverage and the outcome of the sweep. NotExamined belongs before it.
 func (r Result) Summary() string {
-	judged, failed, atCalls := 0, 0, 0
+	judged, failed := 0, 0
 	for _, o := range r.Outcomes {
 		if o.Verdict == expect.Unknown {
 			continue
@@ -186,9 +186,6 @@ func (r Result) Summary() string {
 		judged++
 		if o.User.Failed() {
 			failed++
-		}
-		if !slices.ContainsFunc(r.Actions, func(a Recording) bool { return slices.Contains(a.Requests, o.Call) }) {
-			atCalls++
 		}
 	}
 	const counts = "%d of %d faults were judged, and the user's request failed with %d of them."
@@ -199,7 +196,7 @@ func (r Result) Summary() string {
 		text += " 1 finding."
 	case len(r.Findings) > 1:
 		text += fmt.Sprintf(" %d findings.", len(r.Findings))
-	case atCalls == 0:
+	case !r.HasJudged():
 		text = "Nothing was found out: no fault at a call between two services could be judged."
 	case len(r.Unexplained) > 0 || r.Down != "":
 		text += " Something broke, but no try repeats it."

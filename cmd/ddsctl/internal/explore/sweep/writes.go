@@ -1,150 +1,175 @@
 package sweep
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/access"
-	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/internal/judge/reply"
 )
 
-// writes is what has become of the writes of one user. It follows from the names of the calls, on the assumption that
-// the user has at most one open transaction on each link.
-type writes struct {
-	// committed has the writes of each transaction with its COMMIT, and each write outside of one by itself. Only what
-	// the server has acknowledged counts.
-	committed [][]Call
-	// undone are the writes that were rolled back, because the fault has hit their transaction.
-	undone []Call
+// This file compares the writes of a try and of its user's retry with those of one healthy user. A write is missing,
+// or is there twice, or they are equal.
+
+// usualWrite is a write that each healthy user causes equally often.
+type usualWrite struct {
+	Call
+	count
 }
 
-// keepsData reports whether a call is a write that matters. Redis and memcached have many that can be repeated or left
-// out, such as those of a cache.
-func (c Call) keepsData() bool { return c.writes && (c.isSQL() || !c.toStore()) }
+// count is how often a write has taken effect: at least, and at most.
+type count struct{ least, most int }
 
-func (c Call) commits() bool { return c.isSQL() && (c.Operation == "COMMIT" || c.Operation == "END") }
-
-func (c Call) begins() bool { return c.isSQL() && (c.Operation == "BEGIN" || c.Operation == "START") }
-
-// statements returns the parts of a pipeline, or else the call itself. They have no number.
-func (c Call) statements() (all []Call) {
-	c.Number = 0
-	if !c.pipeline {
-		return []Call{c}
+// countOf counts the writes that are like a call. Those with the same idempotency key take effect once.
+func countOf(c Call, writes []write) (n count) {
+	keys := map[string]bool{}
+	for _, w := range writes {
+		if !w.isLike(c) {
+			continue
+		}
+		n.most++
+		if key := w.seen.Write.Key; w.certain && !keys[key] {
+			keys[key] = key != ""
+			n.least++
+		}
 	}
-	for name := range strings.SplitSeq(c.name(), pipelineJoint) {
-		c.Name, c.Operation, c.writes = name, verb(name), access.Writes(c.Protocol, name)
-		all = append(all, c)
+	return n
+}
+
+// usualWrites returns the writes of one healthy user that a number of others have caused, too.
+func usualWrites(one, others []write, users int) (all []usualWrite) {
+	for _, w := range one {
+		own, total := countOf(w.Call, one), countOf(w.Call, others)
+		listed := slices.ContainsFunc(all, func(u usualWrite) bool { return u.isLike(w.Call) })
+		if !listed && total.most == users*own.most {
+			all = append(all, usualWrite{w.Call, own})
+		}
 	}
 	return all
 }
 
-// transaction is the state of a link to a database.
-type transaction struct {
-	open, hasSavepoint bool
-	pending            []Call
+// isIdempotent reports whether a second execution of a write changes nothing more.
+func (w write) isIdempotent() bool {
+	return w.seen.Write.Idempotent || slices.Contains([]string{"PUT", "DELETE", "REPLACE", "MERGE"}, verb(w.Operation))
 }
 
-// ledger follows the calls of one user.
-type ledger struct {
-	writes
-	user string
-	// manual are the links on which the client commits without BEGIN, as with autocommit=0.
-	manual map[string]bool
-	links  map[string]transaction
+// writeDifference is how the writes of a try differ from the usual ones. They are equal if it has no calls.
+type writeDifference struct {
+	missing, twice []Call
+	// other are the writes that no healthy user causes. They may make up for the difference, like a refund.
+	other []Call
 }
 
-func (e evidence) newLedger() *ledger {
-	surplus := map[string]int{}
-	l := &ledger{user: e.userNode, manual: map[string]bool{}, links: map[string]transaction{}}
-	for _, call := range e.control.calls {
-		for _, c := range call.statements() {
-			switch {
-			case c.commits():
-				surplus[c.Link()]++
-			case c.begins():
-				surplus[c.Link()]--
-			}
-			l.manual[c.Link()] = surplus[c.Link()] > 0
-		}
+// writes returns those of the try, and of the user's retry.
+func (e evidence) writes() (first, second []write) {
+	first = writesOf(e.run, e.control.calls, e.try.kind, e.userNode)
+	if e.retry != nil {
+		second = writesOf(*e.retry, e.control.calls, Kind{}, e.userNode)
 	}
-	return l
+	return first, second
 }
 
-// usualWrites returns the writes of the healthy action.
-func (e evidence) usualWrites() writes {
-	l := e.newLedger()
-	for _, c := range e.control.calls {
-		l.succeed(c)
+func (e evidence) compareWrites() (d writeDifference) {
+	first, second := e.writes()
+	all := e.withoutDeleted(slices.Concat(first, second))
+	repeatable := all
+	if !e.control.writes { // to load a page again is another visit
+		repeatable = e.withoutDeleted(first)
 	}
-	return l.writes
-}
-
-// writes returns those of the run.
-func (e evidence) writes() writes {
-	l := e.newLedger()
-	for i, c := range e.run.calls {
-		switch x := e.run.exchanges[i]; {
-		case !x.Failed:
-			l.succeed(c)
-		case x.Fault != "":
-			l.interrupt(c, x.Fault == wire.ActionError)
-		}
-	}
-	return l.writes
-}
-
-// succeed notes a call that the server has acknowledged.
-func (l *ledger) succeed(call Call) {
-	t := l.links[call.Link()]
-	for _, c := range call.statements() {
+	repeatable = slices.DeleteFunc(slices.Clone(repeatable), write.isIdempotent)
+	for _, usual := range e.control.usualWrites {
 		switch {
-		case c.From == l.user:
-		case c.begins():
-			t = transaction{open: true}
-		case c.commits():
-			l.committed, t = append(l.committed, append(t.pending, c)), transaction{}
-		case c.keepsData() && (t.open || l.manual[c.Link()]):
-			t.pending = append(t.pending, c)
-		case c.keepsData():
-			l.committed = append(l.committed, []Call{c})
-		case c.Operation == "SAVEPOINT":
-			t.hasSavepoint = true
-		case c.Operation == "ROLLBACK" && t.hasSavepoint: // perhaps only to there
-			t.hasSavepoint = false
-		case c.Operation == "ROLLBACK", c.Operation == "SET" && !t.open: // SET may switch autocommit
-			t = transaction{}
+		case countOf(usual.Call, all).most < usual.least:
+			d.missing = append(d.missing, usual.Call)
+		case countOf(usual.Call, repeatable).least > usual.most && !e.control.seesWritesOf(usual.To):
+			d.twice = append(d.twice, usual.Call)
 		}
 	}
-	l.links[call.Link()] = t
+	for _, w := range all {
+		if !e.control.knows(w.Call) && w.countLike(d.other) == 0 {
+			d.other = append(d.other, w.Call)
+		}
+	}
+	return d
 }
 
-// interrupt notes a call that a fault has failed. That ends its transaction: the connection is gone, or the error is a
-// deadlock. Only PostgreSQL can return to a savepoint after one.
-func (l *ledger) interrupt(c Call, refused bool) {
-	t := l.links[c.Link()]
-	if refused && t.hasSavepoint && c.Protocol == "postgresql" {
-		return
-	}
-	if refused || !slices.ContainsFunc(c.statements(), Call.commits) { // otherwise, only the acknowledgement is lost
-		l.undone = append(l.undone, t.pending...)
-	}
-	delete(l.links, c.Link())
-}
-
-// outlived returns a write that was rolled back and not repeated, if the rest of its transaction has been committed.
-func (w writes) outlived(usual writes) (lost Call, found bool) {
-	kept, expected := slices.Concat(w.committed...), slices.Concat(usual.committed...)
-	for _, lost := range w.undone {
-		at := slices.IndexFunc(usual.committed, func(whole []Call) bool { return lost.countLike(whole) > 0 })
-		if at < 0 || lost.countLike(kept) >= lost.countLike(expected) {
+// withoutDeleted leaves out each INSERT that an unusual DELETE has taken back, and that DELETE. After a usual one, as
+// when a list is replaced, it is uncertain which of the table's rows are left.
+func (e evidence) withoutDeleted(writes []write) (kept []write) {
+	for _, w := range writes {
+		if at := slices.IndexFunc(kept, w.mayDelete); at >= 0 && !e.control.knows(w.Call) {
+			kept = slices.Delete(kept, at, at+1)
 			continue
 		}
-		whole := usual.committed[at]
-		wentOn := func(c Call) bool { return c.countLike(kept) > c.countLike(expected)-c.countLike(whole) }
-		if slices.ContainsFunc(whole, wentOn) {
-			return lost, true
+		for i, earlier := range kept {
+			kept[i].certain = earlier.certain && !w.mayDelete(earlier)
+		}
+		kept = append(kept, w)
+	}
+	return kept
+}
+
+// mayDelete reports whether a write has deleted rows from the table into which an earlier one has inserted.
+func (w write) mayDelete(earlier write) bool {
+	table, inserts := strings.CutPrefix(earlier.Name, "INSERT ")
+	return inserts && w.certain && w.To == earlier.To && w.Name == "DELETE "+table
+}
+
+// seesWritesOf reports whether a service makes writes of its own, which show whether it recognizes a repeated request.
+func (c control) seesWritesOf(service string) bool {
+	return slices.ContainsFunc(c.usualWrites, func(w usualWrite) bool { return w.From == service })
+}
+
+// knows reports whether any healthy user has caused a request.
+func (c control) knows(request Call) bool {
+	return slices.ContainsFunc(slices.Concat(c.calls, c.occasional), func(call Call) bool {
+		return request.countLike(call.statements()) > 0
+	})
+}
+
+// judgeWrites returns the difference as flaws, or as remarks if the application may have dealt with it.
+func (e evidence) judgeWrites() (flaws []flaw, remarks []string) {
+	unfinished := e.lastReply().Failed() && e.retry == nil
+	if e.checksData || !e.try.hasOneRequest() || unfinished {
+		return nil, nil
+	}
+	d := e.compareWrites()
+	add := func(rule string, calls []Call, what string, userKnows bool) {
+		text := fmt.Sprintf("%s, and %s: %s", e.userStory(), what, wordsOf(calls))
+		switch {
+		case len(calls) == 0:
+		case len(d.other) > 0:
+			remarks = append(remarks, fmt.Sprintf("%s (unless %s makes up for it)", text, wordsOf(d.other)))
+		case userKnows:
+			remarks = append(remarks, text)
+		default:
+			flaws = append(flaws, flaw{Violation{rule, wordsOf(calls)}, text})
 		}
 	}
-	return Call{}, false
+	add(NoLostWrite, d.missing, "this write is missing", e.tellsOfMissing(d))
+	add(NoDoubleWrite, d.twice, "this write is made twice", false)
+	return flaws, remarks
+}
+
+// tellsOfMissing reports whether the last response is true to the missing writes: it is an error and nothing is
+// stored, or it is a success with another status, such as 202.
+func (e evidence) tellsOfMissing(d writeDifference) bool {
+	got := e.control.usual.Compare(e.lastReply())
+	if got.Failed() {
+		return len(d.missing) == len(e.control.usualWrites)
+	}
+	return got.Outcome == reply.WrongStatus && e.retry == nil
+}
+
+func wordsOf(calls []Call) string {
+	var words []string
+	for _, c := range calls {
+		words = append(words, c.Words())
+	}
+	return strings.Join(words, ", ")
+}
+
+// comparesWrites reports whether a violation comes from this comparison.
+func (v Violation) comparesWrites() bool {
+	return v.Invariant == NoLostWrite || v.Invariant == NoDoubleWrite
 }

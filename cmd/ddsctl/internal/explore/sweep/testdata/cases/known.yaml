@@ -32,13 +32,13 @@
 
 - name: a page is stored without its revision
   wrong: true
-  says: the user gets an error, although api → db INSERT pages has taken effect
+  says: 'tries again and gets 200, and this write is made twice: api → db INSERT pages'
   before: ["200 published"]
   calls: [BEGIN, INSERT pages, COMMIT, INSERT revisions]
   fails: INSERT revisions
 - name: only the failed statement is repeated
   wrong: true
-  says: a transaction goes on after its rollback, so it is committed without api → mysql INSERT orders
+  says: 'missing: api → mysql INSERT orders'
   database: mysql
   before: ["200 thank you"]
   calls: [BEGIN, INSERT orders, INSERT order_lines, COMMIT]
@@ -47,7 +47,7 @@
   user: 200 thank you
 - name: only the failed statement is repeated without autocommit
   wrong: true
-  says: a transaction goes on after its rollback
+  says: 'missing: api → mysql INSERT orders'
   database: mysql
   before: ["200 thank you"]
   calls: [INSERT orders, INSERT order_lines, COMMIT]
@@ -56,7 +56,7 @@
   user: 200 thank you
 - name: a failed read stores the defaults
   wrong: true
-  says: api → mysql REPLACE settings is written, which never happens without a fault
+  says: differs from the earlier ones in a detail
   database: mysql
   before: ["200 <text> language de theme dark"]
   after: ["200 <text> language en theme light"]
@@ -89,3 +89,40 @@
   fails: INSERT order_lines
   then: [INSERT order_lines]
   user: 200 thank you
+
+- &webhook
+  name: a webhook takes its own mark for that of a duplicate
+  wrong: true
+  says: 'the user gets 200, and this write is missing: api → db INSERT bundles'
+  before: ["200 received"]
+  calls: [redis SET seen, INSERT bundles]
+  fails: redis SET seen
+  fault: lose-response
+  then: [redis SET seen]
+  user: 200 received
+- <<: *webhook
+  name: a webhook skips an event that it has failed to store
+  says: 'the user gets 500, tries again and gets 200, and this write is missing: api → db INSERT bundles'
+  fails: INSERT bundles
+  fault: error
+  then: []
+  user: "500"
+  again: [redis SET seen]
+- &commit
+  name: an order is stored again after the response to its commit was lost
+  wrong: true
+  says: 'made twice: api → db INSERT orders'
+  before: ["200 thank you"]
+  calls: [BEGIN, INSERT orders, COMMIT]
+  fails: COMMIT
+  fault: lose-response
+- {<<: *commit, name: the order is recognized, wrong: false, says: "", again: [BEGIN, INSERT orders => 0 rows, COMMIT]}
+- &charge
+  name: a charge is repeated with its key
+  before: ["200 thank you"]
+  calls: [payments POST /charge key=a]
+  fails: payments POST /charge
+  fault: lose-response
+  then: [payments POST /charge key=a]
+  user: 200 thank you
+- {<<: *charge, name: a charge is repeated with a new key, wrong: true, says: made twice, then: [payments POST /charge key=b]}

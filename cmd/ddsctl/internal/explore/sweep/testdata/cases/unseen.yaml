@@ -24,7 +24,7 @@
   then: []
 
 - name: login API that issues new tokens and refuses the usual share of mistyped passwords
-  limit: the sweep refuses an action that fails for only some users without a fault
+  limit: An action that fails for some users without a fault
   wrong: false
   before:
     - '200 {"access_token":"eyJhbGciOiJIUzI1NiJ9.dXNlcg<n>.Qf8<n>xLp","token_type":"Bearer","expires_in":3600,"issued_at":"<time>"}'
@@ -36,7 +36,7 @@
   user: '503 {"error":"temporarily_unavailable"}'
 
 - name: product page whose cached bestseller teaser is refreshed on schedule
-  limit: a cache that is refreshed during a try looks like a lasting change, and gets a remark
+  limit: A cache that is refreshed during a try
   wrong: false
   before:
     - '200 <html><h1>Oak desk</h1><p><text></p><aside>Bestseller this hour: Brass lamp</aside></html>'
@@ -131,7 +131,7 @@
   user: '201 {"order":<n>}'
 
 - name: transfer that rolls back, records the failure in an audit row and tells the user
-  limit: an audit row looks like the rest of the failed transaction, and gets two remarks
+  limit: An audit row
   wrong: false
   before: ['201 {"transfer":<n>,"status":"booked"}']
   calls: [BEGIN, INSERT transfers, UPDATE accounts, INSERT audit_log, COMMIT]
@@ -157,7 +157,7 @@
   user: '200 {"saved":true,"updated_at":"<time>"}'
 
 - name: article page that is still served when its best-effort view counter fails
-  limit: a write that may be lost looks like any other, and gets a remark
+  limit: a best-effort counter
   wrong: false
   before: ['200 <html><article><text></article></html>']
   calls: [SELECT articles, UPDATE view_counts, SELECT comments]
@@ -185,7 +185,7 @@
   user: '201 {"user":<n>,"message":"Welcome"}'
 
 - name: retry decorator that reruns a handler whose payment was already committed
-  says: INSERT payments is written more often than without a fault
+  says: 'made twice: api → db INSERT payments'
   wrong: true
   before: ['200 {"invoice":<n>,"paid":true}']
   calls: [BEGIN, INSERT payments, COMMIT, BEGIN, UPDATE invoices, COMMIT]
@@ -194,7 +194,7 @@
   user: '200 {"invoice":<n>,"paid":true}'
 
 - name: Express handler that returns its client to the pool without a rollback
-  limit: the calls do not tell an open transaction from a closed connection; only the next users would show it
+  limit: A transaction that stays open
   wrong: true
   before: ['201 {"ticket":<n>}']
   calls: [BEGIN, INSERT tickets, UPDATE queues, COMMIT]

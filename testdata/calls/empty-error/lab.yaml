@@ -1,0 +1,5 @@
+version: 1
+title: empty-error
+services:
+  upstream: {ready: [{tcp: 8000}]}
+  leak: {ready: [{tcp: 8000}]}
