@@ -29,8 +29,8 @@ func Rounded(v float64) float64 {
 	case size >= 10:
 		return math.Round(v)
 	default:
-		unit := math.Pow(10, math.Floor(math.Log10(size))-1)
-		return math.Round(v/unit) * unit
+		scale := math.Pow(10, 1-math.Floor(math.Log10(size))) // a whole number, so that 5.6 is exactly that
+		return math.Round(v*scale) / scale
 	}
 }
 
