@@ -215,6 +215,9 @@ func linkState(l telemetry.Link, d Data) (string, cell.Style) {
 			return string(topology.FaultSymbol(f.Kind)) + " " + f.Kind, cell.In(cell.Bad)
 		}
 	}
+	if to, exists := d.FindNode(l.To); exists && topology.Of(to).Symbol == '✗' { // as in the topology
+		return topology.Of(to).Word, cell.In(cell.Bad)
+	}
 	switch {
 	case !l.Observed && series.LinksUnmeasured(d.Snapshot):
 		return "unmeasured", cell.In(cell.Warn)

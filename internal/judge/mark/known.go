@@ -60,13 +60,14 @@ func (c *link) hasKnownCause() bool {
 	if c.to.brokenAt.Equal(c.seen) {
 		return false
 	}
-	return c.covers(c.faultAt) || c.covers(c.from.brokenAt) || c.covers(c.to.dependedAt)
+	return c.covers(c.faultAt) || c.from.brokenAt.Equal(c.seen) || c.covers(c.to.dependedAt)
 }
 
 // isConclusive reports whether the trouble on a link is enough to name a cause. It is not if the machine was busy, or
-// if the caller struggles with something else that is broken, which can also spoil its other calls.
+// if the caller has just been broken or depends on something that was, which can spoil all its calls.
 func (c *link) isConclusive() bool {
-	return c.to.brokenAt.Equal(c.seen) || (!c.covers(c.busyAt) && !c.covers(c.from.dependedAt))
+	doubtful := c.covers(c.busyAt) || c.covers(c.from.brokenAt) || c.covers(c.from.dependedAt)
+	return !doubtful || c.to.brokenAt.Equal(c.seen)
 }
 
 // reportWithin is how long the engine may take to report that a container was removed or disconnected.
