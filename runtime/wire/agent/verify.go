@@ -149,7 +149,8 @@ func judgeDelay(pairs []since) (wire.Verdict, string) {
 	n := float64(waited.Packets)
 	mean := float64(waited.Waited) / n
 	figure := fmt.Sprintf("%s over %d packets", milliseconds(mean), waited.Packets)
-	if mean < 0.95*expected/n-3*jitters/n/math.Sqrt(n) {
+	// Consecutive packets share one random delay, so even the mean of many can be a whole jitter too low.
+	if mean < 0.95*expected/n-jitters/n*max(1, 3/math.Sqrt(n)) {
 		return wire.No, figure
 	}
 	return wire.Yes, figure

@@ -67,3 +67,13 @@ func TestWhatWasMeasuredBeforeAFaultIsNotItsOwn(t *testing.T) {
 	require.Equal(t, measured{seen: 50, dropped: 2, passed: 48, twice: 2, waited: now.waited}, now.minus(before),
 		"a set or a queue that came anew in between began at zero")
 }
+
+func TestADelayWithinItsJitterHasAnEffect(t *testing.T) {
+	hold := wire.Hold{Delay: 100 * time.Millisecond, Jitter: 30 * time.Millisecond, Probability: 1}
+	for mean, want := range map[time.Duration]wire.Verdict{75: wire.Yes, 50: wire.No} {
+		waited := queue.Stat{Packets: 100, Waited: 100 * mean * time.Millisecond}
+		pair := since{measured: measured{waited: waited}, effect: wire.Effect{Delays: []wire.Hold{hold}}}
+		got, figure := judgeDelay([]since{pair})
+		require.Equal(t, want, got, figure)
+	}
+}
