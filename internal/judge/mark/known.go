@@ -64,9 +64,11 @@ func (c *link) hasKnownCause() bool {
 }
 
 // isConclusive reports whether the trouble on a link is enough to name a cause. It is not if the machine was busy, or
-// if the caller has just been broken or depends on something that was, which can spoil all its calls.
+// if the caller has just been broken or depends on something that was, which can spoil all its calls. Nor is it if
+// some of the target's own calls get no response, although too few to be a symptom.
 func (c *link) isConclusive() bool {
-	doubtful := c.covers(c.busyAt) || c.covers(c.from.brokenAt) || c.covers(c.from.dependedAt)
+	doubtful := c.covers(c.busyAt) || c.covers(c.from.brokenAt) || c.covers(c.from.dependedAt) ||
+		slices.ContainsFunc(c.to.out, func(next *link) bool { return next.Unanswered > 0 && !next.cancels })
 	return !doubtful || c.to.brokenAt.Equal(c.seen)
 }
 
