@@ -23,26 +23,31 @@ func (s *sweeper) noteOtherCalls() {
 	}
 	all, _ := s.exchangesSince(time.Time{}) // the runs have reported the error
 	moments, unprompted := map[signature][]time.Time{}, map[signature]bool{}
+	unlisted := map[signature]bool{}
 	var usersWaitUntil time.Time
 	for _, e := range all {
 		sent := s.baseline.signatureOf(e)
-		listed := known[sent] || s.unnamed[signature{sent.from, sent.to, e.Operation}] || s.baseline.background(e)
+		listed := known[sent] || s.unnamed[signature{sent.from, sent.to, e.Operation}]
 		switch {
 		case opaque.Is(e.Protocol): // its link is among the unread ones
 		case e.From == s.options.User && end(e).After(usersWaitUntil):
 			usersWaitUntil = end(e)
 		case e.From != s.options.User && !listed && e.Operation != failedConnection:
 			moments[sent] = append(moments[sent], e.Time)
+			unlisted[sent] = unlisted[sent] || !s.baseline.background(e)
 			unprompted[sent] = unprompted[sent] || e.Time.After(usersWaitUntil)
 		}
 	}
 	for sent, times := range moments {
 		words := Call{From: sent.from, To: sent.to, Operation: sent.operation}.Words()
 		irregular := func(a Recording) bool { return slices.Contains(a.Irregular, words) }
-		if period := periodOf(times, all[0].Time); period > 0 && unprompted[sent] {
+		period := periodOf(times, all[0].Time)
+		seenByChance := period > restLength && slices.Contains(s.result.Background, words)
+		if period > 0 && unprompted[sent] && (unlisted[sent] || seenByChance) {
+			s.result.Background = slices.DeleteFunc(s.result.Background, func(w string) bool { return w == words })
 			timer := fmt.Sprintf("%s (every %s)", words, figure.Duration(period))
 			s.result.Timers = append(s.result.Timers, timer)
-		} else if !slices.ContainsFunc(s.result.Actions, irregular) {
+		} else if unlisted[sent] && !slices.ContainsFunc(s.result.Actions, irregular) {
 			s.result.Others = append(s.result.Others, words)
 		}
 	}
