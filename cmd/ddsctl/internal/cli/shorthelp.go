@@ -17,7 +17,7 @@ import (
 var rareFlags = map[string]string{
 	"ddsctl":              "env-file project-directory profile no-wire no-submit",
 	"ddsctl attach":       "no-client",
-	"ddsctl class assign": "data personal wrong-cost tries labs",
+	"ddsctl class assign": "data personal wrong-cost tries labs zone",
 	"ddsctl class roster": "data match merge unmerge readmit yes",
 	"ddsctl class serve": "plain new-tokens rate-student rate-address " +
 		"etcd-endpoints etcd-prefix etcd-user etcd-cacert etcd-cert etcd-key",
