@@ -10,6 +10,11 @@ import (
 
 func TestSelectingAMarkedNodeShowsTheReason(t *testing.T) {
 	snapshots := recordings["three-tier"]()
+	for _, s := range snapshots { // a delay that is known to be on a link marks no node
+		for i := range s.Links {
+			s.Links[i].Faults = nil
+		}
+	}
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 		m := shown(t, replayed(snapshots, theme.Options{}), size[0], size[1], snapshots)
 		require.NotContains(t, m.plain(), "as usual", size)
