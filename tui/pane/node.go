@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/judge/diagram"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/chart"
 	"github.com/ddsctl/ddsctl/tui/topology"
@@ -125,7 +126,11 @@ func FaultWords(f telemetry.Fault, now time.Time) []piece {
 	} else {
 		out = append(out, say(cell.Dim, " "+figure.Duration(max(now.Sub(f.Start), 0))+" ago"))
 	}
-	if f.Verified == "no" {
+	switch {
+	case f.Verified != "no":
+	case diagram.OnNodes(f): // it ends with its node, which it may have crashed
+		out = append(out, say(cell.Warn, " is not active any more"))
+	default:
 		out = append(out, say(cell.Warn, " has no effect"))
 	}
 	if f.Hits > 0 || f.Refused != "" {

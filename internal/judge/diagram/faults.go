@@ -18,6 +18,11 @@ func Carries(n telemetry.Node, f telemetry.Fault) bool {
 		names := strings.Split(f.Target, ",")
 		return slices.Contains(names, n.Name) || slices.Contains(names, n.Service)
 	}
+	return OnNodes(f)
+}
+
+// OnNodes reports whether a fault is of a kind that changes nodes, and not links.
+func OnNodes(f telemetry.Fault) bool {
 	kind, err := fault.Lookup(f.Kind)
 	return err != nil || kind.Help().On == fault.OnNodes
 }
