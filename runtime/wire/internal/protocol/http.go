@@ -92,7 +92,12 @@ func traceID(name, value []byte) string {
 }
 
 // The media types that MediaType tells apart.
-const JSON, HTML, XML, Text = "application/json", "text/html", "application/xml", "text/plain"
+const (
+	JSON = "application/json"
+	HTML = "text/html"
+	XML  = "application/xml"
+	Text = "text/plain"
+)
 
 // MediaType returns the kind of the first type in a header Content-Type or Accept, or "" if it allows any.
 func MediaType(value []byte) string {

@@ -14,9 +14,10 @@ import (
 
 // The size of a slide, and of its body.
 const (
-	Width, Height = 80, 24
-	Rows          = Height - 4
-	columns       = Width - 2
+	Width   = 80
+	Height  = 24
+	Rows    = Height - 4
+	columns = Width - 2
 )
 
 // Block is some lines of a body.
