@@ -27,7 +27,8 @@ type frame struct {
 var (
 	nodeTitle = regexp.MustCompile(`[●○◐▲✗‖■◌] ([a-z][a-z0-9-]*)`)
 	linkFault = regexp.MustCompile(`↯|✗ (cut|partition|isolate|\d+(/|\||,|->)\d)`)
-	noTraffic = regexp.MustCompile(`\b(idle|silent|none)\b`)
+	idleLink  = regexp.MustCompile(`\b(idle|silent)\b`)
+	emptyView = regexp.MustCompile(`\bnone\b`)
 )
 
 func (f *frame) read(canvas *cell.Canvas) {
@@ -74,7 +75,8 @@ var rules = map[string]func(t try, f frame) bool{
 			}
 		}
 		if t.Wire {
-			return strings.Contains(f.picture, "not measured") && !noTraffic.MatchString(f.text)
+			return strings.Contains(f.picture, "not measured") && !idleLink.MatchString(f.picture) &&
+				!emptyView.MatchString(f.text)
 		}
 		return !t.Link || linkFault.MatchString(f.picture)
 	},
