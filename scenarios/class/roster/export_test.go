@@ -78,11 +78,16 @@ func TestEachIdentifierKeepsItsMeaningFromImportToExport(t *testing.T) {
 		"an ID that is not Canvas's": {[]string{"Student,ID,Section\nAda,1815,A\n"}, "canvas", canvasHeader + "Ada,,1815,,A\n"},
 		"a login does not replace the address": {[]string{"Name,Email\nAda,ada@example.org\n", "Student,ID,SIS Login ID,Section\nAda,7,al1@example.org,A\n"},
 			"moodle", "Email address,Name,Total (%),Username\nada@example.org,Ada,,al1@example.org\n"},
-		"Moodle's username":              {[]string{"First name,Last name,Username\nAda,Lovelace,ada\n"}, "moodle", "Username,Name,Total (%)\nada,Ada Lovelace,\n"},
-		"a username like an address":     {[]string{"Name,Username\nAda,al1@example.org\n"}, "moodle", "Username,Name,Total (%),Email address\nal1@example.org,Ada,,al1@example.org\n"},
-		"Moodle's username and number":   {[]string{"Name,Username,ID number\nAda,ada,1815\n"}, "moodle", "ID number,Name,Total (%),Username\n1815,Ada,,ada\n"},
-		"a number that some do not have": {[]string{"Name,Username,ID number\nAda,ada,1815\nAlan,alan,\n"}, "moodle", "Username,Name,Total (%)\nada,Ada,\nalan,Alan,\n"},
-		"Moodle's own id is no number":   {[]string{"id,username,firstname,lastname,idnumber\n3,ada,Ada,Lovelace,\n"}, "moodle", "Username,Name,Total (%)\nada,Ada Lovelace,\n"},
+		"Moodle's username": {[]string{"First name,Last name,Username\nAda,Lovelace,ada\n"},
+			"moodle", "Username,Name,Total (%)\nada,Ada Lovelace,\n"},
+		"a username like an address": {[]string{"Name,Username\nAda,al1@example.org\n"},
+			"moodle", "Username,Name,Total (%),Email address\nal1@example.org,Ada,,al1@example.org\n"},
+		"Moodle's username and number": {[]string{"Name,Username,ID number\nAda,ada,1815\n"},
+			"moodle", "ID number,Name,Total (%),Username\n1815,Ada,,ada\n"},
+		"a number that some do not have": {[]string{"Name,Username,ID number\nAda,ada,1815\nAlan,alan,\n"},
+			"moodle", "Username,Name,Total (%)\nada,Ada,\nalan,Alan,\n"},
+		"Moodle's own id is no number": {[]string{"id,username,firstname,lastname,idnumber\n3,ada,Ada,Lovelace,\n"},
+			"moodle", "Username,Name,Total (%)\nada,Ada Lovelace,\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var students []class.Student
@@ -100,7 +105,8 @@ func TestImportingTheListAgainRepairsAnOlderClass(t *testing.T) {
 	require.Equal(t, smithsExport, withoutQuotes(exported(t, imported(t, old, []byte(smiths)), "canvas")))
 
 	now := imported(t, []class.Student{{ID: "a", Name: "Ada Byron", Number: "ada"}}, []byte("Name,Username\nAda Lovelace,ada\n"))
-	require.Equal(t, "Username,Name,Total (%),ID number\nada,Ada Lovelace,,ada\n", withoutQuotes(exported(t, now, "moodle")))
+	require.Equal(t, "Username,Name,Total (%),ID number\nada,Ada Lovelace,,ada\n",
+		withoutQuotes(exported(t, now, "moodle")))
 
 	for _, damaged := range []string{"2.02412E+11", "202412345678.0", "202,412,345,678", "-"} {
 		now = imported(t, []class.Student{{ID: "a", Name: "Ada", Number: damaged}}, []byte("Name,Number\nAda,202412345678\n"))
