@@ -138,3 +138,16 @@ func TestALongPipelineContinuesInTheNextRow(t *testing.T) {
 		require.Contains(t, frame, want)
 	}
 }
+
+func TestRequestsThatNeverLeftTheClientAreNotOnItsLink(t *testing.T) {
+	lab, m, v := watched(synth.ShardedRedis(), 4)
+	s := lab.Next()
+	for i := range s.Links {
+		s.Links[i].Requests = nil
+	}
+	flood := &s.Traffic[0]
+	flood.Steady, flood.Achieved, flood.Succeeded = nil, 900, 77
+	flood.Errors = map[string]float64{"no_connection": 823}
+	m.Update(s)
+	require.Regexp(t, `900/s(?s:.*)77/s|77/s(?s:.*)900/s`, draw(v, wide, high, still))
+}

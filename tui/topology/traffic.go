@@ -27,8 +27,9 @@ func (m *Memory) traffic(all []telemetry.Traffic) {
 			}
 			if to := m.nodes[name.to]; to != nil && (to.Name == host || (to.Service == host && m.replicas(host) == 1)) {
 				sum := measured[l]
-				sum.add(load{known: true, rate: t.Achieved, judged: t.Achieved, failed: t.Achieved - t.Succeeded,
-					p99: t.Latency.P99})
+				expired := mark.Unsent(t) - t.Dropped // they count as failed, but were never on the link
+				sent := max(t.Achieved-expired, t.Succeeded)
+				sum.add(load{known: true, rate: sent, judged: sent, failed: sent - t.Succeeded, p99: t.Latency.P99})
 				measured[l] = sum
 				linked = true
 			}
