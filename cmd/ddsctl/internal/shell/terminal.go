@@ -14,15 +14,22 @@ import (
 )
 
 // fullScreen lists programs that always need the terminal.
-var fullScreen = []string{"vi", "vim", "nvim", "view", "nano", "pico", "emacs", "micro", "hx", "helix", "kak", "joe", "mcedit", "ne",
-	"ed", "edit", "editor", "less", "more", "man", "top", "htop", "watch", "ssh", "sudo", "$EDITOR", "$VISUAL"}
+var fullScreen = []string{
+	"vi", "vim", "nvim", "view", "nano", "pico", "emacs", "micro", "hx", "helix", "kak", "joe", "mcedit", "ne",
+	"ed", "edit", "editor", "less", "more", "man", "top", "htop", "watch", "ssh", "sudo", "$EDITOR", "$VISUAL",
+}
 
 // interactive matches commands that read keys: a shell or a client without a command, also in a container, and the
 // dashboard.
-var interactive = regexp.MustCompile(`^(ddsctl lab exec .* )?(sh|bash|zsh|fish|pwsh|cmd|python3?|(redis-cli|mysql)( -[hpPun] ?\S+)*)$` +
-	`|^ddsctl (dash( [^-]\S*)?$|lab shell )|^(docker|podman|kubectl) .* -it `)
+var interactive = regexp.MustCompile(
+	`^(ddsctl lab exec .* )?(sh|bash|zsh|fish|pwsh|cmd|python3?|(redis-cli|mysql)( -[hpPun] ?\S+)*)$` +
+		`|^ddsctl (dash( [^-]\S*)?$|lab shell )|^(docker|podman|kubectl) .* -it `)
 
 var quoted = regexp.MustCompile(`'[^']*'|"[^"]*"`)
+
+func isEditor(program string) bool {
+	return program == programName(os.Getenv("EDITOR")) || program == programName(os.Getenv("VISUAL"))
+}
 
 // NeedsTerminal reports whether a command line is known to run a program that uses the whole terminal, or reads keys.
 func NeedsTerminal(line string) bool {
@@ -34,7 +41,7 @@ func NeedsTerminal(line string) bool {
 		}
 		words[0] = programName(words[0])
 		switch {
-		case slices.Contains(fullScreen, words[0]), words[0] == programName(os.Getenv("EDITOR")), words[0] == programName(os.Getenv("VISUAL")):
+		case slices.Contains(fullScreen, words[0]), isEditor(words[0]):
 			return true
 		case !strings.ContainsAny(line, "|<>") && interactive.MatchString(strings.Join(words, " ")):
 			return true

@@ -90,12 +90,18 @@ they get the duration for every assignment, including those that you add later.
 	o.addFlags(cmd)
 	flags := cmd.Flags()
 	flags.StringVar(&o.change.Name, "name", "", "name of the assignment (default: its first lab)")
-	flags.StringVar(&o.change.Due, "due", "", "when it is due, such as '2027-01-15 18:00'; a date alone means the end of that day; none removes the due time")
-	flags.StringVar(&o.change.Zone, "zone", "", "time zone of the due time, such as Europe/Berlin (default: this machine's)")
-	flags.StringVar(&o.change.Late, "late", "", "what late work is worth: none, a percentage of the points, or all (default: all; it is marked late)")
-	flags.StringVar(&o.change.Wrong, "wrong-cost", "", "what each wrong answer to a question costs: free, a percentage of the points, or usual (default: usual, which means that the second answer earns half, the third a quarter)")
+	flags.StringVar(&o.change.Due, "due", "", "when it is due, such as '2027-01-15 18:00'; "+
+		"a date alone means the end of that day; none removes the due time")
+	flags.StringVar(&o.change.Zone, "zone", "",
+		"time zone of the due time, such as Europe/Berlin (default: this machine's)")
+	flags.StringVar(&o.change.Late, "late", "",
+		"what late work is worth: none, a percentage of the points, or all (default: all; it is marked late)")
+	flags.StringVar(&o.change.Wrong, "wrong-cost", "", "what each wrong answer to a question costs: free, "+
+		"a percentage of the points, or usual (default: usual, which means that the "+
+		"second answer earns half, the third a quarter)")
 	flags.StringVar(&o.change.Tries, "tries", "", "number of answers to a question that can earn points, or any")
-	flags.BoolVar(&personal, "personal", false, "give each student their own numbers and their own order of choices; --personal=false turns it off")
+	flags.BoolVar(&personal, "personal", false,
+		"give each student their own numbers and their own order of choices; --personal=false turns it off")
 	flags.StringVar(&o.extend, "extend", "", "extend the due time: a duration such as 2d, a new time, or none")
 	flags.BoolVar(&o.all, "all", false, "with --extend for a student or a group: all present and future assignments")
 	flags.BoolVar(&excuse, "excuse", false,
@@ -235,7 +241,8 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 		return con.Print(list, nil, nil)
 	}
 	if len(list) == 0 {
-		con.Say("nothing is assigned: all labs count that a student has opened; next: ddsctl class assign LAB --due '2027-01-15 18:00'")
+		con.Say("nothing is assigned: all labs count that a student has opened; " +
+			"next: ddsctl class assign LAB --due '2027-01-15 18:00'")
 		return nil
 	}
 	names, err := namesIn(ctx, c, list)
@@ -257,7 +264,8 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 		if one.Due.IsZero() {
 			con.Tell("   no due time")
 		} else {
-			con.Tell("   due %s (%s); late work %s", assign.Words(one.Due, zone), assign.From(time.Now(), one.Due), assign.Late(one.Late))
+			con.Tell("   due %s (%s); late work %s",
+				assign.Words(one.Due, zone), assign.From(time.Now(), one.Due), assign.Late(one.Late))
 		}
 		con.Tell("   %s", assign.Wrong(one.WrongCost, one.Tries))
 		for _, note := range optionalNotes(one.Exercises) {
@@ -267,7 +275,8 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 			con.Tell("   the repair of an incident is judged only by its symptoms, so it is practice and no proof")
 		}
 		if one.Personal {
-			con.Tell("   personal: each student gets their own form of the questions; answers to the common form do not count")
+			con.Tell("   personal: each student gets their own form of the questions; " +
+				"answers to the common form do not count")
 		}
 		for _, e := range one.Extensions {
 			con.Tell("   extended for %s: %s", who(e.Student, e.Group), assign.Words(e.Due, zone))
@@ -346,9 +355,13 @@ func classAssignments(ctx context.Context, con *console.Console) error {
 		if !d.Due.IsZero() {
 			due = fmt.Sprintf("%s (%s)", assign.Words(d.Due, zone), assign.From(time.Now(), d.Due))
 		}
-		rows = append(rows, []string{d.Name, due, fmt.Sprintf("%d of %d", d.Passed, d.Of), fmt.Sprintf("%s of %d", console.Points(d.Points), d.Worth), strings.Join(d.Exercises, ", ")})
+		rows = append(rows, []string{
+			d.Name, due, fmt.Sprintf("%d of %d", d.Passed, d.Of),
+			fmt.Sprintf("%s of %d", console.Points(d.Points), d.Worth), strings.Join(d.Exercises, ", "),
+		})
 	}
-	if err := con.Print(list, []string{"ASSIGNMENT", "DUE", "PASSED", "POINTS", "WHAT"}, rows); err != nil || con.Format != output.Table {
+	header := []string{"ASSIGNMENT", "DUE", "PASSED", "POINTS", "WHAT"}
+	if err := con.Print(list, header, rows); err != nil || con.Format != output.Table {
 		return err
 	}
 	for _, d := range list {
