@@ -63,4 +63,4 @@ go run ./bench/report "$BENCH_RESULTS" "$work/published" >"$work/document"
 mv "$work/document" "$document"
 echo "wrote $document after $((SECONDS - began)) s" >&2
 grep '| not measured: ' "$document" >&2 || true
-[ -n "${BENCH_QUICK:-}" ] || echo "Next, copy the new values to the figures in README.md; go test ./bench/report compares them." >&2
+[ -n "${BENCH_QUICK:-}" ] || echo "Next, copy the new values to the line on speed in README.md; go test ./bench/report compares them." >&2

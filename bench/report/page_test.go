@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"regexp"
 	"strconv"
@@ -38,15 +39,29 @@ func TestThePublishedPageIsShortAndEveryRowHasEnoughRounds(t *testing.T) {
 	}
 }
 
-func TestTheFiguresOfTheReadmeAreRowsOfThePage(t *testing.T) {
-	_, figures, _ := strings.Cut(readDocument(t, "README.md"), "\n## Figures\n")
-	figures, _, _ = strings.Cut(figures, "\n## ")
-	published := readDocument(t, "docs/benchmarks.md")
-	for _, row := range tableRows(t, figures) {
-		if !strings.Contains(published, "\n"+row) {
-			t.Errorf("no row of docs/benchmarks.md starts with this row of README.md; copy its first three cells:\n%s", row)
+func TestTheSpeedsOfTheReadmeAreRowsOfThePageAndIncludeALoss(t *testing.T) {
+	wordsOfRow := map[string]string{
+		"start the lab sharded-redis":               "a lab starts in",
+		"a request that passes an active fault":     "a request passes a fault in",
+		"show the status of sharded-redis, at once": "a lab's status takes",
+	}
+	readme, found, losses := readDocument(t, "README.md"), 0, 0
+	for _, row := range tableRows(t, readDocument(t, "docs/benchmarks.md")) {
+		cells := strings.Split(strings.Trim(row, "| "), " | ")
+		words, quoted := wordsOfRow[cells[0]]
+		if !quoted {
+			continue
+		}
+		found++
+		if want := fmt.Sprintf("%s %s (%s)", words, cells[1], cells[2]); !strings.Contains(readme, want) {
+			t.Errorf("README.md must say %q, like docs/benchmarks.md", want)
+		}
+		if better := cells[len(cells)-1]; better != "ddsctl" && better != "even" {
+			losses++
 		}
 	}
+	require.Len(t, wordsOfRow, found, "the page lacks a row that the README quotes")
+	require.Positive(t, losses, "the README must also quote a row that ddsctl loses")
 }
 
 func TestThePageHasThePublishedResults(t *testing.T) {

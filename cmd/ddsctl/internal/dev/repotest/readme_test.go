@@ -2,6 +2,7 @@ package repotest
 
 import (
 	"cmp"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -12,6 +13,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
+	"github.com/ddsctl/ddsctl/labs"
 )
 
 // hasMoved reports whether a page only points to the page that has replaced it.
@@ -60,6 +64,46 @@ func TestTheAddressOfTheRepositoryIsTheModulePath(t *testing.T) {
 	assert.Contains(t, release, "github: {owner: "+owner+", name: "+name+"}")
 	for _, homepage := range regexp.MustCompile(`homepage: (\S+)`).FindAllStringSubmatch(release, -1) {
 		assert.Equal(t, address, homepage[1])
+	}
+}
+
+func TestTheReadmeCountsWhatTheCatalogueHas(t *testing.T) {
+	t.Chdir(root)
+	lessons, err := labs.Catalogue()
+	require.NoError(t, err)
+	incidents, err := cases.Catalogue()
+	require.NoError(t, err)
+	programs, err := labs.Implementable()
+	require.NoError(t, err)
+	const row = "| %d labs with lessons, %d incidents to solve, %d programs to write, and %d systems to design |"
+	want := fmt.Sprintf(row, len(lessons), len(incidents), len(programs), len(labs.Briefs()))
+	assert.Contains(t, read(t, "README.md"), want)
+}
+
+func TestTheReadmeAsksForTheSameMemoryAndDiskSpaceAsTheManual(t *testing.T) {
+	t.Chdir(root)
+	readme, install := read(t, "README.md"), read(t, "docs/install.md")
+	for inManual, inReadme := range map[string]string{
+		`(\d\S* GiB) of memory`:       "| memory | %s for Docker",
+		`the first lab \| (\S+ GiB)`:  "the first lab uses %s",
+		`(\d\S* GiB) of free disk`:    "| disk space | %s,",
+		`or (\d\S* GiB) for all labs`: "or %s for all labs",
+	} {
+		size := regexp.MustCompile(inManual).FindStringSubmatch(install)
+		require.NotNil(t, size, "docs/install.md has no %q", inManual)
+		assert.Contains(t, readme, fmt.Sprintf(inReadme, size[1]))
+	}
+}
+
+func TestTheAuthorsExampleHasTheRightNumberOfItsLab(t *testing.T) {
+	t.Chdir(root)
+	solution := regexp.MustCompile(`solution: \{number: (\d+)`)
+	right := solution.FindStringSubmatch(read(t, "labs/ch03-ambassadors/sharded-redis/answers.yaml"))
+	require.NotNil(t, right)
+	examples := solution.FindAllStringSubmatch(read(t, "docs/authors/writing-exercises.md"), -1)
+	require.NotEmpty(t, examples)
+	for _, example := range examples {
+		assert.Equal(t, right[1], example[1])
 	}
 }
 
