@@ -119,7 +119,13 @@ func (v *View) drawBox(r cell.Region, i int, p Picture) {
 		v.drawLine(b, it, n, name, title, chosen)
 		return
 	}
-	border, weight := it.border(n, chosen)
+	border, weight := it.border(n)
+	switch {
+	case chosen && border.FG == cell.Bad: // the node that was just broken stays red
+		title = title.On(cell.Chosen)
+	case chosen:
+		border, weight = cell.In(cell.Focus).With(cell.Bold), cell.Heavy
+	}
 	b.Box(0, 0, b.W, b.H, weight, border)
 	if border.FG == cell.Bad && !dimmed {
 		b.Tint(1, 1, b.W-2, b.H-2, cell.Band)
@@ -215,12 +221,10 @@ func condensed(values []float64, n int) []float64 {
 }
 
 // border returns the style and weight of the lines of a box. worst is its node that needs the most attention.
-func (it *item) border(worst *node, chosen bool) (cell.Style, cell.Weight) {
+func (it *item) border(worst *node) (cell.Style, cell.Weight) {
 	mark := worst.mark()
 	border, weight := cell.In(cell.Border), cell.Light
 	switch {
-	case chosen:
-		border, weight = cell.In(cell.Focus).With(cell.Bold), cell.Heavy
 	case mark == ghost:
 		border, weight = cell.In(cell.Faint), cell.Dashed
 	case worst.Health == telemetry.HealthMissing:
@@ -230,7 +234,7 @@ func (it *item) border(worst *node, chosen bool) (cell.Style, cell.Weight) {
 	case worst.severity > 0:
 		border = cell.In(cell.Warn)
 	}
-	if it.folded() && !chosen && border.FG == cell.Bad && 2*it.count(3) < len(it.members) {
+	if it.folded() && border.FG == cell.Bad && 2*it.count(3) < len(it.members) {
 		border, weight = cell.In(cell.Warn), cell.Light // most of its nodes work
 	}
 	return border, weight

@@ -207,3 +207,26 @@ func TestTheHostStaysOutWhileTheClientIsRecreated(t *testing.T) {
 	_, _, _, drawn := m.Summary()
 	require.Zero(t, drawn)
 }
+
+func TestASelectedNodeTurnsRedIfItDiesAndStaysSelected(t *testing.T) {
+	lab, m, v := watched(synth.ShardedRedis(), 3)
+	v.Select("redis-2")
+	look := func() (border cell.Ink, highlighted bool) {
+		c := cell.New(wide, high)
+		v.Draw(c.All(), still)
+		for y, row := range strings.Split(c.Encode(&cell.Palette{Plain: true}), "\n") {
+			if before, _, found := strings.Cut(row, " redis-2"); found {
+				x := cell.Width(before)
+				return c.At(x-3, y).Style.FG, c.At(x+1, y).Style.BG == cell.Chosen
+			}
+		}
+		return cell.Plain, false
+	}
+	border, _ := look()
+	require.Equal(t, cell.Focus, border)
+	lab.Kill("redis-2")
+	m.Update(lab.Next())
+	border, highlighted := look()
+	require.Equal(t, cell.Bad, border)
+	require.True(t, highlighted)
+}
