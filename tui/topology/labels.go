@@ -53,10 +53,14 @@ func (l load) parts() (out []part) {
 		text, style := figure.Percent(share), cell.In(cell.Bad).With(cell.Bold)
 		if l.neutral {
 			style = cell.In(cell.Plain)
-		} else if share < 0.01 {
+		} else if share < 0.01 || l.rejected {
 			style = cell.In(cell.Warn)
 		}
-		out = append(out, part{[]string{"✗ " + text, "✗" + tight(text), "✗"}, style, rankErrors})
+		texts := []string{"✗ " + text, "✗" + tight(text), "✗"}
+		if l.rejected {
+			texts = slices.Insert(texts, 0, text+" rejected")
+		}
+		out = append(out, part{texts, style, rankErrors})
 	}
 	if l.cancelled > 0 {
 		texts := []string{figure.Rate(l.cancelled) + " cancelled", "cancels"}

@@ -20,6 +20,7 @@ type load struct {
 	lost    float64 // the part of failed that gets no response
 	// cancelled is the part of rate that its caller no longer needed. It is not a part of failed.
 	cancelled float64
+	rejected  bool // the server turns the failed ones away on purpose
 	period    float64
 	p50, p99  float64 // of the slowest link
 	merged    bool    // several links have latencies, so those of all requests together are at most p50 and p99
@@ -90,6 +91,7 @@ func (l *load) add(o load) {
 		l.p50, l.p99 = o.p50, o.p99
 		l.merged = o.merged
 	}
+	l.rejected = (l.rejected || l.failed == 0) && (o.rejected || o.failed == 0)
 	if o.rate > l.rate {
 		l.opaque, l.period = o.opaque, o.period
 	}

@@ -29,13 +29,13 @@ func (m *Memory) Strains() map[string]Strain { return m.strains }
 // judge determines the marks and the severity of all nodes, after each Snapshot.
 func (m *Memory) judge(s telemetry.Snapshot) {
 	m.marks.Add(s)
+	m.judgeLinks(s)
 	m.strains = map[string]Strain{}
 	for name, n := range m.nodes {
 		n.strains = nil
 		if n.present && !s.FiguresOnly {
 			for _, found := range m.marks.Of(name) {
-				one := Strain{Word: string(found.Kind), Text: found.Text, Reason: found.Reason, Cause: found.Cause}
-				n.strains = append(n.strains, one)
+				n.strains = append(n.strains, n.strainFor(found))
 			}
 		}
 		n.severity = n.need()
@@ -47,10 +47,30 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 			m.strains[name] = all
 		}
 	}
+}
+
+// strainFor returns a mark as it is drawn. Its percentage is that of the node's links, which may cover another period
+// than the mark.
+func (n *node) strainFor(found mark.Mark) Strain {
+	counted := found.Kind == mark.Fails || found.Kind == mark.Rejects
+	if share := n.inbound.errors(); counted && share > 0 {
+		found.Text = found.Kind.WithShare(share)
+	}
+	return Strain{Word: string(found.Kind), Text: found.Text, Reason: found.Reason, Cause: found.Cause}
+}
+
+// judgeLinks sets apart the failures that are intended, and adds up the requests that each node gets.
+func (m *Memory) judgeLinks(s telemetry.Snapshot) {
+	rejects := func(found mark.Mark) bool { return found.Kind == mark.Rejects }
 	for _, seen := range s.Links {
-		if l := m.links[linkName{seen.From, seen.To}]; l != nil && l.load.lost > 0 && m.marks.Cancels(seen) {
+		l := m.links[linkName{seen.From, seen.To}]
+		if l == nil {
+			continue
+		}
+		if l.load.lost > 0 && m.marks.Cancels(seen) {
 			l.load.cancelled, l.load.failed, l.load.lost = l.load.lost, 0, 0
 		}
+		l.load.rejected = !s.FiguresOnly && slices.ContainsFunc(m.marks.Of(seen.To), rejects)
 	}
 	if s.FiguresOnly {
 		m.withholdWarnings()

@@ -14,14 +14,15 @@ type findings struct {
 	lab     *lab
 	causes  map[*node]Mark
 	cutOff  map[*node]Mark
+	rejects map[*node]Mark
 	victims map[*node]bool // their own calls explain their trouble
 	excused map[*node]bool // something that is known to be broken explains it
 }
 
 // blame follows each symptom to its cause, starting with those of the users.
 func (l *lab) blame() findings {
-	f := findings{lab: l, causes: map[*node]Mark{}, cutOff: map[*node]Mark{}, victims: map[*node]bool{},
-		excused: map[*node]bool{}}
+	f := findings{lab: l, causes: map[*node]Mark{}, cutOff: map[*node]Mark{}, rejects: map[*node]Mark{},
+		victims: map[*node]bool{}, excused: map[*node]bool{}}
 	for _, users := range []bool{true, false} {
 		for _, c := range l.links {
 			if c.from.isUser() != users || c.internal() {
@@ -40,7 +41,7 @@ func (f findings) of(n *node) Mark {
 	if f.victims[n] {
 		return f.cutOff[n]
 	}
-	return cmp.Or(f.causes[n], f.cutOff[n])
+	return cmp.Or(f.causes[n], f.cutOff[n], f.rejects[n])
 }
 
 // follow finds the cause of a symptom on a link. A call back to one of the callers explains nothing.
@@ -85,6 +86,10 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 	}
 	if other != nil {
 		f.cutOff[c.from] = cmp.Or(f.cutOff[c.from], callersMark(s, c.isConclusive()))
+		return
+	}
+	if s.rejected {
+		f.rejects[c.to] = Mark{Kind: Rejects, Text: Rejects.WithShare(s.share), Reason: sentence(s)}
 		return
 	}
 	found := Mark{Kind: s.Kind, Text: text(s), Reason: sentence(s), Cause: c.isConclusive()}
@@ -168,10 +173,13 @@ func (l *lab) servedCaller(c *link, s Symptom) *node {
 	return nil
 }
 
+// WithShare returns the text of a mark for a fraction of the requests, such as "fails 35 %".
+func (k Kind) WithShare(share float64) string { return string(k) + " " + figure.Percent(share) }
+
 func text(s Symptom) string {
 	switch s.Kind {
 	case Fails:
-		return "fails " + figure.Percent(s.share)
+		return Fails.WithShare(s.share)
 	case Slow:
 		return "slow: " + figure.Seconds(s.Seconds)
 	default:

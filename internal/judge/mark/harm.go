@@ -62,13 +62,16 @@ func (l *lab) harmOn(c *link) Symptom {
 		return Symptom{}
 	}
 	for _, t := range l.traffic {
-		if steady := t.Steadied(); 2*Unsent(steady) > steady.Achieved-steady.Succeeded { // no server has seen them
+		steady := t.Steadied()
+		failed, rejected := steady.Achieved-steady.Succeeded, steady.Errors["status_"+tooManyRequests]
+		if 2*Unsent(steady) > failed { // no server has seen them
 			continue
 		}
 		if share := failedShare(t); share > 0 && t.Client == c.from.Name && l.isOnlyTarget(c.to, t) {
 			s := c.newSymptom(Fails, "%s of the %s fail", figure.Percent(share), c.requests(operation{}))
 			s.share = share
-			s.delay = t.Steadied().Latency.P99
+			s.rejected = onlyRejected(rejected, failed-rejected, steady.Achieved)
+			s.delay = steady.Latency.P99
 			return s.because(why)
 		}
 	}

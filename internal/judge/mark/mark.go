@@ -27,6 +27,7 @@ const (
 	Fails    Kind = "fails"
 	NoAnswer Kind = "no answer"
 	Slow     Kind = "slow"
+	Rejects  Kind = "rejects"   // it turns requests away on purpose, as a rate limiter does
 	CutOff   Kind = "cut off"   // its calls get no response, although the same server is fine for others
 	SlowLink Kind = "slow link" // they are slow, although it is
 	Behind   Kind = "behind"    // a subscriber does not keep up

@@ -25,6 +25,13 @@ func lagging(by int64) func(*call) { return func(c *call) { c.lag = by } }
 
 func withoutTraffic(s *telemetry.Snapshot) { s.Traffic = nil }
 
+// statuses sets the rates of the errors on the first link.
+func statuses(rejected, unavailable float64) func(*telemetry.Snapshot) {
+	return func(s *telemetry.Snapshot) {
+		s.Links[0].Requests.Statuses = map[string]float64{"429": rejected, "503": unavailable}
+	}
+}
+
 func atCPULimit(n *telemetry.Node) {
 	n.CPU = new(0.5)
 	n.CPULimit = new(0.5)
@@ -140,6 +147,17 @@ func TestAMarkNamesTheCauseAndItsReason(t *testing.T) {
 			"shard-c hot: 2.0× the others | shard-c gets 60/s, but each of its peers 30/s."},
 		"at its limit": {[]phase{healthy, during(5, front, back).onNode("db", atCPULimit)},
 			"db at its CPU limit | db uses all the processor time that it may, which it did not before."},
+		"a limiter": {[]phase{during(5, get("client>web", 20, 0.75, 0.004)).with(statuses(15, 0))},
+			"web rejects 75 % | 75 % of the GET requests from client to web fail with status 429"},
+		"a limiter that also fails": {[]phase{during(5, get("client>web", 20, 0.75, 0.004)).with(statuses(12, 3))},
+			"web fails 75 % | 75 % of the GET requests from client to web fail with status 503"},
+		"a limiter behind a proxy": {[]phase{
+			during(5, get("web>db", 20, 0.5, 0.002), get("client>web", 20, 0.5, 0.004)).with(statuses(10, 0))},
+			"db rejects 50 %"},
+		"an unread limiter": {[]phase{during(5, get("client>web", 20, 0.75, 0.004)).with(func(s *telemetry.Snapshot) {
+			s.Links[0].Requests = nil
+			s.Traffic[0].Errors = map[string]float64{"status_429": 15}
+		})}, "web rejects 75 %"},
 		"a new queue": {[]phase{healthy, during(5, front, back).onNode("db", queue(20))}, "db 20 in queue"},
 		"a subscriber falls behind": {[]phase{during(5, get("worker>kafka", 5, 0, 0).with(lagging(20)))},
 			"worker 1.2k behind | worker is 1.2k messages behind in orders, instead of 1k before."},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"net/http"
 	"slices"
 	"strconv"
 
@@ -22,8 +23,9 @@ type Symptom struct {
 	// Seconds is how long requests wait or take.
 	Seconds float64
 
-	share float64 // of the requests that fail
-	lost  bool    // most of those get no response
+	share    float64 // of the requests that fail
+	lost     bool    // most of those get no response
+	rejected bool    // the server turns them away on purpose
 	// delay is the time in seconds that requests lose, and 0 if they fail at once.
 	delay     float64
 	operation string // "" for the whole link
@@ -210,12 +212,35 @@ func (c *link) failing(o operation) Symptom {
 	if s.lost || c.Unanswered >= minErrors*c.work() {
 		s.delay = max(c.Latency.P99, c.overdue())
 	}
-	if s.lost {
+	switch {
+	case s.lost:
 		s.what += " without a response"
-	} else if s.Status = c.newStatus(); s.Status != "" {
+	case c.onlyRejects():
+		s.rejected = true
+		s.Status = tooManyRequests
+	default:
+		s.Status = c.newStatus()
+	}
+	if s.Status != "" {
 		s.what += " with status " + s.Status
 	}
 	return s
+}
+
+// tooManyRequests is the status with which a healthy server tells a caller to slow down.
+const tooManyRequests = "429"
+
+// onlyRejected reports whether requests are rejected, and those that fail otherwise are too few for a mark.
+func onlyRejected(rejected, others, all float64) bool { return others < min(rejected, minErrors*all) }
+
+func (c *link) onlyRejects() bool {
+	others := c.Unanswered
+	for status, rate := range c.Statuses {
+		if isError(status) {
+			others += rate
+		}
+	}
+	return onlyRejected(c.Statuses[tooManyRequests], others, c.work())
 }
 
 func (c *link) slow(o operation, than float64) Symptom {
@@ -272,10 +297,10 @@ func (c *link) newStatus() string {
 	return found
 }
 
-// isError reports whether a status is that of a response, and can be that of a failure.
+// isError reports whether a status is that of a response, and can be that of an unintended failure.
 func isError(status string) bool {
 	if code, err := strconv.Atoi(status); err == nil && len(status) == len("200") {
-		return code >= 500
+		return code >= http.StatusInternalServerError || code == http.StatusRequestTimeout
 	}
 	harmless := []string{"ok", "OK", "hit", "miss", "cancelled", "answered", "NOT_FOUND"}
 	withoutResponse := []string{telemetry.StatusUnanswered, telemetry.StatusRefused, "unacknowledged", "reset"}

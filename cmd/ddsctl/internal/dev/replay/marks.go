@@ -20,7 +20,7 @@ import (
 var TaughtMarks = map[string][]string{
 	"hot-shard":              {"shard-c *"},
 	"ten-percent-experiment": {"web-v2 fails"},                   // the experiment fails one request in five
-	"rate-limiting":          {"limiter fails"},                  // it refuses the greedy client
+	"rate-limiting":          {"limiter rejects"},                // it refuses the greedy client
 	"faas-signup":            {"mail fails", "newsletter fails"}, // functions retry these unreliable services
 }
 
