@@ -70,7 +70,7 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 		f.victims[c.to] = true
 		return
 	}
-	if c.hasKnownCause() {
+	if c.hasKnownCause() || (s.lost && c.hasRecovered()) {
 		f.excused[c.to] = true
 		return
 	}

@@ -63,6 +63,13 @@ func (c *link) hasKnownCause() bool {
 	return c.covers(c.faultAt) || c.from.brokenAt.Equal(c.seen) || c.covers(c.to.dependedAt)
 }
 
+// hasRecovered reports whether the target of a link answers every request again, while the link's figures still cover
+// the time in which it was broken. Requests from that time may end much later, without a response.
+func (c *link) hasRecovered() bool {
+	wasBroken := c.covers(c.to.brokenAt) && !c.to.brokenAt.Equal(c.seen)
+	return wasBroken && c.Latest.Ended > 0 && c.Latest.Failed == 0
+}
+
 // isConclusive reports whether the trouble on a link is enough to name a cause. It is not if the machine was busy, or
 // if the caller has just been broken or depends on something that was, which can spoil all its calls. Nor is it if
 // some of the target's own calls get no response, although too few to be a symptom.

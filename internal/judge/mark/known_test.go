@@ -52,3 +52,19 @@ func TestAClientThatCannotSendItsRequestsNamesItsLimit(t *testing.T) {
 		require.Regexp(t, "^client .*"+want, last[0])
 	}
 }
+
+func TestRequestsThatWereLostBeforeANodeRecoveredLeaveNoMark(t *testing.T) {
+	offline := during(3, front, calls("web>db")).
+		onNode("db", func(n *telemetry.Node) { n.Health = telemetry.HealthOffline })
+	losing := during(3, front, timeouts("web>db", 20, 0.3))
+	answering := losing.with(func(s *telemetry.Snapshot) {
+		s.Links[1].Requests.Latest = telemetry.Counts{Period: interval, Sent: 10, Ended: 10}
+	})
+	marked := func(phases ...phase) []string {
+		last, _ := marks(play(phases...))
+		return last
+	}
+	require.NotEmpty(t, marked(healthy, offline, losing))
+	require.Empty(t, marked(healthy, offline, losing, answering))
+	require.NotEmpty(t, marked(healthy, losing, answering), "nothing explains those failures")
+}

@@ -46,6 +46,13 @@ func (f *frame) read(canvas *cell.Canvas) {
 	}
 }
 
+// hasAnswered reports whether a node has sent responses with a status.
+func (f *frame) hasAnswered(node, status string) bool {
+	return slices.ContainsFunc(f.Links, func(l telemetry.Link) bool {
+		return l.To == node && l.Requests != nil && l.Requests.Statuses[status] > 0
+	})
+}
+
 // among reports whether a node, or its service, has one of the names.
 func among(node string, names []string) bool {
 	service := strings.TrimSuffix(strings.TrimRight(node, "0123456789"), "-")
@@ -82,7 +89,8 @@ var rules = map[string]func(t try, f frame) bool{
 	},
 	"no healthy node is named as the cause": func(t try, f frame) bool {
 		return !slices.ContainsFunc(f.Nodes, func(n telemetry.Node) bool {
-			return f.strains[n.Name].Cause && !t.touches(n.Name) && !unwell(n)
+			overwhelmed := t.Flood && f.hasAnswered(n.Name, "503")
+			return f.strains[n.Name].Cause && !t.touches(n.Name) && !unwell(n) && !overwhelmed
 		})
 	},
 	"no node carries the fault of another": func(t try, f frame) bool {

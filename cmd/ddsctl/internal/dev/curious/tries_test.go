@@ -20,8 +20,9 @@ type try struct {
 	// Broken are the nodes that must be marked. Altered ones may have trouble, but need not.
 	Broken  []string `json:"broken,omitempty"`
 	Altered []string `json:"altered,omitempty"`
-	Link    bool     `json:"link,omitempty"` // a link is broken
-	Wire    bool     `json:"wire,omitempty"` // the wire is dead
+	Link    bool     `json:"link,omitempty"`  // a link is broken
+	Wire    bool     `json:"wire,omitempty"`  // the wire is dead
+	Flood   bool     `json:"flood,omitempty"` // there is far too much traffic
 	// Refused is true if a command has failed, for example because the node has no disk to fill.
 	Refused bool `json:"refused,omitempty"`
 	// Recovered is false if the lab was still unwell at the end, and had to be started again.
@@ -132,7 +133,8 @@ func otherTries(p places, project string) []try {
 		{Broken: inner, do: commands("docker rm -f " + container)},
 		{Broken: []string{service}, do: commands("ddsctl lab scale " + service + "=0")},
 		{Altered: []string{service}, do: commands("ddsctl lab scale --no-wait " + service + "=10")},
-		{Broken: []string{"client"}, do: commands("ddsctl traffic set " + p.workload + " --rate 1000000"),
+		{Broken: []string{"client"}, Flood: true,
+			do:   commands("ddsctl traffic set " + p.workload + " --rate 1000000"),
 			undo: commands("ddsctl traffic set " + p.workload + " --rate 1")},
 	}
 	for i, one := range all {
