@@ -43,30 +43,23 @@ func commandsBetween(t *testing.T, document, from, to string) []string {
 }
 
 // TestTheReadmeAndTheFirstLabWorkAsTyped types both into one shell, because each leaves something behind for the other.
-// It uses the real names of the labs, and so leaves alone those that are running already.
+// It uses the real name of the lab, and so does not remove one that is running already.
 func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
-	const labOfMake, firstLesson = "sharded-redis", "https-sidecar"
+	const lab = "sharded-redis"
 	u := newUser(t, "first")
-	isRunning := func(lab string) bool {
-		state, err := u.client.State(t.Context(), lab)
-		require.NoError(t, err)
-		return !state.Empty()
-	}
-	if isRunning(firstLesson) {
-		t.Skipf("this test would remove your running lab %s", firstLesson)
-	}
-	t.Cleanup(func() { leftNothing(t, u.client, firstLesson) })
 	skipped := map[string]bool{"make test": true} // this test is a part of it
-	if isRunning(labOfMake) {
-		skipped["make lab"], skipped["ddsctl lab down "+labOfMake] = true, true
+	state, err := u.client.State(t.Context(), lab)
+	require.NoError(t, err)
+	if state.Empty() {
+		t.Cleanup(func() { leftNothing(t, u.client, lab) })
 	} else {
-		t.Cleanup(func() { leftNothing(t, u.client, labOfMake) })
+		skipped["make lab"], skipped["ddsctl lab up "+lab], skipped["ddsctl lab down "+lab] = true, true, true
 	}
 
 	lines := append(commandsBetween(t, "README.md", "# ddsctl", "## Three examples"),
 		commandsBetween(t, "docs/learning.md", "## Your first lab", "## Choose what to do next")...)
 	require.Subset(t, lines, []string{"make lab", "ddsctl dash", "ddsctl learn"})
-	s, typed := newcomersShell(t, u), 0
+	s, typed := newcomersShell(t, u, lab), 0
 	ended := func() {
 		prompt := fmt.Sprintf(`\[command %d ended with `, typed)
 		s.shows(prompt+`\d+\]`, 10*time.Minute) // a lab may first have to build its images
@@ -80,13 +73,13 @@ func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
 		t.Log("$", line)
 		s.press(line + "\r")
 		if line == "ddsctl dash" {
-			s.sees(`topology|choose a lab`) // other labs may be running
+			s.sees(`topology`)
 			s.press("q")
 		}
 		if line == "ddsctl learn" {
-			s.sees(`next: `+firstLesson, `Enter: continue`)
+			s.sees(lab+` is running`, `next: `+lab, `Enter: continue`)
 			s.press("\r")
-			s.seesWithin(10*time.Minute, `step \d+ of`, `● nginx`, `Enter: (continue|read on)`)
+			s.seesWithin(10*time.Minute, `step \d+ of`, `● twemproxy`, `Enter: (continue|read on)`)
 			s.press("q\r")
 		}
 		typed++
@@ -94,16 +87,17 @@ func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
 	}
 }
 
-// newcomersShell starts bash in an empty home folder, without ddsctl on its PATH.
-func newcomersShell(t *testing.T, u *user) *screen {
+// newcomersShell starts bash in an empty home folder, without ddsctl on its PATH. A newcomer has only one lab, so that
+// lab is the default among those of other tests.
+func newcomersShell(t *testing.T, u *user, lab string) *screen {
 	home := t.TempDir()
 	require.NoError(t, writeFile(home+"/.bashrc", standIns))
 	makefile, err := filepath.Abs(repository + "Makefile")
 	require.NoError(t, err)
 	shell := exec.Command("bash", "--rcfile", ".bashrc", "-i")
 	shell.Dir = home
-	shell.Env = append(os.Environ(), "HOME="+home, "XDG_STATE_HOME=", "XDG_DATA_HOME=", "DDSCTL_LAB=", "MAKEFLAGS=",
-		"PATH=/usr/bin:/bin", "TERM=xterm-256color", "LC_ALL=C.UTF-8", "NO_COLOR=1",
+	shell.Env = append(os.Environ(), "HOME="+home, "XDG_STATE_HOME=", "XDG_DATA_HOME=", "DDSCTL_LAB="+lab,
+		"MAKEFLAGS=", "PATH=/usr/bin:/bin", "TERM=xterm-256color", "LC_ALL=C.UTF-8", "NO_COLOR=1",
 		"DOCKER_HOST="+u.client.Address(), "MAKEFILE="+makefile, "BUILT="+u.binary)
 	return onTerminal(t, shell, 24, 80)
 }

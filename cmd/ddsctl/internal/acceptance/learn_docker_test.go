@@ -154,7 +154,8 @@ func TestALessonOnOneScreen(t *testing.T) {
 
 func TestThePathIsChosenOnceAndCanBeChanged(t *testing.T) {
 	u := newShopkeeper(t, "path")
-	s := u.screen(24, 80, noColor, "learn")
+	offline := "DDSCTL_HOST=" + noEngine(t) // the map would offer a lab that runs on this machine
+	s := u.screen(24, 80, append([]string{offline}, noColor...), "learn")
 	s.sees(`The short path has 8 labs`, `0 of the 8 labs of the short path`, `1\W+next: https-sidecar`,
 		`8\W+retry-storm`, `p: switch to the whole book`)
 	s.press("P\r")
@@ -165,7 +166,7 @@ func TestThePathIsChosenOnceAndCanBeChanged(t *testing.T) {
 	require.Zero(t, s.end())
 
 	finishShortPath(t)
-	s = u.screen(24, 80, []string{"TERM=dumb"}, "learn")
+	s = u.screen(24, 80, []string{offline, "TERM=dumb"}, "learn")
 	s.waitFor(`8 of the \d\d labs of the whole book(?s).*next: (?s).*q: stop\] `)
 	s.press("p\n")
 	s.waitFor(`8 of the 8 labs of the short path(?s).*\[p: switch to the whole book`)

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/paths"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -30,6 +31,14 @@ type Lab struct {
 func (ws *Workspace) Running(ctx context.Context) ([]Lab, error) {
 	all, err := ws.everyLab(ctx)
 	return slices.DeleteFunc(all, Lab.isForeign), err
+}
+
+// RunningIfKnown is Running for screens that also work without an engine. It returns none unless that answers quickly.
+func (ws *Workspace) RunningIfKnown(ctx context.Context) []Lab {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	running, _ := ws.Running(ctx)
+	return running
 }
 
 func (ws *Workspace) everyLab(ctx context.Context) ([]Lab, error) {

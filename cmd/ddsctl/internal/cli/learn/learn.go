@@ -26,7 +26,8 @@ The lesson shares one screen with the live lab. Esc opens the whole dashboard.
 
 If you stop, with q or Ctrl-C, the same command continues where you stopped.
 Without a lab, it shows the map of the course with your progress, where you can
-choose any lesson, program or incident. If the output is not a terminal, it
+choose any lesson, program or incident. There, Enter opens the lesson of the lab
+that is running, or else the next one. If the output is not a terminal, it
 prints all steps.`,
 		Example: `  ddsctl learn                        open the map, and continue
   ddsctl learn sharded-redis

@@ -139,10 +139,7 @@ func (l *lecture) serve(o Options, shown *atomic.Pointer[projection]) (stop func
 
 // borrow returns the running lab with a name, after asking for it, or nil if there is none.
 func borrow(ctx context.Context, ws *workspace.Workspace, name string) (*workspace.Lab, error) {
-	asking, cancel := context.WithTimeout(ctx, 5*time.Second)
-	defer cancel()
-	running, _ := ws.Running(asking) // the first slide says that there is no engine
-	for _, l := range running {
+	for _, l := range ws.RunningIfKnown(ctx) { // the first slide says if there is no engine
 		if l.Name != name || len(l.State.Containers) == 0 || l.Attached() {
 			continue
 		}

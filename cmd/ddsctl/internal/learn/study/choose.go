@@ -87,6 +87,7 @@ func (c *course) choose(ctx context.Context, advice string) (selection, error) {
 	if err != nil {
 		return selection{}, err
 	}
+	m.running = m.unfinishedAmong(c.ws.RunningIfKnown(ctx)) // a lesson reports an engine that does not answer
 	var s selection
 	for s.lab == "" {
 		c.turn()

@@ -133,6 +133,9 @@ func runningLesson(ctx context.Context, ws *workspace.Workspace, lab *labs.Lab, 
 	if err != nil {
 		return nil, err
 	}
+	if l, ok := workspace.Only(running); ok && l.Slug == lab.Slug {
+		running = []workspace.Lab{l} // the default decides among several copies
+	}
 	l, err := workspace.Pick(running, lab.Slug)
 	if err != nil || l.Source != lab.Source || l.Attached() {
 		return lab, nil // it is not running, or more than once

@@ -64,6 +64,7 @@ type courseMap struct {
 	opened        *chapter
 	briefs        []brief
 	showsBriefs   bool
+	running       string // the lab whose lesson is offered because it is running, if any
 }
 
 func loadMap(ctx context.Context, store progress.Store) (*courseMap, error) {
@@ -152,8 +153,18 @@ func (m *courseMap) shownLabs() []stop {
 	return m.stops(m.route)
 }
 
-// nextLab returns the lab that Enter starts, or "" if all shown labs are finished.
-func (m *courseMap) nextLab() string { return path{route: m.route, all: m.shownLabs()}.next("") }
+// nextLab returns the lab that Enter starts, or "" if there is none. A running lab comes first, unless the learner has
+// opened another chapter.
+func (m *courseMap) nextLab() string {
+	if m.running != "" && (m.opened == nil || m.shows(m.running)) {
+		return m.running
+	}
+	return path{route: m.route, all: m.shownLabs()}.next("")
+}
+
+func (m *courseMap) shows(slug string) bool {
+	return slices.ContainsFunc(m.shownLabs(), func(s stop) bool { return s.Slug == slug })
+}
 
 // markdown returns the screen. Advice replaces its first line, so that it still fits.
 func (m *courseMap) markdown(advice string) string {
@@ -170,6 +181,9 @@ func (m *courseMap) markdown(advice string) string {
 	}
 	if m.showsBriefs {
 		return text + m.briefTable()
+	}
+	if m.running != "" && m.running == m.nextLab() && advice == "" {
+		text = fmt.Sprintf("**%s is running:** Enter opens its lesson. %s", m.running, text)
 	}
 	if m.showsChapters() {
 		return text + m.chapterTable()

@@ -5,7 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
 func smallMap() *courseMap {
@@ -64,6 +66,48 @@ func TestEverythingOnTheMapCanBeChosen(t *testing.T) {
 		}
 		require.Empty(t, got.lab, c.lines)
 		require.Contains(t, m.markdown(advice), c.advice, c.lines)
+	}
+}
+
+func TestEnterOffersTheLabThatIsRunning(t *testing.T) {
+	lab := func(name, slug string, phase engine.Phase) workspace.Lab {
+		nodes := []engine.Container{{Phase: phase}}
+		return workspace.Lab{Name: name, Slug: slug, State: engine.State{Containers: nodes}}
+	}
+	up := func(slug string) workspace.Lab { return lab(slug, slug, engine.PhaseRunning) }
+	renamed := lab("mine", "config", engine.PhaseRunning)
+	preferred := renamed
+	preferred.Preferred = true
+	for name, c := range map[string]struct {
+		running []workspace.Lab
+		typed   []string
+		want    string
+		says    bool
+	}{
+		"no lab":                 {nil, nil, "storm", false},
+		"off the short path":     {[]workspace.Lab{up("config")}, nil, "config", true},
+		"under another name":     {[]workspace.Lab{renamed}, nil, "config", true},
+		"the default of several": {[]workspace.Lab{up("storm"), preferred}, nil, "config", true},
+		"a begun one of several": {[]workspace.Lab{up("config"), up("storm")}, nil, "storm", true},
+		"a copy among several":   {[]workspace.Lab{renamed, up("quiz")}, nil, "quiz", true},
+		"a finished lesson":      {[]workspace.Lab{up("tls")}, nil, "storm", false},
+		"a stopped lab":          {[]workspace.Lab{lab("config", "config", engine.PhaseExited)}, nil, "storm", false},
+		"not of the course":      {[]workspace.Lab{up("shop")}, nil, "storm", false},
+		"among the chapters":     {[]workspace.Lab{up("config")}, []string{"p"}, "config", true},
+		"in another chapter":     {[]workspace.Lab{up("config")}, []string{"p", "1"}, "quiz", false},
+	} {
+		m := smallMap()
+		m.running = m.unfinishedAmong(c.running)
+		for _, line := range c.typed {
+			m.enter(line)
+		}
+		if c.says {
+			require.Contains(t, m.markdown(""), "**"+c.want+" is running:** Enter opens its lesson.", name)
+		} else {
+			require.NotContains(t, m.markdown(""), "is running", name)
+		}
+		got, _ := m.enter("")
+		require.Equal(t, selection{takeLesson, c.want}, got, name)
 	}
 }
 

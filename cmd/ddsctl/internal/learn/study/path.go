@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
@@ -118,6 +119,22 @@ func (p path) next(after string) string {
 		return open[begun].Slug
 	}
 	return open[0].Slug
+}
+
+// unfinishedAmong returns the running lab that the learner most likely wants to work on, or "" if there is none with an
+// unfinished lesson. Among several labs, one that was started under another name counts only if it is the default.
+func (p path) unfinishedAmong(running []workspace.Lab) string {
+	if l, ok := workspace.Only(running); ok {
+		running = []workspace.Lab{l}
+	}
+	isUp := func(slug string) bool {
+		return slices.ContainsFunc(running, func(l workspace.Lab) bool {
+			meant := l.Name == slug || len(running) == 1
+			return l.Slug == slug && meant && slices.ContainsFunc(l.Nodes(), engine.Container.Running)
+		})
+	}
+	up := slices.DeleteFunc(slices.Clone(p.all), func(s stop) bool { return !isUp(s.Slug) })
+	return path{route: wholeBook, all: up}.next("")
 }
 
 // place returns the name of a lab, with its number if it is on the path.
