@@ -39,7 +39,8 @@ func (t *table) draw(s telemetry.Snapshot) string {
 		"OUT", "IN", "KIND", "MEMORY", "ROLE")
 	t.section(&b, header, nodes)
 	t.section(&b, []string{"LINK", "FORWARD", "BACK", "PACKETS", "DROPPED", "FAULTS"}, t.links(s))
-	t.section(&b, []string{"TRAFFIC", "OFFERED", "ACHIEVED", "ERRORS", "P50", "P99", "MAX", "TARGET", "OVER"}, t.traffic(s))
+	trafficHead := []string{"TRAFFIC", "ASKED", "ACHIEVED", "ERRORS", "P50", "P99", "MAX", "TARGET", "OVER"}
+	t.section(&b, trafficHead, t.traffic(s))
 	t.section(&b, []string{"FAULT", "KIND", "TARGET", "STRENGTH", "ENDS", "VERIFIED"}, t.faults(s))
 	t.section(&b, []string{"REQUESTS", "RATE", "ERRORS", "P99", "OVER", "MOSTLY"}, t.requests(s))
 	t.section(&b, []string{"EVENT", ""}, t.past())

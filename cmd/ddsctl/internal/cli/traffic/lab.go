@@ -250,7 +250,7 @@ func newShowCommand(ws *workspace.Workspace) *cobra.Command {
 		Short: "Show a running lab's traffic",
 		Long: `Lists the lab's workloads (streams of requests) with their current results:
 
-  OFFERED     requests per second that were due
+  ASKED       requests per second that were due
   ACHIEVED    requests per second that completed, with or without success
   P50, P99    the latency that 50 % and 99 % of the requests stay within
   ERRORS      the percentage of requests that failed
@@ -392,7 +392,8 @@ func printStatuses(con *console.Console, all []trafficclient.Status) error {
 		}
 		rows = append(rows, append(row, over))
 	}
-	return con.Print(all, []string{"WORKLOAD", "STATE", "TARGET", "OFFERED", "ACHIEVED", "P50", "P99", "ERRORS", "DROPPED", "OVER"}, rows)
+	head := []string{"WORKLOAD", "STATE", "TARGET", "ASKED", "ACHIEVED", "P50", "P99", "ERRORS", "DROPPED", "OVER"}
+	return con.Print(all, head, rows)
 }
 
 // printLoads prints workloads that were just started or changed. It shows their settings, because there are no results
