@@ -80,6 +80,15 @@ func Terminal(w any) (*os.File, bool) {
 	return f, ok && term.IsTerminal(int(f.Fd()))
 }
 
+// Raw switches a terminal to raw mode, until restore is called.
+func Raw(terminal *os.File) (restore func(), err error) {
+	before, err := term.MakeRaw(int(terminal.Fd()))
+	if err != nil {
+		return nil, fmt.Errorf("switch the terminal to raw mode: %w", err)
+	}
+	return func() { _ = term.Restore(int(terminal.Fd()), before) }, nil // the terminal may be gone
+}
+
 // Color reports whether output to w is coloured: w is a terminal, and colours are not disabled (https://no-color.org).
 func (c *Console) Color(w io.Writer) bool {
 	if c.NoColor || os.Getenv("NO_COLOR") != "" || os.Getenv("TERM") == "dumb" {

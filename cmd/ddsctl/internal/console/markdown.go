@@ -7,7 +7,6 @@ import (
 	"charm.land/lipgloss/v2"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
-	"github.com/ddsctl/ddsctl/internal/draw/theme"
 	"github.com/ddsctl/ddsctl/tui/markdown"
 )
 
@@ -28,10 +27,8 @@ func (c *Console) Markdown(text string) error {
 		return err
 	}
 	color := c.Color(c.Stdout)
-	look := c.Theme(theme.Options{Light: color && c.LightBackground(), NoColor: !color, ASCII: c.ASCII()})
-	look.Palette.Plain = !color
-	set := markdown.Canvas(markdown.Set(text, min(c.Width(c.Stdout), maxTextWidth))).Encode(&look.Palette)
-	_, err := lipgloss.Fprintln(c.Stdout, set) // in colours that the terminal supports
+	canvas := markdown.Canvas(markdown.Set(text, min(c.Width(c.Stdout), maxTextWidth)))
+	_, err := io.WriteString(c.Stdout, c.Encode(canvas, c.look(color), color)+"\n")
 	return err
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/files/imagefile"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -182,7 +183,7 @@ func Import(ctx context.Context, ws *workspace.Workspace, file string) (Contents
 		}
 		return c, hint.Wrap(fmt.Errorf("import %s: the file is incomplete or damaged: %w", file, *damage), "%s", next)
 	}
-	if err != nil && strings.Contains(err.Error(), "no space left on device") {
+	if err != nil && diagnosis.LacksSpace(err) {
 		err = hint.Wrap(err, "free some of the engine's disk space (see `docker system df`), and import the file again")
 	}
 	if err != nil {

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
@@ -19,8 +18,8 @@ func (ws *Workspace) Outdated(ctx context.Context, l Lab) (services []string) {
 		return nil
 	}
 	replaced := slices.Concat(up.Result.Containers(plan.Recreated), up.Result.Containers(plan.Removed))
-	for _, c := range l.State.Containers {
-		if c.Labels[engine.LabelHelper] == "" && slices.Contains(replaced, c.Name) {
+	for _, c := range l.Nodes() {
+		if slices.Contains(replaced, c.Name) {
 			services = append(services, c.Service)
 		}
 	}

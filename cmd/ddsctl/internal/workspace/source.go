@@ -9,7 +9,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/attached"
 	"github.com/ddsctl/ddsctl/labs/origin"
-	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
 // Source holds the options for reading a lab. They are stored with the running lab, so that `lab apply` can reuse
@@ -83,15 +82,6 @@ func (ws *Workspace) Definition(ctx context.Context, l Lab) (*labs.Lab, bool) {
 	options.Lenient = l.Lenient
 	lab, err := options.Open(ctx, l.Ref())
 	return lab, err == nil
-}
-
-// SpecOf returns the specification of a running lab, if its files can still be read.
-func (ws *Workspace) SpecOf(ctx context.Context, l Lab) (plan.Spec, bool) {
-	lab, ok := ws.Definition(ctx, l)
-	if !ok {
-		return plan.Spec{}, false
-	}
-	return lab.Spec(), true
 }
 
 // projectName returns the project name that a lab would get if it were started.

@@ -3,7 +3,6 @@ package dash
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"sync"
@@ -29,11 +28,11 @@ func playCast(ctx context.Context, con *console.Console, cast *record.Screen, sp
 	wait := record.Sleep
 	if hasKeys {
 		// The recorded output is that of a program in raw mode: a line feed does not return to the first column.
-		before, err := term.MakeRaw(int(in.Fd()))
+		restore, err := console.Raw(in)
 		if err != nil {
-			return fmt.Errorf("switch the terminal to raw mode: %w", err)
+			return err
 		}
-		defer func() { _ = term.Restore(int(in.Fd()), before) }()
+		defer restore()
 		var stop context.CancelFunc
 		ctx, stop = context.WithCancel(ctx)
 		defer stop()

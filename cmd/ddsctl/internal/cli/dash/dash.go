@@ -255,9 +255,7 @@ func dashStill(ctx context.Context, con *console.Console, o dashOptions, options
 		return err
 	}
 	if o.snapshot == "-" {
-		palette := con.Theme(options.Theme).Palette
-		palette.Plain = !con.Color(con.Stdout)
-		_, err := fmt.Fprintln(con.Stdout, con.FitColors(canvas.Encode(&palette)))
+		_, err := fmt.Fprintln(con.Stdout, con.Encode(canvas, options.Theme, con.Color(con.Stdout)))
 		return err
 	}
 	write := map[string]func(*os.File) error{

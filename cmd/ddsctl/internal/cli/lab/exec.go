@@ -160,9 +160,9 @@ func exec(ctx context.Context, ws *workspace.Workspace, o execOptions, name stri
 // terminal connects this terminal to the command: all keys go there (Ctrl-C, too), and size changes are passed on.
 // restore undoes it.
 func terminal(ctx context.Context, con *console.Console, in, out *os.File, spec *engine.ExecSpec) (restore func(), err error) {
-	before, err := term.MakeRaw(int(in.Fd()))
+	leaveRaw, err := console.Raw(in)
 	if err != nil {
-		return nil, fmt.Errorf("switch the terminal to raw mode: %w", err)
+		return nil, err
 	}
 	watching, stop := context.WithCancel(ctx)
 	sizes := make(chan engine.TerminalSize, 1)
@@ -179,7 +179,7 @@ func terminal(ctx context.Context, con *console.Console, in, out *os.File, spec 
 	return func() {
 		stop()
 		<-done
-		_ = term.Restore(int(in.Fd()), before)
+		leaveRaw()
 	}, nil
 }
 

@@ -72,8 +72,8 @@ func labRestart(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command
 	if cmd.Flags().Changed("timeout") {
 		options.Grace = &o.timeout
 	}
-	if spec, ok := ws.SpecOf(ctx, lab); ok {
-		options.Spec = &spec
+	if files, ok := ws.Definition(ctx, lab); ok {
+		options.Spec = new(files.Spec())
 	}
 	progress := ws.Progress()
 	result, err := ws.Launcher().Restart(ctx, lab.Name, options, console.Steps(progress))

@@ -12,7 +12,6 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 	"github.com/muesli/cancelreader"
-	"golang.org/x/term"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/slide"
@@ -87,11 +86,10 @@ func centred(s slide.Slide, look theme.Options, width, height int) string {
 // readKeys returns single keys, until release is called or the terminal is closed.
 func readKeys(con *console.Console) (_ <-chan string, release func(), err error) {
 	in, _ := console.Terminal(con.Stdin)
-	before, err := term.MakeRaw(int(in.Fd()))
+	restore, err := console.Raw(in)
 	if err != nil {
 		return nil, nil, err
 	}
-	restore := func() { _ = term.Restore(int(in.Fd()), before) } // the terminal may be gone
 	reader, err := cancelreader.NewReader(in)
 	if err != nil {
 		restore()
