@@ -349,7 +349,7 @@ cluster-down: ## remove that cluster
 	@.ci/kubernetes/cluster down
 
 .PHONY: cluster-test
-cluster-test: setup build ## try all labs and their exports in that cluster, and update docs/kubernetes.md (LABS=topz for some)
+cluster-test: setup build ## try all labs and their exports in that cluster, and update .ci/kubernetes/labs.txt (LABS=topz for some)
 	.ci/kubernetes/labs $(LABS)
 
 ##@ Measure, and update documents

@@ -91,11 +91,11 @@ sustained() {
 			pace "$who" "$1" 0.98
 			local problem=$invalid
 			sample http/tail "$who" "$p99"
-			[ -z "$problem" ] || { round=0 missed=" At $1 per second, $problem." && return 1; }
+			[ -z "$problem" ] || { round=0 && echo "At $1 per second, $problem." >&2 && return 1; }
 		done
 	done
 }
-missed='' tried=${rates[*]}
+tried=${rates[*]}
 for high in "${rates[@]}"; do
 	! sustained "$high" || break
 done
@@ -105,4 +105,4 @@ explain HTTP "Each client has one processor and at most $connections connections
 For throughput, each connection sends its next request when it has a response; wrk has one thread. For punctuality, requests are due at a constant rate, \
 and vegeta has \`-max-workers $connections -max-connections $connections\`. The delay lasts from when a request is due until it arrives, relative to the most punctual one. \
 The 90th percentile shows the usual delay at a low rate. The 99th shows the worst case, and also the pauses of a virtual machine. \
-Its rate is the first of ${tried// /, } at which both clients deliver 98 % of the requests without an error, in every round.$missed"
+Its rate is the first of ${tried// /, } at which both clients deliver 98 % of the requests without an error, in every round."

@@ -142,7 +142,9 @@ func TestARoundInWhichAProgramDoesNotDoItsWorkCostsOnlyItsRow(t *testing.T) {
 			case want == "":
 				require.Equal(t, 6, strings.Count(recorded, `"kind":"sample"`))
 				require.Contains(t, recorded, "delay at 100 per second, the most that both sustain, p99")
-				require.Contains(t, recorded, "At 200 per second, round 1 is invalid: ddsctl delivered 100 of 200")
+				const missed = "At 200 per second, round 1 is invalid: ddsctl delivered 100 of 200"
+				require.Contains(t, string(output), missed)
+				require.NotContains(t, recorded, missed, "the page has the method, and no log")
 				require.NotContains(t, recorded, `"kind":"invalid"`)
 			case scriptErr == nil:
 				require.Regexp(t, `"kind":"invalid".*`+want, recorded)

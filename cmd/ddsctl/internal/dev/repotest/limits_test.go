@@ -14,7 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 )
 
-// TestTheReferenceListsTheLimitsOfTheCode compares the tables in docs/reference.md with the code, in both directions.
+// TestTheReferenceListsTheLimitsOfTheCode compares the tables of the manual with the code, in both directions.
 func TestTheReferenceListsTheLimitsOfTheCode(t *testing.T) {
 	t.Chdir(root)
 	shared := map[userfile.Limit]string{ // by the first words of the row
@@ -51,9 +51,9 @@ func TestTheReferenceListsTheLimitsOfTheCode(t *testing.T) {
 		want[start] = limit.Max()
 	}
 
-	text, err := os.ReadFile("docs/reference.md")
-	require.NoError(t, err)
-	_, section, _ := strings.Cut(string(text), "## Limits for files")
+	_, sizes, _ := strings.Cut(read(t, "docs/reference.md"), "## Limits for files")
+	_, structure, _ := strings.Cut(read(t, "docs/authors/lab-format.md"), "### Limits for YAML")
+	section := sizes + structure
 	units := map[string]int64{"": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
 	listed := map[string]int64{}
 	for _, row := range regexp.MustCompile(`(?m)^\| (.*) \| ([\d,]+) ?(\w*) \|`).FindAllStringSubmatch(section, -1) {

@@ -40,31 +40,13 @@ func TestAPartialRunKeepsTheOtherRowsWithTheirDates(t *testing.T) {
 	assert.Equal(t, page("| a | May |\n| b | June & \\1 |\n| b2 | May |\n| c | June |\n"), read(t, file))
 }
 
-func TestTheSummaryOfAClusterSeparatesRunsAndNamesWhatDidNotPass(t *testing.T) {
-	const results = `| lab: test | result | when |
-| --- | --- | --- |
-| a: export | passed | May |
-| b: export | passed | June |
-| c: export | passed | May |
-| removed: export | passed | May |
-| b: start | passed | June |
-| a: whole | FAILED | May | yes | FAILED |
-`
-	assert.Equal(t, `| test | labs | result | when |
-| --- | --- | --- | --- |
-| export | a, c | passed | May |
-| export | b | passed | June |
-| start | b | passed | June |
-| whole | a | FAILED | May |
-| whole | b, c | not tried | never |
-`, strings.ReplaceAll(withResults(t, results, ".ci/kubernetes/summary a b c"), "`", ""))
-}
-
-func TestEveryResultInTheManualHasItsDate(t *testing.T) {
-	dated := regexp.MustCompile(`\| (` + stamp + `[^|]*|not tried \| never) \|\n`)
-	tables := []string{"docs/platforms.md runs", ".ci/platforms/engines.txt engines", "docs/kubernetes.md labs"}
-	for _, table := range tables {
-		rows := withResults(t, "", "get_table "+table+" | tail -n +3")
+func TestEveryResultHasItsDate(t *testing.T) {
+	dated := regexp.MustCompile(`\| ` + stamp + `[^|]*\|`)
+	for _, table := range []string{
+		"get_table .ci/platforms/runs.txt runs", "get_table .ci/platforms/engines.txt engines",
+		"cat .ci/kubernetes/labs.txt",
+	} {
+		rows := withResults(t, "", table+" | tail -n +3")
 		require.NotEmpty(t, rows, table)
 		for row := range strings.Lines(rows) {
 			assert.Regexp(t, dated, row, table)
