@@ -262,3 +262,37 @@ func TestAnUploadThatLooksLikeSelectedRequestsArrives(t *testing.T) {
 	require.Contains(t, c.state(t, id).Hits.Refused, "an earlier request was still open")
 	require.Equal(t, "503 injected by ddsctl", s.connect(t).post("/charge"), "plain text, like the healthy response")
 }
+
+func TestAnUploadThatLooksLikeHTTP2Arrives(t *testing.T) {
+	const frame = "\x00\x00\x03\x01\x05\x00\x00\x00\x01\x82\x86\x84" // HEADERS with GET /
+	charges := wire.RequestFault{Action: wire.ActionError, Operation: "POST /charge"}
+	begin := func(t *testing.T, s *shop) *customer {
+		upload := s.connect(t)
+		fmt.Fprintf(upload, "POST /logs HTTP/1.1\r\nHost: b\r\nContent-Length: %d\r\n\r\n", len(frame))
+		return upload
+	}
+	finish := func(t *testing.T, upload *customer) {
+		fmt.Fprint(upload, frame)
+		response, err := http.ReadResponse(upload.in, nil)
+		require.NoError(t, err)
+		require.Equal(t, http.StatusOK, response.StatusCode)
+		_, err = io.Copy(io.Discard, response.Body)
+		require.NoError(t, err)
+		require.Equal(t, "200 ok", upload.post("/other"), "the server has got no other bytes")
+	}
+	t.Run("if it begins during the fault", func(t *testing.T) {
+		c := newTown(t, "a", "b")
+		s := c.openShop(t, false)
+		c.onRequests(t, charges)
+		finish(t, begin(t, s))
+	})
+	t.Run("if it was seen to begin before", func(t *testing.T) {
+		c := newTown(t, "a", "b")
+		s, w := c.openShop(t, false), c.watch(t)
+		upload := begin(t, s)
+		require.Equal(t, "200 1", s.connect(t).post("/charge"))
+		w.marked(t, 1) // the wire has read both
+		c.onRequests(t, charges)
+		finish(t, upload)
+	})
+}

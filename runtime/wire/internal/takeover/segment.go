@@ -72,6 +72,7 @@ type sender struct {
 	answer  uint32 // what it had received when it last sent data
 	turns   int    // how often it has sent data in no known protocol after it had received some
 	single  bool   // its first data was one request of HTTP/1, and no other has followed before the response
+	http1   bool   // its first data was such a request, whatever has followed
 }
 
 // maxSenders limits the memory for connections that are not taken over.
@@ -91,6 +92,12 @@ func (all senders) inStep(s *segment) bool {
 func (all senders) continues(s *segment) bool {
 	own := all[s.ends]
 	return own != nil && !own.opening && own.answer == s.Ack
+}
+
+// mayBeBody reports whether a segment that looks like a request of a protocol may be the rest of an earlier one. In
+// HTTP/2, many frames get no answer, so there only a connection that began with HTTP/1 suggests that.
+func (all senders) mayBeBody(s *segment, protocol string) bool {
+	return all.continues(s) && (protocol != "http2" || all[s.ends].http1)
 }
 
 // hadOneExchange reports whether the segment follows a single request and its response, so that no request is open.

@@ -204,10 +204,10 @@ func (p *Proxy) consider(s *segment) {
 		}
 	case first && int(s.length) == len(s.Payload) && proxy.Skip(s.Payload, rules):
 		// Many connections have only one request, and taking them over would cost more than all the rest.
-		p.senders[s.ends].single = true
-	case p.senders.continues(s) && protocol != "http2": // it may be a body; in HTTP/2, many frames get no answer
+		p.senders[s.ends].single, p.senders[s.ends].http1 = true, true
+	case p.senders.mayBeBody(s, protocol):
 		p.senders[s.ends].single = false
-	case !first && protocol != "http2" && p.followsOpenRequest(s):
+	case !first && p.followsOpenRequest(s, protocol):
 		for _, r := range rules {
 			r.PassedOver(proxy.EarlierOpen)
 		}
@@ -231,8 +231,11 @@ func (p *Proxy) consider(s *segment) {
 
 // followsOpenRequest reports whether a caller's segment is known to come before the response to an earlier request. It
 // may then be a part of that request, whatever it looks like.
-func (p *Proxy) followsOpenRequest(s *segment) bool {
+func (p *Proxy) followsOpenRequest(s *segment, protocol string) bool {
 	r := p.reader.Recall(s.from, s.to)
+	if r.Multiplexed && protocol == "http2" {
+		return false
+	}
 	return r.Open && r.ServerNext == s.Ack && !after(r.OldestEnd, s.Seq)
 }
 

@@ -19,6 +19,8 @@ type Recalled struct {
 	// Open is true if a request has not got all of its response. The oldest one was recognized before OldestEnd.
 	Open      bool
 	OldestEnd uint32
+	// Multiplexed is true if that request is one of HTTP/2, so that it keeps no other one from beginning.
+	Multiplexed bool
 	// Watched is true if the connection has had a response or has been idle, so that an open request would be known.
 	Watched bool
 }
@@ -40,6 +42,7 @@ func (t *Tracker) Recall(client, server netip.AddrPort) (r Recalled) {
 	}
 	if len(c.open) > 0 {
 		r.Open, r.OldestEnd = true, c.open[0].to
+		r.Multiplexed = c.protocol.Name == "http2" || c.open[0].protocol == "http2"
 	}
 	r.Watched = c.proven || !c.asked
 	r.ClientNext, r.ServerNext = c.client.next, c.server.next
