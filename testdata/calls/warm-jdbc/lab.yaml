@@ -6,4 +6,4 @@ workloads:
     arrival: {rate: 1}
     mix: [{operation: request, method: POST, path: /assets, body: '{"id": "{uuid}"}'}]
 services:
-  commit: {ready: [{tcp: 8000}]}
+  commit: {ready: [{tcp: 8000, within: 5m}]} # it compiles its source first

@@ -93,7 +93,9 @@ func TestDocuments(t *testing.T) {
 		title := strings.TrimSuffix(filepath.Base(name), ".md")
 		t.Run(title, func(t *testing.T) {
 			script := filepath.Join(documentScripts, title+".txtar")
-			require.FileExists(t, script, "each document with commands to type needs a script")
+			setup, err := os.ReadFile(script)
+			require.NoError(t, err, "each document with commands to type needs a script")
+			usesShop := strings.Contains(string(setup)+strings.Join(lines, "\n"), "shop")
 			var cluster string
 			if strings.Contains(string(text), "--runtime kubernetes") {
 				cluster = kubetest.Cluster(t)
@@ -120,13 +122,16 @@ func TestDocuments(t *testing.T) {
 				env.Setenv("TERM", "xterm-256color")
 				env.Setenv("LC_ALL", "C.UTF-8")
 				env.Defer(func() { // readers remove their own things themselves
+					defer leftNothing(t, client, labOf(title))
+					if !usesShop {
+						return
+					}
 					down := exec.Command("sh", filepath.Join(documentScripts, "shop", "down.sh"))
 					down.Env = append(os.Environ(), "DOCKER_HOST="+client.Address())
 					if out, err := down.CombinedOutput(); err != nil {
 						t.Errorf("%v: %s", err, out)
 					}
 					leftNothing(t, client, "shop")
-					leftNothing(t, client, labOf(title))
 				})
 				return provideFiles(env.WorkDir, r.text)
 			}
@@ -143,8 +148,11 @@ func TestDocuments(t *testing.T) {
 
 // labOf returns the lab that a document starts.
 func labOf(title string) string {
-	if title == "write-a-lab" {
+	switch title {
+	case "write-a-lab":
 		return exampleName
+	case "explore-calls":
+		return "tickets-tutorial"
 	}
 	return "sharded-redis"
 }
