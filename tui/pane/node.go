@@ -115,6 +115,9 @@ func (d Data) callers(name string) []piece {
 	return out
 }
 
+// effectWithin is how long a fault on a link may need to show an effect: a limit on the rate waits for a burst.
+const effectWithin = 3 * time.Second
+
 // FaultWords describes a fault in one line.
 func FaultWords(f telemetry.Fault, now time.Time) []piece {
 	out := []piece{loud(cell.Bad, string(topology.FaultSymbol(f.Kind))+" "+f.Kind+" "), say(cell.Plain, f.Target)}
@@ -130,7 +133,7 @@ func FaultWords(f telemetry.Fault, now time.Time) []piece {
 	case f.Verified != "no":
 	case diagram.OnNodes(f): // it ends with its node, which it may have crashed
 		out = append(out, say(cell.Warn, " is not active any more"))
-	default:
+	case now.Sub(f.Start) >= effectWithin:
 		out = append(out, say(cell.Warn, " has no effect"))
 	}
 	if f.Hits > 0 || f.Refused != "" {

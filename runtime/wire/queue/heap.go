@@ -32,13 +32,14 @@ type stage struct {
 // leave updates the counters of all lines that the packet has passed. All of them count how late it is.
 func (p *packet) leave(now int64) {
 	if p.detour == nil {
-		p.line.countDeparture(p, now)
+		p.line.countDeparture(p, p.leaves, now)
 		return
 	}
 	late := now - p.leaves
-	p.line.countDeparture(p, p.detour.first+late)
+	p.line.countDeparture(p, p.detour.first, p.detour.first+late)
 	for _, s := range p.detour.stages {
-		s.line.countDeparture(&packet{number: p.number, came: s.came, bytes: p.bytes, behind: s.behind}, s.leaves+late)
+		staged := packet{number: p.number, came: s.came, bytes: p.bytes, behind: s.behind}
+		s.line.countDeparture(&staged, s.leaves, s.leaves+late)
 	}
 }
 

@@ -36,7 +36,7 @@ type line struct {
 
 	packets, bytes int // packets that wait
 	newest         uint64
-	previous       int64 // when the previous packet left
+	previous       int64 // up to when Busy has been counted
 	stat           Stat
 
 	branches []*branch // the selective faults on this link
@@ -125,7 +125,7 @@ func (l *line) took(bytes int) {
 }
 
 // countDeparture updates the counters when a waiting packet leaves.
-func (l *line) countDeparture(p *packet, now int64) {
+func (l *line) countDeparture(p *packet, due, now int64) {
 	l.packets--
 	l.bytes -= int(p.bytes)
 	l.stat.Packets++
@@ -135,9 +135,12 @@ func (l *line) countDeparture(p *packet, now int64) {
 		l.stat.Overtaken++
 	}
 	l.newest = max(l.newest, p.number)
-	if p.behind && l.previous > 0 {
-		l.stat.Busy += time.Duration(now - l.previous)
-		l.stat.BusyBytes += uint64(p.bytes)
+	if !p.behind || l.previous == 0 {
+		// A busy time begins when its first packet is due. After a stall, several packets leave at once.
+		l.previous = due
+		return
 	}
+	l.stat.Busy += time.Duration(now - l.previous)
+	l.stat.BusyBytes += uint64(p.bytes)
 	l.previous = now
 }

@@ -174,3 +174,18 @@ func TestPacketsLeaveTheHeapByTimeThenByArrival(t *testing.T) {
 		require.True(t, slices.Equal(want, got))
 	})
 }
+
+func TestAStallDoesNotRaiseTheMeasuredRate(t *testing.T) {
+	const rate, bytes, arrival = 100_000, 125, int64(time.Second) // a packet takes 10 ms
+	for _, stall := range []time.Duration{0, 60 * time.Millisecond} {
+		l := &line{}
+		l.set(wire.Effect{Rate: rate})
+		for range 10 {
+			p := packet{came: arrival, bytes: bytes, behind: l.free > arrival}
+			p.leaves, _ = l.leave(arrival, bytes, nil)
+			l.took(bytes)
+			l.countDeparture(&p, p.leaves, max(p.leaves, arrival+int64(stall)))
+		}
+		require.InEpsilon(t, rate, float64(l.stat.BusyBytes)*8/l.stat.Busy.Seconds(), 0.01, stall)
+	}
+}

@@ -81,7 +81,7 @@ func TestNothingIsAllocatedForAPacket(t *testing.T) {
 		a, _ := parse(message)
 		q.arrive(a)
 		p := q.held.pop()
-		p.line.countDeparture(&p, q.now())
+		p.line.countDeparture(&p, p.leaves, q.now())
 		q.socket.decide(p.id, accept)
 		q.socket.out = q.socket.out[:0]
 	}))
