@@ -78,7 +78,7 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 	if other != nil {
 		s.why = ", while " + c.to.Name + " serves " + other.Name + " as usual"
 	}
-	if s.delay >= minDelay && s.delay <= slowerBy*f.lab.noiseOn(c, load.TailLatency) { // a short timeout expires, too
+	if f.lab.loadExplains(c, s) {
 		c.busyAt = c.seen
 	}
 	if c.covers(c.busyAt) {
@@ -94,6 +94,17 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 	}
 	found := Mark{Kind: s.Kind, Text: text(s), Reason: sentence(s), Cause: c.isConclusive()}
 	f.causes[c.to] = cmp.Or(f.causes[c.to], found)
+}
+
+// loadExplains reports whether waiting for a processor is enough for a symptom. It also makes short timeouts expire,
+// and a node whose own calls time out answers with errors.
+func (l *lab) loadExplains(c *link, s Symptom) bool {
+	noise := l.noiseOn(c, load.TailLatency)
+	slowErrors := s.Kind == Fails && len(c.to.out) > 0 && c.Latency.P99 >= minDelay
+	if slowErrors && c.Latency.P99 <= noise {
+		return true
+	}
+	return s.delay >= minDelay && s.delay <= slowerBy*noise
 }
 
 // explains returns the symptom with which a node's call explains the symptom of one of its callers. That is reason

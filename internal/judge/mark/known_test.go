@@ -41,6 +41,14 @@ func TestTroubleThatAKnownFaultExplainsIsBlamedOnNoOtherNode(t *testing.T) {
 	require.Empty(t, causes(healthy, slow.with(func(s *telemetry.Snapshot) { s.Waited = 0.03 })))
 }
 
+func TestErrorsThatMayBeTimeoutsOfAStarvedProxyNameNoCause(t *testing.T) {
+	starved := func(s *telemetry.Snapshot) { s.Waited = 0.2 }
+	slowErrors := during(10, get("client>web", 20, 0.5, 0.2), back)
+	require.Equal(t, []string{"web"}, causes(slowErrors))
+	require.Empty(t, causes(slowErrors.with(starved)))
+	require.Equal(t, []string{"web"}, causes(during(10, get("client>web", 20, 0.5, 0.004), back).with(starved)))
+}
+
 func TestAClientThatCannotSendItsRequestsNamesItsLimit(t *testing.T) {
 	for late, want := range map[float64]string{0: "all its connections are in use", 2: "lacks the processor time"} {
 		last, _ := marks(play(healthy, healthy.with(func(s *telemetry.Snapshot) {
