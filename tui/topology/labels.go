@@ -153,6 +153,9 @@ func (s *stroke) faultTexts() []string {
 		of = fmt.Sprintf(" %d/%d", s.hurt, s.links)
 	}
 	detail, _, _ := strings.Cut(f.Detail, " ±")
+	if detail == "" && sign == string(FaultSymbol("cut")) { // a cross alone would look like errors
+		return []string{sign + " " + f.Kind + of, sign + " cut" + of, sign + of, sign}
+	}
 	if detail == "" {
 		return []string{sign + " " + f.Kind + of, sign + of, sign}
 	}

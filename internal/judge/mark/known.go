@@ -29,6 +29,9 @@ func (l *lab) noteBroken(s telemetry.Snapshot) {
 		if len(seen.Faults) > 0 || to.brokenAt.Equal(s.Time) {
 			from.depend(s.Time)
 		}
+		if len(seen.Faults) > 0 {
+			to.holdUp(s.Time)
+		}
 		if from.group == to.group && (len(seen.Faults) > 0 || from.brokenAt.Equal(s.Time)) {
 			to.depend(s.Time)
 		}
@@ -49,6 +52,22 @@ func (n *node) depend(now time.Time) {
 			c.to.depend(now)
 		}
 	}
+}
+
+// holdUp notes that requests are held up on their way to a node, and so on their way to all that it calls.
+func (n *node) holdUp(now time.Time) {
+	if n.heldUpAt.Equal(now) {
+		return
+	}
+	n.heldUpAt = now
+	for _, c := range n.out {
+		c.to.holdUp(now)
+	}
+}
+
+// carriesBacklog reports whether the figures of a link can include requests that a healed fault has released at once.
+func (c *link) carriesBacklog() bool {
+	return c.covers(c.from.heldUpAt) && !c.from.heldUpAt.Equal(c.seen)
 }
 
 // covers reports whether the figures of a link can include the effects of something that was last seen at a time.
@@ -72,9 +91,10 @@ func (c *link) hasRecovered() bool {
 
 // isConclusive reports whether the trouble on a link is enough to name a cause. It is not if the machine was busy, or
 // if the caller has just been broken or depends on something that was, which can spoil all its calls. Nor is it if
-// some of the target's own calls get no response, although too few to be a symptom.
+// some of the target's own calls get no response, although too few to be a symptom, or during a backlog.
 func (c *link) isConclusive() bool {
 	doubtful := c.covers(c.busyAt) || c.covers(c.from.brokenAt) || c.covers(c.from.dependedAt) ||
+		c.carriesBacklog() ||
 		slices.ContainsFunc(c.to.out, func(next *link) bool { return next.Unanswered > 0 && !next.cancels })
 	return !doubtful || c.to.brokenAt.Equal(c.seen)
 }

@@ -49,6 +49,17 @@ func TestErrorsThatMayBeTimeoutsOfAStarvedProxyNameNoCause(t *testing.T) {
 	require.Equal(t, []string{"web"}, causes(during(10, get("client>web", 20, 0.5, 0.004), back).with(starved)))
 }
 
+func TestTheBacklogAfterAFaultNamesNoCause(t *testing.T) {
+	delayed := healthy.with(func(s *telemetry.Snapshot) {
+		s.Faults = []telemetry.Fault{{ID: "1", Kind: "delay", Target: "client->web"}}
+		s.Links[0].Faults = []string{"1"}
+	})
+	slow := during(5, front, get("web>db", 20, 0, 0.3))
+	require.Equal(t, []string{"db"}, causes(healthy, slow))
+	require.Empty(t, causes(healthy, delayed, slow))
+	require.Equal(t, []string{"db"}, causes(healthy, delayed, slow, slow, slow), "the trouble outlasts the backlog")
+}
+
 func TestAClientThatCannotSendItsRequestsNamesItsLimit(t *testing.T) {
 	for late, want := range map[float64]string{0: "all its connections are in use", 2: "lacks the processor time"} {
 		last, _ := marks(play(healthy, healthy.with(func(s *telemetry.Snapshot) {

@@ -20,6 +20,7 @@ type nodeState struct {
 	lowestLags            map[string]float64 // by topic
 	// When it last had a fault or was out of action, and when that was last true of something that it depends on.
 	brokenAt, dependedAt time.Time
+	heldUpAt             time.Time // when a fault on a link last held up its requests, or those of its callers
 	untroubledAt         time.Time // when it last had no trouble of its own
 }
 

@@ -25,10 +25,11 @@ type frame struct {
 }
 
 var (
-	nodeTitle = regexp.MustCompile(`[●○◐▲✗‖■◌] ([a-z][a-z0-9-]*)`)
-	linkFault = regexp.MustCompile(`↯|✗ (cut|partition|isolate|\d+(/|\||,|->)\d)`)
-	idleLink  = regexp.MustCompile(`\b(idle|silent)\b`)
-	emptyView = regexp.MustCompile(`\bnone\b`)
+	nodeTitle  = regexp.MustCompile(`[●○◐▲✗‖■◌] ([a-z][a-z0-9-]*)`)
+	linkFault  = regexp.MustCompile(`↯|✗ (cut|partition|isolate|\d+(/|\||,|->)\d)`)
+	unmeasured = regexp.MustCompile(`not measured|no data`)
+	idleLink   = regexp.MustCompile(`\b(idle|silent)\b`)
+	emptyView  = regexp.MustCompile(`\bnone\b`)
 )
 
 func (f *frame) read(canvas *cell.Canvas) {
@@ -82,7 +83,7 @@ var rules = map[string]func(t try, f frame) bool{
 			}
 		}
 		if t.Wire {
-			return strings.Contains(f.picture, "not measured") && !idleLink.MatchString(f.picture) &&
+			return unmeasured.MatchString(f.picture) && !idleLink.MatchString(f.picture) &&
 				!emptyView.MatchString(f.text)
 		}
 		return !t.Link || linkFault.MatchString(f.picture)
@@ -104,7 +105,7 @@ var rules = map[string]func(t try, f frame) bool{
 	},
 	"after healing, every mark goes away": func(t try, f frame) bool {
 		calm := len(f.strains) == 0 && len(f.alarmed) == 0 && !linkFault.MatchString(f.picture) &&
-			!strings.Contains(f.picture, "not measured")
+			!unmeasured.MatchString(f.picture)
 		return calm || !f.last || !t.Recovered
 	},
 }
