@@ -11,6 +11,7 @@ const { chromium } = require("playwright-core");
 const root = "bin/site";
 const prefix = "/ddsctl/"; // GitHub Pages serves a project below its name
 const devices = { laptop: [1366, 768], phone: [390, 844] };
+const schemes = { light: "default", dark: "slate" };
 const types = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".svg": "image/svg+xml", ".png": "image/png" };
 
 function serve(request, response) {
@@ -47,6 +48,7 @@ after(async () => {
 async function open(t, width, height) {
   const base = `http://127.0.0.1:${server.address().port}${prefix}`;
   const page = await browser.newPage({ viewport: { width, height }, baseURL: base });
+  page.setDefaultTimeout(180_000); // it only ends a failed test, also on a busy machine
   const problems = [];
   await page.route((url) => !url.href.startsWith(base), (route) => {
     problems.push(`asks for ${route.request().url()}`);
@@ -82,6 +84,24 @@ async function assertHoldsAMoment(frame, lab) {
   const sentences = fs.readFileSync(`testdata/recordings/${lab}.txt`, "utf8").match(/^▶ [^\n]*/gm);
   const text = await frame.innerText();
   assert.ok(sentences.some((sentence) => withoutSpace(text).includes(withoutSpace(sentence))), text);
+}
+
+// answer submits a right or a wrong answer to a question.
+async function answer(question, right) {
+  const input = question.locator("input");
+  if (await input.count() === 0) {
+    await question.locator(right ? "[data-right]" : ".run-choice:not([data-right])").first().click();
+    return;
+  }
+  const { rightFrom, rightTo, high } = await input.evaluate(({ dataset }) => ({ ...dataset }));
+  await input.fill(String(right ? (Number(rightFrom) + Number(rightTo)) / 2 : Number(high) + 1));
+  await input.press("Enter");
+}
+
+// skipToResult presses the button without asking whether it is still there, because a short run ends by itself.
+async function skipToResult(scene) {
+  await scene.locator(".run-skip:visible, .run-result:visible").waitFor();
+  await scene.locator(".run-skip").dispatchEvent("click");
 }
 
 const withoutSpace = (text) => text.replace(/\s/g, "");
@@ -135,10 +155,12 @@ for (const [device, size] of Object.entries(devices)) {
         await page.keyboard.type("1");
       }
       await page.keyboard.press("Enter");
-      await page.locator(".run-guess").waitFor({ timeout: 120_000 });
+      await page.locator(".run-guess").waitFor();
       await picture("moment");
       await assertHoldsAMoment(frame, lab);
-      await assertInView(page, frame);
+      for (const part of [frame, question, page.locator(".run-guess")]) {
+        await assertInView(page, part);
+      }
       assert.match(await page.locator(".run-result").innerText(), /The whole run measured|The right answer is/);
 
       const fix = page.getByRole("button", { name: "Now fix it" });
@@ -146,7 +168,7 @@ for (const [device, size] of Object.entries(devices)) {
       if (await fix.count() === 1) {
         await fix.click();
         const cured = page.locator(".cure .ap-term");
-        await cured.filter({ hasText: "held" }).waitFor({ timeout: 120_000 });
+        await cured.filter({ hasText: "held" }).waitFor();
         await picture("cure");
         await assertHoldsAMoment(cured, lab);
         await assertInView(page, cured);
@@ -158,8 +180,8 @@ for (const [device, size] of Object.entries(devices)) {
 
 for (const [lab, guess, verdict, remark] of [
   ["ch03-ambassadors/sharded-redis", "33", "✗ Too low. You answered: 33 %", /the product that everyone wants/],
-  ["ch03-ambassadors/sharded-redis", "44", "✓ Right. You answered: 44 %", null],
-  ["ch03-ambassadors/sharded-redis", "50", "✓ Close. You answered: 50 %", null],
+  ["ch03-ambassadors/sharded-redis", "data-right-to", "✓ Right.", null],
+  ["ch03-ambassadors/sharded-redis", "data-high", "✓ Close.", null],
   ["ch03-ambassadors/sharded-redis", "100", "✗ Too high. You answered: 100 %", /a separate connection to each shard/],
   ["ch04-adapters/mysql-health", "[data-right]", "✓ Right.", null],
   ["ch04-adapters/mysql-health", ".run-choice:not([data-right])", "✗ Wrong.", /\w/],
@@ -170,8 +192,9 @@ for (const [lab, guess, verdict, remark] of [
     await page.goto(`labs/${lab}/guide.html`);
     await waitForQuestion(page);
     await assertAccessible(page);
-    if (/^\d/.test(guess)) {
-      await page.getByLabel("Your guess").fill(guess);
+    const input = page.getByLabel("Your guess");
+    if (await input.count() > 0) {
+      await input.fill(await input.getAttribute(guess) ?? guess);
       await page.getByRole("button", { name: "Show me" }).click();
     } else {
       await page.locator(guess).first().click();
@@ -206,56 +229,122 @@ for (const [device, size] of Object.entries(devices)) {
 }
 
 for (const [device, [width, height]] of Object.entries(devices)) {
-  test(`on a ${device}, the home page plays a run, and leads to a lab and to the installation`, async (t) => {
+  test(`on a ${device}, the home page leads through the short path, and keeps the score`, async (t) => {
     const page = await open(t, width, height);
+    await page.emulateMedia({ colorScheme: device === "phone" ? "dark" : "light" });
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    const picture = (name) => page.screenshot({ path: `bin/site-pictures/${device}-home-${name}.png` });
+    const step = page.locator(".tour-step:visible");
+    const [frame, question, verdict] = [".run .ap-term", ".run-question", ".run-guess"].map((part) => step.locator(part));
+    const shortPath = [...fs.readFileSync("docs/labs.md", "utf8").matchAll(/^- \*\*\[([\w-]+)\]/gm)].map((found) => found[1]);
+    const tour = [...new Set(["sharded-redis", ...shortPath])];
     await page.goto("");
-    const run = page.locator(".home-run");
-    await run.filter({ hasText: "What percentage" }).waitFor();
-    await page.screenshot({ path: `bin/site-pictures/${device}-home-question.png` });
-    for (const text of ["Your guess: 33 %", "kill redis-2", "33 % is too low"]) {
-      await run.filter({ hasText: text }).waitFor();
+    let points = 0;
+    for (const [i, lab] of tour.entries()) {
+      await frame.filter({ hasText: lab }).waitFor();
+      await picture(`${i + 1}-question`);
+      await assertInView(page, frame);
+      await assertInView(page, question);
+      const asked = await question.locator("p").first().innerText();
+      const right = i % 3 !== 0;
+      await answer(question, right);
+      points += Number(right);
+      if (i > 0) {
+        await skipToResult(step);
+      }
+      await verdict.filter({ hasText: right ? "✓ Right." : "✗" }).waitFor();
+      await frame.filter({ hasText: "held" }).waitFor();
+      await picture(`${i + 1}-verdict`);
+      await assertHoldsAMoment(frame, lab);
+      assert.equal((await question.innerText()).trim(), asked);
+      for (const part of [frame, question, verdict]) {
+        await assertInView(page, part);
+      }
+      assert.equal(await page.locator(".tour-score").innerText(), `Score: ${points} of ${i + 1}`);
+      assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), "the page is too wide");
+      if (i === 0) {
+        await assertAccessible(page);
+        await step.getByRole("button", { name: "Now fix it" }).click();
+        await step.locator(".cure .ap-term", { hasText: "with the fix" }).waitFor();
+        await picture("cure");
+      }
+      await step.getByRole("button", { name: i + 1 < tour.length ? "Next question" : "See your score" }).click();
     }
-    await page.screenshot({ path: `bin/site-pictures/${device}-home.png` });
-    await assertInView(page, run.locator(".ap-term"));
-    const follow = async (name) => {
-      await page.goto("");
-      const link = page.locator("article").getByRole("link", { name, exact: true });
-      await assertInView(page, link);
-      await link.click();
-    };
-    await follow("Watch a lab break");
-    await waitForQuestion(page);
-    await page.screenshot({ path: `bin/site-pictures/${device}-invited.png` });
-    assert.doesNotMatch(page.url(), /sharded-redis/);
-    await assertInView(page, page.locator(".run"));
-    await follow("Install");
-    await page.locator("code:has-text('git clone')").waitFor();
-    await page.screenshot({ path: `bin/site-pictures/${device}-install.png` });
+    const total = page.getByText(`You got ${points} of ${tour.length}.`);
+    await assertInView(page, total);
+    await picture("score");
+    await assertAccessible(page);
+    await page.getByRole("button", { name: "Copy your score" }).click();
+    await page.getByRole("button", { name: "Copied" }).waitFor();
+    assert.match(await page.evaluate("navigator.clipboard.readText()"), new RegExp(`${points} of ${tour.length}\n🟥🟩🟩🟥.*\nhttp.*${prefix}$`));
+
+    await page.locator(".tour-end li a").first().click();
+    await page.waitForURL(/sharded-redis/);
+    await page.goBack();
+    await total.waitFor();
+    await page.getByRole("button", { name: "Play again" }).click();
+    await frame.filter({ hasText: tour[0] }).waitFor();
+    assert.equal(await page.locator(".tour-score").innerText(), "");
+    await page.locator("article").getByRole("link", { name: "Install", exact: true }).click();
+    await page.waitForURL(/install/);
   });
 
-  test(`on a ${device}, the list of labs is a gallery, whose pictures lead to the labs`, async (t) => {
+  test(`on a ${device}, a card of the gallery has its question above a legible picture, and leads to its scene`, async (t) => {
     const page = await open(t, width, height);
     await page.goto("docs/labs.html");
-    const pictures = page.locator(".gallery a img");
-    assert.equal(await pictures.count(), guidesOfLabs().length);
-    await pictures.nth(4).evaluate((image) => image.scrollIntoView({ block: "center" }));
-    await page.waitForFunction((image) => image.naturalWidth > 0, await pictures.nth(4).elementHandle());
-    await page.screenshot({ path: `bin/site-pictures/${device}-gallery.png` });
-    await pictures.nth(4).click();
+    const cards = await page.locator(".card").evaluateAll((all) => all.map((card) => {
+      const [title, image] = ["h3 a", "img"].map((part) => card.querySelector(part));
+      const box = image.getBoundingClientRect();
+      const letters = 20 * box.width / image.getAttribute("width"); // they are drawn with 20 pixels
+      return { title: title.textContent, above: title.getBoundingClientRect().bottom <= box.top, letters };
+    }));
+    assert.equal(cards.length, guidesOfLabs().length);
+    assert.deepEqual(cards.filter((card) => !card.title.endsWith("?") || !card.above || card.letters < 10), []);
+    const card = page.locator(".card").nth(5);
+    await card.evaluate((element) => element.scrollIntoView({ block: "center" }));
+    await page.waitForFunction((image) => image.naturalWidth > 0, await card.locator("img").elementHandle());
+    for (const colorScheme of ["light", "dark"]) {
+      await page.emulateMedia({ colorScheme });
+      await page.locator(`body[data-md-color-scheme=${schemes[colorScheme]}]`).waitFor();
+      await page.screenshot({ path: `bin/site-pictures/${device}-gallery-${colorScheme}.png`, animations: "disabled" });
+    }
+    await assertAccessible(page);
+    await card.click();
     await waitForQuestion(page);
+    assert.ok((await page.locator(".run-question").textContent()).includes(cards[5].title));
+    await assertInView(page, page.locator(".run-question"));
+  });
+
+  test(`on a ${device}, the site has its logo, a link to the source, and a switch for light and dark`, async (t) => {
+    const page = await open(t, width, height);
+    const shows = (scheme) => page.locator(`body[data-md-color-scheme=${schemes[scheme]}]`).waitFor();
+    await page.goto("");
+    await page.getByTitle("Switch to dark").click();
+    await shows("dark");
+    await page.goto("docs/install.html");
+    await shows("dark");
+    await page.locator(".md-option:checked").focus();
+    await page.keyboard.press("Enter");
+    await shows("light");
+    if (device === "phone") {
+      await page.locator("header label[for=__drawer]").click();
+    }
+    const source = page.locator(".site-source:visible").first();
+    await source.click({ trial: true });
+    assert.equal(await source.getAttribute("href"), `https://${fs.readFileSync("go.mod", "utf8").match(/^module (.*)/m)[1]}`);
+    assert.ok(await page.locator(".md-logo img[src$='logo.svg']:visible").first().evaluate((logo) => logo.naturalWidth > 0));
   });
 }
 
-for (const [fate, answer] of [
+for (const [fate, respond] of [
   ["takes long to load", (route) => setTimeout(() => route.continue(), 4000)],
   ["cannot be loaded", (route) => route.abort()],
 ]) {
   test(`a guess gets its result although the run ${fate}`, async (t) => {
     const page = await open(t, ...devices.phone);
-    await page.route("**/*.cast", answer);
+    await page.route("**/*.cast", respond);
     await page.goto("labs/ch03-ambassadors/sharded-redis/guide.html");
-    await page.getByLabel("Your guess").fill("44");
-    await page.keyboard.press("Enter");
+    await answer(page.locator(".run-question"), true);
     await page.locator(".run-guess", { hasText: "✓ Right." }).waitFor();
     assert.match(await page.locator(".run .run-player").innerText(), /dead shard|could not be loaded/);
   });
@@ -279,5 +368,5 @@ test("the page for a wrong address finds its styles and the way home", async (t)
   const page = await open(t, 1280, 900);
   await page.goto("404.html");
   await page.getByRole("link", { name: "Home", exact: true }).click();
-  await page.locator(".home-run").waitFor();
+  await page.locator(".tour").waitFor();
 });

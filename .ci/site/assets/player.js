@@ -1,5 +1,5 @@
-// Plays recorded runs. On the home page, the run repeats. On a lab's page, it waits for a guess, plays up to the lab's
-// moment, and then compares the guess with the result. A second player shows the cure.
+// Plays a scene: it waits for a guess, plays a recorded run up to the lab's moment, and then compares the guess with the
+// result. A second player shows the cure.
 /* global AsciinemaPlayer */
 "use strict";
 
@@ -9,7 +9,7 @@ const wideRun = 560;
 // createPlayer loads the run first. If the player itself waits for more than three seconds, a spinner replaces its start
 // button, and stays.
 async function createPlayer(run, place, options) {
-  const response = await fetch(`${run.dataset.cast}${run.clientWidth < wideRun ? "-narrow" : ""}.cast`).catch(() => null);
+  const response = await fetch(`${run.dataset.cast}${place.clientWidth < wideRun ? "-narrow" : ""}.cast`).catch(() => null);
   if (!response?.ok) {
     place.textContent = "The recorded run could not be loaded. Reload the page to try again.";
     return null;
@@ -35,64 +35,72 @@ function guessOf(form, button) {
   return { text, mistake: accurate ? "" : "close" };
 }
 
+const verdicts = { "": "✓ Right.", close: "✓ Close.", low: "✗ Too low.", high: "✗ Too high." };
+
+const gradeOf = (mistake) => ({ "": "right", close: "close" })[mistake] ?? "wrong";
+
 function writeGuess(result, { text, mistake }) {
   const line = result.querySelector(".run-guess");
-  line.querySelector("strong").textContent = { "": "✓ Right.", close: "✓ Close.", low: "✗ Too low.", high: "✗ Too high." }[mistake] ?? "✗ Wrong.";
+  line.querySelector("strong").textContent = verdicts[mistake] ?? "✗ Wrong.";
   line.querySelector("span").textContent = text;
   line.hidden = false;
+  result.dataset.grade = gradeOf(mistake);
   for (const remark of result.querySelectorAll("[data-mistake]")) {
     remark.hidden = remark.dataset.mistake !== mistake;
   }
 }
 
+// bringIntoView scrolls only if it has to. Of a part that is higher than the window, it shows the top.
 function bringIntoView(part, focus) {
   focus.focus({ preventScroll: true });
-  part.scrollIntoView({ block: "start" });
+  const room = innerHeight - parseFloat(getComputedStyle(part).scrollMarginTop);
+  part.scrollIntoView({ block: part.offsetHeight > room ? "start" : "nearest" });
 }
 
-async function playScene(run) {
-  const question = run.querySelector(".run-question");
-  const result = run.querySelector(".run-result");
-  const showResult = () => {
-    question.classList.add("run-answered");
-    question.inert = false;
-    result.hidden = false;
-    bringIntoView(run, result);
-  };
+// playRun returns the grade of the guess when the result is shown: right, close, wrong, or skipped if there was none.
+async function playRun(run) {
+  const [question, playing, result] = [".run-question", ".run-playing", ".run-result"].map((part) => run.querySelector(part));
   const loading = createPlayer(run, run.querySelector(".run-player"));
-  question.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    writeGuess(result, guessOf(question, event.submitter));
-    event.submitter.classList.add("run-chosen");
-    question.inert = true;
-    run.scrollIntoView({ block: "start" });
-    const player = await loading;
-    if (player) {
-      player.play();
-    } else {
-      showResult();
-    }
+  await new Promise((end) => {
+    loading.then((player) => player?.addEventListener("ended", end));
+    question.addEventListener("submit", async (event) => {
+      event.preventDefault();
+      writeGuess(result, guessOf(question, event.submitter));
+      event.submitter.classList.add("run-chosen");
+      question.inert = true;
+      const player = await loading;
+      if (!player) {
+        end();
+        return;
+      }
+      await player.play();
+      playing.hidden = !result.hidden;
+      playing.querySelector("button").addEventListener("click", () => player.seek("100%").then(end));
+      bringIntoView(run, playing.querySelector("button"));
+    });
   });
-  (await loading)?.addEventListener("ended", showResult);
+  question.classList.add("run-answered");
+  question.inert = false;
+  playing.hidden = true;
+  result.hidden = false;
+  return result.dataset.grade ?? "skipped";
 }
 
-function offerCure(button, cure) {
-  button.addEventListener("click", async () => {
-    button.hidden = true;
+// playScene plays a scene, and calls onResult with the grade of the guess.
+async function playScene(scene, onResult) {
+  const [run, cure, fix] = [".run", ".cure", ".run-fix"].map((part) => scene.querySelector(part));
+  fix?.addEventListener("click", async () => {
+    cure.querySelector(".run-actions").append(...fix.parentElement.querySelectorAll(":scope > :not(.run-fix)"));
+    fix.parentElement.remove();
     cure.hidden = false;
     await createPlayer(cure, cure.querySelector(".run-player"), { autoPlay: true });
-    bringIntoView(cure, cure);
+    requestAnimationFrame(() => bringIntoView(cure, cure)); // by then, the player has its height
   });
+  const grade = await playRun(run);
+  onResult?.(grade);
+  bringIntoView(run, run.querySelector(".run-result"));
 }
 
-for (const run of document.querySelectorAll(".run")) {
-  playScene(run);
-}
-
-for (const button of document.querySelectorAll(".run-fix")) {
-  offerCure(button, document.querySelector(".cure"));
-}
-
-for (const run of document.querySelectorAll(".home-run")) {
-  createPlayer(run, run, { autoPlay: !matchMedia("(prefers-reduced-motion: reduce)").matches, loop: true });
+for (const scene of document.querySelectorAll("#scene .scene")) {
+  playScene(scene);
 }

@@ -68,7 +68,7 @@ func (c clip) draw(ctx context.Context, seen []telemetry.Snapshot, columns int, 
 	if err != nil {
 		return nil, err
 	}
-	return resized(canvas, len(replay.LabLines(canvas, &cell.Palette{Plain: true}))), nil
+	return rowsOf(canvas, 0, len(replay.LabLines(canvas, &cell.Palette{Plain: true}))), nil
 }
 
 // film draws all frames of the clip, or only the last one if nothing happens in it.

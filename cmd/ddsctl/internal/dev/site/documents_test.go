@@ -2,9 +2,12 @@ package main
 
 import (
 	"os"
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs"
 )
 
 func TestProseIsTranslatedForTheGeneratorAndCodeStaysAsItIs(t *testing.T) {
@@ -46,17 +49,47 @@ func TestTheSiteLeavesOutPagesThatHaveMoved(t *testing.T) {
 	require.NotNil(t, site["docs/authors/lab-format.md"])
 }
 
-func TestTheHomePageIsTheReadmeWithoutItsCommands(t *testing.T) {
-	site, err := documents(os.DirFS("../../../../.."))
+// pagesOfCourse returns a page for each lab, whose question names the lab.
+func pagesOfCourse(t *testing.T) (pages []labPage) {
+	course, err := labs.Catalogue()
 	require.NoError(t, err)
-	sentence, err := site.addHome()
+	for _, entry := range course {
+		pages = append(pages, labPage{Entry: entry, Question: question{Text: "It dies. Is " + entry.Slug + " up?"}})
+	}
+	return pages
+}
+
+func TestTheHomePageAsksTheFirstLabAndThenTheRestOfTheShortPath(t *testing.T) {
+	site, pages := files{}, pagesOfCourse(t)
+	require.NoError(t, site.addHome(pages, repository{"someone", "ddsctl"}))
+	var asked, shortPath []string
+	for _, found := range regexp.MustCompile(`It dies. \*\*Is (\S+) up\?\*\*`).FindAllSubmatch(site[homePage], -1) {
+		asked = append(asked, string(found[1]))
+	}
+	for _, page := range pages {
+		if page.ShortPath {
+			shortPath = append(shortPath, page.Slug)
+		}
+	}
+	require.ElementsMatch(t, shortPath, asked)
+	require.Equal(t, "sharded-redis", asked[0])
+	require.Contains(t, string(site[homePage]), `data-cast="labs/ch03-ambassadors/sharded-redis/run"`)
+	require.Contains(t, string(site[homePage]), "git clone https://github.com/someone/ddsctl.git")
+}
+
+func TestACardHasItsQuestionAsTheTitleAboveItsPicture(t *testing.T) {
+	site, err := documents(os.DirFS(root))
 	require.NoError(t, err)
-	require.Contains(t, sentence, "Designing Distributed Systems")
-	home := string(site[homePage])
-	require.Regexp(t, `\[Watch a lab break\]\(labs/\S+/doc-search/guide\.md#scene\)`, home)
-	require.Contains(t, home, "/sharded-redis/showcase")
-	require.Contains(t, home, "[Install](docs/install.md)")
-	require.NotContains(t, home, "make lab")
+	pages := pagesOfCourse(t)
+	require.NoError(t, site.addGallery(pages))
+	for _, p := range pages {
+		require.Regexp(t, `### \[It dies. \*\*Is `+p.Slug+` up\?\*\*\].*\n\n!\[\]\(../`+p.Folder()+`/card.png\)`,
+			string(site[labsPage]))
+	}
+	require.NotRegexp(t, `(?m)^- .*guide\.md`, string(site[labsPage]))
+
+	site[labsPage] = []byte("# The labs\n")
+	require.ErrorContains(t, site.addGallery(pages), "does not list "+pages[0].Slug)
 }
 
 func TestAPageIsDescribedByItsFirstSentences(t *testing.T) {

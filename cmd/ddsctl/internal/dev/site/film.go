@@ -9,7 +9,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
-	"github.com/ddsctl/ddsctl/tui/markdown"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
@@ -68,26 +67,16 @@ func (f film) cast(title string) ([]byte, error) {
 	return file.Bytes(), errors.Join(err, cast.Err())
 }
 
-// resized returns a copy of a canvas that is cut off or extended at the bottom.
-func resized(c *cell.Canvas, rows int) *cell.Canvas {
+// rowsOf returns a copy of a canvas from one row up to another. Rows below the canvas are empty.
+func rowsOf(c *cell.Canvas, from, to int) *cell.Canvas {
 	columns, _ := c.Size()
-	copied := cell.New(columns, rows)
-	for y := range rows {
+	copied := cell.New(columns, to-from)
+	for y := from; y < to; y++ {
 		for x := range columns {
-			copied.All().Set(x, y, c.At(x, y).Shown(), c.At(x, y).Style)
+			copied.All().Set(x, y-from, c.At(x, y).Shown(), c.At(x, y).Style)
 		}
 	}
 	return copied
 }
 
-// caption returns the lines of a text in Markdown below a picture with a number of columns.
-func caption(text string, columns int) []markdown.Line { return markdown.Set(text, columns-2) }
-
-// captioned returns a canvas with a number of rows, in which a caption begins at a row.
-func captioned(c *cell.Canvas, lines []markdown.Line, from, rows int) *cell.Canvas {
-	c = resized(c, rows)
-	for y, line := range lines {
-		line.Draw(c.All(), 1, from+y)
-	}
-	return c
-}
+func textOf(c *cell.Canvas) string { return c.Encode(&cell.Palette{Plain: true}) }

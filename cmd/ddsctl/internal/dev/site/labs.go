@@ -3,8 +3,9 @@ package main
 import (
 	"bytes"
 	"context"
-	_ "embed" // for the page of a lab
+	"embed"
 	"fmt"
+	"image"
 	"maps"
 	"os"
 	"path"
@@ -17,17 +18,19 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 )
 
-//go:embed lab.tmpl
-var labText string
+//go:embed *.tmpl
+var templateFiles embed.FS
 
-var labTemplate = template.Must(template.New("lab").Parse(labText))
+var templates = template.Must(template.ParseFS(templateFiles, "*.tmpl"))
 
-// labPage contains what lab.tmpl shows.
+// labPage contains what the site shows of a lab.
 type labPage struct {
 	labs.Entry
 	Situation, Guide string
 	Question         question
 	Cure             *cure
+	Casts            string      // the path from the page to the lab's films, with a slash at its end, or ""
+	Card             image.Point // the size of its picture in the gallery
 	Components       []component
 	Files            []string
 	Next             *labs.Entry // nil for the last lab
@@ -35,34 +38,38 @@ type labPage struct {
 
 type component struct{ Name, Image, Role string }
 
-// addLabs adds a page, a scene and a preview for each lab. It returns what describes these pages.
-func (site files) addLabs(ctx context.Context) (map[string]preview, error) {
+// Folder returns the lab's folder in the site.
+func (p labPage) Folder() string { return path.Join("labs", p.Path) }
+
+// addLabs adds a page, a scene and its pictures for each lab. It returns the pages in the order of the course.
+func (site files) addLabs(ctx context.Context) ([]labPage, error) {
 	course, err := labs.Catalogue()
 	if err != nil {
 		return nil, err
 	}
-	previews := map[string]preview{}
+	pages := make([]labPage, len(course))
 	for i, entry := range course {
-		page := labPage{Entry: entry}
+		pages[i].Entry = entry
 		if i+1 < len(course) {
-			page.Next = &course[i+1]
+			pages[i].Next = &course[i+1]
 		}
-		if err := site.addLab(ctx, page); err != nil {
+		if err := site.addLab(ctx, &pages[i]); err != nil {
 			return nil, fmt.Errorf("%s: %w", entry.Slug, err)
 		}
-		folder := path.Join("labs", entry.Path)
-		previews[path.Join(folder, labs.GuideFile)] = preview{entry.Summary, path.Join(folder, previewFile)}
 	}
-	return previews, nil
+	return pages, nil
 }
 
-func (site files) addLab(ctx context.Context, page labPage) error {
+func (site files) addLab(ctx context.Context, page *labPage) error {
 	shown, err := sceneOf(ctx, page.Entry)
 	if err != nil {
 		return err
 	}
-	folder := path.Join("labs", page.Path)
+	folder := page.Folder()
 	if err := site.addScene(ctx, folder, shown); err != nil {
+		return err
+	}
+	if page.Card, err = site.addCard(ctx, folder, shown); err != nil {
 		return err
 	}
 	if page.Files, err = filesOf(filepath.FromSlash(folder)); err != nil {
@@ -72,10 +79,15 @@ func (site files) addLab(ctx context.Context, page labPage) error {
 	sections := section.Split(shown.lab.Guide())
 	_, page.Situation, _ = strings.Cut(sections[0].Text, "\n")
 	page.Guide = withResultsFolded(sections[1:])
-	var text bytes.Buffer
-	err = labTemplate.Execute(&text, page)
-	site[path.Join(folder, labs.GuideFile)] = fromGitHub(text.Bytes())
+	site[path.Join(folder, labs.GuideFile)], err = render("lab.tmpl", page)
 	return err
+}
+
+// render returns the Markdown that a template makes.
+func render(name string, data any) ([]byte, error) {
+	var text bytes.Buffer
+	err := templates.ExecuteTemplate(&text, name, data)
+	return fromGitHub(text.Bytes()), err
 }
 
 // addScene adds the preview and the films of a scene to a folder.
@@ -83,9 +95,6 @@ func (site files) addScene(ctx context.Context, folder string, s scene) (err err
 	films := map[string]drawer{"run": s.film}
 	if s.script.Cure != nil {
 		films["cure"] = s.cured.film
-	}
-	if s.lab.Slug == showcaseLab {
-		films[showcaseFilm] = s.showcase
 	}
 	for name, draw := range films {
 		for suffix, columns := range map[string]int{".cast": wideColumns, "-narrow.cast": narrowColumns} {

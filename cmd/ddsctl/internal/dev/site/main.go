@@ -42,26 +42,26 @@ func run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	previews, err := site.addLabs(ctx)
+	pages, err := site.addLabs(ctx)
 	if err != nil {
 		return err
 	}
-	site.describeManual(previews)
 	menu, err := site.menu()
 	if err != nil {
 		return err
 	}
-	description, err := site.addHome()
+	settings, err := yaml.Marshal(entry{"nav": menu, "site_url": repository.site(), "repo_url": repository.address()})
 	if err != nil {
 		return err
 	}
-	settings, err := yaml.Marshal(entry{"nav": menu, "site_description": description, "site_url": repository.site()})
-	if err != nil {
+	if err := site.addHome(pages, repository); err != nil {
 		return err
 	}
-	site.addGallery()
+	if err := site.addGallery(pages); err != nil {
+		return err
+	}
 	site.relink(repository)
-	if err := site.addPreviews(previews); err != nil {
+	if err := site.addHeads(pages); err != nil {
 		return err
 	}
 	for name, content := range site {

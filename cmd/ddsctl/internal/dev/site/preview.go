@@ -14,6 +14,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/picture"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/tui/markdown"
 )
 
 const (
@@ -22,10 +24,11 @@ const (
 	previewRows = 21
 )
 
-// preview is what a shared link shows of a page. .ci/site/overrides/main.html writes it into the page's head.
-type preview struct {
-	Description string `yaml:"description"`
-	Image       string `yaml:"image"` // relative to the root of the site
+// head is the front matter of a page. .ci/site/overrides/main.html makes the preview for a shared link from it.
+type head struct {
+	Description string   `yaml:"description"`
+	Image       string   `yaml:"image"`          // relative to the root of the site
+	Hide        []string `yaml:"hide,omitempty"` // parts of the theme
 }
 
 // preview draws the lab as it is before the guess, above the question.
@@ -34,13 +37,16 @@ func (s scene) preview(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	lines := caption(s.question.Text, wideColumns)
+	lines := markdown.Set(s.question.Text, wideColumns-2)
 	_, labRows := lab.Size()
 	free := previewRows - labRows
 	if free < len(lines) {
 		return nil, fmt.Errorf("its question does not fit into the preview: shorten it in %s", scriptsFile)
 	}
-	canvas := captioned(lab, lines, labRows+(free-len(lines))/2, previewRows)
+	canvas := rowsOf(lab, 0, previewRows)
+	for y, line := range lines {
+		line.Draw(canvas.All(), 1, labRows+(free-len(lines))/2+y)
+	}
 	canvas.All().Tint(0, labRows, wideColumns, free, cell.Chosen)
 	var file bytes.Buffer
 	err = picture.PNG(&file, canvas, look())
@@ -50,27 +56,40 @@ func (s scene) preview(ctx context.Context) ([]byte, error) {
 // topicOfPage matches a row in the list of pages.
 var topicOfPage = regexp.MustCompile(`(?m)^\| \[[^\]]+\]\(([^()]+\.md)\) \| (.+) \|$`)
 
-// describeManual describes the pages of the manual by their topics.
-func (site files) describeManual(previews map[string]preview) {
+// previews returns the previews of the labs and of the manual's pages, and the picture for pages without one.
+func (site files) previews(pages []labPage) (known map[string]head, image string) {
+	known = map[string]head{}
 	for _, row := range topicOfPage.FindAllStringSubmatch(string(site[manualPage]), -1) {
 		page := path.Join(path.Dir(manualPage), row[1])
-		previews[page] = preview{Description: "The manual of ddsctl: " + plain(row[2]) + "."}
+		known[page] = head{Description: "The manual of ddsctl: " + plain(row[2]) + "."}
 	}
+	for _, page := range pages {
+		own := head{Description: page.Summary, Image: path.Join(page.Folder(), previewFile)}
+		known[path.Join(page.Folder(), labs.GuideFile)] = own
+		if page.Slug == firstLab {
+			image = own.Image
+		}
+	}
+	return known, image
 }
 
-// addPreviews puts a preview in front of each page. By default, that is its first sentences and the showcase's picture.
-func (site files) addPreviews(known map[string]preview) error {
-	image := path.Join(site.folderOf(showcaseLab), previewFile)
+// addHeads puts a head in front of each page. By default, its first sentences describe it.
+func (site files) addHeads(pages []labPage) error {
+	known, image := site.previews(pages)
 	for name, page := range site {
 		if path.Ext(name) != ".md" {
 			continue
 		}
-		p := preview{cmp.Or(known[name].Description, descriptionOf(page)), cmp.Or(known[name].Image, image)}
-		head, err := yaml.MarshalWithOptions(p, yaml.JSON())
+		h := known[name]
+		h.Description, h.Image = cmp.Or(h.Description, descriptionOf(page)), cmp.Or(h.Image, image)
+		if name == homePage || name == labsPage {
+			h.Hide = []string{"navigation", "toc", "footer"}
+		}
+		text, err := yaml.MarshalWithOptions(h, yaml.JSON())
 		if err != nil {
 			return err
 		}
-		site[name] = slices.Concat([]byte("---\n"), head, []byte("---\n\n"), page)
+		site[name] = slices.Concat([]byte("---\n"), text, []byte("---\n\n"), page)
 	}
 	return nil
 }
@@ -100,18 +119,4 @@ func descriptionOf(page []byte) string {
 		}
 	}
 	return strings.TrimSpace(description)
-}
-
-var (
-	listOfLabs = regexp.MustCompile(`(?m)(?:^- .*/guide\.md\).*\n)+`)
-	linkToLab  = regexp.MustCompile(`\[([^\]]+)\]\(([^()]+)/guide\.md\)`)
-)
-
-// addGallery turns the items in the list of labs into cards with their previews.
-func (site files) addGallery() {
-	const link = `[![]($2/` + previewFile + `){ loading=lazy width=960 height=504 }$1]($2/guide.md)`
-	site[labsPage] = listOfLabs.ReplaceAllFunc(site[labsPage], func(list []byte) []byte {
-		cards := linkToLab.ReplaceAll(list, []byte(link))
-		return fmt.Appendf(nil, "<div class=\"gallery grid cards\" markdown>\n\n%s\n</div>\n", cards)
-	})
 }

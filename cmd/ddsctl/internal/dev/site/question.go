@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/answer"
@@ -19,6 +20,15 @@ type question struct {
 	Replies map[string]string
 	Choices []choice
 	Number  *number // nil if there are choices
+}
+
+// Highlighted returns the text with its last sentence, which asks, in bold.
+func (q question) Highlighted() string {
+	premise := ""
+	if end := strings.LastIndex(q.Text, ". "); end >= 0 {
+		premise = q.Text[:end+len(". ")]
+	}
+	return premise + "**" + q.Text[len(premise):] + "**"
 }
 
 type choice struct {

@@ -25,10 +25,10 @@ func repositoryOf(root fs.FS) (repository, error) {
 	return repository{owner: module[1], name: module[2]}, nil
 }
 
+func (r repository) address() string { return fmt.Sprintf("https://github.com/%s/%s", r.owner, r.name) }
+
 // files returns the address below which GitHub shows the repository's files.
-func (r repository) files() string {
-	return fmt.Sprintf("https://github.com/%s/%s/tree/main/", r.owner, r.name)
-}
+func (r repository) files() string { return r.address() + "/tree/main/" }
 
 // site returns the address at which GitHub Pages publishes the site. The 404 page needs it to find its styles.
 func (r repository) site() string { return fmt.Sprintf("https://%s.github.io/%s/", r.owner, r.name) }

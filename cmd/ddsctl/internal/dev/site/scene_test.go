@@ -16,7 +16,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
 	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/internal/base/text/section"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -33,8 +32,6 @@ func recordedScene(t *testing.T, slug string) scene {
 	require.NoError(t, err)
 	return s
 }
-
-func textOf(c *cell.Canvas) string { return c.Encode(&cell.Palette{Plain: true}) }
 
 func TestASceneGoesFromTheHealthyLabToItsMomentAndItsCure(t *testing.T) {
 	s := recordedScene(t, "sharded-redis")
@@ -92,6 +89,10 @@ func TestEveryLabHasASceneThatStandsAloneAndKeepsItsAnswer(t *testing.T) {
 			}
 			assert.Empty(t, givenAway(t, s), "set `covered: true` in %s", scriptsFile)
 			fitsItsExercise(t, s)
+			card, err := s.card(t.Context())
+			require.NoError(t, err)
+			assert.Regexp(t, `\pL{3}`, textOf(card), "its picture in the gallery is empty")
+			assert.NotRegexp(t, `ddsctl ▸|the metrics return|no faults`, textOf(card))
 		})
 	}
 }
