@@ -365,15 +365,21 @@ examples: setup ## run the examples of the manual, and update their output and p
 
 .PHONY: pictures
 pictures: build ## draw the pictures of the manual from the saved screens and the recordings (needs no engine)
-	go test ./internal/draw/picture ./cmd/ddsctl/internal/dev/site -run '^TestTheManualHasAPicture' -count=1 -update
+	go test ./internal/draw/picture -run '^TestTheManualHasAPicture' -count=1 -update
 	TZ=UTC $(BIN) dash --replay testdata/recordings/caching-layer.case-91.jsonl.zst --after 28s --size 100x28 --snapshot docs/incident.png
+
+.PHONY: animation
+animation: setup ## record the README's animation: the dashboard on a live sharded-redis (a minute, on an idle machine without labs)
+	DDSCTL_ANIMATION=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestRecordTheAnimation$$' -count=1
+	go test ./tui -run '^TestTheAnimation' -count=1
+	$(MAKE) pictures
 
 .PHONY: site
 site: ## build the web site in bin/site, from the documents and the recordings (needs Python and npm, but no engine)
 	.ci/site/build
 
 .PHONY: site-test
-site-test: site ## try the web site in Chromium: links, search and a recording, also at a phone's width
+site-test: site ## try the web site in Chromium: links, search, the home page and all scenes, also at a phone's width
 	.ci/site/test
 
 .PHONY: lecture-test

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"flag"
 	"image/color"
+	"image/gif"
 	"image/png"
 	"os"
 	"path/filepath"
@@ -11,14 +12,16 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/klauspost/compress/zstd"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
 )
 
-var update = flag.Bool("update", false, "draw testdata/screens/NAME.ansi as docs/NAME.png")
+var update = flag.Bool("update", false, "draw the pictures in docs from testdata/screens")
 
 const repository = "../../../"
 
@@ -45,6 +48,37 @@ func TestTheManualHasAPictureOfEachScreen(t *testing.T) {
 		require.NoError(t, err, name)
 		require.Equal(t, drawn.Bounds(), stored.Bounds(), "%s: run `make pictures`", name)
 	}
+}
+
+// The screens of the animation are separated by form feeds, and a tenth of a second apart.
+func TestTheManualHasAPictureOfTheDashboardAtWork(t *testing.T) {
+	const name = repository + "docs/dashboard.gif"
+	packed, err := os.ReadFile(repository + "testdata/screens/dashboard.ansi.zst")
+	require.NoError(t, err)
+	decoder, err := zstd.NewReader(nil)
+	require.NoError(t, err)
+	defer decoder.Close()
+	text, err := decoder.DecodeAll(packed, nil)
+	require.NoError(t, err)
+	screens, look := strings.Split(string(text), "\f"), theme.New(theme.Options{})
+	if *update {
+		var film Film
+		for i, screen := range screens {
+			require.NoError(t, film.Add(canvasOf(screen, look), look, time.Duration(i)*shortest))
+		}
+		film.gif.Delay[len(screens)-1] = hundredths(time.Second) // a healthy lab leads back to the first frame
+		var file bytes.Buffer
+		require.NoError(t, film.Write(&file))
+		require.NoError(t, os.WriteFile(name, file.Bytes(), 0o644))
+	}
+	file, err := os.ReadFile(name)
+	require.NoError(t, err)
+	stored, err := gif.DecodeAll(bytes.NewReader(file))
+	require.NoError(t, err)
+	require.Equal(t, len(screens), len(stored.Image), "run `make pictures`")
+	var first Film
+	require.NoError(t, first.Add(canvasOf(screens[0], look), look, 0))
+	require.Equal(t, first.gif.Image[0].Bounds(), stored.Image[0].Bounds(), "run `make pictures`")
 }
 
 func TestAScreenKeepsItsTextAndColours(t *testing.T) {

@@ -1,0 +1,122 @@
+//go:build unix
+
+package acceptance
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/charmbracelet/x/ansi"
+	"github.com/charmbracelet/x/vt"
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/base/files/packed"
+)
+
+// TestRecordTheAnimation saves the screens from which `make pictures` draws the README's animation, and the Snapshots
+// behind them, with which a test in tui checks their words.
+func TestRecordTheAnimation(t *testing.T) {
+	if os.Getenv("DDSCTL_ANIMATION") == "" {
+		t.Skip("replaces files of the repository; run it with make animation")
+	}
+	const lab, rows, columns, right = "sharded-redis", 30, 100, "\x1b[C"
+	const saved = repository + "testdata/screens/dashboard"
+	u := newUser(t, "animation")
+	running, err := u.client.State(t.Context(), lab)
+	require.NoError(t, err)
+	require.True(t, running.Empty(), "the animation needs the name %s: run `ddsctl lab down %[1]s`", lab)
+	u.name = lab
+	t.Cleanup(func() { leftNothing(t, u.client, lab) })
+	u.up(lab)
+
+	data := filepath.Join(t.TempDir(), "dashboard.jsonl")
+	env := []string{"COLORTERM=truecolor", "XDG_STATE_HOME=" + t.TempDir()}
+	c := camera{screen: u.screen(rows, columns, env, "dash", lab, "--theme", "dark", "--record", data)}
+	time.Sleep(20 * time.Second) // until the lab's start has left the averages
+	for _, step := range []struct {
+		keys  string
+		stays time.Duration
+	}{
+		{"", 1200 * time.Millisecond},
+		{right, 300 * time.Millisecond},
+		{right, 300 * time.Millisecond},
+		{right, 700 * time.Millisecond},
+		{"x", 5500 * time.Millisecond},
+		{"u", 10 * time.Second},
+	} {
+		c.press(step.keys)
+		c.film(step.stays)
+	}
+	c.press("q")
+	require.Zero(t, c.end())
+	u.run("lab", "down", lab)
+
+	screens := c.screens(rows, columns)
+	const ending = 3 * framesPerSecond // the view of the shards needs that long to forget the failures
+	healed := len(screens)             // the first frame from which no request fails any more
+	for healed > 0 && strings.Contains(header(screens[healed-1]), "errors 0 %") {
+		healed--
+	}
+	require.Less(t, healed+ending, len(screens), "the lab has not recovered")
+	var file bytes.Buffer
+	require.NoError(t, packed.Write(saved+".ansi.zst", &file, func(w io.Writer) error {
+		_, err := io.WriteString(w, strings.Join(screens[:healed+ending], "\f"))
+		return err
+	}))
+	require.NoError(t, os.WriteFile(saved+".ansi.zst", file.Bytes(), 0o644))
+	seen, err := recording.Load(data)
+	require.NoError(t, err)
+	replay.Subject{}.Shrink(&seen)
+	require.NoError(t, replay.Anonymize(&seen))
+	require.NoError(t, seen.Save(saved+".jsonl.zst"))
+}
+
+// camera notes how much a command has written at each frame. Emulating the terminal then would slow down the lab.
+type camera struct {
+	*screen
+	written []int
+}
+
+func header(screen string) string {
+	line, _, _ := strings.Cut(ansi.Strip(screen), "\n")
+	return line
+}
+
+const framesPerSecond = 10
+
+func (c *camera) film(length time.Duration) {
+	const frame, pause = time.Second / framesPerSecond, 5 * time.Millisecond
+	ticker := time.NewTicker(frame)
+	defer ticker.Stop()
+	for range length / frame {
+		<-ticker.C
+		written := -1
+		for written != len(c.all()) { // the command is in the middle of a frame
+			written = len(c.all())
+			time.Sleep(pause)
+		}
+		c.written = append(c.written, written)
+	}
+}
+
+// screens returns what the terminal has shown in each frame, with its colours.
+func (c *camera) screens(rows, columns int) (all []string) {
+	terminal := vt.NewEmulator(columns, rows)
+	drained := make(chan struct{})
+	go func() { _, _ = io.Copy(io.Discard, terminal); close(drained) }() // its replies to queries
+	output, from := c.all(), 0
+	for _, to := range c.written {
+		_, _ = terminal.WriteString(output[from:to])
+		all, from = append(all, strings.ReplaceAll(terminal.Render(), "\r", "")), to
+	}
+	_ = terminal.InputPipe().(io.Closer).Close()
+	<-drained
+	return all
+}
