@@ -28,7 +28,7 @@ trap 'exit 143' TERM
 
 fact() { printf '{"kind":"fact","name":"%s","text":"%s"}\n' "$1" "${2//[\"\\]/}" >>"$BENCH_RESULTS"; }
 
-bench/install.sh >&2
+[ $# != 0 ] || bench/install.sh >&2 # a single script installs only its own peers
 
 # shellcheck source=.ci/lib/idle
 . .ci/lib/idle
