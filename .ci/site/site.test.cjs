@@ -303,11 +303,11 @@ for (const [device, [width, height]] of Object.entries(devices)) {
     const card = page.locator(".card").nth(5);
     await card.evaluate((element) => element.scrollIntoView({ block: "center" }));
     await page.waitForFunction((image) => image.naturalWidth > 0, await card.locator("img").elementHandle());
-    for (const colorScheme of ["light", "dark"]) {
-      await page.emulateMedia({ colorScheme });
-      await page.locator(`body[data-md-color-scheme=${schemes[colorScheme]}]`).waitFor();
-      await page.screenshot({ path: `bin/site-pictures/${device}-gallery-${colorScheme}.png`, animations: "disabled" });
-    }
+    const picture = (name) => page.screenshot({ path: `bin/site-pictures/${device}-gallery-${name}.png`, animations: "disabled" });
+    await picture("light");
+    await page.getByTitle("Switch to dark").click();
+    await page.locator(`body[data-md-color-scheme=${schemes.dark}]`).waitFor();
+    await picture("dark");
     await assertAccessible(page);
     await card.click();
     await waitForQuestion(page);
@@ -323,7 +323,7 @@ for (const [device, [width, height]] of Object.entries(devices)) {
     await shows("dark");
     await page.goto("docs/install.html");
     await shows("dark");
-    await page.locator(".md-option:checked").focus();
+    await page.locator(".md-option").first().focus();
     await page.keyboard.press("Enter");
     await shows("light");
     if (device === "phone") {
