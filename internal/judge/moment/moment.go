@@ -54,17 +54,13 @@ type Found struct {
 // Find returns the moment of a step that began and was judged at the given times. If it has not come, the error says
 // what was measured instead.
 func Find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (Found, error) {
-	found, err := find(m, seen, begun, judged)
-	if err == nil || m.Cure == nil || len(m.After) == 0 {
-		return found, err
-	}
 	// The cure of an overload has no fault, although a later check of its task may inject one.
-	if last, faulty := before(seen, nil, begun, judged); faulty {
-		if earlier, missed := find(m, seen[:last+1], begun, judged); missed == nil {
+	if last, faulty := before(seen, nil, begun, judged); faulty && m.Cure != nil && len(m.After) > 0 {
+		if earlier, err := find(m, seen[:last+1], begun, judged); err == nil {
 			return earlier, nil
 		}
 	}
-	return found, err
+	return find(m, seen, begun, judged)
 }
 
 func find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (Found, error) {

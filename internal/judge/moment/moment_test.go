@@ -95,6 +95,14 @@ func TestFind(t *testing.T) {
 	}
 }
 
+func TestACureComesAheadOfTheFaultOfALaterCheck(t *testing.T) {
+	cure := format.Moment{After: []string{"faults == 0"}, When: []string{"failures == 0"}, Cure: &format.Cure{}}
+	seen := run("000000000000000", "        aaaaaaa")
+	found, err := Find(cure, seen, second(0), second(14))
+	require.NoError(t, err)
+	assert.Empty(t, found.In(seen).Faults())
+}
+
 func TestAwaitWaitsForLateStatisticsButNotForEver(t *testing.T) {
 	for failures, comes := range map[string]bool{"0999999999999": true, "0000000099999": false} {
 		synctest.Test(t, func(t *testing.T) {
