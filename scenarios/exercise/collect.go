@@ -294,6 +294,9 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 			}
 		}
 		if done.Err != nil && done.Output != "" && check.VerdictOf(done.Err) == expect.Fails {
+			if hasNumber(done.Output, format.Command(*s.Run)) {
+				return undo, fmt.Errorf("run in %s: %w", s.Run.Node, done.Err)
+			}
 			return undo, fmt.Errorf("run in %s: %w: %s", s.Run.Node, done.Err, check.FirstLine(done.Output))
 		}
 		if done.Err != nil {
@@ -301,4 +304,9 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 		}
 	}
 	return undo, nil
+}
+
+// hasNumber reports whether an output has the number that its command reads. An error then already quotes that number.
+func hasNumber(output string, c format.Command) bool {
+	return check.Judge(c, check.Output{Exit: c.Exit, Text: output}).Value != nil
 }

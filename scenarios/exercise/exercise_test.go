@@ -277,6 +277,14 @@ func TestAStepThatFailsFailsItsCheck(t *testing.T) {
 	require.Contains(t, result.Checks[0].Why, "nobody")
 }
 
+func TestAStepWithAWrongNumberQuotesNoOtherOutput(t *testing.T) {
+	run := format.Command{Node: "redis-1", Match: `^(\d)`, Number: &format.Range{Min: new(3.0)}}
+	check := format.Check{Text: "t", Expect: "errors == 0", Steps: []format.Step{{Run: &run}}}
+	ex := format.Exercise{ID: "x", Do: &format.Do{Checks: []format.Check{check}}}
+	result := attempt(t, &sandbox{keys: 2833}, ex, "", Options{})
+	require.Equal(t, "run in redis-1: 2 is not at least 3", result.Checks[0].Why)
+}
+
 func TestAnEditTaskLooksAtTheFilesOfTheCopy(t *testing.T) {
 	ex := format.Exercise{ID: "edit", Points: 2, Edit: &format.Edit{Files: []string{"twemproxy.yml"}, Checks: []format.Check{
 		{Text: "ejects", File: &format.FileCheck{Path: "twemproxy.yml", Match: `auto_eject_hosts:\s*true`}},
