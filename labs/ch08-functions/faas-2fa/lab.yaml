@@ -139,22 +139,22 @@ lesson:
       mark: logins that wait
       text: The gateway rejects every message, so the logins wait in the queue for another attempt.
   - show: The same loss, with an idempotency key
-    view: gateway
+    view: phones
     variant: careful
     claims:
       - {text: "the request was repeated, but Bob has one message", match: '(?m)^records +1\s+duplicates +0\s+replayed +1\s'}
     moment:
-      when: ["stat:ledger_replayed{node=sms} == 1", "stat:ledger_duplicates{node=sms} == 0"]
+      when: ["stat:ledger_replayed{node=sms} == 1", "stat:messages{user=bob} == 1", "stat:messages{user=bob, code=current} == 1"]
       window: 1s
-      mark: retries
-      text: The gateway has recognized the retry by its key, and has sent no second message.
+      mark: bob
+      text: The response was lost again, but the gateway has recognized the retry by its key. Bob has one message, and its code works.
+      cure: {of: One lost response, figure: codes that do not work, value: "stat:messages{code=other}"}
   - exercise: once
     view: phones
     moment:
       when: ["stat:ledger_replayed{node=sms} > 4", "stat:messages{code=other} == 0", "stat:messages{code=current} > 2"]
       window: 1s
       text: Responses are still lost, but each user gets one message, and its code works.
-      cure: {of: One lost response, figure: codes that do not work, value: "stat:messages{code=other}"}
 
 answers: answers.yaml
 exercises:

@@ -221,7 +221,7 @@ faas-2fa:
     For each login, a function generates a code, stores it under the user's name, and sends it by SMS. One message
     arrives, but the gateway's response is lost, so the function runs again. What do the two messages contain?
   cure:
-    step: once
+    step: The same loss, with an idempotency key
     change: The function now keeps its code, and sends an *idempotency key* that is the same in each attempt.
 
 faas-signup:
