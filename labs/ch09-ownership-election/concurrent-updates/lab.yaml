@@ -64,14 +64,21 @@ views:
       - {value: "stat:tally_conflicts_total_per_second", row: see a conflict and retry, part: retry}
     tones: {correct: good, lost: bad, retry: warn}
   - name: audits
-    title: what became of the additions that the replicas acknowledged
+    title: what became of the acknowledged additions
     widget: levels
     series:
-      - {value: "stat:tally_audit{outcome=counted}", row: "{clients} clients", part: counted}
+      - &counted {value: "stat:tally_audit{outcome=counted}", row: "{clients} clients", part: counted}
       - {value: "stat:tally_audit{outcome=lost}", row: "{clients} clients", part: lost}
+    tones: {counted: good, lost: bad}
+    note: &latest the latest audit for each number of clients
+  - name: attempts
+    title: the attempts that 300 additions have needed
+    widget: levels
+    series:
+      - *counted
       - {value: "stat:tally_audit{outcome=repeated}", row: "{clients} clients", part: failed attempts}
-    tones: {counted: good, lost: bad, failed attempts: warn}
-    note: the latest audit for each number of clients
+    tones: {counted: good, failed attempts: warn}
+    note: *latest
 
 lesson:
   - show: A number and its version
@@ -101,10 +108,12 @@ lesson:
   - exercise: lose-nothing
     view: audits
     moment:
+      after: ["faults == 0"] # a later check kills a replica
       when: ["stat:tally_audit{clients=12, outcome=lost} == 0", "stat:tally_audit{clients=12, outcome=counted} > 0"]
       window: 1s
       mark: 12 clients
       text: The same twelve clients add again, and every addition is counted.
+      cure: {of: how-many-are-lost, figure: additions that are lost, value: "stat:tally_audit{clients=12, outcome=lost}"}
   - show: Replicas that compare
     view: writes
     variant: compare
@@ -116,7 +125,7 @@ lesson:
       mark: see a conflict and retry
       text: No write replaces a newer value any more. The replica tries again instead.
   - exercise: what-it-costs
-    view: audits
+    view: attempts
     moment:
       when: ["stat:tally_audit{clients=12, outcome=repeated} > 500", "stat:tally_audit{clients=12, outcome=lost} == 0"]
       window: 1s

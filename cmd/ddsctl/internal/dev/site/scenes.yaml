@@ -269,7 +269,7 @@ concurrent-updates:
     Three replicas count votes: they read a number from etcd, add one, and write it back. Twelve clients vote for the
     same candidate without a pause, and every vote is acknowledged. What percentage of these votes is lost?
   cure:
-    step: Replicas that compare
+    step: lose-nothing
     change: "The replicas now use *compare-and-swap*: they write only if the number has not changed since they read it."
 
 video-thumbnailer:
