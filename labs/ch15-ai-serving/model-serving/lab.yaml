@@ -130,6 +130,11 @@ lesson:
   - exercise: patient
     view: batches
     nodes: [queue]
+    moment:
+      when: ["stat:in_queue{node=queue} > 0.2", "stat:in_queue{node=queue} < 0.9", "succeeded < 1"]
+      window: 8s
+      mark: in the queue
+      text: The servers have little to do, and yet each file waits in the queue for others, which do not come.
   - show: A smaller model
     view: servers
     nodes: [model-2]

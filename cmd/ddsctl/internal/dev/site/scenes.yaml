@@ -372,14 +372,15 @@ tracing:
     change: With *head sampling*, the first service chooses a few requests at random. That misses most slow ones.
 
 model-serving:
-  exercise: loading
+  exercise: one-by-one
+  covered: true
   ask: >-
-    A queue sends four files per second to whichever of two model servers is free. A call to `model-1` takes a second.
-    `model-2` is restarted, and returns an error at once until it has loaded its model. What percentage of the files
-    fails in that time?
+    A queue sends files to two model servers, one file per call. A server gets its next call when it has responded.
+    Users send four files per second. Then the servers move far away, so that each call takes a second. How many files
+    per second are classified?
   cure:
-    step: ready
-    change: The queue now asks each server whether it is ready. Then `model-2` is restarted.
+    step: batch
+    change: A call now carries a *batch* of all files that wait. Then the servers move just as far away.
 
 retrieval:
   exercise: found
