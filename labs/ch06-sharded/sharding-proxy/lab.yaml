@@ -72,6 +72,16 @@ views:
     series:
       - {value: "stat:owner{way=consistent}", row: "{way}", part: "{shard}", key: "{page}"}
     note: *sample
+  - name: misses
+    title: which requests reach the store
+    widget: shares
+    unit: /s
+    series:
+      - {value: "answered{by=HIT}", row: all readers, part: cache}
+      - {value: "answered{by=MISS}", row: all readers, part: store}
+      - {value: "answered{by=HIT}", row: "{workload}", part: cache}
+      - {value: "answered{by=MISS}", row: "{workload}", part: store}
+    tones: {cache: good, store: warn}
 
 lesson:
   - show: A page and its shard
@@ -84,7 +94,7 @@ lesson:
     view: ring
     moment:
       after: ["stat:owner{way=consistent, shard=shard-1|shard-2|shard-3} > 110"]
-      when: ["stat:owner{way=consistent, shard=shard-4} > 15", "answered{workload=consistent, by=MISS} < 55"]
+      when: ["stat:owner{way=consistent, shard=shard-4} > 2", "answered{workload=consistent, by=MISS} < 55"]
       window: 1s
       mark: consistent
       text: The fourth shard has got its part of the pages, and most pages are still on the shard that had them.
@@ -93,7 +103,7 @@ lesson:
     moment:
       after: ["stat:owner{way=modulo, shard=shard-1|shard-2|shard-3} > 110"]
       when:
-        - "stat:owner{way=modulo, shard=shard-4} > 15"
+        - "stat:owner{way=modulo, shard=shard-4} > 2"
         - "answered{workload=modulo, by=MISS} > 65"
         - "answered{workload=consistent, by=MISS} < 55"
       window: 1s
@@ -101,8 +111,14 @@ lesson:
       main: true
       text: With the remainder, a fourth shard moves most of the pages. On the ring, most of them stay.
   - exercise: what-the-store-pays
-    view: owners
+    view: misses
     nodes: [store]
+    moment:
+      before: ["answered{by=MISS} < 5", "answered{by=HIT} > 150"]
+      when: ["answered{by=MISS} > 80", "answered{by=HIT} > 80"]
+      window: 2s
+      mark: all readers
+      text: The store had nothing to do. Now it gets a request for every page that has moved.
   - show: The list of shards
     nodes: [proxy]
     claims:
