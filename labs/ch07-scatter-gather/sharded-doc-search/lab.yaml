@@ -90,6 +90,15 @@ views:
       - {value: "answered{by=complete|partial}", row: answers, part: "{by}"}
       - {value: failures, row: answers, part: failed}
     tones: {missing: bad, complete: good, partial: warn, failed: bad}
+  - name: leaves
+    title: which leaves answer, and what readers get
+    widget: shares
+    unit: /s
+    series:
+      - {value: "outcomes{from=root, to=leaf-*, outcome=ok}", row: searches, part: "{to}"}
+      - {value: "answered{by=complete|partial}", row: answers, part: "{by}"}
+      - {value: failures, row: answers, part: failed}
+    tones: {complete: good, partial: warn, failed: bad}
 
 lesson:
   - show: Every leaf answers
@@ -98,8 +107,13 @@ lesson:
       - {text: queries from users, expect: "achieved{workload=readers} > 32/s", and: "achieved{workload=readers} < 48/s"}
       - {text: requests to leaf-1, expect: "rate{from=root,to=leaf-1} > 32/s", and: "rate{from=root,to=leaf-1} < 48/s"}
   - exercise: missing
-    view: parts
+    view: leaves
     nodes: [root, leaf-3]
+    moment:
+      when: ["state{node=leaf-3, state=down} == 1", "answered{by=partial} > 10", "answered{by=complete} == 0"]
+      window: 1s
+      mark: answers
+      text: No other leaf has the verses of leaf-3, so the answers lack them.
   - exercise: stuck
   - show: A frozen leaf
     view: parts
@@ -119,12 +133,13 @@ lesson:
       main: true
       text: The root gives up on the frozen leaf, and answers without its verses.
   - exercise: copies
-    view: parts
+    view: leaves
     moment:
-      when: ["state{node=leaf-*, state=down} == 1", "answered{by=complete} > 15", "answered{by=partial} == 0"]
+      when: ["state{node=leaf-3, state=down} == 1", "answered{by=complete} > 15", "answered{by=partial} == 0"]
       window: 4s
       mark: answers
-      text: A leaf is dead, but another one has a copy of its verses, so the answers stay complete.
+      text: leaf-3 is dead, but another leaf has a copy of its verses, so the answers stay complete.
+      cure: {of: missing, figure: partial answers, value: "answered{by=partial}", unit: /s}
   - show: Divided by word
     view: parts
     variant: by-word

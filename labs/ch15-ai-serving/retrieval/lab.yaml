@@ -81,6 +81,15 @@ views:
       - {value: "stat:missed_percent", row: of 100 users, part: wrong}
     tones: {200 OK: good, error: bad, find their verse: good, wrong: bad}
     note: the last row is a sample of 30 users
+  - name: responses
+    title: which index server is asked, and what users get
+    widget: shares
+    unit: /s
+    series:
+      - {value: "outcomes{from=answers, to=index-*, outcome=ok}", row: searches, part: "{to}"}
+      - {value: succeeded, row: responses, part: 200 OK}
+      - {value: failures, row: responses, part: error}
+    tones: {200 OK: good, error: bad}
   - name: age
     title: how long ago each index server read the library
     widget: levels
@@ -97,7 +106,12 @@ lesson:
       - {text: percentage of the users who find their verse, expect: "last(stat:found_percent{node=answers}) > 85"}
     window: 2s
   - exercise: errors
+    view: responses
     nodes: [answers, index-2]
+    moment:
+      when: ["state{node=index-2, state=down} == 1", "failures == 0", "succeeded > 0"]
+      mark: responses
+      text: An index server is dead, and every user still gets a response.
   - exercise: found
     view: found
     nodes: [answers, index-2]
