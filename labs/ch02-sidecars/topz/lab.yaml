@@ -134,6 +134,7 @@ lesson:
       window: 2s
       mark: redis-server
       text: The cache now shares the namespace, so topz sees its process too.
+      cure: {of: which-one, figure: processes that topz sees, value: "stat:topz_cpu_cores{process!=fetch} >= 0"}
 
 answers: answers.yaml
 exercises:

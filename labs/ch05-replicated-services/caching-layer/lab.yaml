@@ -92,6 +92,15 @@ views:
       - {value: "rate{from=cache, to=front}", row: fetches of the page, part: fetches, unit: /s}
       - {value: "waiting{from=cache, to=front}", row: fetches at once, part: fetches}
     tones: {visitors: good, fetches: warn}
+  - name: waits
+    title: who has to wait while the front page is fetched
+    widget: levels
+    unit: /s
+    series:
+      - {value: "succeeded{workload=visitors}", row: visits of the front page, part: visits}
+      - {value: "stat:coalesced_per_second{node=cache}", row: requests that wait, part: wait}
+    tones: {visits: good, wait: warn}
+    note: a few of those that wait are lookups of words
   - name: queues
     title: misses that get past the cache, and wait behind it
     widget: levels
@@ -147,6 +156,12 @@ lesson:
       mark: front page
       text: "The front page has hardly any misses: visitors who wait for somebody else's fetch count as hits."
   - exercise: grace
+    view: waits
+    moment:
+      when: ["stat:coalesced_per_second{node=cache} < 4", "succeeded{workload=visitors} > 30", "p99{workload=visitors} < 0.1"]
+      mark: requests that wait
+      text: Visitors get the old page while the new one is fetched, so they no longer wait.
+      cure: {of: gathered, figure: requests that wait, value: "stat:coalesced_per_second{node=cache}", unit: /s}
   - show: A stampede
     view: front
     variant: stampede

@@ -116,6 +116,7 @@ lesson:
       when: ["stat:keys{node=cache-*} > 650", "stat:keys{node=cache-4} > 80"]
       mark: cached
       text: cache-4 fills up, and the shards together hold more of the 900 pages.
+      cure: {of: hit-rate, figure: cached, value: "stat:keys{node=cache-*}", unit: pages}
 
 answers: answers.yaml
 exercises:

@@ -83,6 +83,7 @@ lesson:
       window: 4s
       mark: of whole queries
       text: The root asks a second leaf if the first one takes long, and few queries are slow any more.
+      cure: {of: fifty, figure: slow queries, value: "stat:search_speed_total_per_second{of=root, speed=slow}", unit: /s}
   - show: Fast and slow queries
     view: query
     claims:

@@ -147,11 +147,12 @@ ssl-termination:
   cure: {step: one-secret, change: Both servers get the same key for their tickets.}
 
 sharded-memcache:
-  exercise: a-shard-less
+  exercise: hit-rate
   covered: true
   ask: >-
-    Three shards of a cache have room for 63 % of a site's pages, which readers request equally often. One shard is cut
-    off, and no other takes over its keys. What percentage of the requests does the cache still answer?
+    A cache has three shards, each with room for 188 pages. Every page belongs to one shard. Readers request 900 pages,
+    all equally often. What percentage of their requests does the cache answer?
+  cure: {step: fourth-shard, change: The proxy gets a fourth shard of the same size.}
 
 sharding-proxy:
   exercise: moved-by-modulo
@@ -236,10 +237,11 @@ faas-signup:
     waiting.
 
 etcd-cluster:
-  exercise: minority
+  exercise: write-gap
   ask: >-
-    An etcd cluster has three members. `etcd-1` is cut off from the other two, but not from its clients. A client sends
-    it a write. What response does the client get?
+    An etcd cluster has three members, and its leader is killed. A follower starts an election if it hears no heartbeat
+    during its timeout, which each picks at random between 3 and 6 s. For how many milliseconds can nobody write?
+  cure: {step: faster, change: The members get a shorter election timeout. Then the leader is killed.}
 
 etcd-locks:
   exercise: ever-two
@@ -297,6 +299,9 @@ event-patterns:
   ask: >-
     Events pass through a copier, a filter and a splitter, with a Kafka topic between each two. The splitter dies, and
     events keep coming. What do the two stages before it do?
+  cure:
+    step: The stage comes back
+    change: The splitter is started again. Kafka has kept its events, and the position up to which it had read.
 
 kafka-pubsub:
   exercise: no-leader
