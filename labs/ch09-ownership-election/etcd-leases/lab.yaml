@@ -70,6 +70,15 @@ views:
     tones: {owner: good, waits: idle, old owner in: bad, unused: idle, renewed: cyan, runs out: warn, expired: bad}
     exclusive: owner
     note: a short gap may be missed
+  - name: gap
+    title: how long the vault had no owner
+    widget: levels
+    unit: ms
+    of: 3000
+    series:
+      - {value: "stat:vault_gap_ms", row: vault, part: gap}
+    tones: {gap: warn}
+    note: a full row is as long as the lease
 
 lesson:
   - show: An owner that renews
@@ -81,13 +90,13 @@ lesson:
         expect: "avg(stat:contender_renewals_total_per_second{node=contender-1}) > 0.6"
         and: "avg(stat:contender_renewals_total_per_second{node=contender-1}) < 1.4"
   - exercise: cut-off
-    view: owners
+    view: gap
     moment:
       after: ["stat:contender_holds{node=contender-1} == 1"]
-      when: ["stat:contender_holds{node=contender-1} == 0"]
+      when: ["stat:contender_holds{node=contender-1} == 0", "stat:vault_gap_ms > 0"]
       window: 1s
-      mark: contender-1
-      text: The owner cannot renew its lease, so it stops by its own clock.
+      mark: vault
+      text: The owner stops by its own clock, and the next one can begin only when the lease has expired.
   - exercise: longer-lease
     view: owners
     moment:
