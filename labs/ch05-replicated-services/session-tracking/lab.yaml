@@ -134,7 +134,12 @@ lesson:
       window: 2s
       text: A replica is dead again, but on the ring, most readers stay where they are.
   - exercise: on-return
-    view: readers
+    view: sessions
+    moment:
+      after: ["state{node=replica-2, state=down} == 1"]
+      when: ["faults == 0", "answered{workload=readers, by=new} > 5", "answered{workload=readers, by=kept} > 40"]
+      window: 2s
+      text: The replica is back with an empty memory, so its readers lose their sessions a second time.
   - exercise: one-address
   - show: Choose by address
     view: school

@@ -77,6 +77,11 @@ lesson:
       - {text: the root sent five requests to leaves, prints: '(?m)^asked +5$'}
   - exercise: four-words
     view: query
+    moment:
+      when: ["p50{workload=readers} < 0.07", "succeeded > 3"]
+      window: 2s
+      mark: root
+      text: The four lookups run at the same time, so a query takes little longer than one of them.
   - show: One leaf for comparison
     claims:
       - {text: one leaf found the same six verses, prints: '(?ms)^total +6$.*^asked +1$'}
