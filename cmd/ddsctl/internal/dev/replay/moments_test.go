@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -35,6 +37,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 	isMain := func(f Frame) bool { return f.Step != nil && f.Step.Found.Main }
 	assert.True(t, slices.ContainsFunc(frames, isMain), "no moment of the lesson has main: true")
 	showsItsCure(t, s, transcript)
+	holdsItsNumbers(t, s, frames)
 	drawn := strings.Split(transcript, "\n# ")
 	drawn = drawn[len(drawn)-len(frames):]
 	for i, f := range frames {
@@ -46,6 +49,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 			continue
 		}
 		showsItsVerdict(t, s, r, f, drawn[i])
+		comparesFairly(t, s, f)
 		_, view, _ := strings.Cut(drawn[i], "\n─ ")
 		view = view[:max(strings.LastIndex(view, "\n▶ "), 0)] // its sentence
 		assert.Regexp(t, filled, view, "the view is empty in %s", drawn[i])
@@ -69,7 +73,7 @@ func showsItsVerdict(t *testing.T, s Subject, r recording.Recording, f Frame, dr
 	ex := all[slices.IndexFunc(all, func(ex format.Exercise) bool { return ex.ID == f.Step.Name })]
 	verdict, value := exercise.Grade(ex, evidence).Checks[0].Measured, ex.Predict.Number.Measure.Value
 	assert.Contains(t, drawn, "measured: "+verdict)
-	if value == "" || s.Lab == "sharding-proxy" { // its view knows the owner of a page only seconds after the verdict
+	if value == "" {
 		return
 	}
 	found := f.Step.Found
@@ -86,6 +90,65 @@ func showsItsVerdict(t *testing.T, s Subject, r recording.Recording, f Frame, dr
 		measured, _ := lesson.Predicted(ex, verdict)
 		assert.InDelta(t, measured, shown, percentagePoints, drawn)
 	}
+}
+
+// undrawn lists the questions whose number no view can show, because the lab's metrics do not have it.
+var undrawn = map[string][]string{
+	"config-sidecar":     {"how-fast"},                       // it is over between two Snapshots
+	"event-patterns":     {"never-arrives"},                  // the stages also count other events than visits
+	"image-pipeline":     {"how-well"},                       // a command examines files
+	"model-serving":      {"canary"},                         // a command examines files
+	"kafka-pubsub":       {"one-disk"},                       // a command compares single records
+	"prometheus-adapter": {"hit-ratio", "price-of-watching"}, // averages over the time before their steps
+}
+
+// holdsItsNumbers checks that each question about a number has a frame.
+func holdsItsNumbers(t *testing.T, s Subject, frames []Frame) {
+	for _, ex := range s.Opened.Format.Exercises {
+		if ex.Predict != nil && ex.Predict.Number != nil {
+			held := slices.ContainsFunc(frames, func(f Frame) bool { return f.Step != nil && f.Step.Name == ex.ID })
+			assert.NotEqual(t, slices.Contains(undrawn[s.Lab], ex.ID), held, "%s needs a moment, or a reason", ex.ID)
+		}
+	}
+}
+
+// otherFault lists the tasks whose checks still inject another fault than the step that they cure.
+var otherFault = map[string]string{"sharded-redis": "eject", "doc-search": "hedge", "replicated-service": "probe"}
+
+// comparesFairly checks that both halves of a cure have the same fault on the same node, and the same traffic.
+func comparesFairly(t *testing.T, s Subject, f Frame) {
+	found := f.Step.Found
+	if found.Without == nil || otherFault[s.Lab] == f.Step.Name {
+		return
+	}
+	without, with := found.Without, found.In(f.Seen)
+	replica := regexp.QuoteMeta(lastFault(without)) + `(-\d)?` // the fix may have replicated the node
+	assert.Regexp(t, "^"+replica+"$", lastFault(with), "the faults of the cure %s", f.Step.Name)
+	tooShort := min(without.Found.Averaging(), found.Averaging()) < time.Second // to tell a rate
+	if tooShort || s.Lab == "rate-limiting" {                                   // its fix is to send less
+		return
+	}
+	// Requests arrive at random, and a frame covers only a few seconds of them.
+	noise := 4 + 0.35*max(asked(without), asked(with))
+	assert.InDelta(t, asked(without), asked(with), noise, "the traffic of the cure %s", f.Step.Name)
+}
+
+// asked returns how many requests per second all workloads were to send at a moment.
+func asked(s *moment.Scene) (sum float64) {
+	for _, t := range s.Averaged().Traffic {
+		sum += t.Steady.Asked
+	}
+	return sum
+}
+
+// lastFault describes the fault that the heading of a cure names.
+func lastFault(s *moment.Scene) string {
+	faults := s.Faults()
+	if len(faults) == 0 {
+		return ""
+	}
+	f := faults[len(faults)-1]
+	return f.Kind + " " + f.Detail + " " + f.Target
 }
 
 // showsItsCure checks that a lesson of the short path compares a figure without and with the fix.
