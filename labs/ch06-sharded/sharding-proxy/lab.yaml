@@ -114,7 +114,7 @@ lesson:
     view: misses
     nodes: [store]
     moment:
-      before: ["answered{by=MISS} < 5", "answered{by=HIT} > 150"]
+      after: ["answered{by=MISS} < 5", "answered{by=HIT} > 150"]
       when: ["answered{by=MISS} > 80", "answered{by=HIT} > 80"]
       window: 2s
       mark: all readers

@@ -110,7 +110,7 @@ lesson:
     view: leaves
     nodes: [root, leaf-3]
     moment:
-      when: ["state{node=leaf-3, state=down} == 1", "answered{by=partial} > 10", "answered{by=complete} == 0"]
+      when: ["outcomes{from=root, to=leaf-3, outcome=ok} < 1", "answered{by=partial} > 10", "answered{by=complete} == 0"]
       window: 1s
       mark: answers
       text: No other leaf has the verses of leaf-3, so the answers lack them.
