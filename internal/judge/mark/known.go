@@ -82,11 +82,13 @@ func (c *link) hasKnownCause() bool {
 	return c.covers(c.faultAt) || c.from.brokenAt.Equal(c.seen) || c.covers(c.to.dependedAt)
 }
 
-// hasRecovered reports whether the target of a link answers every request again, while the link's figures still cover
-// the time in which it was broken. Requests from that time may end much later, without a response.
+// giveUpWithin is how long after a node's recovery its callers may still give up requests that they sent before.
+const giveUpWithin = 10 * time.Second
+
+// hasRecovered reports whether the target of a link answers again, and the last failure can be from before that.
 func (c *link) hasRecovered() bool {
 	wasBroken := c.covers(c.to.brokenAt) && !c.to.brokenAt.Equal(c.seen)
-	return wasBroken && c.Latest.Ended > 0 && c.Latest.Failed == 0
+	return wasBroken && answers(c.Latest) > 0 && c.failedAt.Sub(c.to.brokenAt) <= giveUpWithin
 }
 
 // isConclusive reports whether the trouble on a link is enough to name a cause. It is not if the machine was busy, or

@@ -83,7 +83,8 @@ func TestRequestsThatWereLostBeforeANodeRecoveredLeaveNoMark(t *testing.T) {
 		last, _ := marks(play(phases...))
 		return last
 	}
-	require.NotEmpty(t, marked(healthy, offline, losing))
+	require.Empty(t, marked(healthy, offline, losing))
 	require.Empty(t, marked(healthy, offline, losing, answering))
+	require.NotEmpty(t, marked(healthy, offline, losing, losing, losing, losing), "the failures go on")
 	require.NotEmpty(t, marked(healthy, losing, answering), "nothing explains those failures")
 }

@@ -132,6 +132,9 @@ func (l *lab) add(c *link, seen telemetry.Link) {
 		c.Requests = *seen.Requests
 		c.operations = operationsOf(c.Requests)
 	}
+	if c.Latest.Failed > 0 {
+		c.failedAt = c.seen
+	}
 	c.overlookCancelled()
 	c.overlookHangUp()
 	c.listen(l.seconds)

@@ -11,9 +11,10 @@ import (
 // linkState is what is remembered about a link.
 type linkState struct {
 	past
-	seen    time.Time
-	faultAt time.Time // when it last had a fault
-	busyAt  time.Time // when a busy machine could last explain its symptom
+	seen     time.Time
+	faultAt  time.Time // when it last had a fault
+	failedAt time.Time // when a request last failed
+	busyAt   time.Time // when a busy machine could last explain its symptom
 	// In seconds: for how long requests have waited without any response, for how long more of them have waited than
 	// usual, and for how long the link has had a symptom that harms nobody.
 	silence, backlog, harmless float64
