@@ -43,7 +43,7 @@ func TestTheAnimationShowsAShardThatDiesAndIsHealed(t *testing.T) {
 	const healthy = `● 5 up +\d+/s +errors 0 %`
 	assert.Regexp(t, healthy, screens[0])
 	assert.NotEqual(t, screens[0], screens[3], "the traffic moves")
-	assert.Regexp(t, healthy, screens[len(screens)-1])
+	assert.Regexp(t, "(?s)"+healthy+".*no faults", screens[len(screens)-1])
 	failing := regexp.MustCompile(`(?s)errors [1-9]\d %.*✗ redis-2.*failed \d+ %.*inject kill.* redis-2`)
 	assert.True(t, slices.ContainsFunc(screens, failing.MatchString))
 	assert.NotContains(t, strings.Join(screens, ""), "busy", "record it on an idle machine")
@@ -53,6 +53,7 @@ func TestTheAnimationHasTheWordsOfTheDashboard(t *testing.T) {
 	screens := animationScreens(t)
 	today := replayAnimation(t, screens)
 	assert.Empty(t, phrasesMissing(screens, today), "the dashboard no longer says this: run `make animation`")
+	assert.NotContains(t, today, "redis-2 fails", "the healed shard has a mark")
 
 	for _, changed := range []string{"no faults", "u undoes it", "which shard", "fault heal"} {
 		assert.NotEmpty(t, phrasesMissing(screens, strings.ReplaceAll(today, changed, "other words")), changed)
