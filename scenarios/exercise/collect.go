@@ -294,7 +294,7 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 			}
 		}
 		if done.Err != nil && done.Output != "" && check.VerdictOf(done.Err) == expect.Fails {
-			if hasNumber(done.Output, format.Command(*s.Run)) {
+			if hasNumber(done.Output, *s.Run) {
 				return undo, fmt.Errorf("run in %s: %w", s.Run.Node, done.Err)
 			}
 			return undo, fmt.Errorf("run in %s: %w: %s", s.Run.Node, done.Err, check.FirstLine(done.Output))
