@@ -39,6 +39,7 @@ func (d *Dialer) DialContext(ctx context.Context, network, address string) (net.
 		if !errors.Is(err, syscall.EADDRINUSE) && !errors.Is(err, syscall.EADDRNOTAVAIL) {
 			return conn, err
 		}
+		d.next.Store(rand.Uint32N(ports)) // another lab's dialer has probably used the following ports, too
 	}
 	return nil, err
 }
