@@ -126,7 +126,7 @@ lint: lint-imports ## run golangci-lint, which also checks the import rules, act
 	if git cat-file -e $(WIDTH_SINCE) 2>/dev/null; then "$$(.ci/tool golangci-lint)" run --enable-only lll --new-from-rev $(WIDTH_SINCE); \
 	else echo "the width of lines was not checked, because this checkout lacks the commit $(WIDTH_SINCE)"; fi
 	"$$(.ci/tool actionlint)" .github/workflows/*.yml
-	shellcheck -x $(filter-out %.txt %.toml %.js %.cjs %.css %.html %.yml,$(shell find .ci -type f)) $(wildcard bench/*.sh bench/*/*.sh images/*/files/*-program cmd/ddsctl/internal/learn/*/*.sh)
+	shellcheck -x $(filter-out %.txt %.toml %.js %.cjs %.css %.html %.svg %.yml,$(shell find .ci -type f)) $(wildcard bench/*.sh bench/*/*.sh images/*/files/*-program cmd/ddsctl/internal/learn/*/*.sh)
 	.ci/lint/python
 	.ci/lint/javascript
 	.ci/lint/java
