@@ -35,7 +35,7 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 		n.strains = nil
 		if n.present && !s.FiguresOnly {
 			for _, found := range m.marks.Of(name) {
-				n.strains = append(n.strains, n.strainFor(found))
+				n.strains = append(n.strains, m.strainFor(n, found))
 			}
 		}
 		n.severity = n.need()
@@ -49,12 +49,11 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 	}
 }
 
-// strainFor returns a mark as it is drawn. Its percentage is that of the node's links, which may cover another period
-// than the mark.
-func (n *node) strainFor(found mark.Mark) Strain {
-	counted := found.Kind == mark.Fails || found.Kind == mark.Rejects
-	if share := n.inbound.errors(); counted && share > 0 {
-		found.Text = found.Kind.WithShare(share)
+// strainFor returns a mark as it is drawn. Its percentages are those of the node's links, which may cover another
+// period than the mark.
+func (m *Memory) strainFor(n *node, found mark.Mark) Strain {
+	if l := m.links[linkName{found.Caller, n.Name}]; l != nil {
+		found = found.WithShares(n.inbound.errors(), l.load.errors())
 	}
 	return Strain{Word: string(found.Kind), Text: found.Text, Reason: found.Reason, Cause: found.Cause}
 }

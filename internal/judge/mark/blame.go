@@ -89,10 +89,13 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 		return
 	}
 	if s.rejected {
-		f.rejects[c.to] = Mark{Kind: Rejects, Text: Rejects.WithShare(s.share), Reason: sentence(s)}
+		f.rejects[c.to] = Mark{Kind: Rejects, Text: Rejects.withShare(s.share), Reason: sentence(s), Caller: s.From}
 		return
 	}
 	found := Mark{Kind: s.Kind, Text: text(s), Reason: sentence(s), Cause: c.isConclusive()}
+	if s.Kind == Fails {
+		found.Caller = s.From
+	}
 	f.causes[c.to] = cmp.Or(f.causes[c.to], found)
 }
 
@@ -184,13 +187,13 @@ func (l *lab) servedCaller(c *link, s Symptom) *node {
 	return nil
 }
 
-// WithShare returns the text of a mark for a fraction of the requests, such as "fails 35 %".
-func (k Kind) WithShare(share float64) string { return string(k) + " " + figure.Percent(share) }
+// withShare returns the text of a mark for a fraction of the requests, such as "fails 35 %".
+func (k Kind) withShare(share float64) string { return string(k) + " " + figure.Percent(share) }
 
 func text(s Symptom) string {
 	switch s.Kind {
 	case Fails:
-		return Fails.WithShare(s.share)
+		return Fails.withShare(s.share)
 	case Slow:
 		return "slow: " + figure.Seconds(s.Seconds)
 	default:

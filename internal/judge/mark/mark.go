@@ -14,8 +14,10 @@ package mark
 
 import (
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -45,6 +47,21 @@ type Mark struct {
 	Reason string // one sentence
 	// Cause is true if others suffer from the node, and false if it is only strained, or if that is not certain.
 	Cause bool
+	// Caller is the node whose failed requests the reason counts, or "".
+	Caller string
+}
+
+// WithShares returns a mark about failed requests with the fractions of another period: that of all the node's
+// requests, and that of its Caller's. A reason about only some of the Caller's requests keeps its own figure.
+func (m Mark) WithShares(ofNode, ofCaller float64) Mark {
+	own := strings.TrimPrefix(m.Text, string(m.Kind)+" ")
+	if rest, same := strings.CutPrefix(m.Reason, own); same && ofCaller > 0 {
+		m.Reason = figure.Percent(ofCaller) + rest
+	}
+	if ofNode > 0 {
+		m.Text = m.Kind.withShare(ofNode)
+	}
+	return m
 }
 
 // Tracker finds the marks in consecutive Snapshots, and learns what is usual while there are none. The zero value is

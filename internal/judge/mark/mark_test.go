@@ -232,3 +232,14 @@ func TestCallersThatHangUpOnceMarkNoServer(t *testing.T) {
 	require.Empty(t, marked(10, 0, 0, 0))
 	require.NotEmpty(t, marked(5, 0, 5, 0))
 }
+
+func TestAMarkAndItsReasonHaveOnePercentage(t *testing.T) {
+	failing := func(text, reason string) mark.Mark {
+		return mark.Mark{Kind: mark.Fails, Text: "fails " + text, Reason: reason + " of the GET requests fail."}
+	}
+	whole, oneOperation := failing("35 %", "35 %"), failing("35 %", "100 %")
+	require.Equal(t, failing("40 %", "40 %"), whole.WithShares(0.4, 0.4))
+	require.Equal(t, failing("20 %", "40 %"), whole.WithShares(0.2, 0.4), "another caller is served")
+	require.Equal(t, whole, whole.WithShares(0, 0), "the links have no figure")
+	require.Equal(t, failing("40 %", "100 %"), oneOperation.WithShares(0.4, 0.4))
+}
