@@ -2,11 +2,11 @@ package mechanism
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 )
 
@@ -63,7 +63,8 @@ func (v *View) movedKeys(past history, name string) []line {
 	if moved > 0 {
 		above = above.earlier(v.when(past, earlier.time))
 		above.past = false // the cells make no sense without it
-		below.result = remark{figure.Percent(float64(moved)/float64(len(then))) + " moved", cell.Title}
+		// The keys may be a sample, whose percentage would contradict one that was measured for all of them.
+		below.result = remark{fmt.Sprintf("%d of %d moved", moved, len(then)), cell.Title}
 	}
 	below.draw = func(r cell.Region, key *legend) { v.drawKeys(r, keys, then, now, key) }
 	return []line{above, below}

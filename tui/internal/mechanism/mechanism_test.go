@@ -81,8 +81,8 @@ func TestALabelDiffersFromItsBackground(t *testing.T) {
 // The shares of the shards are the same with both hashes. Only the keys tell them apart.
 func TestKeysShowHowManyHaveMoved(t *testing.T) {
 	for want, shardOf := range map[string]func(key int) int{
-		"75 % moved": func(key int) int { return key % 4 },
-		"25 % moved": func(key int) int { return map[bool]int{true: 3, false: key % 3}[key%4 == 0] },
+		"90 of 120 moved": func(key int) int { return key % 4 },
+		"30 of 120 moved": func(key int) int { return map[bool]int{true: 3, false: key % 3}[key%4 == 0] },
 	} {
 		snapshots := run(30, func(second int, s *telemetry.Snapshot) {
 			proxy := telemetry.Node{Name: "proxy"}
@@ -100,11 +100,13 @@ func TestKeysShowHowManyHaveMoved(t *testing.T) {
 		lines := drawn(ring, snapshots)
 		assert.Regexp(t, `shard-1 33 %.*shard-3 33 %.*19s ago`, lines[0])
 		assert.Contains(t, lines[1], want)
-		cells := []rune(lines[1])
+		cells, _, _ := strings.Cut(lines[1], " "+want)
+		width := len([]rune(cells)) / 3
 		for third := range 3 {
-			assert.Regexp(t, `·.*4|4.*·`, string(cells[third*22:][:22]), "the new shard takes keys from each old one")
+			ofShard := string([]rune(cells)[third*width:][:width])
+			assert.Regexp(t, `·.*4|4.*·`, ofShard, "the new shard takes keys from each old one")
 		}
-		assert.Equal(t, want == "75 % moved", strings.ContainsAny(string(cells[:66]), "123"), "between old shards")
+		assert.Equal(t, want == "90 of 120 moved", strings.ContainsAny(cells, "123"), "between old shards")
 		assert.Regexp(t, `moved.*· stayed.*not all drawn`, lines[2])
 	}
 }

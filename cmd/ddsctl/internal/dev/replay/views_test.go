@@ -77,7 +77,10 @@ func TestSharesAgreeWithTheKeysThatTheShardsLack(t *testing.T) {
 	for _, way := range []string{"consistent", "modulo"} {
 		missing, at := p.measured(t, "moved-by-"+way)
 		const samplingError = 15 // percentage points: the view has seen about sixty pages by then
-		assert.InDelta(t, missing, numberIn(t, p.screen(t, at), way+` .*\n.* ([\d.]+) % moved`), samplingError, way)
+		screen := p.screen(t, at)
+		moved := numberIn(t, screen, way+` .*\n.* (\d+) of \d+ moved`)
+		sampled := numberIn(t, screen, way+` .*\n.* of (\d+) moved`)
+		assert.InDelta(t, missing, 100*moved/sampled, samplingError, way)
 	}
 }
 
