@@ -52,7 +52,7 @@ try:
 
 views:
   - name: colors
-    title: the configuration in etcd, and the one that the application uses
+    title: the configuration in etcd, and in the application
     widget: lanes
     window: 30s
     command: {node: etcd, run: [/ddsctl, node, etcdctl, get, app/config, --metric], every: 1s}

@@ -77,6 +77,17 @@ views:
       - {value: "failures > 0", row: visitors, part: get errors}
       - {value: "succeeded > 0", row: visitors, part: no errors}
     tones: {runs: idle, "Make *": warn, broken: bad, get errors: bad, no errors: good}
+  - name: commits
+    title: the latest commit, and what visitors get
+    widget: lanes
+    window: 30s
+    series:
+      - {value: "stat:commit{subject=Make*quicker}", row: main branch, part: breaks all pages}
+      - {value: "stat:commit{subject=Make*cheaper}", row: main branch, part: breaks some pages}
+      - {value: "stat:commit", row: main branch, part: other}
+      - {value: "failures > 0", row: visitors, part: get errors}
+      - {value: "succeeded > 0", row: visitors, part: no errors}
+    tones: {"breaks *": warn, other: idle, get errors: bad, no errors: good}
 
 lesson:
   - show: The site
@@ -104,6 +115,7 @@ lesson:
     moment:
       after: ["failures > 0"]
       when: ["failures == 0", "succeeded > 0"]
+      window: 5s
       mark: visitors
       main: true
       text: Visitors got errors while the broken commit was deployed, and are served again now.
@@ -132,7 +144,7 @@ lesson:
       mark: visitors
       text: The revert has reached the site, and the errors have ended.
   - exercise: before-not-after
-    view: releases
+    view: commits
     moment:
       after: ["stat:commit{subject=*quicker} > 0"]
       when: ["stat:commit{subject=*cheaper} > 0", "failures == 0", "succeeded > 0"]

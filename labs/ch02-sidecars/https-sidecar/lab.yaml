@@ -84,6 +84,16 @@ views:
       - {value: "opened{from=client}", row: TLS handshakes, part: handshakes}
       - {value: "packets{from=client}", row: packets, part: packets, unit: packets/s}
     tones: {requests: good, handshakes: purple, packets: cyan}
+  - name: outcome
+    title: what clients make of the sidecar's certificate
+    widget: shares
+    unit: /s
+    series:
+      - {value: "succeeded{workload=robots}", row: requests, part: scripts served}
+      - {value: "succeeded{workload!=robots}", row: requests, part: browsers served}
+      - {value: "failures{kind=tls}", row: requests, part: certificate refused}
+      - {value: "failures{kind!=tls}", row: requests, part: no response}
+    tones: {scripts served: cyan, browsers served: good, certificate refused: bad, no response: warn}
 
 lesson:
   - show: One request, two hops
@@ -111,18 +121,18 @@ lesson:
       mark: packets
       text: Each request now opens its own connection, and the handshakes multiply the packets.
   - exercise: who-notices
-    view: clients
+    view: outcome
     moment:
       before: ["failures == 0"]
       when: ["failures{workload=visitors, kind=tls} > 0", "succeeded{workload=visitors} == 0", "succeeded{workload=robots} > 0"]
-      mark: visitors
+      mark: requests
       main: true
-      text: "The certificate has expired: visitors refuse it, while robots, which never check it, notice nothing."
+      text: "The certificate has expired: browsers refuse it, while scripts that never check it notice nothing."
   - exercise: rotate
-    view: clients
+    view: outcome
     moment:
       when: ["succeeded{workload=visitors} > 0", "failures == 0"]
-      mark: visitors
+      mark: requests
       text: The sidecar has a valid certificate, and every kind of client gets its pages again.
       cure: {of: who-notices, figure: requests that fail, value: failures, unit: /s}
 

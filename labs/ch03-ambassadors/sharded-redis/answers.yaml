@@ -64,7 +64,7 @@ eject:
       - {file: twemproxy.yml, old: "auto_eject_hosts: false", new: "auto_eject_hosts: true"}
   wrong:
     - about: the shard that will die is removed by hand
-      edits: [{file: twemproxy.yml, old: "    - redis-3:6379:1 redis-3\n", new: ""}]
+      edits: [{file: twemproxy.yml, old: "    - redis-2:6379:1 redis-2\n", new: ""}]
       fails: all three shards
   explanation: |
     After two failures in a row, the proxy sends the dead shard's keys to the other shards. The errors are gone, except for a few every five

@@ -116,9 +116,11 @@ lesson:
   - exercise: eject
     view: shards
     moment:
-      when: ["outcomes{from=twemproxy, to=redis-3, outcome=ok} < 1", "failures < 10", "succeeded > 150"]
+      before: ["failures < 10", "succeeded > 100"]
+      when: ["state{node=redis-2, state=down} == 1", "failures < 10", "succeeded > 150"]
+      window: 2s
       mark: requests
-      text: redis-3 is dead, but the two remaining shards now answer its requests.
+      text: redis-2 is dead again, but the two remaining shards now answer its requests.
       cure: {of: failing-requests, figure: requests that fail, value: failures, unit: /s}
 
 answers: answers.yaml
@@ -262,7 +264,7 @@ exercises:
       2. Change `my-sharded-redis/twemproxy.yml`. Its comments explain the settings.
       3. Apply the change: `ddsctl lab apply ./my-sharded-redis`
 
-      The check kills `redis-3`. Fewer than one request in ten may then fail.
+      The check kills `redis-2`. Fewer than one request in ten may then fail.
     edit:
       files: [twemproxy.yml]
       settings: [shards.auto_eject_hosts, shards.server_*, shards.timeout]
@@ -283,10 +285,11 @@ exercises:
                 for shard in redis-{1..3}; do ask $shard/6379 "del $keys"; done | awk -F : '$2 + 0 >= 15' | wc -l
             number: {min: 3}
           within: 6s # an earlier attempt may have left a shard ejected
-        - text: with redis-3 dead, fewer than one request in ten fails
+        - text: with redis-2 dead, fewer than one request in ten fails
           steps:
-            - inject: [kill, redis-3]
-            - wait: 1s
+            - until: errors{workload=shop} < 1% for 4s # requests from the restart of the proxy time out after 1 s
+            - inject: [kill, redis-2]
+            - wait: 2s
           expect: errors{workload=shop} < 10%
           window: 3s
     hints:

@@ -65,7 +65,7 @@ try:
 
 views:
   - name: clients
-    title: the requests of each client, and what the limiter does with them
+    title: what the limiter does with the requests of each client
     widget: levels
     unit: /s
     window: 4s # one period of the job

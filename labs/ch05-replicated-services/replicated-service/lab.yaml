@@ -55,7 +55,7 @@ variants:
 
 views:
   - name: replicas
-    title: what each replica does with its lookups, and what readers get
+    title: what each replica does, and what readers get
     widget: lanes
     window: 30s
     series:
@@ -106,9 +106,10 @@ lesson:
   - exercise: probe
     view: replicas
     moment:
-      when: ["stat:dictionary_loaded{node=dictionary-3} == 0", "failures < 1", "succeeded > 60"]
+      before: ["failures < 10", "stat:dictionary_loaded == 3"]
+      when: ["stat:dictionary_loaded{node=dictionary-2} == 0", "failures < 1", "succeeded > 60"]
       mark: readers
-      text: A replica is loading again, but the balancer sends it no readers, so nobody gets an error.
+      text: The same replica is loading again, but the balancer sends it no readers, so nobody gets an error.
       cure: {of: while-it-starts, figure: lookups that fail, value: failures, unit: /s}
   - exercise: one-less
     view: load
@@ -178,7 +179,7 @@ exercises:
       the balancer requests `/readyz` from each replica more than once per second, to check whether it is ready. In HAProxy, `option httpchk METHOD PATH` defines
       the request, and `check inter TIME` on the line `default-server` turns it on. Apply the change (`ddsctl lab apply ./my-replicated-service`).
       The answers to this probe must decide whether a replica gets lookups. The probes must not become a load themselves, and a single lost one must not
-      remove a healthy replica. The check restarts `dictionary-3` and measures while it is loading.
+      remove a healthy replica. The check restarts `dictionary-2` again, and measures while it is loading.
     edit:
       files: [haproxy.cfg]
       all: true
@@ -195,9 +196,10 @@ exercises:
                 grep L7OK <&3 | wc -l
             number: {min: 3}
           within: 4s
-        - text: no lookup fails while dictionary-3 is loading
+        - text: no lookup fails while dictionary-2 is loading
           steps:
-            - inject: [restart, dictionary-3, --grace, 5s]
+            - until: errors{workload=readers} < 1% for 6s # lookups from the restart of the balancer time out after 3 s
+            - inject: [restart, dictionary-2, --grace, 5s]
             # L7STS and L7RSP mean that HAProxy has rejected the status or the body of the probe's response.
             - run:
                 node: balancer
@@ -209,12 +211,12 @@ exercises:
                       { printf 'GET /stats;csv HTTP/1.0\r\n\r\n' >&0; grep -qE 'L7(STS|RSP)'; } <>/dev/tcp/127.0.0.1/8404 && exit
                       sleep 0.1
                     done
-                    echo "the probe does not notice that dictionary-3 is not ready"; exit 1
+                    echo "the probe does not notice that dictionary-2 is not ready"; exit 1
                 timeout: 20s
           expect: errors{workload=readers} < 1.5%
           window: 3s
         # Retries could hide a probe that is too slow, or that decides nothing. The replica's own counters show what it was sent.
-        - text: dictionary-3 got hardly any lookups while it was loading
+        - text: dictionary-2 got hardly any lookups while it was loading
           command:
             node: balancer
             run:
@@ -284,8 +286,8 @@ exercises:
           steps:
             - traffic: {workload: readers, rate: 240}
             - inject: [kill, dictionary-1]
-          settle: 2s
-          window: 4s
+          settle: 4s # no lookup fails until the queue is half a second long
+          window: 12s # lookups arrive at random, so they fail in bursts
           value: errors{workload=readers}
           scale: 100
         tolerance: {absolute: 11}

@@ -130,9 +130,14 @@ lesson:
   - exercise: ring
     view: readers
     moment:
-      when: ["state{node=replica-*, state=down} == 1", "stat:route > 80", "answered{workload=readers, by=new} < 60"]
-      window: 2s
-      text: A replica is dead again, but on the ring, most readers stay where they are.
+      when:
+        - "state{node=replica-2, state=down} == 1"
+        - "stat:route{replica!=replica-2} > 80"
+        - "answered{workload=readers, by=kept} > 45"
+        - "answered{workload=readers, by=new} < 32"
+      window: 7s
+      text: replica-2 is dead again, but on the ring, only its own readers move.
+      cure: {of: by-remainder, figure: sessions lost, value: "answered{workload=readers, by=new}", unit: /s}
   - exercise: on-return
     view: sessions
     moment:
@@ -233,7 +238,22 @@ exercises:
             timeout: 30s
             number: {min: 4}
           within: 3s
-        - text: if a replica dies, only its own sessions are lost
+        - text: when replica-2 dies again, most readers keep their sessions
+          steps:
+            - *all-up
+            # A reader must not find a session that is left from an earlier death.
+            - run: {node: replica-1, run: *forget}
+            - run: {node: replica-2, run: *forget}
+            - run: {node: replica-3, run: *forget}
+            - run: {node: replica-4, run: *forget}
+            - *known
+            - traffic: {workload: readers, rate: 0}
+            - inject: [kill, replica-2]
+            - *noticed
+            - *slowly
+          expect: share{workload=readers,by=new} < 50%
+          window: 8s # a whole round, because readers with similar names lie close together on the ring
+        - text: whichever replica dies, only its own sessions are lost
           steps:
             - *all-up
             - run:
@@ -300,7 +320,7 @@ exercises:
             - *all-up
             - *slowly
           settle: 1ms
-          window: 4s
+          window: 7s
           value: share{workload=readers,by=new}
           scale: 100
         tolerance: {absolute: 12}

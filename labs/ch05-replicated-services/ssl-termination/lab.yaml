@@ -90,7 +90,7 @@ variants:
 
 views:
   - name: handshakes
-    title: "TLS handshakes: only returning clients have a session ticket"
+    title: "TLS handshakes: only returning clients have a ticket"
     widget: levels
     window: 5s
     unit: /s
@@ -103,7 +103,7 @@ views:
       - {value: "failures{workload=strangers}", row: strangers, part: failed}
     tones: {resumed: good, full: warn, failed: bad}
   - name: servers
-    title: requests through each TLS server, and clients that refuse one
+    title: requests through each server, and clients that refuse one
     widget: levels
     draw: history
     window: 30s

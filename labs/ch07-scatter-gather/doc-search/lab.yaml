@@ -94,11 +94,11 @@ lesson:
     nodes: [root, leaf-4]
     claims:
       - {text: median latency of leaf-1, expect: "p50{from=root,to=leaf-1} < 80ms"}
-      - {text: median latency of a query, expect: "p50{workload=readers} > 190ms", and: "p50{workload=readers} < 320ms"}
+      - {text: median latency of a query, expect: "p50{workload=readers} > 310ms", and: "p50{workload=readers} < 480ms"}
       - {text: queries that fail, expect: "errors{workload=readers} < 1%"}
     moment:
       before: ["p50{workload=readers} < 0.15"]
-      when: ["p50{workload=readers} > 0.15", "faults > 0"]
+      when: ["p50{workload=readers} > 0.28", "faults > 0"]
       window: 5s
       mark: leaf-4
       main: true
@@ -168,16 +168,16 @@ exercises:
   - id: slowest
     title: Three fast leaves and a slow one
     text: |
-      One of the four leaves takes 200 ms per lookup instead of 20 ms. What happens to the median latency of a query with four words?
+      One of the four leaves takes 320 ms per lookup instead of 20 ms. What happens to the median latency of a query with four words?
     predict:
       choices:
-        - {key: a, text: "a quarter of the work is slow: it becomes about 65 ms, the mean"}
-        - {key: b, text: "it becomes about 200 ms, the time of the slow lookup"}
+        - {key: a, text: "a quarter of the work is slow: it becomes about 95 ms, the mean"}
+        - {key: b, text: "it becomes about 320 ms, the time of the slow lookup"}
         - {key: c, text: "it stays at about 20 ms: most leaves are fast, and this is the median"}
-        - {key: d, text: "it becomes about 800 ms: each of the four lookups has to wait for that leaf"}
+        - {key: d, text: "it becomes about 1,300 ms: each of the four lookups has to wait for that leaf"}
     hints:
       - text: Can the root tell which documents are in all four lists if it has only three of them?
-      - text: "Try it: `ddsctl fault inject delay 'root->leaf-4' --delay 180ms --for 20s`, then `ddsctl traffic show`"
+      - text: "Try it: `ddsctl fault inject delay 'root->leaf-4' --delay 300ms --for 20s`, then `ddsctl traffic show`"
         cost: 1
 
   - id: dead-leaf

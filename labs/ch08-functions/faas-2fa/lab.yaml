@@ -100,8 +100,8 @@ views:
                   print(f'messages{{user={json.dumps(user, ensure_ascii=False)},code="{code}"}} {count}')
     series:
       - {value: "stat:messages{code=other}", row: "{user}", part: code no longer valid}
-      - {value: "stat:messages{code=current}", row: "{user}", part: the code in Redis}
-    tones: {code no longer valid: bad, the code in Redis: good}
+      - {value: "stat:messages{code=current}", row: "{user}", part: "latest code, valid"}
+    tones: {code no longer valid: bad, "latest code, valid": good}
 
 lesson:
   - show: Start a login

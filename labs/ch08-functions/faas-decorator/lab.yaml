@@ -114,6 +114,16 @@ views:
       - {value: "succeeded{workload=prices} < 0", row: "prices call now and then", part: warm start}
       - {value: "succeeded{workload=rare} < 0", row: "rare calls seldom", part: warm start}
     tones: {warm start: good, cold start: warn}
+  - name: warmth
+    title: which calls have to wait for a new process
+    widget: shares
+    unit: /s
+    window: 5s
+    series:
+      - {value: "answered{workload=shoppers|rare, by=warm}", row: "{workload}", part: finds a warm process}
+      - {value: "answered{workload=shoppers|rare, by=cold}", row: "{workload}", part: waits for a cold start}
+      - {value: "succeeded{workload=rare} < 0", row: rare, part: finds a warm process} # always 0, as above
+    tones: {finds a warm process: good, waits for a cold start: warn}
 
 lesson:
   - show: An incomplete order
@@ -125,7 +135,7 @@ lesson:
   - exercise: currency
   - exercise: rare-is-cold
   - show: Cold and warm
-    view: starts
+    view: warmth
     claims:
       - {text: the response says how the time was spent, prints: 'Server-Timing: .*start'}
       - {text: requests of rare that start cold, expect: "share{workload=rare,by=cold} > 90%"}
@@ -155,7 +165,7 @@ lesson:
       - {text: no process of price is left, prints: '(?m)^price +0 '}
       - {text: no process of cancel is left, prints: '(?m)^cancel +0 '}
   - exercise: keep-one-warm
-    view: starts
+    view: warmth
     moment:
       when: ["stat:function_idle{function=cancel} > 0.7", "answered{workload=rare, by=cold} == 0", "answered{workload=shoppers} > 3"]
       window: 5s

@@ -56,7 +56,7 @@ longer-lease:
       fails: gives up at least 500 ms early
     - about: an owner that outlasts its lease
       edits: [{file: compose.yaml, old: *lease, new: "--ttl, 8s, --give-up, 20s"}]
-      fails: stops before the next one begins
+      fails: gives up at least 500 ms early
     - about: a lease that survives only an outage right after a renewal
       edits: [{file: compose.yaml, old: *lease, new: "--ttl, 5s, --give-up, 4500ms"}]
       fails: just before a renewal

@@ -230,6 +230,24 @@ exercises:
       files: [compose.yaml]
       settings: [services.*.command.--ttl, services.*.command.--give-up]
       checks:
+        - text: each contender gives up at least 500 ms early, in case its clock is slow or its last use is late
+          steps:
+            - run: &margin {node: contender-1, run: &status [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"margin_ms":(\d+)', number: {min: 500}}
+            - run: {<<: *margin, node: contender-2}
+          command: {<<: *margin, node: contender-3}
+        - text: the contenders choose when to renew, which is after a third of the lease
+          file: {path: compose.yaml, match: '^[^#]*--renew\b', absent: true}
+        # The faults below hit only one owner, and cannot choose the worst moment.
+        - text: each contender also outlasts an outage of 3000 ms that starts just before a renewal
+          steps:
+            - run: &outage {node: contender-1, run: *status, match: '"outage_ms":(\d+)', number: {min: 3001}}
+            - run: {<<: *outage, node: contender-2}
+          command: {<<: *outage, node: contender-3}
+        - text: each lease is shorter than 10000 ms, in case its owner dies just after a renewal
+          steps:
+            - run: &lease {node: contender-1, run: *status, match: '"lease_ms":(\d+)', number: {max: 9999}}
+            - run: {<<: *lease, node: contender-2}
+          command: {<<: *lease, node: contender-3}
         - text: an outage of three seconds changes nothing, and there is only one owner
           steps:
             - *own
@@ -256,24 +274,6 @@ exercises:
             - run: {node: vault, run: [/ddsctl, node, fetch, --until, "contender-[23]", --timeout, 60s, "http://127.0.0.1:8080/owners"], timeout: 65s}
             - wait: 500ms
           history: {model: lock, counts: {holders: {min: 2}}, command: *kept}
-        - text: each contender gives up at least 500 ms early, in case its clock is slow or its last use is late
-          steps:
-            - run: &margin {node: contender-1, run: &status [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"margin_ms":(\d+)', number: {min: 500}}
-            - run: {<<: *margin, node: contender-2}
-          command: {<<: *margin, node: contender-3}
-        - text: the contenders choose when to renew, which is after a third of the lease
-          file: {path: compose.yaml, match: '^[^#]*--renew\b', absent: true}
-        # The first two checks see only one owner, and cannot choose the worst moment.
-        - text: each contender also outlasts an outage of 3000 ms that starts just before a renewal
-          steps:
-            - run: &outage {node: contender-1, run: *status, match: '"outage_ms":(\d+)', number: {min: 3001}}
-            - run: {<<: *outage, node: contender-2}
-          command: {<<: *outage, node: contender-3}
-        - text: each lease is shorter than 10000 ms, in case its owner dies just after a renewal
-          steps:
-            - run: &lease {node: contender-1, run: *status, match: '"lease_ms":(\d+)', number: {max: 9999}}
-            - run: {<<: *lease, node: contender-2}
-          command: {<<: *lease, node: contender-3}
     hints:
       - text: When the outage starts, the last renewal can be as old as a third of the lease time. When it ends, the owner needs a moment to get through again.
       - text: Use `--ttl, 8s, --give-up, 7s`.

@@ -55,7 +55,7 @@ variants:
 
 views:
   - name: owners
-    title: who believes that it holds the lock, and who uses the vault
+    title: who believes it has the lock, and who uses the vault
     widget: lanes
     window: 20s
     series:

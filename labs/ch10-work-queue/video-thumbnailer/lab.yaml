@@ -67,11 +67,11 @@ views:
     widget: lanes
     window: 20s
     series:
-      - {value: "stat:workqueue_lease_age_seconds > 3", row: "{worker}", part: "stuck: {item}"}
-      - {value: "stat:workqueue_lease_age_seconds{attempt!=1} <= 3", row: "{worker}", part: "retries {item}"}
+      - {value: "stat:workqueue_lease_age_seconds > 3", row: "{worker}", part: keeps it}
+      - {value: "stat:workqueue_lease_age_seconds{attempt!=1} <= 3", row: "{worker}", part: retries it}
       - {value: "stat:workqueue_lease_age_seconds{attempt=1} <= 3", row: "{worker}", part: has an item}
       - {value: "stat:worker_busy >= 0", row: "{node}", part: idle}
-    tones: {"stuck*": bad, "retries*": warn, has an item: good, idle: idle}
+    tones: {keeps it: bad, retries it: warn, has an item: good, idle: idle}
     note: short jobs may be missed
   - name: items
     title: what became of the items, and of the attempts at them

@@ -81,12 +81,19 @@ views:
     title: events that wait in front of each stage, in the order of the pipeline
     widget: levels
     unit: events
-    series:
+    series: &backlog
       - {value: "stat:partition_lag{group=copier}", row: copier}
       - {value: "stat:partition_lag{group=filter}", row: filter}
       - {value: "stat:partition_lag{group=splitter}", row: splitter}
       - {value: "stat:partition_lag{group=merger}", row: merger}
       - {value: "stat:partition_lag{group=sharder}", row: sharder}
+  - name: trend
+    title: how the backlog of each stage develops, in the order of the pipeline
+    widget: levels
+    draw: history
+    window: 30s
+    unit: events
+    series: *backlog
   - name: flow
     title: events that each stage sends on, in the order of the pipeline
     widget: levels
@@ -109,7 +116,7 @@ lesson:
     view: flow
   - exercise: who-waits
   - show: A dead stage
-    view: backlog
+    view: trend
     nodes: [filter, splitter, merger]
     claims:
       - {text: events per second that the filter reads, expect: "avg(stat:stage_in_total_per_second{node=filter}) > 30", and: "avg(stat:stage_in_total_per_second{node=filter}) < 70"}

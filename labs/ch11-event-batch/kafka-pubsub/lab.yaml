@@ -136,7 +136,7 @@ lesson:
         - "stat:producer_waiting_seconds{node=clicks} > 5"
         - "state{node=kafka-2, state=down} == 1"
       window: 2s
-      mark: topic clicks
+      mark: topic orders
       main: true
       text: The broker is still down. The orders have recovered on another copy, but the clicks have none, and keep waiting.
   - exercise: one-disk

@@ -100,17 +100,27 @@ views:
       - {value: "stat:ledger_duplicates{node=mail}", row: retries, part: sent again}
       - {value: "stat:ledger_replayed{node=mail}", row: retries, part: not sent again}
     tones: {first of a user: good, not sent again: good, responses: warn, "*": bad}
+  - name: duplicates
+    title: lost responses, and the letters that users get
+    widget: shares
+    series:
+      - {value: "stat:ledger_distinct{node=mail}", row: responses, part: arrive}
+      - {value: "stat:ledger_lost{node=mail}", row: responses, part: lost}
+      - {value: "stat:ledger_distinct{node=mail}", row: letters, part: first of a user}
+      - {value: "stat:ledger_duplicates{node=mail}", row: letters, part: duplicate}
+    tones: {arrive: cyan, lost: warn, first of a user: good, duplicate: bad}
+    note: assumes one arrived response per user
 
 lesson:
   - show: Two streams
     claims:
       - {text: choices that reach accounts, expect: "rate{from=profiles,to=accounts} > 20/s", and: "rate{from=profiles,to=accounts} < 40/s"}
   - exercise: letters-too-many
-    view: letters
+    view: duplicates
     nodes: [mailer, mail]
     moment:
       when: ["stat:ledger_duplicates{node=mail} > 30", "stat:ledger_lost{node=mail} > 30"]
-      mark: lost at random
+      mark: letters
       main: true
       text: The mail service loses responses, so the mailer asks again, and users get duplicate letters.
   - show: Count the letters
@@ -159,11 +169,11 @@ lesson:
       mark: retries
       text: The mail service has recognized the retry by its key, and sent no duplicate.
   - exercise: once-each
-    view: letters
+    view: duplicates
     nodes: [mailer, mail]
     moment:
       when: ["stat:ledger_replayed{node=mail} > 20", "stat:ledger_duplicates{node=mail} == 0", "stat:ledger_lost{node=mail} > 20"]
-      mark: retries
+      mark: letters
       text: Responses are still lost, but the retries are recognized, and nobody gets a duplicate.
       cure: {of: letters-too-many, figure: duplicate letters, value: "stat:ledger_duplicates{node=mail}"}
   - exercise: in-order

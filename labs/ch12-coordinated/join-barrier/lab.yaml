@@ -83,7 +83,7 @@ views:
       - {value: "stat:join_wasted_parts", row: parts thrown away, part: lost, unit: parts}
     tones: {waiting: warn, lost: bad}
   - name: pile
-    title: reports that the barrier holds, by the part that they wait for
+    title: reports that wait at the barrier, by missing part
     widget: levels
     draw: history
     window: 30s

@@ -116,6 +116,7 @@ lesson:
       window: 2s
       mark: percentile 50
       text: Short verses now have narrow buckets, so the median is known more precisely.
+      cure: {of: how-wide, figure: width of the median's bucket, value: "stat:bucket_width{p=50}"}
   - exercise: quantiles-of-parts
   - show: The coordinator dies
     view: tree

@@ -63,7 +63,7 @@ views:
       - {value: "stat:reduce_*steps{state=blocked}", run: "{run}", row: *level, key: *step, part: waits}
     tones: {done: good, to do: warn, waits: idle}
   - name: means
-    title: the mean length of the verses with a word, calculated in two ways
+    title: the mean length of verses, calculated in two ways
     widget: levels
     unit: words
     command:

@@ -77,7 +77,7 @@ views:
     widget: waterfall
     request: {to: gateway, without: [collector, jaeger]}
   - name: spans
-    title: how many spans are sent, and how many are stored
+    title: spans that are sent, and those stored
     widget: levels
     unit: /s
     window: 5s

@@ -69,7 +69,7 @@ variants:
 
 views:
   - name: batches
-    title: files that wait for the model, and how many one call carries
+    title: files that wait, and files in one call
     widget: levels
     draw: history
     window: 30s

@@ -53,7 +53,7 @@ views:
     widget: waterfall
     request: {to: gateway, pick: most-calls}
   - name: work
-    title: what the database does, and what arrives at the users
+    title: the database, and what users get
     widget: levels
     unit: /s
     series:

@@ -49,6 +49,7 @@ views:
   - name: workers
     title: what the ten workers wait for
     widget: levels
+    unit: workers
     of: 10
     window: 2s
     series:

@@ -106,24 +106,6 @@ lesson:
       window: 5s
       mark: users get
       text: The fault has healed, the queue is short, and users get answers again.
-  - show: A short cause
-    view: storm
-    nodes: [stock, database]
-    needs: # a calm lab, even after an earlier storm
-      - traffic: {workload: users, rate: 0}
-      - until: max(stat:calls_per_second{node=stock}) < 1
-      - until: max(stat:in_queue{node=database}) < 1
-      - traffic: {workload: users, rate: 8}
-      - wait: 5s
-    claims:
-      - {text: queries that wait in the database, expect: "min(stat:in_queue{node=database}) > 100"}
-      - {text: queries from stock to the database, expect: "rate{from=stock,to=database} > 100/s"}
-    moment:
-      before: ["succeeded > 3", "failures < 1"]
-      after: ["faults{kind=delay} > 0"]
-      when: ["faults == 0", "stat:in_queue{node=database} > 100", "succeeded < 1"]
-      mark: users get
-      text: Users got answers until the fault began. It has ended, and they still get none.
   - exercise: budget
     view: storm
     moment:

@@ -86,7 +86,7 @@ lesson:
       when: ["stat:tier_queued{node=web, caller=left} > 200", "stat:tier_queued{node=web, caller=waits} < 100"]
       window: 1s
       mark: user has reloaded or left
-      text: The server is back, and most requests in its queue are from users who have left or reloaded.
+      text: The server has begun to work off its queue, but most requests in it are from users who have left or reloaded.
   - exercise: afterwards
     view: outage
     moment:

@@ -80,7 +80,7 @@ variants:
 
 views:
   - name: formats
-    title: versions of the replicas, names in the data, and what the apps get
+    title: versions of the replicas and the data, and the result
     widget: shares
     window: 2s
     command:

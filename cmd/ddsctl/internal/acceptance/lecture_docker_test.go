@@ -136,7 +136,7 @@ func TestALectureSolvesATaskAndGivesABorrowedLabBack(t *testing.T) {
 	s.sees(`\+ auto_eject_hosts: true`)
 	s.press("r")
 	require.True(t, s.shows("From the live lab", 5*time.Minute), s.frame(24, 80))
-	s.sees("✓ with redis-3 dead")
+	s.sees("✓ with redis-2 dead")
 	s.press(ctrlC)
 	require.Zero(t, s.end())
 	again, _ := u.run("lab", "up", folder, "-o", "json")

@@ -51,6 +51,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 		showsItsVerdict(t, s, r, f, drawn[i])
 		comparesFairly(t, s, f)
 		_, view, _ := strings.Cut(drawn[i], "\n─ ")
+		assert.NotContains(t, view, "…─ measured", "the view's title needs to be shorter")
 		view = view[:max(strings.LastIndex(view, "\n▶ "), 0)] // its sentence
 		assert.Regexp(t, filled, view, "the view is empty in %s", drawn[i])
 		assert.NotRegexp(t, `no request to |cannot measure in`, view)
@@ -80,8 +81,7 @@ func showsItsVerdict(t *testing.T, s Subject, r recording.Recording, f Frame, dr
 	const why = "the sentence of %s must be true in the period of its verdict"
 	assert.WithinDuration(t, evidence.Measure.From, found.At.Add(-found.Period), period.Lag, why, ex.ID)
 	assert.WithinDuration(t, evidence.Measure.To, found.At, period.Lag, why, ex.ID)
-	unsettled := ex.ID == "one-less" // it is measured while its queue still fills, so its failures end too late
-	if strings.HasPrefix(value, "errors") && len(f.Seen[len(f.Seen)-1].Traffic) == 1 && !unsettled {
+	if strings.HasPrefix(value, "errors") && len(f.Seen[len(f.Seen)-1].Traffic) == 1 {
 		// A verdict counts a request when it was due, and a frame when it ends.
 		const percentagePoints = 5
 		header := headerErrors.FindStringSubmatch(drawn)
@@ -112,13 +112,10 @@ func holdsItsNumbers(t *testing.T, s Subject, frames []Frame) {
 	}
 }
 
-// otherFault lists the tasks whose checks still inject another fault than the step that they cure.
-var otherFault = map[string]string{"sharded-redis": "eject", "doc-search": "hedge", "replicated-service": "probe"}
-
 // comparesFairly checks that both halves of a cure have the same fault on the same node, and the same traffic.
 func comparesFairly(t *testing.T, s Subject, f Frame) {
 	found := f.Step.Found
-	if found.Without == nil || otherFault[s.Lab] == f.Step.Name {
+	if found.Without == nil {
 		return
 	}
 	without, with := found.Without, found.In(f.Seen)

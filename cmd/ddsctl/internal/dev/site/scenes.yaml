@@ -50,7 +50,7 @@ sharded-redis:
   explanation: >-
     Hashing spreads keys evenly, but it cannot spread the load of a single hot key. So size your shards by requests,
     and put a hot key on several replicas or behind a cache.
-  cure: {step: eject, change: The proxy now removes a dead shard from its ring. Then a shard is killed.}
+  cure: {step: eject, change: The proxy now removes a dead shard from its ring. Then `redis-2` dies again.}
 
 service-broker:
   exercise: without-a-second
@@ -105,7 +105,7 @@ replicated-service:
     A load balancer spreads lookups over three replicas, and skips one that refuses connections. One replica is
     restarted, and responds with 503 for the five seconds in which it loads its dictionary. What percentage of the
     lookups fails while it loads?
-  cure: {step: probe, change: The balancer now asks each replica whether it is ready. Then a replica is restarted.}
+  cure: {step: probe, change: The balancer now asks each replica whether it is ready. Then the same one is restarted.}
 
 caching-layer:
   exercise: emptied
@@ -127,7 +127,7 @@ session-tracking:
     modulo the number of replicas that are up. One replica dies. What percentage of the readers loses its session?
   cure:
     step: ring
-    change: The balancer now uses *consistent hashing*. Then a replica is killed.
+    change: The balancer now uses *consistent hashing*. Then the same replica is killed.
 
 rate-limiting:
   exercise: refused
@@ -150,8 +150,8 @@ sharded-memcache:
   exercise: hit-rate
   covered: true
   ask: >-
-    A cache has three shards, each with room for 188 pages. Every page belongs to one shard. Readers request 900 pages,
-    all equally often. What percentage of their requests does the cache answer?
+    A cache uses three of its four servers as shards, each with room for 188 pages. Every page belongs to one shard.
+    Readers request 900 pages, all equally often. What percentage of their requests does the cache answer?
   cure: {step: fourth-shard, change: The proxy gets a fourth shard of the same size.}
 
 sharding-proxy:
@@ -186,7 +186,7 @@ doc-search:
   exercise: slowest
   ask: >-
     A search sends the four words of a query to four leaves at the same time, and combines their answers. A lookup
-    takes 20 ms. Then one leaf slows down to 200 ms. What happens to the median latency of the queries?
+    takes 20 ms. Then one leaf slows down to 320 ms. What happens to the median latency of the queries?
   cure: {step: hedge, change: "The root now *hedges*: if a leaf takes long, it asks another one as well."}
 
 sharded-doc-search:
@@ -194,7 +194,7 @@ sharded-doc-search:
   ask: >-
     Four leaves each search a quarter of a text, and a root waits for them for up to 400 ms. It suspends a leaf that
     fails three times in a row. `leaf-2` freezes: it accepts connections, and never answers. What do clients see?
-  cure: {step: copies, change: Each part of the text is now on two leaves. Then a leaf is killed.}
+  cure: {step: copies, change: Each part of the text is now on two leaves. This time, a leaf is killed.}
 
 leaf-count:
   exercise: fifty
@@ -306,9 +306,9 @@ event-patterns:
 kafka-pubsub:
   exercise: no-leader
   ask: >-
-    Kafka keeps three copies of the topic `orders`. Brokers send a heartbeat every half second, and count as dead after
-    five seconds of silence. A broker that leads some of the partitions dies. For how many seconds does an order have
-    to wait at most?
+    Kafka keeps three copies of the topic `orders`, and one of `clicks`. Brokers send a heartbeat every half second, and
+    count as dead after five seconds of silence. A broker that leads partitions of both dies. For how many seconds does
+    an order have to wait at most?
   cure: {step: three-copies, change: "The topic `clicks`, which had one copy, gets three. Then a broker is killed."}
 
 signup-flow:
