@@ -307,16 +307,9 @@ func TestAnUnchangedViewIsNotDrawnAgain(t *testing.T) {
 
 func TestTheMouseSelectsAndScrolls(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	frame := strings.Split(m.plain(), "\n")
-	for y, line := range frame {
-		if i := strings.Index(line, "redis-3"); i >= 0 {
-			m.update(tea.MouseClickMsg{X: len([]rune(line[:i])), Y: y, Button: tea.MouseLeft})
-			break
-		}
-	}
+	click(t, m, "redis-3")
 	require.Equal(t, "redis-3", m.view.Selected())
-	x := strings.Index(frame[1], "5events")
-	m.update(tea.MouseClickMsg{X: x, Y: 1, Button: tea.MouseLeft})
+	click(t, m, "5events")
 	require.Equal(t, pageEvents, m.page)
 	for i := range 80 {
 		m.happened("info", fmt.Sprint("event ", i))

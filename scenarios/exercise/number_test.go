@@ -38,8 +38,7 @@ func TestAMeasurementFarFromTheAuthorsNumberGradesNobody(t *testing.T) {
 }
 
 func TestTheRightNumberPassesAndATypicalMistakeFailsWhateverIsMeasured(t *testing.T) {
-	ex := today(t, "faas-2fa/too-many")
-	ex.Predict.Number.Measure = format.Measure{Command: &format.Command{}}
+	ex := printing(t, "faas-2fa/too-many")
 	verdict := func(answer string, measured int) expect.Verdict {
 		sample := &Sample{Ran: true, Output: fmt.Sprint(measured), Disturbance: load.Starving}
 		return Grade(ex, Evidence{Answer: answer, Measure: sample}).Verdict

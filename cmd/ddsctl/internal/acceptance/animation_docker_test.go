@@ -108,15 +108,12 @@ func (c *camera) film(length time.Duration) {
 
 // screens returns what the terminal has shown in each frame, with its colours.
 func (c *camera) screens(rows, columns int) (all []string) {
-	terminal := vt.NewEmulator(columns, rows)
-	drained := make(chan struct{})
-	go func() { _, _ = io.Copy(io.Discard, terminal); close(drained) }() // its replies to queries
-	output, from := c.all(), 0
-	for _, to := range c.written {
-		_, _ = terminal.WriteString(output[from:to])
-		all, from = append(all, strings.ReplaceAll(terminal.Render(), "\r", "")), to
-	}
-	_ = terminal.InputPipe().(io.Closer).Close()
-	<-drained
+	emulate(rows, columns, func(terminal *vt.Emulator) {
+		output, from := c.all(), 0
+		for _, to := range c.written {
+			_, _ = terminal.WriteString(output[from:to])
+			all, from = append(all, strings.ReplaceAll(terminal.Render(), "\r", "")), to
+		}
+	})
 	return all
 }

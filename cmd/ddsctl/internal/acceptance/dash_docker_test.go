@@ -20,6 +20,14 @@ type dashScreen struct {
 	socket string
 }
 
+// newDashScreen runs a command in a terminal that ends with the test.
+func newDashScreen(t *testing.T, command string) dashScreen {
+	s := dashScreen{t, filepath.Join(t.TempDir(), "tmux")}
+	t.Cleanup(func() { _ = exec.Command("tmux", "-S", s.socket, "kill-server").Run() })
+	s.tmux("-f", "/dev/null", "new-session", "-d", "-x", "130", "-y", "42", command)
+	return s
+}
+
 func (s dashScreen) tmux(args ...string) string {
 	var errors bytes.Buffer
 	cmd := exec.Command("tmux", append([]string{"-S", s.socket, "-u"}, args...)...)
@@ -82,18 +90,17 @@ func TestDashInATerminal(t *testing.T) {
 	require.NoError(t, err, "this test drives the dashboard in tmux: apt-get install tmux")
 	program := buildStatic(t)
 	project := fmt.Sprintf("dash-test-%d", os.Getpid())
-	s := dashScreen{t, filepath.Join(t.TempDir(), "tmux")}
 	down := func() ([]byte, error) { return exec.Command(program, "lab", "down", project).CombinedOutput() }
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	t.Cleanup(func() {
-		_ = exec.Command("tmux", "-S", s.socket, "kill-server").Run()
 		_, _ = down()
 		left, err := exec.Command("docker", "ps", "-aq", "--filter", "label=com.docker.compose.project="+project).Output()
 		require.NoError(t, err)
 		require.Empty(t, strings.TrimSpace(string(left)), "containers are still there")
 	})
 	// A second lab prevents the dashboard from opening the only running one, so that the picker always appears.
-	s.tmux("-f", "/dev/null", "new-session", "-d", "-x", "130", "-y", "42", "env LANG=C.UTF-8 TERM=xterm-256color sh -c 'stty sane; "+program+" dash; echo left with $?; stty -a; exec sleep 600'")
+	s := newDashScreen(t, "env LANG=C.UTF-8 TERM=xterm-256color sh -c 'stty sane; "+program+
+		" dash; echo left with $?; stty -a; exec sleep 600'")
 	s.shows("the dashboard", "ddsctl ")
 	if !strings.Contains(s.text(), "choose a lab") { // exactly one other lab is running, and was opened
 		s.shows("that lab", "topology")
@@ -152,10 +159,8 @@ func TestDashGivesTheTerminalBackOnSIGTERM(t *testing.T) {
 	program := buildStatic(t)
 	recording, err := filepath.Abs(repository + "tui/testdata/recorded/sharded-redis.jsonl")
 	require.NoError(t, err)
-	s := dashScreen{t, filepath.Join(t.TempDir(), "tmux")}
-	t.Cleanup(func() { _ = exec.Command("tmux", "-S", s.socket, "kill-server").Run() })
 	pid := filepath.Join(t.TempDir(), "pid")
-	s.tmux("-f", "/dev/null", "new-session", "-d", "-x", "130", "-y", "42",
+	s := newDashScreen(t,
 		"env LANG=C.UTF-8 TERM=xterm-256color sh -c '"+program+" dash --replay "+recording+" & echo $! > "+pid+"; fg 2>/dev/null || wait; echo left; stty -a; exec sleep 600'")
 	s.shows("the dashboard", `topology`)
 	number, err := os.ReadFile(pid)
@@ -173,9 +178,7 @@ func TestCtrlZSuspendsTheDashboardIfAShellCanResumeIt(t *testing.T) {
 	recording, err := filepath.Abs(repository + "tui/testdata/recorded/sharded-redis.jsonl")
 	require.NoError(t, err)
 	dash := buildStatic(t) + " dash --replay " + recording
-	s := dashScreen{t, filepath.Join(t.TempDir(), "tmux")}
-	t.Cleanup(func() { _ = exec.Command("tmux", "-S", s.socket, "kill-server").Run() })
-	s.tmux("-f", "/dev/null", "new-session", "-d", "-x", "130", "-y", "42", "env LC_ALL=C.UTF-8 HISTFILE= bash --norc")
+	s := newDashScreen(t, "env LC_ALL=C.UTF-8 HISTFILE= bash --norc")
 	s.keys(dash, "Enter")
 	s.shows("the dashboard", `topology`)
 	s.keys("C-z")

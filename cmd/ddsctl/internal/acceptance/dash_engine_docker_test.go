@@ -184,9 +184,7 @@ func TestDashSaysThatTheEngineIsLostAndFindsItAgain(t *testing.T) {
 		return string(out)
 	}
 	run("lab", "up", lab)
-	s := dashScreen{t, filepath.Join(t.TempDir(), "tmux")}
-	t.Cleanup(func() { _ = exec.Command("tmux", "-S", s.socket, "kill-server").Run() })
-	s.tmux("-f", "/dev/null", "new-session", "-d", "-x", "130", "-y", "42",
+	s := newDashScreen(t,
 		fmt.Sprintf("env LANG=C.UTF-8 TERM=xterm-256color %s %s dash lost-and-found; echo left with $?; exec sleep 600", strings.Join(environment, " "), program))
 	const flowing = `[1-9][0-9]*(\.[0-9])?/s of 50/s +errors 0 %`
 	s.shows("traffic", flowing)

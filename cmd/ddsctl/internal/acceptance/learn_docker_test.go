@@ -24,10 +24,15 @@ func (s *screen) frame(rows, columns int) string { return s.emulated(rows, colum
 
 // emulated returns a terminal of the given size that has received all output so far.
 func (s *screen) emulated(rows, columns int) *vt.Emulator {
+	return emulate(rows, columns, func(terminal *vt.Emulator) { _, _ = terminal.WriteString(s.all()) })
+}
+
+// emulate returns a terminal of the given size to which feed has written.
+func emulate(rows, columns int, feed func(*vt.Emulator)) *vt.Emulator {
 	terminal := vt.NewEmulator(columns, rows)
 	drained := make(chan struct{})
 	go func() { _, _ = io.Copy(io.Discard, terminal); close(drained) }() // its replies to queries
-	_, _ = terminal.WriteString(s.all())
+	feed(terminal)
 	_ = terminal.InputPipe().(io.Closer).Close()
 	<-drained
 	return terminal

@@ -147,9 +147,7 @@ func TestATransactionThatBeganBeforeTheProxyKeepsItsResults(t *testing.T) {
 		io.Copy(far, near)
 	}()
 	l := newLink(t, "redis", listener.Addr().String())
-	l.mu.Lock()
-	l.joined = true
-	l.mu.Unlock()
+	l.joinOpenConnections()
 	rule := l.inject(t, wire.RequestFault{Action: wire.ActionDuplicate, Operation: "INCRBY"})
 	conn, err := redis.Dial("tcp", l.address)
 	require.NoError(t, err)
@@ -186,9 +184,7 @@ func TestAnErrorGoesToItsOwnCommandOnAConnectionThatWasEnteredDuringASlowOne(t *
 		}
 	}()
 	l := newLink(t, "redis", listener.Addr().String())
-	l.mu.Lock()
-	l.joined = true
-	l.mu.Unlock()
+	l.joinOpenConnections()
 	l.inject(t, wire.RequestFault{Action: wire.ActionError, Operation: "GET"})
 	conn, err := redis.Dial("tcp", l.address)
 	require.NoError(t, err)

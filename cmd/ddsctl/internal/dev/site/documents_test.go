@@ -42,9 +42,9 @@ func TestTheMenuNamesPagesByTheirTitles(t *testing.T) {
 }
 
 func TestTheSiteLeavesOutPagesThatHaveMoved(t *testing.T) {
-	site, err := documents(os.DirFS("../../../../.."))
+	site, err := documents(os.DirFS(root))
 	require.NoError(t, err)
-	require.FileExists(t, "../../../../../docs/lab-format.md")
+	require.FileExists(t, root+"/docs/lab-format.md")
 	require.Nil(t, site["docs/lab-format.md"])
 	require.NotNil(t, site["docs/authors/lab-format.md"])
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"maps"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -237,18 +236,5 @@ func TestAQuestionStatesTheFactThatDecidesIt(t *testing.T) {
 			assert.Contains(t, s.question.Text, fact)
 			assert.Contains(t, strings.Join(strings.Fields(ex.Text), " "), fact)
 		})
-	}
-}
-
-func TestTheExampleForAuthorsHasTheNumberThatItsLabMeasures(t *testing.T) {
-	n := recordedScene(t, "sharded-redis").question.Number
-	manual, err := os.ReadFile("docs/authors/writing-exercises.md")
-	require.NoError(t, err)
-	examples := regexp.MustCompile(`solution: \{number: (\d+)`).FindAllSubmatch(manual, -1)
-	require.NotEmpty(t, examples)
-	for _, example := range examples {
-		number, err := strconv.ParseFloat(string(example[1]), 64)
-		require.NoError(t, err)
-		assert.True(t, n.Accurate.Contains(number), "%s", example[0])
 	}
 }

@@ -83,9 +83,12 @@ func TestACallThatIsRetriedOrConfirmedIsNotOptional(t *testing.T) {
 			o.Select = Selecting([]string{"error", "lose-response", "hold-response"}, nil)
 			r := sweepOf(t, newShop(checkout), o)
 			require.Contains(t, r.Summary(), "3 of 3 faults were judged, and the user's request failed with 1 of them")
-			for _, f := range r.Findings { // a repeated charge has no key
-				require.Equal(t, NoDoubleWrite, f.Invariant)
+			var broken []string
+			for _, f := range r.Findings {
+				broken = append(broken, f.Invariant)
 			}
+			want := map[string][]string{"retried": {NoDoubleWrite}} // a repeated charge has no key
+			require.Equal(t, want[name], broken)
 		})
 	}
 }

@@ -336,14 +336,17 @@ func TestEveryLectureCanBeGivenFromItsRecording(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it draws all recordings")
 	}
-	everyLab(t, func(_ *testing.T, r *room) {
+	everyLab(t, func(t *testing.T, r *room) {
 		r.loadRecording()
+		played := 0
 		for ; r.cover == uncovered; r.keys("n") {
 			if r.items[r.at].demo != nil {
 				r.keys("p")
 				r.wait(longestReplay)
 				r.shows("From a recording")
+				played++
 			}
 		}
+		assert.Positive(t, played, "the lecture has nothing to play")
 	})
 }
