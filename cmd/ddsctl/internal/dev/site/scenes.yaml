@@ -194,7 +194,7 @@ sharded-doc-search:
   ask: >-
     Four leaves each search a quarter of a text, and a root waits for them for up to 400 ms. It suspends a leaf that
     fails three times in a row. `leaf-2` freezes: it accepts connections, and never answers. What do clients see?
-  cure: {step: copies, change: Each part of the text is now on two leaves. This time, a leaf is killed.}
+  cure: {step: copies, change: Each part of the text is now on two leaves. Then another leaf is killed.}
 
 leaf-count:
   exercise: fifty
