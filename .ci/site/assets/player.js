@@ -14,8 +14,11 @@ async function createPlayer(run, place, options) {
     place.textContent = "The recorded run could not be loaded. Reload the page to try again.";
     return null;
   }
-  const source = { data: await response.text() };
-  return AsciinemaPlayer.create(source, place, { poster: "npt:0:00.1", controls: true, terminalLineHeight: 1.2, ...options });
+  const data = await response.text();
+  // Without the size, the player would change its height after the page has scrolled to it.
+  const { width: cols, height: rows } = JSON.parse(data.slice(0, data.indexOf("\n")));
+  const look = { cols, rows, poster: "npt:0:00.1", controls: true, terminalLineHeight: 1.2 };
+  return AsciinemaPlayer.create({ data }, place, { ...look, ...options });
 }
 
 // guessOf returns the reader's answer as text, and the name of its mistake, which is "" if it is right.

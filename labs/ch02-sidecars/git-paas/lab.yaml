@@ -70,13 +70,14 @@ views:
           subject=$(git --git-dir=/git/site.git log -1 --format=%s main | tr -cd 'A-Za-z0-9 .-' | cut -c 1-30)
           echo "commit{subject=\"$subject\"} 1"
     series:
+      - {value: "stat:commit{subject=Make*}", row: main branch, part: bad commit}
       - {value: "stat:commit", row: main branch, part: "{subject}"}
       - {value: "state{node=git-sync, state=ready|running}", row: git-sync, part: runs}
       - {value: "answered", row: site, part: "{by}"}
       - {value: "failures > 0", row: site, part: broken}
       - {value: "failures > 0", row: visitors, part: get errors}
       - {value: "succeeded > 0", row: visitors, part: no errors}
-    tones: {runs: idle, "Make *": warn, broken: bad, get errors: bad, no errors: good}
+    tones: {runs: idle, bad commit: warn, broken: bad, get errors: bad, no errors: good}
   - name: commits
     title: the latest commit, and what visitors get
     widget: lanes

@@ -66,8 +66,9 @@ views:
     widget: levels
     draw: history
     series:
-      - {value: "waiting{from=shop, to=ambassador}", row: workers, limit: 10}
-      - {value: in_flight, row: "{workload}"}
+      - {value: "waiting{from=shop, to=ambassador}", row: workers wait, limit: 10}
+      - {value: in_flight, row: "{workload} wait"}
+      - {value: "succeeded{workload=visitors}", row: visitors served, unit: /s}
   - &breaker
     name: breaker
     title: the circuit breaker, and who gets errors

@@ -145,7 +145,7 @@ lesson:
       window: 4s
       mark: returning
       text: Both servers accept the same tickets, so the returning clients resume their sessions.
-      cure: {of: two-doors, figure: full handshakes, value: "answered{workload=returning, by=full}", unit: /s}
+      cure: {of: two-doors, figure: full handshakes of returning clients, value: "answered{workload=returning, by=full}", unit: /s}
   - exercise: who-reads
   - show: Behind nginx
     nodes: [tls-1, cache]

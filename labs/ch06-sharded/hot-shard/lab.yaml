@@ -76,7 +76,7 @@ views:
   - name: queues
     title: readers who wait at each shard
     widget: levels
-    unit: readers
+    unit: waiting
     window: 2s
     series:
       - {value: "waiting{from=root}", row: "{to}"}

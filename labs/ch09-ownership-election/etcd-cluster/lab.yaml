@@ -51,15 +51,13 @@ try:
 
 views:
   - name: leader
-    title: which member leads, and which clients get answers
+    title: which member leads, and whether clients get answers
     widget: lanes
     window: 30s
     series:
       - {value: "role{node=etcd-*}", row: "{node}", part: "{role}"}
-      - {value: "succeeded{workload=at-1} > 0", row: clients of 1, part: get answers}
-      - {value: "succeeded{workload=at-1} == 0", row: clients of 1, part: no answers}
-      - {value: "succeeded{workload=at-2|at-3} > 0", row: other clients, part: get answers}
-      - {value: "succeeded{workload=at-2|at-3} == 0", row: other clients, part: no answers}
+      - {value: "succeeded{workload=at-*} > 0", row: clients, part: get answers}
+      - {value: "succeeded{workload=at-*} == 0", row: clients, part: no answers}
     tones: {leader: good, follower: idle, member: idle, get answers: good, candidate: warn, no answers: bad}
     exclusive: leader
   - name: clients
@@ -119,7 +117,7 @@ lesson:
       after: ["role{role=leader} == 0"]
       when: ["role{role=leader} == 1", "succeeded{workload=at-*} > 0", "faults > 0"]
       window: 2s
-      mark: other clients
+      mark: clients
       main: true
       text: The cluster had no leader after the kill. Now another member has been elected, and clients get answers again.
   - exercise: faster

@@ -100,6 +100,7 @@ lesson:
   - exercise: longer-lease
     view: owners
     moment:
+      before: ["stat:contender_holds{node=contender-1} == 1"]
       after: ["faults{kind=cut} > 0"]
       when: ["faults == 0", "stat:contender_holds{node=contender-1} == 1"]
       window: 2s
@@ -252,6 +253,7 @@ exercises:
           steps:
             - *own
             - *reset
+            - wait: 5s # until the view has shown the new owner
             - inject: [cut, "contender-1<->etcd"]
             - wait: 3s
             - heal: true

@@ -100,9 +100,9 @@ lesson:
       after: ["stat:workqueue_waiting >= 1"]
       when: ["stat:worker_slots >= 5", "stat:workqueue_waiting < 1"]
       window: 2s
-      mark: orders that wait
+      mark: slots provided
       main: true
-      text: Orders had to wait until the scaler had added slots for them.
+      text: Orders had to wait until the scaler had added slots. Now none waits, and the slots are still there.
   - exercise: zero
     view: scaling
   - exercise: nervous

@@ -111,9 +111,10 @@ lesson:
       - {text: seconds that the oldest picture has waited by now, expect: "last(stat:join_oldest_seconds{node=join}) > 4"}
     window: 2s
     moment:
-      when: ["stat:join_part{part=counted-1, state=awaited} >= 1", "faults > 0"]
+      when: ["stat:join_part{part=counted-1, state=awaited} >= 1", "stat:join_oldest_seconds{node=join} > 4", "faults > 0"]
+      window: 1s
       main: true
-      text: The pictures that need the dead stage wait at the join for their missing part.
+      text: The pictures whose names lead to counted-1 keep waiting for it. The other lane does not take them over.
   - show: Nothing is lost
     view: pictures
     claims:

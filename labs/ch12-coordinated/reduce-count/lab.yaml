@@ -64,13 +64,12 @@ views:
       - {value: "stat:reduce_*steps{state=blocked}", run: "{run}", row: *level, key: *step, part: waits}
     tones: {done: good, to do: warn, waits: idle}
   - name: sizes
-    title: how much data the last run has read and written
+    title: what the maps of the last run have read and written
     widget: levels
     unit: B
     series:
-      - {value: "stat:reduce_read_bytes", row: the text}
+      - {value: "stat:reduce_read_bytes", row: the maps have read}
       - {value: "stat:reduce_map_bytes", row: the maps have written}
-      - {value: "stat:reduce_merge_bytes", row: the merges have written}
 
 lesson:
   - show: Map and merge
@@ -130,7 +129,7 @@ exercises:
     points: 2
     text: |
       A map step writes one line for each word that it reads: `the 1`, `the 1`, `the 1`. It could add up its own words first, and write
-      `the 3912`. This is called a combiner. Each of the 16 parts has 50,000 words, as many as a short novel. How many times
+      `the 3912`. This is called a combiner. Each of the 16 parts has 50,000 words, as many as a short novel, and about 3,100 different ones. How many times
       fewer bytes would the map steps write?
     predict:
       number:

@@ -112,8 +112,8 @@ lesson:
   - exercise: relative
     view: quantiles
     moment:
-      when: ["stat:bucket_width{p=50} < 20", "stat:bucket_width{p=50} > 0"]
-      window: 2s
+      when: ["stat:bucket_width{p=50} < 20", "stat:bucket_width{p=50} > 0", "stat:bucket_width{p=90} < 30"] # no old buckets are left
+      window: 1s
       mark: percentile 50
       text: Short verses now have narrow buckets, so the median is known more precisely.
       cure: {of: how-wide, figure: width of the median's bucket, value: "stat:bucket_width{p=50}"}

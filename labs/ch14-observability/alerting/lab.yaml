@@ -99,7 +99,7 @@ views:
       - {value: "stat:pager_firing > 0", row: the pager, part: rings}
       - {value: "stat:pager_firing == 0", row: the pager, part: silent}
     tones: {down: bad, works: good, rings: warn, silent: idle}
-    note: the pager tests both pages itself, through the proxy
+    note: tests through the proxy show which page is down, but raise no alert
 
 lesson:
   - show: The only rule

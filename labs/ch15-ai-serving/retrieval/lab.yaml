@@ -74,13 +74,13 @@ views:
     widget: shares
     window: 3s
     series:
-      - {value: "stat:documents{node=index-*}", row: verses searched, part: "{node}"}
+      - {value: "stat:documents{node=index-*}", row: verses stored, part: "{node}"}
       - {value: succeeded, row: responses/s, part: 200 OK}
       - {value: failures, row: responses/s, part: error}
       - {value: "stat:found_percent", row: of 100 users, part: find their verse}
       - {value: "stat:missed_percent", row: of 100 users, part: wrong}
     tones: {200 OK: good, error: bad, find their verse: good, wrong: bad}
-    note: the last row is a sample of 30 users
+    note: the last row is scaled up from a sample of 30
   - name: responses
     title: which index server is asked, and what users get
     widget: shares

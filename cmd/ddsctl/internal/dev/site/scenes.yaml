@@ -43,8 +43,8 @@ sharded-redis:
   exercise: failing-requests
   covered: true
   ask: >-
-    A shop keeps its products on three Redis shards, and `redis-2` holds a third of them. Some products are
-    bestsellers. Now `redis-2` dies. What percentage of the shop's requests fails?
+    A shop keeps its products on three Redis shards, and `redis-2` holds a third of them, including the
+    bestseller. Now `redis-2` dies. What percentage of the shop's requests fails?
   replies:
     low: The shard has a third of the keys, but one of them is the product that everyone wants.
   explanation: >-
@@ -241,7 +241,6 @@ etcd-cluster:
   ask: >-
     An etcd cluster has three members, and its leader is killed. A follower starts an election if it hears no heartbeat
     during its timeout, which each picks at random between 3 and 6 s. For how many milliseconds can nobody write?
-  cure: {step: faster, change: The members get a shorter election timeout. Then the leader is killed.}
 
 etcd-locks:
   exercise: ever-two
@@ -333,8 +332,8 @@ reduce-count:
   exercise: combiner
   covered: true
   ask: >-
-    A map step reads 50,000 words, and writes a line for each: `the 1`, `the 1`, `the 1`. With a *combiner*, it would
-    add them up first, and write `the 3912`. How many times fewer bytes would it write?
+    A map step reads 50,000 words, of which 3,100 are different, and writes a line for each: `the 1`, `the 1`, `the 1`.
+    With a *combiner*, it would add them up first, and write `the 3912`. How many times fewer bytes would it write?
   cure: {step: combine, change: The map steps get a combiner.}
 
 reduce-sum:
