@@ -27,7 +27,10 @@ func (s scene) card(ctx context.Context) (*cell.Canvas, error) {
 	title := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "─ ") })
 	from, to := title+1, len(lines)
 	if title < 0 {
-		from, to = 1, to-1 // without the header, and the note below the topology
+		from = 1 // without the header
+	}
+	if title <= 1 { // there is only a topology or only a view, and the last line is a note about the lab
+		to--
 	}
 	blank := func(y int) bool { return strings.TrimSpace(lines[y]) == "" }
 	cutOff := func(y int) bool { return strings.HasSuffix(strings.TrimSpace(lines[y]), "…") }
