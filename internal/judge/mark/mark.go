@@ -47,12 +47,12 @@ type Mark struct {
 	Reason string // one sentence
 	// Cause is true if others suffer from the node, and false if it is only strained, or if that is not certain.
 	Cause bool
-	// Caller is the node whose failed requests the reason counts, or "".
+	// Caller is the node that sent the failed requests. It is empty if the mark is not about failed requests.
 	Caller string
 }
 
-// WithShares returns a mark about failed requests with the fractions of another period: that of all the node's
-// requests, and that of its Caller's. A reason about only some of the Caller's requests keeps its own figure.
+// WithShares replaces the percentages in a mark about failed requests: ofNode goes into Text, and ofCaller into
+// Reason. If a fraction is zero, or if Reason counts different requests than Text, the old figure stays.
 func (m Mark) WithShares(ofNode, ofCaller float64) Mark {
 	own := strings.TrimPrefix(m.Text, string(m.Kind)+" ")
 	if rest, same := strings.CutPrefix(m.Reason, own); same && ofCaller > 0 {

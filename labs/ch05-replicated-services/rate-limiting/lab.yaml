@@ -128,7 +128,7 @@ lesson:
       when: ["failures{workload=greedy} < 1", "succeeded{workload=greedy} > 8"]
       mark: greedy
       text: The greedy client sends less, and its requests are no longer rejected.
-      cure: {of: refused, figure: rejections of greedy, value: "failures{workload=greedy}", unit: /s}
+      cure: {of: refused, figure: requests of greedy rejected, value: "failures{workload=greedy}", unit: /s}
   - exercise: burst
     view: clients
     moment:

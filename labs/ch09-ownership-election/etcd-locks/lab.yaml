@@ -63,10 +63,10 @@ views:
       - {value: "stat:contender_holds == 0", row: "{node}", part: waits}
       # A single late use must last long enough to be seen.
       - {value: "stat:vault_last_use_seconds{outcome=stale} < 2", row: vault, part: late use}
-      - {value: "stat:vault_last_use_seconds{outcome=refused} < 2", row: vault, part: old refused}
+      - {value: "stat:vault_last_use_seconds{outcome=refused} < 2", row: vault, part: late use refused}
       - {value: "stat:vault_last_use_seconds{outcome=current} < 0.5", row: vault, part: "{owner}"}
       - {value: "stat:vault_last_use_seconds{outcome=current} >= 0.5", row: vault, part: unused}
-    tones: {owner: good, waits: idle, late use: bad, old refused: warn, unused: idle}
+    tones: {owner: good, waits: idle, late use: bad, late use refused: warn, unused: idle}
     exclusive: owner
     note: late uses show for 2 s
 

@@ -149,7 +149,7 @@ lesson:
       window: 2s
       mark: topic clicks
       text: The broker is still down, and this time the clicks have recovered too.
-      cure: {of: no-leader, figure: clicks wait now, value: "stat:producer_waiting_seconds{node=clicks}", unit: s}
+      cure: {of: no-leader, figure: current wait of clicks, value: "stat:producer_waiting_seconds{node=clicks}", unit: s}
 
 answers: answers.yaml
 exercises:

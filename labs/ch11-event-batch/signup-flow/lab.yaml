@@ -109,7 +109,7 @@ views:
       - {value: "stat:ledger_distinct{node=mail}", row: letters, part: first of a user}
       - {value: "stat:ledger_duplicates{node=mail}", row: letters, part: duplicate}
     tones: {arrive: cyan, lost: warn, first of a user: good, duplicate: bad}
-    note: assumes one arrived response per user
+    note: assumes that one response per user has arrived
 
 lesson:
   - show: Two streams

@@ -63,7 +63,7 @@ func (v *View) movedKeys(past history, name string) []line {
 	if moved > 0 {
 		above = above.earlier(v.when(past, earlier.time))
 		above.past = false // the cells make no sense without it
-		// The keys may be a sample, whose percentage would contradict one that was measured for all of them.
+		// Show a count: if the keys are only a sample, a percentage could contradict the measured one.
 		below.result = remark{fmt.Sprintf("%d of %d moved", moved, len(then)), cell.Title}
 	}
 	below.draw = func(r cell.Region, key *legend) { v.drawKeys(r, keys, then, now, key) }

@@ -27,7 +27,7 @@ func (s *screen) emulated(rows, columns int) *vt.Emulator {
 	return emulate(rows, columns, func(terminal *vt.Emulator) { _, _ = terminal.WriteString(s.all()) })
 }
 
-// emulate returns a terminal of the given size to which feed has written.
+// emulate creates a terminal of the given size, lets feed write to it, and returns it.
 func emulate(rows, columns int, feed func(*vt.Emulator)) *vt.Emulator {
 	terminal := vt.NewEmulator(columns, rows)
 	drained := make(chan struct{})

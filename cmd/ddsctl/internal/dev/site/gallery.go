@@ -29,7 +29,7 @@ func (s scene) card(ctx context.Context) (*cell.Canvas, error) {
 	if title < 0 {
 		from = 1 // without the header
 	}
-	if title <= 1 { // there is only a topology or only a view, and the last line is a note about the lab
+	if title <= 1 { // if the topology or the view is missing, the last line is a status line
 		to--
 	}
 	blank := func(y int) bool { return strings.TrimSpace(lines[y]) == "" }
