@@ -75,6 +75,9 @@ SLOW_TESTS = "^($$(grep '^Test' .ci/tests/slow.txt | paste -sd '|' -))$$"
 # Many tests decode YAML in a heap of a few megabytes, where the default setting collects the garbage all the time.
 test stall-test: export GOGC = 400
 
+# The tests that run ddsctl copy this binary instead of linking their own.
+test slow-test stall-test labs-test: export DDSCTL_TEST_BINARY ?= $(abspath $(BIN))
+
 .PHONY: test
 test: setup-optional-engine build ## run all but the slowest tests; without an engine, skip those that need one
 	.ci/tests/engine-optional $(GO_TEST) -skip $(SLOW_TESTS)'|^TestLabs$$' ./...

@@ -101,10 +101,6 @@ var builtDir string
 
 // built builds ddsctl once like a release, for tests that inspect the file or kill the process.
 var built = sync.OnceValues(func() (string, error) {
-	if given := os.Getenv("DDSCTL_TEST_BINARY"); given != "" {
-		return given, nil
-	}
-
 	dir, err := os.MkdirTemp("", "ddsctl-built-*")
 	if err != nil {
 		return "", err

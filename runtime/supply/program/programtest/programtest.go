@@ -11,9 +11,13 @@ import (
 )
 
 // Build compiles a static ddsctl into a folder, and returns its path. Without linker flags, all tests get the same
-// file, and so share the helpers' image.
+// file, and so share the helpers' image. That file is a copy of DDSCTL_TEST_BINARY if this is set, as by `make test`.
 func Build(ctx context.Context, folder string, linkerFlags ...string) (string, error) {
 	path := filepath.Join(folder, "ddsctl")
+	if given := os.Getenv("DDSCTL_TEST_BINARY"); given != "" && len(linkerFlags) == 0 {
+		return path, copyProgram(ctx, given, path)
+	}
+
 	flags := strings.Join(append([]string{"-ldflags=-s -w"}, linkerFlags...), " ")
 	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", flags, "-o", path,
 		"github.com/ddsctl/ddsctl/cmd/ddsctl")
@@ -22,4 +26,18 @@ func Build(ctx context.Context, folder string, linkerFlags ...string) (string, e
 		return "", fmt.Errorf("build ddsctl: %w: %s", err, out)
 	}
 	return path, nil
+}
+
+// copyProgram leaves the writing to cp: a child that another test starts meanwhile would inherit the open file, and
+// the copy could not be run ("text file busy").
+func copyProgram(ctx context.Context, from, to string) error {
+	// Looking at the file also tells `go test` that its cached results depend on it.
+	if _, err := os.Stat(from); err != nil {
+		return fmt.Errorf("DDSCTL_TEST_BINARY must be the absolute path of ddsctl: %w", err)
+	}
+
+	if out, err := exec.CommandContext(ctx, "cp", from, to).CombinedOutput(); err != nil {
+		return fmt.Errorf("copy DDSCTL_TEST_BINARY: %w: %s", err, out)
+	}
+	return nil
 }

@@ -50,8 +50,8 @@ func smallModule(t *testing.T, place, typeName string, edit ...string) string {
 
 // compatTool returns the path of the program behind make compat.
 func compatTool(t *testing.T) string {
-	if testing.Short() {
-		t.Skip("builds the tool of make compat")
+	if os.Getenv("DDSCTL_COMPAT_TEST") == "" {
+		t.Skip("builds a maintainers' tool: make compat")
 	}
 	ostest.NeedsUnix(t, "a Unix shell")
 	tool, err := exec.CommandContext(t.Context(), root+"/.ci/tool", "compat").Output()
