@@ -5,8 +5,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts=(up status implement http redis wire requests dash) # in the order of the page's rows
-minutes=40                                                  # the time limit for all of them together
+scripts=(up status switch implement http redis wire requests dash) # in the order of the page's rows
+minutes=40                                                         # the time limit for all of them together
 for script in "$@"; do
 	[[ " ${scripts[*]} " = *" $script "* ]] || { echo "there is no benchmark $script; choose from: ${scripts[*]}" >&2 && exit 2; }
 done
@@ -39,9 +39,9 @@ commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
 git diff --quiet HEAD -- . ':!docs' ':!bench/published.json' 2>/dev/null || commit+=", with uncommitted changes"
 fact measured "$(date -u +%Y-%m-%d)${BENCH_QUICK:+, a trial run: the values are not meaningful}"
 fact ddsctl "$commit, built with $(go env GOVERSION)"
-fact machine "$(nproc) processors ($(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1)), $(awk '/^MemTotal/ { printf "%.0f GiB", $2 / 1048576 }' /proc/meminfo), Linux $(uname -r | cut -d . -f 1,2)"
+fact machine "$(nproc) cores ($(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1)), $(awk '/^MemTotal/ { printf "%.0f GiB", $2 / 1048576 }' /proc/meminfo), Linux $(uname -r | cut -d . -f 1,2)"
 fact engine "Docker $(docker version --format '{{.Server.Version}}')"
-fact "processor time in use at the start" "$busy %"
+fact "CPU usage at the start" "$busy %"
 
 began=$SECONDS
 for script in "${scripts[@]}"; do

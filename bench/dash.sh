@@ -25,11 +25,15 @@ open() {
 # ticks_of PROGRAM: prints the processor time of a program and of its finished children.
 ticks_of() { awk '{ print $14 + $15 + $16 + $17 }' "/proc/${pid[$1]}/stat"; }
 
+# megabytes_of PROGRAM FIELD: prints one of the sizes in a program's status.
+megabytes_of() { awk -v field="$2:" '$1 == field { print $2 * 1024 / 1e6 }' "/proc/${pid[$1]}/status"; }
+
 explain Dashboard "Both programs show sharded-redis with its traffic at the same time, in 120 columns and 40 rows. \
 The rounds begin after five minutes, when ddsctl's history is full. lazydocker draws the charts of one container; ddsctl also follows links and single requests. \
-Memory is the resident size, including the executable, and processor time is a share of one processor. Both leave out the engine and ddsctl's helpers."
-measure dash/memory "memory of the dashboard" MB less
-measure dash/processor "its processor time" % less
+Resident memory includes the pages of the binary, which processes share; private memory (\`RssAnon\`) does not. CPU usage is a share of one core. All leave out the engine and ddsctl's helpers."
+measure dash/memory "resident memory of the dashboard" MB less
+measure dash/private "its private memory" MB less
+measure dash/processor "its CPU usage" % less
 
 timed "$ddsctl" lab up sharded-redis --name "$name" --free-ports
 open ddsctl "$ddsctl" dash "$name"
@@ -51,6 +55,8 @@ while another 5; do
 		valid "$who" "$live" "did not show the lab live"
 		sample dash/processor "$who" "$(compute "100 * $used / $(getconf CLK_TCK) / $wall")"
 		valid "$who" "$live" "did not show the lab live"
-		sample dash/memory "$who" "$(awk '/^VmRSS/ { print $2 * 1024 / 1e6 }' "/proc/${pid[$who]}/status")"
+		sample dash/memory "$who" "$(megabytes_of "$who" VmRSS)"
+		valid "$who" "$live" "did not show the lab live"
+		sample dash/private "$who" "$(megabytes_of "$who" RssAnon)"
 	done
 done

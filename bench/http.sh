@@ -101,7 +101,7 @@ for high in "${rates[@]}"; do
 done
 cat "$work/tail" >>"$results"
 
-explain HTTP "Each client has one processor and at most $connections connections. The server has another processor, responds with two bytes, and measures all clients alike. \
+explain HTTP "Each client has one core and at most $connections connections. The server has another core, responds with two bytes, and measures all clients alike. \
 For throughput, each connection sends its next request when it has a response; wrk has one thread. For punctuality, requests are due at a constant rate, \
 and vegeta has \`-max-workers $connections -max-connections $connections\`. The delay lasts from when a request is due until it arrives, relative to the most punctual one. \
 The 90th percentile shows the usual delay at a low rate. The 99th shows the worst case, and also the pauses of a virtual machine. \

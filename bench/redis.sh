@@ -20,7 +20,7 @@ serve "Ready to accept connections" "$path" --port "$port" --bind 127.0.0.1 --sa
 counted() { "$redis_cli" -p "$port" info all | sed -nE "s/^$1([0-9]+).*/\1/p" | grep . || echo 0; }
 
 explain Redis "Each client sends $count GET commands for a missing key, with the defaults of redis-benchmark: one thread, $connections connections, no pipelining. \
-Client and server have one processor each."
+Client and server have one core each."
 measure redis/rate "Redis requests per second" /s more
 while another 11; do
 	for who in $(in_turn ddsctl redis-benchmark); do
