@@ -62,7 +62,7 @@ func (b *Board) markIn(a class.Assignment, s *student, lab, id string, r *result
 	}
 	m.Accepted = j.Verdict.Doubtful() && b.isAccepted(place{s.ID, lab, id}, r.changed())
 	m.Counts = known && b.counts(lab, id) && (!m.doubtful() || j.first)
-	if set, is := b.setFor(s)[exerciseID{lab, id}]; is {
+	if set, is := b.setMark(s, exerciseID{lab, id}); is {
 		b.overrule(&m, set, r)
 	} else if known {
 		b.course.convert(&m)

@@ -40,7 +40,7 @@ func (s *student) hasWorkFor(a class.Assignment) bool {
 // needsWork reports whether an assignment has an exercise that counts, and whose points the instructor has not set.
 func (b *Board) needsWork(s *student, a class.Assignment) bool {
 	return slices.ContainsFunc(b.exercisesIn(a), func(x exerciseID) bool {
-		_, isSet := b.setFor(s)[x]
+		_, isSet := b.setMark(s, x)
 		return !isSet && b.counts(x.lab, x.id)
 	})
 }

@@ -30,12 +30,20 @@ func (b *Board) setFor(s *student) map[exerciseID]class.SetMark {
 	set := maps.Clone(s.set)
 	for _, m := range b.forAll {
 		x := exerciseID{m.Lab, m.Exercise}
-		own := class.SetMark{Lab: m.Lab, Exercise: m.Exercise, Time: s.set[x].Time}
-		if i := standing.Applying(b.forAll, s.Student, own); i >= 0 {
-			set[x] = b.forAll[i].SetMark
+		if mark, isSet := b.setMark(s, x); isSet {
+			set[x] = mark
 		}
 	}
 	return set
+}
+
+// setMark returns the set mark that applies to a student in one exercise.
+func (b *Board) setMark(s *student, x exerciseID) (class.SetMark, bool) {
+	own, isSet := s.set[x]
+	if i := standing.Applying(b.forAll, s.Student, class.SetMark{Lab: x.lab, Exercise: x.id, Time: own.Time}); i >= 0 {
+		return b.forAll[i].SetMark, true
+	}
+	return own, isSet
 }
 
 // SetIn returns the ID of the record whose set mark applies to a student: it may be one that was merged.
