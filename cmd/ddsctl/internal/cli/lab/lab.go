@@ -23,7 +23,8 @@ connects to. The wire is ddsctl's helper that measures and breaks links.`,
 		newStatusCommand(ws), newLogsCommand(ws), newExecCommand(ws), newShellCommand(ws), newURLCommand(ws), newWatchCommand(ws), newDownCommand(ws),
 		newForwardCommand(ws),
 	)
-	command.Instead(group, "stop", "`ddsctl fault inject stop NODE` stops a node, and `ddsctl lab down` the whole lab")
+	command.Instead(group, "stop",
+		"`ddsctl fault inject stop NODE` stops a node, and `ddsctl lab down --keep-volumes` the whole lab")
 	command.Instead(group, "start", "`ddsctl lab up LAB` starts a lab, and `ddsctl lab restart NODE` one of its nodes")
 	return group
 }
