@@ -56,9 +56,21 @@ func (s *Supply) Prune(ctx context.Context) (removed int, err error) {
 	return removed + nodes, err
 }
 
+// isOldNode reports whether an image is a ddsctl/node that may have been replaced. One with two names is the most
+// recent one, or a user has named it.
+func (s *Supply) isOldNode(image engine.Image) bool {
+	return image.Labels[engine.LabelImage] == images.Node && len(image.Tags) == 1 &&
+		s.options.Now().Sub(image.Created) >= PruneAge
+}
+
 // pruneNodes removes the ddsctl/node images of older executables from the list. It removes none if this executable has
 // no image yet to compare them with.
 func (s *Supply) pruneNodes(ctx context.Context, list []engine.Image) (removed int, err error) {
+	old := slices.DeleteFunc(slices.Clone(list), func(image engine.Image) bool { return !s.isOldNode(image) })
+	if len(old) == 0 {
+		return 0, nil // the usual case, which needs no further request to the engine
+	}
+
 	ref, err := s.Reference(images.Prefix + images.Node)
 	if err != nil {
 		return 0, nil // an executable that cannot be in an image has replaced none
@@ -67,12 +79,9 @@ func (s *Supply) pruneNodes(ctx context.Context, list []engine.Image) (removed i
 	if err != nil || !found {
 		return 0, err
 	}
-	for _, image := range list {
-		if image.Labels[engine.LabelImage] != images.Node {
-			continue
-		}
-		// If it has two names, it is the most recent one, or a user has named it.
-		if image.ID == own.ID || len(image.Tags) != 1 || !image.Created.Before(own.Created) || s.options.Now().Sub(image.Created) < PruneAge {
+
+	for _, image := range old {
+		if image.ID == own.ID || !image.Created.Before(own.Created) {
 			continue
 		}
 		err := s.engine.RemoveImage(ctx, image.Tags[0])
