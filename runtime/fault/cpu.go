@@ -16,7 +16,7 @@ const kindCPU = "cpu"
 type cpu struct{}
 
 func (cpu) Help() Help {
-	return Help{Name: kindCPU, On: OnNodes, Summary: "limit a node's processor time",
+	return Help{Name: kindCPU, On: OnNodes, Summary: "limit a node's CPU time",
 		Params:  []Param{{Name: "cores", Usage: "number of cores that it may use, such as 0.1", Required: true}},
 		Presets: [][]string{{"--cores", "0.1"}, {"--cores", "0.5"}},
 		Example: "cpu redis-2 --cores 0.05 --for 20s"}

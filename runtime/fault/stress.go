@@ -27,7 +27,7 @@ const maxThreads = 256
 
 func (stress) Help() Help {
 	return Help{Name: kindStress, On: OnNodes,
-		Summary: "compete with a node's processes for processor time, memory or disk",
+		Summary: "compete with a node's processes for CPU time, memory or disk",
 		Params: []Param{
 			{Name: "cpu", Usage: "number of threads that compute all the time"},
 			{Name: "memory", Usage: "memory to occupy, such as 64m"},

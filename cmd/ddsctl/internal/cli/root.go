@@ -33,8 +33,8 @@ everything live in the terminal.`
 
 const rootLong = rootSummary + `
 
-After a command, -h prints a short help with the usual flags. --help prints the
-whole description and all flags.`
+After a command, -h prints a summary with the common flags. --help prints the
+full description and all flags.`
 
 // usesClassLabs matches the commands that first fetch new labs from the student's class.
 var usesClassLabs = regexp.MustCompile(

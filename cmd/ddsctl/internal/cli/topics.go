@@ -17,7 +17,7 @@ var commandTopics = map[string][]topic{
 	},
 	"ddsctl lab": {
 		{"Find and run a lab", "list show up down"},
-		{"Look into a running lab", "status watch logs url exec shell"},
+		{"Inspect a running lab", "status watch logs url exec shell"},
 		{"Change a lab", "init apply scale restart"},
 		{"For authors", "lint test seal schema migrate export"},
 	},
@@ -43,7 +43,7 @@ var flagTopics = map[string][]topic{
 	},
 	"ddsctl explore": {
 		{"What to try", "only skip calls budget hold dry-run"},
-		{"The user of --calls", "target header"},
+		{"User action for --calls", "target header"},
 		{"The lab", "lab trust recovery restart keep"},
 		{"Results", "output html save compare fail-if-worse"},
 		{"Simulation", "simulated model seed"},
@@ -60,7 +60,7 @@ var flagTopics = map[string][]topic{
 	},
 	"ddsctl class assign": {
 		{"The assignment", "name personal remove"},
-		{"Due time", "due zone"},
+		{"Due date", "due zone"},
 		{"Exceptions", "extend all excuse student group"},
 		{"Points", "late wrong-cost tries"},
 		{"Without a server", "file labs"},

@@ -56,7 +56,7 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	var o attachOptions
 	cmd := &cobra.Command{
 		Use:   "attach [PROJECT|DIR]",
-		Short: "Observe and break a Compose project or network that is running",
+		Short: "Observe and break a running Compose project or network",
 		Long: `Attaches ddsctl to a project that "docker compose up" started. It adds two
 helper containers, the wire and the traffic client. Then the dashboard, faults,
 traffic, scenarios, reports, status, logs and exec work on the project as they
@@ -67,10 +67,10 @@ connections that the wire observes. If the project's folder has a lab.yaml, it
 is read too.
 
 With --network, the project consists of the containers on that network, such as
-those of Testcontainers. It has the network's name. A node is named by its first
-alias on the network, or else by the name of its container.
+those of Testcontainers. It has the network's name. Each node is named after its
+first network alias, or else after its container.
 
-The project itself is not changed, and no traffic starts by itself.
+The project itself is not changed, and no traffic starts automatically.
 "ddsctl detach" removes the helpers again.`,
 		Example: `  docker compose up -d && ddsctl attach       the project in this folder, or the only one running
   ddsctl attach shop

@@ -24,7 +24,7 @@ func NewDetachCommand(ws *workspace.Workspace) *cobra.Command {
 		Long: `Heals all faults in an attached project, then removes ddsctl's helpers and their
 data. The project itself keeps running, unchanged.
 
-Connections that a fault on requests has entered get up to 30s to finish. If one
+Connections that a request fault has intercepted get up to 30s to finish. If one
 must be reset, a warning names it.`,
 		Example: `  ddsctl detach
   ddsctl detach shop`,

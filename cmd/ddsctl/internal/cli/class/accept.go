@@ -52,11 +52,11 @@ its points. It does not cover what the student hands in afterwards.
 	}
 	o.addFlags(cmd)
 	o.addAllFlag(cmd)
-	cmd.Flags().BoolVar(&o.undo, "undo", false, "do not count them any more")
+	cmd.Flags().BoolVar(&o.undo, "undo", false, "stop counting these grades")
 	cmd.Flags().BoolVar(&o.withoutUpload, "without-upload", false,
-		"grade the student without the upload that could not be used, and stop listing it")
+		"grade the student without the unusable upload, and stop listing it")
 	cmd.Flags().StringArrayVar(&o.assignments, "assignment", nil,
-		"stop listing the late or missing work in this `assignment` (repeatable); its points stay as they are")
+		"stop listing the late or missing work in this `assignment` (may be repeated); its points stay as they are")
 	return cmd
 }
 

@@ -41,24 +41,24 @@ func newAssignCommand(con *console.Console) *cobra.Command {
 	var personal, excuse bool
 	cmd := &cobra.Command{
 		Use:   "assign [LAB | LAB/EXERCISE]...",
-		Short: "Assign labs or exercises with a due time, and list the assignments",
+		Short: "Assign labs or exercises with a due date, and list the assignments",
 		Long: `Assigns work. Only assigned exercises count towards a student's total.
 Without arguments, it lists the assignments. To change one, name it again with
 the flags that change.
 
-A submission is late if the server receives it after the due time; for files, see
-"ddsctl class import". A due time without an offset is in your own time zone, or
-in --zone.
+A submission is late if the server receives it after the due date; for files, see
+"ddsctl class import". A due date without a UTC offset is in your own time zone,
+or in --zone.
 
 --file writes the class file, with all assignments and your own labs. Students
-join with it, and need no server. Post it again after each change. It reads the
-folder of the last --labs again, or warns if it cannot.
+join with it, and need no server. Post it again after each change. It rereads
+the most recent --labs folder, or warns if it cannot.
 
-The command says whose grades it has changed. To see that first, add --dry-run,
-which also tries --labs while a server runs.
+The command reports whose grades it changed. To preview that, add --dry-run,
+which accepts --labs even while a server is running.
 
 --extend gives more time to everybody, or only to a --student or a --group. It
-takes a time, or a duration after the due time (12h, 2d, 1w). --extend none
+takes a time, or a duration after the due date (12h, 2d, 1w). --extend none
 withdraws the extension of a student or a group. --excuse leaves the assignment
 out of their totals. --student, --group and --remove can be repeated. With --all,
 they get the duration for every assignment, including those that you add later.
@@ -91,9 +91,9 @@ they get the duration for every assignment, including those that you add later.
 	flags := cmd.Flags()
 	flags.StringVar(&o.change.Name, "name", "", "name of the assignment (default: its first lab)")
 	flags.StringVar(&o.change.Due, "due", "", "when it is due, such as '2027-01-15 18:00'; "+
-		"a date alone means the end of that day; none removes the due time")
+		"a date alone means the end of that day; none removes the due date")
 	flags.StringVar(&o.change.Zone, "zone", "",
-		"time zone of the due time, such as Europe/Berlin (default: this machine's)")
+		"time zone of the due date, such as Europe/Berlin (default: this machine's)")
 	flags.StringVar(&o.change.Late, "late", "",
 		"what late work is worth: none, a percentage of the points, or all (default: all; it is marked late)")
 	flags.StringVar(&o.change.Wrong, "wrong-cost", "", "what each wrong answer to a question costs: free, "+
@@ -102,14 +102,14 @@ they get the duration for every assignment, including those that you add later.
 	flags.StringVar(&o.change.Tries, "tries", "", "number of answers to a question that can earn points, or any")
 	flags.BoolVar(&personal, "personal", false,
 		"give each student their own numbers and their own order of choices; --personal=false turns it off")
-	flags.StringVar(&o.extend, "extend", "", "extend the due time: a duration such as 2d, a new time, or none")
+	flags.StringVar(&o.extend, "extend", "", "extend the due date: a duration such as 2d, a new time, or none")
 	flags.BoolVar(&o.all, "all", false, "with --extend for a student or a group: all present and future assignments")
 	flags.BoolVar(&excuse, "excuse", false,
-		"do not count the assignment for --student or --group; --excuse=false takes that back")
+		"do not count the assignment for --student or --group; --excuse=false undoes it")
 	flags.StringArrayVar(&o.students, "student", nil, "`student` who gets the extension or is excused (name or ID)")
 	flags.StringArrayVar(&o.groups, "group", nil, "`group` that gets the extension or is excused")
-	flags.StringArrayVar(&o.remove, "remove", nil, "remove an `assignment`; what students submitted stays")
-	flags.StringVar(&o.file, "file", "", "also write the class file, to post in your course system")
+	flags.StringArrayVar(&o.remove, "remove", nil, "remove an `assignment`; its submissions are kept")
+	flags.StringVar(&o.file, "file", "", "also write the class file, to post in your LMS")
 	flags.StringVar(&o.labs, "labs", "",
 		"folder with your own labs, if no server runs (default with --file: the last one)")
 	command.FormatFlag(cmd, con)

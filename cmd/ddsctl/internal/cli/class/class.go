@@ -68,8 +68,8 @@ func newServeCommand(con *console.Console) *cobra.Command {
 		Long: `Serves a class until Ctrl-C. The first start creates the class, its tokens and a
 certificate authority. The link for students contains the authority's
 fingerprint, so "ddsctl class join" needs no certificate. Browsers warn about it,
-unless you pass --cert and --key. Students can download ddsctl from the page
-behind the link; --downloads adds the executables for other systems.
+unless you pass --cert and --key. Students can download ddsctl from the join
+page; --downloads adds binaries for other platforms.
 
 The server acknowledges a submission only after it is stored on disk. The data
 lives in an etcd server inside this process (--data), or in your own etcd
@@ -92,7 +92,7 @@ stored in links.json in the data folder. "ddsctl class link" prints them again.`
 	flags.StringVar(&o.Labs, "labs", "", "folder with your own labs, which students fetch from the class (default: those of the last start)")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "only show whose grades --labs would change, and start no server")
 	flags.StringVar(&o.Downloads, "downloads", "",
-		"folder with the executables of \"make cross\" and the file of \"image export\", for the join page")
+		"folder with the binaries from \"make cross\" and the file from \"image export\", for the join page")
 	flags.StringVar(&o.Listen, "listen", o.Listen, "address to listen on")
 	flags.StringVar(&o.URL, "url", "", "URL at which students reach this server (default: an address of this machine)")
 	flags.StringVar(&o.CertFile, "cert", "", "your own certificate with its chain (PEM file)")

@@ -52,10 +52,10 @@ func newExportCommand(con *console.Console) *cobra.Command {
   moodle       for Moodle: Grades, Import, CSV file
   canvas       for Canvas: Grades, Import
 
-In the last four, work that is not due yet is empty and counts in no total.
+In the last four, work that is not due yet is left blank and excluded from totals.
 --early includes it for the students who have started it.
 
-The command ends with the students who need your attention, on stderr: points
+Finally, the command lists the students who need your attention, on stderr: points
 that are withheld or unproved, work that is missing or that the last import has
 made late, uploads that could not be used, and the effects of editing a lab.
 

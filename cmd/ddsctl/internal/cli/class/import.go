@@ -30,23 +30,24 @@ func newImportCommand(con *console.Console) *cobra.Command {
 	var o classImportOptions
 	cmd := &cobra.Command{
 		Use:   "import ARCHIVE|FOLDER|FILE...",
-		Short: "Import the files that students have handed in through your course system",
-		Long: `Imports the files of "ddsctl class submit" from the ZIP archive that Moodle,
-Canvas or Blackboard gives you, or from a folder. They are graded like
-submissions to a server. Importing a file again changes nothing. The command ends
-with the students who need your attention. --dry-run also shows whose grades
-would change.
+		Short: "Import the files that students have uploaded to your LMS",
+		Long: `Imports the files written by "ddsctl class submit" from the ZIP archive that
+Moodle, Canvas or Blackboard gives you, or from a folder. They are graded like
+submissions to a server. Importing a file again changes nothing. Finally, the
+command lists the students who need your attention. --dry-run also shows whose
+grades would change.
 
-A file is refused if it is damaged or from another class, or if the course system
-names another student as its sender. The other files are still imported, and the
+A file is refused if it is damaged or from another class, or if the LMS names
+another student as its sender. The other files are still imported, and the
 command exits with code 4.
 
 The student's own clock decides whether work is late. But once you have imported
-the uploads for an assignment after its due time, new work for it is late.
+the uploads for an assignment after its due date, new work for it is late.
 
---received gives the time yourself, for one assignment: if several are past due,
-add --assignment. It also corrects work that is imported already, but makes that
-later only for a --student. "--received clock" goes back to the students' clocks.
+--received sets the submission time for one assignment: if several are past due,
+add --assignment. It also corrects work that is already imported, but moves it
+to a later time only with --student. "--received clock" goes back to the
+students' clocks.
 
 ` + instructorWords,
 		Example: `  ddsctl class import submissions.zip --dry-run
@@ -65,12 +66,14 @@ later only for a --student. "--received clock" goes back to the students' clocks
 	flags.BoolVar(&o.dryRun, "dry-run", false, "show what would be imported, and whose grades would change")
 	flags.StringVar(&o.received, "received", "",
 		"when the work was handed in: now, clock, or a time such as '2027-01-15 18:00' in this machine's zone")
-	flags.StringArrayVar(&o.assignments, "assignment", nil, "`assignment` that --received is for (repeatable)")
-	flags.StringArrayVar(&o.students, "student", nil, "`student` whom --received is for (repeatable; default: all)")
+	flags.StringArrayVar(&o.assignments, "assignment", nil, "`assignment` that --received applies to (may be repeated)")
+	flags.StringArrayVar(&o.students, "student", nil,
+		"`student` that --received applies to (may be repeated; default: all)")
 	command.Needs(cmd, "assignment", "received")
 	command.Needs(cmd, "student", "received")
 	flags.StringArrayVar(&o.acceptFrom, "accept-from", nil,
-		"import this sender's files even if they have another student's work, or Canvas calls them late (repeatable)")
+		"import this sender's files even if they contain another student's work, "+
+			"or Canvas marks them late (may be repeated)")
 	command.FormatFlag(cmd, con)
 	return cmd
 }

@@ -81,8 +81,8 @@ func newBackupCommand(con *console.Console) *cobra.Command {
 		Use:   "backup FILE",
 		Short: "Back up the database of a class",
 		Long: `Copies the whole database to a file, as "etcdctl snapshot save" does. Keep the
-copy private: it has the key from which the students' personal links are made.
-Of secrets and tokens, it has only hashes.
+copy private: it contains the key that generates the students' personal links.
+Secrets and tokens are stored only as hashes.
 
 The certificate authority and the links are not in the database. Also back up
 tls and links.json, which are in the data folder.

@@ -31,12 +31,12 @@ func newJoinCommand(con *console.Console) *cobra.Command {
 		Use:   "join LINK|FILE",
 		Short: "Join a class with the link or the file from your instructor",
 		Long: `Joins a class. LINK is the link from your instructor, or its short form. With a
-personal link you need no --name. Joining stores a secret on this machine, and
-only that secret can submit work in your name.
+personal link, you do not need --name. Joining stores a secret on this machine,
+and only that secret can submit work in your name.
 
-FILE is the class file from your course system, for a class without a server.
---name is then your name or your e-mail address. When your instructor posts a
-newer file, join with that one, without --name: your work stays.
+FILE is the class file from your LMS, for a class without a server.
+--name is then your name or your email address. When your instructor posts a
+newer file, join with that one, without --name; your work is kept.
 
 If the class has moved to another address, join with the new link: you stay the
 same student, and only the address changes.
@@ -83,7 +83,7 @@ then gets the points that you have submitted.`,
 			return classJoin(cmd.Context(), con, link, name)
 		},
 	}
-	cmd.Flags().StringVar(&name, "name", "", "your name as the instructor knows it (default: the name of your account)")
+	cmd.Flags().StringVar(&name, "name", "", "your name as the instructor knows it (default: your account name)")
 	cmd.Flags().BoolVar(&again, "again", false, "join even if you are already in a class")
 	cmd.Flags().StringVar(&id, "as", "", "your student ID, to use your secret on a new machine; the secret is read from the terminal or standard input")
 	command.Excludes(cmd, "as", "name")

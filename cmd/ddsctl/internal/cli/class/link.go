@@ -25,8 +25,8 @@ func newLinkCommand(con *console.Console) *cobra.Command {
 	o := classLinkOptions{kind: "table"}
 	cmd := &cobra.Command{
 		Use:   "link",
-		Short: "Print the links of a class, or the personal link of each student",
-		Long: `Prints the link of your page and the link for students.
+		Short: "Print the class links, or each student's personal link",
+		Long: `Prints the link to the instructor's page and the students' join link.
 
 With --students, prints a personal link for each student, for example for a mail
 merge. Only the first person who uses a personal link becomes that student;

@@ -39,7 +39,7 @@ later. They count in full, even if the work is late or doubtful, or had wrong
 answers. The student sees the reason, and it is in the export and the audit log.
 
 --all sets them for every student, including those who enrol later.
---undo brings back the points that you set before, or else the calculated ones.
+--undo restores the points that you set before, or else the calculated ones.
 
 ` + instructorWords,
 		Example: `  ddsctl class mark 'Ada Lovelace' join-barrier/straggler 0.5 --reason 'explained in the office hour'
@@ -58,7 +58,7 @@ answers. The student sees the reason, and it is in the export and the audit log.
 	o.addFlags(cmd)
 	o.addAllFlag(cmd)
 	cmd.Flags().StringVar(&o.mark.Reason, "reason", "", "why you set the points; the student sees it")
-	cmd.Flags().BoolVar(&o.undo, "undo", false, "take back the last points that you set")
+	cmd.Flags().BoolVar(&o.undo, "undo", false, "undo the last points that you set")
 	command.Excludes(cmd, "undo", "reason")
 	return cmd
 }

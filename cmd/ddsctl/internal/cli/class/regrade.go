@@ -24,16 +24,17 @@ func newRegradeCommand(con *console.Console) *cobra.Command {
 	var o classRegradeOptions
 	cmd := &cobra.Command{
 		Use:   "regrade LAB[/EXERCISE]...",
-		Short: "Grade the stored answers again with a corrected answer key",
-		Long: `Correct the key in your lab, and restart the server with --labs, or without one run
-"ddsctl class assign --labs FOLDER". This command then grades all answers to its
-questions with choices as if the key had always been right, under the
-assignment's rules. That includes answers that arrive later. A wrong number
-becomes right if it is within the new tolerance of the one in your answers file.
+		Short: "Regrade the stored answers with a corrected answer key",
+		Long: `Correct the key in your lab and restart the server with --labs. Without a
+server, run "ddsctl class assign --labs FOLDER". This command then grades all
+answers to its multiple-choice questions as if the key had always been right,
+under the assignment's rules. That includes answers that arrive later. A wrong
+number becomes right if it is within the new tolerance of the one in your
+answers file.
 
 It shows who gains and who loses. In a terminal, it asks before it changes grades.
-It refuses if the choices have changed so that a stored answer would mean another
-one. To accept several choices, write a list: answer: [b, c].
+It refuses if the choices have changed so that a stored answer would refer to a
+different choice. To accept several choices, write a list: answer: [b, c].
 
 ` + instructorWords,
 		Example: `  ddsctl class regrade join-barrier/straggler --dry-run     show who gains and loses
@@ -48,7 +49,7 @@ one. To accept several choices, write a list: answer: [b, c].
 	}
 	dataFlag(cmd, &o.data)
 	cmd.Flags().BoolVar(&o.DryRun, "dry-run", false, "only show what would change")
-	cmd.Flags().BoolVar(&o.Undo, "undo", false, "take back the last regrading")
+	cmd.Flags().BoolVar(&o.Undo, "undo", false, "undo the last regrade")
 	cmd.Flags().BoolVar(&o.yes, "yes", false, "do not ask for confirmation")
 	command.Excludes(cmd, "dry-run", "yes")
 	command.FormatFlag(cmd, con)

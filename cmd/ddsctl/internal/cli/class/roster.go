@@ -39,15 +39,15 @@ func newRosterCommand(con *console.Console) *cobra.Command {
 		Short: "Show the students' progress; import, rename or remove students",
 		Long: `Shows the same progress as the class page.
 
---import adds the students of a list to the class, and updates those who are in
-it already. The list is a CSV or .xlsx file from your university or course
-system. It needs a column for the name. It can also have the student number, the
-login, the e-mail address and the groups.
+--import adds the students on a list to the class and updates those already
+enrolled. The list is a CSV or .xlsx file from your university or LMS. It needs
+a name column. It can also have the student number, the login, the email address
+and the groups.
 
-Students are recognised by number, login or address, and otherwise by name. If a
-line cannot be used, or could be about two different students, the import changes
-nothing. Then correct the list, or name the column that you trust with --match:
-grades stay with that column, and the other values are corrected.
+Students are matched by number, login or email address, and otherwise by name.
+If a line cannot be used, or could refer to two different students, the import
+changes nothing. Then correct the list, or name the column that you trust with
+--match: grades stay with that column, and the other values are corrected.
 
 Each flag that names a student or a file can be repeated.
 
@@ -75,7 +75,7 @@ Each flag that names a student or a file can be repeated.
 	list(&o.files, "import", "add or update the students of a CSV or .xlsx `file` (- for standard input)")
 	list(&o.rename, "rename", "rename a `student` (name, number or ID); the new name follows")
 	list(&o.merge, "merge", "merge a duplicate `record` (name, number or ID); the student to keep follows")
-	list(&o.unmerge, "unmerge", "take back the merge of a `record` (name or ID)")
+	list(&o.unmerge, "unmerge", "undo the merge of a `record` (name or ID)")
 	list(&o.drop, "drop", "leave a `student` out of the roster and the exports, and keep the work")
 	list(&o.readmit, "readmit", "bring a dropped `student` back")
 	list(&o.remove, "remove", "remove a `student` (name, number or ID) and everything they submitted")
@@ -84,7 +84,7 @@ Each flag that names a student or a file can be repeated.
 	flags.StringVar(&o.create, "class", "", "with --import: create a class with this name, if there is none yet")
 	command.Needs(cmd, "class", "import")
 	flags.StringVar(&o.match, "match", "",
-		"with --import: the `column` that decides if the others disagree: "+strings.Join(roster.Columns(), ", "))
+		"with --import: the `column` to trust if the columns disagree: "+strings.Join(roster.Columns(), ", "))
 	flags.BoolVar(&o.yes, "yes", false, "with --remove: do not ask for confirmation")
 	command.Needs(cmd, "yes", "remove")
 	command.Needs(cmd, "match", "import")

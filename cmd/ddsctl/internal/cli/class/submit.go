@@ -50,8 +50,8 @@ If the server cannot be reached, submissions wait on disk for the next
 trying for a while. Exits with code 4 if the server rejects a submission.
 
 If you have joined with a class file, the command writes all of your work into
-one file, which you upload in your course system. In a class with a server,
---file writes such a file with the submissions that are waiting.`,
+one file, which you upload to your LMS. In a class with a server,
+--file writes such a file with the pending submissions.`,
 		Example: `  ddsctl class submit
   ddsctl class submit sharded-redis --wait 10m
   ddsctl class submit --file work.ddsctl`,
@@ -136,7 +136,7 @@ func newAutoCommand(con *console.Console) *cobra.Command {
 		Use:   "auto [on|off]",
 		Short: "Show or set whether passed exercises are submitted automatically",
 		Long: `In a class, "exercise check", "exercise answer" and "exercise watch" submit
-every exercise that you pass. They also report failed tries, hints and revealed
+every exercise that you pass. They also report failed attempts, hints and revealed
 answers, so that your instructor can help. When it is off, nothing is submitted
 until you run "ddsctl class submit".`,
 		Example: `  ddsctl class auto

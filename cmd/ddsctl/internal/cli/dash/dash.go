@@ -53,7 +53,7 @@ func NewCommand(ws *workspace.Workspace, execute Executor) *cobra.Command {
 		Use:   "dash [LAB]",
 		Short: "Open the live dashboard of a lab, and break things with a key",
 		Long: `Opens the live dashboard of a running lab: topology with the rate of every link,
-traffic, latencies, nodes, events, logs, single requests, guide and exercises.
+traffic, latencies, nodes, events, logs, individual requests, guide and exercises.
 Keys and the command palette (:) do what the command line does, and show the
 matching command. Space pauses the dashboard, and lets you go back in time.
 Press ? for the list of keys.
@@ -88,7 +88,7 @@ offers a recording of the lab.`,
 	flags.StringVar(&o.theme, "theme", "auto", "colour theme: auto, dark, light or none")
 	flags.BoolVar(&o.ascii, "ascii", false, "draw with ASCII characters only")
 	flags.BoolVar(&o.still, "still", false, "do not animate links")
-	flags.DurationVar(&o.interval, "interval", collect.DefaultInterval, "time between two updates, at least 100ms")
+	flags.DurationVar(&o.interval, "interval", collect.DefaultInterval, "refresh interval, at least 100ms")
 	command.Excludes(cmd, "snapshot", "record")
 	command.Excludes(cmd, "replay", "interval")
 	command.Needs(cmd, "size", "snapshot")

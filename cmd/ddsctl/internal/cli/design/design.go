@@ -36,7 +36,7 @@ can use. This command writes one into DIR, with a naive design to start from.
 You combine the parts in a Compose file. Each time you save, ddsctl starts your
 design, sends traffic, injects faults and calculates the cost.
 
-Without a brief, it lists them. The default DIR is ./my-BRIEF.
+Without BRIEF, it lists the briefs. The default DIR is ./my-BRIEF.
 With --once, the exit code is 4 if a round does not pass. The last round, which
 changes a requirement, then runs only with --round.`,
 		Example: `  ddsctl design shop ./my-shop

@@ -30,15 +30,15 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "doctor [--fix [LAB...]]",
 		Short: "Check whether this machine can run labs, and how to fix it",
 		Long: `Checks the container engine, its version, memory and platform, and the tools
-that lessons call. It rehearses a first start inside the engine: it gets the
-base image if that is missing, and tries the disk, Debian's mirror, a new
-network and a published port. Only the images that labs need stay afterwards.
+that lessons call. It also tests what a first start needs inside the engine: it
+fetches the base image if it is missing, and checks the disk, Debian's mirror, a
+new network and a published port. Only the images that labs need stay afterwards.
 
 The wire, ddsctl's helper container that breaks links, checks which faults the
 engine's kernel supports. If no lab is running, ddsctl starts a wire for a
 second or two; --no-wire skips this.
 
-Exits with code 3 if no container engine answers, and with code 4 if another
+Exits with code 3 if no container engine responds, and with code 4 if another
 check fails.
 
 With --fix, it removes what a killed or older ddsctl left behind: labs with no

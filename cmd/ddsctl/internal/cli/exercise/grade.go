@@ -30,13 +30,13 @@ func newGradeCommand(con *console.Console) *cobra.Command {
 	var lab string
 	cmd := &cobra.Command{
 		Use:   "grade EVIDENCE...",
-		Short: "Grade recorded evidence again, without a lab",
-		Long: `Grades attempts again from their evidence: the measurements, command output and
+		Short: "Regrade recorded evidence without a lab",
+		Long: `Regrades attempts from their evidence: the measurements, command output and
 client histories that were recorded at the time. No lab has to run.
 
 The evidence files are in ddsctl/progress/evidence below XDG_STATE_HOME, or come
 from "ddsctl class export --evidence". They are graded with the exercises of the
-catalogue, or with --lab those of a folder, whose tolerances and checks may have
+catalogue, or with those in the --lab folder, whose tolerances and checks may have
 changed since. Exits with code 4 if an attempt does not pass.`,
 		Example: `  ddsctl exercise grade ./evidence/etcd-cluster/faster/*.json
   ddsctl exercise grade attempt.json --lab ./mine`,

@@ -30,15 +30,16 @@ delayed and lose packets. It heals each fault and waits until the lab has
 recovered. If several nodes do the same job, such as replicas, it tries only one
 of them. At the end, it kills pairs of nodes.
 
-The result lists the weak points, the worst first, each with the command that
-repeats it.
+The result lists the weak points, worst first, each with a command that
+reproduces it.
 
-With --calls, it looks for the bugs between two calls instead. It runs one action
-of a user alone, and repeats it with each fault at each call that it causes: the
-response is lost, the request arrives twice, the caller dies before or after it,
-and more. It compares each try with the healthy system: the response, the exits of
-containers, the writes, and the next action. It needs only --target or a workload.
-Invariants in lab.yaml add what users cannot see, such as a lost job.`,
+With --calls, it instead looks for bugs that a single faulty call exposes. It
+runs one user action in isolation, then repeats it with each fault at each call
+that the action makes: the response is lost, the request arrives twice, the
+caller dies before or after it, and more. It compares each try with the healthy
+system: the response, container exits, writes and the next action. It needs only
+--target or a workload. Invariants in lab.yaml add what users cannot see, such
+as a lost job.`,
 		Example: `  ddsctl explore sharded-redis --dry-run          what it would try, and how long that takes
   ddsctl explore sharded-redis --budget 3m
   ddsctl explore sharded-redis --simulated        a simulation, in seconds and without containers
@@ -65,29 +66,31 @@ Invariants in lab.yaml add what users cannot see, such as a lost job.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.DurationVar(&o.Budget, "budget", 5*time.Minute, "time for everything (with --simulated: simulated time, and no default); the most informative faults come first")
+	flags.DurationVar(&o.Budget, "budget", 5*time.Minute,
+		"total time limit (with --simulated: simulated time, and no default); the most informative faults come first")
 	flags.BoolVar(&o.Calls, "calls", false, "break one call of a user's action at a time, and show what the user gets")
 	flags.StringVar(&o.Target, "target", "", "with --calls: the URL that the user requests (default: the workloads)")
 	flags.StringArrayVarP(&headers, "header", "H", nil,
 		"with --target: HTTP header, such as 'Authorization: Bearer ${TOKEN}' (may be repeated)")
 	flags.DurationVar(&o.Hold, "hold", explore.DefaultHold,
 		"how long each fault lasts (with --calls: how long a call is held, by default "+sweep.DefaultHold.String()+")")
-	flags.DurationVar(&o.Recovery, "recovery", explore.DefaultRecovery, "how long the lab may need to recover after a fault")
+	flags.DurationVar(&o.Recovery, "recovery", explore.DefaultRecovery,
+		"how long to wait for the lab to recover after a fault")
 	flags.StringSliceVar(&o.Only, "only", nil, "try only these: "+strings.Join(explore.Kinds(), ", ")+
 		", nodes or links such as 'redis-*', or one fault such as 'kill redis', or with --calls 'error api->db COMMIT'")
 	flags.StringSliceVar(&o.Skip, "skip", nil, "leave these out")
 	flags.BoolVar(&o.Restart, "restart", false, "restart nodes, in the order of depends_on, if the lab does not recover by itself, and continue")
 	flags.BoolVar(&o.DryRun, "dry-run", false, "only print which faults would be tried, and how long that takes")
-	flags.BoolVar(&o.Keep, "keep", false, "keep a lab that was started for this")
+	flags.BoolVar(&o.Keep, "keep", false, "keep the lab running if this command started it")
 	command.TrustFlag(cmd, &o.Source.Trust)
-	flags.StringVar(&o.HTML, "html", "", "also write the result into this file, as a page")
-	flags.StringVar(&o.Save, "save", "", "folder for scenarios that repeat the faults, with their traffic")
+	flags.StringVar(&o.HTML, "html", "", "also write an HTML report to this file")
+	flags.StringVar(&o.Save, "save", "", "folder for scenarios that reproduce the faults, with their traffic")
 	flags.StringVar(&o.Compare, "compare", "",
 		"earlier result (-o json) to compare with; with --calls, exit code 4 if a try is worse or unjudged")
 	flags.BoolVar(&o.FailIfWorse, "fail-if-worse", false, "with --compare: exit with code 4 if anything got worse, or nothing could be compared")
 	flags.BoolVar(&o.Simulated, "simulated", false, "explore a simulation of the lab, without containers")
 	flags.StringVar(&o.Model, "model", "", "with --simulated: file with service times, from \"ddsctl scenario measure\"")
-	flags.Uint64Var(&o.Seed, "seed", 1, "with --simulated: seed of the traffic")
+	flags.Uint64Var(&o.Seed, "seed", 1, "with --simulated: random seed for the traffic")
 	flags.VarP(format{&ws.Format, &o.JUnit}, "output", "o", "output format: table, json, yaml or junit")
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions([]string{"table", "json", "yaml", junit}, cobra.ShellCompDirectiveNoFileComp))
 	command.Excludes(cmd, "dry-run", "html", "save", "compare")

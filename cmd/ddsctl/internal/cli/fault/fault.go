@@ -27,7 +27,7 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	return command.Group("fault", "Inject faults into a running lab, and heal them",
 		`A fault affects nodes (kill, pause, cpu, ...) or the links between them (cut,
 delay, loss, ...). You can combine faults. Each one stays active until you heal
-it or until its --for time is over, even if ddsctl is killed in the meantime.`,
+it or until its --for duration expires, even if ddsctl is killed in the meantime.`,
 		newInjectCommand(ws), newListCommand(ws), newHealCommand(ws), newKindsCommand(ws.Console), newKeepCommand(ws),
 	)
 }
@@ -37,9 +37,9 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "list [LAB]",
 		Short: "List active faults, and whether they take effect",
 		Long: `Lists the active faults of a running lab, oldest first. VERIFIED shows whether a
-fault has a measurable effect: "yes", "no", or "not yet" if nothing has met it so
-far, such as a link without traffic, or a limit that its node has not reached.
-In JSON, "not yet" is "unknown".`,
+fault has a measurable effect: "yes", "no", or "not yet" if nothing has
+triggered it so far, for example if the link has no traffic or the node has not
+reached the limit. In JSON, "not yet" is "unknown".`,
 		Example:           "  ddsctl fault list\n  ddsctl fault list sharded-redis -o json",
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteLab(ws),

@@ -70,7 +70,8 @@ func newInjectKindCommand(ws *workspace.Workspace, help fault.Help) *cobra.Comma
 	flags.DurationVar(&o.lasts, "for", 0, "heal the fault after this time, such as 10s (default: it stays until you heal it)")
 	flags.BoolVar(&o.random, "random", false, "pick one of the targets at random, or one of all nodes if no target is given")
 	flags.StringVar(&o.share, "share", "", "pick this percentage of the targets at random, such as 50% (at least one target)")
-	flags.Uint64Var(&o.seed, "seed", 0, "seed of --random and --share: the same seed picks the same targets (default: a new seed each time)")
+	flags.Uint64Var(&o.seed, "seed", 0,
+		"seed for --random and --share: the same seed picks the same targets (default: a new seed each time)")
 	if help.On == fault.OnLinks {
 		flags.StringArrayVar(&o.links, "link", nil, "link to target, as a->b (may be repeated)")
 	}

@@ -18,10 +18,11 @@ func newExportCommand(ws *workspace.Workspace) *cobra.Command {
 	var names []string
 	cmd := &cobra.Command{
 		Use:   "export [LAB|DIR...] --file FILE",
-		Short: "Write the images of a course into a file, for a room without internet",
-		Long: `Builds the images that the labs need, also for their variants, lessons, faults,
-traffic and "ddsctl implement", and writes them into one file. Without a lab, it
-exports the whole catalogue. Java and JavaScript are large, and need --language.
+		Short: "Save a course's images to a file, for offline use",
+		Long: `Builds the images that the labs need, including those for their variants,
+lessons, faults, traffic and "ddsctl implement", and writes them into one file.
+Without a lab, it exports the whole catalogue. Java and JavaScript are large,
+and need --language.
 
 The file is for this version of ddsctl, and for this engine's architecture.`,
 		Example: `  ddsctl image export sharded-redis etcd-locks ./my-lab --file course.tar.gz
@@ -60,9 +61,10 @@ The file is for this version of ddsctl, and for this engine's architecture.`,
 func newImportCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "import FILE",
-		Short: "Load the images of a course from a file",
-		Long: `Loads a file of "ddsctl image export", so that its labs start without a network.
-The images replace those with the same names: use only files that you trust.`,
+		Short: "Load a course's images from a file",
+		Long: `Loads a file written by "ddsctl image export", so that its labs start without a
+network. The images replace those with the same names: use only files that you
+trust.`,
 		Example: `  ddsctl image import course.tar.gz`,
 		Args:    command.Positional(cobra.ExactArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {

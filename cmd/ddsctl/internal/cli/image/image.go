@@ -25,7 +25,7 @@ import (
 
 // NewCommand returns `ddsctl image`.
 func NewCommand(ws *workspace.Workspace) *cobra.Command {
-	return command.Group("image", "List and build the images of labs, and read their documentation",
+	return command.Group("image", "List and build lab images, and read their documentation",
 		`Labs run images that contain real software from Debian packages. Each image has
 a page that documents its ports, parameters and files. Labs build missing images
 on their own; use these commands to read the documentation, or to build images

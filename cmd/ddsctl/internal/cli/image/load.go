@@ -14,14 +14,15 @@ func newLoadCommand(ws *workspace.Workspace) *cobra.Command {
 	var source workspace.Source
 	cmd := &cobra.Command{
 		Use:   "load LAB|DIR",
-		Short: "Copy the images of ddsctl that a lab uses into a Kubernetes cluster",
+		Short: "Copy the ddsctl images that a lab uses into a Kubernetes cluster",
 		Long: `Builds the images with the container engine of this machine, and copies them into
 the cluster of your kubeconfig. Run it before you apply exported manifests.
 "ddsctl lab up --runtime kubernetes" does this automatically.
 
-Clusters of kind, k3d, minikube, Docker Desktop, OrbStack, Rancher Desktop and
-Colima need no settings. For other clusters, set DDSCTL_REGISTRY to a registry,
-or DDSCTL_CONTAINERD to the nodes' containerd sockets, separated by commas.`,
+No configuration is needed for kind, k3d, minikube, Docker Desktop, OrbStack,
+Rancher Desktop or Colima. For other clusters, set DDSCTL_REGISTRY to a
+registry, or DDSCTL_CONTAINERD to the nodes' containerd sockets, separated by
+commas.`,
 		Example: `  ddsctl image load topz
   ddsctl lab export topz --format kubernetes | kubectl apply -f -`,
 		Args:              command.Positional(cobra.ExactArgs(1)),

@@ -37,8 +37,8 @@ Then it starts the lab with your program in place of one service. The tests come
 in stages: each time you save, ddsctl restarts your program and runs the next
 one. A failure shows the requests that broke the rule.
 
-You need no compiler. Python, Go, Java and JavaScript have starters, which use
-only the standard library. Any other language or library needs a Dockerfile
+You do not need a compiler. Python, Go, Java and JavaScript have starters, which
+use only the standard library. Any other language or library needs a Dockerfile
 (--language docker). Your files are never overwritten.
 
 Without a lab, it lists the patterns. The default DIR is ./my-LAB-program.
@@ -76,7 +76,7 @@ With --once, the exit code is 4 if a stage fails.`,
 	flags.DurationVar(&o.Search, "search", 0, "let each of the last two stages try further seeds for this long")
 	flags.BoolVar(&o.once, "once", false, "run the stages once, until one fails, and exit")
 	flags.StringVarP(&o.format, "output", "o", o.format, "output format of --once and of the list: table, json or junit")
-	flags.Uint64Var(&o.Seed, "seed", 0, "seed of the stages' random choices (default: a new one)")
+	flags.Uint64Var(&o.Seed, "seed", 0, "seed for the stages' random choices (default: a new one)")
 	flags.BoolVar(&o.solution, "solution", false,
 		"print the reference solution, once you have reached the last two stages")
 	flags.BoolVar(&o.plain, "plain", false, "print scrolling text, without the live lab")

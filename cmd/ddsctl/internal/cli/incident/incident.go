@@ -28,13 +28,15 @@ func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "incident [LAB|DIR]",
 		Short: "Be on call: users complain, and you find the hidden cause",
-		Long: `Starts a lab, shows it healthy, and breaks it without showing how. Find the cause
-with the requests on links, logs, metrics and the list of recent changes. Then
-name it, and repair the system if there is a remedy. The prompt runs commands.
+		Long: `Starts a lab, lets you see it healthy, and then breaks it without telling you
+how. Find the cause from the requests on links, logs, metrics and the list of
+recent changes. Then name it, and repair the system if there is a fix. You can
+run commands at the prompt.
 
 Easy: a node is dead or frozen. Medium: a link, a resource, or a change.
-Hard: the cause is far from the symptom or gone, and you must repair the system.
-On medium and hard, the dashboard shows metrics, but marks no suspect.
+Hard: the cause is far from the symptom or has already ended, and you must
+repair the system.
+On medium and hard, the dashboard shows metrics, but highlights no suspect.
 
 Without a terminal, it waits for the commands below. The exit code is 4 if the
 case ends unsolved. ` + "`ddsctl fault heal --all`" + ` ends it at any time.`,
@@ -62,12 +64,13 @@ case ends unsolved. ` + "`ddsctl fault heal --all`" + ` ends it at any time.`,
 	_ = cmd.RegisterFlagCompletionFunc("level", cobra.FixedCompletions([]string{"easy", "medium", "hard"}, cobra.ShellCompDirectiveNoFileComp))
 	command.TrustFlag(cmd, &o.Trust)
 	command.LabArgument(cmd)
-	answer := newLineCommand(ws, "answer PLACE... KIND", "Name the place and the kind of the fault", "", cobra.MinimumNArgs(1))
+	answer := newLineCommand(ws, "answer PLACE... KIND", "Name the location and the kind of fault", "",
+		cobra.MinimumNArgs(1))
 	answer.Example = "  ddsctl incident answer redis-2 dead\n  ddsctl incident answer twemproxy redis-2 slow\n" +
 		"  ddsctl incident answer change 3"
 	cmd.AddCommand(answer, newListCommand(ws),
-		newLineCommand(ws, "changes", "List the recent changes of the system", incident.Changes, cobra.NoArgs),
-		newLineCommand(ws, "hint", "Take the next hint, which costs a point", incident.Hint, cobra.NoArgs),
+		newLineCommand(ws, "changes", "List recent changes to the system", incident.Changes, cobra.NoArgs),
+		newLineCommand(ws, "hint", "Show the next hint, which costs a point", incident.Hint, cobra.NoArgs),
 		newLineCommand(ws, "reveal", "Give up the points, and read the debriefing", incident.Reveal, cobra.NoArgs))
 	return cmd
 }
@@ -136,7 +139,7 @@ type entry struct {
 func newListCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list",
-		Short:   "List the cases of the catalogue and your class with their seeds, and your points",
+		Short:   "List the catalogue's and your class's cases, with their seeds and your points",
 		Example: "  ddsctl incident list",
 		Args:    command.Positional(cobra.NoArgs),
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -44,7 +44,7 @@ compare two designs under the same failure.`,
 		RunE:              func(cmd *cobra.Command, args []string) error { return labApply(ws, cmd, o, strings.Join(args, "")) },
 	}
 	upFlags(cmd, &o)
-	cmd.Flags().BoolVar(&o.KeepFaults, "keep-faults", false, "carry the active faults and the traffic over")
+	cmd.Flags().BoolVar(&o.KeepFaults, "keep-faults", false, "keep the active faults and the traffic")
 	cmd.Flags().StringVar(&o.Source.Name, "name", "", "running lab that gets the files of LAB or DIR")
 	command.FormatFlag(cmd, ws.Console)
 	command.LabArgument(cmd)
@@ -131,7 +131,8 @@ func newScaleCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "scale [LAB] SERVICE=COUNT...",
 		Short: "Change the number of nodes of a service",
 		Long: `Adds or removes nodes of a service and leaves everything else alone. The lab's
-files do not change, so the next "ddsctl lab apply" restores their numbers.`,
+files do not change, so the next "ddsctl lab apply" restores the original
+replica counts.`,
 		Example: `  ddsctl lab scale dictionary=5
   ddsctl lab scale replicated-service dictionary=1`,
 		Args:              command.Positional(cobra.MinimumNArgs(1)),

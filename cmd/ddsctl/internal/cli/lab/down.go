@@ -34,7 +34,8 @@ works if the lab was interrupted while it was starting, or if its folder is
 gone. An attached project is only detached, and keeps running. Only root can
 remove the lab of another user.
 
-If LAB only runs under another name, ddsctl asks first in a terminal.`,
+If LAB is running only under another name, ddsctl asks for confirmation in a
+terminal.`,
 		Example: `  ddsctl lab down                     the only running lab
   ddsctl lab down sharded-redis
   ddsctl lab down --all               all your labs

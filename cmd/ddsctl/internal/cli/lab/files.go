@@ -37,7 +37,7 @@ func newInitCommand(con *console.Console) *cobra.Command {
 	var fromCompose, all bool
 	cmd := &cobra.Command{
 		Use:   "init LAB DIR | ./DIR | --from-compose FILE|DIR [NEWDIR]",
-		Short: "Copy a lab into a folder of your own, or begin a new one",
+		Short: "Copy a lab into a folder of your own, or create a new one",
 		Long: `Copies a lab from the catalogue, or from another folder, into a new or empty
 folder. The copy is a lab of its own: edit its files, then start it with
 "ddsctl lab up DIR".

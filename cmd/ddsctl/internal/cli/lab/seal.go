@@ -17,7 +17,7 @@ func newSealCommand(con *console.Console) *cobra.Command {
 		Use:   "seal DIR",
 		Short: "Hide the answers to a lab's exercises from accidental reading",
 		Long: `Replaces the answers in a folder's lab.yaml and in its answers file with salted
-hashes, and encodes the explanations. The rest of the files does not change.
+hashes, and encodes the explanations. Nothing else in the files changes.
 This is for authors who hand out a lab's folder; "ddsctl lab init" seals its
 copies itself. It only prevents reading by accident: anyone who has the files
 can recover the answers.`,
@@ -29,7 +29,7 @@ can recover the answers.`,
 		},
 		RunE: func(_ *cobra.Command, args []string) error { return labSeal(con, args[0], open) },
 	}
-	cmd.Flags().BoolVar(&open, "open", false, "reverse it: write answers and explanations as plain text")
+	cmd.Flags().BoolVar(&open, "open", false, "unseal: write answers and explanations as plain text")
 	return cmd
 }
 

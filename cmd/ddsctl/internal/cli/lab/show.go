@@ -62,8 +62,8 @@ func newShowCommand(ws *workspace.Workspace) *cobra.Command {
 		Long: `Shows a lab's guide, formatted for the terminal, or as Markdown if the output is
 piped. For a folder without a guide, it shows the services and links. Without a
 name, it shows the guide of the running lab. With FILE, it prints one of the
-lab's files, except for lab.yaml and the file with the answers, or a file that
-one of its images brings (IMAGE/FILE if several have that name).
+lab's files, except for lab.yaml and the file with the answers, or a file from
+one of its images (IMAGE/FILE if several have that name).
 
 In a terminal, the sections Watch and Why appear after you have answered the
 lab's questions, because they contain the answers. --all shows them at once.`,

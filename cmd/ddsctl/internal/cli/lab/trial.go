@@ -34,14 +34,14 @@ and your progress stay as they are.
                 Each wrong solution must fail at the check that it names.
   program       In "ddsctl implement", the starters must fail and the solutions
                 must pass.
-  incidents     Users must notice each incident. The sign that identifies it
-                must appear, and its remedy must help.
+  incidents     Users must notice each incident. The symptom that identifies it
+                must appear, and its fix must help.
   saboteurs     Wrong solutions that ddsctl derives, such as a program that does
                 nothing, must neither pass a task nor solve an incident.
 
---only walkthrough plays the lesson without its wrong solutions. Beside other
-parts, --only saboteurs tries just theirs. --record saves what was observed in
-the lesson and the incidents, for ddsctl dash --replay.
+--only walkthrough plays the lesson without its wrong solutions. If you combine
+saboteurs with other parts, only the saboteurs of those parts run. --record
+saves what was observed in the lesson and the incidents, for ddsctl dash --replay.
 
 The commands of the guide, of solutions and of incidents run only with --trust.
 The exit code is 4 if something fails or could not be tested.`,
@@ -63,7 +63,7 @@ The exit code is 4 if something fails or could not be tested.`,
 	cmd.Flags().StringSliceVar(&options.Only, "only", nil,
 		"test only these `parts`: lesson, walkthrough, incidents, program, saboteurs, an exercise's ID, or case-SEED")
 	cmd.Flags().StringVar(&record, "record", "",
-		"save the Snapshots, outputs and verdicts in this `file` (.jsonl, or .jsonl.zst to compress it)")
+		"save the measurements, output and verdicts to this `file` (.jsonl, or .jsonl.zst to compress it)")
 	command.FormatFlag(cmd, ws.Console)
 	return cmd
 }

@@ -45,7 +45,7 @@ also serves the same data to Prometheus at /metrics.`,
 	flags := cmd.Flags()
 	flags.BoolVar(&o.once, "once", false, "print once and exit, as soon as rates are known (takes a few seconds)")
 	flags.StringVar(&o.listen, "listen", "", "also serve Prometheus metrics at this address, such as 127.0.0.1:9400")
-	flags.DurationVar(&o.interval, "interval", 500*time.Millisecond, "time between two updates, at least 100ms")
+	flags.DurationVar(&o.interval, "interval", 500*time.Millisecond, "refresh interval, at least 100ms")
 	command.FormatFlag(cmd, ws.Console)
 	command.LabArgument(cmd)
 	return cmd

@@ -22,14 +22,14 @@ func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "learn [LAB|DIR]",
 		Short: "Work through a lab step by step, in one terminal",
-		Long: `Leads you through a lab: the situation, questions to answer before you see the
+		Long: `Guides you through a lab: the situation, questions to answer before you see the
 result, the commands of the guide, which run when you press Enter, what to look
 at, and why it happens. It starts the lab, and repairs it before it measures.
 
 The lesson shares one screen with the live lab. Esc opens the whole dashboard.
 
 If you stop, with q or Ctrl-C, the same command continues where you stopped.
-Without a lab, it shows the map of the course with your progress, where you can
+Without a lab, it shows the course map with your progress, where you can
 choose any lesson, program or incident. There, Enter opens the lesson of the lab
 that is running, or else the next one. If the output is not a terminal, it
 prints all steps.
@@ -52,7 +52,7 @@ Without an engine, it offers the lab's questions on a recording, for no points.`
 			return orRecording(cmd.Context(), ws, err)
 		},
 	}
-	cmd.Flags().BoolVar(&restart, "restart", false, "start the lesson from its beginning; your points stay")
+	cmd.Flags().BoolVar(&restart, "restart", false, "start the lesson from the beginning; your points are kept")
 	cmd.Flags().BoolVar(&plain, "plain", false, "print the lesson as scrolling text, without the live lab")
 	command.TrustFlag(cmd, &trust)
 	command.LabArgument(cmd)

@@ -17,16 +17,16 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	var o lecture.Options
 	cmd := &cobra.Command{
 		Use:   "lecture LAB|DIR",
-		Short: "Let a room predict on its phones, and the lab decide",
-		Long: `Asks a room the questions of a lab. Students scan a QR code, vote, discuss, and
+		Short: "Let students vote on a prediction, then test it in a live lab",
+		Long: `Asks your audience a lab's questions. Students scan a QR code, vote, discuss, and
 vote again. Then the lab runs, measures the answer, and shows the fix. Enter
-does what comes next, the left arrow undoes it, and ? lists the keys.
+takes the next step, the left arrow undoes it, and ? lists the keys.
 
-LAB/QUESTION asks only one question; the key m lists them. If a lecture ends
+LAB/QUESTION asks only one question; press m to list them. If a lecture ends
 early, the same command offers to resume it, with its votes and addresses.
 
 Only the voting page is reachable from the network, and only this terminal
-controls the lecture. Votes are anonymous, and give no points.
+controls the lecture. Votes are anonymous and earn no points.
 
 The lecture starts the lab, and removes it at the end. It asks before it uses a
 lab that is running. Without an engine, it plays the lab's recording.`,
@@ -48,7 +48,7 @@ lab that is running. Without an engine, it plays the lab's recording.`,
 		},
 	}
 	cmd.Flags().StringVar(&o.Listen, "listen", lecture.DefaultListen, "address and port of the voting page")
-	cmd.Flags().StringVar(&o.URL, "url", "", "address that students open, if a proxy or a tunnel is in front")
+	cmd.Flags().StringVar(&o.URL, "url", "", "address that students open, if ddsctl is behind a proxy or a tunnel")
 	cmd.Flags().StringVar(&o.Recording, "recording", "",
 		"recorded lesson to play if the lab fails (default: the built-in one)")
 	_ = cmd.MarkFlagFilename("recording")

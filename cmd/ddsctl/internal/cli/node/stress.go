@@ -17,7 +17,7 @@ func newStressCommand(con *console.Console) *cobra.Command {
 	var hold int64
 	cmd := &cobra.Command{
 		Use:   "stress",
-		Short: "Use up processor time, memory and disk bandwidth",
+		Short: "Consume CPU time, memory and disk bandwidth",
 		Args:  command.Positional(cobra.NoArgs),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if hold > 0 {

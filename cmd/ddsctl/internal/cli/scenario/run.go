@@ -36,7 +36,7 @@ could not be evaluated.`,
 	flags.StringVar(&o.Name, "name", "", "name of the running lab (default: "+workspace.LabVariable+" if it names a run of this lab, otherwise the lab's own name)")
 	flags.Uint64Var(&o.Seed, "seed", 0, "random seed (default: the scenario's own)")
 	flags.IntVar(&o.Repeat, "repeat", o.Repeat, "number of runs")
-	flags.BoolVar(&o.Keep, "keep", false, "keep a lab that was started for the run")
+	flags.BoolVar(&o.Keep, "keep", false, "keep the lab running if this command started it")
 	flags.StringVar(&o.Out, "out", "", "folder to save the runs in (default: ddsctl/runs below XDG_STATE_HOME)")
 	command.TrustFlag(cmd, &o.Trust)
 	flags.StringVarP(&o.Format, "output", "o", o.Format, "output format: table, json or junit")

@@ -58,7 +58,7 @@ func newMeasureCommand(ws *workspace.Workspace) *cobra.Command {
 	o := runs.Options{}
 	cmd := &cobra.Command{
 		Use:   "measure SCENARIO|FILE",
-		Short: "Measure the service times of a scenario's lab, for simulations",
+		Short: "Measure a scenario's service times, for simulations",
 		Long: `Measures how long the services of a scenario's lab take to handle a request, and
 writes a model for "ddsctl scenario simulate". It sends requests directly to each
 service that the scenario's traffic passes through: first one request at a time,
@@ -75,7 +75,7 @@ it is started, and removed afterwards unless you use --keep.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.Name, "name", "", "name of the running lab (default: "+workspace.LabVariable+" if it names a run of this lab, otherwise the lab's own name)")
-	flags.BoolVar(&o.Keep, "keep", false, "keep a lab that was started for the measurement")
+	flags.BoolVar(&o.Keep, "keep", false, "keep the lab running if this command started it")
 	flags.StringVar(&o.Out, "out", "", "file to write the model to")
 	command.TrustFlag(cmd, &o.Trust)
 	command.LabFlag(cmd, ws)

@@ -40,13 +40,13 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 		Short: "Print the requests in a lab as they happen",
 		Long: `Prints each request of a running lab when it ends: the time it was sent, its
 caller and callee, operation, status and duration. Faults get lines of their own.
-Bodies, headers and query strings are never shown. Paths are, with {id} for
+Bodies, headers and query strings are never shown. Paths are shown, with {id} for
 numbers and long tokens; names and short codes in them remain visible.
 
 NODE is a node, a service or a pattern, and selects requests to and from it. A
 LINK is written as for faults: 'a->b' selects the requests that a sends to b,
-'a<->b' those of both. -o json prints one request per line; faults and notes
-then go to standard error.`,
+'a<->b' those in both directions. -o json prints one request per line; faults
+and notes then go to standard error.`,
 		Example: `  ddsctl tap
   ddsctl tap 'twemproxy->redis-*' --slower 10ms
   ddsctl tap hot-shard --failed -o json | jq -r .to
@@ -64,9 +64,9 @@ then go to standard error.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&o.failed, "failed", false, "only requests that failed or were not answered")
+	flags.BoolVar(&o.failed, "failed", false, "only requests that failed or got no response")
 	flags.DurationVar(&o.slower, "slower", 0, "only requests that took at least this long, such as 100ms")
-	flags.DurationVar(&o.length, "for", 0, "end after this time, such as 10s (default: until Ctrl-C)")
+	flags.DurationVar(&o.length, "for", 0, "stop after this time, such as 10s (default: until Ctrl-C)")
 	flags.StringVar(&o.diagram, "diagram", "", "at the end, save the requests as a sequence diagram: SVG (.svg) or Mermaid (.mmd)")
 	_ = cmd.MarkFlagFilename("diagram", "svg", "mmd")
 	command.FormatFlag(cmd, ws.Console)

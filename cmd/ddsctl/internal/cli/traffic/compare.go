@@ -21,7 +21,8 @@ func newCompareCommand(con *console.Console) *cobra.Command {
 		Use:   "compare BEFORE AFTER...",
 		Short: "Compare the reports of several runs",
 		Long: `Prints the rates, errors and latencies of several runs side by side, with their
-differences to the first one. The files are the JSON output of "ddsctl traffic run".`,
+differences from the first one. The files are the JSON output of
+"ddsctl traffic run".`,
 		Example: `  ddsctl traffic run http://127.0.0.1:8080 --rate 500 -o json > before.json
   ddsctl traffic run http://127.0.0.1:8080 --rate 500 -o json > after.json
   ddsctl traffic compare before.json after.json`,

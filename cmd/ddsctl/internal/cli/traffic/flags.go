@@ -63,7 +63,7 @@ func (f *workloadFlags) add(cmd *cobra.Command) {
 	flags.StringVarP(&f.file, "file", "f", "", "YAML or JSON file with the workload (- for standard input); other flags override it")
 	f.duration = 10 * time.Second
 	flags.VarP(lengthValue{&f.duration}, "for", "d", "duration; 0 means until Ctrl-C")
-	flags.IntVarP(&f.requests, "requests", "n", 0, "end after this many requests")
+	flags.IntVarP(&f.requests, "requests", "n", 0, "stop after this many requests")
 	flags.StringVar(&f.unixSocket, "unix-socket", "", "connect to this Unix socket instead of the URL's host")
 	flags.BoolVar(&f.closed, "closed", false, "closed loop: each connection sends its next request after it received a response")
 	flags.IntVarP(&f.connections, "connections", "c", 0,

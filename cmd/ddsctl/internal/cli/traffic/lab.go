@@ -252,14 +252,14 @@ func newShowCommand(ws *workspace.Workspace) *cobra.Command {
 
   ASKED       requests per second that were due
   ACHIEVED    requests per second that completed, with or without success
-  P50, P99    the latency that 50 % and 99 % of the requests stay within
+  P50, P99    the median latency and the 99th percentile
   ERRORS      the percentage of requests that failed
-  DROPPED     requests that were not sent, because too many were in progress
+  DROPPED     requests that were not sent, because too many were in flight
   OVER        the period that the metrics cover
 
-With the names of workloads, it prints a full report of each, which covers the
-time since its start. --for waits, and reports only that time: use it to compare
-the results before and after a change. --watch keeps updating until Ctrl-C; with
+If you name workloads, it prints a full report for each, covering the time since
+it started. --for waits and reports only that period: use it to compare the
+results before and after a change. --watch keeps updating until Ctrl-C; with
 -o json it prints about two lines of JSON per second.`,
 		Example: `  ddsctl traffic show
   ddsctl traffic show sharded-redis shop
@@ -285,7 +285,7 @@ the results before and after a change. --watch keeps updating until Ctrl-C; with
 			})
 		},
 	}
-	cmd.Flags().DurationVar(&length, "for", 0, "wait for this time, and report only its requests")
+	cmd.Flags().DurationVar(&length, "for", 0, "measure for this long, and report only that period")
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "keep updating until Ctrl-C")
 	showFailedFlag(cmd, &failed)
 	command.FormatFlag(cmd, ws.Console)

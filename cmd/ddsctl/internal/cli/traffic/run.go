@@ -63,8 +63,8 @@ steps, such as a login, and rows from a CSV file: see docs/traffic.md.
 With --expect, the command exits with code 4 if an expectation does not hold.
 Expectations can use ` + strings.Join([]string{"p50", "p95", "p99", "mean_latency", "max_latency",
 			"errors"}, ", ") + `,
-status{code=5xx}, achieved, dropped and more. p99 is the latency that 99 % of the
-requests stay within, and p50 is the median. An interrupted run does not pass.`,
+status{code=5xx}, achieved, dropped and more. p99 is the 99th percentile of
+latency, and p50 is the median. An interrupted run does not pass.`,
 		Example: `  ddsctl traffic run http://127.0.0.1:8080 --rate 1000 --for 30s
   ddsctl traffic run redis://127.0.0.1:6379 --rate 5000 --arrival poisson --keys zipfian --zipf 1.1
   ddsctl traffic run 'http://127.0.0.1:8080/item/{key}' --closed --connections 64
@@ -80,7 +80,7 @@ requests stay within, and p50 is the median. An interrupted run does not pass.`,
 	o.workload.add(cmd)
 	cmd.Flags().StringArrayVar(&o.expect, "expect", nil, "expectation to check, such as 'p99 < 50ms' or 'errors < 0.1%' (may be repeated)")
 	cmd.Flags().StringVar(&o.csv, "csv", "", "also write a line per second to this CSV file")
-	cmd.Flags().StringVar(&o.html, "html", "", "also write a page with charts to this file")
+	cmd.Flags().StringVar(&o.html, "html", "", "also write an HTML report with charts to this file")
 	showFailedFlag(cmd, &o.failed)
 	runFormat{&con.Format, &o.junit}.add(cmd)
 	return cmd

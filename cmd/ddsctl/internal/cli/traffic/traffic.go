@@ -17,7 +17,8 @@ this machine to any address.
 
 Traffic is open-loop by default: requests are sent on schedule, even while
 earlier ones are still waiting for a response. Latency is measured from the time
-a request was due, so it includes the time that it waited behind a stalled server.`,
+a request was due, so it includes the time that it waited behind a stalled server.
+This avoids coordinated omission.`,
 		newRunCommand(ws.Console),
 		newCompareCommand(ws.Console),
 		newStartCommand(ws),
