@@ -22,9 +22,6 @@ const (
 	minOmitted  = 4 // lines; a note in place of fewer would save next to nothing
 )
 
-// SampleLegend comes before the first command of a guide that has a sample.
-const SampleLegend = "marks what a command printed in a recorded run. Your figures will differ."
-
 // bookkeeping matches lines whose last command only echoes its input, or prints a file of the lab.
 var bookkeeping = regexp.MustCompile(
 	`(^|; )ddsctl (fault (inject|heal)|traffic (set|start|stop)|lab (up|down|apply|scale|show|init)) [^;]*$`)
@@ -42,11 +39,12 @@ func (s Subject) WriteSamples(r recording.Recording) error {
 }
 
 // withSamples returns a guide in which commands are followed by what they printed. A command gets only its output
-// from the step of its own section, so a sample never shows the solution of an exercise.
+// from the step of its own section, so a sample never shows the solution of an exercise. The legend opens the first
+// code block that has a sample.
 func withSamples(guide string, notes []recording.Note) string {
 	notes = slices.Clone(notes)
 	var b strings.Builder
-	section, legend := "", sample.Line(SampleLegend)
+	section, blockStart, legendAt := "", 0, -1
 	for line := range strings.Lines(sample.Remove(guide)) {
 		if strings.HasPrefix(line, "## ") || strings.HasPrefix(line, "### ") {
 			section = strings.TrimSpace(strings.TrimLeft(line, "#"))
@@ -56,13 +54,23 @@ func withSamples(guide string, notes []recording.Note) string {
 		})
 		if at >= 0 {
 			if printed := sampleOf(*notes[at].Command); printed != "" {
-				line, legend = legend+line+printed, ""
+				line += printed
+				if legendAt < 0 {
+					legendAt = blockStart
+				}
 			}
 			notes = slices.Delete(notes, at, at+1) // a section can run the same command again
 		}
 		b.WriteString(line)
+		if strings.HasPrefix(line, "```") {
+			blockStart = b.Len()
+		}
 	}
-	return b.String()
+	text := b.String()
+	if legendAt < 0 {
+		return text
+	}
+	return text[:legendAt] + sample.Legend + text[legendAt:]
 }
 
 // sampleOf returns the lines that show a command's output, or "" if it is of no use to the reader.

@@ -40,8 +40,7 @@ func TestASampleShowsWhatItsOwnCommandPrinted(t *testing.T) {
 		ran("Twice", "get", "HIT\n"),
 		ran("Long", "list", "1\n\n$ 3\n```\n"+strings.Repeat("é", 141)+"\n6\n7\n7\n7\n8\n9\n10\n11\n"),
 	}
-	want := `### Twice
-#> ` + SampleLegend + `
+	want := "### Twice\n```sh\n" + sample.Legend + `$ up
 $ get
 #> MISS
 $ ddsctl fault heal --all

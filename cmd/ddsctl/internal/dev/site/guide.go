@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
 	"github.com/ddsctl/ddsctl/internal/base/text/sample"
 	"github.com/ddsctl/ddsctl/internal/base/text/section"
 )
@@ -25,7 +24,7 @@ func withResultsFolded(sections []section.Section) string {
 
 // withOutputFolded returns a block of commands without its samples, followed by a folded copy that has them.
 func withOutputFolded(block string) string {
-	block = strings.Replace(block, sample.Line(replay.SampleLegend), "", 1)
+	block = strings.Replace(block, sample.Legend, "", 1)
 	commands := sample.Remove(block)
 	if commands == block {
 		return block

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
 	"github.com/ddsctl/ddsctl/internal/answer"
+	"github.com/ddsctl/ddsctl/internal/base/text/sample"
 	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs"
@@ -234,8 +234,8 @@ func TestWordsOfALessonAreNoticed(t *testing.T) {
 }
 
 func TestAGuideKeepsItsResultsFolded(t *testing.T) {
-	guide := withResultsFolded(section.Split("## Do\n\n```sh\n$ up\n#> " + replay.SampleLegend +
-		"\n$ get\n#> ada\n```\n\n## Why\n\nBecause.\n\n## In the book\n"))
+	guide := withResultsFolded(section.Split("## Do\n\n```sh\n" + sample.Legend +
+		"$ up\n$ get\n#> ada\n```\n\n## Why\n\nBecause.\n\n## In the book\n"))
 	assert.Equal(t, "## Do\n\n```sh\n$ up\n$ get\n```\n\n"+
 		"<details markdown>\n<summary>What this printed in a recorded run</summary>\n\n"+
 		"```console\n$ up\n$ get\nada\n```\n\n</details>\n\n"+
