@@ -137,10 +137,12 @@ func (p path) unfinishedAmong(running []workspace.Lab) string {
 	return path{route: wholeBook, all: up}.next("")
 }
 
-// place returns the name of a lab, with its number if it is on the path.
+// place returns the name of a lab, with its number if it is on the path. A learner's first lab gets no number
+// above 1, which would suggest that they have missed one.
 func (p path) place(slug string) string {
 	stops := p.stops(p.route)
-	if at := slices.IndexFunc(stops, func(s stop) bool { return s.Slug == slug }); at >= 0 {
+	begunAnother := slices.ContainsFunc(p.all, func(s stop) bool { return s.Slug != slug && s.steps > 0 })
+	if at := slices.IndexFunc(stops, func(s stop) bool { return s.Slug == slug }); at == 0 || at > 0 && begunAnother {
 		return fmt.Sprintf("lab %d of %d: %s", at+1, len(stops), slug)
 	}
 	return slug

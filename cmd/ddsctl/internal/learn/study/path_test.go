@@ -29,6 +29,11 @@ func TestThePathLeadsToTheNextLabAndSaysWhereTheLearnerIs(t *testing.T) {
 	require.Equal(t, "d", p.next(""))
 	require.Equal(t, "b", p.next("a"))
 	require.Equal(t, "lab 3 of 5: c", p.place("c"))
+
+	p.all = []stop{lab("a", true, 0, 0), lab("c", true, 1, 9)}
+	require.Equal(t, "c", p.place("c"), "the learner's first lab")
+	p.all = []stop{lab("a", true, 1, 5), lab("c", true, 0, 0)}
+	require.Equal(t, "lab 1 of 2: a", p.place("a"))
 }
 
 func TestABuildInTheBackgroundGivesWayToAMeasurement(t *testing.T) {
