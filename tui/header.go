@@ -23,7 +23,8 @@ func (m *Model) drawHeader(r cell.Region) {
 	on := func(ink cell.Ink) cell.Style { return cell.In(ink).On(paper) }
 	right, ink := m.state()
 	design := m.shownDesign()
-	crowded := design != "" && r.W < allTabsWidth // the variant replaces the program's name and the clock
+	// The variant and bad news replace the program's name and the clock.
+	crowded := r.W < allTabsWidth && (design != "" || m.losesBadNews(r.W-cell.Width(right)))
 	if crowded && strings.HasSuffix(right, liveState) {
 		right = liveState
 	}
@@ -77,6 +78,24 @@ func (m *Model) drawHeader(r cell.Region) {
 		}
 		x += r.Text(x, 0, p.text, on(p.ink).With(p.attr), end-x)
 	}
+}
+
+// losesBadNews reports whether a red figure of the headline would not fit into a width, after the names of the program
+// and the lab.
+func (m *Model) losesBadNews(width int) bool {
+	if m.screen != screenLab || m.watch == nil || m.betweenLabs() || m.resultCard() != nil {
+		return false
+	}
+
+	const gaps = 6 // at both ends of the header, and around the headline
+	x := gaps + cell.Width("ddsctl ▸ "+m.watch.session.Project)
+	for _, p := range m.headline(false) {
+		x += cell.Width(p.text)
+		if x > width && p.ink == cell.Bad {
+			return true
+		}
+	}
+	return false
 }
 
 const liveState = "● live"

@@ -3,6 +3,7 @@ package tui
 import (
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/assert"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -51,4 +52,16 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 		m.take(snapshotMsg{m.watch, s})
 		assert.Regexp(t, want, m.plain())
 	}
+}
+
+func TestANarrowHeaderKeepsTheErrorsOfALabWithALongName(t *testing.T) {
+	m, _, lab := acting(t, synth.ShardedRedis())
+	m.watch.session.Project = "my-ten-percent-experiment"
+	m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+
+	s := lab.Next()
+	s.Traffic[0].Steady = &telemetry.Steady{Asked: 100, Achieved: 100, Succeeded: 40}
+	m.take(snapshotMsg{m.watch, s})
+
+	assert.Regexp(t, `\A my-ten-percent-experiment .* errors 60 %`, m.plain())
 }

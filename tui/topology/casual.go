@@ -47,7 +47,8 @@ func (m *Memory) findCasual() (changed bool) {
 	for _, l := range m.links {
 		u := &l.activity
 		u.regular = u.regular || u.usage.total >= steadyTime || len(l.faults) > 0
-		casual := !l.declared && !u.regular && described[l.from] && described[l.to] && !m.betweenPeers(l)
+		casual := !l.declared && !u.regular && described[l.from] && described[l.to] &&
+			!m.betweenPeers(l) && !m.toFurtherReplica(l)
 		if casual != u.casual {
 			u.casual, changed = casual, true
 		}
@@ -62,6 +63,18 @@ func (m *Memory) betweenPeers(l *link) bool {
 	to, _ := numbered(l.to)
 	back := m.links[linkName{l.to, l.from}]
 	return from == to && back != nil && back.declared
+}
+
+// toFurtherReplica reports whether a link leads to a replica of a server that its caller is declared to call. A variant
+// may add one, and a failover then moves all requests there.
+func (m *Memory) toFurtherReplica(l *link) bool {
+	family, _ := numbered(l.to)
+	for _, other := range m.links {
+		if otherFamily, _ := numbered(other.to); other.declared && other.from == l.from && otherFamily == family {
+			return true
+		}
+	}
+	return false
 }
 
 // casualReader reports whether a node of a lab reads the results of its own messages, and has not done so for long,

@@ -93,3 +93,14 @@ func TestLinksStayWhileTheWireIsAway(t *testing.T) {
 	p.stays(blind, 10*time.Second)
 	require.Zero(t, p.links())
 }
+
+func TestAFailoverToAnUndeclaredReplicaIsDrawnAtOnce(t *testing.T) {
+	s := apiSnapshot(2)
+	s.Nodes[1].Role = "database"
+	s.Nodes[2].Role = "database"
+	s.Links[0] = telemetry.Link{From: "client", To: "api-1", Observed: true, Declared: true}
+
+	p := newProject()
+	require.Contains(t, p.stays(s, time.Second), "14/s")
+	require.Equal(t, 2, p.links())
+}
