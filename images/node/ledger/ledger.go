@@ -117,6 +117,15 @@ func New(o Options) *Ledger {
 	count("ledger_lost", "Requests that were recorded but got no response.", func(c Counts) int { return c.Lost })
 	count("ledger_back", "Records older than an earlier one about the same subject.", func(c Counts) int { return c.Back })
 	count("ledger_unexplained", "Requests about a known subject, minus the lost responses.", func(c Counts) int { return c.Unexplained })
+
+	// The dashboard turns counters into rates, which show whether the damage has stopped.
+	counter := func(name, help string, value func(Counts) int) {
+		read := func() float64 { return float64(value(l.Counts())) }
+		l.registry.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{Name: name, Help: help}, read))
+	}
+	counter("ledger_duplicate_records_total", "Duplicate records.", func(c Counts) int { return c.Duplicates })
+	counter("ledger_stale_records_total", "Records that arrived out of order.", func(c Counts) int { return c.Back })
+
 	return l
 }
 

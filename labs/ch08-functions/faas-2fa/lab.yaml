@@ -63,7 +63,7 @@ try:
     run: curl -sS --request POST 'http://127.0.0.1:20811/behave?lose=0.5'
     undo: curl -sS --request POST 'http://127.0.0.1:20811/behave?lose=0.25'
     about: the gateway sends each SMS, but half of its responses get lost
-    compare: {figure: duplicates so far, value: "stat:ledger_duplicates{node=sms}"}
+    compare: {figure: duplicates, value: "stat:ledger_duplicate_records_total_per_second{node=sms}", unit: /s}
   - label: make it idempotent
     variant: careful
   - label: log in as Ada
