@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"maps"
+	"reflect"
 	"slices"
 	"sync"
 
@@ -279,6 +280,7 @@ func (r *Role) status(names []string, series bool) []Status {
 				report.Series = nil
 			}
 			status.Workload, status.State, status.Report = s.run.Workload(), report.State, &report
+			status.ArrivalChanged = own && !reflect.DeepEqual(spec.WithDefaults().Arrival, status.Workload.Arrival)
 			if err := s.run.Err(); err != nil {
 				status.Error = err.Error()
 			}

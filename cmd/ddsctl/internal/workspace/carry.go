@@ -4,11 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"reflect"
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -138,44 +136,19 @@ func (c *change) carryTraffic(ctx context.Context) error {
 	}
 	defer connection.Close()
 
-	earlier := c.earlierWorkloads(ctx)
-	declared := workloadsByName(c.lab.Opened)
+	declared := c.lab.Opened.Workloads()
 	for _, was := range c.traffic.workloads {
-		name := was.Workload.Name
-		if _, stays := declared[name]; stays || !was.Own {
-			err = errors.Join(err, carryWorkload(ctx, client.Dial(connection), was, earlier[name]))
+		isSame := func(spec workload.Spec) bool { return spec.WithDefaults().Name == was.Workload.Name }
+		if !was.Own || slices.ContainsFunc(declared, isSame) {
+			err = errors.Join(err, carryWorkload(ctx, client.Dial(connection), was))
 		}
 	}
 
 	return err
 }
 
-// earlierWorkloads returns what the lab declared before the change. For files that were edited in place, that is lost.
-func (c *change) earlierWorkloads(ctx context.Context) map[string]workload.Spec {
-	if c.lab.Source == c.lab.Opened.Source && c.lab.Asked().Variant == c.lab.Opened.Variant {
-		return nil
-	}
-
-	files, err := c.lab.Asked().Read(ctx, c.lab.Ref())
-	if err != nil {
-		return nil
-	}
-
-	return workloadsByName(files)
-}
-
-func workloadsByName(lab *labs.Lab) map[string]workload.Spec {
-	named := map[string]workload.Spec{}
-	for _, spec := range lab.Workloads() {
-		spec = spec.WithDefaults()
-		named[spec.Name] = spec
-	}
-
-	return named
-}
-
 // carryWorkload starts, stops or pauses a workload as it was. It keeps a rate that differs from the declared one.
-func carryWorkload(ctx context.Context, to *client.Client, was client.Status, declared workload.Spec) (err error) {
+func carryWorkload(ctx context.Context, to *client.Client, was client.Status) (err error) {
 	name := was.Workload.Name
 	active := slices.Contains([]traffic.State{traffic.Preparing, traffic.Running, traffic.Paused}, was.State)
 	switch {
@@ -194,7 +167,7 @@ func carryWorkload(ctx context.Context, to *client.Client, was client.Status, de
 	if was.State == traffic.Paused {
 		edit.Pause = new(true)
 	}
-	if declared.Name != "" && !reflect.DeepEqual(declared.Arrival, was.Workload.Arrival) {
+	if was.ArrivalChanged {
 		edit.Arrival = &was.Workload.Arrival
 	}
 	if !edit.Empty() {
