@@ -22,6 +22,8 @@ const (
 	compareWindow = 4 * time.Second
 	// settleTime is how long after a change Snapshots still count requests from before it.
 	settleTime = 1500 * time.Millisecond
+	// burstFactor is how many times higher than before and after a rate must be to count as a burst.
+	burstFactor = 3
 )
 
 // reading is a measured result with its name.
@@ -40,17 +42,21 @@ func (m *Model) readings(j *job, after time.Time) (all []reading) {
 	scene := moment.Scene{Seen: seen}
 	scene.Found.Window = workload.Duration(compareWindow)
 
-	own := j.entry.Compare
-	if len(m.try.Entries) > 0 {
-		own = cmp.Or(own, m.try.Entries[0].Compare)
-	}
-	if own != nil {
+	if own := m.ownFigure(j); own != nil {
 		all = ownReading(scene, *own)
 	}
 	for _, f := range m.outcome.Figures() {
 		all = append(all, reading{f.Label, f.Value, outcomeInk(f)})
 	}
 	return append(all, trafficReadings(seen)...)
+}
+
+// ownFigure returns the figure that the lab declares for a job, or nil.
+func (m *Model) ownFigure(j *job) *format.Figure {
+	if len(m.try.Entries) == 0 {
+		return j.entry.Compare
+	}
+	return cmp.Or(j.entry.Compare, m.try.Entries[0].Compare)
 }
 
 // ownReading measures the figure that a lab declares. Rates and times are averaged, and amounts are the latest ones.
@@ -64,6 +70,33 @@ func ownReading(scene moment.Scene, f format.Figure) []reading {
 	}
 	unit, _ := series.BaseUnit(f.Value, f.Unit)
 	return []reading{{f.Figure, figure.WithUnit(value, unit), cell.Title}}
+}
+
+// passedPeak describes a burst that a job has caused and that is over, such as one of lost sessions. The rates before
+// and now would say that nothing has happened. It returns "" if there was none.
+func (m *Model) passedPeak(j *job, f format.Figure) string {
+	query, err := series.Parse(f.Value)
+	if err != nil || !strings.HasSuffix(f.Unit, "/s") {
+		return ""
+	}
+
+	highest := func(from, to time.Time) (most float64) {
+		until := period.Until(m.timeline.shown, to)
+		for _, s := range until[len(period.Until(until, from)):] {
+			value, _ := query.Sum(s)
+			most = max(most, value)
+		}
+		return most
+	}
+	before := highest(j.started.Add(-compareWindow), j.started)
+	peak := highest(j.started, j.ended.Add(2*compareWindow))
+	now := highest(m.last.Time.Add(-compareWindow), m.last.Time)
+	if peak <= burstFactor*max(before, now) {
+		return ""
+	}
+
+	unit, _ := series.BaseUnit(f.Value, f.Unit)
+	return ", peak " + figure.WithUnit(peak, unit)
 }
 
 // trafficReadings sums up all workloads. As in the header, p99 is that of the slowest one.
@@ -117,6 +150,10 @@ func (m *Model) comparison(j *job, width int) textRow {
 			return all[i]
 		}
 		return reading{name, otherwise, cell.Dim}
+	}
+
+	if own := m.ownFigure(j); own != nil && len(now) > 0 && now[0].name == own.Figure {
+		now[0].value += m.passedPeak(j, *own)
 	}
 
 	order := slices.Concat(now, j.before)

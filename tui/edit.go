@@ -39,6 +39,7 @@ func (m *Model) editNode() tea.Cmd {
 	default:
 		p := newPalette(m, "edit ")
 		p.at = 0
+		p.menu = true
 		m.overlay = p
 	}
 	return nil

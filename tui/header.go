@@ -80,8 +80,8 @@ func (m *Model) drawHeader(r cell.Region) {
 	}
 }
 
-// losesBadNews reports whether a red figure of the headline would not fit into a width, after the names of the program
-// and the lab.
+// losesBadNews reports whether a red or yellow figure of the headline would not fit into a width, after the names of
+// the program and the lab.
 func (m *Model) losesBadNews(width int) bool {
 	if m.screen != screenLab || m.watch == nil || m.betweenLabs() || m.resultCard() != nil {
 		return false
@@ -91,7 +91,7 @@ func (m *Model) losesBadNews(width int) bool {
 	x := gaps + cell.Width("ddsctl ▸ "+m.watch.session.Project)
 	for _, p := range m.headline(false) {
 		x += cell.Width(p.text)
-		if x > width && p.ink == cell.Bad {
+		if x > width && (p.ink == cell.Bad || p.ink == cell.Warn) {
 			return true
 		}
 	}

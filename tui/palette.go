@@ -23,6 +23,7 @@ type palette struct {
 	at      int               // selected suggestion, or -1 for none
 	about   map[string]string // explains some of known
 	back    int               // how many lines ago the recalled line was entered, or 0
+	menu    bool              // the line is incomplete without a suggestion, so one stays selected
 }
 
 type completionsMsg struct {
@@ -121,6 +122,16 @@ func (p *palette) recall(history []string, by int) bool {
 	return true
 }
 
+// move selects another of the suggestions, which are listed upwards from the line.
+func (p *palette) move(by, suggestions int) {
+	shown := min(suggestions, shownSuggestions)
+	if p.menu && p.at >= 0 && shown > 0 {
+		p.at = (p.at + by + shown) % shown
+		return
+	}
+	p.at = min(max(p.at+by, -1), shown-1)
+}
+
 // fuzzy reports whether the text contains each of the typed words.
 func fuzzy(typed, text string) bool {
 	text = strings.ToLower(text)
@@ -195,12 +206,12 @@ func (p *palette) update(m *Model, msg tea.Msg) tea.Cmd {
 			return nil
 		case "up":
 			if !p.recall(m.acts.typed, 1) {
-				p.at = min(p.at+1, min(len(list), shownSuggestions)-1)
+				p.move(1, len(list))
 			}
 			return nil
 		case "down":
 			if !p.recall(m.acts.typed, -1) {
-				p.at = max(p.at-1, -1)
+				p.move(-1, len(list))
 			}
 			return nil
 		case "tab":
@@ -257,6 +268,7 @@ func (p *palette) draw(m *Model, r cell.Region) {
 		if i == p.at {
 			box.Fill(0, y, box.W, 1, cell.Chosen)
 			style = cell.In(cell.Title).On(cell.Chosen).With(cell.Bold)
+			box.Set(0, y, '▸', style)
 		}
 		x := box.Text(1, y, list[i], style, box.W-2) + 3
 		box.Text(x, y, p.about[list[i]], cell.In(cell.Dim).On(style.BG), box.W-x-1)

@@ -282,7 +282,9 @@ func TestTheKeysForHelpCodeAndEditor(t *testing.T) {
 	press(f.m, "esc C")
 	require.Contains(t, f.m.plain(), "hash: ketama")
 	press(f.m, "esc e")
-	require.Regexp(t, `(?s)edit compose.yaml.*edit proxy.yml`, f.m.plain())
+	require.Regexp(t, `(?s)edit compose.yaml.*▸edit proxy.yml`, f.m.plain())
+	press(f.m, "down")
+	require.Contains(t, f.m.plain(), "▸edit compose.yaml")
 	press(f.m, "esc right right e")
 	require.Regexp(t, `(?s)✗ edit proxy.yml.*no editor found`, f.m.plain())
 }
@@ -340,4 +342,20 @@ func TestALongLineShowsWhereItChanged(t *testing.T) {
 	diff := []trylist.Line{{Text: same + "fall 3"}, {Text: same + "fall 10", Added: true}}
 	require.Equal(t, "… rise 2 fall 3", fromChange(diff[0], diff, 17))
 	require.Equal(t, "… rise 2 fall 10", fromChange(diff[1], diff, 17))
+}
+
+func TestABurstThatHasPassedIsStillShown(t *testing.T) {
+	f := newTryFixture(t)
+	f.m.try.Entries[0].Compare = &format.Figure{Figure: "lost", Value: "stat:lost", Unit: "/s"}
+	losing := func(rate float64) func(*telemetry.Snapshot) {
+		return func(s *telemetry.Snapshot) { s.Nodes[0].Stats = map[string]float64{"lost": rate} }
+	}
+
+	f.pass(5*time.Second, losing(0))
+	press(f.m, "i enter")
+	f.pass(6*time.Second, losing(70))
+	require.Contains(t, f.m.plain(), "lost 0/s → 70/s  ")
+
+	f.pass(6*time.Second, losing(0))
+	require.Contains(t, f.m.plain(), "lost 0/s → 0/s, peak 70/s")
 }

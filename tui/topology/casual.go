@@ -1,6 +1,9 @@
 package topology
 
-import "time"
+import (
+	"maps"
+	"time"
+)
 
 // A command that a learner runs in a node, such as curl, makes a link that is no part of the lab. Drawing it would
 // rearrange the picture at the moment when the learner wants to read it. It is in the table of links.
@@ -38,17 +41,21 @@ func (m *Memory) findCasual() (changed bool) {
 			}
 		}
 	}
-	// A node that has a role in lab.yaml but no links is one in which commands run, such as a certificate authority.
+
+	// A caller that has a role in lab.yaml but no links is one in which commands run, such as a certificate authority.
+	// A server of that kind was added by a variant, so the calls to it belong to the lab.
+	callers := maps.Clone(described)
 	for name, n := range m.nodes {
 		if len(described) > 0 && n.Role != "" && !n.RoleReported {
-			described[name] = true
+			callers[name] = true
 		}
 	}
+
 	for _, l := range m.links {
 		u := &l.activity
 		u.regular = u.regular || u.usage.total >= steadyTime || len(l.faults) > 0
-		casual := !l.declared && !u.regular && described[l.from] && described[l.to] &&
-			!m.betweenPeers(l) && !m.toFurtherReplica(l)
+		casual := !l.declared && !u.regular && callers[l.from] && described[l.to] &&
+			!m.betweenPeers(l) && !m.ofFurtherReplica(l)
 		if casual != u.casual {
 			u.casual, changed = casual, true
 		}
@@ -65,16 +72,22 @@ func (m *Memory) betweenPeers(l *link) bool {
 	return from == to && back != nil && back.declared
 }
 
-// toFurtherReplica reports whether a link leads to a replica of a server that its caller is declared to call. A variant
-// may add one, and a failover then moves all requests there.
-func (m *Memory) toFurtherReplica(l *link) bool {
-	family, _ := numbered(l.to)
+// ofFurtherReplica reports whether a link repeats a declared one for another replica of its caller or server. Variants
+// add such replicas, and cannot declare their links.
+func (m *Memory) ofFurtherReplica(l *link) bool {
 	for _, other := range m.links {
-		if otherFamily, _ := numbered(other.to); other.declared && other.from == l.from && otherFamily == family {
+		if other.declared && betweenFamilies(other) == betweenFamilies(l) {
 			return true
 		}
 	}
 	return false
+}
+
+// betweenFamilies returns the name of a link without the numbers of replicas.
+func betweenFamilies(l *link) linkName {
+	from, _ := numbered(l.from)
+	to, _ := numbered(l.to)
+	return linkName{from, to}
 }
 
 // casualReader reports whether a node of a lab reads the results of its own messages, and has not done so for long,

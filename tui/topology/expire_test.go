@@ -94,13 +94,24 @@ func TestLinksStayWhileTheWireIsAway(t *testing.T) {
 	require.Zero(t, p.links())
 }
 
-func TestAFailoverToAnUndeclaredReplicaIsDrawnAtOnce(t *testing.T) {
+func TestTheLinkToAServerOfAVariantIsDrawnAtOnce(t *testing.T) {
 	s := apiSnapshot(2)
 	s.Nodes[1].Role = "database"
-	s.Nodes[2].Role = "database"
+	s.Nodes[2] = telemetry.Node{Name: "spare", Service: "spare", Number: 1, Role: "database"}
+	s.Links[1].To = "spare"
 	s.Links[0] = telemetry.Link{From: "client", To: "api-1", Observed: true, Declared: true}
 
-	p := newProject()
-	require.Contains(t, p.stays(s, time.Second), "14/s")
-	require.Equal(t, 2, p.links())
+	require.Contains(t, newProject().stays(s, time.Second), "14/s")
+}
+
+func TestTheLinksOfAnUndeclaredSecondCallerAreDrawnAtOnce(t *testing.T) {
+	s := apiSnapshot(1)
+	s.Nodes[1].Role = "database"
+	s.Nodes = append(s.Nodes, telemetry.Node{Name: "client-2", Service: "client-2", Number: 1, Role: "client"})
+	s.Links = append(s.Links, s.Links[0])
+	s.Links[0].Declared = true
+	s.Links[0].Requests = nil
+	s.Links[1].From = "client-2"
+
+	require.Contains(t, newProject().stays(s, time.Second), "14/s")
 }

@@ -48,6 +48,9 @@ func (s Stat) Label() string {
 
 // Short formats the value with a short name, for use in a box.
 func (s Stat) Short() string {
+	if noun, ok := singulars[s.Name]; ok && s.Value == 1 {
+		return "1 " + noun
+	}
 	if form, ok := shortForms[s.Name]; ok {
 		value := s.Text()
 		if strings.HasSuffix(form, "/s") {
@@ -56,6 +59,14 @@ func (s Stat) Short() string {
 		return strings.Replace(form, "#", value, 1)
 	}
 	return s.Text() + " " + s.Label()
+}
+
+// singulars contains what a count of one is called.
+var singulars = map[string]string{
+	"keys": "key", "connected_clients": "client", "function_processes": "process", "ledger_records": "record",
+	"ledger_duplicates": "duplicate", "reduce_parts_there": "part", "scaler_slots": "slot", "source_items": "item",
+	"pager_alerts": "alert", "pager_false_alarms": "false alarm", "vault_stale": "stale use", "log_records": "record",
+	"dictionary_sessions": "session",
 }
 
 // shortForms contains the texts for statistics whose names are too long for a box. # is replaced with the value.
