@@ -67,7 +67,7 @@ try:
   - label: slow the greedy client
     run: ddsctl traffic set greedy --rate 14
     undo: ddsctl traffic set greedy --rate 100
-    about: it now stays within its limit
+    about: the greedy client then stays within its limit
   - label: send a request
     run: "curl -sS -i -H 'X-Api-Key: me' http://127.0.0.1:20530/42 | grep -i -E '^(HTTP|ratelimit)'"
     about: the headers show your limit, and how many tokens are left

@@ -63,6 +63,7 @@ try:
     compare: {figure: sessions lost, value: "answered{workload=readers, by=new}", unit: /s}
   - label: use consistent hashing
     variant: consistent
+    about: the switch moves users too, so kill the replica again after it
   - label: hash the IP address
     variant: by-address
   - label: send Ann's request

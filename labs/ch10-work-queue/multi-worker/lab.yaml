@@ -53,6 +53,7 @@ try:
   - label: kill the second stage
     run: ddsctl fault inject kill tag
     about: watch what detect does while tag is down
+    compare: {figure: repeated work, value: "stat:stage_redone_total_per_second{node=detect}", unit: /s}
   - label: checkpoint detect
     variant: remember
   - label: submit a video

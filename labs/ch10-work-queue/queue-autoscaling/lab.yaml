@@ -67,7 +67,7 @@ views:
     title: slots and backlog
     widget: levels
     series:
-      - {value: "stat:workqueue_waiting", row: backlog, part: waiting}
+      - {value: "stat:workqueue_waiting", row: orders waiting, part: waiting}
       - {value: "stat:worker_busy", row: orders in progress, part: in progress}
       - {value: "stat:worker_slots", row: slots, part: provided}
       - {value: "stat:scaler_need", row: desired slots, part: needed}
@@ -79,7 +79,7 @@ views:
     window: 40s
     series:
       - {value: "stat:workqueue_arrivals_total_per_second", row: arrival rate, part: new, unit: /s}
-      - {value: "stat:workqueue_waiting", row: backlog, part: waiting, unit: orders}
+      - {value: "stat:workqueue_waiting", row: orders waiting, part: waiting, unit: orders}
       - {value: "stat:worker_slots", row: slots provided, part: provided, unit: slots}
       - {value: "stat:worker_busy", row: slots busy, part: busy, unit: slots}
     tones: {new: white, waiting: warn, provided: cyan, busy: good}

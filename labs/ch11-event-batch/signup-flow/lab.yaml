@@ -72,7 +72,7 @@ try:
   - label: pause a consumer
     run: ddsctl fault inject pause profiles-1 --for 3s
     about: it falls behind the other one, and then catches up
-    compare: {figure: stale overwrites, value: "stat:ledger_back{node=accounts}"}
+    compare: {figure: stale overwrites, value: "stat:ledger_stale_records_total_per_second{node=accounts}", unit: /s}
   - label: add both keys
     variant: careful
   - label: reset the counts

@@ -52,7 +52,6 @@ try:
   - label: freeze a producer
     run: ddsctl fault inject pause quarter-3 --random
     about: one producer of the third part becomes a straggler
-    compare: {figure: waiting reports, value: "stat:join_waiting"}
   - label: run a backup task
     variant: backup
   - label: allow partial results

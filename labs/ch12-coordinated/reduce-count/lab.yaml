@@ -50,10 +50,10 @@ try:
   - label: add a combiner
     variant: combined
   - label: show the top words
-    run: curl -s http://127.0.0.1:21210/result | sort -n -k 2 | tail -n 4
+    run: curl -sf --retry 20 --retry-all-errors --retry-delay 1 http://127.0.0.1:21210/result | sort -n -k 2 | tail -n 4
     about: from the last finished run
   - label: verify the result
-    run: ddsctl lab exec worker-1 sh /etc/lab/alone.sh
+    run: curl -sf --retry 20 --retry-all-errors --retry-delay 1 http://127.0.0.1:21210/result >/dev/null && ddsctl lab exec worker-1 sh /etc/lab/alone.sh
     about: count on a single machine, and compare
 
 variants:

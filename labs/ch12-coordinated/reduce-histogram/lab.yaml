@@ -43,7 +43,7 @@ urls:
 
 try:
   - label: check the percentiles
-    run: ddsctl lab exec worker-1 sh /etc/lab/alone.sh
+    run: curl -sf --retry 20 --retry-all-errors --retry-delay 1 http://127.0.0.1:21230/result >/dev/null && ddsctl lab exec worker-1 sh /etc/lab/alone.sh
     about: compare the last run's ranges with the exact values
     compare: {figure: width of the median's bucket, value: "stat:bucket_width{p=50}"}
   - label: use growing buckets

@@ -49,10 +49,10 @@ try:
   - label: sum the squares too
     variant: squares
   - label: check the means
-    run: ddsctl lab exec worker-1 sh /etc/lab/alone.sh
+    run: curl -sf --retry 20 --retry-all-errors --retry-delay 1 http://127.0.0.1:21220/result >/dev/null && ddsctl lab exec worker-1 sh /etc/lab/alone.sh
     about: compare each mean of means with the true mean
   - label: show the result
-    run: curl -s http://127.0.0.1:21220/result
+    run: curl -sf --retry 20 --retry-all-errors --retry-delay 1 http://127.0.0.1:21220/result
     about: for each word, its verses, their words, and the merged mean
 
 variants:
