@@ -27,8 +27,8 @@ done <"$work/costs"
 
 # The test fails if a request went past the fault, or if the wire's memory grew by 32 MiB.
 grep '^request ' "$work/output" >"$work/requests" || fail "the fault on requests was not measured: $(tail -n 30 "$work/output")"
-explain "Faults on requests" "300 small HTTP requests follow each other on one connection, and 20 more each open their own; the medians count. \
-A fault on requests is active on the link, reads each of them, and selects another operation. Toxiproxy has no toxics. Then a body of 1 GiB passes the fault in each direction, \
+explain "Request faults" "300 small HTTP requests follow each other on one connection, and 20 more each open their own; the medians count. \
+A request fault is active on the link, reads each of them, and selects another operation. Toxiproxy has no toxics. Then a body of 1 GiB passes the fault in each direction, \
 which raised the wire's peak memory by $(sed -n 's/^memory //p' "$work/output") MB."
 measure wire/request "a request that passes an active fault" s less
 measure wire/first "the same on a new connection" s less
