@@ -69,7 +69,10 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 			f.follow(next, deeper, callers)
 		}
 	}
-	if explained && !c.hadBefore(s) {
+	if explained && s.Kind == Fails {
+		c.passedOnAt = c.seen
+	}
+	if (explained || c.wasExplained(s)) && !c.hadBefore(s) {
 		f.victims[c.to] = true
 		return
 	}
@@ -101,6 +104,12 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 		found.Caller = s.From
 	}
 	f.causes[c.to] = cmp.Or(f.causes[c.to], found)
+}
+
+// wasExplained reports whether no request has failed since the target's calls last explained the failures. Each link
+// has a period of its own, so when the traffic stops, old failures leave the figures of one link before another's.
+func (c *link) wasExplained(s Symptom) bool {
+	return s.Kind == Fails && c.failedAt.After(c.seen.Add(-c.Period)) && !c.failedAt.After(c.passedOnAt)
 }
 
 // loadExplains reports whether waiting for a processor is enough for a symptom. It also makes short timeouts expire,

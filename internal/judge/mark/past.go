@@ -16,6 +16,8 @@ type linkState struct {
 	own      ownTrouble
 	failedAt time.Time // when a request last failed
 	busyAt   time.Time // when a busy machine could last explain its symptom
+	// passedOnAt is when the calls of its target last explained its failures.
+	passedOnAt time.Time
 	// In seconds: for how long requests have waited without any response, for how long more of them have waited than
 	// usual, and for how long the link has had a symptom that harms nobody.
 	silence, backlog, harmless float64
