@@ -56,12 +56,12 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 
 func TestANarrowHeaderKeepsTheErrorsOfALabWithALongName(t *testing.T) {
 	m, _, lab := acting(t, synth.ShardedRedis())
-	m.watch.session.Project = "my-ten-percent-experiment"
+	m.watch.session.Project = "my-own-ten-percent-experiment"
 	m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 
 	s := lab.Next()
 	s.Traffic[0].Steady = &telemetry.Steady{Asked: 100, Achieved: 100, Succeeded: 40}
 	m.take(snapshotMsg{m.watch, s})
 
-	assert.Regexp(t, `\A my-ten-percent-experiment .* errors 60 %`, m.plain())
+	assert.Regexp(t, `\A my-own-ten-percent-experiment .* errors 60 %`, m.plain())
 }

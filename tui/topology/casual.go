@@ -75,8 +75,13 @@ func (m *Memory) betweenPeers(l *link) bool {
 // ofFurtherReplica reports whether a link repeats a declared one for another replica of its caller or server. Variants
 // add such replicas, and cannot declare their links.
 func (m *Memory) ofFurtherReplica(l *link) bool {
+	families := betweenFamilies(l)
+	if families.from == families.to { // betweenPeers decides
+		return false
+	}
+
 	for _, other := range m.links {
-		if other.declared && betweenFamilies(other) == betweenFamilies(l) {
+		if other.declared && betweenFamilies(other) == families {
 			return true
 		}
 	}

@@ -82,7 +82,7 @@ views:
     series:
       - {value: "outcomes{from=root, outcome=ok}", row: "{to}", part: served}
       - {value: "outcomes{from=root, outcome!=ok}", row: "{to}", part: user gave up}
-      - {value: failures, row: all users, part: failed}
+      - {value: failures, row: user errors, part: failed}
     tones: {served: good, user gave up: bad}
   - name: queues
     title: queue length by shard
