@@ -46,11 +46,12 @@ try:
     run: ddsctl fault inject kill worker-2 worker-3
     about: watch which merges have to wait for their steps
     compare: {figure: last run, value: "stat:reduce_seconds", unit: s}
-  - label: sum the squares too
-    variant: squares
   - label: check the means
     run: curl -sf --retry 20 --retry-all-errors --retry-delay 1 http://127.0.0.1:21220/result >/dev/null && ddsctl lab exec worker-1 sh /etc/lab/alone.sh
     about: compare each mean of means with the true mean
+  - label: sum the squares too
+    variant: squares
+    about: for the standard deviation; it is right from the next whole run on
   - label: show the result
     run: curl -sf --retry 20 --retry-all-errors --retry-delay 1 http://127.0.0.1:21220/result
     about: for each word, its verses, their words, and the merged mean
