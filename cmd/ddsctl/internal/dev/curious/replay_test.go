@@ -116,6 +116,7 @@ func eachFrame(t *testing.T, seen recording.Recording, tries []try, see func(try
 
 		f := frame{Snapshot: seen.Snapshots[taken-1], seen: seen.Snapshots[:taken], views: seen.Views,
 			strains: memory.Strains(), small: small[at], selected: selected[at], wide: wide[at]}
+		f.next = seen.Snapshots[min(taken, len(seen.Snapshots)-1)]
 		f.last = taken == len(seen.Snapshots) || !seen.Snapshots[taken].Time.Before(one.Ended)
 		f.read(canvas)
 		see(one, f)

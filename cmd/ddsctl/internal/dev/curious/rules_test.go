@@ -27,6 +27,7 @@ type frame struct {
 	strains map[string]topology.Strain
 	last    bool                 // of its try
 	seen    []telemetry.Snapshot // up to this one
+	next    telemetry.Snapshot   // this one again at the end of a run
 	views   []format.View
 	// The same moment at 80x24, without and with a selected node, and with it on a screen that has all views.
 	small, selected, wide string

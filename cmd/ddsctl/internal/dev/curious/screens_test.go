@@ -129,7 +129,11 @@ func (f *frame) rowAgrees(v format.View, drawn string, workloads []string) bool 
 	}
 
 	const slack = 0.05 // a few columns
-	failing := f.measured(cmp.Or(v.Window.Std(), 3*time.Second), workloads...).ErrorRate()
+	window := cmp.Or(v.Window.Std(), 3*time.Second)
+	// The wire can count a response one Snapshot before the client reports it, as in the burst after an outage.
+	later := frame{Snapshot: f.next, seen: append(slices.Clip(f.since(window)), f.next)}
+	failing := min(f.measured(window, workloads...).ErrorRate(), later.measured(window, workloads...).ErrorRate())
+
 	bar := []rune(strings.TrimSpace(strings.TrimRight(resultOfBar.ReplaceAllString(drawn, ""), "_ ")))
 	red := []rune(strings.Join(failedPiece.FindAllString(string(bar), -1), ""))
 
