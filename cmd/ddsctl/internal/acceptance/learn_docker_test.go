@@ -129,7 +129,7 @@ func TestALessonOnOneScreen(t *testing.T) {
 	s = u.screen(24, 80, noColor, "learn", "--trust", folder)
 	s.sees(`step 3 of 4`, `your answer`)
 	s.press("0\r")
-	s.sees(`measured, in %`, `you: 0 %`, `1 of 1 points`, `Enter: continue`)
+	s.sees(`‖ result`, `your prediction: 0 %`, `measured: 0 %`, `1 of 1 points`, `Enter: continue`)
 	s.press("\r")
 	finish(s, `Enter: remove this lab`) // an earlier sitting has started it
 	s.press("q\r")

@@ -147,7 +147,7 @@ Reading requests:
   - TestRequestsAreReadOnceOnTheLinksOfTheCounters
   - FuzzPackets
 
-Faults on requests:
+Request faults:
   - TestTheProxyHasNoPortAndSeesNoOtherLink
   - TestEncryptedAndUnknownLinksAreLeftAloneAndRefused
   - TestMemoryDoesNotDependOnTheSizeOfABody
@@ -167,7 +167,7 @@ Hostile responses:
   - TestNonsenseIsAnErrorThatNamesTheComponent
   - TestALineWithoutEndIsPrintedInBoundedPieces
 
-The program for containers:
+The binary for containers:
   - TestWhatOthersCanWriteIsNotRun
   - TestAProgramThatIsNotOfThisVersionIsNotUsed
   - TestADamagedProgramInTheCacheIsReplaced
