@@ -3,6 +3,7 @@ package compose
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"math"
 	"regexp"
@@ -99,20 +100,29 @@ func (w *walker) parse(data []byte) []*yaml.Node {
 	return documents
 }
 
-var yamlPlace = regexp.MustCompile(`(?: at)? ?line (\d+)(?:, column (\d+))?: `)
-
-// syntax finds the place of an error from the YAML parser. Its messages contain the line, and usually the column.
-func (w *walker) syntax(err error) {
-	text := strings.TrimPrefix(err.Error(), "yaml: ")
-	line, column := 0, 1
-	if found := yamlPlace.FindStringSubmatch(text); found != nil {
-		line, _ = strconv.Atoi(found[1])
-		if found[2] != "" {
-			column, _ = strconv.Atoi(found[2])
-		}
-		text = strings.Replace(strings.Replace(text, found[0], ": ", 1), " at <unknown position>", "", 1)
+// describeSyntax returns the text and the place of an error from the YAML parser. For a construct that does not end,
+// such as a quotation, that place is its beginning. The line is 0 if it is unknown.
+func describeSyntax(err error) (text string, line, column int) {
+	load, ok := errors.AsType[*yaml.LoadError](err)
+	if !ok {
+		return strings.TrimPrefix(err.Error(), "yaml: "), 0, 1
 	}
-	text = strings.Trim(text, ": \n")
+
+	text = load.Message
+	at := load.Mark
+	if load.ContextMsg != "" && load.ContextMark.Line > 0 {
+		at = load.ContextMark
+		if at.Line != load.Mark.Line {
+			text = fmt.Sprintf("line %d: %s", load.Mark.Line, text)
+		}
+		text = load.ContextMsg + ": " + text
+	}
+	return text, at.Line, max(at.Column, 1)
+}
+
+// syntax adds an error from the YAML parser.
+func (w *walker) syntax(err error) {
+	text, line, column := describeSyntax(err)
 	if strings.Contains(text, "exceeded max depth") { // the parser's own limit, which is higher
 		w.problems = append(w.problems, w.source.Problem(line, column, 1, "%s", userfile.Depth.Check(math.MaxInt64)))
 		return
