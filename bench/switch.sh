@@ -7,7 +7,9 @@ cd "$(dirname "$0")/.."
 # shellcheck source=bench/lab.sh
 . bench/lab.sh
 
-echo 'configs: {twemproxy: {file: ./twemproxy-eject.yml}}' >"$work/eject.yaml"
+# A learner's copy lacks the variant's file, which ddsctl takes from its catalogue.
+cp labs/ch*/sharded-redis/twemproxy-eject.yml "$work"
+echo "configs: {twemproxy: {file: '$work/twemproxy-eject.yml'}}" >"$work/eject.yaml"
 
 # ejecting prints 1 if the running proxy has the variant's setting, and 0 otherwise.
 ejecting() { docker exec "$name-twemproxy-1" cat /etc/twemproxy/twemproxy.yml | grep -c '^ *auto_eject_hosts: true' || true; }
