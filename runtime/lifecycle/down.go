@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -62,9 +61,6 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 	if err := l.quiet(ctx, project, held); err != nil {
 		return result, err
 	}
-
-	var asking sync.WaitGroup
-	defer asking.Wait()
 	for round := 0; ; round++ {
 		state, err := l.ownState(ctx, project)
 		if err != nil {
@@ -87,7 +83,7 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		run := newRun(l, p, report)
 		run.goOn = true
 		if l.options.Workers == 0 {
-			run.workers = l.leaverSlots(ctx, &asking)
+			run.workers = make(chan struct{}, l.leavers(ctx))
 		}
 		if err := run.all(ctx); err != nil {
 			result.Outcomes = nil
@@ -96,36 +92,18 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 	}
 }
 
-// leaverSlots returns the semaphore for removing containers. It has fewLeavers free slots at first, and more once the
-// engine has said that it is new enough. That question is slow, so the first containers do not wait for the answer.
-func (l *Lifecycle) leaverSlots(ctx context.Context, asking *sync.WaitGroup) chan struct{} {
-	slots := make(chan struct{}, max(manyLeavers, defaultWorkers()))
-	reserved := cap(slots) - fewLeavers
-	for range reserved {
-		slots <- struct{}{}
-	}
-
-	asking.Go(func() {
-		if l.allowsManyLeavers(ctx) {
-			for range reserved {
-				<-slots
-			}
-		}
-	})
-	return slots
-}
-
-// allowsManyLeavers is false for an unknown engine.
-func (l *Lifecycle) allowsManyLeavers(ctx context.Context) bool {
+// leavers returns how many containers may be removed concurrently. It returns fewLeavers for an unknown engine.
+func (l *Lifecycle) leavers(ctx context.Context) int {
 	described, ok := l.engine.(interface {
 		Info(ctx context.Context) (engine.Info, error)
 	})
 	if !ok {
-		return false
+		return fewLeavers
 	}
-
-	info, err := described.Info(ctx)
-	return err == nil && !countsEndpoints(info)
+	if info, err := described.Info(ctx); err != nil || countsEndpoints(info) {
+		return fewLeavers
+	}
+	return max(manyLeavers, defaultWorkers())
 }
 
 // countsEndpoints reports whether the engine is Docker before 28.1, or of an unknown version.
