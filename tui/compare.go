@@ -22,7 +22,7 @@ const (
 	compareWindow = 4 * time.Second
 	// settleTime is how long after a change Snapshots still count requests from before it.
 	settleTime = 1500 * time.Millisecond
-	// burstFactor is how many times higher than before and after a rate must be to count as a burst.
+	// burstFactor is the factor by which a peak must exceed the rates before and after it to count as a burst.
 	burstFactor = 3
 )
 
@@ -72,8 +72,8 @@ func ownReading(scene moment.Scene, f format.Figure) []reading {
 	return []reading{{f.Figure, figure.WithUnit(value, unit), cell.Title}}
 }
 
-// passedPeak describes a burst that a job has caused and that is over, such as one of lost sessions. The rates before
-// and now would say that nothing has happened. It returns "" if there was none.
+// passedPeak returns the text for a burst that followed a job and has ended, or "" if there was none. Without it, the
+// comparison would hide brief damage, such as lost sessions.
 func (m *Model) passedPeak(j *job, f format.Figure) string {
 	query, err := series.Parse(f.Value)
 	if err != nil || !strings.HasSuffix(f.Unit, "/s") {

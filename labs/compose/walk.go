@@ -100,8 +100,8 @@ func (w *walker) parse(data []byte) []*yaml.Node {
 	return documents
 }
 
-// describeSyntax returns the text and the place of an error from the YAML parser. For a construct that does not end,
-// such as a quotation, that place is its beginning. The line is 0 if it is unknown.
+// describeSyntax returns the message and position of a YAML parser error. For an unterminated construct, such as a
+// quoted string, it returns the start position. The line is 0 if it is unknown.
 func describeSyntax(err error) (text string, line, column int) {
 	load, ok := errors.AsType[*yaml.LoadError](err)
 	if !ok {

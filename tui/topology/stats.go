@@ -61,7 +61,7 @@ func (s Stat) Short() string {
 	return s.Text() + " " + s.Label()
 }
 
-// singulars contains what a count of one is called.
+// singulars contains the singular nouns of the statistics that are counts.
 var singulars = map[string]string{
 	"keys": "key", "connected_clients": "client", "function_processes": "process", "ledger_records": "record",
 	"ledger_duplicates": "duplicate", "reduce_parts_there": "part", "scaler_slots": "slot", "source_items": "item",

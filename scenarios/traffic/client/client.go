@@ -86,7 +86,7 @@ type Status struct {
 	Own    bool            `json:"own"`
 	Error  string          `json:"error,omitempty"`  // why the preparations failed
 	Report *traffic.Report `json:"report,omitempty"` // since its start, or of the time that Measure waited
-	// ArrivalChanged reports whether one of the lab's own workloads runs at another rate than the lab declares.
+	// ArrivalChanged reports whether one of the lab's own workloads runs at a different rate than the lab declares.
 	ArrivalChanged bool `json:"arrival_changed,omitempty"`
 	// Now is the traffic in the last window, if the workload is running.
 	Now *telemetry.Traffic `json:"now,omitempty"`

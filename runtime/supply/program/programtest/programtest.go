@@ -11,7 +11,7 @@ import (
 )
 
 // Build compiles a static ddsctl into a folder, and returns its path. Without linker flags, all tests get the same
-// file, and so share the helpers' image. That file is a copy of DDSCTL_TEST_BINARY if this is set, as by `make test`.
+// file, and so share the helpers' image. If DDSCTL_TEST_BINARY is set, that file is a copy of it.
 func Build(ctx context.Context, folder string, linkerFlags ...string) (string, error) {
 	path := filepath.Join(folder, "ddsctl")
 	if given := os.Getenv("DDSCTL_TEST_BINARY"); given != "" && len(linkerFlags) == 0 {
@@ -28,8 +28,8 @@ func Build(ctx context.Context, folder string, linkerFlags ...string) (string, e
 	return path, nil
 }
 
-// copyProgram leaves the writing to cp: a child that another test starts meanwhile would inherit the open file, and
-// the copy could not be run ("text file busy").
+// copyProgram copies a binary with cp. If this process wrote the file, a child started by another test could inherit
+// the open descriptor, and running the copy would fail with "text file busy".
 func copyProgram(ctx context.Context, from, to string) error {
 	// Looking at the file also tells `go test` that its cached results depend on it.
 	if _, err := os.Stat(from); err != nil {
