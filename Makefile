@@ -84,9 +84,12 @@ test: setup-optional-engine build ## run all but the slowest tests; without an e
 
 SELECTED_LABS = DDSCTL_CHAPTERS="$(CH)" DDSCTL_LABS="$(or $(LABS),$(DDSCTL_LABS))"
 
+# Labs run side by side, so gotestsum repeats the output of those that failed at the end.
+PLAY = "$$(.ci/tool gotestsum)" --format standard-verbose --hide-summary skipped -- ./cmd/ddsctl/internal/acceptance -vet=off -count=1 -parallel 100
+
 .PHONY: labs-test
 labs-test: setup build ## play labs as a learner does: lesson, guide and scenario (LABS=topz,deadlines or CH=2,3; all take two hours)
-	$(SELECTED_LABS) go test ./cmd/ddsctl/internal/acceptance -run '^TestLabs$$' -count=1 -timeout 180m -parallel 100 -v
+	$(SELECTED_LABS) $(PLAY) -run '^TestLabs$$' -timeout 180m
 
 .PHONY: record
 record: setup build ## play the labs whose recordings are outdated, and record them again, on an idle machine (LABS=topz,deadlines or LABS=all)
@@ -198,11 +201,11 @@ slow-test: setup build ## run the tests that `make test` leaves out; they build 
 
 .PHONY: lessons-test
 lessons-test: setup build ## play only the lesson of each lab, and check its claims (LABS=... or CH=... for some)
-	DDSCTL_LESSON_ONLY=1 $(SELECTED_LABS) go test ./cmd/ddsctl/internal/acceptance -run '^TestLabs$$' -count=1 -timeout 120m -parallel 100 -v
+	DDSCTL_LESSON_ONLY=1 $(SELECTED_LABS) $(PLAY) -run '^TestLabs$$' -timeout 120m
 
 .PHONY: guides-test
 guides-test: setup build ## follow each lab's guide to its end, and then pass all exercises (LABS=... or CH=... for some)
-	DDSCTL_GUIDE_FIRST=1 $(SELECTED_LABS) go test ./cmd/ddsctl/internal/acceptance -run '^TestLabs$$' -count=1 -timeout 180m -parallel 100 -v
+	DDSCTL_GUIDE_FIRST=1 $(SELECTED_LABS) $(PLAY) -run '^TestLabs$$' -timeout 180m
 
 # For `make patterns-test`: the labs, and how often each reference solution must pass in a row.
 PATTERNS ?= all
@@ -216,7 +219,7 @@ WITH_JAVA = $(WITHOUT_JAVA),java
 
 .PHONY: patterns-test
 patterns-test: setup ## try the starters, reference solutions and wrong solutions of `ddsctl implement` (PATTERNS=etcd-locks PASSES=1 for less)
-	DDSCTL_PATTERNS="$(PATTERNS)" DDSCTL_PASSES="$(PASSES)" DDSCTL_SEARCHES="$(SEARCHES)" DDSCTL_LANGUAGES="$(LANGUAGES)" go test ./cmd/ddsctl/internal/acceptance -run '^(TestPatterns|TestAProgramIsAssignedGradedAndRead)$$' -count=1 -timeout 300m -parallel 100 -v
+	DDSCTL_PATTERNS="$(PATTERNS)" DDSCTL_PASSES="$(PASSES)" DDSCTL_SEARCHES="$(SEARCHES)" DDSCTL_LANGUAGES="$(LANGUAGES)" $(PLAY) -run '^(TestPatterns|TestAProgramIsAssignedGradedAndRead)$$' -timeout 300m
 
 .PHONY: java-test
 java-test: setup ## build the JDK's image, which no other test needs, and solve a pattern of `ddsctl implement` in Java
@@ -236,7 +239,7 @@ INCIDENTS ?= all
 
 .PHONY: incidents-test
 incidents-test: setup ## play the cases of `ddsctl incident`: felt, hidden, distinct and mended (INCIDENTS=sharded-redis,42 for some)
-	DDSCTL_INCIDENTS="$(INCIDENTS)" go test ./cmd/ddsctl/internal/acceptance -run '^TestIncidents$$' -count=1 -timeout 120m -parallel 100 -v
+	DDSCTL_INCIDENTS="$(INCIDENTS)" $(PLAY) -run '^TestIncidents$$' -timeout 120m
 
 .PHONY: marks-test
 marks-test: setup ## watch each lab for a minute without faults, and expect no mark (CH=2,3,4 for some chapters)

@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"regexp"
 	"strconv"
+	"strings"
 
 	"github.com/rogpeppe/go-internal/testscript"
 )
@@ -63,9 +64,13 @@ func exitsInTheEnd(ts *testscript.TestScript, neg bool, args []string) {
 	want, got := exitCodes(ts, neg, args)
 	retryIfBusy(ts, func() (string, bool) { return ts.ReadFile("stdout"), got == want }, func() { want, got = exitCodes(ts, neg, args) })
 	if got != want {
-		ts.Fatalf("exit code %d, want %d", got, want)
+		failed := failedCheck.FindAllString(ts.ReadFile("stdout"), -1)
+		ts.Fatalf("exit code %d, want %d\n%s", got, want, strings.Join(failed, ""))
 	}
 }
+
+// failedCheck matches a failed or unknown check of `lab test` or `scenario run`, with its indented details.
+var failedCheck = regexp.MustCompile(`(?m)^ {0,2}[x✗?]  .*\n(?: {5}.*\n)*`)
 
 func exitCodes(ts *testscript.TestScript, neg bool, args []string) (want, got int) {
 	if neg || len(args) < 2 {
