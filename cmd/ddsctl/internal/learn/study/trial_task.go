@@ -161,7 +161,7 @@ func judgeMistake(r exercise.Result, intended exercise.Check) (verdict expect.Ve
 		return expect.Holds, outcomeOf(intended)
 	case r.Passed():
 		return expect.Fails, "it passes all checks"
-	case r.Verdict == expect.Unknown:
+	case r.Verdict == expect.Unknown || intended.Verdict == expect.Unknown:
 		return expect.Unknown, failures(r)
 	}
 	return expect.Fails, fmt.Sprintf("it fails, but not at the check %q:\n%s", intended.Text, failures(r))

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -58,6 +59,17 @@ func TestAWrongSolutionMustFailAtItsCheckAndLeaveNoEdits(t *testing.T) {
 			assert.Equal(t, "PONG, please", f.prints(), "only the solution stays")
 		})
 	}
+}
+
+func TestAWrongSolutionIsUnknownIfItsCheckWasNotMeasured(t *testing.T) {
+	other := exercise.Check{Text: "it responds", Verdict: expect.Fails}
+	intended := exercise.Check{Text: "it is polite", Verdict: expect.Unknown, Why: "the measurement was disturbed"}
+	result := exercise.Result{Verdict: expect.Fails, Checks: []exercise.Check{other, intended}}
+
+	verdict, detail := judgeMistake(result, intended)
+
+	assert.Equal(t, expect.Unknown, verdict)
+	assert.Contains(t, detail, "disturbed")
 }
 
 func TestWrongSolutionsOfATaskThatCannotBeReachedAreNotTested(t *testing.T) {
