@@ -384,16 +384,26 @@ func printStatuses(con *console.Console, all []trafficclient.Status) error {
 			if now.Steady != nil {
 				over = now.Steady.Period.Round(time.Second / 2).String()
 			}
-			row = append(row[:3], asked(now.Loop, now.Asked), figure.PreciseRate(now.Achieved), figure.PreciseSeconds(now.Latency.P50), figure.PreciseSeconds(now.Latency.P99),
+			p50, p99 := percentiles(now.Latency)
+			row = append(row[:3], asked(now.Loop, now.Asked), figure.PreciseRate(now.Achieved), p50, p99,
 				figure.PrecisePercent(now.ErrorRate()), figure.PreciseRate(now.Dropped))
 		case s.Report != nil:
-			row = append(row[:3], asked(s.Report.Loop, s.Report.Asked), figure.PreciseRate(s.Report.Achieved), figure.PreciseSeconds(s.Report.Latency.P50),
-				figure.PreciseSeconds(s.Report.Latency.P99), figure.PrecisePercent(s.Report.ErrorRate()), fmt.Sprint(s.Report.Dropped))
+			p50, p99 := percentiles(s.Report.Latency)
+			row = append(row[:3], asked(s.Report.Loop, s.Report.Asked), figure.PreciseRate(s.Report.Achieved), p50, p99,
+				figure.PrecisePercent(s.Report.ErrorRate()), fmt.Sprint(s.Report.Dropped))
 		}
 		rows = append(rows, append(row, over))
 	}
 	head := []string{"WORKLOAD", "STATE", "TARGET", "ASKED", "ACHIEVED", "P50", "P99", "ERRORS", "DROPPED", "OVER"}
 	return con.Print(all, head, rows)
+}
+
+// percentiles returns dashes if no latency was measured, as when every connection is refused.
+func percentiles(l telemetry.Latency) (p50, p99 string) {
+	if l.Count == 0 {
+		return "-", "-"
+	}
+	return figure.PreciseSeconds(l.P50), figure.PreciseSeconds(l.P99)
 }
 
 // printLoads prints workloads that were just started or changed. It shows their settings, because there are no results

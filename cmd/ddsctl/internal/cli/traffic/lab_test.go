@@ -53,3 +53,19 @@ func TestShowPrintsNoSecrets(t *testing.T) {
 		}
 	}
 }
+
+func TestShowPrintsNoLatencyThatWasNotMeasured(t *testing.T) {
+	c := trafficclient.Dial(showing{statuses: `[
+		{"workload": {"name": "refused"}, "now": {"achieved": 20}},
+		{"workload": {"name": "ended"}, "report": {"achieved": 20}},
+		{"workload": {"name": "served"}, "now": {"achieved": 20, "latency": {"count": 9, "p50": 1, "p99": 2}}}]`})
+	var out strings.Builder
+	con := console.New(nil, &out, &out)
+	con.Format = output.Table
+
+	require.NoError(t, trafficShow(t.Context(), con, c, nil, false))
+
+	require.Regexp(t, `refused .*/s +- +- `, out.String())
+	require.Regexp(t, `ended .*/s +- +- `, out.String())
+	require.Regexp(t, `served .*/s +1.00 s +2.00 s `, out.String())
+}
