@@ -190,13 +190,23 @@ func sayTry(con *console.Console, lab *labs.Lab, data upResult) {
 	}
 	commands = append(commands, format.Try{Run: "ddsctl lab down " + name, About: "remove everything again"})
 	con.Say("\ntry next:")
+	sayCommands(con, commands)
+}
+
+// sayCommands prints commands with their descriptions in one column. That of a long command is on the next line.
+func sayCommands(con *console.Console, commands []format.Try) {
 	width := 0
 	for _, c := range commands {
 		if len(c.Run) <= maxAlignedTry {
 			width = max(width, len(c.Run))
 		}
 	}
+
 	for _, c := range commands {
+		if len(c.Run) > width && c.About != "" {
+			con.Say("  %s", c.Run)
+			c.Run = ""
+		}
 		con.Say("%s", strings.TrimRight(fmt.Sprintf("  %-*s   %s", width, c.Run, c.About), " "))
 	}
 }
