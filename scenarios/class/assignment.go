@@ -122,7 +122,7 @@ func (a Assignment) Check() error {
 	case slices.ContainsFunc(a.Excused, func(e Excuse) bool { return (e.Student == "") == (e.Group == "") }):
 		return bad("an excuse needs a student or a group")
 	case a.Due.IsZero() && len(a.Extensions) > 0:
-		return bad("it has an extension but no due time")
+		return bad("it has an extension but no due date")
 	}
 	for _, name := range a.Exercises {
 		lab, id, single := strings.Cut(name, "/")

@@ -79,7 +79,7 @@ func TestAnExtensionIsATimeOrADuration(t *testing.T) {
 		require.ErrorContains(t, err, why)
 	}
 	_, err = Extension{Until: "1d"}.Apply(class.Assignment{Name: "one"})
-	require.ErrorContains(t, err, "no due time")
+	require.ErrorContains(t, err, "no due date")
 }
 
 func TestAChangeKeepsWhatItDoesNotName(t *testing.T) {

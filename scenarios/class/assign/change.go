@@ -131,7 +131,7 @@ type Extension struct {
 // Apply returns the assignment with an extension. It replaces an earlier extension of the same student or group.
 func (x Extension) Apply(a class.Assignment) (class.Assignment, error) {
 	if a.Due.IsZero() {
-		return a, hint.Wrap(fmt.Errorf("%s has no due time that could be extended", a.Name), "set one with --due")
+		return a, hint.Wrap(fmt.Errorf("%s has no due date to extend", a.Name), "set one with --due")
 	}
 	if x.Zone == "" {
 		x.Zone = a.Zone

@@ -93,7 +93,7 @@ func (c Class) Find(typed string) (string, error) {
 	switch {
 	case !found:
 		return "", hint.Wrap(fmt.Errorf("%s has no student %q", c.Name, typed),
-			"give --name your whole name or your e-mail address, as your course system has them; "+
+			"give --name your full name or email address, as it appears in your LMS; "+
 				"if you have enrolled late, ask your instructor for a new file")
 	case id == "":
 		return "", hint.Wrap(fmt.Errorf("%q fits several students of %s", typed, c.Name),

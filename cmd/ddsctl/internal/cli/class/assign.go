@@ -266,7 +266,7 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 			return err
 		}
 		if one.Due.IsZero() {
-			con.Tell("   no due time")
+			con.Tell("   no due date")
 		} else {
 			con.Tell("   due %s (%s); late work %s",
 				assign.Words(one.Due, zone), assign.From(time.Now(), one.Due), assign.Late(one.Late))

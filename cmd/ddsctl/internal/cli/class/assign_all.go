@@ -27,7 +27,7 @@ func (o classAssignOptions) extendAll(ctx context.Context, con *console.Console,
 	}
 	all = slices.DeleteFunc(all, func(a class.Assignment) bool { return a.Due.IsZero() })
 	if len(all) == 0 {
-		return hint.Wrap(errors.New("no assignment has a due time that could be extended"), "set one with --due")
+		return hint.Wrap(errors.New("no assignment has a due date to extend"), "set one with --due")
 	}
 	view, err := c.Roster(ctx)
 	if err != nil {

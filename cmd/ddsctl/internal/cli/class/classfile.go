@@ -63,7 +63,7 @@ func (posted classFile) write(con *console.Console, file string) error {
 	if err != nil {
 		return fmt.Errorf("write the class file: %w", err)
 	}
-	con.Say("wrote %s with %s for %s; post it in your course system, with these commands:\n"+
+	con.Say("wrote %s with %s for %s; post it in your LMS, with these commands:\n"+
 		"  ddsctl class join %s --name 'YOUR NAME'\n  ddsctl class submit      writes the file to hand in",
 		file, console.Count(len(posted.Assignments), "assignment"), console.Count(posted.enrolled, "student"),
 		quote.Path(filepath.Base(file)))
@@ -108,7 +108,7 @@ func joinByFile(ctx context.Context, con *console.Console, file, name string, ag
 		}
 		m = old
 	case name == "":
-		return exit.Usagef("your name is missing: add --name 'NAME', as your course system has it")
+		return exit.Usagef("your name is missing: add --name 'NAME', as it appears in your LMS")
 	}
 	if err := member.JoinByFile(ctx, con, m, posted); err != nil {
 		return err
@@ -170,7 +170,7 @@ func submitByFile(ctx context.Context, con *console.Console, m client.Member, na
 	if err := printWork(con, work, file); err != nil {
 		return err
 	}
-	con.Say("wrote %s; nothing is handed in until you upload it in your course system", file)
+	con.Say("wrote %s; nothing is handed in until you upload it to your LMS", file)
 	if m.ByFile() {
 		con.Say("it has the work on this machine; if you also used another one, upload its file too, " +
 			"under another name")

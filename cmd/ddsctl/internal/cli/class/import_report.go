@@ -61,7 +61,7 @@ func (r importReport) print(con *console.Console, o classImportOptions) error {
 	}
 	if count[intake.Skipped] == len(r.files) {
 		return hint.Wrap(errors.New("there is no file of `ddsctl class submit` to import"),
-			"name the archive from your course system; for a list of students, use `ddsctl class roster --import FILE`")
+			"name the archive from your LMS; for a list of students, use `ddsctl class roster --import FILE`")
 	}
 	return exit.UnmetUnless(count[intake.Refused] == 0)
 }
@@ -74,7 +74,7 @@ func (r importReport) sayUnverified(con *console.Console) {
 		}
 	}
 	if len(lines) > 0 {
-		con.Say("note: the sender of %s could not be verified, because no course system has named one student in "+
+		con.Say("note: the sender of %s could not be verified, because no LMS has named one student in "+
 			"the file's name:\n%s", console.Count(len(lines), "file"), strings.Join(lines, "\n"))
 	}
 }
