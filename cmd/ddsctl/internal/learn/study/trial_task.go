@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/scope"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -60,7 +61,7 @@ func (t *trial) task(
 // mistake tries the nth wrong solution, and undoes it. It returns an error only if the test of the task cannot go on.
 func (t *trial) mistake(ctx context.Context, ex format.Exercise, nth int, f *Finding) error {
 	wrong := t.wrong[ex.ID][nth]
-	check, err := wrong.Check(ex)
+	intended, err := wrong.Check(ex)
 	if err != nil {
 		f.Verdict, f.Detail = expect.Fails, describe(err)
 		return nil
@@ -76,7 +77,7 @@ func (t *trial) mistake(ctx context.Context, ex format.Exercise, nth int, f *Fin
 		f.Verdict, f.Detail = expect.Fails, "it cannot be tried: "+describe(err)
 	default:
 		t.recordAttempt(recording.Wrong, nth, r)
-		f.Verdict, f.Detail = judgeMistake(r, r.Checks[check])
+		f.Verdict, f.Detail = judgeMistake(r, r.Checks[intended])
 	}
 	if err := before.restore(t.current); err != nil {
 		return err
@@ -161,7 +162,7 @@ func judgeMistake(r exercise.Result, intended exercise.Check) (verdict expect.Ve
 		return expect.Holds, outcomeOf(intended)
 	case r.Passed():
 		return expect.Fails, "it passes all checks"
-	case r.Verdict == expect.Unknown || intended.Verdict == expect.Unknown:
+	case r.Verdict == expect.Unknown, intended.Verdict == expect.Unknown && intended.Why != check.Skipped:
 		return expect.Unknown, failures(r)
 	}
 	return expect.Fails, fmt.Sprintf("it fails, but not at the check %q:\n%s", intended.Text, failures(r))

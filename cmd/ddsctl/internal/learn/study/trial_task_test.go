@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -61,15 +62,17 @@ func TestAWrongSolutionMustFailAtItsCheckAndLeaveNoEdits(t *testing.T) {
 	}
 }
 
-func TestAWrongSolutionIsUnknownIfItsCheckWasNotMeasured(t *testing.T) {
+func TestAWrongSolutionIsUnknownIfItsCheckWasDisturbed(t *testing.T) {
 	other := exercise.Check{Text: "it responds", Verdict: expect.Fails}
-	intended := exercise.Check{Text: "it is polite", Verdict: expect.Unknown, Why: "the measurement was disturbed"}
-	result := exercise.Result{Verdict: expect.Fails, Checks: []exercise.Check{other, intended}}
+	for why, want := range map[string]expect.Verdict{"disturbed": expect.Unknown, check.Skipped: expect.Fails} {
+		intended := exercise.Check{Text: "it is polite", Verdict: expect.Unknown, Why: why}
+		result := exercise.Result{Verdict: expect.Fails, Checks: []exercise.Check{other, intended}}
 
-	verdict, detail := judgeMistake(result, intended)
+		verdict, detail := judgeMistake(result, intended)
 
-	assert.Equal(t, expect.Unknown, verdict)
-	assert.Contains(t, detail, "disturbed")
+		assert.Equal(t, want, verdict, why)
+		assert.Contains(t, detail, why)
+	}
 }
 
 func TestWrongSolutionsOfATaskThatCannotBeReachedAreNotTested(t *testing.T) {
