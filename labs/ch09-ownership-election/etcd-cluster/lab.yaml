@@ -99,6 +99,7 @@ lesson:
     view: leader
     moment:
       when: ["role{node=etcd-3, role=leader} == 1", "succeeded{workload=at-*} > 0"]
+      window: 1s
       mark: etcd-3
       text: etcd-3 leads now, and the clients get responses.
   - exercise: minority
@@ -221,7 +222,7 @@ exercises:
             clients: 6
             keys: 6
             rate: 40
-            duration: 8s
+            duration: 10s # the kill must outlast an election after 6 s, and the 2 s until the view shows its winner
             timeout: 1s
             during:
               - wait: 1s
@@ -320,7 +321,7 @@ exercises:
             counts:
               silence_ms: {max: 2500}
               ok: {min: 60}
-          within: 9s
+          within: 12s # allows a second try, because a split vote can double one election
         - text: any member may have to replace the leader, so none waits 2.5 s or longer for it
           command: {node: admin, run: [bash, -ec, *timeouts, timeouts, "0", "2499"]}
           within: 8s

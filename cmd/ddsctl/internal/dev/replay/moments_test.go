@@ -45,6 +45,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 		if !f.Lesson {
 			continue
 		}
+		comesEarlyEnough(t, r, f.Step)
 		comparesFairly(t, s, f)
 		above, view, _ := strings.Cut(drawn[i], "\n─ ")
 		assert.NotRegexp(t, `●|%|/s`, above, "a card has no metrics or topology above it")
@@ -58,6 +59,19 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 			assert.Contains(t, view, "\n▶", "no row has the mark %q in %s", mark, drawn[i])
 		}
 	}
+}
+
+// comesEarlyEnough checks that a moment has time to spare. In another run, the verdict may come sooner, and the
+// statistics later.
+func comesEarlyEnough(t *testing.T, r recording.Recording, step *moment.Played) {
+	const spare = 2 * time.Second
+	if step.Found == nil {
+		return
+	}
+
+	seen := period.Until(r.Snapshots, step.To.Add(moment.Patience-spare))
+	_, err := moment.Find(*step.Moment, seen, r.Begun(step.Name), step.To)
+	assert.NoError(t, err, "the moment of %s comes only just in time: shorten its window", step.Name)
 }
 
 // comparesFairly checks that both halves of a cure have the same fault on the same node, and the same traffic.
