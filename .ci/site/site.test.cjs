@@ -74,13 +74,16 @@ async function assertInView(page, part) {
   assert.ok(box.y >= 0 && box.y + box.height <= page.viewportSize().height + 1, `out of view: ${await part.innerText()}`);
 }
 
+// replayState is the part of the dashboard's header that stays at every width.
+const replayState = "▸ replay";
+
 // waitForQuestion waits until the player of a lab's page shows the picture for its question.
 async function waitForQuestion(page) {
-  await page.locator(".run .ap-term", { hasText: "ddsctl" }).waitFor();
+  await page.locator(".run .ap-term", { hasText: replayState }).waitFor();
 }
 
 // resultCard matches a player that shows a card: it begins with a title, and not with the dashboard's header.
-const resultCard = /^(?![^]*ddsctl ▸)[^]*▶/;
+const resultCard = new RegExp(`^(?![^]*${replayState})[^]*▶`);
 
 // assertShowsACard checks that a player ends with the sentence of one of a lab's cards, as its golden frames have it.
 async function assertShowsACard(frame, lab) {

@@ -96,7 +96,7 @@ func TestEveryLabHasASceneThatStandsAloneAndKeepsItsAnswer(t *testing.T) {
 			card, err := s.card(t.Context())
 			require.NoError(t, err)
 			assert.Regexp(t, `\pL{3}`, textOf(card), "its picture in the gallery is empty")
-			assert.NotRegexp(t, `ddsctl ▸|the metrics return|no faults`, textOf(card))
+			assert.NotRegexp(t, `▸ replay|the metrics return|no faults`, textOf(card))
 		})
 	}
 }
