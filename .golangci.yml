@@ -30,7 +30,7 @@ linters:
       rules:
         shared-code-imports-no-layer:
           list-mode: lax
-          files: ["${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**", "!${config-path}/internal/class/**", "!${config-path}/internal/series/**", "!${config-path}/internal/answer/**", "!${config-path}/internal/trylist/**", "!${config-path}/internal/owner/**"]
+          files: ["${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**", "!${config-path}/internal/class/**", "!${config-path}/internal/series/**", "!${config-path}/internal/answer/**", "!${config-path}/internal/trylist/**", "!${config-path}/internal/owner/**", "!${config-path}/internal/userdata/**"]
           allow: [github.com/ddsctl/ddsctl/internal]
           deny:
             - { pkg: github.com/ddsctl/ddsctl, desc: "internal is below every layer" }
@@ -52,7 +52,7 @@ linters:
             - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "images is the lowest layer" }
         runtime-imports-nothing-above:
           list-mode: lax
-          files: ["${config-path}/runtime/**", "${config-path}/internal/owner/**"] # owner is in the layer of runtime
+          files: ["${config-path}/runtime/**", "${config-path}/internal/owner/**", "${config-path}/internal/userdata/**"] # owner and userdata are in the layer of runtime
           deny:
             - { pkg: github.com/ddsctl/ddsctl/labs, desc: "runtime is below labs" }
             - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "runtime is below scenarios" }

@@ -6,10 +6,12 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/internal/base/extension"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 )
 
 // teaches reports whether a lab has a guide or exercises of any kind. Otherwise it is a user's own project, which must
-// behave as it does with Compose, even if a lab.yaml describes its workloads.
+// behave as it does with Compose, even if a lab.yaml describes its workloads. Nothing else decides this: other packages
+// read the result through internal/userdata.
 func (l *Lab) teaches() bool {
 	f := l.Format
 	return f != nil && (len(f.Exercises) > 0 || f.Implement != nil || f.Design != nil || l.Guide() != "")
@@ -17,7 +19,7 @@ func (l *Lab) teaches() bool {
 
 // forTeaching returns a copy of a project whose nodes ask no name server or proxy outside the lab for each other.
 // On a campus, the calls for a dead node would otherwise go to a real host of that name. Their logs are rotated,
-// because learners leave broken labs running for days.
+// because learners leave broken labs running for days. Its data is disposable.
 func forTeaching(original *types.Project) *types.Project {
 	if original == nil {
 		return nil
@@ -27,6 +29,7 @@ func forTeaching(original *types.Project) *types.Project {
 	for name, service := range original.Services {
 		project.Services[name] = extension.WithPrivateNames(extension.With(service, extension.RotateLogs), names)
 	}
+	userdata.MarkDisposable(&project)
 	return &project
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/base/extension"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/labs"
 )
 
@@ -23,7 +24,7 @@ func TestTheNamesOfALabArePrivateButNotThoseOfAPlainProject(t *testing.T) {
 	require.Empty(t, extension.PrivateNames(plain.Spec().Project.Services["shop"]))
 }
 
-func TestAProjectKeepsItsDNSAndItsLogsUntilItGetsAGuide(t *testing.T) {
+func TestAProjectKeepsItsDNSItsLogsAndItsDataUntilItGetsAGuide(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "shop")
 	require.NoError(t, os.Mkdir(dir, 0o700))
 
@@ -40,5 +41,6 @@ func TestAProjectKeepsItsDNSAndItsLogsUntilItGetsAGuide(t *testing.T) {
 		teaches := file[0] == "guide.md"
 		require.Equal(t, teaches, len(extension.PrivateNames(web)) > 0, file[0])
 		require.Equal(t, teaches, extension.Has(web, extension.RotateLogs), file[0])
+		require.Equal(t, teaches, userdata.DisposableProject(lab.Spec().Project), file[0])
 	}
 }

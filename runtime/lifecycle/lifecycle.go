@@ -28,6 +28,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/internal/base/system/paths"
 	"github.com/ddsctl/ddsctl/internal/owner"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/plan"
@@ -153,6 +154,7 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 		}
 		run := newRun(l, p, report)
 		run.noWait = options.NoWait
+		run.labels = userdata.Labels(spec.Project)
 		if !spec.Pods { // a cluster has its own accounts
 			run.owner = owner.Current().Heir(actual)
 		}

@@ -27,7 +27,8 @@ type run struct {
 	// mayCrash reports whether the exits of a service are ignored. nil means none.
 	mayCrash func(service string) bool
 	exits    *exitWatch
-	owner    owner.User // of the objects that it creates
+	owner    owner.User        // of the objects that it creates
+	labels   map[string]string // for the same objects
 
 	workers chan struct{}
 	over    []chan struct{} // by step

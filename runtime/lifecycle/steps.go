@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -17,13 +18,13 @@ func (r *run) do(ctx context.Context, step plan.Step) error {
 	switch step.Kind {
 	case plan.CreateNetwork:
 		spec := *step.Network
-		spec.Labels = r.owner.Mark(spec.Labels)
+		spec.Labels = r.mark(spec.Labels)
 		return r.l.createNetwork(ctx, spec)
 	case plan.RemoveNetwork:
 		return r.l.removeNetwork(ctx, step)
 	case plan.CreateVolume:
 		spec := *step.Volume
-		spec.Labels = r.owner.Mark(spec.Labels)
+		spec.Labels = r.mark(spec.Labels)
 		_, err := r.l.engine.CreateVolume(ctx, spec)
 		return err
 	case plan.RemoveVolume:
@@ -42,6 +43,13 @@ func (r *run) do(ctx context.Context, step plan.Step) error {
 		return r.wait(ctx, step)
 	}
 	return fmt.Errorf("unknown step %q", step.Kind)
+}
+
+// mark returns a copy of labels with those that every new object gets.
+func (r *run) mark(labels map[string]string) map[string]string {
+	marked := r.owner.Mark(labels)
+	maps.Copy(marked, r.labels)
+	return marked
 }
 
 func ofService(step plan.Step, err error) error {
@@ -120,7 +128,7 @@ func (r *run) createContainer(ctx context.Context, step plan.Step) error {
 			spec.Service.Ipc = "container:" + id
 		}
 	}
-	spec.Labels = r.owner.Mark(spec.Labels)
+	spec.Labels = r.mark(spec.Labels)
 	if len(shares) > 0 {
 		spec.Labels[plan.LabelShares] = plan.SharesLabel(shares, ids)
 	}

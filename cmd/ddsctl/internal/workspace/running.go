@@ -10,6 +10,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/system/paths"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -76,6 +77,9 @@ func (ws *Workspace) labFrom(name string, state engine.State) Lab {
 
 // Attached reports whether this is a project that ddsctl is attached to but did not start.
 func (l Lab) Attached() bool { return l.State.Attached() }
+
+// Disposable reports whether this is a teaching lab. Otherwise it is a user's own project, whose data must be kept.
+func (l Lab) Disposable() bool { return userdata.Disposable(l.State) }
 
 // Matches reports whether a word refers to this lab, by its name, its slug or the folder that it was started from.
 func (l Lab) Matches(word string) bool {
