@@ -144,7 +144,7 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 	}
 	var warnings []string
 	for again := lostTries; ; again-- {
-		p, actual, err := l.plan(ctx, desired, options)
+		p, actual, err := l.plan(ctx, spec.Project, desired, options)
 		if err != nil {
 			return Result{}, err
 		}
@@ -237,7 +237,7 @@ func (l *Lifecycle) Scale(ctx context.Context, spec Spec, counts map[string]int,
 // plan queries the engine for the project's state and for the owners of the names, concurrently, and then makes the
 // plan. It also returns that state.
 func (l *Lifecycle) plan(
-	ctx context.Context, desired plan.Desired, options UpOptions,
+	ctx context.Context, project *types.Project, desired plan.Desired, options UpOptions,
 ) (plan.Plan, engine.State, error) {
 	var actual engine.State
 	var claims []engine.Claim
@@ -258,8 +258,18 @@ func (l *Lifecycle) plan(
 	if err := desired.CheckExternal(claims); err != nil {
 		return plan.Plan{}, actual, err
 	}
+
+	var outdated map[string]string
+	var err error
+	if len(options.Services) == 0 { // scaling leaves existing containers alone
+		if outdated, err = l.outdated(ctx, project, actual); err != nil {
+			return plan.Plan{}, actual, err
+		}
+	}
+
 	p, err := plan.Make(desired, actual, plan.Options{ForceRecreate: options.ForceRecreate, Services: options.Services,
-		NoDeps: options.NoDeps, KeepOrphans: options.KeepOrphans, Beside: options.Beside, Claims: claims})
+		NoDeps: options.NoDeps, KeepOrphans: options.KeepOrphans, Beside: options.Beside, Claims: claims,
+		Outdated: outdated})
 	return p, actual, err
 }
 

@@ -25,6 +25,8 @@ type Options struct {
 	Beside bool
 	// Claims contains the owners of the names that the plan needs, as far as they were queried.
 	Claims []engine.Claim
+	// Outdated has the reasons why containers need a restart, by ID, such as a change to a file that they mount.
+	Outdated map[string]string
 }
 
 // LabelShares is the label of containers that use another container's namespaces. Its value is a comma-separated list
@@ -245,6 +247,9 @@ func (m *maker) decide(a *action) (Change, string) {
 	case c.Labels[LabelShares] != m.wantedShares(s):
 		return Recreated, "the container whose namespace it shares was replaced"
 	}
+	if m.isOutdated(a) {
+		return Restarted, m.options.Outdated[c.ID]
+	}
 	switch c.Phase {
 	case engine.PhasePaused:
 		return Resumed, "it was paused"
@@ -258,8 +263,17 @@ func (m *maker) decide(a *action) (Change, string) {
 		if d.Restart && slices.ContainsFunc(m.actions[d.Service], (*action).creates) {
 			return Restarted, d.Service + " was recreated"
 		}
+		if d.Restart && slices.ContainsFunc(m.actions[d.Service], m.isOutdated) {
+			return Restarted, d.Service + " was restarted"
+		}
 	}
 	return Unchanged, ""
+}
+
+// isOutdated reports whether the plan restarts a container because of Options.Outdated.
+func (m *maker) isOutdated(a *action) bool {
+	c := a.existing
+	return c != nil && runs(*c) && m.selected[a.service.Name] && m.options.Outdated[c.ID] != ""
 }
 
 // providerMoves returns the reason why the namespaces or volumes that s shares will be new ones, or "" if they stay.

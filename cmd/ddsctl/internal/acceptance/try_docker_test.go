@@ -25,8 +25,15 @@ import (
 // effectTime is how long a change may act before its result is printed.
 const effectTime = 8 * time.Second
 
-// smallDashboard starts a lab, and opens its dashboard at 80x24 in a folder.
+// smallDashboard is dashboardOf for a lab with a try list.
 func (u *user) smallDashboard(dir string, up ...string) dashScreen {
+	s := u.dashboardOf(dir, up...)
+	s.shows("the try list", `(?s)● live.*enter try`)
+	return s
+}
+
+// dashboardOf starts a lab, and opens its dashboard at 80x24 in a folder.
+func (u *user) dashboardOf(dir string, up ...string) dashScreen {
 	t := u.t
 	t.Cleanup(func() { _ = u.command(context.Background(), "lab", "down", u.name).Run() }) // newUser checks the result
 	up = append([]string{"lab", "up", "--name", u.name, "--free-ports"}, up...)
@@ -37,7 +44,6 @@ func (u *user) smallDashboard(dir string, up ...string) dashScreen {
 	dash := quote.Words(append(env, u.binary, "dash", u.name, "--still")...)
 	s := newDashScreen(t, "cd "+quote.Word(dir)+" && "+dash)
 	s.tmux("resize-window", "-x", "80", "-y", "24")
-	s.shows("the try list", `(?s)● live.*enter try`)
 	return s
 }
 

@@ -17,10 +17,10 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
-// diff returns the lines in which the configuration files and the services of two labs differ. Comments only count if
-// nothing else has changed.
-func diff(before, after *labs.Lab) []trylist.Line {
-	var lines []trylist.Line
+// diff returns the lines in which the configuration files and the services of two labs differ, after the changed lines
+// of bind-mounted files. Comments only count if nothing else has changed.
+func diff(before, after *labs.Lab, mountedLines ...trylist.Line) []trylist.Line {
+	lines := slices.Clone(mountedLines)
 	for _, name := range slices.Sorted(maps.Keys(after.Project.Configs)) {
 		if _, existed := before.Project.Configs[name]; existed {
 			where := filepath.Base(cmp.Or(after.Project.Configs[name].File, name))

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -84,6 +85,20 @@ func (d *draft) isUnchanged() bool {
 	return err == nil && bytes.Equal(text, d.text)
 }
 
+// currentText returns the file's text, or nil if it cannot be read.
+func (d *draft) currentText() []byte {
+	text, _ := userfile.ReadRegular(d.path(), userfile.Compose)
+	return text
+}
+
+// mountedLines returns the changed lines of a bind-mounted file. A lab does not contain its text, so diff misses them.
+func (d *draft) mountedLines(before, after []byte) []trylist.Line {
+	if !slices.Contains(d.lab.mountedFiles(d.Lab.Project.ServiceNames()...), d.File) {
+		return nil
+	}
+	return changedLines(filepath.Base(d.File), string(before), string(after))
+}
+
 // saved also counts a file that was saved unchanged, because the copy may have earlier edits that do not run yet.
 func (d *draft) saved() (trylist.Change, bool) {
 	if info, err := os.Stat(d.path()); err == nil && info.ModTime().Equal(d.info.ModTime()) && d.isUnchanged() {
@@ -115,8 +130,9 @@ func (d *draft) apply(ctx context.Context, out io.Writer) (result trylist.Result
 	ws := d.lab.Connect(out)
 	defer ws.Close()
 
+	mountedLines := d.mountedLines(d.text, d.currentText())
 	err = d.Apply(ctx, ws, func() (err error) {
-		result, err = update(ctx, ws, d.Lab, d.request())
+		result, err = update(ctx, ws, d.Lab, d.request(), mountedLines...)
 		return err
 	})
 	if err != nil {
@@ -132,41 +148,15 @@ func (d *draft) undo(ctx context.Context, out io.Writer) (trylist.Result, error)
 
 	r := d.request()
 	edited, _ := r.Source.Open(ctx, r.Ref) // the edit may have made it unreadable
+	mountedLines := d.mountedLines(d.currentText(), d.text)
 	kept, err := d.restore()
 	if err != nil {
 		return trylist.Result{}, fmt.Errorf("restore %s: %w", d.shownPath(), err)
 	}
 
-	result, err := update(ctx, ws, edited, d.lab.Running.Again())
+	result, err := update(ctx, ws, edited, d.lab.Running.Again(), mountedLines...)
 	if kept != "" {
 		result.Notes = append(result.Notes, "your text is in "+filepath.Join(d.Copy.Dir, kept))
 	}
 	return result, err
-}
-
-// restore puts the old text back. It returns the new name of the user's text, or "" if there is none to keep.
-func (d *draft) restore() (kept string, err error) {
-	if d.isUnchanged() {
-		return "", nil
-	}
-	folder, err := os.OpenRoot(d.Copy.Absolute)
-	if err != nil {
-		return "", err
-	}
-	defer folder.Close()
-
-	exists := func(name string) bool {
-		_, err := folder.Lstat(name)
-		return err == nil
-	}
-	if exists(d.File) {
-		kept = d.File + ".undone"
-		for n := 2; exists(kept); n++ {
-			kept = fmt.Sprintf("%s.undone-%d", d.File, n)
-		}
-		if err := folder.Rename(d.File, kept); err != nil {
-			return "", err
-		}
-	}
-	return kept, folder.WriteFile(d.File, d.text, d.info.Mode().Perm())
 }

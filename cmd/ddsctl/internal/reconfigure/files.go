@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/files/mounted"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -24,17 +25,43 @@ func (l Lab) Files(service string) []string {
 	var files []string
 	for _, name := range services {
 		for _, config := range project.Services[name].Configs {
-			file, inFolder := l.relative(project.Configs[config.Source].File)
+			file, inFolder := relative(project.Configs[config.Source].File, project.WorkingDir)
 			file = cmp.Or(l.variant().Files[file], file)
 			if inFolder && !slices.Contains(files, file) {
 				files = append(files, file)
 			}
 		}
 	}
-	if file := l.composeFile(service); file != "" {
-		files = append(files, file)
+
+	composeFile := l.composeFile(service)
+	for _, file := range l.mountedFiles(services...) {
+		if !slices.Contains(files, file) && file != composeFile {
+			files = append(files, file)
+		}
+	}
+	if composeFile != "" {
+		files = append(files, composeFile)
 	}
 	return files
+}
+
+// mountedFiles returns the bind-mounted configuration files of some services that are in the lab's folder.
+func (l Lab) mountedFiles(services ...string) (files []string) {
+	project := l.Definition.Project
+	for _, service := range services {
+		for _, path := range mounted.ConfigFiles(project.Services[service], project.WorkingDir) {
+			if file, inFolder := relative(withoutLinks(path), withoutLinks(project.WorkingDir)); inFolder {
+				files = append(files, file)
+			}
+		}
+	}
+	return files
+}
+
+// withoutLinks returns a path with its symbolic links resolved, as far as that is possible.
+func withoutLinks(path string) string {
+	resolved, _ := filepath.EvalSymlinks(path)
+	return cmp.Or(resolved, path)
 }
 
 func (l Lab) variant() format.Variant {
@@ -44,9 +71,9 @@ func (l Lab) variant() format.Variant {
 	return l.Definition.Format.Variants[l.Definition.Variant]
 }
 
-// relative returns the name of a file in the lab's folder, and false if it is elsewhere.
-func (l Lab) relative(file string) (string, bool) {
-	if name, err := filepath.Rel(l.Definition.Project.WorkingDir, file); err == nil {
+// relative returns the name of a file in a folder, and false if it is elsewhere.
+func relative(file, folder string) (string, bool) {
+	if name, err := filepath.Rel(folder, file); err == nil {
 		file = name
 	}
 	return filepath.ToSlash(file), filepath.IsLocal(file)
@@ -55,7 +82,7 @@ func (l Lab) relative(file string) (string, bool) {
 // composeFile returns the last Compose file that has a service, because its settings win, or else the first one.
 func (l Lab) composeFile(service string) (found string) {
 	for _, file := range l.Definition.Project.ComposeFiles {
-		name, inFolder := l.relative(file)
+		name, inFolder := relative(file, l.Definition.Project.WorkingDir)
 		text, err := l.Definition.File(name)
 		if inFolder && err == nil && (found == "" || lineOf(service, text) > 0) {
 			found = name

@@ -91,15 +91,16 @@ func (l Lab) switchTo(variant string) trylist.Change {
 }
 
 // update carries out a request while the faults last. before is the lab that runs, or nil if it cannot be read.
-func update(ctx context.Context, ws *workspace.Workspace, before *labs.Lab, r workspace.Request) (
-	trylist.Result, error,
-) {
+// mountedLines are as for diff.
+func update(ctx context.Context, ws *workspace.Workspace, before *labs.Lab, r workspace.Request,
+	mountedLines ...trylist.Line,
+) (trylist.Result, error) {
 	r.KeepFaults = true
 	up, err := ws.Ensure(ctx, r)
 
 	result := trylist.Result{Notes: slices.Concat(up.Result.Warnings, up.Notes)}
 	if before != nil && up.Files != nil {
-		result.Diff = diff(before, up.Files)
+		result.Diff = diff(before, up.Files, mountedLines...)
 	}
 	return result, err
 }

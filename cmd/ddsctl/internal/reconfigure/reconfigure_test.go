@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs"
@@ -112,4 +113,94 @@ func TestAMissingEditorMakesNoCopy(t *testing.T) {
 	require.ErrorContains(t, err, "no-such-editor")
 	require.Contains(t, hint.Of(err), "set EDITOR")
 	require.NoDirExists(t, "my-sharded-redis")
+}
+
+// undoEdit opens a file of the working directory, changes it, and undoes that.
+func undoEdit(t *testing.T, file string, edit func()) {
+	d := &draft{}
+	d.Copy.Absolute = "."
+	d.File = file
+	require.NoError(t, d.read())
+
+	edit()
+	_, err := d.restore()
+	require.NoError(t, err)
+}
+
+func requireText(t *testing.T, file, want string) {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.Equal(t, want, string(text), file)
+}
+
+func TestUndoRestoresTheFileBehindALink(t *testing.T) {
+	atHome(t)
+	require.NoError(t, os.WriteFile("real.conf", []byte("given"), 0o600))
+	ostest.Symlink(t, "real.conf", "a.conf")
+	require.NoError(t, os.Link("real.conf", "hard.conf"))
+
+	undoEdit(t, "a.conf", func() { require.NoError(t, os.WriteFile("a.conf", []byte("edited"), 0o600)) })
+
+	target, err := os.Readlink("a.conf")
+	require.NoError(t, err)
+	require.Equal(t, "real.conf", target)
+	requireText(t, "real.conf", "given")
+	requireText(t, "hard.conf", "given")
+	requireText(t, "a.conf.undone", "edited")
+}
+
+func TestUndoKeepsTheFileAndItsMode(t *testing.T) {
+	for _, mode := range []os.FileMode{0o666, 0o600, 0o444} {
+		atHome(t)
+		write := func(text string) {
+			_ = os.Chmod("a.conf", 0o600) // it may not exist yet
+			require.NoError(t, os.WriteFile("a.conf", []byte(text), 0o600))
+			require.NoError(t, os.Chmod("a.conf", mode))
+		}
+		stat := func(file string) os.FileInfo {
+			info, err := os.Stat(file)
+			require.NoError(t, err)
+			return info
+		}
+		write("given")
+		before := stat("a.conf")
+
+		undoEdit(t, "a.conf", func() { write("edited") })
+		requireText(t, "a.conf", "given")
+		require.True(t, os.SameFile(before, stat("a.conf")), "the same file has the same owner")
+		require.Equal(t, before.Mode(), stat("a.conf").Mode())
+		require.Zero(t, stat("a.conf.undone").Mode()&^before.Mode(), "the copy of a secret is as private")
+
+		undoEdit(t, "a.conf", func() { require.NoError(t, os.Remove("a.conf")) })
+		requireText(t, "a.conf", "given")
+		require.Equal(t, before.Mode(), stat("a.conf").Mode())
+	}
+}
+
+func TestBindMountedTextFilesCanBeEdited(t *testing.T) {
+	atHome(t)
+	require.NoError(t, os.MkdirAll("shop/nginx", 0o700))
+	for name, text := range map[string]string{
+		"nginx/default.conf": "listen 80;",
+		"shop.db":            "SQLite format 3\x00",
+		"compose.yaml": `services:
+  proxy:
+    image: nginx
+    volumes: ["./nginx/default.conf:/etc/default.conf:ro", "./shop.db:/shop.db", "./nginx:/all", "./new:/new"]
+  db: {image: redis}`,
+	} {
+		require.NoError(t, os.WriteFile("shop/"+name, []byte(text), 0o600))
+	}
+	ostest.Symlink(t, "shop", "link")
+
+	for _, folder := range []string{"./shop", "./link"} {
+		lab := open(t, folder, "")
+		require.Equal(t, []string{"nginx/default.conf", "compose.yaml"}, lab.Files("proxy"))
+		require.Equal(t, []string{"compose.yaml"}, lab.Files("db"))
+
+		draft, err := lab.Edit(t.Context(), "proxy", "nginx/default.conf")
+		require.NoError(t, err)
+		requireText(t, draft.Path, "listen 80;")
+	}
 }

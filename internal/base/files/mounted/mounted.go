@@ -1,4 +1,4 @@
-// Package mounted finds a file of this machine in the containers that mount it.
+// Package mounted relates the files of this machine to the containers that mount them.
 package mounted
 
 import (

@@ -24,9 +24,10 @@ func newApplyCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "apply [LAB|DIR]",
 		Short: "Update a running lab after you edited its files",
 		Long: `Reads the files of a running lab again and applies what changed. Services with a
-changed configuration are recreated, the others keep running. Nodes that were
-stopped or removed by hand come back. Variant, profiles and files stay as they
-were when the lab was started, unless you set other ones.
+changed configuration are recreated, and those with a changed bind-mounted text
+file are restarted. The others keep running. Nodes that were stopped or removed
+by hand come back. Variant, profiles and files stay as they were when the lab
+was started, unless you set other ones.
 
 You can also apply a copy of the lab's folder, for example one made by
 "ddsctl lab init". The running lab then follows that copy. If the copy is
