@@ -87,6 +87,10 @@ func (o Outcome) measured() bool { return o.harmful() || o.Error == "" && o.Wors
 
 // counterpart returns the index of the outcome that stands for the same fault as o, or -1.
 func (r Result) counterpart(o Outcome) int {
+	isSame := func(was Outcome) bool { return was.subject() == o.subject() && was.Target == o.Target }
+	if i := slices.IndexFunc(r.Outcomes, isSame); i >= 0 { // several named nodes can have one role
+		return i
+	}
 	if i := slices.IndexFunc(r.Outcomes, func(was Outcome) bool { return was.subject() == o.subject() }); i >= 0 {
 		return i
 	}

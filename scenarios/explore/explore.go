@@ -174,7 +174,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	r.Targets, r.Invariants = e.scope()
 	r.Hold = o.Hold.Seconds()
 	r.BrokenBefore = e.brokenBefore
-	trials = byLoad(trials, loadsOf(e.use.requests), e.checkedNodes()...) // more precisely than Plan could
+	trials = byLoad(trials, e.restLoads(), e.checkedNodes()...) // more precisely than Plan could
 	trials, r.Unused = e.use.busiestFirst(trials)
 	trials = prioritize(trials, e.usual, e.checkedNodes()...)
 	fit, _ := o.Fit(len(trials))

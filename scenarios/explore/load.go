@@ -43,6 +43,23 @@ func loadsIn(s telemetry.Snapshot) loads {
 	return loadsOf(requests)
 }
 
+// restLoads returns the loads of the healthy lab. A simulation counts requests only at its nodes, so a link gets the
+// load of the node that it leads to.
+func (e *explorer) restLoads() loads {
+	if _, simulated := e.lab.(simulation); !simulated {
+		return loadsOf(e.use.requests)
+	}
+
+	all := loads{}
+	for _, n := range e.healthy.Nodes {
+		all[n.Name] = n.Stats["requests"]
+	}
+	for _, l := range e.healthy.Links {
+		all[l.From+arrow+l.To] = all[l.To]
+	}
+	return all
+}
+
 // similar reports whether two numbers of requests differ by at most a quarter, or by no more than chance explains.
 func similar(a, b float64) bool {
 	const factor = 1.25
@@ -67,9 +84,7 @@ func (t Trial) byLoad(load loads, checked []string) []Trial {
 		for end < len(targets) && together(targets[0], targets[end]) {
 			end++
 		}
-		if one := t.on(slices.Sorted(slices.Values(targets[:end]))); t.selection.selects(one) {
-			trials = append(trials, one)
-		}
+		trials = append(trials, t.on(slices.Sorted(slices.Values(targets[:end]))))
 		targets = targets[end:]
 	}
 	return trials

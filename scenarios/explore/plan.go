@@ -3,7 +3,6 @@ package explore
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
@@ -24,7 +23,9 @@ type Trial struct {
 	Role string `json:"role,omitempty"`
 	// alternatives are all targets with the same place, one of which has the role when the trial begins.
 	alternatives []string
-	// selection applies again if the targets turn out to carry different loads.
+	// restricted is set if the selection has removed alternatives, so that none may have the role any more.
+	restricted bool
+	// selection is the one that the trial was planned with.
 	selection Selection
 }
 
@@ -63,49 +64,6 @@ func Kinds() []string {
 	return append(names, pairKind)
 }
 
-// Selection selects trials. Each pattern is a kind, or matches a target or a node of a link, as in kill, redis-* or
-// web->db. A kind and a target together, as in "kill redis", select only the trials that match both.
-type Selection struct{ Only, Skip []string }
-
-// Check returns an error if a pattern matches nothing in the lab.
-func (s Selection) Check(all []Trial) error {
-	for _, pattern := range slices.Concat(s.Only, s.Skip) {
-		if _, err := path.Match(pattern, ""); err != nil {
-			return fmt.Errorf("invalid pattern %q", pattern)
-		}
-		if !slices.ContainsFunc(all, func(t Trial) bool { return t.matches(pattern) }) {
-			return fmt.Errorf("%q is neither a kind of trial (%s) nor a node or link of the lab", pattern, strings.Join(Kinds(), ", "))
-		}
-	}
-	return nil
-}
-
-func (s Selection) selects(t Trial) bool {
-	matches := func(pattern string) bool { return t.matches(pattern) }
-	return (len(s.Only) == 0 || slices.ContainsFunc(s.Only, matches)) && !slices.ContainsFunc(s.Skip, matches)
-}
-
-// names reports whether the selection asks for the target of a trial by its name.
-func (s Selection) names(t Trial) bool {
-	return slices.Contains(s.Only, t.Target) || slices.Contains(s.Only, t.Kind+" "+t.Target)
-}
-
-func (t Trial) matches(pattern string) bool {
-	if pattern == t.Kind {
-		return true
-	}
-	pattern = strings.TrimPrefix(pattern, t.Kind+" ")
-	for _, target := range append([]string{t.Target}, t.Like...) {
-		from, to, _ := strings.Cut(strings.Replace(target, and, "->", 1), "->")
-		for _, name := range []string{target, from, to} {
-			if ok, err := path.Match(pattern, name); err == nil && ok && name != "" {
-				return true
-			}
-		}
-	}
-	return false
-}
-
 // Plan returns the trials for a healthy lab. It tries only one of several nodes or links that have the same place in
 // the system and a similar load. Within a kind, targets that get writes come first, and then those with much traffic.
 // Idle nodes come after all others, and pairs of nodes last.
@@ -119,10 +77,18 @@ func Plan(s telemetry.Snapshot, selection Selection) ([]Trial, error) {
 		}
 		for _, targets := range groups {
 			t := Trial{Kind: kind.name, Fault: append([]string{kind.fault, ""}, kind.params...)}
-			all = append(all, t.inRoles(targets, roles)...)
+			for _, inRole := range t.inRoles(targets, roles) {
+				all = append(all, selection.split(inRole)...)
+			}
 		}
 	}
-	all = append(all, pairs(p.nodes)...)
+
+	var alike [][]string
+	for _, nodes := range p.nodes {
+		alike = append(alike, selection.partition(pairKind, nodes)...)
+	}
+	all = append(all, pairs(alike)...)
+
 	if err := selection.Check(all); err != nil {
 		return nil, err
 	}

@@ -82,10 +82,13 @@ func (t Trial) now(s telemetry.Snapshot) Trial {
 	}
 	roles := changing(s)
 	with := slices.DeleteFunc(slices.Clone(t.alternatives), func(target string) bool { return roleOf(target, roles) != t.Role })
-	if len(with) == 0 {
-		return t
+	if len(with) > 0 {
+		return t.on(with)
 	}
-	return t.on(with)
+	if t.restricted { // the user has chosen the target, and not its role
+		t.Role = cmp.Or(roleOf(t.Target, roles), t.Role)
+	}
+	return t
 }
 
 // Name returns the target, and the role that its nodes had, such as "etcd-2 (leader)".
