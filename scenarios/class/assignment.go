@@ -47,7 +47,8 @@ type Extension struct {
 	Student string    `json:"student,omitempty"` // the ID
 	Group   string    `json:"group,omitempty"`
 	Due     time.Time `json:"due"`
-	// Standing is the duration, such as 2d, if the student or the group gets it for every assignment.
+	// Standing is the duration, such as 2d, if the student or the group gets it for every assignment. The class
+	// derives such entries from its rules. In a changed assignment, "none" makes it an exception to the rule.
 	Standing string `json:"standing,omitempty"`
 }
 

@@ -128,7 +128,8 @@ type Extension struct {
 	Student, Group string
 }
 
-// Apply returns the assignment with an extension. It replaces an earlier extension of the same student or group.
+// Apply returns the assignment with an extension. It replaces an earlier extension of the same student or group,
+// but not a standing one.
 func (x Extension) Apply(a class.Assignment) (class.Assignment, error) {
 	if a.Due.IsZero() {
 		return a, hint.Wrap(fmt.Errorf("%s has no due date to extend", a.Name), "set one with --due")
@@ -149,7 +150,7 @@ func (x Extension) Apply(a class.Assignment) (class.Assignment, error) {
 		return a, nil
 	}
 	replaced := func(e class.Extension) bool {
-		return e.Student == x.Student && class.FoldGroup(e.Group) == class.FoldGroup(x.Group)
+		return e.Standing == "" && e.Student == x.Student && class.FoldGroup(e.Group) == class.FoldGroup(x.Group)
 	}
 	a.Extensions = append(slices.DeleteFunc(slices.Clone(a.Extensions), replaced), class.Extension{Student: x.Student, Group: x.Group, Due: due})
 	return a, nil

@@ -30,17 +30,25 @@ func (t Target) student() string {
 	return t.Records[0]
 }
 
-// Extend returns the assignment with a new extension for the target, or without one if until is "none".
+// Extend returns the assignment with a new extension for the target, or without one if until is "none". The target's
+// standing extension stays, unless that is the only one to withdraw.
 func (t Target) Extend(a class.Assignment, until, zone string) (class.Assignment, error) {
-	isOwn := func(e class.Extension) bool { return t.is(e.Student, e.Group) }
-	if until == "none" && !slices.ContainsFunc(a.Extensions, isOwn) {
-		return a, fmt.Errorf("no extension of %s was given to %s; `ddsctl class assign` lists them", a.Name, t.Name)
+	isGiven := func(e class.Extension) bool { return t.is(e.Student, e.Group) }
+	isOwn := func(e class.Extension) bool { return isGiven(e) && e.Standing == "" }
+	without := func(is func(class.Extension) bool) class.Assignment {
+		a.Extensions = slices.DeleteFunc(slices.Clone(a.Extensions), is)
+		return a
 	}
-	a.Extensions = slices.DeleteFunc(slices.Clone(a.Extensions), isOwn)
-	if until == "none" {
-		return a, nil
+
+	switch {
+	case until != "none":
+		return Extension{Until: until, Zone: zone, Student: t.student(), Group: t.Group}.Apply(without(isOwn))
+	case slices.ContainsFunc(a.Extensions, isOwn):
+		return without(isOwn), nil
+	case slices.ContainsFunc(a.Extensions, isGiven):
+		return without(isGiven), nil
 	}
-	return Extension{Until: until, Zone: zone, Student: t.student(), Group: t.Group}.Apply(a)
+	return a, fmt.Errorf("no extension of %s was given to %s; `ddsctl class assign` lists them", a.Name, t.Name)
 }
 
 // Excuse returns the assignment with the target excused, or no longer.

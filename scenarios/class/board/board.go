@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
-	"github.com/ddsctl/ddsctl/scenarios/class/internal/standing"
 )
 
 // Course lists the labs and their exercises.

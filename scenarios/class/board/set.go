@@ -4,8 +4,8 @@ import (
 	"maps"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
-	"github.com/ddsctl/ddsctl/scenarios/class/internal/standing"
 )
 
 // SetMarks replaces the history of the marks that the instructor has set for a student. The last one of each exercise

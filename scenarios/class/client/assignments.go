@@ -6,9 +6,9 @@ import (
 	"net/http"
 	"net/url"
 
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
-	"github.com/ddsctl/ddsctl/scenarios/class/internal/standing"
 )
 
 func assignment(name string) string { return "/api/assignments/" + url.PathEscape(name) }
@@ -71,7 +71,8 @@ func (c *Client) SetMarkForAll(ctx context.Context, m class.SetMark) error {
 	return c.get(ctx, http.MethodPut, markForAll(m.Lab, m.Exercise), m, nil)
 }
 
-// UndoMarkForAll takes back the last such mark in an exercise. If there is none, the server responds with 404.
+// UndoMarkForAll takes back the last such mark in an exercise. If there is none, the server responds with 422,
+// and an older one with 404.
 func (c *Client) UndoMarkForAll(ctx context.Context, lab, exercise string) error {
 	return c.get(ctx, http.MethodDelete, markForAll(lab, exercise), nil, nil)
 }
@@ -80,13 +81,18 @@ func markForAll(lab, exercise string) string {
 	return "/api/marks/" + url.PathEscape(lab) + "/" + url.PathEscape(exercise)
 }
 
+// Standing returns the extensions for all assignments, and the marks for all students.
+func (c *Client) Standing(ctx context.Context) (rules standing.Rules, err error) {
+	return rules, c.get(ctx, http.MethodGet, "/api/standing", nil, &rules)
+}
+
 // StandingExtensions applies changes to the extensions for all assignments, and returns all of them. The duration
 // "none" withdraws one. An older server stores them only inside its assignments, so the caller passes those.
 func (c *Client) StandingExtensions(ctx context.Context, existing []class.Assignment, changes ...class.Extension,
 ) (all []class.Extension, err error) {
 	err = c.get(ctx, http.MethodPatch, "/api/extensions", append([]class.Extension{}, changes...), &all)
 	if refusal, ok := errors.AsType[*Refusal](err); ok && refusal.Status == http.StatusNotFound {
-		return standing.Extensions(nil, existing, changes), nil
+		return standing.List(standing.Change(standing.Adopt(nil, existing), changes...)), nil
 	}
 	return all, err
 }

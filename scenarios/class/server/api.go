@@ -51,6 +51,7 @@ func (s *Server) routes() *http.ServeMux {
 	mux.HandleFunc("GET /api/assignments", s.onlyInstructor("assignments", s.assignments))
 	mux.HandleFunc("PUT /api/assignments/{name}", s.onlyInstructor("assign", s.assign))
 	mux.HandleFunc("DELETE /api/assignments/{name}", s.onlyInstructor("unassign", s.unassign))
+	mux.HandleFunc("GET /api/standing", s.onlyInstructor("standing", s.standingRules))
 	mux.HandleFunc("PATCH /api/extensions", s.onlyInstructor("extend-all", s.extendAll))
 	mux.HandleFunc("PUT /api/marks/{lab}/{exercise}", s.onlyInstructor("mark", s.markAll))
 	mux.HandleFunc("DELETE /api/marks/{lab}/{exercise}", s.onlyInstructor("undo-mark", s.undoMarkAll))

@@ -80,6 +80,7 @@ func TestNobodyReachesAnothersRecord(t *testing.T) {
 		{"GET", "/api/backup", ""},
 		{"GET", "/api/students/" + ada.ID + "/assignments", ""},
 		{"GET", "/api/assignments", ""},
+		{"GET", "/api/standing", ""},
 		{"PUT", "/api/assignments/one", `{"name":"one","exercises":["cache"],"late":0}`},
 		{"DELETE", "/api/assignments/one", ""},
 		{"GET", "/board", ""},

@@ -7,28 +7,39 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/assign"
-	"github.com/ddsctl/ddsctl/scenarios/class/internal/standing"
 )
+
+// standingRules responds with the standing extensions and the marks for all students.
+func (s *Server) standingRules(w http.ResponseWriter, r *http.Request) {
+	rules, err := s.store.Standing(r.Context())
+	if err != nil {
+		s.broken(w, r, Entry{Action: "standing", Actor: instructor}, err)
+		return
+	}
+
+	s.answer(w, standing.Rules{
+		Extensions: append([]standing.Extension{}, rules.Extensions...),
+		Marks:      append([]standing.Mark{}, rules.Marks...),
+	})
+}
 
 // extendAll changes the standing extensions that a request lists, and responds with all of them.
 func (s *Server) extendAll(w http.ResponseWriter, r *http.Request) {
 	e := Entry{Action: "extend-all", Actor: instructor, Address: address(r), Outcome: done}
-	var changes, all []class.Extension
+	var changes []class.Extension
 	if err := read(w, r, maxAssignment, &changes); err != nil {
 		s.malformed(w, r, e, err)
 		return
 	}
+	if err := checkStanding(changes); err != nil {
+		s.notCorrected(w, r, e, err)
+		return
+	}
 
-	err := s.store.ChangeStandingExtensions(r.Context(), func(stored []class.Extension) ([]class.Extension, error) {
-		assignments, err := s.store.Assignments(r.Context())
-		if err != nil {
-			return nil, err
-		}
-		all = standing.Extensions(stored, assignments, changes)
-		return all, checkStanding(changes)
-	})
+	all, err := s.store.ExtendAll(r.Context(), changes...)
 	if err != nil {
 		s.notCorrected(w, r, e, err)
 		return
@@ -91,12 +102,17 @@ func (s *Server) undoMarkAll(w http.ResponseWriter, r *http.Request) {
 		}
 		return slices.Delete(history, last, last+1), nil
 	})
+	found := last >= 0
+	if err == nil && !found {
+		found, err = s.undoCopiedMark(r.Context(), m)
+	}
 
 	switch {
 	case err != nil:
 		s.notCorrected(w, r, e, err)
-	case last < 0:
-		s.fail(w, http.StatusNotFound, "this exercise has no grade for all students")
+	case !found: // not 404, after which a released client undoes the mark of each student
+		const text = "%.64s/%.64s has no grade for all students, so there is nothing to undo"
+		s.notCorrected(w, r, e, refusef(text, m.Lab, m.Exercise))
 	default:
 		e.Detail = m.Lab + "/" + m.Exercise + " for everybody"
 		s.audit.add(e)

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
@@ -21,11 +22,17 @@ var (
 )
 
 // Assign stores an assignment. Its revision is that of the assignment that it replaces, or 0 for a new one. Assign
-// returns ErrAssignmentChanged if another one is stored now.
+// returns ErrAssignmentChanged if another one is stored now. The result has the standing extensions, which are not
+// stored with it.
 func (s *Store) Assign(ctx context.Context, a class.Assignment) (class.Assignment, error) {
-	key, before := s.key("assignment", a.Name), a.Revision
-	a.Revision = 0 // etcd counts the revisions
-	text, err := json.Marshal(a)
+	rules, err := s.adoptExtensions(ctx)
+	if err != nil {
+		return a, err
+	}
+
+	key, before, own := s.key("assignment", a.Name), a.Revision, standing.Own(a)
+	own.Revision = 0 // etcd counts the revisions
+	text, err := json.Marshal(own)
 	if err != nil {
 		return a, err
 	}
@@ -36,12 +43,22 @@ func (s *Store) Assign(ctx context.Context, a class.Assignment) (class.Assignmen
 	case !answer.Succeeded:
 		return a, ErrAssignmentChanged
 	}
-	a.Revision = answer.Header.Revision
-	return a, nil
+	own.Revision = answer.Header.Revision
+
+	if len(own.Extensions) < len(a.Extensions) {
+		rules, err = s.changeExtensions(ctx, func(rules []standing.Extension) []standing.Extension {
+			return standing.Absorb(rules, a)
+		})
+	}
+	return standing.Derive(own, rules), err
 }
 
 // Unassign deletes an assignment.
 func (s *Store) Unassign(ctx context.Context, name string) error {
+	if _, err := s.adoptExtensions(ctx); err != nil {
+		return err
+	}
+
 	answer, err := s.client.Delete(ctx, s.key("assignment", name))
 	switch {
 	case err != nil:
@@ -49,13 +66,21 @@ func (s *Store) Unassign(ctx context.Context, name string) error {
 	case answer.Deleted == 0:
 		return ErrNoAssignment
 	}
-	return nil
+
+	_, err = s.changeExtensions(ctx, func(rules []standing.Extension) []standing.Extension {
+		for _, x := range rules {
+			delete(x.Exceptions, name)
+		}
+		return rules
+	})
+	return err
 }
 
 // Assignments returns all assignments, sorted by name.
 func (s *Store) Assignments(ctx context.Context) ([]class.Assignment, error) {
 	list := []class.Assignment{}
-	_, err := s.ranges(ctx, [][2]string{prefixed(s.key("assignment") + "/")}, func(c Change) { list = append(list, *c.Assigned) })
+	keys := [][2]string{prefixed(s.key("standing", "deadlines")), prefixed(s.key("assignment") + "/")}
+	_, err := s.ranges(ctx, keys, deriving(func(c Change) { list = append(list, *c.Assigned) }))
 	return list, err
 }
 

@@ -10,8 +10,8 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
-	"github.com/ddsctl/ddsctl/scenarios/class/internal/standing"
 )
 
 // SetMarks are the marks that the instructor has set for a student, the oldest first.
@@ -36,13 +36,6 @@ func (s *Store) ChangeMarks(ctx context.Context, id string,
 // ChangeStandingMarks changes the history of the marks for all students. It may call change several times.
 func (s *Store) ChangeStandingMarks(ctx context.Context, change func([]standing.Mark) ([]standing.Mark, error)) error {
 	return changeHistory(ctx, s, s.key("standing", "marks"), s.key("class"), change)
-}
-
-// ChangeStandingExtensions changes the extensions for all assignments. It may call change several times.
-func (s *Store) ChangeStandingExtensions(ctx context.Context,
-	change func([]class.Extension) ([]class.Extension, error),
-) error {
-	return changeHistory(ctx, s, s.key("standing", "extensions"), s.key("class"), change)
 }
 
 // correctTimes gives a stored record the times of a later import. stored is its value in etcd.

@@ -12,9 +12,9 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/internal/judged"
-	"github.com/ddsctl/ddsctl/scenarios/class/internal/standing"
 )
 
 // Change is a change to a class. Exactly one field is set.
@@ -39,6 +39,9 @@ type Change struct {
 	Judged *judged.Stored
 	// Revision means that Follow has reported all changes up to this revision of the store.
 	Revision int64
+
+	// extensions are all standing extensions. Readers get them as part of the assignments: see deriving.
+	extensions *[]standing.Extension
 }
 
 // errCorrected means that a submission has changed. Changes can only add submissions, so the class is read again.
@@ -49,7 +52,7 @@ const page = 10_000
 
 // Read passes the whole class to told, at one revision of the store.
 func (s *Store) Read(ctx context.Context, tell func(Change)) error {
-	_, err := s.read(ctx, tell)
+	_, err := s.read(ctx, deriving(tell))
 	return err
 }
 
@@ -65,7 +68,7 @@ func (s *Store) ReadStudent(ctx context.Context, id string, tell func(Change)) e
 		key := s.key("student", who.ID)
 		list = append(list, [2]string{key, key + "\x00"}, prefixed(s.key("submission", who.ID)+"/"))
 	}
-	_, err = s.ranges(ctx, list, tell)
+	_, err = s.ranges(ctx, list, deriving(tell))
 	return err
 }
 
@@ -73,12 +76,13 @@ func (s *Store) read(ctx context.Context, tell func(Change)) (revision int64, er
 	return s.ranges(ctx, append(s.rules(), prefixed(s.key("student")+"/"), prefixed(s.key("submission")+"/")), tell)
 }
 
-// rules returns the ranges of the keys that concern every student.
+// rules returns the ranges of the keys that concern every student. The standing ones come before the assignments, so
+// that each assignment is told only once.
 func (s *Store) rules() [][2]string {
 	one, regrades := s.key("class"), s.key("regrades")
 	return [][2]string{
-		{one, one + "\x00"}, {regrades, regrades + "\x00"}, prefixed(s.key("assignment") + "/"),
-		prefixed(s.key("standing", "marks")),
+		{one, one + "\x00"}, {regrades, regrades + "\x00"}, prefixed(s.key("standing") + "/"),
+		prefixed(s.key("assignment") + "/"),
 	}
 }
 
@@ -133,6 +137,8 @@ func (s *Store) tell(kv *mvccpb.KeyValue, deleted bool, tell func(Change)) error
 		return say(kv, func(list *[]class.Regrade) { tell(Change{Regrades: list}) })
 	case kind == "standing" && len(parts) == 1 && parts[0] == "marks":
 		return say(kv, func(list *[]standing.Mark) { tell(Change{SetForAll: list}) })
+	case kind == "standing" && len(parts) == 1 && parts[0] == "deadlines":
+		return say(kv, func(list *[]standing.Extension) { tell(Change{extensions: list}) })
 	case kind == "submission" && len(parts) == 3:
 		return say(kv, func(list *[]class.SetMark) { tell(Change{Set: &SetMarks{parts[0], *list}}) })
 	case kind == "submission" && len(parts) == 5:
@@ -173,6 +179,7 @@ func (s *Store) Revision(ctx context.Context) (int64, error) {
 // cluster does not respond. The next call uses a member that has a leader.
 func (s *Store) Follow(ctx context.Context, tell func(Change), told func()) error {
 	ctx = clientv3.WithRequireLeader(ctx)
+	tell = deriving(tell)
 	for {
 		tell(Change{Reset: true})
 		revision, err := s.read(ctx, tell)

@@ -18,7 +18,8 @@
 //	PREFIX/submission/ID/judged/LAB/EXERCISE/DIGEST  class.Judgement, which is written once
 //	PREFIX/regrades                         []class.Regrade: the history of regradings
 //	PREFIX/standing/marks                   []standing.Mark: the history of the marks for all students
-//	PREFIX/standing/extensions              []class.Extension: the extensions for all assignments
+//	PREFIX/standing/deadlines               []standing.Extension: the extensions for all assignments
+//	PREFIX/standing/extensions              []class.Extension: an older release's list of them, which deadlines replaces
 package store
 
 import (

@@ -58,10 +58,12 @@ The command reports whose grades it changed. To preview that, add --dry-run,
 which accepts --labs even while a server is running.
 
 --extend gives more time to everybody, or only to a --student or a --group. It
-takes a time, or a duration after the due date (12h, 2d, 1w). --extend none
-withdraws the extension of a student or a group. --excuse leaves the assignment
-out of their totals. --student, --group and --remove can be repeated. With --all,
-they get the duration for every assignment, including those that you add later.
+takes a time, or a duration after the due date (12h, 2d, 1w). The latest date
+counts. --extend none withdraws the extension of a student or a group. --excuse
+leaves the assignment out of their totals. --student, --group and --remove can
+be repeated. With --all, they get the duration for every assignment, including
+those that you add later. --all alone lists these extensions, and the grades
+that you have set for all students.
 
 ` + instructorWords,
 		Example: `  ddsctl class assign sharded-redis --due '2027-01-15 18:00' --zone Europe/Berlin
@@ -83,7 +85,11 @@ they get the duration for every assignment, including those that you add later.
 			if cmd.Flags().Changed("excuse") {
 				o.excuse = &excuse
 			}
+			meansPeople := o.namesPeople()
 			o.students, o.groups, o.remove = withoutEmpty(o.students), withoutEmpty(o.groups), withoutEmpty(o.remove)
+			if meansPeople && !o.namesPeople() && o.extend != "" {
+				return exit.Usagef("--student or --group is empty: give a name, or leave it out to extend for everybody")
+			}
 			return classAssign(cmd.Context(), con, o)
 		},
 	}
@@ -130,7 +136,7 @@ func (o classAssignOptions) check() error {
 	rules := o.change
 	rules.Name, rules.Exercises, rules.Zone = "", nil, ""
 	switch {
-	case o.all && (o.extend == "" || !o.namesPeople() || !o.change.Empty()):
+	case o.all && !o.onlyLists() && (o.extend == "" || !o.namesPeople() || !o.change.Empty()):
 		return exit.Usagef("--all needs --extend with --student or --group, and no assignment")
 	case o.namesPeople() && !o.isException():
 		return exit.Usagef("--student and --group need --extend or --excuse, for example --extend 2d")
@@ -194,11 +200,7 @@ func classAssign(ctx context.Context, con *console.Console, o classAssignOptions
 }
 
 func changeAssignments(ctx context.Context, con *console.Console, c *client.Client, o classAssignOptions) error {
-	existing, err := c.Assignments(ctx)
-	if err != nil {
-		return forOlderServer(err)
-	}
-	standing, err := c.StandingExtensions(ctx, existing) // this migrates an older class, before it can lose one
+	s, err := readSchedule(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -207,22 +209,23 @@ func changeAssignments(ctx context.Context, con *console.Console, c *client.Clie
 	switch {
 	case len(o.remove) > 0:
 		return unassign(ctx, con, c, o.remove)
+	case o.all && o.extend == "":
+		return printRules(ctx, con, s)
 	case o.all:
-		return o.extendAll(ctx, con, c, existing)
+		return o.extendAll(ctx, con, s)
 	case o.isException():
-		changed, err = o.withExceptions(ctx, c, existing)
+		changed, err = o.makeExceptions(ctx, con, s)
 	case o.change.Empty():
-		return printAssignments(ctx, con, c, existing)
+		if err := printAssignments(ctx, con, c, s.assignments); err != nil {
+			return err
+		}
+		return tellRules(ctx, con, s)
 	default:
-		changed, err = o.change.Apply(existing)
-	}
-	if err == nil {
-		changed, err = withStanding(changed, existing, standing)
+		if changed, err = o.change.Apply(s.assignments); err == nil {
+			changed, err = s.assign(ctx, changed)
+		}
 	}
 	if err != nil {
-		return err
-	}
-	if changed, err = c.Assign(ctx, changed); err != nil {
 		return err
 	}
 	return printAssignments(ctx, con, c, []class.Assignment{changed})
@@ -283,13 +286,29 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 				"answers to the common form do not count")
 		}
 		for _, e := range one.Extensions {
-			con.Tell("   extended for %s: %s", who(e.Student, e.Group), assign.Words(e.Due, zone))
+			con.Tell("   extended for %s: %s%s", who(e.Student, e.Group), assign.Words(e.Due, zone), remarkOn(e, one))
 		}
 		for _, e := range one.Excused {
 			con.Tell("   excused: %s", who(e.Student, e.Group))
 		}
 	}
 	return nil
+}
+
+// remarkOn returns where an extension comes from, and whether a later one counts instead, in parentheses, or "".
+func remarkOn(e class.Extension, a class.Assignment) string {
+	var remarks []string
+	if e.Standing != "" {
+		remarks = append(remarks, e.Standing+" for all assignments")
+	}
+	if a.DueFor(class.Student{ID: e.Student, Group: e.Group}).After(e.Due) {
+		remarks = append(remarks, "the later date counts")
+	}
+
+	if len(remarks) == 0 {
+		return ""
+	}
+	return " (" + strings.Join(remarks, "; ") + ")"
 }
 
 func isIncident(assigned string) bool { return strings.HasPrefix(assigned, handout.IncidentsPrefix) }

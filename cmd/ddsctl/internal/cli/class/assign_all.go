@@ -2,104 +2,96 @@ package class
 
 import (
 	"context"
-	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/assign"
-	"github.com/ddsctl/ddsctl/scenarios/class/client"
 )
 
-// A standing extension is more time for every assignment. The class stores it once. An assignment gets the resulting
-// time whenever its due time is set, beside the student's other extension, and the later time counts.
-
 // extendAll gives a standing extension to students and groups, or withdraws it.
-func (o classAssignOptions) extendAll(ctx context.Context, con *console.Console, c *client.Client,
-	all []class.Assignment,
-) error {
+func (o classAssignOptions) extendAll(ctx context.Context, con *console.Console, s *schedule) error {
 	if _, err := assign.Time(o.extend, time.UTC); err == nil {
 		return exit.Usagef("with --all, --extend takes a duration such as 2d, or none")
 	}
-	all = slices.DeleteFunc(all, func(a class.Assignment) bool { return a.Due.IsZero() })
-	if len(all) == 0 {
-		return hint.Wrap(errors.New("no assignment has a due date to extend"), "set one with --due")
+	if _, err := assign.Later(o.extend, time.Time{}, time.UTC); err != nil && o.extend != standing.Withdrawn {
+		return err
 	}
-	view, err := c.Roster(ctx)
+
+	view, err := s.client.Roster(ctx)
 	if err != nil {
 		return err
 	}
-	targets, err := o.targets(view, all[0])
+	given := standing.List(s.rules.Extensions)
+	targets, err := o.targets(view, class.Assignment{Extensions: given})
 	if err != nil {
 		return err
 	}
 
-	if _, err := c.StandingExtensions(ctx, all, standingChanges(targets, o.extend)...); err != nil {
+	var changes []class.Extension
+	for _, t := range targets {
+		switch longest := longestStanding(given, t); {
+		case o.extend == standing.Withdrawn && longest == "":
+			con.Say("%s has no extension for all assignments, so there is nothing to withdraw", t.Name)
+		case o.extend != standing.Withdrawn && isLonger(longest, o.extend):
+			warnOfLongerExtension(con, t, longest+" for all assignments")
+		default:
+			changes = append(changes, standingChanges(t, o.extend)...)
+		}
+	}
+	if err := s.extendAll(ctx, changes); err != nil {
 		return err
 	}
-	for i, a := range all {
-		for _, t := range targets {
-			if a, err = setStanding(a, t, o.extend); err != nil {
-				return err
-			}
-		}
-		if all[i], err = c.Assign(ctx, a); err != nil {
+
+	if dated := s.dated(); len(dated) > 0 || !isTable(con) {
+		if err := printAssignments(ctx, con, s.client, dated); err != nil {
 			return err
 		}
 	}
-	return printAssignments(ctx, con, c, all)
+	return tellRules(ctx, con, s)
 }
 
-// standingChanges returns the changes that give each target one standing extension, even if it has merged records.
-func standingChanges(targets []assign.Target, duration string) (changes []class.Extension) {
-	for _, t := range targets {
-		if t.Group != "" {
-			changes = append(changes, class.Extension{Group: t.Group, Standing: duration})
-			continue
+// longestStanding returns the duration of a target's longest standing extension, or "" if it has none.
+func longestStanding(given []class.Extension, t assign.Target) (longest string) {
+	for _, e := range given {
+		if isFor(t, e) && isLonger(e.Standing, longest) {
+			longest = e.Standing
 		}
+	}
+	return longest
+}
 
-		changes = append(changes, class.Extension{Student: t.Records[0], Standing: duration})
-		for _, merged := range t.Records[1:] {
-			changes = append(changes, class.Extension{Student: merged, Standing: "none"})
-		}
+func isLonger(duration, other string) bool {
+	length, _ := standing.Length(duration)
+	otherLength, _ := standing.Length(other)
+	return length > otherLength
+}
+
+// isFor reports whether an extension was given to the target itself.
+func isFor(t assign.Target, e class.Extension) bool {
+	if t.Group != "" {
+		return class.FoldGroup(e.Group) == class.FoldGroup(t.Group)
+	}
+	return slices.Contains(t.Records, e.Student)
+}
+
+// standingChanges returns the changes that give a target one standing extension, even if it has merged records.
+func standingChanges(t assign.Target, duration string) []class.Extension {
+	if t.Group != "" {
+		return []class.Extension{{Group: t.Group, Standing: duration}}
+	}
+
+	changes := []class.Extension{{Student: t.Records[0], Standing: duration}}
+	for _, merged := range t.Records[1:] {
+		changes = append(changes, class.Extension{Student: merged, Standing: standing.Withdrawn})
 	}
 	return changes
 }
 
-// setStanding returns an assignment with a standing extension for a target, or without one if the duration is "none".
-func setStanding(a class.Assignment, t assign.Target, duration string) (class.Assignment, error) {
-	a.Extensions = slices.DeleteFunc(slices.Clone(a.Extensions), func(e class.Extension) bool {
-		isGroup := t.Group != "" && class.FoldGroup(e.Group) == class.FoldGroup(t.Group)
-		return e.Standing != "" && (isGroup || slices.Contains(t.Records, e.Student))
-	})
-	if duration == "none" {
-		return a, nil
-	}
-	alone, err := t.Extend(class.Assignment{Name: a.Name, Due: a.Due}, duration, a.Zone)
-	for _, e := range alone.Extensions {
-		e.Standing = duration
-		a.Extensions = append(a.Extensions, e)
-	}
-	return a, err
-}
-
-// withStanding gives an assignment the standing extensions, if it has a new due time.
-func withStanding(a class.Assignment, existing []class.Assignment, standing []class.Extension,
-) (_ class.Assignment, err error) {
-	isAsBefore := func(old class.Assignment) bool { return old.Name == a.Name && old.Due.Equal(a.Due) }
-	if a.Due.IsZero() || slices.ContainsFunc(existing, isAsBefore) {
-		return a, nil
-	}
-
-	for _, e := range standing {
-		target := assign.Target{Records: strings.Fields(e.Student), Group: e.Group}
-		if a, err = setStanding(a, target, e.Standing); err != nil {
-			break
-		}
-	}
-	return a, err
+func warnOfLongerExtension(con *console.Console, t assign.Target, extension string) {
+	con.Warn(t.Name + " keeps the longer extension, " + extension +
+		"; to shorten it, first withdraw it with --extend none")
 }

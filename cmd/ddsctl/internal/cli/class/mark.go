@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
@@ -40,6 +41,7 @@ answers. The student sees the reason, and it is in the export and the audit log.
 
 --all sets them for every student, including those who enrol later.
 --undo restores the points that you set before, or else the calculated ones.
+With --all, it leaves the grades that you set for single students alone.
 
 ` + instructorWords,
 		Example: `  ddsctl class mark 'Ada Lovelace' join-barrier/straggler 0.5 --reason 'explained in the office hour'
@@ -102,7 +104,12 @@ func classMark(ctx context.Context, con *console.Console, c *client.Client, befo
 	}
 	for _, name := range o.exercises {
 		o.mark.Lab, o.mark.Exercise, _ = strings.Cut(name, "/")
-		if err := o.store(ctx, c, rows, before.Marks); err != nil {
+		switch err := o.store(ctx, c, rows, before.Marks); {
+		case errors.Is(err, errNoMarkForAll):
+			con.Say("%s has no grade for all students, so there is nothing to undo; "+
+				"to undo the grades of single students, name them instead of --all", name)
+			continue
+		case err != nil:
 			return forOlderServer(err)
 		}
 		if len(rows) != 1 {
@@ -119,36 +126,66 @@ func classMark(ctx context.Context, con *console.Console, c *client.Client, befo
 
 // store sets the mark of one exercise for some students, or takes it back.
 func (o classMarkOptions) store(ctx context.Context, c *client.Client, rows []board.Row, marks []board.Mark) error {
-	var err error
 	if o.all {
-		if o.undo {
-			err = c.UndoMarkForAll(ctx, o.mark.Lab, o.mark.Exercise)
-		} else {
-			err = c.SetMarkForAll(ctx, o.mark)
-		}
-		// An older server, and a mark that an older ddsctl has set, need a request for each student.
-		if refusal, ok := errors.AsType[*client.Refusal](err); !ok || refusal.Status != http.StatusNotFound {
+		if needsCopies, err := o.storeForAll(ctx, c); !needsCopies {
 			return err
+		}
+		if o.undo && !o.isCopiedToAll(rows, marks) {
+			return errNoMarkForAll
 		}
 	}
 
 	for _, row := range rows {
-		isSet := func(m board.Mark) bool {
-			return m.Set && m.Student == row.ID && m.Lab == o.mark.Lab && m.Exercise == o.mark.Exercise
-		}
-		switch {
-		case !o.undo:
-			err = c.SetMark(ctx, row.ID, o.mark)
-		case o.all && !slices.ContainsFunc(marks, isSet): // the student may have joined since
-			continue
-		default:
+		var err error
+		if o.undo {
 			err = c.UndoMark(ctx, row.ID, o.mark.Lab, o.mark.Exercise)
+		} else {
+			err = c.SetMark(ctx, row.ID, o.mark)
 		}
 		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+var errNoMarkForAll = errors.New("no grade for all students")
+
+// storeForAll sets the mark for all students, or takes it back. It reports whether the server is too old for that, and
+// needs a copy of the mark for each student.
+func (o classMarkOptions) storeForAll(ctx context.Context, c *client.Client) (needsCopies bool, err error) {
+	if o.undo {
+		err = c.UndoMarkForAll(ctx, o.mark.Lab, o.mark.Exercise)
+	} else {
+		err = c.SetMarkForAll(ctx, o.mark)
+	}
+	if errors.Is(forOlderServer(err), errOlderServer) {
+		return true, nil
+	}
+
+	nothingToUndo := []int{http.StatusUnprocessableEntity, http.StatusNotFound}
+	if refusal, ok := errors.AsType[*client.Refusal](err); ok && o.undo && slices.Contains(nothingToUndo, refusal.Status) {
+		return false, errNoMarkForAll
+	}
+	return false, err
+}
+
+// isCopiedToAll reports whether the same mark was set for every student, with the same reason.
+func (o classMarkOptions) isCopiedToAll(rows []board.Row, marks []board.Mark) bool {
+	set := map[string][]class.SetMark{}
+	for _, m := range marks {
+		if m.Set {
+			own := class.SetMark{Lab: m.Lab, Exercise: m.Exercise, Points: m.Points, Reason: m.Why}
+			set[m.Student] = append(set[m.Student], own)
+		}
+	}
+
+	var ofEach [][]class.SetMark
+	for _, row := range rows {
+		ofEach = append(ofEach, set[row.ID])
+	}
+	_, found := standing.Copied(ofEach, o.mark.Lab, o.mark.Exercise)
+	return found
 }
 
 // markOf returns a student's mark. It is worth 0 points if the student has none for the exercise.

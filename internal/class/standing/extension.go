@@ -1,0 +1,171 @@
+package standing
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/class/assign"
+)
+
+// Withdrawn is the duration that ends a standing extension.
+const Withdrawn = "none"
+
+// Extension is more time for every assignment, for one student or one group. The class stores only this rule, and
+// Derive calculates the due dates whenever an assignment is read.
+type Extension struct {
+	Student  string `json:"student,omitempty"` // the ID
+	Group    string `json:"group,omitempty"`
+	Duration string `json:"duration"` // such as 2d
+	// Exceptions replace the rule in single assignments, by name.
+	Exceptions map[string]Exception `json:"exceptions,omitempty"`
+}
+
+// Exception replaces a standing extension in an assignment, for as long as that keeps its due date.
+type Exception struct {
+	Due time.Time `json:"due"` // of the assignment
+	// Until is the extended date that an older release has stored. It is zero if there is no extension.
+	Until time.Time `json:"until,omitzero"`
+}
+
+// Until returns the date to which the rule extends an assignment, or zero if it does not.
+func (x Extension) Until(a class.Assignment) time.Time {
+	if a.Due.IsZero() {
+		return time.Time{}
+	}
+	if exception, found := x.Exceptions[a.Name]; found && exception.Due.Equal(a.Due) {
+		return exception.Until
+	}
+
+	until, err := assign.Later(x.Duration, a.Due, zoneOf(a))
+	if err != nil {
+		return time.Time{}
+	}
+	return until
+}
+
+// zoneOf returns the time zone in which an assignment's days are counted. Without a named zone, that is the machine's
+// own if the due date has its offset, and else the due date's offset.
+func zoneOf(a class.Assignment) *time.Location {
+	_, offset := a.Due.Zone()
+	if zone, err := assign.Zone(a.Zone); err == nil {
+		if _, local := a.Due.In(zone).Zone(); a.Zone != "" || local == offset {
+			return zone
+		}
+	}
+	return time.FixedZone("", offset)
+}
+
+func (x Extension) isFor(e class.Extension) bool {
+	return x.Student == e.Student && class.FoldGroup(x.Group) == class.FoldGroup(e.Group)
+}
+
+// Length returns the length of a duration such as 2d, and false if it is none.
+func Length(duration string) (time.Duration, bool) {
+	if _, err := assign.Time(duration, time.UTC); err == nil {
+		return 0, false
+	}
+
+	start := time.Unix(0, 0)
+	end, err := assign.Later(duration, start, time.UTC)
+	return end.Sub(start), err == nil
+}
+
+// Own returns an assignment without the entries that stand for standing extensions.
+func Own(a class.Assignment) class.Assignment {
+	a.Extensions = slices.DeleteFunc(slices.Clone(a.Extensions), func(e class.Extension) bool {
+		_, isDuration := Length(e.Standing)
+		return isDuration || e.Standing == Withdrawn
+	})
+	if len(a.Extensions) == 0 {
+		a.Extensions = nil
+	}
+	return a
+}
+
+// Derive returns an assignment with its own extensions, and those that follow from the rules.
+func Derive(a class.Assignment, rules []Extension) class.Assignment {
+	a = Own(a)
+	for _, x := range rules {
+		if until := x.Until(a); !until.IsZero() {
+			derived := class.Extension{Student: x.Student, Group: x.Group, Due: until, Standing: x.Duration}
+			a.Extensions = append(a.Extensions, derived)
+		}
+	}
+	return a
+}
+
+// Change returns the rules after some were given or withdrawn. A rule that is given again loses its exceptions.
+func Change(rules []Extension, changes ...class.Extension) []Extension {
+	for _, change := range changes {
+		rules = slices.DeleteFunc(rules, func(x Extension) bool { return x.isFor(change) })
+		if change.Standing != Withdrawn {
+			rules = append(rules, Extension{Student: change.Student, Group: change.Group, Duration: change.Standing})
+		}
+	}
+	return rules
+}
+
+// Absorb returns the rules with what the entries of a new or changed assignment say about them. An entry with the
+// duration Withdrawn makes an exception. One with a new duration gives a rule, which is how older clients do that.
+func Absorb(rules []Extension, a class.Assignment) []Extension {
+	for _, e := range a.Extensions {
+		i := slices.IndexFunc(rules, func(x Extension) bool { return x.isFor(e) })
+		_, isDuration := Length(e.Standing)
+		switch {
+		case i >= 0 && e.Standing == Withdrawn:
+			rules[i].except(a, time.Time{})
+		case isDuration && (i < 0 || rules[i].Duration != e.Standing):
+			rules = Change(rules, e)
+		}
+	}
+	return rules
+}
+
+func (x *Extension) except(a class.Assignment, until time.Time) {
+	exceptions := map[string]Exception{}
+	maps.Copy(exceptions, x.Exceptions)
+	exceptions[a.Name] = Exception{Due: a.Due, Until: until}
+	x.Exceptions = exceptions
+}
+
+// List returns the rules as the HTTP API lists them, without due dates.
+func List(rules []Extension) (list []class.Extension) {
+	for _, x := range rules {
+		list = append(list, class.Extension{Student: x.Student, Group: x.Group, Standing: x.Duration})
+	}
+	return list
+}
+
+// Adopt returns the rules of a class whose release copied them into its assignments, and may also have listed them.
+// Every stored date stays as it is, and so does the lack of one, because grades depend on them.
+func Adopt(listed []class.Extension, assignments []class.Assignment) []Extension {
+	rules := Change(nil, listed...)
+	for _, a := range assignments {
+		for _, e := range a.Extensions {
+			if e.Standing != "" && !slices.ContainsFunc(rules, func(x Extension) bool { return x.isFor(e) }) {
+				rules = Change(rules, e)
+			}
+		}
+	}
+
+	for i, x := range rules {
+		for _, a := range assignments {
+			if !a.Due.IsZero() {
+				rules[i].except(a, x.copiedInto(a))
+			}
+		}
+	}
+	return rules
+}
+
+// copiedInto returns the latest date among the copies of a rule in an assignment, or zero.
+func (x Extension) copiedInto(a class.Assignment) (until time.Time) {
+	for _, e := range a.Extensions {
+		if e.Standing != "" && x.isFor(e) && e.Due.After(until) {
+			until = e.Due
+		}
+	}
+	return until
+}
