@@ -83,7 +83,7 @@ func (r Result) finding(o Outcome) (Finding, bool) {
 	switch {
 	case len(parts) == 0:
 		f.Text += "users notice nothing"
-	case o.Kind == "kill" && len(o.Like) == 0 && o.outages() && o.SlowLookup == "":
+	case o.Kind == "kill" && len(o.Like) == 0 && !o.restricted && o.outages() && o.SlowLookup == "":
 		f.Text = fmt.Sprintf("%s is a single point of failure: without it, %s", o.Name(), joined(parts))
 	default:
 		f.Text += joined(parts)

@@ -23,7 +23,7 @@ type Trial struct {
 	Role string `json:"role,omitempty"`
 	// alternatives are all targets with the same place, one of which has the role when the trial begins.
 	alternatives []string
-	// restricted is set if the selection has removed alternatives, so that none may have the role any more.
+	// restricted is set if the selection has left out targets with the same place.
 	restricted bool
 	// selection is the one that the trial was planned with.
 	selection Selection

@@ -47,7 +47,7 @@ func (s Selection) split(t Trial) []Trial {
 		one.alternatives = slices.DeleteFunc(slices.Clone(t.alternatives), func(other string) bool {
 			return s.signature(t.Kind, other) != s.signature(t.Kind, one.Target)
 		})
-		one.restricted = len(one.alternatives) < len(t.alternatives)
+		one.restricted = len(one.Like) < len(t.Like) || len(one.alternatives) < len(t.alternatives)
 		trials = append(trials, one)
 	}
 	return trials

@@ -79,3 +79,9 @@ func TestTheSimulationKillsTheNamedShardAndFindsTheHotOne(t *testing.T) {
 	require.InDeltaMapValues(t, map[string]float64{"redis-3": 0.29}, failed("kill redis-3"), 0.05)
 	require.InDelta(t, 0.44, failed("kill")["redis-2"], 0.05)
 }
+
+func TestANamedMemberOfAClusterIsNoSinglePointOfFailure(t *testing.T) {
+	r := simulated(t, "etcd-cluster", Selection{Only: []string{"kill etcd-3"}})
+	require.Len(t, r.Findings, 1)
+	require.Contains(t, r.Findings[0].Text, "Without etcd-3, ")
+}

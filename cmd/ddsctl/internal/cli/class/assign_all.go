@@ -46,6 +46,9 @@ func (o classAssignOptions) extendAll(ctx context.Context, con *console.Console,
 		return err
 	}
 
+	if o.extend == standing.Withdrawn && len(changes) > 0 {
+		con.Say("the extension for all assignments is withdrawn")
+	}
 	if dated := s.dated(); len(dated) > 0 || !isTable(con) {
 		if err := printAssignments(ctx, con, s.client, dated); err != nil {
 			return err
