@@ -76,6 +76,11 @@ linters:
           files: ["${config-path}/tui/**"]
           deny:
             - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "tui is below cmd" }
+        only-the-root-of-tui-knows-the-pages:
+          list-mode: lax
+          files: ["${config-path}/tui/*/**"]
+          deny:
+            - { pkg: github.com/ddsctl/ddsctl/tui/internal/page/, desc: "a page's state is its own: share it through tui/internal/lab, or hand it on as a page.Mark" }
         nothing-imports-the-benchmarks:
           list-mode: lax
           files: ["$all", "!${config-path}/bench/**"]

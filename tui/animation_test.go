@@ -73,11 +73,11 @@ func replayAnimation(t *testing.T, screens []string) string {
 	var now time.Time
 	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views}
 	commands := &tryFixture{}
-	o := Options{Commander: commands, Now: func() time.Time { return now }, Still: true, Session: session}
+	home := &animatedLab{lab: lab}
+	o := Options{Commander: commands, Home: home, Now: func() time.Time { return now }, Still: true, Session: session}
 	lines := strings.Split(screens[0], "\n")
 	m := shown(t, o, ansi.StringWidth(lines[2]), len(lines), nil)
-	m.options.Home = animatedLab{lab: lab}
-	m.takeControls(&Session{Source: animatedLab{lab: lab}})
+	m.lab.Design.Use(*home)
 
 	var frames strings.Builder
 	run := func(key string) {
@@ -88,16 +88,16 @@ func replayAnimation(t *testing.T, screens []string) string {
 	proxy := ""
 	for _, s := range recorded.Snapshots {
 		now = s.Time
-		m.take(snapshotMsg{m.watch, s})
-		switch n, _ := m.data().FindNode("twemproxy"); {
+		m.take(s)
+		switch n, _ := m.lab.Data().FindNode("twemproxy"); {
 		case len(s.Faults) == 0:
 		case proxy == "":
 			proxy = n.ID
-			m.last.Faults = nil // the key came before its fault
+			m.lab.Feed.Snapshot.Faults = nil // the key came before its fault
 			run("enter")
-			m.last.Faults = s.Faults
-		case n.ID != proxy && m.try.Variant == "":
-			m.options.Home = animatedLab{lab: lab, fakeControls: fakeControls{variant: "eject", first: s}}
+			m.lab.Feed.Snapshot.Faults = s.Faults
+		case n.ID != proxy && m.lab.Design.Variant == "":
+			home.fakeControls = fakeControls{variant: "eject", first: s}
 			run("down")
 		}
 		fmt.Fprintln(&frames, m.plain())

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
@@ -15,11 +16,11 @@ func BenchmarkFrame(b *testing.B) {
 	for _, nodes := range []int{10, 100, 500} {
 		b.Run(fmt.Sprintf("nodes=%d", nodes), func(b *testing.B) {
 			lab := synth.New(synth.Tiers(nodes), 1, start)
-			m := shown(b, Options{Now: time.Now, Session: &Session{Project: "tiers", Source: none{}}}, 200, 60,
+			m := shown(b, Options{Now: time.Now, Session: &Session{Project: "tiers", Source: port.Silent{}}}, 200, 60,
 				[]telemetry.Snapshot{lab.Next(), lab.Next(), lab.Next()})
 			for b.Loop() {
-				m.phase++
-				m.dirty = true
+				m.screen.Phase++
+				m.redraw.dirty = true
 				m.View()
 			}
 		})
@@ -29,10 +30,11 @@ func BenchmarkFrame(b *testing.B) {
 // BenchmarkSnapshot measures processing a Snapshot of that lab and computing the frame.
 func BenchmarkSnapshot(b *testing.B) {
 	lab := synth.New(synth.Hundred(), 1, start)
-	m := shown(b, Options{Now: time.Now, Session: &Session{Project: "hundred", Source: none{}}}, 200, 60, []telemetry.Snapshot{lab.Next(), lab.Next(), lab.Next()})
+	o := Options{Now: time.Now, Session: &Session{Project: "hundred"}}
+	m := shown(b, o, 200, 60, []telemetry.Snapshot{lab.Next(), lab.Next(), lab.Next()})
 	next := lab.Next()
 	for b.Loop() {
-		m.take(snapshotMsg{m.watch, next})
+		m.take(next)
 		m.View()
 	}
 }
@@ -42,7 +44,8 @@ func BenchmarkFirstFrame(b *testing.B) {
 	lab := synth.New(synth.Hundred(), 1, start)
 	next := lab.Next()
 	for b.Loop() {
-		m := shown(b, Options{Now: time.Now, Session: &Session{Project: "hundred", Source: none{}}}, 200, 60, []telemetry.Snapshot{next})
+		o := Options{Now: time.Now, Session: &Session{Project: "hundred"}}
+		m := shown(b, o, 200, 60, []telemetry.Snapshot{next})
 		m.View()
 		m.Close()
 	}

@@ -8,6 +8,8 @@ import (
 	"github.com/charmbracelet/colorprofile"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/draw/theme"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
@@ -21,7 +23,7 @@ func TestADeadShardIsRedInEveryTerminal(t *testing.T) {
 		{colorprofile.ANSI, color.White, "31"}, {colorprofile.ANSI, color.Black, "91"},
 	} {
 		r := newRunning(t, synth.ShardedRedis())
-		r.options.AutoTheme = true
+		r.screen.Look = screen.NewLook(theme.Options{}, true)
 		r.update(tea.ColorProfileMsg{Profile: c.colors})
 		r.update(tea.BackgroundColorMsg{Color: c.paper})
 		r.lab.Kill("redis-2")

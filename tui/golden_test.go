@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/record"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
@@ -110,14 +111,14 @@ func TestGoldenFrames(t *testing.T) {
 // shown returns a model that has received a recording, and its frame as plain text.
 func shown(t testing.TB, o Options, w, h int, snapshots []telemetry.Snapshot) *Model {
 	session := *o.Session
-	session.Source = none{}
+	session.Source = port.Silent{}
 	o.Session = &session
 	ctx, cancel := context.WithCancel(context.Background())
 	m := New(ctx, o)
 	t.Cleanup(func() { cancel(); m.Close() })
-	m.width, m.height = w, h
+	m.screen.Width, m.screen.Height = w, h
 	for _, s := range snapshots {
-		m.take(snapshotMsg{m.watch, s})
+		m.take(s)
 	}
 	return m
 }

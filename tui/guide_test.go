@@ -8,7 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
@@ -21,9 +20,9 @@ func (s shellCommander) Shell(ctx context.Context, lab, line string, out io.Writ
 
 func TestTheMarkedCommandOfTheGuideRuns(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
-	m.options.Commander = shellCommander{c}
-	m.guide = pane.NewGuide("# Shards\n\n    $ curl one | head\n    $ two\n" + strings.Repeat("\nA long text.\n", 60) + "\n    $ three\n")
-	m.guide.Marks = true
+	m.services.Queue.Commander = shellCommander{c}
+	m.lab.Feed.Session.Guide = "# Shards\n\n    $ curl one | head\n    $ two\n" +
+		strings.Repeat("\nA long text.\n", 60) + "\n    $ three\n"
 	press(m, "7")
 	require.Contains(t, m.plain(), "▸  $ curl one | head")
 	press(m, "enter")

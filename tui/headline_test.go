@@ -42,26 +42,25 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 		`the wire is down, restore it`: func(_ *Model, s *telemetry.Snapshot) { s.Sources = absent("wire") },
 		`│ links are not measured now +│`: func(m *Model, s *telemetry.Snapshot) {
 			s.Sources = absent("wire")
-			m.acts.jobs = []*job{{}}
-			t.Cleanup(func() { m.acts.jobs = nil })
+			m.commands.Run("scenario run outage") // it runs until its result is read
 		},
 	} {
 		m, _, lab := acting(t, synth.ShardedRedis())
 		s := lab.Next()
 		change(m, &s)
-		m.take(snapshotMsg{m.watch, s})
+		m.take(s)
 		assert.Regexp(t, want, m.plain())
 	}
 }
 
 func TestANarrowHeaderKeepsTheErrorsOfALabWithALongName(t *testing.T) {
 	m, _, lab := acting(t, synth.ShardedRedis())
-	m.watch.session.Project = "my-own-ten-percent-experiment"
+	m.lab.Feed.Session.Project = "my-own-ten-percent-experiment"
 	m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 
 	s := lab.Next()
 	s.Traffic[0].Steady = &telemetry.Steady{Asked: 100, Achieved: 100, Succeeded: 40}
-	m.take(snapshotMsg{m.watch, s})
+	m.take(s)
 
 	assert.Regexp(t, `\A my-own-ten-percent-experiment .* errors 60 %`, m.plain())
 }

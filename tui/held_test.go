@@ -40,11 +40,18 @@ func outage(t *testing.T) ([]telemetry.Snapshot, *moment.Found) {
 	return all, &found
 }
 
+// holdingPage is what a lesson with result cards needs.
+type holdingPage interface {
+	LessonPage
+	Presenter
+	Hold(*card.Card, *moment.Found)
+}
+
 // holdingLesson has a step that ends with a moment, and then another step.
 type holdingLesson struct{ found *moment.Found }
 
 func (h holdingLesson) Play(ctx context.Context, page LessonPage) (string, error) {
-	p := page.(*lessonPage)
+	p := page.(holdingPage)
 	for step := range 2 {
 		p.Turn(step+1, 2)
 		p.Present(Subject{View: "up"})
@@ -66,7 +73,7 @@ func TestALessonHoldsItsMomentUntilTheLearnerGoesOn(t *testing.T) {
 	press(m, "9")
 	m.update(stroke("enter"))
 	wait(m)
-	m.take(snapshotMsg{m.watch, all[len(all)-1]})
+	m.take(all[len(all)-1])
 	const held = `(?s)shards +‖ result *\n─ who is up.*\n▶redis-2 [^\n]*down.*\n▶ One shard is down\..*space: live`
 	assert.Regexp(t, held, m.plain())
 
@@ -104,17 +111,17 @@ func TestAReplayFollowsTheStepsAndStopsAtAMoment(t *testing.T) {
 	session := &Session{Project: "shards", Views: shardViews, Replay: true, Source: source}
 	m := New(t.Context(), Options{Session: session})
 	defer m.Close()
-	m.width, m.height = 100, 30
+	m.screen.Width, m.screen.Height = 100, 30
 	play := func() {
-		for !m.ended && !m.timeline.paused {
-			m.update(m.watch.next()())
+		for !m.lab.Feed.Ended() && !m.lab.Feed.Paused() {
+			m.update(m.lab.Feed.Next()())
 		}
 	}
 	const held = `(?s)replay held.*who is up.*▶redis-2.*\n▶ One shard is down\..*A shard dies[^\n]*1 of 2.*space play`
 	play()
 	assert.Regexp(t, held, m.plain())
 
-	m.resume()
+	m.lab.Feed.Toggle()
 	play()
 	assert.Regexp(t, `(?s)end of replay.*a variant's view.*A variant[^\n]*2 of 2`, m.plain())
 	assert.NotContains(t, m.plain(), "One shard")

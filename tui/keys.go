@@ -1,104 +1,127 @@
 package tui
 
 import (
-	"charm.land/bubbles/v2/key"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/jobcontrol"
+	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/tui/internal/command"
+	"github.com/ddsctl/ddsctl/tui/internal/keymap"
+	"github.com/ddsctl/ddsctl/tui/internal/overlay"
 )
 
-// binding is a key with its group in the help window.
-type binding struct {
-	key.Binding
-	group string
+// press passes a key or a paste to the open window, to the page's prompt, or else to the bindings.
+func (m *Model) press(msg tea.Msg) tea.Cmd {
+	k, isKey := msg.(tea.KeyPressMsg)
+	prompt := m.page().Status().Prompt
+	switch {
+	case keymap.Interrupt.Matches(k):
+		if prompt != nil && prompt.Interrupt() {
+			return nil
+		}
+		return m.quit()
+	case keymap.Suspend.Matches(k):
+		return m.suspend()
+	case m.screen.Overlay != nil:
+		return m.screen.Overlay.Update(msg)
+	case prompt != nil:
+		m.screen.Note = ""
+		return prompt.Type(msg)
+	case !isKey:
+		return nil
+	}
+
+	m.screen.Note = ""
+	cmd, refusal := m.keys().Press(k)
+	if refusal != "" {
+		m.screen.Note = refusal
+	}
+	return cmd
 }
 
-func bind(group, keys, shown, help string, more ...string) binding {
-	return binding{key.NewBinding(key.WithKeys(append([]string{keys}, more...)...), key.WithHelp(shown, help)), group}
+// keys returns what the keys do at the moment.
+func (m *Model) keys() keymap.Map {
+	general := []keymap.Binding{
+		keymap.Run(keymap.Quit, m.quitInTurn),
+		keymap.On(keymap.Help, m.help),
+		keymap.Run(keymap.Palette, m.commands.Ask),
+		keymap.On(keymap.Mouse, m.switchMouse),
+	}
+	if m.picking {
+		return keymap.Map{Mode: m.lab.Mode(), Bindings: append(general, m.picker.Keys()...)}
+	}
+
+	queue, f := m.services.Queue, m.lab.Feed
+	failed := queue.Last != nil && queue.Last.Err != nil && queue.Last != m.page().Status().Job
+	general = append(general, keymap.On(keymap.Back, func() { queue.Last = nil }).If(failed))
+	last := []keymap.Binding{
+		keymap.Run(keymap.Labs, m.pick),
+		keymap.Run(keymap.Enter, m.pick).If(f.Ended() && !f.Paused()).Needs(keymap.Catalogue),
+		keymap.Run(keymap.Picture, func() tea.Cmd { return m.shoot(".png") }),
+		keymap.Run(keymap.Vector, func() tea.Cmd { return m.shoot(".svg") }),
+		keymap.Run(keymap.Film, m.film),
+	}
+	return keymap.Map{Mode: m.lab.Mode(), Bindings: slices.Concat(general, m.tabs.Keys(), m.commands.Keys(), last)}
 }
 
-var (
-	keyQuit    = bind("general", "q", "q", "quit", "ctrl+c")
-	keySuspend = bind("general", "ctrl+z", "ctrl+z", "go to the shell; fg returns")
-	keyHelp    = bind("general", "?", "?", "show this help")
-	keyPalette = bind("actions", ":", ":", "run a command; ↑ recalls the last one")
-	keyFilter  = bind("general", "/", "/", "filter")
-	keyBack    = bind("general", "esc", "esc", "go back, close, clear")
-	keyPage    = bind("general", "1", "1-9", "pages")
-	keyBefore  = bind("general", "[", "[ ]", "previous, next page")
-	keyAfter   = bind("", "]", "]", "next page")
-	keyPicture = bind("general", "P", "P", "save the screen as a PNG file")
-	keyVector  = bind("general", "V", "V", "save the screen or diagram as SVG")
-	keyFilm    = bind("general", "A", "A", "save the last 30 seconds as a GIF file")
-	keyCopy    = bind("general", "y", "y", "copy the marked line, name or command")
-	keyMouse   = bind("general", "M", "M", "mouse off to select text, and on again")
-	keyLabs    = bind("general", "L", "L", "switch to another lab")
+// words returns the dashboard's own commands for the palette.
+func (m *Model) words() []command.Word {
+	word := func(run func() tea.Cmd, needs keymap.Need, names ...string) command.Word {
+		return command.Word{Names: names, Needs: needs, Run: run}
+	}
+	undo := func() tea.Cmd {
+		m.lab.Feed.Present()
+		return m.lab.Actions.UndoLast()
+	}
 
-	keyUp     = bind("view", "up", "↑↓←→", "select, scroll", "k")
-	keyDown   = bind("", "down", "↓", "", "j")
-	keyLeft   = bind("", "left", "←", "", "h")
-	keyRight  = bind("", "right", "→", "")
-	keyPgUp   = bind("view", "pgup", "pgup pgdn", "scroll by a page (ctrl+u ctrl+d: half)", "ctrl+b")
-	keyPgDown = bind("", "pgdown", "pgdn", "", "ctrl+f")
-	keyHalfUp = bind("", "ctrl+u", "ctrl+u", "")
-	keyHalfDn = bind("", "ctrl+d", "ctrl+d", "")
-	keyHome   = bind("view", "home", "home end", "first, last item (also gg G)", "g")
-	keyEnd    = bind("", "end", "end", "", "G")
-	keySort   = bind("view", "S", "S", "sort nodes or links by the next column")
-	keyEnter  = bind("view", "enter", "enter", "open a node, link or request; run")
-	keyTable  = bind("view", "g", "g", "on page 1: graph or table")
-	keyView   = bind("view", "v", "v", "on page 1: next view of the mechanism")
-	keyIn     = bind("view", "+", "+ -", "show more or less detail", "=")
-	keyOut    = bind("", "-", "-", "")
-	keyReset  = bind("view", "0", "0", "fit the detail to the screen")
-	keyFold   = bind("view", "z", "z", "fold or unfold replicas, arrows")
-	keyPan    = bind("view", "shift+up", "shift ↑↓←→", "pan a large topology", "K")
-	keyForget = bind("view", "R", "R", "hide removed nodes")
-	keyNext   = bind("view", "tab", "tab", "next workload, node or link")
-	keyPrev   = bind("", "shift+tab", "", "")
+	words := []command.Word{
+		word(m.pick, keymap.Catalogue, "labs"),
+		word(undo, keymap.Lab, "undo"),
+		word(m.lab.Actions.HealAll, keymap.Lab, "heal"),
+		word(m.lab.Feed.Toggle, keymap.Lab, "freeze"),
+		word(async.Change(func() { m.screen.Still = !m.screen.Still }), keymap.Nothing, "motion"),
+		word(async.Change(m.help), keymap.Nothing, "help"),
+		word(m.quitInTurn, keymap.Nothing, "quit", "q", "exit"),
+	}
+	for _, name := range []string{"dark", "light", "none"} {
+		words = append(words, word(async.Change(func() { m.screen.Look.Choose(name) }), keymap.Nothing, "theme "+name))
+	}
+	for _, kind := range pages {
+		words = append(words, word(async.Change(func() { m.tabs.Open(kind.Name) }), keymap.Lab, kind.Name))
+	}
+	return words
+}
 
-	keyLesson = bind("view", "9", "9", "the lesson; esc leaves its prompt")
+func (m *Model) help() { overlay.Help(m.screen, keymap.Groups()) }
 
-	keyNextHit = bind("view", "n", "n N", "next, previous match or command")
-	keyPrevHit = bind("", "N", "N", "")
+func (m *Model) switchMouse() {
+	m.mouseOff = !m.mouseOff
+	m.screen.Note = "the mouse acts on the dashboard again"
+	if m.mouseOff {
+		m.screen.Note = "the mouse selects text now; M switches back"
+	}
+}
 
-	keyRequests = bind("requests", "t", "t", "list them, also of a node or link")
-	keySequence = bind("requests", "T", "T", "draw them as a sequence diagram")
-	keyFailed   = bind("requests", "e", "e s", "in the list: only errors, slow ones")
-	keySlow     = bind("", "s", "s", "")
+func (m *Model) quit() tea.Cmd {
+	m.quitting = true
+	return tea.Quit
+}
 
-	keyFreeze      = bind("time", "space", "space", "pause, or return to live")
-	keyStepBack    = bind("time", "(", "( )", "one update back, forward")
-	keyStepOn      = bind("", ")", ")", "")
-	keyEarlier     = bind("time", "b", "b w", "ten seconds back, forward")
-	keyLater       = bind("", "w", "w", "")
-	keyFaultBefore = bind("time", "{", "{ }", "previous, next start or end of a fault")
-	keyFaultAfter  = bind("", "}", "}", "")
+// quitInTurn quits without cancelling the changes of earlier keys.
+func (m *Model) quitInTurn() tea.Cmd {
+	if m.services.Queue.Changing() != nil {
+		m.screen.Note = "quitting when your changes have finished; ctrl+c quits at once"
+	}
+	return m.services.Queue.InTurn(m.quit)
+}
 
-	keyTry      = bind("actions", "i", "i", "the try list: break the lab, then fix it")
-	keyChoose   = bind("", "down", "↑↓", "")
-	keyEdit     = bind("actions", "e", "e", "edit the node's configuration")
-	keyCode     = bind("actions", "C", "C", "show the code of the pattern")
-	keyKill     = bind("actions", "x", "x", "kill the node; on page 4, cut the link")
-	keyPause    = bind("actions", "p", "p", "pause the node")
-	keyFaults   = bind("actions", "f", "f", "all faults for the node or the link")
-	keyUndo     = bind("actions", "u", "u", "undo the last action")
-	keyHealAll  = bind("actions", "U", "U", "heal all faults")
-	keyFaster   = bind("actions", ">", "> <", "increase or reduce traffic", ".")
-	keySlower   = bind("", "<", "<", "", ",")
-	keyGrow     = bind("actions", "a", "a d", "add or remove a replica")
-	keyShrink   = bind("", "d", "d", "")
-	keyShell    = bind("actions", "s", "s", "open a shell in the node")
-	keyLogs     = bind("actions", "l", "l", "show the node's logs")
-	keyScenario = bind("actions", "r", "r", "run a scenario")
-	keyCheck    = bind("actions", "c", "c", "check an exercise")
-	keyOutput   = bind("actions", "o", "o", "show the output of the last command")
-)
-
-// shownKeys returns the keys listed in the help window.
-func shownKeys() []binding {
-	return []binding{keyTry, keyKill, keyPause, keyFaults, keyEdit, keyUndo, keyHealAll, keyFaster, keyGrow,
-		keyCode, keyShell, keyLogs, keyScenario, keyCheck, keyPalette, keyOutput,
-		keyUp, keyEnter, keyPgUp, keyHome, keyNext, keyNextHit, keySort, keyTable, keyView,
-		keyIn, keyReset, keyFold, keyPan, keyForget, keyLesson,
-		keyRequests, keySequence, keyFailed, keyFreeze, keyStepBack, keyEarlier, keyFaultBefore,
-		keyFilter, keyBack, keyPage, keyBefore, keyCopy, keyMouse,
-		keyPicture, keyVector, keyFilm, keyLabs, keyHelp, keySuspend, keyQuit}
+// suspend returns to the shell. It waits for changes, because they hold a lock that other commands need.
+func (m *Model) suspend() tea.Cmd {
+	if !jobcontrol.Available() {
+		m.screen.Note = "there is no shell that could resume the dashboard; q quits"
+		return nil
+	}
+	return m.services.Queue.InTurn(func() tea.Cmd { return tea.Suspend })
 }

@@ -67,15 +67,15 @@ type view struct {
 }
 
 func viewOf(m *Model, w, h int) view {
-	m.width, m.height = w, h
+	m.screen.Width, m.screen.Height = w, h
 	v := view{frame: m.plain()}
-	place, rows := m.graph.Place(), strings.Split(v.frame, "\n")
+	place, rows := m.screen.Moving().Place(), strings.Split(v.frame, "\n")
 	v.around = strings.Join(slices.Concat(rows[:place.Y], rows[place.Y+place.H:]), "\n")
 	for y := range place.H {
 		row := []rune(rows[place.Y+y])[place.X:][:place.W]
 		v.graph = append(v.graph, string(row))
 		for x := range row {
-			if _, inBox := m.view.Hit(x, y); inBox {
+			if _, inBox := m.lab.Graph.Hit(x, y); inBox {
 				row[x] = ' '
 			}
 		}
@@ -110,7 +110,7 @@ func eachLab(t *testing.T, check func(*testing.T, telemetry.Snapshot, map[[2]int
 				views[[2]int{w, h}] = viewOf(m, w, h)
 			}
 		}
-		t.Run(shape.Lab, func(t *testing.T) { check(t, m.last, views) })
+		t.Run(shape.Lab, func(t *testing.T) { check(t, m.lab.Feed.Snapshot, views) })
 	}
 }
 
@@ -274,8 +274,8 @@ func TestGreenYellowAndRedOnlyMeanAState(t *testing.T) {
 	}
 	const w, h = 200, 64
 	m := shown(t, replayed(snapshots, theme.Options{}), w, h, snapshots)
-	states := []string{"●", "ready", "0", "%", fmt.Sprint(len(m.last.Nodes))}
-	states = append(states, m.memory.Names()...)
+	states := []string{"●", "ready", "0", "%", fmt.Sprint(len(m.lab.Feed.Snapshot.Nodes))}
+	states = append(states, m.lab.Feed.Memory.Names()...)
 	for _, page := range []string{"1", "2", "3"} {
 		press(m, page)
 		require.Empty(t, inked(m.Frame(), w, h, cell.Warn, cell.Bad), "page %s of a healthy lab", page)

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/picture"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
@@ -40,16 +41,16 @@ func (s *shortLesson) Play(ctx context.Context, page LessonPage) (string, error)
 
 // wait processes the changes of a lesson until it waits for the learner or has ended.
 func wait(m *Model) {
-	l := m.lesson()
-	for l.prompt == "" && !l.over {
-		m.update(l.next()())
+	l := m.lab.Lesson()
+	for l.Prompt == "" && !l.Over {
+		m.update(l.Next()())
 	}
 }
 
 func TestALessonIsPlayedWithWhatIsTypedAtItsPrompt(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
 	plays := &shortLesson{}
-	m.watch.session.Lesson = plays
+	m.lab.Feed.Session.Lesson = plays
 	press(m, "9")
 	require.Contains(t, m.plain(), "Press enter to start")
 	m.update(stroke("enter"))
@@ -75,14 +76,13 @@ func TestALessonIsPlayedWithWhatIsTypedAtItsPrompt(t *testing.T) {
 
 func TestALessonGoesOnBehindOtherPages(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Lesson = &shortLesson{}
+	m.lab.Feed.Session.Lesson = &shortLesson{}
 	press(m, "9")
 	m.update(stroke("enter"))
 	wait(m)
 	press(m, "esc 3 9")
 	require.Contains(t, m.plain(), "$ ddsctl fault inject kill redis-2", "esc and other pages leave it alone")
-	l := m.lessons[m.project()]
-	l.prompt = "" // as while a command runs
+	m.lab.Lesson().Prompt = "" // as while a command runs
 	press(m, "q enter")
 	wait(m)
 	require.Contains(t, m.plain(), "the lesson has ended")
@@ -99,8 +99,9 @@ func (s scripted) Play(ctx context.Context, page LessonPage) (string, error) {
 // playing returns a dashboard that has received some Snapshots, with a lesson that waits at its first prompt.
 func playing(t *testing.T, width, height int, snapshots []telemetry.Snapshot, lesson scripted) *Model {
 	m := shown(t, replayed(snapshots, theme.Options{}), width, height, snapshots)
-	m.options.Course, m.page = lesson, pageLearn
-	m.learn()
+	m.services.Lessons.Course = lesson
+	m.tabs.Open(page.Learn)
+	m.services.Lessons.Play(nil)
 	wait(m)
 	m.Frame()
 	return m
@@ -134,7 +135,7 @@ func TestGoldenFramesOfALesson(t *testing.T) {
 			if dir := os.Getenv("DDSCTL_LOOK"); dir != "" {
 				f, err := os.Create(filepath.Join(dir, name+".png"))
 				require.NoError(t, err)
-				require.NoError(t, picture.PNG(f, m.Frame(), m.theme))
+				require.NoError(t, picture.PNG(f, m.Frame(), m.screen.Look.Theme))
 				require.NoError(t, f.Close())
 			}
 		}
@@ -143,12 +144,12 @@ func TestGoldenFramesOfALesson(t *testing.T) {
 		press(m, "enter")
 		wait(m)
 		for _, s := range snapshots[11:20] {
-			m.take(snapshotMsg{m.watch, s})
+			m.take(s)
 		}
 		press(m, "enter")
 		wait(m)
 		for _, s := range snapshots[20:30] { // the chart has ended
-			m.take(snapshotMsg{m.watch, s})
+			m.take(s)
 		}
 		frame("measured")
 		press(m, "4 0 enter")
@@ -181,12 +182,11 @@ func TestEnterReadsOnIfTheLabPushesTextOffThePage(t *testing.T) {
 		_ = page.Markdown("The beginning.\n" + strings.Repeat("\n- more", 12) + "\n\nThe end.")
 		_, _ = page.Ask(ctx, "[Enter: continue] ")
 	})
-	running := m.watch.session
-	m.watch.session = noLab()
+	m.lab.Absent = true
 	require.Contains(t, m.plain(), "The end.")
 	require.Contains(t, m.plain(), "Enter: continue")
 
-	m.watch.session = running
+	m.lab.Absent = false
 	require.NotContains(t, m.plain(), "The end.")
 	require.Contains(t, m.plain(), "Enter: read on")
 	press(m, "enter")

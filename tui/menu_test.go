@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/faultword"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -16,17 +17,20 @@ import (
 
 func TestEachFaultOfTheMenuIsDescribedInASmallTerminal(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Named = true
+	m.lab.Feed.Session.Named = true
 	press(m, "right right right f")
-	m.width, m.height = 80, 24
+	m.screen.Width, m.screen.Height = 80, 24
 	var seen []string
-	for _, row := range m.overlay.(*menu).rows {
-		require.NotEmpty(t, row.about, "add %s to the package faultword", row.Title)
-		require.Greater(t, len(row.names), 1, "add synonyms of %s to the package faultword", row.Title)
+	for _, a := range m.lab.Actions.Lines().Faults("redis-2", m.lab.Feed.Snapshot.Links) {
+		spec, _ := fault.Parse(a.Args[2:])
+		label, _, _ := strings.Cut(a.Title, " --")
+		about := faultword.Describe(spec.Kind, a.Args[len(a.Args)-1], spec.Params)
+		require.NotEmpty(t, about, "add %s to the package faultword", a.Title)
+		require.NotEmpty(t, faultword.Synonyms(spec.Kind), "add synonyms of %s to the package faultword", a.Title)
 		if strings.Contains(m.plain(), "more of this kind") {
 			press(m, "right")
 		}
-		text := row.label + " " + row.about
+		text := label + " " + about
 		require.Contains(t, strings.Join(strings.Fields(m.plain()), " "), "▸ "+text)
 		require.NotContains(t, seen, text)
 		seen = append(seen, text)
@@ -38,7 +42,8 @@ func TestEachFaultOfTheMenuIsDescribedInASmallTerminal(t *testing.T) {
 
 func TestTheMenuStartsWithOneRowForEachKindOnTheBusiestLink(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
-	m.last.Links = append([]telemetry.Link{{From: "admin", To: "redis-2", Declared: true}}, m.last.Links...)
+	s := &m.lab.Feed.Snapshot
+	s.Links = append([]telemetry.Link{{From: "admin", To: "redis-2", Declared: true}}, s.Links...)
 	press(m, "right right right f")
 	for _, kind := range fault.Kinds() {
 		require.Len(t, regexp.MustCompile(`[│┃][ ▸] `+kind.Help().Name+` [rt]`).FindAllString(m.plain(), -1), 1, kind)
@@ -94,6 +99,6 @@ func TestClicksGoToTheMenuAndNotToThePageBehindIt(t *testing.T) {
 	press(m, "f")
 	click(t, m, "5events")
 	require.NotContains(t, m.plain(), "faults for")
-	require.Equal(t, pageTopology, m.page)
-	require.Equal(t, "redis-2", m.view.Selected())
+	require.Equal(t, "topology", m.tabs.Name())
+	require.Equal(t, "redis-2", m.lab.Graph.Selected())
 }

@@ -17,6 +17,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/feed"
+	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
@@ -65,8 +67,8 @@ func settle(m *Model, cmd tea.Cmd) {
 			settle(m, c)
 		}
 	case tea.QuitMsg:
-	case watched:
-		settle(m, m.take(msg.msg))
+	case feed.Message:
+		settle(m, m.take(msg.News))
 	default:
 		settle(m, m.update(msg))
 	}
@@ -113,7 +115,7 @@ func acting(t *testing.T, shape synth.Shape) (*Model, *fakeCommander, *synth.Lab
 	lab := synth.New(shape, 1, start)
 	c := &fakeCommander{}
 	now := start
-	o := Options{Commander: c, Now: func() time.Time { return now }, Still: true, Session: &Session{Project: shape.Lab, Source: none{}}}
+	o := Options{Commander: c, Now: func() time.Time { return now }, Still: true, Session: &Session{Project: shape.Lab}}
 	m := shown(t, o, 120, 40, []telemetry.Snapshot{lab.Next(), lab.Next()})
 	m.Frame()
 	return m, c, lab
@@ -129,12 +131,12 @@ func TestAKeyKillsTheSelectedShardAndSaysTheCommand(t *testing.T) {
 	require.Contains(t, m.plain(), "✓ ddsctl fault inject kill redis-2  (u undoes it)")
 
 	lab.Kill("redis-2")
-	m.take(snapshotMsg{m.watch, lab.Next()})
+	m.take(lab.Next())
 	require.Contains(t, m.plain(), "✗ redis-2")
 	press(m, "u")
 	require.Equal(t, "fault heal f1", c.last())
 	lab.Heal("f1")
-	m.take(snapshotMsg{m.watch, lab.Next()})
+	m.take(lab.Next())
 	press(m, "u")
 	require.Contains(t, m.plain(), "nothing to undo")
 }
@@ -190,7 +192,7 @@ func TestEveryFaultIsInTheMenu(t *testing.T) {
 	require.Contains(t, m.plain(), "$ ddsctl fault inject delay "+quote.Word("twemproxy->redis-2")+" --delay 100ms")
 	press(m, "enter")
 	require.Equal(t, "fault inject delay twemproxy->redis-2 --delay 100ms", c.last())
-	require.Nil(t, m.overlay)
+	require.Nil(t, m.screen.Overlay)
 }
 
 func TestThePaletteTakesAnyCommandAndOffersWhatFits(t *testing.T) {
@@ -220,7 +222,7 @@ func TestThePaletteTakesAnyCommandAndOffersWhatFits(t *testing.T) {
 	press(m, ":")
 	typeText(m, "events")
 	press(m, "enter")
-	require.Equal(t, pageEvents, m.page)
+	require.Equal(t, "events", m.tabs.Name())
 }
 
 func TestAFailureIsSaidWithItsReason(t *testing.T) {
@@ -235,18 +237,18 @@ func TestAFailureIsSaidWithItsReason(t *testing.T) {
 func TestEscGoesBackOneThingAtATime(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
 	press(m, "right right enter")
-	require.True(t, m.detail)
+	require.True(t, strings.Contains(m.plain(), "node twemproxy"))
 	press(m, "/ r e enter")
-	require.Equal(t, "re", m.filters[m.page])
+	require.Equal(t, "re", m.page().Status().Filter)
 	press(m, "esc")
-	require.False(t, m.detail)
+	require.False(t, strings.Contains(m.plain(), "node twemproxy"))
 	press(m, "esc")
-	require.Empty(t, m.filters[m.page])
+	require.Empty(t, m.page().Status().Filter)
 	press(m, "3 esc")
-	require.Equal(t, pageTopology, m.page)
-	require.NotEmpty(t, m.view.Selected())
+	require.Equal(t, "topology", m.tabs.Name())
+	require.NotEmpty(t, m.lab.Graph.Selected())
 	press(m, "esc")
-	require.Empty(t, m.view.Selected())
+	require.Empty(t, m.lab.Graph.Selected())
 }
 
 func TestAFrozenPictureStandsAndCatchesUp(t *testing.T) {
@@ -254,7 +256,7 @@ func TestAFrozenPictureStandsAndCatchesUp(t *testing.T) {
 	press(m, "space")
 	before := body(m)
 	lab.Kill("redis-1")
-	m.take(snapshotMsg{m.watch, lab.Next()})
+	m.take(lab.Next())
 	require.Equal(t, before, body(m))
 	require.Regexp(t, `● 5 .*●─+━  ‖ PAST`, m.plain(), "in the header, only the timeline shows the new fault")
 	press(m, "space")
@@ -264,18 +266,19 @@ func TestAFrozenPictureStandsAndCatchesUp(t *testing.T) {
 func TestOutOfSightFewFramesAreDrawn(t *testing.T) {
 	now := start
 	lab := synth.New(synth.Thirty(), 1, start)
-	o := Options{Now: func() time.Time { return now }, Session: &Session{Project: "x", Source: none{}}}
+	o := Options{Now: func() time.Time { return now }, Session: &Session{Project: "x", Source: port.Silent{}}}
 	m := shown(t, o, 120, 40, nil)
 	frames := func() int {
 		before := m.Frames()
 		for range 20 { // ten seconds
 			now = now.Add(500 * time.Millisecond)
-			m.update(watched{m.watch, snapshotMsg{m.watch, lab.Next()}})
+			m.take(lab.Next())
 			m.View()
 		}
 		return m.Frames() - before
 	}
 	require.Equal(t, 20, frames())
+	require.True(t, m.moves())
 	m.update(tea.BlurMsg{})
 	require.LessOrEqual(t, frames(), 11)
 	require.False(t, m.moves(), "nothing moves while it is out of sight")
@@ -283,11 +286,11 @@ func TestOutOfSightFewFramesAreDrawn(t *testing.T) {
 
 func TestNewDataIsDrawnTogetherWithTheNextStepOfTheDots(t *testing.T) {
 	m, _, lab := acting(t, synth.ShardedRedis())
-	m.options.Still = false
+	m.screen.Still = false
 	m.Update(tea.FocusMsg{})
 	before := m.View().Content
 	lab.Kill("redis-2")
-	m.Update(watched{m.watch, snapshotMsg{m.watch, lab.Next()}})
+	m.take(lab.Next())
 	require.Equal(t, before, m.View().Content)
 	m.Update(motionMsg{})
 	require.NotContains(t, ansi.Strip(before), "1 fault")
@@ -296,7 +299,7 @@ func TestNewDataIsDrawnTogetherWithTheNextStepOfTheDots(t *testing.T) {
 
 func TestAnUnchangedViewIsNotDrawnAgain(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.dirty = true
+	m.redraw.dirty = true
 	m.View()
 	before := m.Frames()
 	m.update(tea.MouseMotionMsg{X: 3, Y: 3})
@@ -308,11 +311,11 @@ func TestAnUnchangedViewIsNotDrawnAgain(t *testing.T) {
 func TestTheMouseSelectsAndScrolls(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
 	click(t, m, "redis-3")
-	require.Equal(t, "redis-3", m.view.Selected())
+	require.Equal(t, "redis-3", m.lab.Graph.Selected())
 	click(t, m, "5events")
-	require.Equal(t, pageEvents, m.page)
+	require.Equal(t, "events", m.tabs.Name())
 	for i := range 80 {
-		m.happened("info", fmt.Sprint("event ", i))
+		m.lab.Feed.Report("info", fmt.Sprint("event ", i))
 	}
 	require.Contains(t, m.plain(), "event 79")
 	for range 10 {
@@ -323,8 +326,9 @@ func TestTheMouseSelectsAndScrolls(t *testing.T) {
 
 func TestLogsFollowAreFilteredAndBelongToANode(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Logs = silentLogs{}
-	m.take(logsMsg{m.watch, []pane.LogLine{{Node: "redis-1", Text: "one"}, {Node: "redis-2", Text: "two"}, {Node: "redis-2", Text: "three"}}})
+	m.lab.Feed.Session.Logs = silentLogs{}
+	m.take([]pane.LogLine{{Node: "redis-1", Text: "one"}, {Node: "redis-2", Text: "two"},
+		{Node: "redis-2", Text: "three"}})
 	press(m, "right right right l")
 	frame := m.plain()
 	require.NotContains(t, frame, "one")
@@ -338,14 +342,15 @@ func TestLogsFollowAreFilteredAndBelongToANode(t *testing.T) {
 // A list that the user has scrolled holds still, and so does everything while the display is frozen.
 func TestNothingMovesWhileSomebodyReads(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Logs = silentLogs{}
+	m.lab.Feed.Session.Logs = silentLogs{}
 	log := func(from, to int) {
 		for i := from; i < to; i++ {
-			m.take(logsMsg{m.watch, []pane.LogLine{{Node: "redis-1", Text: fmt.Sprintf("line %d of a log", i)}, {Node: "redis-2", Text: "another"}}})
-			m.happened("info", fmt.Sprint("event ", i))
+			m.take([]pane.LogLine{{Node: "redis-1", Text: fmt.Sprintf("line %d of a log", i)},
+				{Node: "redis-2", Text: "another"}})
+			m.lab.Feed.Report("info", fmt.Sprint("event ", i))
 		}
 	}
-	log(0, keptLines)
+	log(0, 2000)
 	text := func() string { return strings.NewReplacer("┃", "", "│", "").Replace(m.plain()) } // without the scroll bar, which moves
 	for _, keys := range []string{"6 pgup", "6 end / l i n e enter pgup pgup", "5 pgup", "1 6 esc end space"} {
 		press(m, keys)
@@ -359,8 +364,8 @@ func TestNothingMovesWhileSomebodyReads(t *testing.T) {
 
 func TestLongLogLinesScrollSideways(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Logs = silentLogs{}
-	m.take(logsMsg{m.watch, []pane.LogLine{{Node: "redis-1", Text: strings.Repeat("far ", 40) + "the end"}}})
+	m.lab.Feed.Session.Logs = silentLogs{}
+	m.take([]pane.LogLine{{Node: "redis-1", Text: strings.Repeat("far ", 40) + "the end"}})
 	press(m, "6")
 	require.NotContains(t, m.plain(), "the end")
 	press(m, "right right right right right right")
@@ -376,8 +381,8 @@ func TestAFaultIsShownBeforeItsEffect(t *testing.T) {
 	later := s
 	s.Events, later.Events = s.Events[:1], s.Events[1:]
 	s.Events[0].Severity = "warning"
-	m.take(snapshotMsg{m.watch, s})
-	m.take(snapshotMsg{m.watch, later})
+	m.take(s)
+	m.take(later)
 	require.Regexp(t, `(?s)kill redis-2 begins.*redis-2 exited`, m.plain())
 }
 
@@ -393,11 +398,11 @@ func TestAFilterBelongsToItsPage(t *testing.T) {
 func TestAKeyActsOnTheMarkedItem(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
 	press(m, "right right right")
-	require.Equal(t, "redis-2", m.view.Selected())
+	require.Equal(t, "redis-2", m.lab.Graph.Selected())
 	for _, page := range []string{"2", "5", "6", "7", "8"} {
 		press(m, page+" x p a d f")
 		require.Empty(t, c.ran, "page %s marks no node", page)
-		require.Nil(t, m.overlay)
+		require.Nil(t, m.screen.Overlay)
 		require.Contains(t, m.plain(), "no node is marked on this page")
 	}
 	press(m, "4 down x")
@@ -414,17 +419,17 @@ func TestTheMarkStaysWhenTheOrderChanges(t *testing.T) {
 	require.Contains(t, m.plain(), "▸client")
 	lab.Fault("delay", "twemproxy->redis-3", "100ms")
 	lab.Kill("redis-3")
-	m.take(snapshotMsg{m.watch, lab.Next()})
+	m.take(lab.Next())
 	require.Regexp(t, `(?s)twemproxy +redis-3.*▸client`, m.plain(), "the link with a fault is the first")
 	press(m, "x")
 	require.Equal(t, "fault inject cut client->twemproxy", c.last())
 	press(m, "3 home")
-	require.Equal(t, "redis-3", m.view.Selected(), "the dead node is the first")
+	require.Equal(t, "redis-3", m.lab.Graph.Selected(), "the dead node is the first")
 	lab.Heal("")
 	for range 6 {
-		m.take(snapshotMsg{m.watch, lab.Next()})
+		m.take(lab.Next())
 	}
-	require.Equal(t, "redis-3", m.view.Selected())
+	require.Equal(t, "redis-3", m.lab.Graph.Selected())
 }
 
 func TestTheOnlyReplicaIsNotRemovedByASingleKey(t *testing.T) {
@@ -439,13 +444,13 @@ func TestTheOnlyReplicaIsNotRemovedByASingleKey(t *testing.T) {
 func TestEscNeverStopsACommand(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
 	c.do = func([]string, io.Writer) error { return nil }
-	cmd := m.do(m.lab().Scenario("shard-loss", ""), true, nil)
+	cmd := m.lab.Actions.Report(m.lab.Actions.Lines().Scenario("shard-loss", ""))
 	press(m, "o")
 	require.Contains(t, m.plain(), "X: stop")
 	press(m, "esc")
 	settle(m, cmd)
-	require.NoError(t, m.acts.said.err)
-	require.True(t, m.acts.said.done)
+	require.NoError(t, m.services.Queue.Last.Err)
+	require.True(t, m.services.Queue.Last.Done)
 	require.Contains(t, m.plain(), "✓ ddsctl scenario run")
 }
 
@@ -459,13 +464,15 @@ func (silentLogs) FollowLogs(ctx context.Context, _ func(pane.LogLine)) error {
 func TestExercisesAreCheckedAndLookedAtAgain(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
 	state := "open"
-	m.watch.session.Study = study(func() []pane.Exercise { return []pane.Exercise{{ID: "kill", Title: "Kill a shard", State: state}} })
-	settle(m, m.watch.restudy(m.ctx))
+	m.lab.Feed.Session.Study = study(func() []pane.Exercise {
+		return []pane.Exercise{{ID: "kill", Title: "Kill a shard", State: state}}
+	})
+	settle(m, m.lab.Restudy())
 	press(m, "c")
 	require.Contains(t, m.plain(), "Kill a shard")
 	c.do = func([]string, io.Writer) error { state = "passed"; return nil }
 	press(m, "c")
 	require.Equal(t, "exercise check kill", c.last())
-	require.Nil(t, m.overlay)
+	require.Nil(t, m.screen.Overlay)
 	require.Contains(t, m.plain(), "✓ kill")
 }

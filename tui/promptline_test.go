@@ -15,7 +15,7 @@ import (
 func atPrompt(t *testing.T) (*Model, *[]string) {
 	m, _, _ := acting(t, synth.ShardedRedis())
 	var got []string
-	m.watch.session.Lesson = scripted(func(ctx context.Context, page LessonScreen) {
+	m.lab.Feed.Session.Lesson = scripted(func(ctx context.Context, page LessonScreen) {
 		for {
 			line, err := page.Ask(ctx, "[type] ")
 			if err != nil {
@@ -27,7 +27,7 @@ func atPrompt(t *testing.T) (*Model, *[]string) {
 	press(m, "9")
 	m.update(stroke("enter"))
 	wait(m)
-	t.Cleanup(m.lesson().cancel)
+	t.Cleanup(m.lab.Lesson().Cancel)
 	return m, &got
 }
 
@@ -57,7 +57,7 @@ func TestThePromptRecallsCommandsButNoAnswers(t *testing.T) {
 		for _, k := range keys {
 			m.update(k)
 		}
-		return m.lesson().input.Value()
+		return m.lab.Lesson().Line.Input.Value()
 	}
 	older, newer := tea.KeyPressMsg{Code: 'p', Mod: tea.ModCtrl}, tea.KeyPressMsg{Code: 'n', Mod: tea.ModCtrl}
 	require.Empty(t, after(stroke("up")), "it scrolls")
@@ -75,9 +75,9 @@ func TestTabCompletesCommandsAndFiles(t *testing.T) {
 		require.NoError(t, os.WriteFile(name, nil, 0o644))
 	}
 	completed := func(line string) string {
-		m.lesson().setLine(line)
+		m.lab.Lesson().Line.Input.SetValue(line)
 		m.update(m.update(stroke("tab"))())
-		return m.lesson().input.Value()
+		return m.lab.Lesson().Line.Input.Value()
 	}
 	require.Equal(t, "$ ddsctl ", completed("$ dd"))
 	require.Equal(t, "ddsctl lab apply ./my-lab/", completed("ddsctl lab apply ./m"))

@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"math"
 	"strings"
@@ -68,7 +70,7 @@ func strange(t *rapid.T) telemetry.Snapshot {
 }
 
 func checkFrame(t require.TestingT, m *Model, w, h int) {
-	m.width, m.height, m.dirty = w, h, true
+	m.screen.Width, m.screen.Height, m.redraw.dirty = w, h, true
 	frame := m.View().Content
 	lines := strings.Split(frame, "\n")
 	require.LessOrEqual(t, len(lines), max(h, 1))
@@ -83,18 +85,20 @@ func TestNoFrameIsLargerThanTheTerminal(t *testing.T) {
 	looks := []theme.Options{{}, {Light: true}, {NoColor: true}, {ASCII: true, NoColor: true}}
 	rapid.Check(t, func(rt *rapid.T) {
 		o := Options{Theme: rapid.SampledFrom(looks).Draw(rt, "look"), Now: func() time.Time { return start.Add(time.Minute) }, Commander: &fakeCommander{},
-			Session: &Session{Project: rapid.String().Draw(rt, "project"), Source: none{}, Guide: rapid.String().Draw(rt, "guide")}}
+			Session: &Session{Project: rapid.String().Draw(rt, "project"), Guide: rapid.String().Draw(rt, "guide")}}
 		m := shown(t, o, 80, 24, nil)
 		for i := range rapid.IntRange(1, 4).Draw(rt, "snapshots") {
-			m.take(snapshotMsg{m.watch, strange(rt)})
-			m.take(logsMsg{m.watch, []pane.LogLine{{Node: "x", Text: rapid.String().Draw(rt, fmt.Sprint("log", i))}}})
+			m.take(strange(rt))
+			m.take([]pane.LogLine{{Node: "x", Text: rapid.String().Draw(rt, fmt.Sprint("log", i))}})
 		}
-		m.exercises = []pane.Exercise{{ID: rapid.String().Draw(rt, "exercise"), Title: "日本語", State: "tried", Text: rapid.String().Draw(rt, "task")}}
+		m.lab.Study.Exercises = []pane.Exercise{{ID: rapid.String().Draw(rt, "exercise"), Title: "日本語",
+			State: "tried",
+			Text:  rapid.String().Draw(rt, "task")}}
 		for _, k := range rapid.SliceOfN(rapid.SampledFrom(keys), 0, 12).Draw(rt, "keys") {
 			settle(m, m.update(stroke(k)))
 			w, h := rapid.IntRange(1, 230).Draw(rt, "w"), rapid.IntRange(1, 70).Draw(rt, "h")
 			checkFrame(rt, m, w, h)
-			if m.overlay == nil {
+			if m.screen.Overlay == nil {
 				m.update(tea.MouseClickMsg{X: rapid.IntRange(0, w).Draw(rt, "x"), Y: rapid.IntRange(0, h).Draw(rt, "y"), Button: tea.MouseLeft})
 				m.update(tea.MouseWheelMsg{X: w / 2, Y: h / 2, Button: tea.MouseWheelDown})
 			}
@@ -104,14 +108,25 @@ func TestNoFrameIsLargerThanTheTerminal(t *testing.T) {
 	})
 }
 
+// catalogue is a Home whose labs cannot be opened.
+type catalogue []Entry
+
+func (c catalogue) Entries(context.Context) ([]Entry, error) { return c, nil }
+
+func (catalogue) Open(context.Context, string) (*Session, error) { return nil, errors.ErrUnsupported }
+
 // The same for the picker.
 func TestNoPickerIsLargerThanTheTerminal(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		m := New(t.Context(), Options{Now: time.Now, Still: true})
+		var entries catalogue
 		for range rapid.IntRange(0, 30).Draw(rt, "n") {
-			m.picker.entries = append(m.picker.entries, Entry{Slug: rapid.String().Draw(rt, "slug"), Title: rapid.String().Draw(rt, "title"), Chapter: rapid.IntRange(0, 12).Draw(rt, "chapter"),
+			entries = append(entries, Entry{Slug: rapid.String().Draw(rt, "slug"),
+				Title:   rapid.String().Draw(rt, "title"),
+				Chapter: rapid.IntRange(0, 12).Draw(rt, "chapter"),
 				Summary: rapid.String().Draw(rt, "summary"), Running: rapid.SliceOfN(rapid.String(), 0, 2).Draw(rt, "running")})
 		}
+		m := New(t.Context(), Options{Home: entries, Now: time.Now, Still: true})
+		settle(m, m.picker.Load())
 		for _, k := range rapid.SliceOfN(rapid.SampledFrom([]string{"down", "pgdown", "end", "up", "?", "esc", "/"}), 0, 5).Draw(rt, "keys") {
 			m.update(stroke(k))
 			checkFrame(rt, m, rapid.IntRange(1, 200).Draw(rt, "w"), rapid.IntRange(1, 60).Draw(rt, "h"))

@@ -18,7 +18,7 @@ func TestSelectingAMarkedNodeShowsTheReason(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 		m := shown(t, replayed(snapshots, theme.Options{}), size[0], size[1], snapshots)
 		require.NotContains(t, m.plain(), "as usual", size)
-		m.view.Select("web-1")
+		m.lab.Graph.Select("web-1")
 		require.Regexp(t, `(?s)SELECT requests from web-1.*take.*while.*serves.*usual\.`, m.plain(), size)
 	}
 }

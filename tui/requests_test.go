@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/record"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
@@ -71,11 +72,11 @@ func TestTheListSaysWhyRequestsAreMissing(t *testing.T) {
 	press(r.Model, "4 enter")
 	s := r.lab.Next()
 	s.ExchangesOmitted = 1000
-	r.take(snapshotMsg{r.watch, s})
+	r.take(s)
 	require.Contains(t, r.plain(), "for all of them, run: ddsctl tap "+quote.Word("client->twemproxy"))
 	s = r.lab.Next()
 	s.Sources = []telemetry.Source{{Name: telemetry.SourceRequests, State: telemetry.SourceAbsent, Text: "no packet sockets"}}
-	r.take(snapshotMsg{r.watch, s})
+	r.take(s)
 	require.Contains(t, r.plain(), "requests cannot be read: no packet sockets")
 }
 
@@ -102,7 +103,7 @@ func TestGoldenRetriesAreSeenAtAGlance(t *testing.T) {
 
 func TestWithoutATraceTheDiagramShowsAPeriod(t *testing.T) {
 	r := newRunning(t, synth.Leaves(4))
-	r.timeline = timeline{}
+	r.show(&Session{Project: "fresh", Source: port.Silent{}})
 	for range 4 {
 		s := r.lab.Next()
 		for i := range s.Exchanges {
@@ -111,7 +112,7 @@ func TestWithoutATraceTheDiagramShowsAPeriod(t *testing.T) {
 		for _, e := range s.Exchanges {
 			s.Exchanges = append(s.Exchanges, telemetry.Exchange{Time: e.Time, Duration: time.Microsecond, From: "host", To: e.To, Operation: "GET /healthz", Status: "200"})
 		}
-		r.take(snapshotMsg{r.watch, s})
+		r.take(s)
 	}
 	for _, keys := range []string{"T", "t / r o o t space l e a f - 3 enter up enter"} {
 		press(r.Model, keys[:1])

@@ -5,15 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"iter"
 	"os"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
-
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/draw/theme"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
 // framesPerSecond limits how often Bubble Tea draws. It does not draw a frame that has not changed.
@@ -59,6 +53,7 @@ func Run(ctx context.Context, o Options, terminal Terminal) error {
 	m := New(ctx, o)
 	defer m.Close()
 	defer cancel() // before Close, so that running commands end
+
 	options := []tea.ProgramOption{tea.WithContext(ctx), tea.WithFPS(framesPerSecond)}
 	if terminal.In != nil {
 		options = append(options, tea.WithInput(terminal.In))
@@ -79,6 +74,7 @@ func Run(ctx context.Context, o Options, terminal Terminal) error {
 	if terminal.Environment != nil {
 		options = append(options, tea.WithEnvironment(terminal.Environment))
 	}
+
 	_, err := tea.NewProgram(m, options...).Run()
 	switch {
 	case errors.Is(err, tea.ErrProgramPanic):
@@ -89,97 +85,4 @@ func Run(ctx context.Context, o Options, terminal Terminal) error {
 		return fmt.Errorf("run the dashboard: %w", err)
 	}
 	return nil
-}
-
-// Still draws one frame of a lab without a terminal. It waits for the given number of Snapshots first, or for fewer if
-// the Source ends earlier.
-func Still(ctx context.Context, o Options, width, height, snapshots int) (*cell.Canvas, *theme.Theme, error) {
-	return still(ctx, o, width, height, snapshots, (*Model).Frame)
-}
-
-// still waits for the Snapshots, and then calls draw once.
-func still(ctx context.Context, o Options, width, height, snapshots int, draw func(*Model) *cell.Canvas) (
-	*cell.Canvas, *theme.Theme, error,
-) {
-	o.Still = true
-	var canvas *cell.Canvas
-	var look *theme.Theme
-	err := unseen(ctx, o, width, height, snapshots, func(m *Model, taken iter.Seq2[time.Time, error]) error {
-		for _, err := range taken {
-			if err != nil {
-				return err
-			}
-		}
-		canvas, look = draw(m), m.theme
-		return nil
-	})
-	return canvas, look, err
-}
-
-// Film draws a frame for each of the given number of Snapshots without a terminal, and passes it to show with the time
-// of its Snapshot. The dots on links move between frames. The canvas is reused for the next frame.
-// A first Snapshot that has no rates yet gets no frame, unless it is the only one.
-func Film(ctx context.Context, o Options, width, height, snapshots int, show func(*cell.Canvas, *theme.Theme, time.Time) error) error {
-	return unseen(ctx, o, width, height, snapshots, func(m *Model, taken iter.Seq2[time.Time, error]) error {
-		for at, err := range m.filmed(taken) {
-			if err != nil {
-				return err
-			}
-			m.phase++
-			if err := show(m.Frame(), m.theme, at); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
-}
-
-// unseen runs a dashboard without a terminal, and uses the time of the Snapshots as its clock. use iterates over up to the
-// given number of Snapshots: the model has processed each one when its time is returned.
-func unseen(ctx context.Context, o Options, width, height, snapshots int, use func(*Model, iter.Seq2[time.Time, error]) error) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	session := *o.Session
-	source := session.Source
-	session.Source, session.Logs, session.Study = none{}, nil, nil
-	session.Close = nil
-	o.Session = &session
-	var now time.Time
-	o.Now = func() time.Time { return now }
-	m := New(ctx, o)
-	defer m.Close()
-	defer cancel()
-	m.width, m.height = width, height
-	_, m.recorded.steps = replayOf(source)
-	return use(m, func(yield func(time.Time, error) bool) {
-		n := 0
-		for s, err := range source.Snapshots(ctx) {
-			if err != nil {
-				yield(now, err)
-				return
-			}
-			now = s.Time
-			if user, ok := source.(selecting); ok {
-				m.view.Select(user.SelectedAt(now))
-			}
-			m.take(snapshotMsg{m.watch, s})
-			n++
-			if !yield(now, nil) || n >= snapshots {
-				return
-			}
-		}
-		if n == 0 {
-			yield(now, errors.New("the lab sent no data"))
-		}
-	})
-}
-
-// selecting is a Source that also knows which node is selected at each time, for frames without a terminal.
-type selecting interface{ SelectedAt(time.Time) string }
-
-// none is a Source that never returns a Snapshot and does not end.
-type none struct{}
-
-func (none) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
-	return func(func(telemetry.Snapshot, error) bool) { <-ctx.Done() }
 }

@@ -10,11 +10,11 @@ import (
 
 func TestMovingDotsNeedNoWholeFrame(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.options.Still, m.dirty = false, true
+	m.screen.Still, m.redraw.dirty = false, true
 	before, frames := m.View().Content, m.Frames()
 	m.update(motionMsg{})
 	moved := m.View().Content
 	require.NotEqual(t, before, moved)
 	require.Equal(t, frames, m.Frames())
-	require.Equal(t, m.Frame().Encode(&m.theme.Palette), moved)
+	require.Equal(t, m.Frame().Encode(&m.screen.Look.Theme.Palette), moved)
 }

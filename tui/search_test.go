@@ -13,13 +13,13 @@ import (
 
 func TestMatchesAreVisitedAmongTheirNeighbours(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Logs = silentLogs{}
+	m.lab.Feed.Session.Logs = silentLogs{}
 	var lines []pane.LogLine
 	for i := range 300 {
 		lines = append(lines, pane.LogLine{Node: "redis-1", Text: fmt.Sprintf("line %d", i)})
 	}
 	lines[50].Text, lines[100].Text, lines[200].Text = "first error", "second error", "third error"
-	m.take(logsMsg{m.watch, lines})
+	m.take(lines)
 	press(m, "6 / E R R O R enter")
 	require.NotContains(t, m.plain(), "line 199")
 	for _, step := range []struct{ key, marked, beside string }{
@@ -30,7 +30,7 @@ func TestMatchesAreVisitedAmongTheirNeighbours(t *testing.T) {
 		require.Contains(t, m.plain(), step.beside)
 	}
 	before := m.plain()
-	m.take(logsMsg{m.watch, lines[:5]})
+	m.take(lines[:5])
 	require.Equal(t, before[:len(before)/2], m.plain()[:len(before)/2], "nothing moves")
 	press(m, "G")
 	require.Contains(t, m.plain(), "line 4")
@@ -38,8 +38,8 @@ func TestMatchesAreVisitedAmongTheirNeighbours(t *testing.T) {
 
 func TestTheMarkedItemIsCopied(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Logs = silentLogs{}
-	m.take(logsMsg{m.watch, []pane.LogLine{{Node: "redis-1", Text: "one"}, {Node: "redis-1", Text: "two"}}})
+	m.lab.Feed.Session.Logs = silentLogs{}
+	m.take([]pane.LogLine{{Node: "redis-1", Text: "one"}, {Node: "redis-1", Text: "two"}})
 	copied := func() any { return m.update(stroke("y"))() }
 	press(m, "right right right")
 	require.Equal(t, tea.SetClipboard("redis-2")(), copied())
@@ -56,12 +56,16 @@ func TestListsAreSortedByAColumn(t *testing.T) {
 	press(m, "3 S")
 	require.Regexp(t, `(?s)NODE▾.*client.*redis-1.*redis-2.*redis-3.*twemproxy`, m.plain())
 	press(m, "S")
-	nodes := m.shownNodes()
+	press(m, "home")
+	first, _ := m.lab.Data().FindNode(m.lab.Graph.Selected())
+	press(m, "end")
+	last, _ := m.lab.Data().FindNode(m.lab.Graph.Selected())
 	require.Contains(t, m.plain(), "CPU▾")
-	require.GreaterOrEqual(t, *nodes[0].CPU, *nodes[len(nodes)-1].CPU)
+	require.GreaterOrEqual(t, *first.CPU, *last.CPU)
 	press(m, "4 S S S")
 	require.Contains(t, m.plain(), "4 links by traffic")
-	require.Equal(t, "client", m.shownLinks()[0].From)
+	press(m, "home")
+	require.Equal(t, "client", m.tabs.Marked().Link.From)
 }
 
 func TestTheMouseCanSelectText(t *testing.T) {

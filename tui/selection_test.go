@@ -12,7 +12,7 @@ import (
 
 func TestTheViewAndTheKeysStayWhenANodeIsKilledInASmallTerminal(t *testing.T) {
 	m, _ := viewing(t, shardViews, 80, 24)
-	m.options.Commander = &fakeCommander{}
+	m.services.Queue.Commander = &fakeCommander{}
 	m.Frame()
 
 	click(t, m, "redis-2")
@@ -22,7 +22,7 @@ func TestTheViewAndTheKeysStayWhenANodeIsKilledInASmallTerminal(t *testing.T) {
 
 func TestOtherLinksKeepMovingWhileANodeIsSelected(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.options.Still = false
+	m.screen.Still = false
 	dots := strings.Count(m.plain(), "•")
 
 	click(t, m, "redis-2")
@@ -46,7 +46,7 @@ func TestASelectedNodeHasTheFiguresOfTheWorkloadsThatReachIt(t *testing.T) {
 	s := lab.Next()
 	failing := telemetry.Traffic{Workload: "direct", Client: "client", Target: "redis://redis-1:6379", Achieved: 5}
 	s.Traffic = append([]telemetry.Traffic{failing}, s.Traffic...)
-	m.take(snapshotMsg{m.watch, s})
+	m.take(s)
 
 	click(t, m, "redis-1")
 	assert.Regexp(t, `used by .*direct: 100 % errors`, m.plain())

@@ -10,7 +10,6 @@ import (
 	"io"
 	"iter"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -20,6 +19,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
@@ -49,12 +49,12 @@ func TestALostEngineIsSaidAndReachedAgain(t *testing.T) {
 	m := New(ctx, o)
 	defer m.Close()
 	defer cancel()
-	m.width, m.height = 100, 30
-	m.update(m.watch.next()())
+	m.screen.Width, m.screen.Height = 100, 30
+	m.update(m.lab.Feed.Next()())
 	frame := m.plain()
 	require.Contains(t, frame, "connection lost, retrying")
 	require.Contains(t, frame, "cannot connect to the container engine")
-	m.update(m.watch.next()())
+	m.update(m.lab.Feed.Next()())
 	require.Contains(t, m.plain(), "live")
 	require.Contains(t, m.plain(), "redis-2")
 }
@@ -63,21 +63,21 @@ func TestAnEngineThatIsLostWhileTheLabIsWatchedIsSaid(t *testing.T) {
 	m, _, lab := acting(t, synth.ShardedRedis())
 	s := lab.Next()
 	s.Sources = []telemetry.Source{{Name: telemetry.SourceEngine, State: telemetry.SourceAbsent, Text: "what is shown is from before: connection refused"}}
-	m.take(snapshotMsg{m.watch, s})
+	m.take(s)
 	require.Contains(t, m.plain(), "engine unreachable, retrying")
 	require.Contains(t, m.plain(), "what is shown is from before: connection refused")
 	require.NotContains(t, m.plain(), "live")
-	m.take(snapshotMsg{m.watch, lab.Next()})
+	m.take(lab.Next())
 	require.NotContains(t, m.plain(), "engine unreachable")
 	require.Contains(t, m.plain(), "live")
 }
 
 func TestALabThatIsTakenDownIsSaidToBe(t *testing.T) {
 	m, _, lab := acting(t, synth.ShardedRedis())
-	for _, n := range m.memory.Names() {
+	for _, n := range m.lab.Feed.Memory.Names() {
 		lab.Vanish(n)
 	}
-	m.take(snapshotMsg{m.watch, lab.Next()})
+	m.take(lab.Next())
 	require.Contains(t, m.plain(), "lab stopped")
 }
 
@@ -110,15 +110,15 @@ func TestThePickerStartsALabAndShowsIt(t *testing.T) {
 	m := New(ctx, Options{Home: h, Commander: c, Now: time.Now, Still: true})
 	defer m.Close()
 	defer cancel()
-	m.width, m.height = 120, 40
-	settle(m, m.loadEntries())
+	m.screen.Width, m.screen.Height = 120, 40
+	settle(m, m.picker.Load())
 	frame := m.plain()
 	require.Less(t, strings.Index(frame, "CHAPTER 3"), strings.Index(frame, "CHAPTER 7"))
 	require.Contains(t, frame, "twemproxy in front of three shards")
 	require.Contains(t, frame, "$ ddsctl lab up sharded-redis")
 	press(m, "enter")
 	require.Equal(t, "lab up sharded-redis", c.last())
-	require.Equal(t, screenLab, m.screen)
+	require.False(t, m.picking)
 	require.Contains(t, m.plain(), "redis-3")
 	press(m, "L")
 	require.Contains(t, m.plain(), "RUNNING")
@@ -141,18 +141,18 @@ func TestSwitchingBetweenTwoLabsTakesTwoKeys(t *testing.T) {
 	m := New(ctx, Options{Home: street{}, Now: func() time.Time { return now }, Still: true, Choose: "leaf-count"})
 	defer m.Close()
 	defer cancel()
-	m.width, m.height = 120, 40
-	settle(m, m.loadEntries())
+	m.screen.Width, m.screen.Height = 120, 40
+	settle(m, m.picker.Load())
 	require.Contains(t, m.plain(), "$ ddsctl lab up leaf-count", "the lab that was asked for is selected")
 	open := func(keys, project string) {
 		t.Helper()
 		press(m, keys)
-		require.Equal(t, project, m.project())
+		require.Equal(t, project, m.lab.Project())
 	}
 	open("home enter", "one")
 	open("L enter", "two")
 	open("L enter", "one")
-	m.happened("error", "redis-2 exited")
+	m.lab.Feed.Report("error", "redis-2 exited")
 	now = now.Add(time.Minute)
 	open("L esc", "one")
 	require.Regexp(t, `(?s)redis-2 exited.*not watched for 1m`, m.plain(), "what happened before is still there")
@@ -160,38 +160,28 @@ func TestSwitchingBetweenTwoLabsTakesTwoKeys(t *testing.T) {
 
 func TestSeveralRunningLabsAreNamedInCommands(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Named = true
+	m.lab.Feed.Session.Named = true
 	press(m, "right right right x")
 	require.Equal(t, "fault inject kill sharded-redis redis-2", c.last())
 }
 
 func TestThemesChangeWhileItRuns(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.options.AutoTheme = true
+	m.screen.Look = screen.NewLook(theme.Options{}, true)
 	m.update(tea.BackgroundColorMsg{Color: color.White})
-	require.Equal(t, "light", m.theme.Name)
+	require.Equal(t, "light", m.screen.Look.Theme.Name)
 	press(m, ":")
 	typeText(m, "theme none")
 	press(m, "enter")
-	require.Equal(t, "none", m.theme.Name)
-}
-
-func TestEveryShownKeyIsExplainedOnce(t *testing.T) {
-	var seen []string
-	for _, b := range shownKeys() {
-		require.NotEmpty(t, b.Help().Desc, b.Help().Key)
-		require.NotContains(t, seen, b.Help().Key)
-		seen = append(seen, b.Help().Key)
-	}
-	require.True(t, slices.Contains(seen, "?"))
+	require.Equal(t, "none", m.screen.Look.Theme.Name)
 }
 
 func TestAQuestionIsAnsweredInThePalette(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Study = study(func() []pane.Exercise {
+	m.lab.Feed.Session.Study = study(func() []pane.Exercise {
 		return []pane.Exercise{{ID: "lost-keys", Title: "How many keys", Question: true, State: "open"}}
 	})
-	settle(m, m.watch.restudy(m.ctx))
+	settle(m, m.lab.Restudy())
 	press(m, "8 enter")
 	typeText(m, "33")
 	press(m, "enter")
@@ -206,17 +196,17 @@ func TestTenThousandEventsAtOnceLeaveTheLastOnesToRead(t *testing.T) {
 	for i := range 10_000 {
 		storm.Events = append(storm.Events, telemetry.Event{Time: storm.Time, Node: "redis-1", Text: fmt.Sprintf("event %d of a storm", i)})
 	}
-	m.take(snapshotMsg{m.watch, storm})
+	m.take(storm)
 	press(m, "5")
 	require.Contains(t, m.plain(), "event 9999 of a storm")
-	require.Len(t, m.events, keptEvents)
+	require.Len(t, m.lab.Feed.Events, 500)
 	require.NotContains(t, m.plain(), "event 9000 of")
 }
 
 func TestAKeySavesThePicture(t *testing.T) {
 	t.Chdir(t.TempDir())
 	m, _, _ := acting(t, synth.ShardedRedis())
-	m.watch.session.Project = "../odd name"
+	m.lab.Feed.Session.Project = "../odd name"
 	press(m, "4 P")
 	const path = "ddsctl----odd-name-20260102-120000.png"
 	require.Contains(t, m.plain(), "saved "+path)
@@ -236,9 +226,9 @@ func TestAKeySavesThePicture(t *testing.T) {
 func TestAKeySavesTheLastSecondsAsAnAnimation(t *testing.T) {
 	t.Chdir(t.TempDir())
 	m, _, lab := acting(t, synth.ShardedRedis())
-	m.width, m.height = 60, 20
+	m.screen.Width, m.screen.Height = 60, 20
 	for range 5 {
-		m.take(snapshotMsg{m.watch, lab.Next()})
+		m.take(lab.Next())
 	}
 	press(m, "3 A")
 	require.Contains(t, m.plain(), "saved ddsctl-sharded-redis-20260102-120000.gif")
@@ -250,21 +240,14 @@ func TestAKeySavesTheLastSecondsAsAnAnimation(t *testing.T) {
 	require.Len(t, film.Image, 7)
 }
 
-func TestAFailedShellIsExplained(t *testing.T) {
-	failed := errors.New("exit status 1")
-	require.EqualError(t, reason(failed, "starting\n\x1b[31merror: \x1b[0mredis-1 has no shell\nnext: use exec\n"), "redis-1 has no shell")
-	require.Equal(t, failed, reason(failed, "# exit 1\n"))
-	require.NoError(t, reason(nil, "error: of a program inside\n"))
-}
-
 func TestAWideTerminalShowsTheGuideBesideTheTopology(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
-	m.guide = pane.NewGuide("# Sharded Redis\n\nKill a shard and watch the errors.\n")
+	m.lab.Feed.Session.Guide = "# Sharded Redis\n\nKill a shard and watch the errors.\n"
 	press(m, "right right right 7")
 	require.NotContains(t, m.plain(), "twemproxy")
 	press(m, "x")
 	require.Empty(t, c.ran, "no node is visible")
-	m.width, m.height = 170, 50
+	m.screen.Width, m.screen.Height = 170, 50
 	require.Contains(t, m.plain(), "Kill a shard and watch the errors.")
 	require.Regexp(t, `redis-2.*`, m.plain())
 	press(m, "x")
@@ -274,7 +257,8 @@ func TestAWideTerminalShowsTheGuideBesideTheTopology(t *testing.T) {
 func TestTheWholeQuestionIsShown(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
 	long := "# Lost\n\n" + strings.Repeat("What percentage of the requests fails? ", 200) + "\n\nThe end, in %\n"
-	m.exercises = []pane.Exercise{{ID: "kill", Title: "Kill a shard", Text: "# Kill\n\nKill any shard."}, {ID: "lost", Title: "Lost requests", Question: true, Text: long}}
+	m.lab.Study.Exercises = []pane.Exercise{{ID: "kill", Title: "Kill a shard", Text: "# Kill\n\nKill any shard."},
+		{ID: "lost", Title: "Lost requests", Question: true, Text: long}}
 	press(m, "8")
 	require.Contains(t, m.plain(), "Kill any shard.")
 	press(m, "down")
@@ -301,19 +285,19 @@ func TestANewDashboardShowsWhatTheLastOneSaw(t *testing.T) {
 	now := past[19].Time.Add(time.Minute)
 	m := New(t.Context(), Options{Session: &Session{Project: "sharded-redis", Source: pastSource(nil), Past: past}, Now: func() time.Time { return now }})
 	defer m.Close()
-	require.Empty(t, m.memory.Names(), "the present is not known yet")
+	require.Empty(t, m.lab.Feed.Memory.Names(), "the present is not known yet")
 	current := past[19]
 	current.Time = now
-	m.take(snapshotMsg{m.watch, current})
-	require.Len(t, m.history.Times, 22, "with a gap")
-	text := fmt.Sprint(m.events)
+	m.take(current)
+	require.Len(t, m.lab.Feed.History.Times, 22, "with a gap")
+	text := fmt.Sprint(m.lab.Feed.Events)
 	require.Contains(t, text, "redis-2 exited with code 137")
 	require.Contains(t, text, "not watched for 1m")
 }
 
 func TestANodeWithoutAShellIsMarked(t *testing.T) {
 	m, _, lab := acting(t, synth.ShardedRedis())
-	m.watch.session.HasShell = func(_ context.Context, id string) (bool, error) {
+	m.lab.Feed.Session.HasShell = func(_ context.Context, id string) (bool, error) {
 		if strings.Contains(id, "twemproxy") {
 			return false, nil
 		}
@@ -323,16 +307,16 @@ func TestANodeWithoutAShellIsMarked(t *testing.T) {
 	for i := range s.Nodes {
 		s.Nodes[i].ID = "id-" + s.Nodes[i].Name
 	}
-	settle(m, m.take(snapshotMsg{m.watch, s}))
+	settle(m, m.take(s))
 	press(m, "3")
 	for range s.Nodes {
-		node := m.markedNode()
+		node := m.tabs.Marked().Node
 		without := node == "twemproxy"
-		require.Equal(t, !without, m.hasShell(node), node)
+		require.Equal(t, !without, m.lab.HasShell(node), node)
 		require.Equal(t, without, !strings.Contains(m.plain(), "s shell"), node)
 		press(m, "enter")
 		require.Equal(t, without, strings.Contains(m.plain(), "no shell"), node)
 		press(m, "esc down")
 	}
-	require.Nil(t, m.findShells(), "each container is examined once")
+	require.Nil(t, m.take(s), "each container is examined once")
 }

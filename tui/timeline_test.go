@@ -3,19 +3,16 @@ package tui
 import (
 	"context"
 	"fmt"
-	"reflect"
-	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
+	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/record"
 	"github.com/ddsctl/ddsctl/tui/synth"
@@ -46,8 +43,8 @@ func (r *running) pass(n int) {
 	for range n {
 		s := r.lab.Next()
 		r.now = s.Time
-		r.take(logsMsg{r.watch, []pane.LogLine{{Node: "client", Text: fmt.Sprintf("line %d.", r.heard)}}})
-		r.take(snapshotMsg{r.watch, s})
+		r.take([]pane.LogLine{{Node: "client", Text: fmt.Sprintf("line %d.", r.heard)}})
+		r.take(s)
 	}
 }
 
@@ -115,13 +112,13 @@ func TestALongPauseKeepsRecordingWithinBounds(t *testing.T) {
 	r.pass(3 * history.Keep)
 	require.Equal(t, before, body(r.Model))
 	require.Equal(t, 4+3*history.Keep, r.heard)
-	require.Len(t, r.timeline.all, 2*history.Keep)
+	require.Len(t, r.Model.lab.Feed.All(), 2*history.Keep)
 	press(r.Model, ")")
 	require.Contains(t, r.plain(), "10m00s ago", "the oldest moment that is left")
 	press(r.Model, "space 6")
 	require.Contains(t, r.plain(), fmt.Sprintf("line %d.", r.heard-1))
 	r.pass(1)
-	require.Len(t, r.timeline.all, history.Keep)
+	require.Len(t, r.Model.lab.Feed.All(), history.Keep)
 }
 
 func TestKeysMoveThroughAWholeRecording(t *testing.T) {
@@ -133,8 +130,8 @@ func TestKeysMoveThroughAWholeRecording(t *testing.T) {
 	}}
 	m := New(t.Context(), o)
 	defer m.Close()
-	m.width, m.height = 120, 36
-	settle(m, m.watch.next())
+	m.screen.Width, m.screen.Height = 120, 36
+	settle(m, m.lab.Feed.Next())
 	press(m, "}")
 	require.Contains(t, m.plain(), "‖ replay at 12:00:25.5", "a fault that has not been played yet")
 	require.Contains(t, m.plain(), "✗ redis-2")
@@ -148,39 +145,9 @@ func TestKeysMoveThroughAWholeRecording(t *testing.T) {
 	require.Contains(t, m.plain(), "‖ replay at 12:00:37.5")
 }
 
-func TestTheHistoryKeepsEveryRequestInAFractionOfItsSize(t *testing.T) {
-	const each = 200
-	snapshot := func(n int) telemetry.Snapshot {
-		s := telemetry.Snapshot{Time: start.Add(time.Duration(n) * time.Second)}
-		for i := range time.Duration(each) {
-			s.Exchanges = append(s.Exchanges,
-				telemetry.Exchange{Time: s.Time.Add(-i), Duration: i, From: "a", To: "b", Failed: i%7 == 0})
-		}
-		s.Traffic = []telemetry.Traffic{{Due: &due.Report{Timed: make([]due.Group, each)}}}
-		s.Links = []telemetry.Link{{Requests: &telemetry.Requests{Due: s.Traffic[0].Due}}}
-		if n%10 == 0 {
-			s.Exchanges[1].Trace = fmt.Sprint(n)
-		}
-		return s
-	}
-	var line timeline
-	before := ostest.LiveHeap()
-	for n := range 3 * history.Keep {
-		line.add(snapshot(n))
-	}
-	unpacked := int64(history.Keep * each * reflect.TypeFor[telemetry.Exchange]().Size())
-	require.Less(t, ostest.LiveHeap()-before, unpacked/4)
-	require.NotNil(t, line.latest[0].Traffic[0].Due, "the chart of a prediction needs it")
-	require.NotNil(t, line.latest[0].Links[0].Requests.Due)
-	require.Len(t, line.all, history.Keep)
-	for i, s := range line.all {
-		require.True(t, slices.Equal(snapshot(2*history.Keep+i).Exchanges, line.archive.Requests(s)), "Snapshot %d", i)
-	}
-}
-
 func TestAWaterfallOfALiveLabHasItsRequestsAlsoInThePast(t *testing.T) {
 	r := newRunning(t, synth.ShardedRedis())
-	r.show(&Session{Project: "other", Source: none{}, Views: []format.View{
+	r.show(&Session{Project: "other", Source: port.Silent{}, Views: []format.View{
 		{Title: "one request", Widget: format.WidgetWaterfall, Request: &format.ViewRequest{To: "twemproxy"}},
 	}})
 	r.pass(20)

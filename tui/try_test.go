@@ -32,6 +32,13 @@ type tryFixture struct {
 }
 
 func newTryFixture(t *testing.T) *tryFixture {
+	f := justOpened(t)
+	f.pass(5*time.Second, nil)
+	return f
+}
+
+// justOpened returns a fixture that has had no Snapshot yet.
+func justOpened(t *testing.T) *tryFixture {
 	f := &tryFixture{lab: synth.New(synth.ShardedRedis(), 1, start)}
 	f.do = func(args []string, out io.Writer) error {
 		switch args[1] {
@@ -49,8 +56,7 @@ func newTryFixture(t *testing.T) *tryFixture {
 	session, _ := f.Open(t.Context(), "shop")
 	o := Options{Commander: f, Home: f, Session: session, Still: true, Now: func() time.Time { return f.latest.Time }}
 	f.m = shown(t, o, 80, 24, nil)
-	f.m.takeControls(session)
-	f.pass(5*time.Second, nil)
+	f.m.lab.Design.Use(session.Source)
 	return f
 }
 
@@ -64,7 +70,7 @@ func (f *tryFixture) pass(d time.Duration, adjust func(*telemetry.Snapshot)) {
 		if adjust != nil {
 			adjust(&f.latest)
 		}
-		settle(f.m, f.m.take(snapshotMsg{f.m.watch, f.latest}))
+		settle(f.m, f.m.take(f.latest))
 	}
 	f.m.Frame()
 }
@@ -150,9 +156,9 @@ func TestALabIsBrokenAndFixedFromItsList(t *testing.T) {
 	f.pass(8*time.Second, nil)
 	require.Regexp(t, `(?s)● kill a shard.*errors 0 % → \d\d %`, f.m.plain())
 
-	charted := len(f.m.history.Times)
+	charted := len(f.m.lab.Feed.History.Times)
 	press(f.m, "down enter")
-	require.GreaterOrEqual(t, len(f.m.history.Times), charted)
+	require.GreaterOrEqual(t, len(f.m.lab.Feed.History.Times), charted)
 	f.pass(8*time.Second, nil)
 	require.Regexp(t, `(?s)shop \[eject\].*✗ redis-2.*requests by shard.*● eject dead shards.*errors \d\d % → 0 %`+
 		`.*proxy.yml \+ mode: eject.*injected it again.*u undo`, f.m.plain())
@@ -190,9 +196,8 @@ func TestASwitchStaysOnIfItsUndoFails(t *testing.T) {
 
 func TestAFaultWaitsForTheFirstTraffic(t *testing.T) {
 	for keys, want := range map[string][2]int{"enter": {0, 1}, "enter enter": {1, 1}, "enter down": {0, 0}} {
-		f := newTryFixture(t)
-		f.m.try.Traffic = true
-		f.m.timeline = timeline{}
+		f := justOpened(t)
+		f.m.lab.Design.Traffic = true
 		press(f.m, "i "+keys)
 		f.pass(time.Second, func(s *telemetry.Snapshot) { s.Traffic = nil })
 		require.Len(t, f.ran, want[0], keys)
@@ -293,7 +298,7 @@ func TestOnlyAReplicaWithoutRequestsIsExplained(t *testing.T) {
 	for _, used := range []bool{true, false} {
 		f := newTryFixture(t)
 		press(f.m, "right right right a")
-		f.pass(discoveryTime, func(s *telemetry.Snapshot) {
+		f.pass(8*time.Second, func(s *telemetry.Snapshot) {
 			s.Nodes = append(slices.Clone(s.Nodes), telemetry.Node{Name: "redis-4", Service: "redis", Number: 4})
 			if used {
 				link := telemetry.Link{From: "twemproxy", To: "redis-4", Requests: &telemetry.Requests{Rate: 1}}
@@ -307,46 +312,16 @@ func TestOnlyAReplicaWithoutRequestsIsExplained(t *testing.T) {
 func TestThePanelIsDrawnAtAnySize(t *testing.T) {
 	f := newTryFixture(t)
 	press(f.m, "i down enter")
-	for _, f.m.width = range []int{20, 40, 79, 80, 200} {
-		for _, f.m.height = range []int{5, 15, 16, 24, 60} {
-			require.Equal(t, f.m.height >= minTryHeight, strings.Contains(f.m.plain(), "kill a shard"))
+	for _, f.m.screen.Width = range []int{20, 40, 79, 80, 200} {
+		for _, f.m.screen.Height = range []int{5, 15, 16, 24, 60} {
+			require.Equal(t, f.m.screen.Height >= 16, strings.Contains(f.m.plain(), "kill a shard"))
 		}
 	}
 }
 
-func TestANewSessionIsShownOnceItMeasuresTheTraffic(t *testing.T) {
-	f := newTryFixture(t)
-	old := f.m.watch
-	press(f.m, "i down enter")
-	f.pass(minHandover, nil)
-
-	next, early := f.m.handover.watch, f.latest
-	early.Traffic = nil
-	f.m.update(watched{next, snapshotMsg{next, early}})
-	require.Same(t, old, f.m.watch)
-	require.Regexp(t, `^.*errors 0 %`, f.m.plain())
-
-	f.m.update(watched{next, snapshotMsg{next, f.latest}})
-	require.Same(t, next, f.m.watch)
-}
-
-func TestALongDiffShowsItsLargestChange(t *testing.T) {
-	diff := []trylist.Line{{Text: "timeout 10s"}, {Text: "timeout 1s", Added: true},
-		{Text: "server a"}, {Text: "server a on-error mark-down", Added: true}}
-	require.Equal(t, diff[2:], mainLines(diff, 2))
-	require.Equal(t, diff, mainLines(diff, 4))
-}
-
-func TestALongLineShowsWhereItChanged(t *testing.T) {
-	const same = "server payments payments:8080 check inter 1s rise 2 "
-	diff := []trylist.Line{{Text: same + "fall 3"}, {Text: same + "fall 10", Added: true}}
-	require.Equal(t, "… rise 2 fall 3", fromChange(diff[0], diff, 17))
-	require.Equal(t, "… rise 2 fall 10", fromChange(diff[1], diff, 17))
-}
-
 func TestABurstThatHasPassedIsStillShown(t *testing.T) {
 	f := newTryFixture(t)
-	f.m.try.Entries[0].Compare = &format.Figure{Figure: "lost", Value: "stat:lost", Unit: "/s"}
+	f.m.lab.Design.Entries[0].Compare = &format.Figure{Figure: "lost", Value: "stat:lost", Unit: "/s"}
 	losing := func(rate float64) func(*telemetry.Snapshot) {
 		return func(s *telemetry.Snapshot) { s.Nodes[0].Stats = map[string]float64{"lost": rate} }
 	}

@@ -67,7 +67,7 @@ func TestUndoingAnActionThatThenFailsLeavesTheOneBefore(t *testing.T) {
 func TestUndoHealsAllFaultsOfOneCommand(t *testing.T) {
 	m, c, _ := acting(t, synth.ShardedRedis())
 	c.do = printFaults
-	settle(m, m.typed("fault inject kill redis-1 redis-2"))
+	settle(m, m.commands.Run("fault inject kill redis-1 redis-2"))
 	press(m, "u")
 	require.Equal(t, "fault heal kill:redis-1 kill:redis-2", c.last())
 }
@@ -75,14 +75,14 @@ func TestUndoHealsAllFaultsOfOneCommand(t *testing.T) {
 func TestUndoHealsEachFaultFromElsewhereOnce(t *testing.T) {
 	m, c, lab := acting(t, synth.ShardedRedis())
 	older, newer := lab.Kill("redis-1"), lab.Kill("redis-2")
-	m.take(snapshotMsg{m.watch, lab.Next()})
+	m.take(lab.Next())
 	press(m, "u u u")
 	require.Equal(t, []string{"fault heal " + newer, "fault heal " + older}, c.ran)
 }
 
 func TestARestartDoesNotOfferToBeUndone(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
-	settle(m, m.typed("fault inject restart redis-2"))
+	settle(m, m.commands.Run("fault inject restart redis-2"))
 	require.Contains(t, m.plain(), "✓ ddsctl fault inject restart")
 	require.NotContains(t, m.plain(), "u undoes it")
 }

@@ -13,6 +13,8 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/lesson"
+	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/record"
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
@@ -46,31 +48,33 @@ func TestTheFirstPageShowsTheViewsInTurn(t *testing.T) {
 
 func TestViewsGiveNothingAway(t *testing.T) {
 	m, lab := viewing(t, shardViews, 120, 36)
-	l := &lesson{input: newInput(""), cancel: func() {}, subject: Subject{View: "up", Open: true}}
-	m.lessons[m.project()] = l
+	l := lesson.New()
+	l.Subject = Subject{View: "up", Open: true}
+	m.services.Lessons.Put(m.lab.Project(), l)
 	assert.NotContains(t, m.plain(), "who ", "not on the first page either")
-	m.page = pageLearn
+	m.tabs.Open(page.Learn)
 	assert.NotContains(t, m.plain(), "who ")
 	assert.Contains(t, m.plain(), "500/s")
-	l.subject.Measurable = true
+	l.Subject.Measurable = true
 	assert.NotRegexp(t, `\d/s|%|\dms`, m.plain())
 	assert.Contains(t, m.plain(), "twemproxy")
-	l.subject.Open, l.subject.Measurable = false, false
+	l.Subject.Open, l.Subject.Measurable = false, false
 	assert.Contains(t, m.plain(), "who is up")
 
 	onCall := lab.Next()
 	onCall.Concealed, onCall.FiguresOnly = true, true
-	m.take(snapshotMsg{m.watch, onCall})
+	m.take(onCall)
 	assert.NotContains(t, m.plain(), "who ")
 }
 
 func TestInASmallLessonTheStepChoosesBetweenViewAndTopology(t *testing.T) {
 	m, _ := viewing(t, shardViews[1:], 80, 18)
-	l := &lesson{input: newInput(""), cancel: func() {}}
-	m.lessons[m.project()], m.page = l, pageLearn
+	l := lesson.New()
+	m.services.Lessons.Put(m.lab.Project(), l)
+	m.tabs.Open(page.Learn)
 	assert.Regexp(t, `(?s)twemproxy.*▶`, m.plain())
 	assert.NotContains(t, m.plain(), "who is up")
-	l.subject.View = "up"
+	l.Subject.View = "up"
 	assert.Regexp(t, `(?s)who is up.*redis-3 +█+ ready`, m.plain())
 	assert.NotContains(t, m.plain(), "▶")
 }
@@ -80,34 +84,26 @@ func TestTheTopologyStaysInPlaceThroughALesson(t *testing.T) {
 		Series: []format.Series{{Value: "state{node=redis-*}", Row: "{node}", Part: "{state}"}}}
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 50}} {
 		m, _ := viewing(t, []format.View{shardViews[0], three}, size[0], size[1])
-		l := &lesson{input: newInput(""), cancel: func() {}}
-		m.lessons[m.project()], m.page = l, pageLearn
+		l := lesson.New()
+		m.services.Lessons.Put(m.lab.Project(), l)
+		m.tabs.Open(page.Learn)
 		places := map[[2]cell.Rect]bool{}
-		for _, l.subject = range []Subject{{}, {View: "work"}, {View: "three", Nodes: []string{"twemproxy"}},
+		for _, l.Subject = range []Subject{{}, {View: "work"}, {View: "three", Nodes: []string{"twemproxy"}},
 			{View: "work", Open: true}} {
 			m.Frame()
-			box, drawn := m.view.Place("twemproxy")
+			box, drawn := m.lab.Graph.Place("twemproxy")
 			require.True(t, drawn)
-			places[[2]cell.Rect{m.graph.Place(), box}] = true
+			places[[2]cell.Rect{m.screen.Moving().Place(), box}] = true
 		}
 		assert.Len(t, places, 1, "at %v", size)
 	}
 }
 
-func TestALessonsFrameDoesNotLayOutTheTopologyAgain(t *testing.T) {
-	m, lab := viewing(t, shardViews, 80, 24)
-	l := &lesson{input: newInput(""), cancel: func() {}, subject: Subject{View: "work"}}
-	m.lessons[m.project()], m.page = l, pageLearn
-	m.take(snapshotMsg{m.watch, lab.Next()})
-	body := m.Frame().All().Sub(0, 1, 80, 22)
-	assert.Zero(t, testing.AllocsPerRun(3, func() { m.labFits(body.W, m.lessonLabRows(body)) }))
-}
-
 func TestAViewGetsTheRoomOfTheEmptyPanelOfEvents(t *testing.T) {
 	m, _ := viewing(t, shardViews, 120, 36)
-	m.events = nil
+	m.lab.Feed.Events = nil
 	assert.Regexp(t, `(?s)who works.*traffic[^\n]*who is up`, m.Frame().Encode(&cell.Palette{Plain: true}))
-	m.happened("info", "something")
+	m.lab.Feed.Report("info", "something")
 	assert.Regexp(t, `(?s)who works.*traffic[^\n]*events`, m.Frame().Encode(&cell.Palette{Plain: true}))
 }
 
@@ -128,11 +124,11 @@ func TestAFaultThatAStepWillHealShowsItsAge(t *testing.T) {
 	s := lab.Next()
 	s.Faults = []telemetry.Fault{{Kind: "kill", Target: "redis-2", Start: start.Add(-2 * time.Second),
 		Expires: new(start.Add(598 * time.Second))}}
-	m.take(snapshotMsg{m.watch, s})
+	m.take(s)
 	assert.Contains(t, m.plain(), "kill redis-2 9m58s left")
 	s.Faults = slices.Clone(s.Faults)
 	s.Faults[0].Backstop = true
-	m.take(snapshotMsg{m.watch, s})
+	m.take(s)
 	assert.Contains(t, m.plain(), "kill redis-2 2s ago")
 }
 
@@ -142,10 +138,10 @@ func BenchmarkViews(b *testing.B) {
 		b.Run(fmt.Sprint("views=", len(views)), func(b *testing.B) {
 			m, lab := viewing(b, views, 180, 50)
 			for range 120 {
-				m.take(snapshotMsg{m.watch, lab.Next()})
+				m.take(lab.Next())
 			}
 			for b.Loop() {
-				m.take(snapshotMsg{m.watch, lab.Next()})
+				m.take(lab.Next())
 				m.View()
 			}
 		})

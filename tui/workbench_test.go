@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/sequence"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/tui/internal/lesson"
 )
 
 func TestASmallTerminalShowsTheEndOfACounterexample(t *testing.T) {
@@ -79,12 +80,12 @@ func TestAWorkbenchDrawsTheClientOnlyOnceItHasSentSomething(t *testing.T) {
 	s := telemetry.Snapshot{Nodes: []telemetry.Node{{Name: "client"}, {Name: "tester"}},
 		Links:   []telemetry.Link{{From: "client", To: "tester", Declared: true}},
 		Traffic: []telemetry.Traffic{{Workload: "tester", Achieved: 1}}}
-	idle := withoutIdleClient(s)
+	idle := lesson.WithoutIdleClient(s)
 	require.Equal(t, s.Nodes[1:], idle.Nodes)
 	require.Empty(t, idle.Links)
 
 	s.Links[0].Observed = true
-	require.Len(t, withoutIdleClient(s).Nodes, 2)
+	require.Len(t, lesson.WithoutIdleClient(s).Nodes, 2)
 }
 
 func TestGoldenFramesOfAWorkbench(t *testing.T) {
@@ -109,7 +110,7 @@ func TestGoldenFramesOfAWorkbench(t *testing.T) {
 		if dir := os.Getenv("DDSCTL_LOOK"); dir != "" {
 			f, err := os.Create(filepath.Join(dir, name+".png"))
 			require.NoError(t, err)
-			require.NoError(t, picture.PNG(f, m.Frame(), m.theme))
+			require.NoError(t, picture.PNG(f, m.Frame(), m.screen.Look.Theme))
 			require.NoError(t, f.Close())
 		}
 	}

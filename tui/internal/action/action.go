@@ -1,0 +1,69 @@
+// Package action describes what a user can do to a lab as typed values, and runs them in the order of their keys.
+//
+// Every action has a command line, which the dashboard shows. A command line from the user or from a lab's files
+// becomes an action in Of, and nothing reads its words after that.
+package action
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"github.com/ddsctl/ddsctl/tui/act"
+	"github.com/ddsctl/ddsctl/tui/internal/port"
+)
+
+// Action is something that the dashboard runs for the user.
+type Action interface {
+	// Command returns the command line that does the same.
+	Command() string
+	// Do runs in the background, and writes its output to out.
+	Do(ctx context.Context, target Target, out io.Writer) error
+}
+
+// Change is an Action that changes the running lab and soon ends. Changes run one after another. All other actions run
+// beside them, because they can take minutes.
+type Change interface {
+	Action
+	// Undo returns the change that reverts this one, or nil if there is none.
+	Undo() Change
+}
+
+// Target is where an action runs.
+type Target struct {
+	Commander port.Commander
+	Project   string
+}
+
+// Plain is a command whose effect the dashboard does not know.
+type Plain struct {
+	act.Act
+
+	// Typed is set for a Line that the user has typed. Unlike those of a lab, it needs no trust.
+	Typed bool
+}
+
+// Do runs the command.
+func (p Plain) Do(ctx context.Context, target Target, out io.Writer) error {
+	if p.Line == "" {
+		return target.Commander.Run(ctx, target.Project, p.Args, out)
+	}
+	if shell, ok := target.Commander.(port.UserShell); ok && p.Typed {
+		return shell.RunTyped(ctx, target.Project, p.Line, out)
+	}
+	if shell, ok := target.Commander.(port.Shell); ok {
+		return shell.Shell(ctx, target.Project, p.Line, out)
+	}
+	return errors.New("there is no shell")
+}
+
+// Opaque is a change of which nothing else is known, such as a request to a node's admin API.
+type Opaque struct {
+	Plain
+
+	// Back reverts the change. It can be nil.
+	Back Change
+}
+
+// Undo returns Back.
+func (o Opaque) Undo() Change { return o.Back }

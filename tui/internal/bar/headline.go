@@ -1,0 +1,131 @@
+package bar
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	drawn "github.com/ddsctl/ddsctl/internal/judge/diagram"
+	"github.com/ddsctl/ddsctl/internal/judge/mark"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/styled"
+)
+
+// headline summarizes the lab: nodes, faults, outcome and traffic. Without words, only symbols say what is counted.
+func (b Bars) headline(words bool) styled.Row {
+	f := b.Lab.Feed
+	if f.Ended() && !f.Session.Replay && !f.Paused() { // the figures of a lab that no longer runs
+		return nil
+	}
+
+	ready, trouble, rest, _ := f.Memory.Summary()
+	var out styled.Row
+	count := func(symbol string, n int, word string, ink cell.Ink) {
+		out = append(out, styled.Bold(fmt.Sprintf("%s %d", symbol, n), ink))
+		if words {
+			out = append(out, styled.Text(" "+word, cell.Dim))
+		}
+	}
+	count(" ●", ready, "up", cell.Good)
+	if trouble > 0 {
+		count("  ✗", trouble, "failed", cell.Bad)
+	}
+	if rest > 0 {
+		count("  ◐", rest, "not ready", cell.Warn)
+	}
+	if n := len(f.Snapshot.Faults); n > 0 {
+		_, noun, _ := strings.Cut(styled.Plural(n, "fault"), " ")
+		count("  ↯", n, noun, cell.Bad)
+	}
+	if b.Status.NoFigures {
+		return out
+	}
+
+	// A narrow header loses its end, so bad news comes first.
+	traffic := f.Snapshot.Traffic
+	rate, failures, healthy := requestPieces(traffic)
+	result := b.outcomePieces()
+	switch {
+	case len(result) == 0:
+		return slices.Concat(out, rate, failures, latencyPieces(traffic))
+	case healthy:
+		return slices.Concat(out, result, rate, failures, latencyPieces(traffic))
+	}
+	return slices.Concat(out, failures, result, rate, latencyPieces(traffic))
+}
+
+func labelled(label, value string, ink cell.Ink) styled.Row {
+	return styled.Row{styled.Text("  "+label+" ", cell.Dim), styled.Bold(value, ink)}
+}
+
+// outcomePieces returns the result of a lab with a queue or a lock. Like a view, it could give an answer away.
+func (b Bars) outcomePieces() (out styled.Row) {
+	if b.Lab.ViewsWithheld() {
+		return nil
+	}
+
+	for _, f := range b.Lab.Feed.Outcome.Figures() {
+		out = append(out, labelled(f.Label, f.Value, styled.OutcomeInk(f))...)
+	}
+	return out
+}
+
+// requestPieces returns the rate and the failures of all workloads together.
+func requestPieces(all []telemetry.Traffic) (rate, failures styled.Row, healthy bool) {
+	if len(all) == 0 {
+		return nil, nil, true
+	}
+
+	var sum telemetry.Traffic
+	var unsent float64
+	var stalled []string
+	for _, t := range all {
+		if drawn.Stalled(t) {
+			stalled = append(stalled, t.Workload)
+		}
+		t = t.Steadied()
+		sum.Achieved += t.Achieved
+		sum.Succeeded += t.Succeeded
+		unsent += mark.Unsent(t) - t.Dropped
+	}
+	rate = styled.Row{styled.Bold("   "+figure.Rate(sum.Achieved), cell.First)}
+
+	if len(stalled) > 0 {
+		who := styled.Text(" for "+strings.Join(stalled, ", "), cell.Bad)
+		return rate, styled.Row{styled.Bold("  no answer", cell.Bad), who}, false
+	}
+
+	share := sum.ErrorRate()
+	failures = labelled("errors", figure.Percent(share), styled.ErrorInk(share))
+	if unsent > sum.Achieved/100 { // these errors are on no link
+		failures = append(failures, styled.Text(" ("+figure.Percent(unsent/sum.Achieved)+" unsent)", cell.Warn))
+	}
+	return rate, failures, share == 0
+}
+
+// latencyPieces returns the p99 of the slowest workload, and the period of the figures.
+func latencyPieces(all []telemetry.Traffic) (out styled.Row) {
+	var p99 float64
+	var period time.Duration
+	for _, t := range all {
+		p99 = max(p99, t.Steadied().Latency.P99)
+		if t.Steady != nil {
+			period = max(period, t.Steady.Period)
+		}
+	}
+
+	if p99 > 0 {
+		text := figure.Seconds(p99)
+		if len(all) > 1 {
+			text = "≤" + text
+		}
+		out = labelled("p99", text, cell.Third)
+	}
+	if period > 0 {
+		out = append(out, styled.Text("  last "+figure.Duration(max(period, time.Second)), cell.Dim))
+	}
+	return out
+}

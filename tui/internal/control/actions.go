@@ -1,0 +1,150 @@
+// Package control changes one lab for the user: it submits actions, remembers what can be undone, and follows the
+// lab's design.
+package control
+
+import (
+	"slices"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/tui/act"
+	"github.com/ddsctl/ddsctl/tui/internal/action"
+	"github.com/ddsctl/ddsctl/tui/internal/feed"
+	"github.com/ddsctl/ddsctl/tui/internal/overlay"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
+)
+
+// Actions are the user's actions on one lab.
+type Actions struct {
+	queue  *action.Queue
+	feed   *feed.Feed
+	screen *screen.Screen
+
+	undo     []*action.Job // those that u undoes, in the order of their keys
+	changed  []*action.Job // the latest changes that have succeeded
+	rates    map[string]float64
+	added    addedReplica
+	switched time.Time // the end of the last switch or edit
+
+	onStart []func(*action.Job)
+	onEnd   []func(*action.Job) tea.Cmd
+}
+
+// NewActions returns the actions on the lab of a feed.
+func NewActions(queue *action.Queue, f *feed.Feed, s *screen.Screen) *Actions {
+	return &Actions{queue: queue, feed: f, screen: s, rates: map[string]float64{}}
+}
+
+// OnStart calls started for each job that begins to run.
+func (a *Actions) OnStart(started func(*action.Job)) { a.onStart = append(a.onStart, started) }
+
+// OnEnd calls ended for each job that has finished.
+func (a *Actions) OnEnd(ended func(*action.Job) tea.Cmd) { a.onEnd = append(a.onEnd, ended) }
+
+// Lines returns the builder of this lab's command lines.
+func (a *Actions) Lines() act.Lab {
+	if a.feed.Session.Named {
+		return act.Lab{Name: a.feed.Session.Project}
+	}
+	return act.Lab{}
+}
+
+// Of returns the action that a command stands for in this lab.
+func (a *Actions) Of(command act.Act) action.Action {
+	return action.Of(command, a.feed.Session.Project)
+}
+
+// Do runs an action, and reports on it in the footer.
+func (a *Actions) Do(todo action.Action) tea.Cmd { return a.Submit(&action.Job{Action: todo}) }
+
+// Report runs a command, and then shows its output in a window.
+func (a *Actions) Report(command act.Act) tea.Cmd {
+	return a.Submit(&action.Job{Action: a.Of(command), Output: action.InWindow})
+}
+
+// Watch submits a job, and shows its output while it runs.
+func (a *Actions) Watch(j *action.Job) tea.Cmd {
+	cmd := a.Submit(j)
+	if a.queue.Last == j {
+		a.ShowOutput(j)
+	}
+	return cmd
+}
+
+// Submit runs a job on the lab, after earlier changes if it is one.
+func (a *Actions) Submit(j *action.Job) tea.Cmd {
+	a.screen.Note = ""
+	if a.queue.Commander == nil {
+		a.screen.Note = "not possible during a replay: " + j.Command()
+		return nil
+	}
+	a.feed.Present()
+	if plain, ok := j.Action.(action.Plain); ok && plain.Terminal {
+		return a.inTerminal(plain.Act)
+	}
+
+	own := j.OnEnd
+	j.Project = a.feed.Session.Project
+	j.OnStart = func() { a.started(j) }
+	j.OnEnd = func() tea.Cmd { return a.ended(j, own) }
+	a.remember(j)
+	return a.queue.Add(j)
+}
+
+// Fail reports an error as if a command had ended with it.
+func (a *Actions) Fail(command string, err error) {
+	failed := action.Plain{Act: act.Act{Line: command}}
+	a.queue.Last = &action.Job{Action: failed, Output: action.Beside, Done: true, Err: err}
+	a.started(a.queue.Last)
+}
+
+// ShowOutput opens a window with the output of a job.
+func (a *Actions) ShowOutput(j *action.Job) { overlay.Output(a.screen, j, a.queue.Stop) }
+
+func (a *Actions) started(j *action.Job) {
+	for _, started := range a.onStart {
+		started(j)
+	}
+}
+
+func (a *Actions) ended(j *action.Job, own func() tea.Cmd) tea.Cmd {
+	if j.Err != nil {
+		a.feed.Report("error", j.Command()+": "+j.Err.Error())
+	} else if j.Changes() {
+		a.changed = append(a.unseen(), j)
+	}
+	if j.Output == action.InWindow && a.screen.Overlay == nil && (j.Err != nil || len(j.Lines) > 1) {
+		a.ShowOutput(j)
+	}
+
+	var cmds []tea.Cmd
+	for _, ended := range a.onEnd {
+		cmds = append(cmds, ended(j))
+	}
+	if own != nil {
+		cmds = append(cmds, own())
+	}
+	return tea.Batch(cmds...)
+}
+
+// Unfinished returns the jobs on this lab that run or wait.
+func (a *Actions) Unfinished() []*action.Job {
+	return slices.DeleteFunc(a.queue.Unfinished(), func(j *action.Job) bool {
+		return j.Project != a.feed.Session.Project
+	})
+}
+
+// seenAfter is the time after which a Snapshot shows what a change has done.
+const seenAfter = 2 * time.Second
+
+// isUnseen reports whether the last Snapshot may be too old to show what a finished job has done.
+func (a *Actions) isUnseen(j *action.Job) bool {
+	return a.feed.Snapshot.Time.Before(j.Ended.Add(seenAfter))
+}
+
+// unseen returns the successful changes that the last Snapshot may not show yet, oldest first.
+func (a *Actions) unseen() []*action.Job {
+	a.changed = slices.DeleteFunc(a.changed, func(j *action.Job) bool { return !a.isUnseen(j) })
+	return a.changed
+}

@@ -1,0 +1,206 @@
+package control
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/internal/trylist"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/action"
+	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/tui/internal/port"
+)
+
+// Design is the variant and the files that a lab runs, and the means to change them.
+type Design struct {
+	trylist.Setup
+
+	ctx      context.Context
+	actions  *Actions
+	home     port.Home
+	controls trylist.Controls // nil for a replay and an attached project
+	earlier  []pastDesign
+
+	unchecked bool // events have happened since the setup was last checked
+	checking  bool
+}
+
+// pastDesign is a name that has been replaced.
+type pastDesign struct {
+	name  string
+	until time.Time
+}
+
+// controlledSource is the Source of a lab whose design can be changed.
+type controlledSource interface {
+	Controls() trylist.Controls
+}
+
+// NewDesign returns the design of a lab. It is empty until Use has found controls.
+func NewDesign(ctx context.Context, a *Actions, home port.Home) *Design {
+	d := &Design{ctx: ctx, actions: a, home: home}
+	a.OnEnd(d.ended)
+	return d
+}
+
+// Use takes the controls of a source, and reports whether it has any.
+func (d *Design) Use(source port.Source) bool {
+	controlled, ok := source.(controlledSource)
+	if ok {
+		d.controls = controlled.Controls()
+		d.Setup = d.controls.Setup()
+	}
+	return ok
+}
+
+// Changeable reports whether the lab has controls. The methods that change the design need them.
+func (d *Design) Changeable() bool { return d.controls != nil }
+
+// Wanted returns the variant that runs once all changes have finished.
+func (d *Design) Wanted() string {
+	for _, j := range slices.Backward(d.actions.Unfinished()) {
+		if r, ok := j.Action.(*action.Redesign); ok {
+			return r.Change.Variant
+		}
+	}
+	return d.Variant
+}
+
+// SwitchCommand returns the command line that switches to a variant.
+func (d *Design) SwitchCommand(variant string) string {
+	return d.controls.Switch(d.Variant, variant).Command
+}
+
+// Switch starts a variant, or the lab without one for "".
+func (d *Design) Switch(variant string) tea.Cmd {
+	if _, known := d.Variants[variant]; variant != "" && !known {
+		names := strings.Join(slices.Sorted(maps.Keys(d.Variants)), ", ")
+		d.actions.screen.Note = "unknown variant " + variant + "; this lab has " + cmp.Or(names, "none")
+		return nil
+	}
+
+	from := d.Wanted()
+	j := d.jobFor(d.controls.Switch(from, variant))
+	isEntry := func(e format.Try) bool { return e.Variant != "" && e.Variant == cmp.Or(variant, from) }
+	if i := slices.IndexFunc(d.Entries, isEntry); i >= 0 {
+		j.Entry = d.Entries[i]
+	}
+	return d.actions.Submit(j)
+}
+
+func (d *Design) jobFor(c trylist.Change) *action.Job {
+	return &action.Job{Action: &action.Redesign{Change: c, Home: d.home}, Output: action.Beside}
+}
+
+// ended continues with the session that a switch or an edit has opened.
+func (d *Design) ended(j *action.Job) tea.Cmd {
+	r, ok := j.Action.(*action.Redesign)
+	if !ok {
+		return nil
+	}
+
+	d.Switched()
+	cmd := d.adopt(r.Reopened)
+	for _, note := range r.Result.Notes {
+		d.actions.feed.Report("info", note)
+	}
+	return cmd
+}
+
+// Switched records that the nodes of another design are on display from now on.
+func (d *Design) Switched() { d.actions.switched = d.actions.screen.Now() }
+
+// adopt continues with a new session of the lab. s can be nil.
+func (d *Design) adopt(s *port.Session) tea.Cmd {
+	if s == nil {
+		return nil
+	}
+	f, before := d.actions.feed, d.Setup
+	if f.Closed() || !d.Use(s.Source) { // the old controls can still repair unreadable files
+		if s.Close != nil {
+			_ = s.Close()
+		}
+		return nil
+	}
+
+	d.announce(before)
+	return f.HandOver(s)
+}
+
+// announce adds events for what has changed since an earlier setup.
+func (d *Design) announce(before trylist.Setup) {
+	now, f := d.Setup, d.actions.feed
+	if f.Snapshot.Concealed {
+		return
+	}
+
+	if before.Variant != now.Variant && before.Variant != "" {
+		f.Report("info", "variant "+before.Variant+" ends")
+	}
+	if before.Variant != now.Variant && now.Variant != "" {
+		f.Report("info", "variant "+now.Variant+" begins")
+	}
+	if before.Copy != now.Copy {
+		f.Report("info", "the lab now runs "+cmp.Or(now.Copy, "its original files"))
+	}
+	if designName(now) != designName(before) {
+		d.earlier = append(d.earlier, pastDesign{designName(before), d.actions.screen.Now()})
+	}
+}
+
+// designName names the variant and the copy that run. It is "" for the original lab.
+func designName(s trylist.Setup) string {
+	if s.Copy == "" {
+		return s.Variant
+	}
+	return strings.TrimPrefix(s.Variant+", copy", ", ")
+}
+
+// Name returns the variant and the copy of the moment on display. It is "" for the original lab, and in an incident.
+func (d *Design) Name() string {
+	f := d.actions.feed
+	if f.Snapshot.Concealed || f.Seen().IsZero() {
+		return ""
+	}
+
+	for _, past := range d.earlier {
+		if f.Paused() && f.Snapshot.Time.Before(past.until) {
+			return past.name
+		}
+	}
+	return designName(d.Setup)
+}
+
+// Follow notices when another command has changed the lab's variant or folder. It looks after events, because each
+// such change replaces containers.
+func (d *Design) Follow(s telemetry.Snapshot) tea.Cmd {
+	f, switched := d.actions.feed, d.actions.switched
+	if s.Time.After(switched) && s.Time.Before(switched.Add(seenAfter)) && !f.Paused() {
+		f.Memory.Forget() // the nodes that only the previous variant had
+	}
+
+	d.unchecked = d.unchecked || len(s.Events) > 0
+	if !d.unchecked || d.checking || d.controls == nil || d.home == nil || d.actions.switching() {
+		return nil
+	}
+	d.unchecked, d.checking = false, true
+
+	controls, project := d.controls, f.Session.Project
+	reopen := func() (*port.Session, error) {
+		if !controls.Outdated(d.ctx) {
+			return nil, nil
+		}
+		return d.home.Open(d.ctx, project)
+	}
+	return async.Run(reopen, func(s *port.Session, _ error) tea.Cmd { // after an error, the next event tries again
+		d.checking = false
+		return d.adopt(s)
+	})
+}

@@ -1,0 +1,124 @@
+package feed
+
+import (
+	"slices"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/history"
+	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/pane"
+)
+
+// settleLength is the number of Snapshots from which the topology of a moment is rebuilt.
+const settleLength = 120
+
+// Paused reports whether the display stays at one moment.
+func (f *Feed) Paused() bool { return f.timeline.paused }
+
+// Recorded reports whether the feed has a whole recording to move through.
+func (f *Feed) Recorded() bool { return f.timeline.replay != nil }
+
+// Pause holds the display at its moment.
+func (f *Feed) Pause() {
+	if len(f.timeline.shown) > 0 {
+		f.timeline.paused, f.Events = true, slices.Clone(f.Events)
+	}
+}
+
+// Toggle pauses the display, or resumes it.
+func (f *Feed) Toggle() tea.Cmd {
+	t := &f.timeline
+	switch {
+	case !t.paused:
+		f.Pause()
+		return nil
+	case t.replay == nil:
+		f.Present()
+		return nil
+	}
+
+	rest := *t.replay
+	rest.Recorded = t.all[len(t.shown):]
+	f.watch.stop()
+	t.paused, f.ended, f.watch = false, false, startWatch(f.ctx, f.Session, rest)
+	return f.watch.next()
+}
+
+// Present returns a live lab to the present, so that the user sees the effect of a command.
+func (f *Feed) Present() {
+	if t := &f.timeline; t.paused && t.replay == nil {
+		f.seek(len(t.all) - 1)
+		t.paused, f.Events, f.Lines = false, t.events, recent.Last(t.lines, keptLines)
+	}
+}
+
+// Step pauses the display at the next (1) or previous (-1) Snapshot.
+func (f *Feed) Step(by int) { f.seek(f.timeline.position() + by) }
+
+// Jump pauses the display at least a distance later (1) or earlier (-1), as far as there are Snapshots.
+func (f *Feed) Jump(by int, distance time.Duration) {
+	t := &f.timeline
+	f.seek(t.next(by, func(i int) bool { return t.all[i].Time.Sub(f.Snapshot.Time)*time.Duration(by) >= distance }))
+}
+
+// SeekFault pauses the display at the next (1) or previous (-1) start or end of a fault, or at a time for which isStop
+// is true. It reports whether there is one.
+func (f *Feed) SeekFault(by int, isStop func(time.Time) bool) bool {
+	t := &f.timeline
+	i := t.next(by, func(i int) bool { return t.faultChanges(i) || isStop(t.all[i].Time) })
+	if i < 0 || i >= len(t.all) {
+		return false
+	}
+
+	f.seek(i)
+	return true
+}
+
+// OnSeek calls jumped whenever the display has jumped to another moment.
+func (f *Feed) OnSeek(jumped func()) { f.readers.seek = append(f.readers.seek, jumped) }
+
+// seek pauses the display at all[at], and builds its Moment from the Snapshots up to there.
+func (f *Feed) seek(at int) {
+	t := &f.timeline
+	if len(t.all) == 0 {
+		return
+	}
+	at = min(max(at, 0), len(t.all)-1)
+	t.paused, t.shown = true, t.all[:at+1]
+
+	f.Snapshot, f.History = t.all[at], history.New()
+	f.Memory.Reset()
+	for i := max(at+1-history.Keep, 0); i <= at; i++ {
+		if t.gapBefore(i) {
+			f.History.Add(telemetry.Snapshot{Time: t.all[i].Time})
+		}
+		f.History.Add(t.all[i])
+		f.Outcome.Add(t.all[i])
+		if len(t.all[i].Nodes) > 0 && at-i < settleLength {
+			f.Memory.Update(t.archive.Whole(t.all[i])[0])
+		}
+	}
+
+	f.rewindLists()
+	for _, jumped := range f.readers.seek {
+		jumped()
+	}
+}
+
+// rewindLists limits the events and the log lines to those up to the moment on display.
+func (f *Feed) rewindLists() {
+	t, now := &f.timeline, f.Snapshot.Time
+	if t.replay != nil {
+		t.events = nil
+		for _, s := range t.shown {
+			f.addEvents(s)
+		}
+	}
+
+	f.Events = slices.DeleteFunc(slices.Clone(t.events), func(e telemetry.Event) bool { return e.Time.After(now) })
+	lines := slices.DeleteFunc(slices.Clone(t.lines), func(l pane.LogLine) bool { return l.Time.After(now) })
+	f.Lines = recent.Last(lines, keptLines)
+}

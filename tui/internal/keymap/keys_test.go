@@ -1,0 +1,19 @@
+package keymap
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestEveryListedKeyIsExplainedOnce(t *testing.T) {
+	var seen []string
+	for _, group := range Groups() {
+		for _, key := range group.Keys {
+			require.NotEmpty(t, key.Help, key.Label)
+			require.NotContains(t, seen, key.Label)
+			seen = append(seen, key.Label)
+		}
+	}
+	require.Contains(t, seen, "?")
+}

@@ -1,0 +1,32 @@
+package keymap
+
+// Need is a set of conditions under which a key applies.
+type Need uint8
+
+// Nothing is the need of a key that always applies.
+const Nothing Need = 0
+
+// What a key can need.
+const (
+	// Live needs a running lab that takes commands, and its present on display.
+	Live Need = 1 << iota
+	// Design needs a lab whose design the user may see and change.
+	Design
+	// Catalogue needs the freedom to choose another lab.
+	Catalogue
+	// Lab needs any lab on display, also a recorded one.
+	Lab
+)
+
+// Mode says why each need is not met at the moment. A need that is met has no entry, or "".
+type Mode map[Need]string
+
+// Refusal returns why a key with some needs does not apply, or "" if it does.
+func (m Mode) Refusal(needs Need) string {
+	for _, need := range []Need{Live, Design, Catalogue, Lab} {
+		if needs&need != 0 && m[need] != "" {
+			return m[need]
+		}
+	}
+	return ""
+}

@@ -1,0 +1,49 @@
+package lab
+
+import "github.com/ddsctl/ddsctl/tui/internal/keymap"
+
+// InThePast is the reason why nothing can be changed while the display is paused.
+const InThePast = "this is the past, so nothing was changed: space returns to the live lab"
+
+// Mode returns which keys apply to the lab at the moment.
+func (l *Lab) Mode() keymap.Mode {
+	mode := keymap.Mode{keymap.Live: l.whyNotLive(), keymap.Design: l.WhyNoDesign()}
+	switch {
+	case l.services.Home == nil:
+		mode[keymap.Catalogue] = "cannot switch labs during a replay"
+	case l.services.Lessons.Course != nil:
+		mode[keymap.Catalogue] = "the lesson chooses the lab: press 9 to return to it"
+	}
+	return mode
+}
+
+func (l *Lab) whyNotLive() string {
+	switch {
+	case len(l.Recorded.Steps) > 0:
+		return "this is a replay of a recording: that key needs a live lab"
+	case l.Feed.Paused() && l.services.Queue.Commander != nil:
+		return InThePast
+	}
+	return ""
+}
+
+// WhyNoDesign returns why the design of the lab cannot be seen or changed, or "" if it can.
+func (l *Lab) WhyNoDesign() string {
+	switch {
+	case l.Feed.Session.Replay || l.Feed.Ended():
+		return "this needs a live lab"
+	case l.Feed.Snapshot.Concealed:
+		return "not available during an incident"
+	case l.services.Lessons.Course != nil || l.ViewsWithheld():
+		return "not available during a lesson: 9 returns to it"
+	case !l.Design.Changeable():
+		return "this needs a lab that ddsctl has started, and its files"
+	}
+	return ""
+}
+
+// ViewsWithheld reports whether a view could give away the cause of an incident, or the answer to an open question.
+func (l *Lab) ViewsWithheld() bool {
+	playing := l.Lesson()
+	return l.Feed.Snapshot.FiguresOnly || (playing.Running() && playing.Subject.Open)
+}

@@ -1,0 +1,84 @@
+package lab
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/internal/judge/moment"
+	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/tui/internal/archive"
+	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
+)
+
+// Views are the pictures of the lab's mechanism.
+type Views struct {
+	All    []*mechanism.View
+	Chosen int // on the first page; len(All) means none
+}
+
+func newViews(declared []format.View, requests *archive.Archive) (v Views) {
+	for _, d := range declared {
+		view := mechanism.New(d)
+		view.Archive = requests
+		v.All = append(v.All, view)
+	}
+	return v
+}
+
+// Next chooses the next view, and none after the last one.
+func (v *Views) Next() { v.Chosen = (v.Chosen + 1) % (len(v.All) + 1) }
+
+// Index returns the position of a view, or -1 if there is none with that name.
+func (v *Views) Index(name string) int {
+	return slices.IndexFunc(v.All, func(view *mechanism.View) bool { return view.Name == name })
+}
+
+// Pictures draws up to count views, starting with the first-th. They show nothing from before since.
+func (l *Lab) Pictures(first, count int, since time.Time) (pictures []mechanism.Picture) {
+	all := l.Views.All
+	if first >= len(all) || l.ViewsWithheld() || len(l.Feed.Shown()) == 0 {
+		return nil
+	}
+
+	for i := range min(len(all), count) {
+		pictures = append(pictures, all[(first+i)%len(all)].Since(l.Feed.Shown(), since))
+	}
+	return pictures
+}
+
+// ViewRows returns the rows that the tallest view needs with its title, or 0 if the lab has no views.
+func (l *Lab) ViewRows() (rows int) {
+	for _, v := range l.Views.All {
+		rows = max(rows, v.Needs(l.Feed.Shown())+1)
+	}
+	return rows
+}
+
+// Card completes a card without bars with the step's view at its moment. It returns nil if there is no such view.
+func (l *Lab) Card(result *card.Card, found *moment.Found) *card.Card {
+	if result == nil || result.HasBars() {
+		return result
+	}
+	at := l.stepView()
+	if at < 0 || found == nil {
+		return nil
+	}
+
+	view := mechanism.New(l.Views.All[at].View) // the live one goes on changing
+	view.Archive = l.Views.All[at].Archive
+	held := view.Held(period.Until(l.Feed.All(), found.At), *found)
+	return &card.Card{Title: held.Title, View: held.DrawTrimmed, Answer: result.Answer, Sentence: result.Sentence}
+}
+
+// stepView returns the position of the view that the step of the recording or of the lesson names, or -1.
+func (l *Lab) stepView() int {
+	if step := l.Recorded.Current(); step != nil {
+		return l.Views.Index(step.View)
+	}
+	if playing := l.Lesson(); playing != nil {
+		return l.Views.Index(playing.Subject.View)
+	}
+	return -1
+}

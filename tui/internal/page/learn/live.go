@@ -1,0 +1,237 @@
+package learn
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/lesson"
+	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
+	"github.com/ddsctl/ddsctl/tui/internal/panel"
+	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
+	"github.com/ddsctl/ddsctl/tui/internal/styled"
+	"github.com/ddsctl/ddsctl/tui/pane"
+)
+
+// Sizes for the live lab on the page.
+const (
+	minChartBeside = 110
+	minChartHeight = 7
+	minGraphRows   = 3 // for a topology with boxes
+	borrowedRows   = 1 // that the text gives up so that the topology stays above a step's view
+)
+
+func (p *learn) showsLab() bool { return p.Screen.Height >= screen.LiveHeight }
+
+// labBeside reports whether the lab is next to the lesson, and not above it. It only moves there if the topology loses
+// no names or figures.
+func (p *learn) labBeside() bool {
+	columns, _ := p.Lab.Graph.Wishes()
+	return p.Screen.Wide() && p.Screen.Width > screen.TextWidth+columns
+}
+
+// data leaves out the project, so that no panel advises to restore containers that the lesson is recreating.
+func (p *learn) data() pane.Data {
+	d := p.Lab.Data()
+	d.Snapshot.Project = ""
+	return d
+}
+
+// stepPicture returns the view that a lesson's step names, or else the lab's first one.
+func (p *learn) stepPicture(l *lesson.Lesson) (picture mechanism.Picture, named, ok bool) {
+	if l == nil {
+		return picture, false, false
+	}
+	begun := p.step().Begun
+	if begun.After(p.Lab.Feed.Snapshot.Time) {
+		begun = time.Time{}
+	}
+
+	i := p.Lab.Views.Index(l.Subject.View)
+	if pictures := p.Lab.Pictures(max(i, 0), 1, begun); len(pictures) > 0 {
+		return pictures[0], i >= 0, true
+	}
+	return picture, false, false
+}
+
+// isStarting reports whether a lesson is busy with something that drawProgress can show.
+func isStarting(l *lesson.Lesson) bool {
+	return l != nil && l.Prompt == "" && (len(l.Finished) > 0 || l.Activity() != "")
+}
+
+// drawLive draws the lab of a lesson, and the chart of a prediction. It returns the region for the lesson.
+func (p *learn) drawLive(r cell.Region, l *lesson.Lesson) cell.Region {
+	if !p.showsLab() || (p.Lab.Absent && !isStarting(l)) {
+		return r
+	}
+	if p.labBeside() {
+		p.drawLiveBeside(r.Sub(screen.TextWidth+1, 0, r.W-screen.TextWidth-1, r.H), l)
+		return r.Sub(0, 0, screen.TextWidth, r.H)
+	}
+
+	height := p.drawLiveAbove(r, l)
+	return r.Sub(0, height, r.W, r.H-height)
+}
+
+// drawLiveBeside draws the topology, the view and a chart in a column.
+func (p *learn) drawLiveBeside(r cell.Region, l *lesson.Lesson) {
+	if p.Lab.Absent {
+		drawProgress(r, l)
+		return
+	}
+
+	picture, _, viewed := p.stepPicture(l)
+	viewRows := min(p.Lab.ViewRows(), r.H/3)
+	upper := (r.H - viewRows) * 3 / 5
+	p.drawLab(r.Sub(0, 0, r.W, upper))
+	if viewed {
+		panel.DrawView(r.Sub(0, upper, r.W, viewRows), picture)
+	}
+
+	lower := r.Sub(0, upper+viewRows, r.W, r.H-upper-viewRows)
+	if l != nil && l.Measured.Begun {
+		p.drawMeasurement(lower, &l.Measured)
+		return
+	}
+	if p.step().Subject.Measurable {
+		return
+	}
+	title, _ := panel.TrafficTitle(p.Lab, "")
+	styled.Rule(lower, title, "", cell.Dim)
+	pane.Traffic(lower.Sub(0, 1, lower.W, lower.H-1), p.data(), p.Lab.Workload.Name)
+}
+
+// lessonLabRows returns the rows for the topology and the faults above a lesson, or 0 if the whole topology does not
+// fit. They are the same for all steps, whatever view they show, so that no box moves.
+func (p *learn) lessonLabRows(r cell.Region) int {
+	reserve := p.Lab.ViewRows()
+	if reserve == 0 {
+		return 0
+	}
+	if r.W >= minChartBeside {
+		reserve = max(reserve, minChartHeight)
+	}
+
+	const faults = 1
+	most := r.H * 2 / 5
+	for rows := min(max(r.H/2-reserve, minGraphRows+faults), most); rows <= most; rows++ {
+		if p.whole.Fits(r.W, rows-faults) {
+			return rows
+		}
+	}
+	return 0
+}
+
+// drawLiveAbove draws as much of the topology, the view and a chart as fits above a lesson, and returns its height.
+// What the step points to comes first.
+func (p *learn) drawLiveAbove(r cell.Region, l *lesson.Lesson) int {
+	live := r.Sub(0, 0, r.W, r.H*2/5)
+	picture, named, viewed := p.stepPicture(l)
+	charted := l != nil && l.Measured.Begun
+	most := live.H
+	if named || p.Screen.Height >= screen.TabsHeight { // the text can give up some rows
+		most = r.H / 2
+	}
+	borrowed := 0
+	if named {
+		borrowed = borrowedRows
+	}
+	labRows, viewRows := p.lessonLabRows(r), min(picture.Rows+1, r.H/2-1)
+	if charted && r.W >= minChartBeside {
+		viewRows = max(viewRows, minChartHeight)
+	}
+
+	left := r.W * 3 / 5
+	drawView := func(r cell.Region) {
+		switch {
+		case charted && r.W >= minChartBeside:
+			p.drawMeasurement(r.Sub(left, 0, r.W-left, r.H), &l.Measured)
+			r = r.Sub(0, 0, left-1, r.H)
+		case charted:
+			picture.Aside = summary(&l.Measured)
+		}
+		panel.DrawView(r, picture)
+	}
+
+	switch {
+	case p.Lab.Absent:
+		drawProgress(live, l)
+	case viewed && (named || !charted) && labRows > 0 && labRows+viewRows <= most+borrowed:
+		viewRows = max(viewRows, most-labRows)
+		p.drawLab(r.Sub(0, 0, r.W, labRows))
+		drawView(r.Sub(0, labRows, r.W, viewRows))
+		return labRows + viewRows
+	case labRows > 0 && !named && !charted:
+		p.drawLab(r.Sub(0, 0, r.W, labRows))
+		return labRows
+	case viewed && (named || !charted) && p.labFits(r.W, most-viewRows):
+		p.drawLab(r.Sub(0, 0, r.W, most-viewRows))
+		drawView(r.Sub(0, most-viewRows, r.W, viewRows))
+		return most
+	case viewed && !charted && r.W >= minChartBeside && p.labFits(r.W-panel.MinViewWidth-1, live.H):
+		p.drawLab(live.Sub(0, 0, r.W-panel.MinViewWidth-1, live.H))
+		drawView(live.Sub(r.W-panel.MinViewWidth, 0, panel.MinViewWidth, live.H))
+	case named:
+		drawView(r.Sub(0, 0, r.W, viewRows))
+		pane.Faults(r.Sub(0, viewRows, r.W, 1), p.data())
+		return viewRows + 1
+	case charted && r.W >= minChartBeside:
+		p.drawLab(live.Sub(0, 0, left-1, live.H))
+		p.drawMeasurement(live.Sub(left, 0, live.W-left, live.H), &l.Measured)
+	case charted:
+		p.drawMeasurement(live, &l.Measured)
+	default:
+		p.drawLab(live)
+	}
+	return live.H
+}
+
+// drawLabWithView draws the topology and, if that leaves room, the lab's view beside or below it.
+func (p *learn) drawLabWithView(r cell.Region, l *lesson.Lesson) {
+	picture, _, viewed := p.stepPicture(l)
+	switch rows := picture.Rows + 1; {
+	case viewed && p.labFits(r.W, r.H-rows):
+		p.drawLab(r.Sub(0, 0, r.W, r.H-rows))
+		panel.DrawView(r.Sub(0, r.H-rows, r.W, rows), picture)
+	case viewed && p.labFits(r.W-panel.MinViewWidth-1, r.H):
+		p.drawLab(r.Sub(0, 0, r.W-panel.MinViewWidth-1, r.H))
+		panel.DrawView(r.Sub(r.W-panel.MinViewWidth, 0, panel.MinViewWidth, r.H), picture)
+	default:
+		p.drawLab(r)
+	}
+}
+
+// labFits reports whether drawLab can show the topology in a size.
+func (p *learn) labFits(width, height int) bool { return p.Lab.Graph.Fits(width, height-1) }
+
+// drawProgress draws what has happened so far while a lesson's lab starts.
+func drawProgress(r cell.Region, l *lesson.Lesson) {
+	styled.Rule(r, "progress", "", cell.Dim)
+	for y, line := range recent.Last(l.Finished, r.H-1) {
+		r.Text(1, y+1, line, cell.In(cell.Dim), r.W-2)
+	}
+}
+
+// drawLab draws the topology above a line with the faults or, if it does not fit, a table of the nodes.
+func (p *learn) drawLab(r cell.Region) {
+	d := p.data()
+	graph := r.Sub(0, 0, r.W, r.H-1)
+	note := p.whyNoFigures()
+	bare := note != ""
+	if bare || len(d.Snapshot.Nodes) == 0 || p.Lab.Graph.Fits(graph.W, graph.H) {
+		panel.Graph{Env: p.Env, Bare: bare}.Draw(graph)
+	} else {
+		isClient := func(n telemetry.Node) bool { return n.Role == engine.HelperClient } // it is in the header
+		nodes := slices.DeleteFunc(p.nodes.Shown(), isClient)
+		pane.Nodes(graph, d, nodes, "", &pane.Scroll{})
+	}
+
+	if bare {
+		r.Text(1, r.H-1, note, cell.In(cell.Faint), r.W-2)
+		return
+	}
+	pane.Faults(r.Sub(0, r.H-1, r.W, 1), d)
+}

@@ -1,0 +1,189 @@
+package learn
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/tui/internal/lesson"
+	"github.com/ddsctl/ddsctl/tui/internal/page"
+)
+
+// prompt is the line of a running lesson. Everything that is typed goes there, so that no answer or command can act on
+// the lab, or cost points, before Enter.
+type prompt struct {
+	*learn
+
+	lesson *lesson.Lesson
+}
+
+func (p prompt) Type(msg tea.Msg) tea.Cmd {
+	l, line := p.lesson, &p.lesson.Line
+	if paste, ok := msg.(tea.PasteMsg); ok {
+		return line.Paste(paste.Content)
+	}
+
+	line.Choices = nil
+	browsing := line.Input.Value() != "" // at an empty prompt, the arrows scroll
+	switch k, _ := msg.(tea.KeyPressMsg); k.String() {
+	case "tab":
+		return line.Complete(p.completer())
+	case "ctrl+p":
+		line.Recall(1)
+	case "ctrl+n":
+		line.Recall(-1)
+	case "enter", "ctrl+j":
+		p.submit()
+	case "up":
+		if !browsing || (!line.Recall(1) && !line.Recalled()) {
+			l.Text.Move(-1)
+		}
+	case "down":
+		if !browsing || !line.Recall(-1) {
+			l.Text.Move(1)
+		}
+	case "pgup":
+		l.Text.Page(-1)
+	case "pgdown":
+		l.Text.Page(1)
+	case "esc":
+		if !browsing && !p.Lab.Absent {
+			p.Tabs.Open(page.Overview)
+		}
+		line.Clear()
+	case "space":
+		if p.holdHint() == "" {
+			return line.Type(msg)
+		}
+		p.switchHold()
+	default:
+		return line.Type(msg)
+	}
+	return nil
+}
+
+// completer returns a function that completes ddsctl commands on any goroutine.
+func (p prompt) completer() func(args []string) []string {
+	commander, ctx, project := p.Queue.Commander, p.Context, p.Lab.Project()
+	return func(args []string) []string {
+		if commander == nil {
+			return nil
+		}
+		return commander.Complete(ctx, project, args)
+	}
+}
+
+// submit passes the typed line to the lesson. An empty line first shows the text that the learner has not seen yet.
+func (p prompt) submit() {
+	l := p.lesson
+	switch line := strings.TrimSpace(l.Line.Input.Value()); {
+	case line == "" && l.Text.Unread() > 0:
+		l.Reading = l.Reading || p.needsWholePage()
+		l.Text.Page(1)
+	case l.Prompt != "", lesson.IsCommandLine(line): // a key or a number must wait for the question that it answers
+		l.Enter(p.Lab.Feed)
+	case line == "q":
+		l.Cancel()
+	}
+}
+
+// needsWholePage reports whether the rest of a step's text is more than the next page below the lab can show.
+func (p prompt) needsWholePage() bool {
+	l := p.lesson
+	isStep := l.Title != "" && l.Workbench == nil && !l.OnCall
+	return isStep && l.Prompt != "" && !p.labBeside() && l.Text.Unread() >= p.rows
+}
+
+func (p prompt) Interrupt() bool {
+	if !p.lesson.Interruptible() {
+		return false
+	}
+	p.lesson.Interrupt()
+	return true
+}
+
+// switchHold goes from the result card to the live lab, or back. It first uncovers what the text has replaced.
+func (p prompt) switchHold() {
+	l := p.lesson
+	if l.Reading {
+		l.Reading = false
+		return
+	}
+	l.Watching = !l.Watching
+	p.Lab.Feed.Present()
+}
+
+// holdHint returns what the space bar does at the empty prompt of a lesson, or "" if it types a space.
+func (p prompt) holdHint() string {
+	switch l := p.lesson; {
+	case l.Line.Input.Value() != "":
+		return ""
+	case l.Reading && p.resultCard() == nil:
+		return "space: the lab"
+	case l.Result == nil:
+		return ""
+	case l.Reading || l.Watching:
+		return "space: the result"
+	}
+	return "space: live"
+}
+
+// busy returns what the lesson is doing while it has no prompt.
+func (p prompt) busy() string {
+	return string(p.Screen.Spinner()) + " " + cmp.Or(p.lesson.Activity(), "working")
+}
+
+func (p prompt) drawLine(r cell.Region) {
+	say := func(text string, ink cell.Ink) { r.Text(1, 0, text, cell.In(ink).With(cell.Bold), r.W-2) }
+	switch l := p.lesson; {
+	case l.Over && l.Err != nil && !errors.Is(l.Err, context.Canceled):
+		say(l.Err.Error()+"   enter: try again", cell.Bad)
+	case l.Over:
+		say("the lesson has ended   enter: continue it", cell.Accent)
+	case l.Prompt == "" && l.Line.Input.Value() == "":
+		say(p.busy(), cell.Warn)
+	default:
+		p.Screen.DrawInput(r, " ▸ ", &l.Line.Input)
+	}
+}
+
+// DrawFooter draws what the learner can do, in place of the keys of the footer.
+func (p prompt) DrawFooter(r cell.Region) {
+	l := p.lesson
+	words := l.Prompt
+	switch {
+	case len(l.Line.Choices) > 0:
+		words = strings.Join(l.Line.Choices, "  ")
+	case len(l.Line.Pasted) > 0:
+		words = fmt.Sprintf("Enter: run the %d pasted lines one by one, esc: drop them", len(l.Line.Pasted)+1)
+	case l.Text.Unread() > 0 && l.Line.Input.Value() == "":
+		words = "↓ Enter: read on"
+	case words == "" && l.Line.Input.Value() != "":
+		words = p.busy()
+	case words == "" && l.Interruptible():
+		words = "Ctrl-C: stop the command"
+	case words == "":
+		words = "Ctrl-C: stop"
+	}
+	used := r.Text(1, 0, words, cell.In(cell.Accent).With(cell.Bold).On(cell.Banner), r.W-2)
+
+	hints := []string{"↑↓ scroll   esc dashboard", "esc dashboard"}
+	if len(l.Line.History) > 0 {
+		hints = slices.Insert(hints, 0, "^P history   ↑↓ scroll   esc dashboard", "^P history")
+	}
+	if space := p.holdHint(); space != "" {
+		hints = []string{space + "   " + hints[0], space + "   esc dashboard", space}
+	}
+	for _, keys := range hints {
+		if used+cell.Width(keys)+4 <= r.W && !p.Lab.Absent {
+			r.Right(r.W-1, 0, keys, cell.In(cell.Dim).On(cell.Banner), r.W)
+			return
+		}
+	}
+}

@@ -1,0 +1,91 @@
+package overview
+
+import (
+	"cmp"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/tui/internal/action"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
+	"github.com/ddsctl/ddsctl/tui/internal/styled"
+)
+
+const (
+	minTryHeight  = 16 // of the terminal
+	minResultRows = 4
+	entryWidth    = 26 // the longest label with its cursor and its symbol
+)
+
+// draw draws the panel at the bottom of a region, and returns the rest.
+func (t *tryList) draw(r cell.Region) cell.Region {
+	entries := t.entries()
+	if !t.open() && (len(entries) == 0 || t.Screen.Height < screen.LiveHeight) {
+		return r
+	}
+
+	const frame = 2
+	t.columns = max((r.W-frame)/entryWidth, 1)
+	listRows := (len(entries) + t.columns - 1) / t.columns
+	var text panelText
+	textRows := 0
+	if t.open() {
+		textRows = max(minResultRows, r.H/6)
+		text = t.panelText(r.W-2*frame, textRows)
+		if t.shown != nil && t.shown.Err != nil { // the reason matters more than the picture
+			textRows = max(textRows, min(len(text.rows), r.H/3))
+		}
+	}
+
+	height := min(frame+listRows+textRows, r.H)
+	area := r.Sub(0, r.H-height, r.W, height)
+	box := area.Panel("", "", t.choosing())
+	title := cmp.Or(text.title, styled.Bold(t.Lab.Design.About, cell.Title))
+	area.Text(1, 0, " "+title.Text+" ", title.Style(), area.W-frame)
+	for i, e := range entries {
+		t.drawButton(box.Sub(i/listRows*entryWidth, i%listRows, min(entryWidth, box.W), 1), i, e)
+	}
+	for y, row := range text.rows[:min(len(text.rows), textRows)] {
+		row.Draw(box.Sub(1, listRows+y, box.W-frame, 1))
+	}
+
+	edge, used := area.Sub(1, height-1, area.W-frame, 1), 0
+	if more := text.omitted + max(len(text.rows)-textRows, 0); more > 0 {
+		used = edge.Right(edge.W, 0, " o: "+styled.Plural(more, "more line")+" ", cell.In(cell.Accent), edge.W)
+	}
+	if text.note != "" {
+		edge.Text(0, 0, " "+text.note+" ", cell.In(cell.Warn), edge.W-used)
+	}
+	return r.Sub(0, 0, r.W, r.H-height)
+}
+
+// drawButton draws an entry as a button. A switch shows whether it is on.
+func (t *tryList) drawButton(r cell.Region, i int, e format.Try) {
+	symbol, ink := '$', cell.Dim
+	switch {
+	case slices.ContainsFunc(t.Queue.Running(), func(j *action.Job) bool { return j.Entry.Label == e.Label }):
+		symbol, ink = t.Screen.Spinner(), cell.Accent
+	case t.Lab.Feed.Paused() && t.isSwitch(e): // its state is only known for the present
+		symbol = '·'
+	case t.isOn(e):
+		symbol, ink = '●', cell.Warn
+	case t.isSwitch(e):
+		symbol = '○'
+	}
+
+	paper, label := cell.Plain, cell.In(cell.Accent)
+	if t.choosing() && i == t.at {
+		paper, label = cell.Chosen, cell.In(cell.Title).With(cell.Bold)
+		r.Fill(0, 0, r.W, 1, paper)
+		r.Set(0, 0, '▸', cell.In(cell.Focus).On(paper))
+	}
+	r.Set(1, 0, symbol, cell.In(ink).On(paper))
+	r.Text(3, 0, e.Label, label.On(paper), r.W-4)
+
+	t.Screen.OnMouse(r, func(int, int) tea.Cmd {
+		t.focused, t.early, t.at = true, false, i
+		return t.run(e)
+	}, nil)
+}

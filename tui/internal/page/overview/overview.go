@@ -1,0 +1,169 @@
+// Package overview is the first page: the board with the topology, and the lab's try list below it.
+package overview
+
+import (
+	"slices"
+	"strconv"
+
+	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/tui/internal/action"
+	"github.com/ddsctl/ddsctl/tui/internal/keymap"
+	"github.com/ddsctl/ddsctl/tui/internal/page"
+	"github.com/ddsctl/ddsctl/tui/internal/panel"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
+)
+
+type overview struct {
+	page.Env
+
+	board *panel.Board
+	try   *tryList
+}
+
+// New returns the page.
+func New(env page.Env) page.Page {
+	p := &overview{Env: env, board: panel.NewBoard(env), try: &tryList{Env: env}}
+	env.Lab.Actions.OnStart(p.started)
+	return p
+}
+
+func (p *overview) started(j *action.Job) {
+	p.board.Detail = p.board.Detail && !j.Redesigns()
+	p.try.started(j)
+}
+
+func (p *overview) Open(from string, _ page.Mark) {
+	p.board.Open(from, page.Overview)
+	p.try.early = false
+}
+
+func (p *overview) Duplicate() func(page.Page) {
+	table, detail, filter, order := p.board.Table, p.board.Detail, p.board.Filter, p.board.Order
+	return func(other page.Page) {
+		b := other.(*overview).board
+		b.Table, b.Detail, b.Filter, b.Order = table, detail, filter, order
+	}
+}
+
+func (p *overview) Follow() tea.Cmd { return p.try.runEarly(p.choosing()) }
+
+func (p *overview) Marked() page.Mark {
+	marked := p.board.Marked()
+	ask := marked.AskForNode
+	marked.AskForNode = func() {
+		p.try.focused = false // so that the arrow keys select one
+		ask()
+	}
+	return marked
+}
+
+// hasList reports whether the page has a place for the try list.
+func (p *overview) hasList() bool { return !p.board.Detail && p.Screen.Height >= minTryHeight }
+
+// choosing reports whether the arrow keys and enter belong to the list.
+func (p *overview) choosing() bool { return p.hasList() && p.try.choosing() }
+
+// listOpen reports whether the list has rows for a description or a result.
+func (p *overview) listOpen() bool { return p.hasList() && p.try.open() }
+
+// enterFocuses reports whether enter goes to the list, because it has no node to open.
+func (p *overview) enterFocuses() bool {
+	return p.hasList() && p.Lab.Graph.Selected() == "" && len(p.try.entries()) > 0
+}
+
+func (p *overview) Draw(r cell.Region) {
+	switch result := p.Lab.Recorded.Result; {
+	case p.board.Detail:
+		p.board.DrawDetail(r)
+	case result != nil:
+		result.Draw(r)
+	default:
+		rest := r
+		if p.hasList() {
+			rest = p.try.draw(r)
+		}
+		p.board.Unfocused = p.choosing()
+		p.board.Arrange(rest, rest.H < r.H)
+	}
+}
+
+func (p *overview) Shortcuts() []keymap.Binding {
+	tooShort := "the try list needs a terminal with " + strconv.Itoa(minTryHeight) + " rows"
+	focus := keymap.On(keymap.Try, p.focusList).
+		If(len(p.Lab.Design.Entries) > 0).Or("this lab has no try list: add try to its lab.yaml").
+		If(p.Screen.Height >= minTryHeight).Or(tooShort)
+	return []keymap.Binding{focus}
+}
+
+func (p *overview) focusList() {
+	p.Tabs.Open(page.Overview)
+	p.board.Detail, p.try.focused, p.try.shown = false, true, nil
+}
+
+func (p *overview) Keys() []keymap.Binding {
+	var list []keymap.Binding
+	if p.listOpen() {
+		list = p.try.keys()
+	}
+
+	b, graph := p.board, p.Lab.Graph
+	return slices.Concat(list,
+		[]keymap.Binding{
+			keymap.On(keymap.Enter, p.focusList).If(p.enterFocuses()),
+			keymap.On(keymap.Table, func() { b.Table = !b.Table }),
+			keymap.On(keymap.View, p.Lab.Views.Next),
+		},
+		b.Keys(b.NextByName), b.Graph().Keys(), p.Motions(p.move),
+		[]keymap.Binding{keymap.On(keymap.Back, func() { graph.Select("") }).If(graph.Selected() != "")})
+}
+
+func (p *overview) move(m keymap.Motion) {
+	const farthest = 40
+	if p.board.Detail || !p.board.HasGraph() {
+		p.board.Move(m.By())
+		return
+	}
+
+	for range min(m.Rows, farthest) {
+		p.Lab.Graph.Move(m.Direction)
+	}
+}
+
+func (p *overview) Status() page.Status {
+	status := page.Status{
+		Hints:       p.hints(),
+		Filter:      p.board.Filter,
+		NoTabs:      p.listOpen() && p.Screen.Height < screen.TabsHeight,
+		Card:        p.Lab.Recorded.Result != nil && !p.board.Detail,
+		ShowsOutput: p.hasList(),
+		Framed:      p.Screen.Tier() == screen.Graph,
+	}
+	if p.hasList() {
+		status.Job = p.try.shown
+	}
+	if p.choosing() && !p.Lab.Feed.Paused() {
+		status.Hints, status.Modal = p.try.hints(), true
+	}
+	return status
+}
+
+func (p *overview) hints() (hints []keymap.Hint) {
+	add := func(key *keymap.Key, word string, condition bool) {
+		if condition {
+			hints = append(hints, key.As(word))
+		}
+	}
+	hasEntries, hasDesign := p.hasList() && len(p.try.entries()) > 0, p.hasList() && p.Lab.WhyNoDesign() == ""
+
+	add(keymap.Enter, "try", p.enterFocuses())
+	add(keymap.Try, "try", hasEntries && !p.enterFocuses())
+	add(keymap.Enter, "details", hasEntries && !p.enterFocuses() && !p.listOpen()) // no frame may say so
+	add(keymap.Back, "close", p.listOpen())
+	hints = append(hints, keymap.Kill.As("kill"), keymap.Faults.As("faults"), keymap.Undo.As("undo"))
+	add(keymap.Edit, "edit", hasDesign)
+	add(keymap.Code, "code", hasDesign && p.Lab.Design.Code != "")
+	return append(hints, keymap.Faster.As("traffic"), keymap.Shell.As("shell"), keymap.Logs.As("logs"),
+		keymap.Filter.As("filter"))
+}

@@ -1,0 +1,101 @@
+package overview
+
+import (
+	"slices"
+
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/tui/internal/action"
+	"github.com/ddsctl/ddsctl/tui/internal/control"
+	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/styled"
+)
+
+// panelText is what the open panel shows besides the list.
+type panelText struct {
+	title   styled.Piece
+	rows    []styled.Row
+	omitted int    // lines that are not in rows
+	note    string // for the bottom edge
+}
+
+// panelText describes the last action, or else the entry under the cursor.
+func (t *tryList) panelText(width, height int) panelText {
+	j := t.shown
+	if j == nil {
+		rows := t.preview(t.current(), width)
+		if len(rows) < height {
+			rows = slices.Insert(rows, 0, nil)
+		}
+		return panelText{rows: rows[:min(len(rows), height)]}
+	}
+
+	text := panelText{title: styled.Text("✓ "+j.Command(), cell.Good)}
+	result := j.Result()
+	var notes []styled.Row
+	if all := result.Notes; len(all) > 0 {
+		text.note = all[len(all)-1]
+		notes = styled.Wrapped(cell.Warn, width, all[:len(all)-1]...)
+	}
+
+	switch {
+	case !j.Done:
+		text.title = styled.Text(string(t.Screen.Spinner())+" "+j.Command(), cell.Accent)
+		progress := slices.Concat([]string{j.Entry.About}, recent.Last(j.Lines, height), []string{j.Status})
+		text.rows = recent.Last(styled.Wrapped(cell.Dim, width, progress...), height)
+		if j.Redesigns() {
+			text.note = "switching: the figures are disturbed while nodes restart"
+		}
+	case j.Err != nil:
+		text.title = styled.Text("✗ "+j.Command(), cell.Bad)
+		if !j.Redesigns() {
+			text.rows = styled.Wrapped(cell.Plain, width, recent.Last(j.Lines, height)...)
+			text.omitted = max(len(j.Lines)-height, 0)
+		}
+		text.rows = slices.Concat(text.rows, styled.Wrapped(cell.Bad, width, action.ErrorLines(j.Err)...), notes)
+	case j.Redesigns():
+		text.rows = append([]styled.Row{t.comparison(j, width)}, notes...)
+		if t.failureIsOver() && j.Undoable() { // the change may not deserve the credit
+			text.note = `"` + t.failure.Label + `" is over: run it again to compare`
+		}
+		lines := mainLines(result.Diff, height-len(text.rows))
+		text.rows = append(text.rows, diffRows(lines, width)...)
+		text.omitted = len(result.Diff) - len(lines)
+	case j.Changes():
+		_, printed := control.SplitFaults(j.Lines)
+		text.rows = slices.Concat([]styled.Row{t.comparison(j, width)},
+			styled.Wrapped(cell.Plain, width, printed...), styled.Wrapped(cell.Dim, width, j.Entry.About))
+	default:
+		text.rows = outputRows(j, width, height)
+	}
+	return text
+}
+
+func (t *tryList) failureIsOver() bool {
+	return t.failure.Label != "" && !t.isOn(t.failure) && len(t.Lab.Feed.Snapshot.Faults) == 0
+}
+
+func (t *tryList) preview(e format.Try, width int) []styled.Row {
+	command := e.Run
+	switch on := t.isOn(e); {
+	case e.Variant != "" && on:
+		command = t.Lab.Design.SwitchCommand("")
+	case e.Variant != "":
+		command = t.Lab.Design.SwitchCommand(e.Variant)
+	case e.Undo != "" && on:
+		command = e.Undo
+	}
+	return slices.Concat(styled.Wrapped(cell.Plain, width, e.About), styled.Wrapped(cell.Dim, width, "$ "+command))
+}
+
+// outputRows returns what a command has printed, and its explanation if there is room.
+func outputRows(j *action.Job, width, height int) []styled.Row {
+	rows := styled.Wrapped(cell.Title, width, j.Lines...)
+	if len(rows) == 0 {
+		rows = []styled.Row{styled.Line("no output", cell.Dim)}
+	}
+	if about := styled.Wrapped(cell.Dim, width, j.Entry.About); len(rows)+len(about) <= height {
+		rows = append(rows, about...)
+	}
+	return rows
+}

@@ -1,0 +1,105 @@
+// Package panel contains the parts that several pages are made of: the topology, the table of nodes, the panels around
+// them, and lists that follow new entries. Each page has its own values of them.
+package panel
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/keymap"
+	"github.com/ddsctl/ddsctl/tui/internal/lab"
+	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
+	"github.com/ddsctl/ddsctl/tui/internal/page"
+	"github.com/ddsctl/ddsctl/tui/internal/styled"
+	"github.com/ddsctl/ddsctl/tui/pane"
+	"github.com/ddsctl/ddsctl/tui/topology"
+)
+
+// Graph draws the topology.
+type Graph struct {
+	page.Env
+
+	// Filter dims the nodes that do not match, and Bare leaves out all figures.
+	Filter string
+	Bare   bool
+}
+
+// Draw draws the topology, whose dots move without a new frame.
+func (g Graph) Draw(r cell.Region) {
+	g.Screen.Animate(r, func(r cell.Region) {
+		g.Lab.Graph.Draw(r, topology.Picture{Phase: g.Screen.Phase, Still: g.Screen.Still, Filter: g.Filter,
+			Spark: g.spark, Bare: g.Bare})
+	})
+}
+
+// spark returns the processor usage of a node, for the sparkline in its box.
+func (g Graph) spark(node string) []float64 {
+	if h := g.Lab.Feed.History.Nodes[node]; h != nil {
+		return h.CPU.Last(sparkLength)
+	}
+	return nil
+}
+
+const sparkLength = 60
+
+// Keys binds the keys that change what the topology shows.
+func (g Graph) Keys() []keymap.Binding {
+	view := g.Lab.Graph
+	return slices.Concat(
+		keymap.Both(keymap.ZoomIn, keymap.ZoomOut, view.Zoom),
+		keymap.Both(keymap.PanDown, keymap.PanUp, func(by int) { view.Pan(0, 3*by) }),
+		keymap.Both(keymap.PanRight, keymap.PanLeft, func(by int) { view.Pan(8*by, 0) }),
+		[]keymap.Binding{
+			keymap.On(keymap.ZoomFit, func() { view.Zoom(0) }),
+			keymap.On(keymap.Fold, view.Fold),
+			keymap.On(keymap.Forget, g.Lab.Feed.Memory.Forget),
+		})
+}
+
+// linkLegend names the figures on the links and their period, or returns "" if there are only bytes.
+func linkLegend(s telemetry.Snapshot) string {
+	var shortest, longest time.Duration
+	for _, l := range s.Links {
+		if r := l.Requests; r != nil && r.Rate > 0 && l.From != "host" {
+			shortest, longest = min(cmp.Or(shortest, r.Period), r.Period), max(longest, r.Period)
+		}
+	}
+	if longest == 0 {
+		return ""
+	}
+
+	for _, t := range s.Traffic { // the client's links can have its figures
+		if t.Steady != nil {
+			shortest, longest = min(shortest, t.Steady.Period), max(longest, t.Steady.Period)
+		}
+	}
+
+	period := figure.Duration(max(longest, time.Second))
+	if from := figure.Duration(max(shortest, time.Second)); from != period {
+		period = from + " to " + period
+	}
+	return "rate, errors and p99 of the last " + period + "   "
+}
+
+// MinViewWidth is the width below which the bars of a view have no room for their labels.
+const MinViewWidth = 56
+
+// DrawView draws a view below a line with its title.
+func DrawView(r cell.Region, p mechanism.Picture) {
+	styled.Rule(r, p.Title, p.Aside, cell.First)
+	p.Draw(r.Sub(0, 1, r.W, r.H-1))
+}
+
+// TrafficTitle returns the title for the results of the chosen workload. If there are several, others has their names
+// after a hint on how to choose one.
+func TrafficTitle(l *lab.Lab, how string) (title, others string) {
+	if names := (pane.Data{Snapshot: l.Feed.Snapshot, History: l.Feed.History}).Workloads(); len(names) > 1 {
+		others = how + ": " + strings.Join(names, " ")
+	}
+	return strings.TrimSpace("traffic " + l.Workload.Name), others
+}

@@ -1,0 +1,105 @@
+// Package port declares what the dashboard needs from the application: labs to watch, commands to run, and lessons.
+// Package tui exports these names.
+package port
+
+import (
+	"context"
+	"io"
+	"iter"
+	"os/exec"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/pane"
+)
+
+// Source returns the Snapshots of a lab until the context ends or an error occurs.
+type Source interface {
+	Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error]
+}
+
+// Logs returns the log lines of a lab's nodes until the context ends, starting with the most recent existing ones.
+type Logs interface {
+	FollowLogs(ctx context.Context, line func(pane.LogLine)) error
+}
+
+// Study returns the learning material of a lab.
+type Study interface {
+	Exercises(ctx context.Context) ([]pane.Exercise, error)
+	Scenarios(ctx context.Context) ([]string, error)
+}
+
+// Commander runs ddsctl command lines. args are the arguments after ddsctl. lab is the running lab to use if the
+// arguments do not name one; "" means the default.
+type Commander interface {
+	// Run does the same as `ddsctl ARGS...`, and writes its output and messages to out.
+	Run(ctx context.Context, lab string, args []string, out io.Writer) error
+	// Terminal returns the process for a command that needs a terminal of its own.
+	Terminal(lab string, args []string) *exec.Cmd
+	// Complete returns possible completions of the last argument.
+	Complete(ctx context.Context, lab string, args []string) []string
+}
+
+// Shell is a Commander that also runs the command lines of guides, which call other programs, too.
+type Shell interface {
+	Shell(ctx context.Context, lab, line string, out io.Writer) error
+}
+
+// UserShell is a Commander that also runs other programs. Unlike a lab's commands, the user's own need no trust.
+type UserShell interface {
+	// IsTool reports whether a word is a program that labs use, such as curl.
+	IsTool(word string) bool
+	// NeedsTerminal reports whether the command of `lab exec` reads keys.
+	NeedsTerminal(args []string) bool
+	RunTyped(ctx context.Context, lab, line string, out io.Writer) error
+}
+
+// Home provides the labs.
+type Home interface {
+	// Entries returns the labs of the catalogue, and running labs that come from elsewhere.
+	Entries(ctx context.Context) ([]Entry, error)
+	// Open opens a running lab by the name of its project.
+	Open(ctx context.Context, project string) (*Session, error)
+}
+
+// Entry is a lab in the picker.
+type Entry struct {
+	Slug    string // "" for a lab outside the catalogue
+	Title   string
+	Chapter int    // determines the order
+	Book    string // the chapter in words. Default: "chapter" and its number
+	Pattern string
+	Summary string
+	Running []string // names of the projects that were started from it
+	// Names are the terms and headings that the filter finds the lab by.
+	Names []string
+}
+
+// Session is a lab to watch. Only Project and Source are required.
+type Session struct {
+	Project string
+	Lab     string // slug
+	Guide   string // Markdown
+	Views   []format.View
+	Source  Source
+	Logs    Logs
+	Study   Study
+	Lesson  Lesson // nil if the lab has no guide
+	// Past contains what an earlier dashboard has seen of the lab, oldest first.
+	Past []telemetry.Snapshot
+	// HasShell reports whether a container has a shell. It is nil if that cannot be found out.
+	HasShell func(ctx context.Context, id string) (bool, error)
+	Close    func() error
+	// Named is set if actions have to name the lab because several are running.
+	Named bool
+	// Replay is set if the Snapshots come from a recording.
+	Replay bool
+}
+
+// Silent is a Source that never returns a Snapshot and does not end.
+type Silent struct{}
+
+// Snapshots waits until the context ends.
+func (Silent) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return func(func(telemetry.Snapshot, error) bool) { <-ctx.Done() }
+}
