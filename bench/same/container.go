@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -163,6 +164,10 @@ func (c inspected) memory() map[string]string {
 	return all
 }
 
-// nameless reports whether a volume is anonymous: the engine has given it a name of 64 digits, and it belongs to a
-// container.
-func nameless(volume string) bool { return len(volume) == 64 }
+// nameless reports whether a volume is anonymous: the engine has given it a name of 64 digits, or ddsctl has named it
+// after its container.
+func nameless(volume string) bool {
+	return len(volume) == 64 || namedAfterContainer.MatchString(volume)
+}
+
+var namedAfterContainer = regexp.MustCompile(`-\d+_.+_[0-9a-f]{6}$`)

@@ -55,6 +55,9 @@ func Disposable(state engine.State) bool {
 	return len(objects) > 0 && !slices.ContainsFunc(objects, isUsers)
 }
 
+// DisposableContainer reports whether a container is part of a teaching lab, or one of ddsctl's helpers.
+func DisposableContainer(c engine.Container) bool { return disposable(c.Labels) || c.Helper() != "" }
+
 func disposable(labels map[string]string) bool {
 	return labels[LabelDisposable] != "" || labels[engine.LabelSource] == catalogue
 }
@@ -73,14 +76,4 @@ func allLabels(state engine.State) []map[string]string {
 	}
 
 	return all
-}
-
-// Labels returns the labels to add to each new object of a project.
-func Labels(project *types.Project) map[string]string {
-	labels := map[string]string{}
-	if DisposableProject(project) {
-		labels[LabelDisposable] = yes
-	}
-
-	return labels
 }

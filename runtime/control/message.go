@@ -81,7 +81,8 @@ func (r *reader) hello() error {
 	}
 	if m.Version != Version {
 		err := fmt.Errorf("the other side speaks %s version %d, this one version %d", Protocol, m.Version, Version)
-		return hint.Wrap(err, "the lab was started by another version of ddsctl: restart it with `ddsctl lab down` and `ddsctl lab up`")
+		return hint.Wrap(err, "the lab was started by another version of ddsctl: "+
+			"restart it with `ddsctl lab down --keep-volumes` and `ddsctl lab up`")
 	}
 	return nil
 }

@@ -94,6 +94,8 @@ type Container struct {
 	IPv6   map[string]netip.Addr `json:"ipv6,omitempty"`
 	Ports  []Port                `json:"ports,omitempty"`
 	Labels map[string]string     `json:"labels"`
+	// Volumes contains the names of the volumes that it mounts, by path. A cluster reports none.
+	Volumes map[string]string `json:"volumes,omitempty"`
 	// NetworkOf is the ID of the container whose network namespace this one uses, or "" if it has its own.
 	NetworkOf string `json:"network_of,omitempty"`
 	// Machine is the machine of a cluster that runs the container, and RuntimeID the container's current ID there.

@@ -14,6 +14,8 @@ type Image struct {
 	Size    int64             `json:"size"` // bytes
 	Created time.Time         `json:"created"`
 	Labels  map[string]string `json:"labels,omitempty"`
+	// Volumes contains the sorted paths at which the image declares volumes. A list of images may leave them out.
+	Volumes []string `json:"volumes,omitempty"`
 }
 
 // BuildSpec describes an image to build from a folder with a Dockerfile.

@@ -7,16 +7,23 @@ import (
 	"os"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
+	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
 // abandoned returns the reason why the objects that ddsctl created for a project are no longer used, or "" if they may
 // still be in use. interrupted means that the last process that changed the project was killed.
 //
 // A lab whose nodes were all stopped by a fault is still in use: its wire is running and can heal the fault. If only
-// volumes are left, they were kept by `lab down --keep-volumes` and contain the user's data.
+// volumes are left, they were kept by `lab down --keep-volumes` and contain the user's data. A user's own project
+// with volumes is never abandoned, because only `lab down` may delete them.
 func (p Place) abandoned(s engine.State, interrupted bool) string {
+	if len(userdata.Having(userdata.Volumes(s), userdata.Exclusive)) > 0 {
+		return ""
+	}
+
 	var nodes, helpers, runningNodes, runningHelpers int
 	for _, c := range s.Containers {
 		if len(p.Labs) == 0 && p.now().Sub(c.Created) < youngLab {
@@ -45,12 +52,22 @@ func (p Place) abandoned(s engine.State, interrupted bool) string {
 		return "the project that ddsctl's helpers were attached to is gone"
 	case len(s.Networks) > 0:
 		return "the lab has no containers any more"
-	case len(s.Volumes) > 0 && interrupted:
+	case len(removable(s).Volumes) > 0 && interrupted:
 		return "removing the lab was interrupted"
 	case len(s.Volumes) > 0 && !slices.ContainsFunc(s.Volumes, func(v engine.Volume) bool { return !ownVolume(v) }):
 		return "the lab whose faults it records is gone"
 	}
 	return ""
+}
+
+// removable returns the objects that ddsctl created for a project, without the volumes that hold a user's data.
+func removable(s engine.State) engine.State {
+	own, data := plan.Own(s), userdata.Volumes(s)
+	own.Volumes = slices.DeleteFunc(own.Volumes, func(v engine.Volume) bool {
+		return slices.ContainsFunc(data, func(d userdata.Volume) bool { return d.Name == v.Name })
+	})
+
+	return own
 }
 
 func plural(n int, what string) string {

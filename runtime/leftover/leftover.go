@@ -21,7 +21,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/lock"
-	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -134,7 +133,7 @@ func (p Place) Find(ctx context.Context) (Found, error) {
 			return found, err
 		}
 		if why := p.abandoned(state, interrupted); why != "" && !held {
-			found.Labs = append(found.Labs, Lab{Name: name, Why: why, Made: plan.Own(state)})
+			found.Labs = append(found.Labs, Lab{Name: name, Why: why, Made: removable(state)})
 		}
 	}
 	if len(p.Labs) > 0 {

@@ -35,7 +35,7 @@ func newGround(t *testing.T) *ground {
 }
 
 func labels(project string, more ...string) map[string]string {
-	l := map[string]string{engine.LabelProject: project, engine.LabelLab: project}
+	l := map[string]string{engine.LabelProject: project, engine.LabelLab: project, engine.LabelSource: "catalogue"}
 	for i := 0; i < len(more); i += 2 {
 		l[more[i]] = more[i+1]
 	}
@@ -61,7 +61,8 @@ func (g *ground) network(project string, labels map[string]string) {
 }
 
 func (g *ground) volume(project, key string) {
-	g.PutVolume(engine.Volume{Name: project + "_" + key, Key: key, Project: project, Labels: labels(project, engine.LabelVolume, key)})
+	g.PutVolume(engine.Volume{Name: project + "_" + key, Key: key, Project: project,
+		Labels: labels(project, engine.LabelVolume, key)})
 }
 
 // interrupt leaves a project's lock in the state in which a process leaves it that is killed while changing the
@@ -88,6 +89,35 @@ func (g *ground) names(projects ...string) (names []string) {
 		}
 	}
 	return names
+}
+
+func TestAUsersDataIsNoLeftover(t *testing.T) {
+	g := newGround(t)
+	for _, project := range []string{"rebooted", "kept", "shared"} {
+		own := labels(project, engine.LabelSource, "/home/"+project)
+		g.PutVolume(engine.Volume{Name: project + "_data", Key: "data", Project: project, Labels: own})
+		if project != "shared" {
+			g.network(project, own)
+		}
+		if project == "rebooted" {
+			g.container(project, "db", engine.PhaseExited, own)
+		}
+	}
+	g.volume("shared", "ddsctl-journal")
+	g.interrupt("shared")
+
+	found, err := g.place.Find(t.Context())
+	require.NoError(t, err)
+	require.Len(t, found.Labs, 1)
+	require.Len(t, found.Labs[0].Made.Volumes, 1)
+	require.NoError(t, g.place.Remove(t.Context(), found, nil))
+
+	claims, err := g.Claims(t.Context(), engine.Names{
+		Volumes: []string{"rebooted_data", "kept_data", "shared_data", "shared_ddsctl-journal"},
+	})
+	require.NoError(t, err)
+	require.Len(t, claims, 3)
+	require.Equal(t, "shared_data", claims[2].Name)
 }
 
 func TestWhatNobodyUsesGoesAndNothingElse(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -38,8 +39,8 @@ const (
 // rounds is how often Down checks again for objects that appeared while it was working.
 const rounds = 5
 
-// Down removes everything that ddsctl created for the project, and nothing else. After a failure it continues with
-// everything that does not depend on the failed step.
+// Down removes everything that ddsctl created for the project, and nothing else; plan.Teardown describes which
+// volumes stay. After a failure it continues with everything that does not depend on the failed step.
 func (l *Lifecycle) Down(ctx context.Context, project string, options DownOptions, progress func(Progress)) (Result, error) {
 	begin := l.options.Clock.Now()
 	report := newReporter(progress, l.options)
@@ -50,7 +51,7 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 			return result, err
 		}
 		result.Plan = teardown(state, options)
-		result.Outcomes = result.Plan.Outcomes
+		result.Outcomes = slices.Concat(result.Plan.Outcomes, deletedWithContainers(result.Plan))
 		return result, nil
 	}
 	held, err := l.lock(ctx, project, report)
@@ -72,7 +73,7 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		p := teardown(state, options)
 		result.Duration = l.options.Clock.Now().Sub(begin)
 		if p.Empty() {
-			return result, nil
+			return result, l.leaveSentinel(ctx, state)
 		}
 		if round == rounds {
 			return result, hint.Wrap(fmt.Errorf("project %s: still not removed after %d attempts: %s", project, rounds, left(state)),
@@ -85,7 +86,9 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		if l.options.Workers == 0 {
 			run.workers = make(chan struct{}, l.leavers(ctx))
 		}
-		if err := run.all(ctx); err != nil {
+		err = run.all(ctx)
+		result.Warnings = append(result.Warnings, run.unmountedVolumes()...)
+		if err != nil {
 			result.Outcomes = nil
 			return result, err
 		}

@@ -127,6 +127,9 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 	if err != nil {
 		return Result{}, err
 	}
+	if spec, err = l.withImageVolumes(ctx, spec); err != nil {
+		return Result{}, err
+	}
 	desired, err := plan.Want(spec)
 	if err != nil {
 		return Result{}, err
@@ -150,11 +153,12 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 		}
 		result := Result{Project: desired.Project, Plan: p, Outcomes: p.Outcomes}
 		if options.DryRun {
+			result.Outcomes = slices.Concat(p.Outcomes, deletedWithContainers(p))
 			return result, nil
 		}
 		run := newRun(l, p, report)
 		run.noWait = options.NoWait
-		run.labels = userdata.Labels(spec.Project)
+		run.labels = userdata.Labels(spec.Project, actual, spec.Pods)
 		if !spec.Pods { // a cluster has its own accounts
 			run.owner = owner.Current().Heir(actual)
 		}
@@ -163,7 +167,7 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 			run.others = unprobed(desired, actual, p)
 		}
 		err = run.all(ctx)
-		warnings = append(warnings, run.warnings...)
+		warnings = slices.Concat(warnings, run.warnings, run.unmountedVolumes())
 		if errors.Is(err, engine.ErrLost) && again > 0 {
 			lost, removeErr := l.removeLost(ctx, run)
 			if removeErr == nil {
@@ -192,8 +196,11 @@ func (l *Lifecycle) removeLost(ctx context.Context, r *run) (warnings []string, 
 		if err != nil {
 			return nil, err
 		}
-		if err := gone(l.engine.RemoveContainer(ctx, id)); err != nil {
+		if err := l.remove(ctx, id, step); err != nil {
 			return nil, ofService(step, err)
+		}
+		for _, name := range step.Keeps {
+			warnings = append(warnings, unmounted(step, name))
 		}
 		warnings = append(warnings, fmt.Sprintf("service %q: the engine could not restart container %s, so it was recreated", step.Service, step.Object))
 	}

@@ -200,7 +200,7 @@ func (l *Lifecycle) removeContainer(ctx context.Context, step plan.Step) error {
 			return err
 		}
 	}
-	err := gone(l.engine.RemoveContainer(ctx, step.ID))
+	err := l.remove(ctx, step.ID, step)
 	for range leftoverTries {
 		if !errors.Is(err, engine.ErrConflict) {
 			return err
@@ -208,7 +208,7 @@ func (l *Lifecycle) removeContainer(ctx context.Context, step plan.Step) error {
 		if err := l.pause(ctx, leftoverPause); err != nil {
 			return err
 		}
-		err = gone(l.engine.RemoveContainer(ctx, step.ID))
+		err = l.remove(ctx, step.ID, step)
 	}
 	return err
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -66,8 +67,21 @@ func (b *builder) remove(c engine.Container, reason string) {
 }
 
 func removal(c engine.Container, reason string, volumesGo bool) Step {
-	return Step{Kind: RemoveContainer, Object: c.Name, ID: c.ID, Service: c.Service, Number: c.Number,
+	step := Step{Kind: RemoveContainer, Object: c.Name, ID: c.ID, Service: c.Service, Number: c.Number,
 		Reason: reason, Running: runs(c), Grace: grace(c, volumesGo)}
+	if !volumesGo {
+		step.Keeps = userdata.AnonymousData(c)
+	}
+	if len(step.Keeps) > 0 {
+		return step
+	}
+
+	for _, name := range userdata.Anonymous(c) {
+		if !slices.Contains(userdata.Inherited(c), name) {
+			step.Deletes = append(step.Deletes, shortName(name))
+		}
+	}
+	return step
 }
 
 func runs(c engine.Container) bool {
@@ -95,8 +109,14 @@ func (b *builder) networkSteps() {
 }
 
 func (b *builder) volumeSteps() {
+	var networks []int
+	if slices.ContainsFunc(b.desired.Services, func(s Service) bool { return s.keepsData }) {
+		networks = slices.Sorted(maps.Values(b.made)) // see userdata.NeedsSentinel
+	}
+
 	for _, v := range b.volumes {
-		b.made[engine.KindVolume+" "+v.Name] = b.plan.add(Step{Kind: CreateVolume, Object: v.Name, Volume: &v.VolumeSpec})
+		step := Step{Kind: CreateVolume, Object: v.Name, Volume: &v.VolumeSpec, After: slices.Clone(networks)}
+		b.made[engine.KindVolume+" "+v.Name] = b.plan.add(step)
 		b.plan.outcome(engine.KindVolume, v.Name, "", Created, "")
 	}
 }
@@ -110,6 +130,7 @@ func (b *builder) containerSteps(a *action) {
 	step := Step{Object: a.spec.Name, Service: s.Name, Number: a.number, Container: &a.spec, Optional: s.Optional}
 	if !a.creates() {
 		step.Object, step.ID = a.existing.Name, a.existing.ID
+		step.Keeps = userdata.AnonymousData(*a.existing) // in case the engine cannot start it again
 	}
 	begin := -1
 	switch a.change {

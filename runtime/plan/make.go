@@ -69,6 +69,7 @@ func Make(desired Desired, actual engine.State, options Options) (Plan, error) {
 	if err := m.decideVolumes(); err != nil {
 		return Plan{}, err
 	}
+	m.keepAnonymousVolumes()
 	return m.build()
 }
 

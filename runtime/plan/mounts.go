@@ -12,6 +12,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/paths"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -30,7 +31,7 @@ func (w *wanter) mounts(config types.ServiceConfig) ([]engine.Mount, error) {
 		case types.VolumeTypeVolume, "":
 			m.Kind = engine.MountVolume
 			if v.Source == "" {
-				break // an anonymous volume is removed with its container
+				break // see keepAnonymousVolumes
 			}
 			i := slices.IndexFunc(w.desired.Volumes, func(volume Volume) bool { return volume.Key == v.Source })
 			if i < 0 {
@@ -210,8 +211,9 @@ func graceLabel(config types.ServiceConfig, mounts []engine.Mount, external map[
 
 // grace returns the grace period for stopping c. nil means the container's own.
 func grace(c engine.Container, volumesGo bool) *time.Duration {
-	switch label := c.Labels[labelGrace]; {
-	case label == graceFull, label == graceVolumes && !volumesGo:
+	label := c.Labels[labelGrace]
+	writesVolumes := label == graceVolumes || len(userdata.AnonymousData(c)) > 0
+	if label == graceFull || (writesVolumes && !volumesGo) {
 		return nil
 	}
 	short := ShortGrace

@@ -49,6 +49,9 @@ type Step struct {
 	Grace *time.Duration
 	// Running reports whether the container of a StopContainer or RemoveContainer step is running.
 	Running bool
+	// Keeps contains the anonymous volumes that must outlive the step's container. If there are none, a RemoveContainer
+	// step also deletes the volumes in Deletes.
+	Keeps, Deletes []string
 
 	Network   *engine.NetworkSpec   // CreateNetwork
 	Volume    *engine.VolumeSpec    // CreateVolume
@@ -129,12 +132,15 @@ func (p Plan) Empty() bool {
 	return true
 }
 
-// String returns one line for each step that changes something.
+// String returns one line for each step that changes something, and for each volume that is deleted with a container.
 func (p Plan) String() string {
 	var b strings.Builder
 	for _, s := range p.Steps {
 		if s.Changes() {
 			fmt.Fprintln(&b, s)
+		}
+		for _, name := range s.Deletes {
+			fmt.Fprintf(&b, "%s %s (anonymous, in %s)\n", RemoveVolume, name, s.Object)
 		}
 	}
 	return b.String()

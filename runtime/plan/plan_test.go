@@ -407,7 +407,7 @@ volumes: {data: {}}
 // A container was removed without ddsctl, and its anonymous volume was left behind.
 func TestAVolumeThatOutlivedItsContainerGoes(t *testing.T) {
 	made := strings.Repeat("1a2b", 16)
-	labels := map[string]string{engine.LabelProject: "lab", engine.LabelLab: "lab"}
+	labels := map[string]string{engine.LabelProject: "lab", engine.LabelLab: "lab", engine.LabelSource: "catalogue"}
 	p := Teardown(engine.State{Volumes: []engine.Volume{{Name: made, Labels: labels}, {Name: "lab_data", Key: "data", Labels: labels}}}, TeardownOptions{KeepVolumes: true})
 	require.Len(t, p.Steps, 1, "a person's data stays")
 	require.Equal(t, made, p.Steps[0].ID)

@@ -278,9 +278,13 @@ func TestForeignThingsAreNeverTouched(t *testing.T) {
 		} else {
 			require.ErrorIs(t, err, engine.ErrForeign)
 		}
+		left := 1
+		if kind == engine.KindContainer {
+			left += len(w.volumes) // Docker Compose has taken over the project, and needs them
+		}
 		carry(t, w, Teardown(w.state(), TeardownOptions{}), 1<<20, nil) // world.do returns an error for foreign objects
 		s := w.state()
-		require.Equal(t, 1, len(s.Containers)+len(s.Networks)+len(s.Volumes))
+		require.Equal(t, left, len(s.Containers)+len(s.Networks)+len(s.Volumes))
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
@@ -101,6 +102,7 @@ type Service struct {
 
 	template  engine.ContainerSpec
 	volumesOf []string // services whose volumes it also mounts
+	keepsData bool     // its anonymous volumes outlive its containers
 }
 
 // Container returns the specification of the service's container with the given number. Shared namespaces are written
@@ -284,6 +286,9 @@ func (w *wanter) service(name string) (Service, error) {
 	if grace := graceLabel(config, c.Mounts, w.externalVolumes()); grace != "" {
 		c.Labels[labelGrace] = grace
 	}
+	disposable := userdata.DisposableProject(w.spec.Project) ||
+		userdata.DisposableContainer(engine.Container{Labels: c.Labels})
+	s.keepsData = !disposable && !w.spec.Pods
 	s.template = c
 	return s, nil
 }

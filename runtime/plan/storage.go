@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -34,6 +35,8 @@ func (m *maker) decideNetworks() error {
 			d.change = Created
 		case len(found) > 1:
 			d = decision{Recreated, found, "there are several with that name"}
+		case found[0].Labels[engine.LabelConfigHash] == userdata.SentinelHash:
+			d = decision{Recreated, found, "it was kept with the volumes"}
 		case found[0].Labels[engine.LabelConfigHash] != n.Hash:
 			d = decision{Recreated, found, "its configuration changed"}
 		}
@@ -119,7 +122,8 @@ func (m *maker) decideVolumes() error {
 			m.plan.Warnings = append(m.plan.Warnings, fmt.Sprintf("the volume %s of Docker Compose is used with its contents; `ddsctl lab down` keeps it", v.Name))
 		case cmp.Or(found.Labels[labelVolumeHash], found.Labels[engine.LabelConfigHash]) != v.Hash:
 			return hint.Wrap(fmt.Errorf("volume %q has another configuration now; recreating it would delete its contents", v.Name),
-				"take the lab down first (ddsctl lab down %s), or give the volume another name", m.desired.Project)
+				"give the volume another name, or run `ddsctl lab down %s`, which deletes the data in all its volumes",
+				m.desired.Project)
 		default:
 			m.plan.outcome(engine.KindVolume, v.Name, "", Unchanged, "")
 		}

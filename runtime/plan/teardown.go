@@ -4,17 +4,22 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
 // TeardownOptions configure Teardown.
 type TeardownOptions struct {
-	// KeepVolumes keeps the project's volumes and their contents. Anonymous volumes are removed with their containers.
+	// KeepVolumes keeps the project's volumes and their contents. A teaching lab still loses its anonymous ones.
+	// A user's own project also keeps one network, which shows later whether Docker Compose has used the volumes.
 	KeepVolumes bool
 }
 
 // Teardown returns the steps that remove everything in actual that ddsctl created: containers, with dependents before
-// their dependencies, then networks, then volumes.
+// their dependencies, then networks and volumes. It never deletes a user's volumes that belong to another folder, or
+// that Docker Compose may have used.
 func Teardown(actual engine.State, options TeardownOptions) Plan {
 	t := teardown{visited: map[string]departure{}, byService: map[string][]*engine.Container{}}
 	containers := slices.DeleteFunc(slices.Clone(actual.Containers), func(c engine.Container) bool { return !ours(c.Labels) })
@@ -31,36 +36,106 @@ func Teardown(actual engine.State, options TeardownOptions) Plan {
 			t.byService["\x00"+id] = append(t.byService["\x00"+id], c)
 		}
 	}
+	protected := userdata.Having(userdata.Volumes(actual), userdata.OtherFolder, userdata.Shared)
 	for i := range containers {
-		t.visit(&containers[i], !options.KeepVolumes)
+		t.visit(&containers[i], !options.KeepVolumes && len(protected) == 0)
 	}
 	removed := make([]int, len(t.plan.Steps))
 	for i := range removed {
 		removed[i] = i
 	}
-	networks := slices.Clone(actual.Networks)
-	slices.SortFunc(networks, func(a, b engine.Network) int { return strings.Compare(a.Name+a.ID, b.Name+b.ID) })
+
+	sentinel := sentinelOf(actual)
+	networks := unusedNetworks(actual)
 	for _, n := range networks {
-		if ours(n.Labels) && !others(actual, func(c engine.Container) bool { _, in := c.Addresses[n.Name]; return in }) {
-			t.plan.add(Step{Kind: RemoveNetwork, Object: n.Name, ID: n.ID, After: slices.Clone(removed)})
-			t.plan.outcome(engine.KindNetwork, n.Name, "", Removed, "")
+		if n.ID != sentinel {
+			t.removeNetwork(n, removed)
 		}
 	}
-	volumes := slices.Clone(actual.Volumes)
-	slices.SortFunc(volumes, func(a, b engine.Volume) int { return strings.Compare(a.Name, b.Name) })
-	// Docker Compose still needs the project's volumes, but not those of ddsctl's helpers.
-	taken := others(actual, func(engine.Container) bool { return true })
-	for _, v := range volumes {
-		if ours(v.Labels) && (v.Key == "" || !options.KeepVolumes && !(taken && !strings.HasPrefix(v.Key, "ddsctl-"))) {
-			name := v.Name
-			if v.Key == "" && len(name) > 12 {
-				name = name[:12] // the engine generated its name
-			}
-			t.plan.add(Step{Kind: RemoveVolume, Object: name, ID: v.Name, After: slices.Clone(removed)})
-			t.plan.outcome(engine.KindVolume, name, "", Removed, "")
+
+	last := slices.Clone(removed)
+	for _, v := range doomedVolumes(actual, options, protected) {
+		name := v.Name
+		if v.Key == "" {
+			name = shortName(name)
+		}
+		last = append(last, t.plan.add(Step{Kind: RemoveVolume, Object: name, ID: v.Name, After: slices.Clone(removed)}))
+		t.plan.outcome(engine.KindVolume, name, "", Removed, "")
+	}
+
+	// The sentinel goes last, so that the next command can complete an interrupted removal.
+	for _, n := range networks {
+		if n.ID == sentinel && !options.KeepVolumes {
+			t.removeNetwork(n, last)
 		}
 	}
+
 	return t.plan
+}
+
+func (t *teardown) removeNetwork(n engine.Network, after []int) {
+	t.plan.add(Step{Kind: RemoveNetwork, Object: n.Name, ID: n.ID, After: slices.Clone(after)})
+	t.plan.outcome(engine.KindNetwork, n.Name, "", Removed, "")
+}
+
+// sentinelOf returns the ID of the network that stays as long as a user's volumes, or "". Only a network without
+// settings is suitable, because others may reserve a name or addresses that another project needs.
+func sentinelOf(actual engine.State) string {
+	if !userdata.NeedsSentinel(actual) {
+		return ""
+	}
+
+	id := ""
+	for _, n := range unusedNetworks(actual) {
+		name := n.Project + "_" + n.Key
+		suitable := []string{
+			userdata.SentinelHash,
+			networkHash(name, types.NetworkConfig{}),
+			networkHash(name, types.NetworkConfig{Driver: "bridge"}),
+		}
+		if slices.Contains(suitable, n.Labels[engine.LabelConfigHash]) && (id == "" || n.Key == "default") {
+			id = n.ID
+		}
+	}
+
+	return id
+}
+
+// unusedNetworks returns the networks of ddsctl that no container of Docker Compose uses, sorted by name.
+func unusedNetworks(actual engine.State) []engine.Network {
+	networks := slices.DeleteFunc(slices.Clone(actual.Networks), func(n engine.Network) bool {
+		return !ours(n.Labels) || others(actual, func(c engine.Container) bool { _, in := c.Addresses[n.Name]; return in })
+	})
+	slices.SortFunc(networks, func(a, b engine.Network) int { return strings.Compare(a.Name+a.ID, b.Name+b.ID) })
+
+	return networks
+}
+
+// doomedVolumes returns the volumes to remove after the containers, sorted by name.
+func doomedVolumes(actual engine.State, options TeardownOptions, protected []userdata.Volume) []engine.Volume {
+	data := userdata.Volumes(actual)
+	takenOver := others(actual, func(engine.Container) bool { return true })
+	volumes := slices.DeleteFunc(Own(actual).Volumes, func(v engine.Volume) bool {
+		isThis := func(other userdata.Volume) bool { return other.Name == v.Name }
+		switch {
+		case slices.ContainsFunc(data, isThis):
+			return options.KeepVolumes || slices.ContainsFunc(protected, isThis)
+		case v.Key == "":
+			return false
+		}
+		return options.KeepVolumes || (takenOver && !userdata.IsJournal(v))
+	})
+
+	if !options.KeepVolumes && len(protected) == 0 {
+		for _, c := range Own(actual).Containers {
+			for _, name := range userdata.Inherited(c) {
+				volumes = append(volumes, engine.Volume{Name: name})
+			}
+		}
+	}
+	slices.SortFunc(volumes, func(a, b engine.Volume) int { return strings.Compare(a.Name, b.Name) })
+
+	return slices.CompactFunc(volumes, func(a, b engine.Volume) bool { return a.Name == b.Name })
 }
 
 // others reports whether Docker Compose has taken over the project, with a container for which in returns true.
@@ -99,7 +174,7 @@ func (t *teardown) visit(c *engine.Container, volumesGo bool) departure {
 	runs := step.Running
 	if runs {
 		stop := step
-		stop.Kind, stop.After = StopContainer, steps(ended)
+		stop.Kind, stop.After, stop.Deletes = StopContainer, steps(ended), nil
 		d.ended = t.plan.add(stop)
 		step.Running, step.Grace, ended = false, nil, []int{d.ended}
 	}

@@ -117,7 +117,8 @@ func (w *world) do(step Step) error {
 		if _, ok := w.volumes[step.Object]; ok {
 			return fmt.Errorf("%s: there already", step)
 		}
-		w.volumes[step.Object] = engine.Volume{Name: step.Object, Labels: step.Volume.Labels, Project: step.Volume.Labels[engine.LabelProject]}
+		w.volumes[step.Object] = engine.Volume{Name: step.Object, Key: step.Volume.Labels[engine.LabelVolume],
+			Labels: step.Volume.Labels, Project: step.Volume.Labels[engine.LabelProject]}
 	case RemoveVolume:
 		v, ok := w.volumes[step.ID]
 		if !ok {

@@ -12,7 +12,8 @@ import (
 // Scale changes the number of nodes of services, and waits until they are ready. It does not change other services.
 func (l *Lab) Scale(ctx context.Context, counts map[string]int) error {
 	if l.Definition == nil {
-		return hint.Wrap(fmt.Errorf("scale %s: %w", l.Project, l.DefinitionError), "take the lab down, and start it again from the current place of its files")
+		return hint.Wrap(fmt.Errorf("scale %s: %w", l.Project, l.DefinitionError),
+			"run `ddsctl lab down --keep-volumes`, and start the lab again from the current place of its files")
 	}
 	state, err := l.engine.State(ctx, l.Project)
 	if err != nil {

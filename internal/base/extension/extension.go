@@ -17,6 +17,7 @@ const (
 	RotateLogs = "x-ddsctl-rotate-logs"
 
 	privateNames = "x-ddsctl-private-names"
+	imageVolumes = "x-ddsctl-image-volumes"
 )
 
 // With returns a copy of a service that also has some marks.
@@ -47,4 +48,17 @@ func WithPrivateNames(s types.ServiceConfig, hosts []string) types.ServiceConfig
 func PrivateNames(s types.ServiceConfig) []string {
 	hosts, _ := s.Extensions[privateNames].([]string)
 	return hosts
+}
+
+// WithImageVolumes returns a copy of a service that records the paths at which its image declares volumes.
+func WithImageVolumes(s types.ServiceConfig, paths []string) types.ServiceConfig {
+	s = With(s)
+	s.Extensions[imageVolumes] = paths
+	return s
+}
+
+// ImageVolumes returns the paths of WithImageVolumes.
+func ImageVolumes(s types.ServiceConfig) []string {
+	paths, _ := s.Extensions[imageVolumes].([]string)
+	return paths
 }

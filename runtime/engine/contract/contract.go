@@ -122,6 +122,7 @@ func Run(t *testing.T, h Harness) {
 		{"network addresses and aliases", networks},
 		{"an error for a port in use", ports},
 		{"volumes outlive containers", volumes},
+		{"anonymous volumes can outlive containers", anonymousVolumes},
 		{"image names and labels", imageNames},
 		{"build an image from a folder", buildImage},
 	} {

@@ -29,6 +29,6 @@ func (c *Client) withTimeout(ctx context.Context, extra time.Duration) (asking c
 			return
 		}
 		*err = hint.Wrap(fmt.Errorf("%w at %s: it accepts requests, but did not answer this one within %s: %w", engine.ErrUnreachable, c.endpoint.Host, limit, *err),
-			"restart the engine: %s; then `ddsctl lab up` or `ddsctl lab down` again", adviceFor(runtime.GOOS).restart)
+			"restart the engine: %s; then run the command again", adviceFor(runtime.GOOS).restart)
 	}
 }

@@ -160,7 +160,16 @@ func (c *Client) UnpauseContainer(ctx context.Context, id string) error {
 
 // RemoveContainer removes a container, running or not, with its anonymous volumes. It returns nil if there is no such container.
 func (c *Client) RemoveContainer(ctx context.Context, id string) error {
-	_, err := c.api.ContainerRemove(ctx, id, client.ContainerRemoveOptions{Force: true, RemoveVolumes: true})
+	return c.removeContainer(ctx, id, client.ContainerRemoveOptions{Force: true, RemoveVolumes: true})
+}
+
+// RemoveContainerOnly is like RemoveContainer, but keeps the container's anonymous volumes.
+func (c *Client) RemoveContainerOnly(ctx context.Context, id string) error {
+	return c.removeContainer(ctx, id, client.ContainerRemoveOptions{Force: true})
+}
+
+func (c *Client) removeContainer(ctx context.Context, id string, options client.ContainerRemoveOptions) error {
+	_, err := c.api.ContainerRemove(ctx, id, options)
 	if errdefs.IsNotFound(err) {
 		return nil
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -25,6 +27,7 @@ func (c *Client) Image(ctx context.Context, ref string) (engine.Image, error) {
 	i := engine.Image{ID: result.ID, Tags: tags(result.RepoTags), Size: result.Size}
 	if result.Config != nil {
 		i.Labels = result.Config.Labels
+		i.Volumes = slices.Sorted(maps.Keys(result.Config.Volumes))
 	}
 	if created, err := time.Parse(time.RFC3339Nano, result.Created); err == nil {
 		i.Created = created

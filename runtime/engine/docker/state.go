@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"maps"
 	"net/netip"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/moby/moby/api/types/container"
+	"github.com/moby/moby/api/types/mount"
 	"github.com/moby/moby/api/types/network"
 	"github.com/moby/moby/client"
 	"golang.org/x/sync/errgroup"
@@ -216,6 +218,15 @@ func containerOf(s container.Summary, others []container.Summary) engine.Contain
 	}
 	if s.NetworkSettings != nil && c.NetworkOf == "" { // Podman repeats the other container's addresses
 		c.Addresses, c.IPv6 = addresses(s.NetworkSettings.Networks)
+	}
+	for _, m := range s.Mounts {
+		if m.Type != mount.TypeVolume {
+			continue
+		}
+		if c.Volumes == nil {
+			c.Volumes = map[string]string{}
+		}
+		c.Volumes[path.Clean(m.Destination)] = m.Name
 	}
 	for _, p := range s.Ports {
 		if p.PublicPort != 0 {

@@ -18,6 +18,7 @@ import (
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 
 	"github.com/ddsctl/ddsctl/internal/base/extension"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -250,7 +251,9 @@ func mounts(spec engine.ContainerSpec) (list []mount.Mount, binds []string) {
 		list = append(list, out)
 	}
 	for _, dir := range folders {
-		list = append(list, mount.Mount{Type: mount.TypeVolume, Target: dir, VolumeOptions: anonymous(spec)})
+		options := anonymous(spec)
+		options.Labels[userdata.LabelDisposable] = "true" // every new container gets the files again
+		list = append(list, mount.Mount{Type: mount.TypeVolume, Target: dir, VolumeOptions: options})
 	}
 	return list, binds
 }
@@ -283,7 +286,9 @@ func asBind(m mount.Mount, declared *types.ServiceVolumeBind) (text string, ok b
 // anonymous labels an anonymous volume with its project, because the volume stays if its container is removed without ddsctl.
 func anonymous(spec engine.ContainerSpec) *mount.VolumeOptions {
 	labels := map[string]string{}
-	for _, key := range []string{engine.LabelProject, engine.LabelLab, engine.LabelAttached} {
+	for _, key := range []string{
+		engine.LabelProject, engine.LabelLab, engine.LabelSource, engine.LabelAttached, userdata.LabelDisposable,
+	} {
 		if value, ok := spec.Labels[key]; ok {
 			labels[key] = value
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/moby/moby/client"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -196,7 +197,9 @@ func TestFilesOfAReadOnlyRootGetVolumesOfTheirOwn(t *testing.T) {
 	spec.Service.ReadOnly = true
 	spec.Labels = map[string]string{engine.LabelProject: "lab", engine.LabelLab: "lab", engine.LabelService: "app"}
 	options, _ = create(t, spec)
-	lab := &mount.VolumeOptions{Labels: map[string]string{engine.LabelProject: "lab", engine.LabelLab: "lab"}}
+	lab := &mount.VolumeOptions{Labels: map[string]string{
+		engine.LabelProject: "lab", engine.LabelLab: "lab", userdata.LabelDisposable: "true",
+	}}
 	require.Equal(t, []mount.Mount{{Type: "volume", Target: "/etc/app", VolumeOptions: lab}, {Type: "volume", Target: "/run/secrets", VolumeOptions: lab}},
 		options.HostConfig.Mounts[3:])
 }

@@ -24,6 +24,7 @@ type box struct {
 	resources engine.Resources
 	attached  []engine.Attachment
 	files     map[string]engine.File
+	anonymous []string // the volumes that were created with it
 	log       []line
 	changed   chan struct{} // closed and replaced on each change
 	run       *running      // nil while it is not running
@@ -110,6 +111,7 @@ func (e *Engine) CreateContainer(ctx context.Context, spec engine.ContainerSpec)
 		for _, f := range spec.Files {
 			b.files[path.Clean(f.Path)] = f
 		}
+		e.mountVolumes(b, picture.Volumes)
 		e.containers[b.ID], id = b, b.ID
 		e.tell(b.event("create"))
 		return nil
@@ -310,13 +312,24 @@ func (e *Engine) UpdateContainer(ctx context.Context, id string, r engine.Resour
 	})
 }
 
-// RemoveContainer removes a container, whether it is running or not. It returns nil if the container does not exist.
+// RemoveContainer removes a container, running or not, with its anonymous volumes. It returns nil if the container does
+// not exist.
 func (e *Engine) RemoveContainer(ctx context.Context, id string) error {
+	return e.removeContainer(ctx, id, e.removeAnonymousVolumes)
+}
+
+// RemoveContainerOnly is like RemoveContainer, but keeps the container's anonymous volumes.
+func (e *Engine) RemoveContainerOnly(ctx context.Context, id string) error {
+	return e.removeContainer(ctx, id, func(*box) {})
+}
+
+func (e *Engine) removeContainer(ctx context.Context, id string, then func(*box)) error {
 	err := e.on(ctx, "remove", id, func(b *box) error {
 		if b.run != nil {
 			e.signal(b, "SIGKILL")
 		}
 		delete(e.containers, id)
+		then(b)
 		e.tell(b.event("destroy"))
 		return nil
 	})

@@ -19,6 +19,11 @@ func (e *Engine) mount(b *box, name string) (v *volume, inside string, readOnly 
 			return e.volumes[m.Source], rest, m.ReadOnly
 		}
 	}
+	for target, volume := range b.Volumes { // anonymous ones
+		if rest, ok := strings.CutPrefix(name, target+"/"); ok && e.volumes[volume] != nil {
+			return e.volumes[volume], rest, false
+		}
+	}
 	return nil, "", b.spec.Service.ReadOnly
 }
 

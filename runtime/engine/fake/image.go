@@ -65,6 +65,7 @@ func (e *Engine) addImage(ref string, labels map[string]string, files map[string
 func (p *picture) view() engine.Image {
 	i := p.Image
 	i.Tags, i.Labels = slices.Clone(i.Tags), maps.Clone(i.Labels)
+	i.Volumes = slices.Clone(i.Volumes)
 	return i
 }
 
@@ -122,8 +123,8 @@ func (e *Engine) PullImage(ctx context.Context, ref string, progress func(engine
 	})
 }
 
-// BuildImage builds an image from a folder. It supports FROM, COPY, LABEL, and `RUN exit N`, which fails. Other
-// instructions have no effect.
+// BuildImage builds an image from a folder. It supports FROM, COPY, LABEL, VOLUME, and `RUN exit N`, which fails.
+// Other instructions have no effect.
 func (e *Engine) BuildImage(ctx context.Context, spec engine.BuildSpec, progress func(engine.ImageProgress)) (id string, err error) {
 	name := spec.Dockerfile
 	if name == "" {
@@ -135,6 +136,7 @@ func (e *Engine) BuildImage(ctx context.Context, spec engine.BuildSpec, progress
 	}
 	err = e.change(ctx, "build image "+spec.Tag, func() error {
 		labels, files := map[string]string{}, map[string]engine.File{}
+		var volumes []string
 		scanner := bufio.NewScanner(bytes.NewReader(text))
 		for scanner.Scan() {
 			words := strings.Fields(scanner.Text())
@@ -144,12 +146,17 @@ func (e *Engine) BuildImage(ctx context.Context, spec engine.BuildSpec, progress
 			if progress != nil {
 				progress(engine.ImageProgress{Image: spec.Tag, Stage: engine.StageBuild, Text: "Step: " + scanner.Text()})
 			}
+			if strings.EqualFold(words[0], "VOLUME") {
+				volumes = append(volumes, words[1:]...)
+			}
 			if err := e.step(words, spec.Context, labels, files); err != nil {
 				return err
 			}
 		}
 		maps.Copy(labels, spec.Labels)
-		id = e.addImage(spec.Tag, labels, files).ID
+		built := e.addImage(spec.Tag, labels, files)
+		built.Volumes = slices.Sorted(slices.Values(volumes))
+		id = built.ID
 		return nil
 	})
 	return id, err

@@ -191,7 +191,8 @@ func (e *Engine) bind(b *box) ([]engine.Port, error) {
 // volume is a volume.
 type volume struct {
 	engine.Volume
-	files map[string]engine.File
+	files     map[string]engine.File
+	anonymous bool
 }
 
 // CreateVolume creates a volume. It does not change an existing one.
@@ -202,7 +203,7 @@ func (e *Engine) CreateVolume(ctx context.Context, spec engine.VolumeSpec) (v en
 			return nil
 		}
 		v = engine.Volume{Name: spec.Name, Key: spec.Labels[engine.LabelVolume], Project: spec.Labels[engine.LabelProject], Labels: maps.Clone(spec.Labels)}
-		e.volumes[v.Name] = &volume{v, map[string]engine.File{}}
+		e.volumes[v.Name] = &volume{Volume: v, files: map[string]engine.File{}}
 		return nil
 	})
 	if err != nil {
@@ -215,7 +216,7 @@ func (e *Engine) CreateVolume(ctx context.Context, spec engine.VolumeSpec) (v en
 func (e *Engine) PutVolume(v engine.Volume) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.volumes[v.Name] = &volume{v, map[string]engine.File{}}
+	e.volumes[v.Name] = &volume{Volume: v, files: map[string]engine.File{}}
 }
 
 // RemoveVolume removes a volume. It returns nil if the volume does not exist.
@@ -225,11 +226,11 @@ func (e *Engine) RemoveVolume(ctx context.Context, name string) error {
 		if !ok {
 			return nil
 		}
-		e.guard(engine.KindVolume, name, v.Labels)
-		for _, b := range e.containers {
-			if slices.ContainsFunc(b.spec.Mounts, func(m engine.Mount) bool { return m.Kind == engine.MountVolume && m.Source == name }) {
-				return fmt.Errorf("%s uses it: %w", b.Name, engine.ErrConflict)
-			}
+		if !v.anonymous {
+			e.guard(engine.KindVolume, name, v.Labels)
+		}
+		if b := e.userOf(name); b != nil {
+			return fmt.Errorf("%s uses it: %w", b.Name, engine.ErrConflict)
 		}
 		delete(e.volumes, name)
 		return nil

@@ -79,6 +79,7 @@ func (e *Engine) state(holds func(labels map[string]string, project string) bool
 func (b *box) view() engine.Container {
 	c := b.Container
 	c.Addresses, c.Labels, c.Ports = maps.Clone(c.Addresses), maps.Clone(c.Labels), slices.Clone(c.Ports)
+	c.Volumes = maps.Clone(c.Volumes)
 	return c
 }
 

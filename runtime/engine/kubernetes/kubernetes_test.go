@@ -51,7 +51,7 @@ var notHere = []string{
 	"an error for a missing container", "names are unique", "objects in use are not removed", "kill, pause and restart",
 	"own containers in another tool's project", "select logs by line count, stream and time", "files exist when a container starts",
 	"network addresses and aliases", "an error for a port in use", "volumes outlive containers", "image names and labels",
-	"build an image from a folder",
+	"build an image from a folder", "anonymous volumes can outlive containers",
 }
 
 func TestAClusterKeepsItsPartOfTheContract(t *testing.T) {

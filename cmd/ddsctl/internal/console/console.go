@@ -32,6 +32,8 @@ type Console struct {
 
 	// Page is the page of the dashboard that the streams lead to, or nil for scrolling text.
 	Page Page
+	// InDashboard means that a person has entered the command, but cannot answer its questions.
+	InDashboard bool
 
 	Format  output.Format
 	NoColor bool

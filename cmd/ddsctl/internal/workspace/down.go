@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/launch"
@@ -109,6 +111,41 @@ func (ws *Workspace) DownName(ctx context.Context, all []Lab, args []string) (st
 		return "", err
 	}
 	return args[0], err
+}
+
+// MeansOtherFolder reports whether a command has reached a lab by its name, but is about a project with the same name
+// in another folder. That is the folder in word if word is a path, and otherwise the working directory.
+func (ws *Workspace) MeansOtherFolder(ctx context.Context, lab Lab, word string) bool {
+	if !LooksLikePath(word) {
+		word = "."
+	}
+	if lab.Source == "" || lab.Matches(word) {
+		return false
+	}
+
+	files, err := Read(ctx, word)
+	return err == nil && files.Project.Name == lab.Name && !sameFolder(files.Source, lab.Source)
+}
+
+// sameFolder reports whether two sources of labs are in one folder, even if a symbolic link leads to it.
+func sameFolder(a, b string) bool {
+	first, errFirst := os.Stat(userdata.FolderOf(a))
+	second, errSecond := os.Stat(userdata.FolderOf(b))
+	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
+}
+
+// DeletableVolumes returns the volumes with a user's data that `lab down` deletes unless it is told to keep them.
+func (l Lab) DeletableVolumes() []userdata.Volume {
+	return userdata.Having(userdata.Volumes(l.State), userdata.Exclusive)
+}
+
+// DownCommand returns the command for hints that removes the lab without deleting a user's data.
+func (l Lab) DownCommand() string {
+	if len(l.DeletableVolumes()) > 0 {
+		return "ddsctl lab down " + l.Name + " --keep-volumes"
+	}
+
+	return "ddsctl lab down " + l.Name
 }
 
 // DownOrDetach takes a lab down. It only detaches from an attached project: the project keeps running, and only

@@ -31,6 +31,9 @@ must be reset, a warning names it.`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: completeAttached(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := command.RequireNonEmptyLab(cmd, args); err != nil {
+				return err
+			}
 			lab, err := attachedLab(cmd.Context(), ws, args)
 			if err != nil {
 				return err
@@ -66,7 +69,8 @@ func attachedLab(ctx context.Context, ws *workspace.Workspace, args []string) (w
 		case lab.Condition == workspace.Foreign:
 			return lab, lab.RequireRunning()
 		case err == nil && !lab.Attached():
-			return lab, hint.Wrap(fmt.Errorf("%s is a lab that ddsctl started, not an attached project", lab.Name), "remove it with `ddsctl lab down %s`", lab.Name)
+			return lab, hint.Wrap(fmt.Errorf("%s is a lab that ddsctl started, not an attached project", lab.Name),
+				"remove it with `%s`", lab.DownCommand())
 		}
 		return lab, err
 	}
@@ -77,7 +81,8 @@ func attachedLab(ctx context.Context, ws *workspace.Workspace, args []string) (w
 		}
 	}
 	if len(list) == 0 {
-		return workspace.Lab{}, hint.Wrap(errors.New("no project is attached"), "to remove a lab, use `ddsctl lab down`")
+		return workspace.Lab{}, hint.Wrap(errors.New("no project is attached"),
+			"to remove a lab with its data, use `ddsctl lab down`")
 	}
 	if len(list) == 1 { // even if only its journal is left
 		return list[0], nil

@@ -1,12 +1,16 @@
 package command
 
 import (
+	"errors"
+	"slices"
+
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 )
 
 // FormatFlag adds the flag -o to cmd.
@@ -50,6 +54,18 @@ func LabArgument(cmd *cobra.Command) {
 		return err
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return run(cmd, with(args)) }
+}
+
+// RequireNonEmptyLab returns an error if the lab is named by an empty word, as from an unset variable. A command that
+// removes something must not use the default lab instead.
+func RequireNonEmptyLab(cmd *cobra.Command, args []string) error {
+	flag := cmd.Flags().Lookup("lab")
+	if slices.Contains(args, "") || (flag.Changed && flag.Value.String() == "") {
+		return exit.AsUsage(hint.Wrap(errors.New("the name of the lab is empty, so nothing was removed"),
+			"is a variable unset? Name the lab, or leave out the argument for the default one"))
+	}
+
+	return nil
 }
 
 // withoutArguments uses the completion of a command's first argument for a flag.

@@ -121,7 +121,8 @@ func update(ws *workspace.Workspace, cmd *cobra.Command, before, o workspace.Req
 	}
 	err = fmt.Errorf("read the files of %s again: %w", was.Name, err)
 	if errors.Is(err, fs.ErrNotExist) {
-		return hint.Wrap(err, "the lab keeps running and stays usable; `ddsctl lab down %s` removes it without its files", was.Name)
+		return hint.Wrap(err, "the lab keeps running and stays usable; "+
+			"`ddsctl lab down %s` removes it and its data, even without its files", was.Name)
 	}
 	return err
 }

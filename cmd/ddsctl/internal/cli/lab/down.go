@@ -4,24 +4,27 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 )
 
 type downOptions struct {
-	all         bool
-	keepVolumes bool
-	dryRun      bool
-	timeout     time.Duration
+	word          string // the lab as the user has named it, or ""
+	all           bool
+	keepVolumes   bool
+	deleteVolumes bool // the user has decided, so there is no question
+	dryRun        bool
+	timeout       time.Duration
 }
 
 func newDownCommand(ws *workspace.Workspace) *cobra.Command {
@@ -33,6 +36,11 @@ func newDownCommand(ws *workspace.Workspace) *cobra.Command {
 works if the lab was interrupted while it was starting, or if its folder is
 gone. An attached project is only detached, and keeps running. Only root can
 remove the lab of another user.
+
+For a project of your own, ddsctl names the volumes in a terminal, and asks
+before it deletes them, unless you add --volumes. In a script, it deletes them
+without asking. It never deletes volumes that belong to another folder, or that
+Docker Compose may have used.
 
 If LAB is running only under another name, ddsctl asks for confirmation in a
 terminal.`,
@@ -59,6 +67,14 @@ func labDown(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o
 	if o.all && len(args) > 0 {
 		return exit.Usagef("give either a lab or --all, not both")
 	}
+	if err := command.RequireNonEmptyLab(cmd, args); err != nil {
+		return err
+	}
+	if len(args) > 0 {
+		o.word = args[0]
+	}
+	o.deleteVolumes = cmd.Flags().Changed("volumes")
+
 	all, err := ws.Labs(ctx)
 	if err != nil {
 		return err
@@ -72,18 +88,23 @@ func labDown(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o
 		}
 		names, unsure = []string{name}, err
 	}
-	options := lifecycle.DownOptions{KeepVolumes: o.keepVolumes, DryRun: o.dryRun}
+	options := lifecycle.DownOptions{DryRun: o.dryRun}
 	if cmd.Flags().Changed("timeout") {
 		options.Grace = &o.timeout
 	}
 	results, failed := []workspace.DownResult{}, error(nil)
 	for _, name := range names {
-		if lab, err := workspace.Pick(own, name); err == nil && lab.Name == name {
-			ws.SayOwner(lab)
-			if err := confirmCopy(ctx, ws, o, lab, args); err != nil {
-				return err
-			}
+		lab, err := wholeLab(ctx, ws, own, name)
+		if err != nil {
+			return err
 		}
+		if err := confirmCopy(ctx, ws, o, lab); err != nil {
+			return err
+		}
+		if options.KeepVolumes, err = keepsVolumes(ctx, ws, o, lab); err != nil {
+			return err
+		}
+
 		result, err := ws.DownOrDetach(ctx, own, name, options)
 		failed = errors.Join(failed, err)
 		switch {
@@ -92,6 +113,9 @@ func labDown(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o
 			failed = errors.Join(failed, unsure)
 		default:
 			ws.SayDown(result)
+			if !o.keepVolumes {
+				sayProtected(ws, lab)
+			}
 			results = append(results, result)
 		}
 	}
@@ -104,12 +128,33 @@ func labDown(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o
 	return failed
 }
 
+// wholeLab returns one of the labs together with the objects of Docker Compose, which a list of labs leaves out. It
+// returns the zero Lab if none has the name.
+func wholeLab(ctx context.Context, ws *workspace.Workspace, labs []workspace.Lab, name string) (workspace.Lab, error) {
+	i := slices.IndexFunc(labs, func(l workspace.Lab) bool { return l.Name == name })
+	if i < 0 {
+		return workspace.Lab{}, nil
+	}
+
+	lab := labs[i]
+	ws.SayOwner(lab)
+	if len(userdata.Volumes(lab.State)) == 0 {
+		return lab, nil
+	}
+
+	client, err := ws.Engine(ctx)
+	if err != nil {
+		return lab, err
+	}
+	lab.State, err = client.State(ctx, name)
+
+	return lab, err
+}
+
 // confirmCopy asks in a terminal before a lab is removed that the user has named only by its original.
-func confirmCopy(ctx context.Context, ws *workspace.Workspace, o downOptions, lab workspace.Lab, args []string) error {
-	_, canAnswer := console.Terminal(ws.Stdin)
-	_, canSee := console.Terminal(ws.Stderr)
-	byOriginal := len(args) == 1 && args[0] == lab.Slug && args[0] != lab.Name
-	if !canAnswer || !canSee || !byOriginal || o.dryRun || lab.Attached() {
+func confirmCopy(ctx context.Context, ws *workspace.Workspace, o downOptions, lab workspace.Lab) error {
+	byOriginal := o.word != "" && o.word == lab.Slug && o.word != lab.Name
+	if !canAsk(ws) || !byOriginal || o.dryRun || lab.Attached() {
 		return nil
 	}
 

@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -124,7 +125,7 @@ func bringUp(ctx context.Context, ws *workspace.Workspace, r workspace.Request, 
 	}
 	if welcome {
 		sayAddresses(ws.Console, data.Addresses)
-		sayTry(ws.Console, lab, data)
+		sayTry(ws.Console, up.Lab, data)
 		sayMissing(ws, lab, missing)
 		sayProxy(ws, lab)
 	}
@@ -172,8 +173,8 @@ func sayAddresses(con *console.Console, list []workspace.Address) {
 	}
 }
 
-func sayTry(con *console.Console, lab *labs.Lab, data upResult) {
-	name := data.Name
+func sayTry(con *console.Console, running workspace.Lab, data upResult) {
+	lab, name := running.Opened, data.Name
 	commands := append([]format.Try(nil), data.Try...)
 	if lab.Format != nil && len(lab.Format.Exercises) > 0 {
 		learn := format.Try{
@@ -188,7 +189,11 @@ func sayTry(con *console.Console, lab *labs.Lab, data upResult) {
 	if lab.Guide() != "" && !slices.ContainsFunc(commands, func(t format.Try) bool { return t.Run == guide.Run }) {
 		commands = append(commands, guide)
 	}
-	commands = append(commands, format.Try{Run: "ddsctl lab down " + name, About: "remove everything again"})
+	down := format.Try{Run: running.DownCommand(), About: "remove everything again"}
+	if len(userdata.Volumes(running.State)) > 0 {
+		down.About = "remove it again, and keep its data"
+	}
+	commands = append(commands, down)
 	con.Say("\ntry next:")
 	sayCommands(con, commands)
 }

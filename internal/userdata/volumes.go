@@ -1,0 +1,128 @@
+package userdata
+
+import (
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/runtime/engine"
+)
+
+// journalPrefix begins the keys of the volumes in which ddsctl records faults.
+const journalPrefix = "ddsctl-journal"
+
+// Use tells who has used a volume.
+type Use int
+
+const (
+	// Exclusive volumes were used only by ddsctl, for the project's current folder. Only these may be deleted.
+	Exclusive Use = iota
+	// OtherFolder volumes were created for a project with the same name in another folder.
+	OtherFolder
+	// Shared volumes were used by Docker Compose, or ddsctl cannot rule that out.
+	Shared
+)
+
+// Volume is a volume that ddsctl has created for a user's own project.
+type Volume struct {
+	Name   string
+	Use    Use
+	Folder string // for which it was created, or "" if that is unknown
+	// Mount is CONTAINER:PATH for an anonymous volume that a container mounts, and "" for all others.
+	Mount string
+}
+
+// Volumes returns the volumes that ddsctl has created for a project and that hold a user's data.
+func Volumes(state engine.State) []Volume {
+	use := Exclusive
+	if !inCustody(state) {
+		use = Shared
+	}
+
+	var volumes []Volume
+	for _, v := range state.Volumes {
+		if !holdsData(state, v) {
+			continue
+		}
+
+		volume := Volume{Name: v.Name, Folder: folder(v.Labels)}
+		switch {
+		case slices.ContainsFunc(containerFolders(state), func(f string) bool { return differ(f, volume.Folder) }):
+			volume.Use = OtherFolder
+		case composeCanUse(v), hasForeignContainer(state):
+			volume.Use = use
+		}
+		volumes = append(volumes, volume)
+	}
+
+	for _, c := range state.Containers {
+		if !ours(c.Labels) {
+			continue
+		}
+
+		data := AnonymousData(c)
+		for _, target := range slices.Sorted(maps.Keys(c.Volumes)) {
+			name := c.Volumes[target]
+			listed := slices.ContainsFunc(volumes, func(v Volume) bool { return v.Name == name })
+			if slices.Contains(data, name) && !listed {
+				volumes = append(volumes, Volume{name, use, folder(c.Labels), c.Name + ":" + target})
+			}
+		}
+	}
+
+	return volumes
+}
+
+// Having returns the volumes with one of the uses.
+func Having(volumes []Volume, uses ...Use) []Volume {
+	return slices.DeleteFunc(slices.Clone(volumes), func(v Volume) bool { return !slices.Contains(uses, v.Use) })
+}
+
+// IsJournal reports whether ddsctl records faults in a volume.
+func IsJournal(v engine.Volume) bool { return strings.HasPrefix(v.Key, journalPrefix) }
+
+// holdsData reports whether ddsctl has created a volume, and a user's data may be in it.
+func holdsData(state engine.State, v engine.Volume) bool {
+	switch {
+	case !ours(v.Labels), IsJournal(v), v.Labels[engine.LabelAttached] != "":
+		return false
+	case v.Key != "":
+		isUsersNode := func(c engine.Container) bool { return ours(c.Labels) && !DisposableContainer(c) }
+		return !disposable(v.Labels) || slices.ContainsFunc(state.Containers, isUsersNode)
+	case v.Labels[engine.LabelSource] == "" && !disposable(v.Labels):
+		// Earlier releases recorded only the project's name with an anonymous volume.
+		state.Volumes = nil
+		return !Disposable(state)
+	}
+
+	return !disposable(v.Labels)
+}
+
+func ours(labels map[string]string) bool { return labels[engine.LabelLab] != "" }
+
+// folder returns the folder for which an object was created.
+func folder(labels map[string]string) string { return FolderOf(labels[engine.LabelSource]) }
+
+// FolderOf returns the folder of a project's source, which may also be its Compose file.
+func FolderOf(source string) string {
+	if extension := filepath.Ext(source); extension == ".yaml" || extension == ".yml" {
+		return filepath.Dir(source)
+	}
+
+	return source
+}
+
+func containerFolders(state engine.State) []string {
+	var folders []string
+	for _, c := range state.Containers {
+		if ours(c.Labels) && !c.Attached() {
+			folders = append(folders, folder(c.Labels))
+		}
+	}
+
+	return folders
+}
+
+// differ reports whether two folders are known to be different.
+func differ(a, b string) bool { return a != "" && b != "" && a != b }

@@ -1,0 +1,258 @@
+package lifecycle_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/userdata"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/engine/fake"
+	"github.com/ddsctl/ddsctl/runtime/lifecycle"
+	"github.com/ddsctl/ddsctl/runtime/plan"
+)
+
+// database has a named volume, an anonymous one, and that of its image at /data.
+const database = `
+services:
+  db: {image: database, environment: {LEVEL: info}, volumes: ["named:/named", /declared]}
+volumes: {named: {}}
+`
+
+var debugging = strings.Replace(database, "info", "debug", 1)
+
+// folderProject is a project in a fake engine, started from a folder.
+type folderProject struct {
+	life
+	t        *testing.T
+	folder   string
+	teaching bool
+}
+
+func newProject(t *testing.T) folderProject {
+	e := fake.New(fake.Options{Program: sandboxProgram})
+	t.Cleanup(func() { require.NoError(t, e.Close()) })
+	files := fstest.MapFS{"Dockerfile": {Data: []byte("FROM scratch\nVOLUME /data\n")}}
+	_, err := e.BuildImage(t.Context(), engine.BuildSpec{Tag: "database", Context: files}, nil)
+	require.NoError(t, err)
+
+	return folderProject{life: newLife(t, e, t.TempDir()), t: t, folder: "/home/shop"}
+}
+
+func (p folderProject) spec(yaml string) lifecycle.Spec {
+	s := spec(p.t, yaml)
+	s.Source = p.folder
+	if p.teaching {
+		userdata.MarkDisposable(s.Project)
+	}
+	return s
+}
+
+// start returns the volumes of the first container afterwards, by path.
+func (p folderProject) start(yaml string) map[string]string {
+	p.t.Helper()
+	_, err := p.Up(p.t.Context(), p.spec(yaml), lifecycle.UpOptions{}, nil)
+	require.NoError(p.t, err)
+	return p.state().Containers[0].Volumes
+}
+
+func (p folderProject) down(options lifecycle.DownOptions) lifecycle.Result {
+	p.t.Helper()
+	result, err := p.Down(p.t.Context(), "lab", options, nil)
+	require.NoError(p.t, err)
+	return result
+}
+
+func (p folderProject) state() engine.State {
+	state, err := p.engine.State(p.t.Context(), "lab")
+	require.NoError(p.t, err)
+	return state
+}
+
+// existing returns the sorted paths of those volumes that still exist.
+func (p folderProject) existing(volumes map[string]string) []string {
+	paths := []string{}
+	for _, path := range slices.Sorted(maps.Keys(volumes)) {
+		claims, err := p.engine.Claims(p.t.Context(), engine.Names{Volumes: []string{volumes[path]}})
+		require.NoError(p.t, err)
+		if len(claims) > 0 {
+			paths = append(paths, path)
+		}
+	}
+	return paths
+}
+
+// startAsReleased starts the project as earlier releases did, which left anonymous volumes to the engine.
+func (p folderProject) startAsReleased() map[string]string {
+	p.start(database)
+	desired, err := plan.Want(p.spec(database))
+	require.NoError(p.t, err)
+	before := p.state().Containers[0]
+	require.NoError(p.t, p.engine.RemoveContainer(p.t.Context(), before.ID))
+	for _, path := range []string{"/data", "/declared"} {
+		require.NoError(p.t, p.engine.RemoveVolume(p.t.Context(), before.Volumes[path]))
+	}
+
+	id, err := p.engine.CreateContainer(p.t.Context(), desired.Services[0].Container(1))
+	require.NoError(p.t, err)
+	require.NoError(p.t, p.engine.StartContainer(p.t.Context(), id))
+	return p.state().Containers[0].Volumes
+}
+
+// composeDown removes the project's network, as `docker compose down` does after `docker compose up`.
+func (p folderProject) composeDown() {
+	for _, n := range p.state().Networks {
+		require.NoError(p.t, p.engine.RemoveNetwork(p.t.Context(), n.ID))
+	}
+}
+
+var (
+	allPaths    = []string{"/data", "/declared", "/named"}
+	keepVolumes = lifecycle.DownOptions{KeepVolumes: true}
+)
+
+func TestAUsersVolumesSurviveEverythingButDown(t *testing.T) {
+	p := newProject(t)
+	volumes := p.start(database)
+	require.Equal(t, allPaths, p.existing(volumes))
+	require.Equal(t, volumes, p.start(debugging))
+
+	_, err := p.Up(t.Context(), p.spec(strings.Replace(database, "database", "x/none", 1)), lifecycle.UpOptions{}, nil)
+	require.Error(t, err)
+	require.Empty(t, p.state().Containers, "the successor could not be created")
+	require.Equal(t, volumes, p.start(database))
+
+	for _, count := range []int{2, 0, 2} {
+		_, err := p.Scale(t.Context(), p.spec(database), map[string]int{"db": count}, lifecycle.UpOptions{}, nil)
+		require.NoError(t, err)
+	}
+	replicas := p.state().Containers
+	require.Equal(t, volumes, replicas[0].Volumes)
+	require.NotEqual(t, volumes["/data"], replicas[1].Volumes["/data"])
+
+	p.start("services: {other: {image: ok}}")
+	p.down(keepVolumes)
+	require.Equal(t, volumes, p.start(database))
+
+	p.down(keepVolumes)
+	p.leavesNothing(t)
+}
+
+func TestAProjectOfAnEarlierReleaseKeepsItsAnonymousVolumes(t *testing.T) {
+	t.Run("recreated", func(t *testing.T) {
+		p := newProject(t)
+		volumes := p.startAsReleased()
+		result, err := p.up(t, database)
+		require.NoError(t, err)
+		require.False(t, result.Changed(), "an upgrade recreates nothing")
+
+		require.Equal(t, volumes, p.start(debugging))
+		require.Equal(t, volumes, p.start(database))
+		p.leavesNothing(t)
+		require.Empty(t, p.existing(volumes))
+	})
+
+	t.Run("taken down", func(t *testing.T) {
+		p := newProject(t)
+		volumes := p.startAsReleased()
+		result := p.down(keepVolumes)
+		require.Equal(t, allPaths, p.existing(volumes))
+		require.Contains(t, strings.Join(result.Warnings, "\n"), volumes["/data"])
+		require.Nil(t, result.Plan.Steps[0].Grace, "it gets its full time to save the data")
+	})
+}
+
+func TestATeachingLabStartsCleanAndLeavesNothing(t *testing.T) {
+	p := newProject(t)
+	p.teaching = true
+	first := p.start(database)
+	second := p.start(debugging)
+	require.Equal(t, []string{"/named"}, p.existing(first))
+
+	p.down(keepVolumes)
+	require.Equal(t, []string{"/named"}, p.existing(second))
+	require.Empty(t, p.state().Networks)
+	p.leavesNothing(t)
+}
+
+func TestADryRunNamesEveryVolumeThatIsDeleted(t *testing.T) {
+	for name, start := range map[string]func(*folderProject) map[string]string{
+		"own project":     func(p *folderProject) map[string]string { return p.start(database) },
+		"teaching lab":    func(p *folderProject) map[string]string { p.teaching = true; return p.start(database) },
+		"earlier release": func(p *folderProject) map[string]string { return p.startAsReleased() },
+		"inherited":       func(p *folderProject) map[string]string { p.startAsReleased(); return p.start(debugging) },
+	} {
+		for command, run := range map[string]func(p folderProject, dry bool) lifecycle.Result{
+			"down": func(p folderProject, dry bool) lifecycle.Result { return p.down(lifecycle.DownOptions{DryRun: dry}) },
+			"down and keep": func(p folderProject, dry bool) lifecycle.Result {
+				return p.down(lifecycle.DownOptions{DryRun: dry, KeepVolumes: true})
+			},
+			"recreate": func(p folderProject, dry bool) lifecycle.Result {
+				options := lifecycle.UpOptions{DryRun: dry, ForceRecreate: true}
+				result, err := p.Up(p.t.Context(), p.spec(database), options, nil)
+				require.NoError(p.t, err)
+				return result
+			},
+		} {
+			t.Run(name+"/"+command, func(t *testing.T) {
+				p := newProject(t)
+				volumes := start(&p)
+				announced := run(p, true)
+				run(p, false)
+
+				for path, volume := range volumes {
+					deleted := !slices.Contains(p.existing(volumes), path)
+					named := slices.ContainsFunc(announced.Outcomes, func(o plan.Outcome) bool {
+						return o.Kind == engine.KindVolume && o.Change == plan.Removed && strings.HasPrefix(volume, o.Name)
+					})
+					require.Equal(t, deleted, named, path)
+					printed := strings.Contains(announced.Plan.String(), "remove volume "+volume[:min(12, len(volume))])
+					require.Equal(t, deleted, printed, path)
+				}
+			})
+		}
+	}
+}
+
+func TestDownKeepsWhatDockerComposeMayHaveUsed(t *testing.T) {
+	p := newProject(t)
+	volumes := p.start(database)
+	p.down(keepVolumes)
+	require.Equal(t, userdata.SentinelHash, p.state().Networks[0].Labels[engine.LabelConfigHash])
+	p.composeDown()
+	p.down(lifecycle.DownOptions{})
+	require.Equal(t, allPaths, p.existing(volumes))
+
+	for _, options := range []lifecycle.DownOptions{keepVolumes, {}, {}} {
+		p.start(database)
+		p.start(debugging)
+		p.down(options)
+		require.Equal(t, allPaths, p.existing(volumes), "a later start does not make them ddsctl's again")
+		require.Empty(t, p.state().Networks)
+	}
+}
+
+func TestANetworkWithFixedAddressesNeverStays(t *testing.T) {
+	p := newProject(t)
+	p.start(database + "networks: {default: {ipam: {config: [{subnet: 10.9.0.0/24}]}}}")
+	p.down(keepVolumes)
+	require.Empty(t, p.state().Networks)
+}
+
+func TestDownKeepsTheVolumesOfAnotherFolder(t *testing.T) {
+	for _, teaching := range []bool{false, true} {
+		p := newProject(t)
+		volumes := p.start(database)
+		p.down(keepVolumes)
+
+		p.folder, p.teaching = "/home/other/shop", teaching
+		others := p.start(database)
+		p.down(lifecycle.DownOptions{})
+		require.Equal(t, allPaths, p.existing(volumes))
+		require.Equal(t, []string{"/named"}, p.existing(others), "Docker Compose shares only that one, too")
+	}
+}

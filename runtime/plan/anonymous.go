@@ -1,0 +1,114 @@
+package plan
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+
+	"github.com/ddsctl/ddsctl/internal/base/extension"
+	"github.com/ddsctl/ddsctl/internal/userdata"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+)
+
+// keepAnonymousVolumes chooses the anonymous volumes of the new containers in a user's own project.
+//
+// A container inherits those of its predecessor, as with Docker Compose. Otherwise it gets volumes that are named after
+// it, so the next plan finds them even if this one fails between removing a container and creating its successor.
+func (m *maker) keepAnonymousVolumes() {
+	for _, name := range m.order {
+		for _, a := range m.actions[name] {
+			if a.creates() && a.service.keepsData {
+				m.mountAnonymousVolumes(a)
+			}
+		}
+	}
+}
+
+func (m *maker) mountAnonymousVolumes(a *action) {
+	var before engine.Container
+	if a.existing != nil && !userdata.DisposableContainer(*a.existing) {
+		before = *a.existing
+	}
+	anonymous := userdata.AnonymousData(before)
+	borrows := len(a.spec.VolumesFrom) > 0
+
+	var mounts []engine.Mount
+	var inherited []string
+	for i, mount := range slices.Concat(a.spec.Mounts, imageMounts(a.spec)) {
+		if mount.Kind != engine.MountVolume || mount.Source != "" {
+			mounts = append(mounts, mount)
+			continue
+		}
+
+		own, previous := a.volumeAt(mount.Target), before.Volumes[path.Clean(mount.Target)]
+		switch ofImage := i >= len(a.spec.Mounts); {
+		case slices.Contains(anonymous, previous):
+			mount.Source = previous
+			inherited = append(inherited, previous)
+		case ofImage && borrows && previous != own.Name:
+			continue // a mount would hide the volume that volumes_from may provide at this path
+		case previous != "":
+			mount.Source = previous
+		default:
+			mount.Source = own.Name
+			m.addVolume(own)
+		}
+		mounts = append(mounts, mount)
+	}
+
+	a.spec.Mounts = mounts
+	userdata.RecordAnonymous(a.spec.Labels, inherited, borrows)
+
+	isVolume := func(mount engine.Mount) bool { return mount.Kind == engine.MountVolume && !mount.ReadOnly }
+	if a.spec.Labels[labelGrace] == "" && slices.ContainsFunc(mounts, isVolume) {
+		a.spec.Labels[labelGrace] = graceVolumes
+	}
+}
+
+// imageMounts returns a mount for each volume of a container's image, unless something else is mounted there.
+func imageMounts(spec engine.ContainerSpec) []engine.Mount {
+	var mounts []engine.Mount
+	for _, target := range extension.ImageVolumes(spec.Service) {
+		target = path.Join("/", target)
+		isThere := func(m engine.Mount) bool { return path.Clean(m.Target) == target }
+		if !slices.ContainsFunc(spec.Mounts, isThere) && !slices.ContainsFunc(mounts, isThere) {
+			mounts = append(mounts, engine.Mount{Kind: engine.MountVolume, Target: target})
+		}
+	}
+
+	return mounts
+}
+
+var notInVolumeName = regexp.MustCompile(`[^a-zA-Z0-9_.-]+`)
+
+// volumeAt returns the volume for an anonymous mount of the container, such as shop_db-1_data_1f3a9c. A project
+// with the same name in another folder gets another one.
+func (a *action) volumeAt(target string) *Volume {
+	target = path.Clean(target)
+	folder := notInVolumeName.ReplaceAllString(path.Base(target), "-")
+	place := mustHash([]string{userdata.FolderOf(a.spec.Labels[engine.LabelSource]), target})
+	key := fmt.Sprintf("%s-%d_%s_%.6s", a.service.Name, a.number, folder, place)
+
+	v := &Volume{Key: key}
+	v.Name = a.spec.Project + "_" + key
+	v.Config.Driver = a.spec.Service.VolumeDriver
+	v.Labels = map[string]string{engine.LabelVolume: key}
+	for _, label := range []string{engine.LabelProject, engine.LabelVersion, engine.LabelLab, engine.LabelSource} {
+		if value, ok := a.spec.Labels[label]; ok {
+			v.Labels[label] = value
+		}
+	}
+
+	return v
+}
+
+// addVolume plans to create a volume, unless it exists.
+func (m *maker) addVolume(v *Volume) {
+	if !slices.ContainsFunc(m.actual.Volumes, func(existing engine.Volume) bool { return existing.Name == v.Name }) {
+		m.volumes = append(m.volumes, v)
+	}
+}
+
+// shortName abbreviates a name that the engine has generated for a volume.
+func shortName(name string) string { return name[:min(len(name), 12)] }
