@@ -13,6 +13,7 @@ linters:
     - depguard # imports between layers
     - errcheck
     - errorlint # error handling that breaks if an error is wrapped
+    - forbidigo # property tests without a fixed seed
     - govet
     - ineffassign
     - misspell
@@ -137,6 +138,9 @@ linters:
         - fmt.Fprintf
         - fmt.Fprintln
         - (*text/tabwriter.Writer).Flush
+    forbidigo:
+      forbid:
+        - { pattern: '^rapid\.(Check|MakeCheck)$', msg: "call property.Check, which has a fixed seed" }
     lll: # `make lint` enables it for new and changed lines
       line-length: 120
       tab-width: 4

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -83,7 +84,7 @@ func TestNoFrameIsLargerThanTheTerminal(t *testing.T) {
 	keys := []string{"1", "2", "3", "4", "5", "6", "7", "8", "up", "down", "left", "right", "enter", "esc", "tab", "z", "+", "-", "0", "g", "f", "?", ":", "/", "R", "u", "x", "a", "r", "c",
 		"t", "T", "e", "s", "(", ")", "{", "}", "b", "space", "pgup", "pgdown", "home", "end", "w", "日"}
 	looks := []theme.Options{{}, {Light: true}, {NoColor: true}, {ASCII: true, NoColor: true}}
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		o := Options{Theme: rapid.SampledFrom(looks).Draw(rt, "look"), Now: func() time.Time { return start.Add(time.Minute) }, Commander: &fakeCommander{},
 			Session: &Session{Project: rapid.String().Draw(rt, "project"), Guide: rapid.String().Draw(rt, "guide")}}
 		m := shown(t, o, 80, 24, nil)
@@ -117,7 +118,7 @@ func (catalogue) Open(context.Context, string) (*Session, error) { return nil, e
 
 // The same for the picker.
 func TestNoPickerIsLargerThanTheTerminal(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		var entries catalogue
 		for range rapid.IntRange(0, 30).Draw(rt, "n") {
 			entries = append(entries, Entry{Slug: rapid.String().Draw(rt, "slug"),

@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func TestSimpleArithmeticIsEvaluated(t *testing.T) {
@@ -36,7 +38,7 @@ func TestNoCharacterIsDroppedFromANumber(t *testing.T) {
 		}
 	}
 
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		left := rapid.IntRange(1, 999).Draw(t, "left")
 		right := rapid.IntRange(1, 999).Draw(t, "right")
 		for _, r := range between {

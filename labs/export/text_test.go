@@ -18,6 +18,7 @@ import (
 	"pgregory.net/rapid"
 	"sigs.k8s.io/yaml"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/export"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -79,7 +80,7 @@ func expanded(word string) string {
 // The exports are read with the parser of Kubernetes, which is another one than the export uses, and follows YAML 1.1.
 func TestEveryStringSurvivesComposeAndKubernetes(t *testing.T) {
 	lab := openCompose(t, "{services: {app: {image: a, configs: [c]}}, configs: {c: {content: x}}}", nil)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		words, key := rapid.SliceOfN(texts(), 20, 20).Draw(t, "words"), "K"+texts().Draw(t, "key")
 		value, content := texts().Draw(t, "value"), texts().Filter(func(s string) bool { return s != "" }).Draw(t, "content")
 		app := lab.Project.Services["app"]
@@ -133,7 +134,7 @@ func decode(t require.TestingT, text string, into any) {
 
 func TestTextStaysTextInDrawings(t *testing.T) {
 	lab := openCompose(t, "services: {a: {image: a}, b: {image: b}}", nil)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		title, role, label := texts().Draw(t, "title"), "r"+texts().Draw(t, "role"), strings.TrimSpace(texts().Draw(t, "label")+"l")
 		lab.Title, lab.Format = title, &format.Lab{Services: map[string]format.Service{"a": {Kind: "a", Role: role}},
 			Links: []format.Link{{From: "a", To: "b", Label: label}}}

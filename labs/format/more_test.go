@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
 )
@@ -51,7 +52,7 @@ func TestAServiceWithSeveralReplicasHasNodesWithNumbers(t *testing.T) {
 func TestAnAnswerIsFoundOutOnlyByAsking(t *testing.T) {
 	salt := bytes.Repeat([]byte{7}, format.SaltSize)
 	choices := []format.Choice{{Key: "a"}, {Key: "b"}, {Key: "c"}}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		right := rapid.SampledFrom([]string{"a", "b", "c"}).Draw(t, "right")
 		answer := format.SealAnswer("share", right, salt)
 		text, _ := answer.MarshalText()
@@ -69,7 +70,7 @@ func TestAnAnswerIsFoundOutOnlyByAsking(t *testing.T) {
 }
 
 func TestASealedTextOpensForItsExerciseOnly(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.String().Draw(t, "text")
 		salt := rapid.SliceOfN(rapid.Byte(), format.SaltSize, format.SaltSize).Draw(t, "salt")
 		secret, err := format.SealText("share", text, salt)

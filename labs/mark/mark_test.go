@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func TestAProblemShowsItsLineAndPlace(t *testing.T) {
@@ -44,7 +46,7 @@ func TestProblemsAreSortedByPlaceAndWarningsAloneAreNoError(t *testing.T) {
 }
 
 func TestNoPlaceIsTooFarOut(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.StringN(0, 400, -1).Draw(t, "text")
 		p := NewSource("f", []byte(text)).Problem(rapid.IntRange(-1, 5).Draw(t, "line"), rapid.IntRange(-1, 500).Draw(t, "column"),
 			rapid.IntRange(-1, 500).Draw(t, "width"), "x")

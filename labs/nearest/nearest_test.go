@@ -5,6 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func TestATypoFindsTheWordThatWasMeant(t *testing.T) {
@@ -26,7 +28,7 @@ func TestATypoFindsTheWordThatWasMeant(t *testing.T) {
 
 func TestDistanceIsZeroOnlyForTheSameWordAndTheSameBothWays(t *testing.T) {
 	word := rapid.StringOfN(rapid.RuneFrom([]rune("abcé")), 0, 6, -1)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		a, b := word.Draw(t, "a"), word.Draw(t, "b")
 		d := Distance(a, b)
 		if d != Distance(b, a) || (d == 0) != (a == b) || d > max(len([]rune(a)), len([]rune(b))) {

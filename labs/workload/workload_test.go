@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
@@ -85,7 +86,7 @@ func TestDefaultsFollowTheProtocolAndAreValidForEach(t *testing.T) {
 }
 
 func TestDefaultsAppliedTwiceChangeNothingMore(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		spec := workload.Spec{
 			Target:      rapid.SampledFrom([]workload.Targets{nil, {"redis://a"}, {"http://a"}, {"junk"}}).Draw(t, "target"),
 			Loop:        rapid.SampledFrom([]workload.Loop{"", workload.LoopOpen, workload.LoopClosed, "other"}).Draw(t, "loop"),

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -313,7 +314,7 @@ func TestEveryKindIsDescribed(t *testing.T) {
 
 // Whatever is injected and healed in whatever order: when no fault is left, every node is in its original state.
 func TestHealingAlwaysLeadsBackToTheHealthyState(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		w := newWorld()
 		healthy := w.shape()
 		i := w.injector()

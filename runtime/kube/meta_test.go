@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/kube"
 )
 
@@ -21,7 +22,7 @@ func TestAmountsAreInTheLargestUnitTheyAreWholeIn(t *testing.T) {
 
 // Kubernetes reads the written value the same way.
 func TestKubernetesReadsWhatWasMeant(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.Int64Range(0, 1<<45).Draw(t, "bytes")
 		read, err := resource.ParseQuantity(string(kube.Bytes(n)))
 		require.NoError(t, err)
@@ -34,7 +35,7 @@ func TestKubernetesReadsWhatWasMeant(t *testing.T) {
 }
 
 func TestQuantitiesAreParsedAsKubernetesDoes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`[0-9]{1,3}(\.[0-9]{1,3})?([numkMGTP]|[KMGTP]i|[eE]-?[0-9])?|[0-7]Ei?`).Draw(t, "quantity")
 		want := resource.MustParse(text)
 		require.Equal(t, want.Value(), kube.Quantity(text).Value())

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
@@ -374,7 +375,7 @@ func (l life) suffer(t *rapid.T) {
 // The same for changes to a running project and for `down`, at random calls, with external events in between.
 func TestInterruptedChanges(t *testing.T) {
 	locks := t.TempDir()
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		l := newLife(t, newSandbox(), locks)
 		_, err := l.up(t, chain)
 		require.NoError(t, err)

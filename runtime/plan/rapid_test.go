@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -122,8 +123,10 @@ func carry(t *rapid.T, w *world, p Plan, limit int, check func(Step)) {
 func disturb(t *rapid.T, w *world) {
 	for _, c := range w.state().Containers {
 		switch rapid.SampledFrom([]string{"", "", "", "exit", "fail", "pause", "remove", "dead"}).Draw(t, "what happens to "+c.Name) {
-		case "exit":
-			w.exit(c.Name, 0)
+		case "exit": // only a program that has started can succeed
+			if runs(c) {
+				w.exit(c.Name, 0)
+			}
 		case "fail":
 			w.exit(c.Name, 1)
 		case "pause":
@@ -220,7 +223,7 @@ func requireAllRuns(t *rapid.T, d Desired, w *world) {
 // Whatever state an interrupted plan and external faults have left behind: one plan leads to the desired state, a
 // second one has nothing to do, and a teardown removes everything.
 func TestOnePlanIsEnoughAndTeardownLeavesNothing(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		w := newWorld()
 		d := wanted(t, drawProject(t, "first"))
 		for i := range rapid.SampledFrom([]int{1, 2, 3, 0}).Draw(t, "earlier plans") {
@@ -258,7 +261,7 @@ func TestOnePlanIsEnoughAndTeardownLeavesNothing(t *testing.T) {
 // If a container or network of the project exists that ddsctl did not create, every plan fails. No teardown touches
 // them, nor a volume.
 func TestForeignThingsAreNeverTouched(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		w := newWorld()
 		d := wanted(t, drawProject(t, "now"))
 		carry(t, w, mustMake(t, d, w, Options{}), 1<<20, nil)
@@ -290,7 +293,7 @@ func TestForeignThingsAreNeverTouched(t *testing.T) {
 
 // A restricted plan does not change any other container, unless it shares a namespace with one of them.
 func TestARestrictedPlanLeavesTheOthersAlone(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		w := newWorld()
 		project := drawProject(t, "now")
 		d := wanted(t, project)

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func lab() Topology {
@@ -175,7 +177,7 @@ func TestHealingOneFaultLeavesExactlyTheOthers(t *testing.T) {
 		f.Delay, f.Probability, f.Rate = time.Second, 0.5, int64(rapid.IntRange(MinRate, 1e9).Draw(t, "rate"))
 		return f
 	})
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		before := rapid.SliceOfN(faults, 0, 4).Draw(t, "before")
 		extra := faults.Draw(t, "extra")
 		require.NoError(t, extra.Validate())

@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func states() *rapid.Generator[Exercise] {
@@ -30,7 +32,7 @@ func states() *rapid.Generator[Exercise] {
 }
 
 func TestTheOrderOfSubmissionsDoesNotMatterNorHowOftenTheyCome(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		a, b, c := states().Draw(t, "a"), states().Draw(t, "b"), states().Draw(t, "c")
 		require.Equal(t, Merge(a, b), Merge(b, a))
 		require.Equal(t, Merge(a, Merge(b, c)), Merge(Merge(a, b), c))

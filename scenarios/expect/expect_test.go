@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -194,7 +195,7 @@ func TestMarksNameWhatTheTextRefersTo(t *testing.T) {
 
 func TestAComparisonAndItsOppositeNeverAgree(t *testing.T) {
 	opposite := map[string]string{"<": ">=", "<=": ">", "==": "!="}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		value, bound := rapid.Float64().Draw(t, "value"), rapid.Float64().Draw(t, "bound")
 		for op, not := range opposite {
 			require.NotEqual(t, compare(value, op, bound), compare(value, not, bound))

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -60,7 +61,7 @@ func TestAFormulaIsWhatItSays(t *testing.T) {
 			return term{a.text + "*(" + b.text + ")", func(x float64) float64 { return a.of(x) * b.of(x) }}
 		}
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		want := grow(t, 4)
 		if len(want.text) > maxFormula {
 			return

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -289,7 +290,7 @@ func TestARecorderRemembersThatItCouldNotWrite(t *testing.T) {
 // For any interleaving of operations, the history of an atomic register is linearizable. The items that a queue loses
 // are counted exactly.
 func TestAtomicRegistersAreLinearizable(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var events []Event
 		now := time.Duration(0)
 		value := (*string)(nil)

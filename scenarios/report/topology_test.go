@@ -12,12 +12,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
 
 func TestEveryLinkJoinsItsNodesAndRunsBehindNoOther(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var s telemetry.Snapshot
 		for _, ends := range rapid.SliceOfN(rapid.SliceOfN(rapid.IntRange(0, 6), 2, 2), 1, 16).Draw(t, "links") {
 			s.Links = append(s.Links, telemetry.Link{From: fmt.Sprint(ends[0]), To: fmt.Sprint(ends[1])})

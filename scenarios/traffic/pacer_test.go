@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func TestAWakeEndsAWaitWheneverItComes(t *testing.T) {
@@ -41,7 +43,7 @@ func TestAWaitLastsAsLongAsItShould(t *testing.T) {
 	p, err := newPacer()
 	require.NoError(t, err)
 	defer p.close()
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		d := time.Duration(rapid.Int64Range(0, int64(3*time.Millisecond)).Draw(t, "wait"))
 		began := time.Now()
 		p.wait(d)

@@ -16,6 +16,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/internal/base/requests/due"
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -70,7 +71,7 @@ func TestAReportOfNothingIsWrittenToo(t *testing.T) {
 }
 
 func TestPercentilesOutOfBucketsAreSlightlyHighAndNeverLow(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		h := hdrhistogram.New(lowestLatency, int64(time.Minute), figures)
 		latencies := rapid.SliceOfN(rapid.Int64Range(1000, int64(time.Minute)), 1, 200).Draw(t, "latencies")
 		for _, v := range latencies {
@@ -114,7 +115,7 @@ func TestBucketBoundsAscendAndMeetPowersOfTen(t *testing.T) {
 }
 
 func TestATallyIsWhatItWasMergedFrom(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := shape{highest: int64(time.Second), delays: true, targets: 2, answerers: true}
 		whole, parts := newTally(s), []*tally{newTally(s), newTally(s)}
 		for range rapid.IntRange(0, 50).Draw(t, "endings") {

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
@@ -359,7 +360,7 @@ func TestAWorkloadThatCannotBeSaysWhatIsWrong(t *testing.T) {
 }
 
 func TestWhateverAServerDoesEveryRequestIsAccountedFor(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		s := newStore(t)
 		defer s.vanish()
 		deeds := rapid.SliceOfN(rapid.SampledFrom([]string{"answer", "answer", "answer", "hang", "wait", "vanish"}), 1, 30).Draw(rt, "deeds")

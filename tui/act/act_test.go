@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -90,7 +91,7 @@ func TestTypedWordsAreTakenApartAsAShellDoes(t *testing.T) {
 	require.Equal(t, []string{"fault", "inject", "cut", "a->b", "--for", "10 s"}, words)
 	_, err = act.Split("fault 'x")
 	require.ErrorContains(t, err, "missing closing quote")
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		args := rapid.SliceOf(rapid.StringMatching(`[a-z '"$>|\\-]{1,12}`)).Draw(t, "args")
 		back, err := act.Split(act.Command(args))
 		require.NoError(t, err)
@@ -116,7 +117,7 @@ func TestNoRateIsStrangeEnoughToHangOn(t *testing.T) {
 func TestARateStepsUpAndDownInRoundFigures(t *testing.T) {
 	require.InDelta(t, 650, act.Step(500, 1), 26)
 	require.InDelta(t, 400, act.Step(500, -1), 1)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		rate := rapid.Float64Range(1, 1e6).Draw(t, "rate")
 		require.Greater(t, act.Step(rate, 1), rate)
 		require.LessOrEqual(t, act.Step(rate, -1), rate)

@@ -9,13 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs/export"
 	"github.com/ddsctl/ddsctl/tui/blueprint"
 )
 
 func TestTextStaysTextInTheImage(t *testing.T) {
 	texts := rapid.StringOfN(rapid.OneOf(rapid.RuneFrom([]rune("<>&;\"'/]!-b")), rapid.RuneFrom(nil, unicode.L, unicode.P, unicode.Sm)), 1, 6, -1)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		title, role, words := texts.Draw(t, "title"), "r"+texts.Draw(t, "role"), texts.Draw(t, "words")
 		var out bytes.Buffer
 		require.NoError(t, blueprint.Draw(&out, export.Graph{Title: title,

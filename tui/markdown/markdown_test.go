@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/tui/markdown"
 )
@@ -83,7 +84,7 @@ func TestWhatOthersWriteDoesNotReachTheTerminal(t *testing.T) {
 }
 
 func TestAnyTextIsSetAtAnyWidth(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		pieces := rapid.SliceOf(rapid.SampledFrom([]string{"# ", "- ", "1. ", "> ", "| a | b |\n|---|---|\n", "| c |\n", "`", "```\n", "*", "**", "[x](y)", "<b>", "\n", "\n\n", "    ", "word ",
 			"a-very-long-word-that-fits-nowhere ", "ü ", "漢字 ", "\\", "&amp;", "\t", "  \n"})).Draw(t, "pieces")
 		width := rapid.IntRange(-1, 120).Draw(t, "width")

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
@@ -127,7 +128,7 @@ func TestAGuideIsSetForItsWidthWithoutColoursOfItsOwn(t *testing.T) {
 
 func TestPanelsStandAtEverySizeWithEverySnapshot(t *testing.T) {
 	shapes := []synth.Shape{synth.ShardedRedis(), synth.ThreeTier(), synth.Kafka(), synth.Thirty()}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		_, d := watched(rapid.SampledFrom(shapes).Draw(t, "shape"), rapid.IntRange(1, 12).Draw(t, "steps"))
 		if rapid.Bool().Draw(t, "empty") {
 			d.Snapshot = telemetry.Snapshot{}

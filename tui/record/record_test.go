@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/record"
@@ -47,7 +48,7 @@ func TestWhatWasRecordedIsPlayedBack(t *testing.T) {
 }
 
 func TestCharactersThatArriveInPiecesAreRecordedWhole(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.String().Draw(t, "text")
 		var file bytes.Buffer
 		cast, err := record.NewCast(&file, 80, 24, "", func() time.Time { return start })

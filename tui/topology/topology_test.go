@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -76,7 +77,7 @@ func TestReplicasFoldWhereThereIsNoRoom(t *testing.T) {
 // A node that dies, is cut off or disappears keeps its place, and so do all others.
 func TestNothingMovesWhenSomethingDies(t *testing.T) {
 	shapes := []synth.Shape{synth.ShardedRedis(), synth.ThreeTier(), synth.Kafka(), synth.Thirty(), synth.Hundred()}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		lab, m, v := watched(rapid.SampledFrom(shapes).Draw(t, "shape"), 2)
 		w, h := rapid.IntRange(20, 220).Draw(t, "w"), rapid.IntRange(5, 70).Draw(t, "h")
 		draw(v, w, h, topology.Picture{})

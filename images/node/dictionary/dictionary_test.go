@@ -13,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func TestNumbersHaveNames(t *testing.T) {
@@ -30,7 +32,7 @@ func TestRomanNumerals(t *testing.T) {
 }
 
 func TestFactorsMultiplyToTheNumberAndAreSmallest(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(2, Most).Draw(t, "n")
 		product, before := 1, 2
 		for _, text := range strings.Split(Factors(n), "·") {

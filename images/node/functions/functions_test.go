@@ -19,6 +19,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 // behaviour makes this test's own executable act as a function.
@@ -314,7 +315,7 @@ func TestAConfigurationIsRefusedByName(t *testing.T) {
 // The pause doubles after each attempt up to the maximum, and varies by up to half.
 func TestRetriesWaitLongerEachTime(t *testing.T) {
 	require.EqualValues(t, 2, Retry{First: 1, Most: 3}.backoff(2, 0.5), "an odd maximum")
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		r := Retry{First: time.Duration(rapid.Int64Range(0, int64(time.Minute)).Draw(t, "first"))}
 		r.Most = r.First + time.Duration(rapid.Int64Range(0, int64(time.Hour)).Draw(t, "more"))
 		attempt := rapid.IntRange(1, 100).Draw(t, "attempt")

@@ -16,6 +16,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 // served returns a ledger's address.
@@ -195,7 +197,7 @@ func TestTheMetricsAreTheCounts(t *testing.T) {
 
 // Every request is counted exactly once, and the number of records is the sum of distinct ones and duplicates.
 func TestEachRequestIsCountedOnce(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		l := New(Options{Same: "event", Idempotent: true, Require: []string{"event"}, Seed: rapid.Uint64().Draw(t, "seed"),
 			Behaviour: Behaviour{Errors: rapid.Float64Range(0, 1).Draw(t, "errors")}})
 		n := rapid.IntRange(0, 60).Draw(t, "requests")

@@ -8,10 +8,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func TestATreeHasEachShardOnceAndEachPartAfterItsHalves(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 70).Draw(t, "shards")
 		r := &run{plan: plan{Shards: make([]Shard, n)}, parts: map[Part]int64{}}
 		tree := Tree(n)
@@ -43,7 +45,7 @@ func TestAPartHasOneName(t *testing.T) {
 
 func TestAFileIsCutBetweenLines(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "text")
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(rapid.StringMatching(`[a-c ]{0,9}`), 1, 30).Draw(t, "lines"), "\n")
 		if text == "" {
 			text = "\n"

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 )
 
@@ -72,7 +73,7 @@ func TestASCIICanvasesHoldNothingElse(t *testing.T) {
 }
 
 func TestNothingIsDrawnOutsideARegion(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		c := cell.New(rapid.IntRange(0, 30).Draw(t, "w"), rapid.IntRange(0, 10).Draw(t, "h"))
 		w, h := c.Size()
 		r := c.All().Sub(rapid.IntRange(-5, 35).Draw(t, "x"), rapid.IntRange(-5, 12).Draw(t, "y"), rapid.IntRange(-3, 40).Draw(t, "rw"), rapid.IntRange(-3, 12).Draw(t, "rh"))

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/layout"
 )
@@ -140,7 +141,7 @@ func check(t require.TestingT, nodes []layout.Node, edges []layout.Edge, plan la
 func abs(n int) int { return max(n, -n) }
 
 func TestNoGraphHasOverlapsOrLinesThroughBoxes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(0, 24).Draw(t, "nodes")
 		var nodes []layout.Node
 		h := rapid.IntRange(1, 5).Draw(t, "h")
@@ -194,7 +195,7 @@ func BenchmarkAHundredNodesFourHundredEdges(b *testing.B) {
 }
 
 func TestAFrameContainsItsNodesAndNoOthers(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var nodes []layout.Node
 		n, h := rapid.IntRange(1, 16).Draw(t, "nodes"), rapid.IntRange(1, 4).Draw(t, "h")
 		for i := range n {

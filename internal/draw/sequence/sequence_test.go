@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 )
 
@@ -84,7 +85,7 @@ func TestManyReplicasShareAColumnOrScroll(t *testing.T) {
 
 func TestAnyTextStaysText(t *testing.T) {
 	text := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{"", "end", "a;b\nclick n0", "%%{init}%%", "</text><script>", "$$x$$ #35; &lt;", "wrap: \x1b[2J"}))
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		d := Diagram{Title: text.Draw(t, "title"), Marks: []Mark{{at(1), text.Draw(t, "mark")}}}
 		for i := range rapid.IntRange(1, 4).Draw(t, "calls") {
 			d.Calls = append(d.Calls, Call{From: text.Draw(t, "from"), To: text.Draw(t, "to"), Start: at(i),

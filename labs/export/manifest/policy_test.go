@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 	"sigs.k8s.io/yaml"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/export/manifest"
 )
@@ -71,7 +72,7 @@ func TestPoliciesAllowExactlyWhatTheLabDeclares(t *testing.T) {
 		from, to string
 		port     int
 	}
-	rapid.Check(t, func(r *rapid.T) {
+	property.Check(t, func(r *rapid.T) {
 		draw := rapid.Custom(func(r *rapid.T) way {
 			return way{rapid.SampledFrom(names[:6]).Draw(r, "from"), rapid.SampledFrom(names[:6]).Draw(r, "to"), rapid.SampledFrom(ports).Draw(r, "port")}
 		}).Filter(func(w way) bool { return w.from != w.to })

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/internal/requests"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -298,7 +299,7 @@ func TestALinkNamesTheFaultsOnIt(t *testing.T) {
 // actual flow, no total shrinks, and the Snapshot is sorted and can be encoded.
 func TestNoRateIsEverNegativeOrAboveTheTruth(t *testing.T) {
 	const most = 10_000.0 // bytes per second, and cores, and commands
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		a := New(about, rapid.SampledFrom([]time.Duration{tick, time.Second, 2 * time.Second}).Draw(t, "window"))
 		keys := []wire.Link{toProxy, {From: "twemproxy", To: "redis-1", Port: 6379, Protocol: "tcp"}, {From: "host", To: "twemproxy", Port: 22121, Protocol: "tcp"}}
 		values := map[wire.Link]float64{}

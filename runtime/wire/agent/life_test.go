@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/netlab"
@@ -242,7 +243,7 @@ func TestWhateverWasInjectedAndHealedTheLabIsHealthyInTheEnd(t *testing.T) {
 		return f
 	})
 	sequences := 0
-	rapid.Check(t, func(r *rapid.T) {
+	property.Check(t, func(r *rapid.T) {
 		sequences++
 		if sequences > 50 {
 			return

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )
@@ -55,7 +56,7 @@ func TestAnElementThatExpiredKeepsWhatItHadCounted(t *testing.T) {
 
 func TestTotalsNeverShrinkAndHoldEveryPacketThatWasSeen(t *testing.T) {
 	k := key("10.1.0.2", "10.1.0.3", 6379, nft.Request)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var tally tally
 		var counted, element, before uint64
 		for range rapid.IntRange(1, 30).Draw(t, "steps") {

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/netlab"
 )
@@ -156,7 +157,7 @@ func TestWhateverStoodBeforeTheKernelHoldsWhatIsAskedForNow(t *testing.T) {
 			Both: rapid.Bool().Draw(t, "both"), Delay: time.Second, Rate: 1e6, Probability: rapid.SampledFrom([]float64{0.1, 1}).Draw(t, "probability"),
 		}
 	})
-	rapid.Check(t, func(r *rapid.T) {
+	property.Check(t, func(r *rapid.T) {
 		last := rapid.SliceOfN(fault, 0, 3).Draw(r, "last")
 		apply(last)
 		want := lab.Rules(t)

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -153,7 +154,7 @@ func TestALineHoldsNoMoreThanItsBounds(t *testing.T) {
 }
 
 func TestPacketsLeaveTheHeapByTimeThenByArrival(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		times := rapid.SliceOfN(rapid.Int64Range(0, 9), 0, 60).Draw(t, "times")
 		gone := rapid.Int64Range(0, 9).Draw(t, "gone")
 		var h heap

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
@@ -40,7 +41,7 @@ func TestTheOrderOfEventsDoesNotMatter(t *testing.T) {
 		},
 		HintCost: func(_, _ string, hints int) int { return hints },
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		events := []func(*Board){
 			func(b *Board) { b.Made(*at(2)) },
 			func(b *Board) {

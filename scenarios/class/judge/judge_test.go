@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -93,7 +94,7 @@ func TestEvidenceIsGradedAnew(t *testing.T) {
 // Any submission gets a verdict, and only the right answer is confirmed.
 func TestWhateverIsHandedInIsJudged(t *testing.T) {
 	right := packed(t, exercise.Evidence{Version: 1, Lab: "cache", Exercise: "which", Answer: "b"})
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p, err := class.Pack(rapid.SliceOf(rapid.Byte()).Draw(t, "text"))
 		require.NoError(t, err)
 		require.Equal(t, class.Contradicted, Evidence(find(t), "cache", "which", p.Gzip, p.Digest).Verdict)

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/secret"
 )
@@ -150,7 +151,7 @@ func TestAHalfWrittenFileIsNoSubmission(t *testing.T) {
 // Whatever the network does, the server finally has each submission, and the queue is not empty before.
 func TestNothingIsLostWhateverTheNetworkDoes(t *testing.T) {
 	folders := t.TempDir()
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		dir, err := os.MkdirTemp(folders, "") //nolint:usetesting // one for each draw, below the test's own
 		require.NoError(t, err)
 		q, err := Open(dir)

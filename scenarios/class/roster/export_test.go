@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/gradebook"
@@ -144,7 +145,7 @@ func TestAnExportThatIsImportedAgainChangesNothing(t *testing.T) {
 }
 
 func TestNoNameChangesOnTheWayThroughAnExport(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		name, err := class.Name(rapid.StringOfN(rapid.RuneFrom([]rune(`;,|"'=+-@#:. 1aß`)), 1, 10, -1).Draw(t, "name"))
 		if err != nil {
 			return

@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/gonum/mathext"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/draw"
 )
@@ -49,7 +50,7 @@ func TestZipfianDrawsFollowTheLaw(t *testing.T) {
 }
 
 func TestZipfStaysInRange(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		n := rapid.Uint64Range(1, 1<<40).Draw(t, "n")
 		z := draw.NewZipf(n, rapid.Float64Range(0.01, 20).Draw(t, "s"))
 		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
@@ -106,7 +107,7 @@ func TestSequentialKeysAreWalkedOnceByAllPartsTogether(t *testing.T) {
 }
 
 func TestKeysFollowFromTheSeedAndStayInRange(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		keys := workload.Keys{
 			Distribution: rapid.SampledFrom([]workload.KeyDistribution{workload.KeysUniform, workload.KeysZipfian, workload.KeysSequential,
 				workload.KeysHotset}).Draw(t, "distribution"),

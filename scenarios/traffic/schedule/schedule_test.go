@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/gonum/mathext"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/schedule"
 )
@@ -69,7 +70,7 @@ func TestATraceIsReplayed(t *testing.T) {
 // schedule, and that the number of evenly spaced arrivals is the area under the rate, rounded up.
 func TestSchedulesHoldForEveryProcess(t *testing.T) {
 	rates := rapid.Float64Range(0, 500)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		a := workload.Arrival{Process: rapid.SampledFrom([]workload.Process{workload.ProcessConstant, workload.ProcessPoisson, workload.ProcessRamp,
 			workload.ProcessStep, workload.ProcessTrace}).Draw(t, "process")}
 		length := workload.Duration(rapid.Int64Range(int64(10*time.Millisecond), int64(5*time.Second)).Draw(t, "length"))

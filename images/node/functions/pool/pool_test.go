@@ -12,6 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 // fleet creates slow workers and records how the pool uses them.
@@ -226,7 +228,7 @@ func TestAWorkerThatDiesWhileItRestsIsNotAsked(t *testing.T) {
 // For any sequence of requests and worker failures, there are never more workers than the limit, no worker handles two
 // requests at the same time, every call returns, and at the end no worker is running.
 func TestItHoldsItsPromisesWhateverComes(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		f := &fleet{
 			start: time.Duration(rapid.IntRange(0, 50).Draw(rt, "start")) * time.Millisecond, work: time.Duration(rapid.IntRange(0, 50).Draw(rt, "work")) * time.Millisecond,
 			failStarts: rapid.IntRange(0, 5).Draw(rt, "starts that fail"), workerErrors: rapid.IntRange(0, 5).Draw(rt, "workers that die"),

@@ -17,6 +17,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 // behaviour makes this test's own executable act as a function, with the behaviour that the variable selects.
@@ -80,7 +81,7 @@ func started(t *testing.T, o Options) *Process {
 
 func TestAFunctionAnswersOneRequestAfterAnother(t *testing.T) {
 	p := started(t, options("well"))
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`[xyz]{0,20}`).Draw(t, "request")
 		answer, err := p.Call(context.Background(), []byte(text))
 		require.NoError(t, err)

@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func open(t require.TestingT, path string) *Queue {
@@ -105,7 +107,7 @@ func TestOneThatIsSetAsideComesBackOnlyWhenItIsAskedFor(t *testing.T) {
 func TestNothingIsLostAndNothingIsMadeUp(t *testing.T) {
 	dir := t.TempDir()
 	run := 0
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		run++
 		path := filepath.Join(dir, fmt.Sprint(run))
 		q := open(t, path)

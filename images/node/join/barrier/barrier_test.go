@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 // clock is a clock that the test controls.
@@ -123,7 +125,7 @@ func TestWhatIsNotTaken(t *testing.T) {
 // changes, and everything that was acknowledged still exists.
 func TestNothingIsReleasedEarlyAndNothingIsForgotten(t *testing.T) {
 	run, folder := 0, t.TempDir()
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		run++
 		c, path := &clock{time.Unix(1000, 0)}, filepath.Join(folder, fmt.Sprint(run))
 		policies := []Policy{{Late: Wait}, {Late: Release, Patience: 3 * time.Second}, {Late: Fail, Patience: 3 * time.Second}}

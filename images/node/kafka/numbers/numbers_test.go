@@ -5,6 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func TestNeighboursAreOneRange(t *testing.T) {
@@ -30,7 +32,7 @@ func TestASetIsWhatAMapWouldBe(t *testing.T) {
 		}
 		return s, m
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		a, inA := draw(t, "a")
 		b, inB := draw(t, "b")
 		missing := 0

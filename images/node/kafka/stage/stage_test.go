@@ -17,6 +17,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/images/node/kafka"
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 // waitTimeout limits what a test waits for on a busy machine.
@@ -145,7 +146,7 @@ func TestAStageThatEndsInTheMiddleLeavesNothingHalf(t *testing.T) {
 }
 
 func TestRoutes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		key := rapid.SliceOfN(rapid.Byte(), 0, 12).Draw(t, "key")
 		outputs := rapid.SliceOfNDistinct(rapid.StringMatching(`[a-z]{1,4}`), 1, 5, rapid.ID).Draw(t, "outputs")
 		require.Equal(t, outputs, Copier(outputs...)(key))

@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 const verses = `Ge1:1 In the beginning God created the heaven and the earth.
@@ -164,7 +166,7 @@ func slow(c Corpus, words []string, limit int) Found {
 }
 
 func TestAnIndexFindsWhatReadingEverythingFinds(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		c := corpus(t, texts(t))
 		words, limit := question(t), rapid.IntRange(0, 10).Draw(t, "limit")
 		found, err := Build(c, Holding{Documents: []Shard{Whole}}).Search(words, Whole, limit)
@@ -175,7 +177,7 @@ func TestAnIndexFindsWhatReadingEverythingFinds(t *testing.T) {
 
 // With sharding by document, each part receives the whole query.
 func TestPartsByDocumentFindTogetherWhatTheWholeFinds(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		c := corpus(t, texts(t))
 		words, limit, of := question(t), rapid.IntRange(0, 10).Draw(t, "limit"), rapid.IntRange(1, 60).Draw(t, "of")
 		parts := make([]Found, of)
@@ -191,7 +193,7 @@ func TestPartsByDocumentFindTogetherWhatTheWholeFinds(t *testing.T) {
 
 // With sharding by word, each word is looked up in the part that holds it, and the root intersects the lists.
 func TestPartsByWordGiveListsWhoseIntersectionIsWhatTheWholeFinds(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		c := corpus(t, texts(t))
 		words, of := question(t), rapid.IntRange(1, 7).Draw(t, "of")
 		var lists []Postings
@@ -228,7 +230,7 @@ func numbers(list Postings) []uint32 {
 }
 
 func TestTheShardsOfADivisionShareAllDocuments(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, of := rapid.IntRange(0, 50_000).Draw(t, "all"), rapid.IntRange(1, 300).Draw(t, "of")
 		next, least, most := uint32(0), uint32(all), uint32(0)
 		for n := range of {
@@ -247,7 +249,7 @@ func TestTheShardsOfADivisionShareAllDocuments(t *testing.T) {
 }
 
 func TestPostingsComeThroughAsTheyWere(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		documents := rapid.SliceOfNDistinct(rapid.Uint32(), 0, 50, rapid.ID[uint32]).Draw(t, "documents")
 		slices.Sort(documents)
 		list := Postings{}
@@ -293,7 +295,7 @@ func FuzzDecode(f *testing.F) {
 }
 
 func TestIntersectionKeepsWhatIsInAllListsAndItsOperands(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		lists := make([]Postings, rapid.IntRange(1, 4).Draw(t, "lists"))
 		for i := range lists {
 			for d := range uint32(60) {

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/images/node/search/index"
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 func TestAConfigurationIsReadStrictly(t *testing.T) {
@@ -33,7 +34,7 @@ func TestAConfigurationIsReadStrictly(t *testing.T) {
 }
 
 func TestEveryPartIsHeldByAsManyLeavesAsThereAreCopies(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		leaves, copies := rapid.IntRange(1, 20).Draw(t, "leaves"), rapid.IntRange(1, 4).Draw(t, "copies")
 		divisions := rapid.SliceOfN(rapid.IntRange(1, 25), 0, 4).Draw(t, "divisions")
 		var branches []*branch

@@ -22,6 +22,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images/node/search/index"
 	"github.com/ddsctl/ddsctl/images/node/search/leaf"
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 // verses returns a corpus of 60 documents with a small vocabulary.
@@ -153,7 +154,7 @@ func TestEveryDistributionFindsWhatOneIndexFinds(t *testing.T) {
 			config := tc.config
 			config.Leaves, config.Deadline = g.addresses(), time.Minute
 			base, _ := serve(t, Options{Config: config})
-			rapid.Check(t, func(t *rapid.T) {
+			property.Check(t, func(t *rapid.T) {
 				words := rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"light", "god", "the", "earth", "day", "night", "end", "nowhere"}), 1, 4, rapid.ID[string]).Draw(t, "words")
 				limit := rapid.IntRange(0, 20).Draw(t, "limit")
 				want, err := g.whole.Search(words, index.Whole, limit)

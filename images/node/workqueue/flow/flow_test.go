@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 var zero = time.Unix(1000, 0)
@@ -39,7 +41,7 @@ func TestBeforeAnythingWasSeen(t *testing.T) {
 // and in whatever order it is processed.
 func TestLittlesLaw(t *testing.T) {
 	type visit struct{ from, to float64 }
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var visits []visit
 		for range rapid.IntRange(1, 40).Draw(t, "items") {
 			from := rapid.Float64Range(0, 90).Draw(t, "from")

@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 // clock is a clock that the test controls.
@@ -169,7 +171,7 @@ func TestNextSaysWhenOneIsDue(t *testing.T) {
 // once, and is finished by the worker that had it last.
 func TestNothingIsLostAndNothingIsCountedTwice(t *testing.T) {
 	dir, run := t.TempDir(), 0
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		run++
 		c, path := &clock{time.Unix(1000, 0)}, filepath.Join(dir, fmt.Sprint(run))
 		q := open(t, path, c)

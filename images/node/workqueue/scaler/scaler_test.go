@@ -15,6 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 const some = "queue: http://queue\nworkers: [http://worker]\n"
@@ -64,7 +66,7 @@ func TestMoreAtOnceAndFewerOnlyAfterAWhile(t *testing.T) {
 // The number of slots stays within its limits. Under constant load, it changes at most once after a settling time, and
 // it is sufficient for the arrivals.
 func TestItComesToRest(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		c := config(t, "most: 50")
 		c.Cool = time.Duration(rapid.IntRange(0, 20).Draw(t, "cool")) * time.Second
 		d, second := NewDecider(c, rapid.IntRange(1, 50).Draw(t, "slots"), at(0)), 0

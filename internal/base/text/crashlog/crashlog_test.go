@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/base/text/crashlog"
 )
 
@@ -91,7 +92,7 @@ func TestAnyMixtureOfLinesFitsTheLimit(t *testing.T) {
 	for _, name := range []string{"Python", "Node.js", "Go", "Java"} {
 		known = append(known, strings.Split(strings.TrimPrefix(crashes[name].log, served), "\n")...)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		log := strings.Join(rapid.SliceOf(rapid.SampledFrom(known)).Draw(t, "lines"), "\n")
 		limit := rapid.IntRange(0, 12).Draw(t, "limit")
 		require.LessOrEqual(t, len(crashlog.Excerpt(log, limit)), limit)

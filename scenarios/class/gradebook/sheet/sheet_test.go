@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 )
 
 // cells splits a line of a CSV file as spreadsheets do. A cell that begins with a quote ends at the next separator after
@@ -66,7 +68,7 @@ func TestTextIsNeverAFormulaWhicheverSeparatorTheSpreadsheetUses(t *testing.T) {
 	for _, name := range names {
 		require.Empty(t, live(t, Table{Header: []string{"id", "name", "points"}, Rows: [][]any{{"207", name, 5}, {name, "", 1.5}}}), name)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		name := rapid.StringOfN(rapid.RuneFrom([]rune(`;,|"'=+-@ 1a`+"\t")), 0, 12, -1).Draw(t, "name")
 		require.Empty(t, live(t, Table{Header: []string{"id", "name"}, Rows: [][]any{{"207", name}, {name, 1}}}))
 	})
