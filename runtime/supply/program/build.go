@@ -93,6 +93,9 @@ func (s Self) require(ctx context.Context, dir string) ([]string, error) {
 	// An older Go downloads the toolchain with exactly this version: there is a go1.26.0, but no go1.26.
 	language := strings.TrimPrefix(goversion.Lang(runtime.Version()), "go")
 	text := fmt.Appendf(nil, "module program\n\ngo %s.0\n\nrequire %s %s\n", language, s.Module, s.Version)
+	if release, _, _ := strings.Cut(runtime.Version(), " "); goversion.IsValid(release) {
+		text = fmt.Appendf(text, "\ntoolchain %s\n", release) // with the same security fixes as this program
+	}
 	if err := os.WriteFile(filepath.Join(dir, "go.mod"), text, 0o600); err != nil {
 		return nil, err
 	}

@@ -89,4 +89,5 @@ func TestTheModuleOfABuildNamesAToolchainThatExists(t *testing.T) {
 	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
 	require.NoError(t, err)
 	require.Regexp(t, `(?m)^go 1\.\d+\.0$`, string(text))
+	require.Contains(t, string(text), "\ntoolchain "+strings.Fields(runtime.Version())[0]+"\n")
 }
