@@ -8,13 +8,16 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 )
 
 // A lab that has filled the disk can still be taken down.
 func TestALockIsHadOnAFullDisk(t *testing.T) {
+	ostest.NeedsRoot(t, "mount a small disk")
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=64k"); errors.Is(err, syscall.EPERM) {
-		t.Skip("only root can mount a small disk")
+		t.Skip("this machine does not allow mounts")
 	} else {
 		require.NoError(t, err)
 	}

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 )
 
 // loopback returns the nth address of this process. The port is always 53, so two runs of these tests need their own.
@@ -30,7 +32,7 @@ func nameServer(t *testing.T, address string, answer func(query []byte) []byte) 
 	t.Helper()
 	conn, err := net.ListenPacket("udp4", address+":53")
 	if errors.Is(err, syscall.EACCES) {
-		t.Skip("this user must not listen on port 53")
+		ostest.NeedsRoot(t, "listen on port 53")
 	}
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = conn.Close() })

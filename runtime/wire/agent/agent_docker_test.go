@@ -20,6 +20,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -60,7 +61,7 @@ func newDistrict(t *testing.T) *district {
 	if enginetest.Skipped() {
 		t.Skip("needs a container engine")
 	}
-	require.Zero(t, os.Geteuid(), "this test enters network namespaces: run it as root, or with -short")
+	ostest.NeedsRoot(t, "enter network namespaces")
 	d := &district{t: t, name: fmt.Sprintf("wiretest-%d", os.Getpid())}
 	var err error
 	d.engine, err = docker.New(t.Context(), docker.Options{})

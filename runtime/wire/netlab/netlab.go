@@ -46,13 +46,16 @@ func (n *Namespace) Addr(v6 bool) netip.Addr {
 	return n.Address
 }
 
-// New creates a network with nodes of the given names. It skips the test if -short is set, and fails it without root.
+// New creates a network with nodes of the given names. It skips the test if -short is set, and without root.
 func New(t testing.TB, names ...string) *Lab {
 	t.Helper()
 	if enginetest.Skipped() {
-		t.Skip("needs root and network namespaces")
+		t.Skip("needs network namespaces")
 	}
-	require.Zero(t, os.Geteuid(), "this test creates network namespaces: run it as root, or with -short")
+	if os.Geteuid() != 0 {
+		t.Skip("needs root to create network namespaces")
+	}
+
 	lab := &Lab{Host: namespace(t, labNet, 1), Nodes: map[string]*Namespace{}}
 	lab.Host.Do(t, func() error {
 		bridge := &netlink.Bridge{LinkAttrs: netlink.LinkAttrs{Name: Bridge}}

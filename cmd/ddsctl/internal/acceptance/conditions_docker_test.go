@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 )
@@ -267,9 +268,10 @@ func openFolder(t *testing.T) string {
 
 // stranger returns another member of the engine's group, whose lab has the name that ddsctl suggests.
 func (u user) stranger() *user {
+	ostest.NeedsRoot(u.t, "play a second user")
 	socket, err := os.Stat(strings.TrimPrefix(u.client.Address(), "unix://"))
-	if os.Getuid() != 0 || err != nil {
-		u.t.Skip("needs root and a local engine, to play a second user")
+	if err != nil {
+		u.t.Skip("needs a local engine, to play a second user")
 	}
 
 	home := openFolder(u.t)

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/runtime/wire/netlab"
 )
 
@@ -33,9 +34,7 @@ type ownEngine struct {
 
 func newOwnEngine(t *testing.T) *ownEngine {
 	t.Helper()
-	if os.Geteuid() != 0 {
-		t.Skip("only root can start an engine of its own")
-	}
+	ostest.NeedsRoot(t, "start an engine of its own")
 	if _, err := exec.LookPath("dockerd"); err != nil {
 		t.Skip("this machine has no dockerd of its own to restart")
 	}

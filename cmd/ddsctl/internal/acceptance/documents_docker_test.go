@@ -136,7 +136,7 @@ func TestDocuments(t *testing.T) {
 				return provideFiles(env.WorkDir, r.text)
 			}
 			// A script ends together with the test that it belongs to.
-			if t.Run("script", func(t *testing.T) { testscript.Run(t, p) }) {
+			if t.Run("script", func(t *testing.T) { runScripts(t, p) }) {
 				require.Empty(t, r.lines, "the script does not type these lines")
 			}
 			if *update && !t.Failed() {

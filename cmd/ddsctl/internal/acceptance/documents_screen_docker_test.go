@@ -61,7 +61,7 @@ func (r *reader) captures(ts *testscript.TestScript, neg bool, args []string) {
 
 func TestAScreenIsSavedWithItsColours(t *testing.T) {
 	script := filepath.Join(t.TempDir(), "screen.txtar")
-	require.NoError(t, writeFile(script, `env DOCS=$WORK/docs
+	require.NoError(t, writeFile(script, `env DOCS=$WORK/docs HOME=/home/ada
 mkdir testdata/screens
 screen ended 20 5 'printf "\033[31mfails\033[m in $HOME"; exit 4'
 grep '^\x1b\[31mfails\x1b\[0?m in ~\n$' testdata/screens/ended.ansi
@@ -71,5 +71,5 @@ grep 'hello ada' testdata/screens/asked.ansi
 `))
 	p := params("")
 	p.Files, p.Cmds["screen"] = []string{script}, (&reader{t: t}).captures
-	testscript.Run(t, p)
+	runScripts(t, p)
 }

@@ -20,14 +20,31 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
 	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes/kubetest"
 )
 
-// TestScriptsInAnImitatedCluster runs each script with a cluster of its own, which the script can change. Programs in
-// its folder bin come first in the PATH. There is no container engine until the script calls `engine`.
 func TestScriptsInAnImitatedCluster(t *testing.T) {
-	p := params("testdata/script-imitated")
+	runScripts(t, inAnImitatedCluster(t, "testdata/script-imitated"))
+}
+
+// These scripts get the container engine when they call `engine`.
+func TestImagesReachAnImitatedCluster(t *testing.T) {
+	address := dockerEngine(t).Address()
+	binary, err := built()
+	require.NoError(t, err)
+
+	p := inAnImitatedCluster(t, "testdata/script-imitated/docker")
+	p.Cmds["engine"] = func(ts *testscript.TestScript, _ bool, _ []string) {
+		ts.Setenv("DOCKER_HOST", address)
+		ts.Setenv("DDSCTL_NODE_BINARY", binary)
+	}
+	runScripts(t, p)
+}
+
+// inAnImitatedCluster gives each script of a folder a cluster of its own, which the script can change, and no
+// container engine. Programs in its folder bin come first in the PATH.
+func inAnImitatedCluster(t *testing.T, folder string) testscript.Params {
+	p := params(folder)
 	p.Setup = func(env *testscript.Env) error {
 		cluster := &imitation{api: kubetest.NewServer(t)}
 		front := httptest.NewServer(cluster)
@@ -56,18 +73,7 @@ func TestScriptsInAnImitatedCluster(t *testing.T) {
 		ts.Setenv("PORT", strconv.Itoa(listener.Addr().(*net.TCPAddr).Port))
 		ts.Check(listener.Close())
 	}
-	address, binary := "", ""
-	if !enginetest.Skipped() {
-		var err error
-		address = dockerEngine(t).Address()
-		binary, err = built()
-		require.NoError(t, err)
-	}
-	p.Cmds["engine"] = func(ts *testscript.TestScript, _ bool, _ []string) {
-		ts.Setenv("DOCKER_HOST", address)
-		ts.Setenv("DDSCTL_NODE_BINARY", binary)
-	}
-	testscript.Run(t, p)
+	return p
 }
 
 // imitation records the requests to a cluster, and can refuse them like a busy API server.

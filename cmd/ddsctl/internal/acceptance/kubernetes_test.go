@@ -21,7 +21,7 @@ func TestScriptsInACluster(t *testing.T) {
 		env.Setenv("XDG_RUNTIME_DIR", env.WorkDir)
 		return nil
 	}
-	testscript.Run(t, p)
+	runScripts(t, p)
 }
 
 // TestScriptsInARealCluster runs the scripts that need two nodes with kubelets.
@@ -39,5 +39,5 @@ func TestScriptsInARealCluster(t *testing.T) {
 		env.Setenv("PODS", cmp.Or(os.Getenv("PODS"), "10"))
 		return nil
 	}
-	testscript.Run(t, p)
+	runScripts(t, p)
 }

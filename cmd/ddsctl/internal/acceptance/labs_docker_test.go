@@ -124,7 +124,7 @@ func useLab(t *testing.T, client *docker.Client, binary, slug string) {
 	}
 	// Scripts run in parallel with the rest of the enclosing test and end together with it, so they need a
 	// subtest of their own.
-	if t.Run("script", func(t *testing.T) { testscript.Run(t, p) }) {
+	if t.Run("script", func(t *testing.T) { runScripts(t, p) }) {
 		whole(state)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli"
+	"github.com/ddsctl/ddsctl/internal/base/system/usertest"
 	"github.com/ddsctl/ddsctl/runtime/supply/program/programtest"
 )
 
@@ -32,7 +33,7 @@ func TestMain(m *testing.M) {
 type tidy struct{ *testing.M }
 
 func (t tidy) Run() int {
-	code := t.M.Run()
+	code := usertest.Run(t.M)
 	if builtDir != "" {
 		_ = os.RemoveAll(builtDir)
 	}
@@ -66,6 +67,22 @@ func params(folder string) testscript.Params {
 	}
 }
 
+// runScripts runs scripts, each with a home folder of its own. testscript would give them /no-home, which only root
+// can create, and which would outlast the test.
+func runScripts(t *testing.T, p testscript.Params) {
+	setUp := p.Setup
+	p.Setup = func(env *testscript.Env) error {
+		home := filepath.Join(env.WorkDir, ".home")
+		env.Setenv("HOME", home)
+		if err := os.Mkdir(home, 0o755); err != nil || setUp == nil {
+			return err
+		}
+		return setUp(env)
+	}
+
+	testscript.Run(t, p)
+}
+
 // noEngineOnWindows is a named pipe that does not exist.
 const noEngineOnWindows = "npipe:////./pipe/ddsctl-no-engine"
 
@@ -91,7 +108,7 @@ func TestScripts(t *testing.T) {
 				env.Setenv("LANG", "C") // the same output on every system
 				return nil
 			}
-			testscript.Run(t, p)
+			runScripts(t, p)
 		})
 	}
 }

@@ -61,7 +61,7 @@ func TestDockerScripts(t *testing.T) {
 				env.Defer(func() { leftNothing(t, client, name) })
 				return nil
 			}
-			testscript.Run(t, p)
+			runScripts(t, p)
 		})
 	}
 }

@@ -149,7 +149,7 @@ func TestOnWindowsTheEngineIsDriven(t *testing.T) {
 				}
 				return os.MkdirAll(env.Cd, 0o700)
 			}
-			testscript.Run(t, p)
+			runScripts(t, p)
 		})
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/internal/base/system/usertest"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -26,7 +27,7 @@ func TestMain(m *testing.M) {
 		fmt.Println(lab, os.Args[1:])
 		os.Exit(len(os.Args) - 2)
 	}
-	os.Exit(m.Run())
+	os.Exit(usertest.Run(m))
 }
 
 // bare returns a shell on a machine without programs, for a lab in a cluster, and what it shows.

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/base/system/usertest"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -27,7 +28,7 @@ func TestMain(m *testing.M) {
 		fmt.Println(err)
 		os.Exit(1)
 	}
-	os.Exit(m.Run())
+	os.Exit(usertest.Run(m))
 }
 
 func subjects(t *testing.T) []Subject {

@@ -3,22 +3,39 @@ package repotest
 import (
 	"archive/zip"
 	"maps"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 )
 
 func setUp(t *testing.T, programs map[string]string, env ...string) (words string, err error) {
 	t.Helper()
 	return runScript(t, ".ci/setup", programs, env...)
+}
+
+// emptyDebian returns a folder that stands in for the root folder of a Debian machine without sockets.
+func emptyDebian(t *testing.T) string {
+	dir, err := os.MkdirTemp("", "") //nolint:usetesting // the path of a socket must be short
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+
+	for _, folder := range []string{"etc", "run", "var/log", "var/run"} {
+		require.NoError(t, os.MkdirAll(filepath.Join(dir, folder), 0o755))
+	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "etc/os-release"), []byte("ID=debian\n"), 0o600))
+	return dir
 }
 
 // runScript runs a script with a simulated machine: the programs in the map come before the real ones in PATH.
@@ -44,6 +61,7 @@ func runScript(t *testing.T, line string, programs map[string]string, env ...str
 	args[0] = root + "/" + args[0]
 	cmd := exec.CommandContext(t.Context(), bash, args...)
 	cmd.Env = append(os.Environ(), "PATH="+dir+string(os.PathListSeparator)+os.Getenv("PATH"), "HOME="+dir, "XDG_RUNTIME_DIR="+dir, "DOCKER_HOST=")
+	cmd.Env = append(cmd.Env, "DDSCTL_SETUP_ROOT="+emptyDebian(t))
 	cmd.Env = append(cmd.Env, env...)
 	out, err := cmd.CombinedOutput()
 	return string(out), err
@@ -58,6 +76,14 @@ var (
 )
 
 func system(name string) string { return "echo " + name }
+
+// asRoot adds the programs that root has on Debian. Its apt-get installs nothing.
+func asRoot(programs map[string]string) map[string]string {
+	maps.Copy(programs, map[string]string{
+		"uname": system("Linux"), "id": "echo 0", "apt-get": "exit 0", "apt-cache": "exit 0", "dpkg": "echo amd64",
+	})
+	return programs
+}
 
 func TestSetUpSaysNothingWhenThereIsNothingToDo(t *testing.T) {
 	for _, name := range []string{"Linux", "Darwin"} {
@@ -102,20 +128,43 @@ func TestSetUpSaysWhatToDoWhereNoEngineAnswers(t *testing.T) {
 }
 
 func TestSetUpOfARootThatNamesASilentEngineStartsNoOther(t *testing.T) {
-	if os.Geteuid() != 0 {
-		t.Skip("needs root: the script believes it is, and writes its log")
-	}
 	// apt-get and dockerd must not be called. Each of them would leave a file.
 	trace := filepath.Join(t.TempDir(), "called")
 	call := "echo called >> " + trace
-	words, err := setUp(t, map[string]string{"docker": silent, "curl": silent, "dockerd": call, "apt-get": "exit 0", "id": "echo 0"},
-		"DOCKER_HOST=tcp://127.0.0.1:1")
+	programs := asRoot(map[string]string{"docker": silent, "curl": silent, "dockerd": call})
+	words, err := setUp(t, programs, "DOCKER_HOST=tcp://127.0.0.1:1")
 	if err == nil || !strings.Contains(words, "unset DOCKER_HOST") {
 		t.Errorf("%v, with the output %q", err, words)
 	}
 	if _, err := os.Stat(trace); err == nil {
 		t.Error("it started an engine of its own")
 	}
+}
+
+func TestSetUpTellsAUserWhoMayNotUseTheSocketToJoinTheGroup(t *testing.T) {
+	ostest.NeedsUnix(t, "a socket's permissions")
+	if os.Geteuid() == 0 {
+		t.Skip("root may use every socket")
+	}
+	machine := emptyDebian(t)
+	path := filepath.Join(machine, "var/run/docker.sock")
+	socket, err := net.Listen("unix", path)
+	require.NoError(t, err)
+	defer socket.Close()
+	require.NoError(t, os.Chmod(path, 0))
+
+	programs := map[string]string{"uname": system("Linux"), "id": person, "docker": silent, "curl": silent}
+	words, err := setUp(t, programs, "DDSCTL_SETUP_ROOT="+machine)
+
+	require.Error(t, err, words)
+	require.Contains(t, words, "sudo usermod -aG docker ada")
+}
+
+func TestSetUpInstallsTheGoThatGoModNames(t *testing.T) {
+	t.Chdir(root)
+	toolchain := regexp.MustCompile(`(?m)^toolchain (go\S+)$`).FindStringSubmatch(read(t, "go.mod"))
+	require.NotNil(t, toolchain, "without this line, an older Go downloads a release that lacks security fixes")
+	require.Contains(t, read(t, ".ci/setup"), "local version="+toolchain[1]+" ")
 }
 
 func TestSetUpNamesDockersSnap(t *testing.T) {
@@ -139,11 +188,10 @@ func TestSetUpSaysWhyGoCannotBuildThis(t *testing.T) {
 }
 
 func TestSetUpReplacesAnOldGoOnlyWithTheExpectedDownload(t *testing.T) {
-	if _, err := exec.LookPath("apt-get"); err != nil || os.Geteuid() != 0 {
-		t.Skip("the script installs Go only as root on Debian and Ubuntu")
-	}
-	if _, err := exec.LookPath("unzip"); err != nil {
-		t.Skip("needs unzip")
+	for _, program := range []string{"curl", "unzip", "sha256sum", "basenc"} {
+		if _, err := exec.LookPath(program); err != nil {
+			t.Skip("needs " + program)
+		}
 	}
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		archive := zip.NewWriter(w)
@@ -152,12 +200,12 @@ func TestSetUpReplacesAnOldGoOnlyWithTheExpectedDownload(t *testing.T) {
 	}))
 	defer proxy.Close()
 	for version, old := range map[string]bool{"go1.9": true, "go1.19.8": true, "go1.20": true, "go1.21.0": false, "go1.26.8": false} {
-		prefix := t.TempDir()
-		programs := map[string]string{"docker": answers, "apt-get": "exit 0", "go": "echo go version " + version + " linux/amd64"}
-		words, err := setUp(t, programs, "GOPROXY="+proxy.URL+",direct", "DDSCTL_GO_PREFIX="+prefix)
+		machine := emptyDebian(t)
+		programs := asRoot(map[string]string{"docker": answers, "go": "echo go version " + version + " linux/amd64"})
+		words, err := setUp(t, programs, "GOPROXY="+proxy.URL+",direct", "DDSCTL_SETUP_ROOT="+machine)
 		require.Equal(t, old, err != nil, "%s: %s", version, words)
 		require.Equal(t, old, strings.Contains(words, "does not have the checksum"), "%s: %s", version, words)
-		left, err := filepath.Glob(filepath.Join(prefix, "*", "*"))
+		left, err := filepath.Glob(filepath.Join(machine, "usr/local/*/*"))
 		require.NoError(t, err)
 		require.Empty(t, left, version)
 	}
