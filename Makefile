@@ -24,6 +24,9 @@ export CGO_ENABLED ?= 0
 
 export GOFLAGS := -trimpath $(GOFLAGS)
 
+# An older Go downloads the release that go.mod names, also where that is switched off. `make GOTOOLCHAIN=local` keeps yours.
+export GOTOOLCHAIN = auto
+
 # ENGINE=current runs any target on the current Docker, ENGINE=machine on the engine that `docker` uses.
 # The targets that play labs use the current Docker if this machine can run it.
 PLAYING = labs-test lessons-test guides-test patterns-test briefs-test incidents-test explore-test calls-test apps-test
@@ -54,9 +57,9 @@ setup-optional-engine:
 .PHONY: build
 build: ## build the static binary bin/ddsctl, and outside Linux its copy for containers
 	@. .ci/lib/progress; with_progress 'compiling ddsctl' 'the first time, this takes about 5 minutes on two cores' \
-		go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(BIN) ./cmd/ddsctl
+		counting_downloads go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(BIN) ./cmd/ddsctl
 	@[ "$$(uname -s)" = Linux ] || { . .ci/lib/progress; arch=$$(go env GOARCH); \
-		with_progress 'compiling ddsctl for containers' 'the first time, this takes as long again' env GOOS=linux CGO_ENABLED=0 \
+		with_progress 'compiling ddsctl for containers' 'the first time, this takes as long again' counting_downloads env GOOS=linux CGO_ENABLED=0 \
 		go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(dir $(BIN))ddsctl-linux-$$arch ./cmd/ddsctl; }
 
 .PHONY: lab
@@ -67,20 +70,17 @@ lab: setup-optional-engine build ## start the first lab, or show its recording i
 check: ## before a commit: format, lint and test what has changed, and replay the recordings (about 3 minutes)
 	@.ci/check $(BASE)
 
-# `make test`, `make slow-test` and `make labs-test` together run every test once. gotestsum prints a dot for each, and the failures at the end.
+# `make test`, `make slow-test` and `make labs-test` together run every test once.
 # `make vet` has all the checks of the vet pass, which would read every dependency a second time.
-GO_TEST = "$$(.ci/tool gotestsum)" --format dots --hide-summary skipped -- -vet=off -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS)
+GO_TEST = .ci/tests/run -vet=off -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS)
 SLOW_TESTS = "^($$(grep '^Test' .ci/tests/slow.txt | paste -sd '|' -))$$"
-
-# Many tests decode YAML in a heap of a few megabytes, where the default setting collects the garbage all the time.
-test stall-test: export GOGC = 400
 
 # The tests that run ddsctl copy this binary instead of linking their own.
 test slow-test stall-test labs-test: export DDSCTL_TEST_BINARY ?= $(abspath $(BIN))
 
 .PHONY: test
-test: setup-optional-engine build ## run all but the slowest tests; without an engine, skip those that need one
-	.ci/tests/engine-optional $(GO_TEST) -skip $(SLOW_TESTS)'|^TestLabs$$' ./...
+test: setup-optional-engine build ## run the unit tests, the replays and one live lab; without an engine, skip those that need one
+	@.ci/tests/engine-optional $(GO_TEST) -skip $(SLOW_TESTS)'|^TestLabs$$' ./...
 
 SELECTED_LABS = DDSCTL_CHAPTERS="$(CH)" DDSCTL_LABS="$(or $(LABS),$(DDSCTL_LABS))"
 
@@ -184,6 +184,13 @@ fuzz: ## search for inputs that break a parser (FUZZTIME=10s or 1000x for each f
 		done; \
 	done; exit $$found
 
+# For `make property-search`: how many cases each property gets. `make test` tries 100.
+CASES ?= 2000
+
+.PHONY: property-search
+property-search: ## run the property tests with a new seed (CASES=2000 for each; RAPID_SEED=7 repeats a search)
+	.ci/tests/property-search $(CASES) $(RAPID_SEED)
+
 .PHONY: mutants
 mutants: ## print small mistakes that the short tests of a package miss (PKG=./internal/judge/check; FILES=a.go,b.go SAMPLE=25 SEED=1)
 	gremlins=$$(.ci/tool gremlins); nice go run ./cmd/ddsctl/internal/dev/mutants -gremlins "$$gremlins" \
@@ -195,7 +202,7 @@ ONLY ?=
 
 .PHONY: slow-test
 slow-test: setup build ## run the tests that `make test` leaves out; they build all images (SLOW=wire,faults for some groups)
-	selected=$$(.ci/tests/slow "$(SLOW)" "$(ONLY)"); set -f; $(GO_TEST) $$selected
+	@selected=$$(.ci/tests/slow "$(SLOW)" "$(ONLY)"); set -f; $(GO_TEST) $$selected
 
 ##@ Play the course
 

@@ -17,7 +17,7 @@ const (
 )
 
 var (
-	slowHeading = regexp.MustCompile(`^\[([a-z]+)\] (\d+)$`)
+	slowHeading = regexp.MustCompile(`^\[([a-z]+)\] (\d+|always)$`)
 	testName    = regexp.MustCompile(`(?m)^func (Test\w+)\(`)
 	// systemName matches the name of a Go file that is not compiled for every system.
 	systemName = regexp.MustCompile(`_(linux|darwin|windows|unix|other)(_\w+)?\.go$`)
@@ -87,6 +87,8 @@ func (c *catalogue) addSlowTests() {
 		heading := slowHeading.FindStringSubmatch(line)
 		switch {
 		case line == "" || line[0] == '#':
+		case heading != nil && heading[2] == "always":
+			group = &suite{} // .ci/run has a step for it, so no plan chooses it
 		case heading != nil:
 			estimate, err := strconv.Atoi(heading[2])
 			c.fail(err)

@@ -199,6 +199,7 @@ func TestALabIsPlayedIfTheBaseOfItsImageChanges(t *testing.T) {
 func TestAnOutdatedListOfSlowTestsIsAnError(t *testing.T) {
 	for text, want := range map[string]string{
 		"[wire] 6\nTestThatWasRenamed\n": "TestThatWasRenamed, which does not exist",
+		"[root] always\nTestRenamed\n":   "TestRenamed, which does not exist",
 		"[wire] 6\nruntime/moved\n":      "runtime/moved does not exist",
 		"TestDocuments\n":                "TestDocuments is in no group",
 	} {

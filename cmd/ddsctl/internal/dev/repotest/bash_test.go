@@ -23,7 +23,7 @@ var newerBash = map[string]*regexp.Regexp{
 // These scripts run in `make lab`, `make test`, `make lint` and `make compat`. The others need Linux anyway.
 func TestTheDailyScriptsAvoidWhatTheBashOfMacOSLacks(t *testing.T) {
 	t.Chdir(root)
-	scripts := []string{"Makefile", ".ci/setup", ".ci/lab", ".ci/tests/engine-optional",
+	scripts := []string{"Makefile", ".ci/setup", ".ci/lab", ".ci/tests/engine-optional", ".ci/tests/run",
 		".ci/tool", ".ci/compat", ".ci/lib/progress", ".ci/lib/idle"}
 	linters, err := filepath.Glob(".ci/lint/*")
 	require.NoError(t, err)

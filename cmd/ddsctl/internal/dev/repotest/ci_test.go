@@ -14,7 +14,7 @@ import (
 func TestTheWeeklyRunHasEverySuite(t *testing.T) {
 	t.Chdir(root)
 	_, weekly, _ := strings.Cut(read(t, ".ci/run"), "\nweekly() {")
-	suite := regexp.MustCompile(`(?m)^([a-z0-9]+-test|test|race|chaos):`)
+	suite := regexp.MustCompile(`(?m)^([a-z0-9]+-test|test|race|chaos|property-search):`)
 	targets := suite.FindAllStringSubmatch(read(t, "Makefile"), -1)
 	require.NotEmpty(t, targets)
 	for _, target := range targets {

@@ -51,6 +51,16 @@ func TestALongBuildSaysHowLongItTakesAndThatItGoesOn(t *testing.T) {
 	require.Error(t, err, words)
 }
 
+func TestABuildSumsUpItsDownloadsAndKeepsItsErrors(t *testing.T) {
+	const downloads = `printf 'go: downloading %s v1.0.0\n' a b c >&2; echo main.go: undefined >&2; exit "$CODE"`
+	words, err := makeWith(t, downloads, "exit 1", "0", "build")
+	require.NoError(t, err, words)
+	require.Equal(t, "main.go: undefined\ndownloaded 3 Go modules\n", words)
+
+	words, err = makeWith(t, downloads, "exit 1", "1", "build")
+	require.Error(t, err, words)
+}
+
 func TestAQuickBuildSaysNothing(t *testing.T) {
 	words, err := makeWith(t, "exit 0", "exec /bin/sleep 30", "0", "build")
 	require.NoError(t, err)
