@@ -2,6 +2,7 @@ package labs_test
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -13,8 +14,8 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
-// TestEveryLabComesUpAndGoesDown runs every variant of each lab on the engine in memory. Order, readiness, files and
-// names are as on a real engine, and the programs in the containers answer every probe.
+// TestEveryLabComesUpAndGoesDown starts, restarts and removes every variant of each lab on the engine in memory. Order,
+// readiness, files and names are as on a real engine, and the programs in the containers answer every probe.
 func TestEveryLabComesUpAndGoesDown(t *testing.T) {
 	entries, err := labs.Catalogue()
 	require.NoError(t, err)
@@ -38,8 +39,11 @@ func TestEveryLabComesUpAndGoesDown(t *testing.T) {
 				}
 				ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute) // names the lab that does not start
 				defer cancel()
-				_, err = life.Up(ctx, spec, lifecycle.UpOptions{}, nil)
+				up, err := life.Up(ctx, spec, lifecycle.UpOptions{}, nil)
 				require.NoError(t, err)
+				restart, err := life.Restart(ctx, lab.Project.Name, lifecycle.RestartOptions{Spec: &spec}, nil)
+				require.NoError(t, err)
+				require.ElementsMatch(t, startOrder(up.Plan), startOrder(restart.Plan))
 				again, err := life.Up(ctx, spec, lifecycle.UpOptions{}, nil)
 				require.NoError(t, err)
 				require.False(t, again.Changed(), again.Summary())
@@ -51,6 +55,20 @@ func TestEveryLabComesUpAndGoesDown(t *testing.T) {
 			})
 		}
 	}
+}
+
+// startOrder describes which start in a plan waits for the start or the readiness of which other container.
+func startOrder(p plan.Plan) (order []string) {
+	for _, step := range p.Steps {
+		for _, i := range step.After {
+			before := p.Steps[i]
+			if step.Kind == plan.StartContainer && (before.Kind == plan.StartContainer || before.Kind == plan.WaitReady) {
+				order = append(order, fmt.Sprintf("%s starts after %v %s", step.Object, before.Kind, before.Object))
+			}
+		}
+	}
+
+	return order
 }
 
 // jobs returns the services that are finished when they exit with code 0.

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/compose-spec/compose-go/v2/types"
-
 	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -231,9 +229,9 @@ func (b *builder) afterCreate(a *action) []int {
 func (b *builder) start(a *action, step Step, after ...int) int {
 	for _, d := range a.service.DependsOn {
 		for _, dependency := range b.actions[d.Service] {
-			steps := b.waits
-			if d.Condition == types.ServiceConditionStarted {
-				steps = b.begins
+			steps := b.begins
+			if awaitsReadiness(d.Condition) {
+				steps = b.waits
 			}
 			if i, ok := steps[dependency]; ok {
 				after = append(after, i)

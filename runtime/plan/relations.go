@@ -3,6 +3,7 @@ package plan
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -56,16 +57,25 @@ func dependsOnLabel(dependencies []Dependency) string {
 	return strings.Join(words, ",")
 }
 
-// dependenciesOf parses the services in a container's label.
-func dependenciesOf(c engine.Container) []string {
-	var services []string
+// conditionsOf parses a container's label. It returns the conditions of its dependencies, by service.
+func conditionsOf(c engine.Container) map[string]string {
+	conditions := map[string]string{}
 	for word := range strings.SplitSeq(c.Labels[engine.LabelDependsOn], ",") {
-		if service, _, _ := strings.Cut(word, ":"); service != "" {
-			services = append(services, service)
+		service, rest, _ := strings.Cut(word, ":")
+		condition, _, _ := strings.Cut(rest, ":")
+		if service != "" {
+			conditions[service] = cmp.Or(condition, types.ServiceConditionStarted)
 		}
 	}
-	return services
+	return conditions
 }
+
+// dependenciesOf returns the sorted services in a container's label.
+func dependenciesOf(c engine.Container) []string { return slices.Sorted(maps.Keys(conditionsOf(c))) }
+
+// awaitsReadiness reports whether a service with this condition waits until its dependency is ready or finished.
+// Otherwise it only waits for the start: an application may be ready only through the sidecar that depends on it.
+func awaitsReadiness(condition string) bool { return condition != types.ServiceConditionStarted }
 
 // unchecked reports whether a service disables the healthcheck of its image.
 func unchecked(config types.ServiceConfig) bool {

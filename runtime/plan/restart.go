@@ -16,11 +16,12 @@ type RestartOptions struct {
 	Services map[string]Service
 }
 
-// Restart returns the steps that stop containers and start them again without changes. Dependencies are started first,
-// and each start waits until they are ready. Configuration changes are not applied. Containers that share the namespace
-// of a restarted one are restarted too, because that namespace is a new one.
+// Restart returns the steps that stop containers and start them again without changes. Each start waits for the
+// container's dependencies as it does in Make. Configuration changes are not applied. Containers that share the
+// namespace of a restarted one are restarted too, because that namespace is a new one.
 func Restart(actual engine.State, options RestartOptions) Plan {
-	r := restart{options: options, chosen: map[string]bool{}, stops: map[string]int{}, seen: map[string]bool{}, ready: map[string]int{}}
+	r := restart{options: options, chosen: map[string]bool{}, seen: map[string]bool{},
+		stops: map[string]int{}, starts: map[string]int{}, ready: map[string]int{}}
 	r.containers = slices.DeleteFunc(slices.Clone(actual.Containers), func(c engine.Container) bool { return !ours(c.Labels) })
 	engine.Sort(r.containers)
 	for _, c := range r.containers {
@@ -53,6 +54,7 @@ type restart struct {
 	plan       Plan
 	stops      map[string]int // by ID: the step that stops it
 	seen       map[string]bool
+	starts     map[string]int // by ID: the step that starts it
 	ready      map[string]int // by ID: the step after which it is ready
 }
 
@@ -66,6 +68,7 @@ func (r *restart) visit(c engine.Container) {
 	service := r.options.Services[c.Service]
 	known := service.template // the zero value if nothing is known about it
 	step := Step{Object: c.Name, ID: c.ID, Service: c.Service, Number: c.Number, Container: &known}
+	step.Optional = service.Optional
 	var after []int
 	for _, other := range r.containers {
 		// Containers that share its namespace must stop before the namespace is replaced.
@@ -73,18 +76,11 @@ func (r *restart) visit(c engine.Container) {
 			after = append(after, i)
 		}
 	}
-	for _, other := range r.containers {
-		if other.ID == c.ID || !slices.Contains(dependenciesOf(c), other.Service) && !slices.Contains(providersOf(c), other.ID) {
-			continue
-		}
-		r.visit(other)
-		if i, ok := r.ready[other.ID]; ok {
-			after = append(after, i)
-		}
-	}
+
 	start := step
-	start.Kind, start.After = StartContainer, after
-	r.ready[c.ID] = r.plan.add(start)
+	start.Kind, start.After = StartContainer, append(after, r.visitDependencies(c)...)
+	r.starts[c.ID] = r.plan.add(start)
+	r.ready[c.ID] = r.starts[c.ID]
 	r.plan.outcome(engine.KindContainer, c.Name, c.Service, Restarted, "requested")
 	if c.Helper() != "" || service.Ends && !service.OneShot {
 		return // nothing indicates when the latter is finished
@@ -97,4 +93,26 @@ func (r *restart) visit(c engine.Container) {
 		}
 	}
 	r.ready[c.ID] = r.plan.add(wait)
+}
+
+// visitDependencies visits the dependencies of a container, and returns the steps that its start waits for.
+func (r *restart) visitDependencies(c engine.Container) (after []int) {
+	conditions := conditionsOf(c)
+	for _, other := range r.containers {
+		condition, declared := conditions[other.Service]
+		if other.ID == c.ID || (!declared && !slices.Contains(providersOf(c), other.ID)) {
+			continue
+		}
+
+		r.visit(other)
+		steps := r.starts
+		if declared && awaitsReadiness(condition) {
+			steps = r.ready
+		}
+		if i, ok := steps[other.ID]; ok {
+			after = append(after, i)
+		}
+	}
+
+	return after
 }

@@ -29,7 +29,9 @@ services:
 	p := Restart(w.state(), RestartOptions{Services: services})
 	require.Equal(t, []string{"stop container lab-app-1 (requested)", "stop container lab-sidecar-1 (requested)", "wait until lab-db-1 is ready"},
 		p.before("start container lab-app-1"))
-	require.Equal(t, []string{"stop container lab-sidecar-1 (requested)", "wait until lab-app-1 is ready", "wait until lab-app-2 is ready"}, p.before("start container lab-sidecar-1"))
+	require.Equal(t,
+		[]string{"stop container lab-sidecar-1 (requested)", "start container lab-app-1", "start container lab-app-2"},
+		p.before("start container lab-sidecar-1"), "the application may be ready only through its sidecar")
 	var waits []string
 	for _, step := range p.Steps {
 		require.NoError(t, w.do(step))
