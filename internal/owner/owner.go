@@ -35,8 +35,13 @@ func Current() User {
 	return u
 }
 
-// Of returns the owner of a project.
+// Of returns the owner of a project. One that another tool runs has none until ddsctl is attached to it, even if its
+// volumes are left from a lab.
 func Of(state engine.State) User {
+	if len(state.Containers) > 0 && !state.Ours() && !state.Attached() {
+		return User{}
+	}
+
 	var value string
 	for _, c := range state.Containers {
 		value = cmp.Or(value, c.Labels[label])

@@ -30,6 +30,13 @@ func TestOnlyItsOwnerAndRootChangeALab(t *testing.T) {
 	require.Equal(t, bob, bob.Heir(engine.State{}))
 }
 
+func TestALeftoverVolumeDoesNotOwnTheContainersOfAnotherTool(t *testing.T) {
+	state := labOf(ada)
+	state.Containers = []engine.Container{{Labels: map[string]string{engine.LabelProject: "topz"}}}
+	require.NoError(t, bob.Check("topz", state))
+	require.Equal(t, bob, bob.Heir(state))
+}
+
 func TestALabOfAReleasedVersionStaysOpenToEveryone(t *testing.T) {
 	released := labOf(User{})
 	require.NoError(t, bob.Check("topz", released))

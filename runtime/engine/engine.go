@@ -180,18 +180,26 @@ type State struct {
 	Outer []Network `json:"outer,omitempty"`
 }
 
-// Ours reports whether ddsctl created any of the objects.
+// Ours reports whether ddsctl has started the project, or has added helpers to it. The containers decide, because
+// another tool may have taken over the volumes. Networks and volumes only count if there is no container.
 func (s State) Ours() bool {
 	ours := func(labels map[string]string) bool { return labels[LabelLab] != "" }
-	return slices.ContainsFunc(s.Containers, func(c Container) bool { return ours(c.Labels) }) ||
-		slices.ContainsFunc(s.Networks, func(n Network) bool { return ours(n.Labels) }) ||
+	if len(s.Containers) > 0 {
+		return slices.ContainsFunc(s.Containers, func(c Container) bool { return ours(c.Labels) })
+	}
+
+	return slices.ContainsFunc(s.Networks, func(n Network) bool { return ours(n.Labels) }) ||
 		slices.ContainsFunc(s.Volumes, func(v Volume) bool { return ours(v.Labels) })
 }
 
-// Attached reports whether ddsctl is attached to the project instead of having started it.
+// Attached reports whether ddsctl is attached to the project instead of having started it. The journal of faults only
+// counts if ddsctl has no container in the project.
 func (s State) Attached() bool {
-	return slices.ContainsFunc(s.Containers, Container.Attached) ||
-		slices.ContainsFunc(s.Volumes, func(v Volume) bool { return v.Labels[LabelAttached] != "" })
+	if len(s.Containers) > 0 && s.Ours() {
+		return slices.ContainsFunc(s.Containers, Container.Attached)
+	}
+
+	return slices.ContainsFunc(s.Volumes, func(v Volume) bool { return v.Labels[LabelAttached] != "" })
 }
 
 // AttachedNetwork returns the name of the network whose containers are the project, or "" for a Compose project.

@@ -28,6 +28,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/internal/base/startenv"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/plan"
@@ -125,7 +126,7 @@ func Add(spec plan.Spec, options Options) (plan.Spec, error) {
 
 // sign makes sure that one helper is recreated if only the source or the options of the lab changed and no service has
 // a reason to be recreated, for example when a copy of the lab replaces it. This helper is the wire, if there is one,
-// because it loses nothing: the faults are in its journal.
+// because it loses nothing: the faults are in its journal. It also stores the variables of the lab's start.
 func sign(spec plan.Spec) {
 	for _, name := range []string{WireService, ClientService} {
 		service, ok := spec.Project.Services[name]
@@ -136,6 +137,7 @@ func sign(spec plan.Spec) {
 		service.Labels = maps.Clone(service.Labels)
 		service.Labels[engine.LabelAsked] = hex.EncodeToString(sum[:8])
 		spec.Project.Services[name] = service
+		startenv.Store(spec.Project, name)
 		return
 	}
 }

@@ -56,6 +56,9 @@ func (l *Launcher) Attach(ctx context.Context, to Attachment, show Show) (lifecy
 	if err != nil {
 		return lifecycle.Result{}, fmt.Errorf("attach to %s: the image of ddsctl's helpers: %w", to.Project, err)
 	}
+	if state, err = l.removeOldJournal(ctx, state); err != nil {
+		return lifecycle.Result{}, fmt.Errorf("attach to %s: %w", to.Project, err)
+	}
 	spec, err := beside(to, state)
 	if err != nil {
 		return lifecycle.Result{}, err
@@ -75,6 +78,22 @@ func (l *Launcher) Attach(ctx context.Context, to Attachment, show Show) (lifecy
 		err = errors.Join(err, undone)
 	}
 	return result, err
+}
+
+// removeOldJournal removes the journal of a lab that ddsctl once started under the project's name, and returns the
+// remaining state. Its faults were meant for other containers.
+func (l *Launcher) removeOldJournal(ctx context.Context, state engine.State) (engine.State, error) {
+	i := slices.IndexFunc(state.Volumes, func(v engine.Volume) bool {
+		return v.Key == helper.JournalVolume && v.Labels[engine.LabelLab] != "" && v.Labels[engine.LabelAttached] == ""
+	})
+	if i < 0 {
+		return state, nil
+	}
+
+	err := l.engine.RemoveVolume(ctx, state.Volumes[i].Name)
+	state.Volumes = slices.Delete(slices.Clone(state.Volumes), i, i+1)
+
+	return state, err
 }
 
 // defaultNetwork is the engine's own network, on which containers have no names.

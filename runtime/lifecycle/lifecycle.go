@@ -116,6 +116,11 @@ type UpOptions struct {
 	// Beside means that ddsctl did not create the project: the specification is added to it, and nothing that exists is
 	// changed.
 	Beside bool
+	// KeepNodes starts the existing nodes as they are, even if the specification differs from them in their services,
+	// number or configuration. Only helpers are updated, and only missing dependencies are created.
+	KeepNodes bool
+
+	keepConfiguration bool // existing nodes are not recreated because their configuration differs
 }
 
 // Up creates, changes and starts what is needed so that the project matches the specification. Running it again changes
@@ -235,6 +240,7 @@ func (l *Lifecycle) Scale(ctx context.Context, spec Spec, counts map[string]int,
 	}
 	spec.Project = &project
 	options.Services, options.NoDeps, options.KeepOrphans = slices.Sorted(maps.Keys(counts)), true, true
+	options.keepConfiguration = true
 	if len(options.Services) == 0 {
 		return Result{Project: project.Name}, nil
 	}
@@ -266,15 +272,24 @@ func (l *Lifecycle) plan(
 		return plan.Plan{}, actual, err
 	}
 
+	compared := actual
+	if options.KeepNodes || options.keepConfiguration {
+		compared = asUpToDate(actual, desired)
+	}
+	if options.KeepNodes {
+		desired, options.Services = atActualScale(desired, actual)
+		options.KeepOrphans = true
+	}
+
 	var outdated map[string]string
 	var err error
-	if len(options.Services) == 0 { // scaling leaves existing containers alone
+	if len(options.Services) == 0 { // Scale and KeepNodes leave existing containers alone
 		if outdated, err = l.outdated(ctx, project, actual); err != nil {
 			return plan.Plan{}, actual, err
 		}
 	}
 
-	p, err := plan.Make(desired, actual, plan.Options{ForceRecreate: options.ForceRecreate, Services: options.Services,
+	p, err := plan.Make(desired, compared, plan.Options{ForceRecreate: options.ForceRecreate, Services: options.Services,
 		NoDeps: options.NoDeps, KeepOrphans: options.KeepOrphans, Beside: options.Beside, Claims: claims,
 		Outdated: outdated})
 	return p, actual, err

@@ -151,8 +151,7 @@ func (c *Client) wrap(err error, format string, args ...any) error {
 	}
 	if port := takenPort(err.Error()); port != "" {
 		return hint.Wrap(fmt.Errorf("%s: %w: %s", tried, engine.ErrPortTaken, port),
-			"see who listens there with `%s`; stop it, or let the lab have free ports: `ddsctl lab up --free-ports`",
-			listenersCommand(runtime.GOOS, port))
+			"see who listens there with `%s`; stop it", listenersCommand(runtime.GOOS, port))
 	}
 	return fmt.Errorf("%s: %w", tried, err)
 }

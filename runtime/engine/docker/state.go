@@ -72,7 +72,7 @@ func (c *Client) Projects(ctx context.Context) (map[string]engine.State, error) 
 	return projects, nil
 }
 
-// Others returns the state of the Compose projects that ddsctl has no part in, by name.
+// Others returns the state of the Compose projects without any container of ddsctl's, by name.
 func (c *Client) Others(ctx context.Context) (map[string]engine.State, error) {
 	all, err := c.state(ctx, engine.LabelProject)
 	if err != nil {

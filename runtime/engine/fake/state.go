@@ -44,7 +44,7 @@ func (e *Engine) Projects(ctx context.Context) (map[string]engine.State, error) 
 	return projects, ctx.Err()
 }
 
-// Others returns the Compose projects without any object created by ddsctl, by name.
+// Others returns the Compose projects without any container of ddsctl's, by name.
 func (e *Engine) Others(ctx context.Context) (map[string]engine.State, error) {
 	projects := e.state(func(_ map[string]string, of string) bool { return of != "" }).ByProject()
 	maps.DeleteFunc(projects, func(_ string, s engine.State) bool { return len(s.Containers) == 0 || s.Ours() })

@@ -77,6 +77,7 @@ type scenarioRuns struct {
 	store     store.Store
 
 	started *workspace.Ensured // the lab, if it was started for the runs
+	project *ownProject        // the user's own project, if it existed before the runs
 	traffic []workload.Spec    // of the last run
 	records []record.Record
 	folders []store.Folder
@@ -124,6 +125,7 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare) error {
 	if err := used.giveBack(ctx); err != nil {
 		r.ws.Warn(err.Error())
 	}
+	r.scaleBack(ctx, lab)
 	if err != nil {
 		return fmt.Errorf("scenario %s: %w", r.found.Name, err)
 	}
@@ -148,20 +150,13 @@ func (r *scenarioRuns) command(seed uint64) string {
 	return fmt.Sprintf("ddsctl scenario run %s --seed %d", quote.Path(name), seed)
 }
 
-// up starts the scenario's lab in the required variant, or uses it as it is if it is already running in that variant.
+// up starts the scenario's lab in the required variant, or uses the one that is running in that variant.
 func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab, error) {
-	request := workspace.Request{Ref: r.found.Lab(), Source: r.source(entry), IfRunning: workspace.Adapt}
-	request.Source.Name = r.options.Name
-	if r.ws.Named != "" {
-		if r.options.Name != "" {
-			return nil, exit.Usagef("use either --lab or --name, not both")
-		}
-		lab, err := r.ws.Lookup(ctx, r.ws.Named)
-		if err != nil {
-			return nil, err
-		}
-		request.Source.Name = lab.Name
+	request, err := r.request(ctx, entry)
+	if err != nil {
+		return nil, err
 	}
+
 	r.traffic = r.found.Scenario.Workloads
 	request.Check = func(lab *labs.Lab, state engine.State) error {
 		if err := cmp.Or(r.checkModelFile(lab), r.bind(lab)); err != nil {
@@ -174,9 +169,7 @@ func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab,
 		return r.found.Scenario.Check(settingOf(lab, state), entry)
 	}
 	up, err := r.ws.Ensure(ctx, request)
-	if up.Started() {
-		r.started = up
-	}
+	r.remember(ctx, up, err)
 	if err == nil && up.Files == nil {
 		err = r.bindAttached(ctx, up.Lab)
 	}
@@ -201,16 +194,6 @@ func settingOf(lab *labs.Lab, state engine.State) script.Setting {
 		}
 	}
 	return setting
-}
-
-// end removes a lab that was started for the runs.
-func (r *scenarioRuns) end(ctx context.Context) {
-	if r.started == nil || r.options.Keep {
-		return
-	}
-	if err := r.started.Cleanup(ctx); err != nil {
-		r.ws.Say("%v", err)
-	}
 }
 
 // Environment describes the machine that a run takes place on.

@@ -63,6 +63,14 @@ func (l Lab) hasStopped() bool {
 	return !l.Attached() && exited(engine.HelperClient) // a keeper has restarted the wire while the rest was stopping
 }
 
+// awaitsResume reports whether the lab is stopped, or has been resumed only in part: its helpers are still stopped.
+func (l Lab) awaitsResume() bool {
+	stoppedHelper := func(c engine.Container) bool { return c.Helper() != "" && c.Phase == engine.PhaseExited }
+	inPart := l.Condition == Running && slices.ContainsFunc(l.State.Containers, stoppedHelper)
+
+	return !l.Attached() && (l.Condition == Stopped || inPart)
+}
+
 // Exists reports whether the lab is the user's, and is running or stopped.
 func (l Lab) Exists() bool { return l.Condition == Running || l.Condition == Stopped }
 

@@ -1,17 +1,20 @@
 package workspace
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"charm.land/lipgloss/v2"
+	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/rehearsal"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/base/startenv"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
@@ -29,6 +32,7 @@ type Request struct {
 	Source    Source
 	IfRunning Policy
 
+	AnyVariant    bool // for Adapt: a user's own project keeps the variant that it runs
 	NoWire        bool
 	NoClient      bool
 	NoWait        bool
@@ -46,6 +50,8 @@ type Request struct {
 	OnImage func(engine.ImageProgress)
 	// Check, if set, sees the lab's files and its state in the engine, and can refuse before anything changes.
 	Check func(*labs.Lab, engine.State) error
+
+	mayMove bool // the user has named the project, so the files of another folder may replace it
 }
 
 // Policy determines what Ensure does with a lab that is running already. A stopped one is always resumed.
@@ -54,25 +60,30 @@ type Policy int
 const (
 	// Update brings the project with the lab's name into the requested state. It recreates only what differs.
 	Update Policy = iota
-	// Adapt is like Update, but a running instance of the lab keeps its name and its ports, an attached project is used
-	// as it is, and a different lab is never replaced.
+	// Adapt is for commands that use a lab. An attached project is used as it is, and a user's own keeps its nodes unless
+	// the request needs another variant. A teaching lab is updated, but keeps its name, its ports and its Compose
+	// options. A different lab, or the user's project in another folder, is never replaced.
 	Adapt
 	// Reuse changes nothing. Ref may also be the name of a running lab, or empty for the default one.
 	Reuse
-	// Start is like Update, but a stopped lab keeps its files and its variant, unless the request chooses others. Ref
-	// may also be the name of that lab.
+	// Start is like Update, but a lab keeps its Compose options unless the request chooses others, and the user's project
+	// in another folder is only replaced if the request names it. A stopped lab also keeps its folder and its variant,
+	// and Ref may be its name.
 	Start
 )
 
 // Ensured is a lab that Ensure found or started.
 type Ensured struct {
 	Lab    Lab              // after a dry run, its state is the unchanged one
+	Before Lab              // the project with its name, before any change
 	Files  *labs.Lab        // nil if a running lab was used as it is
 	Result lifecycle.Result // what changed
 	Notes  []string         // what became of its faults; Ensure has printed them
+	Kept   bool             // it is a user's own project, whose nodes were not updated to its files
 
 	ws      *Workspace
 	started bool // it had no containers before
+	reached bool // it existed before, and the request was not refused
 	hadData bool // it had volumes before, kept by `lab down --keep-volumes`
 }
 
@@ -108,10 +119,11 @@ func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 		return e, err
 	}
 	e.Lab = ws.labFrom(e.Files.Project.Name, before)
+	e.Before, e.Kept = e.Lab, r.keepsNodes(e.Lab, e.Files)
 	if err := r.mayTake(e.Lab, e.Files); err != nil {
 		return e, err
 	}
-	if err := r.mayReplace(e.Lab, e.Files); err != nil {
+	if err := ws.mayReplace(ctx, r, e.Lab, e.Files); err != nil {
 		return e, err
 	}
 	if r.Check != nil {
@@ -120,81 +132,17 @@ func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 		}
 	}
 	e.started, e.hadData = !r.DryRun && len(before.Containers) == 0, len(before.Volumes) > 0
-	return e, e.up(ctx, client, r)
-}
-
-// locate looks for the running lab that a request is about, and reports whether it is to be used as it is. Otherwise it
-// may adapt the request to that lab.
-func (ws *Workspace) locate(ctx context.Context, r *Request) (found Lab, asIs bool, err error) {
-	if r.IfRunning == Update {
-		return found, false, nil
-	}
-	all, err := ws.Labs(ctx)
-	if r.IfRunning == Start { // Ensure reports mistakes in the files before an engine that does not answer
-		ws.resumeIfStopped(ctx, r, all)
-		return found, false, nil
-	}
-	if err != nil {
-		return found, false, err
-	}
-	if r.IfRunning == Reuse {
-		found, err = Pick(all, r.Ref)
-		switch {
-		case r.Ref != "" && errors.Is(err, engine.ErrNotFound):
-		case err != nil:
-			return found, false, err
-		case found.Condition == Stopped && !found.Attached():
-			r.resume(found)
-		case found.Condition == Absent && r.Ref != "": // an empty Ref would open the working directory
-			r.Source.Name = found.Name
-		default:
-			return found, true, found.RequireRunning()
-		}
-		return found, false, nil
-	}
-
-	existing := Having(all, Running, Stopped)
-	for _, l := range existing {
-		chosen := l.Name == r.Source.Name
-		if l.Attached() && (chosen || r.Source.Name == "" && l.Matches(r.Ref)) {
-			if variant := r.Source.Variant; variant != "" {
-				err = l.RequireOwn("start the variant "+variant+" of",
-					"start the lab itself instead: ddsctl lab up "+quote.Path(r.Ref))
-			}
-			return l, true, cmp.Or(err, l.RequireRunning())
-		}
-	}
-	for _, l := range existing {
-		if l.Name == r.Source.Name || r.Source.Name == "" && l.Preferred && l.Matches(r.Ref) {
-			r.Source.Name, r.Source.FreePorts = l.Name, l.Asked().FreePorts
-		}
-	}
-	return found, false, nil
-}
-
-// mayReplace returns an error if the request must not change the project that has the name of its lab.
-func (r Request) mayReplace(project Lab, lab *labs.Lab) error {
-	if project.Slug == "" || len(project.State.Containers) == 0 { // nothing runs, or launch refuses a foreign project
-		return nil
-	}
-	if r.IfRunning == Update || r.IfRunning == Start || (r.IfRunning == Adapt && project.Slug == lab.Slug) {
-		return nil
-	}
-
-	condition := "already running"
-	if project.Condition == Stopped {
-		condition = "stopped"
-	}
-	return hint.Wrap(
-		fmt.Errorf("%s is %s, but it was started from %s, not from %s", project.Name, condition, project.Ref(), r.Ref),
-		"`ddsctl lab up %s --name %s` updates it to these files, and `ddsctl lab down %[2]s` removes it",
-		quote.Path(r.Ref), project.Name)
+	e.reached = e.Lab.Exists() && e.Lab.State.Ours()
+	return e, r.adviseFreePorts(e.up(ctx, client, r), e.Lab.Name)
 }
 
 // up makes the engine's state match the lab's files.
 func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) {
 	ws, spec := e.ws, e.Files.Spec()
 	if spec.Options, err = r.Source.Words(); err != nil {
+		return err
+	}
+	if spec.Project, err = e.withVariables(ctx, r, spec.Project); err != nil {
 		return err
 	}
 	for _, note := range e.Files.Notes {
@@ -223,6 +171,9 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 		change := ws.beginChange(ctx, e.Lab, e.Files, r.KeepFaults)
 		defer func() {
 			change.finish(ctx, err)
+			if err != nil && r.Adjust == nil { // a learner's program may fail in a lab that stays in use
+				change.stopAgain(ctx)
+			}
 			e.Notes = change.notes
 			if len(e.Notes) > 0 { // healing and injecting are part of the wait
 				e.Result.Duration = time.Since(change.began)
@@ -242,8 +193,12 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 			r.OnImage(p)
 		}
 	}
-	e.Result, err = ws.Launcher().Up(ctx, spec, launch.UpOptions{Scale: r.Scale, Helpers: helpers,
-		UpOptions: lifecycle.UpOptions{ForceRecreate: r.ForceRecreate, NoWait: r.NoWait, DryRun: r.DryRun}}, steps)
+	options := launch.UpOptions{Scale: r.Scale, Helpers: helpers, UpOptions: lifecycle.UpOptions{
+		ForceRecreate: r.ForceRecreate, NoWait: r.NoWait, DryRun: r.DryRun, KeepNodes: e.Kept}}
+	e.Result, err = ws.Launcher().Up(ctx, spec, options, steps)
+	if err == nil && e.Kept && !r.DryRun && e.Before.Condition == Stopped {
+		err = e.resumeOrphans(ctx, steps)
+	}
 	if r.Quiet {
 		progress.Drop(e.Lab.Name)
 	}
@@ -261,6 +216,43 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 		e.Result.Warnings = append(e.Result.Warnings, err.Error())
 	}
 	return nil
+}
+
+// withVariables returns the project with the variables that one of its helpers is to store.
+func (e *Ensured) withVariables(ctx context.Context, r Request, project *types.Project) (*types.Project, error) {
+	if _, canRead := e.ws.client.(fileReader); !canRead {
+		return project, nil
+	}
+
+	used, err := r.Source.usedVariables(ctx, r.Ref, e.Files)
+	if err != nil {
+		return nil, err
+	}
+
+	kept := slices.DeleteFunc(r.Source.started.unset(), func(name string) bool { _, in := used[name]; return !in })
+	if r.Source.shellFirst && len(kept) > 0 {
+		e.ws.Say("note: %s keeps the variables that it was started with: %s", e.Lab.Name, strings.Join(kept, ", "))
+	}
+
+	return startenv.With(project, used), nil
+}
+
+// adviseFreePorts adds a command that uses free ports to the error of a request, if one of the lab's ports is taken.
+func (r Request) adviseFreePorts(err error, name string) error {
+	if !errors.Is(err, engine.ErrPortTaken) || r.Source.FreePorts {
+		return err
+	}
+
+	words := []string{"ddsctl lab up"}
+	if r.Ref != "" {
+		words = append(words, quote.Path(r.Ref))
+	}
+	if r.Ref != name {
+		words = append(words, "--name", name)
+	}
+	command := strings.Join(append(words, r.Source.flags()...), " ")
+
+	return hint.Wrap(err, "%s, or let the lab have free ports: `%s --free-ports`", hint.Of(err), command)
 }
 
 // helpers returns the options for ddsctl's own containers in the lab, and the workloads in them.
@@ -298,9 +290,20 @@ func (l Lab) AgainFrom(ref string) Request {
 // Started reports whether the lab was absent before.
 func (e *Ensured) Started() bool { return e.started }
 
+// Reached reports whether Ensure has worked on a lab that existed before, even if it has failed.
+func (e *Ensured) Reached() bool { return e.reached }
+
 // SayUp prints a line about what changed.
 func (e *Ensured) SayUp() {
 	e.ws.Say("%s is up: %s%s", e.ws.PaintErr(e.Lab.Name, lipgloss.NewStyle().Bold(true)), e.Result.Summary(), console.Took(e.Result))
+}
+
+// SayReplacedCopy prints a note if the original of a lab has replaced a copy, which may have the user's edits.
+func (e *Ensured) SayReplacedCopy() {
+	if was := e.Before; was.Exists() && e.Files != nil && e.Files.IsOriginal() && was.Source != e.Files.Source {
+		e.ws.Say("note: %s now runs the original files instead of those in %s; to go back: `ddsctl lab apply %s --name %[1]s`",
+			was.Name, was.Source, quote.Path(was.Source))
+	}
 }
 
 // cleanupTimeout limits how long Cleanup takes.

@@ -3,20 +3,24 @@ package workspace
 import (
 	"cmp"
 	"context"
+	"errors"
+	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
+	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
-// resumeIfStopped makes a request resume the stopped lab that it is about, if there is one.
-func (ws *Workspace) resumeIfStopped(ctx context.Context, r *Request, all []Lab) {
+// toResume returns the stopped lab that a request is about, if there is one.
+func (ws *Workspace) toResume(ctx context.Context, r Request, all []Lab) (Lab, bool) {
 	if r.Source.choosesFiles() {
-		return
+		return Lab{}, false
 	}
 
-	for _, l := range Having(all, Stopped) {
-		if !l.Matches(r.Ref) || l.Attached() || l.LostFiles() {
+	for _, l := range all {
+		if !l.awaitsResume() || !l.Matches(r.Ref) || l.LostFiles() {
 			continue
 		}
 
@@ -25,10 +29,11 @@ func (ws *Workspace) resumeIfStopped(ctx context.Context, r *Request, all []Lab)
 			name, _ = ws.projectName(ctx, r.Ref)
 		}
 		if name == l.Name {
-			r.resume(l)
-			return
+			return l, true
 		}
 	}
+
+	return Lab{}, false
 }
 
 // choosesFiles reports whether an option selects other files or services than the default ones.
@@ -46,7 +51,7 @@ func (r *Request) resume(l Lab) {
 	r.Ref = was.Ref
 	r.Source = was.Source
 	r.NoWire = r.NoWire || was.NoWire
-	r.IfRunning = Update
+	r.mayMove = true // a class may have replaced the catalogue's lab since
 }
 
 // Resume starts a lab again if it is stopped, and returns it.
@@ -55,8 +60,25 @@ func (ws *Workspace) Resume(ctx context.Context, l Lab) (Lab, error) {
 		return l, nil
 	}
 
-	up, err := ws.Ensure(ctx, l.Again())
+	r := l.Again()
+	r.IfRunning, r.mayMove = Adapt, true
+	up, err := ws.Ensure(ctx, r)
+
 	return up.Lab, err
+}
+
+// resumeOrphans starts the stopped nodes whose services were removed from the lab's files after it was started.
+func (e *Ensured) resumeOrphans(ctx context.Context, show launch.Show) error {
+	isOrphan := func(c engine.Container) bool {
+		_, declared := e.Files.Project.Services[c.Service]
+		return !declared && c.Helper() == "" && !c.Running()
+	}
+	if !slices.ContainsFunc(e.Before.State.Containers, isOrphan) {
+		return nil
+	}
+
+	_, err := e.ws.Launcher().Restart(ctx, e.Lab.Name, lifecycle.RestartOptions{Only: isOrphan, NoWait: true}, show)
+	return err
 }
 
 // Restart restarts the nodes in options.Only, and ends the faults that took them down. A stopped lab also gets its
@@ -82,7 +104,32 @@ func (ws *Workspace) Restart(ctx context.Context, l Lab, options lifecycle.Resta
 	change := ws.beginChange(ctx, l, files, false)
 	result, err := restart()
 	change.finish(ctx, err)
+	if err != nil {
+		change.stopAgain(ctx)
+	}
 	result.Warnings = append(result.Warnings, change.warnings...)
 
-	return result, err
+	return result, l.Again().adviseFreePorts(err, l.Name)
+}
+
+// stopAgain stops the helpers after a resume has failed, even if ctx has ended. The nodes that have started keep
+// running, but the next command resumes the lab again instead of taking it for a running one.
+func (c *change) stopAgain(ctx context.Context) {
+	if !c.lab.awaitsResume() || c.ws.InCluster() {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), journalTimeout)
+	defer cancel()
+
+	state, err := c.ws.client.State(ctx, c.lab.Name)
+	for _, now := range state.Containers {
+		wasStopped := func(before engine.Container) bool { return before.Name == now.Name && !before.Running() }
+		if now.Helper() != "" && now.Running() && slices.ContainsFunc(c.lab.State.Containers, wasStopped) {
+			err = errors.Join(err, c.ws.client.StopContainer(ctx, now.ID, new(plan.ShortGrace)))
+		}
+	}
+	if err != nil {
+		c.warn("cannot stop the helpers of %s again: %v", c.lab.Name, err)
+	}
 }

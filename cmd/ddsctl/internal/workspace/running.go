@@ -28,6 +28,8 @@ type Lab struct {
 	Opened    *labs.Lab // its files, if they were read before
 	Preferred bool      // selected by LabVariable
 	Lenient   bool      // read its files with labs.Options.Lenient
+
+	variables *startVariables // nil if it has none
 }
 
 // Running returns the user's running labs, sorted by name.
@@ -71,6 +73,7 @@ func (ws *Workspace) labFrom(name string, state engine.State) Lab {
 	from := origin.Of(state)
 	lab := Lab{Name: name, Slug: from.Slug, Source: from.Source, State: state}
 	lab.Condition = ws.conditionOf(lab)
+	lab.variables = ws.startVariablesOf(lab)
 
 	return lab
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/attached"
 	"github.com/ddsctl/ddsctl/labs/origin"
@@ -17,17 +18,53 @@ type Source struct {
 	origin.Asked
 
 	Name string // of the project; "" means the lab's own
+
+	started    *startVariables // of the running lab, or nil
+	shellFirst bool            // this shell's variables have priority over those
+}
+
+// flags returns the options that select files and services, and the trust, as quoted words of a command line.
+func (o Source) flags() (words []string) {
+	add := func(flag string, values ...string) {
+		for _, value := range values {
+			if value != "" {
+				words = append(words, flag, quote.Word(value))
+			}
+		}
+	}
+	add("--file", o.Files...)
+	add("--env-file", o.EnvFiles...)
+	add("--project-directory", o.Directory)
+	add("--profile", o.Profiles...)
+	add("--variant", o.Variant)
+	if o.Trust {
+		words = append(words, "--trust")
+	}
+
+	return words
 }
 
 // Open reads a lab from the user's class, the catalogue, a folder or a Compose file, in order to start or build it. It
 // refuses one that needs more trust than it has.
 func (o Source) Open(ctx context.Context, ref string) (*labs.Lab, error) {
-	return o.Asked.Open(ctx, classlabs.Resolve(ref), o.Name, Variables())
+	variables, err := o.variables(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return o.openWith(ctx, ref, variables)
+}
+
+func (o Source) openWith(ctx context.Context, ref string, variables map[string]string) (*labs.Lab, error) {
+	return o.Asked.Open(ctx, classlabs.Resolve(ref), o.Name, variables)
 }
 
 // Read is like Open, but needs no trust, because it is only for a lab's texts, exercises and names.
 func (o Source) Read(ctx context.Context, ref string) (*labs.Lab, error) {
-	options, err := o.LabOptions(o.Name, Variables())
+	variables, err := o.variables(ctx)
+	if err != nil {
+		return nil, err
+	}
+	options, err := o.LabOptions(o.Name, variables)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +92,7 @@ func (l Lab) Asked() Source {
 	if ref := l.Ref(); classlabs.Resolve(ref) != ref {
 		asked.Trust = false // it was meant for the catalogue's lab, which the class has replaced since
 	}
-	return Source{Asked: asked, Name: l.Name}
+	return Source{Asked: asked, Name: l.Name, started: l.variables}
 }
 
 // Ref returns where a running lab was started from, in the form that labs.Open accepts.

@@ -39,7 +39,7 @@ type Workspace struct {
 type Engine interface {
 	live.Engine
 	status.Engine
-	// Others returns the Compose projects in which ddsctl created nothing.
+	// Others returns the Compose projects without any container of ddsctl's.
 	Others(ctx context.Context) (map[string]engine.State, error)
 	Info(ctx context.Context) (engine.Info, error)
 	connection

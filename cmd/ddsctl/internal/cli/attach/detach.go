@@ -64,7 +64,7 @@ func attachedLab(ctx context.Context, ws *workspace.Workspace, args []string) (w
 	if len(args) == 1 {
 		lab, err := workspace.Pick(all, args[0])
 		switch {
-		case errors.Is(err, engine.ErrNotFound):
+		case errors.Is(err, engine.ErrNotFound), lab.Condition == workspace.Absent && !lab.Attached():
 			return lab, hint.Wrap(fmt.Errorf("%s is not attached: %w", args[0], engine.ErrNotFound), "there is nothing to detach: the project has no ddsctl helpers")
 		case lab.Condition == workspace.Foreign:
 			return lab, lab.RequireRunning()

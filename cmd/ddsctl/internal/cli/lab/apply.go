@@ -26,12 +26,12 @@ func newApplyCommand(ws *workspace.Workspace) *cobra.Command {
 		Long: `Reads the files of a running lab again and applies what changed. Services with a
 changed configuration are recreated, and those with a changed bind-mounted text
 file are restarted. The others keep running. Nodes that were stopped or removed
-by hand come back. Variant, profiles and files stay as they were when the lab
-was started, unless you set other ones.
+by hand come back. Variant, profiles, files and environment variables stay as
+they were when the lab was started, unless you set other ones.
 
 You can also apply a copy of the lab's folder, for example one made by
-"ddsctl lab init". The running lab then follows that copy. If the copy is
-identical, only the wire is recreated, to record the new folder.
+"ddsctl lab init". The running lab then follows that copy. Your own project
+follows another folder only if you name the project with --name.
 
 A fault ends if its node is revived or recreated. With --keep-faults, all faults
 are healed while the nodes start, and then injected again, so that you can
@@ -87,7 +87,7 @@ func applyTarget(
 		copied, unread := source.Read(ctx, word)
 		for _, l := range all {
 			if unread == nil && l.Name == copied.Project.Name {
-				return l, l.AgainFrom(copied.Source), nil
+				return l, l.AgainFrom(copied.Source), ws.RequireReplaceable(ctx, l, copied.Source)
 			}
 		}
 	}
@@ -114,6 +114,10 @@ func update(ws *workspace.Workspace, cmd *cobra.Command, before, o workspace.Req
 		}
 	}
 	o.Ref, now.Name = before.Ref, was.Name
+	now.KeepVariables(was)
+	if o.Scale != nil { // new nodes get the variables of the others, whatever this shell sets
+		*now = was
+	}
 	err := bringUp(cmd.Context(), ws, o, false)
 	var unread workspace.UnreadableError
 	if !errors.As(err, &unread) {

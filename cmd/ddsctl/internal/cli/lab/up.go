@@ -47,6 +47,10 @@ Running it again changes nothing, unless you edited the files: then it updates
 what they affect. If you interrupt it (Ctrl-C), the same command continues where
 it stopped. A node that a fault has taken down starts again, and that fault ends.
 
+A running project keeps its files, profiles and environment variables, unless
+you set other ones. Another folder with the same name replaces it only if you
+name it with --name.
+
 A stopped lab, as after a reboot, resumes with its data, its variant and your
 edited files, but without its faults.`,
 		Example: `  ddsctl lab up sharded-redis
@@ -108,6 +112,9 @@ func bringUp(ctx context.Context, ws *workspace.Workspace, r workspace.Request, 
 		return printUp(ws.Console, data)
 	}
 	up.SayUp()
+	if welcome {
+		up.SayReplacedCopy()
+	}
 	if up.Lab.Source != lab.Source { // none of the lab's containers had to change, and there is no helper
 		ws.Say("note: no container had to be recreated, so %s is still recorded as started from %s; use --force-recreate to change that", result.Project, up.Lab.Source)
 	}
