@@ -19,7 +19,8 @@ func TestAChangedBindMountedFileRestartsItsContainers(t *testing.T) {
 	var lastWrite time.Time // the engine's clock
 	write := func(name, text string) {
 		path := filepath.Join(dir, name)
-		for before := lastWrite; !lastWrite.After(before); lastWrite = mounted.ChangedAt(path) { // file times are coarse
+		// The times of files are coarse, so one write may not advance them.
+		for before := lastWrite; !lastWrite.After(before); lastWrite = mounted.ChangedAt(path) {
 			require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 		}
 	}

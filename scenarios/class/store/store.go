@@ -19,7 +19,7 @@
 //	PREFIX/regrades                         []class.Regrade: the history of regradings
 //	PREFIX/standing/marks                   []standing.Mark: the history of the marks for all students
 //	PREFIX/standing/deadlines               []standing.Extension: the extensions for all assignments
-//	PREFIX/standing/extensions              []class.Extension: an older release's list of them, which deadlines replaces
+//	PREFIX/standing/extensions              []class.Extension: an older release's list of them
 package store
 
 import (

@@ -88,7 +88,7 @@ that you have set for all students.
 			meansPeople := o.namesPeople()
 			o.students, o.groups, o.remove = withoutEmpty(o.students), withoutEmpty(o.groups), withoutEmpty(o.remove)
 			if meansPeople && !o.namesPeople() && o.extend != "" {
-				return exit.Usagef("--student or --group is empty: give a name, or leave it out to extend for everybody")
+				return exit.Usagef("--student or --group is empty: give a name, or omit it to extend for everybody")
 			}
 			return classAssign(cmd.Context(), con, o)
 		},

@@ -164,7 +164,8 @@ func (o classMarkOptions) storeForAll(ctx context.Context, c *client.Client) (ne
 	}
 
 	nothingToUndo := []int{http.StatusUnprocessableEntity, http.StatusNotFound}
-	if refusal, ok := errors.AsType[*client.Refusal](err); ok && o.undo && slices.Contains(nothingToUndo, refusal.Status) {
+	refusal, isRefusal := errors.AsType[*client.Refusal](err)
+	if isRefusal && o.undo && slices.Contains(nothingToUndo, refusal.Status) {
 		return false, errNoMarkForAll
 	}
 	return false, err

@@ -75,7 +75,8 @@ func markLines(history []standing.Mark, names map[string]string) (lines []string
 			}
 		}
 
-		line := fmt.Sprintf("%s/%s: %s of %d points (%s)", m.Lab, m.Exercise, console.Points(m.Points), m.Worth, m.Reason)
+		points := console.Points(m.Points)
+		line := fmt.Sprintf("%s/%s: %s of %d points (%s)", m.Lab, m.Exercise, points, m.Worth, m.Reason)
 		line += listed(", except for ", except)
 		isSameExercise := func(later standing.Mark) bool { return later.Lab == m.Lab && later.Exercise == m.Exercise }
 		if slices.ContainsFunc(history[i+1:], isSameExercise) {
