@@ -110,5 +110,30 @@ func (m *maker) addVolume(v *Volume) {
 	}
 }
 
+// settleDeletes names a volume that several containers share in only one step, and in none if one of them stays.
+func (p *Plan) settleDeletes(actual engine.State) {
+	settled := map[string]bool{}
+	for _, c := range actual.Containers {
+		if !slices.ContainsFunc(p.Steps, func(s Step) bool { return s.Kind == RemoveContainer && s.ID == c.ID }) {
+			for _, name := range userdata.Anonymous(c) {
+				settled[shortName(name)] = true
+			}
+		}
+	}
+	for _, step := range p.Steps {
+		if step.Kind == RemoveVolume {
+			settled[step.Object] = true
+		}
+	}
+
+	for i := range p.Steps {
+		step := &p.Steps[i]
+		step.Deletes = slices.DeleteFunc(step.Deletes, func(name string) bool { return settled[name] })
+		for _, name := range step.Deletes {
+			settled[name] = true
+		}
+	}
+}
+
 // shortName abbreviates a name that the engine has generated for a volume.
 func shortName(name string) string { return name[:min(len(name), 12)] }

@@ -38,6 +38,7 @@ func (m *maker) build() (Plan, error) {
 	}
 	b.followProviders()
 	b.completePods()
+	m.plan.settleDeletes(m.actual)
 	if err := m.plan.sort(); err != nil {
 		return Plan{}, err
 	}

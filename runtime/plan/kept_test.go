@@ -2,6 +2,7 @@ package plan
 
 import (
 	"net/netip"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -43,4 +44,17 @@ func TestNoNodeWaitsUntilTheClientHasStopped(t *testing.T) {
 	}}, TeardownOptions{})
 	require.Len(t, p.Steps, 4)
 	require.Empty(t, p.before("stop container web"))
+}
+
+func TestAVolumeThatContainersShareIsNamedOnce(t *testing.T) {
+	own := map[string]string{engine.LabelLab: "lab"}
+	shared := map[string]string{"/data": strings.Repeat("1a2b", 16)}
+	actual := engine.State{Containers: []engine.Container{
+		{ID: "1", Name: "db", Service: "db", Labels: own, Volumes: shared},
+		{ID: "2", Name: "backup", Service: "backup", Labels: own, Volumes: shared},
+	}}
+	require.Equal(t, 1, strings.Count(Teardown(actual, TeardownOptions{}).String(), "remove volume 1a2b1a2b1a2b"))
+
+	actual.Containers[1].Labels = nil
+	require.NotContains(t, Teardown(actual, TeardownOptions{}).String(), "volume")
 }

@@ -69,6 +69,7 @@ func Teardown(actual engine.State, options TeardownOptions) Plan {
 			t.removeNetwork(n, last)
 		}
 	}
+	t.plan.settleDeletes(actual)
 
 	return t.plan
 }

@@ -186,7 +186,11 @@ func (ws *Workspace) SayDown(r DownResult) {
 		ws.Say("%s: nothing to remove", r.Name)
 	case r.DryRun:
 		for _, x := range r.Removed {
-			ws.Say("would remove %s %s", x.Kind, x.Name)
+			line := "would remove " + x.Kind + " " + x.Name
+			if x.Reason != "" {
+				line += " (" + x.Reason + ")"
+			}
+			ws.Say("%s", line)
 		}
 	case r.detached:
 		ws.Say("%s is detached and keeps running: %s", r.Name, r.summary)

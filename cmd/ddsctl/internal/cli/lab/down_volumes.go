@@ -17,8 +17,8 @@ func keepsVolumes(ctx context.Context, ws *workspace.Workspace, o downOptions, l
 	case o.keepVolumes || len(volumes) == 0:
 		return o.keepVolumes, nil
 	case !o.all && ws.MeansOtherFolder(ctx, lab, o.word):
-		ws.Say("%s was started from another folder, %s, so its volumes stay; only `ddsctl lab down` there deletes them",
-			lab.Name, lab.Source)
+		ws.Say("%s was started from another folder, %s, so its volumes stay", lab.Name, lab.Source)
+		ws.Say("to delete them with their data, run `ddsctl lab down %s` outside this folder", lab.Name)
 		return true, nil
 	case o.deleteVolumes:
 		return false, nil
