@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -57,4 +58,22 @@ func TestAVolumeThatContainersShareIsNamedOnce(t *testing.T) {
 
 	actual.Containers[1].Labels = nil
 	require.NotContains(t, Teardown(actual, TeardownOptions{}).String(), "volume")
+}
+
+func TestAnInterruptedRemovalDoesNotLookLikeDockerCompose(t *testing.T) {
+	own := map[string]string{engine.LabelLab: "lab", engine.LabelSource: "/home/shop"}
+	client := map[string]string{engine.LabelLab: "lab", engine.LabelHelper: engine.HelperClient}
+	network := map[string]string{engine.LabelLab: "lab", engine.LabelConfigHash: userdata.SentinelHash}
+	p := Teardown(engine.State{
+		Containers: []engine.Container{
+			{ID: "1", Name: "db", Service: "db", Phase: engine.PhaseRunning, Labels: own},
+			{ID: "2", Name: "client", Service: "ddsctl-client", Phase: engine.PhaseRunning, Labels: client},
+		},
+		Networks: []engine.Network{{ID: "n", Name: "lab_default", Labels: network}},
+		Volumes:  []engine.Volume{{Name: "lab_data", Key: "data", Labels: own}},
+	}, TeardownOptions{})
+
+	require.Contains(t, p.before("remove container db"), "remove container client")
+	require.Contains(t, p.before("remove network lab_default"), "remove volume lab_data")
+	require.Empty(t, p.before("stop container db"))
 }

@@ -32,6 +32,9 @@ func Teardown(actual engine.State, options TeardownOptions) Plan {
 				t.byService[service] = append(t.byService[service], c)
 			}
 		}
+		if c.Helper() == engine.HelperClient && userdata.NeedsSentinel(actual) {
+			t.first = c
+		}
 		for _, id := range providersOf(*c) {
 			t.byService["\x00"+id] = append(t.byService["\x00"+id], c)
 		}
@@ -148,6 +151,9 @@ type teardown struct {
 	plan      Plan
 	visited   map[string]departure           // by container ID
 	byService map[string][]*engine.Container // dependents by service, and by "\x00" and a provider's ID
+	// first is removed before all nodes, or nil. A client without nodes is what `docker compose down` leaves, so an
+	// interrupted removal must not.
+	first *engine.Container
 }
 
 // departure contains the indexes of the steps after which a container has stopped and has been removed. They are -1
@@ -169,6 +175,9 @@ func (t *teardown) visit(c *engine.Container, volumesGo bool) departure {
 	for _, guest := range t.byService["\x00"+c.ID] {
 		d := t.visit(guest, volumesGo)
 		ended, removed = append(ended, d.ended), append(removed, d.removed)
+	}
+	if t.first != nil && c.Helper() == "" {
+		removed = append(removed, t.visit(t.first, volumesGo).removed)
 	}
 	var d departure
 	step := removal(*c, "", volumesGo)
