@@ -317,7 +317,11 @@ func (e *Ensured) Cleanup(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 	defer cancel()
 	if _, err := e.ws.Down(ctx, e.Lab.Name, lifecycle.DownOptions{KeepVolumes: e.hadData}); err != nil {
-		return hint.Wrap(fmt.Errorf("remove the lab that this command started: %w", err), "ddsctl lab down %s", e.Lab.Name)
+		retry := "ddsctl lab down " + e.Lab.Name
+		if e.hadData {
+			retry += " --keep-volumes"
+		}
+		return hint.Wrap(fmt.Errorf("remove the lab that this command started: %w", err), "%s", retry)
 	}
 	return nil
 }
