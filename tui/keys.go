@@ -73,7 +73,7 @@ func (m *Model) words() []command.Word {
 	}
 	undo := func() tea.Cmd {
 		m.lab.Feed.Present()
-		return m.lab.Actions.UndoLast()
+		return m.lab.Undo()
 	}
 
 	words := []command.Word{
@@ -111,7 +111,7 @@ func (m *Model) quit() tea.Cmd {
 
 // quitInTurn quits without cancelling the changes of earlier keys.
 func (m *Model) quitInTurn() tea.Cmd {
-	if m.services.Queue.Changing() != nil {
+	if m.services.Queue.Busy() {
 		m.screen.Note = "quitting when your changes have finished; ctrl+c quits at once"
 	}
 	return m.services.Queue.InTurn(m.quit)

@@ -161,18 +161,6 @@ func TestChangesHappenInTheOrderOfTheKeys(t *testing.T) {
 	require.Contains(t, said, c.ran[1])
 	press(m, "u")
 	require.Equal(t, "traffic set kv --rate 625", c.last(), "undo returns to the rate before")
-
-	c.do = func(args []string, out io.Writer) error {
-		if args[1] == "inject" {
-			_, _ = fmt.Fprintln(out, "ID      KIND  TARGET\nkill-7  kill  redis-2")
-		}
-		return nil
-	}
-	press(m, "right right right")
-	kill := m.update(stroke("x"))
-	press(m, "u")
-	settle(m, kill)
-	require.Equal(t, "fault heal kill-7", c.last(), "the fault is healed that the key before injected")
 }
 
 func TestReplicasAreAddedAndDropped(t *testing.T) {

@@ -44,7 +44,6 @@ func justOpened(t *testing.T) *tryFixture {
 		switch args[1] {
 		case "inject":
 			f.lab.Kill("redis-2")
-			fmt.Fprintln(out, "ID  KIND\nf1  kill")
 		case "heal":
 			f.lab.Heal("f1")
 		default:
@@ -173,25 +172,30 @@ func TestALabIsBrokenAndFixedFromItsList(t *testing.T) {
 	require.NotContains(t, f.m.plain(), "not watched")
 }
 
-func TestEnterTurnsASwitchOffAgain(t *testing.T) {
+func TestEnterTurnsASwitchOffAgainAndRepeatsACommand(t *testing.T) {
 	f := newTryFixture(t)
-	press(f.m, "i enter enter down enter enter down enter enter down enter enter")
-	require.Equal(t, []string{"fault inject kill redis-2", "fault heal f1", "rate high", "rate low",
+	press(f.m, "i enter enter")
+	f.pass(time.Second, nil)
+	press(f.m, "down enter enter down enter enter down enter enter")
+	require.Equal(t, []string{"fault inject kill redis-2", "fault heal f1", "rate high", "rate high",
 		"redis-cli get a", "redis-cli get a"}, f.ran)
 	require.Empty(t, f.variant)
 }
 
-func TestASwitchStaysOnIfItsUndoFails(t *testing.T) {
+func TestAChangeThatSnapshotsDoNotShowIsACommandThatCanBeUndone(t *testing.T) {
 	f := newTryFixture(t)
-	press(f.m, "i down down enter")
-	f.do = func([]string, io.Writer) error { return errors.New("the node is down") }
+	press(f.m, "i down down")
+	require.Regexp(t, `(?s)\$ overload it.*\$ rate high.*to undo it: rate low`, f.m.plain())
 	press(f.m, "enter")
-	require.Regexp(t, `(?s)● overload it.*the node is down`, f.m.plain())
+	require.Regexp(t, `(?s)\$ overload it.*u undoes it`, f.m.plain())
+
+	f.do = func([]string, io.Writer) error { return errors.New("the node is down") }
+	press(f.m, "u")
+	require.Contains(t, f.m.plain(), "the node is down")
 
 	f.do = nil
 	press(f.m, "u")
 	require.Equal(t, []string{"rate high", "rate low", "rate low"}, f.ran)
-	require.Contains(t, f.m.plain(), "○ overload it")
 }
 
 func TestAFaultWaitsForTheFirstTraffic(t *testing.T) {

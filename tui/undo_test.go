@@ -2,29 +2,22 @@ package tui
 
 import (
 	"errors"
-	"fmt"
-	"io"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
-// printFaults prints what `fault inject` does, with a row for each target. It cannot pause redis-3.
-func printFaults(args []string, out io.Writer) error {
-	if args[1] != "inject" {
-		return nil
-	}
-	if args[2] == "pause" && args[3] == "redis-3" {
-		return errors.New("cannot pause it")
-	}
-	_, _ = fmt.Fprintln(out, "ID   KIND")
-	for _, target := range args[3:] {
-		_, _ = fmt.Fprintf(out, "%s:%s   %[1]s\n", args[2], target)
-	}
-	return nil
+// atShard returns a world in which redis-2 is selected.
+func atShard(t *testing.T) *world {
+	w := newWorld(t)
+	t.Cleanup(w.close)
+	w.m.lab.Graph.Select("redis-2")
+	w.m.Frame()
+	return w
 }
 
 func TestKeysKeepTheirMeaningWhileACommandRuns(t *testing.T) {
@@ -39,45 +32,79 @@ func TestKeysKeepTheirMeaningWhileACommandRuns(t *testing.T) {
 		"> u >":        "625, 500, 625",
 		"> u > u":      "625, 500",
 		"x u > up p u": "kill redis-2, heal kill:redis-2, 625",
+
+		"x i enter":          "kill redis-2, heal kill:redis-2",
+		"x i enter enter":    "kill redis-2, heal kill:redis-2, kill redis-2",
+		"x i down enter u":   "kill redis-2, delay proxy->redis-1 --delay 300ms, heal delay:proxy->redis-1",
+		"a i up up up enter": "redis=4, redis=3",
 	} {
-		m, c, _ := acting(t, synth.ShardedRedis())
-		c.do = printFaults
-		press(m, "right right right")
+		w := atShard(t)
 		first, rest, _ := strings.Cut(keys, " ")
-		running := m.update(stroke(first))
-		press(m, rest)
-		settle(m, running)
+		running := w.m.update(stroke(first))
+		press(w.m, rest)
+		settle(w.m, running)
+		w.pass(6 * time.Second)
+
 		short := strings.NewReplacer("fault inject ", "", "fault ", "", "lab scale ", "", "traffic set kv --rate ", "")
-		require.Equal(t, want, short.Replace(strings.Join(c.ran, ", ")), keys)
+		require.Equal(t, want, short.Replace(strings.Join(w.ran, ", ")), keys)
 	}
 }
 
 func TestUndoingAnActionThatThenFailsLeavesTheOneBefore(t *testing.T) {
-	m, c, _ := acting(t, synth.ShardedRedis())
-	c.do = printFaults
-	press(m, "right right right x down")
-	failing := m.update(stroke("p"))
-	press(m, "u")
-	settle(m, failing)
-	require.Equal(t, "fault inject pause redis-3", c.last())
-	press(m, "u")
-	require.Equal(t, "fault heal kill:redis-2", c.last())
+	w := atShard(t)
+	press(w.m, "x")
+	w.pass(time.Second)
+	failing := w.m.commands.Run("fault inject pause redis-9")
+	press(w.m, "u")
+	settle(w.m, failing)
+	w.pass(3 * time.Second)
+	require.Equal(t, "fault inject pause redis-9", w.last())
+
+	press(w.m, "u")
+	require.Equal(t, "fault heal kill:redis-2", w.last())
 }
 
-func TestUndoHealsAllFaultsOfOneCommand(t *testing.T) {
-	m, c, _ := acting(t, synth.ShardedRedis())
-	c.do = printFaults
-	settle(m, m.commands.Run("fault inject kill redis-1 redis-2"))
-	press(m, "u")
-	require.Equal(t, "fault heal kill:redis-1 kill:redis-2", c.last())
+func TestUndoHealsAllFaultsOfOneCommandAndNoOthers(t *testing.T) {
+	w := atShard(t)
+	require.NoError(t, w.elsewhere("fault inject cut proxy->redis-1"))
+	w.pass(time.Second)
+	settle(w.m, w.m.commands.Run("fault inject cut proxy->redis-1 proxy->redis-2"))
+	require.NoError(t, w.elsewhere("fault inject cut proxy->redis-3"))
+
+	press(w.m, "u")
+	w.pass(time.Second)
+	require.Equal(t, "fault heal cut:proxy->redis-1' cut:proxy->redis-2", w.last())
 }
 
-func TestUndoHealsEachFaultFromElsewhereOnce(t *testing.T) {
-	m, c, lab := acting(t, synth.ShardedRedis())
-	older, newer := lab.Kill("redis-1"), lab.Kill("redis-2")
-	m.take(lab.Next())
-	press(m, "u u u")
-	require.Equal(t, []string{"fault heal " + newer, "fault heal " + older}, c.ran)
+func TestUndoHealsAFaultWhoseTargetWasChosenAtRandom(t *testing.T) {
+	w := atShard(t)
+	settle(w.m, w.m.commands.Run("fault inject pause redis --random"))
+	w.pass(time.Second)
+	require.Len(t, w.wire.records, 1)
+	press(w.m, "u")
+	require.Empty(t, w.wire.records)
+}
+
+func TestUndoRevertsWhatOthersHaveLeftOnce(t *testing.T) {
+	w := atShard(t)
+	for _, line := range []string{"traffic set kv --rate 900", "fault inject kill redis-1", "fault inject kill redis-2"} {
+		require.NoError(t, w.elsewhere(line))
+	}
+	w.pass(time.Second)
+
+	press(w.m, "u u u u")
+	require.Equal(t, []string{"fault heal kill:redis-2", "fault heal kill:redis-1", "traffic set kv --rate 500"}, w.ran)
+}
+
+func TestUndoSkipsWhatOthersHaveReverted(t *testing.T) {
+	w := atShard(t)
+	press(w.m, "> a p")
+	w.pass(time.Second)
+	require.NoError(t, errors.Join(w.elsewhere("fault heal --all"), w.elsewhere("lab scale redis=3")))
+	w.pass(3 * time.Second)
+
+	press(w.m, "u")
+	require.Equal(t, "traffic set kv --rate 500", w.last())
 }
 
 func TestARestartDoesNotOfferToBeUndone(t *testing.T) {
@@ -88,14 +115,24 @@ func TestARestartDoesNotOfferToBeUndone(t *testing.T) {
 }
 
 func TestQuittingWaitsForTheKeysBeforeIt(t *testing.T) {
-	m, c, _ := acting(t, synth.ShardedRedis())
-	c.do = printFaults
-	press(m, "right right right")
-	kill := m.update(stroke("x"))
-	press(m, "u q")
-	require.False(t, m.quitting)
-	require.Contains(t, m.plain(), "ctrl+c quits at once")
-	settle(m, kill)
-	require.Equal(t, "fault heal kill:redis-2", c.last())
-	require.True(t, m.quitting)
+	w := atShard(t)
+	kill := w.m.update(stroke("x"))
+	press(w.m, "u q")
+	require.False(t, w.m.quitting)
+	require.Contains(t, w.m.plain(), "ctrl+c quits at once")
+
+	settle(w.m, kill)
+	w.pass(time.Second)
+	require.Equal(t, "fault heal kill:redis-2", w.last())
+	require.True(t, w.m.quitting)
+}
+
+func TestQuittingDoesNotWaitForASnapshotThatNeverComes(t *testing.T) {
+	w := atShard(t)
+	press(w.m, "x u q")
+	require.False(t, w.m.quitting)
+
+	w.now = w.now.Add(5 * time.Second)
+	w.m.update(secondMsg{})
+	require.True(t, w.m.quitting)
 }

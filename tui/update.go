@@ -28,7 +28,7 @@ func (m *Model) update(msg tea.Msg) tea.Cmd {
 		if !m.redraw.unfocused {
 			m.redraw.soon()
 		}
-		return second()
+		return tea.Batch(second(), m.services.Queue.Advance()) // it may have waited for a Snapshot in vain
 	case motionMsg:
 		if m.redraw.step(m.moves()) {
 			m.screen.Phase++

@@ -8,11 +8,11 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// Controls change the design of a running lab. Its faults and its traffic carry over.
+// Controls change the design of a running lab. Its faults, its traffic and its added replicas carry over.
 type Controls interface {
 	// Setup describes the lab as it was when it was opened.
 	Setup() Setup
-	// Outdated reports whether the lab now runs another variant, or another folder.
+	// Outdated reports whether the lab now runs another variant or another folder, or has other ports.
 	Outdated(ctx context.Context) bool
 	// Switch returns the change from one variant to another. "" is the lab without a variant.
 	Switch(from, to string) Change

@@ -183,6 +183,15 @@ type Traffic struct {
 	Due *due.Report `json:"due,omitempty"`
 	// Steady covers a longer period than the other figures. Older recordings do not have it.
 	Steady *Steady `json:"steady,omitempty"`
+	// Setting is what the workload has been told to do. Older recordings do not have it.
+	Setting *Setting `json:"setting,omitempty"`
+}
+
+// Setting contains the settings of a workload that can change while it runs.
+type Setting struct {
+	// Rate is in requests per second. It is nil for a closed loop, and for a rate that changes over time.
+	Rate   *float64 `json:"rate,omitempty"`
+	Paused bool     `json:"paused,omitempty"`
 }
 
 // ErrorRate returns the fraction of completed requests that failed, 0 to 1, or 0 if none completed.

@@ -39,6 +39,7 @@ func (e *engine) change(c workload.Change) error {
 		e.arrival, e.silenced = arrival, silent
 	}
 	e.spec = spec
+	e.rate.Store(fixedRate(spec))
 	e.changed.Store(true)
 	e.collector.changed.Store(true)
 	if c.Pause != nil && *c.Pause != e.paused.Load() {

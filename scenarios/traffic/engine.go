@@ -33,6 +33,7 @@ type engine struct {
 
 	clock     clock // set before the state becomes Running
 	plan      atomic.Pointer[plan]
+	rate      atomic.Pointer[float64] // the fixed rate of spec, or nil
 	inFlight  atomic.Int64
 	scheduled atomic.Uint64
 	dropped   atomic.Uint64
@@ -76,6 +77,7 @@ func newEngine(options Options) (*engine, error) {
 		e.duration = spec.Duration.Std()
 	}
 	e.plan.Store(p)
+	e.rate.Store(fixedRate(spec))
 	form := shapeOf(spec)
 	e.shared = min(len(targets)*spec.ConnectionLimit()*spec.Streams, 2*runtime.GOMAXPROCS(0))
 	for range e.shared {

@@ -27,7 +27,17 @@ func about(spec workload.Spec, client string) telemetry.Traffic {
 func (e *engine) emptyTraffic() telemetry.Traffic {
 	t := about(e.options.Workload, e.options.Client)
 	t.Interrupted = e.interrupted.Load()
+	t.Setting = &telemetry.Setting{Rate: e.rate.Load(), Paused: e.paused.Load()}
 	return t
+}
+
+// fixedRate returns the rate of a workload, or nil if it has none that stays the same.
+func fixedRate(spec workload.Spec) *float64 {
+	fixed := spec.Arrival.Process == workload.ProcessConstant || spec.Arrival.Process == workload.ProcessPoisson
+	if spec.Loop != workload.LoopOpen || !fixed {
+		return nil
+	}
+	return new(spec.Arrival.Rate)
 }
 
 // describe converts the window into telemetry. The caller holds the collector's lock.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -207,6 +208,18 @@ func TestAPausedClosedLoopStandsStill(t *testing.T) {
 	require.NoError(t, run.Change(workload.Change{Pause: &yes}))
 	run.Stop()
 	balanced(t, run.Wait())
+}
+
+func TestAWindowHasTheSettingsOfItsWorkload(t *testing.T) {
+	s := newStore(t)
+	run := start(t, workload.Spec{Target: target(s.url()), Arrival: workload.Arrival{Rate: 50}})
+	require.Equal(t, &telemetry.Setting{Rate: new(50.0)}, run.Traffic().Setting)
+
+	require.NoError(t, run.Change(workload.Change{Rate: new(0.0), Pause: new(true)}))
+	want := &telemetry.Setting{Rate: new(0.0), Paused: true}
+	waitFor(t, run, func(traffic.Report) bool { return reflect.DeepEqual(want, run.Traffic().Setting) })
+	run.Stop()
+	run.Wait()
 }
 
 func TestATraceEndsTheRunAndItsInstantsAreKept(t *testing.T) {

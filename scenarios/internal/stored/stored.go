@@ -11,7 +11,7 @@ import (
 func Snapshot(s telemetry.Snapshot) telemetry.Snapshot {
 	s.Traffic, s.Links = slices.Clone(s.Traffic), slices.Clone(s.Links)
 	for i := range s.Traffic {
-		s.Traffic[i].Steady = nil
+		s.Traffic[i].Steady, s.Traffic[i].Setting = nil, nil
 	}
 	for i, l := range s.Links {
 		if l.Requests != nil {

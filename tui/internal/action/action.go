@@ -9,6 +9,7 @@ import (
 	"errors"
 	"io"
 
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 )
@@ -25,8 +26,31 @@ type Action interface {
 // beside them, because they can take minutes.
 type Change interface {
 	Action
-	// Undo returns the change that reverts this one, or nil if there is none.
-	Undo() Change
+	// Observable reports whether Snapshots can show that the change is in effect.
+	Observable() bool
+	// InEffect returns whether the lab is as the change leaves it, whoever has made it so.
+	InEffect(s telemetry.Snapshot) State
+	// Reversible reports whether the change can leave something to undo.
+	Reversible() bool
+	// Undo returns the change that reverts this one in a state of the lab, or nil if there is nothing to revert.
+	Undo(s telemetry.Snapshot, l act.Lab) Change
+}
+
+// State is what a Snapshot says about a change.
+type State int
+
+// The states of a change.
+const (
+	Unknown State = iota
+	Off
+	On
+)
+
+func stateOf(on bool) State {
+	if on {
+		return On
+	}
+	return Off
 }
 
 // Target is where an action runs.
@@ -65,5 +89,14 @@ type Opaque struct {
 	Back Change
 }
 
+// Observable returns false.
+func (Opaque) Observable() bool { return false }
+
+// InEffect returns Unknown.
+func (Opaque) InEffect(telemetry.Snapshot) State { return Unknown }
+
+// Reversible reports whether there is a way back.
+func (o Opaque) Reversible() bool { return o.Back != nil }
+
 // Undo returns Back.
-func (o Opaque) Undo() Change { return o.Back }
+func (o Opaque) Undo(telemetry.Snapshot, act.Lab) Change { return o.Back }

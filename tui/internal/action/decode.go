@@ -105,6 +105,9 @@ func trafficOf(base Opaque, args []string) Change {
 	}
 
 	flag := strings.Replace(strings.Join(args, " "), "=", " ", 1)
+	if flag == "--pause" || flag == "--resume" {
+		return Pause{base, name, flag == "--pause"}
+	}
 	if number, isRate := strings.CutPrefix(flag, "--rate "); isRate {
 		if rate, err := strconv.ParseFloat(number, 64); err == nil {
 			return SetRate{base, name, rate}

@@ -69,11 +69,8 @@ func (j *Job) Redesigns() bool {
 
 // Undoable reports whether the job leaves something to undo.
 func (j *Job) Undoable() bool {
-	if inject, ok := j.Action.(Inject); ok && inject.Lasts() {
-		return true
-	}
 	change, ok := j.Action.(Change)
-	return ok && change.Undo() != nil
+	return ok && change.Reversible()
 }
 
 // Result returns what a finished switch or edit has done. It is empty for other jobs.

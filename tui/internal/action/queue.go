@@ -24,14 +24,16 @@ type Queue struct {
 	now     func() time.Time
 	running []*Job
 	waiting []turn
+	calling bool // a turn is being called, so what it adds comes before the other turns
 	settled time.Time
 	wg      sync.WaitGroup
 }
 
 // turn is a change, or a function that only waits for the changes before it.
 type turn struct {
-	job  *Job
-	call func() tea.Cmd
+	job   *Job
+	call  func() tea.Cmd
+	ready func() bool // can hold the call back; nil for a job
 }
 
 // NewQueue returns a queue whose jobs end with the context.
@@ -42,7 +44,7 @@ func NewQueue(ctx context.Context, commander port.Commander, now func() time.Tim
 // Add runs a job, after earlier changes if it is one.
 func (q *Queue) Add(j *Job) tea.Cmd {
 	j.Started, q.Last = q.now(), j
-	if j.Changes() && q.Changing() != nil {
+	if j.Changes() && q.Busy() {
 		q.waiting = append(q.waiting, turn{job: j})
 		return nil
 	}
@@ -50,12 +52,28 @@ func (q *Queue) Add(j *Job) tea.Cmd {
 }
 
 // InTurn calls f when the changes of all earlier keys have finished.
-func (q *Queue) InTurn(f func() tea.Cmd) tea.Cmd {
-	if q.Changing() == nil {
+func (q *Queue) InTurn(f func() tea.Cmd) tea.Cmd { return q.When(func() bool { return true }, f) }
+
+// When is like InTurn, but also waits until ready returns true. Later changes wait with it, and Advance asks again.
+func (q *Queue) When(ready func() bool, f func() tea.Cmd) tea.Cmd {
+	if !q.Busy() && ready() {
 		return f()
 	}
-	q.waiting = append(q.waiting, turn{call: f})
+
+	at := len(q.waiting)
+	if q.calling {
+		at = 0
+	}
+	q.waiting = slices.Insert(q.waiting, at, turn{call: f, ready: ready})
 	return nil
+}
+
+// Busy reports whether a change would have to wait.
+func (q *Queue) Busy() bool { return q.Changing() != nil || (len(q.waiting) > 0 && !q.calling) }
+
+// HasWaitingCall reports whether a function waits for its turn, so that not all coming changes are known.
+func (q *Queue) HasWaitingCall() bool {
+	return slices.ContainsFunc(q.waiting, func(t turn) bool { return t.job == nil })
 }
 
 // Drop forgets a job that has not started, and reports whether it was one.
@@ -175,17 +193,23 @@ func (q *Queue) finish(j *Job, err error) tea.Cmd {
 	if j.OnEnd != nil {
 		cmd = j.OnEnd()
 	}
-	return tea.Batch(cmd, q.advance())
+	return tea.Batch(cmd, q.Advance())
 }
 
-// advance starts what no longer has to wait.
-func (q *Queue) advance() tea.Cmd {
+// Advance starts what no longer has to wait.
+func (q *Queue) Advance() tea.Cmd {
 	var cmds []tea.Cmd
 	for len(q.waiting) > 0 && q.Changing() == nil {
 		next := q.waiting[0]
+		if next.job == nil && !next.ready() {
+			break
+		}
+
 		q.waiting = q.waiting[1:]
 		if next.job == nil {
+			q.calling = true
 			cmds = append(cmds, next.call())
+			q.calling = false
 			continue
 		}
 		q.Last = next.job

@@ -5,6 +5,8 @@ import (
 	"io"
 
 	"github.com/ddsctl/ddsctl/internal/trylist"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 )
 
@@ -28,8 +30,17 @@ func (r *Redesign) Do(ctx context.Context, target Target, out io.Writer) (err er
 	return err
 }
 
+// Observable returns false: the session has the lab's design, and Snapshots do not.
+func (*Redesign) Observable() bool { return false }
+
+// InEffect returns Unknown.
+func (*Redesign) InEffect(telemetry.Snapshot) State { return Unknown }
+
+// Reversible reports whether the change is not itself an undo.
+func (r *Redesign) Reversible() bool { return r.Change.Undo != nil }
+
 // Undo returns the change to the earlier design.
-func (r *Redesign) Undo() Change {
+func (r *Redesign) Undo(telemetry.Snapshot, act.Lab) Change {
 	if r.Change.Undo == nil {
 		return nil
 	}

@@ -31,7 +31,7 @@ func (c *Commands) Keys() []keymap.Binding {
 		c.onNode(keymap.Grow, func(node string) tea.Cmd { return c.scale(node, 1) }),
 		c.onNode(keymap.Shrink, func(node string) tea.Cmd { return c.scale(node, -1) }),
 		c.onNode(keymap.Shell, shell),
-		keymap.Run(keymap.Undo, actions.UndoLast),
+		keymap.Run(keymap.Undo, c.Lab.Undo),
 		keymap.Run(keymap.HealAll, actions.HealAll),
 		keymap.Run(keymap.Faster, func() tea.Cmd { return c.stepRate(1) }),
 		keymap.Run(keymap.Slower, func() tea.Cmd { return c.stepRate(-1) }),

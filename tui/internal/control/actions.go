@@ -1,5 +1,6 @@
-// Package control changes one lab for the user: it submits actions, remembers what can be undone, and follows the
-// lab's design.
+// Package control changes one lab for the user: it submits actions, undoes them, and follows the lab's design.
+//
+// The undo stack only has the order of the user's keys. Whether a change is in effect is always read from a Snapshot.
 package control
 
 import (
@@ -21,9 +22,10 @@ type Actions struct {
 	feed   *feed.Feed
 	screen *screen.Screen
 
-	undo     []*action.Job // those that u undoes, in the order of their keys
-	changed  []*action.Job // the latest changes that have succeeded
-	rates    map[string]float64
+	undo     []*undoable                 // those that u undoes, in the order of their keys
+	changed  []*action.Job               // the latest changes that have succeeded
+	deciding []string                    // the labels of the entries whose key waits for a Snapshot
+	entries  map[[2]string]action.Action // by their command and its undo
 	added    addedReplica
 	switched time.Time // the end of the last switch or edit
 
@@ -33,7 +35,7 @@ type Actions struct {
 
 // NewActions returns the actions on the lab of a feed.
 func NewActions(queue *action.Queue, f *feed.Feed, s *screen.Screen) *Actions {
-	return &Actions{queue: queue, feed: f, screen: s, rates: map[string]float64{}}
+	return &Actions{queue: queue, feed: f, screen: s, entries: map[[2]string]action.Action{}}
 }
 
 // OnStart calls started for each job that begins to run.
@@ -103,6 +105,9 @@ func (a *Actions) Fail(command string, err error) {
 func (a *Actions) ShowOutput(j *action.Job) { overlay.Output(a.screen, j, a.queue.Stop) }
 
 func (a *Actions) started(j *action.Job) {
+	if i := slices.IndexFunc(a.undo, func(u *undoable) bool { return u.Job == j }); i >= 0 {
+		a.undo[i].earlier = a.feed.Latest().Faults
+	}
 	for _, started := range a.onStart {
 		started(j)
 	}
@@ -126,25 +131,4 @@ func (a *Actions) ended(j *action.Job, own func() tea.Cmd) tea.Cmd {
 		cmds = append(cmds, own())
 	}
 	return tea.Batch(cmds...)
-}
-
-// Unfinished returns the jobs on this lab that run or wait.
-func (a *Actions) Unfinished() []*action.Job {
-	return slices.DeleteFunc(a.queue.Unfinished(), func(j *action.Job) bool {
-		return j.Project != a.feed.Session.Project
-	})
-}
-
-// seenAfter is the time after which a Snapshot shows what a change has done.
-const seenAfter = 2 * time.Second
-
-// isUnseen reports whether the last Snapshot may be too old to show what a finished job has done.
-func (a *Actions) isUnseen(j *action.Job) bool {
-	return a.feed.Snapshot.Time.Before(j.Ended.Add(seenAfter))
-}
-
-// unseen returns the successful changes that the last Snapshot may not show yet, oldest first.
-func (a *Actions) unseen() []*action.Job {
-	a.changed = slices.DeleteFunc(a.changed, func(j *action.Job) bool { return !a.isUnseen(j) })
-	return a.changed
 }

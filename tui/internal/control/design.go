@@ -32,9 +32,9 @@ type Design struct {
 	checking  bool
 }
 
-// pastDesign is a name that has been replaced.
+// pastDesign is a setup that has been replaced.
 type pastDesign struct {
-	name  string
+	setup trylist.Setup
 	until time.Time
 }
 
@@ -151,7 +151,7 @@ func (d *Design) announce(before trylist.Setup) {
 		f.Report("info", "the lab now runs "+cmp.Or(now.Copy, "its original files"))
 	}
 	if designName(now) != designName(before) {
-		d.earlier = append(d.earlier, pastDesign{designName(before), d.actions.screen.Now()})
+		d.earlier = append(d.earlier, pastDesign{before, d.actions.screen.Now()})
 	}
 }
 
@@ -165,17 +165,21 @@ func designName(s trylist.Setup) string {
 
 // Name returns the variant and the copy of the moment on display. It is "" for the original lab, and in an incident.
 func (d *Design) Name() string {
-	f := d.actions.feed
-	if f.Snapshot.Concealed || f.Seen().IsZero() {
+	if f := d.actions.feed; f.Snapshot.Concealed || f.Seen().IsZero() {
 		return ""
 	}
+	return designName(d.Shown())
+}
 
+// Shown returns the setup of the moment on display.
+func (d *Design) Shown() trylist.Setup {
+	f := d.actions.feed
 	for _, past := range d.earlier {
 		if f.Paused() && f.Snapshot.Time.Before(past.until) {
-			return past.name
+			return past.setup
 		}
 	}
-	return designName(d.Setup)
+	return d.Setup
 }
 
 // Follow notices when another command has changed the lab's variant or folder. It looks after events, because each
@@ -187,7 +191,7 @@ func (d *Design) Follow(s telemetry.Snapshot) tea.Cmd {
 	}
 
 	d.unchecked = d.unchecked || len(s.Events) > 0
-	if !d.unchecked || d.checking || d.controls == nil || d.home == nil || d.actions.switching() {
+	if !d.unchecked || d.checking || d.controls == nil || d.home == nil || d.actions.redesigning() {
 		return nil
 	}
 	d.unchecked, d.checking = false, true

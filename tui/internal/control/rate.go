@@ -13,13 +13,12 @@ import (
 // StepRate raises (1) or lowers (-1) the rate of a workload by one step.
 func (a *Actions) StepRate(t telemetry.Traffic, up int) tea.Cmd {
 	from := a.steadyRate(t)
-	for _, j := range a.Unfinished() { // if a key is held down, continue from the last requested number
+	for _, j := range a.pending() { // if a key is held down, continue from the last requested number
 		if set, ok := j.Action.(action.SetRate); ok && set.Workload == t.Workload {
 			from = set.Rate
 		}
 	}
 	change := action.NewSetRate(a.Lines(), t.Workload, from, act.Step(from, up))
-	a.rates[t.Workload] = change.Rate
 
 	if j := a.queue.LastWaiting(); j != nil { // only the last of several waiting numbers matters
 		if set, ok := j.Action.(action.SetRate); ok && set.Workload == t.Workload && set.Back != nil {
@@ -33,11 +32,11 @@ func (a *Actions) StepRate(t telemetry.Traffic, up int) tea.Cmd {
 // rateSamples is the number of Snapshots for determining a rate, which varies randomly from one to the next.
 const rateSamples = 20
 
-// steadyRate returns the rate of a workload: the one set in the dashboard or, if there is none, the mean of the recent
-// target rates, rounded to two digits.
+// steadyRate returns the rate of a workload: the one that it is set to or, if it has no fixed one, the mean of the
+// recent target rates, rounded to two digits.
 func (a *Actions) steadyRate(t telemetry.Traffic) float64 {
-	if set, ok := a.rates[t.Workload]; ok && math.Abs(t.Asked-set) < set/2 {
-		return set
+	if t.Setting != nil && t.Setting.Rate != nil {
+		return *t.Setting.Rate
 	}
 
 	sum, n := 0.0, 0

@@ -12,14 +12,9 @@ import (
 )
 
 // Replicas returns the number of replicas that a service has once all changes have finished.
-func (a *Actions) Replicas(service string) (count int) {
-	for _, n := range a.feed.Snapshot.Nodes {
-		if n.Service == service {
-			count++
-		}
-	}
-
-	for _, j := range slices.Concat(a.unseen(), a.Unfinished()) {
+func (a *Actions) Replicas(service string) int {
+	count := action.Replicas(a.feed.Latest(), service)
+	for _, j := range a.pending() {
 		if scale, ok := j.Action.(action.Scale); ok && scale.Service == service {
 			count = scale.Replicas
 		}
@@ -49,8 +44,8 @@ type addedReplica struct {
 	since   time.Time
 }
 
-// ExplainIdleReplica says so if the other replicas get requests, and the new one has had none.
-func (a *Actions) ExplainIdleReplica() {
+// explainIdleReplica says so if the other replicas get requests, and the new one has had none.
+func (a *Actions) explainIdleReplica() {
 	added := a.added
 	if added.service == "" || a.feed.Snapshot.Time.Sub(added.since) < discoveryTime {
 		return

@@ -2,165 +2,178 @@ package control
 
 import (
 	"slices"
-	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/async"
 )
 
+// undoable is a job on the undo stack.
+type undoable struct {
+	*action.Job
+
+	change  action.Change
+	earlier []telemetry.Fault // those that were active when it started, and are not its own
+}
+
 // remember puts a job on the undo stack, if it belongs there.
 func (a *Actions) remember(j *action.Job) {
-	if j.Redesigns() {
-		a.undo = slices.DeleteFunc(a.undo, a.isOver) // during the change, all faults count as active
-	}
 	if j.Undoable() {
-		a.undo = append(a.undo, j)
+		a.undo = append(a.undo, &undoable{Job: j, change: j.Action.(action.Change)})
 	}
+}
+
+func (a *Actions) forget(is func(*undoable) bool) { a.undo = slices.DeleteFunc(a.undo, is) }
+
+// CanUndo reports whether UndoLast has something to do.
+func (a *Actions) CanUndo(entries []format.Try) bool {
+	return a.deciding != nil || a.lastUndoable() != nil || a.leftover(entries) != nil
 }
 
 // UndoLast undoes the last action that the user has asked for and not undone. If that has not started, it never runs.
-// Without such an action, it heals the newest fault.
-func (a *Actions) UndoLast() tea.Cmd {
-	a.undo = slices.DeleteFunc(a.undo, a.isOver)
-	if len(a.undo) == 0 {
-		return a.heal(nil)
+// Without such an action, it undoes what an earlier dashboard or another terminal has left: the newest fault, or else
+// one of the entries.
+func (a *Actions) UndoLast(entries []format.Try) tea.Cmd {
+	if a.deciding != nil { // the last key has no job yet
+		return a.queue.InTurn(func() tea.Cmd { return a.undoLast(entries) })
 	}
-	return a.Undo(a.undo[len(a.undo)-1])
+	return a.undoLast(entries)
 }
 
-// HealAll heals all faults. A variant, an edit and the other changes stay, and can still be undone.
-func (a *Actions) HealAll() tea.Cmd {
-	a.undo = slices.DeleteFunc(a.undo, func(j *action.Job) bool { return j.Action.(action.Change).Undo() == nil })
-	return a.Do(action.NewHealAll(a.Lines()))
-}
-
-// Undo undoes a job.
-func (a *Actions) Undo(j *action.Job) tea.Cmd {
-	clear(a.rates)
-	a.undo = slices.DeleteFunc(a.undo, func(other *action.Job) bool { return other == j })
-	if a.queue.Drop(j) {
-		a.screen.Note = "did not run: " + j.Command()
-		return nil
+func (a *Actions) undoLast(entries []format.Try) tea.Cmd {
+	last := a.lastUndoable()
+	if last != nil {
+		a.undo = a.undo[:slices.Index(a.undo, last)]
+		return a.revert(last)
 	}
 
-	back := j.Action.(action.Change).Undo()
-	if back == nil {
-		return a.heal(j)
-	}
-	undo := &action.Job{Action: back, Entry: format.Try{Label: j.Entry.Label, Compare: j.Entry.Compare}}
-	if j.Redesigns() {
-		undo.Output = action.Beside
-	}
-	undo.OnEnd = async.Change(func() {
-		if undo.Err != nil && j.Entry.Undo != "" { // u first undoes the others, which may be in the way
-			a.undo = slices.Insert(a.undo, 0, j)
-		}
-	})
-	return a.Submit(undo)
+	a.undo = nil
+	return a.queue.InTurn(func() tea.Cmd { return a.submitUndo(a.leftover(entries)) })
 }
 
-// heal heals the faults of a job. If the job is nil or does not name them, it heals the newest fault of the lab.
-func (a *Actions) heal(j *action.Job) tea.Cmd {
-	return a.queue.InTurn(func() tea.Cmd {
-		var ids []string
-		switch {
-		case j != nil && a.isOver(j):
-		case j != nil && len(faultsOf(j)) > 0:
-			ids = a.activeFaults(j)
-		default:
-			for _, f := range a.feed.Snapshot.Faults {
-				if !a.justHealed(f.ID) {
-					ids = []string{f.ID}
-				}
-			}
-		}
-
-		if len(ids) == 0 {
-			a.screen.Note = "nothing to undo"
-			return nil
-		}
-		return a.Do(action.NewHeal(a.Lines(), ids...))
-	})
-}
-
-// isOver reports whether a job has left nothing to undo: it has failed, or its faults have ended. A switch or an edit
-// that fails can be half done, and so can a line with several commands.
-func (a *Actions) isOver(j *action.Job) bool {
-	if j.Done && j.Action.(action.Change).Undo() == nil && len(faultsOf(j)) > 0 {
-		return len(a.activeFaults(j)) == 0
-	}
-	return j.Err != nil && !j.Redesigns()
-}
-
-// activeFaults returns the IDs of a job's faults that have not ended.
-func (a *Actions) activeFaults(j *action.Job) []string {
-	now := a.feed.Snapshot
-	if a.switching() || now.Time.Before(a.switched.Add(seenAfter)) { // they are healed for a moment
-		return faultsOf(j)
-	}
-	return slices.DeleteFunc(faultsOf(j), func(id string) bool {
-		return !a.isUnseen(j) && !slices.ContainsFunc(now.Faults, func(f telemetry.Fault) bool { return f.ID == id })
-	})
-}
-
-// switching reports whether a switch or an edit is running or waiting.
-func (a *Actions) switching() bool {
-	return slices.ContainsFunc(a.Unfinished(), (*action.Job).Redesigns)
-}
-
-// justHealed reports whether the user has healed a fault that the last Snapshot may still contain.
-func (a *Actions) justHealed(id string) bool {
-	return slices.ContainsFunc(a.unseen(), func(j *action.Job) bool {
-		heal, ok := j.Action.(action.Heal)
-		return ok && heal.Heals(id)
-	})
-}
-
-// JobOf returns the job that has run an entry's command and can still be undone, or nil.
-func (a *Actions) JobOf(e format.Try) *action.Job {
-	for _, j := range slices.Backward(a.undo) {
-		if e.Run != "" && j.Entry.Run == e.Run && !a.isOver(j) {
-			return j
+// lastUndoable returns the latest job whose undoing would change something, or nil.
+func (a *Actions) lastUndoable() *undoable {
+	for _, u := range slices.Backward(a.undo) {
+		if !a.isOver(u) {
+			return u
 		}
 	}
 	return nil
 }
 
-// FaultOf returns the ID of an active fault that is all that an entry injects, or "".
-func (a *Actions) FaultOf(e format.Try) string {
-	words, _ := act.Split(e.Run) // a line that cannot be split matches no fault
-	for _, f := range a.feed.Snapshot.Faults {
-		if slices.Equal(words, []string{"fault", "inject", f.Kind, f.Target}) && !a.justHealed(f.ID) {
-			return f.ID
+// leftover returns the job that heals the newest fault or turns an entry off, or nil.
+func (a *Actions) leftover(entries []format.Try) *action.Job {
+	now := a.expected()
+	if n := len(now.Faults); n > 0 {
+		return &action.Job{Action: action.NewHeal(a.Lines(), now.Faults[n-1].ID)}
+	}
+
+	for _, e := range slices.Backward(entries) {
+		if change := a.switchOf(e); change != nil && change.InEffect(now) == action.On && !a.Switching(e) {
+			return a.undoJob(change, e, now)
 		}
 	}
-	return ""
+	return nil
 }
 
-// faultsOf returns the IDs of the faults that a command has injected.
-func faultsOf(j *action.Job) []string {
-	ids, _ := SplitFaults(j.Lines)
-	return ids
+// HealAll heals all faults. A variant, an edit and the other changes stay, and can still be undone.
+func (a *Actions) HealAll() tea.Cmd {
+	a.forget(func(u *undoable) bool { return u.injects() })
+	return a.Do(action.NewHealAll(a.Lines()))
 }
 
-// SplitFaults separates the tables of `fault inject` from other output. It returns the IDs in their first column.
-func SplitFaults(lines []string) (ids, rest []string) {
-	inTable := false
-	for _, line := range lines {
-		id, _, hasColumns := strings.Cut(line, "  ")
-		switch {
-		case strings.HasPrefix(line, "ID "):
-			inTable = true
-		case inTable && hasColumns && id != "" && !strings.Contains(id, " "):
-			ids = append(ids, id)
-		default:
-			rest = append(rest, line)
-		}
+func (u *undoable) injects() bool {
+	inject, ok := u.change.(action.Inject)
+	return ok && inject.Back == nil
+}
+
+// revert undoes a job that has left the stack.
+func (a *Actions) revert(u *undoable) tea.Cmd {
+	if a.queue.Drop(u.Job) {
+		a.screen.Note = "did not run: " + u.Command()
+		return nil
 	}
-	return ids, rest
+
+	submit := func() tea.Cmd {
+		j := a.undoJob(u.change, u.Entry, a.since(u))
+		if j != nil {
+			j.OnEnd = async.Change(func() {
+				if j.Err != nil && !j.Redesigns() { // u first undoes the others, which may be in the way
+					a.undo = slices.Insert(a.undo, 0, u)
+				}
+			})
+		}
+		return a.submitUndo(j)
+	}
+	if u.injects() { // only a Snapshot has the IDs of its faults
+		return a.queue.When(func() bool { return a.faultsAreSeen(u) }, submit)
+	}
+	return submit()
+}
+
+// undoJob returns the job that reverts a change in a state of the lab, or nil if there is nothing to revert.
+func (a *Actions) undoJob(change action.Change, e format.Try, s telemetry.Snapshot) *action.Job {
+	back := change.Undo(s, a.Lines())
+	if back == nil {
+		return nil
+	}
+
+	j := &action.Job{Action: back, Entry: format.Try{Label: e.Label, Compare: e.Compare}}
+	if j.Redesigns() {
+		j.Output = action.Beside
+	}
+	return j
+}
+
+func (a *Actions) submitUndo(j *action.Job) tea.Cmd {
+	if j == nil {
+		a.screen.Note = "nothing to undo"
+		return nil
+	}
+	return a.Submit(j)
+}
+
+// since returns the lab with only the faults that have begun since a job started.
+func (a *Actions) since(u *undoable) telemetry.Snapshot {
+	s := a.expected()
+	s.Faults = slices.DeleteFunc(s.Faults, func(f telemetry.Fault) bool {
+		return slices.ContainsFunc(u.earlier, func(old telemetry.Fault) bool { return old.ID == f.ID })
+	})
+	return s
+}
+
+// faultsAreSeen reports whether the last Snapshot has the faults of a finished job, if it has any.
+func (a *Actions) faultsAreSeen(u *undoable) bool {
+	if u.change.Undo(a.since(u), a.Lines()) != nil {
+		return true
+	}
+	return (u.Err != nil || a.hasPassed(u.Ended)) && !a.faultsAreLifted()
+}
+
+// isOver reports whether a job has left nothing to undo: it has failed, or the lab shows that it was reverted. A switch
+// or an edit that fails can be half done, and so can a line with several commands.
+func (a *Actions) isOver(u *undoable) bool {
+	switch {
+	case !u.Done:
+		return false
+	case u.Ended.IsZero(): // it never ran
+		return true
+	case u.injects():
+		return a.faultsAreSeen(u) && u.change.Undo(a.since(u), a.Lines()) == nil
+	case u.Err != nil:
+		return !u.Redesigns()
+	}
+
+	now := a.feed.Latest()
+	return len(a.pending()) == 0 && u.change.Undo(now, a.Lines()).InEffect(now) == action.On
+}
+
+// Follow takes in a Snapshot: it forgets the faults that have ended, and starts what has waited for it.
+func (a *Actions) Follow() tea.Cmd {
+	a.forget(func(u *undoable) bool { return u.injects() && a.isOver(u) })
+	a.explainIdleReplica()
+	return a.queue.Advance()
 }

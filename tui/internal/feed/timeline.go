@@ -122,3 +122,11 @@ func (f *Feed) Unbroken(n int) []telemetry.Snapshot {
 	}
 	return past
 }
+
+// Latest returns the newest Snapshot, also while an earlier one is on display.
+func (f *Feed) Latest() telemetry.Snapshot {
+	if t := &f.timeline; t.paused {
+		return t.all[len(t.all)-1]
+	}
+	return f.Snapshot
+}

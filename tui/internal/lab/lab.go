@@ -143,8 +143,7 @@ func (l *Lab) take(s telemetry.Snapshot) tea.Cmd {
 	if playing != nil {
 		playing.Measured.Add(s)
 	}
-	l.Actions.ExplainIdleReplica()
-	return tea.Batch(l.findShells(), l.Design.Follow(s))
+	return tea.Batch(l.Actions.Follow(), l.findShells(), l.Design.Follow(s))
 }
 
 // follow adapts the choices to the moment on display.

@@ -1,6 +1,11 @@
 package lab
 
-import "github.com/ddsctl/ddsctl/tui/internal/keymap"
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/tui/internal/keymap"
+)
 
 // InThePast is the reason why nothing can be changed while the display is paused.
 const InThePast = "this is the past, so nothing was changed: space returns to the live lab"
@@ -47,3 +52,14 @@ func (l *Lab) ViewsWithheld() bool {
 	playing := l.Lesson()
 	return l.Feed.Snapshot.FiguresOnly || (playing.Running() && playing.Subject.Open)
 }
+
+// Entries returns the try list, unless it is withheld.
+func (l *Lab) Entries() []format.Try {
+	if l.WhyNoDesign() != "" {
+		return nil
+	}
+	return l.Design.Entries
+}
+
+// Undo undoes the last action, or what others have left in the lab.
+func (l *Lab) Undo() tea.Cmd { return l.Actions.UndoLast(l.Entries()) }

@@ -5,6 +5,7 @@ package reconfigure
 import (
 	"context"
 	"io"
+	"reflect"
 	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -14,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
 // Lab implements trylist.Controls.
@@ -23,6 +25,8 @@ type Lab struct {
 	Definition *labs.Lab
 	// Entries is the try list, with the ports of the running lab.
 	Entries []format.Try
+	// EntriesOf returns the list for a later state of the lab. It is nil unless a node that restarts gets new ports.
+	EntriesOf func(context.Context, *workspace.Workspace, workspace.Lab) []format.Try
 	// Connect returns a new workspace that prints to out.
 	Connect func(out io.Writer) *workspace.Workspace
 }
@@ -60,7 +64,13 @@ func (l Lab) Outdated(ctx context.Context) bool {
 	if err != nil || (now.Again().NoWire && !l.Running.Again().NoWire) { // a change is just replacing the wire
 		return false
 	}
-	return now.Source != l.Running.Source || now.Asked().Variant != l.Running.Asked().Variant
+	moved := l.EntriesOf != nil && !reflect.DeepEqual(l.EntriesOf(ctx, ws, now), l.Entries)
+	return moved || !l.isDesignOf(now)
+}
+
+// isDesignOf reports whether a lab runs the same folder and variant as this one did.
+func (l Lab) isDesignOf(now workspace.Lab) bool {
+	return now.Source == l.Running.Source && now.Asked().Variant == l.Running.Asked().Variant
 }
 
 // Switch implements trylist.Controls.
@@ -80,6 +90,10 @@ func (l Lab) switchTo(variant string) trylist.Change {
 			return trylist.Result{}, err
 		}
 		before, _ := ws.Definition(ctx, running) // update reports files that cannot be read
+		if l.isDesignOf(running) {
+			before = l.Definition // the folder may have edits that do not run yet
+		}
+
 		r := running.Again()
 		r.Source.Variant = variant
 		r.NoWire = r.NoWire && l.Running.Again().NoWire // a failed change may have removed it
@@ -90,15 +104,22 @@ func (l Lab) switchTo(variant string) trylist.Change {
 	return trylist.Change{Command: command, Variant: variant, Apply: apply}
 }
 
-// update carries out a request while the faults last. before is the lab that runs, or nil if it cannot be read.
-// mountedLines are as for diff.
+// update carries out a request while the faults, the rates and the replicas last. before is the lab that runs, or nil
+// if it cannot be read. mountedLines are as for diff.
 func update(ctx context.Context, ws *workspace.Workspace, before *labs.Lab, r workspace.Request,
 	mountedLines ...trylist.Line,
 ) (trylist.Result, error) {
+	var kept map[string]int
 	r.KeepFaults = true
+	if before != nil {
+		r.Replicas = func(after *labs.Lab, state engine.State) map[string]int {
+			kept = keptReplicas(before, after, state)
+			return kept
+		}
+	}
 	up, err := ws.Ensure(ctx, r)
 
-	result := trylist.Result{Notes: slices.Concat(up.Result.Warnings, up.Notes)}
+	result := trylist.Result{Notes: slices.Concat(replicaNotes(kept), up.Result.Warnings, up.Notes)}
 	if before != nil && up.Files != nil {
 		result.Diff = diff(before, up.Files, mountedLines...)
 	}

@@ -42,6 +42,8 @@ type Request struct {
 	Scale         map[string]int // if not nil, only the number of nodes of these services changes
 	Quiet         bool           // show a single line of progress instead of one for each node
 
+	// Replicas, if set, returns the number of nodes for the services that are not to follow the lab's files.
+	Replicas func(*labs.Lab, engine.State) map[string]int
 	// Adjust, if set, changes the lab after its files were read. The change is not stored with the running lab.
 	Adjust func(*labs.Lab)
 	// Helpers are the kinds of the services that Adjust adds as helpers, by their names.
@@ -144,6 +146,9 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	}
 	if spec.Project, err = e.withVariables(ctx, r, spec.Project); err != nil {
 		return err
+	}
+	if r.Replicas != nil {
+		spec.Project = scaled(spec.Project, r.Replicas(e.Files, e.Lab.State))
 	}
 	for _, note := range e.Files.Notes {
 		ws.Say("note: %s", note)

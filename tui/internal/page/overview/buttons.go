@@ -2,7 +2,6 @@ package overview
 
 import (
 	"cmp"
-	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -21,7 +20,7 @@ const (
 
 // draw draws the panel at the bottom of a region, and returns the rest.
 func (t *tryList) draw(r cell.Region) cell.Region {
-	entries := t.entries()
+	entries := t.Lab.Entries()
 	if !t.open() && (len(entries) == 0 || t.Screen.Height < screen.LiveHeight) {
 		return r
 	}
@@ -64,15 +63,15 @@ func (t *tryList) draw(r cell.Region) cell.Region {
 // drawButton draws an entry as a button. A switch shows whether it is on.
 func (t *tryList) drawButton(r cell.Region, i int, e format.Try) {
 	symbol, ink := '$', cell.Dim
-	switch {
-	case slices.ContainsFunc(t.Queue.Running(), func(j *action.Job) bool { return j.Entry.Label == e.Label }):
+	switch state, isSwitch := t.state(e); {
+	case (t.Lab.Actions.Switching(e) && !t.Lab.Feed.Paused()) || (t.early && i == t.at):
 		symbol, ink = t.Screen.Spinner(), cell.Accent
-	case t.Lab.Feed.Paused() && t.isSwitch(e): // its state is only known for the present
-		symbol = '·'
-	case t.isOn(e):
+	case state == action.On:
 		symbol, ink = '●', cell.Warn
-	case t.isSwitch(e):
+	case state == action.Off:
 		symbol = '○'
+	case isSwitch:
+		symbol = '?'
 	}
 
 	paper, label := cell.Plain, cell.In(cell.Accent)

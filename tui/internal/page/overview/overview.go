@@ -70,7 +70,7 @@ func (p *overview) listOpen() bool { return p.hasList() && p.try.open() }
 
 // enterFocuses reports whether enter goes to the list, because it has no node to open.
 func (p *overview) enterFocuses() bool {
-	return p.hasList() && p.Lab.Graph.Selected() == "" && len(p.try.entries()) > 0
+	return p.hasList() && p.Lab.Graph.Selected() == "" && len(p.Lab.Entries()) > 0
 }
 
 func (p *overview) Draw(r cell.Region) {
@@ -155,7 +155,7 @@ func (p *overview) hints() (hints []keymap.Hint) {
 			hints = append(hints, key.As(word))
 		}
 	}
-	hasEntries, hasDesign := p.hasList() && len(p.try.entries()) > 0, p.hasList() && p.Lab.WhyNoDesign() == ""
+	hasEntries, hasDesign := p.hasList() && len(p.Lab.Entries()) > 0, p.hasList() && p.Lab.WhyNoDesign() == ""
 
 	add(keymap.Enter, "try", p.enterFocuses())
 	add(keymap.Try, "try", hasEntries && !p.enterFocuses())

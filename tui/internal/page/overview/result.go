@@ -6,7 +6,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/control"
 	"github.com/ddsctl/ddsctl/tui/internal/recent"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
@@ -62,7 +61,13 @@ func (t *tryList) panelText(width, height int) panelText {
 		text.rows = append(text.rows, diffRows(lines, width)...)
 		text.omitted = len(result.Diff) - len(lines)
 	case j.Changes():
-		_, printed := control.SplitFaults(j.Lines)
+		if _, isSwitch := t.state(j.Entry); j.Entry.Undo != "" && !isSwitch {
+			text.note = "u undoes it"
+		}
+		printed := j.Lines
+		if _, injects := j.Action.(action.Inject); injects { // the line below the topology has its faults
+			printed = nil
+		}
 		text.rows = slices.Concat([]styled.Row{t.comparison(j, width)},
 			styled.Wrapped(cell.Plain, width, printed...), styled.Wrapped(cell.Dim, width, j.Entry.About))
 	default:
@@ -77,7 +82,8 @@ func (t *tryList) failureIsOver() bool {
 
 func (t *tryList) preview(e format.Try, width int) []styled.Row {
 	command := e.Run
-	switch on := t.isOn(e); {
+	state, isSwitch := t.state(e)
+	switch on := state == action.On; {
 	case e.Variant != "" && on:
 		command = t.Lab.Design.SwitchCommand("")
 	case e.Variant != "":
@@ -85,7 +91,12 @@ func (t *tryList) preview(e format.Try, width int) []styled.Row {
 	case e.Undo != "" && on:
 		command = e.Undo
 	}
-	return slices.Concat(styled.Wrapped(cell.Plain, width, e.About), styled.Wrapped(cell.Dim, width, "$ "+command))
+
+	rows := slices.Concat(styled.Wrapped(cell.Plain, width, e.About), styled.Wrapped(cell.Dim, width, "$ "+command))
+	if e.Undo != "" && !isSwitch {
+		rows = append(rows, styled.Wrapped(cell.Dim, width, "to undo it: "+e.Undo)...)
+	}
+	return rows
 }
 
 // outputRows returns what a command has printed, and its explanation if there is room.

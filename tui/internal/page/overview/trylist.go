@@ -28,22 +28,14 @@ type tryList struct {
 	failure format.Try // the latest entry that has injected a fault
 }
 
-// entries returns the try list, unless it is withheld.
-func (t *tryList) entries() []format.Try {
-	if t.Lab.WhyNoDesign() != "" {
-		return nil
-	}
-	return t.Lab.Design.Entries
-}
-
 // current returns the entry under the cursor. The list must not be empty.
 func (t *tryList) current() format.Try {
-	entries := t.entries()
+	entries := t.Lab.Entries()
 	t.at = min(t.at, len(entries)-1) // an edit can shorten the list
 	return entries[t.at]
 }
 
-func (t *tryList) choosing() bool { return t.focused && len(t.entries()) > 0 }
+func (t *tryList) choosing() bool { return t.focused && len(t.Lab.Entries()) > 0 }
 
 func (t *tryList) open() bool { return t.choosing() || t.shown != nil }
 
@@ -66,7 +58,7 @@ func (t *tryList) keys() []keymap.Binding {
 		return keys
 	}
 
-	e, count := t.current(), len(t.entries())
+	e, count := t.current(), len(t.Lab.Entries())
 	rows := (count-1)/max(t.columns, 1) + 1
 	return slices.Concat(keys,
 		keymap.Both(keymap.Down, keymap.Up, t.move),
@@ -80,10 +72,10 @@ func (t *tryList) keys() []keymap.Binding {
 }
 
 func (t *tryList) hints() []keymap.Hint {
-	e, verb := t.current(), "run"
-	if t.isOn(e) {
+	verb := "run"
+	if state, isSwitch := t.state(t.current()); state == action.On {
 		verb = "turn off"
-	} else if t.isSwitch(e) {
+	} else if isSwitch {
 		verb = "turn on"
 	}
 	return []keymap.Hint{keymap.Enter.As(verb), keymap.Down.As("choose"), keymap.Undo.As("undo"),
@@ -91,20 +83,36 @@ func (t *tryList) hints() []keymap.Hint {
 }
 
 func (t *tryList) move(by int) {
-	count := len(t.entries())
+	count := len(t.Lab.Entries())
 	t.at, t.early = (t.at+by+count)%count, false
 	if t.shown != nil && t.shown.Done && by != 0 {
 		t.shown = nil
 	}
 }
 
+// state returns whether an entry is in effect at the moment on display, and whether it is a switch.
+func (t *tryList) state(e format.Try) (state action.State, isSwitch bool) {
+	switch e.Variant {
+	case "":
+		return t.Lab.Actions.State(e)
+	case t.Lab.Design.Shown().Variant:
+		return action.On, true
+	}
+	return action.Off, true
+}
+
+func (t *tryList) isOn(e format.Try) bool {
+	state, _ := t.state(e)
+	return state == action.On
+}
+
 // run runs an entry of the list, or reverts it if it is on.
 func (t *tryList) run(e format.Try) tea.Cmd {
-	actions, design := t.Lab.Actions, t.Lab.Design
-	todo := action.OfEntry(e, t.Lab.Project())
-	_, injects := todo.(action.Inject)
+	design := t.Lab.Design
+	_, injects := t.Lab.Actions.ActionOf(e).(action.Inject)
+	breaks := injects && !t.isOn(e)
 
-	switch earlier, fault := actions.JobOf(e), actions.FaultOf(e); {
+	switch {
 	case t.Lab.Feed.Paused():
 		t.Screen.Note = lab.InThePast
 		return nil
@@ -112,20 +120,16 @@ func (t *tryList) run(e format.Try) tea.Cmd {
 		return design.Switch("")
 	case e.Variant != "":
 		return design.Switch(e.Variant)
-	case earlier != nil:
-		return actions.Undo(earlier)
-	case fault != "":
-		return actions.Do(action.NewHeal(actions.Lines(), fault))
-	case injects && t.trafficIsStarting() && !t.early:
+	case breaks && t.trafficIsStarting() && !t.early:
 		t.early = true
 		t.Screen.Note = "waiting for the lab's traffic to start; enter runs it now"
 		return nil
-	case injects:
+	case breaks:
 		t.failure = e
 	}
 
 	t.early = false
-	return actions.Submit(&action.Job{Action: todo, Entry: e, Output: action.Beside})
+	return t.Lab.Actions.Toggle(e)
 }
 
 // trafficIsStarting reports whether the lab's workloads have not been seen yet. They may still be loading their data,
@@ -146,17 +150,4 @@ func (t *tryList) runEarly(choosing bool) tea.Cmd {
 		return nil
 	}
 	return t.run(t.current())
-}
-
-// isSwitch reports whether an entry stays on until it is reverted.
-func (t *tryList) isSwitch(e format.Try) bool {
-	return e.Variant != "" || (&action.Job{Action: action.OfEntry(e, t.Lab.Project())}).Undoable()
-}
-
-// isOn reports whether the change of an entry is in effect.
-func (t *tryList) isOn(e format.Try) bool {
-	if e.Variant != "" {
-		return e.Variant == t.Lab.Design.Variant
-	}
-	return t.Lab.Actions.JobOf(e) != nil || t.Lab.Actions.FaultOf(e) != ""
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 )
 
 // controlledSource is the Source of a lab that has a try list, and whose design can be changed.
@@ -29,7 +30,11 @@ func (h *dashHome) controls(ctx context.Context, running workspace.Lab, lab *lab
 		controls.Entries = trylist.Of(lab.Format)
 	}
 	if running.Asked().FreePorts {
-		controls.Entries = workspace.AtFreePorts(ctx, lab, controls.Entries, h.ws.AddressesOf(ctx, running))
+		declared := controls.Entries
+		controls.EntriesOf = func(ctx context.Context, ws *workspace.Workspace, now workspace.Lab) []format.Try {
+			return workspace.AtFreePorts(ctx, lab, declared, ws.AddressesOf(ctx, now))
+		}
+		controls.Entries = controls.EntriesOf(ctx, h.ws, running)
 	}
 	return controls
 }
