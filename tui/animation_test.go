@@ -71,7 +71,7 @@ func replayAnimation(t *testing.T, screens []string) string {
 	lab, err := labs.Open(t.Context(), slug, labs.Options{})
 	require.NoError(t, err)
 	var now time.Time
-	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views}
+	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views, Logs: silentLogs{}}
 	commands := &tryFixture{}
 	home := &animatedLab{lab: lab}
 	o := Options{Commander: commands, Home: home, Now: func() time.Time { return now }, Still: true, Session: session}

@@ -170,6 +170,10 @@ func TestGoldenPages(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := replayed(snapshots, theme.Options{})
 			o.Session.Guide = "# Sharded Redis\n\nThree shards behind **twemproxy**.\n\n## Do\n\n    ddsctl fault inject kill redis-2\n\n- watch the errors\n"
+			if name == "help" || name == "palette" || name == "faults" { // a replay has no actions
+				o.Commander, o.Home = &fakeCommander{}, catalogue{}
+				o.Session.Replay, o.Session.Logs = false, silentLogs{}
+			}
 			m := shown(t, o, 120, 40, snapshots)
 			m.Frame()
 			press(m, pressed)

@@ -77,9 +77,9 @@ func (m *Model) words() []command.Word {
 	}
 
 	words := []command.Word{
-		word(m.pick, keymap.Catalogue, "labs"),
-		word(undo, keymap.Lab, "undo"),
-		word(m.lab.Actions.HealAll, keymap.Lab, "heal"),
+		word(m.pick, keymap.Labs.Needs, "labs"),
+		word(undo, keymap.Commands, "undo"),
+		word(m.lab.Actions.HealAll, keymap.Commands, "heal"),
 		word(m.lab.Feed.Toggle, keymap.Lab, "freeze"),
 		word(async.Change(func() { m.screen.Still = !m.screen.Still }), keymap.Nothing, "motion"),
 		word(async.Change(m.help), keymap.Nothing, "help"),
@@ -94,7 +94,7 @@ func (m *Model) words() []command.Word {
 	return words
 }
 
-func (m *Model) help() { overlay.Help(m.screen, keymap.Groups()) }
+func (m *Model) help() { overlay.Help(m.screen, m.lab.Mode().Groups()) }
 
 func (m *Model) switchMouse() {
 	m.mouseOff = !m.mouseOff

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/picture"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/control"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/save"
 )
@@ -42,9 +43,9 @@ func (m *Model) film() tea.Cmd {
 	m.screen.Note = "saving an animation of the last " + figure.Duration(past[len(past)-1].Time.Sub(past[0].Time))
 
 	live := m.lab.Feed.Session
-	o := Options{Theme: m.screen.Look.Options()}
+	o := Options{Theme: m.screen.Look.Options(), Commander: m.services.Queue.Commander}
 	o.Session = &Session{Project: live.Project, Lab: live.Lab, Guide: live.Guide,
-		Source: pastSource(past), Replay: true}
+		Source: pastSource(past), Replay: live.Replay}
 	if !m.lab.ViewsWithheld() {
 		o.Session.Views = live.Views
 	}
@@ -72,7 +73,10 @@ func (m *Model) film() tea.Cmd {
 // duplicate returns a function that makes another dashboard show the same page, with the same choices.
 func (m *Model) duplicate() func(*Model) {
 	open, view, selected, workload := m.tabs.Name(), m.lab.Views.Chosen, m.lab.Graph.Selected(), m.lab.Workload
-	choices := func(page.Page) {}
+	design, choices := m.lab.Design.Duplicate(), func(page.Page) {}
+	if m.lab.ViewsWithheld() { // and so is the try list
+		design = func(*control.Design) {}
+	}
 	if p, ok := m.page().(page.Duplicator); ok {
 		choices = p.Duplicate()
 	}
@@ -82,6 +86,7 @@ func (m *Model) duplicate() func(*Model) {
 			other.tabs.Open(open)
 		}
 		choices(other.page())
+		design(other.lab.Design)
 		other.lab.Views.Chosen, other.lab.Workload = view, workload
 		other.lab.Graph.Select(selected)
 	}

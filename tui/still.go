@@ -91,14 +91,14 @@ func unseen(ctx context.Context, o Options, width, height, snapshots int,
 
 	var now time.Time
 	source, session := o.Session.Source, *o.Session
-	session.Source, session.Logs, session.Study, session.Close = port.Silent{}, nil, nil, nil
+	session.Source, session.Close = port.Silent{}, nil
 	o.Session, o.Now = &session, func() time.Time { return now }
 
 	m := New(ctx, o)
 	defer m.Close()
 	defer cancel()
 	m.screen.Width, m.screen.Height = width, height
-	_, m.lab.Recorded.Steps = feed.ReplayOf(source)
+	m.lab.Describe(source)
 
 	return use(m, func(yield func(time.Time, error) bool) {
 		n := 0
@@ -110,6 +110,9 @@ func unseen(ctx context.Context, o Options, width, height, snapshots int,
 			now = s.Time
 			if user, ok := source.(selecting); ok {
 				m.lab.Graph.Select(user.SelectedAt(now))
+			}
+			for news := range m.lab.Feed.Arrived() { // logs and exercises
+				m.take(news)
 			}
 			m.take(s)
 			n++

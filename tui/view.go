@@ -75,6 +75,7 @@ func (m *Model) Frame() *cell.Canvas {
 		m.page().Draw(bars.DrawRecordedStep(r.Sub(0, 2, r.W, r.H-3)))
 	}
 
+	bars.Keys = m.keys() // drawing can change what is marked
 	bars.DrawFooter(r.Sub(0, r.H-1, r.W, 1))
 	if m.screen.Overlay != nil {
 		m.screen.Overlay.Draw(body)

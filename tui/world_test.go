@@ -199,7 +199,7 @@ func (w *world) Open(context.Context, string) (*Session, error) {
 	defer w.mu.Unlock()
 	source := worldControls{world: w, variant: w.variant}
 	guide := "# Shop\n\n    $ ddsctl lab status\n"
-	return &Session{Project: worldName, Source: source, Guide: guide, Study: noExercises}, nil
+	return &Session{Project: worldName, Source: source, Guide: guide, Study: noExercises, Logs: silentLogs{}}, nil
 }
 
 // noExercises makes each session send a first message, for which settle can wait.

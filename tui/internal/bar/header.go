@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
@@ -19,6 +20,8 @@ type Bars struct {
 
 	// Status is that of the open page.
 	Status page.Status
+	// Keys decide which hints the footer offers.
+	Keys keymap.Map
 }
 
 // headlineWidth is the number of columns that the timeline leaves to the start of the header.

@@ -18,7 +18,8 @@ import (
 
 // Keys returns the bindings that all pages of a lab share.
 func (c *Commands) Keys() []keymap.Binding {
-	actions, design := c.Lab.Actions, c.Lab.Design
+	actions, design, marked := c.Lab.Actions, c.Lab.Design, c.Tabs.Marked()
+	traffic, fixed := c.chosenTraffic()
 	inject := func(kind string) func(string) tea.Cmd {
 		return func(node string) tea.Cmd { return actions.Do(actions.Of(actions.Lines().Fault(kind, []string{node}))) }
 	}
@@ -30,18 +31,20 @@ func (c *Commands) Keys() []keymap.Binding {
 		c.onNode(keymap.Faults, c.offerFaults),
 		c.onNode(keymap.Grow, func(node string) tea.Cmd { return c.scale(node, 1) }),
 		c.onNode(keymap.Shrink, func(node string) tea.Cmd { return c.scale(node, -1) }),
-		c.onNode(keymap.Shell, shell),
-		keymap.Run(keymap.Undo, c.Lab.Undo),
+		c.onNode(keymap.Shell, shell).If(c.Lab.HasShell(marked.Node)).Or(marked.Node+" has no shell"),
+		keymap.Run(keymap.Undo, c.Lab.Undo).If(actions.CanUndo(c.Lab.Entries())).Or("nothing to undo"),
 		keymap.Run(keymap.HealAll, actions.HealAll),
-		keymap.Run(keymap.Faster, func() tea.Cmd { return c.stepRate(1) }),
-		keymap.Run(keymap.Slower, func() tea.Cmd { return c.stepRate(-1) }),
+		keymap.Run(keymap.Faster, func() tea.Cmd { return c.stepRate(traffic, 1) }).If(fixed == "").Or(fixed),
+		keymap.Run(keymap.Slower, func() tea.Cmd { return c.stepRate(traffic, -1) }).If(fixed == "").Or(fixed),
 		keymap.Run(keymap.Edit, c.editNode),
 		keymap.On(keymap.Code, func() { overlay.Code(c.Screen, design.Code) }).
 			If(strings.TrimSpace(design.Code) != "").Or(`this lab's guide has no section "The code"`),
-		keymap.On(keymap.Scenario, func() { c.Offer("scenarios", c.scenarios()) }),
+		keymap.On(keymap.Scenario, func() { c.Offer("scenarios", c.scenarios()) }).
+			If(len(c.Lab.Study.Scenarios) > 0).Or("this lab has no scenarios"),
 		keymap.On(keymap.Output, func() { actions.ShowOutput(c.Queue.Last) }).
 			If(c.Queue.Last != nil).Or("no command has run yet"),
-		keymap.Run(keymap.Copy, c.copy))
+		keymap.Run(keymap.Copy, c.copy).
+			If(marked.Text != "" || c.Queue.Last != nil).Or("nothing is marked: mark a line or a node with the arrow keys"))
 }
 
 // jump is how far the keys for earlier and later move.
@@ -53,6 +56,9 @@ func (c *Commands) timeKeys() []keymap.Binding {
 		if !f.SeekFault(by, c.Lab.Recorded.Concludes) {
 			c.Screen.Note = "no fault begins or ends " + map[int]string{-1: "before", 1: "after"}[by] + " this moment"
 		}
+	}
+	if len(f.Shown()) == 0 {
+		return nil
 	}
 
 	return slices.Concat(
@@ -102,21 +108,24 @@ func (c *Commands) scale(node string, by int) tea.Cmd {
 	return actions.Scale(service, by)
 }
 
-func (c *Commands) stepRate(up int) tea.Cmd {
+// chosenTraffic returns the workload on display, or why the user cannot change its rate.
+func (c *Commands) chosenTraffic() (t telemetry.Traffic, whyFixed string) {
 	all := c.Lab.Feed.Snapshot.Traffic
-	i := slices.IndexFunc(all, func(t telemetry.Traffic) bool { return t.Workload == c.Lab.Workload.Name })
-	switch {
+	switch i := slices.IndexFunc(all, func(t telemetry.Traffic) bool { return t.Workload == c.Lab.Workload.Name }); {
 	case i < 0:
-		c.Screen.Note = "no workload is running; start one with: ddsctl traffic start"
+		return t, "no workload is running; start one with: ddsctl traffic start"
 	case all[i].Loop == "" && all[i].Client == "":
-		c.Screen.Note = "the " + all[i].Workload + " chooses its own rate"
+		return t, "the " + all[i].Workload + " chooses its own rate"
 	case all[i].Loop == "closed":
-		c.Screen.Note = "closed-loop traffic has no rate to change: it sends as fast as responses arrive"
+		return t, "closed-loop traffic has no rate to change: it sends as fast as responses arrive"
 	default:
-		c.Lab.Workload.Choose(all[i].Workload)
-		return c.Lab.Actions.StepRate(all[i], up)
+		return all[i], ""
 	}
-	return nil
+}
+
+func (c *Commands) stepRate(t telemetry.Traffic, up int) tea.Cmd {
+	c.Lab.Workload.Choose(t.Workload)
+	return c.Lab.Actions.StepRate(t, up)
 }
 
 // scenarios returns the commands that run the lab's scenarios on this project.
@@ -156,12 +165,8 @@ func (c *Commands) edit(file string) tea.Cmd {
 // copy copies what is marked on the page, or else the last command, to the clipboard of the terminal.
 func (c *Commands) copy() tea.Cmd {
 	text := c.Tabs.Marked().Text
-	if text == "" && c.Queue.Last != nil {
-		text = c.Queue.Last.Command()
-	}
 	if text == "" {
-		c.Screen.Note = "nothing is marked: mark a line or a node with the arrow keys"
-		return nil
+		text = c.Queue.Last.Command()
 	}
 
 	c.Screen.Note = "copied " + text

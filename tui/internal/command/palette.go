@@ -51,8 +51,11 @@ func (c *Commands) openPalette(line string) *palette {
 	for _, command := range c.suggested() {
 		add(lineOf(command))
 	}
+	mode := c.Lab.Mode()
 	for _, w := range c.Words() {
-		add(w.Names[0])
+		if mode.Refusal(w.Needs) == "" {
+			add(w.Names[0])
+		}
 	}
 
 	c.Screen.Overlay = p
@@ -61,6 +64,9 @@ func (c *Commands) openPalette(line string) *palette {
 
 // suggested returns the ddsctl commands that make sense now.
 func (c *Commands) suggested() (commands []act.Act) {
+	if c.Queue.Commander == nil {
+		return nil
+	}
 	if !c.Lab.Absent {
 		commands = c.suggestedForLab()
 	}

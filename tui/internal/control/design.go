@@ -27,6 +27,7 @@ type Design struct {
 	home     port.Home
 	controls trylist.Controls // nil for a replay and an attached project
 	earlier  []pastDesign
+	filmed   bool // its dashboard draws the past of another one
 
 	unchecked bool // events have happened since the setup was last checked
 	checking  bool
@@ -175,11 +176,19 @@ func (d *Design) Name() string {
 func (d *Design) Shown() trylist.Setup {
 	f := d.actions.feed
 	for _, past := range d.earlier {
-		if f.Paused() && f.Snapshot.Time.Before(past.until) {
+		if (f.Paused() || d.filmed) && f.Snapshot.Time.Before(past.until) {
 			return past.setup
 		}
 	}
 	return d.Setup
+}
+
+// Duplicate returns a function that gives this design and its past to the lab of an animation.
+func (d *Design) Duplicate() func(*Design) {
+	setup, controls, earlier := d.Setup, d.controls, slices.Clone(d.earlier)
+	return func(other *Design) {
+		other.Setup, other.controls, other.earlier, other.filmed = setup, controls, earlier, true
+	}
 }
 
 // Follow notices when another command has changed the lab's variant or folder. It looks after events, because each

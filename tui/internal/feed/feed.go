@@ -6,6 +6,7 @@ package feed
 import (
 	"context"
 	"fmt"
+	"iter"
 	"sync"
 	"time"
 
@@ -77,6 +78,17 @@ func (f *Feed) Next() tea.Cmd {
 		return nil
 	}
 	return f.watch.next()
+}
+
+// Arrived returns the news that Next would deliver without waiting.
+func (f *Feed) Arrived() iter.Seq[any] {
+	return func(yield func(any) bool) {
+		for len(f.watch.out) > 0 {
+			if news, _ := f.Accept(Message{<-f.watch.out, f.watch}); !yield(news) {
+				return
+			}
+		}
+	}
 }
 
 // Close stops following the lab, and closes its session.

@@ -122,3 +122,13 @@ func (f *Feed) rewindLists() {
 	lines := slices.DeleteFunc(slices.Clone(t.lines), func(l pane.LogLine) bool { return l.Time.After(now) })
 	f.Lines = recent.Last(lines, keptLines)
 }
+
+// HasFaults reports whether a fault begins or ends in any of the Snapshots.
+func (f *Feed) HasFaults() bool {
+	for i := range f.timeline.all {
+		if f.timeline.faultChanges(i) {
+			return true
+		}
+	}
+	return false
+}

@@ -77,3 +77,9 @@ func (m Map) Press(press tea.KeyPressMsg) (cmd tea.Cmd, refusal string) {
 	}
 	return b.do(), ""
 }
+
+// Offers reports whether a key does at the moment what it stands for.
+func (m Map) Offers(key *Key) bool {
+	b, refusal := m.resolve(key.strokes[0])
+	return b != nil && b.key == key && refusal == ""
+}

@@ -41,11 +41,11 @@ var (
 	Shrink   = Define("d", "d", "", Live)
 	Code     = Define("C", "C", "show the code of the pattern", Design)
 	Shell    = Define("s", "s", "open a shell in the node", Live)
-	Logs     = Define("l", "l", "show the node's logs", Lab)
+	Logs     = Define("l", "l", "show the node's logs", Logged)
 	Scenario = Define("r", "r", "run a scenario", Live)
-	Check    = Define("c", "c", "check an exercise", Lab)
+	Check    = Define("c", "c", "check an exercise", Live)
 	Palette  = Define(":", ":", "run a command; ↑ recalls the last one", Nothing)
-	Output   = Define("o", "o", "show the output of the last command", Lab)
+	Output   = Define("o", "o", "show the output of the last command", Commands)
 )
 
 // Keys that select, scroll and change what is drawn.
@@ -125,8 +125,16 @@ type Group struct {
 	Keys []*Key
 }
 
-// Groups returns the keys that the help lists.
-func Groups() []Group {
+// Groups returns the keys that the help lists in a mode.
+func (m Mode) Groups() []Group {
+	groups := listed()
+	for i, group := range groups {
+		groups[i].Keys = slices.DeleteFunc(group.Keys, func(k *Key) bool { return m.Refusal(k.Needs) != "" })
+	}
+	return slices.DeleteFunc(groups, func(g Group) bool { return len(g.Keys) == 0 })
+}
+
+func listed() []Group {
 	return []Group{
 		{"actions", []*Key{Try, Kill, Pause, Faults, Edit, Undo, HealAll, Faster, Grow, Code, Shell, Logs, Scenario,
 			Check, Palette, Output}},

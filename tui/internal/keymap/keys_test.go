@@ -8,7 +8,7 @@ import (
 
 func TestEveryListedKeyIsExplainedOnce(t *testing.T) {
 	var seen []string
-	for _, group := range Groups() {
+	for _, group := range listed() {
 		for _, key := range group.Keys {
 			require.NotEmpty(t, key.Help, key.Label)
 			require.NotContains(t, seen, key.Label)

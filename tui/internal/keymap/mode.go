@@ -10,6 +10,10 @@ const Nothing Need = 0
 const (
 	// Live needs a running lab that takes commands, and its present on display.
 	Live Need = 1 << iota
+	// Commands needs a lab that is no recording, at any moment.
+	Commands
+	// Logged needs a lab with logs.
+	Logged
 	// Design needs a lab whose design the user may see and change.
 	Design
 	// Catalogue needs the freedom to choose another lab.
@@ -23,7 +27,7 @@ type Mode map[Need]string
 
 // Refusal returns why a key with some needs does not apply, or "" if it does.
 func (m Mode) Refusal(needs Need) string {
-	for _, need := range []Need{Live, Design, Catalogue, Lab} {
+	for _, need := range []Need{Lab, Live, Commands, Logged, Design, Catalogue} {
 		if needs&need != 0 && m[need] != "" {
 			return m[need]
 		}

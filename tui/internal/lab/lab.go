@@ -70,20 +70,25 @@ func Open(services Services, s *port.Session, left Left) *Lab {
 	l.Feed.OnSeek(l.follow)
 	l.Actions = control.NewActions(services.Queue, l.Feed, services.Screen)
 	l.Design = control.NewDesign(services.Context, l.Actions, services.Home)
-	if services.Lessons.Course == nil { // a course changes its labs itself
-		l.Design.Use(s.Source)
-	}
+	l.Describe(s.Source)
 
 	if left.past == nil {
 		l.Graph = topology.NewView(l.Feed.Memory)
 	}
 	l.Views = newViews(s.Views, l.Feed.Archive())
-	_, l.Recorded.Steps = feed.ReplayOf(s.Source)
 
 	if !l.Absent {
 		l.Feed.Start()
 	}
 	return l
+}
+
+// Describe takes what a source knows besides its Snapshots: the lab's design, or the steps of a recorded lesson.
+func (l *Lab) Describe(source port.Source) {
+	if l.services.Lessons.Course == nil { // a course changes its labs itself
+		l.Design.Use(source)
+	}
+	_, l.Recorded.Steps = feed.ReplayOf(source)
 }
 
 // Close stops following the lab. Its jobs and its lesson go on.

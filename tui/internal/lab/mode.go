@@ -7,27 +7,37 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 )
 
-// InThePast is the reason why nothing can be changed while the display is paused.
-const InThePast = "this is the past, so nothing was changed: space returns to the live lab"
-
 // Mode returns which keys apply to the lab at the moment.
 func (l *Lab) Mode() keymap.Mode {
-	mode := keymap.Mode{keymap.Live: l.whyNotLive(), keymap.Design: l.WhyNoDesign()}
-	switch {
-	case l.services.Home == nil:
-		mode[keymap.Catalogue] = "cannot switch labs during a replay"
-	case l.services.Lessons.Course != nil:
-		mode[keymap.Catalogue] = "the lesson chooses the lab: press 9 to return to it"
+	mode := keymap.Mode{keymap.Design: l.WhyNoDesign(), keymap.Catalogue: l.whyNoCatalogue()}
+	refuse := func(reason string, needs ...keymap.Need) {
+		for _, need := range needs {
+			mode[need] = reason
+		}
+	}
+
+	switch f := l.Feed; {
+	case l.Absent:
+		refuse("no lab is open", keymap.Lab, keymap.Live, keymap.Commands, keymap.Logged, keymap.Design)
+	case f.Session.Replay || l.services.Queue.Commander == nil:
+		refuse("this is a replay of a recording: that key needs a live lab", keymap.Live, keymap.Commands)
+	case f.Paused():
+		refuse("this is the past, so nothing was changed: space returns to the live lab", keymap.Live)
+	case f.Ended():
+		refuse("the lab has stopped", keymap.Live)
+	}
+	if l.Feed.Session.Logs == nil && !l.Absent {
+		refuse("a replay has no logs", keymap.Logged)
 	}
 	return mode
 }
 
-func (l *Lab) whyNotLive() string {
+func (l *Lab) whyNoCatalogue() string {
 	switch {
-	case len(l.Recorded.Steps) > 0:
-		return "this is a replay of a recording: that key needs a live lab"
-	case l.Feed.Paused() && l.services.Queue.Commander != nil:
-		return InThePast
+	case l.services.Home == nil:
+		return "cannot switch labs during a replay"
+	case l.services.Lessons.Course != nil:
+		return "the lesson chooses the lab: press 9 to return to it"
 	}
 	return ""
 }

@@ -3,6 +3,7 @@
 package overlay
 
 import (
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -18,13 +19,23 @@ type help struct {
 	screen *screen.Screen
 	groups []keymap.Group
 	scroll pane.Scroll
+
+	searching bool
+	words     string
 }
 
 // Help opens the list of keys.
 func Help(s *screen.Screen, groups []keymap.Group) { s.Overlay = &help{screen: s, groups: groups} }
 
 func (h *help) Update(msg tea.Msg) tea.Cmd {
-	if !scroll(&h.scroll, msg, 1) {
+	switch k, _ := msg.(tea.KeyPressMsg); {
+	case h.searching && k.Text != "":
+		h.words += k.Text
+	case h.searching && k.String() == "backspace":
+		h.words = cell.Head(h.words, max(cell.Width(h.words)-1, 0))
+	case keymap.Filter.Matches(k):
+		h.searching = true
+	case !scroll(&h.scroll, msg, 1):
 		h.screen.Overlay = nil
 	}
 	return nil
@@ -81,19 +92,26 @@ func (h *help) rows() (rows []helpRow) {
 	for _, l := range legend {
 		rows = append(rows, helpRow{left: l[0], right: l[1]})
 	}
-	return rows
+
+	if h.words == "" {
+		return rows
+	}
+	return slices.DeleteFunc(rows, func(r helpRow) bool { return r.head || !screen.Fuzzy(h.words, r.left+" "+r.right) })
 }
 
 func (h *help) Draw(r cell.Region) {
 	rows := h.rows()
 	columns := min(max(r.W/55, 1), 3)
-	per := (len(rows) + columns - 1) / columns
-	keys := "esc: close"
+	per := max((len(rows)+columns-1)/columns, 1)
+	title, keys := "help", "/: search   esc: close"
+	if h.searching {
+		title, keys = "help: "+h.words, "esc: close"
+	}
 	if per+2 > r.H {
 		keys = "↓: more   " + keys
 	}
 
-	box := h.screen.Window(r, min(56*columns+2, r.W), min(per+2, r.H), "help", keys)
+	box := h.screen.Window(r, min(56*columns+2, r.W), min(per+2, r.H), title, keys)
 	h.scroll.Back = min(max(h.scroll.Back, 0), max(per-box.H, 0))
 	w := box.W/columns - 2
 	for i, line := range rows {

@@ -65,8 +65,6 @@ type Status struct {
 	// ShowsOutput is set if the page has a place for the output of commands, and Job is the one that it shows there.
 	ShowsOutput bool
 	Job         *action.Job
-	// Framed is set if a long message can cover the page's bottom row.
-	Framed bool
 }
 
 // Prompt is a line that the user types into.

@@ -55,7 +55,7 @@ func (p *exercises) Shortcuts() []keymap.Binding {
 func (p *exercises) Keys() []keymap.Binding {
 	exist := len(p.Lab.Study.Exercises) > 0
 	return append(p.Motions(p.move),
-		keymap.Run(keymap.Enter, p.check).If(exist).Or(noExercises),
+		keymap.Run(keymap.Enter, p.check).If(exist).Or(noExercises).Needs(keymap.Live),
 		keymap.Run(keymap.Check, p.check).If(exist))
 }
 

@@ -4,6 +4,7 @@ package guide
 
 import (
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -58,16 +59,19 @@ func (p *guide) Draw(r cell.Region) {
 }
 
 func (p *guide) Keys() []keymap.Binding {
-	line := p.current().Command()
+	line, hasCommands := p.current().Command(), strings.Contains(p.markdown, "$ ")
+	next := func(by int) { p.current().Next(by, &p.scroll) }
 	run := func() tea.Cmd {
 		return p.Lab.Actions.Watch(&action.Job{Action: p.Lab.Actions.Of(act.Guided(line)), Output: action.InWindow})
 	}
 
 	keys := slices.Concat(
 		[]keymap.Binding{
-			keymap.Run(keymap.Enter, run).If(line != "").Or("no command is visible: n goes to the next one"),
+			keymap.Run(keymap.Enter, run).If(line != "").Or("no command is visible: n goes to the next one").
+				Needs(keymap.Live),
+			keymap.On(keymap.NextHit, func() { next(1) }).If(hasCommands),
+			keymap.On(keymap.PrevHit, func() { next(-1) }).If(hasCommands),
 		},
-		keymap.Both(keymap.NextHit, keymap.PrevHit, func(by int) { p.current().Next(by, &p.scroll) }),
 		p.Motions(func(m keymap.Motion) { p.scroll.Move(m.By()) }))
 	if p.Screen.Wide() {
 		keys = slices.Concat(keys, p.beside.Graph().Keys(), keymap.Both(keymap.Next, keymap.Previous, p.beside.Next))

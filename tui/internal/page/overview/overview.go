@@ -138,7 +138,6 @@ func (p *overview) Status() page.Status {
 		NoTabs:      p.listOpen() && p.Screen.Height < screen.TabsHeight,
 		Card:        p.Lab.Recorded.Result != nil && !p.board.Detail,
 		ShowsOutput: p.hasList(),
-		Framed:      p.Screen.Tier() == screen.Graph,
 	}
 	if p.hasList() {
 		status.Job = p.try.shown
@@ -155,15 +154,14 @@ func (p *overview) hints() (hints []keymap.Hint) {
 			hints = append(hints, key.As(word))
 		}
 	}
-	hasEntries, hasDesign := p.hasList() && len(p.Lab.Entries()) > 0, p.hasList() && p.Lab.WhyNoDesign() == ""
+	hasEntries := p.hasList() && len(p.Lab.Entries()) > 0
 
-	add(keymap.Enter, "try", p.enterFocuses())
-	add(keymap.Try, "try", hasEntries && !p.enterFocuses())
+	add(keymap.Enter, "try", p.enterFocuses() && !p.choosing())
+	add(keymap.Try, "try", hasEntries && !p.enterFocuses() && !p.choosing())
 	add(keymap.Enter, "details", hasEntries && !p.enterFocuses() && !p.listOpen()) // no frame may say so
 	add(keymap.Back, "close", p.listOpen())
-	hints = append(hints, keymap.Kill.As("kill"), keymap.Faults.As("faults"), keymap.Undo.As("undo"))
-	add(keymap.Edit, "edit", hasDesign)
-	add(keymap.Code, "code", hasDesign && p.Lab.Design.Code != "")
-	return append(hints, keymap.Faster.As("traffic"), keymap.Shell.As("shell"), keymap.Logs.As("logs"),
-		keymap.Filter.As("filter"))
+	add(keymap.Back, "back", p.board.Detail)
+	return append(hints, keymap.Kill.As("kill"), keymap.Faults.As("faults"), keymap.Undo.As("undo"),
+		keymap.Edit.As("edit"), keymap.Code.As("code"), keymap.Faster.As("traffic"), keymap.Shell.As("shell"),
+		keymap.Logs.As("logs"), keymap.Filter.As("filter"))
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
-	"github.com/ddsctl/ddsctl/tui/internal/lab"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 )
 
@@ -67,7 +66,7 @@ func (t *tryList) keys() []keymap.Binding {
 			keymap.On(keymap.Right, func() { t.move(min(rows, count-1-t.at)) }),
 			keymap.On(keymap.Left, func() { t.move(-min(rows, t.at)) }),
 			keymap.On(keymap.Try, t.close),
-			keymap.Run(keymap.Enter, func() tea.Cmd { return t.run(e) }),
+			keymap.Run(keymap.Enter, func() tea.Cmd { return t.run(e) }).Needs(keymap.Live),
 		})
 }
 
@@ -112,9 +111,9 @@ func (t *tryList) run(e format.Try) tea.Cmd {
 	_, injects := t.Lab.Actions.ActionOf(e).(action.Inject)
 	breaks := injects && !t.isOn(e)
 
-	switch {
-	case t.Lab.Feed.Paused():
-		t.Screen.Note = lab.InThePast
+	switch refusal := t.Lab.Mode().Refusal(keymap.Live); {
+	case refusal != "": // a click has no binding that could refuse it
+		t.Screen.Note = refusal
 		return nil
 	case e.Variant != "" && e.Variant == design.Wanted():
 		return design.Switch("")

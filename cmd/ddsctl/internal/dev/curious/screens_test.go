@@ -49,7 +49,7 @@ func hidesNothing(_ try, f frame) bool {
 	}
 	view := panel(f.selected, f.views[0].Title)
 
-	return f.selected != f.small && strings.Contains(f.selected, "x kill") &&
+	return f.selected != f.small && strings.Contains(f.selected, "q quit") &&
 		len(view) > 0 && slices.Equal(view, panel(f.small, f.views[0].Title)) &&
 		slices.Equal(figures(f.selected), figures(f.small))
 }
