@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
 	"github.com/ddsctl/ddsctl/internal/trylist"
@@ -79,7 +80,7 @@ func TestSwitchesAgreeWithTheLabAndOfferedKeysWork(t *testing.T) {
 		"traffic set kv --rate 900", "traffic set kv --rate 500", "traffic set --pause", "traffic set --resume",
 		"lab scale redis=3", "lab scale redis=4", "lab apply --variant=eject", "lab apply --variant="})
 
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		w := newWorld(t)
 		defer w.close()
 		w.m.screen.Width = rapid.SampledFrom([]int{80, 120}).Draw(rt, "width")
@@ -187,12 +188,13 @@ func TestAnAnimationNamesTheVariantOfEachMoment(t *testing.T) {
 	past, arrange := w.m.lab.Feed.All(), w.m.duplicate()
 	var named []bool
 	o := Options{Session: &Session{Project: worldName, Source: pastSource(past)}}
-	require.NoError(t, unseen(t.Context(), o, 120, 36, len(past), func(m *Model, taken iter.Seq2[time.Time, error]) error {
+	draw := func(m *Model, taken iter.Seq2[time.Time, error]) error {
 		for range taken {
 			arrange(m)
 			named = append(named, strings.Contains(m.plain(), "[eject]"))
 		}
 		return nil
-	}))
+	}
+	require.NoError(t, unseen(t.Context(), o, 120, 36, len(past), draw))
 	require.Equal(t, []bool{false, true}, slices.Compact(named))
 }

@@ -114,8 +114,12 @@ func (c fakeControls) Controls() trylist.Controls    { return c }
 func (c fakeControls) Outdated(context.Context) bool { return c.variant != c.fixture.variant }
 func (c fakeControls) Files(string) []string         { return []string{"proxy.yml", "compose.yaml"} }
 
-func (c fakeControls) Edit(context.Context, string, string) (trylist.Draft, error) {
-	return trylist.Draft{}, errors.New("no editor found")
+func (c fakeControls) Edit(context.Context, string, string) (*trylist.Draft, error) {
+	return nil, errors.New("no editor found")
+}
+
+func (c fakeControls) Saved(*trylist.Draft, time.Duration) (trylist.Change, bool) {
+	return trylist.Change{}, false
 }
 
 func (c fakeControls) Setup() trylist.Setup {

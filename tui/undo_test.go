@@ -87,7 +87,8 @@ func TestUndoHealsAFaultWhoseTargetWasChosenAtRandom(t *testing.T) {
 
 func TestUndoRevertsWhatOthersHaveLeftOnce(t *testing.T) {
 	w := atShard(t)
-	for _, line := range []string{"traffic set kv --rate 900", "fault inject kill redis-1", "fault inject kill redis-2"} {
+	for _, line := range []string{"traffic set kv --rate 900", "fault inject kill redis-1",
+		"fault inject kill redis-2"} {
 		require.NoError(t, w.elsewhere(line))
 	}
 	w.pass(time.Second)

@@ -27,8 +27,8 @@ import (
 	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
-// world is a lab in the fake engine, with the real injector of faults, and a dashboard on it. Its commands print nothing,
-// and the dashboard only gets Snapshots when a test lets time pass.
+// world is a lab in the fake engine, with the real injector of faults, and a dashboard on it. Its commands print
+// nothing, and the dashboard only gets Snapshots when a test lets time pass.
 type world struct {
 	fakeCommander
 	Home
@@ -182,7 +182,8 @@ func (w *world) snapshot() telemetry.Snapshot {
 	all := w.containers("")
 	names := engine.NodeNames(all)
 	for _, c := range all {
-		s.Nodes = append(s.Nodes, telemetry.Node{Name: names[c.ID], Service: c.Service, Number: c.Number, Phase: c.Phase})
+		s.Nodes = append(s.Nodes, telemetry.Node{Name: names[c.ID], Service: c.Service, Number: c.Number,
+			Phase: c.Phase})
 		if c.Service == "redis" {
 			s.Links = append(s.Links, telemetry.Link{From: "proxy", To: names[c.ID], Declared: true, Observed: true})
 		}
@@ -240,8 +241,8 @@ func (c worldControls) Switch(from, to string) trylist.Change {
 	return forth
 }
 
-// memoryWire is a journal of faults, and a wire that only remembers those on links. The ID of a fault is its kind and its
-// target, with a number if it has been injected before.
+// memoryWire is a journal of faults, and a wire that only remembers those on links. The ID of a fault is its kind and
+// its target, with a number if it has been injected before.
 type memoryWire struct {
 	records []wire.Record
 	used    map[string]int

@@ -3,7 +3,9 @@ package trylist
 import (
 	"context"
 	"io"
+	"io/fs"
 	"os/exec"
+	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -19,7 +21,10 @@ type Controls interface {
 	// Files returns the files that configure a service, or any service for "". The last one is its Compose file.
 	Files(service string) []string
 	// Edit prepares one of these files in the user's own copy of the lab.
-	Edit(ctx context.Context, service, file string) (Draft, error)
+	Edit(ctx context.Context, service, file string) (*Draft, error)
+	// Saved returns the change that applies a file, and false unless it was saved since the last call and at least some
+	// time ago. The draft can come from earlier controls of the same lab.
+	Saved(d *Draft, ago time.Duration) (Change, bool)
 }
 
 // Setup describes a running lab.
@@ -56,10 +61,14 @@ type Line struct {
 	Text  string
 }
 
-// Draft is a file that is ready to be edited.
+// Draft is a file of the user's copy that is being edited.
 type Draft struct {
-	Path   string
+	Path   string // as it is shown
 	Editor *exec.Cmd
-	// Saved returns the change that applies the file, and false if the editor has not saved it.
-	Saved func() (Change, bool)
+
+	// Dir is the copy's folder as the user would type it, Absolute its whole path, and File the path in it.
+	Dir, Absolute, File string
+	// Text and Info describe the file as it was opened, last applied or restored.
+	Text []byte
+	Info fs.FileInfo
 }

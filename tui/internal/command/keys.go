@@ -44,7 +44,8 @@ func (c *Commands) Keys() []keymap.Binding {
 		keymap.On(keymap.Output, func() { actions.ShowOutput(c.Queue.Last) }).
 			If(c.Queue.Last != nil).Or("no command has run yet"),
 		keymap.Run(keymap.Copy, c.copy).
-			If(marked.Text != "" || c.Queue.Last != nil).Or("nothing is marked: mark a line or a node with the arrow keys"))
+			If(marked.Text != "" || c.Queue.Last != nil).
+			Or("nothing is marked: mark a line or a node with the arrow keys"))
 }
 
 // jump is how far the keys for earlier and later move.

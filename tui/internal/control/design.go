@@ -26,6 +26,7 @@ type Design struct {
 	actions  *Actions
 	home     port.Home
 	controls trylist.Controls // nil for a replay and an attached project
+	drafts   []*trylist.Draft // the files that the user has opened
 	earlier  []pastDesign
 	filmed   bool // its dashboard draws the past of another one
 

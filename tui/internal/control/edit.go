@@ -3,6 +3,7 @@ package control
 import (
 	"slices"
 	"strings"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -13,9 +14,10 @@ import (
 // Files returns the files that configure a service, or any service for "". The last one is its Compose file.
 func (d *Design) Files(service string) []string { return d.controls.Files(service) }
 
-// Edit opens a file of the user's copy in the editor, once earlier changes have finished, and applies it if it was
-// saved. applying is called before that.
-func (d *Design) Edit(service, file string, applying func()) tea.Cmd {
+// Edit opens a file of the user's copy in the editor, once earlier changes have finished. From then on, the file is
+// applied whenever it is saved, because a graphical editor returns at once. returned is called if it was saved
+// before the editor returned.
+func (d *Design) Edit(service, file string, returned func()) tea.Cmd {
 	a := d.actions
 	return a.queue.InTurn(func() tea.Cmd {
 		if a.feed.Closed() {
@@ -31,20 +33,43 @@ func (d *Design) Edit(service, file string, applying func()) tea.Cmd {
 			a.Fail("edit "+file, err)
 			return nil
 		}
-		return terminal.Run(draft.Editor, func(err error) tea.Cmd { return d.edited(draft, err, applying) })
+		d.drafts = slices.DeleteFunc(d.drafts, func(old *trylist.Draft) bool { return old.Path == draft.Path })
+		return terminal.Run(draft.Editor, "your editor to close "+draft.Path, func(err error) tea.Cmd {
+			return d.edited(draft, err, returned)
+		})
 	})
 }
 
-func (d *Design) edited(draft trylist.Draft, err error, applying func()) tea.Cmd {
-	change, saved := draft.Saved()
-	switch s := d.actions.screen; {
-	case err != nil:
+func (d *Design) edited(draft *trylist.Draft, err error, returned func()) tea.Cmd {
+	s := d.actions.screen
+	if err != nil {
 		s.Note = "the editor failed (" + err.Error() + "), so " + draft.Path + " was not applied"
-	case !saved:
-		s.Note = "nothing changed: " + draft.Path + " was not saved"
-	default:
-		applying()
-		return d.actions.Submit(d.jobFor(change))
+		return nil
+	}
+
+	d.drafts = append(d.drafts, draft)
+	change, saved := d.controls.Saved(draft, 0)
+	if !saved {
+		s.Note = draft.Path + " is applied whenever you save it"
+		return nil
+	}
+	returned()
+	return d.actions.Submit(d.jobFor(change))
+}
+
+// writeTime is how long an editor gets to finish writing a file.
+const writeTime = 300 * time.Millisecond
+
+// ApplySaved applies one of the edited files that has been saved since, unless the lab is being changed.
+func (d *Design) ApplySaved() tea.Cmd {
+	if d.actions.queue.Busy() {
+		return nil
+	}
+
+	for _, draft := range d.drafts {
+		if change, saved := d.controls.Saved(draft, writeTime); saved {
+			return d.actions.Submit(d.jobFor(change))
+		}
 	}
 	return nil
 }

@@ -43,7 +43,8 @@ func (a *Actions) Unfinished() []*action.Job {
 
 // pending returns the changes that the last Snapshot lacks, in the order in which they take effect.
 func (a *Actions) pending() []*action.Job {
-	return slices.DeleteFunc(slices.Concat(a.unseen(), a.Unfinished()), func(j *action.Job) bool { return !j.Changes() })
+	jobs := slices.Concat(a.unseen(), a.Unfinished())
+	return slices.DeleteFunc(jobs, func(j *action.Job) bool { return !j.Changes() })
 }
 
 // expected returns the last Snapshot without the faults that have been healed since.

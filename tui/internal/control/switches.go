@@ -19,8 +19,8 @@ func (a *Actions) ActionOf(e format.Try) action.Action {
 	return a.entries[key]
 }
 
-// switchOf returns the change of an entry that is a switch, or nil. A switch can be reverted, and Snapshots show whether
-// it is on. Any other entry is only a command.
+// switchOf returns the change of an entry that is a switch, or nil. A switch can be reverted, and Snapshots show
+// whether it is on. Any other entry is only a command.
 func (a *Actions) switchOf(e format.Try) action.Change {
 	if change, ok := a.ActionOf(e).(action.Change); ok && change.Reversible() && change.Observable() {
 		return change

@@ -22,7 +22,7 @@ func (a *Actions) inTerminal(command act.Act) tea.Cmd {
 		process.Stderr = io.MultiWriter(process.Stderr, &messages)
 	}
 
-	return terminal.Run(process, func(err error) tea.Cmd {
+	return terminal.Run(process, command.Command()+" to end", func(err error) tea.Cmd {
 		if err != nil {
 			a.screen.Note = command.Command() + ": " + reason(err, messages.String()).Error()
 		}

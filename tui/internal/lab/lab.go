@@ -148,7 +148,12 @@ func (l *Lab) take(s telemetry.Snapshot) tea.Cmd {
 	if playing != nil {
 		playing.Measured.Add(s)
 	}
-	return tea.Batch(l.Actions.Follow(), l.findShells(), l.Design.Follow(s))
+
+	cmd := tea.Batch(l.Actions.Follow(), l.findShells(), l.Design.Follow(s))
+	if l.WhyNoDesign() != "" || playing.Running() { // a lesson applies its files itself
+		return cmd
+	}
+	return tea.Batch(cmd, l.Design.ApplySaved())
 }
 
 // follow adapts the choices to the moment on display.

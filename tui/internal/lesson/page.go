@@ -200,11 +200,13 @@ func (p *page) Suspend(run func() error) error {
 	var begun atomic.Bool
 	ended := make(chan error, 1)
 	p.send(func() tea.Cmd {
-		return terminal.Call(func() {
+		return terminal.Call(func() (err error) {
 			if !begun.Swap(true) {
-				ended <- run()
+				err = run()
+				ended <- err
 			}
-		})
+			return err
+		}, "your command to end")
 	})
 
 	select {

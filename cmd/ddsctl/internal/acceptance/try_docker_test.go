@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
@@ -92,6 +93,9 @@ func playTryList(t *testing.T, slug string) {
 		for _, e := range slices.Backward(entries[first:]) {
 			if lasts(e) {
 				s.pressEntry(e.Label)
+			} else if e.Undo != "" && strings.Contains(s.text(), "$ "+e.Label) { // u undoes the last command
+				s.pressEntry(e.Label)
+				s.undo(e.Label)
 			}
 		}
 	}
@@ -146,6 +150,43 @@ func (s dashScreen) pressEntry(label string) {
 	if screen := s.text(); strings.HasPrefix(screen[strings.LastIndex(screen, "\n╭"):], "\n╭ ✗") {
 		s.t.Errorf("%q has failed:\n%s", label, screen)
 	}
+}
+
+// undo presses u after an entry that is no switch, and waits for the end of its undo line.
+func (s dashScreen) undo(label string) {
+	s.keys("u")
+	s.hides("result of "+label, "u undoes it")
+	s.shows("the end of the undo", `(?m)^╭ [✓✗] `)
+	assert.NotContains(s.t, s.text(), "\n╭ ✗", "undoing %q has failed", label)
+}
+
+func TestSwitchesFollowTheLabAndAnEditorWindowIsNotAwaited(t *testing.T) {
+	u, dir := newUser(t, "state"), t.TempDir()
+	editor := filepath.Join(dir, "editor")
+	require.NoError(t, writeFile(editor, "echo opened; sleep 600"))
+	u.env = []string{"VISUAL=sh " + editor}
+	s := u.smallDashboard(dir, "replicated-service")
+
+	u.run("lab", "scale", u.name, "dictionary=4")
+	u.run("traffic", "set", u.name, "readers", "--rate", "350")
+	s.shows("the changes from elsewhere", `(?s)● overload the replicas.*● add a replica`)
+	u.run("traffic", "set", u.name, "readers", "--rate", "20")
+	s.shows("the lower rate", `○ overload the replicas`)
+
+	s.keys("-l", ":edit haproxy.cfg")
+	s.keys("Enter")
+	s.shows("what ddsctl waits for", `(?s)Waiting for your editor to close \S+haproxy.cfg.*opened`)
+	s.keys("C-c")
+	s.shows("the dashboard again", `haproxy.cfg is applied whenever you save it`)
+
+	path := filepath.Join(dir, "my-replicated-service", "haproxy.cfg")
+	for _, change := range [][2]string{{"maxconn 10 ", "maxconn 11 "}, {"maxconn 11 ", "maxconn 12 "}} {
+		text, err := os.ReadFile(path)
+		require.NoError(t, err)
+		require.NoError(t, writeFile(path, strings.Replace(string(text), change[0], change[1], 1)))
+		s.shows("the saved line", `(?s)\[copy\].*● add a replica.*- [^\n]*`+change[0]+`.*\+ [^\n]*`+change[1])
+	}
+	s.shows("the replicas that were kept", "dictionary stays scaled to 4")
 }
 
 func TestAShardStaysDeadWhileTheDesignChanges(t *testing.T) {

@@ -5,13 +5,26 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/ctrlc"
 )
 
 // untilInterrupted returns a context that the first Ctrl-C or SIGTERM ends. A second one ends ddsctl immediately.
-// Windows reports a closed console as SIGTERM.
+// A Ctrl-C for a program that has the terminal does not count. Windows reports a closed console as SIGTERM.
 func untilInterrupted() context.Context {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop) // otherwise stop is not called, because it would only delay the exit
+	ctx, cancel := context.WithCancel(context.Background())
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+
+	go func() { // it ends with the process
+		for s := range signals {
+			if s != os.Interrupt || !ctrlc.Lent() {
+				break
+			}
+		}
+		signal.Stop(signals)
+		cancel()
+	}()
 	return ctx
 }
 

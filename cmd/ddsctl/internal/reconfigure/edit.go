@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -19,20 +20,21 @@ import (
 	"github.com/ddsctl/ddsctl/internal/trylist"
 )
 
-// draft is a file of the user's copy, as it was before the editor opened it.
+// draft is a file of the user's copy, as it was before one save.
 type draft struct {
 	study.Edit
 
 	lab  Lab
+	open *trylist.Draft
 	text []byte
 	info fs.FileInfo
 }
 
 // Edit implements trylist.Controls.
-func (l Lab) Edit(ctx context.Context, service, file string) (trylist.Draft, error) {
+func (l Lab) Edit(ctx context.Context, service, file string) (*trylist.Draft, error) {
 	editor, err := findEditor()
 	if err != nil {
-		return trylist.Draft{}, err
+		return nil, err
 	}
 
 	own, err := study.OwnCopy(ctx, l.Definition)
@@ -40,15 +42,15 @@ func (l Lab) Edit(ctx context.Context, service, file string) (trylist.Draft, err
 		err = hint.Wrap(err, "start the dashboard in a folder that you can write to")
 	}
 	if err != nil {
-		return trylist.Draft{}, err
+		return nil, err
 	}
 
 	d := &draft{Edit: study.Edit{Lab: l.Definition, Copy: own, File: file}, lab: l}
 	if err := d.read(); err != nil {
-		return trylist.Draft{}, fmt.Errorf("open %s: %w", d.shownPath(), err)
+		return nil, fmt.Errorf("open %s: %w", d.shownPath(), err)
 	}
-	command := editorCommand(editor, d.path(), lineOf(service, d.text))
-	return trylist.Draft{Path: d.shownPath(), Editor: command, Saved: d.saved}, nil
+	return &trylist.Draft{Path: d.shownPath(), Editor: editor.open(d.path(), lineOf(service, d.text)),
+		Dir: own.Dir, Absolute: own.Absolute, File: file, Text: d.text, Info: d.info}, nil
 }
 
 func (d *draft) path() string      { return filepath.Join(d.Copy.Absolute, d.File) }
@@ -99,11 +101,21 @@ func (d *draft) mountedLines(before, after []byte) []trylist.Line {
 	return changedLines(filepath.Base(d.File), string(before), string(after))
 }
 
-// saved also counts a file that was saved unchanged, because the copy may have earlier edits that do not run yet.
-func (d *draft) saved() (trylist.Change, bool) {
-	if info, err := os.Stat(d.path()); err == nil && info.ModTime().Equal(d.info.ModTime()) && d.isUnchanged() {
+// Saved implements trylist.Controls. It also counts a file that was saved unchanged, because the copy may have earlier
+// edits that do not run yet.
+func (l Lab) Saved(open *trylist.Draft, ago time.Duration) (trylist.Change, bool) {
+	d := &draft{lab: l, open: open, text: open.Text, info: open.Info}
+	d.Lab, d.File = l.Definition, open.File
+	d.Copy.Dir, d.Copy.Absolute = open.Dir, open.Absolute
+
+	info, err := os.Stat(d.path())
+	if err != nil || time.Since(info.ModTime()).Abs() < ago { // the editor is replacing it
 		return trylist.Change{}, false
 	}
+	if info.ModTime().Equal(d.info.ModTime()) && d.isUnchanged() {
+		return trylist.Change{}, false
+	}
+	d.markKnown()
 
 	variant := d.Lab.Variant
 	command := "ddsctl lab apply " + quote.Path(d.Copy.Dir) + " --keep-faults"
@@ -112,6 +124,13 @@ func (d *draft) saved() (trylist.Change, bool) {
 	}
 	undo := &trylist.Change{Command: "undo the edit of " + d.shownPath(), Variant: variant, Apply: d.undo}
 	return trylist.Change{Command: command, Variant: variant, Apply: d.apply, Undo: undo}, true
+}
+
+// markKnown keeps the file, as it is now, from counting as a save.
+func (d *draft) markKnown() {
+	if info, err := os.Stat(d.path()); err == nil {
+		d.open.Text, d.open.Info = d.currentText(), info
+	}
 }
 
 // request returns the request that runs the copy.
@@ -150,6 +169,7 @@ func (d *draft) undo(ctx context.Context, out io.Writer) (trylist.Result, error)
 	edited, _ := r.Source.Open(ctx, r.Ref) // the edit may have made it unreadable
 	mountedLines := d.mountedLines(d.currentText(), d.text)
 	kept, err := d.restore()
+	d.markKnown()
 	if err != nil {
 		return trylist.Result{}, fmt.Errorf("restore %s: %w", d.shownPath(), err)
 	}

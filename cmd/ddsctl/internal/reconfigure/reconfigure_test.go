@@ -3,6 +3,7 @@ package reconfigure
 import (
 	"os"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -70,13 +71,23 @@ func TestOnlyASavedFileIsAppliedAndTheCopyIsReused(t *testing.T) {
 	lab := open(t, "sharded-redis", "eject")
 	first, err := lab.Edit(t.Context(), "twemproxy", "twemproxy-eject.yml")
 	require.NoError(t, err)
-	_, saved := first.Saved()
+	_, saved := lab.Saved(first, 0)
 	require.False(t, saved)
 
 	require.NoError(t, os.WriteFile(first.Path, []byte("mine"), 0o600))
-	change, saved := first.Saved()
+	change, saved := lab.Saved(first, 0)
 	require.True(t, saved)
 	require.Equal(t, "eject", change.Variant)
+	require.Regexp(t, `apply \W+my-sharded-redis\W+keep-faults`, change.Command)
+	_, saved = lab.Saved(first, 0)
+	require.False(t, saved, "each save counts once")
+
+	require.NoError(t, os.WriteFile(first.Path, []byte("mine"), 0o600))
+	require.NoError(t, os.Chtimes(first.Path, time.Time{}, time.Now().Add(-time.Minute)))
+	_, saved = lab.Saved(first, time.Hour)
+	require.False(t, saved, "the editor may still be writing")
+	_, saved = lab.Saved(first, time.Second)
+	require.True(t, saved)
 
 	second, err := lab.Edit(t.Context(), "twemproxy", "twemproxy-eject.yml")
 	require.NoError(t, err)

@@ -59,7 +59,9 @@ func (p *guide) Draw(r cell.Region) {
 }
 
 func (p *guide) Keys() []keymap.Binding {
-	line, hasCommands := p.current().Command(), strings.Contains(p.markdown, "$ ")
+	line := p.current().Command()
+	commands := strings.Count(p.markdown, "$ ")
+	hasOthers := commands > 1 || (commands == 1 && line == "")
 	next := func(by int) { p.current().Next(by, &p.scroll) }
 	run := func() tea.Cmd {
 		return p.Lab.Actions.Watch(&action.Job{Action: p.Lab.Actions.Of(act.Guided(line)), Output: action.InWindow})
@@ -69,8 +71,8 @@ func (p *guide) Keys() []keymap.Binding {
 		[]keymap.Binding{
 			keymap.Run(keymap.Enter, run).If(line != "").Or("no command is visible: n goes to the next one").
 				Needs(keymap.Live),
-			keymap.On(keymap.NextHit, func() { next(1) }).If(hasCommands),
-			keymap.On(keymap.PrevHit, func() { next(-1) }).If(hasCommands),
+			keymap.On(keymap.NextHit, func() { next(1) }).If(hasOthers),
+			keymap.On(keymap.PrevHit, func() { next(-1) }).If(hasOthers),
 		},
 		p.Motions(func(m keymap.Motion) { p.scroll.Move(m.By()) }))
 	if p.Screen.Wide() {
