@@ -187,7 +187,9 @@ func TestADryRunNamesEveryVolumeThatIsDeleted(t *testing.T) {
 		"inherited":       func(p *folderProject) map[string]string { p.startAsReleased(); return p.start(debugging) },
 	} {
 		for command, run := range map[string]func(p folderProject, dry bool) lifecycle.Result{
-			"down": func(p folderProject, dry bool) lifecycle.Result { return p.down(lifecycle.DownOptions{DryRun: dry}) },
+			"down": func(p folderProject, dry bool) lifecycle.Result {
+				return p.down(lifecycle.DownOptions{DryRun: dry})
+			},
 			"down and keep": func(p folderProject, dry bool) lifecycle.Result {
 				return p.down(lifecycle.DownOptions{DryRun: dry, KeepVolumes: true})
 			},
@@ -207,7 +209,8 @@ func TestADryRunNamesEveryVolumeThatIsDeleted(t *testing.T) {
 				for path, volume := range volumes {
 					deleted := !slices.Contains(p.existing(volumes), path)
 					named := slices.ContainsFunc(announced.Outcomes, func(o plan.Outcome) bool {
-						return o.Kind == engine.KindVolume && o.Change == plan.Removed && strings.HasPrefix(volume, o.Name)
+						removed := o.Kind == engine.KindVolume && o.Change == plan.Removed
+						return removed && strings.HasPrefix(volume, o.Name)
 					})
 					require.Equal(t, deleted, named, path)
 					printed := strings.Contains(announced.Plan.String(), "remove volume "+volume[:min(12, len(volume))])

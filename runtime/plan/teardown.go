@@ -62,7 +62,8 @@ func Teardown(actual engine.State, options TeardownOptions) Plan {
 		if v.Key == "" {
 			name = shortName(name)
 		}
-		last = append(last, t.plan.add(Step{Kind: RemoveVolume, Object: name, ID: v.Name, After: slices.Clone(removed)}))
+		step := Step{Kind: RemoveVolume, Object: name, ID: v.Name, After: slices.Clone(removed)}
+		last = append(last, t.plan.add(step))
 		t.plan.outcome(engine.KindVolume, name, "", Removed, "")
 	}
 
@@ -108,7 +109,8 @@ func sentinelOf(actual engine.State) string {
 // unusedNetworks returns the networks of ddsctl that no container of Docker Compose uses, sorted by name.
 func unusedNetworks(actual engine.State) []engine.Network {
 	networks := slices.DeleteFunc(slices.Clone(actual.Networks), func(n engine.Network) bool {
-		return !ours(n.Labels) || others(actual, func(c engine.Container) bool { _, in := c.Addresses[n.Name]; return in })
+		uses := func(c engine.Container) bool { _, in := c.Addresses[n.Name]; return in }
+		return !ours(n.Labels) || others(actual, uses)
 	})
 	slices.SortFunc(networks, func(a, b engine.Network) int { return strings.Compare(a.Name+a.ID, b.Name+b.ID) })
 

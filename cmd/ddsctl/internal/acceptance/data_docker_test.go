@@ -90,7 +90,8 @@ func (p *ownProject) compose(args ...string) {
 		p.t.Skip("Docker Compose is not installed; `bench/install.sh docker-compose` builds it")
 	}
 
-	cmd := exec.CommandContext(p.t.Context(), program[0], slices.Concat(program[1:], []string{"--profile=full"}, args)...)
+	line := slices.Concat(program[1:], []string{"--profile=full"}, args)
+	cmd := exec.CommandContext(p.t.Context(), program[0], line...)
 	cmd.Dir, cmd.Env = p.folder, append(os.Environ(), "DOCKER_HOST="+p.client.Address())
 	out, err := cmd.CombinedOutput()
 	require.NoError(p.t, err, "docker compose %v\n%s", args, out)
@@ -143,12 +144,13 @@ func TestAChangedVariableKeepsTheDatabase(t *testing.T) {
 	volumes := p.fill()
 
 	p.env = append(p.env, "LEVEL=debug")
-	_, words := p.run("lab", "apply", p.folder)
-	require.Contains(t, words, "recreated 1 container")
+	p.run("lab", "apply", p.folder)
+	level, _ := p.run("lab", "exec", "--lab", p.name, "db", "printenv", "LEVEL")
+	require.Equal(t, "debug\n", level)
 	require.Equal(t, "precious", p.redis("get", "note"))
 
 	p.run("lab", "down", p.name, "--keep-volumes")
-	_, words = p.run("lab", "up", p.folder)
+	_, words := p.run("lab", "up", p.folder)
 	require.Equal(t, "precious", p.redis("get", "note"))
 	require.Contains(t, words, "lab down "+p.name+" --keep-volumes", "the hint deletes no data")
 
