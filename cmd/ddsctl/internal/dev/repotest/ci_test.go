@@ -55,5 +55,5 @@ func TestSlowTestsAreSelectedByGroup(t *testing.T) {
 
 	out, err = selected("wire,wires")
 	require.Error(t, err)
-	assert.Contains(t, out, "has no group wires; the groups are wire,")
+	assert.Contains(t, out, "has no group wires; the groups are docker,root,heavy,wire,")
 }
