@@ -62,7 +62,8 @@ func startOrder(p plan.Plan) (order []string) {
 	for _, step := range p.Steps {
 		for _, i := range step.After {
 			before := p.Steps[i]
-			if step.Kind == plan.StartContainer && (before.Kind == plan.StartContainer || before.Kind == plan.WaitReady) {
+			isDependency := before.Kind == plan.StartContainer || before.Kind == plan.WaitReady
+			if step.Kind == plan.StartContainer && isDependency {
 				order = append(order, fmt.Sprintf("%s starts after %v %s", step.Object, before.Kind, before.Object))
 			}
 		}

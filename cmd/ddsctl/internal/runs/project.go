@@ -88,8 +88,8 @@ func (r *scenarioRuns) remember(ctx context.Context, up *workspace.Ensured, fail
 		r.ws.Say("note: the scenario switches the variant of %s, and switches back at its end", name)
 	case up.Kept && first && failure == nil:
 		if services := r.ws.Outdated(ctx, up.Lab); len(services) > 0 {
-			r.ws.Say("note: %s is used as it is running, although its files differ for %s; `ddsctl lab apply %[1]s` applies them",
-				name, strings.Join(services, ", "))
+			r.ws.Say("note: %s is used as it is running, although its files differ for %s; "+
+				"`ddsctl lab apply %[1]s` applies them", name, strings.Join(services, ", "))
 		}
 	}
 }

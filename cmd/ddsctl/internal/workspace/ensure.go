@@ -62,15 +62,15 @@ type Policy int
 const (
 	// Update brings the project with the lab's name into the requested state. It recreates only what differs.
 	Update Policy = iota
-	// Adapt is for commands that use a lab. An attached project is used as it is, and a user's own keeps its nodes unless
-	// the request needs another variant. A teaching lab is updated, but keeps its name, its ports and its Compose
-	// options. A different lab, or the user's project in another folder, is never replaced.
+	// Adapt is for commands that use a lab. An attached project is used as it is, and a user's own keeps its nodes
+	// unless the request needs another variant. A teaching lab is updated, but keeps its name, its ports and its
+	// Compose options. A different lab, or the user's project in another folder, is never replaced.
 	Adapt
 	// Reuse changes nothing. Ref may also be the name of a running lab, or empty for the default one.
 	Reuse
-	// Start is like Update, but a lab keeps its Compose options unless the request chooses others, and the user's project
-	// in another folder is only replaced if the request names it. A stopped lab also keeps its folder and its variant,
-	// and Ref may be its name.
+	// Start is like Update, but a lab keeps its Compose options unless the request chooses others, and the user's
+	// project in another folder is only replaced if the request names it. A stopped lab also keeps its folder and its
+	// variant, and Ref may be its name.
 	Start
 )
 
@@ -306,8 +306,8 @@ func (e *Ensured) SayUp() {
 // SayReplacedCopy prints a note if the original of a lab has replaced a copy, which may have the user's edits.
 func (e *Ensured) SayReplacedCopy() {
 	if was := e.Before; was.Exists() && e.Files != nil && e.Files.IsOriginal() && was.Source != e.Files.Source {
-		e.ws.Say("note: %s now runs the original files instead of those in %s; to go back: `ddsctl lab apply %s --name %[1]s`",
-			was.Name, was.Source, quote.Path(was.Source))
+		e.ws.Say("note: %s now runs the original files instead of those in %s; "+
+			"to go back: `ddsctl lab apply %s --name %[1]s`", was.Name, was.Source, quote.Path(was.Source))
 	}
 }
 

@@ -215,7 +215,7 @@ func (l Lab) startedElsewhere(ref string) error {
 // keepsNodes reports whether a request only uses a user's own project, whose nodes must then stay as they are.
 func (r Request) keepsNodes(project Lab, lab *labs.Lab) bool {
 	uses := r.IfRunning == Adapt || r.IfRunning == Reuse
-	return uses && project.Exists() && project.Asked().Variant == lab.Variant && !teaches(lab)
+	return uses && len(project.Nodes()) > 0 && project.Asked().Variant == lab.Variant && !teaches(lab)
 }
 
 func teaches(lab *labs.Lab) bool { return userdata.DisposableProject(lab.Spec().Project) }
