@@ -76,7 +76,8 @@ func TestEveryStarterInJavaCompiles(t *testing.T) {
 	}
 	sources := filepath.Join(dir, "sources")
 	require.NoError(t, workbench.Create(sources, list))
-	runTool(t, "javac", "-J-XX:TieredStopAtLevel=1", "-Werror", "-d", dir, "@"+sources)
+	const noStatistics = "-J-XX:-UsePerfData" // they would leave a folder in /tmp
+	runTool(t, "javac", "-J-XX:TieredStopAtLevel=1", noStatistics, "-Werror", "-d", dir, "@"+sources)
 }
 
 func TestEveryStarterInJavaScriptIsValidAndFindsItsFiles(t *testing.T) {
