@@ -289,9 +289,9 @@ func (l *Lifecycle) plan(
 		}
 	}
 
-	p, err := plan.Make(desired, compared, plan.Options{ForceRecreate: options.ForceRecreate, Services: options.Services,
-		NoDeps: options.NoDeps, KeepOrphans: options.KeepOrphans, Beside: options.Beside, Claims: claims,
-		Outdated: outdated})
+	p, err := plan.Make(desired, compared, plan.Options{ForceRecreate: options.ForceRecreate,
+		Services: options.Services, NoDeps: options.NoDeps, KeepOrphans: options.KeepOrphans, Beside: options.Beside,
+		Claims: claims, Outdated: outdated})
 	return p, actual, err
 }
 

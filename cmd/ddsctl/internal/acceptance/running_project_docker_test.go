@@ -259,9 +259,9 @@ func TestALeftoverVolumeDoesNotKeepAProjectFromBeingAttached(t *testing.T) {
 		dockerOutput(t, "network", "rm", u.name+"_default")
 		dockerOutput(t, "volume", "rm", "--force", data)
 	})
-	dockerOutput(t, "run", "--detach", "--init", "--name", db, "--network", u.name+"_default", "--volume", data+":/data",
+	dockerOutput(t, "run", "--detach", "--init", "--name", db, "--network", u.name+"_default",
 		"--label", project, "--label", engine.LabelService+"=db", "--label", engine.LabelNumber+"=1",
-		"debian:trixie-slim", "sleep", "infinity")
+		"--volume", data+":/data", "debian:trixie-slim", "sleep", "infinity")
 
 	_, words, code := u.try("detach", u.name)
 	require.Equal(t, 1, code)

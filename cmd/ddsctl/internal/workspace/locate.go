@@ -208,7 +208,7 @@ func (l Lab) startedElsewhere(ref string) error {
 	return hint.Wrap(
 		fmt.Errorf("%s is %s, but it was started from %s, not from %s", l.Name, condition, l.Ref(), ref),
 		"`ddsctl lab up %s --name %s-2 --free-ports` starts a second project beside it; "+
-			"`ddsctl lab up %[1]s --name %[2]s` replaces its containers, and removes the services that these files lack",
+			"`ddsctl lab up %[1]s --name %[2]s` replaces its containers and removes the services that these files lack",
 		quote.Path(ref), l.Name)
 }
 
