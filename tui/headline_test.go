@@ -2,6 +2,7 @@ package tui
 
 import (
 	"testing"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/assert"
@@ -38,6 +39,11 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 		},
 		`(?s)no answer for visitors.*traffic visitors.*page 2: `: func(_ *Model, s *telemetry.Snapshot) {
 			s.Traffic = append(s.Traffic, telemetry.Traffic{Workload: "visitors", Asked: 50, InFlight: 90})
+		},
+		`p99 ≤2s  last 2s to 30s`: func(_ *Model, s *telemetry.Snapshot) {
+			s.Traffic[0].Steady.Period = 2 * time.Second
+			rare := &telemetry.Steady{Period: 30 * time.Second, Latency: telemetry.Latency{P99: 2}}
+			s.Traffic = append(s.Traffic, telemetry.Traffic{Workload: "rare", Steady: rare})
 		},
 		`the wire is down, restore it`: func(_ *Model, s *telemetry.Snapshot) { s.Sources = absent("wire") },
 		`│ links are not measured now +│`: func(m *Model, s *telemetry.Snapshot) {

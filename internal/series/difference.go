@@ -31,5 +31,5 @@ func difference(left, operator, right string) (Query, error) {
 			found(Point{Value: whole - part})
 		}
 	}
-	return Query{metric: metric{read: read}, compare: b.compare, sides: []Query{a, b}}, nil
+	return Query{metric: metric{kind: byUnit, read: read}, compare: b.compare, sides: []Query{a, b}}, nil
 }

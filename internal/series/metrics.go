@@ -37,6 +37,7 @@ func (q Query) Read(s telemetry.Snapshot) []Point {
 }
 
 type metric struct {
+	kind   Kind
 	labels []string
 	open   bool // a component can add labels of its own
 	read   func(s telemetry.Snapshot, found func(Point))
@@ -57,47 +58,53 @@ var serviceLabels = map[string]string{"node": "service", "from": "from_service",
 // split is a quantity by the value of one label. A metric without such a label has the single key "".
 type split = map[string]float64
 
+// metrics declares each metric with its kind.
 var metrics = map[string]metric{
-	"faults": {labels: []string{"kind", "target"}, read: faults, subjects: &wholeLab},
+	"faults": {kind: Gauge, labels: []string{"kind", "target"}, read: faults, subjects: &wholeLab},
 
-	"state": ofNodes("state", func(n telemetry.Node) split { return split{StateOf(n): 1} }),
-	"role": ofNodes("role", func(n telemetry.Node) split {
-		if n.Role == "" || n.Phase != engine.PhaseRunning {
-			return nil
-		}
-		return split{n.Role: 1}
-	}),
-	"cpu":    ofNodes("", func(n telemetry.Node) split { return ifKnown(n.CPU) }),
-	"memory": ofNodes("", func(n telemetry.Node) split { return ifKnown(n.Memory) }),
+	"state":  ofNodes("state", func(n telemetry.Node) split { return split{StateOf(n): 1} }).as(Gauge),
+	"role":   ofNodes("role", role).as(Gauge),
+	"cpu":    ofNodes("", func(n telemetry.Node) split { return ifKnown(n.CPU) }).as(Gauge),
+	"memory": ofNodes("", func(n telemetry.Node) split { return ifKnown(n.Memory) }).as(Gauge),
 
-	"succeeded": ofTraffic("", func(t telemetry.Traffic) split { return split{"": t.Succeeded} }),
-	"in_flight": ofTraffic("", func(t telemetry.Traffic) split { return split{"": float64(t.InFlight)} }),
-	"failures":  ofTraffic("kind", failures),
-	"answered":  ofTraffic("by", answered),
-	"statuses":  ofTraffic("code", statuses),
-	"p50":       ofTraffic("", func(t telemetry.Traffic) split { return ifCounted(t.Latency, t.Latency.P50) }),
-	"p99":       ofTraffic("", func(t telemetry.Traffic) split { return ifCounted(t.Latency, t.Latency.P99) }),
+	"succeeded": ofTraffic("", func(t telemetry.Traffic) split { return split{"": t.Succeeded} }).as(Rate),
+	"in_flight": ofTraffic("", func(t telemetry.Traffic) split { return split{"": float64(t.InFlight)} }).as(Gauge),
+	"failures":  ofTraffic("kind", failures).as(Rate),
+	"answered":  ofTraffic("by", answered).as(Rate),
+	"statuses":  ofTraffic("code", statuses).as(Rate),
 
-	"rate":        ofRequests("", sent),
-	"outcomes":    ofRequests("outcome", outcomes),
-	"responses":   ofRequests("status", func(r telemetry.Requests) split { return r.Statuses }),
-	"operations":  ofRequests("operation", operations),
-	"waiting":     ofRequests("", func(r telemetry.Requests) split { return split{"": float64(r.Waiting)} }),
-	"connections": ofRequests("", func(r telemetry.Requests) split { return split{"": float64(r.Connections)} }),
-	"opened":      ofRequests("", func(r telemetry.Requests) split { return split{"": r.Opened} }),
+	"p50": ofTraffic("", func(t telemetry.Traffic) split { return ifCounted(t.Latency, t.Latency.P50) }).as(Quantile),
+	"p99": ofTraffic("", func(t telemetry.Traffic) split { return ifCounted(t.Latency, t.Latency.P99) }).as(Quantile),
+
+	"rate":        ofRequests("", sent).as(Rate),
+	"outcomes":    ofRequests("outcome", outcomes).as(Rate),
+	"responses":   ofRequests("status", func(r telemetry.Requests) split { return r.Statuses }).as(Rate),
+	"operations":  ofRequests("operation", operations).as(Rate),
+	"waiting":     ofRequests("", func(r telemetry.Requests) split { return split{"": float64(r.Waiting)} }).as(Gauge),
+	"connections": ofRequests("", connections).as(Gauge),
+	"opened":      ofRequests("", func(r telemetry.Requests) split { return split{"": r.Opened} }).as(Rate),
 	"bytes": ofLinks("direction", func(l telemetry.Link) split {
 		if l.Loopback {
 			return nil
 		}
 		return split{"sent": l.Forward.BytesPerSecond, "received": l.Backward.BytesPerSecond}
-	}),
+	}).as(Rate),
 	"packets": ofLinks("direction", func(l telemetry.Link) split {
 		if l.Loopback {
 			return nil
 		}
 		return split{"sent": l.Forward.PacketsPerSecond, "received": l.Backward.PacketsPerSecond}
-	}),
+	}).as(Rate),
 }
+
+func role(n telemetry.Node) split {
+	if n.Role == "" || n.Phase != engine.PhaseRunning {
+		return nil
+	}
+	return split{n.Role: 1}
+}
+
+func connections(r telemetry.Requests) split { return split{"": float64(r.Connections)} }
 
 // wholeLab has one point in every Snapshot.
 var wholeLab = metric{read: func(_ telemetry.Snapshot, found func(Point)) { found(Point{}) }}
@@ -165,7 +172,7 @@ func statMetric(name string) metric {
 			}
 		}
 	}
-	return metric{labels: []string{"node", "service", "name"}, open: true, read: read}
+	return metric{kind: byUnit, labels: []string{"node", "service", "name"}, open: true, read: read}
 }
 
 // over returns a metric of the things that each yields with their labels, which are named by common.

@@ -7,6 +7,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/judge/summary"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
 )
 
@@ -34,27 +36,42 @@ func before(d Data, w *history.Workload) []piece {
 			calm = append(calm, len(d.History.Times)-i)
 		}
 	}
-	mean := func(s *history.Series) (float64, int) {
-		values := s.Last(len(d.History.Times))
-		sum, n := 0.0, 0
-		for _, back := range calm {
-			if back <= len(values) && !math.IsNaN(values[len(values)-back]) {
-				sum, n = sum+values[len(values)-back], n+1
-			}
-		}
-		return sum / float64(max(n, 1)), n
-	}
-	achieved, n := mean(&w.Achieved)
-	if n < minBeforeSamples || achieved <= 0 {
+	windows := windowsOf(w, calm)
+	if len(windows) < minBeforeSamples {
 		return nil
 	}
-	failed, _ := mean(&w.Failed)
-	out := []piece{say(cell.Dim, "before the fault "), say(cell.First, figure.Rate(achieved)),
-		say(cell.Plain, "  "+figure.Percent(failed/achieved)), say(cell.Dim, " errors")}
-	if p99, n := mean(&w.P99); n > 0 {
-		out = append(out, say(cell.Dim, "  p99 "), say(cell.Third, figure.Seconds(p99)))
+	all := summary.Traffic(windows)
+	if all.Achieved <= 0 {
+		return nil
+	}
+
+	period := figure.Duration(max(time.Duration(len(windows))*d.Snapshot.Window, time.Second).Round(time.Second))
+	out := []piece{say(cell.Dim, period+" before fault "), say(cell.First, figure.Rate(all.Achieved)),
+		say(cell.Plain, "  "+figure.Percent(all.ErrorRate())), say(cell.Dim, " errors")}
+	if all.Latency.P99 > 0 {
+		out = append(out, say(cell.Dim, "  p99 "), say(cell.Third, figure.Seconds(all.Latency.P99)))
 	}
 	return out
+}
+
+// windowsOf returns what a workload has measured at some distances from the end of its history.
+func windowsOf(w *history.Workload, distances []int) (windows []telemetry.Traffic) {
+	for _, back := range distances {
+		achieved := w.Achieved.Last(back)
+		if len(achieved) < back || math.IsNaN(achieved[0]) {
+			continue
+		}
+
+		t := telemetry.Traffic{Achieved: achieved[0], Succeeded: achieved[0] - w.Failed.Last(back)[0]}
+		if back <= len(w.Histograms) {
+			t.Histogram = w.Histograms[len(w.Histograms)-back]
+		}
+		if p99 := w.P99.Last(back)[0]; !math.IsNaN(p99) {
+			t.Latency.P99 = p99
+		}
+		windows = append(windows, t)
+	}
+	return windows
 }
 
 // recovery is the time after a fault during which its effects are still visible.

@@ -53,22 +53,22 @@ func TestTrafficSaysWhatWasAskedAndWhatWasGot(t *testing.T) {
 func TestTrafficIsComparedWithTheTimeBeforeTheFault(t *testing.T) {
 	lab, d := watched(synth.ShardedRedis(), 40)
 	frame := func() string { return draw(60, 16, func(r cell.Region) { pane.Traffic(r, d, "kv") }) }
-	require.NotContains(t, frame(), "before the fault")
+	require.NotContains(t, frame(), "before fault")
 	id := lab.Kill("redis-2")
 	for range 50 { // more than are averaged
 		d.Snapshot = lab.Next()
 		d.History.Add(d.Snapshot)
 	}
 	require.Regexp(t, `errors 3[0-9] %`, frame())
-	require.Regexp(t, `before the fault (49|50)[0-9]/s +0 % errors +p99 [1-9]`, frame())
+	require.Regexp(t, `\ds before fault (49|50)[0-9]/s +0 % errors +p99 [1-9]`, frame())
 	lab.Heal(id)
 	d.Snapshot = lab.Next()
 	d.History.Add(d.Snapshot)
-	require.NotContains(t, frame(), "before the fault")
+	require.NotContains(t, frame(), "before fault")
 	lab.Kill("redis-3")
 	d.Snapshot = lab.Next()
 	d.History.Add(d.Snapshot)
-	require.Regexp(t, `before the fault (49|50)[0-9]/s +0 % errors`, frame(), "the time of the first fault does not count")
+	require.Regexp(t, `\ds before fault (49|50)[0-9]/s +0 % errors`, frame(), "the time of the first fault does not count")
 }
 
 func TestANodeShowsItsComponentsFigures(t *testing.T) {
@@ -166,5 +166,5 @@ func TestALowRateBeforeTheFaultIsNotRoundedAway(t *testing.T) {
 		d.Snapshot.Traffic = []telemetry.Traffic{{Workload: "kv", Achieved: 0.4, Succeeded: 0.4}}
 		d.History.Add(d.Snapshot)
 	}
-	require.Contains(t, draw(60, 16, func(r cell.Region) { pane.Traffic(r, d, "kv") }), "before the fault 0.40/s")
+	require.Contains(t, draw(60, 16, func(r cell.Region) { pane.Traffic(r, d, "kv") }), "before fault 0.40/s")
 }

@@ -2,7 +2,6 @@ package moment
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/card"
@@ -84,16 +83,10 @@ func (r *Recheck) card(v Verdict, found *Found) *card.Card {
 func figureCard(found *Found, seen []telemetry.Snapshot) *card.Card {
 	cure := found.Cure
 	unit, _ := series.BaseUnit(cure.Value, cure.Unit)
-	measure := func(s Scene) (float64, bool) {
-		if !strings.HasSuffix(unit, "/s") { // the mean of a count would be a number that the lab never had
-			s.Seen = s.Seen[max(len(s.Seen)-1, 0):]
-		}
-		return s.Measure(cure.Value)
-	}
 
 	c := &card.Card{Title: cure.Figure, Sentence: found.Text}
-	without, hasWithout := measure(*found.Without)
-	with, hasWith := measure(*found.In(seen))
+	without, hasWithout := found.Without.Measure(cure.Value, unit)
+	with, hasWith := found.In(seen).Measure(cure.Value, unit)
 	if hasWithout && hasWith {
 		c.Bars = []card.Bar{
 			{Kind: card.WithoutFix, Label: withoutFix, Value: without, Text: figure.WithUnit(without, unit)},

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/internal/judge/summary"
 	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -175,27 +176,20 @@ func allMet(conditions []*condition, window []telemetry.Snapshot) bool {
 	return all
 }
 
-// met compares the mean of a window.
+// met compares the mean of a window, also for a gauge, so that one odd Snapshot does not decide.
 func (c *condition) met(window []telemetry.Snapshot) bool {
 	c.tried = true
-	value, measured := mean(window, c.Sum)
+	kind := series.Rate
+	if c.IsQuantile() {
+		kind = series.Quantile
+	}
+
+	value, measured := summary.Value(c.Sum, kind, window)
 	if !measured {
 		return false
 	}
 	c.values = append(c.values, value)
 	return c.MetBy(value)
-}
-
-// mean returns the mean of a window. As in a view, there is no value unless the last Snapshot has one.
-func mean(window []telemetry.Snapshot, read func(telemetry.Snapshot) (float64, bool)) (value float64, measured bool) {
-	total, count := 0.0, 0.0
-	for _, s := range window {
-		if value, measured = read(s); measured {
-			total += value
-			count++
-		}
-	}
-	return total / max(count, 1), measured
 }
 
 // whyNot describes the conditions that were never met.

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/internal/judge/summary"
 	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -20,14 +21,14 @@ func (f Found) In(seen []telemetry.Snapshot) *Scene {
 	return &Scene{f, seen[len(period.Until(seen, f.From.Add(-time.Nanosecond))):]}
 }
 
-// Measure returns the sum of a series, averaged over the moment's window. It returns false if that was not measured.
-func (s Scene) Measure(value string) (float64, bool) {
+// Measure returns the sum of a series in a unit, over the moment's window. It returns false if that was not measured.
+func (s Scene) Measure(value, unit string) (float64, bool) {
 	query, err := series.Parse(value)
 	if err != nil || len(s.Seen) == 0 {
 		return 0, false
 	}
 	window, _ := s.Found.windowOf(s.Seen)
-	return mean(window, query.Sum)
+	return summary.Value(query.Sum, query.Kind(unit), window)
 }
 
 // Faults returns the faults that have begun since the scene's lab was healthy.

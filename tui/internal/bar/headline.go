@@ -1,6 +1,7 @@
 package bar
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -106,14 +107,14 @@ func requestPieces(all []telemetry.Traffic) (rate, failures styled.Row, healthy 
 	return rate, failures, share == 0
 }
 
-// latencyPieces returns the p99 of the slowest workload, and the period of the figures.
+// latencyPieces returns the p99 of the slowest workload, and the periods of the figures. Each workload has its own.
 func latencyPieces(all []telemetry.Traffic) (out styled.Row) {
 	var p99 float64
-	var period time.Duration
+	var shortest, longest time.Duration
 	for _, t := range all {
 		p99 = max(p99, t.Steadied().Latency.P99)
 		if t.Steady != nil {
-			period = max(period, t.Steady.Period)
+			shortest, longest = min(cmp.Or(shortest, t.Steady.Period), t.Steady.Period), max(longest, t.Steady.Period)
 		}
 	}
 
@@ -124,8 +125,8 @@ func latencyPieces(all []telemetry.Traffic) (out styled.Row) {
 		}
 		out = labelled("p99", text, cell.Third)
 	}
-	if period > 0 {
-		out = append(out, styled.Text("  last "+figure.Duration(max(period, time.Second)), cell.Dim))
+	if longest > 0 {
+		out = append(out, styled.Text("  last "+styled.Periods(shortest, longest), cell.Dim))
 	}
 	return out
 }

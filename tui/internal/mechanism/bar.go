@@ -1,6 +1,7 @@
 package mechanism
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/series"
 )
 
 // piece is a section of a bar.
@@ -130,10 +132,20 @@ func brief(value float64, unit string) string {
 	return figure.ExactCount(value)
 }
 
-// averaged returns the period over which shares and levels are averaged.
-func (v *View) averaged() time.Duration {
+// has reports whether one of the view's series is of a kind.
+func (v *View) has(kind series.Kind) bool {
+	for i, p := range v.series {
+		if p.query.Kind(cmp.Or(v.Series[i].Unit, v.Unit)) == kind {
+			return true
+		}
+	}
+	return false
+}
+
+// covered returns the time that the numbers of shares and levels cover, or 0 if they are those of one moment.
+func (v *View) covered() time.Duration {
 	switch {
-	case v.Window == 0 && !strings.HasSuffix(v.Unit, "/s"):
+	case v.Window == 0 && !v.has(series.Rate) && !v.has(series.Quantile):
 		return 0
 	case !v.before.IsZero():
 		return v.averaging
@@ -141,6 +153,14 @@ func (v *View) averaged() time.Duration {
 		return 3 * time.Second
 	}
 	return v.Window.Std()
+}
+
+// averaged returns the period over which their tables are averaged. A table of quantiles covers the period itself.
+func (v *View) averaged() time.Duration {
+	if v.has(series.Quantile) {
+		return 0
+	}
+	return v.covered()
 }
 
 func ago(now, then time.Time) string {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/series"
 )
 
 const (
@@ -60,7 +61,7 @@ func (v *View) curve(past history, name string, part amount) curve {
 	c := curve{name: name, ink: v.palette.looks[part.part].ink, values: make([]float64, len(past)),
 		gaps: make([]state, len(past)), scale: scale{cmp.Or(declared.Unit, v.Unit), declared.Limit}}
 	period := time.Duration(0)
-	if strings.HasSuffix(c.scale.unit, "/s") {
+	if v.series[part.series].query.Kind(c.scale.unit) == series.Rate {
 		period = smoothing
 	}
 	for i, t := range past {

@@ -161,7 +161,7 @@ func (v *View) compose(recent []telemetry.Snapshot, past history) Picture {
 	}
 	measured, why := past.lastMeasured()
 	p := v.present(measured)
-	if period := v.averaged(); p.Aside == "" && period > 0 && v.before.IsZero() { // the header has a period of its own
+	if period := v.covered(); p.Aside == "" && period > 0 && v.before.IsZero() { // the header has a period of its own
 		p.Aside = "last " + figure.Duration(period)
 	}
 	if len(measured) < len(past) {

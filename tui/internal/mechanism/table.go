@@ -11,6 +11,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/diagram"
+	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/internal/judge/summary"
 	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -190,7 +192,15 @@ type history []*table
 
 func (v *View) read(recent []telemetry.Snapshot) history {
 	past, kept := make(history, len(recent)), make(map[int64]*table, len(recent))
+	merges := v.hasBars() && v.has(series.Quantile)
+	if merges {
+		v.newest = nil // it covers only one Snapshot
+	}
+
 	for i, s := range recent {
+		if merges && v.tables[s.Time.UnixNano()] == nil {
+			s = summary.Snapshot(recent[min(len(period.Until(recent, s.Time.Add(-v.covered()))), i) : i+1])
+		}
 		past[i] = v.tableOf(s)
 		kept[s.Time.UnixNano()] = past[i]
 	}

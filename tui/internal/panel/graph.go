@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
@@ -79,11 +78,7 @@ func linkLegend(s telemetry.Snapshot) string {
 		}
 	}
 
-	period := figure.Duration(max(longest, time.Second))
-	if from := figure.Duration(max(shortest, time.Second)); from != period {
-		period = from + " to " + period
-	}
-	return "rate, errors and p99 of the last " + period + "   "
+	return "rate, errors and p99 of the last " + styled.Periods(shortest, longest) + "   "
 }
 
 // MinViewWidth is the width below which the bars of a view have no room for their labels.

@@ -4,7 +4,9 @@ package styled
 import (
 	"fmt"
 	"strings"
+	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/outcome"
 	"github.com/ddsctl/ddsctl/internal/trylist"
@@ -113,4 +115,13 @@ func Sign(l trylist.Line) (string, cell.Ink) {
 		return "+ ", cell.Good
 	}
 	return "- ", cell.Bad
+}
+
+// Periods names the periods that some figures cover: "3s", or "3s to 30s" if they differ.
+func Periods(shortest, longest time.Duration) string {
+	from, to := figure.Duration(max(shortest, time.Second)), figure.Duration(max(longest, time.Second))
+	if from == to {
+		return to
+	}
+	return from + " to " + to
 }

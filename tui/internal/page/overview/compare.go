@@ -3,7 +3,6 @@ package overview
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
@@ -11,12 +10,12 @@ import (
 	drawn "github.com/ddsctl/ddsctl/internal/judge/diagram"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/internal/judge/summary"
 	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
 
@@ -62,12 +61,9 @@ func (t *tryList) ownFigure(j *action.Job) *format.Figure {
 	return cmp.Or(j.Entry.Compare, t.Lab.Design.Entries[0].Compare)
 }
 
-// ownReading measures the figure that a lab declares. Rates and times are averaged, and amounts are the latest ones.
+// ownReading measures the figure that a lab declares.
 func ownReading(scene moment.Scene, f format.Figure) []reading {
-	if !strings.HasSuffix(f.Unit, "/s") && f.Unit != "s" {
-		scene.Seen = recent.Last(scene.Seen, 1)
-	}
-	value, measured := scene.Measure(f.Value)
+	value, measured := scene.Measure(f.Value, f.Unit)
 	if !measured {
 		return nil
 	}
@@ -79,7 +75,7 @@ func ownReading(scene moment.Scene, f format.Figure) []reading {
 // comparison would hide brief damage, such as lost sessions.
 func (t *tryList) passedPeak(j *action.Job, f format.Figure) string {
 	query, err := series.Parse(f.Value)
-	if err != nil || !strings.HasSuffix(f.Unit, "/s") {
+	if err != nil || query.Kind(f.Unit) != series.Rate {
 		return ""
 	}
 
@@ -104,30 +100,16 @@ func (t *tryList) passedPeak(j *action.Job, f format.Figure) string {
 
 // trafficReadings sums up all workloads. As in the header, p99 is that of the slowest one.
 func trafficReadings(seen []telemetry.Snapshot) []reading {
-	reports := map[string][]telemetry.Traffic{}
-	for _, s := range seen {
-		for _, t := range s.Traffic {
-			reports[t.Workload] = append(reports[t.Workload], t)
-		}
-	}
-	if len(reports) == 0 {
+	workloads := summary.Snapshot(seen).Traffic
+	if len(workloads) == 0 {
 		return nil
 	}
 
 	var sum telemetry.Traffic
-	for _, list := range reports {
-		var buckets []telemetry.Bucket
-		var p99 float64
-		for _, t := range list {
-			sum.Achieved += t.Achieved / float64(len(list))
-			sum.Succeeded += t.Succeeded / float64(len(list))
-			buckets = append(buckets, t.Histogram...)
-			p99 = max(p99, t.Latency.P99)
-		}
-		if limit, ok := period.Percentile(buckets, 0.99); ok { // both are upper bounds
-			p99 = min(p99, limit)
-		}
-		sum.Latency.P99 = max(sum.Latency.P99, p99)
+	for _, t := range workloads {
+		sum.Achieved += t.Achieved
+		sum.Succeeded += t.Succeeded
+		sum.Latency.P99 = max(sum.Latency.P99, t.Latency.P99)
 	}
 
 	var all []reading

@@ -117,7 +117,7 @@ func TestACureIsComparedWithTheMomentOfAnEarlierSitting(t *testing.T) {
 		}
 		require.Nil(t, play(1, 2).Without, "the learner has skipped the earlier step")
 		play(0, 20)
-		queue, _ := play(1, 2).Without.Measure("stat:queue")
+		queue, _ := play(1, 2).Without.Measure("stat:queue", "")
 		assert.InDelta(t, 20, queue, 0)
 	})
 }
