@@ -44,6 +44,9 @@ func (c *copier) follow(ctx context.Context, containers []engine.Container, even
 			return nil
 		case f := <-ended:
 			delete(reading, f.id)
+			if u, ok := errors.AsType[*unreadable](f.err); ok {
+				f.err = c.warn(u)
+			}
 			if f.err != nil && ctx.Err() == nil {
 				return f.err
 			}

@@ -2,6 +2,8 @@ package logs
 
 import (
 	"context"
+	"errors"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -13,10 +15,10 @@ import (
 func (c *copier) history(ctx context.Context, containers []engine.Container) error {
 	group, ctx := errgroup.WithContext(ctx)
 	streams := make([]chan line, len(containers))
+	failed := make([]*unreadable, len(containers))
 	for i, container := range containers {
 		streams[i] = make(chan line, 64)
-		group.Go(func() error {
-			defer close(streams[i])
+		read := func() error {
 			spec := engine.LogSpec{Tail: c.options.Tail, Since: c.options.Since}
 			if spec.Tail == 0 { // following must still know where the existing lines end
 				spec.Tail = 1
@@ -30,10 +32,30 @@ func (c *copier) history(ctx context.Context, containers []engine.Container) err
 					return ctx.Err()
 				}
 			})
+		}
+		group.Go(func() error {
+			defer close(streams[i])
+			if err := read(); !errors.As(err, &failed[i]) {
+				return err
+			}
+			return nil
 		})
 	}
 	group.Go(func() error { return c.merge(containers, streams) })
-	return group.Wait()
+	if err := group.Wait(); err != nil {
+		return err
+	}
+
+	failed = slices.DeleteFunc(failed, func(u *unreadable) bool { return u == nil })
+	for _, u := range failed {
+		if len(failed) == len(containers) {
+			return u
+		}
+		if err := c.warn(u); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // merge prints the earliest of the streams' next lines until all streams have ended.

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"sync"
 	"time"
 
@@ -40,12 +41,13 @@ type Options struct {
 
 // Copy reads the logs of a project's containers. It calls open once per container, before the container's first line,
 // and never concurrently. Each Write to the returned writer is one complete line. Copy returns nil if the context ends
-// while it follows.
+// while it follows. A log that cannot be read gets one line that says so, unless none can be read.
 func Copy(ctx context.Context, e Engine, project string, options Options, open func(engine.Container) io.Writer) error {
 	if options.Select == nil {
 		options.Select = func(engine.Container) bool { return true }
 	}
-	c := &copier{engine: e, project: project, options: options, open: open, seen: map[string]time.Time{}}
+	c := &copier{engine: e, project: project, options: options, open: open, seen: map[string]time.Time{},
+		warned: map[string]bool{}}
 	var events <-chan engine.Event
 	var failed <-chan error
 	following, stop := context.WithCancel(ctx)
@@ -90,6 +92,7 @@ type copier struct {
 	mu      sync.Mutex
 	writers map[string]io.Writer // by container ID
 	seen    map[string]time.Time // the time of the last line that was printed or skipped, by container ID
+	warned  map[string]bool      // the containers whose log is unreadable, by ID
 }
 
 func (c *copier) openAll(containers []engine.Container) {
@@ -138,19 +141,46 @@ func (c *copier) read(ctx context.Context, container engine.Container, spec engi
 	spec.Timestamps = true
 	// Standard output and standard error each have their own unfinished line.
 	var one sync.Mutex
+	var refused error
 	emit := func(l line) error {
 		one.Lock()
 		defer one.Unlock()
-		return to(l)
+		if refused == nil {
+			refused = to(l)
+		}
+		return refused
 	}
 	stdout, stderr := &splitter{emit: emit}, &splitter{emit: emit}
 	err := c.engine.Logs(ctx, container.ID, spec, stdout, stderr)
 	err = errors.Join(err, stdout.flush(), stderr.flush())
-	if errors.Is(err, engine.ErrNotFound) {
-		return nil // removed in the meantime
+	if err == nil || errors.Is(err, engine.ErrNotFound) { // or removed in the meantime
+		return nil
 	}
-	if err != nil {
-		return fmt.Errorf("log of %s: %w", container.Name, err)
+
+	named := fmt.Errorf("log of %s: %w", container.Name, err)
+	if refused != nil || ctx.Err() != nil || errors.Is(err, engine.ErrUnreachable) {
+		return named
 	}
-	return nil
+	return &unreadable{named, container, err}
+}
+
+// unreadable is an error that concerns only the log of one container.
+type unreadable struct {
+	error
+
+	container engine.Container
+	cause     error
+}
+
+func (u *unreadable) Unwrap() error { return u.error }
+
+// warn says once, in place of a container's log, that it cannot be read.
+func (c *copier) warn(u *unreadable) error {
+	if c.warned[u.container.ID] {
+		return nil
+	}
+
+	c.warned[u.container.ID] = true
+	reason := strings.Join(strings.Fields(u.cause.Error()), " ")
+	return c.write(u.container, line{text: []byte("warning: ddsctl cannot read this log: " + reason)})
 }

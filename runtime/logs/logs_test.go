@@ -3,11 +3,13 @@ package logs_test
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -215,3 +217,33 @@ func TestABrokenPipeEndsReading(t *testing.T) {
 type broken struct{}
 
 func (broken) Write([]byte) (int, error) { return 0, io.ErrClosedPipe }
+
+// withoutDriver is an engine that cannot read the log of the container b.
+type withoutDriver struct{ *world }
+
+func (w withoutDriver) Logs(ctx context.Context, id string, spec engine.LogSpec, stdout, stderr io.Writer) error {
+	if id == "b" {
+		return errors.New("configured logging driver does not support reading")
+	}
+	return w.world.Logs(ctx, id, spec, stdout, stderr)
+}
+
+func TestAnUnreadableLogOnlyAffectsItsContainer(t *testing.T) {
+	const want = "a: one\nb: warning: ddsctl cannot read this log: configured logging driver does not support reading\n"
+	for _, follow := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			w := newWorld("a", "b")
+			w.say("a", 1, "one\n")
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+			defer cancel()
+
+			var p paper
+			require.NoError(t, logs.Copy(ctx, withoutDriver{w}, "lab", logs.Options{Tail: -1, Follow: follow}, p.open))
+			require.Equal(t, want, p.text.String())
+			require.Equal(t, follow, ctx.Err() != nil, "it follows until the end")
+		})
+	}
+
+	err := logs.Copy(t.Context(), withoutDriver{newWorld("b")}, "lab", logs.Options{Tail: -1}, (&paper{}).open)
+	require.ErrorContains(t, err, "log of b: configured logging driver")
+}
