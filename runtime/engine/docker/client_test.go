@@ -156,7 +156,7 @@ func TestATakenPortIsRecognizedInTheWordsOfWindows(t *testing.T) {
 		err := (&Client{}).wrap(errors.New(start+cause), "start container %s", "c")
 		require.ErrorIs(t, err, engine.ErrPortTaken)
 		require.Equal(t, "8080", takenPort(start+cause))
-		require.Contains(t, hint.Of(err), "--free-ports")
+		require.Contains(t, hint.Of(err), listenersCommand(runtime.GOOS, "8080"))
 	}
 	for goos, program := range map[string]string{"windows": "netstat ", "darwin": "lsof ", "linux": "ss "} {
 		require.Regexp(t, "^"+program+".*:8080", listenersCommand(goos, "8080"))
