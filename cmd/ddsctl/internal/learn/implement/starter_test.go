@@ -76,8 +76,8 @@ func TestEveryStarterInJavaCompiles(t *testing.T) {
 	}
 	sources := filepath.Join(dir, "sources")
 	require.NoError(t, workbench.Create(sources, list))
-	const noStatistics = "-J-XX:-UsePerfData" // they would leave a folder in /tmp
-	runTool(t, "javac", "-J-XX:TieredStopAtLevel=1", noStatistics, "-Werror", "-d", dir, "@"+sources)
+	t.Setenv("JAVA_TOOL_OPTIONS", "-XX:-UsePerfData") // its statistics would leave a folder in /tmp
+	runTool(t, "javac", "-J-XX:TieredStopAtLevel=1", "-Werror", "-d", dir, "@"+sources)
 }
 
 func TestEveryStarterInJavaScriptIsValidAndFindsItsFiles(t *testing.T) {
