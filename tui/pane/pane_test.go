@@ -68,7 +68,8 @@ func TestTrafficIsComparedWithTheTimeBeforeTheFault(t *testing.T) {
 	lab.Kill("redis-3")
 	d.Snapshot = lab.Next()
 	d.History.Add(d.Snapshot)
-	require.Regexp(t, `\ds before fault (49|50)[0-9]/s +0 % errors`, frame(), "the time of the first fault does not count")
+	require.Regexp(t, `\ds before fault (49|50)[0-9]/s +0 % errors`, frame(),
+		"the time of the first fault does not count")
 }
 
 func TestANodeShowsItsComponentsFigures(t *testing.T) {
