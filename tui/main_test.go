@@ -1,0 +1,12 @@
+package tui
+
+import (
+	"os"
+	"testing"
+	"time"
+)
+
+func TestMain(m *testing.M) {
+	time.Local = time.UTC // a live lab shows its events in local time
+	os.Exit(m.Run())
+}
