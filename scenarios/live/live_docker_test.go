@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -122,6 +123,11 @@ func down(t *testing.T, client *docker.Client, name string) {
 	state, err := client.State(ctx, name)
 	require.NoError(t, err)
 	require.True(t, state.Empty(), state)
+
+	if os.Geteuid() != 0 {
+		t.Log("the kernel's rules were not checked, because only root may read them")
+		return
+	}
 	for _, table := range tables(t) {
 		require.NotContains(t, table, name, "rules are left in the kernel")
 	}
@@ -333,6 +339,7 @@ func (s stage) detail(t *testing.T, node string) engine.Detail {
 }
 
 func TestDownDuringFaultsLeavesNothing(t *testing.T) {
+	ostest.NeedsRoot(t, "read the kernel's rules")
 	s := up(t, pair)
 	for _, spec := range []fault.Spec{
 		{Kind: "delay", Targets: []string{"app<->redis-1"}, Params: fault.Params{"delay": "100ms"}},
