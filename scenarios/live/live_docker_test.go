@@ -32,12 +32,21 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/live"
 )
 
+// builtDir is the folder in which built puts the binary, or "" if it was not needed.
+var builtDir string
+
+func TestMain(m *testing.M) {
+	m.Run()
+	_ = os.RemoveAll(builtDir)
+}
+
 // built returns the ddsctl binary for the helpers. It is built only once.
 var built = sync.OnceValues(func() (string, error) {
 	dir, err := os.MkdirTemp("", "ddsctl-live-*")
 	if err != nil {
 		return "", err
 	}
+	builtDir = dir
 	return programtest.Build(context.Background(), dir)
 })
 

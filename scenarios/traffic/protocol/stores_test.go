@@ -354,6 +354,7 @@ func TestPostgresItself(t *testing.T) {
 	said, err := exec.CommandContext(t.Context(), initial[0], initial[1:]...).CombinedOutput()
 	require.NoError(t, err, "%s", said)
 	server := as("postgres", "-D", data, "-h", "$HOST", "-p", "$PORT", "-k", dir, "-F", "-c", "ssl=on", "-c", "ssl_cert_file="+certificate, "-c", "ssl_key_file="+key)
+	server = append(server, "-c", "dynamic_shared_memory_type=mmap") // a killed server would leave files in /dev/shm
 	address := local(t, server[0], server[1:]...)
 
 	url := "postgres://shop:it%27s%20secret@" + address
