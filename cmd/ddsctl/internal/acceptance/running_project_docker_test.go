@@ -237,6 +237,10 @@ func TestTheProjectOfAnotherFolderIsRefused(t *testing.T) {
 	require.Equal(t, nodes, u.nodeIDs())
 	u.run(strings.Fields(advice[1][1])...)
 	require.Len(t, u.nodeIDs("cache"), 1)
+
+	_, words = u.run("lab", "down", u.name)
+	require.Contains(t, words, "volume "+u.name+"_data stays: it was created for another folder")
+	dockerOutput(t, "volume", "rm", u.name+"_data")
 }
 
 func TestALeftoverVolumeDoesNotKeepAProjectFromBeingAttached(t *testing.T) {
