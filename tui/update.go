@@ -50,7 +50,7 @@ func (m *Model) update(msg tea.Msg) tea.Cmd {
 	return nil
 }
 
-// adapt processes what the terminal says about itself.
+// adapt processes the terminal's reports about itself.
 func (m *Model) adapt(msg tea.Msg) {
 	s := m.screen
 	switch msg := msg.(type) {

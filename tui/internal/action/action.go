@@ -36,7 +36,7 @@ type Change interface {
 	Undo(s telemetry.Snapshot, l act.Lab) Change
 }
 
-// State is what a Snapshot says about a change.
+// State is the state of a change, as read from a Snapshot.
 type State int
 
 // The states of a change.

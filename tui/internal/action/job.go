@@ -21,7 +21,7 @@ type Job struct {
 	Project string
 	// Entry is the entry of the try list that the job turns on or off, if there is one.
 	Entry format.Try
-	// Output says where the user sees what the job prints.
+	// Output is the place where the job's output is shown.
 	Output Placement
 	// OnStart and OnEnd are called on the dashboard's goroutine. Both can be nil.
 	OnStart func()

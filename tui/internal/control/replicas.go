@@ -44,7 +44,7 @@ type addedReplica struct {
 	since   time.Time
 }
 
-// explainIdleReplica says so if the other replicas get requests, and the new one has had none.
+// explainIdleReplica adds a note if the other replicas get requests, and the new one has had none.
 func (a *Actions) explainIdleReplica() {
 	added := a.added
 	if added.service == "" || a.feed.Snapshot.Time.Sub(added.since) < discoveryTime {

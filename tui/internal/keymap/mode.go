@@ -22,7 +22,7 @@ const (
 	Lab
 )
 
-// Mode says why each need is not met at the moment. A need that is met has no entry, or "".
+// Mode holds the reason for each need that is not met. A need that is met has no entry, or "".
 type Mode map[Need]string
 
 // Refusal returns why a key with some needs does not apply, or "" if it does.
