@@ -16,6 +16,10 @@ type LessonStep struct {
 	Show string `json:"show,omitempty" yaml:"show,omitempty"`
 	// Exercise is the ID of the exercise that the step asks.
 	Exercise string `json:"exercise,omitempty" yaml:"exercise,omitempty"`
+	// AnsweredBy names what answers a question with choices: the heading of a later show step, the ID of a later task
+	// or numeric question, or the name of an experiment. The verdict waits until that has run. Default: none, which
+	// gives the verdict at once.
+	AnsweredBy string `json:"answered_by,omitempty" yaml:"answered_by,omitempty"`
 	// View is the name of the view in which the step can be seen. If there is no room for both, it replaces the
 	// topology.
 	View string `json:"view,omitempty" yaml:"view,omitempty"`
@@ -69,6 +73,7 @@ func (c *check) lesson(l *Lab) {
 		return
 	}
 	c.moments(l)
+	c.answeredBy(l)
 	asked, shown := map[string]bool{}, map[string]bool{}
 	for i, s := range l.Lesson {
 		at := fmt.Sprintf("lesson[%d]", i)

@@ -137,6 +137,7 @@ lesson:
       mark: app
       text: etcd got the new color while the sidecar was dead. The application has it only now that the sidecar is back.
   - exercise: app-dies
+    answered_by: The application dies
   - show: The application dies
     view: colors
     nodes: [app, config-manager]

@@ -143,6 +143,7 @@ lesson:
       mark: site
       text: The site has followed the main branch, and no visitor gets an error.
   - exercise: bad-commit
+    answered_by: A rollback
   - show: A rollback
     code: Deploy, test and roll back
     view: releases

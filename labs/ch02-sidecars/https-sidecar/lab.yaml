@@ -146,6 +146,7 @@ lesson:
       - {text: plain HTTP requests from nginx to the service, expect: "rate{from=nginx,to=legacy} > 90/s", and: "rate{from=nginx,to=legacy} < 120/s"}
       - {text: HTTPS requests that fail, expect: "errors < 1%"}
   - exercise: the-other-door
+    answered_by: The only way in
   - show: The only way in
     nodes: [certs, nginx, legacy]
     needs: *valid

@@ -146,6 +146,7 @@ lesson:
       - {text: visitor requests that take more than 30 ms, expect: "slower{workload=visitors,than=30ms} > 18%"}
       - {text: jobs that take more than 30 ms, expect: "slower{workload=jobs,than=30ms} < 30%"}
   - exercise: apart
+    answered_by: A namespace of its own
   - show: A namespace of its own
     code: Joining a PID namespace
     view: processes

@@ -144,6 +144,7 @@ lesson:
       main: true
       text: The application got errors until the broker gave up on mysql-1. Now it works again, on mysql-2.
   - exercise: last-orders
+    answered_by: A replica that is behind
   - show: A replica that is behind
     view: servers
     variant: cloud

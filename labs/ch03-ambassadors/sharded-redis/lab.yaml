@@ -114,6 +114,7 @@ lesson:
       main: true
       text: The requests for the dead shard fail, and no other shard takes them over.
   - exercise: when-it-dies
+    answered_by: A shard dies
   - show: A shard dies
     view: shards
     nodes: [twemproxy, redis-2]
@@ -126,6 +127,7 @@ lesson:
       mark: requests
       text: Only the keys of redis-2 fail. The other two shards keep serving theirs.
   - exercise: keys-that-move
+    answered_by: none
     code: The hash ring in twemproxy
   - show: The price of ejection
     view: shards

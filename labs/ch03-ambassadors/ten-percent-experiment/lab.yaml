@@ -137,6 +137,7 @@ lesson:
       mark: visitors
       text: The ambassador sends a small share of the requests to v2, and the rest to v1.
   - exercise: how-sure
+    answered_by: none
   - show: The margin of error
     view: versions
     claims:

@@ -144,6 +144,7 @@ lesson:
       main: true
       text: Each line of a crash becomes a malformed record, so a few crashes make up a large share of the application's log.
   - exercise: normalizer-dies
+    answered_by: Count the lines
   - show: Count the lines
     view: backlog
     nodes: [normalizer]

@@ -117,6 +117,7 @@ lesson:
       - {text: the adapter reports a healthy database, prints: '"result":"ok"'}
       - {text: shop requests that fail, expect: "errors{workload=shop} < 2%"}
   - exercise: who-notices
+    answered_by: Lock the table
   - show: Lock the table
     code: A deep health check
     view: checks
@@ -152,6 +153,7 @@ lesson:
       mark: adapter
       text: The shop works again, and the adapter reports that.
   - exercise: full-disk
+    answered_by: Fill the disk
   - show: Fill the disk
     view: checks
     needs: [*unlock, *working]

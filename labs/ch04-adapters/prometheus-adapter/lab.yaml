@@ -147,6 +147,7 @@ lesson:
       - {text: the scrape of the adapter succeeds, prints: '(?m)^up\{.*job="redis"\} => 1 '}
       - {text: the scrape without an adapter fails, prints: 'job="without-adapter"\} => 0 '}
   - exercise: who-is-down
+    answered_by: Freeze Redis
   - show: Freeze Redis
     code: An exporter next to Redis
     view: signals

@@ -157,6 +157,7 @@ lesson:
       mark: lookups
       text: The cache answers most lookups by itself, and leaves only a few to the replicas.
   - exercise: emptied
+    answered_by: Empty the cache
   - show: Empty the cache
     quantity: lookup latency (90th percentile)
     baseline: with a warm cache

@@ -163,6 +163,7 @@ lesson:
       mark: batch
       text: The job's bursts fit into its bucket, and the greedy client is still limited.
   - exercise: two-limiters
+    answered_by: Two limiters at work
   - show: Two limiters at work
     view: clients
     variant: two-limiters

@@ -180,6 +180,7 @@ lesson:
       window: 2s
       text: The replica is back with an empty memory, so its users lose their sessions a second time.
   - exercise: one-address
+    answered_by: Choose by address
   - show: Choose by address
     view: school
     variant: by-address

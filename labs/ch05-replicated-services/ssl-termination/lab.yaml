@@ -173,6 +173,7 @@ lesson:
       text: Both servers accept the same tickets, so the returning clients resume their sessions.
       cure: {of: two-doors, figure: full handshakes of returning clients, value: "answered{workload=returning, by=full}", unit: /s}
   - exercise: who-reads
+    answered_by: Behind nginx
   - show: Behind nginx
     nodes: [tls-1, cache]
     claims:

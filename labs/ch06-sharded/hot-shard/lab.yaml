@@ -137,6 +137,7 @@ lesson:
       main: true
       text: Users give up only at shard-c. The other two shards serve all of theirs.
   - exercise: split-or-replicate
+    answered_by: hot-key
   - show: Split the hot shard
     view: load
     nodes: [shard-c]

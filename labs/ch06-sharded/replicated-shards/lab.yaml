@@ -100,6 +100,7 @@ lesson:
         prints: '(?s)(x-shard: shard-a.*){4}|(x-shard: shard-b.*){4}|(x-shard: shard-c.*){4}'
       - {text: requests that fail, expect: "errors{workload=readers} < 1%"}
   - exercise: one-replica-dies
+    answered_by: Kill a replica
   - show: Kill a replica
     quantity: failed requests
     baseline: with both replicas

@@ -129,6 +129,7 @@ lesson:
       main: true
       text: cache-2 cannot be reached, so all of its pages have to come from the slow store.
   - exercise: eject
+    answered_by: Eject a dead shard
   - show: Eject a dead shard
     quantity: cache lookups after the ejection
     view: lookups

@@ -123,6 +123,7 @@ lesson:
       - {text: median latency with four leaves, expect: "p50{workload=readers} < 80ms"}
     window: 2s
   - exercise: slowest
+    answered_by: A slow leaf
   - show: A slow leaf
     code: Scatter and gather
     view: query
@@ -139,6 +140,7 @@ lesson:
       main: true
       text: Only leaf-4 is slow, but a query has to wait for all of its lookups.
   - exercise: dead-leaf
+    answered_by: A dead leaf
   - show: A dead leaf
     view: lookups
     nodes: [root, leaf-2]

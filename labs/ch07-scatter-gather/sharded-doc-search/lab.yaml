@@ -146,6 +146,7 @@ lesson:
       mark: results
       text: No other leaf has the verses of leaf-3, so the results lack them.
   - exercise: stuck
+    answered_by: A frozen leaf
   - show: A frozen leaf
     quantity: what queries return while leaf-2 is frozen
     conclusion: Only the first queries wait for the deadline. Then the root suspends the leaf, and responds at once without its verses.

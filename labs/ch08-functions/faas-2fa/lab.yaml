@@ -148,6 +148,7 @@ lesson:
       mark: lost at random
       text: The gateway loses responses, so the function runs again, and users get duplicate messages.
   - exercise: which-code
+    answered_by: One lost response
   - show: One lost response
     code: A function that is not idempotent
     view: phones
@@ -160,6 +161,7 @@ lesson:
       main: true
       text: One response was lost, so Bob has two messages, and only one of the two codes works.
   - exercise: gateway-down
+    answered_by: none
   - show: The gateway is down
     code: At-least-once delivery
     view: gateway

@@ -163,6 +163,7 @@ lesson:
     window: 2s
   - exercise: currency
   - exercise: rare-is-cold
+    answered_by: Cold and warm
   - show: Cold and warm
     quantity: median latency by client
     view: warmth

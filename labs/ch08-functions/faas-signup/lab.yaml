@@ -148,6 +148,7 @@ lesson:
       main: true
       text: Users who wait for the services see their errors. Those who only send an event see none.
   - exercise: slow-stage
+    answered_by: A slow newsletter
   - show: A slow newsletter
     view: queues
     claims:

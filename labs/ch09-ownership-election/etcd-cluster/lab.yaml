@@ -132,6 +132,7 @@ lesson:
       mark: etcd-3
       text: etcd-3 leads now, and the clients get responses.
   - exercise: minority
+    answered_by: Cut off
   - show: Cut off
     view: clients
     needs:

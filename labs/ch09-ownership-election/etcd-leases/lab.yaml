@@ -139,6 +139,7 @@ lesson:
       mark: vault
       text: The outage is over, and the vault has the same owner as before.
   - exercise: etcd-away
+    answered_by: none
   - show: Without etcd
     view: owners
     needs:

@@ -153,6 +153,7 @@ lesson:
       mark: vault
       text: Nobody used the vault until the dead owner's lock had expired. Only then did another contender get it.
   - exercise: ever-two
+    answered_by: two-owners
   - exercise: two-owners
     view: owners
     moment:
@@ -177,6 +178,7 @@ lesson:
       - {text: the vault accepted a use by the old owner, prints: '(?m)^stale +[1-9]'}
       - {text: contender-1 has noticed that it lost the lock, prints: does not own the lock any more}
   - exercise: look-at-the-clock
+    answered_by: none
     code: Check, then act
   - show: Reject a stale write
     nodes: [admin, etcd]
@@ -195,6 +197,7 @@ lesson:
       text: The old owner wakes up and tries again, but the vault has seen a newer token, and refuses it.
       cure: {of: two-owners, figure: stale uses accepted, value: "stat:vault_stale"}
   - exercise: need-an-election
+    answered_by: none
   - show: A singleton instead
     view: owners
     needs:

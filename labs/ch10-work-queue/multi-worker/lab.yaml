@@ -120,6 +120,7 @@ lesson:
       main: true
       text: When tag fails, the whole item goes back to the queue, so detect does its work again.
   - exercise: which-first
+    answered_by: none
   - show: One stage is down
     view: work
     nodes: [worker, detect, tag]

@@ -125,6 +125,7 @@ lesson:
       text: The worker has twelve slots, and the orders keep only some of them busy.
   - exercise: hundred-percent
   - exercise: after-the-rush
+    answered_by: A rush
   - show: A rush
     view: scaling
     window: 2s

@@ -141,6 +141,7 @@ lesson:
       text: A corrupt video fails several attempts before it is dead-lettered.
   - exercise: hopeless
   - exercise: dead-worker
+    answered_by: Be a worker that dies
   - show: Be a worker that dies
     code: Leasing an item
     view: leases

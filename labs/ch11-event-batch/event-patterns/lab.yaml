@@ -143,6 +143,7 @@ lesson:
     code: Copier, merger and filter
     view: flow
   - exercise: who-waits
+    answered_by: A dead stage
   - show: A dead stage
     quantity: events per second while the splitter is dead
     conclusion: The upstream stages keep working at full speed, and Kafka buffers their output for the splitter.
@@ -158,6 +159,7 @@ lesson:
       main: true
       text: The splitter is dead, and its events pile up in Kafka until it is back.
   - exercise: dead-stage
+    answered_by: none
   - show: The stage comes back
     code: One transaction per batch
     view: backlog

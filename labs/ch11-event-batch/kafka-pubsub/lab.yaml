@@ -148,6 +148,7 @@ lesson:
       - {text: a partition of clicks has one, prints: 'clicks\s+Partition: 5\s+Leader: \d\s+Replicas: \d\s'}
       - {text: partitions that billing-1 reads, expect: "last(stat:consumer_partitions{node=billing-1}) == 3"}
   - exercise: reader-dies
+    answered_by: Kill a consumer
   - show: Kill a consumer
     code: The consumer loop
     view: lag

@@ -177,6 +177,7 @@ lesson:
       - {text: choices from the first consumer, expect: "rate{from=profiles-1,to=accounts} > 5/s"}
       - {text: choices from the second consumer, expect: "rate{from=profiles-2,to=accounts} > 5/s"}
   - exercise: held-up
+    answered_by: Pause a consumer
   - show: Pause a consumer
     view: choices
     nodes: [choices, profiles, accounts]

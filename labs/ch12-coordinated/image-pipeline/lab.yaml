@@ -134,6 +134,7 @@ views:
 
 lesson:
   - exercise: original
+    answered_by: none
   - show: Your own image
     code: The barrier
     view: pictures
@@ -147,6 +148,7 @@ lesson:
     claims:
       - {text: the first images have reached the total, prints: '(?m)^[A-Z]{3} \d+$'}
   - exercise: lane
+    answered_by: Kill a shard
   - show: Kill a shard
     view: pictures
     nodes: [copier, counted-1, counted-2, join]

@@ -145,6 +145,7 @@ lesson:
       main: true
       text: One producer is frozen, and the reports pile up at the barrier, each waiting for only that part.
   - exercise: catch-up
+    answered_by: none
   - show: Wait
     code: The barrier
     view: parts
@@ -170,6 +171,7 @@ lesson:
       mark: discarded parts
       text: The barrier has given up on the late reports, and thrown away the parts that had arrived.
   - exercise: killed-barrier
+    answered_by: none
   - show: Kill the barrier
     view: pile
     needs: [*patient]

@@ -120,6 +120,7 @@ lesson:
       text: With the combiner, the maps write much less than they read.
       cure: {of: combiner, figure: map output, value: "stat:reduce_map_bytes", unit: B}
   - exercise: made-twice
+    answered_by: A worker and the queue die
   - show: A worker and the queue die
     code: The reduction tree
     view: tree

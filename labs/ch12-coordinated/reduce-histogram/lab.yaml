@@ -154,6 +154,7 @@ lesson:
       text: Short verses now have narrow buckets, so the median is known more precisely.
       cure: {of: how-wide, figure: width of the median's bucket, value: "stat:bucket_width{p=50}", unit: characters}
   - exercise: quantiles-of-parts
+    answered_by: none
   - show: The coordinator dies
     view: tree
     needs:

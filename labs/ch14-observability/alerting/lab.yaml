@@ -151,6 +151,7 @@ lesson:
       main: true
       text: Nobody can pay, and the pager stays silent.
   - exercise: no-traffic
+    answered_by: The blocked port
   - show: The blocked port
     view: pager
     nodes: [proxy, pager]

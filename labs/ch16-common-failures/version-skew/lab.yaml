@@ -178,6 +178,7 @@ lesson:
       mark: stored orders
       text: Both replicas have the new version, but most stored orders still have the old name, and the new app fails on them.
   - exercise: back
+    answered_by: After the rollback
   - show: After the rollback
     nodes: [store]
     needs:

@@ -4,6 +4,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/poll"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/slide"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/spoken"
+	"github.com/ddsctl/ddsctl/internal/judge/answered"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -48,7 +49,7 @@ type item struct {
 // diagramItem is the index of the item that every lecture begins with.
 const diagramItem = 0
 
-// itemsOf returns the items of a lesson. As in the lesson, the step after a question with choices demonstrates it.
+// itemsOf returns the items of a lesson. A demonstration that answers a question is part of that question's item.
 func itemsOf(lab *labs.Lab, steps []lesson.Step) ([]*item, error) {
 	solutions, err := lab.ModelSolutions()
 	if err != nil {
@@ -59,7 +60,7 @@ func itemsOf(lab *labs.Lab, steps []lesson.Step) ([]*item, error) {
 	files := editedFiles{lab: lab, texts: map[string]string{}}
 	for _, s := range steps {
 		it := &item{Step: s}
-		switch ex, last := s.Exercise, items[len(items)-1]; {
+		switch ex, asked := s.Exercise, questionShownBy(s, lab, items); {
 		case ex != nil && ex.Predict != nil:
 			it.question = poll.New(*ex)
 			it.known, _ = it.question.Known() // without one, only the lab can answer
@@ -69,8 +70,8 @@ func itemsOf(lab *labs.Lab, steps []lesson.Step) ([]*item, error) {
 		case ex != nil && solutions[ex.ID].Acts():
 			it.change = files.apply(solutions[ex.ID])
 			it.plays(lab, s, ex.ID)
-		case last.isShownBy(s):
-			last.plays(lab, s, s.Title)
+		case asked != nil:
+			asked.plays(lab, s, s.Title)
 			continue
 		case ex == nil && (s.Declared != nil || len(s.Commands) > 0):
 			it.plays(lab, s, s.Title)
@@ -107,8 +108,20 @@ func (it *item) cured(items []*item) *item {
 	return nil
 }
 
-func (it *item) isShownBy(s lesson.Step) bool {
-	return it.question != nil && it.demo == nil && s.Declared != nil && s.Declared.Show != ""
+// questionShownBy returns the item of the question that names a demonstration as its answer, or nil.
+func questionShownBy(s lesson.Step, lab *labs.Lab, items []*item) *item {
+	if s.Declared == nil {
+		return nil
+	}
+	for _, it := range items {
+		if !it.isQuestion() {
+			continue
+		}
+		if by := answered.By(lab.Format, it.Exercise.ID); by.Kind == answered.Show && by.Name == s.Declared.Show {
+			return it
+		}
+	}
+	return nil
 }
 
 func (it *item) isQuestion() bool { return it.question != nil }
