@@ -79,3 +79,36 @@ keep-one-warm:
 
     With `keep: 1`, even the first request is warm, but a second one at the same time is not. With a longer `idle`, the process stops
     after a long pause, and the first request after the pause has to wait. Which setting is better depends on the gaps between requests.
+
+data-in-memory:
+  solution: {number: 1100}
+  wrong_numbers: [1, 100]
+  misconceptions:
+    low: A service loads its data once. Is the process that has loaded the index still there when the next request arrives?
+    high: A request waits for its own process only. The host does not wait for the idle timeout before it responds.
+  explanation: |
+    A little more than a second: the start of the process, and then the index. Data in memory pays off only if many requests share it, and a
+    function cannot count on its process. `keep` would hide the delay until a second request arrives at the same time. A search index or a large
+    model belongs in a service, which gets no requests until it is ready.
+
+background-work:
+  answer: c
+  misconceptions:
+    a: The host knows nothing about threads. For it, a process is idle from the moment of its response.
+    b: A thread belongs to the process, not to the call. It goes on for as long as the process lives.
+    d: The host has received a successful response. How would it know that anything is left to do?
+  explanation: |
+    The thread survives only if other requests keep its process alive. So the code passes a load test, and loses work on a quiet night, without any
+    error. AWS Lambda even freezes a process between two requests. Finish the work before you respond, or put it into a queue. Work that takes
+    longer than a function's timeout needs a worker that keeps running.
+
+sustained-load:
+  answer: a
+  misconceptions:
+    b: At that rate, a process is busy all the time, and the function costs 4 cents per hour. When does it cost only 1?
+    c: That keeps four processes busy, for 16 cents per hour. A higher price per busy hour favours the server sooner, not later.
+    d: It pays nothing while it is idle, but four times as much while it is busy. What if it is busy most of the time?
+  explanation: |
+    At 0.5 requests per second, a process is busy for a quarter of the time, and both cost 1 cent per hour. At the 8 requests per second that you have
+    measured, four processes are busy: 16 cents as functions, and 6 cents on six servers, which leaves room for bursts. Functions are cheap for rare
+    or bursty work. Under sustained load, you pay extra for a scale to zero that never happens.

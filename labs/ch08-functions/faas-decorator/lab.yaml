@@ -117,6 +117,12 @@ variants:
   warm:
     about: keeps a process of the rarely used function running, even without requests
     files: {functions.yaml: functions-warm.yaml}
+  in-memory:
+    about: the rarely used function loads an index when its process starts
+    files: {cancel.py: cancel_memory.py}
+  background:
+    about: the rarely used function responds at once, and finishes its work in a thread
+    files: {cancel.py: cancel_background.py}
 
 views:
   - name: processes
@@ -205,6 +211,20 @@ lesson:
       mark: rare
       text: A process waits for the rare requests, so none of them needs a cold start.
       cure: {of: Cold and warm, figure: cold starts, value: "answered{workload=rare, by=cold}", unit: /s}
+  - exercise: data-in-memory
+    quantity: median latency of cancel
+    conclusion: Every process loads the index again, and then serves a single request.
+    view: warmth
+  - exercise: background-work
+  - show: Work in the background
+    variant: background
+    needs:
+      - traffic: {workload: rare, rate: 0}
+    claims:
+      - {text: the busy process has returned the items, prints: 'order busy'}
+      - text: those of the quiet order were never returned
+        command: {node: stock, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/returns?order=quiet"], match: '^\[\]'}
+  - exercise: sustained-load
 
 answers: answers.yaml
 exercises:
@@ -382,3 +402,61 @@ exercises:
       - text: Which function does `rare` call, and how much time passes between two of its requests?
       - text: "Give `cancel` either `keep: 1` or an `idle` of more than two seconds. Leave the other functions unchanged."
         cost: 2
+
+  - id: data-in-memory
+    title: Data in memory
+    points: 2
+    variant: in-memory
+    text: |
+      Not all code suits a function. `cancel` now looks each order up in an index. It loads the index into memory at the top of its file, which
+      takes one second. A lookup takes less than a millisecond. As at first, the host stops an idle `cancel` process after half a second.
+
+      A request arrives every three seconds. What is their median latency, in milliseconds?
+    predict:
+      number:
+        unit: ms
+        min: 0
+        max: 10000
+        measure:
+          steps:
+            - traffic: {workload: rare, rate: 0.33}
+          settle: 1s
+          window: 10s
+          value: p50{workload=rare}
+          scale: 1000
+        tolerance: {absolute: 400}
+    hints:
+      - text: The index is in the memory of a process. How long does that process live?
+      - text: Each request starts a new process, which runs the file from its first line.
+        cost: 1
+
+  - id: background-work
+    title: Work after the response
+    text: |
+      Another version of `cancel` responds at once, and starts a thread that returns the order's items to the stock. That takes three seconds.
+      The host stops a process half a second after its last response, and kills it if it has not exited a second later. Which items get back
+      to the stock?
+    predict:
+      choices:
+        - {key: a, text: "all: a process is not idle while one of its threads works"}
+        - {key: b, text: "none: the thread ends when the function returns"}
+        - {key: c, text: "only those of orders after which the process gets more requests"}
+        - {key: d, text: "all, because the host repeats work that was interrupted"}
+    hints:
+      - text: The host sees only requests and responses. What makes it keep a process?
+
+  - id: sustained-load
+    title: When a server is cheaper
+    text: |
+      A provider charges 4 cents for each hour in which a function's process is busy. A server that can run one such process costs 1 cent per
+      hour, busy or not. `price` needs half a second per request. Above which steady request rate is the server cheaper?
+    predict:
+      choices:
+        - {key: a, text: "one request every two seconds"}
+        - {key: b, text: "two requests per second"}
+        - {key: c, text: "eight requests per second"}
+        - {key: d, text: "none: a function never pays for idle time"}
+    hints:
+      - text: For what fraction of an hour can a process be busy for 1 cent?
+      - text: "Little's law: the number of busy processes is the rate times half a second."
+        cost: 1

@@ -27,6 +27,7 @@ var additions = []struct {
 	{2, []string{"sharded-memcache"}, []string{"eject"}},
 	{2, []string{"event-patterns"}, []string{"who-waits"}},
 	{2, []string{"queue-autoscaling"}, []string{"after-the-rush"}},
+	{3, []string{"faas-decorator"}, []string{"data-in-memory", "background-work", "sustained-load"}},
 	{3, []string{"sharding-proxy"}, []string{"key-too-specific"}},
 	{3, []string{"etcd-locks"}, []string{"need-an-election"}},
 }
