@@ -2,6 +2,7 @@ version: 1
 title: The scaler catches up after a rush
 summary: Orders arrive once per second, then five times as often, then three times, and then once per second again. The backlog grows until there are enough slots. The number of slots follows the load without swinging, and the measurements agree with Little's law.
 lab: queue-autoscaling
+variant: little
 phases:
   - {name: begin, for: 6s}
   - {name: one, for: 12s}

@@ -40,15 +40,15 @@ nervous:
   solution:
     commands: [ddsctl lab up queue-autoscaling --variant nervous]
   wrong:
-    - about: more orders for the normal scaler
+    - about: more orders for a fixed number of slots
       commands: [ddsctl traffic set queue-autoscaling --rate 5]
       fails: changes direction
   explanation: |
     The number of items that wait right now says little about how many will arrive. If three are waiting, the scaler provides three slots.
     A second later none are waiting, so it provides one slot, and another second later three are waiting again.
 
-    The normal `scaler.yaml` contains two remedies. First, look at numbers that change slowly: the arrival rate and the processing time,
-    averaged over several seconds. Second, add slots at once, but remove them only after a cooldown (`cool`), because too many slots cost a
+    The variant `little` has two remedies. First, it looks at numbers that change slowly: the arrival rate and the processing time,
+    averaged over several seconds. Second, it adds slots at once, but removes them only after a cooldown, because too many slots cost a
     little, and too few make everyone wait.
 
     If a slot is a container that takes ten seconds to start, the flapping gets worse: the scaler decides about the future with
@@ -56,18 +56,33 @@ nervous:
 
 zero:
   solution:
-    edits: [{file: scaler.yaml, old: "least: 1", new: "least: 0"}]
+    edits:
+      - {file: scaler.py, old: "from collections", new: "import math\nfrom collections"}
+      - file: scaler.py
+        old: return 2
+        new: |-
+          seconds = load.processing_seconds or 1  # a guess, until it is measured
+              busy = load.arrivals_per_second * seconds  # Little's law
+              keep_up = busy / 0.8  # the target utilisation
+              catch_up = load.waiting * seconds / 10  # clears the backlog in 10 s
+              return math.ceil(keep_up + catch_up)
   wrong:
-    - about: the scaler sleeps, and the last slot is removed by hand
-      edits: [{file: scaler.yaml, new: "every: 1h\n"}]
-      commands: ["curl -s -X PUT 'http://127.0.0.1:21022/slots?n=0'"]
-      fails: there are no slots
-    - about: a loop keeps removing the slot that the scaler provides
-      commands: ["timeout 35 sh -c 'while curl -s -X PUT http://127.0.0.1:21022/slots?n=0; do sleep 0.2; done' > /dev/null 2>&1 &"]
-      fails: there are no slots
-      undo: [sleep 5]
+    - about: all slots whenever there is work
+      edits: [{file: scaler.py, old: "return 2", new: "return 12 if load.arrivals_per_second or load.waiting else 0"}]
+      fails: steady load
+    - about: the rule assumes that every order takes a second
+      edits: [{file: scaler.py, old: "return 2", new: "return int(load.arrivals_per_second / 0.8 + load.waiting / 10 + 0.99)"}]
+      fails: steady load
+    - about: the rule ignores the backlog
+      edits: [{file: scaler.py, old: "return 2", new: "return int(load.arrivals_per_second * (load.processing_seconds or 1) / 0.8 + 0.99)"}]
+      fails: backlog is cleared
+    - about: one slot always stays
+      edits: [{file: scaler.py, old: "return 2", new: "return int((load.arrivals_per_second / 0.8 + load.waiting / 10) * load.processing_seconds) + 1"}]
+      fails: go to zero
   explanation: |
-    With `least: 0`, the rule returns 0 if nothing arrives and nothing waits. The first order then waits until the scaler looks again.
-    Here that takes a second; if the workers are machines, it takes minutes.
+    By Little's law, λ·S orders are in progress on average, so that many slots are busy. Dividing by 0.8 leaves room for random arrivals.
+    The backlog is extra work, which the rule spreads over a few seconds.
 
-    Serverless functions make the same trade-off: they cost nothing while nobody uses them, and the first user waits for a cold start.
+    If nothing arrives and nothing waits, the result is 0. But without a slot, no order finishes, and S is never measured again. So the rule
+    needs a guess for S, or one slot for the first order. That order waits until the scaler looks again. Here that takes a second; if the
+    workers are machines, it takes minutes. Serverless functions make the same trade-off, and call it a cold start.

@@ -1,4 +1,4 @@
-# A queue with an automatically scaled number of workers. The scaler looks at how fast work arrives and how long it takes. Start it with
+# A queue, a worker, and a scaler that sets how many items the worker processes at the same time. Start it with
 # `ddsctl lab up queue-autoscaling`, or with `docker compose up` after `ddsctl image build` has built the images.
 name: queue-autoscaling
 
@@ -61,15 +61,21 @@ services:
 
   scaler:
     <<: *hardened
-    image: ddsctl/node
-    command: [node, workqueue, scaler]
-    configs: [{source: scaler, target: /etc/scaler/scaler.yaml}]
+    image: ddsctl/python
+    init: true
+    command: [python3, /app/scaler.py]
+    configs:
+      - {source: scaler, target: /app/scaler.py}
+      - {source: scaling, target: /app/scaling.py}
+      - {source: checks, target: /app/checks.py}
     ports: ["127.0.0.1:21023:8080"]
 
 configs:
   cameras: {file: ./cameras.sh}
   watch: {file: ./watch.sh}
-  scaler: {file: ./scaler.yaml}
+  scaler: {file: ./scaler.py}
+  scaling: {file: ./scaling.py}
+  checks: {file: ./checks.py}
 
 volumes:
   program: {}

@@ -4,11 +4,11 @@ changes:
   - node: scaler
     text: Keep the slots busier
     edits:
-      - {file: scaler.yaml, old: "target: 0.7", new: "target: 0.8"}
+      - {file: scaler.py, old: "busy / 0.7", new: "busy / 0.8"}
   - node: scaler
     text: Remove idle slots sooner
     edits:
-      - {file: scaler.yaml, old: "cool: 30s", new: "cool: 10s"}
+      - {file: scaler.py, old: "COOLDOWN = 30", new: "COOLDOWN = 10"}
   - node: worker
     text: Choose among more frames
     edits:
@@ -22,6 +22,7 @@ proofs:
 cases:
   - seed: 85
     level: medium
+    variant: little
     prepare:
       - traffic: {workload: orders, rate: 3}
     change:

@@ -4,7 +4,7 @@ chapter: 10
 pattern: dynamic scaling of workers
 section: Dynamic Scaling of the Workers
 terms: [autoscaling, Little's law, arrival rate, utilisation, backlog, cooldown, flapping, scale to zero]
-summary: An autoscaler matches a queue's workers to the rate of incoming work. You send a burst, watch the backlog drain, make the scaler flap, and check the measurements against Little's law.
+summary: An autoscaler matches a queue's workers to the rate of incoming work. You send a burst, watch the backlog drain, write the scaling rule from Little's law, and see a scaler flap.
 
 services:
   program: {kind: install, role: init}
@@ -62,8 +62,9 @@ experiments:
     figure: orders waiting
     value: last(stat:workqueue_waiting{node=queue})
     designs:
-      - {label: always two slots, variant: fixed}
+      - label: always two slots
       - label: scale by Little's law
+        variant: little
         should: help
         why: The slots follow the arrival rate times the processing time.
 
@@ -80,12 +81,12 @@ try:
     about: the number of slots stays fixed, whatever the load
 
 variants:
-  fixed:
-    about: two slots, whatever the load
-    files: {scaler.yaml: scaler_fixed.yaml}
+  little:
+    about: the slots follow the arrival rate, the processing time and the backlog
+    files: {scaler.py: scaler_little.py}
   nervous:
     about: one slot for each item that is waiting at the moment
-    files: {scaler.yaml: scaler_nervous.yaml}
+    files: {scaler.py: scaler_nervous.py}
 
 views:
   - name: slots
@@ -116,17 +117,22 @@ lesson:
       - {text: seconds that an order takes, expect: "last(stat:workqueue_processing_seconds{node=queue}) > 0.6", and: "last(stat:workqueue_processing_seconds{node=queue}) < 2"}
       - {text: slots that the scaler provides, expect: "last(stat:scaler_slots{node=scaler}) <= 4"}
   - exercise: utilisation
-    quantity: slot utilization
+    quantity: slot utilisation
     view: slots
     moment:
       when: ["stat:worker_slots == 12", "stat:worker_busy > 2", "stat:worker_busy < 9"]
       window: 8s
       mark: orders in progress
       text: The worker has twelve slots, and the orders keep only some of them busy.
+  - show: Little's law
+    view: slots
+    claims:
+      - {text: "L divided by λ·W", expect: "last(stat:workqueue_little_ratio{node=queue}) > 0.75", and: "last(stat:workqueue_little_ratio{node=queue}) < 1.25"}
   - exercise: hundred-percent
   - exercise: after-the-rush
     answered_by: A rush
   - show: A rush
+    variant: little
     view: scaling
     window: 2s
     claims:
@@ -196,7 +202,7 @@ exercises:
   - id: after-the-rush
     title: When does capacity peak?
     text: |
-      For ten seconds, five orders arrive per second instead of one. Then the burst is over. The scaler decides once per second, from
+      For ten seconds, five orders arrive per second instead of one. Then the burst is over. An autoscaler decides once per second, from
       averages over ten seconds, and is slow to remove slots. When does the worker have the most slots?
     predict:
       choices:
@@ -218,6 +224,10 @@ exercises:
       checks:
         - text: within 12 seconds, the scaler changes direction at least three times
           steps:
+            # An old backlog would keep any scaler at its limit.
+            - traffic: {workload: orders, rate: 0}
+            - until: stat:workqueue_waiting{node=queue} < 4
+              within: 2m
             - traffic: {workload: orders, rate: 3}
             - wait: 1s
           expect: increase(stat:scaler_turns{node=scaler}) >= 3
@@ -228,21 +238,29 @@ exercises:
         cost: 1
 
   - id: zero
-    title: Scale to zero
+    title: Write the scaling rule
     points: 3
     needs: [utilisation]
     text: |
-      At night, nobody orders anything, and one slot is idle. To *scale to zero* is to remove that last slot too. Make a copy of the lab
-      (`ddsctl lab init queue-autoscaling ./my-queue-autoscaling`) and change `scaler.yaml` so that there are no slots while there is no
-      work. Start the copy with `ddsctl lab up ./my-queue-autoscaling`. The first order in the morning must still be processed.
+      Make a copy of the lab (`ddsctl lab init queue-autoscaling ./my-queue-autoscaling`). In `scaler.py`, the function `slots_needed` always
+      returns 2. Write a rule that works for any arrival rate and any processing time:
 
-      The check stops the orders, and waits up to half a minute for the scaler.
+      - Under a steady load, the slots are busy about 80 % of the time.
+      - A backlog of 100 one-second orders is gone within a minute, even if no more arrive.
+      - Half a minute after the last order, there are no slots. This is called *scale to zero*. The next order still gets a slot at once.
+
+      Then apply the change (`ddsctl lab apply ./my-queue-autoscaling`). The check runs your program on a simulated queue, and then in the lab.
     edit:
-      files: [scaler.yaml]
-      settings: [least, most, rule, target, drain, cool]
+      files: [scaler.py]
       all: true
       checks:
-        - text: without orders, there are no slots
+        - text: under a steady load, there are enough slots, and few to spare
+          command: {node: scaler, run: [python3, /app/checks.py, steady], timeout: 30s}
+        - text: a backlog is cleared
+          command: {node: scaler, run: [python3, /app/checks.py, backlog], timeout: 30s}
+        - text: the slots go to zero, and come back
+          command: {node: scaler, run: [python3, /app/checks.py, night], timeout: 30s}
+        - text: in the lab, there are no slots without orders
           steps:
             - traffic: {workload: orders, rate: 0}
           # The queue's averages need ten seconds to fall, and the scaler waits for ten more. Anyone can set the worker's slots, so
@@ -254,17 +272,27 @@ exercises:
               - -c
               - |
                 none() { /program/ddsctl node fetch --until '"slots":0\b' --timeout "$1" "$2" > /dev/null 2>&1; }
-                none 30s http://scaler:8080/state || { echo the scaler still wants slots; exit 1; }
+                none 40s http://scaler:8080/state || { echo the scaler still wants slots; exit 1; }
                 none 5s http://127.0.0.1:8080/slots || { echo the worker still has slots; exit 1; }
-            timeout: 45s
-        - text: a new order is processed
+            timeout: 55s
+        - text: in the lab, a new order is processed
           steps:
             - traffic: {workload: orders, rate: 0}
             - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, camera-0, "http://source:8080/api/v1/items"]}
-          command: {node: queue, run: [/ddsctl, node, fetch, --timeout, 45s, "http://127.0.0.1:8080/settled?within=40s"], match: '"settled":true,"unaccounted":0,"waiting":0', timeout: 50s}
-        - text: the scaler is still running
-          command: {node: queue, run: [/ddsctl, node, fetch, "http://scaler:8080/state"], match: '"slots":'}
+          command: {node: queue, run: [/ddsctl, node, fetch, --timeout, 25s, "http://127.0.0.1:8080/settled?within=20s"], match: '"settled":true,"unaccounted":0,"waiting":0', timeout: 30s}
+        - text: in the lab, the slots follow a load of three orders per second
+          steps:
+            - traffic: {workload: orders, rate: 3}
+          expect: last(stat:worker_slots{node=worker}) >= 3
+          window: 1s
+          within: 25s
     hints:
-      - text: Which key sets the smallest number of slots?
-      - text: "`least: 0`"
+      - text: Apply Little's law to the slots alone. How many orders are in progress on average, and how many slots does that take at 80 %?
+      - text: >-
+          `arrivals_per_second * processing_seconds` slots are busy. The backlog is `waiting * processing_seconds` seconds of extra work: choose a
+          time in which to do it. And what does your rule return while `processing_seconds` is 0?
+        cost: 1
+      - text: >-
+          With `seconds = load.processing_seconds or 1`, return `math.ceil((load.arrivals_per_second / 0.8 + load.waiting / 10) * seconds)`.
+          That needs `import math`.
         cost: 1
