@@ -19,35 +19,66 @@ afterwards:
     high: A request can only fail once, however often it is tried. Count the users' requests, not the queries.
   explanation: |
     All of them fail. The queue is full of queries whose callers have left, and each query that is too late is retried, so the queue stays
-    full. The failure has become its own cause. It ends when the load falls: send the users away for a while, or restart the database, which
-    forgets its queue.
+    full. This is a *metastable failure*: it has become its own cause. The database is busy, but its *goodput*, the rate of responses that
+    arrive in time, is zero. The failure ends when the load falls, or when a restart empties the queue.
   personal: |
     All {{rate}} of them fail. The queue is full of queries whose callers have left, and each query that is too late is retried, so the
-    queue stays full. The failure has become its own cause. It ends when the load falls: send the users away for a while, or restart the
-    database, which forgets its queue.
+    queue stays full. This is a *metastable failure*: it has become its own cause. The database is busy, but its *goodput*, the rate of
+    responses that arrive in time, is zero. The failure ends when the load falls, or when a restart empties the queue.
 
 budget:
   solution:
     edits:
-      - &gateway {file: gateway.yaml, old: "attempts: 3", new: "attempts: 3, budget: 0.1"}
-      - &shop {file: shop.yaml, old: "attempts: 3", new: "attempts: 3, budget: 0.1"}
-      - {file: stock.yaml, old: "attempts: 3", new: "attempts: 3, budget: 0.1"}
+      - &bucket
+        file: retry.py
+        old: |
+          from tier import CallFailed, Request
+        new: |
+          import threading
+
+          from tier import CallFailed, Request
+
+          BUDGET = 0.1  # the tokens that a request earns; a retry costs one
+          MAX_TOKENS = 10.0
+          tokens = MAX_TOKENS
+          lock = threading.Lock()
+
+
+          def add_tokens(amount: float) -> bool:
+              """Adds or takes tokens, and reports whether there were enough."""
+              global tokens
+              with lock:
+                  if tokens + amount < 0:
+                      return False
+                  tokens = min(tokens + amount, MAX_TOKENS)
+                  return True
+      - &earn
+        file: retry.py
+        old: |2
+              call = request.calls[0]
+        new: |2
+              add_tokens(BUDGET)
+              call = request.calls[0]
+      - &spend
+        file: retry.py
+        old: |2
+                      if attempt == call.attempts:
+        new: |2
+                      if attempt == call.attempts or not add_tokens(-1):
   wrong:
     - about: no retries at all
-      edits:
-        - {file: gateway.yaml, old: "attempts: 3", new: "attempts: 1"}
-        - {file: shop.yaml, old: "attempts: 3", new: "attempts: 1"}
-        - {file: stock.yaml, old: "attempts: 3", new: "attempts: 1"}
-      fails: still repeat
-    - about: stock has a longer timeout instead of a budget
-      edits: [*gateway, *shop, {file: stock.yaml, old: "timeout: 220ms", new: "timeout: 1s"}]
-      fails: a third more
-    - about: stock has a single attempt instead of a budget
-      edits: [*gateway, *shop, {file: stock.yaml, old: "attempts: 3", new: "attempts: 1"}]
-      fails: stock may repeat
+      edits: [{file: retry.py, old: "if attempt == call.attempts:", new: "if True:"}]
+      fails: still hide
+    - about: a budget that saves up without a limit
+      edits: [*bucket, *earn, *spend, {file: retry.py, old: "min(tokens + amount, MAX_TOKENS)", new: "tokens + amount"}]
+      fails: during an outage
+    - about: a budget that never refills
+      edits: [*bucket, *spend]
+      fails: still hide
   explanation: |
     A budget keeps the benefit of retries: a single failure is hidden from the user. When everything fails, it is used up at once, and the
-    load grows by a tenth per service. The database keeps up as soon as it is fast again, and the failure ends with its cause.
+    load grows by a tenth per service. The database keeps up as soon as it is fast again, and the failure ends with its cause. Without the
+    limit on savings, a quiet week would pay for a long storm.
 
 short-queue:
   solution: {number: 0, personal: "{{rate}}"}

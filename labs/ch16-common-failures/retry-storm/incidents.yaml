@@ -39,7 +39,8 @@ cases:
     wrong:
       - about: stock gives up on the database at once, and responds without it
         edits:
-          - {file: stock.yaml, old: "attempts: 3, timeout: 220ms", new: "attempts: 1, timeout: 20ms, optional: true"}
+          - {file: stock.yaml, old: "attempts: 3, timeout: 220ms", new: "attempts: 1, timeout: 20ms"}
+          - {file: retry.py, old: "raise  # our own caller gets an error", new: "return  # without a response"}
   - seed: 76
     level: easy
     variant: budget

@@ -6,7 +6,7 @@ edition: 2
 pattern: retry storm
 section: The Thundering Herd
 terms: [retry, retry storm, retry amplification, metastable failure, goodput, retry budget, load shedding]
-summary: Three services in a chain each retry failed calls to the next one. The database at the end is slow for a few seconds. You measure its load during and after the fault, and protect it with a retry budget.
+summary: Three services in a chain each retry failed calls to the next one. The database at the end is slow for a few seconds. You measure its load during and after the fault, and write a retry budget that protects it.
 
 services:
   gateway: &tier
@@ -77,7 +77,7 @@ try:
 variants:
   budget:
     about: each service retries at most a tenth of its calls
-    files: {gateway.yaml: gateway-budget.yaml, shop.yaml: shop-budget.yaml, stock.yaml: stock-budget.yaml}
+    files: {retry.py: retry_budget.py}
   shedding:
     about: the database rejects queries that would wait for too long
     files: {database.yaml: database-shedding.yaml}
@@ -265,32 +265,78 @@ exercises:
     points: 4
     needs: [afterwards]
     text: |
-      A *retry budget* limits retries to a fraction of all calls.
+      A *retry budget* limits retries to a fraction of all requests.
 
       Make a copy of the lab (`ddsctl lab init retry-storm ./my-retry-storm`) and run it in the lab's place
-      (`ddsctl lab up ./my-retry-storm`). Change `gateway.yaml`, `shop.yaml` and `stock.yaml` so that each service may retry a tenth of its
-      calls, but no more: a call's `budget` is that fraction. Leave `attempts` as it is. Apply the change
+      (`ddsctl lab up ./my-retry-storm`). Write a budget into `retry.py`, which all three services run, and apply the change
       (`ddsctl lab apply ./my-retry-storm`).
 
-      The check makes all queries fail, and counts them. Then it makes the
-      database slow for five seconds, and measures whether the lab recovers.
+      A service may make one retry for every ten requests that it gets, and save up no more than 20 retries. While it has some left, a
+      request still gets its three attempts. Requests run in parallel threads.
     edit:
-      files: [gateway.yaml, shop.yaml, stock.yaml]
-      settings: [calls.*.budget]
+      files: [retry.py]
       all: true
       checks:
+        - text: retries still hide occasional failures, also after an outage
+          command:
+            node: gateway
+            timeout: 45s
+            run:
+              - python3
+              - -c
+              - |
+                import time
+                from tier_trial import Program, require
+                program = Program("/program/retry.py")
+                def request(failures):
+                    time.sleep(1 / 8)
+                    return program.request(lambda attempt: attempt.number > failures)
+                for _ in range(200):
+                    result = request(0)
+                    require(len(result.attempts) == 1 and not result.failure, "a request needs exactly one call if that succeeds")
+                require(not request(2).failure, "after 200 successful requests, a request failed whose third attempt would have succeeded")
+                for _ in range(300):
+                    result = request(3)
+                    require(result.attempts, "a request made no call at all: the budget limits only retries")
+                    require(result.failure, "all attempts of a request failed, but handle did not raise the error")
+                for _ in range(200):
+                    request(0)
+                failed = sum(bool(request(number % 20 == 0).failure) for number in range(1000))
+                require(failed <= 2, f"after an outage, 50 of 1000 calls failed once, and {failed} were not retried: does the budget refill?")
+        - text: during an outage, retries add only about a tenth to the load
+          command:
+            node: gateway
+            timeout: 45s
+            run:
+              - python3
+              - -c
+              - |
+                import time
+                from tier_trial import Program, require
+                def retries(program, requests, succeeds):
+                    calls = 0
+                    for _ in range(requests):
+                        time.sleep(1 / 8)
+                        calls += len(program.request(lambda attempt: succeeds).attempts)
+                    return calls - requests
+                made = retries(Program("/program/retry.py"), 1000, False)
+                require(made <= 140, f"1000 failing requests caused {made} retries, but have earned only 100")
+                retries(program := Program("/program/retry.py"), 10000, True)
+                made = retries(program, 1000, False)
+                require(made <= 140, f"after 10000 successful requests, 1000 failing ones caused {made} retries: the budget saves up too many")
+                retries(program := Program("/program/retry.py"), 200, True)
+                crowd = program.crowd(40, "shop", lambda attempt: False)
+                require(not crowd.blocked, f"{crowd.blocked} of 40 requests waited for another one's call: is a lock held during call.send()?")
+                made = sum(len(result.attempts) - 1 for result in crowd.results)
+                require(made <= 28, f"40 requests that failed at the same time made {made} retries: check and spend the budget under one lock")
         # With budgets, 20 requests cause 20 × 1.1³ = 26.6 queries. A reset fails a query whatever its timeout is.
         - text: while all queries fail, 20 requests per second cause only about a third more queries
           steps:
-            - &failing {inject: [reset, "stock->database"]}
-            - &busy {traffic: {workload: users, rate: 20}}
+            - inject: [reset, "stock->database"]
+            - traffic: {workload: users, rate: 20}
             - wait: 4s
-          expect: min(stat:calls_per_second{node=stock}) < 31
-          window: 2s
-        - text: the services still repeat some failed calls, so 20 requests per second cause more than 20 queries
-          steps: [*failing, *busy, {wait: 3s}]
-          expect: max(stat:calls_per_second{node=stock}) > 22.5
-          window: 2s
+          expect: min(stat:calls_per_second{node=stock}) < 33
+          window: 3s
         # The queue of an earlier storm has drained in the meantime.
         - text: requests succeed again when the database is fast again
           steps:
@@ -302,22 +348,12 @@ exercises:
           expect: errors{workload=users} < 10%
           window: 3s
           weight: 2
-        # The number of queries does not show which service repeats how much.
-        - text: gateway may repeat a tenth of its calls
-          file: {path: gateway.yaml, match: '^[^#]*\bbudget\W+(0?\.10*|1(\.0*)?[eE]-0?1)\b'}
-        - text: gateway still has three attempts
-          file: {path: gateway.yaml, match: '^[^#]*\battempts\W+3\b'}
-        - text: shop may repeat a tenth of its calls
-          file: {path: shop.yaml, match: '^[^#]*\bbudget\W+(0?\.10*|1(\.0*)?[eE]-0?1)\b'}
-        - text: shop still has three attempts
-          file: {path: shop.yaml, match: '^[^#]*\battempts\W+3\b'}
-        - text: stock may repeat a tenth of its calls
-          file: {path: stock.yaml, match: '^[^#]*\bbudget\W+(0?\.10*|1(\.0*)?[eE]-0?1)\b'}
-        - text: stock still has three attempts
-          file: {path: stock.yaml, match: '^[^#]*\battempts\W+3\b'}
     hints:
-      - text: "A call with a budget looks like this: `{url: ..., attempts: 3, budget: 0.5, timeout: ...}`."
-      - text: "Write `budget: 0.1` into the call of each of the three files."
+      - text: Think of an account that all requests share. What pays into it, what is paid from it, and what happens when it is empty?
+      - text: This is a *token bucket*. Each request adds 0.1 tokens, up to a maximum. A retry takes a whole token, or does not happen.
+      - text: |
+          Keep `tokens` and a `threading.Lock()` outside `handle`. At the start of `handle`, set `tokens = min(tokens + 0.1, 10)`. After a
+          failure, raise the error if `tokens < 1`, and otherwise subtract 1. Do both `with lock:`, and declare `global tokens`.
         cost: 1
 
   - id: short-queue

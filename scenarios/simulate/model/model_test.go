@@ -49,6 +49,26 @@ func TestAProxyIsReadFromItsConfiguration(t *testing.T) {
 	require.Equal(t, []string{"redis-1", "redis-2", "redis-3", "twemproxy"}, m.Assumptions())
 }
 
+func TestThePatternOfAProgramIsReadFromItsConstants(t *testing.T) {
+	service := func(slug, variant, name string) model.Service {
+		lab, err := labs.Open(t.Context(), slug, labs.Options{Variant: variant})
+		require.NoError(t, err)
+		return model.Of(lab).Services[name]
+	}
+
+	plain := service("retry-storm", "", "stock").Calls[0]
+	require.Equal(t, "3 220ms 0", fmt.Sprint(plain.Attempts, plain.Timeout, plain.Budget))
+	require.InDelta(t, 0.1, service("retry-storm", "budget", "stock").Calls[0].Budget, 1e-9)
+	require.Equal(t, "10s", service("thundering-herd", "gentle", "browsers").Calls[0].Backoff.String())
+
+	shop := service("optional-dependency", "bulkhead", "shop")
+	require.Equal(t, []int{0, 4}, []int{shop.Calls[0].Connections, shop.Calls[1].Connections})
+
+	require.False(t, service("deadlines", "", "orders").Calls[0].Deadline)
+	require.True(t, service("deadlines", "deadline", "orders").Calls[0].Deadline)
+	require.Equal(t, "500ms", service("deadlines", "deadline", "database").MinRemaining.String())
+}
+
 const good = `version: 1
 lab: l
 services:

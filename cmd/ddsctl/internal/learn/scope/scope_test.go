@@ -44,7 +44,7 @@ func beyondAfter(t *testing.T, slug string, checked format.Exercise, edits ...la
 
 func TestOnlyTheSettingsOfTasksMayChange(t *testing.T) {
 	for name, c := range map[string]struct{ lab, file, old, new, refused string }{
-		"the setting": {"retry-storm", "shop.yaml", "attempts: 3", "budget: 0.1, attempts: '3'", ""},
+		"the setting": {"thundering-herd", "web.yaml", "workers: 4", "queue: 40\nworkers: '4'", ""},
 		"a decoy": {"retry-storm", "shop.yaml", "attempts: 3", "attempts: 3, budget: 0.1, path: /never",
 			"calls.stock.path in shop.yaml"},
 		"a removed setting": {"retry-storm", "shop.yaml", "attempts: 3, ", "", "calls.stock.attempts in shop.yaml"},
