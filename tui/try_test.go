@@ -246,6 +246,31 @@ func TestAFailedSwitchShowsTheLogAndCanBeUndone(t *testing.T) {
 	require.Empty(t, f.variant)
 }
 
+// editedLab is a lab that an earlier dashboard has edited.
+type editedLab struct {
+	fakeControls
+
+	failed bool
+}
+
+func (e editedLab) LastEdit() (*trylist.Change, bool) {
+	apply := func(context.Context, io.Writer) (trylist.Result, error) { return trylist.Result{}, nil }
+	return &trylist.Change{Command: "undo the edit of proxy.yml", IsEdit: true, Apply: apply}, e.failed
+}
+
+func TestOnlyAFailedEditOfAnEarlierDashboardIsUndoneBeforeItsFaults(t *testing.T) {
+	for failed, want := range map[bool]string{true: "✓ undo the edit of proxy.yml", false: "fault heal f1"} {
+		f := newTryFixture(t)
+		f.m.lab.Describe(editedLab{fakeControls{fixture: f}, failed})
+		f.pass(time.Second, func(s *telemetry.Snapshot) {
+			s.Faults = []telemetry.Fault{{ID: "f1", Kind: "kill", Target: "redis-2"}}
+		})
+
+		press(f.m, "u")
+		require.Contains(t, f.m.plain(), want)
+	}
+}
+
 func TestTypedCommandsShowTheirOutputAndAreRecalled(t *testing.T) {
 	f := newTryFixture(t)
 	for _, line := range []string{"lab exec etcd /ddsctl node etcdctl get app/config", "curl URL", "$ ls -l"} {

@@ -27,8 +27,8 @@ type Actions struct {
 	deciding []string                    // the labels of the entries whose key waits for a Snapshot
 	entries  map[[2]string]action.Action // by their command and its undo
 	added    addedReplica
-	switched time.Time          // the end of the last switch or edit
-	undoEdit func() *action.Job // is set by the lab's Design
+	switched time.Time                           // the end of the last switch or edit
+	undoEdit func() (j *action.Job, failed bool) // is set by the lab's Design
 
 	onSubmit []func(*action.Job)
 	onStart  []func(*action.Job)

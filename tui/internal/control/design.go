@@ -27,7 +27,7 @@ type Design struct {
 	home     port.Home
 	controls trylist.Controls // nil for a replay and an attached project
 	drafts   []*trylist.Draft // the files that the user has opened
-	undoEdit *trylist.Change  // undoes the last edit, also that of an earlier dashboard; it can be nil
+	lastEdit lastEdit
 	earlier  []pastDesign
 	filmed   bool // its dashboard draws the past of another one
 

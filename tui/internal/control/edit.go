@@ -86,6 +86,12 @@ type editableSource interface {
 	LastEdit() (undo *trylist.Change, failed bool)
 }
 
+// lastEdit is the lab's last edit, whichever dashboard has made it.
+type lastEdit struct {
+	undo   *trylist.Change // nil if there is none
+	failed bool
+}
+
 // findLastEdit takes the last edit of a source, and points to one that has failed before the lab was opened.
 func (d *Design) findLastEdit(source port.Source) {
 	editable, ok := source.(editableSource)
@@ -93,20 +99,20 @@ func (d *Design) findLastEdit(source port.Source) {
 		return
 	}
 
-	var failed bool
-	d.undoEdit, failed = editable.LastEdit()
+	undo, failed := editable.LastEdit()
+	d.lastEdit = lastEdit{undo, failed}
 	if failed && d.actions.feed.Seen().IsZero() {
-		d.actions.screen.Note = "press u to " + d.undoEdit.Command + ", which has failed"
+		d.actions.screen.Note = "press u to " + undo.Command + ", which has failed"
 	}
 }
 
-// undoEditJob returns the job that undoes the lab's last edit, or nil.
-func (d *Design) undoEditJob() *action.Job {
-	if d.undoEdit == nil || d.home == nil || d.actions.feed.Latest().Concealed {
-		return nil
+// undoEditJob returns the job that undoes the lab's last edit, or nil, and whether that edit has failed.
+func (d *Design) undoEditJob() (j *action.Job, failed bool) {
+	if d.lastEdit.undo == nil || d.home == nil || d.actions.feed.Latest().Concealed {
+		return nil, false
 	}
 
-	j := d.jobFor(*d.undoEdit)
+	j = d.jobFor(*d.lastEdit.undo)
 	j.OnEnd = async.Change(func() { d.drafts = nil }) // the restored file would count as a save
-	return j
+	return j, d.lastEdit.failed
 }

@@ -34,8 +34,7 @@ func (a *Actions) CanUndo(entries []format.Try) bool {
 }
 
 // UndoLast undoes the last action that the user has asked for and not undone. If that has not started, it never runs.
-// Without such an action, it undoes what an earlier dashboard or another terminal has left: the newest fault, one of
-// the entries, or else the last edit.
+// Without such an action, it undoes what an earlier dashboard or another terminal has left.
 func (a *Actions) UndoLast(entries []format.Try) tea.Cmd {
 	if a.deciding != nil { // the last key has no job yet
 		return a.queue.InTurn(func() tea.Cmd { return a.undoLast(entries) })
@@ -64,8 +63,14 @@ func (a *Actions) lastUndoable() *undoable {
 	return nil
 }
 
-// leftover returns the job that heals the newest fault, turns an entry off or undoes the last edit, or nil.
+// leftover returns the job that heals the newest fault, turns an entry off or undoes the last edit, or nil. An edit
+// that has failed comes first, because the lab may not work until it is undone.
 func (a *Actions) leftover(entries []format.Try) *action.Job {
+	edit, failed := a.undoEdit()
+	if failed {
+		return edit
+	}
+
 	now := a.expected()
 	if n := len(now.Faults); n > 0 {
 		return &action.Job{Action: action.NewHeal(a.Lines(), now.Faults[n-1].ID)}
@@ -76,7 +81,7 @@ func (a *Actions) leftover(entries []format.Try) *action.Job {
 			return a.undoJob(change, e, now)
 		}
 	}
-	return a.undoEdit()
+	return edit
 }
 
 // HealAll heals all faults. A variant, an edit and the other changes stay, and can still be undone.

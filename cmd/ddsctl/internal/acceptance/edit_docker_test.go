@@ -52,6 +52,51 @@ services:
 	require.Contains(t, inCache("cat /tmp/marker"), "mine", "the container keeps its files")
 }
 
+func TestBrokenEditsAreUndoneInALaterDashboardAndTheLabKeepsItsChanges(t *testing.T) {
+	u, dir := newUser(t, "undo"), t.TempDir()
+	editor := filepath.Join(dir, "editor")
+	u.env = []string{"VISUAL=sh " + editor}
+	s := u.smallDashboard(dir, "replicated-service")
+	edit := func(file, script string) {
+		require.NoError(t, writeFile(editor, `sed -i.old '`+script+`' "$1"`))
+		s.keys("-l", ":edit "+file)
+		s.keys("Enter")
+	}
+	const kept = `● overload the replicas.*● add a replica`
+	requireKept := func() {
+		replicas, _ := u.run("lab", "status", u.name)
+		require.Contains(t, replicas, "dictionary-4")
+		s.shows("the rate and the replica", `(?s)`+kept)
+	}
+
+	s.shows("traffic", `\d/s`)
+	u.run("lab", "scale", u.name, "dictionary=4")
+	u.run("traffic", "set", u.name, "readers", "--rate", "350")
+	s.pressEntry("add a readiness probe")
+	requireKept()
+	s.keys("C")
+	s.shows("the code that runs", `(?s)haproxy-probe.cfg runs.*\+ +option httpchk`)
+	s.keys("q")
+
+	edit("haproxy-probe.cfg", "s/maxconn 10 /maxconn 11 /")
+	s.shows("the edit", `(?s)\[probe, copy\].*✓ ddsctl lab apply.*maxconn 11`)
+	edit("haproxy-probe.cfg", "s/maxconn 11 /maxcon 11 /")
+	s.shows("the balancer's error", `╭ ✗ ddsctl lab apply`)
+	edit("compose.yaml", "s/^services:/services: [/")
+	s.shows("the error in the Compose file", `e corrects \S+compose.yaml`)
+	s.tmux("kill-server")
+
+	s = u.openDashboard(dir)
+	s.shows("the way back", `(?s)● live.*press u to undo the edit of \S+compose.yaml`)
+	s.keys("u")
+	s.shows("the first undo", `(?s)[✓✗] undo the edit of \S+compose.yaml`)
+	s.keys("u")
+	s.shows("the second undo", `✓ undo the edit of \S+haproxy-probe.cfg`)
+	requireKept()
+	s.keys("C")
+	s.shows("the user's line", `\+ [^\n]*maxconn 11`)
+}
+
 func TestTheTryListFollowsThePortOfARestartedNode(t *testing.T) {
 	u := newUser(t, "port")
 	s := u.smallDashboard(t.TempDir(), "replicated-service")
