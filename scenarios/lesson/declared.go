@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/section"
+	"github.com/ddsctl/ddsctl/internal/judge/answered"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -31,12 +32,9 @@ func Of(guide string, lab *format.Lab) []Step {
 			s.code = "\n### " + declared.Code + "\n\n" + strings.TrimSpace(g.sections[declared.Code]) + "\n"
 			g.code = nil // the explanation need not repeat it
 		}
-		if before := &steps[len(steps)-1]; s.demonstrates(*before) { // the code waits with the explanation
-			s.code = before.code + s.code
-			before.code = ""
-		}
 		steps = append(steps, s)
 	}
+	pair(steps[1:], lab)
 
 	var why, more []string
 	for _, s := range slices.Concat(g.why, g.code) {
@@ -51,6 +49,26 @@ func Of(guide string, lab *format.Lab) []Step {
 	}
 	last := Step{ID: "why", Title: "Why", Text: strings.Join(why, "\n\n"), more: strings.Join(more, "\n\n")}
 	return append(steps, last)
+}
+
+// pair ties each question to what its lab names as the answer. The steps are those of lab.Lesson.
+func pair(steps []Step, lab *format.Lab) {
+	for i := range steps {
+		question := &steps[i]
+		if question.Exercise == nil {
+			continue
+		}
+
+		switch by := answered.By(lab, question.Exercise.ID); by.Kind {
+		case answered.Experiment:
+			question.experiment = &lab.Experiments[by.Index]
+		case answered.Show, answered.Exercise:
+			answer := &steps[by.Index]
+			question.answeredBy = answer.ID
+			answer.code = question.code + answer.code // it would give the answer away
+			question.code = ""
+		}
+	}
 }
 
 // showing returns the step for a section of the guide. It leaves out commands that only start the lab, because the

@@ -22,7 +22,7 @@ type Anticipator interface {
 // solved it.
 func (p Player) begin(ctx context.Context, s Step) (stop func(), err error) {
 	ex := *s.Exercise
-	if tasks, ok := p.Tasks.(Anticipator); ok && ex.Predict != nil && !p.Bookmark.Finished(s) {
+	if tasks, ok := p.Tasks.(Anticipator); ok && ex.Predict != nil && !s.repeated && !p.Bookmark.Finished(s) {
 		return tasks.Anticipate(ctx, ex), nil
 	}
 	if ex.Predict == nil && (ex.Edit != nil || !p.Bookmark.Finished(s)) {
@@ -102,6 +102,10 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			if err != nil {
 				return err
 			}
+			if passed && s.predicts {
+				stop()
+				return p.predicted(ctx, s)
+			}
 			if passed {
 				return p.finish(ctx, s)
 			}
@@ -130,6 +134,12 @@ func (p Player) mayLeaveOpen(ex format.Exercise) bool {
 
 // finish waits while the learner reads an explanation. If they stop there, the exercise is not asked again.
 func (p Player) finish(ctx context.Context, s Step) error {
+	if s.repeated { // the step around it goes on
+		return nil
+	}
+	if err := p.giveVerdict(ctx, s); err != nil {
+		return err
+	}
 	if err := p.Bookmark.Finish(s); err != nil {
 		return err
 	}

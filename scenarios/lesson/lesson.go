@@ -38,10 +38,14 @@ type Step struct {
 	// Withheld is why the commands are only shown and never run, in Markdown, or "".
 	Withheld string
 
-	code           string       // Markdown with the lines that implement the pattern, which follows the result
-	more           string       // Markdown that is offered by a key, and not paged through
-	explainedLater bool         // the next step shows the result of this question, and then its explanation
-	explanation    func() error // shows that of the previous step; it may be nil
+	code string // Markdown with the lines that implement the pattern, which follows the result
+	more string // Markdown that is offered by a key, and not paged through
+
+	answeredBy string             // the ID of the later step that answers this question, or ""
+	experiment *format.Experiment // answers this question; it may be nil
+	predicts   bool               // this time, the answer gets its verdict only after one of these has run
+	verdict    *verdict           // nil unless this step answers a question
+	repeated   bool               // the question is asked again within the step that has answered it
 }
 
 // onlyText reports whether a step has nothing to run, measure or answer.

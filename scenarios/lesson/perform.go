@@ -109,7 +109,7 @@ func (p Player) performOnce(ctx context.Context, s Step) (bool, error) {
 	case ctx.Err() != nil:
 		return false, ctx.Err()
 	case err != nil:
-		return false, p.Screen.Show(fmt.Sprintf("The step failed: %v. Press Enter to run it again, or enter `s` to skip it.\n", err))
+		return false, p.Screen.Show(failure(err, s.owesVerdict()))
 	}
 	return true, p.conclude(ctx, s)
 }

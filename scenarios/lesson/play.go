@@ -79,7 +79,7 @@ func (p Player) Play(ctx context.Context, steps []Step) error {
 		}
 	}
 	for furthest := at; at < len(steps); {
-		step := p.placed(ctx, steps, at)
+		step := p.placed(steps, at)
 		if at > furthest && p.Bookmark.Finished(step) { // the lesson had another order when the learner began it
 			at++
 			continue
@@ -94,8 +94,10 @@ func (p Player) Play(ctx context.Context, steps []Step) error {
 			}
 		}
 		err := p.step(ctx, step, fmt.Sprintf("%d/%d", at+1, len(steps)))
-		if err == nil { // the learner may have skipped the commands
-			err = step.explain()
+		if err == nil || errors.Is(err, errLeftOpen) {
+			if stopped := p.leave(ctx, step); stopped != nil {
+				err = stopped
+			}
 		}
 		switch {
 		case errors.Is(err, errBack):
@@ -120,6 +122,12 @@ func (p Player) step(ctx context.Context, s Step, number string) error {
 		if err := p.Lab.Start(ctx); err != nil {
 			return err
 		}
+	}
+	if s.verdict != nil {
+		s.Text += p.reminder(ctx, s.verdict.question)
+	}
+	if s.predicts {
+		return p.predict(ctx, s, number)
 	}
 	if s.Exercise != nil {
 		return p.exercise(ctx, s, number)
@@ -156,13 +164,16 @@ func (p Player) conclude(ctx context.Context, s Step) error {
 			}
 		}
 	}
+	if err := p.giveVerdict(ctx, s); err != nil {
+		return err
+	}
 	if s.Afterwards != "" {
 		if err := p.Screen.Show("\n" + s.Afterwards + "\n"); err != nil {
 			return err
 		}
 	}
-	if err := s.explain(); err != nil || s.code == "" {
-		return err
+	if s.code == "" {
+		return nil
 	}
 	return p.Screen.Show(s.code)
 }

@@ -129,7 +129,11 @@ func (l *learner) asked(ts *testscript.TestScript) string {
 	done, err := progressStore(ts).Load(l.lab.Slug)
 	ts.Check(err)
 	steps := lesson.Of(l.lab.Guide(), l.lab.Format)
-	return steps[slices.IndexFunc(steps, func(s lesson.Step) bool { return !slices.Contains(done.Steps, s.ID) })].Exercise.ID
+	step := steps[slices.IndexFunc(steps, func(s lesson.Step) bool { return !slices.Contains(done.Steps, s.ID) })]
+	if step.Exercise == nil {
+		ts.Fatalf("the prediction that %q answers was wrong", step.Title)
+	}
+	return step.Exercise.ID
 }
 
 func progressStore(ts *testscript.TestScript) progress.Store {

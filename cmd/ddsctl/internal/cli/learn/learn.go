@@ -22,9 +22,9 @@ func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "learn [LAB|DIR]",
 		Short: "Work through a lab step by step, in one terminal",
-		Long: `Guides you through a lab: the situation, questions to answer before you see the
-result, the commands of the guide, which run when you press Enter, what to look
-at, and why it happens. It starts the lab, and repairs it before it measures.
+		Long: `Guides you through a lab. You predict what will happen, watch the lab show it,
+and then get the verdict and the reason. The commands of the guide run when you
+press Enter. The lesson starts the lab, and repairs it before it measures.
 
 The lesson shares one screen with the live lab. Esc opens the whole dashboard.
 

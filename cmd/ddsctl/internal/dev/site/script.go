@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/ddsctl/ddsctl/internal/judge/answered"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/strict"
 )
@@ -19,7 +20,7 @@ var scriptsText []byte
 // script names the scene of a lab. Its texts are in Markdown.
 type script struct {
 	// Exercise is the ID of a question of the lesson. The scene ends at the moment of its step or, if it has choices,
-	// at that of the next step.
+	// at that of the step that answers it.
 	Exercise string `yaml:"exercise"`
 	// Ask is that question in words that need no lesson.
 	Ask string `yaml:"ask"`
@@ -55,8 +56,13 @@ func (s script) exerciseIn(lab *format.Lab) (ex format.Exercise, step int, err e
 	if at < 0 || step < 0 || lab.Exercises[at].Predict == nil {
 		return ex, 0, fmt.Errorf("its lesson has no question %q: name one in %s", s.Exercise, scriptsFile)
 	}
-	if ex = lab.Exercises[at]; ex.Predict.Number == nil {
-		step = min(step+1, len(lab.Lesson)-1)
+	if ex = lab.Exercises[at]; ex.Predict.Number != nil {
+		return ex, step, nil
 	}
-	return ex, step, nil
+
+	by := answered.By(lab, ex.ID)
+	if by.Kind != answered.Show && by.Kind != answered.Exercise {
+		return ex, 0, fmt.Errorf("no step of its lesson answers %q: name another question in %s", ex.ID, scriptsFile)
+	}
+	return ex, by.Index, nil
 }

@@ -41,7 +41,11 @@ func attempt(
 		return *failure, nil
 	}
 	if open := l.openPrediction(ex); open != "" && open != answer {
-		env.Say("your prediction %s has no verdict yet, so it is measured again instead of %s", open, answer)
+		outcome := "is measured again"
+		if !needsLab(ex) {
+			outcome = "counts"
+		}
+		env.Say("your prediction %s has no verdict yet, so it %s instead of %s", open, outcome, answer)
 		answer = open
 	}
 	changes := l.changesBeyondTasks(ctx, ex) // the learner may go on editing during the checks

@@ -304,7 +304,7 @@ func (t *tutor) attemptCopy(ctx context.Context, b *bench, ex format.Exercise) (
 				stop()
 			}
 		})
-		passed, err := t.attempt(checking, ex, "", sayWhy)
+		passed, err := t.attempt(checking, ex, "")
 		stop()
 		watching.Wait()
 		if passed || ctx.Err() != nil || !again {

@@ -164,11 +164,7 @@ func TestAWrongAnswerGetsItsSentenceAndARightOneItsExplanation(t *testing.T) {
 			require.NoError(t, f.tutor().Explain(t.Context(), choice))
 			require.Equal(t, []string{c.want}, sentences())
 		}
-		passed, err := f.tutor().Choose(t.Context(), choice, "b")
-		require.NoError(t, err)
-		require.True(t, passed)
-		require.Empty(t, sentences())
-		require.NoError(t, f.tutor().Explain(t.Context(), choice))
+		require.True(t, tries(t, f.tutor(), choice, "b"))
 		require.Equal(t, []string{"Because."}, sentences())
 	})
 }

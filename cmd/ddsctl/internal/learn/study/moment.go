@@ -42,8 +42,9 @@ type holder struct {
 	found     *moment.Found
 	verdict   moment.Verdict // of the try, if it has measured a number
 	judged    time.Time      // when found was searched
-	chosen    string         // the right choice, if the learner has found it in this step
-	answer    string         // that of the previous step, which this one demonstrates
+	ended     bool           // the try has come to its result
+	held      *card.Card     // the card on display, without the answer; it may be nil
+	answer    string         // the right choice of the question that this step answers, once the learner may know it
 }
 
 // turn begins a step.
@@ -60,23 +61,14 @@ func (h *holder) turn(s lesson.Step) {
 	}
 
 	h.predicted = nil
-	h.answer = h.chosen
-	h.chosen = ""
+	h.answer = ""
 	h.restart()
-}
-
-// solved keeps the right choice of a question for the card of the next step.
-func (h *holder) solved(ex format.Exercise) {
-	for _, c := range ex.Predict.Choices {
-		if ex.Predict.Answer.Is(ex.ID, c.Key) {
-			h.chosen = c.Text
-		}
-	}
 }
 
 // restart begins another try, and forgets the result of the previous one.
 func (h *holder) restart() {
 	h.begun, h.found, h.verdict = time.Now(), nil, moment.Verdict{}
+	h.ended, h.held = false, nil
 	if h.ws.Page != nil {
 		h.ws.Page.Hold(nil, nil)
 	}
@@ -139,6 +131,7 @@ func (h *holder) cured() *moment.Scene {
 
 // show shows the result card, or reports that the moment has not come.
 func (h *holder) show(ctx context.Context) {
+	h.ended = true
 	if h.ws.Page == nil {
 		return
 	}
@@ -147,13 +140,13 @@ func (h *holder) show(ctx context.Context) {
 		h.keepForCure(h.found)
 	}
 
-	result := h.step.Conclude(h.verdict, h.found, h.ws.Page.Seen()).Answering(h.answer)
+	result := h.step.Conclude(h.verdict, h.found, h.ws.Page.Seen())
 	if h.predicted != nil {
 		result = result.Predicting("your prediction", *h.predicted)
 	}
 	switch {
 	case result != nil:
-		h.ws.Page.Hold(result, h.found)
+		h.hold(result)
 	case h.step.Moment != nil && ctx.Err() == nil:
 		h.ws.Tell("The moment that this step is about did not come in this run, so the view stays live.")
 	}

@@ -201,8 +201,8 @@ func TestACardStatesTheRightChoiceOnlyAfterItsQuestionIsSolved(t *testing.T) {
 		}
 
 		assert.NotContains(t, nextCard(), "Answer")
-		h.solved(lab.Format.Exercises[1])
-		assert.Contains(t, nextCard(), "Answer: about half of them wait, even while counted-2 is idle")
+		h.stateAnswer(lab.Format.Exercises[1])
+		assert.Contains(t, page.text(), "Answer: about half of them wait, even while counted-2 is idle")
 		assert.NotContains(t, nextCard(), "Answer")
 	})
 }

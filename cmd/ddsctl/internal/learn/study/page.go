@@ -27,10 +27,12 @@ type host struct {
 	holder   holder
 	subject  tui.Subject // of the current step
 	question bool        // the current step asks for a number, which the lab may measure at any time
+	judged   string      // the ID of the question whose prediction has got its verdict in the current step, or ""
 }
 
 func (h *host) turn(number, steps int) {
 	h.early.dismiss()
+	h.judged, h.holder.ended = "", false
 	ex := h.steps[number-1].Exercise
 	if h.question = ex != nil && ex.Predict != nil && ex.Predict.Number != nil; h.question {
 		h.ahead.pause()
@@ -98,6 +100,10 @@ func follow(ctx context.Context, ws *workspace.Workspace, project string) {
 
 // Attempt implements lesson.Tasks.
 func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
+	if ex.ID == h.judged {
+		return h.attemptAgain(ctx, ex, answer)
+	}
+
 	h.showView(ex)
 	if needsLab(ex) {
 		h.ahead.pause()

@@ -121,11 +121,14 @@ func (l *Lab) reuse(ctx context.Context, ex format.Exercise, answer string) (exe
 func predictionNote(ex format.Exercise) string {
 	sum := sha256.New()
 	_ = json.NewEncoder(sum).Encode([]any{ex.Text, ex.Predict.Number})
+	for _, c := range ex.Predict.Choices { // a class can give their keys another meaning
+		_ = json.NewEncoder(sum).Encode(c)
+	}
 	return ex.ID + ".predicted-" + hex.EncodeToString(sum.Sum(nil)[:4])
 }
 
 // openPrediction returns the answer, as it was typed, that has no verdict yet, or "".
-// The learner has watched its measurements, so another answer would be no prediction.
+// The learner may have watched the result, so another answer would be no prediction.
 func (l *Lab) openPrediction(ex format.Exercise) string {
 	if ex.Predict == nil {
 		return ""

@@ -74,20 +74,15 @@ func (h *host) Apply(ctx context.Context, ex format.Exercise) error {
 
 // Reveal implements lesson.Tasks.
 func (h *host) Reveal(ctx context.Context, ex format.Exercise) error {
+	if ex.ID == h.judged {
+		h.holder.stateAnswer(ex)
+		return h.teacher.Reveal(ctx, ex)
+	}
+
 	h.showView(ex)
 	h.answered()
 	if h.holder.found != nil || h.holder.verdict.Measured != nil {
 		h.holder.show(ctx)
 	}
 	return h.teacher.Reveal(ctx, ex)
-}
-
-// Choose implements lesson.Explainer.
-func (h *host) Choose(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
-	passed, err := h.teacher.Choose(ctx, ex, answer)
-	if passed {
-		h.answered()
-		h.holder.solved(ex)
-	}
-	return passed, err
 }

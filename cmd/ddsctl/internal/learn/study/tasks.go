@@ -3,9 +3,7 @@ package study
 import (
 	"context"
 	"errors"
-	"fmt"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -43,10 +41,7 @@ func (t *tutor) record(ctx context.Context, ex format.Exercise) (*Lab, error) {
 	return l, err
 }
 
-var (
-	_ lesson.Anticipator = (*tutor)(nil)
-	_ lesson.Explainer   = (*tutor)(nil)
-)
+var _ lesson.Anticipator = (*tutor)(nil)
 
 // Prepare implements lesson.Tasks. A task with files goes on after an error, which may be in the learner's files.
 func (t *tutor) Prepare(ctx context.Context, ex format.Exercise) error {
@@ -82,34 +77,11 @@ func (t *tutor) Attempt(ctx context.Context, ex format.Exercise, answer string) 
 	if b := t.benchOf(ex); b != nil {
 		return t.attemptCopy(ctx, b, ex)
 	}
-	return t.attempt(ctx, ex, answer, sayWhy)
+	return t.attempt(ctx, ex, answer)
 }
 
-// Choose implements lesson.Explainer.
-func (t *tutor) Choose(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
-	return t.attempt(ctx, ex, answer, nil)
-}
-
-// Explain implements lesson.Explainer.
-func (t *tutor) Explain(ctx context.Context, ex format.Exercise) error {
-	l, err := t.exercises(ctx)
-	if err != nil {
-		return err
-	}
-	if state := l.Done.Of(ex.ID); state.Passed == nil || state.Revealed != nil || ex.Explanation.IsZero() {
-		return nil
-	}
-	text, err := ex.Explanation.Open(ex.ID)
-	if err != nil {
-		return err
-	}
-	return t.env.Markdown(fmt.Sprintf("\n**Back to your answer** (%s). %s", ex.Title, text))
-}
-
-// attempt grades an exercise and shows the result. If it has passed, explain follows, unless it is nil.
-func (t *tutor) attempt(
-	ctx context.Context, ex format.Exercise, answer string, explain func(*console.Console, format.Exercise) error,
-) (bool, error) {
+// attempt grades an exercise and shows the result. If it has passed, the explanation follows.
+func (t *tutor) attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
 	measured := t.anticipated(ctx, ex, answer)
 	l, err := t.exercises(ctx)
 	if err != nil {
@@ -137,8 +109,8 @@ func (t *tutor) attempt(
 		t.tellComplaints(ctx, b, ex)
 	}
 	state, err := tellResult(t.env.Console, l, ex, result, summarizeChecks)
-	if err == nil && result.Passed() && explain != nil {
-		err = explain(t.env.Console, ex)
+	if err == nil && result.Passed() {
+		err = sayWhy(t.env.Console, ex)
 	}
 	if err != nil {
 		return false, err
