@@ -66,13 +66,13 @@ those that you add later. --all alone lists these extensions, and the grades
 that you have set for all students.
 
 ` + instructorWords,
-		Example: `  ddsctl class assign sharded-redis --due '2027-01-15 18:00' --zone Europe/Berlin
+		Example: `  ddsctl class assign https-sidecar --due '2027-01-15 18:00' --zone Europe/Berlin
   ddsctl class assign join-barrier service-broker/last-orders --name week-2 --due 2027-01-22 --late 50%
-  ddsctl class assign sharded-redis --extend 2d --student 'Ada Lovelace'
+  ddsctl class assign https-sidecar --extend 2d --student 'Ada Lovelace'
   ddsctl class assign --all --extend 2d --student 'Ada Lovelace'
-  ddsctl class assign sharded-redis --excuse --student 'Ada Lovelace'
+  ddsctl class assign https-sidecar --excuse --student 'Ada Lovelace'
   ddsctl class assign --name week-2 --wrong-cost 25% --tries 3
-  ddsctl class assign sharded-redis --file class.ddsctl
+  ddsctl class assign https-sidecar --file class.ddsctl
   ddsctl class assign --labs ./labs --dry-run
   ddsctl class assign --remove week-2`,
 		Args:              command.Positional(cobra.ArbitraryArgs),
