@@ -216,6 +216,7 @@ lesson:
     conclusion: Every process loads the index again, and then serves a single request.
     view: warmth
   - exercise: background-work
+    answered_by: Work in the background
   - show: Work in the background
     variant: background
     needs:
