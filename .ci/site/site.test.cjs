@@ -276,7 +276,7 @@ for (const [device, [width, height]] of Object.entries(devices)) {
       if (i === 0) {
         await assertAccessible(page);
         await step.getByRole("button", { name: "Now fix it" }).click();
-        await step.locator(".cure .ap-term", { hasText: "with the fix" }).waitFor();
+        await step.locator(".cure .ap-term", { hasText: "the control" }).waitFor();
         await picture("cure");
       }
       await step.getByRole("button", { name: i + 1 < tour.length ? "Next question" : "See your score" }).click();

@@ -148,7 +148,7 @@ async function attend(t, { flags, colorScheme, lab, running, source }) {
   press("nn");
   await both("change", /auto_eject_hosts: true/, /You have joined/);
   press("\r");
-  await both("fix", /without the fix/, /You have joined/);
+  await both("fix", /a fixed ring/, /You have joined/);
 
   press("\x03");
   await shows(projector, /End the lecture/);

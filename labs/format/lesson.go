@@ -27,6 +27,14 @@ type LessonStep struct {
 	Nodes []string `json:"nodes,omitempty" yaml:"nodes,omitempty"`
 	// Code is the text of a heading of the third level in the guide. Its section is shown after the step's result.
 	Code string `json:"code,omitempty" yaml:"code,omitempty"`
+	// Fixes is the earlier step whose problem this one solves: the ID of its exercise, or the heading that it shows.
+	// A lecture plays the fix after that question.
+	Fixes string `json:"fixes,omitempty" yaml:"fixes,omitempty"`
+	// Experiment is the name of the experiment whose table is the step's result card. The solution of a task gets a row
+	// of its own. A show step must have the variant of one of the designs.
+	Experiment string `json:"experiment,omitempty" yaml:"experiment,omitempty"`
+	// Result makes the number of one of a task's checks its result card.
+	Result *TaskResult `json:"result,omitempty" yaml:"result,omitempty"`
 	// Quantity is the title of the result card: what a question asks for, or what claims with a label measure.
 	// Default: the question's title.
 	Quantity string `json:"quantity,omitempty" yaml:"quantity,omitempty" jsonschema:"maxLength=46"`
@@ -78,7 +86,10 @@ func (c *check) lesson(l *Lab) {
 	for i, s := range l.Lesson {
 		at := fmt.Sprintf("lesson[%d]", i)
 		c.stepView(at, s, l)
-		c.resultCard(at, s, l.Exercises)
+		c.fix(at, l, i)
+		if s.Experiment == "" && s.Result == nil {
+			c.resultCard(at, s, l.Exercises)
+		}
 		switch {
 		case !c.oneOf(at, "a step of a lesson", map[string]bool{"show": s.Show != "", "exercise": s.Exercise != ""}):
 		case s.Show == "":

@@ -29,7 +29,7 @@ type Moment struct {
 	Mark string `json:"mark,omitempty" yaml:"mark,omitempty"`
 	// Main makes it the one moment that stands for the whole lab.
 	Main bool `json:"main,omitempty" yaml:"main,omitempty"`
-	// Cure shows the moment together with an earlier one, in which the lab had the same fault without the fix.
+	// Cure is deprecated: give the step fixes, and experiment or result. It compares the moment with an earlier one.
 	Cure *Cure `json:"cure,omitempty" yaml:"cure,omitempty"`
 }
 

@@ -18,6 +18,8 @@ type Card struct {
 	Title string
 	Unit  string
 	Bars  []Bar
+	// Table takes the place of the bars on the card of an experiment.
+	Table Table `json:",omitempty"`
 	// View draws a view of the lab, such as its timeline, on a card without bars. It returns the rows that it has used.
 	View func(cell.Region) int `json:"-"`
 	// Answer is the right choice of the question that the experiment decides, once the reader may know it.
@@ -29,7 +31,7 @@ type Card struct {
 const Pointer = '▶'
 
 // HasBars reports whether there is a card, and it needs no view.
-func (c *Card) HasBars() bool { return c != nil && len(c.Bars) > 0 }
+func (c *Card) HasBars() bool { return c != nil && len(c.Bars)+len(c.Table) > 0 }
 
 // Predicting returns a copy with a prediction above the measurement. Any other card, or nil, is returned as it is.
 func (c *Card) Predicting(label string, value float64) *Card {
@@ -87,9 +89,11 @@ func (c *Card) Draw(r cell.Region) int {
 	answer := c.AnswerLines(r.W)
 	sentence := wrap(c.Sentence, r.W)
 
-	body := r.Sub(0, 1, r.W, max(r.H-1-len(answer)-len(sentence), len(c.Bars)))
+	body := r.Sub(0, 1, r.W, max(r.H-1-len(answer)-len(sentence), len(c.Bars), len(c.Table)))
 	y := 1
 	switch {
+	case c.HasTable():
+		y += c.Table.draw(body.Sub(Margin, 0, body.W-2*Margin, body.H))
 	case c.HasBars():
 		y += c.drawBars(body.Sub(Margin, 0, body.W-2*Margin, body.H))
 	case c.View != nil:

@@ -34,12 +34,16 @@ type Order struct {
 	Trial Trial
 	// Left is that of the previous trial. If the lab still has that failure, it goes on without a break.
 	Left string
+	// Commands replaces the trial's context for the commands among the steps. It can be nil. An interrupted command may
+	// go on in its node, so a trial that is skipped has to wait for it.
+	Commands context.Context
 }
 
 // Run runs a trial, and calls report whenever it has made progress. If it cannot measure, the trial's Problem says why.
 // The error is that of ctx.
 func Run(ctx context.Context, lab step.Lab, seen *observe.Buffer, o Order, report func(Trial)) (Trial, error) {
 	r := &run{Experiment: o.Experiment, trial: o.Trial, report: report, steps: step.Runner{Lab: lab, Seen: seen}}
+	r.commands = o.Commands
 	if !r.Lasts {
 		r.steps.Expiry = func() time.Duration { return backstop }
 	}
@@ -72,8 +76,9 @@ func Reset(ctx context.Context, lab step.Lab, seen *observe.Buffer, e format.Exp
 type run struct {
 	format.Experiment
 
-	steps  step.Runner
-	report func(Trial)
+	steps    step.Runner
+	report   func(Trial)
+	commands context.Context // it can be nil
 
 	mu    sync.Mutex // guards trial while it is counted
 	trial Trial
@@ -171,7 +176,7 @@ func unrest(s telemetry.Snapshot) string {
 
 func (r *run) carryOut(ctx context.Context, steps []format.Step) error {
 	for _, s := range steps {
-		outcome := r.steps.Do(ctx, step.Of(s))
+		outcome := r.do(ctx, s)
 		if outcome.Err != nil {
 			return outcome.Err
 		}
@@ -181,6 +186,16 @@ func (r *run) carryOut(ctx context.Context, steps []format.Step) error {
 		r.mu.Unlock()
 	}
 	return nil
+}
+
+func (r *run) do(ctx context.Context, s format.Step) step.Outcome {
+	switch {
+	case ctx.Err() != nil:
+		return step.Outcome{Err: context.Cause(ctx)}
+	case s.Run != nil && r.commands != nil:
+		return r.steps.Do(r.commands, step.Of(s))
+	}
+	return r.steps.Do(ctx, step.Of(s))
 }
 
 func idsOf(faults []telemetry.Fault) (ids []string) {

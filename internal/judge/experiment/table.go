@@ -54,8 +54,8 @@ func Title(e format.Experiment) string {
 
 // Table has the latest trial of each design of an experiment.
 type Table struct {
-	Experiment format.Experiment
-	Trials     []Trial // in the order in which they were first run
+	Experiment format.Experiment `json:"experiment"`
+	Trials     []Trial           `json:"trials,omitempty"` // in the order in which they were first run
 }
 
 // With returns the table with a trial in its row.

@@ -2,8 +2,6 @@ package moment
 
 import (
 	"cmp"
-	"slices"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -31,29 +29,4 @@ func QuestionOf(ex format.Exercise, declared format.LessonStep) *Question {
 		Baseline: declared.Baseline, Given: declared.Given,
 		Unit: n.Unit, Value: n.Measure.Value, Scale: n.Measure.Scale,
 	}
-}
-
-// Recheck is a check of a task that measures the number of an earlier question again.
-type Recheck struct {
-	Question
-	Check uint `json:"check"` // its index
-}
-
-// recheckOf returns the last check of a task that has the value of the question that it cures, or nil.
-func recheckOf(task format.Exercise, m *format.Moment, earlier []Step) *Recheck {
-	if m == nil || m.Cure == nil {
-		return nil
-	}
-	at := slices.IndexFunc(earlier, func(s Step) bool { return s.Name == m.Cure.Of && s.Question != nil })
-	if at < 0 {
-		return nil
-	}
-
-	question := earlier[at].Question
-	for i, c := range slices.Backward(task.Checks()) {
-		if strings.HasPrefix(c.Expect, question.Value+" ") {
-			return &Recheck{*question, uint(i)}
-		}
-	}
-	return nil
 }

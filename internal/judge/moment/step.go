@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -21,6 +22,11 @@ type Step struct {
 	Question      *Question      `json:"question,omitempty"`
 	Recheck       *Recheck       `json:"recheck,omitempty"`
 	Demonstration *Demonstration `json:"demonstration,omitempty"`
+
+	// Fixes is the name of the earlier step whose problem this one solves, or "".
+	Fixes      string                 `json:"fixes,omitempty"`
+	Comparison *experiment.Comparison `json:"comparison,omitempty"`
+	Result     *Result                `json:"result,omitempty"`
 }
 
 // Played is a step in a recording.
@@ -49,6 +55,7 @@ func StepsOf(lab *format.Lab) (steps []Step) {
 		}
 		s.View, s.Nodes, s.Moment = declared.View, declared.Nodes, declared.Moment
 		s.Demonstration = demonstrationOf(declared)
+		s.declareFix(lab, declared)
 		s.Views = lab.Variants[s.Variant].Views
 		steps = append(steps, s)
 	}

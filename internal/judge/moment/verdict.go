@@ -19,6 +19,8 @@ type Verdict struct {
 	Printed bool
 	// Measured is the number in the question's unit, rounded as the learner sees it, or nil.
 	Measured *float64
+	// Result is the number that decides a task, and Before the earlier measurement of the same. Each can be nil.
+	Result, Before *float64
 	// Checks are the samples of a task's checks.
 	Checks []expect.Run
 	// Claims are the verdicts on the claims of a Demonstration.

@@ -150,13 +150,15 @@ lesson:
       main: true
       text: Only the application was killed, but its sidecar died with it.
   - exercise: without-signals
+    fixes: The application dies
+    experiment: dead-application
+    conclusion: A sidecar that shares no processes with the application survives its death.
     code: Notifying the application over HTTP
     view: colors
     moment:
       when: ["state{node=app, state=down} == 1", "state{node=config-manager, state=ready|running} == 1"]
       window: 1s
       text: The application is killed again, and this time its sidecar keeps running.
-      cure: {of: The application dies, figure: running sidecars, value: "state{node=config-manager, state=ready|running}"}
 
 answers: answers.yaml
 exercises:

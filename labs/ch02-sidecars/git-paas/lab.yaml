@@ -184,13 +184,15 @@ lesson:
       mark: visitors
       text: The revert has reached the site, and the errors have ended.
   - exercise: before-not-after
+    fixes: what-the-check-misses
+    experiment: subtle-bug
+    conclusion: The broken commit is tested before it is deployed, so it never reaches a visitor.
     code: Deploy, test and roll back
     view: commits
     moment:
       after: ["stat:commit{subject=*quicker} > 0"]
       when: ["stat:commit{subject=*cheaper} > 0", "failures == 0", "succeeded > 0"]
       text: The main branch has the bad commit again, but no visitor gets an error.
-      cure: {of: what-the-check-misses, figure: requests that fail, value: "failures", unit: /s}
 
 answers: answers.yaml
 exercises:

@@ -175,12 +175,16 @@ lesson:
       main: true
       text: "The certificate has expired: browsers refuse it, while scripts that never check it notice nothing."
   - exercise: rotate
+    fixes: who-notices
+    quantity: failed requests
+    baseline: an expired certificate
+    result: {check: 3, label: a new certificate, unit: "%", scale: 100, before: who-notices}
+    conclusion: The sidecar has a valid certificate, and every kind of client gets its pages again.
     view: outcome
     moment:
       when: ["succeeded{workload=visitors} > 0", "failures == 0"]
       mark: requests
       text: The sidecar has a valid certificate, and every kind of client gets its pages again.
-      cure: {of: who-notices, figure: requests that fail, value: failures, unit: /s}
 
 answers: answers.yaml
 exercises:

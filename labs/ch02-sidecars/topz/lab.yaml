@@ -154,13 +154,13 @@ lesson:
     claims:
       - {text: "the cache sees only Redis, as process 1", prints: '(?m)^/proc/1/comm:redis-server\s*\z'}
   - exercise: see-the-cache
+    fixes: which-one
     view: processes
     moment:
       when: ["stat:topz_cpu_cores{process=redis-server} >= 0"]
       window: 2s
       mark: redis-server
       text: The cache now shares the namespace, so topz sees its process too.
-      cure: {of: which-one, figure: processes that topz sees, value: "stat:topz_cpu_cores{process!=fetch} >= 0"}
 
 answers: answers.yaml
 exercises:

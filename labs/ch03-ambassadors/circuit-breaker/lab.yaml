@@ -158,12 +158,14 @@ lesson:
       mark: workers
       text: Even with the short timeout, the workers wait for payments, and the visitors wait for the workers.
   - exercise: breaker
+    fixes: visitors
+    experiment: slow-payments
+    conclusion: An open breaker rejects payments at once, so the shop is free for its visitors. A shorter timeout alone is not enough.
     view: breaker
     moment:
       when: ["faults > 0", "stat:breaker{state=open|half-open} > 0.9", "succeeded{workload=visitors} > 10"]
       mark: visitors
       text: The payment service is slow again, but the breaker is open, so the visitors are served.
-      cure: {of: visitors, figure: visitors served, value: "succeeded{workload=visitors}", unit: /s}
   - show: What a buyer sees
     view: breaker
     variant: breaker

@@ -168,6 +168,10 @@ lesson:
       mark: application
       text: The catalogue is dead, and the application keeps using the last known server.
   - exercise: patience
+    quantity: downtime until the failover
+    baseline: after five failed checks
+    result: {check: 2, label: after eleven checks, unit: s, before: failover}
+    conclusion: The broker now tolerates a pause of six seconds. The price is a longer outage when the database is really dead.
     code: Counting failed health checks
     view: servers
 

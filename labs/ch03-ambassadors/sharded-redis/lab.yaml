@@ -143,6 +143,9 @@ lesson:
       mark: requests
       text: redis-3 is off the ring, so its requests go to shards that never stored its keys.
   - exercise: eject
+    fixes: failing-requests
+    experiment: dead-shard
+    conclusion: The proxy removes the dead shard from the ring, so the two remaining shards serve its requests.
     view: shards
     moment:
       before: ["failures < 10", "succeeded > 100"]
@@ -150,7 +153,6 @@ lesson:
       window: 2s
       mark: requests
       text: redis-2 is dead again, but the two remaining shards now serve its requests.
-      cure: {of: failing-requests, figure: requests that fail, value: failures, unit: /s}
 
 answers: answers.yaml
 exercises:

@@ -177,6 +177,8 @@ lesson:
       mark: schools
       text: v2 gets far more of the schools' requests than of the visitors'.
   - exercise: roll-it-back
+    experiment: bad-release
+    conclusion: An experiment limits the damage of a buggy version, and a rollback ends it.
     view: versions
     moment:
       when: ["answered{by=v2} == 0", "answered{by=v1} > 80"]

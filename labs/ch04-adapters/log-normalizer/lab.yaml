@@ -156,6 +156,8 @@ lesson:
       window: 1s
       text: The normalizer is dead, so new lines wait in the logs.
   - exercise: oops
+    experiment: new-level
+    conclusion: Lines with the level OOPS now become well-formed records. Lines that are malformed for other reasons remain.
 
 answers: answers.yaml
 exercises:

@@ -191,12 +191,14 @@ lesson:
       mark: front page
       text: "The front page has hardly any misses: visitors who wait for somebody else's fetch count as hits."
   - exercise: grace
+    fixes: gathered
+    experiment: slow-page
+    conclusion: With a cache, some visitors still wait for each new fetch. If it serves the stale page in the meantime, nobody does.
     view: waits
     moment:
       when: ["stat:coalesced_per_second{node=cache} < 4", "succeeded{workload=visitors} > 30", "p99{workload=visitors} < 0.1"]
       mark: requests that wait
       text: Visitors get the stale page while the new one is fetched, so they no longer wait.
-      cure: {of: gathered, figure: requests that wait, value: "stat:coalesced_per_second{node=cache}", unit: /s}
   - show: A stampede
     view: front
     variant: stampede

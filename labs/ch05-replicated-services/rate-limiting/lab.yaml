@@ -149,13 +149,20 @@ lesson:
         prints: '(?i)ratelimit-limit: 20\s+ratelimit-remaining: 0\s+ratelimit-reset: 1\s+ratelimit-policy: 20;w=1\s'
       - {text: the client should try again in one second, prints: '(?i)retry-after: 1\s'}
   - exercise: as-allowed
+    fixes: refused
+    quantity: greedy's requests that are rejected
+    baseline: above its limit
+    result: {check: 2, label: below its limit, unit: "%", scale: 100, before: refused}
+    conclusion: The greedy client sends less, so its requests are no longer rejected.
     view: clients
     moment:
       when: ["failures{workload=greedy} < 1", "succeeded{workload=greedy} > 8"]
       mark: greedy
       text: The greedy client sends less, and its requests are no longer rejected.
-      cure: {of: refused, figure: greedy requests rejected, value: "failures{workload=greedy}", unit: /s}
   - exercise: burst
+    quantity: the bursty job's requests that are rejected
+    result: {check: 2, label: with a larger bucket, unit: "%", scale: 100}
+    conclusion: A whole burst now fits into the job's bucket. The refill rate is the same, so the greedy client is still limited.
     view: clients
     moment:
       when: ["succeeded{workload=batch} > 1", "failures{workload=batch} < 1", "failures{workload=greedy} > 50", "failures{workload=polite} == 0"]
@@ -176,6 +183,8 @@ lesson:
       mark: greedy
       text: Each limiter has its own bucket, so the greedy client gets more than its limit.
   - show: Without a limit
+    experiment: flood
+    conclusion: Without a limit, the polite client has to wait behind the requests of the greedy one.
     view: waiting
     variant: open
     claims:

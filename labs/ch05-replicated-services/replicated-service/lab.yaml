@@ -135,13 +135,15 @@ lesson:
       main: true
       text: The restarted replica accepts connections while it is still loading, so users get its errors.
   - exercise: probe
+    fixes: while-it-starts
+    experiment: restart
+    conclusion: With a readiness probe, the balancer sends no lookups to a replica that is still loading.
     view: replicas
     moment:
       before: ["failures < 10", "stat:dictionary_loaded == 3"]
       when: ["stat:dictionary_loaded{node=dictionary-2} == 0", "failures < 1", "succeeded > 60"]
       mark: users
       text: The same replica is loading again, but the balancer sends it no lookups, so nobody gets an error.
-      cure: {of: while-it-starts, figure: lookups that fail, value: failures, unit: /s}
   - exercise: one-less
     quantity: failed lookups
     view: load
@@ -152,11 +154,15 @@ lesson:
       mark: users
       text: The two survivors run at full capacity, and the excess lookups fail.
   - exercise: n-plus-one
+    fixes: one-less
+    quantity: failed lookups while one replica is dead
+    baseline: with three replicas
+    result: {check: 3, label: with four replicas, unit: "%", scale: 100, before: one-less}
+    conclusion: With one replica more than the load needs, the survivors can serve all lookups.
     view: load
     moment:
       when: ["outcomes{from=balancer, to=dictionary, outcome=ok} > 200", "failures < 5", "faults > 0"]
       text: One replica is dead, and the survivors have enough capacity for all lookups.
-      cure: {of: one-less, figure: lookups that fail, value: failures, unit: /s}
 
 answers: answers.yaml
 exercises:

@@ -161,6 +161,9 @@ lesson:
       main: true
       text: The users have been rehashed across the three remaining replicas.
   - exercise: ring
+    fixes: by-remainder
+    experiment: dead-replica
+    conclusion: On a hash ring, only the users of the dead replica move. With modulo hashing, most of the others move too.
     view: readers
     moment:
       when:
@@ -170,7 +173,6 @@ lesson:
         - "answered{workload=readers, by=new} < 32"
       window: 7s
       text: replica-2 is dead again, but on the ring, only its own users move.
-      cure: {of: by-remainder, figure: sessions lost, value: "answered{workload=readers, by=new}", unit: /s}
   - exercise: on-return
     quantity: users who lose their session
     view: sessions

@@ -162,6 +162,9 @@ lesson:
       main: true
       text: The returning clients have a ticket, and still many of them need a full handshake.
   - exercise: one-secret
+    fixes: two-doors
+    experiment: resumption
+    conclusion: With a shared ticket key, a returning client can resume its session on either server.
     view: handshakes
     moment:
       when:
@@ -171,7 +174,6 @@ lesson:
       window: 4s
       mark: returning
       text: Both servers accept the same tickets, so the returning clients resume their sessions.
-      cure: {of: two-doors, figure: full handshakes of returning clients, value: "answered{workload=returning, by=full}", unit: /s}
   - exercise: who-reads
     answered_by: Behind nginx
   - show: Behind nginx

@@ -155,12 +155,14 @@ lesson:
       mark: shard-d
       text: shard-d has half of the keys of shard-c, but only a small part of its load.
   - exercise: cool-it
+    fixes: who-fails
+    experiment: hot-key
+    conclusion: Two replicas share the requests for the hot page, so its readers no longer wait in a queue.
     view: queues
     moment:
       when: ["waiting{from=root, to=shard-c*} < 10", "succeeded > 80", "failures < 1"]
       mark: shard-c
       text: Hardly anybody waits at shard-c any more, and no user gives up.
-      cure: {of: who-fails, figure: users who give up, value: failures, unit: /s}
 
 answers: answers.yaml
 exercises:

@@ -126,13 +126,17 @@ lesson:
       mark: users
       text: Both replicas of shard-b are dead, and no other shard can serve its users.
   - exercise: a-third-replica
+    fixes: a-whole-shard
+    quantity: failed requests with two replicas down
+    baseline: two replicas of shard-b
+    result: {check: 3, label: three replicas, unit: "%", scale: 100, before: a-whole-shard}
+    conclusion: Two replicas of shard-b are dead, and the third one still serves its users.
     view: replicas
     nodes: [shard-b]
     moment:
       when: ["state{node=shard-b, state=down} == 2", "outcomes{from=root, to=shard-b, outcome=ok} > 30", "failures < 1"]
       mark: shard-b
       text: Two replicas of shard-b are dead, and its users are still served.
-      cure: {of: a-whole-shard, figure: requests that fail, value: failures, unit: /s}
   - exercise: cost-of-a-restart
     quantity: cache misses
     baseline: before the restart

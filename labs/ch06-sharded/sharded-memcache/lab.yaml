@@ -144,13 +144,15 @@ lesson:
       mark: lookups
       text: Every lookup finds a shard again, but many of them miss, and go to the slow store.
   - exercise: fourth-shard
+    fixes: hit-rate
+    experiment: small-cache
+    conclusion: Four shards hold more of the pages than three, so fewer requests miss the cache.
     view: space
     nodes: [twemproxy, cache-4]
     moment:
       when: ["stat:keys{node=cache-*} > 650", "stat:keys{node=cache-4} > 80"]
       mark: cached
       text: cache-4 fills up, and the shards together hold more of the 900 pages.
-      cure: {of: hit-rate, figure: cached, value: "stat:keys{node=cache-*}", unit: pages}
 
 answers: answers.yaml
 exercises:

@@ -168,6 +168,9 @@ lesson:
     claims:
       - {text: a hash of the page's name selects one of the servers, prints: 'hash \$key;\s+server shard-1'}
   - exercise: make-it-consistent
+    fixes: moved-by-modulo
+    experiment: resharding
+    conclusion: With consistent hashing, a fourth shard leaves most keys where they are, so most lookups still hit.
     code: Two ways to shard in nginx
     view: owners
     moment:
@@ -175,7 +178,6 @@ lesson:
       when: ["stat:owner{way=modulo, shard=shard-4} > 15", "answered{workload=modulo, by=MISS} < 55"]
       window: 1s
       text: With consistent hashing, a fourth shard leaves most keys where they are.
-      cure: {of: moved-by-modulo, figure: misses, value: "answered{workload=modulo, by=MISS}", unit: /s}
   - exercise: ten-shards
   - exercise: key-too-specific
     quantity: requests that reach the store

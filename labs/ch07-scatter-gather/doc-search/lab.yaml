@@ -153,6 +153,9 @@ lesson:
       mark: lookups
       text: The other leaves have taken over the lookups of leaf-2, and the queries are still answered.
   - exercise: hedge
+    fixes: A slow leaf
+    experiment: straggler
+    conclusion: The root asks a second leaf if the first one is late, so a query no longer waits for the slow leaf.
     code: Retries and hedged requests
     view: query
     nodes: [root, leaf-4]
@@ -160,7 +163,6 @@ lesson:
       when: ["faults > 0", "stat:search_hedges_total_per_second > 2", "p50{workload=readers} < 0.19"]
       mark: leaf-4
       text: The root asks a second leaf and cancels the slow call, so the query no longer waits for leaf-4.
-      cure: {of: A slow leaf, figure: median query latency, value: "p50{workload=readers}", unit: s}
 
 answers: answers.yaml
 exercises:

@@ -112,6 +112,9 @@ lesson:
       text: Hardly any leaf response is slow, but many queries are, because each waits for its slowest leaf.
   - exercise: the-other-way
   - exercise: hedge
+    fixes: fifty
+    experiment: tail
+    conclusion: The root sends each late request to a second leaf too, so far fewer queries are slow.
     code: Hedged requests
     view: tail
     moment:
@@ -119,13 +122,16 @@ lesson:
       window: 4s
       mark: whole queries
       text: The root hedges each late request, so few queries are still slow.
-      cure: {of: fifty, figure: slow queries, value: "stat:search_speed_total_per_second{of=root, speed=slow}", unit: /s}
   - show: Fast and slow queries
     view: query
     claims:
       - {text: some of the twelve were fast, prints: 'seconds 0[.,][0-3]'}
       - {text: "90th percentile of the lab's own queries", expect: "p90{workload=readers} > 500ms"}
   - exercise: fewer
+    quantity: slow queries, without hedging
+    baseline: with fifty leaves
+    result: {check: 2, label: with ten leaves, unit: "%", scale: 100, before: fifty}
+    conclusion: A query waits for its slowest leaf. With fewer leaves, it is less likely to meet a slow one.
     view: tail
 
 answers: answers.yaml

@@ -168,6 +168,9 @@ lesson:
       main: true
       text: The root gives up on the frozen leaf, and responds without its verses.
   - exercise: copies
+    fixes: missing
+    experiment: dead-leaf
+    conclusion: Another leaf has a replica of the dead leaf's shard, so the results stay complete.
     code: Failing over to a replica
     view: leaves
     moment:
@@ -175,7 +178,6 @@ lesson:
       window: 4s
       mark: results
       text: leaf-3 is dead, but another leaf has a replica of its shard, so the results stay complete.
-      cure: {of: missing, figure: partial results, value: "answered{by=partial}", unit: /s}
   - show: Divided by word
     code: Intersecting postings lists
     view: parts

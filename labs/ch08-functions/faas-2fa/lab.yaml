@@ -173,6 +173,9 @@ lesson:
       mark: pending logins
       text: The gateway rejects every message, so the logins wait in the queue for another attempt.
   - show: The same loss, with an idempotency key
+    fixes: One lost response
+    experiment: lost-responses
+    conclusion: The gateway recognizes a retry by its idempotency key, so a lost response causes no second message.
     view: phones
     variant: careful
     claims:
@@ -182,8 +185,9 @@ lesson:
       window: 1s
       mark: bob
       text: The response was lost again, but the gateway has recognized the retry by its key. Bob has one message, and its code works.
-      cure: {of: One lost response, figure: codes that do not work, value: "stat:messages{code=other}"}
   - exercise: once
+    experiment: lost-responses
+    conclusion: Responses are still lost and retried, but each user gets only one message.
     view: phones
     moment:
       when: ["stat:ledger_replayed{node=sms} > 4", "stat:messages{code=other} == 0", "stat:messages{code=current} > 2"]

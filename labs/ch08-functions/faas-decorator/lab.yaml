@@ -203,6 +203,9 @@ lesson:
       - {text: no process of price is left, prints: '(?m)^price +0 '}
       - {text: no process of cancel is left, prints: '(?m)^cancel +0 '}
   - exercise: keep-one-warm
+    fixes: Cold and warm
+    experiment: cold-starts
+    conclusion: A process waits for the rare requests, so none of them needs a cold start.
     code: Scaling to zero
     view: warmth
     moment:
@@ -210,7 +213,6 @@ lesson:
       window: 5s
       mark: rare
       text: A process waits for the rare requests, so none of them needs a cold start.
-      cure: {of: Cold and warm, figure: cold starts, value: "answered{workload=rare, by=cold}", unit: /s}
   - exercise: data-in-memory
     quantity: median latency of cancel
     conclusion: Every process loads the index again, and then serves a single request.

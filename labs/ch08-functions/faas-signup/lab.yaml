@@ -161,6 +161,8 @@ lesson:
       mark: subscribe backlog
       text: The events pile up in front of the slow newsletter, while sign-ups are still accepted.
   - exercise: name-missing
+    experiment: poison-messages
+    conclusion: No retry can help an event that the function cannot handle. Once it accepts a missing name, such events succeed.
     code: Acknowledge, retry or dead-letter
     view: queues
   - exercise: once-each

@@ -141,6 +141,9 @@ lesson:
       text: Even with only two clients, increments are lost.
   - exercise: too-late
   - exercise: lose-nothing
+    fixes: how-many-are-lost
+    experiment: race
+    conclusion: With compare-and-swap, a replica retries instead of overwriting a newer value, so every increment is counted.
     code: The compare-and-swap loop
     view: audits
     moment:
@@ -149,7 +152,6 @@ lesson:
       window: 1s
       mark: 12 clients
       text: The same twelve clients add again, and every increment is counted.
-      cure: {of: how-many-are-lost, figure: number of lost updates, value: "stat:tally_audit{clients=12, outcome=lost}"}
   - show: Replicas that compare
     code: Compare-and-swap in etcd
     view: writes

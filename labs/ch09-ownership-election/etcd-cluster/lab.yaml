@@ -167,6 +167,11 @@ lesson:
       main: true
       text: The cluster had no leader after the kill. Now another member has been elected, and clients get responses again.
   - exercise: faster
+    fixes: write-gap
+    quantity: time without a successful write
+    baseline: with a timeout of 3 s
+    result: {check: 2, count: silence_ms, label: with a timeout of 1 s, unit: ms, before: write-gap}
+    conclusion: With a shorter election timeout, the followers notice the leader's death sooner, so the outage is shorter.
     view: leader
     moment:
       when: ["role{role=leader} == 1", "succeeded{workload=at-*} > 0", "state{node=etcd-*, state=down} == 1"]

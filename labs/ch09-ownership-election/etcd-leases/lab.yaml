@@ -129,6 +129,11 @@ lesson:
       mark: vault
       text: The owner stops by its own clock, and the next one can begin only when the lease has expired.
   - exercise: longer-lease
+    quantity: longest outage that the owner survives
+    baseline: a lease of 3 s
+    given: 1500
+    result: {check: 3, label: a lease of 8 s, unit: ms}
+    conclusion: The longer lease outlasts an outage of three seconds. The price is a slower takeover when the owner really dies.
     code: The owner's side of the lease
     view: owners
     moment:

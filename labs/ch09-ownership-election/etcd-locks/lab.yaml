@@ -188,6 +188,9 @@ lesson:
       - {text: her write is rejected once Bob has it, prints: 'FAILURE\s+job/lock\s+bob'}
       - {text: the stale write has changed nothing, prints: 'job/result\s+first'}
   - exercise: fence-it
+    fixes: two-owners
+    experiment: process-pause
+    conclusion: The old owner wakes up and tries to write, but the vault has seen a newer token, and refuses it.
     code: Checking the fencing token
     view: owners
     moment:
@@ -195,7 +198,6 @@ lesson:
       window: 1s
       mark: vault
       text: The old owner wakes up and tries again, but the vault has seen a newer token, and refuses it.
-      cure: {of: two-owners, figure: stale uses accepted, value: "stat:vault_stale"}
   - exercise: need-an-election
     answered_by: none
   - show: A singleton instead

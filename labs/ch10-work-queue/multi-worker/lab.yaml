@@ -134,6 +134,8 @@ lesson:
       mark: detect runs
       text: detect is healthy and busy, but without tag, no item gets finished.
   - exercise: remember
+    experiment: dead-stage
+    conclusion: Items are retried while the second stage is dead. With a checkpoint, detect does not analyse them again.
 
 answers: answers.yaml
 exercises:

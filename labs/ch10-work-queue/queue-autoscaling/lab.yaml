@@ -145,6 +145,8 @@ lesson:
       main: true
       text: Orders had to wait until the scaler had added slots. Now the backlog is gone, and the slots are still there.
   - exercise: zero
+    experiment: burst
+    conclusion: The slots follow the arrival rate, so far fewer orders have to wait during a burst.
     code: The scaling rule
     view: scaling
   - exercise: nervous

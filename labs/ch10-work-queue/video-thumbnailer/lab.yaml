@@ -140,6 +140,8 @@ lesson:
       mark: attempts
       text: A corrupt video fails several attempts before it is dead-lettered.
   - exercise: hopeless
+    experiment: poison
+    conclusion: Each of the ten corrupt videos now fails only once, because no retry could repair it.
   - exercise: dead-worker
     answered_by: Be a worker that dies
   - show: Be a worker that dies

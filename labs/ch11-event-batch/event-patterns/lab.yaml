@@ -174,7 +174,6 @@ lesson:
       when: ["stat:partition_lag{group=splitter} < 100", "faults == 0"]
       window: 1s
       mark: splitter
-      cure: {of: A dead stage, figure: consumer lag of the splitter, value: "stat:partition_lag{group=splitter}", unit: events}
       text: The splitter is back, and has caught up with its backlog.
   - exercise: a-topic-for-asia
     code: The splitter

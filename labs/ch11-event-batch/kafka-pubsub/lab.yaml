@@ -188,6 +188,9 @@ lesson:
     conclusion: With a replication factor of one, a partition is lost with its broker's disk.
     nodes: [clicks, kafka-2, stats]
   - exercise: three-copies
+    fixes: one-disk
+    experiment: dead-broker
+    conclusion: With three replicas, other brokers take over the dead broker's partitions, so all clicks are stored again.
     code: Creating a replicated topic
     view: copies
     moment:
@@ -196,7 +199,6 @@ lesson:
       window: 2s
       mark: topic clicks
       text: Clicks still wait during the failover, but then they recover, although the broker stays down.
-      cure: {of: no-leader, figure: wait of clicks after the failover, value: "stat:producer_waiting_seconds{node=clicks}", unit: s}
 
 answers: answers.yaml
 exercises:

@@ -82,7 +82,7 @@ experiments:
     value: increase(stat:ledger_duplicates{node=mail})
     designs:
       - label: plain retries
-      - label: add both keys
+      - label: add an idempotency key
         variant: careful
         should: help
         why: The mail service recognizes a retry by its idempotency key.
@@ -205,6 +205,9 @@ lesson:
       mark: retries
       text: The mail service has recognized the retry by its key, and sent no duplicate.
   - exercise: once-each
+    fixes: letters-too-many
+    experiment: lost-responses
+    conclusion: Responses are still lost, but the mail service recognizes each retry by its key, so nobody gets a duplicate.
     code: Sending an idempotency key
     view: duplicates
     nodes: [mailer, mail]
@@ -212,8 +215,11 @@ lesson:
       when: ["stat:ledger_replayed{node=mail} > 20", "stat:ledger_duplicates{node=mail} == 0", "stat:ledger_lost{node=mail} > 20"]
       mark: emails
       text: Responses are still lost, but the retries are recognized, and nobody gets a duplicate.
-      cure: {of: letters-too-many, figure: duplicate emails, value: "stat:ledger_duplicates{node=mail}", unit: emails}
   - exercise: in-order
+    fixes: Pause a consumer
+    quantity: choices overwritten by an older one
+    result: {check: 5, label: one partition per user}
+    conclusion: A consumer was paused again. Each user's choices stay in order on one partition, so no old one overwrites a newer one.
     code: Choosing a partition
     view: choices
     nodes: [choices, profiles, accounts]
@@ -221,7 +227,6 @@ lesson:
       after: ["faults > 0"]
       when: ["faults == 0", "stat:ledger_back{node=accounts} == 0", "stat:consumer_records_total_per_second{node=profiles} > 20"]
       text: The paused consumer is back, and no old choice has overwritten a newer one.
-      cure: {of: Pause a consumer, figure: overwritten choices, value: "stat:ledger_back{node=accounts}"}
 
 answers: answers.yaml
 exercises:

@@ -183,6 +183,8 @@ lesson:
       - {text: none was released too early, prints: '(?m)^early +0$'}
       - {text: each complete report has the same sum as on a single machine, prints: '(?m)^[1-9]\d* right, 0 wrong$'}
   - exercise: backup
+    experiment: straggler
+    conclusion: "A backup task delivers the part of the frozen producer. Partial results only end the waiting: no report is complete."
 
 answers: answers.yaml
 exercises:

@@ -113,12 +113,14 @@ lesson:
       mark: map output
       text: Without a combiner, the map steps write more than they read.
   - exercise: combine
+    fixes: combiner
+    experiment: map-output
+    conclusion: A combiner adds up the words of each part first, so the map steps write far less.
     view: sizes
     moment:
       when: ["stat:reduce_map_bytes < 500000", "stat:reduce_read_bytes > 4000000"]
       mark: map output
       text: With the combiner, the maps write much less than they read.
-      cure: {of: combiner, figure: map output, value: "stat:reduce_map_bytes", unit: B}
   - exercise: made-twice
     answered_by: A worker and the queue die
   - show: A worker and the queue die

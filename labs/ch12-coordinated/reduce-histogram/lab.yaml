@@ -146,13 +146,15 @@ lesson:
       main: true
       text: All buckets are equally wide, so the median is as uncertain as the much larger 99th percentile.
   - exercise: relative
+    fixes: how-wide
+    experiment: median
+    conclusion: Short verses now have narrow buckets, so the median is known more precisely.
     view: quantiles
     moment:
       when: ["stat:bucket_width{p=50} < 20", "stat:bucket_width{p=50} > 0", "stat:bucket_width{p=90} < 30"] # no old buckets are left
       window: 1s
       mark: percentile 50
       text: Short verses now have narrow buckets, so the median is known more precisely.
-      cure: {of: how-wide, figure: width of the median's bucket, value: "stat:bucket_width{p=50}", unit: characters}
   - exercise: quantiles-of-parts
     answered_by: none
   - show: The coordinator dies

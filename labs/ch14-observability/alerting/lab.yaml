@@ -172,14 +172,22 @@ lesson:
       mark: the pager
       text: Both pages are down for their users, and the pager stays silent.
   - exercise: by-service
+    fixes: average
+    experiment: frozen-payments
+    conclusion: The overall error rate hides the frozen payment service. An alert for each service reports it.
     view: pager
     moment:
       when: ["stat:pager_down{target=payments} > 0", "stat:pager_firing > 0.9"]
       window: 2s
       mark: the pager
       text: Payments are down, and this time the pager rings.
-      cure: {of: average, figure: alerts that fire, value: "stat:pager_firing"}
   - exercise: outside
+    fixes: The blocked port
+    quantity: alerts while the port is blocked
+    baseline: no probe
+    given: 0
+    result: {check: 2, label: a probe from outside}
+    conclusion: Users cannot reach either page, and only the probe from outside makes the pager ring.
     view: pager
     nodes: [blackbox, pager]
     moment:
@@ -187,7 +195,6 @@ lesson:
       window: 2s
       mark: the pager
       text: Users cannot reach either page, and the probe from outside makes the pager ring.
-      cure: {of: The blocked port, figure: alerts that fire, value: "stat:pager_firing"}
   - exercise: burn-rate
     view: pager
 

@@ -153,6 +153,8 @@ lesson:
       main: true
       text: The collector decides, so few spans are stored, but all of them still have to be sent.
   - exercise: tail
+    experiment: slow-requests
+    conclusion: Head sampling decides before a request turns out to be slow. Tail sampling decides afterwards, and keeps the slow ones.
     view: spans
     nodes: [collector, jaeger]
     moment:

@@ -132,13 +132,15 @@ lesson:
       mark: in the queue
       text: Each call carries a single file, so the queue fills up while the servers are far away.
   - exercise: batch
+    fixes: one-by-one
+    experiment: distant-servers
+    conclusion: The servers are just as far away, but each call carries several files, so they keep up with the users.
     code: Dynamic batching
     view: batches
     moment:
       when: ["stat:batch_size > 2.5", "stat:in_queue{node=queue} < 6", "faults > 0"]
       mark: in the queue
       text: The servers are just as far away, but calls now carry more files, so the queue stays short.
-      cure: {of: one-by-one, figure: files in the queue, value: "stat:in_queue{node=queue}"}
   - exercise: loading
     quantity: failed requests
     view: servers

@@ -163,14 +163,19 @@ lesson:
     code: Refreshing the index
     view: age
   - exercise: copies
+    fixes: found
+    experiment: dead-shard
+    conclusion: An index server is dead, but the others have replicas of its shards, so users still find their verses.
     view: found
     moment:
       when: ["state{node=index-2, state=down} == 1", "stat:missed_percent < 10", "succeeded > 0"]
       window: 8s
       mark: of 100 users
       text: An index server is dead, but the others have replicas of its shards, so users find theirs.
-      cure: {of: found, figure: wrong per 100 users, value: "stat:missed_percent"}
   - exercise: passages
+    quantity: questions whose right verse is retrieved
+    result: {check: 1, label: with more passages, unit: "%"}
+    conclusion: More passages raise the recall above the goal of 70 %, but each one adds words that a language model has to read.
     code: Vector search
     nodes: [answers]
 

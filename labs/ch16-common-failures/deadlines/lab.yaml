@@ -118,13 +118,15 @@ lesson:
       mark: users
       text: The timeouts are nested, but the database still works only for users who have left.
   - exercise: pass-on
+    fixes: overload
+    experiment: overload
+    conclusion: With a deadline, the database skips the queries that are too late, so those that it executes reach their users.
     code: Propagating and enforcing a deadline
     view: work
     moment:
       after: ["succeeded > 15"]
       when: ["stat:tier_requests_total_per_second{node=database, code=503|504} > 5", "succeeded > 10", "failures > 5"]
       text: The database skips the queries that are too late, so those that it executes reach their users.
-      cure: {of: overload, figure: goodput, value: "succeeded", unit: /s}
   - exercise: clocks
 
 answers: answers.yaml

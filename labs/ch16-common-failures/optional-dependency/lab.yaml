@@ -134,6 +134,9 @@ lesson:
       mark: recommendations
       text: All workers wait for the recommendations, and none is left for the catalogue.
   - exercise: bulkhead
+    fixes: slow
+    experiment: slow-dependency
+    conclusion: With a bulkhead, slow recommendations block only some of the workers, so users still get their pages.
     code: A bulkhead is a semaphore
     view: workers
     nodes: [shop]
@@ -147,7 +150,6 @@ lesson:
       window: 5s
       mark: recommendations
       text: The recommendations are slow, but they block only some of the workers, so users get their pages.
-      cure: {of: slow, figure: pages that fail, value: failures, unit: /s}
   - exercise: a-second
     quantity: pages with recommendations
     view: workers

@@ -148,6 +148,9 @@ lesson:
       mark: users get
       text: The fault has healed, the queue is short, and users get responses again.
   - exercise: budget
+    fixes: afterwards
+    experiment: brief-slowdown
+    conclusion: With a budget, the retries cannot keep the queue long, so the failures end with the slowdown.
     code: The retry budget
     view: storm
     moment:
@@ -156,7 +159,6 @@ lesson:
       when: ["faults == 0", "stat:in_queue{node=database} <= 4", "succeeded > 6"]
       mark: users get
       text: With a budget, the retries cannot keep the queue long, so users get responses again.
-      cure: {of: afterwards, figure: responses, value: succeeded, unit: /s}
   - exercise: spare
     nodes: [shop, stock]
 

@@ -144,6 +144,11 @@ lesson:
       main: true
       text: The server is back and busy, but it works for users who have left, so nobody gets a page.
   - exercise: short-queue
+    fixes: afterwards
+    quantity: failed requests after the server is back
+    baseline: an unlimited queue
+    result: {check: 4, label: a short queue, unit: "%", scale: 100, before: afterwards}
+    conclusion: The server rejects what it cannot serve in time, so its queue stays short, and users get their pages again.
     code: Shedding load
     view: outage
     nodes: [web]
@@ -151,7 +156,6 @@ lesson:
       when: ["faults == 0", "stat:in_queue{node=web} <= 80", "succeeded > 5"]
       mark: users get
       text: The server is back, its queue is short, and users get their pages.
-      cure: {of: afterwards, figure: users get pages, value: succeeded, unit: /s}
   - show: A crowd without jitter
     variant: no-jitter
     view: waves
@@ -164,6 +168,8 @@ lesson:
       mark: requests to web
       text: Users who were rejected together come back together, so the server rejects many of them again.
   - exercise: backoff
+    experiment: freeze
+    conclusion: The server sheds load, and the browsers spread out their retries, so hardly any user gives up.
     code: Retrying with backoff and jitter
     view: outage
     nodes: [browsers]

@@ -187,13 +187,15 @@ lesson:
       - {text: version 1 cannot read the order, prints: "cannot be read: the stored record has no field zip"}
       - {text: the order is still in the store, prints: '"postcode":"SW1A 1AA"'}
   - exercise: first-replica
+    fixes: half
+    experiment: rolling-update
+    conclusion: A version that knows both names can run beside the old one. Renaming the field breaks the old app.
     code: Reading and writing a schema
     view: formats
     nodes: [orders-2]
     moment:
       when: ["stat:version > 2.9", "failures{workload=app} == 0", "succeeded{workload=app} > 10"]
       text: Two versions run side by side again, and the old app works with both.
-      cure: {of: half, figure: requests that fail, value: "failures{workload=app}", unit: /s}
   - exercise: new-app
     view: formats
   - exercise: contract

@@ -237,7 +237,13 @@ func (p *page) Seen() []telemetry.Snapshot {
 
 // Hold shows a result card in place of the lab, until the learner goes on. nil withdraws it.
 func (p *page) Hold(result *card.Card, found *moment.Found) {
-	p.tell(func(l *Lesson) { l.Result, l.Watching, l.Reading = p.host.Stage().Card(result, found), false, false })
+	p.tell(func(l *Lesson) {
+		counts := l.Result.HasTable() && result.HasTable() // a running trial must not undo the learner's choice
+		l.Result = p.host.Stage().Card(result, found)
+		if !counts {
+			l.Watching, l.Reading = false, false
+		}
+	})
 }
 
 // OnCall makes the page that of an incident, and brings it to the front: the learner may be investigating elsewhere.

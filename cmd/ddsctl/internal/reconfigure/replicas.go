@@ -9,14 +9,19 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
-// keptReplicas returns the number of nodes of each service that the user has scaled. It leaves out the services for
-// which the new design declares another number than the old one did.
-func keptReplicas(before, after *labs.Lab, state engine.State) map[string]int {
+// Replicas returns the number of nodes of each service.
+func Replicas(state engine.State) map[string]int {
 	counts := map[string]int{}
 	for _, c := range state.Containers {
 		counts[c.Service]++
 	}
+	return counts
+}
 
+// keptReplicas returns the number of nodes of each service that the user has scaled. It leaves out the services for
+// which the new design declares another number than the old one did.
+func keptReplicas(before, after *labs.Lab, state engine.State) map[string]int {
+	counts := Replicas(state)
 	maps.DeleteFunc(counts, func(service string, count int) bool {
 		was, existed := before.Project.Services[service]
 		is, exists := after.Project.Services[service]

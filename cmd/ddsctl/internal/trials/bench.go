@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/reconfigure"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
@@ -80,11 +81,7 @@ func scaled(lab *labs.Lab, state engine.State) string {
 		return ""
 	}
 
-	counts := map[string]int{}
-	for _, c := range state.Containers {
-		counts[c.Service]++
-	}
-
+	counts := reconfigure.Replicas(state)
 	var words []string
 	for _, name := range slices.Sorted(maps.Keys(lab.Project.Services)) {
 		if service := lab.Project.Services[name]; counts[name] != service.GetScale() {

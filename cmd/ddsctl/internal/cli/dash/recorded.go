@@ -66,7 +66,7 @@ func (r recorded) steps(ctx context.Context) []moment.Played {
 	declared := r.lesson.Steps
 	if declared == nil && r.Views == nil && len(r.lesson.Notes) > 0 {
 		if lab, err := workspace.Read(ctx, r.Snapshots[0].Lab); err == nil {
-			declared = moment.StepsOf(lab.Format)
+			declared = embedded.StepsOf(ctx, lab)
 		}
 	}
 	return r.lesson.Played(declared)
@@ -101,9 +101,7 @@ func dashOrRecording(
 	if err := embedded.Offer(ctx, ws.Console, failure, o.replay); err != nil {
 		return err
 	}
-	if embedded.HasExperiment(o.replay) {
-		o.open = embedded.OpenExperiment
-	}
+	o.open = embedded.OpenExperiment
 	if err := dash(ctx, ws, o, execute, nil); err != nil {
 		return err
 	}

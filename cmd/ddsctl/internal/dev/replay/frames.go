@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
@@ -34,7 +35,7 @@ func (s Subject) Steps(ctx context.Context, r recording.Recording) ([]moment.Pla
 	if err != nil {
 		return nil, err
 	}
-	return r.Played(moment.StepsOf(lab.Format)), nil
+	return r.Played(embedded.StepsOf(ctx, lab)), nil
 }
 
 // Frames returns the lab at rest and at its main moment, and the lesson with each result card. Of an incident,
@@ -50,7 +51,7 @@ func (s Subject) Frames(ctx context.Context, r recording.Recording) ([]Frame, er
 		felt := Frame{Title: "At the key moment", Seen: untilFelt(r), Views: views, Width: 120, Height: 36}
 		return append(frames, felt), nil
 	}
-	for _, step := range r.Played(moment.StepsOf(lab.Format)) {
+	for _, step := range r.Played(embedded.StepsOf(ctx, lab)) {
 		if step.Card == nil {
 			continue
 		}

@@ -70,7 +70,7 @@ func showsItsVerdicts(t *testing.T, s Subject, r recording.Recording, frames []F
 	}
 
 	for _, f := range frames {
-		if s := f.Step; !f.Lesson || (s.Question == nil && s.Recheck == nil && s.Demonstration == nil) {
+		if s := f.Step; !f.Lesson || (s.Question == nil && s.Result == nil && s.Demonstration == nil) {
 			continue
 		}
 		f.Seen = f.Seen[len(f.Seen)-1:]
@@ -86,10 +86,8 @@ func showsItsVerdicts(t *testing.T, s Subject, r recording.Recording, frames []F
 			assert.Contains(t, drawn, step.Question.Baseline)
 		case step.Demonstration != nil:
 			showsItsClaims(t, r, step.Step, drawn)
-		case step.Recheck != nil:
-			assert.Equal(t, verdicts[step.Moment.Cure.Of][0].Measured, valueOn(t, drawn, "without the fix"))
-			checked := numberIn(t, verdicts[step.Name][step.Recheck.Check].Measured, `([\d.]+)`)
-			assert.Equal(t, fmt.Sprint(figure.Rounded(checked), " ", step.Card.Unit), valueOn(t, drawn, "with the fix"))
+		case step.Result != nil:
+			showsItsResult(t, step.Step, verdicts, drawn)
 		}
 	}
 }
@@ -124,20 +122,3 @@ func TestAProcessIDIsNamedAndHasNoBar(t *testing.T) {
 func TestTheMarkOfAnOwnerWithoutAClockIsOnNoBystander(t *testing.T) {
 	assert.Regexp(t, `(?m)^▶vault .* stale owner$`, lessonOf(t, "etcd-leases").held(t, "without-a-clock"))
 }
-
-func TestTheCureOfReduceCountIsTheRunOfTheRightScript(t *testing.T) {
-	p := lessonOf(t, "reduce-count")
-	assert.Regexp(t, `without the fix: 5.6 MB\n  ▇{96}\n\n  with the fix: 479 kB\n  ▇{9}·`, p.held(t, "combine"))
-
-	const wrongScript = 645455 // what `uniq -c` writes
-	each(&p.Snapshots, func(stats *map[string]float64) {
-		if bytes := (*stats)["reduce_map_bytes"]; 0 < bytes && bytes < wrongScript {
-			(*stats)["reduce_map_bytes"] = wrongScript
-		}
-	})
-	for _, step := range p.Played([]moment.Step{p.steps[slices.IndexFunc(p.steps, isCure)].Step}) {
-		assert.Nil(t, step.Found, step.Name)
-	}
-}
-
-func isCure(s moment.Played) bool { return s.Moment != nil && s.Moment.Cure != nil }

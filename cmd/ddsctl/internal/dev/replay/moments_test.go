@@ -33,7 +33,8 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 	require.NoError(t, err)
 	isMain := func(f Frame) bool { return f.Step != nil && f.Step.Found != nil && f.Step.Found.Main }
 	assert.True(t, slices.ContainsFunc(frames, isMain), "no moment of the lesson has main: true")
-	showsItsCure(t, s, transcript)
+	showsItsFix(t, s, frames, transcript)
+	showsItsTables(t, s, frames)
 	showsItsVerdicts(t, s, r, frames)
 	drawn := strings.Split(transcript, "\n# ")
 	drawn = drawn[len(drawn)-len(frames):]
@@ -46,7 +47,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 			continue
 		}
 		comesEarlyEnough(t, r, f.Step)
-		comparesFairly(t, s, f)
+		comparesFairly(t, s, f, frames)
 		above, view, _ := strings.Cut(drawn[i], "\n─ ")
 		assert.NotRegexp(t, `●|%|/s`, above, "a card has no metrics or topology above it")
 		if f.Step.Card.HasBars() {
@@ -74,22 +75,24 @@ func comesEarlyEnough(t *testing.T, r recording.Recording, step *moment.Played) 
 	assert.NoError(t, err, "the moment of %s comes only just in time: shorten its window", step.Name)
 }
 
-// comparesFairly checks that both halves of a cure have the same fault on the same node, and the same traffic.
-func comparesFairly(t *testing.T, s Subject, f Frame) {
-	found := f.Step.Found
-	if found == nil || found.Without == nil {
+// comparesFairly checks that a task's number and the earlier one come from the same fault on the same node, and the
+// same traffic.
+func comparesFairly(t *testing.T, s Subject, f Frame, frames []Frame) {
+	found, result := f.Step.Found, f.Step.Result
+	if found == nil || result == nil || result.Before == "" {
 		return
 	}
-	without, with := found.Without, found.In(f.Seen)
+	at := slices.IndexFunc(frames, func(other Frame) bool { return other.Lesson && other.Step.Name == result.Before })
+	without, with := frames[at].Step.Found.In(f.Seen), found.In(f.Seen)
 	replica := regexp.QuoteMeta(lastFault(without)) + `(-\d)?` // the fix may have replicated the node
-	assert.Regexp(t, "^"+replica+"$", lastFault(with), "the faults of the cure %s", f.Step.Name)
+	assert.Regexp(t, "^"+replica+"$", lastFault(with), "the faults of the fix %s", f.Step.Name)
 	tooShort := min(without.Found.Averaging(), found.Averaging()) < time.Second // to tell a rate
 	if tooShort || s.Lab == "rate-limiting" {                                   // its fix is to send less
 		return
 	}
 	// Requests arrive at random, and a frame covers only a few seconds of them.
 	noise := 4 + 0.35*max(asked(without), asked(with))
-	assert.InDelta(t, asked(without), asked(with), noise, "the traffic of the cure %s", f.Step.Name)
+	assert.InDelta(t, asked(without), asked(with), noise, "the traffic of the fix %s", f.Step.Name)
 }
 
 // asked returns how many requests per second all workloads were to send at a moment.
@@ -113,12 +116,14 @@ func lastFault(s *moment.Scene) string {
 	return f.Kind + " " + f.Detail + " " + f.Target
 }
 
-// showsItsCure checks that a lesson of the short path compares a figure without and with the fix.
-func showsItsCure(t *testing.T, s Subject, transcript string) {
+// showsItsFix checks that a lesson of the short path compares a fix with the design that it replaces.
+func showsItsFix(t *testing.T, s Subject, frames []Frame, transcript string) {
 	lab, err := s.Open(t.Context())
 	require.NoError(t, err)
-	cure := regexp.MustCompile(`(?s)without the fix: +[<\d].*with the fix: +[<\d]`)
-	assert.True(t, !lab.Format.ShortPath || cure.MatchString(transcript), "no moment of the lesson has a cure")
+	compares := func(f Frame) bool {
+		return f.Lesson && f.Step.Fixes != "" && len(f.Step.Card.Bars)+len(f.Step.Card.Table) > 1
+	}
+	assert.True(t, !lab.Format.ShortPath || slices.ContainsFunc(frames, compares), "the lesson has no card of a fix")
 	if s.Lab == "doc-search" {
 		p := lessonOf(t, s.Lab)
 		assert.Regexp(t, `leaf-4 .* cancelled`, p.view(t, "hedge"))

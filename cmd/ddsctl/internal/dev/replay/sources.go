@@ -28,6 +28,7 @@ var prose = map[string][]string{
 		"text", "hints", "choices", "view", "nodes", "misconceptions", "section", "terms", "code",
 		"quantity", "baseline", "given", "conclusion",
 		"figure", "why",
+		"fixes", "experiment", "result", // their cards are drawn from the recordings
 		"answered_by",
 		"moment", // it is found in the recording
 		"pull",   // Load applies it to the recording

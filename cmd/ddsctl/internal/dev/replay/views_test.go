@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
@@ -34,7 +35,7 @@ func lessonOf(t *testing.T, lab string) played {
 	require.NoError(t, err)
 	opened, err := s.Open(t.Context())
 	require.NoError(t, err)
-	return played{r, lab, opened.Format.Views, r.Played(moment.StepsOf(opened.Format))}
+	return played{r, lab, opened.Format.Views, r.Played(embedded.StepsOf(t.Context(), opened))}
 }
 
 // screen returns the dashboard with the first view at a time.

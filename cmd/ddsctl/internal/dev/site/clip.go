@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/dev/replay"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
@@ -41,8 +42,8 @@ type clip struct {
 }
 
 // clipOf returns the clip of the step with a heading or an ID.
-func clipOf(lab *labs.Lab, r recording.Recording, step string) (clip, error) {
-	steps := r.Played(moment.StepsOf(lab.Format))
+func clipOf(ctx context.Context, lab *labs.Lab, r recording.Recording, step string) (clip, error) {
+	steps := r.Played(embedded.StepsOf(ctx, lab))
 	at := slices.IndexFunc(steps, func(s moment.Played) bool { return s.Name == step && s.Found != nil })
 	if at < 0 {
 		return clip{}, fmt.Errorf("the step %q has no recorded moment: add one, or change %s", step, scriptsFile)

@@ -48,7 +48,7 @@ func sceneOf(ctx context.Context, entry labs.Entry) (s scene, err error) {
 	if s.question, err = questionOf(s.script, ex, recorded); err != nil {
 		return s, err
 	}
-	if s.answered, err = clipOf(s.lab, recorded, moment.StepsOf(s.lab.Format)[step].Name); err != nil {
+	if s.answered, err = clipOf(ctx, s.lab, recorded, moment.StepsOf(s.lab.Format)[step].Name); err != nil {
 		return s, err
 	}
 	for _, c := range s.question.Choices {
@@ -62,7 +62,7 @@ func sceneOf(ctx context.Context, entry labs.Entry) (s scene, err error) {
 		s.asked = s.answered.until(played.Found.Before)
 	}
 	if s.script.Cure != nil {
-		s.cured, err = clipOf(s.lab, recorded, s.script.Cure.Step)
+		s.cured, err = clipOf(ctx, s.lab, recorded, s.script.Cure.Step)
 	}
 	return s, err
 }

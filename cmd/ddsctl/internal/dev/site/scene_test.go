@@ -51,8 +51,7 @@ func TestASceneGoesFromTheHealthyLabToItsMomentAndItsCure(t *testing.T) {
 		frames, err = s.cured.film(t.Context(), columns)
 		require.NoError(t, err)
 		assert.NotContains(t, text(0), "kill")
-		assert.Regexp(t, `(?s)without the fix: `+s.question.Number.Measured+`.*with the fix: [\d.]+ %`,
-			text(len(frames)-1))
+		assert.Regexp(t, `(?s)recorded: .*a fixed ring.*▇ \d{3}.*eject dead shards.*better`, text(len(frames)-1))
 	}
 }
 

@@ -25,12 +25,6 @@ func Has(slug string) bool {
 
 func experimentOf(slug string) string { return "experiments/" + slug + ".jsonl.zst" }
 
-// HasExperiment reports whether there is a recording of a lab's first experiment.
-func HasExperiment(slug string) bool {
-	_, err := fs.Stat(recordings, experimentOf(slug))
-	return err == nil
-}
-
 // Open returns the lines of a lab's recorded lesson.
 func Open(slug string) (io.ReadCloser, error) { return open(slug, fileOf(slug)) }
 

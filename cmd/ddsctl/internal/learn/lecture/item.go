@@ -98,10 +98,10 @@ func (it *item) plays(lab *labs.Lab, s lesson.Step, name string) {
 	}
 }
 
-// cured returns the item whose result this one is compared with, or nil.
+// cured returns the item whose problem this one solves, or nil.
 func (it *item) cured(items []*item) *item {
 	for _, other := range items {
-		if m := it.scene.Moment; m != nil && m.Cure != nil && m.Cure.Of == other.scene.Name {
+		if it.scene.Fixes != "" && it.scene.Fixes == other.scene.Name {
 			return other
 		}
 	}

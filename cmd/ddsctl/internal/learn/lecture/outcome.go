@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/poll"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/slide"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
@@ -16,7 +17,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -65,7 +65,7 @@ func (l *lecture) conclude(ctx context.Context, it *item, r recording.Recording,
 // illustrate adds the result card and the details to an outcome.
 func (l *lecture) illustrate(ctx context.Context, it *item, o *outcome) {
 	r := o.seen
-	step := stepIn(r.Played(moment.StepsOf(l.lab.Format)), it)
+	step := stepIn(r.Played(embedded.StepsOf(ctx, l.lab)), it)
 	if step == nil {
 		return
 	}

@@ -49,6 +49,7 @@ func (r Recording) Played(declared []moment.Step) (played []moment.Played) {
 			}
 		}
 		verdict.Claims = r.claimsOf(p.Step)
+		verdict.Result, verdict.Before = r.resultOf(p.Step, played)
 		p.Card = p.Conclude(verdict, p.Found, r.Snapshots)
 		p.Concluded = r.concluded(p)
 		played = append(played, p)

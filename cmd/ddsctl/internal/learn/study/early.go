@@ -121,6 +121,9 @@ func (s hostStage) Perform(ctx context.Context, step lesson.Step) error {
 	} else {
 		err = performing.Perform(ctx, step)
 	}
+	if err == nil && s.holder.step.Comparison != nil {
+		s.ahead.pause() // a trial follows
+	}
 	if err == nil {
 		s.holder.show(ctx)
 	}

@@ -3,8 +3,8 @@ package study
 import (
 	"context"
 	"fmt"
+	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -29,13 +29,15 @@ func (s hostStage) Experiment(ctx context.Context, e format.Experiment) error {
 			return fmt.Errorf("the trial of %q has no result: %s", d.Label, trial.Problem)
 		}
 		table = table.With(trial)
+		s.holder.trials.keep(e, trial)
 	}
 
-	result := tableCard(table)
+	comparison := experiment.Comparison{Recorded: experiment.Table{Experiment: e}, Measured: table.Trials}
+	result := comparison.Card(time.Now())
 	if s.env.Page == nil {
 		s.env.Tell("%s", result.Title)
-		for _, bar := range result.Bars {
-			s.env.Tell("   %s: %s", bar.Label, bar.Text)
+		for _, row := range result.Table {
+			s.env.Tell("   %s: %s, %s", row.Label, row.Text, row.Remark)
 		}
 	}
 	s.holder.ended = true
@@ -64,22 +66,4 @@ func (s stage) try(ctx context.Context, e format.Experiment, d experiment.Design
 		return err
 	})
 	return trial, err
-}
-
-// tableCard returns a card with a bar for each design. All of them must have a valid trial.
-func tableCard(table experiment.Table) *card.Card {
-	result := &card.Card{Title: experiment.Title(table.Experiment)}
-	for _, row := range table.Rows() {
-		bar := card.Bar{Kind: card.Baseline, Label: row.Label, Value: row.Trial.Value}
-		bar.Text = experiment.Text(table.Experiment, row.Trial.Value)
-		if row.Effect != "" {
-			bar.Kind = card.Claimed
-			bar.Text += ", " + experiment.Words(row.Effect)
-		}
-		if row.Caveat != "" {
-			bar.Text += ", but " + row.Caveat
-		}
-		result.Bars = append(result.Bars, bar)
-	}
-	return result
 }

@@ -219,6 +219,7 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 	t.trusted = trusted
 	h := &host{teacher: t, course: c, steps: steps, ahead: imagesAhead(ctx, c.ws, p.next(lab.Slug))}
 	h.holder.ws, h.holder.lab = c.ws, &Lab{Lab: lab}
+	h.holder.trials = comparer{env: t.env, project: t.project}
 	defer func() {
 		c.ahead.pause()
 		c.ahead = h.ahead
@@ -235,6 +236,7 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 	player := lesson.Player{Screen: h, Lab: h, Tasks: h, Bookmark: bookmark{c.store, lab.Slug, steps}, Turn: h.turn,
 		Stage: performing}
 	err = player.Play(ctx, steps)
+	h.holder.trials.stop()
 	h.early.dismiss()
 	h.early.closing.Wait()
 	if ctx.Err() != nil || errors.Is(err, lesson.ErrStopped) || errors.Is(err, io.EOF) {

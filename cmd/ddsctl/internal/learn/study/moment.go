@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
@@ -42,9 +43,12 @@ type holder struct {
 	found     *moment.Found
 	verdict   moment.Verdict // of the try, if it has measured a number
 	judged    time.Time      // when found was searched
-	ended     bool           // the try has come to its result
-	held      *card.Card     // the card on display, without the answer; it may be nil
-	answer    string         // the right choice of the question that this step answers, once the learner may know it
+	trials    comparer
+	ended     bool // the try has come to its result
+
+	mu     sync.Mutex // guards held and answer while a trial runs
+	held   *card.Card // the card on display, without the answer; it may be nil
+	answer string     // the right choice of the question that this step answers, once the learner may know it
 }
 
 // turn begins a step.
@@ -60,6 +64,10 @@ func (h *holder) turn(s lesson.Step) {
 		h.step.Question = moment.QuestionOf(*s.Exercise, declared)
 	}
 
+	if h.step.Result != nil {
+		h.step.Result.Label = ownLabel
+	}
+
 	h.predicted = nil
 	h.answer = ""
 	h.restart()
@@ -67,6 +75,7 @@ func (h *holder) turn(s lesson.Step) {
 
 // restart begins another try, and forgets the result of the previous one.
 func (h *holder) restart() {
+	h.trials.stop()
 	h.begun, h.found, h.verdict = time.Now(), nil, moment.Verdict{}
 	h.ended, h.held = false, nil
 	if h.ws.Page != nil {
@@ -83,6 +92,7 @@ func (h *holder) follow(a recording.Attempt) {
 		h.begun, h.found = h.judged, nil
 	}
 	h.verdict = a.Verdict()
+	h.verdict.Result, h.verdict.Before = a.Number(h.step.Result), h.measuredBefore()
 }
 
 // showUnexplained shows the view after a wrong number. The measurement and its sentence would end the question.
@@ -135,12 +145,20 @@ func (h *holder) show(ctx context.Context) {
 	if h.ws.Page == nil {
 		return
 	}
-	h.search(ctx)
+	if h.step.Comparison != nil {
+		h.showTable(ctx)
+		return
+	}
+
+	if h.verdict.Result == nil { // that number needs no view
+		h.search(ctx)
+	}
 	if h.found != nil && h.found.Measured != nil { // from now on, the card of the fix may repeat the number
 		h.keepForCure(h.found)
 	}
 
 	result := h.step.Conclude(h.verdict, h.found, h.ws.Page.Seen())
+	h.keepForResult(result)
 	if h.predicted != nil {
 		result = result.Predicting("your prediction", *h.predicted)
 	}

@@ -31,6 +31,7 @@ type host struct {
 }
 
 func (h *host) turn(number, steps int) {
+	h.holder.trials.stop()
 	h.early.dismiss()
 	h.judged, h.holder.ended = "", false
 	ex := h.steps[number-1].Exercise
@@ -54,7 +55,7 @@ func (h *host) Ask(ctx context.Context, prompt string) (string, error) {
 		h.prepared = true
 	}
 	follow(ctx, h.ws, h.lab.Project.Name) // the learner's last command may have changed it
-	if !h.question {
+	if !h.question && !h.holder.trials.busy() {
 		h.ahead.resume(ctx)
 	}
 	return h.teacher.Ask(ctx, prompt)
@@ -104,6 +105,7 @@ func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (
 		return h.attemptAgain(ctx, ex, answer)
 	}
 
+	h.holder.trials.stop()
 	h.showView(ex)
 	if needsLab(ex) {
 		h.ahead.pause()
@@ -167,6 +169,7 @@ func (h *host) Run(ctx context.Context, command string) error {
 	h.early.dismiss()                  // the command may undo what was rehearsed
 	if !shell.NeedsTerminal(command) { // the time in an editor is the longest without a measurement
 		h.ahead.pause()
+		h.holder.trials.stop()
 	}
 	prompt := shell.Prompt{Console: h.ws.Console, Terminal: h.course.terminal, Of: "lesson", Execute: h.teacher.Run}
 	return prompt.Run(ctx, command)

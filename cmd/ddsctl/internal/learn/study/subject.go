@@ -68,6 +68,7 @@ func (h *host) showView(ex format.Exercise) {
 
 // Apply implements lesson.Copier.
 func (h *host) Apply(ctx context.Context, ex format.Exercise) error {
+	h.holder.trials.stop()
 	h.showView(ex)
 	return h.teacher.Apply(ctx, ex)
 }

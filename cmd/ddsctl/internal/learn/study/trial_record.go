@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
-	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
@@ -33,7 +33,7 @@ func (t *trial) recordSnapshots(ctx context.Context, steps []lesson.Step) (stop 
 	}
 	t.recorder, t.paced = cmp.Or(given, &recording.Recorder{}), given != nil
 	if t.lab.Format != nil {
-		t.recorder.Describe(t.lab.Format.Views, moment.StepsOf(t.lab.Format))
+		t.recorder.Describe(t.lab.Format.Views, embedded.StepsOf(ctx, t.lab))
 	}
 
 	// A recording has only every second traffic report, so it can miss a rare request that a learner sees.

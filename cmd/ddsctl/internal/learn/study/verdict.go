@@ -127,20 +127,29 @@ func (h *holder) showUnknown(ex format.Exercise) {
 
 // stateAnswer adds the right choice of a question to the cards of the current step.
 func (h *holder) stateAnswer(ex format.Exercise) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+
 	for _, c := range ex.Predict.Choices {
 		if ex.Predict.Answer.Is(ex.ID, c.Key) {
 			h.answer = c.Text
 		}
 	}
 	if h.held != nil {
-		h.hold(h.held)
+		h.present()
 	}
 }
 
 // hold shows a card, if there is a screen.
 func (h *holder) hold(result *card.Card) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	h.held = result
+	h.present()
+}
+
+func (h *holder) present() {
 	if h.ws.Page != nil {
-		h.ws.Page.Hold(result.Answering(h.answer), h.found)
+		h.ws.Page.Hold(h.held.Answering(h.answer), h.found)
 	}
 }

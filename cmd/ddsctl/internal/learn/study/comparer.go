@@ -1,0 +1,179 @@
+package study
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+// comparer runs the trials for the cards of a lesson in the background, while the learner reads. Call stop before
+// anything else uses the lab.
+type comparer struct {
+	env     environment
+	project string
+
+	// measured has the valid trials of the declared designs, by experiment. A running job may change it.
+	measured map[string]experiment.Table
+	cancel   func() // nil unless a job has been started
+	done     chan struct{}
+}
+
+var errSkipped = errors.New("the trial was skipped")
+
+// start runs a job. Its context ends if it is skipped.
+func (c *comparer) start(ctx context.Context, job func(skippable context.Context, skip func())) {
+	c.stop()
+	skippable, cancel := context.WithCancelCause(ctx)
+	skip, done := func() { cancel(errSkipped) }, make(chan struct{})
+	c.cancel, c.done = skip, done
+
+	go func() {
+		defer close(done)
+		job(skippable, skip)
+	}()
+}
+
+// busy reports whether a job is running.
+func (c *comparer) busy() bool {
+	select {
+	case <-c.done:
+		return false
+	default:
+		return c.cancel != nil
+	}
+}
+
+// stop skips the rest of a running trial, and waits until its failure has ended.
+func (c *comparer) stop() {
+	if c.cancel == nil {
+		return
+	}
+	if c.busy() {
+		defer c.env.working("restoring the lab")()
+	}
+
+	c.cancel()
+	<-c.done
+	c.cancel = nil
+}
+
+func (c *comparer) keep(e format.Experiment, trial experiment.Trial) {
+	if !trial.Valid() || trial.Design == experiment.Solution {
+		return
+	}
+	if c.measured == nil {
+		c.measured = map[string]experiment.Table{}
+	}
+
+	trial.Seen = nil
+	c.measured[e.Name] = c.measured[e.Name].With(trial)
+}
+
+func (c *comparer) has(e format.Experiment, design string) bool {
+	return slices.ContainsFunc(c.measured[e.Name].Trials, func(t experiment.Trial) bool { return t.Design == design })
+}
+
+// measureControl starts the trial of the control for a task with files, unless it has had one. It leaves a lab alone
+// that runs the learner's copy, which may be half edited.
+func (c *comparer) measureControl(ctx context.Context, e format.Experiment, task format.Exercise) {
+	c.stop()
+	control := e.Designs[0]
+	l, err := openLab(ctx, c.env, c.project)
+	if err != nil || !l.isOurs() || l.Folder() != nil || c.has(e, control.Label) {
+		return
+	}
+
+	c.env.Say("meanwhile, %q runs on the design %q, to compare with your solution", e.Label, control.Label)
+	quiet := newTutor(environment{c.env.Muted(), c.env.runner}, c.project) // messages would overwrite the prompt
+	c.start(ctx, func(skippable context.Context, _ func()) {
+		// Only the end of the lesson interrupts a change of the lab, because the task needs a whole one.
+		if control.Variant == task.Variant || quiet.restoreFiles(ctx, control.Variant) == nil {
+			trial := c.try(ctx, skippable, e, control.Label, func(experiment.Trial) {})
+			c.keep(e, trial)
+			if !trial.Began.IsZero() && e.Needs != nil {
+				c.revert(ctx, e)
+			}
+		}
+		_ = quiet.prepare(ctx, task) // applying the learner's files reports a broken lab
+	})
+}
+
+// compare measures the design that the lab runs, unless that has had a trial, and calls show whenever the card changes.
+func (c *comparer) compare(ctx context.Context, comparison experiment.Comparison, show func(*card.Card)) {
+	c.stop()
+	e := comparison.Recorded.Experiment
+	earlier := c.measured[e.Name].Trials
+	if comparison.Subject == "" {
+		comparison.Subject = experiment.Solution
+	}
+	if c.has(e, comparison.Subject) {
+		comparison.Measured = earlier
+		show(comparison.Card(time.Now()))
+		return
+	}
+
+	report := func(trial experiment.Trial) {
+		comparison.Measured = append(slices.Clip(earlier), trial)
+		show(comparison.Card(time.Now()))
+	}
+	report(experiment.Trial{Design: comparison.Subject})
+
+	c.start(ctx, func(skippable context.Context, skip func()) {
+		defer c.env.Page.Interruptible(skip)()
+		c.keep(e, c.try(ctx, skippable, e, comparison.Subject, report))
+	})
+}
+
+// try runs a trial on the design that the lab has, and reports its result. Its faults and rates end with it.
+func (c *comparer) try(
+	ctx, skippable context.Context, e format.Experiment, design string, report func(experiment.Trial),
+) experiment.Trial {
+	lab, err := c.connect(ctx)
+	if err != nil {
+		failed := experiment.Trial{Design: design, Ended: time.Now(), Result: experiment.Result{Problem: err.Error()}}
+		report(failed)
+		return failed
+	}
+	defer func() { _ = lab.Close() }()
+	seen := observe.Watch(ctx, lab, observe.Options{})
+	defer seen.Close()
+
+	e.Lasts = false
+	order := experiment.Order{Experiment: e, Trial: experiment.Trial{Design: design}, Commands: ctx}
+	trial, err := experiment.Run(skippable, lab, seen, order, report)
+	if err != nil && !trial.Valid() {
+		trial.Problem = err.Error()
+	}
+	report(trial)
+	return trial
+}
+
+// revert undoes what the commands of a trial have done. The next attempt restores the lab again, and reports errors.
+func (c *comparer) revert(ctx context.Context, e format.Experiment) {
+	lab, err := c.connect(ctx)
+	if err != nil {
+		return
+	}
+	defer func() { _ = lab.Close() }()
+	seen := observe.Watch(ctx, lab, observe.Options{})
+	defer seen.Close()
+
+	_ = experiment.Reset(ctx, lab, seen, e)
+}
+
+func (c *comparer) connect(ctx context.Context) (liveLab, error) {
+	l, err := c.env.find(ctx, c.project)
+	switch {
+	case err != nil:
+		return nil, err
+	case l.Attached():
+		return nil, errors.New("ddsctl has not started this lab")
+	}
+	return c.env.connect(ctx, l)
+}

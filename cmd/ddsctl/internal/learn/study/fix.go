@@ -1,0 +1,58 @@
+package study
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
+	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/internal/judge/moment"
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+// ownLabel is the name of the learner's own number on the card of a task.
+const ownLabel = "with your solution"
+
+// Prepare implements lesson.Tasks. The state of the lab is the solution of a task without files, so only a task with
+// files gets a trial while the learner works on it.
+func (h *host) Prepare(ctx context.Context, ex format.Exercise) error {
+	if err := h.teacher.Prepare(ctx, ex); err != nil {
+		return err
+	}
+
+	if c := h.holder.step.Comparison; c != nil && ex.Edit != nil {
+		h.ahead.pause()
+		h.holder.trials.measureControl(ctx, c.Recorded.Experiment, ex)
+	}
+	return nil
+}
+
+// showTable shows the table of the step's experiment, and starts the trial of the step's own row.
+func (h *holder) showTable(ctx context.Context) {
+	comparison := *h.step.Comparison
+	comparison.Recorded = embedded.Table(ctx, h.lab.Lab, comparison.Recorded.Experiment)
+	h.trials.compare(ctx, comparison, h.hold)
+}
+
+// keepForResult stores the number on the card of a step, if that of a later task repeats it.
+func (h *holder) keepForResult(result *card.Card) {
+	number := moment.NumberOn(result)
+	repeats := func(s format.LessonStep) bool { return s.Result != nil && s.Result.Before == h.step.Name }
+	if h.step.Name == "" || number == nil || !slices.ContainsFunc(h.lab.Format.Lesson, repeats) {
+		return
+	}
+
+	if text, err := json.Marshal(number); err == nil {
+		h.lab.writeNote("measured "+h.step.Name, text)
+	}
+}
+
+// measuredBefore returns the measurement that the task's number is compared with, or nil if the learner has seen none.
+func (h *holder) measuredBefore() *float64 {
+	var measured float64
+	if r := h.step.Result; r == nil || json.Unmarshal(h.lab.readNote("measured "+r.Before), &measured) != nil {
+		return nil
+	}
+	return &measured
+}

@@ -1,0 +1,88 @@
+package experiment
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+// Solution is the name of the row of a learner's own design.
+const Solution = "your solution"
+
+// Comparison is the card of a lesson's step that names an experiment.
+type Comparison struct {
+	// Recorded has the experiment, and its trials if there is a recording of them.
+	Recorded Table `json:"recorded"`
+	// Measured are the trials that have run on this machine. They replace the recorded ones.
+	Measured []Trial `json:"-"`
+	// Subject is the row that the step is about. It is "" for a task whose solution has not been measured.
+	Subject string `json:"subject,omitempty"`
+	// Conclusion is only shown if the subject has the effect that it should have.
+	Conclusion string `json:"conclusion,omitempty"`
+}
+
+// Card returns the table as a card, or nil if it has no trials. c can be nil.
+func (c *Comparison) Card(now time.Time) *card.Card {
+	if c == nil || len(c.Recorded.Trials)+len(c.Measured) == 0 {
+		return nil
+	}
+
+	table := c.Recorded
+	for _, trial := range c.Measured {
+		table = table.With(trial)
+	}
+	result := &card.Card{Title: Heading(table.Experiment, len(c.Measured) == 0), Sentence: c.sentence(table)}
+
+	// A recorded row keeps its comparison with the recorded control.
+	drawn, recorded := table.Drawn(c.Subject, now), c.Recorded.Drawn(c.Subject, now)
+	for i, row := range table.Rows() {
+		line := drawn[i]
+		switch {
+		case row.Trial == nil && i > 0:
+			continue
+		case row.Trial == nil:
+			line.Remark = "not measured"
+		case len(c.Measured) > 0 && !c.isMeasured(row.Label):
+			line = recorded[i]
+			line.Remark = strings.TrimPrefix(line.Remark+", recorded", ", ")
+		case !row.Trial.Done() && line.Text == "":
+			line.Remark = "measuring" // such a trial reports too rarely for a countdown
+		}
+		result.Table = append(result.Table, line)
+	}
+	return result
+}
+
+func (c *Comparison) isMeasured(row string) bool {
+	return slices.ContainsFunc(c.Measured, func(t Trial) bool { return t.Row() == row })
+}
+
+// sentence returns the conclusion, unless the subject's trial on this machine does not support it.
+func (c *Comparison) sentence(table Table) string {
+	if !c.isMeasured(c.Subject) {
+		return c.Conclusion
+	}
+
+	rows, designs := table.Rows(), Designs(table.Experiment)
+	at := slices.IndexFunc(rows, func(row Row) bool { return row.Label == c.Subject })
+	should := format.EffectHelp
+	if at < len(designs) {
+		should = designs[at].Should
+	}
+
+	const harmless = " Your points do not depend on it."
+	switch subject := rows[at]; {
+	case !subject.Trial.Done():
+		return "The trial is running. You can wait for its result, or continue without it."
+	case !subject.Trial.Valid():
+		return "This trial has no result." + harmless
+	case !table.Control().Valid():
+		return "The control has not been measured, so there is nothing to compare with."
+	case subject.Effect != should || subject.Caveat != "":
+		return "This single trial has not shown the expected effect." + harmless
+	}
+	return c.Conclusion
+}

@@ -1,0 +1,61 @@
+package experiment
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+var outage = format.Experiment{
+	Label: "kill a shard", Figure: "failed requests", Value: "failed",
+	Designs: []format.Candidate{{Label: "a fixed ring"}, {Label: "eject dead shards", Should: format.EffectHelp}},
+}
+
+func recordedOutage() Comparison {
+	trials := []Trial{measured(outage, "a fixed ring", 300), measured(outage, "eject dead shards", 2)}
+	return Comparison{Recorded: Table{outage, trials}, Conclusion: "Ejection helps."}
+}
+
+func cardText(c Comparison, width int) string {
+	return c.Card(time.Time{}).Canvas(width, 14).Encode(&cell.Palette{Plain: true})
+}
+
+func TestARecordedTableSaysSoAndFitsOnAPhone(t *testing.T) {
+	assert.Regexp(t, `(?s)^─ recorded: kill a shard: failed requests in 10s ─.*`+
+		`a fixed ring +▇+ 300 +the control *\n +eject dead shards +▏ 2 +better *\n▶ Ejection helps`,
+		cardText(recordedOutage(), 80))
+	assert.Regexp(t, `a fixed ring +the control *\n +▇+ 300 *\n +eject dead shards +better *\n +▏ 2`,
+		cardText(recordedOutage(), 48))
+}
+
+func TestOnlyASolutionThatHelpsGetsTheConclusion(t *testing.T) {
+	control, skipped := measured(outage, "a fixed ring", 400), measured(outage, Solution, 0)
+	skipped.Problem = "skipped"
+
+	for want, trials := range map[string][]Trial{
+		`400 +the control *\n.* 2 +better, recorded *\n +your solution +0 +better *\n▶ Ejection`: {
+			control, measured(outage, Solution, 0),
+		},
+		`300 +the control, recorded *\n.*\n +your solution +0 +better`:     {measured(outage, Solution, 0)},
+		`390 +no clear difference *\n▶ This single trial has not shown`:    {control, measured(outage, Solution, 390)},
+		`your solution +no result: skipped *\n▶ This trial has no result.`: {control, skipped},
+		`your solution +measuring *\n▶ The trial is running`:               {control, {Design: Solution}},
+	} {
+		c := recordedOutage()
+		c.Subject, c.Measured = Solution, trials
+		assert.Regexp(t, want, cardText(c, 80))
+		assert.NotContains(t, cardText(c, 80), "recorded: ")
+	}
+}
+
+func TestATableWithoutARecordingInventsNoRow(t *testing.T) {
+	c := Comparison{Recorded: Table{Experiment: outage}, Subject: Solution, Conclusion: "Ejection helps."}
+	assert.Nil(t, c.Card(time.Time{}))
+
+	c.Measured = []Trial{measured(outage, Solution, 0)}
+	assert.Regexp(t, `a fixed ring +not measured *\n +your solution +0 *\n▶ The control has not`, cardText(c, 80))
+}
