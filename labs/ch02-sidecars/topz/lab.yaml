@@ -154,7 +154,6 @@ lesson:
     claims:
       - {text: "the cache sees only Redis, as process 1", prints: '(?m)^/proc/1/comm:redis-server\s*\z'}
   - exercise: see-the-cache
-    fixes: which-one
     view: processes
     moment:
       when: ["stat:topz_cpu_cores{process=redis-server} >= 0"]
