@@ -98,6 +98,7 @@ func lint(ctx context.Context, place location, options LintOptions) ([]Finding, 
 	l.format()
 	l.solutions()
 	l.misconceptions()
+	l.cards()
 	l.controls()
 	l.project(ctx)
 	l.guide()

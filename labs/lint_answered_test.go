@@ -24,7 +24,7 @@ lesson:
   - show: Before
   - {exercise: partition, answered_by: Cut}
   - show: Read
-  - show: Cut
+  - {show: Cut, quantity: q, readings: [{label: l, given: 1}], conclusion: c}
   - {exercise: other}
   - {exercise: task}
   - {exercise: late}

@@ -35,7 +35,10 @@ type LessonStep struct {
 	Experiment string `json:"experiment,omitempty" yaml:"experiment,omitempty"`
 	// Result makes the number of one of a task's checks its result card.
 	Result *TaskResult `json:"result,omitempty" yaml:"result,omitempty"`
-	// Quantity is the title of the result card: what a question asks for, or what claims with a label measure.
+	// Question is the short form of the step's question, which must make sense alone. It stands on the result card that
+	// answers it. Default: the last sentence of the exercise's text that ends with a question mark.
+	Question string `json:"question,omitempty" yaml:"question,omitempty" jsonschema:"maxLength=150"`
+	// Quantity is the title of the result card: what a question asks for, or what readings and claims measure.
 	// Default: the question's title.
 	Quantity string `json:"quantity,omitempty" yaml:"quantity,omitempty" jsonschema:"maxLength=46"`
 	// Baseline names what the result card compares that number with. Without given, it is the same measurement just
@@ -43,6 +46,8 @@ type LessonStep struct {
 	Baseline string `json:"baseline,omitempty" yaml:"baseline,omitempty" jsonschema:"maxLength=24"`
 	// Given is the value of the baseline in the question's unit, if it follows from the question's text.
 	Given *float64 `json:"given,omitempty" yaml:"given,omitempty"`
+	// Readings are the rows of the result card of a show step. They come before the claims with a label.
+	Readings []Reading `json:"readings,omitempty" yaml:"readings,omitempty" jsonschema:"maxItems=6"`
 	// Conclusion is the sentence on the result card with that number. Default: the text of the moment.
 	Conclusion string `json:"conclusion,omitempty" yaml:"conclusion,omitempty" jsonschema:"maxLength=150"`
 	// Moment is when the view shows what the step is about.
@@ -88,7 +93,7 @@ func (c *check) lesson(l *Lab) {
 		c.stepView(at, s, l)
 		c.fix(at, l, i)
 		if s.Experiment == "" && s.Result == nil {
-			c.resultCard(at, s, l.Exercises)
+			c.resultCard(at, s, l.exerciseOf(s))
 		}
 		switch {
 		case !c.oneOf(at, "a step of a lesson", map[string]bool{"show": s.Show != "", "exercise": s.Exercise != ""}):

@@ -43,6 +43,15 @@ func TestMistakesInViewsAreReportedWithTheirPlace(t *testing.T) {
 		"lesson: [{show: A, claims: [{text: t, label: l, match: x}]}]":         "needs expect",
 		"lesson: [{show: A, claims: [{text: t, label: l, expect: p50 < 1s}]}]": "add quantity and moment",
 
+		"lesson: [{show: A, question: Why}]":                       "asks no question",
+		"lesson: [{show: A, readings: [{label: l, given: 1}]}]":    "add quantity",
+		"lesson: [{show: A, readings: [{label: l, match: x}]}]":    "add a claim with match",
+		"lesson: [{show: A, readings: [{label: l, value: cpu}]}]":  "add moment",
+		"lesson: [{show: A, readings: [{label: l, value: cpus}]}]": "did you mean cpu?",
+		"lesson: [{show: A, readings: [{label: l}]}]":              "a reading",
+		"lesson: [{show: A, baseline: b, readings: [{label: l}]}]": "add a label",
+		"lesson: [{show: A, quantity: q, readings: [{label: l}]}]": "add conclusion",
+
 		moment("when: [cpu > 1], mark: web, main: true"):                "",
 		moment("when: [cpu > 1], before: [cpu]"):                        "needs a comparison",
 		moment("when: [cpu > 1], cure: {of: A, figure: f, value: cpu}"): `no earlier step with a moment is called "A"`,

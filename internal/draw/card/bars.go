@@ -8,7 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 )
 
-// Bar is one number of a card.
+// Bar is one row of a card, usually a number.
 type Bar struct {
 	Kind  Kind
 	Label string
@@ -27,6 +27,7 @@ const (
 	Claimed  // measured for a claim, which nobody has predicted
 	WithoutFix
 	WithFix
+	Quoted // only its text counts. A card with such a row has no bars at all
 )
 
 var styles = map[Kind]cell.Style{
@@ -68,6 +69,10 @@ func (c *Card) isAmount() bool {
 
 // drawBars puts each bar below its label if there are enough rows, and otherwise beside it. It returns their height.
 func (c *Card) drawBars(r cell.Region) int {
+	if c.hasQuotes() {
+		return c.drawQuotes(r)
+	}
+
 	for _, gap := range []int{1, 0} {
 		pitch := 2 + gap
 		height := gap + pitch*len(c.Bars)

@@ -1,14 +1,16 @@
-// Package card draws the result card that ends an experiment: one named quantity as bars on one scale, and a sentence.
+// Package card draws the result card that ends an experiment: its question, one named quantity, and a sentence.
 // Lessons, replays, lectures and the web site all use it.
 package card
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 )
 
@@ -16,8 +18,10 @@ import (
 type Card struct {
 	// Title names the quantity.
 	Title string
-	Unit  string
-	Bars  []Bar
+	// Question is what the experiment decides, if it was asked.
+	Question string `json:",omitempty"`
+	Unit     string
+	Bars     []Bar
 	// Table takes the place of the bars on the card of an experiment.
 	Table Table `json:",omitempty"`
 	// View draws a view of the lab, such as its timeline, on a card without bars. It returns the rows that it has used.
@@ -59,6 +63,15 @@ func (c *Card) Answering(choice string) *Card {
 	return &copied
 }
 
+// QuestionLines returns the lines of the question on a card of some width.
+func (c *Card) QuestionLines(width int) []string { return wrap(c.Question, width) }
+
+// MinHeight returns the rows in which a card of some width has all of its texts and numbers. A view needs more.
+func (c *Card) MinHeight(width int) int {
+	return 1 + len(c.QuestionLines(width)) + c.minBarRows(width-2*Margin) + len(c.AnswerLines(width)) +
+		len(wrap(c.Sentence, width))
+}
+
 // AnswerLines returns the lines that state the right choice on a card of some width.
 func (c *Card) AnswerLines(width int) []string {
 	if c.Answer == "" {
@@ -77,8 +90,23 @@ func wrap(text string, width int) []string {
 // Number returns a bar whose text is its value with a unit.
 func Number(kind Kind, label string, value float64, unit string) Bar {
 	const digits = 10 // enough for any answer, without the noise of floating point
+	if value == 1 {
+		unit = singular(unit)
+	}
+
 	text := strconv.FormatFloat(value, 'g', digits, 64) + " " + unit
 	return Bar{Kind: kind, Label: label, Value: value, Text: strings.TrimSpace(text)}
+}
+
+// countedNoun matches the plural in a unit such as "slow requests" or "files per second", but no symbol such as ms.
+var countedNoun = regexp.MustCompile(`^(.*?)([a-z]{3,}s)( per .*)?$`)
+
+func singular(unit string) string {
+	parts := countedNoun.FindStringSubmatch(unit)
+	if parts == nil {
+		return unit
+	}
+	return parts[1] + strings.TrimPrefix(figure.WithUnit(1, parts[2]), "1 ") + parts[3]
 }
 
 // Draw draws the card at the top of a region, and returns its height.
@@ -88,9 +116,17 @@ func (c *Card) Draw(r cell.Region) int {
 
 	answer := c.AnswerLines(r.W)
 	sentence := wrap(c.Sentence, r.W)
+	barRows := c.minBarRows(r.W - 2*Margin)
 
-	body := r.Sub(0, 1, r.W, max(r.H-1-len(answer)-len(sentence), len(c.Bars), len(c.Table)))
 	y := 1
+	if question := c.QuestionLines(r.W); y+len(question)+barRows <= r.H { // the measurement is the last thing to go
+		for _, line := range question {
+			r.Text(Margin, y, line, cell.In(cell.Plain), r.W-Margin)
+			y++
+		}
+	}
+
+	body := r.Sub(0, y, r.W, max(r.H-y-len(answer)-len(sentence), barRows))
 	switch {
 	case c.HasTable():
 		y += c.Table.draw(body.Sub(Margin, 0, body.W-2*Margin, body.H))

@@ -50,3 +50,35 @@ func TestTheMeasurementIsTheLastThingToGo(t *testing.T) {
 		}
 	}
 }
+
+func TestTheQuestionStandsAboveWhatDecidesIt(t *testing.T) {
+	c := Card{Title: "statements", Question: "What fails?", Sentence: "It needs space.", Bars: []Bar{
+		{Kind: Quoted, Label: "UPDATE", Text: "rows changed: 1"},
+		{Kind: Quoted, Label: "INSERT", Text: "The table 'orders' is full"},
+	}}
+	answered := c.Answering("only `INSERT`")
+
+	assert.Equal(t, []string{
+		"─ statements ─────────────────",
+		"  What fails?",
+		"  UPDATE: rows changed: 1",
+		"  INSERT: The table 'orders'",
+		"          is full",
+		"  Answer: only INSERT",
+		"▶ It needs space.",
+	}, rowsOf(answered, 30, answered.MinHeight(30)))
+
+	for width := range 40 {
+		assert.LessOrEqual(t, len(rowsOf(answered, width, 5)), 5)
+	}
+}
+
+func TestOneThingHasASingularUnit(t *testing.T) {
+	for unit, want := range map[string]string{
+		"slow requests": "1 slow request", "files per second": "1 file per second", "processes": "1 process",
+		"ms": "1 ms", "s": "1 s", "requests/s": "1 requests/s", "": "1",
+	} {
+		assert.Equal(t, want, Number(Measured, "", 1, unit).Text)
+	}
+	assert.Equal(t, "2 slow requests", Number(Measured, "", 2, "slow requests").Text)
+}

@@ -56,6 +56,44 @@ func calmSince(seen []telemetry.Snapshot, healthy []*condition) (time.Time, erro
 	return end.Add(-LeadIn), nil
 }
 
+// settledSince returns the time of the first Snapshot, from a time on, after which nothing has healed or started.
+func settledSince(seen []telemetry.Snapshot, from time.Time) time.Time {
+	for i := len(seen) - 1; i > 0 && !seen[i-1].Time.Before(from); i-- {
+		healed := len(NewFaults(seen[i], seen[i-1])) > 0
+		if healed || starting(seen[i-1]) > starting(seen[i]) {
+			return seen[i].Time
+		}
+	}
+	return from
+}
+
+func starting(s telemetry.Snapshot) (nodes int) {
+	for _, n := range s.Nodes {
+		if n.Health == telemetry.HealthStarting {
+			nodes++
+		}
+	}
+	return nodes
+}
+
+// AfterSetUp returns the moment of a step that began at a time, with a picture that leaves out the step's set-up. The
+// time ahead of the fault is only known to be settled if the moment has conditions for it.
+func (s Step) AfterSetUp(f Found, begun time.Time, seen []telemetry.Snapshot) Found {
+	measuresBaseline := s.Demonstration != nil && s.Demonstration.Baseline != ""
+	if !s.SetUp || len(f.Moment.Before) > 0 || measuresBaseline {
+		return f
+	}
+
+	commandsCauseIt := len(f.After) > 0 && len(f.In(seen).Faults()) == 0
+	switch {
+	case !commandsCauseIt || begun.After(f.Before):
+		f.From = f.Before
+	case begun.After(f.From):
+		f.From = begun
+	}
+	return f
+}
+
 // unmet describes the first condition that a Snapshot does not meet, or returns nil.
 func unmet(conditions []*condition, s telemetry.Snapshot) error {
 	for _, c := range conditions {

@@ -13,6 +13,19 @@ import (
 // Conclude returns the result card of a step, or nil if it has no result. found is nil if no moment has come. A card
 // without bars is to show the step's view at that moment.
 func (s Step) Conclude(v Verdict, found *Found, seen []telemetry.Snapshot) *card.Card {
+	c := s.result(v, found, seen)
+	if c == nil {
+		return nil
+	}
+
+	c.Question = s.Decides
+	if c.Question == "" && s.Question != nil {
+		c.Question = s.Question.Text
+	}
+	return c
+}
+
+func (s Step) result(v Verdict, found *Found, seen []telemetry.Snapshot) *card.Card {
 	if c := s.fixCard(v); c != nil {
 		return c
 	}
@@ -20,12 +33,14 @@ func (s Step) Conclude(v Verdict, found *Found, seen []telemetry.Snapshot) *card
 	switch {
 	case s.Question != nil && v.Measured != nil:
 		return s.Question.card(*v.Measured, found, seen)
+	case s.Moment == nil && found == nil:
+		return s.Demonstration.card(v, nil, seen)
 	case found == nil:
 		return nil
 	case found.Without != nil:
 		return cmp.Or(s.Recheck.card(v, found), figureCard(found, seen))
 	}
-	return cmp.Or(s.Demonstration.card(v.Claims, found, seen), &card.Card{Sentence: found.Text})
+	return cmp.Or(s.Demonstration.card(v, found, seen), &card.Card{Sentence: found.Text})
 }
 
 // calm returns the seconds before the step's fault, in which a baseline is measured.

@@ -97,7 +97,9 @@ func find(m format.Moment, seen []telemetry.Snapshot, begun, judged time.Time) (
 				i++
 			}
 			found.At = seen[i].Time
-			found.From, found.Unhealthy = calmSince(period.Until(whole, found.Before), healthy)
+			ahead := period.Until(whole, found.Before)
+			found.From, found.Unhealthy = calmSince(ahead, healthy)
+			found.From = settledSince(ahead, found.From)
 			if m.Cure != nil && len(healthy) == 0 { // ahead of its fault, the lab was starting with the fix
 				found.From = found.Before
 			}

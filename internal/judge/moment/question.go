@@ -2,6 +2,8 @@ package moment
 
 import (
 	"cmp"
+	"regexp"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -9,6 +11,7 @@ import (
 // Question is what a result card needs to know about a numeric question. The fields are those of format.LessonStep,
 // format.Number and format.Measure.
 type Question struct {
+	Text       string   `json:"text,omitempty"` // its short form
 	Quantity   string   `json:"quantity"`
 	Baseline   string   `json:"baseline,omitempty"`
 	Given      *float64 `json:"given,omitempty"`
@@ -25,8 +28,21 @@ func QuestionOf(ex format.Exercise, declared format.LessonStep) *Question {
 	}
 	n := ex.Predict.Number
 	return &Question{
+		Text:     Asked(ex, declared),
 		Quantity: cmp.Or(declared.Quantity, ex.Title), Conclusion: declared.Conclusion,
 		Baseline: declared.Baseline, Given: declared.Given,
 		Unit: n.Unit, Value: n.Measure.Value, Scale: n.Measure.Scale,
 	}
+}
+
+// sentenceWithQuestionMark matches from the end of the previous sentence or paragraph.
+var sentenceWithQuestionMark = regexp.MustCompile(`(?s)^(?:.*(?:[.?!]\s|\n\n))?(.+?\?)`)
+
+// Asked returns the question of an exercise as it stands on a card, or "" if its text has none.
+func Asked(ex format.Exercise, declared format.LessonStep) string {
+	text := declared.Question
+	if found := sentenceWithQuestionMark.FindStringSubmatch(ex.Text); text == "" && found != nil {
+		text = strings.ReplaceAll(found[1], "*", "")
+	}
+	return strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "")), " ")
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/internal/judge/answered"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -18,6 +19,10 @@ type Step struct {
 	Variant string         `json:"variant,omitempty"`
 	Views   []format.View  `json:"views,omitempty"` // of the variant, if it has its own
 	Moment  *format.Moment `json:"moment,omitempty"`
+	// SetUp is true if the lab is changed for the step, before its commands run.
+	SetUp bool `json:"set_up,omitempty"`
+	// Decides is the earlier question with choices that the step answers, as it stands on a card.
+	Decides string `json:"decides,omitempty"`
 
 	Question      *Question      `json:"question,omitempty"`
 	Recheck       *Recheck       `json:"recheck,omitempty"`
@@ -44,15 +49,21 @@ func StepsOf(lab *format.Lab) (steps []Step) {
 	if lab == nil {
 		return nil
 	}
+	decided := map[string]string{} // by the name of the step that answers them
 	for _, declared := range lab.Lesson {
 		s := Step{Name: declared.Show, Title: declared.Show, Variant: declared.Variant}
+		s.SetUp = declared.Variant != "" || len(declared.Needs) > 0
 		for _, ex := range lab.Exercises {
 			if ex.ID == declared.Exercise {
 				s.Name, s.Title, s.Variant = ex.ID, ex.Title, ex.Variant
 				s.Question = QuestionOf(ex, declared)
 				s.Recheck = recheckOf(ex, declared.Moment, steps)
+				if source := answered.By(lab, ex.ID); source.Kind == answered.Show || source.Kind == answered.Exercise {
+					decided[source.Name] = Asked(ex, declared)
+				}
 			}
 		}
+		s.Decides = decided[s.Name]
 		s.View, s.Nodes, s.Moment = declared.View, declared.Nodes, declared.Moment
 		s.Demonstration = demonstrationOf(declared)
 		s.declareFix(lab, declared)

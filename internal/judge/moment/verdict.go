@@ -25,6 +25,8 @@ type Verdict struct {
 	Checks []expect.Run
 	// Claims are the verdicts on the claims of a Demonstration.
 	Claims []expect.Result
+	// Output is what its commands have printed.
+	Output string
 }
 
 // For returns the moment with the number of a verdict, and moves it to the verdict's period. It stays where it is if

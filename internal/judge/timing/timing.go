@@ -25,7 +25,7 @@ type Entry struct {
 	Seconds int `json:"seconds"`
 }
 
-// Key is a fingerprint of what a step runs. It does not depend on the texts of checks and claims, or on moments.
+// Key is a fingerprint of what a step runs. It does not depend on the texts of checks and claims, or on cards.
 type Key string
 
 //go:embed measured.json
@@ -67,10 +67,11 @@ func OfCommands(commands []string, declared *format.LessonStep) Key {
 		return keyOf(commands)
 	}
 	step := *declared
-	step.Moment = nil
+	step.Moment, step.Readings = nil, nil
+	step.Quantity, step.Baseline, step.Conclusion = "", "", ""
 	step.Claims = slices.Clone(step.Claims)
 	for i := range step.Claims {
-		step.Claims[i].Text = ""
+		step.Claims[i].Text, step.Claims[i].Label = "", ""
 	}
 	return keyOf(commands, step)
 }

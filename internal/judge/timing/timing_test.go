@@ -27,7 +27,8 @@ func TestAKeyDependsOnWhatRunsAndNotOnItsWording(t *testing.T) {
 		return key
 	}
 	step := func(text, command string) Key {
-		declared := &format.LessonStep{Claims: []format.Claim{{Text: text}}}
+		declared := &format.LessonStep{Claims: []format.Claim{{Text: text, Label: text}}}
+		declared.Quantity, declared.Readings = text, []format.Reading{{Label: text}}
 		key := OfCommands([]string{command}, declared)
 		require.Equal(t, text, declared.Claims[0].Text)
 		return key

@@ -110,11 +110,13 @@ lesson:
   - exercise: change-it
     view: colors
   - exercise: how-fast
+    question: The sidecar polls etcd and watches the key. How soon is a change served?
     quantity: time until the new value is served
     baseline: polling interval
     given: 5000
     conclusion: The watch reports the change at once, so the sidecar does not wait for its next poll.
   - exercise: store-dies
+    question: etcd, the source of the configuration, dies. How many requests fail?
     quantity: failed requests
     baseline: before etcd died
     view: colors
@@ -124,6 +126,10 @@ lesson:
       mark: visitors
       text: etcd is dead, and the application keeps serving with its last known configuration.
   - show: The sidecar misses a change
+    quantity: what the app serves after a change to yellow
+    readings:
+      - {label: while the sidecar is dead, match: 'color: blue'}
+      - {label: after the sidecar is back, match: '(?s)color: blue.*(color: yellow)'}
     code: Watch and reconcile
     view: colors
     needs: *blue
@@ -137,6 +143,7 @@ lesson:
       mark: app
       text: etcd got the new color while the sidecar was dead. The application has it only now that the sidecar is back.
   - exercise: app-dies
+    question: The application is process 1 of a PID namespace that its sidecar shares. It is killed. What happens to the sidecar?
     answered_by: The application dies
   - show: The application dies
     view: colors
@@ -148,7 +155,7 @@ lesson:
       when: ["state{node=app, state=down} == 1", "state{node=config-manager, state=ready|running} == 0"]
       mark: config-manager
       main: true
-      text: Only the application was killed, but its sidecar died with it.
+      text: Only the application was killed, but its sidecar, config-manager, died with it.
   - exercise: without-signals
     fixes: The application dies
     experiment: dead-application

@@ -117,6 +117,7 @@ views:
     series:
       - {value: "stat:commit{subject=Make*quicker}", row: main branch, part: breaks all pages}
       - {value: "stat:commit{subject=Make*cheaper}", row: main branch, part: breaks some pages}
+      - {value: "stat:commit{subject=Revert*}", row: main branch, part: reverted}
       - {value: "stat:commit", row: main branch, part: other}
       - {value: "failures > 0", row: visitors, part: get errors}
       - {value: "succeeded > 0", row: visitors, part: no errors}
@@ -133,6 +134,7 @@ lesson:
   - exercise: deploy
     view: releases
   - exercise: how-long
+    question: The sidecar polls for commits. How long after a push is the site new?
     quantity: time from push to deployment
     baseline: polling interval
     given: 2
@@ -143,6 +145,7 @@ lesson:
       mark: site
       text: The site has followed the main branch, and no visitor gets an error.
   - exercise: bad-commit
+    question: The sidecar tests each commit on the live site. A commit breaks every page. What do visitors see?
     answered_by: A rollback
   - show: A rollback
     code: Deploy, test and roll back
@@ -159,6 +162,10 @@ lesson:
       main: true
       text: Visitors got errors while the broken commit was deployed, and are served again now.
   - show: The sidecar misses a push
+    quantity: the site after v3 was pushed
+    readings:
+      - {label: while the sidecar is dead, match: 'the page is blue \(v1\)'}
+      - {label: after the sidecar is back, match: 'the page is \w+ \(v3\)'}
     view: releases
     needs: *first
     claims:
@@ -170,6 +177,7 @@ lesson:
       mark: site
       text: The site stayed on the old version while the sidecar was dead, and has now caught up with the main branch.
   - exercise: what-the-check-misses
+    question: A commit breaks only the item pages. How many requests fail?
     quantity: failed requests after a partly broken commit
     view: releases
     moment:
@@ -178,7 +186,7 @@ lesson:
       mark: visitors
       text: The bad commit passed the smoke test, so it stays, and some visitors keep getting errors.
   - exercise: take-it-back
-    view: releases
+    view: commits
     moment:
       when: ["failures == 0", "succeeded > 0"]
       mark: visitors

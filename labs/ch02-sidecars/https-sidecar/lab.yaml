@@ -146,8 +146,14 @@ lesson:
       - {text: plain HTTP requests from nginx to the service, expect: "rate{from=nginx,to=legacy} > 90/s", and: "rate{from=nginx,to=legacy} < 120/s"}
       - {text: HTTPS requests that fail, expect: "errors < 1%"}
   - exercise: the-other-door
+    question: The service listens on 127.0.0.1:8080. What does another container get if it bypasses the sidecar?
     answered_by: The only way in
   - show: The only way in
+    quantity: responses to another container
+    readings:
+      - {label: "through the sidecar, port 8443", match: 'legacy v1 /hello'}
+      - {label: "directly, port 8080", match: 'connection refused'}
+    conclusion: The service listens only on the loopback address, which it shares with its sidecar. So the sidecar is the only way in.
     nodes: [certs, nginx, legacy]
     needs: *valid
     claims:
@@ -155,6 +161,7 @@ lesson:
       - {text: port 8080 refuses the connection, prints: ":8080: connect: connection refused"}
   - exercise: strict
   - exercise: price-of-a-handshake
+    question: How many packets does a request take on a new HTTPS connection?
     quantity: packets per request on a new connection
     baseline: open connection
     given: 3
@@ -165,6 +172,7 @@ lesson:
       mark: packets
       text: Each request now opens its own connection, and the handshakes multiply the packets.
   - exercise: who-notices
+    question: The certificate expires, and only some clients check it. How many requests fail?
     quantity: failed requests
     baseline: before it expired
     view: outcome

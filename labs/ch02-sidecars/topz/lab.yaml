@@ -122,6 +122,8 @@ lesson:
       - {text: topz sees the processes of three other containers, prints: "(?s)--name app .*--name worker-a .*--name worker-b "}
       - {text: CPU that topz itself uses, expect: "cpu{node=topz} < 0.1"}
   - exercise: which-one
+    conclusion: That is the PID of worker-b. topz finds it from another container, because it shares the PID namespace.
+    question: Which process of the application uses the most CPU?
     quantity: PID of the busiest process
     view: processes
     moment:
@@ -130,6 +132,7 @@ lesson:
       main: true
       text: topz sees the processes of the other containers, and one of the two workers is much busier than the other.
   - exercise: the-limit
+    question: How much CPU does a busy container use with the limit cpus 0.25?
     quantity: CPU usage of app
     baseline: one full core
     given: 100
@@ -146,8 +149,14 @@ lesson:
       - {text: visitor requests that take more than 30 ms, expect: "slower{workload=visitors,than=30ms} > 18%"}
       - {text: jobs that take more than 30 ms, expect: "slower{workload=jobs,than=30ms} < 30%"}
   - exercise: apart
+    question: What would topz show without the application's PID namespace?
     answered_by: A namespace of its own
   - show: A namespace of its own
+    quantity: what cache sees in its own PID namespace
+    readings:
+      - {label: processes of this lab, match: '(?m)^/proc/1/comm:(\S+)'}
+      - {label: its PID, match: '(?m)^/proc/(\d+)/comm:redis-server'}
+    conclusion: The container cache shares no namespace, and sees only its own program, as process 1. So would topz.
     code: Joining a PID namespace
     view: processes
     nodes: [cache, topz]

@@ -141,6 +141,7 @@ lesson:
       - {text: visitor requests that fail, expect: "errors{workload=visitors} < 1%"}
       - {text: buyer requests that fail, expect: "errors{workload=buyers} > 0", and: "errors{workload=buyers} < 15%"}
   - exercise: visitors
+    question: Payments become slow. How many requests of visitors, who never pay, fail?
     quantity: visitors' requests that fail
     baseline: before the slowdown
     view: shop
@@ -150,6 +151,7 @@ lesson:
       main: true
       text: All workers wait for a payment, so visitors get no pages, although they need no payment.
   - exercise: timeout
+    question: Slow payments now time out after 1 s. How many requests of visitors fail?
     quantity: visitors' requests that fail
     baseline: before the slowdown
     view: shop
@@ -195,6 +197,7 @@ lesson:
       mark: breaker
       text: The payment service is fast again, so the breaker has closed, and buyers can pay.
   - exercise: hasty
+    question: The breaker opens after a single error. How many requests of buyers fail?
     quantity: buyers' requests that fail
     baseline: payment error rate
     given: 5

@@ -98,6 +98,7 @@ lesson:
       - {text: the broker has found the local database, prints: '(?m)^environment +local\s+current +mysql-1:3306'}
       - {text: application requests that fail, expect: "errors{workload=shop} < 2%"}
   - exercise: without-a-second
+    question: The only database that the broker knows dies. How many requests fail?
     quantity: failed requests
     baseline: before mysql-1 died
     conclusion: The broker has no other database to fail over to.
@@ -133,6 +134,7 @@ lesson:
       mark: mysql-2
       text: The broker has moved the application to mysql-2, and it works there.
   - exercise: failover
+    question: The broker gives up after five failed checks. How long does a failover take?
     quantity: downtime until the failover
     code: Choosing a server
     view: servers
@@ -144,8 +146,14 @@ lesson:
       main: true
       text: The application got errors until the broker gave up on mysql-1. Now it works again, on mysql-2.
   - exercise: last-orders
+    question: mysql-1 confirms an order, and dies before its replica mysql-2 has it. What happens to the order?
     answered_by: A replica that is behind
   - show: A replica that is behind
+    quantity: copies of the confirmed order on mysql-2
+    readings:
+      - {label: while mysql-1 is dead, match: 'orders of Ann: (\d+)', unit: orders}
+      - {label: after mysql-1 is back, match: '(?s)orders of Ann.*orders of Ann: (\d+)', unit: orders}
+    conclusion: The order is missing after the failover, but mysql-2 fetches it when mysql-1 comes back with its disk.
     view: servers
     variant: cloud
     needs:

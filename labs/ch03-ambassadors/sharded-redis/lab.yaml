@@ -103,6 +103,7 @@ lesson:
   - exercise: which-shard
     view: keys
   - exercise: failing-requests
+    question: One of three shards dies, and it has the bestseller. How many requests fail?
     quantity: failed requests
     baseline: before redis-2 died
     conclusion: The dead shard has a third of the keys, but its hot keys attract more than a third of the requests.
@@ -114,8 +115,15 @@ lesson:
       main: true
       text: The requests for the dead shard fail, and no other shard takes them over.
   - exercise: when-it-dies
+    question: redis-2 dies. What does a client get if it keeps requesting a key of that shard?
     answered_by: A shard dies
   - show: A shard dies
+    quantity: responses for a key of the dead shard
+    readings:
+      - {label: first request, match: 'ERR.*'}
+      - {label: second request, match: '(?s)ERR.*(ERR[^\n]*)'}
+      - {label: p99 latency of all requests, value: "p99{workload=shop}", unit: s}
+    conclusion: The proxy answers every request for the dead shard with an error, and does not keep the client waiting.
     view: shards
     nodes: [twemproxy, redis-2]
     window: 2s
@@ -130,6 +138,11 @@ lesson:
     answered_by: none
     code: The hash ring in twemproxy
   - show: The price of ejection
+    quantity: value of user:1, changed from ada to grace
+    readings:
+      - {label: while redis-3 is ejected, match: '(?m)^"?(grace)\b'}
+      - {label: after redis-3 is back, match: '(?ms)^"?grace\b.*^"?(ada)\b'}
+    conclusion: "The new value went to another shard. When redis-3 returns to the ring, so does its old value: a stale read."
     view: shards
     variant: eject
     needs:

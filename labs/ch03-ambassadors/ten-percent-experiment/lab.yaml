@@ -143,6 +143,7 @@ lesson:
     claims:
       - {text: the measured percentage has a margin, prints: 'v2: [\d.,]+ % ± [\d.,]+ of \d+ requests'}
   - exercise: failing-part
+    question: A tenth of the traffic goes to a faulty version. How many requests fail?
     quantity: failed requests, both versions together
     baseline: new version alone
     given: 20
@@ -167,6 +168,7 @@ lesson:
       - {text: v2 error rate, expect: "errors{by=v2} > 12%", and: "errors{by=v2} < 28%"}
   - exercise: one-user-one-version
   - exercise: users-are-not-requests
+    question: A tenth of the accounts are in the experiment. How many requests does it get?
     quantity: schools' requests in the experiment
     baseline: share of accounts
     given: 10

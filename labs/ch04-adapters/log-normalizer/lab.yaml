@@ -133,6 +133,7 @@ lesson:
       - {text: "lines that match no pattern are kept, and marked", prints: ' unknown .* true'}
   - exercise: lost-and-found
   - exercise: malformed-share
+    question: A crash logs a stack trace of four lines. How many records are malformed?
     quantity: malformed log records
     baseline: requests that crash
     given: 5
@@ -144,8 +145,15 @@ lesson:
       main: true
       text: Each line of a crash becomes a malformed record, so a few crashes make up a large share of the application's log.
   - exercise: normalizer-dies
+    question: The normalizer dies and comes back. What happens to the lines that were logged in the meantime?
     answered_by: Count the lines
   - show: Count the lines
+    quantity: lines of app.log, and their records
+    readings:
+      - {label: written, match: '(?m)^app +(\d+)', unit: lines}
+      - {label: "with a record, normalizer dead", match: '(?m)^app +\d+ +(\d+)', unit: lines}
+      - {label: "with a record, normalizer back", match: '(?ms)settled +true.*^app +\d+ +(\d+)', unit: lines}
+    conclusion: The lines wait in the log. The normalizer continues from its offset, so each becomes a record later, with its own timestamp.
     view: backlog
     nodes: [normalizer]
     claims:

@@ -117,6 +117,7 @@ lesson:
       - {text: the adapter reports a healthy database, prints: '"result":"ok"'}
       - {text: shop requests that fail, expect: "errors{workload=shop} < 2%"}
   - exercise: who-notices
+    question: A table is locked, and the shop is down. Which health checks notice?
     answered_by: Lock the table
   - show: Lock the table
     code: A deep health check
@@ -138,6 +139,7 @@ lesson:
       main: true
       text: The shop is down. The port check and the ping still pass, and only the adapter agrees with the shop.
   - exercise: backup
+    question: A backup blocks writes, which are one request in four. How many fail?
     quantity: shop requests that fail
     conclusion: Writes wait for the lock and time out, while reads still succeed.
     view: checks
@@ -153,8 +155,15 @@ lesson:
       mark: adapter
       text: The shop works again, and the adapter reports that.
   - exercise: full-disk
+    question: The database's disk is full. Which statements fail?
     answered_by: Fill the disk
   - show: Fill the disk
+    quantity: statements on the full disk
+    readings:
+      - {label: SELECT succeeds, match: 'orders: \d+'}
+      - {label: UPDATE succeeds, match: 'rows changed: 1'}
+      - {label: INSERT fails, match: '"result":"refused".*?(Error \d+[^"]*)'}
+    conclusion: Only INSERT fails, because only a new row needs more space. UPDATE changes a row in place.
     view: checks
     needs: [*unlock, *working]
     window: 2s

@@ -147,6 +147,7 @@ lesson:
       - {text: the scrape of the adapter succeeds, prints: '(?m)^up\{.*job="redis"\} => 1 '}
       - {text: the scrape without an adapter fails, prints: 'job="without-adapter"\} => 0 '}
   - exercise: who-is-down
+    question: Redis freezes, but its adapter does not. What do up and redis_up show?
     answered_by: Freeze Redis
   - show: Freeze Redis
     code: An exporter next to Redis
@@ -172,9 +173,11 @@ lesson:
       - {text: Prometheus calculates the hits per second, prints: 'job="redis"\} => [1-9]'}
       - {text: it calculates the rate of each command, prints: '(?s)(cmd="[gs]et"\} => [1-9].*){2}'}
   - exercise: hit-ratio
+    question: What share of the shop's reads find their key in Redis?
     quantity: cache hit rate
     conclusion: Prometheus computes the hit rate from two counters that the adapter exports.
   - exercise: price-of-watching
+    question: How many commands does Redis execute besides those of the shop?
     quantity: other commands that Redis executes
     conclusion: "Monitoring adds load: each scrape makes the adapter query Redis."
   - show: Kill the adapter

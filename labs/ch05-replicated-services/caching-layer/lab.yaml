@@ -149,6 +149,7 @@ lesson:
       - {text: the response is valid for 30 seconds, prints: 'max-age=30'}
       - {text: median latency of all lookups, expect: "p50{workload=readers} < 25ms"}
   - exercise: hit-rate
+    question: The cache keeps each response for 30 s. How many lookups does it serve?
     quantity: cache hit rate
     view: hits
     moment:
@@ -157,8 +158,10 @@ lesson:
       mark: lookups
       text: The cache answers most lookups by itself, and leaves only a few to the replicas.
   - exercise: emptied
+    question: The cache is emptied under load. What do users notice?
     answered_by: Empty the cache
   - show: Empty the cache
+    conclusion: Lookups miss, and queue at the replicas, but do not fail. They are slow until the cache has filled again.
     quantity: lookup latency (90th percentile)
     baseline: with a warm cache
     view: queues
@@ -179,6 +182,7 @@ lesson:
       - {text: lookups that hit, expect: "share{workload=readers,by=hit} > 80%"}
       - {text: p90 latency of lookups, expect: "p90{workload=readers} < 150ms"}
   - exercise: gathered
+    question: Many visitors want one cached page. How many requests reach the backend?
     quantity: requests that reach the backend
     baseline: sent by visitors
     given: 50
@@ -200,6 +204,10 @@ lesson:
       mark: requests that wait
       text: Visitors get the stale page while the new one is fetched, so they no longer wait.
   - show: A stampede
+    quantity: concurrent fetches of the same page
+    readings:
+      - {label: with request coalescing, given: 1, unit: fetches}
+      - {label: without it, value: "waiting{from=cache, to=front}", unit: fetches}
     view: front
     variant: stampede
     window: 5s

@@ -132,6 +132,7 @@ lesson:
       - {text: it also says how many tokens are left, prints: '(?i)ratelimit-remaining: [1-9]'}
       - {text: median latency of the polite client, expect: "p50{workload=polite} < 150ms"}
   - exercise: refused
+    question: A client sends 100 requests per second, and may send 20. How many are rejected?
     quantity: greedy's requests that are rejected
     conclusion: Once the bucket is empty, requests pass only as fast as it is refilled.
     code: A token bucket for each client
@@ -170,13 +171,19 @@ lesson:
       mark: batch
       text: The job's bursts fit into its bucket, and the greedy client is still limited.
   - exercise: two-limiters
+    question: Two limiters each allow a client 20 requests per second. How many does a greedy client get through?
     answered_by: Two limiters at work
   - show: Two limiters at work
+    quantity: requests of the greedy client that pass
+    readings:
+      - {label: its limit, given: 20, unit: /s}
+      - {label: both limits together, given: 40, unit: /s}
+    conclusion: Each limiter has its own bucket, so the greedy client gets up to twice its limit.
     view: clients
     variant: two-limiters
     needs: [{wait: 1s}] # the buckets of new limiters are full
     claims:
-      - {text: greedy requests that get through, expect: "succeeded{workload=greedy} > 25/s", and: "succeeded{workload=greedy} < 42/s"}
+      - {text: greedy requests that get through, label: measured, expect: "succeeded{workload=greedy} > 25/s", and: "succeeded{workload=greedy} < 42/s"}
     moment:
       when: ["succeeded{workload=greedy} > 25", "failures{workload=greedy, kind=status_429} > 30"]
       window: 4s
@@ -192,7 +199,7 @@ lesson:
     moment:
       when: ["p50{workload=polite} > 0.5", "p50{workload=greedy} > 0.5"]
       mark: polite
-      text: Without a limit, the polite client has to wait behind the requests of the greedy one.
+      text: Without a limit, the greedy client fills the queue, so even the polite client waits for more than half a second.
 
 answers: answers.yaml
 exercises:

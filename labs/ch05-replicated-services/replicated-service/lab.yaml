@@ -123,6 +123,7 @@ lesson:
       mark: users
       text: One replica is dead, but the balancer tries the others, so the users are still served.
   - exercise: while-it-starts
+    question: One of three replicas restarts, without health checks. How many lookups fail?
     quantity: failed lookups
     baseline: before the restart
     code: Load balancing in HAProxy
@@ -145,6 +146,7 @@ lesson:
       mark: users
       text: The same replica is loading again, but the balancer sends it no lookups, so nobody gets an error.
   - exercise: one-less
+    question: Two replicas are left for 240 lookups/s, and each handles 100. How many fail?
     quantity: failed lookups
     view: load
     moment:

@@ -149,6 +149,7 @@ lesson:
       - {text: it remembers her earlier lookups, prints: '"lookups":([4-9]|\d\d+)'}
       - {text: lookups that find their session, expect: "share{workload=readers,by=kept} > 98%"}
   - exercise: by-remainder
+    question: With modulo hashing, one of four replicas dies. How many users lose sessions?
     quantity: users who lose their session
     baseline: on the dead replica
     given: 25
@@ -174,6 +175,7 @@ lesson:
       window: 7s
       text: replica-2 is dead again, but on the ring, only its own users move.
   - exercise: on-return
+    question: With consistent hashing, one of four replicas returns. How many users move?
     quantity: users who lose their session
     view: sessions
     moment:
@@ -182,8 +184,14 @@ lesson:
       window: 2s
       text: The replica is back with an empty memory, so its users lose their sessions a second time.
   - exercise: one-address
+    question: Students share one IP address, which the balancer hashes. How are they spread over four replicas?
     answered_by: Choose by address
   - show: Choose by address
+    quantity: students behind one IP address
+    readings:
+      - {label: all, given: 8, unit: students}
+      - {label: served by the same replica, match: '(?i)(\d+) x-served-by', unit: students}
+    conclusion: One address has one hash, so all students land on one replica, and the other three get none of them.
     view: school
     variant: by-address
     needs: [*all-up]

@@ -149,6 +149,7 @@ lesson:
       - {text: plain HTTP is redirected to HTTPS, prints: '(?i)location: https://'}
       - {text: client requests that fail, expect: "errors < 2%"}
   - exercise: two-doors
+    question: Two servers have different ticket keys. How many handshakes resume a session?
     quantity: handshakes that resume a session
     baseline: clients with a ticket
     given: 100
@@ -175,8 +176,14 @@ lesson:
       mark: returning
       text: Both servers accept the same tickets, so the returning clients resume their sessions.
   - exercise: who-reads
+    question: nginx terminates TLS in front of Varnish and the replicas. Who can read the number that a user requests?
     answered_by: Behind nginx
   - show: Behind nginx
+    quantity: the number 424242 behind nginx
+    readings:
+      - {label: in the log of Varnish, match: 'ReqURL +/424242'}
+      - {label: in the response of a replica, match: '"number":424242'}
+    conclusion: TLS ends at nginx. Behind it, the request is plain text for Varnish, the replica, and anyone who captures the traffic.
     nodes: [tls-1, cache]
     claims:
       - {text: the cache has read the number, prints: 'ReqURL +/424242'}
@@ -185,6 +192,7 @@ lesson:
     claims:
       - {text: both servers present a valid certificate for shop.test, prints: '(?ms)^200\b.*^200\b'}
   - exercise: one-door-expired
+    question: One of two servers still has the expired certificate. How many requests fail?
     quantity: failed requests
     view: servers
     moment:

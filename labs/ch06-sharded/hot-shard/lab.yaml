@@ -117,6 +117,7 @@ lesson:
       - {text: the most popular page is on shard-c, prints: '(?m)^[^\n]*(item-0.*shard-c|shard-c.*item-0)'}
       - {text: requests for item-5 that fail, expect: "errors{workload=other} < 5%"}
   - exercise: its-share
+    question: One of three shards has the most popular page. How many requests does it get?
     quantity: requests that go to shard-c
     baseline: its share of pages
     given: 33
@@ -127,6 +128,7 @@ lesson:
       mark: shard-c
       text: Each shard has a third of the pages, but shard-c gets the most requests.
   - exercise: who-fails
+    question: The hot shard gets more than it can serve. How many of all requests fail?
     quantity: failed requests, all shards together
     conclusion: "Only the hot shard fails: it cannot serve all of its requests, and some responses come too late."
     view: load
@@ -137,15 +139,20 @@ lesson:
       main: true
       text: Users give up only at shard-c. The other two shards serve all of theirs.
   - exercise: split-or-replicate
+    question: One key overloads a shard. Does splitting the shard help, or replicating it?
     answered_by: hot-key
   - show: Split the hot shard
+    quantity: requests after the hot shard is split in two
+    readings:
+      - {label: capacity of a shard, given: 50, unit: /s}
+    conclusion: shard-d has taken half of the keys, but the hot key stays on shard-c, which is still overloaded.
     view: load
     nodes: [shard-c]
     variant: split
     window: 5s
     claims:
-      - {text: requests to shard-c, expect: "rate{from=root,to=shard-c} > 50/s"}
-      - {text: requests to shard-d, expect: "rate{from=root,to=shard-d} > 1/s", and: "rate{from=root,to=shard-d} < 20/s"}
+      - {text: requests to shard-c, label: shard-c (the hot key), expect: "rate{from=root,to=shard-c} > 50/s"}
+      - {text: requests to shard-d, label: shard-d (new), expect: "rate{from=root,to=shard-d} > 1/s", and: "rate{from=root,to=shard-d} < 20/s"}
     moment:
       when:
         - "outcomes{from=root, to=shard-d, outcome=ok} > 2"

@@ -100,6 +100,7 @@ lesson:
         prints: '(?s)(x-shard: shard-a.*){4}|(x-shard: shard-b.*){4}|(x-shard: shard-c.*){4}'
       - {text: requests that fail, expect: "errors{workload=readers} < 1%"}
   - exercise: one-replica-dies
+    question: One of a shard's two replicas crashes. What do its users get?
     answered_by: Kill a replica
   - show: Kill a replica
     quantity: failed requests
@@ -116,6 +117,7 @@ lesson:
       main: true
       text: The other replica of shard-b has taken over all of its requests, and no user gets an error.
   - exercise: a-whole-shard
+    question: Both replicas of one of three shards die. How many requests fail?
     quantity: failed requests with two replicas down
     baseline: before they died
     code: Choosing a shard
@@ -138,6 +140,7 @@ lesson:
       mark: shard-b
       text: Two replicas of shard-b are dead, and its users are still served.
   - exercise: cost-of-a-restart
+    question: One of six replicas restarts with a cold cache. How many requests miss?
     quantity: cache misses
     baseline: before the restart
     view: caches

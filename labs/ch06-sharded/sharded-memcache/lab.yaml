@@ -107,6 +107,7 @@ lesson:
       - {text: "the first request is a miss, and the second one a hit", prints: '(?s)X-Cache: MISS.*X-Cache: HIT'}
       - {text: pages in cache-1 when it is full, expect: "min(stat:keys{node=cache-1}) > 185", and: "max(stat:keys{node=cache-1}) < 191"}
   - exercise: hit-rate
+    question: Three shards hold 188 pages each, of 900. What is the hit rate?
     quantity: cache hit rate
     view: space
     moment:
@@ -116,6 +117,7 @@ lesson:
   - exercise: working-set
     view: lookups
   - exercise: a-shard-less
+    question: One of three cache shards cannot be reached. What is the hit rate now?
     quantity: cache hit rate
     baseline: with three shards
     given: 63
@@ -129,16 +131,21 @@ lesson:
       main: true
       text: cache-2 cannot be reached, so all of its pages have to come from the slow store.
   - exercise: eject
+    question: The proxy ejects a dead shard, and two full shards take over its keys. What is the hit rate?
     answered_by: Eject a dead shard
   - show: Eject a dead shard
-    quantity: cache lookups after the ejection
+    quantity: cache hit rate
+    readings:
+      - {label: with three shards, given: 0.63, unit: "%"}
+      - {label: with a dead shard, given: 0.42, unit: "%"}
+    conclusion: No lookup fails any more, but two shards have no more room than before, so the hit rate does not recover.
     view: lookups
     nodes: [twemproxy, cache-2]
     variant: eject
     window: 4s
     claims:
-      - {text: cache lookups that fail, label: errors, expect: "share{workload=readers,by=ERROR} < 3%"}
-      - {text: cache hit rate, label: hits, expect: "share{workload=readers,by=HIT} > 34%", and: "share{workload=readers,by=HIT} < 50%"}
+      - {text: cache lookups that fail, expect: "share{workload=readers,by=ERROR} < 3%"}
+      - {text: cache hit rate, label: after its ejection, expect: "share{workload=readers,by=HIT} > 34%", and: "share{workload=readers,by=HIT} < 50%"}
     moment:
       when: ["state{node=cache-2, state=down} == 1", "answered{by=ERROR} == 0", "answered{by=MISS} > 40"]
       mark: lookups

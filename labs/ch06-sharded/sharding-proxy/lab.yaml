@@ -129,6 +129,7 @@ lesson:
       - {text: "the first request is a miss, and the second one a hit", prints: '(?s)Status: MISS.*Status: HIT'}
       - {text: both go to the same shard, prints: '\A[^1-4]*(1[^1-4]*1|2[^1-4]*2|3[^1-4]*3)'}
   - exercise: moved-by-consistent
+    question: With consistent hashing, you add a fourth shard. How many keys move?
     quantity: keys that move to another shard
     view: ring
     moment:
@@ -138,6 +139,7 @@ lesson:
       mark: consistent
       text: The fourth shard has taken its share of the pages, and most pages are still on the shard that had them.
   - exercise: moved-by-modulo
+    question: With modulo hashing, you add a fourth shard. How many keys move?
     quantity: keys that move to another shard
     baseline: the new shard's share
     given: 25
@@ -154,7 +156,10 @@ lesson:
       main: true
       text: With modulo hashing, a fourth shard moves most of the pages. On the ring, most of them stay.
   - exercise: what-the-store-pays
+    question: You add a fourth cache shard. How many requests reach the store?
     quantity: requests that reach the store
+    baseline: with warm caches
+    given: 0
     view: misses
     nodes: [store]
     moment:
@@ -180,6 +185,7 @@ lesson:
       text: With consistent hashing, a fourth shard leaves most keys where they are.
   - exercise: ten-shards
   - exercise: key-too-specific
+    question: The shard key includes the user. How often is one page fetched for 30 users?
     quantity: requests that reach the store
     baseline: with the page as the key
     given: 1

@@ -107,6 +107,7 @@ lesson:
       - {text: six verses contain all four words, prints: '(?m)^total +6$'}
       - {text: the root sent five requests to leaves, prints: '(?m)^asked +5$'}
   - exercise: four-words
+    question: Four leaves look up one word each, in parallel. How long does a query take?
     quantity: median query latency
     baseline: on a single leaf
     given: 80
@@ -123,6 +124,7 @@ lesson:
       - {text: median latency with four leaves, expect: "p50{workload=readers} < 80ms"}
     window: 2s
   - exercise: slowest
+    question: A query needs four leaves, and one takes 320 ms instead of 20 ms. What is the median query latency?
     answered_by: A slow leaf
   - show: A slow leaf
     code: Scatter and gather
@@ -140,6 +142,7 @@ lesson:
       main: true
       text: Only leaf-4 is slow, but a query has to wait for all of its lookups.
   - exercise: dead-leaf
+    question: Each of four leaves holds the whole index. One dies. How many queries fail?
     answered_by: A dead leaf
   - show: A dead leaf
     view: lookups
@@ -151,7 +154,7 @@ lesson:
     moment:
       when: ["outcomes{from=root, to=leaf-2, outcome=ok} == 0", "failures < 1", "succeeded > 3"]
       mark: lookups
-      text: The other leaves have taken over the lookups of leaf-2, and the queries are still answered.
+      text: Each leaf has the whole index, so the others take over the lookups of leaf-2, and the queries are still answered.
   - exercise: hedge
     fixes: A slow leaf
     experiment: straggler

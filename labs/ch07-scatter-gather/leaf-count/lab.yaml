@@ -96,6 +96,7 @@ lesson:
       - {text: fifty leaves find 235 verses, prints: 'total +235\s+asked +50\s'}
       - {text: five leaves find as many, prints: 'total +235\s+asked +5\s'}
   - exercise: fifty
+    question: A query waits for fifty leaves, which are rarely slow. How many queries are?
     quantity: slow queries
     baseline: a single leaf
     given: 1

@@ -135,6 +135,7 @@ lesson:
       - {text: queries from users, expect: "achieved{workload=readers} > 32/s", and: "achieved{workload=readers} < 48/s"}
       - {text: requests to leaf-1, expect: "rate{from=root,to=leaf-1} > 32/s", and: "rate{from=root,to=leaf-1} < 48/s"}
   - exercise: missing
+    question: One of four leaves dies, and has no replica. How many verses are still found?
     quantity: matching verses that are found
     baseline: with all leaves
     given: 100
@@ -146,10 +147,17 @@ lesson:
       mark: results
       text: No other leaf has the verses of leaf-3, so the results lack them.
   - exercise: stuck
+    question: A leaf freezes. The root has a deadline of 400 ms, and suspends a leaf after three failures. What do clients see?
     answered_by: A frozen leaf
   - show: A frozen leaf
-    quantity: what queries return while leaf-2 is frozen
-    conclusion: Only the first queries wait for the deadline. Then the root suspends the leaf, and responds at once without its verses.
+    quantity: latency of five queries in a row
+    readings:
+      - {label: query 1, match: 'seconds (\S+)', unit: s}
+      - {label: query 2, match: '(?:seconds \S+\s+){1}seconds (\S+)', unit: s}
+      - {label: query 3, match: '(?:seconds \S+\s+){2}seconds (\S+)', unit: s}
+      - {label: query 4, match: '(?:seconds \S+\s+){3}seconds (\S+)', unit: s}
+      - {label: query 5, match: '(?:seconds \S+\s+){4}seconds (\S+)', unit: s}
+    conclusion: The first queries wait for the deadline. Then the root suspends the leaf, and responds at once. All results are partial.
     code: Merging partial results
     view: parts
     nodes: [root, leaf-2]
@@ -158,8 +166,8 @@ lesson:
     claims:
       - {text: the first query waited until the deadline, prints: '(?m)^seconds 0[.,][4-9]\d*(\s+seconds \S+){4}'}
       - {text: the fifth one did not, prints: '(?m)(seconds \S+\s+){4}seconds 0[.,][0-2]'}
-      - {text: results that are partial, label: partial results, expect: "share{workload=readers,by=partial} > 95%"}
-      - {text: queries that fail, label: errors, expect: "errors{workload=readers} < 1%"}
+      - {text: results that are partial, expect: "share{workload=readers,by=partial} > 95%"}
+      - {text: queries that fail, expect: "errors{workload=readers} < 1%"}
     window: 2s
     moment:
       when: ["stat:search_parts_total_per_second{leaf=none} > 10", "answered{by=partial} > 15", "faults > 0"]

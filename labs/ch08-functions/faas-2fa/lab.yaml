@@ -141,6 +141,7 @@ lesson:
     claims:
       - {text: "Ada is welcome the first time, and rejected the second time", prints: '(?s)"welcome".*already been used'}
   - exercise: too-many
+    question: One in four responses is lost, and retried. How many extra messages are sent?
     quantity: duplicate messages per 100 logins
     view: gateway
     moment:
@@ -148,6 +149,7 @@ lesson:
       mark: lost at random
       text: The gateway loses responses, so the function runs again, and users get duplicate messages.
   - exercise: which-code
+    question: A retry runs the function again, so a user gets two codes. Which ones work?
     answered_by: One lost response
   - show: One lost response
     code: A function that is not idempotent
@@ -161,8 +163,14 @@ lesson:
       main: true
       text: One response was lost, so Bob has two messages, and only one of the two codes works.
   - exercise: gateway-down
-    answered_by: none
+    question: The SMS gateway is down for a while, and the host reruns the function. What does a user who logs in get?
+    answered_by: The gateway is down
   - show: The gateway is down
+    quantity: logins and codes during the outage
+    readings:
+      - {label: new logins, value: "stat:event_taken_total_per_second{node=functions}", unit: /s}
+      - {label: new codes stored, value: "operations{from=functions, to=codes, operation=SET}", unit: /s}
+    conclusion: Each attempt stores a new code, so there are more codes than logins. The message arrives late, with the latest one.
     code: At-least-once delivery
     view: gateway
     claims:

@@ -169,6 +169,7 @@ lesson:
     window: 2s
   - exercise: currency
   - exercise: rare-is-cold
+    question: One client calls a small function rarely, and the shoppers call a larger one often. Whose requests take longer?
     answered_by: Cold and warm
   - show: Cold and warm
     quantity: median latency by client
@@ -187,6 +188,7 @@ lesson:
       main: true
       text: The function that is rarely called needs a new process, while the frequent one finds a warm one.
   - exercise: how-many-processes
+    question: "8 requests per second take half a second each. How many processes are busy?"
     quantity: busy processes, on average
     view: processes
     moment:
@@ -214,12 +216,19 @@ lesson:
       mark: rare
       text: A process waits for the rare requests, so none of them needs a cold start.
   - exercise: data-in-memory
+    question: A rarely called function loads an index at its start. How long does it take?
     quantity: median latency of cancel
     conclusion: Every process loads the index again, and then serves a single request.
     view: warmth
   - exercise: background-work
+    question: A function responds at once, and returns the items of the order in a thread. Which items get back to the stock?
     answered_by: Work in the background
   - show: Work in the background
+    quantity: two cancelled orders, quiet and busy
+    readings:
+      - {label: response to each, match: '\{"cancelled": true\}'}
+      - {label: items returned only for, match: 'order busy'}
+    conclusion: More requests followed the order busy, and kept its process alive. After the order quiet, the host stopped the process and its thread.
     variant: background
     needs:
       - traffic: {workload: rare, rate: 0}

@@ -135,6 +135,7 @@ lesson:
       - {text: all three services know her, prints: '(?s)(ada@example\.com.*){3}'}
       - {text: asynchronous sign-ups that fail, expect: "errors{workload=sign-ups} < 2%"}
   - exercise: at-once-errors
+    question: A sign-up needs three unreliable services to succeed. How many sign-ups fail?
     quantity: failed sign-ups
     baseline: worst service alone
     given: 50
@@ -148,6 +149,7 @@ lesson:
       main: true
       text: Users who wait for the services see their errors. Those who only send an event see none.
   - exercise: slow-stage
+    question: The newsletter becomes slow, and each function has its own queue. What do users notice?
     answered_by: A slow newsletter
   - show: A slow newsletter
     view: queues
@@ -159,7 +161,7 @@ lesson:
     moment:
       when: ["stat:event_pending{function=subscribe} > 10", "succeeded{workload=sign-ups} > 1", "failures{workload=sign-ups} == 0"]
       mark: subscribe backlog
-      text: The events pile up in front of the slow newsletter, while sign-ups are still accepted.
+      text: The subscribe backlog keeps growing, so subscriptions are ever later. The welcome emails have a queue of their own.
   - exercise: name-missing
     experiment: poison-messages
     conclusion: No retry can help an event that the function cannot handle. Once it accepts a missing name, such events succeed.

@@ -119,6 +119,7 @@ lesson:
       - {text: votes that fail, expect: "errors{workload=votes} < 1%"}
     window: 2s
   - exercise: how-many-are-lost
+    question: Twelve clients increment one counter without a lock. How many updates are lost?
     quantity: lost updates
     conclusion: The replicas overwrite each other's updates, although each one was acknowledged.
     code: Read, modify, write
@@ -153,6 +154,11 @@ lesson:
       mark: 12 clients
       text: The same twelve clients add again, and every increment is counted.
   - show: Replicas that compare
+    quantity: increments with compare-and-swap
+    readings:
+      - {label: acknowledged, match: '(\d+) acknowledged'}
+      - {label: lost, match: '(\d+) lost'}
+      - {label: retried after a conflict, match: '(\d+) conflicts'}
     code: Compare-and-swap in etcd
     view: writes
     variant: compare
@@ -164,6 +170,7 @@ lesson:
       mark: see a conflict and retry
       text: No write replaces a newer value any more. The replica retries instead.
   - exercise: what-it-costs
+    question: Twelve clients use compare-and-swap. How many attempts fail per increment?
     quantity: failed attempts per update
     baseline: limit with two clients
     given: 1

@@ -132,8 +132,15 @@ lesson:
       mark: etcd-3
       text: etcd-3 leads now, and the clients get responses.
   - exercise: minority
+    question: etcd-1 is cut off from the other two members. What does a client get if it sends it a write?
     answered_by: Cut off
   - show: Cut off
+    quantity: writes and reads that are sent to etcd-1
+    readings:
+      - {label: succeed, value: "succeeded{workload=at-1}", unit: /s}
+      - {label: get an error, value: "failures{workload=at-1, kind!=timeout}", unit: /s}
+      - {label: hang until the timeout, value: "failures{workload=at-1, kind=timeout}", unit: /s}
+    conclusion: Without a quorum, etcd-1 cannot commit a write, and does not refuse it either. The other two members keep working.
     view: clients
     needs:
       - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-2], timeout: 25s}
@@ -153,6 +160,7 @@ lesson:
       text: Without a quorum, etcd-1 serves only local reads. The other two members keep working.
   - exercise: old-news
   - exercise: write-gap
+    question: The leader crashes. For how long can no member serve a write?
     quantity: time without a successful write
     baseline: shortest timeout
     given: 3000

@@ -117,6 +117,7 @@ lesson:
         expect: "avg(stat:contender_renewals_total_per_second{node=contender-1}) > 0.6"
         and: "avg(stat:contender_renewals_total_per_second{node=contender-1}) < 1.4"
   - exercise: cut-off
+    question: The owner of a lease is cut off from etcd. For how long is the vault unused?
     quantity: time in which nobody uses the vault
     baseline: lease duration
     given: 3000

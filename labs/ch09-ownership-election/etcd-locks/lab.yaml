@@ -140,6 +140,7 @@ lesson:
       mark: contender-1
       text: contender-1 has given up the lock, and exactly one other contender holds it now.
   - exercise: holder-dies
+    question: The owner of the lock is killed. For how long is the vault unused?
     quantity: time in which nobody uses the vault
     baseline: the lock's TTL
     given: 3000
@@ -153,6 +154,7 @@ lesson:
       mark: vault
       text: Nobody used the vault until the dead owner's lock had expired. Only then did another contender get it.
   - exercise: ever-two
+    question: etcd never gives the lock to two contenders. Can one still use the vault after the next owner has begun?
     answered_by: two-owners
   - exercise: two-owners
     view: owners

@@ -108,6 +108,7 @@ lesson:
       - {text: "detect finds the black second, and a cut at each end of it", prints: "black 3-4,cut 3,cut 4"}
   - exercise: whole-item
   - exercise: in-vain
+    question: An item starts again whenever tag fails. How often does detect run?
     quantity: runs of detect per 100 finished videos
     baseline: without retries
     given: 100
@@ -122,6 +123,10 @@ lesson:
   - exercise: which-first
     answered_by: none
   - show: One stage is down
+    quantity: work while tag is down
+    readings:
+      - {label: runs of detect, value: "stat:stage_jobs_total_per_second{node=detect}", unit: /s}
+      - {label: finished items, value: "stat:worker_jobs_total_per_second{outcome=done}", unit: /s}
     view: work
     nodes: [worker, detect, tag]
     needs:

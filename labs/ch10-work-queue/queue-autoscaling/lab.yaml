@@ -117,6 +117,7 @@ lesson:
       - {text: seconds that an order takes, expect: "last(stat:workqueue_processing_seconds{node=queue}) > 0.6", and: "last(stat:workqueue_processing_seconds{node=queue}) < 2"}
       - {text: slots that the scaler provides, expect: "last(stat:scaler_slots{node=scaler}) <= 4"}
   - exercise: utilisation
+    question: Three orders per second take a second each. How busy are 12 slots?
     quantity: slot utilisation
     view: slots
     moment:
@@ -130,6 +131,7 @@ lesson:
       - {text: "L divided by λ·W", expect: "last(stat:workqueue_little_ratio{node=queue}) > 0.75", and: "last(stat:workqueue_little_ratio{node=queue}) < 1.25"}
   - exercise: hundred-percent
   - exercise: after-the-rush
+    question: A burst of orders lasts ten seconds. When does the autoscaler provide the most slots?
     answered_by: A rush
   - show: A rush
     variant: little
@@ -143,7 +145,7 @@ lesson:
       window: 2s
       mark: slots provided
       main: true
-      text: Orders had to wait until the scaler had added slots. Now the backlog is gone, and the slots are still there.
+      text: The slots come late, after orders have had to wait. Now the backlog is gone, and the slots are still there.
   - exercise: zero
     experiment: burst
     conclusion: The slots follow the arrival rate, so far fewer orders have to wait during a burst.

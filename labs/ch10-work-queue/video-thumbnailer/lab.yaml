@@ -130,6 +130,7 @@ lesson:
       - {text: a worker has made the thumbnail, prints: 'film-3, \d+ bytes'}
       - {text: every item is accounted for, prints: 'unaccounted +0\s'}
   - exercise: poison
+    question: A corrupt video gets three attempts. How many of all attempts fail?
     quantity: failed attempts
     baseline: broken videos
     given: 12.5
@@ -143,8 +144,16 @@ lesson:
     experiment: poison
     conclusion: Each of the ten corrupt videos now fails only once, because no retry could repair it.
   - exercise: dead-worker
+    question: A worker dies while it holds the lease on an item. What happens to the item?
     answered_by: Be a worker that dies
   - show: Be a worker that dies
+    quantity: the item of the dead worker
+    readings:
+      - {label: "first attempt, leased for", match: 'lease_seconds +(\d+)', unit: seconds}
+      - {label: item was ordered, match: ' done +2 +\S+ +(\S+ ago)'}
+      - {label: second attempt began, match: ' done +2 +\S+ +\S+ ago.*? (\S+ ago) +\S+ ago  +\S'}
+      - {label: finished by, match: ' done +2 .*?(worker-\d)'}
+    conclusion: The item waited until the lease of the dead worker had expired. Only then did another worker start it.
     code: Leasing an item
     view: leases
     needs: *quiet

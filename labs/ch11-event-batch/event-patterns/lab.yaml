@@ -138,14 +138,17 @@ lesson:
     claims:
       - {text: events per second that the copier reads, expect: "avg(stat:stage_in_total_per_second{node=copier}) > 30", and: "avg(stat:stage_in_total_per_second{node=copier}) < 70"}
   - exercise: never-arrives
+    question: A filter passes three of four kinds of visits. How many reach no shard?
     quantity: visits that reach no shard
     conclusion: The filter drops the bots' visits, and all other stages pass their events on.
     code: Copier, merger and filter
     view: flow
   - exercise: who-waits
+    question: The splitter, in the middle of the pipeline, dies. What do the stages before it do?
     answered_by: A dead stage
   - show: A dead stage
-    quantity: events per second while the splitter is dead
+    quantity: events that a stage reads per second
+    baseline: filter, before the kill
     conclusion: The upstream stages keep working at full speed, and Kafka buffers their output for the splitter.
     view: trend
     nodes: [filter, splitter, merger]

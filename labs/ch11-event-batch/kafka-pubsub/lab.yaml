@@ -148,8 +148,15 @@ lesson:
       - {text: a partition of clicks has one, prints: 'clicks\s+Partition: 5\s+Leader: \d\s+Replicas: \d\s'}
       - {text: partitions that billing-1 reads, expect: "last(stat:consumer_partitions{node=billing-1}) == 3"}
   - exercise: reader-dies
+    question: A consumer bills some orders, and dies before it commits its offset. What happens to these orders?
     answered_by: Kill a consumer
   - show: Kill a consumer
+    quantity: orders around the crash of a consumer
+    readings:
+      - {label: placed, match: 'orders: (\d+) acknowledged', unit: orders}
+      - {label: lost, match: '(\d+) lost', unit: orders}
+      - {label: billed more than once, match: '(\d+) read more than once', unit: orders}
+    conclusion: The other consumer continues from the last committed offset, so it bills the orders after that offset a second time.
     code: The consumer loop
     view: lag
     nodes: [billing]
@@ -168,6 +175,7 @@ lesson:
   - exercise: each-its-own
     nodes: [billing]
   - exercise: no-leader
+    question: The broker that leads a partition dies. How long does a new order wait?
     quantity: longest wait of an order
     baseline: heartbeat timeout
     given: 5
@@ -184,6 +192,7 @@ lesson:
       main: true
       text: The broker is still down. The orders have recovered on another replica, but the clicks have none, and keep waiting.
   - exercise: one-disk
+    question: One of three brokers loses its disk, without replicas. How many clicks are lost?
     quantity: acknowledged clicks that are lost
     conclusion: With a replication factor of one, a partition is lost with its broker's disk.
     nodes: [clicks, kafka-2, stats]

@@ -142,6 +142,7 @@ lesson:
     claims:
       - {text: choices that reach accounts, expect: "rate{from=profiles,to=accounts} > 20/s", and: "rate{from=profiles,to=accounts} < 40/s"}
   - exercise: letters-too-many
+    question: The mailer retries after each lost response. How many emails are duplicates?
     quantity: emails that are duplicates
     baseline: lost responses
     given: 20
@@ -162,6 +163,10 @@ lesson:
       - {text: every user has an email, prints: 'sign-ups: [1-9]\d* acknowledged, 0 lost'}
       - {text: some users have more than one, prints: ' [1-9]\d* read more than once'}
   - show: One lost response
+    quantity: what one lost response causes
+    readings:
+      - {label: duplicate emails, match: 'duplicates +(\d+)'}
+      - {label: retries recognized by their key, match: 'replayed +(\d+)'}
     view: letters
     nodes: [mailer, mail]
     claims:
@@ -177,15 +182,18 @@ lesson:
       - {text: choices from the first consumer, expect: "rate{from=profiles-1,to=accounts} > 5/s"}
       - {text: choices from the second consumer, expect: "rate{from=profiles-2,to=accounts} > 5/s"}
   - exercise: held-up
+    question: A user's two choices go to different partitions, and one consumer pauses. Which choice is stored in the end?
     answered_by: Pause a consumer
   - show: Pause a consumer
+    quantity: choices that have overwritten a newer one
+    conclusion: The paused consumer has caught up, and its old choices have overwritten newer ones. They stay until these users choose again.
     view: choices
     nodes: [choices, profiles, accounts]
     needs:
       - run: {node: accounts, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
     window: 2s
     claims:
-      - {text: choices that have overwritten a newer one, expect: "last(stat:ledger_back{node=accounts}) >= 15"}
+      - {text: choices that have overwritten a newer one, label: after the pause, expect: "last(stat:ledger_back{node=accounts}) >= 15"}
       - {text: requests to accounts that fail, expect: "errors{from=profiles,to=accounts} < 1%"}
     moment:
       when: ["stat:ledger_back{node=accounts} > 10", "faults == 0"]
@@ -193,6 +201,10 @@ lesson:
       mark: stale overwrites
       text: The paused consumer has caught up, and its old choices have overwritten newer ones.
   - show: The same loss, with an idempotency key
+    quantity: what one lost response causes
+    readings:
+      - {label: duplicate emails, match: 'duplicates +(\d+)'}
+      - {label: retries recognized by their key, match: 'replayed +(\d+)'}
     code: Deduplicating requests
     view: letters
     nodes: [mailer, mail]

@@ -148,6 +148,7 @@ lesson:
     claims:
       - {text: the first images have reached the total, prints: '(?m)^[A-Z]{3} \d+$'}
   - exercise: lane
+    question: Images are hashed to two shards, and counted-1 dies. What happens to new images?
     answered_by: Kill a shard
   - show: Kill a shard
     view: pictures
@@ -159,6 +160,7 @@ lesson:
     moment:
       when: ["stat:join_part{part=counted-1, state=awaited} >= 1", "stat:join_oldest_seconds{node=join} > 6", "faults > 0"]
       window: 1s
+      mark: no counted-1
       main: true
       text: Only the images that hash to counted-1 wait. counted-2 finishes its own images, but takes over no others.
   - show: Nothing is lost
@@ -169,6 +171,7 @@ lesson:
       - {text: no plate is left in the blurred images, prints: '[1-9]\d* pictures blurred, 0 plates left'}
       - {text: all originals are deleted, prints: '; 0 originals left'}
   - exercise: how-well
+    question: One plate in seven has mud on a digit. How many are read correctly?
     quantity: plates that are read correctly
     conclusion: Tesseract reads the clean plates, but not those with a covered digit.
   - exercise: pictures

@@ -135,6 +135,7 @@ lesson:
       - {text: 87 + 67 + 92 + 84 are the 330 verses of the whole text, prints: '(?s)quarter-1 87, quarter-2 67, quarter-3 92, quarter-4 84.*\n330\b'}
   - exercise: straggler
   - exercise: pile-up
+    question: Two joins begin per second, and a producer freezes for 10 s. How many wait?
     quantity: joins waiting at the barrier
     baseline: before the freeze
     view: pile

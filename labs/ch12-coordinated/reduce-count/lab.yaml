@@ -104,6 +104,7 @@ lesson:
     claims:
       - {text: 'the most frequent word is "the", with 63,919 uses', prints: '(?m)^the 63919\s*\z'}
   - exercise: combiner
+    question: A map step adds up its own words first. By what factor does its output shrink?
     quantity: factor by which the output shrinks in bytes
     conclusion: A combiner writes one line per distinct word. That is a sixteenth of the lines, but they are longer.
     code: Map and reduce
@@ -122,8 +123,14 @@ lesson:
       mark: map output
       text: With the combiner, the maps write much less than they read.
   - exercise: made-twice
+    question: A worker dies after it has stored its counts, so its step runs again. How many times do these words count?
     answered_by: A worker and the queue die
   - show: A worker and the queue die
+    quantity: words counted in all
+    readings:
+      - {label: on a single machine, match: 'equal: .* (\d+) in all', unit: words}
+      - {label: "by the workers, despite the crash", match: 'equal: .* (\d+) in all', unit: words}
+    conclusion: A step that runs again stores its result under the same name, so each word counts exactly once.
     code: The reduction tree
     view: tree
     needs:

@@ -136,6 +136,7 @@ lesson:
       - {text: "there are ten buckets, each 50 characters wide", prints: '\A0 50 \d+\n50 100 \d+\n(\d*[05]0 \d+[05]0 \d+\s*){8}\z'}
   - exercise: sharper
   - exercise: how-wide
+    question: Buckets are 50 wide, and the median is near 120. How precisely is it known?
     quantity: how far the upper bound exceeds the lower
     conclusion: The histogram only knows the median's bucket, which is wide compared with the median.
     code: Building and merging histograms
@@ -158,6 +159,11 @@ lesson:
   - exercise: quantiles-of-parts
     answered_by: none
   - show: The coordinator dies
+    quantity: the run during which the coordinator died
+    readings:
+      - {label: state, match: 'state +(\w+)'}
+      - {label: compared with a single machine, match: 'equal: \d+ verses in \d+ buckets'}
+    conclusion: The coordinator and a worker died and came back. The run has finished, with exactly the right histogram.
     view: tree
     needs:
       # One run has just ended, so the next one has just begun.

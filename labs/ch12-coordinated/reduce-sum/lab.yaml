@@ -122,6 +122,7 @@ views:
 
 lesson:
   - exercise: mean-of-means
+    question: Each merge takes the mean of two means. How far is the result too high?
     quantity: error of the mean of means
     baseline: all 13 averaged at once
     given: 69
@@ -141,6 +142,11 @@ lesson:
   - exercise: what-merges
   - exercise: squares
   - show: Two workers die
+    quantity: the run during which two workers died
+    readings:
+      - {label: state, match: 'state +(\w+)'}
+      - {label: compared with a single machine, match: 'equal: all sums'}
+    conclusion: Two workers died and came back. The run has finished, with exactly the right sums.
     view: tree
     needs:
       # One run has just ended, so the next one has just begun.

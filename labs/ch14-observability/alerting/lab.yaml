@@ -139,6 +139,7 @@ lesson:
       - {text: the payment succeeds, prints: "payments: ok"}
       - {text: requests that fail, expect: "errors{workload=users} < 1%"}
   - exercise: average
+    question: All payments fail, which is 5 % of requests. Does an alert at 10 % fire?
     quantity: alerts that reach the pager
     conclusion: Nobody can pay, but the overall error rate stays below the alert's threshold.
     code: A threshold alert
@@ -151,8 +152,15 @@ lesson:
       main: true
       text: Nobody can pay, and the pager stays silent.
   - exercise: no-traffic
+    question: No request reaches the proxy. What is its error rate, errors divided by responses?
     answered_by: The blocked port
   - show: The blocked port
+    quantity: the outage, and what monitoring sees
+    readings:
+      - {label: a user gets, match: 'no page'}
+      - {label: error rate, match: '=> (NaN)'}
+      - {label: alert, match: '(?m)^shop .* so far +(none)$'}
+    conclusion: Without requests, the error rate is 0 / 0, which is not a number (NaN). No comparison with it is true, so no alert fires.
     view: pager
     nodes: [proxy, pager]
     needs:

@@ -125,6 +125,7 @@ lesson:
       - {text: requests that take more than a second, expect: "slower{workload=users,than=1s} > 1%", and: "slower{workload=users,than=1s} < 4%"}
   - exercise: slow-hop
   - exercise: head
+    question: The gateway traces 2 % of requests at random. How many slow ones have a trace?
     quantity: slow requests that have a trace
     baseline: all slow requests
     given: 10
@@ -140,6 +141,7 @@ lesson:
       mark: sent to collector
       text: The first service decides, so few spans are sent, and few are stored.
   - exercise: cost
+    question: The collector keeps one trace in twenty. How many spans are sent to it?
     quantity: spans sent to the collector
     view: spans
     nodes: [collector, jaeger]

@@ -121,6 +121,7 @@ lesson:
     claims:
       - {text: the model recognizes your program as a shell script, prints: '"shell"'}
   - exercise: one-by-one
+    question: Two distant servers take one file per call. How many files do they classify?
     quantity: files that are classified
     baseline: sent by users
     given: 4
@@ -142,6 +143,7 @@ lesson:
       mark: in the queue
       text: The servers are just as far away, but calls now carry more files, so the queue stays short.
   - exercise: loading
+    question: One of two servers fails at once while it loads. How many requests fail?
     quantity: failed requests
     view: servers
     nodes: [model-2, store]
@@ -162,6 +164,7 @@ lesson:
       when: ["faults > 0", "operations{from=queue, to=model-2, operation=POST*} < 0.2", "failures == 0", "succeeded > 0"]
       text: model-2 is loading its model again, but the queue sends the files to model-1, so no user gets an error.
   - exercise: patient
+    question: Files arrive rarely, and the queue waits for a batch. What is the latency?
     quantity: median latency
     baseline: longest batch wait
     given: 2000
@@ -181,6 +184,7 @@ lesson:
       - {text: files that the small model classifies, expect: "share{workload=users,by=model-2} > 30%"}
       - {text: requests that fail, expect: "errors{workload=users} < 5%"}
   - exercise: canary
+    question: The small model has never seen 3 of 10 types. How many files does it recognize?
     quantity: files that the small model recognizes
     baseline: the large model
     given: 100

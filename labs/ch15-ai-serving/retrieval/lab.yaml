@@ -129,6 +129,7 @@ lesson:
       - {text: percentage of the users who find their verse, expect: "last(stat:found_percent{node=answers}) > 85"}
     window: 2s
   - exercise: errors
+    question: One of three index servers dies. How many requests fail?
     quantity: failed requests
     baseline: before index-2 died
     view: responses
@@ -138,6 +139,7 @@ lesson:
       mark: responses
       text: An index server is dead, and every user still gets a response.
   - exercise: found
+    question: One of three index servers is dead. How many users still find their verse?
     quantity: users who find their verse
     baseline: before index-2 died
     code: Scatter/gather
@@ -151,6 +153,10 @@ lesson:
       main: true
       text: An index server is dead. Every response is OK, but many users get other verses than the one they asked for.
   - show: A removed document
+    quantity: the verse Jonah1:17 after its removal
+    readings:
+      - {label: the library says, match: 'no such document'}
+      - {label: an answer still quotes, match: '"document": "(Jonah1:17)"'}
     view: age
     claims:
       - {text: the library no longer had the verse, prints: 'no longer in the library\nno such document'}

@@ -95,6 +95,7 @@ lesson:
       - {text: nothing is missing on the page, prints: "X-Missing: nothing"}
       - {text: pages that users get, expect: "succeeded{workload=users} > 17/s", and: "succeeded{workload=users} < 23/s"}
   - exercise: dead
+    question: An optional service dies. How many of the users' requests fail?
     quantity: failed requests
     baseline: before it died
     view: pages
@@ -105,6 +106,7 @@ lesson:
       mark: users get
       text: The recommendations are dead, and users get their pages without them.
   - exercise: slow
+    question: An optional service becomes slow. How many of the users' requests fail?
     quantity: failed requests
     baseline: before the slowdown
     code: The fallback
@@ -151,6 +153,7 @@ lesson:
       mark: recommendations
       text: The recommendations are slow, but they block only some of the workers, so users get their pages.
   - exercise: a-second
+    question: A bulkhead allows four slow calls at a time. How many pages get their result?
     quantity: pages with recommendations
     view: workers
     moment:

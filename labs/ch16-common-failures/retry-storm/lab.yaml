@@ -111,6 +111,7 @@ lesson:
       - {text: queries from stock to the database, expect: "rate{from=stock,to=database} > 6/s", and: "rate{from=stock,to=database} < 10/s"}
       - {text: requests that fail, expect: "errors{workload=users} < 1%"}
   - exercise: multiplied
+    question: Three services make three attempts each. What load does the database get?
     quantity: queries sent to the database
     baseline: without retries
     given: 8
@@ -123,6 +124,7 @@ lesson:
       mark: database
       text: Each service retries, so the load multiplies at every hop on the way to the database.
   - exercise: afterwards
+    question: The database was slow for 5 s, and has recovered. How many requests fail?
     quantity: failed requests after the slowdown ends
     baseline: before the slowdown
     view: storm
@@ -136,6 +138,7 @@ lesson:
       main: true
       text: The fault has healed, but the retries keep the database's queue long, and users still get no responses.
   - exercise: short-queue
+    question: The same slowdown, but the database sheds load. How many requests fail later?
     quantity: failed requests after the slowdown ends
     baseline: before the slowdown
     code: Shedding load

@@ -117,6 +117,7 @@ lesson:
       - {text: requests that the server gets, expect: "rate{from=browsers,to=web} > 8/s", and: "rate{from=browsers,to=web} < 12/s"}
       - {text: users who get no page, expect: "errors{workload=users} < 1%"}
   - exercise: herd
+    question: The server freezes for 20 s, and users reload. How many requests pile up?
     quantity: requests waiting for the server
     baseline: without reloads
     given: 200
@@ -129,6 +130,7 @@ lesson:
       mark: user has reloaded or left
       text: The server has begun to drain its queue, but most requests in it are from users who have left or reloaded.
   - exercise: afterwards
+    question: The server is back, with a long queue. How many users still get no page?
     quantity: failed requests after the server is back
     baseline: before the freeze
     view: outage

@@ -133,6 +133,15 @@ views:
       - {value: succeeded, row: requests/s, part: "{workload} works"}
       - {value: failures, row: requests/s, part: "{workload} fails"}
     tones: {"* works": good, "* fails": bad}
+  - name: stored
+    title: stored formats and requests
+    widget: shares
+    window: 2s
+    series:
+      - {value: "stat:orders", row: stored orders, part: "{names}"}
+      - {value: succeeded, row: requests/s, part: "{workload} works"}
+      - {value: failures, row: requests/s, part: "{workload} fails"}
+    tones: {"* works": good, "* fails": bad}
 
 lesson:
   - show: Before the update
@@ -150,6 +159,7 @@ lesson:
       - {text: the order has a zip, prints: '"zip":"10007"'}
       - {text: app requests that fail, expect: "errors{workload=app} < 1%"}
   - exercise: half
+    question: One of two replicas has renamed a field. How many requests of the old app fail?
     quantity: the old app's requests that fail
     view: formats
     nodes: [orders-2]
@@ -170,6 +180,7 @@ lesson:
       - {text: version 1 returns the order, prints: '"zip":"10007"'}
       - {text: version 2 cannot read it, prints: 'orders-2 \(version 2\): orders/7 cannot be read: the stored record has no field postcode'}
   - exercise: complete
+    question: Both replicas have renamed the field. How many requests of the new app fail?
     quantity: the new app's requests that fail
     view: formats
     nodes: [store]
@@ -178,8 +189,14 @@ lesson:
       mark: stored orders
       text: Both replicas have the new version, but most stored orders still have the old name, and the new app fails on them.
   - exercise: back
+    question: Version 2 has stored orders with a postcode. What happens to them after a rollback to version 1?
     answered_by: After the rollback
   - show: After the rollback
+    quantity: an order that version 2 has stored
+    readings:
+      - {label: read through version 1, match: 'cannot be read: .*'}
+      - {label: in the store, match: '\{.*"postcode".*\}'}
+    conclusion: The order is still in the store, but version 1 cannot read it. A rollback restores the code, not the data.
     nodes: [store]
     needs:
       - run: {node: store, run: [redis-cli, -e, set, orders/2000, '{"item":"sofa","postcode":"SW1A 1AA"}']}
@@ -199,7 +216,7 @@ lesson:
   - exercise: new-app
     view: formats
   - exercise: contract
-    view: formats
+    view: stored
     moment:
       when: ["stat:orders{names=postcode} > 500", "succeeded{workload=new-app} > 10", "failures < 1"]
       mark: stored orders

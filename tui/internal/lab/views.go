@@ -84,7 +84,10 @@ func (l *Lab) Card(result *card.Card, found *moment.Found) *card.Card {
 	view := mechanism.New(l.Views.All[at].View) // the live one goes on changing
 	view.Archive = l.Views.All[at].Archive
 	held := view.Held(period.Until(l.Feed.All(), found.At), *found)
-	return &card.Card{Title: held.Title, View: held.DrawTrimmed, Answer: result.Answer, Sentence: result.Sentence}
+
+	completed := *result
+	completed.Title, completed.View = held.Title, held.DrawTrimmed
+	return &completed
 }
 
 // stepView returns the position of the view that the step of the recording or of the lesson names, or -1.

@@ -1,7 +1,6 @@
 package mechanism
 
 import (
-	"cmp"
 	"math"
 	"time"
 
@@ -31,7 +30,10 @@ func (v *View) levels(past history) Picture {
 	for _, name := range past.rows() {
 		r := past.mean(name, v.averaged())
 		if r != nil {
-			earlier := past.until(cmp.Or(v.before, now.time.Add(-trendPeriod))).mean(name, v.averaged())
+			var earlier *row
+			if v.before.IsZero() { // a result has no trend: the earlier level may be a transient of its set-up
+				earlier = past.until(now.time.Add(-trendPeriod)).mean(name, v.averaged())
+			}
 			lines, full = append(lines, v.level(name, r, earlier)), max(full, r.length())
 			remarks = append(remarks, v.negative(r)...)
 		} else if why, missing := past.missing(name); missing {

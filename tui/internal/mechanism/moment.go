@@ -13,7 +13,7 @@ import (
 )
 
 // Held returns the picture of a step's moment, which is the last of the Snapshots. It begins just ahead of the step's
-// fault, and compares with that time. It averages over the moment's period, and not over the view's own window.
+// fault, and shares compare with that time. It averages over the moment's period, and not over the view's own window.
 func (v *View) Held(snapshots []telemetry.Snapshot, found moment.Found) Picture {
 	if !found.At.Equal(v.drawn) || !found.Before.Equal(v.before) {
 		justStarted := found.Cure == nil && found.Before.Sub(found.From) < time.Second

@@ -41,7 +41,7 @@ func TestAHeldPictureComparesWithTheTimeBeforeTheFault(t *testing.T) {
 		Series: []format.Series{{Value: "stat:keys", Row: "keys", Part: "{node}"}}}
 	assert.Regexp(t, `^▶keys .*b 90 %`, held(named)[1], "not the earlier bar")
 	found.Mark = "b"
-	assert.Regexp(t, `^▶b .*900 ↑ from 100`, held(levels)[1])
+	assert.Regexp(t, `^▶b .* 900 *$`, held(levels)[1], "a result has no arrows")
 	lanes := held(owners)
 	assert.Regexp(t, `^ a `, lanes[0])
 	assert.Regexp(t, `^▶b `, lanes[1])

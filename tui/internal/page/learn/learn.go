@@ -150,6 +150,7 @@ func (p *learn) drawResult(r cell.Region, result *card.Card) cell.Region {
 	if result.HasBars() { // they can move together, and leave the rows to the explanation
 		most = min(most, max(r.H/3, leastForBars))
 	}
-	height := result.Draw(r.Sub(0, 0, r.W, min(most+len(result.AnswerLines(r.W)), r.H)))
+	most += len(result.QuestionLines(r.W)) + len(result.AnswerLines(r.W))
+	height := result.Draw(r.Sub(0, 0, r.W, min(max(most, result.MinHeight(r.W)), r.H)))
 	return r.Sub(0, height, r.W, r.H-height)
 }

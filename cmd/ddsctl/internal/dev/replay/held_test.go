@@ -81,7 +81,11 @@ func showsItsVerdicts(t *testing.T, s Subject, r recording.Recording, frames []F
 
 		switch step := f.Step; {
 		case step.Question != nil:
-			assert.Equal(t, verdicts[step.Name][0].Measured, valueOn(t, drawn, "measured"))
+			measured := verdicts[step.Name][0].Measured
+			if measured == "1 "+step.Question.Unit { // the card has the singular
+				measured = card.Number(card.Measured, "", 1, step.Question.Unit).Text
+			}
+			assert.Equal(t, measured, valueOn(t, drawn, "measured"))
 			assert.NotEqual(t, step.Title, step.Card.Title, "%s needs a quantity", step.Name)
 			assert.Contains(t, drawn, step.Question.Baseline)
 		case step.Demonstration != nil:
@@ -100,7 +104,7 @@ func showsItsClaims(t *testing.T, r recording.Recording, step moment.Step, drawn
 		}
 		if claim := step.Demonstration.Claims[n.Claim.Index]; claim.Label != "" {
 			verdict := n.Claim.Basis.Judge(t.Context(), check.OfClaim(claim))
-			assert.Equal(t, check.Rounded(verdict), valueOn(t, drawn, claim.Label))
+			assert.Equal(t, strings.Replace(check.Rounded(verdict), "%", " %", 1), valueOn(t, drawn, claim.Label))
 		}
 	}
 }

@@ -36,6 +36,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 	showsItsFix(t, s, frames, transcript)
 	showsItsTables(t, s, frames)
 	showsItsVerdicts(t, s, r, frames)
+	showsItsQuestions(t, s, r)
 	drawn := strings.Split(transcript, "\n# ")
 	drawn = drawn[len(drawn)-len(frames):]
 	for i, f := range frames {
@@ -50,6 +51,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 		comparesFairly(t, s, f, frames)
 		above, view, _ := strings.Cut(drawn[i], "\n─ ")
 		assert.NotRegexp(t, `●|%|/s`, above, "a card has no metrics or topology above it")
+		assert.NotRegexp(t, `[↑↓] from`, view, "a card has no trends")
 		if f.Step.Card.HasBars() {
 			continue
 		}

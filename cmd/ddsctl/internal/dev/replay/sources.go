@@ -26,7 +26,7 @@ var prose = map[string][]string{
 	"lab.yaml": {
 		"title", "summary", "chapter", "edition", "pattern", "short_path", "urls", "try", "label", "about",
 		"text", "hints", "choices", "view", "nodes", "misconceptions", "section", "terms", "code",
-		"quantity", "baseline", "given", "conclusion",
+		"question", "quantity", "baseline", "given", "readings", "conclusion",
 		"figure", "why",
 		"fixes", "experiment", "result", // their cards are drawn from the recordings
 		"answered_by",

@@ -23,7 +23,7 @@ const (
 	narrowColumns = 52 // its letters are about 11 pixels high on a phone
 	// lessonRows is the most that a lesson can have without the dashboard's tabs, which would do nothing on a page.
 	lessonRows = 29
-	cardRows   = 14
+	cardRows   = 17
 )
 
 const (

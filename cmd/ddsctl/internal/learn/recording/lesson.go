@@ -43,12 +43,12 @@ func (r Recording) Played(declared []moment.Step) (played []moment.Played) {
 			found, err := moment.Find(*p.Moment, r.Snapshots, begun, p.To)
 			p.Missed = err
 			if err == nil {
-				found = found.For(verdict, r.Snapshots)
+				found = p.AfterSetUp(found.For(verdict, r.Snapshots), begun, r.Snapshots)
 				found.Without = r.cured(found, played)
 				p.Found = &found
 			}
 		}
-		verdict.Claims = r.claimsOf(p.Step)
+		verdict.Claims, verdict.Output = r.claimsOf(p.Step)
 		verdict.Result, verdict.Before = r.resultOf(p.Step, played)
 		p.Card = p.Conclude(verdict, p.Found, r.Snapshots)
 		p.Concluded = r.concluded(p)
@@ -57,22 +57,23 @@ func (r Recording) Played(declared []moment.Step) (played []moment.Played) {
 	return played
 }
 
-// claimsOf returns the last verdict on each claim of a step whose card draws them.
-func (r Recording) claimsOf(step moment.Step) []expect.Result {
+// claimsOf returns the last verdict on each claim of a step whose card draws them, and the output that they checked.
+func (r Recording) claimsOf(step moment.Step) (verdicts []expect.Result, output string) {
 	if step.Demonstration == nil {
-		return nil
+		return nil, ""
 	}
 
-	verdicts := make([]expect.Result, len(step.Demonstration.Claims))
+	verdicts = make([]expect.Result, len(step.Demonstration.Claims))
 	for i, claim := range step.Demonstration.Claims {
 		verdicts[i].Verdict = expect.Unknown
 		for _, n := range r.Notes {
 			if n.Step == step.Name && n.Claim != nil && n.Claim.Index == i {
 				verdicts[i] = n.Claim.Basis.Judge(context.Background(), check.OfClaim(claim)) // it never waits
+				output = cmp.Or(n.Claim.Basis.Printed, output)
 			}
 		}
 	}
-	return verdicts
+	return verdicts, output
 }
 
 // concluded returns the time of the Snapshot at which a step has its result card, or zero.

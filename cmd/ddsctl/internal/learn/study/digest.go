@@ -8,7 +8,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/chore"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -19,10 +18,10 @@ type capturer func(ctx context.Context, line string, shown, printed io.Writer) e
 // comes first, and leaves out what only confirms them.
 type digest struct {
 	performer
-	env      environment
-	capture  capturer
-	ran      []ranLine
-	verdicts []expect.Result // on the claims
+	env     environment
+	capture capturer
+	ran     []ranLine
+	checked checkedClaims
 }
 
 type ranLine struct {
@@ -31,14 +30,14 @@ type ranLine struct {
 }
 
 // digested performs a step with claims through a digest.
-func (s stage) digested(ctx context.Context, step lesson.Step, capture capturer) ([]expect.Result, error) {
+func (s stage) digested(ctx context.Context, step lesson.Step, capture capturer) (checkedClaims, error) {
 	d := &digest{performer: s.performer, env: s.env, capture: capture}
 	s.performer = d
 	err := s.Perform(ctx, step)
 	if err != nil {
 		d.tellAll()
 	}
-	return d.verdicts, err
+	return d.checked, err
 }
 
 func (*digest) echo(string) {}
@@ -51,7 +50,7 @@ func (d *digest) run(ctx context.Context, line string, printed io.Writer) error 
 }
 
 func (d *digest) showClaims(checked checkedClaims) {
-	d.verdicts = checked.results
+	d.checked = checked
 	checked.say(d.env.Console)
 	if !checked.hold() { // any output may be the reason
 		d.tellAll()

@@ -98,7 +98,11 @@ func (s hostStage) Establish(ctx context.Context, declared format.LessonStep) er
 	switch {
 	case nodes == nil || early.variant != declared.Variant || !slices.Equal(nodes, s.nodes(ctx)):
 		early.dismiss()
-		return s.stage.Establish(ctx, declared)
+		if err := s.restoreFiles(ctx, declared.Variant); err != nil {
+			return err
+		}
+		s.holder.restart() // its card shows nothing of the restart
+		return s.arrange(ctx, declared.Needs)
 	case early.watched == nil:
 		return s.arrange(ctx, declared.Needs)
 	}
@@ -117,7 +121,9 @@ func (s hostStage) Perform(ctx context.Context, step lesson.Step) error {
 	}
 	var err error
 	if s.capture != nil && step.Declared != nil && len(step.Declared.Claims) > 0 {
-		s.holder.verdict.Claims, err = performing.digested(ctx, step, s.capture)
+		var checked checkedClaims
+		checked, err = performing.digested(ctx, step, s.capture)
+		s.holder.verdict.Claims, s.holder.verdict.Output = checked.results, checked.printed
 	} else {
 		err = performing.Perform(ctx, step)
 	}

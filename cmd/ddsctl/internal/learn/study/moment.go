@@ -110,7 +110,8 @@ func (h *holder) search(ctx context.Context) {
 	}
 	defer environmentOf(h.ws).working("waiting for the view")()
 	if found, err := moment.Await(ctx, *h.step.Moment, h.ws.Page.Seen, h.begun); err == nil {
-		h.found, h.judged = new(found.For(h.verdict, h.ws.Page.Seen())), time.Now()
+		seen := h.ws.Page.Seen()
+		h.found, h.judged = new(h.step.AfterSetUp(found.For(h.verdict, seen), h.begun, seen)), time.Now()
 		h.keepForCure(h.found.Unexplained())
 		h.found.Without = h.cured()
 	}

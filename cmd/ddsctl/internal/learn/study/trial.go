@@ -408,6 +408,9 @@ func (t *trial) step(ctx context.Context, s lesson.Step) (found []Finding, err e
 		}
 		found = append(found, f)
 	}
+	if commands.Verdict == expect.Holds {
+		found = append(found, missingReadings(*s.Declared, t.checked.printed)...)
+	}
 	return append(found, t.concludeStep(ctx, s, commands.Verdict == expect.Holds)...), err
 }
 

@@ -63,3 +63,16 @@ func (t *trial) testMoment(ctx context.Context, s format.LessonStep, ran bool) [
 	}
 	return []Finding{f}
 }
+
+// missingReadings returns a finding for each row of a step's card that the output of its commands does not have.
+func missingReadings(s format.LessonStep, printed string) (found []Finding) {
+	for _, r := range s.Readings {
+		if _, quoted := moment.Quote(r, printed); r.Match != "" && !quoted {
+			found = append(found, Finding{
+				Step: s.Show, Kind: kindMoment, Text: "the card shows: " + r.Label, Verdict: expect.Fails,
+				Detail: "the output does not match " + r.Match + lastLines(printed),
+			})
+		}
+	}
+	return found
+}
