@@ -230,7 +230,8 @@ lesson:
   - exercise: in-order
     fixes: Pause a consumer
     quantity: choices overwritten by an older one
-    result: {check: 5, label: one partition per user}
+    baseline: a random partition
+    result: {check: 5, label: one partition per user, before: Pause a consumer}
     conclusion: A consumer was paused again. Each user's choices stay in order on one partition, so no old one overwrites a newer one.
     code: Choosing a partition
     view: choices

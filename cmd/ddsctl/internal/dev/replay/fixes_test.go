@@ -61,6 +61,7 @@ func TestTheCardOfAFixShowsWhatTheFixIsAbout(t *testing.T) {
 		{"rate-limiting", "Without a limit", `polite requests over 250ms.*no limit +▇+ 100 %.*token bucket +0 %`},
 		{"etcd-cluster", "faster", `timeout of 3 s: [3-6]\d{3} ms.*timeout of 1 s: (\d{3}|[12]\d{3}) ms`},
 		{"service-broker", "patience", `failover.*five failed checks: 5 s.*eleven checks: 11 s`},
+		{"signup-flow", "in-order", `a random partition: [1-9]\d+\n.*one partition per user: 0\n`},
 		{"event-patterns", "The stage comes back", `splitter`},
 	} {
 		t.Run(c.lab, func(t *testing.T) {
