@@ -210,6 +210,10 @@ func TestLintFindsWhatIsWrongAndWhatCouldBeBetter(t *testing.T) {
 		}
 		require.Contains(t, found, want, changes)
 	}
+	typed := "lesson: [{show: a, claims: [{text: c, match: b}], typed: {text: t, command: put bob, claim: c}}]\n"
+	require.Contains(t, lint(t, shop(t, "lab.yaml", "variants:", typed+"variants:")),
+		`0 commands of the step contain "put bob"`)
+
 	_, err := labs.Lint(t.Context(), filepath.Join(clean, "nowhere"), labs.LintOptions{})
 	require.Error(t, err)
 }

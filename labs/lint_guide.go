@@ -87,6 +87,28 @@ func (l *linter) guide() {
 			l.at(mark.Error, fmt.Sprintf("lesson[%d].show", i), "%s has no heading \"### %s\"%s", GuideFile, s.Show, meant(s.Show, sections))
 		}
 	}
+	l.typedCommands(text)
+}
+
+// typedCommands reports each step that does not name exactly one of its commands for the learner to type.
+func (l *linter) typedCommands(guide string) {
+	sections := section.Subsections(guide)
+	for i, s := range l.lab.Lesson {
+		if s.Typed == nil {
+			continue
+		}
+
+		count := 0
+		for line := range strings.Lines(sections[s.Show]) {
+			if strings.HasPrefix(line, "$ ") && strings.Contains(line, s.Typed.Command) {
+				count++
+			}
+		}
+		if count != 1 {
+			l.at(mark.Error, fmt.Sprintf("lesson[%d].typed.command", i),
+				"%d commands of the step contain %q: quote a piece that exactly one has", count, s.Typed.Command)
+		}
+	}
 }
 
 // guideParts reports the parts that a guide lacks. words are those of its headings.

@@ -2,8 +2,6 @@ package tui
 
 import (
 	"context"
-	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -146,38 +144,4 @@ func TestAMomentAfterARecoveryNamesTheHealedFault(t *testing.T) {
 
 	press(m, "esc")
 	assert.Regexp(t, `(?s)errors.*live.*● twemproxy`, m.plain(), "one key leads to the whole dashboard")
-}
-
-// longLesson has a step with a text of many lines, and then another step.
-type longLesson struct{ lines int }
-
-func (l longLesson) Play(ctx context.Context, page LessonPage) (string, error) {
-	for step := range 2 {
-		page.Turn(step+1, 2)
-		for i := range l.lines {
-			fmt.Fprintf(page, "line %d.\n", i+1)
-		}
-		if _, err := page.Ask(ctx, "[Enter: continue] "); err != nil {
-			break
-		}
-	}
-	return "", nil
-}
-
-func TestReadingOnCoversTheLabOnlyIfOneMorePageIsNotEnough(t *testing.T) {
-	all, _ := outage(t)
-	for lines, covered := range map[int]bool{15: false, 28: true} {
-		session := &Session{Project: "shards", Lesson: longLesson{lines}}
-		m := shown(t, Options{Still: true, Session: session}, 80, 24, all)
-		press(m, "9")
-		m.update(stroke("enter"))
-		wait(m)
-		require.Regexp(t, `(?s)twemproxy.*line 1\..*read on`, m.plain())
-		press(m, "enter")
-		assert.Regexp(t, fmt.Sprintf(`(?s)line %d\..*Enter: continue`, lines), m.plain())
-		assert.Equal(t, covered, !strings.Contains(m.plain(), "twemproxy"), m.plain())
-		press(m, "enter")
-		wait(m)
-		assert.Regexp(t, `(?s)twemproxy.*step 2 of 2`, m.plain())
-	}
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
@@ -160,38 +159,6 @@ func TestGoldenFramesOfALesson(t *testing.T) {
 		wait(m)
 		require.NotContains(t, m.plain(), "you: ", "the chart ends with its step")
 	}
-}
-
-func TestALongStepStartsAtItsTopAndEnterReadsOn(t *testing.T) {
-	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
-		_ = page.Markdown("The beginning.\n" + strings.Repeat("\n- more", 14) + "\n\nThe end.")
-		_, _ = page.Ask(ctx, "[Enter: continue] ")
-	})
-	require.Contains(t, m.plain(), "The beginning.")
-	require.Contains(t, m.plain(), "Enter: read on")
-	press(m, "enter")
-	require.Contains(t, m.plain(), "The end.")
-	press(m, "pgup")
-	require.Contains(t, m.plain(), "The beginning.")
-	require.Contains(t, m.plain(), "Enter: continue", "the learner has seen all of it")
-}
-
-// The first step has the whole screen until its lab appears above it.
-func TestEnterReadsOnIfTheLabPushesTextOffThePage(t *testing.T) {
-	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
-		_ = page.Markdown("The beginning.\n" + strings.Repeat("\n- more", 12) + "\n\nThe end.")
-		_, _ = page.Ask(ctx, "[Enter: continue] ")
-	})
-	m.lab.Absent = true
-	require.Contains(t, m.plain(), "The end.")
-	require.Contains(t, m.plain(), "Enter: continue")
-
-	m.lab.Absent = false
-	require.NotContains(t, m.plain(), "The end.")
-	require.Contains(t, m.plain(), "Enter: read on")
-	press(m, "enter")
-	require.Contains(t, m.plain(), "The end.")
-	require.Contains(t, m.plain(), "Enter: continue")
 }
 
 func TestTablesAndCommandsFitThePageAndProgressStaysOffIt(t *testing.T) {

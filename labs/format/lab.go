@@ -58,6 +58,8 @@ type Lab struct {
 	Experiments []Experiment `json:"experiments,omitempty" yaml:"experiments,omitempty"`
 	// Try are commands and variants to try first. The dashboard lists them, and `lab up` prints the commands.
 	Try []Try `json:"try,omitempty" yaml:"try,omitempty"`
+	// Tools are the programs in the lab's nodes that the prompt of its lesson runs, by their names.
+	Tools map[string]Tool `json:"tools,omitempty" yaml:"tools,omitempty"`
 	// Exercises are the exercises for the learner, in order.
 	Exercises []Exercise `json:"exercises,omitempty" yaml:"exercises,omitempty"`
 	// Lesson are the steps of `ddsctl learn`, in order. Default: the questions, the guide, then the tasks.

@@ -58,6 +58,8 @@ type LessonStep struct {
 	Needs []Step `json:"needs,omitempty" yaml:"needs,omitempty"`
 	// Claims are what the text says about the lab. They are checked after the commands, and shown with their figures.
 	Claims []Claim `json:"claims,omitempty" yaml:"claims,omitempty"`
+	// Typed leaves one of the commands to the learner.
+	Typed *Typed `json:"typed,omitempty" yaml:"typed,omitempty"`
 	// Window is the period over which the claims are measured. Default: 3s.
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
 }
@@ -91,6 +93,7 @@ func (c *check) lesson(l *Lab) {
 	for i, s := range l.Lesson {
 		at := fmt.Sprintf("lesson[%d]", i)
 		c.stepView(at, s, l)
+		c.typed(at, s)
 		c.fix(at, l, i)
 		if s.Experiment == "" && s.Result == nil {
 			c.resultCard(at, s, l.exerciseOf(s))

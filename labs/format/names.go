@@ -67,6 +67,7 @@ func (l *Lab) CheckNames(services map[string]ComposeService) error {
 			c.commandNode(fmt.Sprintf("lesson[%d].claims[%d].command", i, k), claim.Command)
 		}
 	}
+	c.toolNodes(l)
 	c.implement(l.Implement, l.Workloads)
 	c.design(l.Design)
 	return c.problems.Err()

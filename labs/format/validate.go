@@ -37,6 +37,7 @@ func (l *Lab) validate() error {
 	c.invariants(l.Invariants)
 	c.experiments(l)
 	c.tries(l)
+	c.tools(l.Tools)
 	c.exercises(l)
 	c.lesson(l)
 	c.implement(l)

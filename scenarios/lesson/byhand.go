@@ -10,7 +10,7 @@ import (
 
 // byHand plays a step whose commands are withheld. The learner can type them, and then have the claims measured.
 func (p Player) byHand(ctx context.Context, s Step) error {
-	if err := p.Screen.Show(listing(s.Commands) + "\n" + s.Withheld + "\n"); err != nil {
+	if err := p.Screen.Show(s.listing(0, len(s.Commands)) + "\n" + s.Withheld + "\n"); err != nil {
 		return err
 	}
 	s.Commands = nil

@@ -75,12 +75,17 @@ func pair(steps []Step, lab *format.Lab) {
 // lesson establishes the step's state anyway.
 func showing(declared format.LessonStep, section string) Step {
 	s := Step{ID: "show " + declared.Show, Title: declared.Show, Declared: &declared}
+	s.leadIns = map[int]string{}
 	var after []string
 	for i, part := range commands(section) {
-		if i == 0 {
+		switch {
+		case i == 0:
 			s.Text = part.Text
-		} else if part.Text != "" {
+		case part.Text == "":
+		case len(part.Commands) == 0:
 			after = append(after, part.Text)
+		default:
+			s.leadIns[len(s.Commands)] += "\n" + part.Text + "\n"
 		}
 		s.Commands = append(s.Commands, slices.DeleteFunc(part.Commands, starts)...)
 	}

@@ -88,7 +88,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			err = p.Tasks.Hint(ctx, ex)
 		case files != nil && (line == "u" || strings.HasPrefix(line, "u ")):
 			p.restoreFile(ctx, ex, strings.TrimSpace(line[1:]))
-		case ex.Predict == nil || isCommand(line):
+		case ex.Predict == nil || isCommand(line) || p.callsTool(line):
 			stop()
 			err = p.try(ctx, line)
 		default:

@@ -39,7 +39,9 @@ type Step struct {
 	Withheld string
 
 	code string // Markdown with the lines that implement the pattern, which follows the result
-	more string // Markdown that is offered by a key, and not paged through
+	more string // Markdown that is offered by a key, and not shown at once
+	// leadIns are the texts between the blocks of commands, by the index of the command that follows.
+	leadIns map[int]string
 
 	answeredBy string             // the ID of the later step that answers this question, or ""
 	experiment *format.Experiment // answers this question; it may be nil
@@ -130,7 +132,7 @@ func Outline(steps []Step) string {
 	var b strings.Builder
 	for i, s := range steps {
 		b.WriteString(heading(fmt.Sprintf("%d/%d", i+1, len(steps)), s.Title) + s.Text + "\n")
-		b.WriteString(listing(s.Commands))
+		b.WriteString(s.listing(0, len(s.Commands)))
 		if s.Afterwards != "" && s.Exercise == nil {
 			b.WriteString("\n" + s.Afterwards + "\n")
 		}

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/chore"
 	"github.com/ddsctl/ddsctl/internal/judge/timing"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -72,7 +71,8 @@ func (p Player) perform(ctx context.Context, s Step) error {
 	} else if takes >= noticeable {
 		first += fmt.Sprintf(" (about %.0f s)", takes.Seconds())
 	}
-	if err := p.Screen.Show(folded(s.Commands)); err != nil {
+	typed := p.typedAt(s)
+	if err := p.Screen.Show(s.announced(typed)); err != nil {
 		return err
 	}
 	restored := func() {}
@@ -89,6 +89,8 @@ func (p Player) perform(ctx context.Context, s Step) error {
 		switch {
 		case err != nil, line == "s", line == "skip", line == "" && done:
 			return err
+		case typed >= 0 && (line == "" || line == "r"):
+			done, err = p.performWithLearner(ctx, s, typed)
 		case line == "", line == "r":
 			done, err = p.performOnce(ctx, s)
 		case line == "c":
@@ -105,7 +107,12 @@ func (p Player) perform(ctx context.Context, s Step) error {
 // performOnce reports whether the commands of a step succeeded. It establishes what the step needs only now, so that
 // neither the time spent reading nor the learner's own commands change the result.
 func (p Player) performOnce(ctx context.Context, s Step) (bool, error) {
-	switch err := p.Perform(ctx, s); {
+	return p.performed(ctx, s, p.Perform(ctx, s))
+}
+
+// performed concludes a step or shows its error, and reports whether it has succeeded.
+func (p Player) performed(ctx context.Context, s Step, err error) (bool, error) {
+	switch {
 	case ctx.Err() != nil:
 		return false, ctx.Err()
 	case err != nil:
@@ -127,21 +134,4 @@ func (p Player) establish(ctx context.Context, s Step) error {
 		return nil
 	}
 	return p.Stage.Establish(ctx, *s.Declared)
-}
-
-// folded is like listing, but only counts the commands that set the lab up or tidy it.
-func folded(commands []string) string {
-	shown := chore.Trim(commands)
-	if more := len(commands) - len(shown); more > 0 {
-		return listing(shown) + fmt.Sprintf("\n%d more commands set this up and tidy up; `c` lists them all.\n", more)
-	}
-	return listing(commands)
-}
-
-// listing returns commands as a block of Markdown.
-func listing(commands []string) string {
-	if len(commands) == 0 {
-		return ""
-	}
-	return "\n    " + prompt + strings.Join(commands, "\n    "+prompt) + "\n"
 }

@@ -11,10 +11,15 @@ import (
 const gap = "  "
 
 // fitOutput fits the output of commands into a width. A table that is too wide keeps its columns, and the text in the
-// widest ones is wrapped. Other lines are wrapped as a whole.
+// widest ones is wrapped. A command is left as it is, and other lines are wrapped as a whole.
 func fitOutput(lines []string, width int) []string {
 	var out []string
 	for len(lines) > 0 {
+		if isCommand(lines[0]) {
+			out = append(out, lines[0])
+			lines = lines[1:]
+			continue
+		}
 		n := slices.IndexFunc(lines, func(l string) bool { return !strings.Contains(strings.TrimSpace(l), gap) })
 		if n < 0 {
 			n = len(lines)

@@ -19,6 +19,7 @@ type Step struct {
 	unset  int // the first part that is not in lines yet
 	news   int // the line with which everything since the last Reply begins
 	first  int // the first visible line
+	shown  int // the number of visible lines
 	seen   int // the number of lines up to the lowest that was visible
 	held   bool
 }
@@ -84,7 +85,13 @@ func (s *Step) Turn() {
 func (s *Step) Move(by int) { s.first, s.held = s.first+by, true }
 
 // Page scrolls by a number of pages, which overlap by a line.
-func (s *Step) Page(by int) { s.Move(by * max(s.height-1, 1)) }
+func (s *Step) Page(by int) { s.Move(by * max(s.shown-1, 1)) }
+
+// Fits reports whether a region of this size can show everything since the last Reply.
+func (s *Step) Fits(width, height int) bool {
+	s.format(width)
+	return len(s.lines)-s.news <= height
+}
 
 // Unread returns the number of lines at the end that no Draw has shown yet.
 func (s *Step) Unread() int { return max(len(s.lines)-s.seen, 0) }
@@ -119,7 +126,7 @@ func (s *Step) format(width int) {
 // Draw draws the end of the text, but not less than the beginning of what is new.
 func (s *Step) Draw(r cell.Region) {
 	s.format(r.W)
-	if r.H < s.height { // lines that are cut off now may have been visible only for a moment
+	if r.H < s.height && !s.held { // lines that are cut off now may have been visible only for a moment
 		s.seen = 0
 	}
 	last := max(len(s.lines)-r.H, 0)
@@ -127,12 +134,44 @@ func (s *Step) Draw(r cell.Region) {
 		s.first = min(s.news, last)
 	}
 	s.first, s.height = min(max(s.first, 0), last), r.H
-	s.seen = max(s.seen, min(s.first+r.H, len(s.lines)))
-	for y := 0; y < r.H && s.first+y < len(s.lines); y++ {
+	s.shown = s.pageEnd() - s.first
+	s.seen = max(s.seen, s.first+s.shown)
+	for y := range s.shown {
 		s.lines[s.first+y].Draw(r.Sub(1, y, r.W-2, 1), 0, 0)
 	}
 	bar(r, s.first, len(s.lines))
 }
+
+// pageEnd returns the line before which the visible text ends. A heading at the bottom waits for its text, unless that
+// would leave half of the page empty.
+func (s *Step) pageEnd() int {
+	end := min(s.first+s.height, len(s.lines))
+	if end == len(s.lines) {
+		return end
+	}
+
+	for i := end - 1; i > s.first+s.height/2; i-- {
+		if s.lines[i].Width() == 0 {
+			continue
+		}
+		if !introduces(s.lines[i], s.lines[i+1]) {
+			break
+		}
+		end = i
+	}
+	return end
+}
+
+var headingStyle = markdown.Set("### heading", maxTextWidth)[0][0].Style
+
+// introduces reports whether a line is a heading, or ends a paragraph with a colon.
+func introduces(line, next markdown.Line) bool {
+	last := line[len(line)-1]
+	return last.Style == headingStyle || (next.Width() == 0 && strings.HasSuffix(last.Text, ":"))
+}
+
+// isCommand reports whether a line of output repeats the command that has printed the next ones.
+func isCommand(line string) bool { return strings.HasPrefix(line, "$ ") }
 
 // set formats a part, with an empty line before it.
 func (s *Step) set(p *stepPart) {
@@ -146,7 +185,7 @@ func (s *Step) set(p *stepPart) {
 	case p.output != nil:
 		if text := strings.Trim(strings.Join(p.output, "\n"), "\n"); text != "" {
 			for _, line := range fitOutput(strings.Split(text, "\n"), width) {
-				lines = append(lines, verdict(line))
+				lines = append(lines, coloured(line))
 			}
 		}
 	case !p.reply:
@@ -177,8 +216,16 @@ func linesOf(c *cell.Canvas) []markdown.Line {
 	return lines
 }
 
-// verdict returns a line of output, and colours the tick or the cross that it begins with.
-func verdict(line string) markdown.Line {
+// coloured returns a line of output. It colours a command, or the tick or the cross that the line begins with.
+func coloured(line string) markdown.Line {
+	if isCommand(line) {
+		command, output, inRow := strings.Cut(line, " → ")
+		spans := markdown.Line{{Text: command, Style: cell.In(cell.Info)}}
+		if inRow {
+			spans = append(spans, markdown.Span{Text: " → " + output})
+		}
+		return spans
+	}
 	for mark, ink := range map[string]cell.Ink{"✓": cell.Good, "✗": cell.Bad} {
 		if indent, rest, found := strings.Cut(line, mark); found && strings.TrimSpace(indent) == "" {
 			return markdown.Line{{Text: indent + mark, Style: cell.In(ink).With(cell.Bold)}, {Text: rest}}

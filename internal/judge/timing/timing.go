@@ -67,7 +67,7 @@ func OfCommands(commands []string, declared *format.LessonStep) Key {
 		return keyOf(commands)
 	}
 	step := *declared
-	step.Moment, step.Readings = nil, nil
+	step.Moment, step.Readings, step.Typed = nil, nil, nil
 	step.Quantity, step.Baseline, step.Conclusion = "", "", ""
 	step.Claims = slices.Clone(step.Claims)
 	for i := range step.Claims {

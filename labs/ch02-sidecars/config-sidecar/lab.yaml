@@ -98,6 +98,9 @@ views:
     tones: {runs: idle, served: idle, get errors: bad}
     note: app is read every 2 s
 
+tools:
+  etcdctl: {node: etcd, run: [/ddsctl, node, etcdctl]}
+
 lesson:
   - show: Both ends
     window: 2s

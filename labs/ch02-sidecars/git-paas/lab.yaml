@@ -123,6 +123,9 @@ views:
       - {value: "succeeded > 0", row: visitors, part: no errors}
     tones: {"breaks *": warn, other: idle, get errors: bad, no errors: good}
 
+tools:
+  git: {node: developer, run: [git, -C, /tmp/site]}
+
 lesson:
   - show: The site
     needs: &first

@@ -134,6 +134,9 @@ views:
       - {value: "failures{kind!=tls}", row: requests, part: no response}
     tones: {scripts served: cyan, browsers served: good, certificate refused: bad, no response: warn}
 
+tools:
+  nginx: {node: nginx}
+
 lesson:
   - show: One request, two hops
     nodes: [nginx, legacy]

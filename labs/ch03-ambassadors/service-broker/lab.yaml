@@ -92,6 +92,9 @@ views:
     tones: {in use: good, fails checks: warn, spare: idle, dead: bad, works: good, gets errors: bad}
     note: the broker is read every two seconds
 
+tools:
+  etcdctl: {node: catalogue, run: [/ddsctl, node, etcdctl]}
+
 lesson:
   - show: On a laptop
     claims:

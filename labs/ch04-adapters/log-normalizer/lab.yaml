@@ -119,6 +119,9 @@ views:
     tones: {well-formed: good, malformed: bad}
     note: since the lab started
 
+tools:
+  redis-cli: {node: redis}
+
 lesson:
   - show: Two formats
     needs: &crashed

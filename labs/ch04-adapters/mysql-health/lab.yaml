@@ -107,6 +107,10 @@ views:
     tones: {works: good, healthy: good, some fail: warn, "*": bad}
     note: "unhealthy: an error, or no response"
 
+tools:
+  mariadb: {node: mysql}
+  mariadb-admin: {node: mysql}
+
 lesson:
   - show: A healthy database
     needs:

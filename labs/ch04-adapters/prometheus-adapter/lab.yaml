@@ -134,6 +134,9 @@ views:
     tones: {works: good, gets errors: bad, "1": good, "0": bad, none: idle, RedisDown: bad, NothingIsKnown: warn}
     note: "up: the adapter responds; redis_up: Redis responds"
 
+tools:
+  promtool: {node: prometheus}
+
 lesson:
   - show: One figure in two formats
     # Wait until Prometheus has scraped both jobs.

@@ -139,6 +139,9 @@ views:
       - {value: "waiting{from=cache, to=replica-*}", row: queued at replicas, part: queue, unit: requests}
     tones: {hit: good, miss: warn, queue: bad}
 
+tools:
+  varnishadm: {node: cache, run: [varnishadm, -n, /var/lib/varnish]}
+
 lesson:
   - show: A miss and a hit
     needs:

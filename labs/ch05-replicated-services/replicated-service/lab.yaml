@@ -109,6 +109,8 @@ lesson:
   - show: One address, three replicas
     window: 2s
     claims:
+      - text: each replica has answered one of your lookups
+        prints: '(?s)-1".*(-2".*-3"|-3".*-2")|-2".*(-1".*-3"|-3".*-1")|-3".*(-1".*-2"|-2".*-1")'
       - {text: lookups that go to dictionary-1, expect: "rate{from=balancer,to=dictionary-1} > 30/s", and: "rate{from=balancer,to=dictionary-1} < 50/s"}
       - {text: lookups that fail, expect: "errors{workload=readers} < 1%"}
   - show: A replica dies

@@ -115,6 +115,9 @@ views:
       - {value: "succeeded{workload=at-3} == 0", row: via etcd-3, part: not served}
     tones: {served: good, not served: bad}
 
+tools:
+  etcdctl: {node: admin, defaults: {--endpoints: "etcd-1:2379,etcd-2:2379,etcd-3:2379"}}
+
 lesson:
   - show: Three members
     view: leader

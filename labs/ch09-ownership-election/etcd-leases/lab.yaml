@@ -107,10 +107,14 @@ views:
     tones: {gap: warn}
     note: a full row is one TTL
 
+tools:
+  etcdctl: {node: etcd, run: [/ddsctl, node, etcdctl]}
+
 lesson:
   - show: An owner that renews
     view: owners
     claims:
+      - {text: the vault's latest user is contender-1, prints: '\ncontender-1 [^\n]*$'}
       - {text: contenders that believe they own the vault, expect: "max(stat:contender_holds) == 1"}
       - {text: uses of the vault by contender-1, expect: "rate{from=contender-1,to=vault} > 7/s", and: "rate{from=contender-1,to=vault} < 13/s"}
       - text: its renewals per second

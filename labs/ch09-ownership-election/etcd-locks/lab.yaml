@@ -108,6 +108,9 @@ views:
     exclusive: owner
     note: stale uses show for 2 s
 
+tools:
+  etcdctl: {node: admin}
+
 lesson:
   - show: One owner
     view: owners
@@ -126,6 +129,10 @@ lesson:
     claims:
       - {text: Alice gets the lock, prints: 'SUCCESS\s+OK'}
       - {text: "Bob is rejected, and sees that Alice has it", prints: 'FAILURE\s+job/lock\s+alice'}
+    typed:
+      text: Alice has the lock. Now be Bob, and try to take it with the same kind of transaction.
+      command: put job/lock bob
+      claim: Bob is rejected, and sees that Alice has it
   - show: Let a lease expire
     nodes: [admin, etcd]
     needs: *unlocked
@@ -189,6 +196,10 @@ lesson:
       - {text: Alice can write while she has the lock, prints: 'SUCCESS\s+OK'}
       - {text: her write is rejected once Bob has it, prints: 'FAILURE\s+job/lock\s+bob'}
       - {text: the stale write has changed nothing, prints: 'job/result\s+first'}
+    typed:
+      text: Bob has the lock now, but Alice does not know that. Be Alice, and send her transaction again, with the result `stale`.
+      command: put job/result stale
+      claim: her write is rejected once Bob has it
   - exercise: fence-it
     fixes: two-owners
     experiment: process-pause

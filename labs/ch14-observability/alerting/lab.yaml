@@ -133,6 +133,9 @@ views:
     tones: {down: bad, works: good, rings: warn, silent: idle}
     note: tests through the proxy show which page is down, but raise no alert
 
+tools:
+  promtool: {node: prometheus}
+
 lesson:
   - show: The only rule
     claims:

@@ -51,8 +51,18 @@ type Step struct {
 	Measured Measurement
 	Result   *card.Card // once the step has been judged
 	Watching bool       // the live lab has taken the place of that card
-	Reading  bool       // the text has taken the place of the lab, because the learner reads on
+	Front    Front
 }
+
+// Front is what the page shows if the lab or the card leaves too little room for the text.
+type Front int
+
+// The learner's choices. They last until the next line is entered.
+const (
+	Unchosen    Front = iota // the text covers the lab, but not a card
+	TextInFront              // it covers both
+	LabInFront               // it covers neither
+)
 
 // New returns a lesson that nothing plays.
 func New() *Lesson {
@@ -105,7 +115,7 @@ func (l *Lesson) answerQueued(f *feed.Feed) {
 
 	f.Present()
 	l.Line.remember(line)
-	l.Prompt, l.Reading, l.Watching = "", false, true
+	l.Prompt, l.Front, l.Watching = "", Unchosen, true
 	l.Text.Answer(line)
 	l.answer <- line
 }

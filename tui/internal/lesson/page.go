@@ -141,11 +141,14 @@ func (p *page) Ask(ctx context.Context, prompt string) (string, error) {
 	}
 }
 
+// Remember adds a command line to the history of the prompt.
+func (p *page) Remember(line string) { p.tell(func(l *Lesson) { l.Line.remember(line) }) }
+
 // Interject continues the page as if the learner had entered a line, because they have acted elsewhere.
 func (p *page) Interject(line string) {
 	p.flush()
 	p.tell(func(l *Lesson) {
-		l.Prompt, l.Reading = "", false
+		l.Prompt, l.Front = "", Unchosen
 		l.Text.Answer(line)
 	})
 }
@@ -241,7 +244,7 @@ func (p *page) Hold(result *card.Card, found *moment.Found) {
 		counts := l.Result.HasTable() && result.HasTable() // a running trial must not undo the learner's choice
 		l.Result = p.host.Stage().Card(result, found)
 		if !counts {
-			l.Watching, l.Reading = false, false
+			l.Watching, l.Front = false, Unchosen
 		}
 	})
 }

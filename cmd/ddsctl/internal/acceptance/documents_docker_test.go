@@ -315,7 +315,7 @@ func (r *reader) enter(ts *testscript.TestScript, line string) (output string) {
 		shows(`● [a-z]`, time.Minute) // a node; the try list is there before any data
 		s.press("q")
 	case strings.HasPrefix(line, "ddsctl learn"):
-		shows(`Enter: (continue|read on)`, 10*time.Minute) // the lab starts first
+		shows(`Enter: continue`, 10*time.Minute) // the lab starts first
 		output = s.frame(40, readerColumns)
 		s.press("q\r")
 	case strings.HasPrefix(line, "ddsctl lecture"):

@@ -121,7 +121,7 @@ func TestALessonEndsWithTheProgram(t *testing.T) {
 	s.press("\r")
 	s.sees(`Now write it yourself`, `2\. it greets without names \(2 points\)`)
 	s.press("w\r")
-	s.sees(`Enter: (Python|read on)`)
+	s.sees(`Enter: Python`)
 	s.press("p\r")
 	s.sees(`✗ 1 it greets`, `was not greeted`)
 	s.press(ctrlC)

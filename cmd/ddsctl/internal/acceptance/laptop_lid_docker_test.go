@@ -50,7 +50,7 @@ func TestALessonGoesOnAfterTheLidWasClosed(t *testing.T) {
 	s.readOnUntil(`\d of 3 points|your answer`)
 	t.Logf("afterwards\n%s", s.frame(24, 80))
 	s.sees(`3 of 3 points`)
-	s.readOnUntil(`Enter: continue`)
+	s.sees(`Enter: continue`)
 	s.press("\r")
 	s.sees(`What a client sees when a shard dies`)
 	s.press(ctrlC)
@@ -76,11 +76,11 @@ func finishStepsBefore(t *testing.T, slug, exercise string) {
 func (s *screen) readOnUntil(pattern string) {
 	s.t.Helper()
 	for {
-		s.seesWithin(5*time.Minute, pattern+`|Enter: read on`)
+		s.seesWithin(5*time.Minute, pattern+`|more lines?: space`)
 		if regexp.MustCompile(pattern).MatchString(s.frame(24, 80)) {
 			return
 		}
-		s.press("\r")
+		s.press(" ")
 		time.Sleep(time.Second) // for the next page
 	}
 }

@@ -120,11 +120,9 @@ func TestALessonOnOneScreen(t *testing.T) {
 	finish := func(s *screen, last string) {
 		s.sees(`step 4 of 4`, `Enter: run it`)
 		s.press("\r")
-		s.sees(`store +running`, `Enter: (continue|read on)`)
+		s.sees(`store +running`, `Enter: continue`)
 		s.press("s\r")
-		s.sees(`Shop is finished`, `8 of the 8 labs`, `Enter: read on`)
-		s.press("\r")
-		s.sees(last)
+		s.sees(`Shop is finished`, `8 of the 8 labs`, last)
 	}
 	s = u.screen(24, 80, noColor, "learn", "--trust", folder)
 	s.sees(`step 3 of 4`, `your answer`)
@@ -137,7 +135,7 @@ func TestALessonOnOneScreen(t *testing.T) {
 	require.False(t, u.state().Empty())
 
 	s = u.screen(24, 80, noColor, "learn", "--trust", folder, "--restart")
-	s.sees(`step 1 of 4`, `Enter: (continue, q|read on)`)
+	s.sees(`step 1 of 4`, `Enter: continue, q`)
 	s.sees(`is already running`)
 	s.press("q\r")
 	require.Zero(t, s.end())

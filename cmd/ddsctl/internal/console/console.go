@@ -50,6 +50,8 @@ type Page interface {
 	tui.WorkbenchScreen
 	// OnCall makes the page that of an incident, and brings it to the front.
 	OnCall()
+	// Remember adds a command line to the history of the prompt.
+	Remember(line string)
 	// Seen returns the Snapshots of the lab on display, oldest first, without single requests.
 	Seen() []telemetry.Snapshot
 	// Hold shows the result card of the current step. One without bars shows the view at the moment. nil withdraws it.

@@ -28,6 +28,8 @@ import (
 type Shell struct {
 	// Dir is the folder in which lines start, or "" for the working directory.
 	Dir string
+	// LabTools come before the programs of the host, which could not reach the lab's network.
+	LabTools LabTools
 
 	ws       *workspace.Workspace
 	project  string
@@ -189,11 +191,14 @@ const stopTimeout = 10 * time.Second
 func (s *Shell) exec(ctx context.Context, args []string) error {
 	call, name := interp.HandlerCtx(ctx), args[0]
 	path := s.self
-	switch name {
-	case "sleep":
+	switch {
+	case name == "sleep":
 		s.tools.stale.Store(true)
 		return sleep(ctx, call.Stderr, args[1:])
-	case ddsctl:
+	case name == ddsctl:
+	case s.LabTools.Has(name):
+		args = slices.Concat([]string{ddsctl}, s.LabTools.command(s.project, args))
+		name = ddsctl
 	default:
 		var found bool
 		if path, found = onHost(call.Dir, call.Env, name); !found {

@@ -22,9 +22,10 @@ import (
 type learn struct {
 	page.Env
 
-	nodes panel.Nodes
-	whole *topology.View // is never drawn: it measures what fits without a focus
-	rows  int            // that the text had when it was last drawn
+	nodes  panel.Nodes
+	whole  *topology.View // is never drawn: it measures what fits without a focus
+	rows   int            // that the text had when it was last drawn
+	covers bool           // the text then had the place of the lab or the card
 }
 
 // New returns the page.
@@ -104,10 +105,12 @@ func (p *learn) Keys() []keymap.Binding {
 
 func (p *learn) Draw(r cell.Region) {
 	l := p.Lab.Lesson()
+	p.covers = false
 	switch result := p.resultCard(); {
 	case l != nil && l.Workbench != nil:
 		r = p.drawWorkbench(r, l)
-	case l != nil && l.Reading:
+	case l != nil && l.Front == lesson.TextInFront:
+		p.covers = true
 	case result != nil:
 		r = p.drawResult(r, result)
 	default:
@@ -119,7 +122,7 @@ func (p *learn) Draw(r cell.Region) {
 	}
 
 	styled.Rule(r, cmp.Or(l.Place, "learn"), l.Title, cell.Focus)
-	body := r.Sub(0, 1, r.W, r.H-2)
+	body := r.Sub(0, 1, r.W, r.H-textFrame)
 	l.Text.Draw(body)
 	p.rows = body.H
 	p.Screen.OnMouse(body, nil, func(by int) { l.Text.Move(3 * by) })

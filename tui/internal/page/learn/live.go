@@ -72,8 +72,19 @@ func (p *learn) drawLive(r cell.Region, l *lesson.Lesson) cell.Region {
 		return r.Sub(0, 0, screen.TextWidth, r.H)
 	}
 
-	height := p.drawLiveAbove(r, l)
+	height, draw := p.liveAbove(r, l)
+	if mayCover(l) && l.Front == lesson.Unchosen && !l.Text.Fits(r.W, r.H-height-textFrame) {
+		p.covers = true
+		return r
+	}
+	draw()
 	return r.Sub(0, height, r.W, r.H-height)
+}
+
+// mayCover reports whether the text can take the place of the lab. It cannot while something runs, or while the lab
+// is what the learner works with.
+func mayCover(l *lesson.Lesson) bool {
+	return l != nil && l.Prompt != "" && l.Workbench == nil && !l.OnCall
 }
 
 // drawLiveBeside draws the topology, the view and a chart in a column.
@@ -125,9 +136,9 @@ func (p *learn) lessonLabRows(r cell.Region) int {
 	return 0
 }
 
-// drawLiveAbove draws as much of the topology, the view and a chart as fits above a lesson, and returns its height.
-// What the step points to comes first.
-func (p *learn) drawLiveAbove(r cell.Region, l *lesson.Lesson) int {
+// liveAbove arranges as much of the topology, the view and a chart as fits above a lesson. It returns their height, and
+// a function that draws them. What the step points to comes first.
+func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw func()) {
 	live := r.Sub(0, 0, r.W, r.H*2/5)
 	picture, named, viewed := p.stepPicture(l)
 	charted := l != nil && l.Measured.Begun
@@ -158,35 +169,39 @@ func (p *learn) drawLiveAbove(r cell.Region, l *lesson.Lesson) int {
 
 	switch {
 	case p.Lab.Absent:
-		drawProgress(live, l)
+		return live.H, func() { drawProgress(live, l) }
 	case viewed && (named || !charted) && labRows > 0 && labRows+viewRows <= most+borrowed:
 		viewRows = max(viewRows, most-labRows)
-		p.drawLab(r.Sub(0, 0, r.W, labRows))
-		drawView(r.Sub(0, labRows, r.W, viewRows))
-		return labRows + viewRows
+		return labRows + viewRows, func() {
+			p.drawLab(r.Sub(0, 0, r.W, labRows))
+			drawView(r.Sub(0, labRows, r.W, viewRows))
+		}
 	case labRows > 0 && !named && !charted:
-		p.drawLab(r.Sub(0, 0, r.W, labRows))
-		return labRows
+		return labRows, func() { p.drawLab(r.Sub(0, 0, r.W, labRows)) }
 	case viewed && (named || !charted) && p.labFits(r.W, most-viewRows):
-		p.drawLab(r.Sub(0, 0, r.W, most-viewRows))
-		drawView(r.Sub(0, most-viewRows, r.W, viewRows))
-		return most
+		return most, func() {
+			p.drawLab(r.Sub(0, 0, r.W, most-viewRows))
+			drawView(r.Sub(0, most-viewRows, r.W, viewRows))
+		}
 	case viewed && !charted && r.W >= minChartBeside && p.labFits(r.W-panel.MinViewWidth-1, live.H):
-		p.drawLab(live.Sub(0, 0, r.W-panel.MinViewWidth-1, live.H))
-		drawView(live.Sub(r.W-panel.MinViewWidth, 0, panel.MinViewWidth, live.H))
+		return live.H, func() {
+			p.drawLab(live.Sub(0, 0, r.W-panel.MinViewWidth-1, live.H))
+			drawView(live.Sub(r.W-panel.MinViewWidth, 0, panel.MinViewWidth, live.H))
+		}
 	case named:
-		drawView(r.Sub(0, 0, r.W, viewRows))
-		pane.Faults(r.Sub(0, viewRows, r.W, 1), p.data())
-		return viewRows + 1
+		return viewRows + 1, func() {
+			drawView(r.Sub(0, 0, r.W, viewRows))
+			pane.Faults(r.Sub(0, viewRows, r.W, 1), p.data())
+		}
 	case charted && r.W >= minChartBeside:
-		p.drawLab(live.Sub(0, 0, left-1, live.H))
-		p.drawMeasurement(live.Sub(left, 0, live.W-left, live.H), &l.Measured)
+		return live.H, func() {
+			p.drawLab(live.Sub(0, 0, left-1, live.H))
+			p.drawMeasurement(live.Sub(left, 0, live.W-left, live.H), &l.Measured)
+		}
 	case charted:
-		p.drawMeasurement(live, &l.Measured)
-	default:
-		p.drawLab(live)
+		return live.H, func() { p.drawMeasurement(live, &l.Measured) }
 	}
-	return live.H
+	return live.H, func() { p.drawLab(live) }
 }
 
 // drawLabWithView draws the topology and, if that leaves room, the lab's view beside or below it.

@@ -30,7 +30,7 @@ const ownHelp = "?: help"
 const promptHelp = "" +
 	"- *Enter* sends what you have typed. The last line of the screen lists the choices.\n" +
 	"- *Tab* completes a command or a file, and *Ctrl-P* and *Ctrl-N* recall earlier commands.\n" +
-	"- *↑*, *↓*, *Page Up* and *Page Down* scroll the text.\n" +
+	"- *↑*, *↓*, *Page Up* and *Page Down* scroll the text. *Space* shows the next page of a long one.\n" +
 	"- *Esc* clears the line. At an empty line, it opens the lab's dashboard, and `9` returns.\n" +
 	"- *Ctrl-C* stops a running command, or else quits.\n"
 
@@ -62,7 +62,7 @@ func (p prompt) Type(msg tea.Msg) tea.Cmd {
 	case "pgup":
 		l.Text.Page(-1)
 	case "pgdown":
-		l.Text.Page(1)
+		p.pageDown()
 	case "esc":
 		if !browsing && !p.Lab.Absent {
 			p.Tabs.Open(page.Overview)
@@ -74,10 +74,11 @@ func (p prompt) Type(msg tea.Msg) tea.Cmd {
 		}
 		overlay.Markdown(p.Screen, "keys at the prompt", promptHelp)
 	case "space":
-		if p.holdHint() == "" {
+		do, _ := p.space()
+		if do == nil {
 			return line.Type(msg)
 		}
-		p.switchHold()
+		do()
 	default:
 		return line.Type(msg)
 	}
@@ -95,13 +96,10 @@ func (p prompt) completer() func(args []string) []string {
 	}
 }
 
-// submit passes the typed line to the lesson. An empty line first shows the text that the learner has not seen yet.
+// submit passes the typed line to the lesson.
 func (p prompt) submit() {
 	l := p.lesson
 	switch line := strings.TrimSpace(l.Line.Input.Value()); {
-	case line == "" && l.Text.Unread() > 0:
-		l.Reading = l.Reading || p.needsWholePage()
-		l.Text.Page(1)
 	case l.Prompt != "", lesson.IsCommandLine(line): // a key or a number must wait for the question that it answers
 		l.Enter(p.Lab.Feed)
 	case line == "q":
@@ -109,11 +107,13 @@ func (p prompt) submit() {
 	}
 }
 
-// needsWholePage reports whether the rest of a step's text is more than the next page below the lab can show.
-func (p prompt) needsWholePage() bool {
+// pageDown shows the next page of the text. If the rest is longer than that, the text gets the whole screen.
+func (p prompt) pageDown() {
 	l := p.lesson
-	isStep := l.Title != "" && l.Workbench == nil && !l.OnCall
-	return isStep && l.Prompt != "" && !p.labBeside() && l.Text.Unread() >= p.rows
+	if mayCover(l) && !p.labBeside() && l.Text.Unread() >= p.rows {
+		l.Front = lesson.TextInFront
+	}
+	l.Text.Page(1)
 }
 
 func (p prompt) Interrupt() bool {
@@ -124,30 +124,31 @@ func (p prompt) Interrupt() bool {
 	return true
 }
 
-// switchHold goes from the result card to the live lab, or back. It first uncovers what the text has replaced.
-func (p prompt) switchHold() {
+// space returns what the space bar does at the empty prompt, and its hint for the footer, which may be "". do is nil if
+// it types a space.
+func (p prompt) space() (do func(), hint string) {
 	l := p.lesson
-	if l.Reading {
-		l.Reading = false
-		return
+	uncover := func() { l.Front = lesson.LabInFront }
+	switchCard := func() {
+		l.Watching, l.Front = !l.Watching, lesson.LabInFront
+		p.Lab.Feed.Present()
 	}
-	l.Watching = !l.Watching
-	p.Lab.Feed.Present()
-}
 
-// holdHint returns what the space bar does at the empty prompt of a lesson, or "" if it types a space.
-func (p prompt) holdHint() string {
-	switch l := p.lesson; {
+	switch {
 	case l.Line.Input.Value() != "":
-		return ""
-	case l.Reading && p.resultCard() == nil:
-		return "space: the lab"
+		return nil, ""
+	case l.Text.Unread() > 0:
+		return p.pageDown, ""
+	case p.covers && p.resultCard() != nil:
+		return uncover, "space: the result"
+	case p.covers && !p.Lab.Absent:
+		return uncover, "space: the lab"
 	case l.Result == nil:
-		return ""
-	case l.Reading || l.Watching:
-		return "space: the result"
+		return nil, ""
+	case l.Watching:
+		return switchCard, "space: the result"
 	}
-	return "space: live"
+	return switchCard, "space: live"
 }
 
 // busy returns what the lesson is doing while it has no prompt.
@@ -167,9 +168,22 @@ func (p prompt) drawLine(r cell.Region) {
 	default:
 		p.Screen.DrawInput(r, " ▸ ", &l.Line.Input)
 	}
-	if !p.lesson.Over {
+	switch l := p.lesson; {
+	case l.Over:
+	case l.Prompt != "" && l.Line.Input.Value() == "" && l.Text.Unread() > 0:
+		drawUnread(r, l.Text.Unread())
+	default:
 		p.drawHelpAndQuit(r)
 	}
+}
+
+// drawUnread says at the end of the prompt's line that the text goes on.
+func drawUnread(r cell.Region, lines int) {
+	text := fmt.Sprintf("↓ %d more lines: space", lines)
+	if lines == 1 {
+		text = "↓ 1 more line: space"
+	}
+	r.Right(r.W-1, 0, text, cell.In(cell.Warn).With(cell.Bold), r.W)
 }
 
 // drawHelpAndQuit draws these two keys at the end of the prompt's line, unless the footer has them or a typed line
@@ -200,8 +214,6 @@ func (p prompt) footerWords() string {
 		words = strings.Join(l.Line.Choices, "  ")
 	case len(l.Line.Pasted) > 0:
 		words = fmt.Sprintf("Enter: run the %d pasted lines one by one, esc: drop them", len(l.Line.Pasted)+1)
-	case l.Text.Unread() > 0 && l.Line.Input.Value() == "":
-		words = "↓ Enter: read on"
 	case words == "" && l.Line.Input.Value() != "":
 		words = p.busy()
 	case words == "" && l.Interruptible():
@@ -221,7 +233,7 @@ func (p prompt) DrawFooter(r cell.Region) {
 	if len(l.Line.History) > 0 {
 		hints = slices.Insert(hints, 0, "^P history   ↑↓ scroll   esc dashboard", "^P history")
 	}
-	if space := p.holdHint(); space != "" {
+	if _, space := p.space(); space != "" {
 		hints = []string{space + "   " + hints[0], space + "   esc dashboard", space}
 	}
 	for _, keys := range hints {

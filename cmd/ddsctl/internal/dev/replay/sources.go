@@ -29,6 +29,7 @@ var prose = map[string][]string{
 		"question", "quantity", "baseline", "given", "readings", "conclusion",
 		"figure", "why",
 		"fixes", "experiment", "result", // their cards are drawn from the recordings
+		"tools", "typed", // only a learner types at the prompt
 		"answered_by",
 		"moment", // it is found in the recording
 		"pull",   // Load applies it to the recording

@@ -20,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -35,6 +36,8 @@ type bench struct {
 	changed time.Time   // when that version was new, or zero
 	usual   []complaint // of the nodes before they ran the learner's files for this task
 	told    []string    // the places of the exceptions that were printed for that version
+
+	earlier []engine.Container // the nodes before they ran the learner's files for this task
 }
 
 var _ lesson.Copier = (*tutor)(nil)
@@ -207,7 +210,7 @@ func (t *tutor) apply(ctx context.Context, b *bench, ex format.Exercise) bool {
 	if version := b.files.Version(); version != b.taken {
 		t.announceSave()
 		if b.changed.IsZero() {
-			b.usual = t.complaints(ctx, b.editedFiles(ex), time.Time{})
+			t.noteUsual(ctx, b, ex)
 		}
 		b.taken, b.changed, b.told = version, time.Now(), nil
 	}

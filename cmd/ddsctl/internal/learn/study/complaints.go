@@ -3,6 +3,7 @@ package study
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -152,9 +153,51 @@ func (c complaint) isRepeatedBy(other complaint) bool {
 	return c.service == other.service && c.Shape == other.Shape && c.place == other.place && c.crashed == other.crashed
 }
 
-// tellComplaints prints what the edited nodes complain about, unless they did so before the learner's change.
+// containers returns those of the lab, or none if it is not running.
+func (t *tutor) containers(ctx context.Context) []engine.Container {
+	running, _ := t.env.find(ctx, t.project)
+	return running.State.Containers
+}
+
+// noteUsual keeps the state of the nodes before the learner's first change. A file that no node reads, such as the
+// Compose file, can change any of them.
+func (t *tutor) noteUsual(ctx context.Context, b *bench, ex format.Exercise) {
+	files := b.editedFiles(ex)
+	isUnread := func(name string) bool {
+		return !slices.ContainsFunc(files, func(f editedFile) bool { return f.own == filepath.Join(b.files.Dir, name) })
+	}
+	if slices.ContainsFunc(ex.Edit.Files, isUnread) {
+		b.earlier = t.containers(ctx)
+	}
+	b.usual = t.complaints(ctx, withServicesOf(b.earlier, files), time.Time{})
+}
+
+// reconfigured returns the nodes whose settings the learner has changed, or that are new.
+func (t *tutor) reconfigured(ctx context.Context, b *bench) []engine.Container {
+	if b.earlier == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(t.containers(ctx)), func(node engine.Container) bool {
+		return slices.ContainsFunc(b.earlier, func(old engine.Container) bool {
+			return old.Service == node.Service && old.ConfigHash == node.ConfigHash
+		})
+	})
+}
+
+// withServicesOf adds an entry without a path for each of the learner's nodes, so that its log is read.
+func withServicesOf(nodes []engine.Container, files []editedFile) []editedFile {
+	for _, node := range nodes {
+		if node.Helper() == "" {
+			files = append(files, editedFile{service: node.Service})
+		}
+	}
+	return files
+}
+
+// tellComplaints prints what the changed nodes complain about, unless they did so before the learner's change.
 func (t *tutor) tellComplaints(ctx context.Context, b *bench, ex format.Exercise) {
-	fresh := slices.DeleteFunc(t.complaints(ctx, b.editedFiles(ex), b.changed), func(c complaint) bool {
+	changed := withServicesOf(t.reconfigured(ctx, b), b.editedFiles(ex))
+	fresh := slices.DeleteFunc(t.complaints(ctx, changed, b.changed), func(c complaint) bool {
 		same := func(usual complaint) bool { return usual.Shape == c.Shape }
 		return c.place == "" && (c.Count < minRepeated || slices.ContainsFunc(b.usual, same))
 	})

@@ -93,6 +93,7 @@ func (d *Demonstrator) start(ctx context.Context) (err error) {
 	if t.shell, err = shell.New(t.quiet, t.lab.Project.Name); err != nil {
 		return err
 	}
+	t.shell.LabTools = shell.ToolsOf(t.lab, t.trusted)
 	_ = t.shell.Prepare(ctx, commandsOf(d.Steps)...) // the first line that needs it tries again, and reports the error
 	return t.shell.Isolate(filepath.Join(d.temporary, "home"))
 }

@@ -82,20 +82,20 @@ func (r ranLine) text() string { return strings.Trim(r.output.String(), "\r\n") 
 // digestWidth is the width of a page in a terminal of 80 columns.
 const digestWidth = 78
 
-// tell prints a command in one row. Its output follows in the same row if it fits.
+// tell prints a whole command. Its output follows in the same row if it fits.
 func (d *digest) tell(r ranLine) {
-	command, text := "$ "+r.line, r.text()
+	command, text := "$ "+d.abbreviated(r.line), r.text()
 	both, oneLine := command+" → "+text, text != "" && !strings.Contains(text, "\n")
 	if oneLine && cell.Width(both) <= digestWidth {
 		d.env.Tell("%s", both)
 		return
 	}
-	d.env.Tell("%s", strings.TrimSpace(cell.Middle(command, digestWidth)+"\n"+text))
+	d.env.Tell("%s", strings.TrimSpace(command+"\n"+text))
 }
 
 // tellAll prints every command with all of its output.
 func (d *digest) tellAll() {
 	for _, r := range d.ran {
-		d.env.Tell("%s", strings.TrimSpace("$ "+r.line+"\n"+r.text()))
+		d.env.Tell("%s", strings.TrimSpace("$ "+d.abbreviated(r.line)+"\n"+r.text()))
 	}
 }

@@ -3,12 +3,15 @@ package study
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
@@ -40,4 +43,36 @@ func TestAStepOnAPageBeginsWithItsResult(t *testing.T) {
 	require.NotContains(t, shown, "KIND")
 
 	require.Contains(t, perform("ada", "ddsctl fault inject nothing"), "inject nothing\nID  KIND", "it has the error")
+}
+
+func TestCommandsThatDifferInTheMiddleAreShownWhole(t *testing.T) {
+	lab, steps, err := openLesson(t.Context(), "etcd-locks", false)
+	require.NoError(t, err)
+	step := steps[slices.IndexFunc(steps, func(s lesson.Step) bool { return s.Title == "Take a lock yourself" })]
+	capture := func(_ context.Context, line string, shown, printed io.Writer) error {
+		output := "FAILURE\n\njob/lock\nalice\n"
+		if strings.Contains(line, "alice") {
+			output = "SUCCESS\n\nOK\n"
+		}
+		_, err := io.WriteString(io.MultiWriter(shown, printed), output)
+		return err
+	}
+	f := newFakeLabs(t)
+	teaching := &teacher{tutor: f.tutor()}
+	teaching.tools = shell.ToolsOf(lab, false)
+
+	_, err = stage{f.env(), f.files.Slug, teaching}.digested(t.Context(), step, capture)
+
+	require.NoError(t, err)
+	const transaction = `$ printf 'create("job/lock") = "0"\n\nput job/lock %s\n\nget job/lock\n\n' | etcdctl txn`
+	require.Contains(t, f.shown.String(), fmt.Sprintf(transaction+"\nSUCCESS", "alice"))
+	require.Contains(t, f.shown.String(), fmt.Sprintf(transaction+"\nFAILURE", "bob"))
+}
+
+func TestALessonCallsAToolByItsNameAndExplainsThatOnce(t *testing.T) {
+	teaching := &teacher{tutor: &tutor{tools: shell.LabTools{"etcdctl": {Node: "admin"}}}}
+	const text = "Run `ddsctl lab exec admin etcdctl get a`.\n"
+	require.Equal(t, "Run `etcdctl get a`.\n\nIn this lesson, `etcdctl` stands for `ddsctl lab exec admin etcdctl`.\n",
+		teaching.withTools(text))
+	require.Equal(t, "Run `etcdctl get a`.\n", teaching.withTools(text))
 }

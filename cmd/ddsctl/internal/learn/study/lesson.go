@@ -216,7 +216,7 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 		return "", err
 	}
 	defer func() { err = errors.Join(err, t.close()) }()
-	t.trusted = trusted
+	t.trust(trusted)
 	h := &host{teacher: t, course: c, steps: steps, ahead: imagesAhead(ctx, c.ws, p.next(lab.Slug))}
 	h.holder.ws, h.holder.lab = c.ws, &Lab{Lab: lab}
 	h.holder.trials = comparer{env: t.env, project: t.project}
@@ -234,7 +234,7 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 		follow(ctx, c.ws, lab.Project.Name)
 	}
 	player := lesson.Player{Screen: h, Lab: h, Tasks: h, Bookmark: bookmark{c.store, lab.Slug, steps}, Turn: h.turn,
-		Stage: performing}
+		Stage: sharedStage{performing, h}}
 	err = player.Play(ctx, steps)
 	h.holder.trials.stop()
 	h.early.dismiss()
@@ -386,7 +386,7 @@ func RunGuideLine(ctx context.Context, ws *workspace.Workspace, project, line st
 	if err != nil {
 		return err
 	}
-	t.trusted = l.Asked().Trust
+	t.trust(l.Asked().Trust)
 	return errors.Join(t.Run(ctx, line), t.close())
 }
 

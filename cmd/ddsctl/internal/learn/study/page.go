@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -162,15 +161,4 @@ func figureOf(m format.Measure) func([]telemetry.Snapshot) (float64, bool) {
 		v, ok := value.Measure(expect.Run{Start: all[first].Time.Add(-time.Nanosecond), End: end, Snapshots: all[first:]})
 		return v * cmp.Or(m.Scale, 1), ok
 	}
-}
-
-// Run implements lesson.Lab.
-func (h *host) Run(ctx context.Context, command string) error {
-	h.early.dismiss()                  // the command may undo what was rehearsed
-	if !shell.NeedsTerminal(command) { // the time in an editor is the longest without a measurement
-		h.ahead.pause()
-		h.holder.trials.stop()
-	}
-	prompt := shell.Prompt{Console: h.ws.Console, Terminal: h.course.terminal, Of: "lesson", Execute: h.teacher.Run}
-	return prompt.Run(ctx, command)
 }

@@ -61,7 +61,7 @@ func tellResult(
 	}
 	r = r.WithoutSolution(ex)
 	con.Tell("%s  %s", con.Mark(r.Verdict), ex.Title)
-	tellChecks(con, ex, r)
+	tellChecks(con, ex, withFindings(ex, r, l.graded.Evidence))
 	for _, text := range r.Obstacles {
 		con.Tell("   this may be in the way: %s", text)
 	}

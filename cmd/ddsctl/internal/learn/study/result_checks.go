@@ -72,6 +72,19 @@ func accuracyOf(ex format.Exercise, c exercise.Check) string {
 // exitCode matches the start of a failed command's result. Like the pattern of a check, it means nothing to a learner.
 var exitCode = regexp.MustCompile(`^exit code \d+: (error: )?`)
 
+// tellFound prints what a command has found. Several lines get rows of their own, so that a table keeps its columns.
+func tellFound(con *console.Console, found string) {
+	if !strings.Contains(found, "\n") {
+		con.Tell("        found: %s", console.OrNothing(found))
+		return
+	}
+
+	con.Tell("        found:")
+	for line := range strings.SplitSeq(found, "\n") {
+		con.Tell("          %s", line)
+	}
+}
+
 // tellCheck prints the check with index i.
 func tellCheck(con *console.Console, ex format.Exercise, i int, c exercise.Check) {
 	sign := con.Mark(c.Verdict)
@@ -84,7 +97,7 @@ func tellCheck(con *console.Console, ex format.Exercise, i int, c exercise.Check
 	case ex.Predict != nil:
 		con.Tell("        the lab measured %s, so your prediction is %s", c.Measured, accuracyOf(ex, c))
 	case i < len(checks) && checks[i].Command != nil && checks[i].Command.Number == nil:
-		con.Tell("        found: %s", console.OrNothing(exitCode.ReplaceAllString(c.Measured, "")))
+		tellFound(con, exitCode.ReplaceAllString(c.Measured, ""))
 	default:
 		con.Tell("        expected %s, measured %s", console.OrNothing(c.Expected), console.OrNothing(c.Measured))
 	}

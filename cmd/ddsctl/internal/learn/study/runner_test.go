@@ -42,6 +42,8 @@ type fakeLabs struct {
 	// crashes makes the node exit when it runs the learner's files, and startup is how long applying them takes.
 	crashes bool
 	startup time.Duration
+	// reconfigures gives the node other settings when it runs the learner's files.
+	reconfigures bool
 	// startErr is the result of applying them.
 	startErr error
 	// calls are the changes and commands so far.
@@ -80,6 +82,9 @@ func (f *fakeLabs) node() engine.Container {
 	node := engine.Container{ID: "1", Service: cmp.Or(f.service, "web"), ConfigHash: f.variant, Labels: labels}
 	if slices.Contains(f.calls, "apply") && f.startup > 0 {
 		node.ID = "2"
+	}
+	if slices.Contains(f.calls, "apply") && f.reconfigures {
+		node.ConfigHash = "edited"
 	}
 	if slices.Contains(f.calls, "apply") && f.crashes {
 		node.Phase, node.ExitCode = engine.PhaseExited, 1

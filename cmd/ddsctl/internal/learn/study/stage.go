@@ -29,6 +29,8 @@ type stage struct {
 type performer interface {
 	// restoreFiles heals the lab, and starts its original files with a variant.
 	restoreFiles(ctx context.Context, variant string) error
+	// abbreviated returns a command line as the learner would type it.
+	abbreviated(line string) string
 	// echo shows a command line that is about to run among others.
 	echo(line string)
 	// run runs a command line, and writes a copy of its output to printed.
@@ -44,7 +46,12 @@ func (t *tutor) restoreFiles(ctx context.Context, variant string) error {
 	return restoreLab(ctx, t.env, l, "this step", variant)
 }
 
-func (t *tutor) echo(line string) { t.env.Say("$ %s", line) }
+func (t *tutor) abbreviated(line string) string {
+	short, _ := t.tools.Shorten(line)
+	return short
+}
+
+func (t *tutor) echo(line string) { t.env.Say("$ %s", t.abbreviated(line)) }
 
 func (t *tutor) showClaims(checked checkedClaims) { checked.say(t.env.Console) }
 
@@ -80,24 +87,29 @@ func (s stage) Perform(ctx context.Context, step lesson.Step) error {
 	if err := s.runAll(ctx, step.Commands, keep); err != nil {
 		return err
 	}
+	_, err := s.confirm(ctx, *step.Declared, printed.take())
+	return err
+}
+
+// confirm checks and shows the claims of a step whose commands have run.
+func (s stage) confirm(ctx context.Context, step format.LessonStep, printed string) (checked checkedClaims, err error) {
 	l, err := s.env.find(ctx, s.project)
 	if err != nil {
-		return err
+		return checked, err
 	}
-	var checked checkedClaims
 	err = s.env.using(ctx, l, "measuring", func(lab liveLab, doing func(string)) (err error) {
-		left := claimWindow(*step.Declared)
+		left := claimWindow(step)
 		if early, ok := lab.(*watchedLab); ok && !early.since.IsZero() {
 			left -= time.Since(early.since)
 		}
 		doing(fmt.Sprintf("the checks follow in about %.0f s", max(left, time.Second).Seconds()))
-		checked, err = checkClaims(ctx, *step.Declared, printed.take(), lab)
+		checked, err = checkClaims(ctx, step, printed, lab)
 		return cmp.Or(err, ctx.Err())
 	})
 	if err == nil {
 		s.showClaims(checked)
 	}
-	return err
+	return checked, err
 }
 
 func (s stage) runAll(ctx context.Context, lines []string, printed io.Writer) error {

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
@@ -20,6 +21,7 @@ type tutor struct {
 	open     map[string]bool   // the exercises whose last attempt has had no verdict
 	early    *anticipation     // nil unless a question is shown
 	bench    *bench            // of the latest task with files, or nil
+	tools    shell.LabTools    // that its prompt runs
 	graded   recording.Attempt // the latest one; zero if it could not be graded
 }
 

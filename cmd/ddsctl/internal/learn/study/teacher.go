@@ -31,6 +31,7 @@ type teacher struct {
 	prepared bool               // the lab was started or repaired for this lesson
 	started  *workspace.Ensured // the lab, if this lesson started it
 	begun    bool               // the learner has worked on this lesson before
+	known    []string           // the lab's tools that the learner has been told about
 }
 
 func newTeacher(ws *workspace.Workspace, lab *labs.Lab, store progress.Store) (*teacher, error) {
@@ -43,10 +44,17 @@ func newTeacher(ws *workspace.Workspace, lab *labs.Lab, store progress.Store) (*
 	return t, err
 }
 
+// trust sets whether the learner trusts the lab, and gives the prompt the tools that this allows.
+func (t *teacher) trust(trusted bool) {
+	t.trusted = trusted
+	t.tools = shell.ToolsOf(t.lab, trusted)
+	t.shell.LabTools = t.tools
+}
+
 func (t *teacher) close() error { return t.shell.Close() }
 
 // Show implements lesson.Screen.
-func (t *teacher) Show(markdown string) error { return t.ws.Markdown(markdown) }
+func (t *teacher) Show(markdown string) error { return t.ws.Markdown(t.withTools(markdown)) }
 
 // Ask implements lesson.Screen.
 func (t *teacher) Ask(ctx context.Context, prompt string) (string, error) {

@@ -232,6 +232,7 @@ func (t *trial) play(ctx context.Context, steps []lesson.Step, home string) (err
 	if t.shell, err = shell.New(t.quiet, t.lab.Project.Name); err != nil {
 		return err
 	}
+	t.shell.LabTools = shell.ToolsOf(t.lab, t.trusted)
 	defer func() { err = errors.Join(err, t.shell.Close(), t.removeLabs(ctx)) }()
 	if err := t.shell.Isolate(home); err != nil {
 		return err
@@ -363,6 +364,8 @@ func notRun(lines []string) string {
 	}
 	return ""
 }
+
+func (*trial) abbreviated(line string) string { return line }
 
 func (*trial) echo(string) {}
 
