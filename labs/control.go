@@ -28,12 +28,15 @@ func (s solution) numbers(e format.Exercise) (*answer.Control, error) {
 	return &c, nil
 }
 
+// spaceAfterSign makes one word of a limit.
+var spaceAfterSign = strings.NewReplacer("< ", "<", "> ", ">")
+
 // wrongNumbers returns those of the ordinary form of a question, and those of its personal form, which have a
 // placeholder.
 func (s solution) wrongNumbers() (ordinary, personal []string) {
 	for _, number := range s.WrongNumbers {
 		if strings.Contains(number, "{{") {
-			personal = append(personal, number)
+			personal = append(personal, spaceAfterSign.Replace(number))
 		} else {
 			ordinary = append(ordinary, number)
 		}
@@ -127,11 +130,11 @@ func checkControl(e format.Exercise) error {
 	if c == nil {
 		return err
 	}
-	accepted := answer.Around(e.Predict.Number.Tolerance, c.Right)
+	accepted := c.Accepted(e.Predict.Number.Tolerance, c.Right)
 	for _, wrong := range c.Wrong {
 		if accepted.Contains(wrong) {
 			return fmt.Errorf("the tolerance accepts %.4g to %.4g, and so the wrong number %g: reduce it, "+
-				"or ask for a figure that tells the two apart", accepted.Low, accepted.High, wrong)
+				"or add a limit such as \"<20\" or \">30\" to the wrong numbers", accepted.Low, accepted.High, wrong)
 		}
 	}
 	return nil

@@ -65,6 +65,8 @@ func TestLintRefusesAToleranceThatIncludesAWrongNumber(t *testing.T) {
 		{"own", "solution: {number: 33}\n  wrong_numbers: [25, 35]", `^$`},
 		{"own", "solution: {number: 33}\n  wrong_numbers: [25, 34]",
 			`lab.yaml:14:\d+: exercise count: the tolerance accepts 32 to 34, and so the wrong number 34`},
+		{"own", "solution: {number: 33}\n  wrong_numbers: [25, 34, '> 33.5']", `^$`},
+		{"own", "solution: {number: 33}\n  wrong_numbers: ['<40']", `rule out the right one, 33`},
 		{"own", "wrong_numbers: [25]", `has wrong numbers, but no right one`},
 		{"own", "solution: {number: many}", `warning: exercise count has a number that a learner could not enter`},
 		{"own", "solution: {number: 3}\n  wrong_numbers: [-1]", `\d: exercise count has a number .* minimum is 0`},

@@ -12,6 +12,8 @@ import (
 // ModelSolution is how an exercise is passed: the key solution in the answers file. A learner's copy contains only its
 // numbers, which are sealed.
 type ModelSolution struct {
+	// About is one sentence on the idea of a task's solution. A lecture shows it above the change.
+	About string `yaml:"about"`
 	// Number is a right answer to a question about a number, as a learner would type it.
 	Number string `yaml:"number"`
 	// Personal is the right answer to the personal form of that question: a plain number or a placeholder.

@@ -46,6 +46,7 @@ app-dies:
 
 without-signals:
   solution:
+    about: The sidecar asks for the reload over HTTP, so it no longer has to share the application's processes.
     edits:
       - &reload {file: compose.yaml, old: "--signal, HUP, --process, node web", new: '--reload, "http://app:8080/reload"'}
       - &apart {file: compose.yaml, old: "    pid: service:app\n", new: ""}

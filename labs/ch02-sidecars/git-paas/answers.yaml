@@ -28,7 +28,7 @@ deploy:
 
 how-long:
   solution: {number: 1.3}
-  wrong_numbers: [0.3, 2.3]
+  wrong_numbers: [0.3, 2, 2.3, "<1", ">1.8"]
   misconceptions:
     low: Nothing notifies the sidecar of a push. It finds the commit only on its next poll.
     high: The sidecar has to see the commit only once, and nothing is built or restarted. On average, a push also falls halfway between two polls.
@@ -51,7 +51,7 @@ bad-commit:
 
 what-the-check-misses:
   solution: {number: 25}
-  wrong_numbers: [0, 100]
+  wrong_numbers: [0, 33, 100, ">30"]
   misconceptions:
     low: You trust the rollback. It happens only if the smoke test fails. Does that test touch the bug?
     high: The program runs once for each request, so an error on one page does not affect the others.
@@ -109,6 +109,7 @@ take-it-back:
 
 before-not-after:
   solution:
+    about: The sidecar tests each commit before it goes live, and also tests an item page.
     edits:
       - &before {file: compose.yaml, old: "TEST: after", new: "TEST: before"}
       - &items {file: compose.yaml, old: "CHECK: /", new: "CHECK: / /item/1"}

@@ -12,7 +12,7 @@ the-other-door:
 
 price-of-a-handshake:
   solution: {number: 16 packets, personal: "{{rate * 16}}"}
-  wrong_numbers: [3, 6, 10]
+  wrong_numbers: [3, 6, 10, "{{rate * 3}}", "{{rate * 6}}", "{{rate * 10}}"]
   misconceptions:
     low: Opening the connection is only one part. The TLS handshake follows the TCP handshake, and closing takes packets too.
     high: The certificate and the keys are small, and fit into a few packets. TLS 1.3 also needs only one round trip.
@@ -26,9 +26,9 @@ price-of-a-handshake:
 
 who-notices:
   solution: {number: 62%, personal: "{{visitors + 5}}"}
-  wrong_numbers: [0, 5, 100]
+  wrong_numbers: [0, 5, 57, 100, "<60", "{{visitors + 45}}", "<{{visitors + 1}}"]
   misconceptions:
-    low: A browser does not just warn and go on. If it cannot verify the certificate, it sends no request at all.
+    low: A client that cannot verify the certificate sends no request at all, and the strangers verify it, too.
     high: nginx still serves an expired certificate, and the encryption still works. Each client decides whether to accept it.
   explanation: |
     About 62%: 65 of 105 requests per second come from clients that check the certificate. The others continue as if nothing had happened. They would also
@@ -42,6 +42,7 @@ who-notices:
 
 rotate:
   solution:
+    about: A new certificate replaces the expired one, and nginx reloads it without closing its port.
     commands:
       - ddsctl lab exec certs /ddsctl node certs issue --host legacy
       - ddsctl lab exec nginx nginx -s reload

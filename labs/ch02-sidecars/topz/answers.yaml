@@ -9,7 +9,7 @@ which-one:
 
 the-limit:
   solution: {number: 25}
-  wrong_numbers: [100]
+  wrong_numbers: [100, ">25"]
   misconceptions:
     low: The exports keep the process busy all the time, so it takes all the CPU that it can get.
     high: A process gets what the kernel gives it, which can be less than it wants. What do the settings of its container allow?
@@ -33,6 +33,7 @@ apart:
 
 see-the-cache:
   solution:
+    about: The cache joins the application's process namespace, which is all that topz can see.
     edits: [{file: compose.yaml, old: "16mb]", new: "16mb]\n    pid: service:app"}]
   wrong:
     - about: topz moves to the namespace of the cache

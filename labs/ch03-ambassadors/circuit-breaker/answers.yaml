@@ -18,6 +18,7 @@ timeout:
 
 breaker:
   solution:
+    about: After several failed payments, the ambassador rejects the next ones at once, so that no worker waits for them.
     edits:
       - &timeouts {file: haproxy.cfg, old: " 10s", new: " 1s"}
       - &breaker

@@ -39,9 +39,9 @@ move:
 
 failover:
   solution: {number: 5}
-  wrong_numbers: [0, 1]
+  wrong_numbers: [0, 1, 4, "<4.5", ">6"]
   misconceptions:
-    low: Switching is quick, but deciding to switch is not. Would you move every client because of one failed check?
+    low: Switching is quick, but deciding to switch is not. The broker waits for each of its failed checks, also for the first one.
     high: "No person is involved, and nothing has to start: the spare is already running. Only the broker has to make up its mind."
   explanation: |
     The outage lasts as long as the broker needs to be sure. Five checks, one second apart, take five seconds. Then the application connects to the

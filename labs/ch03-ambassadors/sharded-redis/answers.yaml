@@ -34,7 +34,7 @@ when-it-dies:
 
 failing-requests:
   solution: {number: 43%, personal: "{{rate * 0.44}}"}
-  wrong_numbers: [0, 33, 100]
+  wrong_numbers: [0, 33, 100, "{{rate * 0.33}}", "{{rate}}"]
   misconceptions:
     low: That assumes that all keys are requested equally often, or that another shard steps in. Which product have you found on this shard?
     high: The proxy has a separate connection to each shard. Do requests for the other two notice anything?
@@ -60,6 +60,7 @@ keys-that-move:
 
 eject:
   solution:
+    about: The proxy takes a dead shard off the ring, and sends its keys to the other shards.
     edits:
       - {file: twemproxy.yml, old: "auto_eject_hosts: false", new: "auto_eject_hosts: true"}
   wrong:

@@ -11,10 +11,11 @@ who-notices:
 
 backup:
   solution: {number: 25}
-  wrong_numbers: [0, 100]
+  wrong_numbers: [0, 33, 100, ">30"]
   misconceptions:
     low: A write does not get an error, but it cannot wait for the end of the backup. How long does the shop wait?
-    high: A `READ` lock keeps out only writers. The reads pass the waiting writes, as long as the shop has free connections.
+    high: >-
+      A `READ` lock keeps out only writers, and the question asks for their share of all requests. The reads pass them, as long as the shop has free connections.
   explanation: |
     One request in four writes: 25%. These requests do not get an error from the database. They fail because they reach their own timeout of one second, and
     until then each of them holds one of the shop's connections. Ten writes per second that wait one second each hold ten of the 32 connections. With more

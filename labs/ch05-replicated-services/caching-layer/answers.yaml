@@ -1,6 +1,6 @@
 hit-rate:
   solution: {number: 87}
-  wrong_numbers: [20, 100]
+  wrong_numbers: [20, 80, 100, "<85"]
   misconceptions:
     low: A word misses only once, and then hits until its response expires. Compare the number of words with the number of lookups.
     high: Even a popular word expires and must be fetched again, and many rare words are not in the cache when someone wants them.
@@ -13,7 +13,7 @@ hit-rate:
 
 gathered:
   solution: {number: 0.4}
-  wrong_numbers: [0, 10, 25]
+  wrong_numbers: [0, 10, 25, "<0.3", ">0.5"]
   misconceptions:
     low: The page expires again and again, and each time somebody has to fetch it.
     high: That assumes that each visitor who finds the page missing fetches it. What else could the cache do with them while a fetch is running?
@@ -35,6 +35,7 @@ emptied:
 
 grace:
   solution:
+    about: The cache serves the expired page while it fetches the new one, so that nobody waits.
     edits: [{file: cache.vcl, old: beresp.grace = 0s, new: beresp.grace = 10s}]
   wrong:
     - about: the page stays valid for longer

@@ -1,6 +1,6 @@
 refused:
   solution: {number: 80}
-  wrong_numbers: [60, 100]
+  wrong_numbers: [60, 100, "<79"]
   misconceptions:
     low: The 20 tokens in the bucket are a reserve that is used up once. They do not come on top of the refill every second.
     high: The limiter does not ban a client. It rejects individual requests, and each new token lets one through.
@@ -11,6 +11,7 @@ refused:
 
 as-allowed:
   solution:
+    about: The client sends fewer requests than the bucket gets tokens, instead of sending many in vain.
     commands: [ddsctl traffic set rate-limiting greedy --rate 14]
   wrong:
     - about: no safety margin

@@ -1,8 +1,9 @@
 while-it-starts:
   solution: {number: 33, personal: "{{rate * 0.333}}"}
-  wrong_numbers: [0, 100]
+  wrong_numbers: [0, 25, 100, "<28", "{{rate * 0.25}}", "{{rate}}"]
   misconceptions:
-    low: The balancer tries another replica only if it cannot connect. Can it connect to a process that is still loading?
+    low: >-
+      The balancer tries another replica only if it cannot connect, and a process that is still loading accepts connections. So it gets its full share.
     high: The balancer still takes the replicas in turn, and does not wait for the one that is loading. What do the others do with their lookups?
   explanation: |
     A third. The process accepts connections as soon as it runs, so the balancer considers it up. It sends a third of the lookups there, and passes on the
@@ -16,6 +17,7 @@ while-it-starts:
 
 probe:
   solution:
+    about: The balancer asks each replica whether it is ready, and sends lookups only to those that are.
     edits:
       - {file: haproxy.cfg, old: default-server maxconn, new: "option httpchk GET /readyz\n    default-server check inter 250ms fall 2 rise 2 maxconn"}
   wrong:
@@ -59,7 +61,7 @@ probe:
 
 one-less:
   solution: {number: 17, personal: "{{rate - 200}}"}
-  wrong_numbers: [0, 33, 100]
+  wrong_numbers: [0, 33, 100, "<15", "{{rate}}", "<{{rate - 200}}", ">{{rate - 185}}"]
   misconceptions:
     low: The probe keeps lookups away from the dead replica, but it adds no capacity. Can the others handle them all?
     high: The dead replica gets no lookups, and the others do not collapse. They keep working at their full speed.
@@ -79,6 +81,7 @@ one-less:
 
 n-plus-one:
   solution:
+    about: One replica more than the load needs leaves enough capacity when any of them dies.
     commands: [ddsctl lab scale replicated-service dictionary=4]
   wrong:
     - about: more replicas than it takes

@@ -1,8 +1,9 @@
 by-remainder:
   solution: {number: 75}
-  wrong_numbers: [25, 100]
+  wrong_numbers: [25, 67, 100, "<70"]
   misconceptions:
-    low: You are counting only the sessions on the dead replica. The balancer divides each hash by the number of replicas that are up, and that has changed.
+    low: >-
+      Not only the dead replica's users move. The balancer divides each hash by the number of replicas that are up, and few hashes keep their remainder.
     high: Some hashes happen to lead to the same replica with both divisors. The survivors still remember those users.
   explanation: |
     Three quarters, which is 450 of 600, although only a quarter was on the replica that died. A hash mod 4 and the same hash mod 3 have little to do
@@ -11,6 +12,7 @@ by-remainder:
 
 ring:
   solution:
+    about: With consistent hashing, a replica's death moves only its own users.
     edits:
       - &ring {file: haproxy.cfg, old: hash-type map-based, new: hash-type consistent}
   wrong:
@@ -35,10 +37,10 @@ ring:
 
 on-return:
   solution: {number: 25}
-  wrong_numbers: [0, 75, 100]
+  wrong_numbers: [0, 33, 75, 100, ">30"]
   misconceptions:
     low: The users do return to their old replica. But it is a new process, and the sessions were only in memory.
-    high: On a ring, a replica that returns takes back only its own points. The other users stay where they are.
+    high: On a ring, a replica that returns takes back only its own points, and it is one of four again. The other users stay where they are.
   explanation: |
     A quarter again. The ring is the same as before the failure, so the same users go to this replica, but the restarted process remembers nobody. A
     crash costs these users their sessions twice: once when the replica dies, and once when it comes back. That is why you should store important

@@ -1,6 +1,6 @@
 its-share:
   solution: {number: 51, personal: "{{requests * 0.51}}"}
-  wrong_numbers: [29, 33, 62]
+  wrong_numbers: [29, 33, 62, "{{requests * 0.29}}", "{{requests * 0.33}}", "{{requests * 0.62}}"]
   misconceptions:
     low: Equal numbers of pages do not mean equal numbers of requests. And the first page is not the only one on this shard.
     high: The first page is only one of many. The requests for all the others are spread over three shards.
@@ -13,7 +13,7 @@ its-share:
 
 who-fails:
   solution: {number: 25, personal: "{{requests * 0.25}}"}
-  wrong_numbers: [12, 50, 100]
+  wrong_numbers: [12, 15, 50, 100, "<18", "{{requests * 0.15}}", "{{requests * 0.5}}", "<{{requests * 0.18}}"]
   misconceptions:
     low: It is not only the requests beyond the limit that fail. A page that is ready after its user has left uses up capacity, too.
     high: The overload stays on one shard, and even that one delivers many pages in time. Users of the other shards notice nothing.
@@ -42,6 +42,7 @@ split-or-replicate:
 
 cool-it:
   solution:
+    about: Only the hot shard gets a second replica, which halves its load without moving a key.
     edits:
       - &replica {file: compose.yaml, old: "shard-c: {", new: "shard-c: {scale: 2, "}
   wrong:

@@ -11,7 +11,7 @@ one-replica-dies:
 
 a-whole-shard:
   solution: {number: 33}
-  wrong_numbers: [0, 100]
+  wrong_numbers: [0, 25, 100, "<28"]
   misconceptions:
     low: Four replicas are still healthy, but they belong to other shards. The hash does not look at health.
     high: A request needs only the shard of its own page. The other shards do not depend on the dead one.
@@ -35,6 +35,7 @@ cost-of-a-restart:
 
 a-third-replica:
   solution:
+    about: The shard gets a third replica, so that one is left when two die.
     edits: [{file: compose.yaml, old: "shard-b: *shard", new: "shard-b: {<<: *shard, scale: 3}"}]
   wrong:
     - about: a third replica for every shard

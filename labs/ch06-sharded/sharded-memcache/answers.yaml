@@ -1,6 +1,6 @@
 hit-rate:
   solution: {number: 63}
-  wrong_numbers: [21, 100]
+  wrong_numbers: [21, 100, ">65"]
   misconceptions:
     low: The shards are not replicas. Each holds different pages, so their space adds up.
     high: >-
@@ -33,9 +33,9 @@ working-set:
 
 a-shard-less:
   solution: {number: 42}
-  wrong_numbers: [0, 63, 67]
+  wrong_numbers: [0, 30, 63, 67, ">45"]
   misconceptions:
-    low: The other shards keep their keys and their pages. Only the lookups for one shard are lost.
+    low: The other shards keep their keys and their pages. Only the lookups for one shard are lost, and some of those were misses before.
     high: The lost shard's keys never hit again, and the other shards were not hitting every time either.
   explanation: |
     Two thirds of 63%, which is 42%. Before, the store got 37% of 120 requests per second, about 45. Now it gets 58%, about 70. You lost a third of the cache,
@@ -57,6 +57,7 @@ eject:
 
 fourth-shard:
   solution:
+    about: A fourth shard adds its memory to the cache, so that more pages fit.
     edits: [{file: twemproxy.yml, new: "    - cache-4:11211:1 cache-4\n"}]
   wrong:
     - about: more memory instead of another shard

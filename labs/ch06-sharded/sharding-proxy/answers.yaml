@@ -1,10 +1,11 @@
 moved-by-consistent:
   solution: {number: 25}
-  wrong_numbers: [0, 75]
+  wrong_numbers: [0, 33, 75, ">30"]
   misconceptions:
     low: >-
       The new shard gets no keys of its own: each of its keys belonged to another shard before. How many does it need for a fair share?
-    high: On a ring, the old shards keep their points. A key moves only if one of the new points is now the next one after it.
+    high: >-
+      The fair share counts the new shard, too. And the old shards keep their points, so a key moves only if one of the new points is now the next one after it.
   explanation: |
     A quarter, or 1/N of the keys with N shards, including the new one. The new points take over some keys,
     and all other keys stay where they are. No method can move fewer keys, because the new shard has to get its share from
@@ -12,9 +13,9 @@ moved-by-consistent:
 
 moved-by-modulo:
   solution: {number: 75}
-  wrong_numbers: [25, 100]
+  wrong_numbers: [25, 67, 100, "<70"]
   misconceptions:
-    low: That assumes that keys only move to the new shard. A new divisor also changes the remainders of keys that end up on an old one.
+    low: Keys do not only move to the new shard. A key stays only if both divisors leave the same remainder, and that is rare.
     high: Some hashes have the same remainder for both divisors, and their keys stay. Try the first few numbers.
   explanation: |
     Three quarters. Of every 12 consecutive hashes, only 3 have the same remainder modulo 3 and modulo 4, so only a quarter of the keys stay. In
@@ -44,6 +45,7 @@ what-the-store-pays:
 
 make-it-consistent:
   solution:
+    about: A hash ring replaces modulo hashing, so that only the new shard's share of the pages moves.
     edits: [{file: shards.sh, old: "modulo 'hash $key'", new: "modulo 'hash $key consistent'"}]
   wrong:
     - about: four shards from the start, so that none is ever added

@@ -1,6 +1,6 @@
 four-words:
   solution: {number: 28 ms, personal: "{{delay * 2 + 28}}"}
-  wrong_numbers: [5, 80, "{{delay * 5 + 80}}"]
+  wrong_numbers: [5, 80, "<20", "{{delay + 28}}", "{{delay * 5 + 80}}", "<{{delay * 2 + 20}}"]
   misconceptions:
     low: Four leaves do not make a single lookup faster, and the root needs time for its requests, too.
     high: The root does not wait for one lookup before it starts the next. How many of them are in progress at once?
@@ -44,6 +44,7 @@ dead-leaf:
 
 hedge:
   solution:
+    about: If a lookup is late, the root also asks a second leaf, and takes the first response.
     edits: [{file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 60ms, budget: 0.5"}]
   wrong:
     - about: too small a budget

@@ -25,6 +25,7 @@ the-other-way:
 
 hedge:
   solution:
+    about: If a leaf is late, the root also asks its replica, and takes the first response.
     edits: [{file: root.yaml, old: "{after: 0s", new: "{after: 150ms"}]
   wrong:
     - about: the second leaf is asked when the query is slow already

@@ -65,6 +65,7 @@ currency:
 
 keep-one-warm:
   solution:
+    about: The host keeps one idle process running, so that a rare request need not start one.
     edits: [{file: functions.yaml, old: "idle: 500ms", new: "idle: 500ms\n    keep: 1"}]
   wrong:
     - about: an idle time that is still shorter than the gap between two requests
@@ -82,7 +83,7 @@ keep-one-warm:
 
 data-in-memory:
   solution: {number: 1100}
-  wrong_numbers: [1, 100]
+  wrong_numbers: [1, 100, "<1000"]
   misconceptions:
     low: A service loads its data once. Is the process that has loaded the index still there when the next request arrives?
     high: A request waits for its own process only. The host does not wait for the idle timeout before it responds.

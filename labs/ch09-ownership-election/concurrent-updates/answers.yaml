@@ -59,6 +59,7 @@ what-it-costs:
 
 lose-nothing:
   solution:
+    about: A replica writes only if the counter is unchanged since it read it, and otherwise starts again.
     edits:
       - &loop
         file: tally.py

@@ -30,7 +30,7 @@ let-it-lead:
 
 write-gap:
   solution: {number: 4 s}
-  wrong_numbers: [0]
+  wrong_numbers: [0, "<3000", ">6500"]
   misconceptions:
     low: The followers are not told about the death. They only notice silence, and none of them acts before its timeout ends.
     high: The election does not wait for both followers, and the vote itself takes only one round of messages.
@@ -75,6 +75,7 @@ old-news:
 
 faster:
   solution:
+    about: A shorter election timeout lets the followers notice the leader's silence sooner.
     edits:
       - {file: compose.yaml, old: '"300", --election-timeout, "3000"', new: '"100", --election-timeout, "1000"'}
   wrong:

@@ -1,6 +1,6 @@
 cut-off:
   solution: {number: 750}
-  wrong_numbers: [0, 3000]
+  wrong_numbers: [0, 3000, "<500"]
   misconceptions:
     low: The next contender cannot begin when the owner gives up, because it does not hear about that. What is it waiting for?
     high: This owner is not dead, and it can still reach the vault. Does it stop at the moment of the cut?

@@ -20,7 +20,7 @@ hand-over:
 
 holder-dies:
   solution: {number: 3 s, personal: "{{orders * 2.75}}"}
-  wrong_numbers: [0]
+  wrong_numbers: [0, 1000, "<2000", ">3500", "{{orders}}", "<{{orders * 2}}", ">{{orders * 3.5}}"]
   misconceptions:
     low: A killed owner cannot release the lock, and etcd does not watch its process. What has to happen before the key disappears?
     high: The other contenders watch the key, and react at once. Does the lease start at the crash, or earlier?
@@ -80,6 +80,7 @@ look-at-the-clock:
 
 fence-it:
   solution:
+    about: The vault remembers the largest fencing token that it has seen, and rejects writes with a smaller one.
     edits:
       - &state
         file: vault.py

@@ -1,6 +1,6 @@
 no-leader:
   solution: {number: 6}
-  wrong_numbers: [0, 0.5]
+  wrong_numbers: [0, 0.5, "<4.5"]
   misconceptions:
     low: The other replicas are ready, but nobody may replace a leader that could still be alive. When does it count as dead?
     high: The order does not wait for the dead broker to come back. The other replicas are complete, and an election is quick.
@@ -52,6 +52,7 @@ each-its-own:
 
 three-copies:
   solution:
+    about: The lab is recreated with three replicas of each partition of `clicks`, two of which must have a click before it is acknowledged.
     commands: [ddsctl lab down kafka-pubsub]
     then:
       - edits: [{file: compose.yaml, old: "clicks:6:1", new: "clicks:6:3:2"}]

@@ -1,8 +1,8 @@
 letters-too-many:
   solution: {number: 20}
-  wrong_numbers: [0, 25]
+  wrong_numbers: [0, 25, "<18"]
   misconceptions:
-    low: A lost response does not mean a lost email. What does the mailer do after each one?
+    low: A lost response does not mean a lost email. The mailer sends it again, and the response to that retry can get lost, too.
     high: You may have compared the duplicates with the users. The question asks for their share of all emails, including the duplicates.
   explanation: |
     20 %, the same as the percentage of lost responses. Each lost response causes exactly one extra email, and nothing else does. In
@@ -24,6 +24,7 @@ held-up:
 
 once-each:
   solution:
+    about: Each attempt carries the event's ID as an idempotency key, so that the mail service recognizes a retry.
     edits:
       - file: mailer.py
         old: "while True:"
@@ -56,6 +57,7 @@ once-each:
 
 in-order:
   solution:
+    about: The user becomes the partition key, so that one consumer reads all choices of a user in order.
     edits:
       - {file: choices.py, old: import random, new: import zlib}
       - file: choices.py

@@ -24,7 +24,7 @@ lane:
 
 how-well:
   solution: {number: 86}
-  wrong_numbers: [100]
+  wrong_numbers: [100, ">88"]
   misconceptions:
     low: These plates are much easier than real ones. Only the dirty ones cause trouble.
     high: No image gets lost, but that does not make the reading right. A plate with one wrong digit is wrong.

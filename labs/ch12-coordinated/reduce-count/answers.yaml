@@ -13,10 +13,10 @@ made-twice:
 
 combiner:
   solution: {number: 11.3, personal: "{{megabytes * 11.7}}"}
-  wrong_numbers: [2]
+  wrong_numbers: [2, 16, ">14", "{{megabytes * 16}}"]
   misconceptions:
     low: You expect most words of a text to be different. How often does a long text repeat `the`, `and` and `of`?
-    high: The frequent words collapse into a few lines, but each rare word keeps its line. A text has many rare words.
+    high: The frequent words collapse into a few lines, but each rare word keeps its line, and the lines get longer.
   explanation: |
     The map steps write almost twelve times fewer bytes. The larger the parts, the more a combiner saves, because new words become rare. If
     each verse were a part, it would save almost nothing.
@@ -31,6 +31,7 @@ combiner:
 
 combine:
   solution:
+    about: Each map step adds up its own words before it writes them.
     edits: [{file: count.sh, old: "sed 's/$/ 1/'", new: "uniq -c | awk '{ print $2, $1 }'"}]
   wrong:
     - about: repeated words are left out

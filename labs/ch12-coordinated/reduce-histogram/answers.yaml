@@ -10,7 +10,7 @@ sharper:
 
 how-wide:
   solution: {number: 50}
-  wrong_numbers: [25]
+  wrong_numbers: [25, 33, 42, "<45"]
   misconceptions:
     low: The range is a whole bucket, not the distance to its middle. Compare its width with its lower end.
     high: The range covers only the one bucket that contains the median, not those before it.
@@ -31,6 +31,7 @@ quantiles-of-parts:
 
 relative:
   solution:
+    about: Each bucket is 8% wider than the one before, so that the error is the same fraction of every length.
     edits:
       - &bucket {file: histogram.sh, old: "int(length_ / 50)", new: "int(log(length_) / log(1.08))"}
       - &begins {file: histogram.sh, old: "return number * 50", new: "at = exp(number * log(1.08)); return at > int(at) ? int(at) + 1 : int(at)"}

@@ -1,6 +1,6 @@
 mean-of-means:
   solution: {number: 78}
-  wrong_numbers: [0]
+  wrong_numbers: [0, ">85"]
   misconceptions:
     low: You expect the errors to cancel out, because the parts have the same size. Do they also have the same number of verses with this word?
     high: A mean of means always lies between the smallest and the largest mean, and several parts have short verses.

@@ -13,6 +13,7 @@ average:
 
 by-service:
   solution:
+    about: The rule computes an error rate for each service, so that the healthy ones cannot hide a failing one.
     edits: [{file: rules.yml, old: sum(, new: sum by (service) (}]
   wrong:
     - about: a lower threshold for the average
@@ -63,6 +64,7 @@ no-traffic:
 
 outside:
   solution:
+    about: A new alert fires if a probe from outside cannot reach the shop, whatever the shop's own metrics say.
     edits:
       - &probe {file: rules.yml, new: "      - alert: ShopUnreachable\n        expr: probe_success == 0\n"}
       - {file: rules.yml, new: "        for: 8s\n"}

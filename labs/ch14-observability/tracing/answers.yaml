@@ -16,7 +16,7 @@ slow-hop:
 
 head:
   solution: {number: 0.2}
-  wrong_numbers: [10]
+  wrong_numbers: [10, ">1"]
   misconceptions:
     low: A slow request is not left out on purpose either. It has the same chance as any other.
     high: That assumes that interesting requests are preferred. What does the gateway know about a request at the moment when it chooses?

@@ -1,6 +1,6 @@
 one-by-one:
   solution: {number: 1.9}
-  wrong_numbers: [1, 4]
+  wrong_numbers: [1, 4, ">2"]
   misconceptions:
     low: There are two servers, and each has its own call in progress. A full queue rejects files, but it does not stop the servers.
     high: The delay does not only make each file later. A server gets nothing new until its call has returned, so the delay also limits its throughput.
@@ -10,6 +10,7 @@ one-by-one:
 
 batch:
   solution:
+    about: One call carries up to eight waiting files, which share its delay.
     edits: [&batch {file: queue.yaml, old: "batch: 1", new: "batch: 8"}]
   wrong:
     - about: a longer queue
@@ -30,7 +31,7 @@ batch:
 
 patient:
   solution: {number: 2000}
-  wrong_numbers: [4000]
+  wrong_numbers: [4000, "<2000"]
   misconceptions:
     low: The model is fast, but the file does not get there at once. When does the queue give up on a full batch?
     high: The queue does not wait for the next file or a full batch at any price. There is a limit for the first file's wait.

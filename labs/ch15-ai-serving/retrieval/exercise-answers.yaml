@@ -10,7 +10,7 @@ errors:
 
 found:
   solution: {number: 67}
-  wrong_numbers: [0, 100]
+  wrong_numbers: [0, 100, ">70"]
   misconceptions:
     low: A user needs only one verse, and it is on one server. The other two still search their parts as well as before.
     high: A response with the status 200 need not contain the right verse. Who else has the verses of the dead server?
@@ -22,6 +22,7 @@ found:
 
 copies:
   solution:
+    about: Each index server also holds its neighbour's shard, so that any two have the whole library.
     edits:
       - &first {file: compose.yaml, old: "[index, 1/3]", new: "[index, 1/3, 2/3]"}
       - &second {file: compose.yaml, old: "[index, 2/3]", new: "[index, 2/3, 3/3]"}

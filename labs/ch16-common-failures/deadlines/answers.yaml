@@ -19,6 +19,7 @@ fitting:
 
 pass-on:
   solution:
+    about: Each call carries the time that is left, and a service skips work that cannot finish in time.
     edits:
       - &imports
         file: service.py

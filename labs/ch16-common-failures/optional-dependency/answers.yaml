@@ -19,6 +19,7 @@ slow:
 
 bulkhead:
   solution:
+    about: At most four workers may wait for recommendations, and the others return the page without them.
     edits:
       - &slots
         file: shop.py

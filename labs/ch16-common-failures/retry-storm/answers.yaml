@@ -1,6 +1,6 @@
 multiplied:
   solution: {number: 216, personal: "{{rate * 27}}"}
-  wrong_numbers: [24, 72, 648]
+  wrong_numbers: [24, 72, 648, ">220", "{{rate * 3}}", "{{rate * 9}}", ">{{rate * 28}}"]
   misconceptions:
     low: The services' attempts do not simply add up. Each attempt of one service is a new request for the next one, which has all of its own attempts again.
     high: Only the three callers retry, and the first attempt counts as one of their three. The users and the database never retry.
@@ -13,7 +13,7 @@ multiplied:
 
 afterwards:
   solution: {number: 100, personal: "{{rate}}"}
-  wrong_numbers: [0]
+  wrong_numbers: [0, "{{rate * 0}}", ">{{rate}}"]
   misconceptions:
     low: That assumes that a failure ends with its cause. What is in the database's queue when the fault ends, and what does `stock` do if a response is late?
     high: A request can only fail once, however often it is tried. Count the users' requests, not the queries.
@@ -28,6 +28,7 @@ afterwards:
 
 budget:
   solution:
+    about: Each service may retry only one call in ten, so that retries cannot multiply the load.
     edits:
       - &bucket
         file: retry.py
@@ -82,7 +83,7 @@ budget:
 
 short-queue:
   solution: {number: 0, personal: "{{rate}}"}
-  wrong_numbers: [100]
+  wrong_numbers: [100, "{{rate * 0}}", ">{{rate}}"]
   misconceptions:
     low: A rejected query costs the database almost nothing. Look at how long an accepted one waits, and whether its caller is still there.
     high: A storm needs a queue in which every query waits longer than its caller does. Can this queue get that long?

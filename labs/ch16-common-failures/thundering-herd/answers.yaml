@@ -21,6 +21,7 @@ afterwards:
 
 short-queue:
   solution:
+    about: The server queues only one second of work, and rejects the rest at once.
     edits: [{file: web.yaml, new: "queue: 40\n"}]
   wrong:
     - about: hardly any queue

@@ -36,6 +36,7 @@ back:
 
 first-replica:
   solution:
+    about: The new version reads and writes both names of the field, so that old and new can run side by side.
     edits:
       - &expand-2 {file: orders-2.yaml, old: "[zip]", new: "[zip, postcode]"}
       - {file: orders-2.yaml, old: "version: 1", new: "version: 2"}

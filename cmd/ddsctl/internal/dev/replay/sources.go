@@ -27,6 +27,7 @@ var prose = map[string][]string{
 		"title", "summary", "chapter", "edition", "pattern", "short_path", "urls", "try", "label", "about",
 		"text", "hints", "choices", "view", "nodes", "misconceptions", "section", "terms", "code",
 		"question", "quantity", "baseline", "given", "readings", "conclusion",
+		"needs_terminal", "event",
 		"figure", "why",
 		"fixes", "experiment", "result", // their cards are drawn from the recordings
 		"tools", "typed", // only a learner types at the prompt
@@ -39,8 +40,9 @@ var prose = map[string][]string{
 	"compose.yaml":   nil,
 }
 
-// wrongNumbers matches that key in an answers file with another name, of which everything else counts.
-var wrongNumbers = regexp.MustCompile(`(?m)^  wrong_numbers: .*\n`)
+// proseOfAnswers matches the wrong numbers and the ideas of solutions in an answers file with another name, of which
+// everything else counts.
+var proseOfAnswers = regexp.MustCompile(`(?m)^(  wrong_numbers|    about): .*\n`)
 
 // data lists the keys below which any key can be a setting or a value of the lab, even if it is called text.
 var data = []string{"services", "workloads", "steps", "needs", "files", "parameters"}
@@ -97,7 +99,7 @@ func (s Subject) essence(ctx context.Context, files fs.FS, name string) ([]byte,
 	content, err := fs.ReadFile(files, name)
 	keys, isYAML := prose[name]
 	if err != nil || !isYAML {
-		return wrongNumbers.ReplaceAll(content, nil), err
+		return proseOfAnswers.ReplaceAll(content, nil), err
 	}
 	var tree any
 	if err := yaml.Unmarshal(content, &tree); err != nil {

@@ -172,12 +172,15 @@ func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Fi
 }
 
 // wrongNumbersOf returns the typical mistakes that a question names, as they are in evidence.
-func wrongNumbersOf(ex format.Exercise) []string {
+func wrongNumbersOf(ex format.Exercise) (numbers []string) {
 	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
 	if control == nil {
 		return nil
 	}
-	return strings.Fields(control.String())[1:]
+	for _, wrong := range control.Wrong {
+		numbers = append(numbers, strconv.FormatFloat(wrong, 'f', -1, 64))
+	}
+	return numbers
 }
 
 // extremesOf returns the smallest and the largest answer to a question, as they are in evidence.
