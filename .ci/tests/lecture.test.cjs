@@ -114,6 +114,7 @@ async function attend(t, { flags, colorScheme, lab, running, source }) {
   await others(address, { 0: 9, 10: 3, 20: 5, "a third": 52, 40: 11, 50: 8, 66: 4, 100: 7 });
   await both("vote", /first vote is open: 100 votes/, /Your vote has arrived: 33 %/);
   press("\r");
+  await shows(projector, /33.3 % [█ ]+52/);
   await both("answers", /neighbour/, /The vote is closed/);
   press("\x1b[5~");
   await shows(phone, /33 %. You can still change it/);
@@ -123,7 +124,7 @@ async function attend(t, { flags, colorScheme, lab, running, source }) {
   await others(address, { 0: 2, 20: 2, 33: 27, 42: 43, 47: 19, 60: 4, 100: 1 });
   press("\r");
   await shows(projector, running);
-  await shows(projector, /kill redis-2/);
+  await shows(projector, /Now redis-2 is down/);
   await projector.screenshot({ path: `${pictures}/${colorScheme}-projector-running.png` });
   await both("card", /room.s median/, source);
   press("\r");
@@ -146,6 +147,7 @@ async function attend(t, { flags, colorScheme, lab, running, source }) {
   await both("chosen", /of 22 right/, /was wrong. The proxy has no queue/);
 
   press("nn");
+  await shows(projector, /takes a dead shard off the ring/);
   await both("change", /auto_eject_hosts: true/, /You have joined/);
   press("\r");
   await both("fix", /a fixed ring/, /You have joined/);

@@ -52,6 +52,11 @@ type LessonStep struct {
 	Conclusion string `json:"conclusion,omitempty" yaml:"conclusion,omitempty" jsonschema:"maxLength=150"`
 	// Moment is when the view shows what the step is about.
 	Moment *Moment `json:"moment,omitempty" yaml:"moment,omitempty"`
+	// NeedsTerminal marks a question that can only be answered with commands. Lectures and recordings skip it.
+	NeedsTerminal bool `json:"needs_terminal,omitempty" yaml:"needs_terminal,omitempty"`
+	// Event is one sentence on what the steps of a numeric question have done to the lab, if that is no fault. A
+	// lecture shows it during the measurement.
+	Event string `json:"event,omitempty" yaml:"event,omitempty" jsonschema:"maxLength=78"`
 	// Variant is the variant that the commands need. Default: the lab without a variant.
 	Variant string `json:"variant,omitempty" yaml:"variant,omitempty"`
 	// Needs are carried out before the commands, on the lab without faults and with its own traffic.
@@ -98,6 +103,7 @@ func (c *check) lesson(l *Lab) {
 		if s.Experiment == "" && s.Result == nil {
 			c.resultCard(at, s, l.exerciseOf(s))
 		}
+		c.lectureKeys(at, s, l.exerciseOf(s).Predict)
 		switch {
 		case !c.oneOf(at, "a step of a lesson", map[string]bool{"show": s.Show != "", "exercise": s.Exercise != ""}):
 		case s.Show == "":
@@ -114,6 +120,16 @@ func (c *check) lesson(l *Lab) {
 		if !asked[e.ID] {
 			c.add("lesson", "the lesson leaves out the exercise %q", e.ID)
 		}
+	}
+}
+
+// lectureKeys checks the keys that only some questions can have. question is nil for other steps.
+func (c *check) lectureKeys(at string, s LessonStep, question *Predict) {
+	if s.NeedsTerminal && question == nil {
+		c.add(strict.Join(at, "needs_terminal"), "lectures skip only questions: leave it out")
+	}
+	if s.Event != "" && (question == nil || question.Number == nil) {
+		c.add(strict.Join(at, "event"), "only a numeric question has an event: leave it out")
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/internal/base/text/narration"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/timing"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -215,21 +216,5 @@ func (n *narrator) step(step format.Step) (done func()) {
 // faultWords describes the effect of the arguments of `ddsctl fault inject`.
 func faultWords(args []string) string {
 	spec, _ := fault.Parse(args) // the step reports a mistake
-	targets := strings.Join(spec.Targets, ", ")
-	switch node := cmp.Or(targets, "a node"); spec.Kind {
-	case "kill", "stop":
-		return node + " is down"
-	case "pause":
-		return node + " is frozen"
-	case "restart":
-		return node + " restarts"
-	}
-	effect := map[string]string{"delay": "are delayed", "cut": "are dropped", "loss": "get lost", "rate": "are throttled"}[spec.Kind]
-	if a, b, both := strings.Cut(targets, "<->"); effect != "" && len(spec.Targets) == 1 && both {
-		return fmt.Sprintf("packets between %s and %s %s", a, b, effect)
-	}
-	if a, b, link := strings.Cut(targets, "->"); effect != "" && len(spec.Targets) == 1 && link {
-		return fmt.Sprintf("packets from %s to %s %s", a, b, effect)
-	}
-	return "the fault " + spec.Kind + " is active"
+	return narration.Fault(spec.Kind, spec.Targets...)
 }

@@ -180,6 +180,7 @@ lesson:
       mark: site
       text: The site stayed on the old version while the sidecar was dead, and has now caught up with the main branch.
   - exercise: what-the-check-misses
+    event: The commit with the broken item pages is live.
     question: A commit breaks only the item pages. How many requests fail?
     quantity: failed requests after a partly broken commit
     view: releases

@@ -175,6 +175,7 @@ lesson:
       mark: packets
       text: Each request now opens its own connection, and the handshakes multiply the packets.
   - exercise: who-notices
+    event: The certificate has expired.
     question: The certificate expires, and only some clients check it. How many requests fail?
     quantity: failed requests
     baseline: before it expired

@@ -122,6 +122,7 @@ lesson:
       - {text: topz sees the processes of three other containers, prints: "(?s)--name app .*--name worker-a .*--name worker-b "}
       - {text: CPU that topz itself uses, expect: "cpu{node=topz} < 0.1"}
   - exercise: which-one
+    needs_terminal: true
     conclusion: That is the PID of worker-b. topz finds it from another container, because it shares the PID namespace.
     question: Which process of the application uses the most CPU?
     quantity: PID of the busiest process

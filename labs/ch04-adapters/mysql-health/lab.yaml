@@ -143,6 +143,7 @@ lesson:
       main: true
       text: The shop is down. The port check and the ping still pass, and only the adapter agrees with the shop.
   - exercise: backup
+    event: The backup has locked the table.
     question: A backup blocks writes, which are one request in four. How many fail?
     quantity: shop requests that fail
     conclusion: Writes wait for the lock and time out, while reads still succeed.

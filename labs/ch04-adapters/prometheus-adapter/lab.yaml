@@ -176,10 +176,12 @@ lesson:
       - {text: Prometheus calculates the hits per second, prints: 'job="redis"\} => [1-9]'}
       - {text: it calculates the rate of each command, prints: '(?s)(cmd="[gs]et"\} => [1-9].*){2}'}
   - exercise: hit-ratio
+    needs_terminal: true
     question: What share of the shop's reads find their key in Redis?
     quantity: cache hit rate
     conclusion: Prometheus computes the hit rate from two counters that the adapter exports.
   - exercise: price-of-watching
+    needs_terminal: true
     question: How many commands does Redis execute besides those of the shop?
     quantity: other commands that Redis executes
     conclusion: "Monitoring adds load: each scrape makes the adapter query Redis."

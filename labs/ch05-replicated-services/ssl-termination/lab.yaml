@@ -192,6 +192,7 @@ lesson:
     claims:
       - {text: both servers present a valid certificate for shop.test, prints: '(?ms)^200\b.*^200\b'}
   - exercise: one-door-expired
+    event: Only tls-2 has loaded the new certificate.
     question: One of two servers still has the expired certificate. How many requests fail?
     quantity: failed requests
     view: servers

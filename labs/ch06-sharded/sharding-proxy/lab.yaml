@@ -129,6 +129,7 @@ lesson:
       - {text: "the first request is a miss, and the second one a hit", prints: '(?s)Status: MISS.*Status: HIT'}
       - {text: both go to the same shard, prints: '\A[^1-4]*(1[^1-4]*1|2[^1-4]*2|3[^1-4]*3)'}
   - exercise: moved-by-consistent
+    event: A fourth shard has joined.
     question: With consistent hashing, you add a fourth shard. How many keys move?
     quantity: keys that move to another shard
     view: ring
@@ -139,6 +140,7 @@ lesson:
       mark: consistent
       text: The fourth shard has taken its share of the pages, and most pages are still on the shard that had them.
   - exercise: moved-by-modulo
+    event: A fourth shard has joined.
     question: With modulo hashing, you add a fourth shard. How many keys move?
     quantity: keys that move to another shard
     baseline: the new shard's share
@@ -156,6 +158,7 @@ lesson:
       main: true
       text: With modulo hashing, a fourth shard moves most of the pages. On the ring, most of them stay.
   - exercise: what-the-store-pays
+    event: A fourth shard has joined.
     question: You add a fourth cache shard. How many requests reach the store?
     quantity: requests that reach the store
     baseline: with warm caches

@@ -130,6 +130,7 @@ lesson:
       - {text: a worker has made the thumbnail, prints: 'film-3, \d+ bytes'}
       - {text: every item is accounted for, prints: 'unaccounted +0\s'}
   - exercise: poison
+    event: All eight videos are ordered, and one is corrupt.
     question: A corrupt video gets three attempts. How many of all attempts fail?
     quantity: failed attempts
     baseline: broken videos

@@ -92,6 +92,7 @@ lesson:
       - {text: the request got a response, prints: "gateway: ok"}
       - {text: requests that succeed, expect: "succeeded{workload=users} > 8/s", and: "succeeded{workload=users} < 12/s"}
   - exercise: overload
+    event: Users send more than the database can execute.
     question: Users send 30 requests per second, more than the capacity. How many succeed?
     quantity: successful requests
     baseline: capacity
@@ -109,6 +110,7 @@ lesson:
       - {text: the gateway gave up after two seconds, prints: no response from orders within 2s}
       - {text: requests per second that orders finishes in vain, expect: "avg(stat:in_vain_per_second{node=orders}) > 12"}
   - exercise: fitting
+    event: Users send more than the database can execute.
     question: The inner timeout is now shorter than the outer. How many requests succeed?
     quantity: successful requests
     baseline: capacity

@@ -38,12 +38,12 @@ func (ws *Workspace) Running(ctx context.Context) ([]Lab, error) {
 	return Having(all, Running), err
 }
 
-// RunningIfKnown is Running for screens that also work without an engine. It returns none unless that answers quickly.
-func (ws *Workspace) RunningIfKnown(ctx context.Context) []Lab {
+// RunningIfKnown is Running for screens that work without an engine. isKnown is false unless that answers quickly.
+func (ws *Workspace) RunningIfKnown(ctx context.Context) (running []Lab, isKnown bool) {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	running, _ := ws.Running(ctx)
-	return running
+	running, err := ws.Running(ctx)
+	return running, err == nil
 }
 
 // Labs returns the labs in every condition, sorted by name.

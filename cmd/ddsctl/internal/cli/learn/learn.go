@@ -34,7 +34,7 @@ choose any lesson, program or incident. There, Enter opens the lesson of the lab
 that is running, or else the next one. If the output is not a terminal, it
 prints all steps.
 
-Without an engine, it offers the lab's questions on a recording, for no points.`,
+Without an engine, it offers a recording of the lesson, for no points.`,
 		Example: `  ddsctl learn                        open the map, and continue
   ddsctl learn sharded-redis
   ddsctl learn sharded-redis --restart
@@ -69,10 +69,15 @@ func orRecording(ctx context.Context, ws *workspace.Workspace, failure error) er
 	if err := embedded.Offer(ctx, ws.Console, failure, start.Ref); err != nil {
 		return err
 	}
-	if err := lecture.Study(ctx, ws.Console, start.Ref); err != nil {
+	next, err := lecture.Study(ctx, ws.Console, start.Ref)
+	if err != nil {
 		return err
 	}
 
-	ws.Say("that was a recording, so your progress is unchanged. `ddsctl learn` lists the other labs.")
+	onward := "`ddsctl learn` lists the other labs."
+	if next != "" {
+		onward = "`ddsctl learn " + next + "` continues."
+	}
+	ws.Say("that was a recording, so it has earned no points. %s", onward)
 	return nil
 }

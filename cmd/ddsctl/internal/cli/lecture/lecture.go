@@ -16,26 +16,27 @@ import (
 func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	var o lecture.Options
 	cmd := &cobra.Command{
-		Use:   "lecture LAB|DIR",
+		Use:   "lecture LAB|DIR...",
 		Short: "Let students vote on a prediction, then test it in a live lab",
 		Long: `Asks your audience a lab's questions. Students scan a QR code, vote, discuss, and
 vote again. Then the lab runs, measures the answer, and shows the fix. Enter
 takes the next step, the left arrow undoes it, and ? lists the keys.
 
-LAB/QUESTION asks only one question; press m to list them. If a lecture ends
-early, the same command offers to resume it, with its votes and addresses.
+LAB/QUESTION asks only one question; press m to list them. Several arguments,
+from any labs, are asked in the given order. If a lecture ends early, the same
+command offers to resume it, with its votes and addresses.
 
 Only the voting page is reachable from the network, and only this terminal
 controls the lecture. Votes are anonymous and earn no points.
 
-The lecture starts the lab, and removes it at the end. It asks before it uses a
-lab that is running. Without an engine, it plays the lab's recording.`,
+The lecture starts one lab at a time, and removes it afterwards. It asks before
+it uses a lab that is running. Without an engine, it plays the lab's recording.`,
 		Example: `  ddsctl lecture sharded-redis
-  ddsctl lecture rate-limiting/refused
+  ddsctl lecture rate-limiting/refused caching-layer/gathered
   ddsctl lecture ./my-lab --trust --recording my-lab.jsonl.zst
   ddsctl lecture hot-shard --listen 127.0.0.1:7070 --url https://example.org`,
-		Args:              command.Positional(cobra.ExactArgs(1)),
-		ValidArgsFunction: command.CompleteSources,
+		Args:              command.Positional(cobra.MinimumNArgs(1)),
+		ValidArgsFunction: completeEach,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if o.URL != "" && !isWebAddress(o.URL) {
 				return exit.Usagef("invalid address: --url %s: use one such as https://vote.example.org", o.URL)
@@ -43,7 +44,7 @@ lab that is running. Without an engine, it plays the lab's recording.`,
 			if !cmd.Flags().Changed("listen") {
 				o.Listen = "" // a resumed lecture has its own
 			}
-			o.Lab = args[0]
+			o.Labs = args
 			return lecture.Give(cmd.Context(), ws, o)
 		},
 	}
@@ -55,6 +56,11 @@ lab that is running. Without an engine, it plays the lab's recording.`,
 	command.TrustFlag(cmd, &o.Trust)
 	command.LabArgument(cmd)
 	return cmd
+}
+
+// completeEach completes every argument like the first one.
+func completeEach(cmd *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	return command.CompleteSources(cmd, nil, word)
 }
 
 func isWebAddress(text string) bool {

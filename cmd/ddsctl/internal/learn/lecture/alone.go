@@ -13,33 +13,87 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/slide"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
-const (
-	maxTyped      = 30 // bytes of a prediction
-	aloneFarewell = "**That was the last question.** Recordings earn no points. With Docker, `ddsctl learn` " +
-		"lets you break and fix this lab yourself; `ddsctl doctor` shows what is missing."
-)
+const maxTyped = 30 // bytes of a prediction
 
 var errOnlyRecorded = errors.New("this is a recording: that key needs a live lab")
 
-// Study lets one learner predict the results in a lab's embedded recording. It uses no engine and no network, and
-// stores nothing, so a recorded measurement never counts for a grade.
-func Study(ctx context.Context, con *console.Console, slug string) error {
+// Study lets one learner work through embedded recordings, beginning with that of a lab. It uses no engine and no
+// network, and stores only which labs were watched, so a recorded measurement never counts for a grade. It returns the
+// lab to continue with, or "" if the learner's path has none left.
+func Study(ctx context.Context, con *console.Console, slug string) (string, error) {
+	for {
+		l, err := newRecordedLesson(ctx, slug, time.Now)
+		if err != nil {
+			return "", err
+		}
+		if err := l.present(ctx, con); err != nil || !l.finished {
+			return slug, err
+		}
+		if err := study.MarkWatched(slug); err != nil || !l.movesOn {
+			return l.nextLab, err
+		}
+		slug = l.nextLab
+	}
+}
+
+func newRecordedLesson(ctx context.Context, slug string, now func() time.Time) (*lecture, error) {
 	lab, err := workspace.Read(ctx, slug)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	l, err := newLecture(lab, lesson.Of(lab.Guide(), lab.Format), "", time.Now)
+	steps := lesson.Of(lab.Guide(), lab.Format)
+	l, err := newLecture([]selection{{lab: lab, steps: steps}}, "", now)
 	if err != nil {
-		return err
+		return nil, err
+	}
+	if l.nextLab, err = study.NextToWatch(ctx, slug); err != nil {
+		return nil, err
 	}
 
 	l.alone = true
-	return l.present(ctx, con)
+	l.addReadings(steps)
+	return l, l.useBuiltInRecordings(ctx)
+}
+
+// addReadings adds what a lecturer would say: the guide's introduction and, after the questions, its explanation and
+// its code.
+func (l *lecture) addReadings(steps []lesson.Step) {
+	p, introduction, why := l.parts[0], steps[0], steps[len(steps)-1]
+	p.items[0].reading = slide.Text(introduction.Text)
+
+	readings := []lesson.Step{why}
+	sections := section.Subsections(p.lab.Guide())
+	for _, declared := range p.lab.Format.Lesson {
+		if heading := declared.Code; heading != "" {
+			readings = append(readings, lesson.Step{Title: "The code: " + heading, Text: sections[heading]})
+		}
+	}
+	for _, s := range readings {
+		it := &item{Step: s, part: p, reading: slide.Text(s.Text)}
+		l.items = append(l.items, it)
+		l.agenda = append(l.agenda, it)
+	}
+}
+
+func (l *lecture) aloneFarewell() string {
+	onward := "It was the last one on your path; `ddsctl learn` shows the others."
+	if l.nextLab != "" {
+		onward = "The next lab is `" + l.nextLab + "`."
+	}
+	return "**You have watched this lab.** " + onward + "\n\nRecordings earn no points. With Docker, `ddsctl learn` " +
+		"lets you break and fix each lab yourself; `ddsctl doctor` shows what is missing."
+}
+
+func (l *lecture) moveOn() {
+	l.movesOn = true
+	l.ended = true
 }
 
 // isTyping reports whether keys go into the prediction of a learner alone.

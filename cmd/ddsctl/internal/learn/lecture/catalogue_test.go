@@ -1,6 +1,7 @@
 package lecture
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -45,12 +46,10 @@ func TestEnterLeadsThroughEveryLecture(t *testing.T) {
 				assert.Contains(t, s, "RECORDING")
 			}
 
-			for _, ex := range r.lab.Format.Exercises {
-				if ex.Predict != nil {
-					r.shows(regexp.QuoteMeta(ex.Title) + ": 1 of 1, then")
+			for _, it := range r.lecture.items {
+				if it.isQuestion() && !it.declared.NeedsTerminal {
+					r.shows(regexp.QuoteMeta(it.Title) + ": 1 of 1, then")
 				}
-			}
-			for _, it := range r.items {
 				r.checkItem(it)
 			}
 		})
@@ -69,14 +68,28 @@ func (r *room) walk() (slides []string) {
 		}
 
 		slides = append(slides, r.screen())
+		r.checkQuestionIsShown()
 		r.keys(enter)
 		r.wait(longestReplay)
 	}
 	return slides
 }
 
+// checkQuestionIsShown checks the slides of a question that are not a run.
+func (r *room) checkQuestionIsShown() {
+	if it := r.item(); it.isQuestion() && r.run == nil && r.Page+1 == len(r.pages()) {
+		pages := r.pages()
+		if it.Phase == resolved && it.Outcome.Asks {
+			pages = pages[1:]
+		}
+		for _, page := range pages {
+			assert.Len(r.t, page.Below(it.question), len(page), "a slide of %s lacks the question", it.ID)
+		}
+	}
+}
+
 func (r *room) rightAnswer(it *item) string {
-	o := outcome{seen: *r.recorded, Result: it.known}
+	o := outcome{seen: *it.recorded, Result: it.known}
 	if it.demo != nil {
 		require.NoError(r.t, o.judge(r.t.Context(), it))
 	}
@@ -87,11 +100,19 @@ func (r *room) checkItem(it *item) {
 	if it.isQuestion() {
 		assert.LessOrEqual(r.t, len(slide.Question(it.question)), slide.Rows, "%s does not fit on one slide", it.ID)
 	}
-	if it.fixes != nil || (it.isQuestion() && it.question.Options == nil) {
+	if it.fixes != nil && it.Exercise != nil {
+		assert.NotEmpty(r.t, it.idea, "the solution of %s needs the key about", it.ID)
+	}
+	if it.isQuestion() && it.question.Options == nil && it.isAnswered() {
+		checkMistakes(r.t, it.lab.Slug, it.Outcome.Result)
+	}
+	if asked := cmp.Or(it.fixes, it); asked.declared.NeedsTerminal {
+		assert.NotEqual(r.t, resolved, it.Phase, "%s needs a terminal", it.ID)
+	} else if it.fixes != nil || (it.isQuestion() && it.question.Options == nil) {
 		assert.True(r.t, it.Outcome.Card.HasBars(), "%s has ended without a card", it.ID)
 	}
 	if it.demo != nil && it.Phase != resolved {
-		o := outcome{seen: *r.recorded}
+		o := outcome{seen: *it.recorded}
 		assert.NoError(r.t, o.judge(r.t.Context(), it), "the recording must also have %s", it.ID)
 	}
 }

@@ -38,7 +38,7 @@ const (
 	lecturersKeys = `| r | run the live lab |
 | a | give the author's answer, without a measurement |
 | s | close the vote, and show the room's answers |
-| v | vote again |
+| v | vote again, also after the answer |
 | j | show the QR code; an open vote stays open |
 | w | export the votes as a CSV file |
 `
@@ -96,8 +96,10 @@ func (l *lecture) menu(heading string) slide.Block {
 		it := l.items[index]
 		note := "demonstration"
 		switch {
+		case it.declared.NeedsTerminal:
+			note = it.question.Name + ", needs a terminal"
 		case it.isQuestion():
-			note = it.question.ID
+			note = it.question.Name
 		case it.Exercise != nil:
 			note = "solution"
 		}
@@ -127,7 +129,7 @@ func (l *lecture) coverBody() slide.Block {
 	case l.cover == extraMenu:
 		return l.menu("**Demonstrations and solutions.** They can give away the answer to a question.")
 	case l.cover == farewell && l.alone:
-		return slide.Stack(l.review(), slide.Text(aloneFarewell))
+		return slide.Stack(l.review(), slide.Text(l.aloneFarewell()))
 	case l.cover == farewell:
 		return slide.Stack(slide.Text("**End the lecture?** The same command resumes it, with all votes."), l.review())
 	}
@@ -144,8 +146,10 @@ func (l *lecture) invitation() slide.Slide {
 	notes := fmt.Sprintf("Votes are anonymous, and give no points.\n\n**%s connected**\n\n---\n\n%s\n\n"+
 		"These slides in a browser: `%s`", console.Count(l.hall.Present(), "phone"), reach, l.projector)
 
-	switch {
-	case l.recorded == nil:
+	switch p := l.item().part; {
+	case len(p.changed) > 0:
+		notes += "\n\nThe built-in recording does not fit: `" + p.changed[0] + "` has changed."
+	case p.recorded == nil:
 		notes += "\n\nThe lab has no `--recording`."
 	case l.startError() != nil:
 		notes += "\n\n**A recording replaces the live lab.**"

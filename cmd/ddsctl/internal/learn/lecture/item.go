@@ -7,6 +7,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/answered"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -37,17 +38,22 @@ type progress struct {
 type item struct {
 	lesson.Step
 	progress
+	*part
+
+	declared format.LessonStep // of an exercise
+	reading  slide.Block       // a text of the guide, for a learner alone
 
 	question *poll.Question // nil unless the room votes
 	known    *poll.Result   // the author's answer to it, or nil
 	fixes    *item          // the question whose problem this item solves, or nil
 	change   slide.Block    // the solution of a task
+	idea     string         // one sentence about that solution
 	demo     *lesson.Step   // what the lab plays for it, or nil
 	scene    moment.Step    // of the demo
 }
 
-// diagramItem is the index of the item that every lecture begins with.
-const diagramItem = 0
+// diagramID is the ID of the item that every lab begins with.
+const diagramID = "diagram"
 
 // itemsOf returns the items of a lesson. A demonstration that answers a question is part of that question's item.
 func itemsOf(lab *labs.Lab, steps []lesson.Step) ([]*item, error) {
@@ -56,10 +62,10 @@ func itemsOf(lab *labs.Lab, steps []lesson.Step) ([]*item, error) {
 		return nil, err
 	}
 
-	items := []*item{{Step: lesson.Step{ID: "diagram", Title: lab.Title}}}
+	items := []*item{{Step: lesson.Step{ID: diagramID, Title: lab.Title}}}
 	files := editedFiles{lab: lab, texts: map[string]string{}}
 	for _, s := range steps {
-		it := &item{Step: s}
+		it := &item{Step: s, declared: declarationOf(lab, s)}
 		switch ex, asked := s.Exercise, questionShownBy(s, lab, items); {
 		case ex != nil && ex.Predict != nil:
 			it.question = poll.New(*ex)
@@ -69,8 +75,12 @@ func itemsOf(lab *labs.Lab, steps []lesson.Step) ([]*item, error) {
 			}
 		case ex != nil && solutions[ex.ID].Acts():
 			it.change = files.apply(solutions[ex.ID])
+			it.idea = solutions[ex.ID].About
 			it.plays(lab, s, ex.ID)
-		case asked != nil:
+			if asked != nil {
+				asked.plays(lab, s, ex.ID)
+			}
+		case ex == nil && asked != nil:
 			asked.plays(lab, s, s.Title)
 			continue
 		case ex == nil && (s.Declared != nil || len(s.Commands) > 0):
@@ -108,21 +118,36 @@ func (it *item) cured(items []*item) *item {
 	return nil
 }
 
-// questionShownBy returns the item of the question that names a demonstration as its answer, or nil.
-func questionShownBy(s lesson.Step, lab *labs.Lab, items []*item) *item {
-	if s.Declared == nil {
-		return nil
+// declarationOf returns the entry of a lab's lesson that asks the exercise of a step, or the zero value.
+func declarationOf(lab *labs.Lab, s lesson.Step) format.LessonStep {
+	if s.Exercise != nil {
+		for _, declared := range lab.Format.Lesson {
+			if declared.Exercise == s.Exercise.ID {
+				return declared
+			}
+		}
 	}
+	return format.LessonStep{}
+}
+
+// questionShownBy returns the item of the question that names a demonstration or a task as its answer, or nil.
+func questionShownBy(s lesson.Step, lab *labs.Lab, items []*item) *item {
 	for _, it := range items {
 		if !it.isQuestion() {
 			continue
 		}
-		if by := answered.By(lab.Format, it.Exercise.ID); by.Kind == answered.Show && by.Name == s.Declared.Show {
+
+		by := answered.By(lab.Format, it.Exercise.ID)
+		isShow := by.Kind == answered.Show && s.Declared != nil && by.Name == s.Declared.Show
+		isExercise := by.Kind == answered.Exercise && s.Exercise != nil && by.Name == s.Exercise.ID
+		if isShow || isExercise {
 			return it
 		}
 	}
 	return nil
 }
+
+func (it *item) isDiagram() bool { return it.ID == diagramID }
 
 func (it *item) isQuestion() bool { return it.question != nil }
 
@@ -130,6 +155,9 @@ func (it *item) isQuestion() bool { return it.question != nil }
 func (it *item) isDemonstration() bool { return it.Exercise == nil && it.fixes == nil }
 
 func (it *item) isVoting() bool { return it.isQuestion() && it.Phase == open }
+
+// isAnswered reports whether the room has seen the answer to a question, even if the lecturer has gone back since.
+func (it *item) isAnswered() bool { return it.Outcome.Result != nil }
 
 // result returns the answer to a question once the room may know it, and nil otherwise.
 func (it *item) result() *poll.Result {

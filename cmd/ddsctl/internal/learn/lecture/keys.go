@@ -57,6 +57,7 @@ func (l *lecture) actions(ctx context.Context) (all actions) {
 	case questionMenu, extraMenu:
 		all.offer(true, enter, "show it", l.choose)
 	case farewell:
+		all.offer(l.nextLab != "", enter, "watch "+l.nextLab, l.moveOn)
 		all.offer(true, enter, "go back", covering(uncovered))
 		all.offer(true, "q", "quit", l.quit)
 		all.offer(!l.alone, "w", "export the votes", l.export)
@@ -96,10 +97,10 @@ func (l *lecture) offerSteps(ctx context.Context, all *actions) {
 		all.offer(true, "n", l.nextLabel(), l.next)
 	case it.isVoting() && it.Round == 0 && !l.alone:
 		all.offer(true, "s", "close the vote", closeVote)
+	case it.isAnswered(), it.Outcome.Source != "":
+		all.offer(true, enter, "show the result", func() { l.turn(resolved) })
 	case it.Phase == counted && it.Round == 0 && hasVotes && !l.alone:
 		all.offer(true, "v", "vote again", l.vote)
-	case it.Outcome.Source != "":
-		all.offer(true, enter, "show the result", func() { l.turn(resolved) })
 	case it.demo != nil && it.Phase != undecided && l.startError() == nil: // Enter never tries the same in vain
 		all.offer(true, "r", "run the lab", demonstrate)
 	case canReplay && l.failedReplay != it:

@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -27,9 +29,9 @@ func TestEnterLeadsThroughTwoVotesToTheResult(t *testing.T) {
 	r.votes(6, "1/3")
 	r.votes(2, "44,5")
 	r.shows(`What\s+percentage`, "first vote is open: 9 votes")
-	assert.NotRegexp(t, "33|44|┬", r.screen())
+	assert.NotRegexp(t, "33|44", r.screen())
 	r.keys(enter)
-	r.shows(`(?m)^ {25}7$`, "first vote: 9 votes", "neighbour")
+	r.shows(`\n +33.3 % +█+ +6\n`, "first vote: 9 votes", "neighbour")
 	r.keys(enter)
 	assert.Regexp(t, "^409 .*closed", own.vote("50"), "it was meant for the first round")
 	own.state()
@@ -120,11 +122,12 @@ func TestOneQuestionCanBeNamed(t *testing.T) {
 		folder + "/refused":     {folder, "refused"},
 		"./missing":             {"./missing"},
 	} {
-		ref, question := splitQuestion(t.Context(), Options{Lab: given})
+		ref, question := splitQuestion(t.Context(), given, false)
 		assert.Equal(t, want, [2]string{ref, question})
 	}
 
-	assert.Contains(t, hint.Of(newRoom(t, "rate-limiting").restrict("burst")), "questions: refused, two-limit")
+	_, err = newLecture((&room{t: t}).selections([]string{"rate-limiting/burst"}), "", time.Now)
+	assert.Contains(t, hint.Of(err), "questions: refused, two-limit")
 }
 
 func TestTheLabIsPreparedDuringTheVoteAndOutOfSight(t *testing.T) {
@@ -174,7 +177,70 @@ func TestNoBarMixesRightAndWrongVotes(t *testing.T) {
 	r.wait(longestReplay)
 	r.keys(enter)
 
-	r.shows("20 of 200 right.*30 of 200 right", `✓ .*█ +20 +█+ +30\n`, `1 to 2 +█+ +70 +█+ +100\n`)
+	r.shows("20 of 200 right.*30 of 200 right", `✓ .*█ +20 +█+ +30\n`, `\n +1 +█+ +40 +█+ +70\n`,
+		`\n +0 +█+ +30 +█+ +20\n`, `\n +2 +█+ +30 +█+ +30\n`)
+}
+
+func TestTwoCampsGetTwoBarsAndOnlyOneIsRight(t *testing.T) {
+	r := roomOn(t, "sharding-proxy", "moved-by-consistent")
+	third := r.join()
+	third.vote("33")
+	r.votes(22, "33")
+	r.votes(23, "25")
+	for guess := range 40 {
+		r.votes(1, strconv.Itoa(2*guess+2))
+	}
+	r.keys("s")
+	r.shows(`What\s+percentage\s+of\s+keys`, `\n +25 % +█+ +23\n`, `\n +33 % +█+ +23\n`, `\n +\d+ to 80 % `)
+
+	r.watch()
+	r.keys(enter)
+	r.shows(`What percentage of keys`, `✓ 18 to 30 %`, `\n +33 % +█+ +23\n`, "too high. The fair share")
+	assert.Regexp(t, "33 %, was too high.*counts the new shard", third.state())
+}
+
+func TestEachPhaseOfARunHasASentence(t *testing.T) {
+	for question, want := range map[string][]string{
+		"sharding-proxy/what-the-store-pays": {
+			settingUp, "A fourth shard has joined. Measuring: requests that reach the store.",
+		},
+		"thundering-herd/afterwards": {
+			settingUp, "Now web is frozen.", "The fault is over.",
+			"The fault is over. Measuring: failed requests after the server is back.",
+		},
+	} {
+		r := newRoom(t, question)
+		r.keys(enter)
+		isWanted := func(caption string) bool { return slices.Contains(want, caption) }
+		captions := r.watch()
+
+		assert.Equal(t, settingUp, captions[0])
+		assert.Equal(t, want, slices.DeleteFunc(captions, func(c string) bool { return !isWanted(c) }))
+	}
+}
+
+func TestTheSetUpIsNoPartOfTheExperiment(t *testing.T) {
+	r := roomOn(t, "sharding-proxy", "what-the-store-pays")
+	frames := 0
+	for r.keys("p"); r.run != nil; r.wait(time.Second / 2) {
+		if screen := r.screen(); strings.Contains(screen, "has joined") {
+			frames++
+			assert.NotContains(t, screen, "store 100 %")
+		}
+	}
+	assert.Positive(t, frames)
+}
+
+func TestAResultKeepsItsQuestion(t *testing.T) {
+	r := roomOn(t, "mysql-health", "full-disk")
+	r.votes(1, "A")
+	r.keys("a")
+	r.shows(`(?s)What\s+fails\?.*✓ . +only .?INSERT`)
+
+	r.watch()
+	r.shows(`(?s)fails?\b[^?]*\?.*✓ . +only .?INSERT`, "From a recording")
+	r.keys(enter)
+	r.shows(`(?s)What fails\?.*✓ . +only .?INSERT.* of 1 right`)
 }
 
 func TestManyVotesForTheMaximumDoNotSqueezeTheOthers(t *testing.T) {
@@ -189,10 +255,9 @@ func TestManyVotesForTheMaximumDoNotSqueezeTheOthers(t *testing.T) {
 }
 
 func TestALearnerAlonePredictsOnTheRecording(t *testing.T) {
-	r := newRoom(t, "sharded-redis")
-	r.alone = true
-	r.shows("RECORDING", "twemproxy", "no points")
-	r.keys(enter, enter)
+	r := aloneIn(t, "sharded-redis")
+	r.shows("RECORDING", "no points")
+	r.keys("n", enter)
 	r.shows("Type your prediction first")
 	r.keys("r")
 	r.shows("needs a live lab")
@@ -277,10 +342,10 @@ func TestAnAbsurdVoteDoesNotSqueezeTheHistogram(t *testing.T) {
 	r.votes(10, "3")
 	r.votes(10, "8")
 	r.keys("s")
-	r.shows(`≤0 +1 +2 +3 .* 10\+`)
+	r.shows(`\n +3 .*█ +10\n`, `\n +8 .*█ +10\n`, `\n +1e\+300 `)
 }
 
 func TestARecordingOfAnotherLabIsRefused(t *testing.T) {
-	_, err := recordingOf(newRoom(t, "topz").lab, "../embedded/recordings/config-sidecar.jsonl.zst")
+	err := newRoom(t, "topz").useRecording("../embedded/recordings/config-sidecar.jsonl.zst")
 	assert.ErrorContains(t, err, "is not a recording of the lesson of topz")
 }

@@ -12,8 +12,9 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
-// demonstrator plays a step on the live lab.
+// demonstrator starts a live lab, and plays steps on it.
 type demonstrator interface {
+	Start(ctx context.Context) error
 	Play(ctx context.Context, s lesson.Step, name string, recorder *recording.Recorder, cue study.Cue) error
 }
 
@@ -68,7 +69,7 @@ func (l *lecture) prepare(ctx context.Context, it *item) {
 	ctx, cancel := context.WithCancel(ctx)
 	e := &experiment{item: it, start: make(chan struct{}), ended: make(chan error, 1), cancel: cancel}
 	cue := study.Cue{Start: e.start, Begun: func() { e.begun.Store(true) }}
-	l.working.Go(func() { e.ended <- l.live.Play(ctx, *it.demo, it.scene.Name, &e.recorder, cue) })
+	l.working.Go(func() { e.ended <- it.live.Play(ctx, *it.demo, it.scene.Name, &e.recorder, cue) })
 	l.prepared = e
 }
 
@@ -106,7 +107,7 @@ func (l *lecture) demonstrate(ctx context.Context, it *item) {
 
 // withCured puts the live run that an item is the cure of before its own, so that the card compares them.
 func (l *lecture) withCured(it *item, r recording.Recording) recording.Recording {
-	if cured := it.cured(l.items); cured != nil && cured.Outcome.Source == live {
+	if cured := it.cured(it.part.items); cured != nil && cured.Outcome.Source == live {
 		r.Snapshots = slices.Concat(cured.Outcome.seen.Snapshots, r.Snapshots)
 		r.Notes = slices.Concat(cured.Outcome.seen.Notes, r.Notes)
 	}
@@ -116,25 +117,26 @@ func (l *lecture) withCured(it *item, r recording.Recording) recording.Recording
 // drawDiagram draws the lab at rest: from its recording, or else from the first Snapshots of the live lab.
 func (l *lecture) drawDiagram() {
 	const atRest = 8 // Snapshots, enough to see every link in use
-	if l.hasDiagram {
+	p := l.item().part
+	if p.hasDiagram {
 		return
 	}
 
 	var seen []telemetry.Snapshot
 	switch {
-	case l.recorded != nil:
-		seen = l.recorded.Snapshots
-	case l.prepared != nil:
+	case p.recorded != nil:
+		seen = p.recorded.Snapshots
+	case l.prepared != nil && l.prepared.item.part == p:
 		seen = l.prepared.recorder.Recording().Snapshots
 	}
 
 	caption := "" // the lab's summary would tell what is going to happen
-	if l.lab.Format != nil && l.lab.Format.Pattern != "" {
-		caption = "Pattern: **" + l.lab.Format.Pattern + "**. "
+	if p.lab.Format != nil && p.lab.Format.Pattern != "" {
+		caption = "Pattern: **" + p.lab.Format.Pattern + "**. "
 	}
-	l.diagram = slide.Text(caption + "The diagram appears when the lab runs.")
+	p.diagram = slide.Text(caption + "The diagram appears when the lab runs.")
 	if len(seen) > 0 {
-		l.diagram = slide.Diagram(caption+"This is the system at rest.", seen[:min(len(seen), atRest)])
+		p.diagram = slide.Diagram(caption+"This is the system at rest.", seen[:min(len(seen), atRest)])
 	}
-	l.hasDiagram = len(seen) >= atRest
+	p.hasDiagram = len(seen) >= atRest
 }

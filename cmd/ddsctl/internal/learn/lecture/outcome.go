@@ -31,6 +31,7 @@ type outcome struct {
 	Result  *poll.Result `json:"result,omitempty"`  // of a question
 	Card    *card.Card   `json:"card,omitempty"`    // if it has bars, to which the room's prediction is added
 	Picture slide.Block  `json:"picture,omitempty"` // any other card, or else the checks that have passed
+	Asks    bool         `json:"asks,omitempty"`    // the card has the question in its own words
 	Details slide.Block  `json:"details,omitempty"`
 
 	seen recording.Recording
@@ -65,7 +66,7 @@ func (l *lecture) conclude(ctx context.Context, it *item, r recording.Recording,
 // illustrate adds the result card and the details to an outcome.
 func (l *lecture) illustrate(ctx context.Context, it *item, o *outcome) {
 	r := o.seen
-	step := stepIn(r.Played(embedded.StepsOf(ctx, l.lab)), it)
+	step := stepIn(r.Played(embedded.StepsOf(ctx, it.lab)), it)
 	if step == nil {
 		return
 	}
@@ -74,9 +75,11 @@ func (l *lecture) illustrate(ctx context.Context, it *item, o *outcome) {
 	switch {
 	case step.Card.HasBars():
 		o.Card = step.Card
+		o.Asks = step.Card.Question != ""
 	case step.Card != nil:
-		if canvas, err := r.DrawCard(ctx, *step, l.lab.Format.Views, slide.Width, cardRows); err == nil {
+		if canvas, err := r.DrawCard(ctx, *step, it.lab.Format.Views, slide.Width, cardRows); err == nil {
 			o.Picture = slide.Picture(canvas)
+			o.Asks = step.Card.Question != ""
 		}
 	case it.isDemonstration():
 		o.Picture = slide.Stack(output, o.Picture)
@@ -84,7 +87,7 @@ func (l *lecture) illustrate(ctx context.Context, it *item, o *outcome) {
 	}
 
 	if step.Found != nil {
-		o.Details = l.frame(ctx, it.scene, sinceSetUp(r, it, period.Until(r.Snapshots, step.Found.At)))
+		o.Details = it.frame(ctx, it.scene, sinceSetUp(r, it, period.Until(r.Snapshots, step.Found.At)))
 	}
 	o.Details = slide.Stack(o.Details, output)
 }

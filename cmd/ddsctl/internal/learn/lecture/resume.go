@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -28,33 +27,82 @@ type savedLecture struct {
 	Outline   string       `json:"outline"`
 	Time      time.Time    `json:"time"`
 	Endpoints endpoints    `json:"endpoints"`
-	OwnsLab   bool         `json:"owns_lab"`
+	OwnsLab   bool         `json:"owns_lab"` // the first one
+	Owned     []string     `json:"owned,omitempty"`
 	Position  position     `json:"position"`
 	History   []checkpoint `json:"history"`
 	Items     []progress   `json:"items"`
 	Ballots   hall.Ballots `json:"ballots"`
 }
 
-// file returns where the lecture is saved. Each single question has its own file.
+// file returns where the lecture is saved.
 func (l *lecture) file() string {
-	name := l.lab.Project.Name
-	if l.only != nil {
-		name += "." + url.PathEscape(l.only.question.ID)
-	}
-	return filepath.Join(xdg.StateHome, "ddsctl", "lectures", name+".json")
+	return filepath.Join(xdg.StateHome, "ddsctl", "lectures", l.name+".json")
 }
 
-// outline identifies the items and the letters of their choices. Saved positions and votes only fit the same outline.
+// outline identifies the items and the letters of their choices, which saved positions and votes refer to.
 func (l *lecture) outline() string {
 	var b strings.Builder
 	for _, it := range l.items {
-		b.WriteString(it.ID)
-		if it.isQuestion() {
-			fmt.Fprint(&b, it.question.Options)
-		}
-		b.WriteString("; ")
+		b.WriteString(it.outlineEntry())
 	}
 	return b.String()
+}
+
+const endOfEntry = "; "
+
+func (it *item) outlineEntry() string {
+	if it.isQuestion() {
+		return fmt.Sprint(it.ID, it.question.Options) + endOfEntry
+	}
+	return it.ID + endOfEntry
+}
+
+// placesOf returns the present index of each item in an outline, or -1 for a demonstration that is no item any more.
+// ok is false if an exercise has changed.
+func (l *lecture) placesOf(outline string) (places []int, ok bool) {
+	for next := 0; outline != ""; {
+		at := slices.IndexFunc(l.items[next:], func(it *item) bool {
+			return strings.HasPrefix(outline, it.outlineEntry())
+		})
+		switch {
+		case at >= 0:
+			outline = outline[len(l.items[next+at].outlineEntry()):]
+			places = append(places, next+at)
+			next += at + 1
+		case strings.HasPrefix(outline, "show "):
+			_, outline, _ = strings.Cut(outline, endOfEntry)
+			places = append(places, -1)
+		default:
+			return nil, false
+		}
+	}
+	return places, true
+}
+
+// rearrange moves the saved items to their places among count items. An update of ddsctl can change which
+// demonstrations are part of a question.
+func (s *savedLecture) rearrange(places []int, count int) {
+	items := make([]progress, count)
+	for i, at := range places {
+		if at >= 0 {
+			items[at] = s.Items[i]
+		}
+	}
+	s.Items = items
+
+	move := func(p position) position {
+		if places[p.At] < 0 { // only a detour can have led there
+			return position{At: max(0, places[p.From])}
+		}
+		p.At, p.From = places[p.At], max(0, places[p.From])
+		return p
+	}
+	s.Position = move(s.Position)
+	s.History = slices.DeleteFunc(s.History, func(c checkpoint) bool { return places[c.At] < 0 })
+	for i, c := range s.History {
+		s.History[i].position = move(c.position)
+	}
 }
 
 // save hands the lecture to the saver if it has changed. Before its first step, there is nothing to resume.
@@ -65,7 +113,8 @@ func (l *lecture) save() {
 	}
 
 	s := savedLecture{
-		Outline: l.outline(), Time: l.now(), Endpoints: l.endpoints, OwnsLab: l.ownsLab,
+		Outline: l.outline(), Time: l.now(), Endpoints: l.endpoints,
+		OwnsLab: slices.Contains(l.owned, l.parts[0].lab.Project.Name), Owned: l.owned,
 		Position: l.position, History: slices.Clone(l.history), Ballots: l.hall.Ballots(),
 	}
 	for _, it := range l.items {
@@ -83,22 +132,25 @@ func (l *lecture) load() (s savedLecture, err error) {
 	if err := json.Unmarshal(text, &s); err != nil {
 		return s, err
 	}
-	if s.Outline != l.outline() || len(s.Items) != len(l.items) {
+	places, fits := l.placesOf(s.Outline)
+	if !fits || len(s.Items) != len(places) {
 		return s, errors.New("the lab's questions have changed")
 	}
 
 	all := append([]checkpoint{{position: s.Position}}, s.History...)
 	for i, p := range s.Items {
 		all = append(all, checkpoint{position{At: i}, p.stage})
-		if p.Outcome.Result != nil && !l.items[i].isQuestion() {
+		if p.Outcome.Result != nil && (places[i] < 0 || !l.items[places[i]].isQuestion()) {
 			return s, errDamaged
 		}
 	}
 	for _, c := range all {
-		if min(c.At, c.From, c.Page, c.Round) < 0 || max(c.At, c.From) >= len(l.items) || c.Round > 1 {
+		if min(c.At, c.From, c.Page, c.Round) < 0 || max(c.At, c.From) >= len(places) || c.Round > 1 {
 			return s, errDamaged
 		}
 	}
+
+	s.rearrange(places, len(l.items))
 	return s, nil
 }
 
@@ -132,7 +184,10 @@ func (l *lecture) offerToResume(ctx context.Context, con *console.Console) error
 		return nil
 	}
 
-	l.ownsLab = s.OwnsLab
+	l.owned = s.Owned
+	if s.OwnsLab {
+		l.owned = append(l.owned, l.parts[0].lab.Project.Name)
+	}
 	con.Say("the lecture of %s stopped at %q, with %s.", s.Time.Local().Format("2 January, 15:04"),
 		l.items[s.Position.At].Title, console.Count(len(s.Ballots.Votes), "voter"))
 

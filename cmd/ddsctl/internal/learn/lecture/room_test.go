@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -26,10 +27,12 @@ import (
 // room is a lecture without a terminal, a network or an engine.
 type room struct {
 	*lecture
-	t     *testing.T
-	clock time.Time
-	page  http.Handler
-	play  func(context.Context, *recording.Recorder, study.Cue) error
+	*part     // the first one
+	t         *testing.T
+	arguments []string
+	clock     time.Time
+	page      http.Handler
+	play      func(context.Context, *recording.Recorder, study.Cue) error
 }
 
 func (r *room) Play(ctx context.Context, _ lesson.Step, name string, to *recording.Recorder, cue study.Cue) error {
@@ -37,25 +40,57 @@ func (r *room) Play(ctx context.Context, _ lesson.Step, name string, to *recordi
 	return r.play(ctx, to, cue)
 }
 
-func newRoom(t *testing.T, slug string) *room {
-	lab, err := labs.Open(t.Context(), slug, labs.Options{})
-	require.NoError(t, err)
+func (r *room) Start(context.Context) error { return nil }
 
-	r := &room{t: t, clock: time.Now()}
-	r.lecture, err = newLecture(lab, lesson.Of(lab.Guide(), lab.Format), "", func() time.Time { return r.clock })
+// newRoom returns a lecture with the arguments of the command.
+func newRoom(t *testing.T, arguments ...string) *room {
+	r := &room{t: t, arguments: arguments, clock: time.Now()}
+	var err error
+	r.lecture, err = newLecture(r.selections(arguments), "", r.time)
 	require.NoError(t, err)
-	r.live = r
+	require.NoError(t, r.useBuiltInRecordings(t.Context()))
+	return r.opened()
+}
+
+// aloneIn returns the recorded lesson of a lab.
+func aloneIn(t *testing.T, slug string) *room {
+	r := &room{t: t, clock: time.Now()}
+	var err error
+	r.lecture, err = newRecordedLesson(t.Context(), slug, r.time)
+	require.NoError(t, err)
+	return r.opened()
+}
+
+func (r *room) time() time.Time { return r.clock }
+
+func (r *room) selections(arguments []string) (chosen []selection) {
+	opened := map[string]*labs.Lab{}
+	for _, argument := range arguments {
+		ref, question := splitQuestion(r.t.Context(), argument, false)
+		if opened[ref] == nil {
+			lab, err := labs.Open(r.t.Context(), ref, labs.Options{})
+			require.NoError(r.t, err)
+			opened[ref] = lab
+		}
+
+		lab := opened[ref]
+		steps := lesson.Of(lab.Guide(), lab.Format)
+		chosen = append(chosen, selection{lab: lab, steps: steps, live: r, question: question})
+	}
+	return chosen
+}
+
+func (r *room) opened() *room {
+	r.part = r.parts[0]
 	r.address = "http://127.0.0.1:7070"
 	r.page = r.hall.Handler()
-	r.drawDiagram()
-	t.Cleanup(r.working.Wait)
+	r.t.Cleanup(r.working.Wait)
 	return r
 }
 
 // roomOn returns a lecture on one question, whose first vote is open.
 func roomOn(t *testing.T, slug, id string) *room {
-	r := newRoom(t, slug)
-	require.NoError(t, r.restrict(id))
+	r := newRoom(t, slug+"/"+id)
 	r.keys(enter)
 	return r
 }
@@ -85,6 +120,7 @@ func (r *room) wait(d time.Duration) {
 }
 
 func (r *room) screen() string {
+	r.drawDiagram()
 	return r.slide(r.t.Context()).Draw().Encode(&cell.Palette{Plain: true})
 }
 
@@ -93,6 +129,17 @@ func (r *room) shows(patterns ...string) {
 	for _, pattern := range patterns {
 		assert.Regexp(r.t, pattern, r.screen())
 	}
+}
+
+// watch plays the recording of the item on display, and returns its captions.
+func (r *room) watch() (captions []string) {
+	r.keys("p")
+	require.NotNil(r.t, r.run, "there is no recording")
+	for r.run != nil {
+		captions = append(captions, r.slide(r.t.Context()).Caption)
+		r.wait(time.Second / 2)
+	}
+	return slices.DeleteFunc(slices.Compact(captions), func(caption string) bool { return caption == "" })
 }
 
 type phone struct {

@@ -3,10 +3,6 @@ package lecture
 import (
 	"cmp"
 	"slices"
-	"strings"
-
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 )
 
 // position is the slide on display.
@@ -40,42 +36,39 @@ func (l *lecture) indexes(wanted func(*item) bool) (found []int) {
 
 func (l *lecture) questions() []int { return l.indexes((*item).isQuestion) }
 
-// restrict makes it a lecture on a single question.
-func (l *lecture) restrict(id string) error {
-	var ids []string
-	for _, i := range l.questions() {
-		if l.items[i].question.ID == id {
-			l.only = l.items[i]
-			return nil
-		}
-		ids = append(ids, l.items[i].question.ID)
-	}
-
-	return hint.Wrap(exit.Usagef("%s has no question %q", l.lab.Slug, id),
-		"name only the lab, or one of its questions: %s", cmp.Or(strings.Join(ids, ", "), "it has none"))
-}
-
 // following returns the index of the item after the one on display. ok is false at the end of the lecture.
 func (l *lecture) following() (index int, ok bool) {
 	if l.Detour {
 		return l.From, true
 	}
-	ahead := slices.IndexFunc(l.items[l.At+1:], l.isDue)
-	return l.At + 1 + ahead, ahead >= 0
+
+	for _, it := range l.ahead() {
+		if it.fixes == nil || it.fixes.Phase == resolved {
+			return slices.Index(l.items, it), true
+		}
+	}
+	return 0, false
 }
 
-// isDue reports whether Enter leads to a later item. A fix keeps its place in the lesson, because it could answer the
-// questions between its own one and that place.
-func (l *lecture) isDue(it *item) bool {
-	switch {
-	case it.fixes != nil && l.only != nil:
-		return it.fixes.Phase == resolved && it.fixes == cmp.Or(l.item().fixes, l.item())
-	case it.fixes != nil:
-		return it.fixes.Phase == resolved
-	case l.only != nil:
-		return it == l.only && l.At == diagramItem
+// ahead returns the rest of the agenda. A question from the menu that is not on it is followed by its fixes, and then
+// by the agenda's open questions.
+func (l *lecture) ahead() (items []*item) {
+	shown := l.item()
+	if at := slices.Index(l.agenda, shown); at >= 0 {
+		return l.agenda[at+1:]
 	}
-	return it.isQuestion() || len(l.questions()) == 0
+
+	for _, it := range l.items[l.At+1:] {
+		if it.fixes == cmp.Or(shown.fixes, shown) {
+			items = append(items, it)
+		}
+	}
+	for _, it := range l.agenda {
+		if it.isQuestion() && it.Phase != resolved {
+			items = append(items, it)
+		}
+	}
+	return items
 }
 
 func (l *lecture) next() {
@@ -84,6 +77,7 @@ func (l *lecture) next() {
 		l.position = position{At: index}
 		return
 	}
+	l.finished = true
 	l.coverWith(farewell)
 }
 
@@ -93,7 +87,7 @@ func (l *lecture) turn(p phase) {
 	l.Page = 0
 }
 
-// undo returns to the time before the last key that has changed the lecture.
+// undo returns to the time before the last key that has changed the lecture. It reopens no vote whose answer is known.
 func (l *lecture) undo() {
 	wasRunning := l.run != nil
 	l.stop()
@@ -101,6 +95,9 @@ func (l *lecture) undo() {
 	for present := l.checkpoint(); len(l.history) > 0; {
 		last := l.history[len(l.history)-1]
 		l.history = l.history[:len(l.history)-1]
+		if last.Phase == open && l.items[last.At].isAnswered() {
+			last.Phase = counted
+		}
 		if last != present || wasRunning {
 			l.position = last.position
 			l.item().stage = last.stage

@@ -35,9 +35,11 @@ type run struct {
 	progress func() (r recording.Recording, done bool, err error)
 	cancel   func()
 
-	drawn time.Time // of the last Snapshot in body
-	due   time.Time // of the next frame
-	body  slide.Block
+	drawn   time.Time // of the last Snapshot in body
+	due     time.Time // of the next frame
+	setUp   time.Time // of the last Snapshot that was drawn as a part of the set-up
+	body    slide.Block
+	caption string
 }
 
 // begin closes the vote, and shows a run.
@@ -61,7 +63,7 @@ func (l *lecture) stop() {
 // replay plays an item from the lab's recording.
 func (l *lecture) replay(it *item) {
 	step, began := l.recordedStep(it), l.now()
-	from, to := l.recorded.Begun(step.Name), step.To
+	from, to := it.recorded.Begun(step.Name), step.To
 	speed := 1 + to.Sub(from)/longestReplay
 	label := "▸ RECORDING, not the live lab"
 	if speed > 1 {
@@ -69,7 +71,7 @@ func (l *lecture) replay(it *item) {
 	}
 	l.begin(&run{source: recorded, label: label, cancel: func() {}})
 	l.run.progress = func() (recording.Recording, bool, error) {
-		r, at := *l.recorded, from.Add(l.now().Sub(began)*speed)
+		r, at := *it.recorded, from.Add(l.now().Sub(began)*speed)
 		if !at.After(to) {
 			r.Snapshots = period.Until(r.Snapshots, at)
 		}
@@ -79,10 +81,13 @@ func (l *lecture) replay(it *item) {
 
 // recordedStep returns an item's step in the lab's recording, or nil.
 func (l *lecture) recordedStep(it *item) *moment.Played {
-	if l.recorded == nil || it.demo == nil {
+	if it.recorded == nil || it.demo == nil || slices.Contains(it.outdated, it.scene.Name) {
 		return nil
 	}
-	return stepIn(l.recorded.Played(nil), it)
+	if it.fixes != nil && slices.Contains(it.outdated, it.fixes.scene.Name) { // its card compares the two
+		return nil
+	}
+	return stepIn(it.recorded.Played(nil), it)
 }
 
 func stepIn(played []moment.Played, it *item) *moment.Played {
@@ -116,12 +121,20 @@ func (l *lecture) follow(ctx context.Context) {
 		return
 	}
 	run.drawn = seen[len(seen)-1].Time
-	frame := l.frame(ctx, it.scene, seen)
+	run.caption = it.caption(r, run.source == live && strings.Contains(l.activity(), "measuring"))
+	switch {
+	case run.caption == settingUp:
+		run.setUp = run.drawn
+	case it.endsWithEvent(): // a view would compare the result with the set-up
+		seen = seen[min(len(period.Until(seen, run.setUp.Add(-1))), len(seen)-2):]
+	}
+
+	frame := it.frame(ctx, it.scene, seen)
 	var lines slide.Block
 	if it.isDemonstration() {
 		lines = transcript(r, it, run.drawn)
 	}
-	room := max(0, slide.Rows-len(frame)-1)
+	room := max(0, slide.Rows-len(frame)-2) // an empty row, and one for a long caption
 	run.body = slide.Stack(frame, lines[max(0, len(lines)-room):])
 	run.due = l.now().Add(drawingPause * l.now().Sub(began))
 }
@@ -133,12 +146,12 @@ func sinceSetUp(r recording.Recording, it *item, seen []telemetry.Snapshot) []te
 }
 
 // frame returns what a lesson shows of its lab after some Snapshots: the rows between its header and its text.
-func (l *lecture) frame(ctx context.Context, step moment.Step, seen []telemetry.Snapshot) slide.Block {
+func (p *part) frame(ctx context.Context, step moment.Step, seen []telemetry.Snapshot) slide.Block {
 	const lessonRows = 29 // the most without the dashboard's tabs
-	session := &tui.Session{Project: l.lab.Project.Name, Lab: l.lab.Slug, Replay: true}
+	session := &tui.Session{Project: p.lab.Project.Name, Lab: p.lab.Slug, Replay: true}
 	session.Source = recording.Replay{Replay: record.Replay{Recorded: seen}, Steps: []moment.Played{{Step: step}}}
-	if l.lab.Format != nil {
-		session.Views = l.lab.Format.Views
+	if p.lab.Format != nil {
+		session.Views = p.lab.Format.Views
 	}
 	subject := tui.Subject{View: step.View, Nodes: step.Nodes}
 	canvas, _, err := tui.StillLesson(ctx, tui.Options{Session: session}, subject, slide.Width, lessonRows, len(seen))

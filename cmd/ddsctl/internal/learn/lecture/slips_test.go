@@ -1,10 +1,13 @@
 package lecture
 
 import (
+	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/adrg/xdg"
 	"github.com/stretchr/testify/assert"
@@ -27,7 +30,7 @@ func TestScrollingChangesNothing(t *testing.T) {
 }
 
 func TestAVoteThatWasClosedTooEarlyGoesOn(t *testing.T) {
-	for _, slip := range [][]string{{enter, back}, {back, enter}, {"a", back}, {"p", back}, {"n", back}, {"q", back}} {
+	for _, slip := range [][]string{{enter, back}, {back, enter}, {"p", back}, {"n", back}, {"q", back}} {
 		r := roomAt(t, "failing-requests")
 		r.votes(3, "33")
 		late := r.join()
@@ -39,18 +42,46 @@ func TestAVoteThatWasClosedTooEarlyGoesOn(t *testing.T) {
 	}
 }
 
+func TestOnlyVReopensAVoteWhoseAnswerIsKnown(t *testing.T) {
+	r := roomAt(t, "failing-requests")
+	r.votes(3, "33")
+	late := r.join()
+
+	for _, keys := range [][]string{{"a", back}, {back, enter}, {enter, back}} {
+		r.keys(keys...)
+		assert.Regexp(t, "^409 .*closed", late.vote("44"), keys)
+		r.shows(`What\s+percentage`, "first vote: 3 votes", "v reopens it", "Enter show the result")
+	}
+
+	r.keys("v")
+	late.state()
+	assert.Regexp(t, "^200 ", late.vote("44"))
+}
+
 func TestBackUndoesEveryStepOfALecture(t *testing.T) {
 	r := newRoom(t, "replicated-service").withoutEngine()
 	slides := r.walk()
 	assert.LessOrEqual(t, len(slides), 15, "two questions with their fixes")
 
 	aboveKeys := func(screen string) string { return screen[:strings.LastIndex(screen, "Enter")] }
-	for _, want := range slices.Backward(slides) {
+	var revisited []string
+	for len(r.history) > 0 {
 		r.keys(back)
-		assert.Equal(t, aboveKeys(want), aboveKeys(r.screen()))
+		assert.NotContains(t, r.screen(), "is open")
+		if !strings.Contains(r.screen(), "stays closed") {
+			revisited = append(revisited, aboveKeys(r.screen()))
+		}
 	}
 
-	r.keys(enter, enter, enter, enter)
+	var want []string
+	for _, s := range slices.Backward(slides) {
+		if !strings.Contains(s, "is open") && !strings.Contains(s, "Find a neighbour") {
+			want = append(want, aboveKeys(s))
+		}
+	}
+	assert.Equal(t, want, revisited)
+
+	r.keys(enter, enter)
 	assert.Equal(t, slides[4], r.screen(), "the result returns without another run")
 }
 
@@ -68,12 +99,15 @@ func TestCtrlCAsksAndPhonesLearnOfTheEnd(t *testing.T) {
 	assert.Contains(t, p.state(), `"over":true`)
 }
 
+func useTemporaryState(t *testing.T) {
+	t.Cleanup(xdg.Reload)
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	xdg.Reload()
+}
+
 // saveForTest saves the lecture in a temporary state folder.
 func (r *room) saveForTest() {
-	r.t.Cleanup(xdg.Reload)
-	r.t.Setenv("XDG_STATE_HOME", r.t.TempDir())
-	xdg.Reload()
-
+	useTemporaryState(r.t)
 	r.saver = newSaver(r.file())
 	r.save()
 	r.saver.close()
@@ -81,7 +115,7 @@ func (r *room) saveForTest() {
 
 // restart starts the lecture again, and answers its question. It also returns what was printed.
 func (r *room) restart(answer string) (*room, string) {
-	again := newRoom(r.t, r.lab.Slug).withoutEngine()
+	again := newRoom(r.t, r.arguments...).withoutEngine()
 
 	var printed strings.Builder
 	require.NoError(r.t, again.offerToResume(r.t.Context(), console.New(strings.NewReader(answer), &printed, &printed)))
@@ -101,6 +135,22 @@ func TestAResumedLectureHasAllItsSlides(t *testing.T) {
 		r.keys(back)
 		again.keys(back)
 	}
+}
+
+// That release took the last demonstration for a part of the last question, and accepted 42.
+func TestAReleasedLectureResumesWithItsVotesAndVerdicts(t *testing.T) {
+	useTemporaryState(t)
+	r := newRoom(t, "reduce-histogram")
+	text, err := os.ReadFile("testdata/released-6e3b8b8c.json")
+	require.NoError(t, err)
+	require.NoError(t, os.MkdirAll(filepath.Dir(r.file()), 0o700))
+	require.NoError(t, os.WriteFile(r.file(), text, 0o600))
+	r.clock = time.Date(2027, 1, 3, 14, 0, 0, 0, time.UTC)
+
+	require.NoError(t, r.offerToResume(t.Context(), console.New(strings.NewReader("\n"), io.Discard, io.Discard)))
+	r.shows("Can you merge percentiles", "first vote: 2 votes")
+	r.keys("q")
+	r.shows(`The middle or the tail\?: 2 of 3 right`, ": 3 of 3 right")
 }
 
 func TestVotesThatAreNotResumedAreKept(t *testing.T) {

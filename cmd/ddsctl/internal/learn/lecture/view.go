@@ -23,7 +23,7 @@ func (l *lecture) publish() {
 	it := l.item()
 	l.changes++
 	if l.ended {
-		l.hall.Show(hall.Topic{Title: l.lab.Title, Over: true})
+		l.hall.Show(hall.Topic{Title: it.lab.Title, Over: true})
 		return
 	}
 	l.hall.Show(hall.Topic{
@@ -33,7 +33,7 @@ func (l *lecture) publish() {
 
 // slide returns what the projector shows.
 func (l *lecture) slide(ctx context.Context) slide.Slide {
-	pages := l.pages()
+	it, pages := l.item(), l.pages()
 	s := slide.Slide{Corner: l.address, Body: pages[min(*l.page(), len(pages)-1)]}
 	switch l.cover {
 	case invitation:
@@ -43,10 +43,13 @@ func (l *lecture) slide(ctx context.Context) slide.Slide {
 		s.Title = l.title()
 		s.Status, s.Ink = l.status()
 	}
+	if l.watching() {
+		s.Caption = l.run.caption
+	}
 
-	s.Title = cmp.Or(s.Title, l.lab.Title, l.lab.Slug)
+	s.Title = cmp.Or(s.Title, it.lab.Title, it.lab.Slug)
 	s.Keys = l.keys(ctx)
-	s.Recorded = l.startError() != nil && l.recorded != nil && (l.run == nil || l.run.source == recorded)
+	s.Recorded = l.startError() != nil && it.recorded != nil && (l.run == nil || l.run.source == recorded)
 	if notice := cmp.Or(l.notice, l.saver.problem()); notice != "" {
 		s.Status = notice
 		s.Ink = cell.Warn
@@ -55,11 +58,12 @@ func (l *lecture) slide(ctx context.Context) slide.Slide {
 }
 
 func (l *lecture) title() string {
-	switch it, questions := l.item(), l.questions(); {
+	questions := slices.DeleteFunc(slices.Clone(l.agenda), func(it *item) bool { return !it.isQuestion() })
+	switch it := l.item(); {
 	case it.fixes != nil:
 		return "The fix: " + it.Title
-	case it.isQuestion() && l.only == nil:
-		return fmt.Sprintf("%d/%d  %s", slices.Index(questions, l.At)+1, len(questions), it.Title)
+	case len(questions) > 1 && slices.Contains(questions, it):
+		return fmt.Sprintf("%d/%d  %s", slices.Index(questions, it)+1, len(questions), it.Title)
 	default:
 		return it.Title
 	}
@@ -73,6 +77,8 @@ func (l *lecture) labStatus() (string, cell.Ink) {
 		return "No live lab: " + err.Error(), cell.Warn
 	case l.started.Load() == nil:
 		return "The lab is starting.  " + l.activity(), cell.Dim
+	case len(l.parts) > 1:
+		return "The labs run one at a time. Each starts when the lecture reaches it.", cell.Good
 	}
 	return "The lab is ready.", cell.Good
 }
@@ -93,12 +99,14 @@ func (l *lecture) status() (string, cell.Ink) {
 		return l.run.label + "  " + strings.Join(forTheRoom.FindAllString(l.activity(), -1), ", "), cell.Good
 	case l.run != nil:
 		return l.run.label, cell.Warn
-	case l.At == diagramItem:
+	case it.isDiagram():
 		return l.labStatus()
 	case l.isTyping():
 		return "Your prediction: " + l.typed + "_", cell.Accent
 	case it.isVoting():
 		return fmt.Sprintf("The %s is open: %s", poll.RoundNames[it.Round], console.Count(votes, "vote")), cell.Accent
+	case it.Phase == counted && !l.alone && it.isAnswered():
+		return "The vote stays closed, because the room knows the answer. v reopens it.", cell.Dim
 	case it.Phase == counted && !l.alone && votes == 0:
 		return "No votes have arrived. Let us have a show of hands.", cell.Accent
 	case it.Phase == counted && !l.alone && it.Round == 0:
@@ -120,8 +128,12 @@ func (l *lecture) pages() []slide.Block {
 	switch {
 	case l.cover != uncovered:
 		return l.coverBody().Pages()
-	case l.At == diagramItem:
-		return l.diagram.Pages()
+	case it.isDiagram() && it.reading != nil:
+		return append(it.reading.Pages(), it.diagram.Pages()...)
+	case it.isDiagram():
+		return it.diagram.Pages()
+	case it.reading != nil:
+		return it.reading.Pages()
 	case l.run != nil && l.run.body == nil:
 		return slide.Text("Preparing the lab.").Pages()
 	case l.run != nil:
@@ -142,20 +154,20 @@ func (l *lecture) pages() []slide.Block {
 
 // introduction shows what a solution or a demonstration is about to do. The text of a task is homework.
 func (it *item) introduction() slide.Block {
-	var problem slide.Block
+	var problem string
 	if it.fixes != nil {
 		text := it.fixes.Title
 		if m := it.fixes.scene.Moment; m != nil && it.fixes.Phase == resolved {
 			text = m.Text
 		}
-		problem = slide.Text("**The problem:** " + text + "\n\n**The change:**")
+		problem = "**The problem:** " + text + "\n\n**The change:** "
 	}
 
 	switch {
 	case it.Exercise != nil:
-		return slide.Stack(problem, it.change)
+		return slide.Stack(slide.Text(problem+it.idea), it.change)
 	case it.fixes != nil:
-		return slide.Stack(problem, slide.Text(cmp.Or(spoken.Idea(it.Text), it.Title)))
+		return slide.Text(problem + cmp.Or(spoken.Idea(it.Text), it.Title))
 	}
 	return slide.Stack(slide.Text(spoken.Text(it.Text)), slide.Commands(chore.Trim(it.Commands)))
 }
@@ -167,7 +179,11 @@ func (l *lecture) conclusion(it *item, votes poll.Rounds) []slide.Block {
 	if o.Card != nil {
 		shown = slide.Picture(l.withPrediction(o.Card, votes).Canvas(slide.Width, cardRows))
 	}
-	if o.Result != nil && (o.Card == nil || o.Result.Options != nil) {
+	switch {
+	case o.Result == nil, o.Card != nil && o.Result.Options == nil:
+	case o.Asks: // an answer above its question would be read as one to the title
+		shown = slide.Stack(shown, slide.Answer(o.Result))
+	default:
 		shown = slide.Stack(slide.Answer(o.Result), shown)
 	}
 
@@ -180,6 +196,9 @@ func (l *lecture) conclusion(it *item, votes poll.Rounds) []slide.Block {
 		after = slide.Result(o.Result, votes)
 	}
 
+	if it.isQuestion() && !o.Asks {
+		shown = shown.Below(it.question)
+	}
 	if len(after) == 0 {
 		return shown.Pages()
 	}

@@ -87,7 +87,8 @@ func (c *course) choose(ctx context.Context, advice string) (selection, error) {
 	if err != nil {
 		return selection{}, err
 	}
-	m.running = m.unfinishedAmong(c.ws.RunningIfKnown(ctx)) // a lesson reports an engine that does not answer
+	running, isKnown := c.ws.RunningIfKnown(ctx) // a lesson reports an engine that does not answer
+	m.running, m.noEngine = m.unfinishedAmong(running), !isKnown
 	var s selection
 	for s.lab == "" {
 		c.turn()

@@ -65,6 +65,7 @@ type courseMap struct {
 	briefs        []brief
 	showsBriefs   bool
 	running       string // the lab whose lesson is offered because it is running, if any
+	noEngine      bool   // only recordings can be watched
 }
 
 func loadMap(ctx context.Context, store progress.Store) (*courseMap, error) {
@@ -154,12 +155,17 @@ func (m *courseMap) shownLabs() []stop {
 }
 
 // nextLab returns the lab that Enter starts, or "" if there is none. A running lab comes first, unless the learner has
-// opened another chapter.
+// opened another chapter. Without an engine, a lab whose recording was watched is left out.
 func (m *courseMap) nextLab() string {
 	if m.running != "" && (m.opened == nil || m.shows(m.running)) {
 		return m.running
 	}
-	return path{route: m.route, all: m.shownLabs()}.next("")
+
+	open := m.shownLabs()
+	if m.noEngine {
+		open = slices.DeleteFunc(open, m.hasWatched)
+	}
+	return path{route: m.route, all: open}.next("")
 }
 
 func (m *courseMap) shows(slug string) bool {
@@ -231,9 +237,16 @@ func (m *courseMap) labTable() string {
 			name = "**next: " + name + "**"
 		}
 		text += tableRow(strconv.Itoa(i+1), name, m.chapterOf(s).topic,
-			cmp.Or(tally{s.done, s.steps}.String(), "new"), m.stages[s.Slug].String(), m.cases[s.Slug].String())
+			m.lessonState(s), m.stages[s.Slug].String(), m.cases[s.Slug].String())
 	}
 	return text
+}
+
+func (m *courseMap) lessonState(s stop) string {
+	if s.steps == 0 && m.hasWatched(s) {
+		return "watched"
+	}
+	return cmp.Or(tally{s.done, s.steps}.String(), "new")
 }
 
 // instructions explains how to choose, with examples that work on this screen.

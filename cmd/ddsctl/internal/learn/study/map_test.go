@@ -35,6 +35,16 @@ func TestTheMapShowsProgressByLabAndByChapter(t *testing.T) {
 	require.Contains(t, m.markdown(""), "| 3 | Sidecars |")
 }
 
+func TestWithoutAnEngineTheMapGoesOnAfterAWatchedRecording(t *testing.T) {
+	m := smallMap()
+	m.route, m.opened = wholeBook, &chapter{2, "Sidecars"}
+	m.watched = []string{"config"}
+	require.Contains(t, m.markdown(""), "| 2 | **next: config** | Sidecars | watched |")
+
+	m.opened, m.noEngine, m.watched = nil, true, []string{"config", "storm"}
+	require.Equal(t, "quiz", m.nextLab())
+}
+
 func TestEverythingOnTheMapCanBeChosen(t *testing.T) {
 	for _, c := range []struct {
 		lines  []string

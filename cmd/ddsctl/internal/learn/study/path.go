@@ -51,9 +51,10 @@ func (s stop) finished() bool { return s.steps > 0 && s.done == s.steps }
 
 // path is the learner's way through the catalogue.
 type path struct {
-	route  route
-	chosen bool // by the learner
-	all    []stop
+	route   route
+	chosen  bool // by the learner
+	all     []stop
+	watched []string // the labs whose recordings the learner has seen
 }
 
 func routeFile() string { return filepath.Join(xdg.StateHome, "ddsctl", "path") }
@@ -64,7 +65,7 @@ func loadPath(ctx context.Context, store progress.Store) (path, error) {
 	if err != nil {
 		return path{}, err
 	}
-	p := path{route: shortPath}
+	p := path{route: shortPath, watched: watchedRecordings()}
 	for _, e := range entries {
 		s := stop{Entry: e}
 		done, err := store.Load(e.Slug)

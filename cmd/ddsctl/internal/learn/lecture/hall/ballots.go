@@ -11,7 +11,7 @@ import (
 // Ballots are the votes of a hall, in a form that can be stored.
 type Ballots struct {
 	Hall string `json:"hall"`
-	// Votes has the votes of both rounds, by the voter's cookie and the question's ID.
+	// Votes has the votes of both rounds, by the voter's cookie and the question's name.
 	Votes map[string]map[string][2]string `json:"votes"`
 }
 
@@ -73,7 +73,7 @@ func (h *Hall) cast(v *voter, text string) error {
 
 	votes := v.on(q)
 	votes[h.topic.Round] = vote
-	v.votes[q.ID] = votes
+	v.votes[q.Name] = votes
 	h.received++
 	return nil
 }
@@ -83,5 +83,5 @@ func (v *voter) on(q *poll.Question) (votes [2]string) {
 	if q == nil {
 		return votes
 	}
-	return v.votes[q.ID]
+	return v.votes[q.Name]
 }

@@ -49,7 +49,7 @@ type Hall struct {
 type voter struct {
 	requests *rate.Limiter
 	seen     time.Time
-	votes    map[string][2]string // by the ID of the question
+	votes    map[string][2]string // by the name of the question
 }
 
 // New returns an empty hall.
@@ -70,7 +70,7 @@ func (h *Hall) Show(t Topic) {
 	if q == nil {
 		return
 	}
-	v.Poll, v.Round, v.Open = fmt.Sprint(h.id, "/", q.ID, "/", t.Round), poll.RoundNames[t.Round], t.Open
+	v.Poll, v.Round, v.Open = fmt.Sprint(h.id, "/", q.Name, "/", t.Round), poll.RoundNames[t.Round], t.Open
 	v.Text = markup(q.Text)
 	if q.Predict.Number != nil {
 		v.Form = exercise.Form(q.Exercise)

@@ -19,6 +19,8 @@ import (
 // Question is a question in its common form, which is the same for all students.
 type Question struct {
 	format.Exercise
+	// Name identifies it within the lecture. By default, it is the ID.
+	Name string
 	// Options are the choices in the order of the lesson. Their keys are the letters that the room sees.
 	Options []format.Choice
 	keys    map[string]string // the author's key for each letter
@@ -26,7 +28,7 @@ type Question struct {
 
 // New returns the question of an exercise that has one.
 func New(ex format.Exercise) *Question {
-	q := &Question{Exercise: ex, Options: answer.Shuffled(ex), keys: map[string]string{}}
+	q := &Question{Exercise: ex, Name: ex.ID, Options: answer.Shuffled(ex), keys: map[string]string{}}
 	q.Text = spoken.Text(ex.Text)
 
 	for i, c := range q.Options {

@@ -30,6 +30,7 @@ type Key struct{ Name, Does string }
 // Slide is one screen of a lecture.
 type Slide struct {
 	Title, Corner string
+	Caption       string // what is happening in the Body
 	Body          Block
 	Status        string
 	Ink           cell.Ink // of the Status
@@ -51,8 +52,14 @@ func (s Slide) Draw() *cell.Canvas {
 	if used+2+cell.Width(s.Corner) <= columns {
 		r.Right(Width-1, 0, s.Corner, cell.In(cell.Accent), columns)
 	}
+	caption := plainIn(s.Caption, bold(cell.Accent), columns)
+	caption = caption[:min(len(caption), 2)]
+	for y, line := range caption {
+		line.Draw(r, 1, 1+y)
+	}
+	top := max(2, 1+len(caption))
 	for y, line := range s.Body {
-		line.Draw(r.Sub(0, 2, Width, Rows), min(1, max(0, Width-line.Width())), y) // the lab has no margin
+		line.Draw(r.Sub(0, top, Width, 2+Rows-top), min(1, max(0, Width-line.Width())), y) // the lab has no margin
 	}
 	r.Text(1, Height-2, s.Status, bold(s.Ink), columns)
 	r.Fill(0, Height-1, Width, 1, cell.Banner)
@@ -70,13 +77,19 @@ func bold(ink cell.Ink) cell.Style { return cell.In(ink).With(cell.Bold) }
 
 func isBlank(l markdown.Line) bool { return l.Width() == 0 }
 
+// introduces reports whether a line belongs to what follows it: it is a heading, or ends with a colon.
+func introduces(l markdown.Line) bool {
+	isPlain := func(s markdown.Span) bool { return s.Style != s.Style.With(cell.Bold) }
+	return len(l) > 0 && (!slices.ContainsFunc(l, isPlain) || strings.HasSuffix(l[len(l)-1].Text, ":"))
+}
+
 // Pages divides a block into bodies, between paragraphs if it can. There is at least one.
 func (b Block) Pages() []Block {
 	if len(b) <= Rows {
 		return []Block{b}
 	}
 	for end := Rows; end > Rows/3; end-- {
-		if isBlank(b[end]) {
+		if isBlank(b[end]) && !introduces(b[end-1]) {
 			return append([]Block{b[:end]}, b[end+1:].Pages()...)
 		}
 	}

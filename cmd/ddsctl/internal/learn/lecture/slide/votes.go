@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/poll"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/spoken"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -59,22 +61,52 @@ func (b Block) WithCount(votes, round int) Block {
 	return slices.Concat(b, make(Block, (free+1)/2), beside(nil, (columns-count[1].Width())/2, count))
 }
 
-// Answers shows how the room has voted so far, below the question if there is room. No round is empty.
+// Answers shows how the room has voted so far, below the question. No round is empty.
 func Answers(q *poll.Question, rounds []poll.Votes) Block {
-	chart := func(rows int) Block {
-		if q.Predict.Number == nil {
-			return choices(q, rounds, nil, rows)
-		}
-		last := len(rounds) - 1
-		bars := histogram(*q.Predict.Number, rounds[last], roundInks[last], rows-1)
-		return append(bars, beside(nil, indent, roundName(last, rounds[last], nil))...)
-	}
-
 	text := Text(q.Text)
-	if all := Stack(text, chart(Rows-len(text)-2)); len(all) <= Rows {
+	if all := Stack(text, chart(q, rounds, nil, Rows-len(text)-1)); len(all) <= Rows {
 		return all
 	}
-	return chart(Rows - 1)
+	return chart(q, rounds, nil, Rows-len(asked(q))-1).Below(q)
+}
+
+// chart draws the votes, in no more than some rows if it can. r is nil until the result.
+func chart(q *poll.Question, rounds []poll.Votes, r *poll.Result, rows int) Block {
+	if n := q.Predict.Number; n != nil {
+		return numbers(*n, rounds, r, rows)
+	}
+	return choices(q, rounds, r, rows)
+}
+
+// asked returns a question without the facts that lead up to it.
+func asked(q *poll.Question) Block { return Text(spoken.Asked(q.Text)) }
+
+// Below puts as much of a question above a block as there is room for, unless the block already asks it.
+func (b Block) Below(q *poll.Question) Block {
+	short := asked(q)
+	if strings.Contains(b.letters(), short.letters()) {
+		return b
+	}
+
+	for _, text := range []Block{Text(q.Text), short} {
+		if all := Stack(text, b); len(all) <= Rows {
+			return all
+		}
+	}
+	return append(short, b...)
+}
+
+// letters returns the text of a block without its spaces, lines and punctuation.
+func (b Block) letters() string {
+	var text strings.Builder
+	for _, span := range slices.Concat(b...) {
+		for _, c := range span.Text {
+			if unicode.IsLetter(c) {
+				text.WriteRune(c)
+			}
+		}
+	}
+	return text.String()
 }
 
 // Answer shows the right choice, or the number with its source.
@@ -95,10 +127,11 @@ func Result(r *poll.Result, both poll.Rounds) Block {
 	}
 
 	rounds := slices.DeleteFunc(both[:], func(v poll.Votes) bool { return v.Total() == 0 })
+	above := asked(r.Question)
 	if r.Predict.Number != nil {
-		return Stack(Answer(r), verdicts(r, rounds), below)
+		above = append(above, Answer(r)...)
 	}
-	return Stack(choices(r.Question, rounds, r, Rows-len(below)-2), below)
+	return Stack(above, chart(r.Question, rounds, r, Rows-len(above)-len(below)-2), below)
 }
 
 const legendWidth = len("second vote: 100 of 200 right ")

@@ -2,6 +2,7 @@
 package spoken
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,6 +30,9 @@ func Text(markdown string) string {
 func Reply(markdown string) string {
 	return keep(Text(markdown), func(s string) bool { return !asks(s) && !secondTry.MatchString(s) })
 }
+
+// Asked returns only the sentences of a text that are questions, or the whole text if it has none.
+func Asked(markdown string) string { return cmp.Or(keep(markdown, asks), markdown) }
 
 func asks(sentence string) bool { return strings.HasSuffix(sentence, "?") }
 
