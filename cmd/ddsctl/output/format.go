@@ -8,6 +8,8 @@ import (
 	"io"
 
 	"github.com/goccy/go-yaml"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/emptylist"
 )
 
 // Format is the output format of a command.
@@ -39,17 +41,17 @@ func (f *Format) Set(s string) error {
 	return fmt.Errorf("unknown format %q: use table, json or yaml", s)
 }
 
-// Print writes data to w as JSON or YAML, or rows as a table.
+// Print writes data to w as JSON or YAML, or rows as a table. An empty list is [], never null.
 func Print(w io.Writer, f Format, data any, table Rows) error {
 	switch f {
 	case JSON:
 		enc := json.NewEncoder(w)
 		enc.SetEscapeHTML(false)
 		enc.SetIndent("", "  ")
-		return enc.Encode(data)
+		return enc.Encode(emptylist.Fill(data))
 	case YAML:
 		// Convert via JSON, so that both formats have the same keys.
-		raw, err := json.Marshal(data)
+		raw, err := json.Marshal(emptylist.Fill(data))
 		if err != nil {
 			return err
 		}

@@ -70,7 +70,8 @@ func New(_ context.Context, opts Options) (*Client, error) {
 	if len(file.HTTPHeaders) > 0 {
 		clientOpts = append(clientOpts, client.WithHTTPHeaders(file.HTTPHeaders))
 	}
-	api, err := client.New(append(clientOpts, client.WithUserAgent("ddsctl"))...)
+	calls := client.WithTraceProvider(callReporter{peer: "the container engine at " + where.Host})
+	api, err := client.New(append(clientOpts, client.WithUserAgent("ddsctl"), calls)...)
 	if err != nil {
 		return nil, fmt.Errorf("engine address %s (%s): %w", where.Host, where.source, err)
 	}
@@ -85,14 +86,28 @@ func (c *Client) Address() string { return c.endpoint.Host }
 
 // Ping checks that the engine answers. If it does not, the error is engine.ErrUnreachable or engine.ErrPermission.
 func (c *Client) Ping(ctx context.Context) (err error) {
-	ctx, answered := c.withTimeout(ctx, 0)
+	limit := min(c.timeout, pingTimeout)
+	if sshLogin(c.endpoint.Host) != "" { // ssh may be asking for a passphrase
+		limit = c.timeout
+	}
+	ctx, answered := c.within(ctx, limit)
 	defer answered(&err)
-	_, err = c.api.Ping(ctx, client.PingOptions{NegotiateAPIVersion: true})
-	return c.wrap(err, "reach the engine")
+
+	result, err := c.api.Ping(ctx, client.PingOptions{NegotiateAPIVersion: true})
+	tooOld := result.APIVersion != "" && errdefs.IsInvalidArgument(err)
+	switch {
+	case err == nil, ctx.Err() != nil, unreachable(err), tooOld:
+		return c.wrap(err, "reach the engine")
+	case errdefs.IsUnauthorized(err), errdefs.IsPermissionDenied(err):
+		return c.wrap(os.ErrPermission, "reach the engine")
+	}
+	return c.noEngineBehind(err)
 }
 
 // Info returns the engine's kind, version and capabilities.
-func (c *Client) Info(ctx context.Context) (engine.Info, error) {
+func (c *Client) Info(ctx context.Context) (_ engine.Info, err error) {
+	ctx, answered := c.withTimeout(ctx, 0)
+	defer answered(&err)
 	result, err := c.api.Info(ctx, client.InfoOptions{})
 	if err != nil {
 		return engine.Info{}, c.wrap(err, "ask the engine what it is")
@@ -138,6 +153,8 @@ func (c *Client) wrap(err error, format string, args ...any) error {
 		}
 		return hint.Wrap(err, "%s, or name the engine with DOCKER_HOST or --host; `ddsctl doctor` checks more",
 			adviceFor(runtime.GOOS).start)
+	case notFromAnEngine(err):
+		return c.noEngineBehind(err)
 	case diagnosis.LacksSpace(err):
 		return diagnosis.FullDisk.Explain(fmt.Errorf("%s: %w", tried, err))
 	case lostTask.MatchString(err.Error()):

@@ -19,7 +19,9 @@ import (
 )
 
 // Image returns one image, or engine.ErrNotFound if the engine does not have it.
-func (c *Client) Image(ctx context.Context, ref string) (engine.Image, error) {
+func (c *Client) Image(ctx context.Context, ref string) (_ engine.Image, err error) {
+	ctx, answered := c.withTimeout(ctx, 0)
+	defer answered(&err)
 	result, err := c.api.ImageInspect(ctx, ref)
 	if err != nil {
 		return engine.Image{}, c.wrap(err, "find image %s", ref)
@@ -36,7 +38,9 @@ func (c *Client) Image(ctx context.Context, ref string) (engine.Image, error) {
 }
 
 // Images lists the images that carry a label, given as NAME or NAME=VALUE.
-func (c *Client) Images(ctx context.Context, label string) ([]engine.Image, error) {
+func (c *Client) Images(ctx context.Context, label string) (_ []engine.Image, err error) {
+	ctx, answered := c.withTimeout(ctx, 0)
+	defer answered(&err)
 	list, err := c.api.ImageList(ctx, client.ImageListOptions{Filters: client.Filters{}.Add("label", label)})
 	if err != nil {
 		return nil, c.wrap(err, "list images")

@@ -10,11 +10,13 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"strconv"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/remote"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -59,7 +61,9 @@ func (c *Client) send(ctx context.Context, method, path string, query url.Values
 		}
 		request.SetHeader("Content-Type", kind).Body(text)
 	}
+	done := c.begin(ctx, method, path)
 	result := request.Do(ctx)
+	done(result.Error())
 	if err := result.Error(); err != nil {
 		return c.failure(ctx, method, path, err)
 	}
@@ -73,11 +77,29 @@ func (c *Client) send(ctx context.Context, method, path string, query url.Values
 
 // open sends a GET request whose response is read by the caller.
 func (c *Client) open(ctx context.Context, path string, query url.Values) (io.ReadCloser, error) {
+	done := c.begin(ctx, http.MethodGet, path)
 	body, err := c.request(http.MethodGet, path, query).Stream(ctx)
+	done(err)
 	if err != nil {
 		return nil, c.failure(ctx, http.MethodGet, path, err)
 	}
 	return body, nil
+}
+
+// begin reports a call to package remote. It leaves out the cluster's messages, because they can quote an object.
+func (c *Client) begin(ctx context.Context, method, path string) (done func(error)) {
+	report := remote.Begin(ctx, "the cluster at "+c.base.Host, method+" "+path)
+	return func(err error) {
+		refused, responded := errors.AsType[*apierrors.StatusError](err)
+		switch {
+		case err == nil:
+			report("ok")
+		case responded:
+			report(strconv.Itoa(int(refused.ErrStatus.Code)))
+		default:
+			report("no response")
+		}
+	}
 }
 
 // request returns a request that is retried if the server responds with Retry-After, up to 10 times. Requests that

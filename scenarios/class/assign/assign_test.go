@@ -18,6 +18,8 @@ func berlin(t *testing.T) *time.Location {
 func TestTimesAreReadInTheirZone(t *testing.T) {
 	for text, want := range map[string]string{
 		"2027-01-15 18:00":          "2027-01-15T17:00:00Z",
+		"2027-01-15 9:00":           "2027-01-15T08:00:00Z",
+		"2027-10-31 2:30":           "2027-10-31T01:30:00Z",
 		"2027-07-15T18:00":          "2027-07-15T16:00:00Z",
 		"2027-01-15":                "2027-01-15T22:59:59Z",
 		"2027-01-15 18:00 -05:00":   "2027-01-15T23:00:00Z",
@@ -32,6 +34,7 @@ func TestTimesAreReadInTheirZone(t *testing.T) {
 		require.Equal(t, want, got.UTC().Format(time.RFC3339), text)
 	}
 	for text, why := range map[string]string{
+		"2027-03-28 2:30":  "does not exist in Europe/Berlin",
 		"2027-03-28 02:30": "does not exist in Europe/Berlin", "15.1.2027": "is not a time", "": "is not a time", "2027-02-30 10:00": "is not a time", "tomorrow": "is not a time",
 	} {
 		_, err := Time(text, berlin(t))

@@ -44,10 +44,12 @@ func Time(text string, zone *time.Location) (time.Time, error) {
 		if err != nil {
 			continue
 		}
-		if t.Format(form) != text {
+		typed, _ := time.Parse(form, text) // UTC has every time of the clock
+		clock := typed.Format(form)
+		if t.Format(form) != clock {
 			return t, fmt.Errorf("%s does not exist in %s, because the clocks go forward then", text, zone)
 		}
-		if later := t.Add(time.Hour); later.Format(form) == text {
+		if later := t.Add(time.Hour); later.Format(form) == clock {
 			t = later // the clocks go back, and this time comes twice
 		}
 		return t, nil

@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/system/remote"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/certificate"
@@ -105,10 +106,13 @@ func (c *Client) do(ctx context.Context, method, path string, body any) (*http.R
 	if body != nil {
 		request.Header.Set("Content-Type", "application/json")
 	}
+	done := remote.Begin(ctx, "the class at "+request.URL.Host, method) // a path can name a student
 	answer, err := c.http.Do(request)
 	if err != nil {
+		done("no response")
 		return nil, fmt.Errorf("reach the class at %s: %w", c.server, errors.Unwrap(err)) // without the method and path that url.Error repeats
 	}
+	done(answer.Status)
 	if answer.StatusCode/100 == 2 {
 		return answer, nil
 	}

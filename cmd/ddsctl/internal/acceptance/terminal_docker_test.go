@@ -20,8 +20,6 @@ import (
 	"github.com/creack/pty"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/term"
-
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 )
 
 // screen is a command, usually ddsctl, on its own terminal. It records the output and can send keys.
@@ -165,10 +163,12 @@ services:
 `), 0o600))
 
 	t.Run("Ctrl-C while it comes up ends it in good order, and says so", func(t *testing.T) {
+		restoreCtrlC()
 		s := u.on(t).screen(24, 80, nil, "lab", "up", folder, "--name", u.name)
 		s.waitFor(`slow.*waiting for`)
 		s.press(ctrlC)
-		require.Equal(t, exit.Failed, s.end())
+		s.end()
+		require.Equal(t, syscall.SIGINT, s.cmd.ProcessState.Sys().(syscall.WaitStatus).Signal())
 		s.waitFor(`error: interrupted`)
 	})
 

@@ -134,6 +134,16 @@ func TestCtrlCEndsACommandThatWaitsForStandardInput(t *testing.T) {
 	}
 }
 
+func TestOpenEndedCommandsExistWithTheirFlags(t *testing.T) {
+	root := Root(workspace.New(workspace.Config{}, console.New(nil, io.Discard, io.Discard)))
+	for path, applies := range openEnded {
+		cmd, _, err := root.Find(strings.Fields(path)[1:])
+		require.NoError(t, err)
+		require.Equal(t, path, cmd.CommandPath())
+		require.NotPanics(t, func() { applies(cmd) }, path)
+	}
+}
+
 func TestAbandonableCommandsExist(t *testing.T) {
 	root := Root(workspace.New(workspace.Config{}, console.New(nil, io.Discard, io.Discard)))
 	for _, path := range abandonable {

@@ -14,26 +14,33 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/base/system/remote"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 )
 
-// Main runs ddsctl with the arguments and the streams of this process, and returns its exit code.
+// Main runs ddsctl with the arguments and the streams of this process, and returns its exit code. If a signal has
+// interrupted the command before its planned end, that signal ends the process.
 func Main() int {
-	ctx := untilInterrupted()
+	ctx, received := untilInterrupted()
 	con := console.New(os.Stdin, os.Stdout, os.Stderr)
-	name, run := prepare(workspace.ConfigFromEnv(), con, os.Args[1:])
-	if !isRole(name) { // they have no terminal, and SIGHUP makes some of them reload
+	cmd, run := prepare(workspace.ConfigFromEnv(), con, os.Args[1:])
+	if !isRole(cmd.CommandPath()) { // they have no terminal, and SIGHUP makes some of them reload
 		ctx = untilHangup(ctx)
 	}
-	return runAndReport(ctx, con, name, run)
+
+	code := runAndReport(ctx, con, cmd.CommandPath(), run)
+	if ctx.Err() == nil || isOpenEnded(cmd) || con.OpenEnded.Load() {
+		return code
+	}
+	return endWithSignal(received)
 }
 
 // Run executes ddsctl once and returns its exit code. If ctx ends, a command that has nothing to clean up may still be
 // running afterwards, so the streams must be safe for concurrent use, as files are.
 func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	con := console.New(stdin, stdout, stderr)
-	name, run := prepare(workspace.ConfigFromEnv(), con, args)
-	return runAndReport(ctx, con, name, run)
+	cmd, run := prepare(workspace.ConfigFromEnv(), con, args)
+	return runAndReport(ctx, con, cmd.CommandPath(), run)
 }
 
 // runAndReport runs a prepared command, prints its error, and returns its exit code.
@@ -52,16 +59,23 @@ func execute(ctx context.Context, config workspace.Config, con *console.Console,
 	defer ws.Close()
 	root := Root(ws)
 	root.SetArgs(args)
-	return withSuggestions(root.ExecuteContext(ctx), args)
+	cmd, _, _ := root.Find(args) // the root itself if there is no such command
+	addDebugLog(cmd, con)
+	return executeLine(ctx, root, args)
 }
 
-// prepare returns the name of the command that a command line calls, and a function that runs it.
-func prepare(config workspace.Config, con *console.Console, args []string) (string, func(context.Context) error) {
+// prepare returns the command that a command line calls, and a function that runs it.
+func prepare(
+	config workspace.Config, con *console.Console, args []string,
+) (*cobra.Command, func(context.Context) error) {
 	ws := workspace.New(config, con)
 	root := Root(ws)
-	return setCommandLine(root, args).CommandPath(), func(ctx context.Context) error {
+	cmd := setCommandLine(root, args)
+	addDebugLog(cmd, con)
+
+	return cmd, func(ctx context.Context) error {
 		defer ws.Close()
-		return withSuggestions(root.ExecuteContext(ctx), args)
+		return executeLine(remote.Observe(ctx, con.ObserveCall), root, args)
 	}
 }
 

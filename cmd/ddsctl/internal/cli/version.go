@@ -25,7 +25,7 @@ func newVersionCommand(con *console.Console) *cobra.Command {
 func addVersionFlag(root *cobra.Command, con *console.Console) {
 	asked, run := root.Flags().BoolP("version", "v", false, "show the version of ddsctl"), root.RunE
 	root.RunE = func(cmd *cobra.Command, args []string) error {
-		if *asked {
+		if *asked && len(args) == 0 {
 			return printVersion(con)
 		}
 		return run(cmd, args)

@@ -4,6 +4,7 @@ package console
 import (
 	"bufio"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +12,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"charm.land/lipgloss/v2"
 	"golang.org/x/term"
@@ -18,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/internal/base/text/emptylist"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
@@ -38,6 +41,10 @@ type Console struct {
 	Format  output.Format
 	NoColor bool
 
+	// OpenEnded is set by a command that finds that it has no planned end, so that Ctrl-C is its normal one.
+	OpenEnded atomic.Bool
+
+	waits    waits
 	asked    sync.Once // for the background
 	dark     bool
 	lines    *bufio.Reader          // of Stdin; nil until a line is read
@@ -60,7 +67,9 @@ type Page interface {
 
 // New returns a console that prints tables.
 func New(stdin io.Reader, stdout, stderr io.Writer) *Console {
-	return &Console{Stdin: stdin, Stdout: stdout, Stderr: stderr, Format: output.Table}
+	c := &Console{Stdin: stdin, Stdout: stdout, Stderr: stderr, Format: output.Table}
+	c.waits.modes = c.terminalModes()
+	return c
 }
 
 // Muted returns a console that prints results, but no messages and no progress.
@@ -131,6 +140,9 @@ func (c *Console) Progress() *output.Progress {
 		w = c.Page.Progress()
 	}
 	_, live := Terminal(w)
+	if live {
+		w = liveDisplay{w, &c.waits}
+	}
 	return output.NewProgress(w, output.Terminal{
 		Live: live && os.Getenv("TERM") != "dumb", Color: c.Color(c.Stderr), ASCII: c.ASCII(),
 		Width: func() int { return c.Width(c.Stderr) },
@@ -147,13 +159,9 @@ func (c *Console) Tell(format string, args ...any) {
 	_, _ = io.WriteString(c.Stdout, output.Tame(fmt.Sprintf(format+"\n", args...)))
 }
 
-// Print prints data to stdout in the chosen format.
-func (c *Console) Print(data any, header []string, cells [][]string) error {
-	rows := output.Rows{Header: header, Cells: cells, Color: c.Color(c.Stdout), ASCII: c.ASCII()}
-	if _, ok := Terminal(c.Stdout); ok {
-		rows.Width = c.Width(c.Stdout)
-	}
-	return output.Print(c.Stdout, c.Format, data, rows)
+// PrintJSONLine prints an item of a stream as one line of JSON.
+func PrintJSONLine(w io.Writer, item any) error {
+	return json.NewEncoder(w).Encode(emptylist.Fill(item))
 }
 
 // Height returns the number of rows of w, or 24 if it is not a terminal.
@@ -179,6 +187,9 @@ func (c *Console) Ask(ctx context.Context, prompt string) (string, error) {
 
 // ReadLine reads a line from Stdin. If ctx ends a call, the next call gets its line.
 func (c *Console) ReadLine(ctx context.Context) (string, error) {
+	c.waits.reading.Add(1)
+	defer c.waits.reading.Add(-1)
+
 	if c.lines == nil {
 		c.lines = bufio.NewReader(c.Stdin)
 	}

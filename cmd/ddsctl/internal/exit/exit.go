@@ -17,6 +17,9 @@ const (
 	Unmet       = 4 // an expectation or a check failed
 )
 
+// Signalled plus a signal's number is the code that a shell reports for an interrupted command.
+const Signalled = 128
+
 // usageError marks an error in how ddsctl was called.
 type usageError struct{ error }
 

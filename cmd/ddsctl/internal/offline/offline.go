@@ -55,14 +55,11 @@ func connect(ctx context.Context, ws *workspace.Workspace) (m machine, err error
 	if m.supply, err = ws.Supply(ctx); err != nil {
 		return m, err
 	}
-	client, err := ws.Engine(ctx)
+	client, err := ws.Reach(ctx)
 	if err != nil {
 		return m, err
 	}
 	m.store = client.(store) // Supply has refused a cluster
-	if err := client.Ping(ctx); err != nil {
-		return m, err
-	}
 	if m.arch, err = m.supply.Arch(ctx); err != nil {
 		return m, err
 	}

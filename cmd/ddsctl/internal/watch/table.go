@@ -35,12 +35,11 @@ func (t *table) draw(s telemetry.Snapshot) string {
 	t.events = slices.Clone(t.events[max(0, len(t.events)-lastEvents):])
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s   %s   rates over %v\n", t.paint(s.Project, lipgloss.NewStyle().Bold(true)), t.clock(s.Time), s.Window)
-	header, nodes := t.fitted([]string{"NODE", "KIND", "ROLE", "HEALTH", "CPU", "MEMORY", "IN", "OUT", "STATISTICS"}, t.nodes(s),
-		"OUT", "IN", "KIND", "MEMORY", "ROLE")
-	t.section(&b, header, nodes)
+	nodeHead := []string{"NODE", "KIND", "ROLE", "HEALTH", "CPU", "MEMORY", "IN", "OUT", "STATISTICS"}
+	t.section(&b, nodeHead, t.nodes(s), "OUT", "IN", "KIND", "MEMORY", "ROLE")
 	t.section(&b, []string{"LINK", "FORWARD", "BACK", "PACKETS", "DROPPED", "FAULTS"}, t.links(s))
 	trafficHead := []string{"TRAFFIC", "ASKED", "ACHIEVED", "ERRORS", "P50", "P99", "MAX", "TARGET", "OVER"}
-	t.section(&b, trafficHead, t.traffic(s))
+	t.section(&b, trafficHead, t.traffic(s), "TARGET", "MAX")
 	t.section(&b, []string{"FAULT", "KIND", "TARGET", "STRENGTH", "ENDS", "VERIFIED"}, t.faults(s))
 	t.section(&b, []string{"REQUESTS", "RATE", "ERRORS", "P99", "OVER", "MOSTLY"}, t.requests(s))
 	t.section(&b, []string{"EVENT", ""}, t.past())
@@ -48,29 +47,14 @@ func (t *table) draw(s telemetry.Snapshot) string {
 	return b.String()
 }
 
-// fitted leaves out optional columns, in the given order, until a table fits. Otherwise the statistics would be cut off.
-func (t *table) fitted(header []string, cells [][]string, optional ...string) ([]string, [][]string) {
-	for _, name := range optional {
-		var b strings.Builder
-		_ = output.Print(&b, output.Table, nil, output.Rows{Header: header, Cells: cells})
-		if t.width <= 0 || lipgloss.Width(b.String()) <= t.width {
-			break
-		}
-		at := slices.Index(header, name)
-		header = slices.Delete(header, at, at+1)
-		for i := range cells {
-			cells[i] = slices.Delete(cells[i], at, at+1)
-		}
-	}
-	return header, cells
-}
-
-func (t *table) section(b *strings.Builder, header []string, cells [][]string) {
+// section prints a table, without its minor columns if it would not fit.
+func (t *table) section(b *strings.Builder, header []string, cells [][]string, minor ...string) {
 	if len(cells) == 0 {
 		return
 	}
 	b.WriteString("\n")
-	_ = output.Print(b, output.Table, nil, output.Rows{Header: header, Cells: cells, Width: t.width, Color: t.color, ASCII: t.ascii})
+	rows := output.Rows{Header: header, Cells: cells, Width: t.width, Color: t.color, ASCII: t.ascii}
+	_ = output.Print(b, output.Table, nil, console.DropMinor(rows, minor...))
 }
 
 func (t *table) clock(at time.Time) string {

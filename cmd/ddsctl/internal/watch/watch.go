@@ -46,6 +46,8 @@ func responded(s telemetry.Snapshot) bool {
 func Follow(ctx context.Context, con *console.Console, lab *live.Lab, once bool, show func(telemetry.Snapshot) error) error {
 	begin, seen := time.Now(), false
 	var since time.Time // when all sources were connected
+	measured := con.Waiting("the first measurements of " + lab.Project)
+	defer measured()
 	for s, err := range lab.Snapshots(ctx) {
 		if err != nil {
 			return err
@@ -57,6 +59,7 @@ func Follow(ctx context.Context, con *console.Console, lab *live.Lab, once bool,
 		if passed := time.Since(begin); once && (passed < onceAfter || passed < onceAtMost && !complete) {
 			continue
 		}
+		measured()
 		if err := show(s); err != nil {
 			return err
 		}

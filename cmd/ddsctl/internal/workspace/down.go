@@ -161,7 +161,7 @@ func (ws *Workspace) DownOrDetach(ctx context.Context, running []Lab, name strin
 
 // Down removes everything that ddsctl created for a project.
 func (ws *Workspace) Down(ctx context.Context, name string, options lifecycle.DownOptions) (DownResult, error) {
-	if _, err := ws.Engine(ctx); err != nil {
+	if _, err := ws.Reach(ctx); err != nil {
 		return DownResult{}, err
 	}
 	progress := ws.Progress()

@@ -109,11 +109,8 @@ func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 	if r.Adjust != nil {
 		r.Adjust(e.Files)
 	}
-	client, err := ws.Engine(ctx)
+	client, err := ws.Reach(ctx)
 	if err != nil {
-		return e, err
-	}
-	if err := client.Ping(ctx); err != nil {
 		return e, err // before the progress display starts
 	}
 	before, err := client.State(ctx, e.Files.Project.Name)

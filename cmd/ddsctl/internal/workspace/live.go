@@ -18,6 +18,7 @@ func (ws *Workspace) OpenLive(ctx context.Context, lab Lab) (*live.Lab, error) {
 	if err != nil {
 		return nil, err
 	}
+	defer ws.Waiting("the helper containers of " + lab.Name)()
 	return live.Open(ctx, client, lab.Name, live.Options{
 		Address: client.Address(),
 		Keep:    func(_ context.Context, project string, _ time.Time) error { return ws.leaveKeeper(project) },

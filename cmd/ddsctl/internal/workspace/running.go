@@ -48,11 +48,13 @@ func (ws *Workspace) RunningIfKnown(ctx context.Context) (running []Lab, isKnown
 
 // Labs returns the labs in every condition, sorted by name.
 func (ws *Workspace) Labs(ctx context.Context) ([]Lab, error) {
-	client, err := ws.Engine(ctx)
+	client, err := ws.Reach(ctx)
 	if err != nil {
 		return nil, err
 	}
+	began := time.Now()
 	projects, err := client.Projects(ctx)
+	ws.contact.note(began, err)
 	if err != nil {
 		return nil, err
 	}

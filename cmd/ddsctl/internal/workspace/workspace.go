@@ -32,7 +32,8 @@ type Workspace struct {
 	// Adjusted is shared by the workspaces of a screen.
 	Adjusted *Adjusted
 
-	client Engine
+	client  Engine
+	contact *contact // with client
 }
 
 // Engine runs labs: a container engine or a Kubernetes cluster.
@@ -69,7 +70,7 @@ func (ws *Workspace) Close() {
 	}
 }
 
-// Engine connects to the container engine or the cluster on first use.
+// Engine returns the client of the container engine or the cluster. It sends no request: Reach does.
 func (ws *Workspace) Engine(ctx context.Context) (Engine, error) {
 	if ws.client != nil {
 		return ws.client, nil
@@ -90,6 +91,7 @@ func (ws *Workspace) Engine(ctx context.Context) (Engine, error) {
 	default:
 		return nil, exit.Usagef("unknown runtime: labs run on %s or %s, not on %q (set by --runtime or %s)", RuntimeDocker, RuntimeKubernetes, ws.Runtime, RuntimeVariable)
 	}
+	ws.contact = &contact{}
 	return ws.client, nil
 }
 

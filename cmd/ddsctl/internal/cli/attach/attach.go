@@ -105,7 +105,7 @@ func attach(ctx context.Context, ws *workspace.Workspace, o attachOptions, args 
 	if err := ws.RequireContainerEngine("attach", "attach works with Compose projects on a container engine; `ddsctl lab up DIR` starts the project's files in the cluster"); err != nil {
 		return err
 	}
-	client, err := ws.Engine(ctx)
+	client, err := ws.Reach(ctx)
 	if err != nil {
 		return err
 	}

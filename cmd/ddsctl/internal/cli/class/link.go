@@ -155,7 +155,8 @@ func personalLinks(ctx context.Context, con *console.Console, o classLinkOptions
 	for _, s := range links.Students {
 		rows = append(rows, []string{s.Name, identifiers(s.Number, s.Accounts), s.Email, yesNo(s.Joined), s.Link})
 	}
-	return con.Print(links.Students, []string{"STUDENT", "NUMBER", "E-MAIL", "JOINED", "LINK"}, rows)
+	header := []string{"STUDENT", "NUMBER", "E-MAIL", "JOINED", "LINK"}
+	return con.Print(links.Students, header, rows, "NUMBER", "E-MAIL")
 }
 
 func yesNo(yes bool) string {

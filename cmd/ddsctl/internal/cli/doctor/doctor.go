@@ -75,10 +75,7 @@ anything that ddsctl did not create.`,
 func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 	var refused error
 	reach := func(ctx context.Context) (workspace.Engine, error) {
-		client, err := ws.Engine(ctx)
-		if err == nil {
-			err = client.Ping(ctx)
-		}
+		client, err := ws.Reach(ctx)
 		refused = err
 		return client, err
 	}

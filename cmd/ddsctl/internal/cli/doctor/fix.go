@@ -28,11 +28,8 @@ type fixResult struct {
 }
 
 func doctorFix(ctx context.Context, ws *workspace.Workspace, o fixOptions) error {
-	client, err := ws.Engine(ctx)
+	client, err := ws.Reach(ctx)
 	if err != nil {
-		return err
-	}
-	if err := client.Ping(ctx); err != nil {
 		return err
 	}
 	place := leftover.Place{Engine: client, Life: lifecycle.New(client, lifecycle.Options{Address: client.Address()}), LockDir: lock.Dir(), Labs: o.labs,

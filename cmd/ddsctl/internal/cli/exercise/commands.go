@@ -33,7 +33,7 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 				entries = append(entries, entry)
 				rows = append(rows, []string{entry.ID, entry.Kind, entry.State, fmt.Sprintf("%s of %d", console.Points(entry.Points), entry.Worth), entry.Title})
 			}
-			return ws.Print(entries, []string{"EXERCISE", "KIND", "STATE", "POINTS", "WHAT"}, rows)
+			return ws.Print(entries, []string{"EXERCISE", "KIND", "STATE", "POINTS", "WHAT"}, rows, "KIND")
 		},
 	}
 	command.FormatFlag(cmd, ws.Console)

@@ -85,7 +85,8 @@ func exerciseGrade(ctx context.Context, con *console.Console, files []string, na
 		}
 		rows = append(rows, []string{file, g.Lab, g.Exercise, string(g.Verdict), fmt.Sprintf("%s of %d", console.Points(g.Points), g.Worth), why})
 	}
-	if err := con.Print(gradings, []string{"FILE", "LAB", "EXERCISE", "VERDICT", "POINTS", "WHY"}, rows); err != nil {
+	header := []string{"FILE", "LAB", "EXERCISE", "VERDICT", "POINTS", "WHY"}
+	if err := con.Print(gradings, header, rows, "LAB"); err != nil {
 		return err
 	}
 	return exit.UnmetUnless(passed)

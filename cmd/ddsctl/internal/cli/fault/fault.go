@@ -93,15 +93,17 @@ func printFaults(con *console.Console, faults []telemetry.Fault) error {
 		since := console.ClockTime(f.Start)
 		rows = append(rows, []string{f.ID, f.Kind, f.Target, f.Detail, since, ends, console.Effect(f)})
 	}
-	return con.Print(faults, []string{"ID", "KIND", "TARGET", "STRENGTH", "SINCE", "ENDS", "VERIFIED"}, rows)
+	header := []string{"ID", "KIND", "TARGET", "STRENGTH", "SINCE", "ENDS", "VERIFIED"}
+	return con.Print(faults, header, rows, "SINCE", "KIND")
 }
 
 func newHealCommand(ws *workspace.Workspace) *cobra.Command {
 	var all bool
 	cmd := &cobra.Command{
-		Use:   "heal [LAB] ID...|--all",
+		Use:   "heal [LAB] ID|NODE...|--all",
 		Short: "Heal faults: restore nodes and links to how they were",
 		Example: `  ddsctl fault heal delay-1
+  ddsctl fault heal redis-2        the faults on this node and on its links
   ddsctl fault heal --all
   ddsctl fault heal sharded-redis --all`,
 		SuggestFor:        []string{"undo", "rm", "remove", "delete", "clear"},
@@ -133,10 +135,17 @@ func faultHeal(ctx context.Context, ws *workspace.Workspace, args []string, all 
 		return exit.Usagef("which fault? `ddsctl fault list` shows the IDs, --all heals all of them")
 	}
 	var healed []telemetry.Fault
+	var unknown []string
+	done := ws.Waiting("the faults to heal")
 	if all {
 		healed, err = lab.Injector().HealAll(ctx)
 	} else {
-		healed, err = lab.Injector().Heal(ctx, ids...)
+		healed, unknown, err = healNamed(ctx, lab.Injector(), ids)
+	}
+	done()
+	if err == nil && len(unknown) > 0 {
+		err = hint.Wrap(fmt.Errorf("no active fault %q in %s: %w", unknown[0], lab.Project, engine.ErrNotFound),
+			"`ddsctl fault list` shows the active faults")
 	}
 	if err != nil {
 		for _, f := range healed {
@@ -144,15 +153,7 @@ func faultHeal(ctx context.Context, ws *workspace.Workspace, args []string, all 
 		}
 		return err
 	}
-	for _, id := range ids {
-		if !slices.ContainsFunc(healed, func(f telemetry.Fault) bool { return f.ID == id }) {
-			return hint.Wrap(fmt.Errorf("no active fault %q in %s: %w", id, lab.Project, engine.ErrNotFound), "`ddsctl fault list` shows the active faults")
-		}
-	}
 	if ws.Format != output.Table {
-		if healed == nil {
-			healed = []telemetry.Fault{}
-		}
 		return printFaults(ws.Console, healed)
 	}
 	if len(healed) == 0 {
@@ -182,13 +183,14 @@ func newKindsCommand(con *console.Console) *cobra.Command {
 			var rows [][]string
 			for _, k := range fault.Kinds() {
 				help := k.Help()
-				if help.Params == nil {
-					help.Params = []fault.Param{}
-				}
 				kinds = append(kinds, help)
 				rows = append(rows, []string{help.Name, help.On, help.Summary, "ddsctl fault inject " + help.Example})
 			}
-			return con.Print(kinds, []string{"KIND", "ON", "DOES", "EXAMPLE"}, rows)
+			err := con.Print(kinds, []string{"KIND", "ON", "DOES", "EXAMPLE"}, rows, "EXAMPLE", "ON")
+			if _, ok := console.Terminal(con.Stdout); ok && con.Format == output.Table {
+				con.Say("\n`ddsctl fault inject KIND --help` has an example and the flags of a kind.")
+			}
+			return err
 		},
 	}
 	command.FormatFlag(cmd, con)

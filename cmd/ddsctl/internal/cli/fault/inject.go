@@ -110,7 +110,9 @@ func faultInject(ctx context.Context, ws *workspace.Workspace, help fault.Help, 
 		return err
 	}
 	defer lab.Close()
+	done := ws.Waiting("the fault to take effect")
 	faults, err := injectAll(ctx, lab, specs)
+	done()
 	if err != nil {
 		return err
 	}

@@ -51,6 +51,9 @@ func imageList(ctx context.Context, ws *workspace.Workspace) error {
 	if err != nil {
 		return err
 	}
+	if _, err := ws.Reach(ctx); err != nil {
+		return err
+	}
 	list, err := s.List(ctx)
 	if err != nil {
 		return err
@@ -63,7 +66,7 @@ func imageList(ctx context.Context, ws *workspace.Workspace) error {
 		}
 		rows = append(rows, row)
 	}
-	return ws.Print(list, []string{"IMAGE", "STATE", "SIZE", "CREATED"}, rows)
+	return ws.Print(list, []string{"IMAGE", "STATE", "SIZE", "CREATED"}, rows, "CREATED")
 }
 
 type imageBuildOptions struct {
@@ -109,6 +112,9 @@ func imageBuild(ctx context.Context, ws *workspace.Workspace, o imageBuildOption
 		}
 	}
 	if err := knownImages(s.All(), args); err != nil {
+		return err
+	}
+	if _, err := ws.Reach(ctx); err != nil {
 		return err
 	}
 	how := map[string]string{}

@@ -194,7 +194,8 @@ func newLintCommand(con *console.Console) *cobra.Command {
 		Long: `Checks everything that can be checked without running the lab: the Compose file
 against the supported features, lab.yaml against its format, names against each
 other, the headings of the guide, and incidents.yaml. Without a folder, it
-checks the labs of the catalogue. Exits with code 4 if it finds an error.
+checks the current one or, if that has no lab, the labs of the catalogue. Exits
+with code 4 if it finds an error.
 
 All profiles are checked, unless you choose some with --profile.`,
 		Example: `  ddsctl lab lint ./mine
@@ -234,8 +235,13 @@ func labLint(ctx context.Context, con *console.Console, dirs []string, o workspa
 	if len(dirs) == 0 && len(o.Files) > 0 {
 		dirs = []string{filepath.Dir(o.Files[0])}
 	}
+	if len(dirs) == 0 && inLabFolder() {
+		dirs = []string{"."}
+	}
 	if len(dirs) == 0 {
+		done := con.Waiting("the checks of all built-in labs")
 		found, err := labs.LintCatalogue(ctx, options)
+		done()
 		if err != nil {
 			return err
 		}
@@ -260,13 +266,13 @@ func labLint(ctx context.Context, con *console.Console, dirs []string, o workspa
 		return err
 	}
 	if errors > 0 || strict && warnings > 0 {
-		con.Say("%s, %s", console.Count(errors, "error"), console.Count(warnings, "warning"))
+		con.Say("%s, %s in %s", console.Count(errors, "error"), console.Count(warnings, "warning"), lintSubject(dirs))
 		return exit.Status(exit.Unmet)
 	}
 	if warnings > 0 {
-		con.Say("no errors, %s", console.Count(warnings, "warning"))
+		con.Say("no errors, %s in %s", console.Count(warnings, "warning"), lintSubject(dirs))
 	} else {
-		con.Say("no problems found")
+		con.Say("no problems found in %s", lintSubject(dirs))
 	}
 	return nil
 }

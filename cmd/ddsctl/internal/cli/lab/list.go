@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -11,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/term"
 	"github.com/ddsctl/ddsctl/labs"
@@ -24,7 +26,9 @@ func newListCommand(con *console.Console) *cobra.Command {
 		Short: "List the labs in the catalogue",
 		Long: `Lists the labs in the catalogue. You can narrow the list to some chapters of the
 book, or search for a term, a component or a heading of the book. The best
-matches come first.`,
+matches come first. Exits with code 1 if no lab matches.
+
+On a terminal, the labs are grouped by chapter, and * marks the short path.`,
 		Example: `  ddsctl lab list
   ddsctl lab list --chapter 3
   ddsctl lab list --chapter 3 --edition 2       the chapter's number in the second edition
@@ -61,17 +65,35 @@ func labList(con *console.Console, chapters []int, asked int, words []string) er
 	})
 	query := strings.Join(words, " ")
 	entries = term.Rank(entries, func(e labs.Entry) term.Match { return term.Search(query, e.Names(), e.Summary) })
-	if len(entries) == 0 {
-		return hint.Wrap(errors.New("no matching labs found"), "`ddsctl lab list` shows all labs")
+	_, onTerminal := console.Terminal(con.Stdout)
+	switch {
+	case len(entries) == 0:
+		if con.Format != output.Table {
+			err = con.Print(entries, nil, nil)
+		}
+		return cmp.Or(err, hint.Wrap(errors.New("no matching labs found"), "`ddsctl lab list` shows all labs"))
+	case onTerminal && con.Format == output.Table && len(words) == 0:
+		return printByChapter(con, entries)
 	}
+
 	rows := make([][]string, 0, len(entries))
 	for _, e := range entries {
-		if e.ClassVersion != "" {
-			e.Summary = strings.TrimSpace("From your class. " + e.Summary)
-		}
-		rows = append(rows, []string{e.Slug, chapterNumber(e.Chapter), chapterNumber(e.SecondEdition), e.Pattern, e.Summary})
+		first, second := chapterNumber(e.Chapter), chapterNumber(e.SecondEdition)
+		rows = append(rows, []string{e.Slug, first, second, e.Pattern, summaryOf(e, e.Summary)})
 	}
-	return con.Print(entries, []string{"LAB", "CHAPTER", "2ND EDITION", "PATTERN", "WHAT"}, rows)
+	minor := []string{"PATTERN", "2ND EDITION", "CHAPTER"}
+	if mine == 2 {
+		minor[1], minor[2] = minor[2], minor[1]
+	}
+	return con.Print(entries, []string{"LAB", "CHAPTER", "2ND EDITION", "PATTERN", "WHAT"}, rows, minor...)
+}
+
+// summaryOf returns a text about a lab, after a note if it is not from the catalogue.
+func summaryOf(e labs.Entry, text string) string {
+	if e.ClassVersion != "" {
+		return strings.TrimSpace("From your class. " + text)
+	}
+	return text
 }
 
 func chapterNumber(n int) string {

@@ -267,7 +267,8 @@ func printStatus(con *console.Console, s labStatus) error {
 		missing := health(con, nodeStatus{Health: telemetry.HealthMissing})
 		rows = append(rows, []string{"  " + name, "-", missing, "", "", ""})
 	}
-	if err := con.Print(s, []string{"  NODE", "PHASE", "HEALTH", "PORTS", "IMAGE", "UPTIME"}, rows); err != nil {
+	header := []string{"  NODE", "PHASE", "HEALTH", "PORTS", "IMAGE", "UPTIME"}
+	if err := con.Print(s, header, rows, "IMAGE", "UPTIME"); err != nil {
 		return err
 	}
 	for _, problem := range s.Problems {

@@ -82,7 +82,7 @@ func newListCommand(con *console.Console) *cobra.Command {
 				con.Say("no scenario in the library uses the lab %s", strings.Join(args, ""))
 				return nil
 			}
-			return con.Print(entries, []string{"SCENARIO", "LAB", "LENGTH", "WHAT"}, rows)
+			return con.Print(entries, []string{"SCENARIO", "LAB", "LENGTH", "WHAT"}, rows, "LENGTH", "LAB")
 		},
 	}
 	command.LabArgument(cmd)

@@ -117,6 +117,8 @@ type tapper interface {
 func follow(ctx context.Context, con *console.Console, lab tapper, o options, selected target, nodes []telemetry.Node, d *drawing) error {
 	out := newPrinter(con, nodes)
 	var first time.Time // when reading began
+	arrived := con.Waiting("requests")
+	defer arrived()
 	for again := true; again; {
 		again = false
 		tap := selected.tap(nodes)
@@ -139,6 +141,9 @@ func follow(ctx context.Context, con *console.Console, lab tapper, o options, se
 				first = s.Time
 			}
 			s.Exchanges = selected.keep(s.Exchanges, nodes)
+			if len(s.Exchanges) > 0 {
+				arrived()
+			}
 			d.add(s)
 			if err := out.print(s); err != nil {
 				return fmt.Errorf("print the requests: %w", err)

@@ -2,7 +2,6 @@ package traffic
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -351,7 +350,7 @@ func trafficWatch(ctx context.Context, con *console.Console, c *trafficclient.Cl
 				return err
 			}
 		case con.Format == output.JSON:
-			if err := json.NewEncoder(con.Stdout).Encode(item); err != nil {
+			if err := console.PrintJSONLine(con.Stdout, item); err != nil {
 				return err
 			}
 		case live:
@@ -395,7 +394,7 @@ func printStatuses(con *console.Console, all []trafficclient.Status) error {
 		rows = append(rows, append(row, over))
 	}
 	head := []string{"WORKLOAD", "STATE", "TARGET", "ASKED", "ACHIEVED", "P50", "P99", "ERRORS", "DROPPED", "OVER"}
-	return con.Print(all, head, rows)
+	return con.Print(all, head, rows, "TARGET", "DROPPED", "P50")
 }
 
 // percentiles returns dashes if no latency was measured, as when every connection is refused.

@@ -120,6 +120,7 @@ func trafficRun(ctx context.Context, con *console.Console, flags changed, args [
 	workspace.SayTraffic(con, spec)
 	progress := con.Progress()
 	spec = spec.WithDefaults()
+	con.OpenEnded.Store(spec.Duration == 0 && spec.Requests == 0)
 	label := strings.Join(spec.Redacted().Target, " ")
 	progress.Update("run", label, output.Working, "opening connections")
 	var windows []telemetry.Snapshot

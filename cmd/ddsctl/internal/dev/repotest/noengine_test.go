@@ -26,6 +26,12 @@ func TestTheReadmesCommandsSayWhatIsMissingAndGoOn(t *testing.T) {
 	require.Error(t, err, words)
 }
 
+func TestTheCheckOfAnEngineThatHangsEndsAndSaysWhatItWaitsFor(t *testing.T) {
+	words, err := runScript(t, ".ci/lab ddsctl topz", machineWith("exec sleep 3600"), "DDSCTL_ENGINE_PATIENCE=6")
+	require.NoError(t, err, words)
+	require.Regexp(t, `(?s)^waiting for the container engine.*called dash --replay topz.*no container engine`, words)
+}
+
 func TestMakeLabShowsTheRecordingOnlyWithoutAnEngine(t *testing.T) {
 	words, err := runScript(t, ".ci/lab ddsctl topz", machineWith(silent))
 	require.NoError(t, err, words)

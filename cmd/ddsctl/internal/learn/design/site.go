@@ -71,7 +71,7 @@ func withSession(
 		return err
 	}
 	c, name := &containers{ws: ws, brief: b}, b.Project.Name
-	if c.engine, err = ws.Engine(ctx); err != nil {
+	if c.engine, err = ws.Reach(ctx); err != nil {
 		return err
 	}
 	c.muted = new(*ws)

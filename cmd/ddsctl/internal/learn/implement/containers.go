@@ -54,7 +54,7 @@ func (r *containers) open(ctx context.Context, seed uint64) (err error) {
 	if err := ws.RequireContainerEngine("implement", "use Docker or Podman on this machine: --runtime docker"); err != nil {
 		return err
 	}
-	if r.engine, err = ws.Engine(ctx); err != nil {
+	if r.engine, err = ws.Reach(ctx); err != nil {
 		return err
 	}
 	if r.held, err = lock.Try(lock.Dir(), r.engine.Address()+" "+r.project()+" implement"); err != nil {

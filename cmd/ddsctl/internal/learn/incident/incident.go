@@ -94,7 +94,7 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 
 // MachineOf returns what the engine tells about its machine.
 func MachineOf(ctx context.Context, ws *workspace.Workspace) (m cases.Machine, err error) {
-	client, err := ws.Engine(ctx)
+	client, err := ws.Reach(ctx)
 	if err == nil {
 		m.Info, err = client.Info(ctx)
 	}

@@ -1,0 +1,30 @@
+// Package remote lets a command observe its calls to other programs, such as the container engine. The observers
+// travel in the context, so they also see the calls of clients that they did not create.
+package remote
+
+import "context"
+
+// Observer is told that a call begins. The function that it returns is told the result.
+type Observer func(peer, call string) (done func(result string))
+
+type observerKey struct{}
+
+// Observe returns a context whose calls are reported to observer, and to the observers of ctx.
+func Observe(ctx context.Context, observer Observer) context.Context {
+	return context.WithValue(ctx, observerKey{}, Observer(func(peer, call string) func(string) {
+		outer, inner := Begin(ctx, peer, call), observer(peer, call)
+		return func(result string) {
+			inner(result)
+			outer(result)
+		}
+	}))
+}
+
+// Begin reports that a call begins. Call done once, when the response begins or the call fails. peer completes the
+// words "waiting for". All three texts end up in bug reports, so they must contain no secret: no body, header or query.
+func Begin(ctx context.Context, peer, call string) (done func(result string)) {
+	if observer, ok := ctx.Value(observerKey{}).(Observer); ok {
+		return observer(peer, call)
+	}
+	return func(string) {}
+}
