@@ -48,11 +48,14 @@ func TestCallsOfACeleryShopShowALostJobAndADoubleChargeInTheDefaultBudget(t *tes
 		"lose-response worker → payments POST /charge: no order is charged twice",
 	})
 	var links []string
-	for _, o := range r.Outcomes[:6] {
-		links = append(links, o.Call.Link())
+	for _, o := range r.Outcomes {
+		if !slices.Contains(links, o.Call.Link()) {
+			links = append(links, o.Call.Link())
+		}
 	}
-	want := []string{"client->web", "web->db", "web->redis", "worker->redis", "worker->db", "worker->payments"}
+	want := []string{"web->db", "web->redis", "client->web", "worker->redis", "worker->db", "worker->payments"}
 	require.ElementsMatch(t, want, links)
+	require.ElementsMatch(t, want[:2], links[:2], "the user waits for these")
 }
 
 func TestCallsOfAWorkerIncludeThePollThatFetchesItsJob(t *testing.T) {

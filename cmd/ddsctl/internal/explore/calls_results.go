@@ -69,7 +69,7 @@ func lengthText(whole, budget time.Duration) string {
 	}
 	text := "the whole sweep takes about " + length + ", and longer with findings"
 	if budget > 0 && whole > budget {
-		text += "; the --budget goes first to each fault on each link, and to writes"
+		text += "; the --budget goes first to each call that a user waits for, and then to each fault on each link"
 	}
 	return text
 }
@@ -181,10 +181,12 @@ func tellAdvice(con *console.Console, r sweep.Result, recreates bool) {
 		}
 	}
 	unknown := slices.ContainsFunc(r.Outcomes, func(o sweep.Outcome) bool { return o.Verdict == expect.Unknown })
-	if !recreates && (len(r.Broken) > 0 && unknown || r.Stopped != "" && r.Stopped != sweep.Interrupted) {
+	stuck := slices.ContainsFunc(r.Actions, func(a sweep.Recording) bool { return a.Stuck != "" })
+	endedEarly := stuck || (r.Stopped != "" && r.Stopped != sweep.Interrupted)
+	if !recreates && (endedEarly || (len(r.Broken) > 0 && unknown)) {
 		lines = append(lines, "if explore starts the lab itself, it recreates it after a fault that leaves it broken")
 	}
-	if r.Down != "" {
+	if stuck {
 		lines = append(lines, "if it only needs more time to recover, raise --recovery")
 	}
 	if len(lines) > 0 {

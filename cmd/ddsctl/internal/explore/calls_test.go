@@ -95,7 +95,7 @@ func TestThePageOfASweepHasItsTableAndADiagramForEachFinding(t *testing.T) {
 func TestThePlanSaysHowLongTheWholeSweepTakes(t *testing.T) {
 	require.Equal(t, "the whole sweep takes about 40s, and longer with findings", lengthText(43*time.Second, time.Hour))
 	require.Contains(t, lengthText(2570*time.Second, 5*time.Minute), "about 43 minutes")
-	require.Contains(t, lengthText(2570*time.Second, 5*time.Minute), "the --budget goes first to each fault")
+	require.Contains(t, lengthText(2570*time.Second, 5*time.Minute), "the --budget goes first to each call")
 }
 
 func TestTheHeadersOfATargetCanHaveVariablesAndStayOutOfSavedFiles(t *testing.T) {
@@ -114,6 +114,8 @@ func TestTheHeadersOfATargetCanHaveVariablesAndStayOutOfSavedFiles(t *testing.T)
 func TestAComparisonSaysWhyItFailsAndJUnitAgrees(t *testing.T) {
 	found, fixed, partial, other := sweepWithFinding(), sweepWithFinding(), sweepWithFinding(), sweepWithFinding()
 	found.Outcomes[1].Violations = []sweep.Violation{{Invariant: "no order is charged twice"}}
+	found.Invariants = []string{"no order is charged twice"}
+	fixed.Invariants = found.Invariants
 	fixed.Outcomes[1].Verdict = expect.Holds
 	partial.Outcomes = partial.Outcomes[:1]
 	other.Outcomes = nil

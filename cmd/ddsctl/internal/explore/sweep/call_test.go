@@ -216,10 +216,10 @@ func TestEachLinkGetsATryBeforeAnyGetsASecondAndWritesComeFirst(t *testing.T) {
 		}
 		require.Equal(t, []string{
 			"lose-response api → db COMMIT", "lose-response api → payments POST /charge",
-			"duplicate client → api POST /checkout", "error api → catalogue GET /items",
-			"error api → db INSERT", "error api → payments POST /charge",
+			"error api → catalogue GET /items", "lose-response api → db INSERT", "error api → db SELECT",
+			"duplicate client → api POST /checkout", "error api → db INSERT", "error api → payments POST /charge",
 			"hold-response api → catalogue GET /items",
-		}, order[:7])
+		}, order[:9])
 	})
 }
 

@@ -67,6 +67,7 @@ func (r Result) Since(earlier Result) (c Comparison) {
 	}
 	c.addMissingTries(e, r)
 	c.addGaps(e, r)
+	c.addMissingInvariants(e, r)
 
 	switch {
 	case !c.Passes():
@@ -90,7 +91,9 @@ func (c *Comparison) addOutcome(e earlierSweep, o Outcome) {
 		c.add(Unjudged, o.Title(), o.Why)
 	default:
 		c.Compared++
-		added := slices.DeleteFunc(slices.Clone(o.Violations), func(v Violation) bool { return was.accepts(o, v) })
+		added := slices.DeleteFunc(slices.Concat(o.Violations, e.overruledIn(*was, o)), func(v Violation) bool {
+			return was.accepts(o, v)
+		})
 		regressed := slices.ContainsFunc(added, func(v Violation) bool { return e.rulesOut(*was, o, v) })
 		if regressed || e.failsUser(*was, o) {
 			c.add(Worse, o.Title(), fmt.Sprintf("%s (before: %s)", o.Story(), was.Story()))
@@ -124,7 +127,7 @@ func (c *Comparison) addMissingTries(e earlierSweep, r Result) {
 	}
 }
 
-// addGaps adds the actions and invariants that have stopped working, and the new calls without a verdict.
+// addGaps adds the actions that have stopped working, and the new calls without a verdict.
 func (c *Comparison) addGaps(e earlierSweep, r Result) {
 	for _, a := range r.Actions {
 		if before := e.recordingOf(a.Action).Error; a.Error != "" && (before == "" || before == OverBudget) {
@@ -138,11 +141,18 @@ func (c *Comparison) addGaps(e earlierSweep, r Result) {
 			}
 		}
 	}
+}
 
-	for _, name := range e.Invariants {
+// addMissingInvariants adds those that the earlier sweep has checked, and this one has not.
+func (c *Comparison) addMissingInvariants(e earlierSweep, r Result) {
+	for _, name := range e.knownInvariants() {
 		broken := slices.ContainsFunc(r.Uncounted, Violation{Invariant: name}.sameInvariant)
-		if broken || slices.Contains(r.Unchecked, name) {
+		switch {
+		case slices.Contains(r.Invariants, name):
+		case broken, slices.Contains(r.Unchecked, name):
 			c.add(Unjudged, strconv.Quote(name), "this invariant is broken without a fault, or cannot be measured")
+		default:
+			c.add(Unjudged, strconv.Quote(name), "this invariant was removed or renamed")
 		}
 	}
 }

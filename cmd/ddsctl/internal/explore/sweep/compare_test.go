@@ -107,6 +107,54 @@ func TestAComparisonFailsOnWhatCanNoLongerBeJudged(t *testing.T) {
 	})
 }
 
+func TestAComparisonKnowsWhichInvariantsWereChecked(t *testing.T) {
+	const gone = `"no order is charged twice"`
+	const hidden, visible = "GET /charge", "POST /charge" // only an invariant can see the effect of a GET
+	lost := func(operation string) string { return "POST /checkout: lose-response api → payments " + operation }
+	charging := func(operation string, attempts int) *shop {
+		return newShop(func(p *process) (err error) {
+			charge := func() { p.add(chargedTwice, min(p.add("charges of "+p.order, 1)-1, 1)) }
+			if p.again { // it knows the order
+				return nil
+			}
+			for range attempts {
+				if err = p.call("payments", operation, charge); err == nil {
+					break
+				}
+			}
+			return err
+		})
+	}
+	with, other, without := onlyURL("lose-response"), onlyURL("lose-response"), onlyURL("lose-response")
+	with.Invariants = []format.Invariant{counted(chargedTwice)}
+	other.Invariants = []format.Invariant{counted(heldForever)}
+
+	for name, c := range map[string]struct {
+		operation     string
+		before, now   int // attempts
+		first, second Options
+		want          changes
+	}{
+		"a new bug, and the invariant is gone": {hidden, 1, 2, with, without, changes{gone: Unjudged}},
+		"a new bug, and another invariant":     {hidden, 1, 2, with, other, changes{gone: Unjudged}},
+		"a new bug, and the same invariant":    {hidden, 1, 2, with, with, changes{lost(hidden): Worse}},
+		"the same code, and a new invariant":   {hidden, 2, 2, without, with, changes{lost(hidden): NewlyCovered}},
+		"a known bug, and a new invariant":     {visible, 2, 2, without, with, changes{lost(visible): NewlyCovered}},
+		"a new bug that needs no invariant":    {visible, 1, 2, without, with, changes{lost(visible): Worse}},
+	} {
+		bubble(t, name, func(t *testing.T) {
+			earlier := sweepOf(t, charging(c.operation, c.before), c.first)
+			got := compared(t, earlier, charging(c.operation, c.now), c.second)
+			require.Equal(t, c.want, changesOf(got))
+		})
+	}
+	bubble(t, "a new invariant does not hide a second write", func(t *testing.T) {
+		sure := newShop(calling(1, "payments POST /charge?"))
+		got := compared(t, sweepOf(t, sure, without), charging(visible, 2), with)
+		require.Equal(t, changes{lost(visible): Worse}, changesOf(got))
+	})
+}
+
 func TestAReleasedResultIsABaseline(t *testing.T) {
 	const lost = "POST /checkout: lose-response api → db INSERT notes"
 	plain := calling(1, "db INSERT notes")
@@ -129,8 +177,10 @@ func TestAReleasedResultIsABaseline(t *testing.T) {
 		earlier.Outcomes[0].Verdict = expect.Holds
 		earlier.Outcomes[0].Violations = nil
 		earlier.Outcomes[0].Call.Name = ""
+		same := o
+		same.Invariants = []format.Invariant{counted(heldForever)}
 
-		require.Equal(t, changes{lost: NewlyCovered}, changesOf(compared(t, earlier, newShop(blind), o)))
+		require.Equal(t, changes{lost: NewlyCovered}, changesOf(compared(t, earlier, newShop(blind), same)))
 	})
 	bubble(t, "the first release with sweeps", func(t *testing.T) {
 		file, err := os.Open("../../../../../testdata/released/29a50606/sweep.json.gz")
@@ -144,5 +194,16 @@ func TestAReleasedResultIsABaseline(t *testing.T) {
 		c := compared(t, earlier, newShop(flawed), options(counted(chargedTwice), counted(heldForever)))
 		require.True(t, c.Passes(), "%+v", c.Changes)
 		require.Equal(t, len(earlier.Outcomes), c.Compared)
+
+		c = compared(t, earlier, newShop(flawed), options(counted(chargedTwice)))
+		require.Equal(t, Unjudged, changesOf(c)[`"no seat is held forever"`], "only its findings name its invariants")
+
+		for i := range earlier.Outcomes {
+			earlier.Outcomes[i].Verdict = expect.Holds
+			earlier.Outcomes[i].Violations = nil
+		}
+		c = compared(t, earlier, newShop(flawed), options(counted(chargedTwice), counted(heldForever)))
+		require.Contains(t, changesOf(c), "POST /checkout: error api → redis EXPIRE")
+		require.Equal(t, Worse, changesOf(c)["POST /checkout: error api → redis EXPIRE"])
 	})
 }

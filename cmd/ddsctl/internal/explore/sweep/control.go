@@ -36,6 +36,8 @@ type control struct {
 	// calls include the user's own requests, whose number is requests.
 	calls    []Call
 	requests int
+	// inRequest are the calls that are made while the user waits.
+	inRequest []Call
 	// preparation is how long a user takes for the steps that only prepare.
 	preparation time.Duration
 	// occasional are the other calls that healthy users have caused.
@@ -45,6 +47,8 @@ type control struct {
 	unevenWrites []Call
 	// outdated is true if another action or a retry has changed data since the latest usual reply.
 	outdated bool
+	// suspect is true if another action was given up, and this one has not been seen to work since.
+	suspect bool
 	// writes is true if the user's own requests change data.
 	writes bool
 	// awaited is true if the user waits for all calls.
@@ -69,6 +73,7 @@ func (s *sweeper) learnControl(ctx context.Context, recording *Recording, first 
 		writes: slices.ContainsFunc(recording.Requests, func(c Call) bool { return c.writes }),
 	}
 	c.awaited, c.workers = backgroundWork(latest, recording.Calls, s.options.User)
+	c.inRequest = latest.awaitedCalls(s.options.User)
 	s.controls[recording.Action] = c
 	s.outdateOthers(recording.Action)
 	a, users := recording.Action, controlReaders

@@ -24,11 +24,11 @@ func TestACallThatCrashesANodeIsAFindingAndTheSweepGoesOn(t *testing.T) {
 		r := sweepOf(t, newShop(crashing), o)
 		require.Empty(t, r.Stopped)
 		require.Equal(t, []string{
-			"if api → payments POST /charge is answered with an error, api exits with an error, and stays down",
+			"if the response of api → payments POST /charge is lost, api exits with an error, and stays down",
 		}, texts(r))
 		f := r.Findings[0]
 		require.True(t, f.Repeated)
-		require.Equal(t, []string{"also if the response of api → payments POST /charge is lost"}, f.Others())
+		require.Equal(t, []string{"also if api → payments POST /charge is answered with an error"}, f.Others())
 		require.Contains(t, drawnRows(t, f), "api exits")
 		require.Equal(t, "crashes api", r.Outcomes[0].Breaks())
 		require.Less(t, r.Outcomes[0].Seconds, defaultRecovery.Seconds()/2, "nothing waits for it to come back")

@@ -84,10 +84,52 @@ func (e earlierSweep) isNewCall(t Try) bool {
 	return was.Error == "" && !recorded && !slices.Contains(was.Irregular, t.Call.Words())
 }
 
-// couldFind reports whether the version that has made an earlier try was looking for a violation.
+// knownInvariants returns the names of those that the earlier sweep has checked. The first version with sweeps has
+// saved only those that broke.
+func (e earlierSweep) knownInvariants() []string {
+	names := slices.Clone(e.Invariants)
+	for _, o := range e.Outcomes {
+		for _, v := range o.Violations {
+			if !v.isRule() && !slices.Contains(names, v.Invariant) {
+				names = append(names, v.Invariant)
+			}
+		}
+	}
+	return names
+}
+
+// mayHaveChecked reports whether an earlier try was judged by an invariant, or is too old to show that.
+func (e earlierSweep) mayHaveChecked(was Outcome, invariant string) bool {
+	return slices.Contains(e.Invariants, invariant) || (len(e.Invariants) == 0 && was.User == nil)
+}
+
+// overruledIn returns the violations of the rules for writes that an outcome would have with only the invariants of
+// the earlier try. A new invariant that breaks takes their place, and must not hide a regression that way.
+func (e earlierSweep) overruledIn(was, now Outcome) (all []Violation) {
+	isNew := func(v Violation) bool { return !v.isRule() && !e.mayHaveChecked(was, v.Invariant) }
+	if !slices.ContainsFunc(now.Violations, isNew) {
+		return nil
+	}
+
+	seen := now.evidence
+	seen.run.violations = slices.DeleteFunc(slices.Clone(seen.run.violations), isNew)
+	seen.checks = slices.DeleteFunc(slices.Clone(seen.checks), func(c dataCheck) bool {
+		return !e.mayHaveChecked(was, c.invariant)
+	})
+	for _, f := range verdictOf(seen).flaws {
+		if f.isAboutWrites() {
+			all = append(all, f.Violation)
+		}
+	}
+	return all
+}
+
+// couldFind reports whether an earlier try was looking for a violation, by its invariants and its version's rules.
 func (e earlierSweep) couldFind(was Outcome, v Violation) bool {
 	switch {
-	case e.Rules >= currentRules, !v.isRule():
+	case !v.isRule():
+		return e.mayHaveChecked(was, v.Invariant)
+	case e.Rules >= currentRules:
 		return true
 	case was.User == nil:
 		return false

@@ -258,7 +258,7 @@ func TestAFlawIsFoundWithOnlyAURLAndItsScenarioFailsUntilItIsFixed(t *testing.T)
 		"a counter is raised twice": {
 			func() *shop { return repeating("redis", "INCR views", 2, false) },
 			func() *shop { return repeating("redis", "INCR views", 1, false) }, nil,
-			"if the response of api → redis INCR views is 3s late, api sends it again, and it takes effect twice",
+			"if the response of api → redis INCR views is lost, api sends it again, and it takes effect twice",
 		},
 		"a payment shows twice": {
 			func() *shop { return repeating("bank", "POST /pay", 2, true) },

@@ -170,14 +170,15 @@ func (e evidence) isSideCounter() bool {
 
 // dataCheck is what the command of an invariant looks at. It knows better than the calls whether a write does harm.
 type dataCheck struct {
-	service string   // in which it runs
-	words   []string // in lower case
+	invariant string
+	service   string   // in which it runs
+	words     []string // in lower case
 }
 
 func (s *sweeper) dataChecks() (all []dataCheck) {
 	for _, i := range s.invariants {
 		if i.Command != nil {
-			all = append(all, dataCheck{s.baseline.service(i.Command.Node), wordsOfCommand(*i.Command)})
+			all = append(all, dataCheck{i.Name, s.baseline.service(i.Command.Node), wordsOfCommand(*i.Command)})
 		}
 	}
 	return all

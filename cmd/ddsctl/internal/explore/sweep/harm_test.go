@@ -62,10 +62,10 @@ func TestOrdinaryCodeGetsOnlyARemark(t *testing.T) {
 func TestAFindingLeadsWithTheCaseThatASuccessHides(t *testing.T) {
 	bubble(t, "although it is found last", func(t *testing.T) {
 		r := sweepOf(t, newShop(func(p *process) error {
-			if err := calling(2, "db INSERT orgs")(p); err != nil {
+			if err := calling(1, "db INSERT teams", "db INSERT users")(p); err != nil {
 				return err
 			}
-			return calling(1, "db INSERT users")(p)
+			return calling(2, "db INSERT orgs")(p)
 		}), onlyURL("error INSERT users", "lose-response INSERT orgs"))
 
 		require.Equal(t, "error api → db INSERT users", triesWith(r, expect.Fails)[0])

@@ -95,16 +95,7 @@ func inTurns(tries []Try, checksData bool) []Try {
 	})
 	chooseLeaders(tries)
 	leadersFirst(tries)
-	var turns [][]Try
-	had := map[string]int{}
-	for _, t := range tries {
-		turn := had[t.Call.Link()]
-		had[t.Call.Link()]++
-		if turn == len(turns) {
-			turns = append(turns, nil)
-		}
-		turns[turn] = append(turns[turn], t)
-	}
+	turns := turnsBy(tries, func(t Try) string { return t.Call.Link() })
 	for _, turn := range turns {
 		slices.SortStableFunc(turn, func(a, b Try) int { return cmp.Compare(readsLast(a), readsLast(b)) })
 	}
@@ -118,6 +109,20 @@ func inTurns(tries []Try, checksData bool) []Try {
 	return slices.SortedStableFunc(slices.Values(slices.Concat(turns...)), func(a, b Try) int {
 		return cmp.Compare(last(a), last(b))
 	})
+}
+
+// turnsBy returns the first try of each group, then the second of each, and so on.
+func turnsBy(tries []Try, group func(Try) string) (turns [][]Try) {
+	had := map[string]int{}
+	for _, t := range tries {
+		turn := had[group(t)]
+		had[group(t)]++
+		if turn == len(turns) {
+			turns = append(turns, nil)
+		}
+		turns[turn] = append(turns[turn], t)
+	}
+	return turns
 }
 
 // isSlow reports whether a try takes as long as several others.

@@ -74,6 +74,8 @@ type Recording struct {
 	Advice []string `json:"advice,omitempty"`
 	// Error is why the action cannot be tried, or "".
 	Error string `json:"error,omitempty"`
+	// Stuck is why the action got no further tries after a fault had left it broken, or "".
+	Stuck string `json:"stuck,omitempty"`
 }
 
 // plan learns what the lab does at rest and during each action, and returns the tries that are possible and wanted.
@@ -134,7 +136,7 @@ func (s *sweeper) chooseTries() ([]Try, error) {
 			s.result.Untried = append(s.result.Untried, Untried{t, KilledOnce})
 		}
 	}
-	tries = writesFirst(tries)
+	tries = writesFirst(basicsFirst(tries, s.isBasic))
 
 	if s.comparing {
 		tries = s.earlierFirst(tries, possible)

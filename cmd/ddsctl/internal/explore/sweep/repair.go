@@ -3,7 +3,6 @@ package sweep
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -15,9 +14,9 @@ import (
 const restartGrace = 3 * time.Second
 
 // restore makes sure that what a try has left behind does not affect the next one: the action must work again, and the
-// invariants must be able to get worse. If the action cannot be repaired, the sweep stops.
+// invariants must be able to get worse. If the action cannot be repaired, it is given up.
 func (s *sweeper) restore(ctx context.Context, e evidence) {
-	if ctx.Err() != nil || s.result.Stopped != "" {
+	if ctx.Err() != nil || s.givenUp(e.try.Action) != "" {
 		return
 	}
 	damaged := len(e.run.violations) > 0 || e.run.err != nil
@@ -25,24 +24,9 @@ func (s *sweeper) restore(ctx context.Context, e evidence) {
 	case s.options.Recreate != nil && (!e.next.recovered || damaged && s.hasExhaustedInvariant()):
 		s.renew(ctx, e.try.Action)
 	case e.next.stuck():
-		s.stopUnlessRecovered(e.try.Action, s.restartCallers(ctx, e.try, e.next))
+		s.giveUpUnlessRecovered(e.try.Action, s.restartCallers(ctx, e.try, e.next))
 	default:
-		s.stopUnlessRecovered(e.try.Action, e.next)
-	}
-}
-
-// stopUnlessRecovered ends the sweep if an action does not work.
-func (s *sweeper) stopUnlessRecovered(a Action, next aftermath) {
-	switch {
-	case next.recovered:
-	case next.trouble == "":
-		s.result.Stopped = next.err.Error()
-	default:
-		s.result.Down = fmt.Sprintf("%s does not work again: %s", a.Name, next.trouble)
-		s.result.Stopped = s.result.Down
-		if next.err != nil {
-			s.result.Stopped += " (" + next.err.Error() + ")"
-		}
+		s.giveUpUnlessRecovered(e.try.Action, e.next)
 	}
 }
 
@@ -114,7 +98,7 @@ func (s *sweeper) hasExhaustedInvariant() bool {
 
 // renew recreates the lab if that is allowed, and reports whether it has done so. If it fails, the sweep stops.
 func (s *sweeper) renew(ctx context.Context, a Action) bool {
-	if s.options.Recreate == nil || ctx.Err() != nil || s.result.Stopped != "" {
+	if s.options.Recreate == nil || ctx.Err() != nil || s.givenUp(a) != "" {
 		return false
 	}
 	if err := s.recreate(ctx); err != nil {
@@ -123,9 +107,9 @@ func (s *sweeper) renew(ctx context.Context, a Action) bool {
 	}
 	// The first action of a lab can make other calls, and its pages begin again without data.
 	want := recovery{within: s.options.Recovery, repairs: true}
-	s.stopUnlessRecovered(a, s.awaitRecovery(ctx, a, want))
+	s.giveUpUnlessRecovered(a, s.awaitRecovery(ctx, a, want))
 	s.noteStrays(s.remeasure(ctx))
-	return s.result.Stopped == ""
+	return s.givenUp(a) == ""
 }
 
 func (s *sweeper) recreate(ctx context.Context) error {

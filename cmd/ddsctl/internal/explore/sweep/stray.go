@@ -72,11 +72,11 @@ func (s *sweeper) explain(ctx context.Context, v stray) bool {
 	}
 	for i, passed := range slices.Backward(s.result.Outcomes) {
 		delay := v.seen.Sub(passed.evidence.run.stepsEnd)
-		if delay > s.options.Recovery || s.obstacle(ctx) != "" {
+		if delay > s.options.Recovery {
 			return false
 		}
 		passedAtFirst := passed.Verdict == expect.Holds || passed.evidence.showsOnRetry(v.Violation)
-		if !passedAtFirst || delay < 0 {
+		if !passedAtFirst || delay < 0 || s.obstacle(ctx, passed.Action) != "" {
 			continue
 		}
 		o := s.judge(ctx, passed.Try, delay+s.quiet)

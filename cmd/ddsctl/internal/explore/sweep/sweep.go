@@ -6,7 +6,7 @@
 //	for _, finding := range result.Findings { ... }
 //
 // The rules of that comparison are in the package reply, in verdict.go and in aftermath.go. Those for the writes of a
-// try are in writes.go and harm.go. compare.go compares a whole sweep with an earlier one.
+// try are in writes.go, harm.go and unusual.go. compare.go compares a whole sweep with an earlier one.
 //
 // Each try is a list of ordinary steps, so a scenario can repeat it.
 package sweep
@@ -131,7 +131,7 @@ type Result struct {
 	Broken       []string    `json:"broken,omitempty"`
 	// Stopped is the reason why Run ended early, or "". Running out of budget is none.
 	Stopped string `json:"stopped,omitempty"`
-	// Down is what is wrong with the lab at the end, or "" if its action works.
+	// Down is what is wrong with the lab at the end, or "" if no action is known to be broken.
 	Down string `json:"down,omitempty"`
 	// Restarted are the services that were restarted, because a fault had left the lab broken.
 	Restarted []string `json:"restarted,omitempty"`

@@ -288,7 +288,7 @@ func TestAViolationThatDoesNotRepeatIsNeitherAFindingNorAPass(t *testing.T) {
 			return correct(p)
 		}), o)
 		require.Empty(t, r.Findings)
-		require.Equal(t, []string{"lose-response api → payments POST /charge"}, triesWith(r, expect.Unknown))
+		require.Equal(t, []string{"lose-response api → db COMMIT"}, triesWith(r, expect.Unknown))
 		require.Equal(t, []Violation{{chargedTwice, "1"}}, r.Unexplained)
 	})
 }

@@ -90,7 +90,7 @@ func (t Try) place() place { return place{t.Action, t.Call, t.Kind} }
 
 // wasPossible reports whether the protocol of a try's call allows its fault.
 func (r Result) wasPossible(u Untried) bool {
-	return u.Why == OverBudget || u.Why == Unreachable || u.Why == r.Stopped
+	return slices.Contains([]string{OverBudget, Unreachable, r.Stopped, r.recordingOf(u.Action).Stuck}, u.Why)
 }
 
 func (r Result) cells() map[place]Cell {

@@ -12,7 +12,8 @@ import (
 )
 
 // noteOtherCalls adds the calls to the result that have happened during the sweep, and that it has not listed yet.
-func (s *sweeper) noteOtherCalls() {
+// It returns those of timers.
+func (s *sweeper) noteOtherCalls() map[signature]bool {
 	known := map[signature]bool{}
 	for a, c := range s.controls {
 		for _, call := range slices.Concat(c.calls, s.coldCalls(a)) {
@@ -46,6 +47,7 @@ func (s *sweeper) noteOtherCalls() {
 		exits[service] = append(exits[service], exit.Time)
 	}
 
+	timers := map[signature]bool{}
 	for sent, times := range moments {
 		words := Call{From: sent.from, To: sent.to, Operation: sent.operation}.Words()
 		irregular := func(a Recording) bool { return slices.Contains(a.Irregular, words) }
@@ -55,12 +57,14 @@ func (s *sweeper) noteOtherCalls() {
 			s.result.Background = slices.DeleteFunc(s.result.Background, func(w string) bool { return w == words })
 			timer := fmt.Sprintf("%s (every %s)", words, figure.Duration(period))
 			s.result.Timers = append(s.result.Timers, timer)
+			timers[sent] = true
 		} else if unlisted[sent] && !slices.ContainsFunc(s.result.Actions, irregular) {
 			s.result.Others = append(s.result.Others, words)
 		}
 	}
 	slices.Sort(s.result.Timers)
 	slices.Sort(s.result.Others)
+	return timers
 }
 
 // periodOf returns the usual time between the moments of a call, or 0 if they are irregular. Tries also follow each

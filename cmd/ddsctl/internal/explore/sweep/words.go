@@ -84,6 +84,9 @@ func (r Result) Gaps() (all []string) {
 		case a.Redirect != "":
 			all = append(all, fmt.Sprintf("the page behind %s, which only redirects to %s", name, a.Redirect))
 		}
+		if a.Stuck != "" && a.Stuck != r.Stopped {
+			all = append(all, "the tries of an action ended early: "+a.Stuck)
+		}
 		if len(a.Unread) > 0 {
 			all = append(all, "links whose requests cannot be read: "+strings.Join(a.Unread, ", "))
 		}
@@ -198,6 +201,9 @@ func (r Result) triesWithoutVerdict() (lines []string) {
 func (r Result) briefly(why string) string {
 	if why == r.Stopped {
 		return "the sweep ended early"
+	}
+	if at := slices.IndexFunc(r.Actions, func(a Recording) bool { return a.Stuck == why }); at >= 0 {
+		return r.Actions[at].Action.Name + " stayed broken"
 	}
 	return why
 }

@@ -13,6 +13,8 @@ type usualWrite struct {
 	Call
 	count
 	idempotent bool
+	// noRows is true for a statement that has affected no row for any of them.
+	noRows bool
 }
 
 // count is how often a write has taken effect: at least, and at most.
@@ -48,7 +50,10 @@ func (c *control) learnWrites(single, several run, user string) {
 		switch own := countOf(w.Call, one); {
 		case w.countLike(c.writeCalls()) > 0:
 		case countOf(w.Call, others).most == len(several.replies)*own.most:
-			c.usualWrites = append(c.usualWrites, usualWrite{w.Call, own, w.isIdempotent()})
+			noRows := !slices.ContainsFunc(slices.Concat(one, others), func(other write) bool {
+				return other.isLike(w.Call) && !other.seen.Write.NoRows
+			})
+			c.usualWrites = append(c.usualWrites, usualWrite{w.Call, own, w.isIdempotent(), noRows})
 		case w.isPartOf(c.calls): // any other one is among the irregular calls
 			c.unevenWrites = append(c.unevenWrites, w.Call)
 		}
