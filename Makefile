@@ -274,8 +274,8 @@ explore-test: setup build ## let `ddsctl explore` find the planted flaws of four
 	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestDockerScripts$$/docker/gates' -count=1
 
 .PHONY: calls-test
-calls-test: setup ## let `ddsctl explore --calls` find planted flaws, and repeat each saved scenario of the ticket shop ten times, and sweep the twins (over an hour; needs npm and Maven; ONLY=AWorker for the tests TestCallsOfAWorker...)
-	DDSCTL_CALLS_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestCallsOf($(subst $(COMMA),|,$(ONLY)))' -count=1 -parallel 2 -timeout 150m -v
+calls-test: setup ## let `ddsctl explore --calls` find planted flaws, and repeat each saved scenario of the ticket shop ten times, and sweep the twins (two hours; needs npm, pip and Maven; ONLY=AWorker for the tests TestCallsOfAWorker...)
+	DDSCTL_CALLS_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestCallsOf($(subst $(COMMA),|,$(ONLY)))' -count=1 -parallel 2 -timeout 210m -v
 
 .PHONY: stall-test
 stall-test: setup build ## run the tests of `make test` on busy processors, and stop them for 300 ms now and then (PKG=./labs for some; Linux)

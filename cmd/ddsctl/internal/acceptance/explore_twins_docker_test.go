@@ -43,31 +43,38 @@ var ordinaryRoutes = []string{
 	"GET /ok/cached?q={uuid}",
 }
 
-// twins is a copy of that project.
+// twins is a copy of a project with such routes.
 type twins struct {
 	sweptProject
-	lab string // the text of lab.yaml, without workloads
+	lab     string // the text of lab.yaml, without workloads
+	service string // has the routes
 }
 
 func newTwins(t *testing.T, project string) twins {
 	t.Helper()
-	s := newSweptProject(t, "calls/twins", project)
-	s.fetchLibraries(t, "npm install --silent --ignore-scripts")
+	return twinsOf(t, newSweptProject(t, "calls/twins", project), "app", "npm install --silent --ignore-scripts")
+}
+
+// twinsOf runs the command that fetches the libraries of a project, and removes the project after the test.
+func twinsOf(t *testing.T, s sweptProject, service, fetch string) twins {
+	t.Helper()
+	s.fetchLibraries(t, fetch)
 	t.Cleanup(func() { s.run(t, "lab", "down", s.project) })
 
 	lab, err := os.ReadFile(filepath.Join(s.folder, "lab.yaml"))
 	require.NoError(t, err)
-	return twins{s, string(lab)}
+	return twins{s, string(lab), service}
 }
 
 // serve starts or updates the project, with users of some routes. bug is the route below /api that has its bug, or "".
 func (s twins) serve(t *testing.T, bug string, routes ...string) {
 	t.Helper()
-	lab := s.lab + "workloads:\n  - name: user\n    target: http://app:8000\n    arrival: {rate: 1}\n    mix:\n"
+	const workload = "workloads:\n  - name: user\n    target: http://%s:8000\n    arrival: {rate: 1}\n    mix:\n"
+	lab := s.lab + fmt.Sprintf(workload, s.service)
 	for _, route := range routes {
 		method, path, _ := strings.Cut(route, " ")
 		keys := fmt.Sprintf("operation: request, method: %s, path: %q", method, path)
-		if method == "POST" {
+		if method != "GET" {
 			keys += `, headers: {Content-Type: application/json}, body: '{"id": "{uuid}"}'`
 		}
 		if strings.HasSuffix(path, "user=guest") {
@@ -111,6 +118,12 @@ func TestCallsOfTwinsShowNothingInRepairsAndOrdinaryRoutes(t *testing.T) {
 	for _, bug := range twinBugs {
 		routes = append(routes, strings.Replace(bug.route, "/bug/", "/fix/", 1))
 	}
+	s.requireNoFinding(t, routes)
+}
+
+// requireNoFinding makes a complete sweep of some healthy routes.
+func (s twins) requireNoFinding(t *testing.T, routes []string) {
+	t.Helper()
 	s.serve(t, "", routes...)
 
 	r := s.explore(t, "--budget", "1h")
