@@ -2,8 +2,6 @@ package docker
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"regexp"
 	"runtime"
@@ -50,7 +48,7 @@ var emptyFailure = regexp.MustCompile(`request returned (\d{3}[\w ]*?) for API r
 // while its engine is starting or has stopped, and responds with an empty server error.
 func notFromAnEngine(err error) bool {
 	status := emptyFailure.FindStringSubmatch(err.Error())
-	_, notJSON := errors.AsType[*json.SyntaxError](err)
+	notJSON := strings.Contains(err.Error(), "looking for beginning of value") // the SDK does not always wrap it
 	return notJSON || (status != nil && strings.HasPrefix(status[1], "5"))
 }
 

@@ -96,7 +96,9 @@ func (c *Client) Ping(ctx context.Context) (err error) {
 	result, err := c.api.Ping(ctx, client.PingOptions{NegotiateAPIVersion: true})
 	tooOld := result.APIVersion != "" && errdefs.IsInvalidArgument(err)
 	switch {
-	case err == nil, ctx.Err() != nil, unreachable(err), tooOld:
+	case err != nil && ctx.Err() != nil:
+		return c.wrap(ctx.Err(), "ping") // the SDK's error only adds an encoded URL
+	case err == nil, unreachable(err), tooOld:
 		return c.wrap(err, "reach the engine")
 	case errdefs.IsUnauthorized(err), errdefs.IsPermissionDenied(err):
 		return c.wrap(os.ErrPermission, "reach the engine")

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/charmbracelet/x/ansi"
 	"github.com/creack/pty"
@@ -27,7 +28,7 @@ import (
 // sampleArguments has a row for each command that does not run without arguments. mine is a lab's folder.
 var sampleArguments = map[string]string{
 	"attach": "./mine", "detach": "shop", "explore": "topz", "incident": "topz", "learn": "topz",
-	"exercise answer": "sharded-redis which-shard a", "exercise check": "sharded-redis eject",
+	"exercise answer": "sharded-redis when-it-dies a", "exercise check": "sharded-redis eject",
 	"exercise export": "topz", "exercise grade": "missing.json", "exercise hint": "sharded-redis eject",
 	"exercise list": "sharded-redis", "exercise show": "sharded-redis eject", "exercise watch": "sharded-redis",
 	"fault heal": "--all", "incident answer": "web down", "lecture": "topz",
@@ -42,13 +43,14 @@ var sampleArguments = map[string]string{
 
 // otherModes are command lines whose flags or arguments choose another kind of work.
 var otherModes = []string{
-	"dash --snapshot -", "design shop ./design --once", "doctor --fix --yes", "implement etcd-locks ./locks --once",
+	"dash --snapshot -", "design shop ./design", "doctor --fix --yes", "implement etcd-locks ./locks",
 	"lab down --all", "lab list kafka", "lab logs --follow", "lab watch --once", "tap --for 5s", "traffic show --watch",
 }
 
 // endsWithCtrlC are the lines with an engine whose normal end is Ctrl-C.
 var endsWithCtrlC = []string{
 	"dash", "exercise watch sharded-redis", "lab logs --follow", "lab watch", "tap", "traffic show --watch",
+	"design shop ./design", "implement etcd-locks ./locks",
 }
 
 // invocation is a command line, and what it does without an engine.
@@ -61,6 +63,9 @@ func (s invocation) args(host string, more ...string) []string {
 	return slices.Concat([]string{"--host=" + host}, strings.Fields(s.line), more)
 }
 
+// isRole reports whether a command is a program for a lab's containers. It would listen or connect on this machine.
+func isRole(name string) bool { return strings.HasPrefix(name, "node ") }
+
 // sampleLines returns a line for each command that works on this machine. It moves the test into an empty folder.
 func sampleLines(t *testing.T) (samples []invocation) {
 	t.Chdir(t.TempDir())
@@ -71,7 +76,7 @@ func sampleLines(t *testing.T) (samples []invocation) {
 	lines := slices.Clone(otherModes)
 	eachCommand(func(name string, cmd *cobra.Command) {
 		needsServer := strings.HasPrefix(name, "class") || name == "image load"
-		if needsServer || cmd.Hidden || cmd.Parent().Hidden {
+		if needsServer || cmd.Hidden || isRole(name) {
 			return
 		}
 		args := sampleArguments[name]
@@ -129,7 +134,7 @@ func unknownWordsFail(t *testing.T) {
 	check("completion", false)
 	eachCommand(func(name string, cmd *cobra.Command) {
 		isGroup := cmd.HasSubCommands() && name != "incident"
-		if !cmd.Parent().Hidden && name != "lab exec" { // the words after its node are another program's
+		if !isRole(name) && name != "lab exec" { // the words after its node are another program's
 			check(name, !isGroup && cmd.Use != cmd.Name())
 		}
 	})
@@ -215,7 +220,11 @@ func signalsAreRaised(t *testing.T, online []invocation) {
 		require.NoError(t, cmd.Start())
 		sent := []syscall.Signal{syscall.SIGINT, syscall.SIGTERM}[i%2]
 
-		<-requests
+		select {
+		case <-requests:
+		case <-time.After(time.Minute):
+			t.Fatalf("`%s` has sent no request", s.line)
+		}
 		require.NoError(t, cmd.Process.Signal(sent))
 		_ = cmd.Wait()
 
@@ -239,6 +248,7 @@ func TestEveryCommandWaitsOnceForASilentEngineAndSaysSo(t *testing.T) {
 			assert.Contains(t, said, "waiting for the container engine at "+host, s.line)
 			assert.Contains(t, out+said, "did not answer this one within 20s", s.line)
 			assert.Contains(t, said, "restart the engine", s.line)
+			assert.NotContains(t, out+said, "%2F", s.line)
 			assert.Len(t, requests, 1, s.line)
 		})
 	}
@@ -250,14 +260,15 @@ func TestTheDebugLogHasTheEnginesCallsAndNoSecret(t *testing.T) {
 	t.Setenv("TMPDIR", folder)
 
 	code, _, said := called(t.Context(), "", "--host", host, "traffic", "start", "--debug", "s3cret",
-		"--header", "Authorization: s3cret")
+		"--target", "http://ada:s3cret@web", "--header", "Authorization: s3cret")
 
 	require.Equal(t, exit.Unreachable, code, said)
 	file := matching(t, filepath.Join(folder, "ddsctl-debug-*.log"))[0]
 	require.Contains(t, said, "debug log: "+file)
 	log, err := os.ReadFile(file)
 	require.NoError(t, err)
-	assert.Contains(t, string(log), `command="ddsctl traffic start" arguments=1 flags="--debug --header --host"`)
+	assert.Contains(t, string(log), `command="ddsctl traffic start" arguments=1`)
+	assert.Contains(t, string(log), `flags="--debug --header --host --target"`)
 	assert.Regexp(t, `call="HEAD /_ping" result=200 took=\d`, string(log))
 	assert.Regexp(t, `call="GET /v1.44/\S+" result=500 took=\d`, string(log))
 	assert.Contains(t, string(log), "msg=end code=3")

@@ -76,6 +76,9 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 	var refused error
 	reach := func(ctx context.Context) (workspace.Engine, error) {
 		client, err := ws.Reach(ctx)
+		if err == nil && !ws.InCluster() { // a proxy may answer the ping in the engine's place
+			_, err = client.Info(ctx)
+		}
 		refused = err
 		return client, err
 	}

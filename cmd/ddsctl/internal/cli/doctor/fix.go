@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 
 	"github.com/adrg/xdg"
@@ -10,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/leftover"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/lock"
@@ -38,6 +40,9 @@ func doctorFix(ctx context.Context, ws *workspace.Workspace, o fixOptions) error
 		place.Kernel = trialWire{ws}
 	}
 	found, err := place.Find(ctx)
+	if errors.Is(err, engine.ErrUnreachable) {
+		return err
+	}
 	if err != nil {
 		return hint.Wrap(err, "--no-wire skips the kernel")
 	}
