@@ -134,7 +134,8 @@ func unknownWordsFail(t *testing.T) {
 	check("completion", false)
 	eachCommand(func(name string, cmd *cobra.Command) {
 		isGroup := cmd.HasSubCommands() && name != "incident"
-		if !isRole(name) && name != "lab exec" { // the words after its node are another program's
+		flagsEndAtNode := name == "lab exec" || name == "lab shell"
+		if !isRole(name) && !flagsEndAtNode {
 			check(name, !isGroup && cmd.Use != cmd.Name())
 		}
 	})
@@ -184,7 +185,7 @@ func printedIn80Columns(t *testing.T, args ...string) string {
 
 func tablesFit(t *testing.T, offline []invocation) {
 	for _, s := range append(withOutputFlag(t, offline), invocation{line: "doctor"}, invocation{line: "image docs"}) {
-		if s.line == "exercise export topz" { // it prints only JSON
+		if s.line == "exercise export topz" || s.line == "lab show topz" { // JSON, and a guide with commands to copy
 			continue
 		}
 		for line := range strings.Lines(printedIn80Columns(t, s.args(noEngine(t))...)) {
