@@ -24,8 +24,8 @@ func (w *workshop) Copy(context.Context, format.Exercise) *Copy {
 
 func (w *workshop) Apply(context.Context, format.Exercise) error { return w.do("apply") }
 
-func (w *workshop) Choose(_ context.Context, ex format.Exercise, answer string) (bool, error) {
-	return ex.Predict.Answer.Is(ex.ID, answer), w.do("choose " + answer)
+func (w *workshop) Choose(_ context.Context, _ format.Exercise, answer string) (bool, error) {
+	return true, w.do("choose " + answer)
 }
 
 func (w *workshop) Explain(_ context.Context, ex format.Exercise) error {
@@ -71,18 +71,20 @@ func TestEachSaveIsChecked(t *testing.T) {
 	require.Equal(t, "prepare t,apply,apply,attempt t", did, "a check halfway would undo the learner's work")
 }
 
-func TestTheLabShowsTheResultOfAChoiceBeforeItsExplanation(t *testing.T) {
+func TestTheLabShowsTheResultOfAChoiceBeforeItsVerdict(t *testing.T) {
 	question := asking(exercises()[2])
 	show := Step{ID: "show", Commands: []string{"look"}, Declared: &format.LessonStep{Show: "It"}}
+	did, _ := inWorkshop(t, "two,q", question, show)
+	require.Equal(t, "attempt which b", did, "a question that names no step is graded at once")
+
+	question.answeredBy = show.ID
 	for input, want := range map[string]string{
-		"one,two,,,r,,q": "choose a,choose b,restore,establish,perform,explain which,establish,perform",
-		"two,,s,q":       "choose b,restore,explain which",
+		"one,,r,,q": "choose a,restore,establish,perform,explain which,establish,perform",
+		"two,s,q":   "choose b,restore,explain which",
 	} {
 		did, _ := inWorkshop(t, input, question, show)
 		require.Equal(t, want, did, input)
 	}
-	did, _ := inWorkshop(t, "two,q", question)
-	require.Equal(t, "attempt which b", did, "without a demonstration, nothing is kept back")
 }
 
 func TestATaskInALessonDoesNotAskForWhatTheLessonDoes(t *testing.T) {
