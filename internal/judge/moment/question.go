@@ -3,8 +3,10 @@ package moment
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/judge/answered"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -45,4 +47,15 @@ func Asked(ex format.Exercise, declared format.LessonStep) string {
 		text = strings.ReplaceAll(found[1], "*", "")
 	}
 	return strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "")), " ")
+}
+
+// DecidedBy returns the question that an experiment answers, as it stands on a card, or "".
+func DecidedBy(lab *format.Lab, e format.Experiment) string {
+	for _, ex := range lab.Exercises {
+		if source := answered.By(lab, ex.ID); source.Kind == answered.Experiment && source.Name == e.Name {
+			asks := func(s format.LessonStep) bool { return s.Exercise == ex.ID }
+			return Asked(ex, lab.Lesson[slices.IndexFunc(lab.Lesson, asks)])
+		}
+	}
+	return ""
 }

@@ -69,6 +69,8 @@ func OfCommands(commands []string, declared *format.LessonStep) Key {
 	step := *declared
 	step.Moment, step.Readings, step.Typed = nil, nil, nil
 	step.Quantity, step.Baseline, step.Conclusion = "", "", ""
+	step.Question, step.Experiment, step.Fixes, step.Event = "", "", "", ""
+	step.Result, step.NeedsTerminal = nil, false
 	step.Claims = slices.Clone(step.Claims)
 	for i := range step.Claims {
 		step.Claims[i].Text, step.Claims[i].Label = "", ""

@@ -87,6 +87,7 @@ func (l *lecture) offerSteps(ctx context.Context, all *actions) {
 	hasVotes := l.hall.Votes(it.question)[0].Total() > 0
 	replay := func() { l.replay(it) }
 	demonstrate := func() { l.demonstrate(ctx, it) }
+	reveal := func() { l.reveal(ctx) }
 	closeVote := func() { l.turn(counted) }
 
 	switch {
@@ -106,14 +107,14 @@ func (l *lecture) offerSteps(ctx context.Context, all *actions) {
 	case canReplay && l.failedReplay != it:
 		all.offer(true, "p", "play the recording", replay)
 	case canReveal:
-		all.offer(true, "a", "give the answer", l.reveal)
+		all.offer(true, "a", "give the answer", reveal)
 	default:
 		all.offer(true, "n", l.nextLabel(), l.next)
 	}
 
 	all.offer((it.demo != nil && idle) || l.alone, "r", "", demonstrate)
 	all.offer(canReplay && idle, "p", "", replay)
-	all.offer(canReveal, "a", "", l.reveal)
+	all.offer(canReveal, "a", "", reveal)
 	all.offer(it.isVoting() && !l.alone, "s", "", closeVote)
 	all.offer(it.isQuestion() && idle && !it.isVoting(), "v", "", l.vote)
 }
@@ -205,10 +206,11 @@ func (l *lecture) vote() {
 }
 
 // reveal resolves a question without the lab. An earlier measurement stays.
-func (l *lecture) reveal() {
+func (l *lecture) reveal(ctx context.Context) {
 	l.stop()
 	it := l.item()
 	it.Outcome.Result = cmp.Or(it.Outcome.Result, it.known)
+	it.Outcome.addRecordedTable(ctx, it)
 	l.turn(resolved)
 }
 

@@ -243,6 +243,13 @@ func TestAResultKeepsItsQuestion(t *testing.T) {
 	r.shows(`(?s)What fails\?.*✓ . +only .?INSERT.* of 1 right`)
 }
 
+func TestAQuestionThatAnExperimentAnswersGetsItsRecordedTable(t *testing.T) {
+	r := roomOn(t, "hot-shard", "split-or-replicate")
+	r.votes(1, "A")
+	r.keys("a")
+	r.shows(`(?s)Does splitting the shard help.*the control.*better.*✓`, "From a recording")
+}
+
 func TestManyVotesForTheMaximumDoNotSqueezeTheOthers(t *testing.T) {
 	r := roomAt(t, "failing-requests")
 	*r.item().question.Predict.Number = format.Number{Unit: "ms"}

@@ -16,7 +16,10 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/internal/judge/answered"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
+	trials "github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -90,6 +93,22 @@ func (l *lecture) illustrate(ctx context.Context, it *item, o *outcome) {
 		o.Details = it.frame(ctx, it.scene, sinceSetUp(r, it, period.Until(r.Snapshots, step.Found.At)))
 	}
 	o.Details = slide.Stack(o.Details, output)
+}
+
+// addRecordedTable makes the recorded trials the card of a question that names an experiment as its answer. They take
+// too long for a lecture.
+func (o *outcome) addRecordedTable(ctx context.Context, it *item) {
+	by := answered.By(it.lab.Format, it.Exercise.ID)
+	if by.Kind != answered.Experiment {
+		return
+	}
+
+	e := it.lab.Format.Experiments[by.Index]
+	comparison := trials.Comparison{Recorded: embedded.Table(ctx, it.lab, e)}
+	if table := comparison.Card(time.Now()); table != nil {
+		table.Question = moment.DecidedBy(it.lab.Format, e)
+		o.Source, o.Card, o.Asks = recorded, table, table.Question != ""
+	}
 }
 
 // judge sets the checks and the result. It returns an error if the lab has not shown what the lesson says.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/tui"
@@ -34,6 +35,7 @@ func (s hostStage) Experiment(ctx context.Context, e format.Experiment) error {
 
 	comparison := experiment.Comparison{Recorded: experiment.Table{Experiment: e}, Measured: table.Trials}
 	result := comparison.Card(time.Now())
+	result.Question = moment.DecidedBy(s.holder.lab.Format, e)
 	if s.env.Page == nil {
 		s.env.Tell("%s", result.Title)
 		for _, row := range result.Table {
