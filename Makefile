@@ -131,7 +131,7 @@ OTHER_SYSTEMS ?= darwin windows
 WIDTH_SINCE = bd52bdf2
 
 .PHONY: lint
-lint: lint-imports ## run golangci-lint, which also checks the import rules, actionlint, shellcheck, ruff, mypy, ESLint and javac
+lint: lint-imports ## run golangci-lint, which also checks the import rules, actionlint, shellcheck, ruff, mypy, ESLint, javac and the spelling check
 	"$$(.ci/tool golangci-lint)" run
 	if git cat-file -e $(WIDTH_SINCE) 2>/dev/null; then "$$(.ci/tool golangci-lint)" run --enable-only lll --new-from-rev $(WIDTH_SINCE); \
 	else echo "the width of lines was not checked, because this checkout lacks the commit $(WIDTH_SINCE)"; fi
@@ -140,6 +140,7 @@ lint: lint-imports ## run golangci-lint, which also checks the import rules, act
 	.ci/lint/python
 	.ci/lint/javascript
 	.ci/lint/java
+	.ci/lint/spelling
 
 .PHONY: lint-imports
 lint-imports:
@@ -393,6 +394,7 @@ examples: setup ## run the examples of the manual, and update their output and p
 pictures: build ## draw the pictures of the manual from the saved screens and the recordings (needs no engine)
 	go test ./internal/draw/picture -run '^TestTheManualHasAPicture' -count=1 -update
 	TZ=UTC $(BIN) dash --replay testdata/recordings/caching-layer.case-91.jsonl.zst --after 28s --size 100x28 --snapshot docs/incident.png
+	TZ=UTC $(BIN) dash --replay sharded-redis --after 130s --size 80x16 --snapshot docs/card.png
 
 .PHONY: animation
 animation: setup ## record the README's animation: the dashboard on a live sharded-redis (a minute, on an idle machine without labs)

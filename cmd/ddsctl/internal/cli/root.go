@@ -27,9 +27,10 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 
-const rootSummary = `ddsctl starts each exercise of the book "Designing Distributed Systems" as
-containers on this machine. It sends real traffic, injects failures, and shows
-everything live in the terminal.`
+// rootSummary is also the first paragraph of the README.
+const rootSummary = `ddsctl teaches distributed systems through fault injection. It runs real
+services in Docker on your laptop, puts them under load, and lets you break
+and fix them from a terminal dashboard.`
 
 const rootLong = rootSummary + `
 

@@ -1,4 +1,5 @@
 import json
+import os
 import socket
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -22,7 +23,10 @@ class Notes(BaseHTTPRequestHandler):
         self.reply(json.dumps({"version": int(redis("primary", "INCR version"))}))
 
     def do_GET(self) -> None:
-        self.reply(read(self.path, int(self.headers["Version"])))
+        if "READ_PRIMARY" in os.environ:
+            self.reply(redis("primary", f"GET {self.path}"))
+        else:
+            self.reply(read(self.path, int(self.headers["Version"])))
 
     def reply(self, text: str) -> None:
         self.send_response(200)

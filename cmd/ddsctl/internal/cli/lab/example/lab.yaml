@@ -1,5 +1,6 @@
 version: 1
 title: Replication lag
+terms: [replication lag]
 services:
   replica: {ready: [{command: [sh, -c, "redis-cli role | grep connected"]}]}
   app: {ready: [{tcp: 8080}]}
@@ -19,6 +20,21 @@ views:
     series:
       - {row: lag, unit: B, value: "stat:master_repl_offset{node=primary} - stat:master_repl_offset{node=replica}"}
       - {row: stale reads, unit: /s, value: failures}
+
+variants:
+  primary: {about: all reads go to the primary, compose: compose.primary.yaml}
+experiments:
+  - name: lag
+    label: delay the replication
+    steps: [{inject: [delay, "primary->replica", --delay, 1s]}]
+    lasts: true
+    settle: 2s
+    window: 6s
+    figure: stale reads
+    value: failed{workload=users}
+    designs:
+      - label: read from the replica
+      - {label: read from the primary, variant: primary, should: help}
 
 answers: answers.yaml
 exercises:
@@ -55,5 +71,7 @@ lesson:
   - exercise: stale
   - show: The replica lags
     view: lag
-    claims: [{text: requests that fail, expect: errors > 30%}]
+    quantity: failed requests
+    claims: [{text: requests that fail, label: with 1 s of lag, expect: errors > 30%}]
+    moment: {when: ["failures > 5"], text: "Every node is up, but users read old notes."}
   - {exercise: own-writes, view: lag}

@@ -1,0 +1,2 @@
+services:
+  app: {environment: {READ_PRIMARY: "1"}}
