@@ -168,7 +168,7 @@ lesson:
       - {text: v2 error rate, expect: "errors{by=v2} > 12%", and: "errors{by=v2} < 28%"}
   - exercise: one-user-one-version
   - exercise: users-are-not-requests
-    question: A tenth of the accounts are in the experiment. How many requests does it get?
+    question: Each school has one account, and a tenth of them are in the experiment. How many of their requests does it get?
     quantity: schools' requests in the experiment
     baseline: share of accounts
     given: 10

@@ -198,7 +198,7 @@ lesson:
         - "failures{workload=adapter} == 0"
       window: 4s
       mark: adapter
-      text: The shop is down, but the shallow check passes.
+      text: The shop is down, but the adapter now only runs SELECT 1, so this shallow check passes too.
 
 answers: answers.yaml
 exercises:

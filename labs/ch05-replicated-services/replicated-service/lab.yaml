@@ -114,6 +114,10 @@ lesson:
       - {text: lookups that go to dictionary-1, expect: "rate{from=balancer,to=dictionary-1} > 30/s", and: "rate{from=balancer,to=dictionary-1} < 50/s"}
       - {text: lookups that fail, expect: "errors{workload=readers} < 1%"}
   - show: A replica dies
+    quantity: lookups while one of three replicas is dead
+    readings:
+      - {label: served, value: succeeded, unit: /s}
+      - {label: failed, value: failures, unit: /s}
     view: replicas
     window: 2s
     claims:

@@ -66,7 +66,7 @@ experiments:
       - run: {node: proxy, run: [sh, /etc/lab/shards.sh, "4"]}
     settle: 500ms
     window: 5s
-    figure: cache misses of /modulo
+    figure: cache misses
     value: share{workload=modulo,by=MISS}
     designs:
       - label: modulo hashing
@@ -159,7 +159,7 @@ lesson:
       text: With modulo hashing, a fourth shard moves most of the pages. On the ring, most of them stay.
   - exercise: what-the-store-pays
     event: A fourth shard has joined.
-    question: You add a fourth cache shard. How many requests reach the store?
+    question: Half of the requests use modulo hashing, half consistent hashing. You add a fourth shard. How many reach the store?
     quantity: requests that reach the store
     baseline: with warm caches
     given: 0

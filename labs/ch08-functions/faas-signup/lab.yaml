@@ -152,6 +152,10 @@ lesson:
     question: The newsletter becomes slow, and each function has its own queue. What do users notice?
     answered_by: A slow newsletter
   - show: A slow newsletter
+    quantity: events that wait while subscribe is slow
+    readings:
+      - {label: subscriptions, value: "stat:event_pending{function=subscribe}", unit: events}
+      - {label: welcome emails, value: "stat:event_pending{function=welcome}", unit: events}
     view: queues
     claims:
       - {text: pending events, expect: "last(stat:event_pending{node=functions}) > 15"}

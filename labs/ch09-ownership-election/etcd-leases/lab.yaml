@@ -132,7 +132,7 @@ lesson:
       when: ["stat:contender_holds{node=contender-1} == 0", "stat:vault_gap_ms > 0"]
       window: 1s
       mark: vault
-      text: The owner stops by its own clock, and the next one can begin only when the lease has expired.
+      text: The owner keeps working for most of its lease. The vault is unused only from when it gives up until etcd notices the expiry.
   - exercise: longer-lease
     quantity: longest outage that the owner survives
     baseline: a lease of 3 s

@@ -165,8 +165,8 @@ lesson:
   - show: One lost response
     quantity: what one lost response causes
     readings:
+      - {label: lost responses, given: 1}
       - {label: duplicate emails, match: 'duplicates +(\d+)'}
-      - {label: retries recognized by their key, match: 'replayed +(\d+)'}
     view: letters
     nodes: [mailer, mail]
     claims:

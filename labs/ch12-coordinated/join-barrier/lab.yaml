@@ -144,7 +144,7 @@ lesson:
       window: 2s
       mark: wait for quarter-3
       main: true
-      text: One producer is frozen, and the reports pile up at the barrier, each waiting for only that part.
+      text: One producer is frozen, and the joins pile up at the barrier, each waiting for only that part.
   - exercise: catch-up
     answered_by: none
   - show: Wait
@@ -162,6 +162,10 @@ lesson:
     code: The timeout policy
     view: parts
   - show: Give up
+    quantity: abandoned reports and wasted work
+    readings:
+      - {label: abandoned reports, value: "stat:join_failed", unit: reports}
+      - {label: "finished parts, thrown away", value: "stat:join_wasted_parts", unit: parts}
     view: waste
     claims:
       - {text: the report has failed, prints: '(?m)^state +failed$'}
