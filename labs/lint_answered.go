@@ -9,10 +9,11 @@ import (
 	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
-// answeredBy reports the questions with choices that promise a result, but have nothing that shows it. Released labs
-// lack the key, so a missing one is only a warning.
+// answeredBy reports the questions with choices that promise a result, but have nothing that shows it. A missing key
+// is only a warning, and none in a lab that is older than the key.
 func (l *linter) answeredBy(guide string) {
 	steps := l.lab.Lesson
+	usesKey := slices.ContainsFunc(steps, func(s format.LessonStep) bool { return s.AnsweredBy != "" })
 	for i, s := range steps {
 		hasChoices := func(e format.Exercise) bool { return e.ID == s.Exercise && len(e.Choices()) > 0 }
 		if !slices.ContainsFunc(l.lab.Exercises, hasChoices) {
@@ -32,7 +33,7 @@ func (l *linter) answeredBy(guide string) {
 		case s.View != "":
 			l.at(mark.Warning, at+".view", "%s has a view, but nothing runs for it: name the step or experiment "+
 				"that answers it with answered_by, or write answered_by: none", s.Exercise)
-		case i+1 < len(steps) && steps[i+1].Show != "":
+		case usesKey && i+1 < len(steps) && steps[i+1].Show != "":
 			l.at(mark.Warning, at, "%s gets its verdict at once: if the next step shows the answer, add "+
 				"answered_by: %q, and otherwise answered_by: none", s.Exercise, steps[i+1].Show)
 		}

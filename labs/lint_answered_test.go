@@ -64,9 +64,11 @@ func TestLintReportsAQuestionThatNothingAnswers(t *testing.T) {
 		{"exercise: task", "exercise: task, answered_by: late", "error: only a question with choices"},
 		{"exercise: other", "exercise: other, answered_by: Cut", `error: "Cut" already answers "partition"`},
 		{"exercise: other", "exercise: other, view: load", "warning: other has a view, but nothing runs for it"},
-		{", answered_by: Cut", "", `warning: partition gets its verdict at once: if the next step shows the answer`},
 	} {
 		assert.Contains(t, lint(c.old, c.new), c.want)
 	}
+	assert.Contains(t, lint(", answered_by: Cut", "", "exercise: other", "exercise: other, answered_by: none"),
+		"warning: partition gets its verdict at once: if the next step shows the answer")
+	assert.Equal(t, usual, lint(", answered_by: Cut", ""), "a lab that is older than the key stays without findings")
 	assert.Contains(t, lint("by: Cut", "by: task", "name: slow", "name: task"), "both a step and an experiment")
 }

@@ -226,7 +226,7 @@ lesson:
   - show: Work in the background
     quantity: two cancelled orders, quiet and busy
     readings:
-      - {label: response to each, match: '\{"cancelled": true\}'}
+      - {label: response to each, match: '"(cancelled)": true'}
       - {label: items returned only for, match: 'order busy'}
     conclusion: More requests followed the order busy, and kept its process alive. After the order quiet, the host stopped the process and its thread.
     variant: background

@@ -195,7 +195,7 @@ lesson:
     quantity: an order that version 2 has stored
     readings:
       - {label: read through version 1, match: 'cannot be read: .*'}
-      - {label: in the store, match: '\{.*"postcode".*\}'}
+      - {label: its postcode in the store, match: '"postcode": ?"([^"]+)"'}
     conclusion: The order is still in the store, but version 1 cannot read it. A rollback restores the code, not the data.
     nodes: [store]
     needs:

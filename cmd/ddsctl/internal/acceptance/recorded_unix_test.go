@@ -65,7 +65,7 @@ func TestWithoutAnEngineALessonIsRecordedAndEarnsNothing(t *testing.T) {
 	s.waitFor(`(?s)no-engine\.sock.*recording of sharded-redis\?`)
 	s.press("\r")
 	s.sees("RECORDING", "twemproxy")
-	s.press("\r44\r")
+	s.press("\r\r44\r") // past the introduction and the diagram
 	s.seesWithin(2*time.Minute, "RECORDING", "44 %, was close enough")
 	s.press("q")
 	require.Zero(t, s.end())

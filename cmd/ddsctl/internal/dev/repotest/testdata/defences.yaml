@@ -87,7 +87,7 @@ A fake server:
   - TestAMemberFollowsTheServerToItsOtherAddresses
   - TestAShortCodeOpensItsBoxAndNoOther
 
-Invented marks:
+Invented grades:
   - TestMarksWithoutEvidenceAreDoubtfulAndDoNotCount
   - TestACopyWithAnotherLayoutIsStillACopy
   - TestTheServerGradesEvidenceItselfAndMarksWhatDoesNotMatch
