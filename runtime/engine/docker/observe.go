@@ -43,7 +43,7 @@ type callSpan struct {
 func (s *callSpan) SetAttributes(attributes ...attribute.KeyValue) {
 	for _, a := range attributes {
 		if a.Key == "http.response.status_code" {
-			s.status = a.Value.Emit()
+			s.status = a.Value.String()
 		}
 	}
 }

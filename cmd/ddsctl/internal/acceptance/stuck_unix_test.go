@@ -25,9 +25,11 @@ import (
 // brokenEngines are what a socket does if no engine works behind it.
 var brokenEngines = map[string]http.HandlerFunc{
 	"fails, as Docker Desktop": func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(500) },
-	"is paused":                func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "paused", 503) },
-	"is a web page":            func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "<html>") },
-	"hangs up":                 func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) },
+	"is paused": func(w http.ResponseWriter, _ *http.Request) {
+		http.Error(w, "paused", http.StatusServiceUnavailable)
+	},
+	"is a web page": func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "<html>") },
+	"hangs up":      func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) },
 	"answers only pings": func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Api-Version", "1.44")
 		if r.URL.Path != "/_ping" {
