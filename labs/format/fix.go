@@ -9,7 +9,8 @@ import (
 
 // TaskResult is the number that decides a task: what one of its checks has measured.
 type TaskResult struct {
-	// Check is the position of that check in the task, starting with 1. It has expect, history, or a command with number.
+	// Check is the position of that check in the task, starting with 1. It has expect, history, or a command with
+	// number.
 	Check int `json:"check" yaml:"check" jsonschema:"required,minimum=1"`
 	// Count is the name of the count to show, if the check has a history.
 	Count string `json:"count,omitempty" yaml:"count,omitempty"`

@@ -53,7 +53,8 @@ func (c *check) typed(at string, s LessonStep) {
 
 	decides := func(claim Claim) bool { return claim.Text == s.Typed.Claim && claim.Match+claim.Prints != "" }
 	if !slices.ContainsFunc(s.Claims, decides) {
-		c.add(strict.Join(at, "typed.claim"), "the step has no claim %q with match: copy the text of one", s.Typed.Claim)
+		c.add(strict.Join(at, "typed.claim"), "the step has no claim %q with match: copy the text of one",
+			s.Typed.Claim)
 	}
 }
 

@@ -59,7 +59,8 @@ func resultOf(task format.Exercise, declared format.LessonStep) *Result {
 	}
 	return &Result{
 		TaskResult: *r, Source: task.Checks()[r.Check-1],
-		Quantity: declared.Quantity, Baseline: declared.Baseline, Given: declared.Given, Conclusion: declared.Conclusion,
+		Quantity: declared.Quantity, Baseline: declared.Baseline, Given: declared.Given,
+		Conclusion: declared.Conclusion,
 	}
 }
 

@@ -56,7 +56,8 @@ func showsItsTables(t *testing.T, s Subject, frames []Frame) {
 func TestTheCardOfAFixShowsWhatTheFixIsAbout(t *testing.T) {
 	for _, c := range []struct{ lab, step, want string }{
 		{"caching-layer", "grace", `over 100ms.*add a cache +▇+ \d+ %.*serve stale pages +0 % +better`},
-		{"kafka-pubsub", "three-copies", `failed clicks.*one replica of clicks +▇+ \d+.*replicate the clicks +0 +better`},
+		{"kafka-pubsub", "three-copies",
+			`failed clicks.*one replica of clicks +▇+ \d+.*replicate the clicks +0 +better`},
 		{"hot-shard", "cool-it", `split the shard +▇+ [\d.]+s +no clear difference`},
 		{"rate-limiting", "Without a limit", `polite requests over 250ms.*no limit +▇+ 100 %.*token bucket +0 %`},
 		{"etcd-cluster", "faster", `timeout of 3 s: [3-6]\d{3} ms.*timeout of 1 s: (\d{3}|[12]\d{3}) ms`},

@@ -78,7 +78,8 @@ func newFixing(t *testing.T, controlVariant string) fixing {
 		Name: "loss", Label: "break it", Figure: "lost items", Needs: running("mend"), Steps: running("break"),
 		Command: &format.Command{Node: "web", Run: []string{"count"}},
 		Designs: []format.Candidate{
-			{Label: "careless", Variant: controlVariant}, {Label: "careful", Variant: "eject", Should: format.EffectHelp},
+			{Label: "careless", Variant: controlVariant},
+			{Label: "careful", Variant: "eject", Should: format.EffectHelp},
 		},
 	}}
 
@@ -114,7 +115,8 @@ func TestTheCardOfAFixHasTheLearnersRowBesideTheControlOfThisMachine(t *testing.
 
 		time.Sleep(time.Minute)
 		synctest.Wait()
-		assert.Regexp(t, `careless +▇+ 100 +the control *\n +your solution +0 +better *\n▶ Nothing is lost`, f.page.text())
+		assert.Regexp(t, `careless +▇+ 100 +the control *\n +your solution +0 +better *\n▶ Nothing is lost`,
+			f.page.text())
 		assert.NotContains(t, f.page.text(), "recorded", "the recording is of another experiment")
 		assert.Nil(t, f.page.interrupt)
 	})
