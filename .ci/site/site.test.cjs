@@ -366,7 +366,7 @@ test("a copy button copies neither the prompt nor the output", async (t) => {
   await page.context().grantPermissions(["clipboard-read"]);
   for (const [name, shown, copied] of [
     ["docs/troubleshooting.html", "$ ddsctl doctor", /^ddsctl doctor$/],
-    ["docs/learning.html", "$ ddsctl lab init", /^ddsctl lab init .*\nddsctl lab lint .*$/],
+    ["docs/exercises.html", "$ ddsctl lab init", /^ddsctl lab init .*\nddsctl lab lint .*$/],
     ["docs/install.html", "git clone", /^git clone .*\ncd ddsctl$/],
   ]) {
     await page.goto(name);
