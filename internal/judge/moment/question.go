@@ -40,7 +40,7 @@ func QuestionOf(ex format.Exercise, declared format.LessonStep) *Question {
 // sentenceWithQuestionMark matches from the end of the previous sentence or paragraph.
 var sentenceWithQuestionMark = regexp.MustCompile(`(?s)^(?:.*(?:[.?!]\s|\n\n))?(.+?\?)`)
 
-// Asked returns the question of an exercise as it stands on a card, or "" if its text has none.
+// Asked returns the question of an exercise as a card shows it, or "" if its text has none.
 func Asked(ex format.Exercise, declared format.LessonStep) string {
 	text := declared.Question
 	if found := sentenceWithQuestionMark.FindStringSubmatch(ex.Text); text == "" && found != nil {
@@ -49,7 +49,7 @@ func Asked(ex format.Exercise, declared format.LessonStep) string {
 	return strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "")), " ")
 }
 
-// DecidedBy returns the question that an experiment answers, as it stands on a card, or "".
+// DecidedBy returns the question that an experiment answers, as a card shows it, or "".
 func DecidedBy(lab *format.Lab, e format.Experiment) string {
 	for _, ex := range lab.Exercises {
 		if source := answered.By(lab, ex.ID); source.Kind == answered.Experiment && source.Name == e.Name {

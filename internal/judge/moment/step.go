@@ -21,7 +21,7 @@ type Step struct {
 	Moment  *format.Moment `json:"moment,omitempty"`
 	// SetUp is true if the lab is changed for the step, before its commands run.
 	SetUp bool `json:"set_up,omitempty"`
-	// Decides is the earlier question with choices that the step answers, as it stands on a card.
+	// Decides is the earlier question with choices that the step answers, as a card shows it.
 	Decides string `json:"decides,omitempty"`
 
 	Question      *Question      `json:"question,omitempty"`

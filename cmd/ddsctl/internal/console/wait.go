@@ -22,7 +22,7 @@ type waits struct {
 	said map[string]bool
 }
 
-// Waiting says on a terminal what the command is waiting for, unless done is called within Patience. It says each
+// Waiting prints on a terminal what the command is waiting for, unless done is called within Patience. It prints each
 // text once, and nothing while the screen shows progress, a prompt or a full-screen program.
 func (c *Console) Waiting(what string) (done func()) {
 	if _, ok := Terminal(c.Stderr); !ok {

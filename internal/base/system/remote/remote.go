@@ -4,7 +4,7 @@ package remote
 
 import "context"
 
-// Observer is told that a call begins. The function that it returns is told the result.
+// Observer runs when a call begins. It returns a function that receives the result.
 type Observer func(peer, call string) (done func(result string))
 
 type observerKey struct{}

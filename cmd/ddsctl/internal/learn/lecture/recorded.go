@@ -15,7 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
-// useRecording gives the recording in a file to the lab that it is of.
+// useRecording loads a recording from a file, and assigns it to its lab.
 func (l *lecture) useRecording(name string) error {
 	r, err := recording.Load(name)
 	if err != nil {
@@ -36,7 +36,7 @@ func (l *lecture) useRecording(name string) error {
 	return nil
 }
 
-// useBuiltInRecordings gives the labs of the catalogue and their copies a recording, unless they have one.
+// useBuiltInRecordings loads the recordings of the catalogue's labs and their copies, unless they already have one.
 func (l *lecture) useBuiltInRecordings(ctx context.Context) error {
 	for _, p := range l.parts {
 		if p.recorded != nil || !embedded.Has(p.lab.Slug) || p.lab.ClassVersion() != "" || p.lab.Plain() {

@@ -44,7 +44,7 @@ func newTeacher(ws *workspace.Workspace, lab *labs.Lab, store progress.Store) (*
 	return t, err
 }
 
-// trust sets whether the learner trusts the lab, and gives the prompt the tools that this allows.
+// trust sets whether the learner trusts the lab, and enables the tools that this allows at the prompt.
 func (t *teacher) trust(trusted bool) {
 	t.trusted = trusted
 	t.tools = shell.ToolsOf(t.lab, trusted)
