@@ -118,5 +118,5 @@ func TestCallsOfTwinsInPythonShowANewDeletionBesideABaseline(t *testing.T) {
 	s.serve(t, "sync", "POST /api/sync")
 	out, err = s.command(slices.Concat(explore, []string{"--compare", baseline})...).CombinedOutput()
 	require.NoError(t, err, "a remark fails no build: %s", out)
-	require.Contains(t, string(out), deletion)
+	require.Regexp(t, "Changed since .*\n  - POST /api/sync: .*"+deletion, string(out))
 }

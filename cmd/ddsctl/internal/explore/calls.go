@@ -137,6 +137,7 @@ func compareSweeps(con *console.Console, c sweep.Comparison, file string) error 
 		sweep.Unjudged:     "Can no longer be judged, so the comparison with %s fails",
 		sweep.AtNewCall:    "Findings on calls that are new since %s",
 		sweep.NewlyCovered: "Newly covered: not a regression, because %s did not test this",
+		sweep.NewWrite:     "Changed since %s: check whether this is intended",
 		sweep.Uncompared:   "Not compared with %s",
 	}
 	for kind, heading := range headings {

@@ -27,6 +27,7 @@ const (
 	Unjudged                       // a try, an action or an invariant can no longer be judged
 	AtNewCall                      // a call that is new has a finding
 	NewlyCovered                   // an old call has a finding that the earlier sweep did not look for
+	NewWrite                       // a try changes data that it left alone before, which may be intended
 	Uncompared                     // the flags or the budget have left something out
 )
 
@@ -99,6 +100,8 @@ func (c *Comparison) addOutcome(e earlierSweep, o Outcome) {
 			c.add(Worse, o.Title(), fmt.Sprintf("%s (before: %s)", o.Story(), was.Story()))
 		} else if len(added) > 0 {
 			c.add(NewlyCovered, o.Title(), o.Story())
+		} else if remark := o.unusualWriteRemark(); remark != "" && remark != was.unusualWriteRemark() {
+			c.add(NewWrite, o.Title(), remark)
 		}
 	}
 }

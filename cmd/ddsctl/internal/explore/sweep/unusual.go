@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -25,6 +26,16 @@ func (s *sweeper) noteUnusualWrites(timers map[signature]bool) {
 			o.Remarks = append(o.Remarks, onlyUnderFault+wordsOf(calls))
 		}
 	}
+}
+
+// unusualWriteRemark returns that remark, or "" if the try has none.
+func (o Outcome) unusualWriteRemark() string {
+	for _, remark := range o.Remarks {
+		if strings.HasPrefix(remark, onlyUnderFault) {
+			return remark
+		}
+	}
+	return ""
 }
 
 // unusualWrites returns the writes of a try that have changed data, although those of healthy users do not. It leaves

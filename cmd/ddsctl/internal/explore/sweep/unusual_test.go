@@ -52,6 +52,26 @@ func TestAWriteThatChangesDataOnlyUnderAFaultGetsARemark(t *testing.T) {
 	})
 }
 
+func TestAComparisonListsANewWriteUnderAFaultAndPasses(t *testing.T) {
+	const listing = "POST /checkout: error api → partner GET /contacts"
+	for name, c := range map[string]struct {
+		checkedBefore, checksNow bool
+		want                     changes
+	}{
+		"it is new":   {true, false, changes{listing: NewWrite}},
+		"it is known": {false, false, changes{}},
+		"it is fixed": {false, true, changes{}},
+	} {
+		bubble(t, name, func(t *testing.T) {
+			earlier := sweepOf(t, syncing(c.checkedBefore), onlyURL("error"))
+
+			comparison := compared(t, earlier, syncing(c.checksNow), onlyURL("error"))
+			require.Equal(t, c.want, changesOf(comparison))
+			require.True(t, comparison.Passes())
+		})
+	}
+}
+
 func TestTheWritesOfATimerAndOfAStartGetNoRemark(t *testing.T) {
 	bubble(t, "they fall into some tries", func(t *testing.T) {
 		s := newShop(calling(1, "db SELECT posts", "feed GET /news"))
