@@ -88,7 +88,7 @@ func TestThePageOfASweepHasItsTableAndADiagramForEachFinding(t *testing.T) {
 	require.Regexp(t, `<td class="broken"[^>]*>201 30ms <a href="#finding-1">.*<td class="refused"[^>]*>502 20ms<`,
 		page)
 	require.Regexp(t, `(?s)id="finding-1"><h3>1\. It breaks &lt;script&gt;\..*<img src="data:image/svg`, page)
-	require.Regexp(t, `(?s)Not examined.*1 try: the budget was used up.*2 of 3 faults were judged`, page)
+	require.Regexp(t, `(?s)2 of 3 faults were judged.*It breaks.*Not examined.*1 try: the budget was used up`, page)
 	require.NotRegexp(t, "<script|<b>", page)
 }
 
