@@ -146,6 +146,12 @@ func (c *Client) failure(ctx context.Context, method, path string, err error) er
 	return fmt.Errorf("%s %s: %w", method, path, err)
 }
 
+// isServerError reports whether the status is 500 or higher, as from a proxy whose cluster is down.
+func isServerError(err error) bool {
+	refused, responded := errors.AsType[*apierrors.StatusError](err)
+	return responded && refused.ErrStatus.Code >= http.StatusInternalServerError
+}
+
 func (c *Client) unreachable(ctx context.Context, err error) error {
 	ended := ctx.Err()
 	if deadline, ok := ctx.Deadline(); ok && ended == nil && !time.Now().Before(deadline) {
@@ -159,6 +165,10 @@ func (c *Client) unreachable(ctx context.Context, err error) error {
 	} else if !errors.Is(err, os.ErrDeadlineExceeded) {
 		return fmt.Errorf("send a request to the cluster %s: %w", c.context, err)
 	}
+	return c.unreachableBecause(err)
+}
+
+func (c *Client) unreachableBecause(err error) error {
 	return hint.Wrap(fmt.Errorf("%w: cluster %s at %s: %w", engine.ErrUnreachable, c.context, c.base.Host, err),
 		"check whether `kubectl --context %s get nodes` works; to use another cluster, add --host CONTEXT", c.context)
 }

@@ -1,6 +1,7 @@
 package kubernetes
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"net/http"
@@ -9,6 +10,7 @@ import (
 	"path/filepath"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
@@ -65,6 +67,22 @@ func TestARequestIsRetriedIfTheServerIsBusy(t *testing.T) {
 		require.Len(t, bodies, 3, kind)
 		require.Equal(t, []string{want, want, want}, []string{<-bodies, <-bodies, <-bodies}, kind)
 	}
+}
+
+func TestAClusterThatDoesNotAnswerIsUnreachable(t *testing.T) {
+	silent := served(t, func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
+	silent.pingTimeout = 50 * time.Millisecond
+	behindAProxy := served(t, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) })
+	for _, c := range []*Client{silent, behindAProxy} {
+		require.ErrorIs(t, c.Ping(t.Context()), engine.ErrUnreachable)
+	}
+
+	interrupted, cancel := context.WithCancel(t.Context())
+	cancel()
+	require.ErrorIs(t, silent.Ping(interrupted), context.Canceled)
+
+	healthy := served(t, func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, `{"gitVersion": "v1.35.0"}`) })
+	require.NoError(t, healthy.Ping(t.Context()))
 }
 
 func TestRefusalsBecomeTheErrorsOfAnEngine(t *testing.T) {

@@ -24,6 +24,7 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -56,15 +57,20 @@ type Client struct {
 	context  string
 	registry string
 
+	pingTimeout time.Duration
+
 	joining sync.Mutex // serializes adding containers to Pods
 
 	mu   sync.Mutex
 	node *netip.Addr // the address of a node, cached after the first query
 }
 
+// pingTimeout leaves time for a plugin of the kubeconfig, which may ask the user to log in.
+const pingTimeout = time.Minute
+
 // New returns a client. It connects on first use; Ping checks whether the cluster responds.
 func New(options Options) (*Client, error) {
-	c := &Client{registry: strings.TrimSuffix(options.Registry, "/")}
+	c := &Client{registry: strings.TrimSuffix(options.Registry, "/"), pingTimeout: pingTimeout}
 	if err := c.configure(options.Context); err != nil {
 		return nil, hint.Wrap(fmt.Errorf("%w: read the kubeconfig: %w", engine.ErrUnreachable, err),
 			"`kubectl config get-contexts` lists the clusters; select one with `kubectl config use-context NAME` or --host NAME")
@@ -117,7 +123,18 @@ type version struct {
 // Ping checks whether the cluster responds. If it does not, the error wraps engine.ErrUnreachable or
 // engine.ErrPermission.
 func (c *Client) Ping(ctx context.Context) error {
-	_, err := c.version(ctx)
+	asking, cancel := context.WithTimeout(ctx, c.pingTimeout)
+	defer cancel()
+
+	_, err := c.version(asking)
+	switch {
+	case err == nil, ctx.Err() != nil, errors.Is(err, engine.ErrUnreachable):
+		return err
+	case utilnet.IsTimeout(err):
+		return c.unreachableBecause(errors.New("it accepts connections, but does not answer"))
+	case isServerError(err):
+		return c.unreachableBecause(err)
+	}
 	return err
 }
 
