@@ -36,6 +36,6 @@ func TestTheRoomGetsTheAddressOfTheWiFi(t *testing.T) {
 
 func TestOnlyWSLGetsAWarning(t *testing.T) {
 	assert.Contains(t, warningFor("5.15.167.4-microsoft-standard-WSL2\n", ""), "networkingMode=mirrored")
-	assert.Contains(t, warningFor("6.6.0-custom\n", "Ubuntu"), "networkingMode=mirrored")
+	assert.Regexp(t, "networkingMode=mirrored.*firewall.*hide a lab's ports", warningFor("6.6.0-custom\n", "Ubuntu"))
 	assert.Empty(t, warningFor("6.8.0-1021-azure\n", ""))
 }
