@@ -3,7 +3,7 @@ title: Leader election with Raft
 chapter: 9
 pattern: ownership election
 section: "Hands On: Deploying etcd"
-terms: [consensus, Raft, quorum, leader election, replication, network partition, split brain, CAP theorem, linearizability, stale read, failure detection]
+terms: [consensus, Raft, quorum, leader election, replication, network partition, split brain, CAP theorem, linearizability, stale read, failure detection, etcd]
 summary: Three etcd members use Raft to elect a leader and replicate writes. You kill the leader and partition the network, measure how long nobody can write, and check every read.
 
 services:

@@ -3,7 +3,7 @@ title: Leases and ownership in etcd
 chapter: 9
 pattern: ownership election
 section: "Hands On: Implementing Leases in etcd"
-terms: [lease, TTL, keep-alive, failover, network partition, split brain, clock drift]
+terms: [lease, TTL, keep-alive, failover, network partition, split brain, clock drift, etcd]
 summary: An owner keeps a resource for as long as it can renew its lease. You cut it off from etcd, measure the failover, choose a TTL, and see what happens if an owner ignores its clock.
 
 services:

@@ -4,7 +4,7 @@ title: Distributed locks and fencing tokens
 chapter: 9
 pattern: ownership election
 section: "Hands On: Implementing Locks in etcd"
-terms: [distributed lock, lock, mutual exclusion, lease, TTL, compare-and-swap, process pause, fencing token, singleton]
+terms: [distributed lock, lock, mutual exclusion, lease, TTL, compare-and-swap, process pause, fencing token, singleton, etcd]
 summary: Three contenders compete for a distributed lock in etcd. You hand it over, kill its owner, and test whether it guarantees mutual exclusion. Then you protect the resource with fencing tokens.
 
 services:
