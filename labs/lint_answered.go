@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
 )
@@ -46,12 +47,8 @@ func isOnlyText(s format.LessonStep, guide string) bool {
 		return false
 	}
 
-	isInSection := false
-	for line := range strings.Lines(guide) {
-		switch {
-		case strings.HasPrefix(line, "##"):
-			isInSection = strings.TrimSpace(strings.TrimPrefix(line, "###")) == s.Show
-		case isInSection && strings.HasPrefix(line, "$ ") && !strings.HasPrefix(line, "$ ddsctl lab up "):
+	for line := range strings.Lines(section.Subsections(guide)[s.Show]) {
+		if strings.HasPrefix(line, "$ ") && !strings.HasPrefix(line, "$ ddsctl lab up ") {
 			return false
 		}
 	}
