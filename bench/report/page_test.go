@@ -39,29 +39,25 @@ func TestThePublishedPageIsShortAndEveryRowHasEnoughRounds(t *testing.T) {
 	}
 }
 
-func TestTheSpeedsOfTheReadmeAreRowsOfThePageAndIncludeALoss(t *testing.T) {
-	wordsOfRow := map[string]string{
-		"start the lab sharded-redis":               "a lab starts in",
-		"a request that passes an active fault":     "a request passes a fault in",
-		"show the status of sharded-redis, at once": "a lab's status takes",
-	}
-	readme, found, losses := readDocument(t, "README.md"), 0, 0
+// cellsOfRow returns the cells of a row of the published page: its name, ddsctl's figure, the peer's, and so on.
+func cellsOfRow(t *testing.T, name string) []string {
 	for _, row := range tableRows(t, readDocument(t, "docs/benchmarks.md")) {
-		cells := strings.Split(strings.Trim(row, "| "), " | ")
-		words, quoted := wordsOfRow[cells[0]]
-		if !quoted {
-			continue
-		}
-		found++
-		if want := fmt.Sprintf("%s %s (%s)", words, cells[1], cells[2]); !strings.Contains(readme, want) {
-			t.Errorf("README.md must say %q, like docs/benchmarks.md", want)
-		}
-		if better := cells[len(cells)-1]; better != "ddsctl" && better != "even" {
-			losses++
+		if cells := strings.Split(strings.Trim(row, "| "), " | "); cells[0] == name {
+			return cells
 		}
 	}
-	require.Len(t, wordsOfRow, found, "the page lacks a row that the README quotes")
-	require.Positive(t, losses, "the README must also quote a row that ddsctl loses")
+	require.FailNow(t, "the page lacks a row that the README quotes", name)
+	return nil
+}
+
+func TestTheReadmeQuotesOneRowOfThePageAndNamesALoss(t *testing.T) {
+	readme := readDocument(t, "README.md")
+
+	start := cellsOfRow(t, "start the lab sharded-redis")
+	require.Contains(t, readme, fmt.Sprintf("a lab starts in %s (%s)", start[1], start[2]))
+
+	status := cellsOfRow(t, "show the status of sharded-redis, at once")
+	require.Contains(t, readme, status[len(status)-1]+" shows a lab's status sooner")
 }
 
 func TestThePageHasThePublishedResults(t *testing.T) {

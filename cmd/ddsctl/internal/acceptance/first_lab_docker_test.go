@@ -57,7 +57,7 @@ func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
 		skipped["make lab"], skipped["ddsctl lab up "+lab], skipped["ddsctl lab down "+lab] = true, true, true
 	}
 
-	lines := append(commandsBetween(t, "README.md", "# ddsctl", "## Three examples"),
+	lines := append(commandsBetween(t, "README.md", "# ddsctl", "## If you came for something else"),
 		commandsBetween(t, "docs/learning.md", "## Your first lab", "## Choose what to do next")...)
 	require.Subset(t, lines, []string{"make lab", "ddsctl dash", "ddsctl learn"})
 	s, typed := newcomersShell(t, u, lab), 0
