@@ -107,8 +107,13 @@ def sync(bug):
     return {"status": "synced"}
 
 
-# Ordinary routes.
+# The probe makes no call, because a sweep leaves out the calls that also happen without a user.
 @app.get("/")
+def ready():
+    return "ready"
+
+
+# Ordinary routes.
 @app.get("/ok/products")
 def products():
     with Session() as s:
