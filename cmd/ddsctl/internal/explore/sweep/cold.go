@@ -98,7 +98,8 @@ func (s *sweeper) startCold(ctx context.Context, service string, actions []Actio
 		first := s.firstSuccess(ctx, a, begin.Add(restartTimeout))
 		for _, c := range first.awaitedCalls(s.options.User) {
 			if c.From == service && c.asksForData() {
-				c.Cold, c.startup = true, first.start.Sub(begin)
+				// A server may accept the request while it is still starting, so only the response shows that it is up.
+				c.Cold, c.startup = true, first.stepsEnd.Sub(begin)
 				s.firstCalls[a] = append(s.firstCalls[a], c)
 			}
 		}
@@ -175,7 +176,7 @@ func (s *sweeper) coldCalls(a Action) (calls []Call) {
 	return calls
 }
 
-// coldStart returns the steps that restart the caller of a cold call, and give it time to listen again. A request
+// coldStart returns the steps that restart the caller of a cold call, and give it time to start again. A request
 // would show that sooner, but would fill the cache.
 func (t Try) coldStart(slack time.Duration) []step.Step {
 	if !t.Call.Cold {

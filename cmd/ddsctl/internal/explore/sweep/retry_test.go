@@ -102,6 +102,33 @@ func TestTheCallThatFillsACacheIsBroken(t *testing.T) {
 	})
 }
 
+func TestACallOfTheStartIsNotBrokenAlthoughTheFirstUserWaitsForIt(t *testing.T) {
+	const loading = 7 * time.Second
+	bubble(t, "the server listens before it has loaded its code", func(t *testing.T) {
+		var loaded time.Time
+		s := newShop(func(p *process) error {
+			var wait time.Duration
+			p.locked(func() { wait = time.Until(loaded) })
+			time.Sleep(wait)
+			return p.call("db", "SELECT products", nothing)
+		})
+		s.started = func() {
+			s.locked(func() { loaded = time.Now().Add(loading + time.Second/10) })
+			s.work.Go(func() {
+				time.Sleep(loading)
+				if s.exchange(s.api, "db", "SELECT types", nothing, func() bool { return false }) != nil {
+					s.locked(func() { s.exit(3) })
+				}
+			})
+		}
+
+		r := sweepOf(t, s, onlyURL("error"))
+		require.Empty(t, texts(r))
+		require.Equal(t, []string{"error api → db SELECT products"}, triesWith(r, expect.Holds))
+		require.Equal(t, []string{"error api → db SELECT types"}, triesWith(r, expect.Unknown))
+	})
+}
+
 func TestEachWriteHasATryBeforeTheFirstSlowOne(t *testing.T) {
 	var calls []Call
 	for i := range 20 {
