@@ -57,10 +57,13 @@ func (u *user) programSource() string {
 func TestALabStartsFromAReleaseArchiveForAnotherSystem(t *testing.T) {
 	u := newUser(t, "archive")
 	folder := t.TempDir()
-	linux := u.binary
-	var err error
+
+	// Both programs must have one version. A linker flag avoids the binary of `make build`, which names its commit.
+	linux, err := programtest.Build(t.Context(), t.TempDir(), "-s")
+	require.NoError(t, err)
 	u.binary, err = programtest.Build(t.Context(), folder, forMac)
 	require.NoError(t, err)
+
 	name := filepath.Join(folder, program.BesideName(runtime.GOARCH)+program.PackedSuffix)
 	pack(t, linux, name)
 	t.Setenv("PATH", "") // there is no Go
