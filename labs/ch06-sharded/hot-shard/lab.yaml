@@ -128,7 +128,7 @@ lesson:
       mark: shard-c
       text: Each shard has a third of the pages, but shard-c gets the most requests.
   - exercise: who-fails
-    question: The hot shard gets more than it can serve. How many of all requests fail?
+    question: Half of all requests go to the hot shard. It gets 65 per second, and can serve 50. How many of all requests fail?
     quantity: failed requests, all shards together
     conclusion: "Only the hot shard fails: it cannot serve all of its requests, and some responses come too late."
     view: load

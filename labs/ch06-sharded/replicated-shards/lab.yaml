@@ -129,10 +129,10 @@ lesson:
       text: Both replicas of shard-b are dead, and no other shard can serve its users.
   - exercise: a-third-replica
     fixes: a-whole-shard
-    quantity: failed requests with two replicas down
-    baseline: two replicas of shard-b
-    result: {check: 3, label: three replicas, unit: "%", scale: 100, before: a-whole-shard}
-    conclusion: Two replicas of shard-b are dead, and the third one still serves its users.
+    quantity: failed requests after two replicas die
+    baseline: a shard with 2 replicas
+    result: {check: 3, label: a shard with 3 replicas, unit: "%", scale: 100, before: a-whole-shard}
+    conclusion: With three replicas, shard-b can lose two, and the last one still serves its users.
     view: replicas
     nodes: [shard-b]
     moment:

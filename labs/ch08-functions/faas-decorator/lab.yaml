@@ -216,7 +216,7 @@ lesson:
       mark: rare
       text: A process waits for the rare requests, so none of them needs a cold start.
   - exercise: data-in-memory
-    question: A rarely called function loads an index at its start. How long does it take?
+    question: A rarely called function loads an index for 1 s at its start. A lookup takes under 1 ms. How long does a request take?
     quantity: median latency of cancel
     conclusion: Every process loads the index again, and then serves a single request.
     view: warmth

@@ -141,7 +141,7 @@ lesson:
       mark: sent to collector
       text: The first service decides, so few spans are sent, and few are stored.
   - exercise: cost
-    question: The collector keeps one trace in twenty. How many spans are sent to it?
+    question: 50 requests per second create five spans each. The collector keeps one trace in twenty. How many spans are sent to it?
     quantity: spans sent to the collector
     view: spans
     nodes: [collector, jaeger]

@@ -111,7 +111,7 @@ lesson:
       - {text: requests per second that orders finishes in vain, expect: "avg(stat:in_vain_per_second{node=orders}) > 12"}
   - exercise: fitting
     event: Users send more than the database can execute.
-    question: The inner timeout is now shorter than the outer. How many requests succeed?
+    question: Users send 30 requests per second. The inner timeout is now shorter than the outer. How many succeed?
     quantity: successful requests
     baseline: capacity
     given: 20
@@ -120,7 +120,7 @@ lesson:
       when: ["stat:tier_worked_total_per_second{node=database} > 15", "succeeded < 1", "failures > 20"]
       window: 6s
       mark: users
-      text: The timeouts are nested, but the database still works only for users who have left.
+      text: The timeouts are nested, but the queue is so long that the database works only for users who have left.
   - exercise: pass-on
     fixes: overload
     experiment: overload

@@ -220,7 +220,7 @@ lesson:
     moment:
       when: ["stat:orders{names=postcode} > 500", "succeeded{workload=new-app} > 10", "failures < 1"]
       mark: stored orders
-      text: The stored orders have only the new name, and the new app works.
+      text: All stored orders are rewritten, and have postcode instead of zip. The new app still works.
 
 answers: answers.yaml
 exercises:
