@@ -44,7 +44,7 @@ ever-two:
     b: A lost key would do it, but you are looking for the fault in the lock service. Does the owner take part when its lease expires?
     c: Nothing here compares the times of two machines. Only etcd's clock decides when the lease expires.
   explanation: |
-    etcd knows who owns the lock. A contender only knows who owned it when it last asked. In the next task, you make the two disagree.
+    etcd knows who owns the lock. A contender only knows who owned it when it last asked. After a pause, that knowledge can be out of date.
 
 two-owners:
   solution:
