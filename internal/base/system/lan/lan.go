@@ -54,6 +54,6 @@ func warningFor(kernel, distribution string) string {
 	if distribution == "" && !strings.Contains(strings.ToLower(kernel), "microsoft") {
 		return ""
 	}
-	return "WSL hides this address from students, unless `.wslconfig` has `networkingMode=mirrored` and " +
-		"Hyper-V's firewall allows the port. That mode can hide a lab's ports; a tunnel with `--url` does not."
+	return "WSL hides this address. Use a tunnel and `--url`, or `networkingMode=mirrored` in `.wslconfig` " +
+		"and an open firewall. That mode can hide a lab's ports."
 }
