@@ -57,6 +57,7 @@ func openBrowser(t *testing.T) *browser {
 	cmd := exec.Command(chromium, "--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--ignore-certificate-errors",
 		"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic",
 		"--host-resolver-rules=MAP class.test 127.0.0.1", "--user-data-dir="+t.TempDir(), "--remote-debugging-pipe", "about:blank")
+	cmd.Env = privateFolders(t)
 	cmd.ExtraFiles = []*os.File{toRead, fromWrite}
 	// Its child processes write to the profile, so they must end before that is removed. They inherit this pipe, and
 	// Wait returns when the last one has closed it.
@@ -88,6 +89,19 @@ func openBrowser(t *testing.T) *browser {
 		b.call(domain+".enable", nil, nil)
 	}
 	return b
+}
+
+// privateFolders returns an environment in which Chromium leaves nothing in the user's home or temporary folder.
+func privateFolders(t *testing.T) []string {
+	folder, err := os.MkdirTemp("", "browser") // the path of t.TempDir is too long for Chromium's socket
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, os.RemoveAll(folder)) })
+
+	env := os.Environ()
+	for _, name := range []string{"HOME", "TMPDIR", "XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME"} {
+		env = append(env, name+"="+folder)
+	}
+	return env
 }
 
 func (b *browser) read(r *bufio.Reader) {
