@@ -93,7 +93,7 @@ func openBrowser(t *testing.T) *browser {
 
 // privateFolders returns an environment in which Chromium leaves nothing in the user's home or temporary folder.
 func privateFolders(t *testing.T) []string {
-	folder, err := os.MkdirTemp("", "browser") // the path of t.TempDir is too long for Chromium's socket
+	folder, err := os.MkdirTemp("", "browser") //nolint:usetesting // the path of a socket must be short
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, os.RemoveAll(folder)) })
 
