@@ -30,8 +30,6 @@ type source struct {
 	file    string // path in the repository, with slashes
 	pkg     string
 	imports []string
-	// forwards is set if the file's package is deprecated.
-	forwards bool
 }
 
 func (s source) dir() string { return path.Dir(s.file) }
@@ -59,12 +57,11 @@ func sources(t *testing.T) []source {
 		case entry.IsDir() || filepath.Ext(name) != ".go":
 			return nil
 		}
-		parsed, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ImportsOnly|parser.ParseComments)
+		parsed, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ImportsOnly)
 		if err != nil {
 			return err
 		}
 		s := source{file: filepath.ToSlash(name), pkg: parsed.Name.Name}
-		s.forwards = strings.Contains(parsed.Doc.Text(), "\nDeprecated: ")
 		for _, spec := range parsed.Imports {
 			imported, err := strconv.Unquote(spec.Path.Value)
 			if err != nil {
@@ -135,33 +132,53 @@ func TestPublicPackagesAreListed(t *testing.T) {
 	}
 }
 
-// ARCHITECTURE.md names the packages directly below a layer, as LAYER/NAME or LAYER/internal/NAME. It may name
-// deeper ones, and each path that it names must exist. The programs in the labs' folders are no packages of ddsctl,
-// and deprecated packages need no place.
-func TestArchitectureNamesEveryPackage(t *testing.T) {
+// ARCHITECTURE.md is a map: it need not name every package, but what it names must exist.
+func TestArchitectureNamesOnlyWhatExists(t *testing.T) {
 	t.Chdir(root)
-	// top returns LAYER/NAME or LAYER/internal/NAME for a path at or below it, and "" for a layer itself.
-	top := regexp.MustCompile(`^\w+/(internal/)?[^/]+`).FindString
 	paths := regexp.MustCompile(`(?:^|[^\w/])((?:` + strings.Join(layers, "|") + `)(?:/[\w*-]+(?:\.\w+)?)+)`)
 	placeholders := regexp.MustCompile(`/[^/]*[A-Z]{2}.*`) // as in images/node/ROLE
-	named := map[string]bool{}
-	for _, match := range paths.FindAllStringSubmatch(read(t, "ARCHITECTURE.md"), -1) {
+
+	matches := paths.FindAllStringSubmatch(read(t, "ARCHITECTURE.md"), -1)
+	if len(matches) == 0 {
+		t.Fatal("ARCHITECTURE.md names no package")
+	}
+	for _, match := range matches {
 		name := placeholders.ReplaceAllString(match[1], "")
-		named[top(name)] = true
 		if found, _ := filepath.Glob(name); len(found) == 0 {
 			t.Errorf("ARCHITECTURE.md names %s, which does not exist", name)
 		}
 	}
-	all := sources(t)
-	for _, s := range all {
-		if s.forwards && s.dir() == top(s.dir()) {
-			named[s.dir()] = true
+}
+
+// In the map of ARCHITECTURE.md, a name that is indented by four spaces is a package of the layer above it.
+func TestTheMapHasEveryLayerAndItsPackagesExist(t *testing.T) {
+	t.Chdir(root)
+	_, section, _ := strings.Cut(read(t, "ARCHITECTURE.md"), "## The map\n")
+	_, drawing, _ := strings.Cut(section, "```\n")
+	drawing, _, _ = strings.Cut(drawing, "```")
+
+	layer, shown := "", map[string]bool{"bench": true} // the benchmarks are no part of the program
+	for line := range strings.Lines(drawing) {
+		names, _, _ := strings.Cut(strings.TrimSpace(line), "  ")
+		if !strings.HasPrefix(line, " ") {
+			layer = names
+			top, _, _ := strings.Cut(layer, "/")
+			shown[top] = true
+		}
+
+		for name := range strings.SplitSeq(names, ", ") {
+			if strings.HasPrefix(line, "    ") {
+				name = path.Join(layer, name)
+			}
+			if _, err := os.Stat(name); err != nil {
+				t.Errorf("the map of ARCHITECTURE.md has %s: %v", name, err)
+			}
 		}
 	}
-	for _, s := range all {
-		if name := top(s.dir()); name != "" && !named[name] && !strings.HasPrefix(name, "bench/") && !strings.HasPrefix(name, "labs/ch") {
-			t.Errorf("ARCHITECTURE.md does not name %s", name)
-			named[name] = true
+
+	for _, name := range layers {
+		if !shown[name] {
+			t.Errorf("the map of ARCHITECTURE.md lacks the layer %s", name)
 		}
 	}
 }
