@@ -167,7 +167,17 @@ func acceptedNumbers(ex format.Exercise, isKeyed bool) map[float64]answer.Span {
 			}
 		}
 		span := answer.Span{Low: min(known.Low, seen.Low), High: max(known.High, seen.High)}
-		isRight := span.Contains(measured) && !slices.Contains(control.Wrong, figure.Rounded(measured))
+		if control.Min != nil { // controls have had limits since 96fc8f6e
+			span.Low = max(span.Low, min(*control.Min, measured))
+		}
+		if control.Max != nil {
+			span.High = min(span.High, max(*control.Max, measured))
+		}
+		limits := format.Range{Min: control.Min, Max: control.Max}
+		looksWrong := slices.ContainsFunc(control.Wrong, func(wrong float64) bool {
+			return wrong == figure.Rounded(measured) || (span.Contains(wrong) && !limits.Contains(wrong))
+		})
+		isRight := span.Contains(measured) && !looksWrong
 		if measured >= 0 && isNear && (!isKeyed || isRight) {
 			accepted[measured] = span
 		}
