@@ -13,11 +13,11 @@ import (
 // numbers, which are sealed.
 type ModelSolution struct {
 	// About is one sentence on the idea of a task's solution. A lecture shows it above the change.
-	About string `yaml:"about"`
+	About string `yaml:"about" wording:"true"`
 	// Number is a right answer to a question about a number, as a learner would type it.
 	Number string `yaml:"number"`
 	// Personal is the right answer to the personal form of that question: a plain number or a placeholder.
-	Personal string `yaml:"personal"`
+	Personal string `yaml:"personal" wording:"true"`
 	// Edits change the files of a task with files, in order.
 	Edits []Replacement `yaml:"edits"`
 	// Commands are the command lines that a learner types for a task, after the edits.
@@ -43,9 +43,9 @@ func (s ModelSolution) Acts() bool {
 // WrongSolution is a tempting way to do a task without its idea: an entry of the key wrong in the answers file.
 type WrongSolution struct {
 	// About describes it in a few words.
-	About string `yaml:"about"`
+	About string `yaml:"about" wording:"true"`
 	// Fails is a part of the text of the check that must reject it.
-	Fails string `yaml:"fails"`
+	Fails string `yaml:"fails" wording:"true"`
 	// Edits, Commands and Then are like those of a ModelSolution.
 	Edits    []Replacement `yaml:"edits"`
 	Commands []string      `yaml:"commands"`

@@ -24,7 +24,7 @@ type Part struct {
 	// Name is the service of the Compose file that is its template. A design uses it as the image ddsctl/NAME.
 	Name string `json:"name" yaml:"name" jsonschema:"required"`
 	// About describes it in Markdown.
-	About string `json:"about" yaml:"about" jsonschema:"required"`
+	About string `json:"about" yaml:"about" jsonschema:"required" wording:"true"`
 	// Price is the cost of each node.
 	Price int `json:"price" yaml:"price" jsonschema:"required,minimum=1,maximum=1000000"`
 	// Capacity is the work that a node does per second. Its program gets it as the variable CAPACITY.

@@ -7,9 +7,9 @@ type Exercise struct {
 	// ID is the name of the exercise within the lab.
 	ID string `json:"id" yaml:"id" jsonschema:"required,pattern=^[a-z][a-z0-9-]*$"`
 	// Title is the title of the exercise.
-	Title string `json:"title" yaml:"title" jsonschema:"required,minLength=1"`
+	Title string `json:"title" yaml:"title" jsonschema:"required,minLength=1" wording:"true"`
 	// Text is the question or the task, in Markdown.
-	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1"`
+	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1" wording:"true"`
 	// Points is the number of points for the exercise. Default: 1.
 	Points int `json:"points,omitempty" yaml:"points,omitempty" jsonschema:"minimum=1,maximum=100"`
 	// Needs are the IDs of the exercises that must be passed first.
@@ -23,13 +23,13 @@ type Exercise struct {
 	// Edit is a task on the files of a copy of the lab, which `ddsctl lab init` creates.
 	Edit *Edit `json:"edit,omitempty" yaml:"edit,omitempty"`
 	// Hints are shown one by one, on request.
-	Hints []Hint `json:"hints,omitempty" yaml:"hints,omitempty"`
+	Hints []Hint `json:"hints,omitempty" yaml:"hints,omitempty" wording:"true"`
 	// Explanation is the explanation in Markdown, which is shown after the exercise has been passed. It can be in
 	// the answers file instead.
-	Explanation Secret `json:"explanation,omitzero" yaml:"explanation,omitempty"`
+	Explanation Secret `json:"explanation,omitzero" yaml:"explanation,omitempty" wording:"true"`
 	// Misconceptions has one or two sentences for each wrong answer to a question, which are shown after that answer.
 	// Its keys are those of the wrong choices, or low and high for a number. It can be in the answers file instead.
-	Misconceptions Misconceptions `json:"misconceptions,omitzero" yaml:"misconceptions,omitempty"`
+	Misconceptions Misconceptions `json:"misconceptions,omitzero" yaml:"misconceptions,omitempty" wording:"true"`
 	// Personal is the form of a question about a number in a personal assignment of a class.
 	Personal *Personal `json:"personal,omitempty" yaml:"personal,omitempty"`
 	// Drawn is set in the results of For and With. It is not part of the file.
@@ -86,7 +86,7 @@ func (e Exercise) Worth() int { return max(1, e.Points) }
 // Predict is a question. It has either choices and an answer, or a number.
 type Predict struct {
 	// Choices are the possible answers, in display order.
-	Choices []Choice `json:"choices,omitempty" yaml:"choices,omitempty"`
+	Choices []Choice `json:"choices,omitempty" yaml:"choices,omitempty" wording:"true"`
 	// Answer is the key of the correct choice, or a list of them. It can be in the answers file instead.
 	Answer Answer `json:"answer,omitzero" yaml:"answer,omitempty"`
 	// Number is a number to predict. The correct value is measured on the running lab.
@@ -232,7 +232,7 @@ type Edit struct {
 // throughout.
 type Check struct {
 	// Text is a description of the check for the learner.
-	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1"`
+	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1" wording:"true"`
 	// Steps are carried out first, in order. Their faults are healed afterwards.
 	Steps []Step `json:"steps,omitempty" yaml:"steps,omitempty"`
 	// Expect is an expectation, such as errors < 1%.

@@ -16,11 +16,11 @@ type Experiment struct {
 	// Name is the name of the experiment within the lab.
 	Name string `json:"name" yaml:"name" jsonschema:"required,pattern=^[a-z][a-z0-9-]*$"`
 	// Label is the name of the failure or the load on the dashboard's try list, such as kill a shard.
-	Label string `json:"label" yaml:"label" jsonschema:"required,minLength=1,maxLength=22"`
+	Label string `json:"label" yaml:"label" jsonschema:"required,minLength=1,maxLength=22" wording:"true"`
 	// About is a description of the failure or the load.
-	About string `json:"about,omitempty" yaml:"about,omitempty"`
+	About string `json:"about,omitempty" yaml:"about,omitempty" wording:"true"`
 	// View is the name of the view in which the failure can be seen.
-	View string `json:"view,omitempty" yaml:"view,omitempty"`
+	View string `json:"view,omitempty" yaml:"view,omitempty" wording:"true"`
 	// Needs bring the lab without faults and with its own traffic into the state in which each trial starts. They must
 	// revert what the commands among the steps have done.
 	Needs []Step `json:"needs,omitempty" yaml:"needs,omitempty"`
@@ -33,7 +33,7 @@ type Experiment struct {
 	// Window is the length of the measurement. Default: 10s.
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
 	// Figure is the name of what is measured, such as failed requests.
-	Figure string `json:"figure" yaml:"figure" jsonschema:"required,minLength=1,maxLength=34"`
+	Figure string `json:"figure" yaml:"figure" jsonschema:"required,minLength=1,maxLength=34" wording:"true"`
 	// Value is the figure in the language of expectations, without a comparison, such as failed{workload=shop}.
 	Value string `json:"value,omitempty" yaml:"value,omitempty"`
 	// Command is a command that prints the figure after the window. It runs in a node.
@@ -52,13 +52,13 @@ type Experiment struct {
 // Candidate is one design in an experiment.
 type Candidate struct {
 	// Label is the name of the design in the table and, except for the control, on the try list.
-	Label string `json:"label" yaml:"label" jsonschema:"required,minLength=1,maxLength=22"`
+	Label string `json:"label" yaml:"label" jsonschema:"required,minLength=1,maxLength=22" wording:"true"`
 	// Variant is the variant that has the design. Default: the lab without a variant.
 	Variant string `json:"variant,omitempty" yaml:"variant,omitempty"`
 	// Should is what the design does to the figure, compared with the control: help, not-help or harm.
 	Should Effect `json:"should,omitempty" yaml:"should,omitempty" jsonschema:"enum=help,enum=not-help,enum=harm"`
 	// Why is one sentence on the reason. A design that does not help needs it.
-	Why string `json:"why,omitempty" yaml:"why,omitempty" jsonschema:"maxLength=150"`
+	Why string `json:"why,omitempty" yaml:"why,omitempty" jsonschema:"maxLength=150" wording:"true"`
 }
 
 // Effect is what a design does to the figure of an experiment.

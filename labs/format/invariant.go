@@ -12,7 +12,7 @@ import (
 // Invariant is a condition that must hold again after each recovery from a fault. It has either command or expect.
 type Invariant struct {
 	// Text says what holds, such as: every accepted order is processed.
-	Text string `json:"text,omitempty" yaml:"text,omitempty"`
+	Text string `json:"text,omitempty" yaml:"text,omitempty" wording:"true"`
 	// Name is another spelling of text. In a decoded lab, it contains the value of either key.
 	Name string `json:"name" yaml:"name,omitempty"`
 	// Command is a command that runs in a node, with the expected result.

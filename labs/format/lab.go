@@ -23,21 +23,21 @@ type Lab struct {
 	// Version is the version of this format: 1.
 	Version int `json:"version" yaml:"version" jsonschema:"required,enum=1"`
 	// Title is the title of the lab.
-	Title string `json:"title" yaml:"title" jsonschema:"required,minLength=1"`
+	Title string `json:"title" yaml:"title" jsonschema:"required,minLength=1" wording:"true"`
 	// Chapter is the number of the book's chapter. Leave it out if the lab does not belong to one.
-	Chapter int `json:"chapter,omitempty" yaml:"chapter,omitempty" jsonschema:"minimum=1,maximum=99"`
+	Chapter int `json:"chapter,omitempty" yaml:"chapter,omitempty" jsonschema:"minimum=1,maximum=99" wording:"true"`
 	// Edition is the edition of the book that the chapter's number refers to. Default: 1.
-	Edition int `json:"edition,omitempty" yaml:"edition,omitempty" jsonschema:"minimum=1,maximum=2"`
+	Edition int `json:"edition,omitempty" yaml:"edition,omitempty" jsonschema:"minimum=1,maximum=2" wording:"true"`
 	// ShortPath puts a lab of the catalogue on the short path of `ddsctl learn`.
-	ShortPath bool `json:"short_path,omitempty" yaml:"short_path,omitempty"`
+	ShortPath bool `json:"short_path,omitempty" yaml:"short_path,omitempty" wording:"true"`
 	// Pattern is the pattern that the lab demonstrates, such as ambassador.
-	Pattern string `json:"pattern,omitempty" yaml:"pattern,omitempty"`
+	Pattern string `json:"pattern,omitempty" yaml:"pattern,omitempty" wording:"true"`
 	// Section is the heading of the book's section that the lab follows.
-	Section string `json:"section,omitempty" yaml:"section,omitempty"`
+	Section string `json:"section,omitempty" yaml:"section,omitempty" wording:"true"`
 	// Terms are the standard terms that the lesson teaches, such as quorum. A search for one finds the lab.
-	Terms []string `json:"terms,omitempty" yaml:"terms,omitempty"`
+	Terms []string `json:"terms,omitempty" yaml:"terms,omitempty" wording:"true"`
 	// Summary is a summary in one sentence.
-	Summary string `json:"summary,omitempty" yaml:"summary,omitempty"`
+	Summary string `json:"summary,omitempty" yaml:"summary,omitempty" wording:"true"`
 	// Cluster is one sentence about what is different in a Kubernetes cluster. It is printed when the lab starts there.
 	Cluster string `json:"cluster,omitempty" yaml:"cluster,omitempty"`
 	// Services are properties of services that Compose cannot express, by the name of the service.
@@ -53,13 +53,13 @@ type Lab struct {
 	// Invariants are the conditions that `ddsctl explore` checks after each recovery from a fault.
 	Invariants []Invariant `json:"invariants,omitempty" yaml:"invariants,omitempty"`
 	// URLs are the addresses of the lab for access from outside. They are printed when the lab is ready.
-	URLs []URL `json:"urls,omitempty" yaml:"urls,omitempty"`
+	URLs []URL `json:"urls,omitempty" yaml:"urls,omitempty" wording:"true"`
 	// Experiments show which design answers which failure. The dashboard puts them at the top of the try list.
 	Experiments []Experiment `json:"experiments,omitempty" yaml:"experiments,omitempty"`
 	// Try are commands and variants to try first. The dashboard lists them, and `lab up` prints the commands.
-	Try []Try `json:"try,omitempty" yaml:"try,omitempty"`
+	Try []Try `json:"try,omitempty" yaml:"try,omitempty" wording:"true"`
 	// Tools are the programs in the lab's nodes that the prompt of its lesson runs, by their names.
-	Tools map[string]Tool `json:"tools,omitempty" yaml:"tools,omitempty"`
+	Tools map[string]Tool `json:"tools,omitempty" yaml:"tools,omitempty" wording:"true"`
 	// Exercises are the exercises for the learner, in order.
 	Exercises []Exercise `json:"exercises,omitempty" yaml:"exercises,omitempty"`
 	// Lesson are the steps of `ddsctl learn`, in order. Default: the questions, the guide, then the tasks.
@@ -109,7 +109,7 @@ type Service struct {
 	// ...
 	Role string `json:"role,omitempty" yaml:"role,omitempty"`
 	// Machine is any word. Services with the same word share a machine in the pattern, and are drawn as one group.
-	Machine string `json:"machine,omitempty" yaml:"machine,omitempty"`
+	Machine string `json:"machine,omitempty" yaml:"machine,omitempty" wording:"true"`
 	// Ready are conditions that must all hold, in addition to the healthcheck, before the service counts as ready.
 	Ready []Probe `json:"ready,omitempty" yaml:"ready,omitempty"`
 	// Stats is the source of the component's statistics, if it is not the usual one.
@@ -185,9 +185,9 @@ type Link struct {
 	// Protocol is tcp or udp. Default: tcp.
 	Protocol string `json:"protocol,omitempty" yaml:"protocol,omitempty" jsonschema:"enum=tcp,enum=udp"`
 	// Label is a short description of the traffic.
-	Label string `json:"label,omitempty" yaml:"label,omitempty"`
+	Label string `json:"label,omitempty" yaml:"label,omitempty" wording:"true"`
 	// Pull means that the caller fetches its work from the server. The arrow then follows the work, to the caller.
-	Pull bool `json:"pull,omitempty" yaml:"pull,omitempty"`
+	Pull bool `json:"pull,omitempty" yaml:"pull,omitempty" wording:"true"`
 }
 
 // URL is an address for access to the lab from outside: a published port of the host.
@@ -207,7 +207,7 @@ type URL struct {
 // Variant is a variant of a lab: a Compose file that is merged over the lab's own, and replacements for files.
 type Variant struct {
 	// About is a description of the differences.
-	About string `json:"about,omitempty" yaml:"about,omitempty"`
+	About string `json:"about,omitempty" yaml:"about,omitempty" wording:"true"`
 	// Compose is a Compose file in the lab's folder that is merged over compose.yaml.
 	Compose string `json:"compose,omitempty" yaml:"compose,omitempty"`
 	// Files maps files of the lab to the files that replace them.

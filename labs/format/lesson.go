@@ -19,44 +19,44 @@ type LessonStep struct {
 	// AnsweredBy names what answers a question with choices: the heading of a later show step, the ID of a later task
 	// or numeric question, or the name of an experiment. The verdict waits until that has run. Default: none, which
 	// gives the verdict at once.
-	AnsweredBy string `json:"answered_by,omitempty" yaml:"answered_by,omitempty"`
+	AnsweredBy string `json:"answered_by,omitempty" yaml:"answered_by,omitempty" wording:"true"`
 	// View is the name of the view in which the step can be seen. If there is no room for both, it replaces the
 	// topology.
-	View string `json:"view,omitempty" yaml:"view,omitempty"`
+	View string `json:"view,omitempty" yaml:"view,omitempty" wording:"true"`
 	// Nodes are the services or nodes that the step is about. The topology highlights them.
-	Nodes []string `json:"nodes,omitempty" yaml:"nodes,omitempty"`
+	Nodes []string `json:"nodes,omitempty" yaml:"nodes,omitempty" wording:"true"`
 	// Code is the text of a heading of the third level in the guide. Its section is shown after the step's result.
-	Code string `json:"code,omitempty" yaml:"code,omitempty"`
+	Code string `json:"code,omitempty" yaml:"code,omitempty" wording:"true"`
 	// Fixes is the earlier step whose problem this one solves: the ID of its exercise, or the heading that it shows.
 	// A lecture plays the fix after that question.
-	Fixes string `json:"fixes,omitempty" yaml:"fixes,omitempty"`
+	Fixes string `json:"fixes,omitempty" yaml:"fixes,omitempty" wording:"true"`
 	// Experiment is the name of the experiment whose table is the step's result card. The solution of a task gets a row
 	// of its own. A show step must have the variant of one of the designs.
-	Experiment string `json:"experiment,omitempty" yaml:"experiment,omitempty"`
+	Experiment string `json:"experiment,omitempty" yaml:"experiment,omitempty" wording:"true"`
 	// Result makes the number of one of a task's checks its result card.
-	Result *TaskResult `json:"result,omitempty" yaml:"result,omitempty"`
+	Result *TaskResult `json:"result,omitempty" yaml:"result,omitempty" wording:"true"`
 	// Question is the short form of the step's question, which must make sense alone. It stands on the result card that
 	// answers it. Default: the last sentence of the exercise's text that ends with a question mark.
-	Question string `json:"question,omitempty" yaml:"question,omitempty" jsonschema:"maxLength=150"`
+	Question string `json:"question,omitempty" yaml:"question,omitempty" jsonschema:"maxLength=150" wording:"true"`
 	// Quantity is the title of the result card: what a question asks for, or what readings and claims measure.
 	// Default: the question's title.
-	Quantity string `json:"quantity,omitempty" yaml:"quantity,omitempty" jsonschema:"maxLength=46"`
+	Quantity string `json:"quantity,omitempty" yaml:"quantity,omitempty" jsonschema:"maxLength=46" wording:"true"`
 	// Baseline names what the result card compares that number with. Without given, it is the same measurement just
 	// before the step's fault.
-	Baseline string `json:"baseline,omitempty" yaml:"baseline,omitempty" jsonschema:"maxLength=24"`
+	Baseline string `json:"baseline,omitempty" yaml:"baseline,omitempty" jsonschema:"maxLength=24" wording:"true"`
 	// Given is the value of the baseline in the question's unit, if it follows from the question's text.
-	Given *float64 `json:"given,omitempty" yaml:"given,omitempty"`
+	Given *float64 `json:"given,omitempty" yaml:"given,omitempty" wording:"true"`
 	// Readings are the rows of the result card of a show step. They come before the claims with a label.
-	Readings []Reading `json:"readings,omitempty" yaml:"readings,omitempty" jsonschema:"maxItems=6"`
+	Readings []Reading `json:"readings,omitempty" yaml:"readings,omitempty" jsonschema:"maxItems=6" wording:"true"`
 	// Conclusion is the sentence on the result card with that number. Default: the text of the moment.
-	Conclusion string `json:"conclusion,omitempty" yaml:"conclusion,omitempty" jsonschema:"maxLength=150"`
+	Conclusion string `json:"conclusion,omitempty" yaml:"conclusion,omitempty" jsonschema:"maxLength=150" wording:"true"`
 	// Moment is when the view shows what the step is about.
-	Moment *Moment `json:"moment,omitempty" yaml:"moment,omitempty"`
+	Moment *Moment `json:"moment,omitempty" yaml:"moment,omitempty" wording:"true"`
 	// NeedsTerminal marks a question that can only be answered with commands. Lectures and recordings skip it.
-	NeedsTerminal bool `json:"needs_terminal,omitempty" yaml:"needs_terminal,omitempty"`
+	NeedsTerminal bool `json:"needs_terminal,omitempty" yaml:"needs_terminal,omitempty" wording:"true"`
 	// Event is one sentence on what the steps of a numeric question have done to the lab, if that is no fault. A
 	// lecture shows it during the measurement.
-	Event string `json:"event,omitempty" yaml:"event,omitempty" jsonschema:"maxLength=78"`
+	Event string `json:"event,omitempty" yaml:"event,omitempty" jsonschema:"maxLength=78" wording:"true"`
 	// Variant is the variant that the commands need. Default: the lab without a variant.
 	Variant string `json:"variant,omitempty" yaml:"variant,omitempty"`
 	// Needs are carried out before the commands, on the lab without faults and with its own traffic.
@@ -64,7 +64,7 @@ type LessonStep struct {
 	// Claims are what the text says about the lab. They are checked after the commands, and shown with their figures.
 	Claims []Claim `json:"claims,omitempty" yaml:"claims,omitempty"`
 	// Typed leaves one of the commands to the learner.
-	Typed *Typed `json:"typed,omitempty" yaml:"typed,omitempty"`
+	Typed *Typed `json:"typed,omitempty" yaml:"typed,omitempty" wording:"true"`
 	// Window is the period over which the claims are measured. Default: 3s.
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
 }
@@ -72,9 +72,9 @@ type LessonStep struct {
 // Claim is a statement of a lesson that the lab must confirm. It has exactly one of expect, command and match.
 type Claim struct {
 	// Text is the statement for the learner.
-	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1"`
+	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1" wording:"true"`
 	// Label makes the measured value of expect a bar with that name on the step's result card.
-	Label string `json:"label,omitempty" yaml:"label,omitempty" jsonschema:"maxLength=24"`
+	Label string `json:"label,omitempty" yaml:"label,omitempty" jsonschema:"maxLength=24" wording:"true"`
 	// Expect is an expectation, such as errors > 90%. All expectations of a step must hold at the same time.
 	Expect string `json:"expect,omitempty" yaml:"expect,omitempty"`
 	// And is a second expectation, usually the other bound of the same figure.

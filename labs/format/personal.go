@@ -25,13 +25,13 @@ type Personal struct {
 	// Parameters are the possible values of each parameter, by its name. Each student gets one of them.
 	Parameters map[string]Values `json:"parameters" yaml:"parameters" jsonschema:"required"`
 	// Text replaces the question.
-	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1"`
+	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1" wording:"true"`
 	// Number contains the keys of predict.number that differ. Mappings are merged, and lists are replaced.
 	Number Changes `json:"number" yaml:"number" jsonschema:"required"`
 	// Hints replace the texts of the exercise's hints, in order. The costs stay the same.
-	Hints []Hint `json:"hints,omitempty" yaml:"hints,omitempty"`
+	Hints []Hint `json:"hints,omitempty" yaml:"hints,omitempty" wording:"true"`
 	// Explanation replaces the exercise's explanation. It can be in the answers file instead, with the key personal.
-	Explanation Secret `json:"explanation,omitzero" yaml:"explanation,omitempty"`
+	Explanation Secret `json:"explanation,omitzero" yaml:"explanation,omitempty" wording:"true"`
 	// Control replaces that of the question, and can contain parameters.
 	Control Secret `json:"control,omitzero" yaml:"control,omitempty"`
 

@@ -9,10 +9,10 @@ import (
 	_ "embed"
 	"encoding/hex"
 	"encoding/json"
-	"slices"
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/wording"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -25,7 +25,7 @@ type Entry struct {
 	Seconds int `json:"seconds"`
 }
 
-// Key is a fingerprint of what a step runs. It does not depend on the texts of checks and claims, or on cards.
+// Key is a fingerprint of what a step runs. It does not depend on wording.
 type Key string
 
 //go:embed measured.json
@@ -54,32 +54,15 @@ func OfExercise(ex format.Exercise) Key {
 		personal := ex.Drawn != nil // its window never ends early
 		return keyOf(ex.ID, ex.Variant, ex.Predict.Number.Measure, personal)
 	}
-	checks := slices.Clone(ex.Checks())
-	for i := range checks {
-		checks[i].Text = ""
-	}
-	return keyOf(ex.ID, ex.Variant, checks)
+	return keyOf(ex.ID, ex.Variant, ex.Checks())
 }
 
 // OfCommands returns the key for a step without an exercise. declared may be nil.
 func OfCommands(commands []string, declared *format.LessonStep) Key {
-	if declared == nil {
-		return keyOf(commands)
-	}
-	step := *declared
-	step.Moment, step.Readings, step.Typed = nil, nil, nil
-	step.Quantity, step.Baseline, step.Conclusion = "", "", ""
-	step.Question, step.Experiment, step.Fixes, step.Event = "", "", "", ""
-	step.Result, step.NeedsTerminal = nil, false
-	step.Claims = slices.Clone(step.Claims)
-	for i := range step.Claims {
-		step.Claims[i].Text, step.Claims[i].Label = "", ""
-	}
-	return keyOf(commands, step)
+	return keyOf(commands, declared)
 }
 
 func keyOf(parts ...any) Key {
-	sum := sha256.New()
-	_ = json.NewEncoder(sum).Encode(parts) // a hash accepts everything
-	return Key(hex.EncodeToString(sum.Sum(nil)[:8]))
+	sum := sha256.Sum256([]byte(wording.Omit(parts...)))
+	return Key(hex.EncodeToString(sum[:8]))
 }

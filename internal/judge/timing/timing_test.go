@@ -38,3 +38,22 @@ func TestAKeyDependsOnWhatRunsAndNotOnItsWording(t *testing.T) {
 	require.Equal(t, step("old", "sleep 1"), step("new", "sleep 1"))
 	require.NotEqual(t, step("old", "sleep 1"), step("old", "sleep 9"))
 }
+
+func TestWhatARecordingSurvivesKeepsTheMeasuredTime(t *testing.T) {
+	commands := []string{"ddsctl fault inject kill redis-2"}
+	before := format.LessonStep{Show: "A shard dies", View: "shards"}
+
+	for key, change := range map[string]func(*format.LessonStep){
+		"view":  func(s *format.LessonStep) { s.View = "keys" },
+		"nodes": func(s *format.LessonStep) { s.Nodes = []string{"redis-2"} },
+		"code":  func(s *format.LessonStep) { s.Code = "The hash ring in twemproxy" },
+	} {
+		after := before
+		change(&after)
+		require.Equal(t, OfCommands(commands, &before), OfCommands(commands, &after), key)
+	}
+
+	after := before
+	after.Variant = "eject"
+	require.NotEqual(t, OfCommands(commands, &before), OfCommands(commands, &after))
+}

@@ -9,43 +9,24 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/base/text/wording"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
-
-// prose lists the keys of a lab's own files that are only read by people. Rewording them needs no new recording. A key
-// that is missing here errs on the safe side.
-var prose = map[string][]string{
-	"lab.yaml": {
-		"title", "summary", "chapter", "edition", "pattern", "short_path", "urls", "try", "label", "about",
-		"text", "hints", "choices", "view", "nodes", "misconceptions", "section", "terms", "code",
-		"question", "quantity", "baseline", "given", "readings", "conclusion",
-		"needs_terminal", "event",
-		"figure", "why",
-		"fixes", "experiment", "result", // their cards are drawn from the recordings
-		"tools", "typed", // only a learner types at the prompt
-		"answered_by",
-		"moment", // it is found in the recording
-		"pull",   // Load applies it to the recording
-	},
-	"answers.yaml":   {"answer", "explanation", "misconceptions", "wrong_numbers", "personal", "about", "fails"},
-	"incidents.yaml": {"text", "cause", "teaches", "alert", "alike"},
-	"compose.yaml":   nil,
-}
 
 // proseOfAnswers matches the wrong numbers and the ideas of solutions in an answers file with another name, of which
 // everything else counts.
 var proseOfAnswers = regexp.MustCompile(`(?m)^(  wrong_numbers|    about): .*\n`)
-
-// data lists the keys below which any key can be a setting or a value of the lab, even if it is called text.
-var data = []string{"services", "workloads", "steps", "needs", "files", "parameters"}
 
 // Sources returns a fingerprint for each file of the lab that the subject's recording depends on.
 func (s Subject) Sources(ctx context.Context) (map[string]string, error) {
@@ -97,32 +78,51 @@ func (s Subject) essence(ctx context.Context, files fs.FS, name string) ([]byte,
 		return s.guideCommands(ctx)
 	}
 	content, err := fs.ReadFile(files, name)
-	keys, isYAML := prose[name]
-	if err != nil || !isYAML {
+	if err != nil || !slices.Contains([]string{"lab.yaml", "answers.yaml", "incidents.yaml", "compose.yaml"}, name) {
 		return proseOfAnswers.ReplaceAll(content, nil), err
 	}
-	var tree any
+	var tree map[string]any
 	if err := yaml.Unmarshal(content, &tree); err != nil {
 		return nil, err
 	}
-	if lab, isMap := tree.(map[string]any); isMap && name == "lab.yaml" {
-		return json.Marshal(s.essenceOfLab(lab))
+
+	switch name {
+	case "lab.yaml":
+		return s.essenceOfLab(tree)
+	case "incidents.yaml":
+		wording.Remove(tree, reflect.TypeFor[cases.File]())
+	case "answers.yaml":
+		for _, entry := range tree { // only solutions are played
+			keys, _ := entry.(map[string]any)
+			maps.DeleteFunc(keys, func(key string, _ any) bool { return key != "solution" && key != "wrong" })
+			wording.Remove(keys["solution"], reflect.TypeFor[labs.ModelSolution]())
+			wording.Remove(keys["wrong"], reflect.TypeFor[[]labs.WrongSolution]())
+		}
 	}
-	return json.Marshal(without(tree, keys))
+	return json.Marshal(tree)
 }
 
-// essenceOfLab returns the part of a lab.yaml that can change the recording.
-func (s Subject) essenceOfLab(lab map[string]any) any {
-	lab = maps.Clone(lab)
+// essenceOfLab returns the part of a lab.yaml that can change the recording. It removes the wording from the tree.
+func (s Subject) essenceOfLab(lab map[string]any) ([]byte, error) {
+	wording.Remove(lab, reflect.TypeFor[format.Lab]())
+	lab = withCommandsOfViews(lab)
+	if variants, ok := lab["variants"].(map[string]any); ok {
+		variants = maps.Clone(variants)
+		for name, variant := range variants {
+			keys, _ := variant.(map[string]any)
+			variants[name] = withCommandsOfViews(keys)
+		}
+		lab["variants"] = variants
+	}
+
 	experiments, _ := lab["experiments"].([]any)
 	delete(lab, "experiments")
-
 	if s.Experiment {
 		lab["experiments"] = experiments[:min(len(experiments), 1)]
 		delete(lab, "exercises")
 		delete(lab, "lesson")
 	}
-	return without(lab, prose["lab.yaml"])
+	return json.Marshal(lab)
 }
 
 // guideCommands returns the commands that the lesson takes from the guide.
@@ -148,55 +148,21 @@ func (s Subject) Open(ctx context.Context) (*labs.Lab, error) {
 	return labs.Open(ctx, s.Dir, labs.Options{})
 }
 
-// without returns a copy of a YAML tree without some keys.
-func without(tree any, keys []string) any {
-	switch tree := tree.(type) {
-	case map[string]any:
-		kept := map[string]any{}
-		for key, value := range tree {
-			if key == "views" {
-				if commands := commandsOf(value); commands != nil {
-					kept[key] = commands
-				}
-			} else if key == "services" {
-				kept[key] = withoutMachines(value)
-			} else if slices.Contains(data, key) {
-				kept[key] = value
-			} else if !slices.Contains(keys, key) {
-				kept[key] = without(value, keys)
-			}
-		}
-		return kept
-	case []any:
-		kept := make([]any, len(tree))
-		for i, item := range tree {
-			kept[i] = without(item, keys)
-		}
-		return kept
-	}
-	return tree
-}
+// withCommandsOfViews returns a copy of a lab or a variant in which only the commands of its views are left. The rest
+// of a view is drawn from the recording.
+func withCommandsOfViews(lab map[string]any) map[string]any {
+	views, _ := lab["views"].([]any)
+	lab = maps.Clone(lab)
+	delete(lab, "views")
 
-// commandsOf returns the commands of a list of views. The rest of a view is drawn from the recording.
-func commandsOf(views any) (commands []any) {
-	list, _ := views.([]any)
-	for _, view := range list {
+	var commands []any
+	for _, view := range views {
 		if keys, _ := view.(map[string]any); keys["command"] != nil {
 			commands = append(commands, keys["command"])
+			lab["views"] = commands
 		}
 	}
-	return commands
-}
-
-// withoutMachines removes the key machine from the services of lab.yaml. Load applies it to the recording.
-func withoutMachines(tree any) any {
-	services, _ := tree.(map[string]any)
-	for _, service := range services {
-		if properties, ok := service.(map[string]any); ok {
-			delete(properties, "machine")
-		}
-	}
-	return tree
+	return lab
 }
 
 // Changed returns the files that were changed, added or removed since a recording was made.

@@ -27,7 +27,7 @@ func (s Subject) earlierFingerprints(unplayedVariants []string) (fingerprints []
 	criteria, lab := read(earlierFile, json.Unmarshal), read("lab.yaml", yaml.Unmarshal)
 	add := func() {
 		for _, earlier := range withFewerVariants(lab, unplayedVariants) {
-			if essence, err := json.Marshal(s.essenceOfLab(earlier)); err == nil {
+			if essence, err := s.essenceOfLab(earlier); err == nil {
 				fingerprints = append(fingerprints, fingerprintOf(essence))
 			}
 		}

@@ -110,7 +110,7 @@ func (s Subject) labWithoutVariants(files fs.FS) ([]byte, error) {
 	}
 
 	delete(lab, "variants")
-	return json.Marshal(s.essenceOfLab(lab))
+	return s.essenceOfLab(lab)
 }
 
 // withFewerVariants returns a lab.yaml as it would be without each combination of some variants, and as it is.

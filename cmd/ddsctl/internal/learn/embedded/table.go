@@ -3,10 +3,9 @@ package embedded
 import (
 	"context"
 	"io"
-	"reflect"
-	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/internal/base/text/wording"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs"
@@ -61,15 +60,5 @@ func isRecorded(ctx context.Context, lab *labs.Lab, e format.Experiment) bool {
 	}
 
 	declared := lab.Format.Experiments
-	return len(declared) > 0 && reflect.DeepEqual(withoutWords(declared[0]), withoutWords(e))
-}
-
-// withoutWords returns the parts of an experiment that its trials depend on.
-func withoutWords(e format.Experiment) format.Experiment {
-	e.Label, e.About, e.View, e.Figure = "", "", "", ""
-	e.Designs = slices.Clone(e.Designs)
-	for i, d := range e.Designs {
-		e.Designs[i] = format.Candidate{Variant: d.Variant}
-	}
-	return e
+	return len(declared) > 0 && wording.Omit(declared[0]) == wording.Omit(e)
 }

@@ -2,7 +2,6 @@ package lecture
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +9,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/wording"
+	"github.com/ddsctl/ddsctl/internal/judge/timing"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -99,7 +100,7 @@ func changedSteps(copied, original *labs.Lab) (names []string, _ error) {
 		name, isChanged := s.Title, actionsOf(s) != then[s.ID]
 		if ex := s.Exercise; ex != nil {
 			own := solutions[ex.ID]
-			isSolvedOtherwise := own.Acts() && fingerprint(own.Rounds()) != fingerprint(solved[ex.ID].Rounds())
+			isSolvedOtherwise := own.Acts() && wording.Omit(own.Rounds()) != wording.Omit(solved[ex.ID].Rounds())
 			hasOtherFiles = hasOtherFiles || (isSolvedOtherwise && ex.Edit != nil)
 			name, isChanged = ex.ID, isChanged || isSolvedOtherwise || hasOtherFiles
 		}
@@ -112,37 +113,13 @@ func changedSteps(copied, original *labs.Lab) (names []string, _ error) {
 
 // systemOf returns a text that is equal for two lab.yaml files that start the same system with the same traffic.
 func systemOf(lab *format.Lab) string {
-	variants := map[string]format.Variant{}
-	for name, v := range lab.Variants {
-		v.About = ""
-		variants[name] = v
-	}
-	return fingerprint(lab.Services, lab.Workloads, variants)
+	return wording.Omit(lab.Services, lab.Workloads, lab.Variants)
 }
 
 // actionsOf returns a text that is equal for two steps that do and measure the same, whatever their words are.
 func actionsOf(s lesson.Step) string {
-	switch ex := s.Exercise; {
-	case ex != nil && ex.Predict != nil && ex.Predict.Number != nil:
-		return fingerprint(ex.Variant, ex.Needs, ex.Predict.Number.Measure)
-	case ex != nil:
-		checks := slices.Clone(ex.Checks())
-		for i := range checks {
-			checks[i].Text = ""
-		}
-		return fingerprint(ex.Variant, ex.Needs, checks)
-	case s.Declared == nil:
-		return fingerprint(s.Commands)
+	if ex := s.Exercise; ex != nil {
+		return wording.Omit(timing.OfExercise(*ex), ex.Needs)
 	}
-
-	claims := slices.Clone(s.Declared.Claims)
-	for i := range claims {
-		claims[i].Text, claims[i].Label = "", ""
-	}
-	return fingerprint(s.Commands, s.Declared.Variant, s.Declared.Needs, s.Declared.Window, claims)
-}
-
-func fingerprint(values ...any) string {
-	text, _ := json.Marshal(values) // they were read from YAML
-	return string(text)
+	return string(timing.OfCommands(s.Commands, s.Declared))
 }

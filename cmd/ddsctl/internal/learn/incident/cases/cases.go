@@ -49,12 +49,12 @@ type Case struct {
 	Goals   []Goal             `yaml:"goals,omitempty"`
 	Lasts   workload.Duration  `yaml:"lasts,omitempty"`
 	Decoy   []string           `yaml:"decoy,omitempty"`
-	Alike   []string           `yaml:"alike,omitempty"`
-	Cause   string             `yaml:"cause" jsonschema:"required,minLength=1"`
+	Alike   []string           `yaml:"alike,omitempty" wording:"true"`
+	Cause   string             `yaml:"cause" jsonschema:"required,minLength=1" wording:"true"`
 	Sign    Sign               `yaml:"sign" jsonschema:"required"`
 	Remedy  *Remedy            `yaml:"remedy,omitempty"`
 	Wrong   []Fake             `yaml:"wrong,omitempty"`
-	Teaches string             `yaml:"teaches,omitempty"`
+	Teaches string             `yaml:"teaches,omitempty" wording:"true"`
 
 	// Harmless are the recent changes that all cases of the lab list.
 	Harmless []Change `yaml:"-"`
@@ -70,7 +70,7 @@ type Case struct {
 
 // Remedy is one way to bring the users' figures back while the fault lasts. ddsctl shows it, but never runs it.
 type Remedy struct {
-	Text   string             `yaml:"text" jsonschema:"required,minLength=1"`
+	Text   string             `yaml:"text" jsonschema:"required,minLength=1" wording:"true"`
 	Revert bool               `yaml:"revert,omitempty"` // undo the change of the case
 	Edits  []labs.Replacement `yaml:"edits,omitempty"`
 	Run    [][]string         `yaml:"run,omitempty"` // arguments of ddsctl
@@ -87,7 +87,7 @@ type Message struct {
 // Goal is something that users need, and that their own requests do not show, such as a short backlog.
 type Goal struct {
 	Expect string `yaml:"expect" jsonschema:"required,minLength=1"`
-	Alert  string `yaml:"alert" jsonschema:"required,minLength=1"` // the complaint if Expect fails
+	Alert  string `yaml:"alert" jsonschema:"required,minLength=1" wording:"true"` // the complaint if Expect fails
 }
 
 // Of returns the cases in the folder of a lab.
@@ -168,17 +168,20 @@ func readCatalogue() ([]Case, error) {
 	return all, nil
 }
 
+// File is the contents of an incidents.yaml.
+type File struct {
+	Version int      `yaml:"version" jsonschema:"required,minimum=1,maximum=1"`
+	Changes []Change `yaml:"changes,omitempty"`
+	Proofs  []Proof  `yaml:"proofs,omitempty"`
+	Cases   []Case   `yaml:"cases" jsonschema:"required"`
+}
+
 func read(slug string, incidents func() (string, []byte, error)) ([]Case, error) {
 	name, text, err := incidents()
 	if err != nil || text == nil {
 		return nil, err
 	}
-	var file struct {
-		Version int      `yaml:"version" jsonschema:"required,minimum=1,maximum=1"`
-		Changes []Change `yaml:"changes,omitempty"`
-		Proofs  []Proof  `yaml:"proofs,omitempty"`
-		Cases   []Case   `yaml:"cases" jsonschema:"required"`
-	}
+	var file File
 	const manual = "docs/authors/writing-incidents.md explains the keys"
 	if _, err := strict.Decode(name, text, &file, "a list of incidents"); err != nil {
 		return nil, hint.Wrap(err, manual)

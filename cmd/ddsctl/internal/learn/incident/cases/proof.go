@@ -13,7 +13,7 @@ import (
 type Proof struct {
 	Expect  string          `yaml:"expect,omitempty"`
 	Command *format.Command `yaml:"command,omitempty"`
-	Alert   string          `yaml:"alert" jsonschema:"required,minLength=1"` // the complaint if it fails
+	Alert   string          `yaml:"alert" jsonschema:"required,minLength=1" wording:"true"` // the complaint if it fails
 }
 
 func (p Proof) validate() error {
