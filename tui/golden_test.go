@@ -5,8 +5,10 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -68,8 +70,22 @@ func recorded(t testing.TB, name string) []telemetry.Snapshot {
 	return recording.Snapshots
 }
 
-// golden compares a text with a file. Escape sequences are written as text, so that differences are readable.
-func golden(t *testing.T, name, got string) {
+// golden compares a frame with a file, without its header and its footer. TestGoldenBars has those.
+func golden(t *testing.T, name, frame string) {
+	t.Helper()
+	_, page, _ := splitFrame(frame)
+	goldenText(t, name, page)
+}
+
+// splitFrame returns the first line of a frame, the last one, and those between them.
+func splitFrame(frame string) (header, page, footer string) {
+	lines := strings.Split(frame, "\n")
+	last := len(lines) - 1
+	return lines[0], strings.Join(lines[1:last], "\n"), lines[last]
+}
+
+// goldenText compares a text with a file. Escape sequences are written as text, so that differences are readable.
+func goldenText(t *testing.T, name, got string) {
 	t.Helper()
 	got = strings.ReplaceAll(got, "\x1b", "␛") + "\n"
 	path := filepath.Join("testdata", "golden", name+".txt")
@@ -87,17 +103,25 @@ func replayed(snapshots []telemetry.Snapshot, look theme.Options) Options {
 		Session: &Session{Project: snapshots[0].Project, Lab: snapshots[0].Lab, Source: record.Replay{Recorded: snapshots}, Replay: true}}
 }
 
+var looks = map[string]theme.Options{
+	"dark": {}, "light": {Light: true}, "none": {NoColor: true}, "ascii": {NoColor: true, ASCII: true},
+}
+
+// encoded returns the frame after the last Snapshot, with the escape sequences of a look.
+func encoded(t *testing.T, snapshots []telemetry.Snapshot, look theme.Options, width, height int) string {
+	canvas, used, err := Still(t.Context(), replayed(snapshots, look), width, height, len(snapshots))
+	require.NoError(t, err)
+	return canvas.Encode(&used.Palette)
+}
+
 func TestGoldenFrames(t *testing.T) {
-	looks := map[string]theme.Options{"dark": {}, "light": {Light: true}, "none": {NoColor: true}, "ascii": {NoColor: true, ASCII: true}}
 	for name := range recordings {
 		snapshots := recorded(t, name)
 		for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 			for look, options := range looks {
 				file := fmt.Sprintf("%s-%dx%d-%s", name, size[0], size[1], look)
 				t.Run(file, func(t *testing.T) {
-					canvas, used, err := Still(context.Background(), replayed(snapshots, options), size[0], size[1], len(snapshots))
-					require.NoError(t, err)
-					frame := canvas.Encode(&used.Palette)
+					frame := encoded(t, snapshots, options, size[0], size[1])
 					golden(t, file, frame)
 					if look == "ascii" {
 						require.NotRegexp(t, `[^\x00-\x7f]`, frame)
@@ -134,20 +158,25 @@ var difficult = []struct {
 	{synth.Thirty(), "db-3", "api-1->db-1"}, {synth.LongNames(), "payments-authorization-gateway-us-east-2", "client->payments-authorization-gateway-eu-west-1"},
 }
 
+// troubled returns the Snapshots of a lab until a link is slow and a node is down.
+func troubled(shape synth.Shape, victim, link string) (snapshots []telemetry.Snapshot) {
+	lab := synth.New(shape, 1, start)
+	for i := range 36 {
+		switch i {
+		case 24:
+			lab.Fault("delay", link, "100ms ±10ms")
+		case 28:
+			lab.Kill(victim)
+		}
+		snapshots = append(snapshots, lab.Next())
+	}
+	return snapshots
+}
+
 // In each frame, the dead node can be named by somebody who sees nothing else.
 func TestGoldenDifficultLabs(t *testing.T) {
 	for _, c := range difficult {
-		lab := synth.New(c.shape, 1, start)
-		var snapshots []telemetry.Snapshot
-		for i := range 36 {
-			switch i {
-			case 24:
-				lab.Fault("delay", c.link, "100ms ±10ms")
-			case 28:
-				lab.Kill(c.victim)
-			}
-			snapshots = append(snapshots, lab.Next())
-		}
+		snapshots := troubled(c.shape, c.victim, c.link)
 		for _, size := range [][2]int{{60, 20}, {80, 24}, {100, 30}, {120, 40}, {200, 60}} {
 			file := fmt.Sprintf("difficult-%s-%dx%d", c.shape.Lab, size[0], size[1])
 			t.Run(file, func(t *testing.T) {
@@ -162,24 +191,70 @@ func TestGoldenDifficultLabs(t *testing.T) {
 	}
 }
 
+// pageKeys are the keys that open each page or window.
+var pageKeys = map[string]string{
+	"traffic": "2", "nodes": "3", "links": "4", "events": "5", "guide": "7", "help": "?", "palette": ":", "table": "g",
+	"selected": "right right right", "faults": "right right right f", "detail": "right right right enter",
+	"filter": "/ r e d i s - 1",
+}
+
+// pageFrame returns the frame of one of pageKeys.
+func pageFrame(t *testing.T, snapshots []telemetry.Snapshot, name string) string {
+	o := replayed(snapshots, theme.Options{})
+	o.Session.Guide = "# Sharded Redis\n\nThree shards behind **twemproxy**.\n\n## Do\n\n" +
+		"    ddsctl fault inject kill redis-2\n\n- watch the errors\n"
+	if name == "help" || name == "palette" || name == "faults" { // a replay has no actions
+		o.Commander, o.Home = &fakeCommander{}, catalogue{}
+		o.Session.Replay, o.Session.Logs = false, silentLogs{}
+	}
+
+	m := shown(t, o, 120, 40, snapshots)
+	m.Frame()
+	press(m, pageKeys[name])
+	return m.plain()
+}
+
 func TestGoldenPages(t *testing.T) {
 	snapshots := recorded(t, "sharded-redis")
-	keys := map[string]string{"traffic": "2", "nodes": "3", "links": "4", "events": "5", "guide": "7", "help": "?", "palette": ":", "faults": "right right right f",
-		"detail": "right right right enter", "filter": "/ r e d i s - 1", "selected": "right right right", "table": "g"}
-	for name, pressed := range keys {
-		t.Run(name, func(t *testing.T) {
-			o := replayed(snapshots, theme.Options{})
-			o.Session.Guide = "# Sharded Redis\n\nThree shards behind **twemproxy**.\n\n## Do\n\n    ddsctl fault inject kill redis-2\n\n- watch the errors\n"
-			if name == "help" || name == "palette" || name == "faults" { // a replay has no actions
-				o.Commander, o.Home = &fakeCommander{}, catalogue{}
-				o.Session.Replay, o.Session.Logs = false, silentLogs{}
-			}
-			m := shown(t, o, 120, 40, snapshots)
-			m.Frame()
-			press(m, pressed)
-			golden(t, "page-"+name, m.plain())
-		})
+	for name := range pageKeys {
+		t.Run(name, func(t *testing.T) { golden(t, "page-"+name, pageFrame(t, snapshots, name)) })
 	}
+}
+
+// One file has the header and the footer in each look and width, and on each page.
+func TestGoldenBars(t *testing.T) {
+	var bars []string
+	add := func(title, frame string) {
+		header, _, footer := splitFrame(frame)
+		bars = append(bars, fmt.Sprintf("# %s\n%s\n%s", title, header, footer))
+	}
+
+	snapshots := recorded(t, "sharded-redis")
+	for _, look := range slices.Sorted(maps.Keys(looks)) {
+		for _, width := range []int{80, 120, 200} {
+			add(fmt.Sprintf("%s, %d columns", look, width), encoded(t, snapshots, looks[look], width, 40))
+		}
+	}
+	for _, c := range difficult {
+		seen := troubled(c.shape, c.victim, c.link)
+		for _, width := range []int{60, 80, 100} {
+			m := shown(t, replayed(seen, theme.Options{}), width, 30, seen)
+			add(fmt.Sprintf("%s with a dead node, %d columns", c.shape.Lab, width), m.plain())
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(pageKeys)) {
+		add(name, pageFrame(t, snapshots, name))
+	}
+
+	r := newRunning(t, synth.RetryStorm())
+	r.lab.Fault("delay", "stock->database", "300ms")
+	r.pass(6)
+	press(r.Model, "T")
+	add("sequence", r.plain())
+	press(r.Model, "t")
+	add("requests", r.plain())
+
+	goldenText(t, "bars", strings.Join(bars, "\n\n"))
 }
 
 func TestAFilmFollowsTheClockOfWhatWasRecorded(t *testing.T) {

@@ -130,7 +130,11 @@ func TestGoldenFramesOfALesson(t *testing.T) {
 		})
 		frame := func(name string) {
 			name = fmt.Sprintf("lesson-%s-%dx%d", name, size[0], size[1])
-			golden(t, name, m.plain())
+			if size[0] == 80 { // the footer has the prompt
+				goldenText(t, name, m.plain())
+			} else {
+				golden(t, name, m.plain())
+			}
 			if dir := os.Getenv("DDSCTL_LOOK"); dir != "" {
 				f, err := os.Create(filepath.Join(dir, name+".png"))
 				require.NoError(t, err)

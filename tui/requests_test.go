@@ -20,8 +20,8 @@ import (
 
 // body returns the frame without its first and last line.
 func body(m *Model) string {
-	lines := strings.Split(m.plain(), "\n")
-	return strings.Join(lines[1:len(lines)-1], "\n")
+	_, page, _ := splitFrame(m.plain())
+	return page
 }
 
 func TestEnterOnALinkListsItsRequests(t *testing.T) {

@@ -107,6 +107,8 @@ func TestGoldenFramesOfAWorkbench(t *testing.T) {
 		})
 		name := fmt.Sprintf("workbench-%dx%d", size[0], size[1])
 		golden(t, name, m.plain())
+		_, _, footer := splitFrame(m.plain())
+		require.Regexp(t, `^ Enter: run again, q: stop +↑↓ scroll`, footer)
 		if dir := os.Getenv("DDSCTL_LOOK"); dir != "" {
 			f, err := os.Create(filepath.Join(dir, name+".png"))
 			require.NoError(t, err)

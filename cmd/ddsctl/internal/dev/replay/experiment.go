@@ -74,23 +74,25 @@ func (j *Judgement) experiment(e format.Experiment, r recording.Recording) {
 }
 
 // experimentTranscript returns the trials of a recording, and the dashboard after the last one.
-func (s Subject) experimentTranscript(ctx context.Context, r recording.Recording, judged Judgement) (string, error) {
+func (s Subject) experimentTranscript(ctx context.Context, r recording.Recording, j Judgement) (Transcript, error) {
+	t := Transcript{Text: "# Trials\n\n" + strings.Join(j.Lines, "\n") + "\n"}
 	declared, views, err := s.Declared(ctx)
 	if err != nil {
-		return "", err
+		return t, err
 	}
 	source := recording.Replay{Replay: record.Replay{Recorded: r.Snapshots}, Tried: r.Tried(declared)}
 	if source.Tried == nil {
-		return "", errors.New("the recording has other designs than the experiment")
+		return t, errors.New("the recording has other designs than the experiment")
 	}
 
 	frame := Frame{Title: "After the last trial", Seen: r.Snapshots, Width: 80, Height: 24}
 	o := tui.Options{Session: &tui.Session{Project: s.Lab, Lab: s.Lab, Views: views, Replay: true, Source: source}}
 	canvas, _, err := tui.Still(ctx, o, frame.Width, frame.Height, len(r.Snapshots))
 	if err != nil {
-		return "", err
+		return t, err
 	}
-	return "# Trials\n\n" + strings.Join(judged.Lines, "\n") + "\n" + frame.TextOf(canvas), nil
+	t.add(s, frame, canvas)
+	return t, nil
 }
 
 // thinTrials keeps about one Snapshot per second, from shortly before each trial to its end.

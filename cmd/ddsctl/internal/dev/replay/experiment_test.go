@@ -26,7 +26,9 @@ func TestExperiments(t *testing.T) {
 			t.Parallel()
 			r, judged := judgedAgain(t, &s)
 			tellsNothingOfItsMachine(t, r)
-			assert.NotContains(t, hasItsTranscript(t, s, r, judged), "not tried yet")
+			transcript := hasItsTranscript(t, s, r, judged)
+			assert.NotContains(t, transcript.Text, "not tried yet")
+			showsItsOutcome(t, s, transcript)
 		})
 	}
 }

@@ -34,15 +34,14 @@ func showsItsResult(t *testing.T, step moment.Step, verdicts map[string][]exerci
 }
 
 // showsItsTables checks that each step with an experiment ends with all of its designs, and that no line is cut.
-func showsItsTables(t *testing.T, s Subject, frames []Frame) {
+func showsItsTables(t *testing.T, s Subject, transcript Transcript) {
 	for _, step := range moment.StepsOf(s.Opened.Format) {
 		if step.Comparison == nil {
 			continue
 		}
-		at := slices.IndexFunc(frames, func(f Frame) bool { return f.Lesson && f.Step.Name == step.Name })
+		at := slices.IndexFunc(transcript.Frames, func(f Frame) bool { return f.Lesson && f.Step.Name == step.Name })
 		require.GreaterOrEqual(t, at, 0, "%s has no card", step.Name)
-		drawn, err := frames[at].Text(t.Context(), s.Lab)
-		require.NoError(t, err)
+		drawn := transcript.Screens[at]
 
 		e := step.Comparison.Recorded.Experiment
 		assert.Contains(t, drawn, experiment.Heading(e, true))

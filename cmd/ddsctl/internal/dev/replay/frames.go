@@ -95,9 +95,14 @@ func (f Frame) Text(ctx context.Context, lab string) (string, error) {
 
 // TextOf returns a drawn frame as text, below a heading.
 func (f Frame) TextOf(canvas *cell.Canvas) string {
+	return f.captioned(LabLines(canvas, &cell.Palette{Plain: true}))
+}
+
+// captioned returns lines of the frame below its heading.
+func (f Frame) captioned(lines []string) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "\n# %s, after %.0f s\n\n", f.Title, f.Seen[len(f.Seen)-1].Time.Sub(f.Seen[0].Time).Seconds())
-	for _, line := range LabLines(canvas, &cell.Palette{Plain: true}) {
+	for _, line := range lines {
 		fmt.Fprintln(&text, strings.TrimRight(line, " "))
 	}
 	return text.String()

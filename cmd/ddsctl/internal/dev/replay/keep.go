@@ -50,7 +50,7 @@ func (s Subject) Keep(ctx context.Context, r recording.Recording, sources map[st
 			return err
 		}
 	}
-	return wholefile.Put(s.TranscriptFile(), 0o644, []byte(transcript))
+	return wholefile.Put(s.TranscriptFile(), 0o644, []byte(transcript.Text))
 }
 
 // requireRightMarks returns an error if a healthy node has a mark. The lab of an experiment is never at rest.

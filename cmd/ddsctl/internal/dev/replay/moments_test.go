@@ -25,20 +25,17 @@ var (
 )
 
 // showsItsMoments checks the frames of a lesson in its transcript.
-func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript string) {
+func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript Transcript) {
 	if s.Case != 0 {
 		return
 	}
-	frames, err := s.Frames(t.Context(), r)
-	require.NoError(t, err)
+	frames, drawn := transcript.Frames, transcript.Screens
 	isMain := func(f Frame) bool { return f.Step != nil && f.Step.Found != nil && f.Step.Found.Main }
 	assert.True(t, slices.ContainsFunc(frames, isMain), "no moment of the lesson has main: true")
-	showsItsFix(t, s, frames, transcript)
-	showsItsTables(t, s, frames)
+	showsItsFix(t, s, frames, transcript.Text)
+	showsItsTables(t, s, transcript)
 	showsItsVerdicts(t, s, r, frames)
 	showsItsQuestions(t, s, r)
-	drawn := strings.Split(transcript, "\n# ")
-	drawn = drawn[len(drawn)-len(frames):]
 	for i, f := range frames {
 		for _, row := range unmeasured.FindAllStringSubmatch(drawn[i], -1) {
 			name := row[1] + row[2]

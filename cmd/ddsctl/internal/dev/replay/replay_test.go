@@ -48,7 +48,9 @@ func TestRecordings(t *testing.T) {
 			assert.Empty(t, misplaced, "marks on healthy nodes")
 			tellsNothingOfItsMachine(t, r)
 			fitsALesson(t, s, r)
-			showsItsMoments(t, s, r, hasItsTranscript(t, s, r, judged))
+			transcript := hasItsTranscript(t, s, r, judged)
+			showsItsMoments(t, s, r, transcript)
+			showsItsOutcome(t, s, transcript)
 			hasItsSamples(t, s, r)
 		})
 	}
@@ -69,15 +71,15 @@ func judgedAgain(t *testing.T, s *Subject) (recording.Recording, Judgement) {
 }
 
 // hasItsTranscript compares today's transcript of a recording with the stored one, and returns it.
-func hasItsTranscript(t *testing.T, s Subject, r recording.Recording, judged Judgement) string {
+func hasItsTranscript(t *testing.T, s Subject, r recording.Recording, judged Judgement) Transcript {
 	got, err := s.Transcript(t.Context(), r, judged)
 	require.NoError(t, err)
 	if *update {
-		require.NoError(t, os.WriteFile(s.TranscriptFile(), []byte(got), 0o644))
+		require.NoError(t, os.WriteFile(s.TranscriptFile(), []byte(got.Text), 0o644))
 	}
 	want, err := os.ReadFile(s.TranscriptFile())
 	require.NoError(t, err)
-	isGenerated(t, s.TranscriptFile(), string(want), got)
+	isGenerated(t, s.TranscriptFile(), string(want), got.Text)
 	return got
 }
 
