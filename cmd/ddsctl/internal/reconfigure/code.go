@@ -108,12 +108,7 @@ func (l Lab) givenText(file string) string {
 	if file == l.variant().Compose {
 		return ""
 	}
-	for declared, replacement := range l.variant().Files {
-		if replacement == file {
-			file = declared
-			break
-		}
-	}
+	file = l.declaredName(file)
 
 	if l.Original == nil {
 		for _, e := range editsOf(l.Running) {

@@ -12,7 +12,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -22,7 +23,8 @@ import (
 
 // draft is a file of the user's copy, as it was before one save.
 type draft struct {
-	study.Edit
+	Copy owncopy.Copy
+	File string
 
 	lab  Lab
 	open *trylist.Draft
@@ -37,7 +39,7 @@ func (l Lab) Edit(ctx context.Context, service, file string) (*trylist.Draft, er
 		return nil, err
 	}
 
-	own, err := study.OwnCopy(ctx, l.Definition)
+	own, err := owncopy.Ensure(ctx, l.Definition)
 	if errors.Is(err, fs.ErrPermission) {
 		err = hint.Wrap(err, "start the dashboard in a folder that you can write to")
 	}
@@ -45,7 +47,7 @@ func (l Lab) Edit(ctx context.Context, service, file string) (*trylist.Draft, er
 		return nil, err
 	}
 
-	d := &draft{Edit: study.Edit{Lab: l.Definition, Copy: own, File: file}, lab: l}
+	d := &draft{Copy: own, File: file, lab: l}
 	if err := d.read(); err != nil {
 		return nil, fmt.Errorf("open %s: %w", d.shownPath(), err)
 	}
@@ -65,7 +67,7 @@ func (d *draft) read() error {
 	defer folder.Close()
 
 	if _, err := folder.Stat(d.File); errors.Is(err, fs.ErrNotExist) {
-		text, err := d.Lab.File(d.File)
+		text, err := d.lab.Definition.File(d.File)
 		if err != nil {
 			return err
 		}
@@ -81,12 +83,6 @@ func (d *draft) read() error {
 	return err
 }
 
-// isUnchanged reports whether the file has the text that it had before the edit.
-func (d *draft) isUnchanged() bool {
-	text, err := userfile.ReadRegular(d.path(), userfile.Compose)
-	return err == nil && bytes.Equal(text, d.text)
-}
-
 // currentText returns the file's text, or nil if it cannot be read.
 func (d *draft) currentText() []byte {
 	text, _ := userfile.ReadRegular(d.path(), userfile.Compose)
@@ -95,7 +91,7 @@ func (d *draft) currentText() []byte {
 
 // mountedLines returns the changed lines of a bind-mounted file. A lab does not contain its text, so diff misses them.
 func (d *draft) mountedLines(before, after []byte) []trylist.Line {
-	if d.Lab == nil || !slices.Contains(d.lab.mountedFiles(d.Lab.Project.ServiceNames()...), d.File) {
+	if d.lab.Definition == nil || !slices.Contains(d.lab.mountedFiles(d.lab.Definition.Project.ServiceNames()...), d.File) {
 		return nil
 	}
 	return changedLines(filepath.Base(d.File), string(before), string(after))
@@ -104,20 +100,19 @@ func (d *draft) mountedLines(before, after []byte) []trylist.Line {
 // Saved implements trylist.Controls. It also counts a file that was saved unchanged, because the copy may have earlier
 // edits that do not run yet.
 func (l Lab) Saved(open *trylist.Draft, ago time.Duration) (trylist.Change, bool) {
-	d := &draft{lab: l, open: open, text: open.Text, info: open.Info}
-	d.Lab, d.File = l.Definition, open.File
+	d := &draft{lab: l, open: open, text: open.Text, info: open.Info, File: open.File}
 	d.Copy.Dir, d.Copy.Absolute = open.Dir, open.Absolute
 
 	info, err := os.Stat(d.path())
 	if err != nil || time.Since(info.ModTime()).Abs() < ago { // the editor is replacing it
 		return trylist.Change{}, false
 	}
-	if info.ModTime().Equal(d.info.ModTime()) && d.isUnchanged() {
+	if info.ModTime().Equal(d.info.ModTime()) && bytes.Equal(d.currentText(), d.text) {
 		return trylist.Change{}, false
 	}
 	d.markKnown()
 
-	variant := d.Lab.Variant
+	variant := d.lab.Definition.Variant
 	command := "ddsctl lab apply " + quote.Path(d.Copy.Dir) + " --keep-faults"
 	if variant != "" {
 		command += " --variant=" + variant
@@ -153,17 +148,50 @@ func (d *draft) apply(ctx context.Context, out io.Writer) (result trylist.Result
 
 	mountedLines := d.mountedLines(d.text, d.currentText())
 	applied := d.remember()
-	err = d.Apply(ctx, ws, func() (err error) {
-		result, err = update(ctx, ws, d.Lab, d.request(), mountedLines...)
-		return err
-	})
+	files := d.asServicesSee()
+	if err = d.parse(ctx, ws, slip.Programs(files)); err == nil {
+		result, err = update(ctx, ws, d.lab.Definition, d.request(), mountedLines...)
+	}
 	if err != nil {
 		result.Notes = append(result.Notes, "e corrects "+d.shownPath()+"; u undoes the edit")
-		return result, err
+		words := slip.EditedWords(ctx, d.lab.Definition, d.Copy.Dir, []string{d.File})
+		return result, slip.Explain(err, files, words...)
 	}
 
 	applied()
 	return result, nil
+}
+
+// asServicesSee returns the places of the file in the lab's services. A variant's file has those of the one it replaces.
+func (d *draft) asServicesSee() []slip.File {
+	files := slip.Files(d.lab.Definition, d.Copy.Dir, []string{d.File, d.lab.declaredName(d.File)})
+	for i := range files {
+		files[i].Own = d.shownPath()
+	}
+	return slices.Compact(files)
+}
+
+// parse returns the first syntax error in some programs. A lab that cannot be reached finds none.
+func (d *draft) parse(ctx context.Context, ws *workspace.Workspace, programs []slip.Program) error {
+	if len(programs) == 0 {
+		return nil
+	}
+	running, err := ws.Find(ctx, d.lab.Running.Name)
+	if err != nil {
+		return nil
+	}
+	lab, err := ws.OpenLive(ctx, running)
+	if err != nil {
+		return nil
+	}
+	defer lab.Close()
+
+	_, err = slip.Parse(ctx, lab, programs)
+	return err
+}
+
+func (d *draft) restore() (kept string, err error) {
+	return owncopy.Restore(d.Copy.Absolute, d.File, d.text, d.info.Mode().Perm(), ".undone")
 }
 
 // undo restores the file, and runs the lab from where it ran before.

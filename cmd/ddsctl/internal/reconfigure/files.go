@@ -71,6 +71,16 @@ func (l Lab) variant() format.Variant {
 	return l.Definition.Format.Variants[l.Definition.Variant]
 }
 
+// declaredName returns the file that a file of the variant replaces. Any other file stands for itself.
+func (l Lab) declaredName(file string) string {
+	for declared, replacement := range l.variant().Files {
+		if replacement == file {
+			return declared
+		}
+	}
+	return file
+}
+
 // relative returns the name of a file in a folder, and false if it is elsewhere.
 func relative(file, folder string) (string, bool) {
 	if name, err := filepath.Rel(folder, file); err == nil {

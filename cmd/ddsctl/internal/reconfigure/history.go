@@ -117,8 +117,7 @@ func (l Lab) LastEdit() (undo *trylist.Change, failed bool) {
 	}
 
 	e := all[len(all)-1]
-	d := &draft{lab: l, open: &trylist.Draft{}, text: e.Before}
-	d.Lab, d.File = l.Definition, e.File
+	d := &draft{lab: l, open: &trylist.Draft{}, text: e.Before, File: e.File}
 	d.Copy.Dir, d.Copy.Absolute = e.Dir, e.Absolute
 	if here, _ := filepath.Abs(e.Dir); here != e.Absolute { // the dashboard runs in another folder
 		d.Copy.Dir = e.Absolute

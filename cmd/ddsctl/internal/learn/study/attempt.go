@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
@@ -55,7 +56,7 @@ func attempt(
 		return exercise.Result{}, err
 	}
 	if ex.Edit != nil {
-		l.rememberCopy()
+		owncopy.Remember(l.Lab)
 	}
 	if failure := l.outOfScope(ex, exercise.Grade(ex, evidence), changes); failure != nil {
 		return *failure, nil

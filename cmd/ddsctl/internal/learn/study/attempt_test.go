@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/note"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs"
@@ -109,7 +110,7 @@ func TestATaskThatFailsOnABusyMachineShowsItsChecks(t *testing.T) {
 func TestASecondAnswerNeedsNoMeasurement(t *testing.T) {
 	l, ex := runningLab(t)
 	require.Contains(t, verdict(t, l, ex, exercise.Evidence{Answer: "27", Measure: printed("216.4", idle)}), "too low")
-	stored, err := os.ReadFile(l.noteFile(ex.ID + ".measured"))
+	stored, err := os.ReadFile(note.File(l.Slug, ex.ID + ".measured"))
 	require.NoError(t, err)
 	require.NotContains(t, string(stored), "216.4")
 
@@ -122,7 +123,7 @@ func TestASecondAnswerNeedsNoMeasurement(t *testing.T) {
 	}
 	evidence, _ := l.reuse(t.Context(), ex, "216")
 	require.Contains(t, verdict(t, l, ex, evidence), "2 of 4 points")
-	require.NoFileExists(t, l.noteFile(ex.ID+".measured"))
+	require.NoFileExists(t, note.File(l.Slug, ex.ID+".measured"))
 }
 
 func TestAMeasurementIsNotReusedIfItMayBeWrong(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -66,7 +67,8 @@ func TestALessonCopiesALabOfTheClassAndFollowsItsChanges(t *testing.T) {
 	tutor := f.tutor()
 	made := tutor.Copy(t.Context(), ex)
 	require.NotNil(t, made, f.shown.String())
-	require.Contains(t, tutor.bench.editedFiles(ex), editedFile{"app", "/app/a.py", filepath.Join("my-saga", "a.py")})
+	require.Contains(t, tutor.bench.editedFiles(ex),
+		slip.File{Service: "app", Inside: "/app/a.py", Own: filepath.Join("my-saga", "a.py")})
 	for _, name := range ex.Edit.Files {
 		require.NoError(t, os.WriteFile(filepath.Join(made.Dir, name), []byte("mine"), 0o644))
 	}
@@ -124,7 +126,7 @@ func TestASyntaxErrorIsShownBeforeAnyNodeIsReplaced(t *testing.T) {
 		own := filepath.Join(tutor.Copy(t.Context(), ex).Dir, "subscribe.py")
 		require.NoError(t, os.WriteFile(own, []byte("post(timeout=5, {})"), 0o600))
 
-		f.exit, f.prints = 1, func() string { return sourceName + ":1: SyntaxError" }
+		f.exit, f.prints = 1, func() string { return "[stdin]:1: SyntaxError" }
 		require.False(t, tries(t, tutor, ex, ""))
 		require.Contains(t, f.shown.String(), own+":1: SyntaxError")
 		require.Len(t, f.calls, 1)
@@ -133,7 +135,7 @@ func TestASyntaxErrorIsShownBeforeAnyNodeIsReplaced(t *testing.T) {
 		f.calls = nil
 		f.prints = func() string {
 			if slices.Contains(f.calls, "apply") {
-				return sourceName + ":2: SyntaxError"
+				return "[stdin]:2: SyntaxError"
 			}
 			return "the node is down"
 		}

@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
 	"github.com/ddsctl/ddsctl/internal/base/text/crashlog"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -42,41 +42,22 @@ func (c complaint) String() string {
 }
 
 // complaintsOf returns the complaints in the log of a node.
-func complaintsOf(node engine.Container, log string, files []editedFile) (all []complaint) {
+func complaintsOf(node engine.Container, log string, files []slip.File) (all []complaint) {
 	if node.Phase != engine.PhaseRunning && node.ExitCode == exitOfException {
-		if crash, ok := crashIn(log, node.Service, files); ok {
-			return []complaint{crash}
+		last := crashlog.LastException(log)
+		if place, _ := slip.OwnFrame(last.Stack, node.Service, files); place != "" {
+			return []complaint{{Complaint: last, service: node.Service, place: place, crashed: true}}
 		}
 	}
 
 	for _, found := range crashlog.Complaints(log) {
 		c := complaint{Complaint: found, service: node.Service}
-		if place, frame := ownFrame(found.Stack, node.Service, files); place != "" && !isExpected(found, frame) {
+		if place, frame := slip.OwnFrame(found.Stack, node.Service, files); place != "" && !isExpected(found, frame) {
 			c.place = place
 		}
 		all = append(all, c)
 	}
 	return all
-}
-
-// crashIn returns the exception with which a node has exited, if it has passed through one of the learner's files.
-func crashIn(log, service string, files []editedFile) (complaint, bool) {
-	last := crashlog.LastException(log)
-	place, _ := ownFrame(last.Stack, service, files)
-	return complaint{Complaint: last, service: service, place: place, crashed: true}, place != ""
-}
-
-// ownFrame returns the innermost frame in one of the learner's files, also as FILE:LINE. That is "" if there is none.
-func ownFrame(stack []crashlog.Frame, service string, files []editedFile) (string, crashlog.Frame) {
-	for _, frame := range slices.Backward(stack) {
-		for _, f := range files {
-			isRelative := strings.HasSuffix(f.inside, "/"+strings.TrimPrefix(frame.File, "./"))
-			if f.service == service && (f.inside == frame.File || isRelative) {
-				return fmt.Sprintf("%s:%d", f.own, frame.Line), frame
-			}
-		}
-	}
-	return "", crashlog.Frame{}
 }
 
 // isExpected reports whether a right program can log an exception: it raises it on purpose, or one of its calls fails.
@@ -106,7 +87,7 @@ func (r *logReader) close() {
 }
 
 // complaints reads the logs once.
-func (t *tutor) complaints(ctx context.Context, files []editedFile, since time.Time) []complaint {
+func (t *tutor) complaints(ctx context.Context, files []slip.File, since time.Time) []complaint {
 	logs := &logReader{env: t.env, project: t.project}
 	defer logs.close()
 	return logs.complaints(ctx, files, since)
@@ -114,7 +95,7 @@ func (t *tutor) complaints(ctx context.Context, files []editedFile, since time.T
 
 // complaints returns what the services with some files have complained about since a time. A log that cannot be read
 // has none.
-func (r *logReader) complaints(ctx context.Context, files []editedFile, since time.Time) (all []complaint) {
+func (r *logReader) complaints(ctx context.Context, files []slip.File, since time.Time) (all []complaint) {
 	running, err := r.env.find(ctx, r.project) // a check can replace nodes
 	if err != nil {
 		return nil
@@ -128,8 +109,8 @@ func (r *logReader) complaints(ctx context.Context, files []editedFile, since ti
 	}
 	names, read := engine.NodeNames(running.State.Containers), map[string]bool{}
 	for _, node := range running.State.Containers {
-		mounts := func(f editedFile) bool { return f.service == node.Service }
-		runs := func(f editedFile) bool { return mounts(f) && f.isPython() }
+		mounts := func(f slip.File) bool { return f.Service == node.Service }
+		runs := func(f slip.File) bool { return mounts(f) && f.IsPython() }
 		isNode := func(other engine.Container) bool { return other.ID == node.ID }
 		// Replicas say the same about their configuration, but may be at different lines of a program.
 		isCovered := read[node.Service] && !slices.ContainsFunc(files, runs)
@@ -164,7 +145,7 @@ func (t *tutor) containers(ctx context.Context) []engine.Container {
 func (t *tutor) noteUsual(ctx context.Context, b *bench, ex format.Exercise) {
 	files := b.editedFiles(ex)
 	isUnread := func(name string) bool {
-		return !slices.ContainsFunc(files, func(f editedFile) bool { return f.own == filepath.Join(b.files.Dir, name) })
+		return !slices.ContainsFunc(files, func(f slip.File) bool { return f.Own == filepath.Join(b.files.Dir, name) })
 	}
 	if slices.ContainsFunc(ex.Edit.Files, isUnread) {
 		b.earlier = t.containers(ctx)
@@ -185,10 +166,10 @@ func (t *tutor) reconfigured(ctx context.Context, b *bench) []engine.Container {
 }
 
 // withServicesOf adds an entry without a path for each of the learner's nodes, so that its log is read.
-func withServicesOf(nodes []engine.Container, files []editedFile) []editedFile {
+func withServicesOf(nodes []engine.Container, files []slip.File) []slip.File {
 	for _, node := range nodes {
 		if node.Helper() == "" {
-			files = append(files, editedFile{service: node.Service})
+			files = append(files, slip.File{Service: node.Service})
 		}
 	}
 	return files

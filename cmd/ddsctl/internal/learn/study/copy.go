@@ -3,37 +3,16 @@ package study
 import (
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// rememberCopy notes the folder that the lab is running from, so that the learner can get back to it.
-func (l *Lab) rememberCopy() {
-	if l.Folder() != nil {
-		l.writeNote("copy", []byte(l.Source))
-	}
-}
-
-// copyDir returns the folder of the learner's copy, whether it is running or not, or "" if none is known.
-func (l *Lab) copyDir() string {
-	if l.Folder() != nil {
-		return l.Source
-	}
-	for _, dir := range []string{string(l.readNote("copy")), "./my-" + l.Slug} { // the guides suggest the second one
-		if _, err := os.Stat(filepath.Join(dir, "lab.yaml")); dir != "" && err == nil {
-			return dir
-		}
-	}
-	return ""
-}
-
 // backToCopy returns how to start a copy that is not running, or "" if there is no such copy.
 func (l *Lab) backToCopy() string {
-	dir := l.copyDir()
+	dir := owncopy.Find(l.Lab)
 	if dir == "" || l.Folder() != nil {
 		return ""
 	}
@@ -51,7 +30,7 @@ func (l *Lab) aboutCopy(ex format.Exercise) bool {
 // keepsCopy reports whether an exercise of a lesson starts with the learner's copy instead of the original lab. A task
 // with files does not start a copy, which may be half edited.
 func (l *Lab) keepsCopy(ex format.Exercise) bool {
-	return l.aboutCopy(ex) && (l.Folder() != nil || ex.Edit == nil && l.copyDir() != "")
+	return l.aboutCopy(ex) && (l.Folder() != nil || ex.Edit == nil && owncopy.Find(l.Lab) != "")
 }
 
 // noteFor returns a line about what establish changes, or "" if the learner need not know.
@@ -61,7 +40,7 @@ func (l *Lab) noteFor(ex format.Exercise) string {
 		changed, _ := l.ChangedFiles() // establish reports the error
 		return l.restoreNote(subject(ex), ex.Variant, len(changed) > 0)
 	case l.Folder() == nil:
-		return fmt.Sprintf("%s uses your copy in %s, which starts now.", subject(ex), l.copyDir())
+		return fmt.Sprintf("%s uses your copy in %s, which starts now.", subject(ex), owncopy.Find(l.Lab))
 	}
 	return l.restoreNote(subject(ex), ex.Variant, false)
 }
@@ -85,7 +64,7 @@ func runCopy(ctx context.Context, env environment, l *Lab, ex format.Exercise) e
 	}
 	env.Say("%s", note)
 	if l.Folder() == nil {
-		again = l.running.AgainFrom(l.copyDir())
+		again = l.running.AgainFrom(owncopy.Find(l.Lab))
 	}
 	again.Source.Variant = ex.Variant
 	return l.restart(ctx, env, again, subject(ex))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
@@ -25,7 +26,7 @@ func TestALearnerGetsBackToTheirCopy(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "lab.yaml"), nil, 0o600))
 	require.True(t, l.keepsCopy(edit))
 	require.False(t, l.keepsCopy(format.Exercise{Do: &format.Do{}}), "the copy could solve or spoil another task")
-	l.rememberCopy()
+	owncopy.Remember(l.Lab)
 
 	l.Source = labs.SourceCatalogue
 	require.Contains(t, hint.Of(l.requireSetting(edit)), "`ddsctl lab apply "+quote.Path(dir)+"`")

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -15,16 +16,16 @@ import (
 // awaitSlip prints the exceptions in the learner's files as they occur. It returns the first one that makes the checks
 // pointless, or nil if ctx ends first: they would only wait for their timeouts, and then report its consequences. Any
 // other exception may be due to one odd request, so the checks go on.
-func (t *tutor) awaitSlip(ctx context.Context, b *bench, ex format.Exercise) (slip error) {
+func (t *tutor) awaitSlip(ctx context.Context, b *bench, ex format.Exercise) (mistake error) {
 	t.watchExceptions(ctx, b, ex, nil, func(c complaint) bool {
 		if c.crashed || misspelt.MatchString(c.Text) {
-			slip = errors.New(c.String())
+			mistake = errors.New(c.String())
 			return false
 		}
 		t.tellException(b, c)
 		return true
 	})
-	return slip
+	return mistake
 }
 
 // tellExceptionsOfNew prints the exceptions of the nodes that replace the present ones, until stop is called. An update
@@ -54,7 +55,7 @@ func (t *tutor) tellExceptionsOfNew(
 func (t *tutor) watchExceptions(
 	ctx context.Context, b *bench, ex format.Exercise, ignored []engine.Container, found func(complaint) bool,
 ) {
-	files := slices.DeleteFunc(b.editedFiles(ex), func(f editedFile) bool { return !f.isPython() })
+	files := slices.DeleteFunc(b.editedFiles(ex), func(f slip.File) bool { return !f.IsPython() })
 	logs := &logReader{env: t.env, project: t.project, ignored: ignored}
 	defer logs.close()
 
@@ -77,7 +78,7 @@ func (t *tutor) tellException(b *bench, c complaint) {
 
 // crashBehind returns the exception in the learner's files that has made an update fail, or nil. The error itself has
 // only the innermost frame of a long traceback.
-func (t *tutor) crashBehind(ctx context.Context, err error, b *bench, files []editedFile) error {
+func (t *tutor) crashBehind(ctx context.Context, err error, b *bench, files []slip.File) error {
 	exited, ok := errors.AsType[*ready.ExitError](err)
 	if !ok {
 		return nil

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -63,7 +64,7 @@ func TestAnExceptionShowsItsLineWithinSeconds(t *testing.T) {
 
 func TestTheExceptionsOfARightProgramAreNotBlamedOnIt(t *testing.T) {
 	const handled = "\nDuring handling of the above exception, another exception occurred:\n\n"
-	files := []editedFile{{"app", "/app/retry.py", "mine/retry.py"}}
+	files := []slip.File{{Service: "app", Inside: "/app/retry.py", Own: "mine/retry.py"}}
 	raised := traceback("/app/retry.py", "raise Refused()", "function.Refused")
 
 	for _, log := range []string{

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -147,10 +148,7 @@ func OpenExercise(ctx context.Context, ws *workspace.Workspace, name, id string)
 
 // Folder returns the learner's copy of the lab, which edit tasks are about, or nil for an original.
 func (l *Lab) Folder() fs.FS {
-	if l.IsOriginal() {
-		return nil
-	}
-	if info, err := os.Stat(l.Source); err != nil || !info.IsDir() {
+	if !owncopy.Is(l.Lab) {
 		return nil
 	}
 	return os.DirFS(l.Source)

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
@@ -47,7 +48,7 @@ func (l *Lab) requireSetting(ex format.Exercise) error {
 	case need.Solution != "" && folder == nil:
 		err := fmt.Errorf("%s needs your copy of the lab with the solution of %q, and that copy is not running",
 			subject(ex), need.Solution)
-		return hint.Wrap(err, "start your copy again: `ddsctl lab up %s`", quote.Path(cmp.Or(l.copyDir(), "DIR")))
+		return hint.Wrap(err, "start your copy again: `ddsctl lab up %s`", quote.Path(cmp.Or(owncopy.Find(l.Lab), "DIR")))
 	case need.Solution != "":
 		return l.requireSolution(ex, need.Solution)
 	}
@@ -97,7 +98,7 @@ func restoreLab(ctx context.Context, env environment, l *Lab, what, variant stri
 		env.Say("%s", note)
 	}
 	if len(changed) > 0 {
-		l.rememberCopy()
+		owncopy.Remember(l.Lab)
 		again = l.running.AgainFrom(l.Original())
 	}
 	again.Source.Variant = variant
@@ -113,7 +114,7 @@ func (l *Lab) restoreNote(what, variant string, edited bool) string {
 			uses = fmt.Sprintf("the variant %q", variant)
 		}
 		return fmt.Sprintf("%s uses %s, which now replaces your copy. "+
-			"`ddsctl lab up %s` starts your copy again.", what, uses, quote.Path(nearby(l.Source)))
+			"`ddsctl lab up %s` starts your copy again.", what, uses, quote.Path(owncopy.Nearby(l.Source)))
 	case running == variant:
 		return ""
 	case variant == "":

@@ -6,16 +6,11 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
-	"net/url"
 	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
-	"github.com/adrg/xdg"
-
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/note"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -31,21 +26,9 @@ type measurement struct {
 	Sample exercise.Sample `json:"sample"`
 }
 
-// noteFile returns the path of a file in which ddsctl remembers something about a lab. Such a file may be lost.
-func (l *Lab) noteFile(name string) string {
-	return filepath.Join(xdg.StateHome, "ddsctl", "study", url.QueryEscape(l.Slug+" "+name))
-}
+func (l *Lab) writeNote(name string, text []byte) { note.Write(l.Slug, name, text) }
 
-func (l *Lab) writeNote(name string, text []byte) {
-	if os.MkdirAll(filepath.Dir(l.noteFile(name)), 0o700) == nil {
-		_ = wholefile.Put(l.noteFile(name), 0o600, text)
-	}
-}
-
-func (l *Lab) readNote(name string) []byte {
-	text, _ := userfile.ReadRegular(l.noteFile(name), userfile.Data)
-	return text
-}
+func (l *Lab) readNote(name string) []byte { return note.Read(l.Slug, name) }
 
 // identity returns a hash of what a measurement depends on: the question, the workloads and the configuration of the
 // nodes. It also changes if the lab is removed and started again.
@@ -71,7 +54,7 @@ func (l *Lab) keepMeasurement(ex format.Exercise, evidence exercise.Evidence, ve
 	if evidence.Measure == nil || l.running == nil {
 		return
 	}
-	_ = os.Remove(l.noteFile(ex.ID + ".measured"))
+	_ = os.Remove(note.File(l.Slug, ex.ID+".measured"))
 	if verdict == expect.Fails {
 		l.storeMeasurement(ex, measurement{Answer: evidence.Answer, Sample: *evidence.Measure})
 	}
@@ -143,7 +126,7 @@ func (l *Lab) keepPrediction(ex format.Exercise, answer string, r exercise.Resul
 	case r.Strain != "":
 		l.writeNote(predictionNote(ex), []byte(answer))
 	case r.Verdict != expect.Unknown:
-		_ = os.Remove(l.noteFile(predictionNote(ex)))
+		_ = os.Remove(note.File(l.Slug, predictionNote(ex)))
 	}
 }
 

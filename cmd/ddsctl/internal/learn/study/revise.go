@@ -1,16 +1,15 @@
 package study
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/scope"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -67,24 +66,15 @@ func (b *bench) restore(ctx context.Context, ex format.Exercise, name string) (s
 		return "", err
 	}
 	file := filepath.Join(b.files.Dir, files[0])
-	done := file + " is restored."
-	switch own, err := userfile.ReadRegular(file, userfile.Compose); {
-	case errors.Is(err, fs.ErrNotExist):
-	case err != nil:
-		return "", err
-	case bytes.Equal(own, given):
-		return file + " has not been changed.", nil
+	_, missing := os.Stat(file)
+	switch kept, err := owncopy.Restore(b.files.Absolute, files[0], given, 0o644, ".mine"); {
+	case kept != "":
+		return file + " is restored. Your version is in " + filepath.Join(b.files.Dir, kept) + ".", err
+	case missing != nil:
+		return file + " is restored.", err
 	default:
-		kept := file + ".mine"
-		for n := 2; isTaken(kept); n++ {
-			kept = fmt.Sprint(file, ".mine", n)
-		}
-		if err := os.WriteFile(kept, own, 0o644); err != nil {
-			return "", err
-		}
-		done += " Your version is in " + kept + "."
+		return file + " has not been changed.", err
 	}
-	return done, os.WriteFile(file, given, 0o644)
 }
 
 // Solution returns how the author's solution of a task differs from the learner's files, in Markdown. It returns "" if

@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -49,7 +50,7 @@ func TestAMisspeltNameEndsTheChecks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, tutor, ex, own := atTask(t, "faas-2fa", "once", "functions")
 		ex.Edit.Checks[0].Within = workload.Duration(time.Minute)
-		inside := tutor.bench.editedFiles(ex)[0].inside
+		inside := tutor.bench.editedFiles(ex)[0].Inside
 		f.logs[1] = traceback(inside, `call(reqest["id"])`, "NameError: name 'reqest' is not defined")
 		began := time.Now()
 		require.False(t, tries(t, tutor, ex, ""))
@@ -150,6 +151,7 @@ func TestAProgramThatDoesNotStartIsQuotedFromTheCauseOn(t *testing.T) {
 		`nc_conf.c:529 conf: directive "auto_eject_hosts" is not "true" or "false"`,
 		"nutcracker: configuration file '/etc/twemproxy/twemproxy.yml' syntax is invalid",
 	}}
-	slip := asSlip(exited, tutor.bench.editedFiles(ex), tutor.bench.editedWords(t.Context(), ex)...)
-	require.ErrorContains(t, slip, "with your change:\n"+exited.Log[1])
+	words := slip.EditedWords(t.Context(), tutor.bench.lab.Lab, tutor.bench.files.Dir, ex.Edit.Files)
+	err := slip.Explain(exited, tutor.bench.editedFiles(ex), words...)
+	require.ErrorContains(t, err, "with your change:\n"+exited.Log[1])
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/watch"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -96,7 +97,7 @@ func (t *teacher) startLab(ctx context.Context) error {
 
 	t.prepared = true
 	if found, ok := t.ws.Definition(ctx, l); ok && t.supersedes(found) {
-		(&Lab{Lab: found}).rememberCopy()
+		owncopy.Remember(found)
 		return t.up(ctx, t.lab.Slug, "")
 	}
 	return t.env.update(ctx, t.ws.Console, l.Again())

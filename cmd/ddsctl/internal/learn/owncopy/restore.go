@@ -1,34 +1,37 @@
-package reconfigure
+package owncopy
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
+
+	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 )
 
-// restore puts the old text back. It returns the name of a copy of the user's text, or "" if there is none to keep.
-func (d *draft) restore() (kept string, err error) {
-	if d.isUnchanged() {
-		return "", nil
-	}
-	folder, err := os.OpenRoot(d.Copy.Absolute)
+// Restore gives a file in a folder an earlier text, and keeps the learner's version beside it. It returns the name of
+// that file, which ends in a suffix, or "" if there was nothing to keep. New files get the given mode.
+func Restore(dir, file string, text []byte, mode fs.FileMode, suffix string) (kept string, err error) {
+	folder, err := os.OpenRoot(dir)
 	if err != nil {
 		return "", err
 	}
 	defer folder.Close()
 
-	mode := d.info.Mode().Perm()
-	if kept, err = keepCopy(folder, d.File, mode); err != nil {
+	if own, err := userfile.ReadIn(folder.FS(), file, userfile.Compose); err == nil && bytes.Equal(own, text) {
+		return "", nil
+	}
+	if kept, err = keepCopy(folder, file, suffix, mode); err != nil {
 		return "", err
 	}
-	return kept, writeInPlace(folder, d.File, d.text, mode)
+	return kept, writeInPlace(folder, file, text, mode)
 }
 
-// keepCopy copies a file to the first free name of NAME.undone, NAME.undone-2 and so on, and returns that name. It
+// keepCopy copies a file to the first free name of NAME.SUFFIX, NAME.SUFFIX-2 and so on, and returns that name. It
 // returns "" if the file does not exist.
-func keepCopy(folder *os.Root, name string, mode fs.FileMode) (string, error) {
+func keepCopy(folder *os.Root, name, suffix string, mode fs.FileMode) (string, error) {
 	from, err := folder.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil
@@ -38,11 +41,11 @@ func keepCopy(folder *os.Root, name string, mode fs.FileMode) (string, error) {
 	}
 	defer from.Close()
 
-	kept := name + ".undone"
+	kept := name + suffix
 	for n := 2; ; n++ {
 		to, err := folder.OpenFile(kept, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 		if errors.Is(err, fs.ErrExist) {
-			kept = fmt.Sprintf("%s.undone-%d", name, n)
+			kept = fmt.Sprintf("%s%s-%d", name, suffix, n)
 			continue
 		}
 		if err != nil {
