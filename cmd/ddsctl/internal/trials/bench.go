@@ -1,8 +1,9 @@
-// Package trials runs the trials of a lab's experiments on the running lab: one at a time for the dashboard, and all of
-// them with a placebo for `ddsctl lab test`.
+// Package trials runs the trials of a lab's experiments on the running lab: one at a time for the dashboard and for
+// lessons, and all of them with a placebo for `ddsctl lab test`.
 package trials
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,68 +12,87 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/reconfigure"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/live"
 )
 
-// Bench runs trials on whichever design a lab has at the time.
-type Bench struct {
-	Project string
-	// Connect returns a new workspace that prints to out.
-	Connect func(out io.Writer) *workspace.Workspace
-	// Tap adds single requests, and what the lab's views need, to the Snapshots of a trial. It can be nil.
-	Tap *telemetry.Tap
+// Bench runs trials on whichever design a lab has at the time. It opens the lab for as long as use runs.
+type Bench func(ctx context.Context, use func(Subject) error) error
+
+// Subject is a lab that has been opened for a trial.
+type Subject struct {
+	Lab        step.Lab
+	Source     observe.Source
+	State      engine.State
+	Definition *labs.Lab // nil if its files cannot be read
 }
 
-// Try runs a trial, and calls report whenever it has made progress.
-func (b Bench) Try(ctx context.Context, o experiment.Order, report func(experiment.Trial)) (
-	trial experiment.Trial, err error,
-) {
-	err = b.watching(ctx, func(lab *live.Lab, state engine.State, seen *observe.Buffer) error {
-		o.Trial.Scaled = scaled(lab.Definition, state)
-		trial, err = experiment.Run(ctx, lab, seen, o, report)
+// On returns the bench for a project. connect returns a new workspace. tap adds single requests, and what the lab's
+// views need, to the Snapshots of a trial; it can be nil.
+func On(connect func(out io.Writer) *workspace.Workspace, project string, tap *telemetry.Tap) Bench {
+	return func(ctx context.Context, use func(Subject) error) error {
+		ws := connect(io.Discard)
+		defer ws.Close()
+
+		running, err := ws.Find(ctx, project)
+		if err != nil {
+			return err
+		}
+		lab, err := ws.OpenLive(ctx, running)
+		if err != nil {
+			return err
+		}
+
+		source := observe.SourceFunc(lab.Snapshots)
+		if tap != nil {
+			source = func(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] { return lab.TapWithViews(ctx, *tap) }
+		}
+		return errors.Join(use(Subject{lab, source, running.State, lab.Definition}), lab.Close())
+	}
+}
+
+// Try runs a trial, and repeats it if the machine was busy. It calls report whenever the trial has made progress, and
+// with its result. The trial is done even after an error, which is then its Problem.
+func (b Bench) Try(ctx context.Context, o experiment.Order, report func(experiment.Trial)) (experiment.Trial, error) {
+	trial, lasting := o.Trial, cmp.Or(o.Commands, ctx)
+	err := b(lasting, func(s Subject) (err error) {
+		o.Trial.Scaled = scaled(s.Definition, s.State)
+		for range load.Tries {
+			seen := observe.Watch(lasting, s.Source, observe.Options{})
+			trial, err = experiment.Run(ctx, s.Lab, seen, o, report)
+			seen.Close()
+			if err != nil || trial.Problem != load.Mark {
+				break
+			}
+			o.Left, trial.Left = "", "" // the control must show how its failure begins
+		}
 		return err
 	})
+
+	if err != nil && !trial.Valid() {
+		trial.Ended, trial.Problem = cmp.Or(trial.Ended, time.Now()), err.Error()
+	}
+	report(trial)
 	return trial, err
 }
 
 // Reset ends the failure of an experiment.
 func (b Bench) Reset(ctx context.Context, e format.Experiment) error {
-	return b.watching(ctx, func(lab *live.Lab, _ engine.State, seen *observe.Buffer) error {
-		return experiment.Reset(ctx, lab, seen, e)
+	return b(ctx, func(s Subject) error {
+		seen := observe.Watch(ctx, s.Source, observe.Options{})
+		defer seen.Close()
+		return experiment.Reset(ctx, s.Lab, seen, e)
 	})
-}
-
-func (b Bench) watching(ctx context.Context, use func(*live.Lab, engine.State, *observe.Buffer) error) (err error) {
-	ws := b.Connect(io.Discard)
-	defer ws.Close()
-
-	running, err := ws.Find(ctx, b.Project)
-	if err != nil {
-		return err
-	}
-	lab, err := ws.OpenLive(ctx, running)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, lab.Close()) }()
-
-	source := observe.SourceFunc(lab.Snapshots)
-	if b.Tap != nil {
-		source = func(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] { return lab.TapWithViews(ctx, *b.Tap) }
-	}
-	seen := observe.Watch(ctx, source, observe.Options{})
-	defer seen.Close()
-
-	return use(lab, running.State, seen)
 }
 
 // scaled names the services that have another number of nodes than the lab declares. lab can be nil.

@@ -10,13 +10,12 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/finding"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/reconfigure"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -34,16 +33,16 @@ const (
 // Prove tests each experiment of a lab that has just started, from both sides: each design must have its declared
 // effect, and a placebo must have none. The recorder gets the first experiment; it can be nil.
 func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, recorder *recording.Recorder,
-	found func(study.Finding),
+	found func(finding.Finding),
 ) error {
 	connect := func(out io.Writer) *workspace.Workspace { return workspace.New(ws.Config, console.New(nil, out, out)) }
-	p := &proof{found: found, recorder: recorder, bench: Bench{Project: up.Lab.Name, Connect: connect}}
+	p := &proof{found: found, recorder: recorder, bench: On(connect, up.Lab.Name, nil)}
 	p.lab = reconfigure.Lab{Running: up.Lab, Definition: up.Files, Connect: connect}
 
 	declared := up.Files.Format
 	recorder.DescribeExperiment(declared.Views, experiment.Declare(declared, declared.Experiments[0].Name))
 	if recorder != nil {
-		p.bench.Tap = recording.TapFor(declared.Views)
+		p.bench = On(connect, up.Lab.Name, recording.TapFor(declared.Views))
 	}
 
 	if err := stoppable.Sleep(ctx, warmUp); err != nil {
@@ -53,7 +52,7 @@ func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, 
 		if err := p.prove(ctx, e); err != nil {
 			return err
 		}
-		p.recorder, p.bench.Tap = nil, nil
+		p.recorder, p.bench = nil, On(connect, up.Lab.Name, nil)
 	}
 	return nil
 }
@@ -63,7 +62,7 @@ type proof struct {
 	lab      reconfigure.Lab
 	bench    Bench
 	recorder *recording.Recorder
-	found    func(study.Finding)
+	found    func(finding.Finding)
 
 	variant string // that runs
 	left    string // by the last trial
@@ -91,7 +90,7 @@ func (p *proof) prove(ctx context.Context, e format.Experiment) error {
 			return err
 		}
 
-		f := finding(e, control, trial, d.Should)
+		f := compared(e, control, trial, d.Should)
 		f.Kind = kindDesign
 		f.Text = fmt.Sprintf("%q should %s", d.Label, strings.ReplaceAll(string(d.Should), "-", " "))
 		if i == 0 {
@@ -129,7 +128,7 @@ func (p *proof) tryPlacebo(ctx context.Context, e format.Experiment, control exp
 		return err
 	}
 
-	f := finding(e, control, trial, format.EffectNone)
+	f := compared(e, control, trial, format.EffectNone)
 	f.Kind, f.Text = kindPlacebo, "repeating the control makes no clear difference"
 	if restarted != nil {
 		f.Text = "a comment that restarts " + strings.Join(restarted, ", ") + " makes no clear difference"
@@ -138,29 +137,22 @@ func (p *proof) tryPlacebo(ctx context.Context, e format.Experiment, control exp
 	return nil
 }
 
-// try runs a trial, and repeats it if the machine was busy.
 func (p *proof) try(ctx context.Context, e format.Experiment, named experiment.Trial, diff []trylist.Line) (
-	trial experiment.Trial, err error,
+	experiment.Trial, error,
 ) {
-	for range load.Tries {
-		order := experiment.Order{Experiment: e, Trial: named, Left: p.left}
-		if trial, err = p.bench.Try(ctx, order, func(experiment.Trial) {}); err != nil {
-			return trial, err
-		}
-		p.left = trial.Left
-		if trial.Problem != load.Mark {
-			break
-		}
-		p.left = "" // the control must show how its failure begins
+	trial, err := p.bench.Try(ctx, experiment.Order{Experiment: e, Trial: named, Left: p.left}, func(experiment.Trial) {})
+	if err != nil {
+		return trial, err
 	}
 
+	p.left = trial.Left
 	p.recorder.AddTrial(e, trial, diff)
 	return trial, nil
 }
 
-// finding compares a trial with the control.
-func finding(e format.Experiment, control, trial experiment.Trial, want format.Effect) study.Finding {
-	f := study.Finding{Step: e.Name, Verdict: expect.Holds}
+// compared compares a trial with the control.
+func compared(e format.Experiment, control, trial experiment.Trial, want format.Effect) finding.Finding {
+	f := finding.Finding{Step: e.Name, Verdict: expect.Holds}
 	effect := experiment.Compare(e, control, trial)
 	if effect == "" {
 		f.Verdict, f.Detail = expect.Unknown, "not measured: "+cmp.Or(control.Problem, trial.Problem)

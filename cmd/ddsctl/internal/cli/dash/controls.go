@@ -29,7 +29,7 @@ type controlledSource struct{ editableSource }
 
 // Controls returns the lab's controls.
 func (s controlledSource) Controls() trylist.Controls {
-	return benchedLab{s.design, trials.Bench{Project: s.design.Running.Name, Connect: s.design.Connect}}
+	return benchedLab{s.design, trials.On(s.design.Connect, s.design.Running.Name, nil)}
 }
 
 // sourceOf returns the Source of a running lab, with the means to change it that its files allow.

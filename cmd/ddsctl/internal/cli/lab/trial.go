@@ -15,14 +15,13 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/trials"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 func newTestCommand(ws *workspace.Workspace) *cobra.Command {
-	options := study.TestOptions{Prove: trials.Prove}
+	var options study.TestOptions
 	var record string
 	cmd := &cobra.Command{
 		Use:   "test DIR",
@@ -109,7 +108,7 @@ func labTest(ctx context.Context, ws *workspace.Workspace, dir string, options s
 	count, notStarted := map[expect.Verdict]int{}, 0
 	report, err := study.TestLab(ctx, ws, dir, options, func(f study.Finding) {
 		sign := ws.Mark(f.Verdict)
-		if f.NotStarted() {
+		if study.NotStarted(f) {
 			sign = console.Untried
 			notStarted++
 		} else {

@@ -110,7 +110,7 @@ func TestATaskThatFailsOnABusyMachineShowsItsChecks(t *testing.T) {
 func TestASecondAnswerNeedsNoMeasurement(t *testing.T) {
 	l, ex := runningLab(t)
 	require.Contains(t, verdict(t, l, ex, exercise.Evidence{Answer: "27", Measure: printed("216.4", idle)}), "too low")
-	stored, err := os.ReadFile(note.File(l.Slug, ex.ID + ".measured"))
+	stored, err := os.ReadFile(note.File(l.Slug, ex.ID+".measured"))
 	require.NoError(t, err)
 	require.NotContains(t, string(stored), "216.4")
 

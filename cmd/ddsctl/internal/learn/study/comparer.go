@@ -8,7 +8,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -76,7 +75,7 @@ func (c *comparer) keep(e format.Experiment, trial experiment.Trial) {
 }
 
 func (c *comparer) has(e format.Experiment, design string) bool {
-	return slices.ContainsFunc(c.measured[e.Name].Trials, func(t experiment.Trial) bool { return t.Design == design })
+	return slices.ContainsFunc(c.measured[e.Name].Trials, func(t experiment.Trial) bool { return t.Row() == design })
 }
 
 // measureControl starts the trial of the control for a task with files, unless it has had one. It leaves a lab alone
@@ -97,7 +96,7 @@ func (c *comparer) measureControl(ctx context.Context, e format.Experiment, task
 			trial := c.try(ctx, skippable, e, control.Label, func(experiment.Trial) {})
 			c.keep(e, trial)
 			if !trial.Began.IsZero() && e.Needs != nil {
-				c.revert(ctx, e)
+				_ = c.env.bench(c.project).Reset(ctx, e) // the next attempt restores the lab again
 			}
 		}
 		_ = quiet.prepare(ctx, task) // applying the learner's files reports a broken lab
@@ -119,7 +118,7 @@ func (c *comparer) compare(ctx context.Context, comparison experiment.Comparison
 	}
 
 	report := func(trial experiment.Trial) {
-		comparison.Measured = append(slices.Clip(earlier), trial)
+		comparison.Subject, comparison.Measured = trial.Row(), append(slices.Clip(earlier), trial)
 		show(comparison.Card(time.Now()))
 	}
 	report(experiment.Trial{Design: comparison.Subject})
@@ -134,46 +133,8 @@ func (c *comparer) compare(ctx context.Context, comparison experiment.Comparison
 func (c *comparer) try(
 	ctx, skippable context.Context, e format.Experiment, design string, report func(experiment.Trial),
 ) experiment.Trial {
-	lab, err := c.connect(ctx)
-	if err != nil {
-		failed := experiment.Trial{Design: design, Ended: time.Now(), Result: experiment.Result{Problem: err.Error()}}
-		report(failed)
-		return failed
-	}
-	defer func() { _ = lab.Close() }()
-	seen := observe.Watch(ctx, lab, observe.Options{})
-	defer seen.Close()
-
 	e.Lasts = false
 	order := experiment.Order{Experiment: e, Trial: experiment.Trial{Design: design}, Commands: ctx}
-	trial, err := experiment.Run(skippable, lab, seen, order, report)
-	if err != nil && !trial.Valid() {
-		trial.Problem = err.Error()
-	}
-	report(trial)
+	trial, _ := c.env.bench(c.project).Try(skippable, order, report) // an error is the trial's problem
 	return trial
-}
-
-// revert undoes what the commands of a trial have done. The next attempt restores the lab again, and reports errors.
-func (c *comparer) revert(ctx context.Context, e format.Experiment) {
-	lab, err := c.connect(ctx)
-	if err != nil {
-		return
-	}
-	defer func() { _ = lab.Close() }()
-	seen := observe.Watch(ctx, lab, observe.Options{})
-	defer seen.Close()
-
-	_ = experiment.Reset(ctx, lab, seen, e)
-}
-
-func (c *comparer) connect(ctx context.Context) (liveLab, error) {
-	l, err := c.env.find(ctx, c.project)
-	switch {
-	case err != nil:
-		return nil, err
-	case l.Attached():
-		return nil, errors.New("ddsctl has not started this lab")
-	}
-	return c.env.connect(ctx, l)
 }

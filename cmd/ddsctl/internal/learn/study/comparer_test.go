@@ -26,6 +26,18 @@ type triedLab struct{ *fakeLabs }
 
 func (l triedLab) connect(context.Context, workspace.Lab) (liveLab, error) { return l, nil }
 
+func (l triedLab) Labs(ctx context.Context) ([]workspace.Lab, error) {
+	all, err := l.fakeLabs.Labs(ctx)
+	for name, service := range l.files.Project.Services {
+		node := l.node()
+		node.Service = name
+		for range service.GetScale() {
+			all[0].State.Containers = append(all[0].State.Containers, node)
+		}
+	}
+	return all, err
+}
+
 func (l triedLab) Run(ctx context.Context, node string, command []string, user string, out io.Writer) (int, error) {
 	if command[0] == "break" {
 		if err := stoppable.Sleep(ctx, 5*time.Second); err != nil {

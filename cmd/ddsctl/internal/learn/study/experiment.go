@@ -7,7 +7,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/tui"
 )
@@ -22,7 +21,14 @@ func (s hostStage) Experiment(ctx context.Context, e format.Experiment) error {
 
 	table := experiment.Table{Experiment: e}
 	for _, d := range experiment.Designs(e) {
-		trial, err := s.try(ctx, e, d)
+		if err := s.restoreFiles(ctx, d.Variant); err != nil {
+			return err
+		}
+		order := experiment.Order{Experiment: e, Trial: experiment.Trial{Design: d.Label, Spared: d.Spared}}
+		order.Experiment.Lasts = false
+		done := s.env.workingOn("measuring", d.Label)
+		trial, err := s.env.bench(s.project).Try(ctx, order, func(experiment.Trial) {})
+		done()
 		if err != nil {
 			return err
 		}
@@ -45,27 +51,4 @@ func (s hostStage) Experiment(ctx context.Context, e format.Experiment) error {
 	s.holder.ended = true
 	s.holder.hold(result)
 	return nil
-}
-
-// try runs the trial of a design on the lab's original files, and ends its failure afterwards.
-func (s stage) try(ctx context.Context, e format.Experiment, d experiment.Design) (trial experiment.Trial, err error) {
-	if err := s.restoreFiles(ctx, d.Variant); err != nil {
-		return trial, err
-	}
-	l, err := s.env.find(ctx, s.project)
-	if err != nil {
-		return trial, err
-	}
-
-	e.Lasts = false
-	err = s.env.using(ctx, l, "measuring", func(lab liveLab, doing func(string)) (err error) {
-		doing(d.Label)
-		seen := observe.Watch(ctx, lab, observe.Options{})
-		defer seen.Close()
-
-		order := experiment.Order{Experiment: e, Trial: experiment.Trial{Design: d.Label, Spared: d.Spared}}
-		trial, err = experiment.Run(ctx, lab, seen, order, func(experiment.Trial) {})
-		return err
-	})
-	return trial, err
 }

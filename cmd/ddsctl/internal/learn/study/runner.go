@@ -3,9 +3,11 @@ package study
 import (
 	"cmp"
 	"context"
+	"errors"
 	"io"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/trials"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/labs"
@@ -71,9 +73,28 @@ func (env environment) using(ctx context.Context, l workspace.Lab, label string,
 	return use(opened, func(text string) { show.Update(label, label, output.Working, text) })
 }
 
+// bench returns the bench for the trials on a project.
+func (env environment) bench(project string) trials.Bench {
+	return func(ctx context.Context, use func(trials.Subject) error) error {
+		l, err := env.find(ctx, project)
+		if err != nil || l.Attached() {
+			return cmp.Or(err, errors.New("ddsctl has not started this lab"))
+		}
+		lab, err := env.connect(ctx, l)
+		if err != nil {
+			return err
+		}
+		defer func() { _ = lab.Close() }()
+
+		definition, _ := env.Definition(ctx, l)
+		return use(trials.Subject{Lab: lab, Source: lab, State: l.State, Definition: definition})
+	}
+}
+
 // working shows a line of progress until done is called.
-func (env environment) working(text string) (done func()) {
-	const label = "lab"
+func (env environment) working(text string) (done func()) { return env.workingOn("lab", text) }
+
+func (env environment) workingOn(label, text string) (done func()) {
 	show := env.Progress()
 	show.Update(label, label, output.Working, text)
 	return func() {

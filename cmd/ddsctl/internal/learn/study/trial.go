@@ -14,6 +14,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/finding"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/saboteur"
@@ -36,23 +37,11 @@ type Report struct {
 	Findings []Finding `json:"findings"`
 }
 
-// Finding is the result of one part of the test. A part that could not be tested has the verdict unknown.
-type Finding struct {
-	// Step is the title of a step, the ID of an exercise, or the name of an experiment.
-	Step string `json:"step"`
-	// Kind is commands, claim, moment, untouched, wrong, solution, incident, saboteur, design or placebo.
-	Kind    string         `json:"kind"`
-	Text    string         `json:"text"`
-	Verdict expect.Verdict `json:"verdict"`
-	Detail  string         `json:"detail,omitempty"`
-	// Seconds is how long a learner waits for a step, for the verdict on a solution, or for an experiment's second row.
-	Seconds float64 `json:"seconds,omitempty"`
-	// Warning is what may be wrong with a part that has passed.
-	Warning string `json:"warning,omitempty"`
-}
+// Finding is the result of one part of the test.
+type Finding = finding.Finding
 
-// NotStarted reports whether the finding is about a saboteur that has only kept the lab from starting.
-func (f Finding) NotStarted() bool {
+// NotStarted reports whether a finding is about a saboteur that has only kept the lab from starting.
+func NotStarted(f Finding) bool {
 	return f.Kind == kindSaboteur && f.Detail == saboteur.DoesNotStart
 }
 
@@ -112,8 +101,6 @@ type TestOptions struct {
 	Only    []string // the parts to test; by default all
 	// Recorder gets what is observed in the lesson and the incidents. It may be nil.
 	Recorder *recording.Recorder
-	// Prove tests the lab's experiments. If it is nil, they are left out.
-	Prove Prover
 }
 
 // TestLab plays the lesson of the lab in a folder, tries each exercise untouched and with its wrong and right
@@ -157,8 +144,8 @@ func TestLab(
 	if err == nil && len(steps)+len(t.cases)+len(t.sabotaged) > 0 {
 		err = t.play(ctx, steps, filepath.Join(temporary, "home"))
 	}
-	if err == nil && options.Prove != nil && t.hasExperiments() && t.only.has(partExperiments) {
-		err = t.experiments(ctx, options.Prove)
+	if err == nil && t.hasExperiments() && t.only.has(partExperiments) {
+		err = t.experiments(ctx)
 	}
 	if err == nil && program != nil {
 		err = t.stages(ctx, program)

@@ -4,19 +4,15 @@ import (
 	"context"
 	"errors"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/trials"
 )
-
-// Prover tests the experiments of a lab that has just started. The recorder can be nil.
-type Prover func(context.Context, *workspace.Workspace, *workspace.Ensured, *recording.Recorder, func(Finding)) error
 
 func (t *trial) hasExperiments() bool {
 	return t.lab.Format != nil && len(t.lab.Format.Experiments) > 0
 }
 
 // experiments starts the lab, and tests its experiments. They are only recorded if nothing else is.
-func (t *trial) experiments(ctx context.Context, prove Prover) error {
+func (t *trial) experiments(ctx context.Context) error {
 	if err := t.requireAbsent(ctx, t.lab); err != nil {
 		return err
 	}
@@ -28,7 +24,7 @@ func (t *trial) experiments(ctx context.Context, prove Prover) error {
 
 	up, err := t.ws.Ensure(ctx, t.request(t.original, ""))
 	if err == nil {
-		err = prove(ctx, t.ws, up, recorder, func(f Finding) { t.add(f) })
+		err = trials.Prove(ctx, t.ws, up, recorder, func(f Finding) { t.add(f) })
 	}
 	return errors.Join(err, up.Cleanup(ctx))
 }
