@@ -68,6 +68,7 @@ type Line struct {
 type Draft struct {
 	Path   string // as it is shown
 	Editor *exec.Cmd
+	News   string // says that an earlier copy has just been replaced, or is ""
 
 	// Dir is the copy's folder as the user would type it, Absolute its whole path, and File the path in it.
 	Dir, Absolute, File string

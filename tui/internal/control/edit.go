@@ -40,6 +40,9 @@ func (d *Design) Edit(service, file string, returned func()) tea.Cmd {
 			a.Fail("edit "+file, err)
 			return nil
 		}
+		if draft.News != "" {
+			a.feed.Report("info", draft.News)
+		}
 		d.drafts = slices.DeleteFunc(d.drafts, func(old *trylist.Draft) bool { return old.Path == draft.Path })
 		return terminal.Run(draft.Editor, "your editor to close "+draft.Path, func(err error) tea.Cmd {
 			return d.edited(draft, err, returned)

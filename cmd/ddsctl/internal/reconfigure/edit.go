@@ -39,7 +39,7 @@ func (l Lab) Edit(ctx context.Context, service, file string) (*trylist.Draft, er
 		return nil, err
 	}
 
-	own, err := owncopy.Ensure(ctx, l.Definition)
+	own, err := owncopy.Ensure(ctx, l.Definition, l.neededFor(file)...)
 	if errors.Is(err, fs.ErrPermission) {
 		err = hint.Wrap(err, "start the dashboard in a folder that you can write to")
 	}
@@ -51,8 +51,25 @@ func (l Lab) Edit(ctx context.Context, service, file string) (*trylist.Draft, er
 	if err := d.read(); err != nil {
 		return nil, fmt.Errorf("open %s: %w", d.shownPath(), err)
 	}
-	return &trylist.Draft{Path: d.shownPath(), Editor: editor.open(d.path(), lineOf(service, d.text)),
+	return &trylist.Draft{Path: d.shownPath(), Editor: editor.open(d.path(), lineOf(service, d.text)), News: own.News,
 		Dir: own.Dir, Absolute: own.Absolute, File: file, Text: d.text, Info: d.info}, nil
+}
+
+// neededFor returns what a copy must have for an edit of a file to run: that file, and those of the lab's tasks.
+func (l Lab) neededFor(file string) (files []string) {
+	if l.Definition.Format == nil {
+		return nil
+	}
+
+	if file != l.variant().Compose { // a copy gets the files of variants when they are edited
+		files = append(files, l.declaredName(file))
+	}
+	for _, task := range l.Definition.Format.Exercises {
+		if task.Edit != nil {
+			files = append(files, task.Edit.Files...)
+		}
+	}
+	return files
 }
 
 func (d *draft) path() string      { return filepath.Join(d.Copy.Absolute, d.File) }

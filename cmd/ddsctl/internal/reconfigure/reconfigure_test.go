@@ -2,9 +2,11 @@ package reconfigure
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
+	"github.com/adrg/xdg"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
@@ -65,7 +67,9 @@ func atHome(t *testing.T) {
 	self, err := os.Executable()
 	require.NoError(t, err)
 	t.Setenv("VISUAL", self)
+	t.Cleanup(xdg.Reload)
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	xdg.Reload()
 	t.Chdir(t.TempDir())
 }
 
@@ -216,5 +220,28 @@ func TestBindMountedTextFilesCanBeEdited(t *testing.T) {
 		draft, err := lab.Edit(t.Context(), "proxy", "nginx/default.conf")
 		require.NoError(t, err)
 		requireText(t, draft.Path, "listen 80;")
+	}
+}
+
+func TestACopyFromBeforeTheLabHadItsProgramIsReplacedAndKept(t *testing.T) {
+	for _, file := range []string{"retry.py", "compose.yaml"} {
+		old, err := filepath.Abs("testdata/my-retry-storm")
+		require.NoError(t, err)
+		t.Run(file, func(t *testing.T) {
+			atHome(t)
+			require.NoError(t, os.CopyFS("my-retry-storm", os.DirFS(old)))
+			lab := open(t, "retry-storm", "")
+
+			draft, err := lab.Edit(t.Context(), "gateway", file)
+			require.NoError(t, err)
+			require.Contains(t, open(t, draft.Absolute, "").Files("gateway"), "retry.py", "the copy runs the program")
+			require.Regexp(t, `new copy in \S*my-retry-storm-2`, draft.News)
+			require.NoFileExists(t, "my-retry-storm/retry.py")
+
+			again, err := lab.Edit(t.Context(), "gateway", file)
+			require.NoError(t, err)
+			require.Equal(t, draft.Path, again.Path)
+			require.Empty(t, again.News)
+		})
 	}
 }

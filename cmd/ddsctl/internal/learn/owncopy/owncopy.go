@@ -100,7 +100,7 @@ func renew(ctx context.Context, lab, old *labs.Lab, files []string) (Copy, error
 
 	fresh, err := create(ctx, lab)
 	if err == nil {
-		fresh.News = fmt.Sprintf("this task has changed since you made %s, so you have a new copy in %s. Your earlier "+
+		fresh.News = fmt.Sprintf("this lab has changed since you made %s, so you have a new copy in %s. Your earlier "+
 			"edits stay in the old one.", quote.Path(Nearby(old.Source)), quote.Path(fresh.Dir))
 		fresh.Lab, err = workspace.Read(ctx, fresh.Absolute)
 	}

@@ -111,7 +111,7 @@ func TestACopyFromBeforeATaskHadItsFileIsReplacedAndKept(t *testing.T) {
 	}
 
 	require.FileExists(t, filepath.Join("my-sharded-redis-2", labs.GuideFile))
-	require.Equal(t, 1, strings.Count(f.shown.String(), "this task has changed"))
+	require.Equal(t, 1, strings.Count(f.shown.String(), "this lab has changed"))
 	kept, err := os.ReadFile(filepath.Join(old, mine.File))
 	require.NoError(t, err)
 	require.Contains(t, string(kept), mine.New)
