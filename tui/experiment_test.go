@@ -35,13 +35,16 @@ func deadShard() *format.Experiment {
 // failedBy has the failed requests of a trial by variant.
 var failedBy = map[string]float64{"": 200, "eject": 0, "retry": 600}
 
-func (c fakeControls) Try(_ context.Context, o experiment.Order, _ func(experiment.Trial)) (experiment.Trial, error) {
+func (c fakeControls) Try(
+	_ context.Context, o experiment.Order, report func(experiment.Trial),
+) (experiment.Trial, error) {
 	f, trial := c.fixture, o.Trial
 	f.ran = append(f.ran, "trial of "+trial.Design)
 	trial.Ended, trial.Problem = start, f.disturbance
 	if !trial.Spared {
 		trial.Value = failedBy[f.variant]
 	}
+	report(trial)
 	return trial, nil
 }
 
@@ -60,6 +63,7 @@ func experimenting(t *testing.T, e *format.Experiment) *tryFixture {
 // saveEdit applies an edit that changes nothing in the lab.
 func (f *tryFixture) saveEdit() {
 	apply := func(context.Context, io.Writer) (trylist.Result, error) {
+		f.edited = !f.edited
 		return trylist.Result{Diff: []trylist.Line{{Where: "proxy.yml", Added: true, Text: "# a note"}}}, nil
 	}
 	change := trylist.Change{Command: "apply", IsEdit: true, Apply: apply}

@@ -28,6 +28,7 @@ type tryFixture struct {
 	lab     *synth.Lab
 	latest  telemetry.Snapshot
 	variant string
+	edited  bool
 	failure error // of the next switch
 
 	experiment  *format.Experiment // replaces the try list; it can be nil
@@ -132,6 +133,7 @@ func (c fakeControls) Setup() trylist.Setup {
 		lab.Variants = map[string]format.Variant{"eject": {}, "retry": {}}
 		return trylist.Setup{
 			Variant: c.variant, Variants: lab.Variants, Experiments: lab.Experiments, Entries: trylist.Of(lab),
+			Edited: c.fixture.edited,
 		}
 	}
 

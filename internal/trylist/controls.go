@@ -34,6 +34,7 @@ type Setup struct {
 	Variants map[string]format.Variant
 	Variant  string // the one that runs
 	Copy     string // the folder, if a user's copy of a lab runs
+	Edited   bool   // an edit that was applied in a dashboard runs
 	Code     string // the guide's section "The code", as Markdown
 	Traffic  bool   // workloads start with the lab
 

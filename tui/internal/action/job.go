@@ -61,6 +61,9 @@ func (j *Job) Changes() bool {
 	return changes
 }
 
+// Running reports whether the job has started and not ended.
+func (j *Job) Running() bool { return j.cancel != nil && !j.Done }
+
 // Redesigns reports whether the job is a switch or an edit.
 func (j *Job) Redesigns() bool {
 	_, redesigns := j.Action.(*Redesign)

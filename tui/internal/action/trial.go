@@ -13,7 +13,7 @@ import (
 
 // Bench runs trials on whichever design a lab has at the time.
 type Bench interface {
-	// Try runs a trial, and calls report whenever it has made progress.
+	// Try runs a trial, and calls report whenever it has made progress, and with its result.
 	Try(ctx context.Context, o experiment.Order, report func(experiment.Trial)) (experiment.Trial, error)
 	// Reset ends the failure of an experiment.
 	Reset(ctx context.Context, e format.Experiment) error
@@ -34,12 +34,11 @@ func (t *Trial) Command() string { return t.Order.Experiment.Label }
 
 // Do runs the trial.
 func (t *Trial) Do(ctx context.Context, _ Target, _ io.Writer) error {
-	report := func(so experiment.Trial) { t.progress.Store(&so) }
-	result, err := t.Bench.Try(ctx, t.Order, report)
-	result.Seen = nil
-	if err == nil {
-		report(result)
+	report := func(so experiment.Trial) {
+		so.Seen = nil
+		t.progress.Store(&so)
 	}
+	_, err := t.Bench.Try(ctx, t.Order, report)
 	return err
 }
 

@@ -32,7 +32,8 @@ func (c *Commands) Keys() []keymap.Binding {
 		c.onNode(keymap.Grow, func(node string) tea.Cmd { return c.scale(node, 1) }),
 		c.onNode(keymap.Shrink, func(node string) tea.Cmd { return c.scale(node, -1) }),
 		c.onNode(keymap.Shell, shell).If(c.Lab.HasShell(marked.Node)).Or(marked.Node+" has no shell"),
-		keymap.Run(keymap.Undo, c.Lab.Undo).If(actions.CanUndo(c.Lab.Entries())).Or("nothing to undo"),
+		keymap.Run(keymap.Undo, c.Lab.Undo).If(actions.CanUndo(c.Lab.Entries(), c.Lab.Design.UndoEdit)).
+			Or("nothing to undo"),
 		keymap.Run(keymap.HealAll, actions.HealAll),
 		keymap.Run(keymap.Faster, func() tea.Cmd { return c.stepRate(traffic, 1) }).If(fixed == "").Or(fixed),
 		keymap.Run(keymap.Slower, func() tea.Cmd { return c.stepRate(traffic, -1) }).If(fixed == "").Or(fixed),

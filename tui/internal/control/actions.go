@@ -1,5 +1,8 @@
 // Package control changes one lab for the user: it submits actions, undoes them, and follows the lab's design.
 //
+// Actions owns the jobs and the undo stack, Design what the lab runs, and Trials the tables of its experiments. Each
+// only calls the methods of those before it, which do not know it.
+//
 // The undo stack only has the order of the user's keys. Whether a change is in effect is always read from a Snapshot.
 package control
 
@@ -27,8 +30,7 @@ type Actions struct {
 	deciding []string                    // the labels of the entries whose key waits for a Snapshot
 	entries  map[[2]string]action.Action // by their command and its undo
 	added    addedReplica
-	switched time.Time                           // the end of the last switch or edit
-	undoEdit func() (j *action.Job, failed bool) // is set by the lab's Design
+	switched time.Time // the end of the last switch or edit
 
 	onSubmit []func(*action.Job)
 	onStart  []func(*action.Job)
@@ -110,6 +112,15 @@ func (a *Actions) Fail(command string, err error) {
 	a.started(a.queue.Last)
 }
 
+// Stop cancels a job.
+func (a *Actions) Stop(j *action.Job) { a.queue.Stop(j) }
+
+// Busy reports whether a change would have to wait.
+func (a *Actions) Busy() bool { return a.queue.Busy() }
+
+// InTurn calls f when the changes of all earlier keys have finished.
+func (a *Actions) InTurn(f func() tea.Cmd) tea.Cmd { return a.queue.InTurn(f) }
+
 // ShowOutput opens a window with the output of a job.
 func (a *Actions) ShowOutput(j *action.Job) { overlay.Output(a.screen, j, a.queue.Stop) }
 
@@ -127,6 +138,9 @@ func (a *Actions) ended(j *action.Job, own func() tea.Cmd) tea.Cmd {
 		a.feed.Report("error", j.Command()+": "+j.Err.Error())
 	} else if j.Changes() {
 		a.changed = append(a.unseen(), j)
+	}
+	if j.Redesigns() {
+		a.Switched()
 	}
 	if j.Output == action.InWindow && a.screen.Overlay == nil && (j.Err != nil || len(j.Lines) > 1) {
 		a.ShowOutput(j)

@@ -15,7 +15,9 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // Design is the variant and the files that a lab runs, and the means to change them.
@@ -24,6 +26,8 @@ type Design struct {
 
 	ctx      context.Context
 	actions  *Actions
+	feed     *feed.Feed
+	screen   *screen.Screen
 	home     port.Home
 	controls trylist.Controls // nil for a replay and an attached project
 	drafts   []*trylist.Draft // the files that the user has opened
@@ -47,10 +51,9 @@ type controlledSource interface {
 }
 
 // NewDesign returns the design of a lab. It is empty until Use has found controls.
-func NewDesign(ctx context.Context, a *Actions, home port.Home) *Design {
-	d := &Design{ctx: ctx, actions: a, home: home}
+func NewDesign(ctx context.Context, a *Actions, f *feed.Feed, s *screen.Screen, home port.Home) *Design {
+	d := &Design{ctx: ctx, actions: a, feed: f, screen: s, home: home}
 	a.OnEnd(d.ended)
-	a.undoEdit = d.undoEditJob
 	return d
 }
 
@@ -63,6 +66,17 @@ func (d *Design) Use(source port.Source) bool {
 		d.Setup = d.controls.Setup()
 	}
 	return ok
+}
+
+// Replay takes the setups of a recording. Each is on display until its time, and the last one from then on.
+func (d *Design) Replay(past []pastDesign) {
+	d.Setup, d.earlier, d.filmed = past[len(past)-1].setup, past, true
+}
+
+// Bench returns the means to run trials, and false if the lab has none.
+func (d *Design) Bench() (action.Bench, bool) {
+	bench, ok := d.controls.(action.Bench)
+	return bench, ok
 }
 
 // Changeable reports whether the lab has controls. The methods that change the design need them.
@@ -87,7 +101,7 @@ func (d *Design) SwitchCommand(variant string) string {
 func (d *Design) Switch(variant string) tea.Cmd {
 	if _, known := d.Variants[variant]; variant != "" && !known {
 		names := strings.Join(slices.Sorted(maps.Keys(d.Variants)), ", ")
-		d.actions.screen.Note = "unknown variant " + variant + "; this lab has " + cmp.Or(names, "none")
+		d.screen.Note = "unknown variant " + variant + "; this lab has " + cmp.Or(names, "none")
 		return nil
 	}
 
@@ -111,23 +125,19 @@ func (d *Design) ended(j *action.Job) tea.Cmd {
 		return nil
 	}
 
-	d.Switched()
 	cmd := d.adopt(r.Reopened)
 	for _, note := range r.Result.Notes {
-		d.actions.feed.Report("info", note)
+		d.feed.Report("info", note)
 	}
 	return cmd
 }
-
-// Switched records that the nodes of another design are on display from now on.
-func (d *Design) Switched() { d.actions.switched = d.actions.screen.Now() }
 
 // adopt continues with a new session of the lab. s can be nil.
 func (d *Design) adopt(s *port.Session) tea.Cmd {
 	if s == nil {
 		return nil
 	}
-	f, before := d.actions.feed, d.Setup
+	f, before := d.feed, d.Setup
 	if f.Closed() || !d.Use(s.Source) { // the old controls can still repair unreadable files
 		if s.Close != nil {
 			_ = s.Close()
@@ -141,7 +151,7 @@ func (d *Design) adopt(s *port.Session) tea.Cmd {
 
 // announce adds events for what has changed since an earlier setup.
 func (d *Design) announce(before trylist.Setup) {
-	now, f := d.Setup, d.actions.feed
+	now, f := d.Setup, d.feed
 	if f.Snapshot.Concealed {
 		return
 	}
@@ -156,7 +166,7 @@ func (d *Design) announce(before trylist.Setup) {
 		f.Report("info", "the lab now runs "+cmp.Or(now.Copy, "its original files"))
 	}
 	if designName(now) != designName(before) {
-		d.earlier = append(d.earlier, pastDesign{before, d.actions.screen.Now()})
+		d.earlier = append(d.earlier, pastDesign{before, d.screen.Now()})
 	}
 }
 
@@ -170,7 +180,7 @@ func designName(s trylist.Setup) string {
 
 // Name returns the variant and the copy of the moment on display. It is "" for the original lab, and in an incident.
 func (d *Design) Name() string {
-	if f := d.actions.feed; f.Snapshot.Concealed || f.Seen().IsZero() {
+	if f := d.feed; f.Snapshot.Concealed || f.Seen().IsZero() {
 		return ""
 	}
 	return designName(d.Shown())
@@ -178,7 +188,7 @@ func (d *Design) Name() string {
 
 // Shown returns the setup of the moment on display.
 func (d *Design) Shown() trylist.Setup {
-	f := d.actions.feed
+	f := d.feed
 	for _, past := range d.earlier {
 		if (f.Paused() || d.filmed) && f.Snapshot.Time.Before(past.until) {
 			return past.setup
@@ -198,18 +208,13 @@ func (d *Design) Duplicate() func(*Design) {
 // Follow notices when another command has changed the lab's variant or folder. It looks after events, because each
 // such change replaces containers.
 func (d *Design) Follow(s telemetry.Snapshot) tea.Cmd {
-	f, switched := d.actions.feed, d.actions.switched
-	if s.Time.After(switched) && s.Time.Before(switched.Add(seenAfter)) && !f.Paused() {
-		f.Memory.Forget() // the nodes that only the previous variant had
-	}
-
 	d.unchecked = d.unchecked || len(s.Events) > 0
-	if !d.unchecked || d.checking || d.controls == nil || d.home == nil || d.actions.redesigning() {
+	if !d.unchecked || d.checking || d.controls == nil || d.home == nil || d.actions.Redesigning() {
 		return nil
 	}
 	d.unchecked, d.checking = false, true
 
-	controls, project := d.controls, f.Session.Project
+	controls, project := d.controls, d.feed.Session.Project
 	reopen := func() (*port.Session, error) {
 		if !controls.Outdated(d.ctx) {
 			return nil, nil

@@ -21,27 +21,26 @@ func (d *Design) Files(service string) []string { return d.controls.Files(servic
 // applied whenever it is saved, because a graphical editor returns at once. returned is called if it was saved
 // before the editor returned.
 func (d *Design) Edit(service, file string, returned func()) tea.Cmd {
-	a := d.actions
-	if slices.ContainsFunc(a.Unfinished(), (*action.Job).IsTrial) {
-		a.screen.Note = "the editor opens when the trial has ended"
+	if slices.ContainsFunc(d.actions.Unfinished(), (*action.Job).IsTrial) {
+		d.screen.Note = "the editor opens when the trial has ended"
 	}
 
-	return a.queue.InTurn(func() tea.Cmd {
-		if a.feed.Closed() {
+	return d.actions.InTurn(func() tea.Cmd {
+		if d.feed.Closed() {
 			return nil
 		}
 		if all := d.Files(""); !slices.Contains(slices.Concat(all, d.Files(service)), file) {
-			a.screen.Note = "cannot edit " + file + "; the lab runs " + strings.Join(all, ", ")
+			d.screen.Note = "cannot edit " + file + "; the lab runs " + strings.Join(all, ", ")
 			return nil
 		}
 
 		draft, err := d.controls.Edit(d.ctx, service, file)
 		if err != nil {
-			a.Fail("edit "+file, err)
+			d.actions.Fail("edit "+file, err)
 			return nil
 		}
 		if draft.News != "" {
-			a.feed.Report("info", draft.News)
+			d.feed.Report("info", draft.News)
 		}
 		d.drafts = slices.DeleteFunc(d.drafts, func(old *trylist.Draft) bool { return old.Path == draft.Path })
 		return terminal.Run(draft.Editor, "your editor to close "+draft.Path, func(err error) tea.Cmd {
@@ -51,16 +50,15 @@ func (d *Design) Edit(service, file string, returned func()) tea.Cmd {
 }
 
 func (d *Design) edited(draft *trylist.Draft, err error, returned func()) tea.Cmd {
-	s := d.actions.screen
 	if err != nil {
-		s.Note = "the editor failed (" + err.Error() + "), so " + draft.Path + " was not applied"
+		d.screen.Note = "the editor failed (" + err.Error() + "), so " + draft.Path + " was not applied"
 		return nil
 	}
 
 	d.drafts = append(d.drafts, draft)
 	change, saved := d.controls.Saved(draft, 0)
 	if !saved {
-		s.Note = draft.Path + " is applied whenever you save it"
+		d.screen.Note = draft.Path + " is applied whenever you save it"
 		return nil
 	}
 	returned()
@@ -72,7 +70,7 @@ const writeTime = 300 * time.Millisecond
 
 // ApplySaved applies one of the edited files that has been saved since, unless the lab is being changed.
 func (d *Design) ApplySaved() tea.Cmd {
-	if d.actions.queue.Busy() {
+	if d.actions.Busy() {
 		return nil
 	}
 
@@ -104,14 +102,14 @@ func (d *Design) findLastEdit(source port.Source) {
 
 	undo, failed := editable.LastEdit()
 	d.lastEdit = lastEdit{undo, failed}
-	if failed && d.actions.feed.Seen().IsZero() {
-		d.actions.screen.Note = "press u to " + undo.Command + ", which has failed"
+	if failed && d.feed.Seen().IsZero() {
+		d.screen.Note = "press u to " + undo.Command + ", which has failed"
 	}
 }
 
-// undoEditJob returns the job that undoes the lab's last edit, or nil, and whether that edit has failed.
-func (d *Design) undoEditJob() (j *action.Job, failed bool) {
-	if d.lastEdit.undo == nil || d.home == nil || d.actions.feed.Latest().Concealed {
+// UndoEdit is an EditUndo.
+func (d *Design) UndoEdit() (j *action.Job, failed bool) {
+	if d.lastEdit.undo == nil || d.home == nil || d.feed.Latest().Concealed {
 		return nil, false
 	}
 

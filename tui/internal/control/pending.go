@@ -59,8 +59,11 @@ func (a *Actions) expected() telemetry.Snapshot {
 	return s
 }
 
-// redesigning reports whether a switch or an edit is running or waiting.
-func (a *Actions) redesigning() bool {
+// Switched records that the nodes of another design are on display from now on.
+func (a *Actions) Switched() { a.switched = a.screen.Now() }
+
+// Redesigning reports whether a switch or an edit is running or waiting.
+func (a *Actions) Redesigning() bool {
 	return slices.ContainsFunc(a.Unfinished(), (*action.Job).Redesigns)
 }
 

@@ -37,14 +37,14 @@ func (t *Trials) Use(source port.Source) {
 	r := &recording{Recorded: tried.Experiment(), shown: -1}
 	t.recording = r
 
-	d := t.design
-	d.Setup = trylist.Setup{About: r.About, Variants: r.Variants, Experiments: []format.Experiment{r.Experiment}}
-	d.Entries = trylist.Of(&format.Lab{Experiments: d.Experiments, Variants: r.Variants})
-	d.earlier, d.filmed = nil, true
+	s := trylist.Setup{About: r.About, Variants: r.Variants, Experiments: []format.Experiment{r.Experiment}}
+	s.Entries = trylist.Of(&format.Lab{Experiments: s.Experiments, Variants: r.Variants})
+	var past []pastDesign
 	for i, design := range experiment.Designs(r.Experiment) {
-		d.Variant = design.Variant
-		d.earlier = append(d.earlier, pastDesign{d.Setup, r.Trials[i].Ended.Add(time.Millisecond)})
+		s.Variant = design.Variant
+		past = append(past, pastDesign{s, r.Trials[i].Ended.Add(time.Millisecond)})
 	}
+	t.design.Replay(past)
 }
 
 // Recorded reports whether the trials come from a recording.
@@ -60,13 +60,13 @@ func (t *Trials) play(role Role) tea.Cmd {
 		t.tables[r.Experiment.Name] = t.Table(r.Experiment).With(r.Trials[0].Trial)
 	}
 
-	t.actions.screen.Note = ""
-	return t.actions.feed.PlayFrom(r.Trials[i].Began.Add(-leadIn))
+	t.screen.Note = ""
+	return t.feed.PlayFrom(r.Trials[i].Began.Add(-leadIn))
 }
 
 // Follow updates the table of a recording for the moment on display.
 func (t *Trials) Follow() {
-	r, now := t.recording, t.actions.feed.Snapshot.Time
+	r, now := t.recording, t.feed.Snapshot.Time
 	if r == nil {
 		return
 	}
@@ -108,7 +108,7 @@ func (t *Trials) AwaitsKey() bool {
 
 // isLastBefore reports whether the moment on display is the last one of a recording that is not later than a time.
 func (t *Trials) isLastBefore(end time.Time) bool {
-	f := t.actions.feed
+	f := t.feed
 	if !f.Recorded() {
 		return f.Snapshot.Time.Equal(end)
 	}

@@ -1,6 +1,7 @@
 package control
 
 import (
+	"context"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
@@ -9,6 +10,8 @@ import (
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
+	"github.com/ddsctl/ddsctl/tui/internal/feed"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // Trials runs the experiments of a lab, and keeps their results.
@@ -16,15 +19,17 @@ import (
 // An experiment is under way from its first trial until the user changes anything but the design. In that time, each
 // switch and each edit is followed by a trial.
 type Trials struct {
+	ctx     context.Context
 	actions *Actions
 	design  *Design
+	feed    *feed.Feed
+	screen  *screen.Screen
 
 	tables   map[string]experiment.Table // by the name of the experiment
 	latest   string                      // the name of the experiment that has last had a trial
 	row      string                      // of that trial
 	underWay *format.Experiment
 	left     string // by the last trial
-	edits    int    // that have been applied, and not undone
 	diff     []trylist.Line
 	stopper  string // the command that has stopped the running trial
 
@@ -33,8 +38,11 @@ type Trials struct {
 }
 
 // NewTrials returns the trials of a lab. It calls started whenever one begins.
-func NewTrials(a *Actions, d *Design, started func(format.Experiment)) *Trials {
-	t := &Trials{actions: a, design: d, tables: map[string]experiment.Table{}, onStart: started}
+func NewTrials(
+	ctx context.Context, a *Actions, d *Design, f *feed.Feed, s *screen.Screen, started func(format.Experiment),
+) *Trials {
+	t := &Trials{ctx: ctx, actions: a, design: d, feed: f, screen: s, onStart: started}
+	t.tables = map[string]experiment.Table{}
 	a.OnSubmit(t.submitted)
 	a.OnStart(t.started)
 	a.OnEnd(t.ended)
@@ -106,13 +114,13 @@ func (t *Trials) start(e format.Experiment) tea.Cmd {
 }
 
 func (t *Trials) submit(e format.Experiment, spared bool) tea.Cmd {
-	bench, ok := t.design.controls.(action.Bench)
+	bench, ok := t.design.Bench()
 	if !ok {
 		return nil
 	}
 
 	trial := &action.Trial{Bench: bench, First: t.underWay == nil || t.underWay.Name != e.Name}
-	trial.Order.Experiment, trial.Order.Trial.Spared = e, spared
+	trial.Order.Experiment, trial.Order.Trial.Spared, trial.Order.Commands = e, spared, t.ctx
 	t.underWay = &e
 	return t.actions.Submit(&action.Job{Action: trial, Entry: trylist.OfExperiment(e)[0], Output: action.Beside})
 }
@@ -134,7 +142,7 @@ func (t *Trials) submitted(j *action.Job) {
 func (t *Trials) stop() {
 	for _, j := range t.actions.Unfinished() {
 		if j.IsTrial() {
-			t.actions.queue.Stop(j)
+			t.actions.Stop(j)
 		}
 	}
 }
@@ -151,14 +159,14 @@ func (t *Trials) started(j *action.Job) {
 	t.onStart(o.Experiment)
 }
 
-func (t *Trials) isEdited() bool { return t.edits > 0 || t.design.Copy != "" }
+func (t *Trials) isEdited() bool { return t.design.Edited || t.design.Copy != "" }
 
 // nameOf returns the name of the design that runs.
 func (t *Trials) nameOf(e format.Experiment, spared bool) string {
 	designs, variant := experiment.Designs(e), t.design.Variant
 	runs := func(d experiment.Design) bool { return d.Variant == variant && d.Spared == spared }
 	own := "your copy"
-	if t.edits > 0 {
+	if t.design.Edited {
 		own = "your edit"
 	}
 
@@ -212,14 +220,7 @@ func (t *Trials) keep(j *action.Job, done *action.Trial) {
 
 // redesigned repeats the failure of the experiment that is under way.
 func (t *Trials) redesigned(j *action.Job, r *action.Redesign) tea.Cmd {
-	switch {
-	case r.Change.IsEdit && r.Reversible():
-		t.edits++
-	case r.Change.IsEdit:
-		t.edits = max(t.edits-1, 0) // an earlier dashboard may have made it
-	}
 	t.diff = r.Result.Diff
-
 	if j.Err != nil {
 		t.stop()
 		return nil
@@ -233,9 +234,10 @@ func (t *Trials) redesigned(j *action.Job, r *action.Redesign) tea.Cmd {
 
 // running returns the trial that runs, or nil.
 func (t *Trials) running() *action.Trial {
-	if j := t.actions.queue.Changing(); j != nil && j.Project == t.actions.feed.Session.Project {
-		trial, _ := j.Action.(*action.Trial)
-		return trial
+	for _, j := range t.actions.Unfinished() {
+		if trial, ok := j.Action.(*action.Trial); ok && j.Running() {
+			return trial
+		}
 	}
 	return nil
 }

@@ -28,21 +28,24 @@ func (a *Actions) remember(j *action.Job) {
 
 func (a *Actions) forget(is func(*undoable) bool) { a.undo = slices.DeleteFunc(a.undo, is) }
 
+// EditUndo returns the job that undoes the lab's last edit, or nil, and whether that edit has failed.
+type EditUndo func() (j *action.Job, failed bool)
+
 // CanUndo reports whether UndoLast has something to do.
-func (a *Actions) CanUndo(entries []format.Try) bool {
-	return a.deciding != nil || a.lastUndoable() != nil || a.leftover(entries) != nil
+func (a *Actions) CanUndo(entries []format.Try, undoEdit EditUndo) bool {
+	return a.deciding != nil || a.lastUndoable() != nil || a.leftover(entries, undoEdit) != nil
 }
 
 // UndoLast undoes the last action that the user has asked for and not undone. If that has not started, it never runs.
 // Without such an action, it undoes what an earlier dashboard or another terminal has left.
-func (a *Actions) UndoLast(entries []format.Try) tea.Cmd {
+func (a *Actions) UndoLast(entries []format.Try, undoEdit EditUndo) tea.Cmd {
 	if a.deciding != nil { // the last key has no job yet
-		return a.queue.InTurn(func() tea.Cmd { return a.undoLast(entries) })
+		return a.queue.InTurn(func() tea.Cmd { return a.undoLast(entries, undoEdit) })
 	}
-	return a.undoLast(entries)
+	return a.undoLast(entries, undoEdit)
 }
 
-func (a *Actions) undoLast(entries []format.Try) tea.Cmd {
+func (a *Actions) undoLast(entries []format.Try, undoEdit EditUndo) tea.Cmd {
 	last := a.lastUndoable()
 	if last != nil {
 		a.undo = a.undo[:slices.Index(a.undo, last)]
@@ -50,7 +53,7 @@ func (a *Actions) undoLast(entries []format.Try) tea.Cmd {
 	}
 
 	a.undo = nil
-	return a.queue.InTurn(func() tea.Cmd { return a.submitUndo(a.leftover(entries)) })
+	return a.queue.InTurn(func() tea.Cmd { return a.submitUndo(a.leftover(entries, undoEdit)) })
 }
 
 // lastUndoable returns the latest job whose undoing would change something, or nil.
@@ -65,8 +68,8 @@ func (a *Actions) lastUndoable() *undoable {
 
 // leftover returns the job that heals the newest fault, turns an entry off or undoes the last edit, or nil. An edit
 // that has failed comes first, because the lab may not work until it is undone.
-func (a *Actions) leftover(entries []format.Try) *action.Job {
-	edit, failed := a.undoEdit()
+func (a *Actions) leftover(entries []format.Try, undoEdit EditUndo) *action.Job {
+	edit, failed := undoEdit()
 	if failed {
 		return edit
 	}
@@ -177,7 +180,10 @@ func (a *Actions) isOver(u *undoable) bool {
 }
 
 // Follow takes in a Snapshot: it forgets the faults that have ended, and starts what has waited for it.
-func (a *Actions) Follow() tea.Cmd {
+func (a *Actions) Follow(s telemetry.Snapshot) tea.Cmd {
+	if s.Time.After(a.switched) && s.Time.Before(a.switched.Add(seenAfter)) && !a.feed.Paused() {
+		a.feed.Memory.Forget() // the nodes that only the previous variant had
+	}
 	a.forget(func(u *undoable) bool { return u.injects() && a.isOver(u) })
 	a.explainIdleReplica()
 	return a.queue.Advance()

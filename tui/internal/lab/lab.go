@@ -70,8 +70,8 @@ func Open(services Services, s *port.Session, left Left) *Lab {
 	l.Feed = feed.New(services.Context, s, services.Screen.Now, left.past)
 	l.Feed.OnSeek(l.follow)
 	l.Actions = control.NewActions(services.Queue, l.Feed, services.Screen)
-	l.Design = control.NewDesign(services.Context, l.Actions, services.Home)
-	l.Trials = control.NewTrials(l.Actions, l.Design, l.showViewOf)
+	l.Design = control.NewDesign(services.Context, l.Actions, l.Feed, services.Screen, services.Home)
+	l.Trials = control.NewTrials(services.Context, l.Actions, l.Design, l.Feed, services.Screen, l.showViewOf)
 	l.Describe(s.Source)
 
 	if left.past == nil {
@@ -124,7 +124,7 @@ func (l *Lab) Process(news any) tea.Cmd {
 	case feed.Study:
 		l.Study = news
 	case feed.Replaced:
-		l.Design.Switched()
+		l.Actions.Switched()
 		if views := l.Feed.Session.Views; !reflect.DeepEqual(views, news.Old.Views) {
 			l.Views = newViews(views, l.Feed.Archive())
 			if e, _, found := l.Trials.Latest(); found && l.Trials.UnderWay() {
@@ -155,7 +155,7 @@ func (l *Lab) take(s telemetry.Snapshot) tea.Cmd {
 		playing.Measured.Add(s)
 	}
 
-	cmd := tea.Batch(l.Actions.Follow(), l.findShells(), l.Design.Follow(s))
+	cmd := tea.Batch(l.Actions.Follow(s), l.findShells(), l.Design.Follow(s))
 	if l.WhyNoDesign() != "" || playing.Running() { // a lesson applies its files itself
 		return cmd
 	}

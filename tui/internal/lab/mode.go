@@ -72,4 +72,4 @@ func (l *Lab) Entries() []format.Try {
 }
 
 // Undo undoes the last action, or what others have left in the lab.
-func (l *Lab) Undo() tea.Cmd { return l.Actions.UndoLast(l.Entries()) }
+func (l *Lab) Undo() tea.Cmd { return l.Actions.UndoLast(l.Entries(), l.Design.UndoEdit) }

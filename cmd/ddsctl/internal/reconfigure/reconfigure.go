@@ -46,6 +46,8 @@ func (l Lab) Setup() trylist.Setup {
 	}
 	startsItself := func(w workload.Spec) bool { return !w.Manual }
 	s.Traffic = !l.Running.Asked().NoTraffic && slices.ContainsFunc(declared.Workloads, startsItself)
+	runs := func(e pastEdit) bool { return e.Applied && e.Absolute == l.Definition.Source }
+	s.Edited = slices.ContainsFunc(editsOf(l.Running), runs)
 	if isCopy(l.Definition) {
 		s.Copy = l.Definition.Source
 	}
