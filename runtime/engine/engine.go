@@ -276,7 +276,7 @@ type ContainerSpec struct {
 	// VolumesFrom contains the containers whose volumes this one also mounts, as NAME or NAME:ro.
 	VolumesFrom []string
 	Mounts      []Mount
-	Files       []File // configs and secrets: copied into the container before it starts, which also works with a remote engine
+	Files       []File // configs and secrets
 }
 
 // Attachment connects a container to a network, which is identified by its name in the engine.
@@ -314,7 +314,7 @@ type Mount struct {
 	Mode      uint32 // tmpfs only: permission bits, with 0o1000 for sticky; 0 means the engine's default
 }
 
-// File is a file copied into a container before it starts.
+// File is a file that a container has when it starts. It hides a file of a mount at its path, and never replaces it.
 type File struct {
 	Path    string // absolute, in the container
 	Content []byte

@@ -81,6 +81,11 @@ type Options struct {
 	Logger  *slog.Logger // nil discards
 }
 
+// isLocal reports whether the engine is reached through a socket of this machine.
+func (o Options) isLocal() bool {
+	return o.Address == "" || strings.HasPrefix(o.Address, "unix://") || strings.HasPrefix(o.Address, "npipe://")
+}
+
 // Lifecycle executes plans in one engine. It is safe for concurrent use; calls for the same project wait for each
 // other.
 type Lifecycle struct {
@@ -97,8 +102,7 @@ func New(e Engine, options Options) *Lifecycle {
 	if options.Logger == nil {
 		options.Logger = slog.New(slog.DiscardHandler)
 	}
-	local := options.Address == "" || strings.HasPrefix(options.Address, "unix://")
-	if options.Dialer == nil && local && runtime.GOOS == "linux" {
+	if options.Dialer == nil && options.isLocal() && runtime.GOOS == "linux" {
 		options.Dialer = &net.Dialer{}
 	}
 	return &Lifecycle{engine: e, options: options,
@@ -154,6 +158,10 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 	for again := lostTries; ; again-- {
 		p, actual, err := l.plan(ctx, spec.Project, desired, options)
 		if err != nil {
+			return Result{}, err
+		}
+		points := mountPoints{l: l, desired: desired, plan: p, dryRun: options.DryRun}
+		if err := points.check(ctx); err != nil {
 			return Result{}, err
 		}
 		result := Result{Project: desired.Project, Plan: p, Outcomes: p.Outcomes}

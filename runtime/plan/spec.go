@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -265,6 +266,9 @@ func (w *wanter) service(name string) (Service, error) {
 	if c.Files, err = w.files(config); err != nil {
 		return s, err
 	}
+	c.Files = slices.DeleteFunc(c.Files, func(f engine.File) bool { // as with Docker Compose, the mount wins
+		return slices.ContainsFunc(c.Mounts, func(m engine.Mount) bool { return path.Clean(m.Target) == f.Path })
+	})
 	networkHashes, err := w.attach(&c, config)
 	if err != nil {
 		return s, err

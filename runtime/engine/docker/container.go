@@ -7,14 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"path"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/containerd/errdefs"
 	"github.com/moby/moby/api/types/container"
+	"github.com/moby/moby/api/types/mount"
 	"github.com/moby/moby/client"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
@@ -24,46 +23,54 @@ import (
 // CreateContainer creates a container with its files and networks, not started. If a step fails, the
 // container is removed again.
 func (c *Client) CreateContainer(ctx context.Context, spec engine.ContainerSpec) (string, error) {
+	if needsStaging(spec) {
+		return c.createStaged(ctx, spec)
+	}
+
+	id, err := c.create(ctx, spec, nil)
+	if err != nil {
+		return "", err
+	}
+
+	if spec.Files, err = c.followLinks(ctx, id, spec); err != nil {
+		return "", errors.Join(err, c.discard(ctx, id))
+	}
+	if needsStaging(spec) {
+		if err := c.discard(ctx, id); err != nil {
+			return "", err
+		}
+		return c.createStaged(ctx, spec)
+	}
+
+	if err := c.copyFiles(ctx, id, spec); err != nil {
+		return "", errors.Join(err, c.discard(ctx, id))
+	}
+	return id, nil
+}
+
+// create creates a container with its networks and some more mounts, but does not copy its files.
+func (c *Client) create(ctx context.Context, spec engine.ContainerSpec, more []mount.Mount) (string, error) {
 	options, rest, err := createOptions(spec)
 	if err == nil {
 		options.Config.Env = append(c.containerProxies(spec), options.Config.Env...)
+		options.HostConfig.Mounts = append(options.HostConfig.Mounts, more...)
 		err = checkVersion(spec, c.api.ClientVersion())
 	}
 	if err != nil {
 		return "", fmt.Errorf("container %s: %w", spec.Name, err)
 	}
+
 	created, err := c.api.ContainerCreate(ctx, options)
 	if err != nil {
 		return "", c.wrap(err, "create container %s", spec.Name)
 	}
-	if err := c.complete(ctx, created.ID, spec, rest); err != nil {
-		return "", errors.Join(err, c.discard(ctx, created.ID))
-	}
-	return created.ID, nil
-}
-
-func (c *Client) complete(ctx context.Context, id string, spec engine.ContainerSpec, rest []engine.Attachment) error {
 	for _, a := range rest {
-		if err := c.connect(ctx, a.Network, id, spec, a); err != nil {
-			return err
+		if err := c.connect(ctx, a.Network, created.ID, spec, a); err != nil {
+			return "", errors.Join(err, c.discard(ctx, created.ID))
 		}
 	}
-	if len(spec.Files) == 0 {
-		return nil
-	}
-	if !spec.Service.ReadOnly {
-		return c.CopyTo(ctx, id, spec.Files)
-	}
-	byFolder := map[string][]engine.File{}
-	for _, f := range spec.Files {
-		byFolder[path.Dir(f.Path)] = append(byFolder[path.Dir(f.Path)], f)
-	}
-	for _, dir := range slices.Sorted(maps.Keys(byFolder)) {
-		if err := c.copyInto(ctx, id, dir, byFolder[dir]); err != nil {
-			return err
-		}
-	}
-	return nil
+
+	return created.ID, nil
 }
 
 func (c *Client) connect(ctx context.Context, networkName, id string, spec engine.ContainerSpec, a engine.Attachment) error {
@@ -169,7 +176,11 @@ func (c *Client) RemoveContainerOnly(ctx context.Context, id string) error {
 }
 
 func (c *Client) removeContainer(ctx context.Context, id string, options client.ContainerRemoveOptions) error {
+	staging := c.stagingVolume(ctx, id)
 	_, err := c.api.ContainerRemove(ctx, id, options)
+	if err == nil && staging != "" {
+		return c.discardVolume(ctx, staging)
+	}
 	if errdefs.IsNotFound(err) {
 		return nil
 	}

@@ -51,9 +51,12 @@ func (c *Client) RunContainer(ctx context.Context, spec engine.ContainerSpec, st
 	}
 }
 
+// discardTimeout limits the removal of an object that is not needed after all.
+const discardTimeout = 10 * time.Second
+
 // discard removes a container that did not start. ctx may have ended.
 func (c *Client) discard(ctx context.Context, id string) error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), discardTimeout)
 	defer cancel()
 	return c.RemoveContainer(ctx, id)
 }

@@ -220,7 +220,7 @@ func containerOf(s container.Summary, others []container.Summary) engine.Contain
 		c.Addresses, c.IPv6 = addresses(s.NetworkSettings.Networks)
 	}
 	for _, m := range s.Mounts {
-		if m.Type != mount.TypeVolume {
+		if m.Type != mount.TypeVolume || m.Destination == stagingFolder {
 			continue
 		}
 		if c.Volumes == nil {

@@ -20,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/internal/nesting"
 )
 
 // createOptions translates a container into the request that creates it. The second result are the networks to connect afterwards: before
@@ -342,12 +343,7 @@ func fileFolders(spec engine.ContainerSpec) []string {
 	var folders []string
 	for _, f := range spec.Files {
 		dir := path.Dir(f.Path)
-		var over engine.Mount // the innermost mount that contains the folder
-		for _, m := range spec.Mounts {
-			if within(dir, m.Target) && len(m.Target) >= len(over.Target) {
-				over = m
-			}
-		}
+		over, _ := nesting.Innermost(spec.Mounts, dir)
 		needed := over.Kind == engine.MountTmpfs || spec.Service.ReadOnly && over.Kind != engine.MountVolume
 		if needed && !slices.Contains(folders, dir) {
 			folders = append(folders, dir)
@@ -355,10 +351,6 @@ func fileFolders(spec engine.ContainerSpec) []string {
 	}
 	slices.Sort(folders)
 	return folders
-}
-
-func within(dir, parent string) bool {
-	return dir == parent || strings.HasPrefix(dir, strings.TrimSuffix(parent, "/")+"/")
 }
 
 // platform parses OS/ARCH[/VARIANT].
