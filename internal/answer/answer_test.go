@@ -85,6 +85,27 @@ func TestAnAmbiguousNumberHasASpellingForEachReading(t *testing.T) {
 	}
 }
 
+func TestAPartOfAWholeIsWhatTheQuestionAsksFor(t *testing.T) {
+	for _, c := range [][3]string{
+		{"requests", "540 of 600", "540"}, {"requests", "540 out of 600 requests", "540"},
+		{"requests", "540 of 2k", "540"}, {"requests", "1200/2", "600"}, {"ms", "1 of 2 s", "1000"},
+		{"requests per second", "40 of 50", "40"}, {"MB", "1/2 MB", "0.5"},
+		{"%", "540 of 600", "90"}, {"%", "540 of 2k", "27"},
+	} {
+		got, err := Read(question(c[0], 5000), c[1])
+		require.NoError(t, err, c[1])
+		require.Equal(t, c[2], got, c[1])
+	}
+
+	for _, text := range []string{"540/600", "9 in 10", "half", "a third"} {
+		_, err := Read(question("requests", 5000), text)
+		require.ErrorContains(t, err, "is a share, but the question asks for an amount", text)
+	}
+
+	_, err := Read(question("", 5000), "540 of 600")
+	require.ErrorContains(t, err, "do you mean 540 or 0.9?")
+}
+
 func TestTheRangeSettlesAnAmbiguity(t *testing.T) {
 	got, err := Read(question("%", 100), "33.333")
 	require.NoError(t, err)

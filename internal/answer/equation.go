@@ -31,7 +31,7 @@ func readings(ex format.Exercise, text string) ([]float64, error) {
 	if err != nil {
 		return nil, err
 	}
-	withUnit, _ := readings(ex, sides[1]+" "+quantityIn(sides[2])[4]) // only the result may have one
+	withUnit, _ := readings(ex, sides[1]+" "+quantityIn(sides[2])[5]) // only the result may have one
 
 	results = slices.DeleteFunc(results, func(result float64) bool {
 		agrees := func(v float64) bool { return math.Abs(v-result) <= roundingError*math.Abs(result) }

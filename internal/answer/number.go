@@ -16,8 +16,8 @@ const digits = `[-+]?[.,]?\d+(?:[.,'_ ]\d+)*(?:e[-+]?\d+)?`
 var (
 	hedge = regexp.MustCompile(`^(?:(?:about|around|roughly|approximately|approx\.?|circa|ca\.?|nearly|almost|maybe|` +
 		`exactly|[~≈=]) ?)+`)
-	// quantity matches a number, an optional denominator, an optional k for thousands, and the unit.
-	quantity = regexp.MustCompile(`^(` + digits + `)(?: ?(?:/|in|of|out of) ?(` + digits + `))?(k\b)? ?(.*)$`)
+	// quantity matches a number, an optional separator with a denominator, an optional k for thousands, and the unit.
+	quantity = regexp.MustCompile(`^(` + digits + `)(?: ?(/|in|of|out of) ?(` + digits + `))?(k\b)? ?(.*)$`)
 	// grouped matches a number with thousands separators. Its groups are the whole part and the decimals.
 	grouped = regexp.MustCompile(`^([-+]?[1-9]\d{0,2}(?:(?:,\d{3})+|(?:\.\d{3})+|(?:['_ ]\d{3})+))([.,]\d+)?$`)
 )
@@ -50,27 +50,34 @@ func quantityIn(text string) []string {
 // quantities is like readings, for a text that is no equation.
 func quantities(ex format.Exercise, text string) ([]float64, error) {
 	notNumber := fmt.Errorf("%q is not a number", text)
+	notAmount := fmt.Errorf("%q is a share, but the question asks for an amount", text)
 	parts := quantityIn(text)
 	if parts == nil {
 		return nil, notNumber
 	}
-	number, denominator, thousands, unit := parts[1], parts[2], parts[3], parts[4]
+	number, separator, denominator, thousands, unit := parts[1], parts[2], parts[3], parts[4], parts[5]
 	unit, isPart := withoutRemark(unit, ex)
 	factor, fits := convert(unit, ex)
 	switch {
 	case isPart && denominator != "" && ex.Predict.Number.Unit != "%":
-		return nil, fmt.Errorf("%q is a share, but the question asks for an amount", text)
+		return nil, notAmount
 	case !fits && strings.ContainsAny(unit, "0123456789"):
 		return nil, fmt.Errorf("%q is not a single number", text)
 	case !fits:
 		return nil, fmt.Errorf("the unit %q does not fit this question", unit)
-	case thousands != "":
+	case thousands != "" && (separator == "" || separator == "/"):
 		factor *= 1000
+	case thousands != "": // 540 of 2k
+		denominator += "e3"
 	}
+
 	values := decimals(number)
 	if denominator != "" {
-		values = quotients(values, decimals(denominator))
+		if values, fits = partOfWhole(ex, values, separator, decimals(denominator)); !fits {
+			return nil, notAmount
+		}
 	}
+
 	var all []float64
 	for _, v := range values {
 		v *= factor
@@ -92,6 +99,25 @@ func quantities(ex format.Exercise, text string) ([]float64, error) {
 	slices.Sort(all)
 	slices.Reverse(all)
 	return slices.Compact(all), nil
+}
+
+// partOfWhole returns what two numbers with a separator can mean in a question: 540 of 600 is a ratio in a question
+// about a percentage, and 540 in one about requests. It returns false for a ratio that cannot be the amount.
+func partOfWhole(ex format.Exercise, parts []float64, separator string, wholes []float64) (_ []float64, fits bool) {
+	ratios := quotients(parts, wholes)
+	isProper := func(ratio float64) bool { return ratio > 0 && ratio < 1 }
+
+	switch unit := words(ex.Predict.Number.Unit); {
+	case scales[unit].dimension == "share":
+		return ratios, true
+	case separator == "/":
+		return ratios, !isCount(unit) || !slices.ContainsFunc(ratios, isProper)
+	case separator == "in":
+		return ratios, unit == ""
+	case unit == "": // only the range of the question can decide
+		return slices.Concat(parts, ratios), true
+	}
+	return parts, true
 }
 
 // decimals returns the values of a number in which a comma or a point may separate either thousands or decimals.

@@ -100,6 +100,13 @@ func split(unit string) (counted string, seconds float64) {
 	return unit, 0
 }
 
+// isCount reports whether a unit is the plural of something that is counted, such as requests.
+func isCount(unit string) bool {
+	_, measures := scales[unit]
+	_, per := split(unit)
+	return !measures && per == 0 && strings.HasSuffix(unit, "s")
+}
+
 // countable reports whether the question can count these things: they are requests, or it mentions them. Their name
 // can be singular or abbreviated.
 func countable(things string, ex format.Exercise) bool {
