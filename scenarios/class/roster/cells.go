@@ -26,6 +26,24 @@ func (r row) at(column int) string {
 	}, r.cells[column]))
 }
 
+// spreadsheetError matches what a spreadsheet writes for a formula that has failed. Each language has its own words, so
+// it matches their form, as in #REF!, #NV, #¿NOMBRE? and #ДЕЛ/0!. LibreOffice also has errors such as Err:502.
+var spreadsheetError = regexp.MustCompile(`^#[¡¿]?[\p{Lu}\p{Lo}](?:[\p{Lu}\p{Lo}\p{Lm}\pM_./ !?！？]|/0)+$` +
+	`|^(?:Err\pL*|Fehler|Fout|Fei?l|Fejl|Virhe|Hiba|Hata|Chyba|Błąd|Ошибка|エラー|错误) ?: ?5\d\d$`)
+
+// value is like at, but returns "" for the error of a spreadsheet.
+func (r row) value(column int) string {
+	if text := r.at(column); !spreadsheetError.MatchString(text) {
+		return text
+	}
+	return ""
+}
+
+// hasError reports whether a cell of the row is the error of a spreadsheet.
+func (r row) hasError() bool {
+	return slices.ContainsFunc(r.cells, func(text string) bool { return spreadsheetError.MatchString(spaced(text)) })
+}
+
 // text returns all cells of a row as one text.
 func (r row) text() string {
 	var cells []string
@@ -41,7 +59,7 @@ func spaced(text string) string { return strings.Join(strings.Fields(text), " ")
 // cell returns the first text of a row in the columns of a role.
 func (l *layout) cell(r row, what role) string {
 	for _, at := range l.columns[what] {
-		if text := r.at(at); text != "" {
+		if text := r.value(at); text != "" {
 			return text
 		}
 	}
@@ -52,7 +70,7 @@ func (l *layout) cell(r row, what role) string {
 // usual ones.
 func (l *layout) id(r row, what role) string {
 	for _, at := range l.columns[what] {
-		if text := given(strings.TrimLeft(width.Fold.String(r.at(at)), "'#")); text != "" {
+		if text := given(strings.TrimLeft(width.Fold.String(r.value(at)), "'#")); text != "" {
 			return decimal.ReplaceAllString(text, "$1")
 		}
 	}
@@ -82,7 +100,7 @@ func (l *layout) student(r row) class.Listed {
 		one.Student = id
 	}
 	for _, at := range l.columns[group] {
-		if text := r.at(at); strings.Trim(text, "-–—") != "" {
+		if text := r.value(at); strings.Trim(text, "-–—") != "" {
 			one.Group = withGroups(one.Group, text)
 		}
 	}

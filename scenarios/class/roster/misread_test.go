@@ -106,6 +106,23 @@ func TestOtherFormsOfTheSameMistakes(t *testing.T) {
 	}
 }
 
+func TestTheErrorOfASpreadsheetIsAnEmptyCell(t *testing.T) {
+	for _, text := range []string{
+		"#REF!", "#VALUE!", "#NV", "#BEZUG!", "#DIV/0!", "#NAME?", "#¿NOMBRE?", "#¡VALOR!", "#N/D", "#Н/Д", "#ДЕЛ/0!",
+		"#NENÍ_K_DISPOZICI", "#DEĞER!", "#値!", "#ERROR!", "Err:502", "Fehler:511",
+	} {
+		file := strings.ReplaceAll("Name,Number,E-mail,Group\nAda,X,X,X\nAlan,X,X,X\n", "X", text)
+		list, _, err := ReadWithNotes([]byte(file))
+		require.NoError(t, err, text)
+		require.Equal(t, []class.Listed{{Line: 2, Name: "Ada"}, {Line: 3, Name: "Alan"}}, list, text)
+	}
+
+	require.Equal(t, "Ada/0123 + Alan/AB12", result([]byte("Name,Number\nAda,#0123\nAlan,#AB12\n")))
+	require.Equal(t, "Ada/1\nline 2 was left out, because it has no name: \"#REF! #REF!\"",
+		result([]byte("Name,Number\n#REF!,#REF!\nAda,1\n")))
+	require.Contains(t, result([]byte("Name,Number\n#REF!,2\nAda,1\n")), "line 2: student: the name is missing")
+}
+
 func TestTheEncodingIsGuessedFromTheSpelling(t *testing.T) {
 	for page, lists := range map[*charmap.Charmap][]string{
 		charmap.Windows1252: {"Jürgen Groß", "Émile Lefèvre\nSøren Ødegård\nIgnacio Muñoz\nJoão Gonçalves", "JÜRGEN WEIß", "Þór Guðmundsson", "Róisín O’Neill"},

@@ -61,6 +61,8 @@ func (r *reading) add(l *layout, several bool) {
 			r.note("%s was left out, because it is not a student: %.60q", e.place(), row.text())
 		case e.Name != "" || identified(e.Listed):
 			r.addStudent(e, l.damage(row, e.Listed))
+		case row.hasError():
+			r.note("%s was left out, because it has no name: %.60q", e.place(), row.text())
 		}
 	}
 	if several {
