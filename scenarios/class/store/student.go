@@ -111,8 +111,8 @@ func (s *Store) Reset(ctx context.Context, id string, kept secret.Hashed) error 
 	return err
 }
 
-// Remove deletes a student with all submissions and merged records. The name becomes available again. An embedded etcd
-// removes the old data from its files at the next start.
+// Remove deletes a student with all submissions, merged records, extensions and excuses. The name becomes available
+// again. An embedded etcd removes the old data from its files at the next start.
 func (s *Store) Remove(ctx context.Context, id string) error {
 	records, err := s.Records(ctx, id)
 	if err != nil {
@@ -136,6 +136,9 @@ func (s *Store) Remove(ctx context.Context, id string) error {
 		if err := s.removed(); err != nil {
 			return fmt.Errorf("remove the student: %w", err)
 		}
+	}
+	if err := s.removeRules(ctx, records[0].Records()); err != nil { // first, so that a second try can finish it
+		return fmt.Errorf("remove the student's extensions and excuses: %w", err)
 	}
 	if _, err := s.client.Txn(ctx).Then(operations...).Commit(); err != nil {
 		return fmt.Errorf("remove the student: %w", err)

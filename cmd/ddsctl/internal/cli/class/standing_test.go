@@ -30,6 +30,24 @@ func TestAStandingExtensionOutlastsTheAssignmentsThatHadIt(t *testing.T) {
 	require.NotContains(t, assign("topz", "week-3"), "extended")
 }
 
+func TestTheRulesOfARemovedStudentAreRemovedToo(t *testing.T) {
+	const question = lab + "/" + first
+	l := newLecturer(t)
+	l.ok("assign", lab, "--name", "week-1", "--due", "2099-01-15")
+	l.ok("assign", "--all", "--extend", "4d", "--student", ada, "--student", bob)
+	l.ok("assign", "--name", "week-1", "--extend", "5d", "--student", ada)
+	l.ok("assign", "--name", "week-1", "--excuse", "--student", ada, "--student", cy)
+	l.ok("mark", "--all", question, "1", "--reason", "unclear")
+	l.ok("mark", ada, question, "--undo")
+
+	l.ok("roster", "--remove", ada, "--yes")
+	added := l.output("assign", "deadlines", "--due", "2099-01-22")
+	require.Equal(t, 1, strings.Count(added, "extended for"), added)
+	require.Contains(t, added, "extended for "+bob)
+	require.Contains(t, l.output("assign"), "excused: "+cy)
+	require.NotContains(t, l.output("assign", "-o", "json")+l.output("assign", "--all", "-o", "json"), l.ids[ada])
+}
+
 func TestAMarkForAllCoversLaterStudents(t *testing.T) {
 	const question = lab + "/" + first
 	l := newLecturer(t)
