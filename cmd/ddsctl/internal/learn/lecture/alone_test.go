@@ -48,3 +48,10 @@ func TestARecordedLessonThatIsLeftEarlyIsNotWatched(t *testing.T) {
 	assert.True(t, r.ended)
 	assert.False(t, r.finished)
 }
+
+func TestEnterIsNeverOfferedAsUndo(t *testing.T) {
+	useTemporaryState(t)
+	slides := strings.Join(aloneIn(t, "sharding-proxy").read(), "\n")
+	assert.Regexp(t, `Your prediction: _\s*Enter give the answer`, slides)
+	assert.NotContains(t, slides, "Enter undo")
+}

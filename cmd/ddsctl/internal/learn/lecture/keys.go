@@ -187,7 +187,8 @@ func (l *lecture) hasJustOpened() bool {
 func (l *lecture) keys(ctx context.Context) (keys []slide.Key) {
 	for _, a := range l.actions(ctx) {
 		listed := slices.ContainsFunc(keys, func(k slide.Key) bool { return k.Name == a.Name })
-		if !listed && a.Does != "" && !l.isChoice(a.Name) {
+		isForEnter := len(keys) == 0 && !l.watching() // so it does not matter if its letter selects a choice
+		if !listed && a.Does != "" && (isForEnter || !l.isChoice(a.Name)) {
 			keys = append(keys, a.Key)
 		}
 	}
