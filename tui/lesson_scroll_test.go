@@ -33,14 +33,32 @@ func reading(t *testing.T, show func(page LessonScreen)) *Model {
 	})
 }
 
-func TestOneEnterEndsAStepOfAnyLength(t *testing.T) {
-	for _, lines := range []int{5, 13, 20, 60} {
+func TestEnterShowsEveryLineBeforeItEndsAStep(t *testing.T) {
+	for lines, pages := range map[int]int{5: 1, 13: 1, 20: 1, 21: 2, 60: 4} {
 		m := reading(t, func(page LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(lines)) })
-		require.Regexp(t, `(?s)line 1\..*Enter: continue`, m.plain())
+		seen := m.plain()
+		for range pages - 1 {
+			require.Contains(t, m.plain(), "Enter: read on", lines)
+			press(m, "enter")
+			seen += m.plain()
+		}
+		for line := range strings.Lines(numberedLines(lines)) {
+			assert.Contains(t, seen, strings.TrimSpace(line))
+		}
+
+		require.Regexp(t, `(?s)step 1 of 2.*Enter: continue`, m.plain())
 		press(m, "enter")
 		wait(m)
 		assert.Regexp(t, `(?s)twemproxy.*step 2 of 2`, m.plain(), lines)
 	}
+}
+
+func TestATypedLineDoesNotWaitUntilTheTextIsRead(t *testing.T) {
+	m := reading(t, func(page LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(60)) })
+	typeText(m, "s")
+	press(m, "enter")
+	wait(m)
+	assert.Contains(t, m.plain(), "step 2 of 2")
 }
 
 func TestATextTakesTheRowsOfTheLabBeforeItNeedsAKey(t *testing.T) {
@@ -59,7 +77,7 @@ func TestATextTakesTheRowsOfTheLabBeforeItNeedsAKey(t *testing.T) {
 
 func TestALongTextSaysHowMuchFollowsAndScrolls(t *testing.T) {
 	m := reading(t, func(page LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(30)) })
-	require.Regexp(t, `(?s)line 1\..*line 20\..*↓ 10 more lines: space.*Enter: continue`, m.plain())
+	require.Regexp(t, `(?s)line 1\..*line 20\..*↓ 10 more lines: space.*Enter: read on`, m.plain())
 	press(m, "down")
 	require.Regexp(t, `(?s)line 21\..*↓ 9 more lines`, m.plain())
 	press(m, "space")

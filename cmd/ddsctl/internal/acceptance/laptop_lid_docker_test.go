@@ -50,7 +50,7 @@ func TestALessonGoesOnAfterTheLidWasClosed(t *testing.T) {
 	s.readOnUntil(`\d of 3 points|your answer`)
 	t.Logf("afterwards\n%s", s.frame(24, 80))
 	s.sees(`3 of 3 points`)
-	s.sees(`Enter: continue`)
+	s.readOnUntil(`Enter: continue`)
 	s.press("\r")
 	s.sees(`What a client sees when a shard dies`)
 	s.press(ctrlC)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -30,7 +31,7 @@ const ownHelp = "?: help"
 const promptHelp = "" +
 	"- *Enter* sends what you have typed. The last line of the screen lists the choices.\n" +
 	"- *Tab* completes a command or a file, and *Ctrl-P* and *Ctrl-N* recall earlier commands.\n" +
-	"- *↑*, *↓*, *Page Up* and *Page Down* scroll the text. *Space* shows the next page of a long one.\n" +
+	"- *↑*, *↓*, *Page Up* and *Page Down* scroll. *Enter* and *Space* show the next page of a long text.\n" +
 	"- *Esc* clears the line. At an empty line, it opens the lab's dashboard, and `9` returns.\n" +
 	"- *Ctrl-C* stops a running command, or else quits.\n"
 
@@ -100,11 +101,21 @@ func (p prompt) completer() func(args []string) []string {
 func (p prompt) submit() {
 	l := p.lesson
 	switch line := strings.TrimSpace(l.Line.Input.Value()); {
+	case p.readsOn():
+		p.pageDown()
 	case l.Prompt != "", lesson.IsCommandLine(line): // a key or a number must wait for the question that it answers
 		l.Enter(p.Lab.Feed)
 	case line == "q":
 		l.Cancel()
 	}
+}
+
+// readsOn reports whether Enter shows the next page, because an empty line would drop unread text. On a workbench, it
+// only repeats the run whose report that is.
+func (p prompt) readsOn() bool {
+	l := p.lesson
+	isEmpty := strings.TrimSpace(l.Line.Input.Value()) == "" && len(l.Line.Pasted) == 0
+	return l.Prompt != "" && isEmpty && l.Text.Unread() > 0 && l.Workbench == nil
 }
 
 // pageDown shows the next page of the text. If the rest is longer than that, the text gets the whole screen.
@@ -205,6 +216,9 @@ func (p prompt) drawHelpAndQuit(r cell.Region) {
 	}
 }
 
+// enterHint matches the part of a prompt that says what Enter does.
+var enterHint = regexp.MustCompile(`Enter: [^,]*`)
+
 // footerWords returns what the learner can do.
 func (p prompt) footerWords() string {
 	l := p.lesson
@@ -214,6 +228,8 @@ func (p prompt) footerWords() string {
 		words = strings.Join(l.Line.Choices, "  ")
 	case len(l.Line.Pasted) > 0:
 		words = fmt.Sprintf("Enter: run the %d pasted lines one by one, esc: drop them", len(l.Line.Pasted)+1)
+	case p.readsOn():
+		words = enterHint.ReplaceAllString(words, "Enter: read on")
 	case words == "" && l.Line.Input.Value() != "":
 		words = p.busy()
 	case words == "" && l.Interruptible():
