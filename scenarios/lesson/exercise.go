@@ -125,6 +125,32 @@ type undecided interface {
 // errLeftOpen means that the learner goes on, and keeps an exercise for later.
 var errLeftOpen = errors.New("left open")
 
+// dependent is implemented by Tasks whose exercises can need the solution of an earlier task.
+type dependent interface {
+	// WaitsFor returns the title of the task that must be solved before an exercise can be graded, or "".
+	WaitsFor(ctx context.Context, ex format.Exercise) string
+}
+
+func (p Player) waitsFor(ctx context.Context, s Step) string {
+	if tasks, ok := p.Tasks.(dependent); ok && s.Exercise != nil {
+		return tasks.WaitsFor(ctx, *s.Exercise)
+	}
+	return ""
+}
+
+// postpone leaves an exercise open without asking it, because it could not be graded before a task is solved.
+func (p Player) postpone(ctx context.Context, s Step, number, task string) error {
+	text := fmt.Sprintf("This step runs on your solution of *%s*, which you have left for later. "+
+		"It keeps its points, and the lesson returns to both when you start it again.\n", task)
+	if err := p.Screen.Show(heading(number, s.Title) + text); err != nil {
+		return err
+	}
+	if err := p.pause(ctx); err != nil {
+		return err
+	}
+	return errLeftOpen
+}
+
 // mayLeaveOpen reports whether the learner can go on without giving up the points. For a question, that is not offered
 // before an attempt, because the next step may show the answer.
 func (p Player) mayLeaveOpen(ex format.Exercise) bool {

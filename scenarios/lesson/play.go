@@ -126,6 +126,9 @@ func (p Player) step(ctx context.Context, s Step, number string) error {
 	if s.verdict != nil {
 		s.Text += p.reminder(ctx, s.verdict.question)
 	}
+	if task := p.waitsFor(ctx, s); task != "" {
+		return p.postpone(ctx, s, number, task)
+	}
 	if s.predicts {
 		return p.predict(ctx, s, number)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -15,6 +16,13 @@ import (
 func AnnounceSource(con *console.Console, dir string) {
 	if m, err := client.LoadMember(File()); err == nil {
 		con.Say("the source in %s is submitted to %s with each stage that you pass, without hidden files", dir, m.Class)
+	}
+}
+
+// AnnounceTask tells a student of a class which files the instructor will get for an exercise, if any.
+func AnnounceTask(con *console.Console, ex format.Exercise) {
+	if m, err := client.LoadMember(File()); err == nil && ex.Edit != nil {
+		con.Say("when you pass, %s gets your %s, and no other file", m.Class, strings.Join(ex.Edit.Files, ", "))
 	}
 }
 

@@ -27,7 +27,7 @@ type anticipation struct {
 // Anticipate implements lesson.Anticipator. It reports no errors: the attempt does the same again, and reports them.
 func (t *tutor) Anticipate(ctx context.Context, ex format.Exercise) (stop func()) {
 	l, err := t.exercises(ctx)
-	if err != nil || !l.isOurs() || l.requireUnlocked(ex) != nil || !needsLab(ex) && ex.Variant == "" {
+	if err != nil || !l.isOurs() || !needsLab(ex) && ex.Variant == "" {
 		return func() {}
 	}
 	if note := l.noteFor(ex); note != "" {

@@ -32,6 +32,8 @@ type Lab struct {
 	applied bool              // the lesson has just applied the learner's copy
 	graded  recording.Attempt // the latest one
 
+	inLesson bool // the lesson decides the order of the exercises
+
 	notRunning error // why not, if the engine knows the lab
 }
 
@@ -155,14 +157,16 @@ func (l *Lab) Folder() fs.FS {
 }
 
 // missing returns the prerequisites of an exercise that are not passed yet. A corrected answer key can unlock an
-// exercise, but never locks it again. A prediction that waits for its verdict locks nothing.
+// exercise, but never locks it again. A prediction that waits for its verdict locks nothing. A lesson lets the learner
+// leave exercises for later, so there, only an exercise that runs on the files of an unsolved task is locked.
 func (l *Lab) missing(done progress.Lab, ex format.Exercise) []string {
 	if len(done.Missing(ex)) == 0 {
 		return nil
 	}
 	return slices.DeleteFunc(l.Sheet().Corrected(done).Missing(ex), func(id string) bool {
 		needed, err := l.Find(id)
-		return err == nil && l.openPrediction(needed) != ""
+		runsOnSolution := needed.Edit != nil && needsLab(ex)
+		return err == nil && (l.openPrediction(needed) != "" || (l.inLesson && !runsOnSolution))
 	})
 }
 

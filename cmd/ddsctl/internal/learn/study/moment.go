@@ -38,7 +38,7 @@ type holder struct {
 	ws        *workspace.Workspace
 	lab       *Lab
 	step      moment.Step // zero if there is no screen
-	predicted *float64    // the learner's last answer to its question
+	predicted *float64    // the learner's first answer to its question
 	begun     time.Time   // the start of the try in which it can come
 	found     *moment.Found
 	verdict   moment.Verdict // of the try, if it has measured a number

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -111,8 +112,8 @@ func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (
 	}
 	if number, ok := lesson.Predicted(ex, answer); ok && h.ws.Page != nil {
 		n := ex.Predict.Number
-		h.holder.predicted = &number
-		h.ws.Page.Predict(tui.Prediction{Answer: number, Unit: n.Unit, Value: figureOf(n.Measure)})
+		h.holder.predicted = new(h.firstPrediction(ctx, ex, number))
+		h.ws.Page.Predict(tui.Prediction{Answer: *h.holder.predicted, Unit: n.Unit, Value: figureOf(n.Measure)})
 	}
 	if h.question { // the measurement is the answer, whether the learner's number is right or not
 		h.answered()
@@ -132,6 +133,25 @@ func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (
 		h.holder.restart()
 	}
 	return passed, err
+}
+
+// firstPrediction returns the number that the learner has predicted before seeing a result: an earlier answer, or else
+// the one just entered. A later answer may be copied from the card.
+func (h *host) firstPrediction(ctx context.Context, ex format.Exercise, entered float64) float64 {
+	l, err := h.exercises(ctx)
+	if err != nil {
+		return entered // the attempt reports it
+	}
+
+	for _, a := range l.Done.Of(ex.ID).Attempts {
+		if first, err := strconv.ParseFloat(a.Answer, 64); err == nil {
+			return first
+		}
+	}
+	if open, ok := lesson.Predicted(ex, l.openPrediction(ex)); ok {
+		return open
+	}
+	return entered
 }
 
 // chart lets the learner watch a measurement until done is called, if the lesson is on a screen.

@@ -136,6 +136,7 @@ func (l *Lab) restart(ctx context.Context, env environment, again workspace.Requ
 	if err != nil {
 		return err
 	}
+	restored.inLesson = l.inLesson
 	*l = *restored
 	return nil
 }

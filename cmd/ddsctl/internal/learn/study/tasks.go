@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -31,7 +32,29 @@ func newTutor(env environment, project string) *tutor {
 
 // exercises opens the lab in its current state.
 func (t *tutor) exercises(ctx context.Context) (*Lab, error) {
-	return openExercises(ctx, t.env, t.project)
+	l, err := openExercises(ctx, t.env, t.project)
+	if err == nil {
+		l.inLesson = true
+	}
+	return l, err
+}
+
+// WaitsFor returns the title of the task that must be solved before an exercise can be graded, or "".
+func (t *tutor) WaitsFor(ctx context.Context, ex format.Exercise) string {
+	if len(ex.Needs) == 0 {
+		return ""
+	}
+	l, err := t.exercises(ctx)
+	if err != nil {
+		return "" // the exercise reports it
+	}
+
+	for _, id := range l.missing(l.Done, ex) {
+		if task, err := l.Find(id); err == nil {
+			return task.Title
+		}
+	}
+	return ""
 }
 
 // record opens the lab for its texts and the learner's points, also while the files of a task cannot be read.
@@ -47,6 +70,7 @@ var _ lesson.Anticipator = (*tutor)(nil)
 
 // Prepare implements lesson.Tasks. A task with files goes on after an error, which may be in the learner's files.
 func (t *tutor) Prepare(ctx context.Context, ex format.Exercise) error {
+	member.AnnounceTask(t.env.Console, ex)
 	err := t.prepare(ctx, ex)
 	if err != nil && ex.Edit != nil && ctx.Err() == nil {
 		t.env.Report(ctx, err)
@@ -103,8 +127,6 @@ func (t *tutor) attempt(ctx context.Context, ex format.Exercise, answer string) 
 			return false, err
 		}
 		t.env.Report(ctx, err) // for example, the task needs a copy of the lab
-		// It may wait for a task that the learner has left for later.
-		t.open[ex.ID] = t.open[ex.ID] || l.requireUnlocked(ex) != nil
 		return false, nil
 	}
 	if b := t.benchOf(ex); b != nil && !result.Passed() {

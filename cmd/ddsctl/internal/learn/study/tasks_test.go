@@ -100,15 +100,21 @@ func TestSkippingAQuestionShowsTheMeasurementAndUnlocksTheNextExercise(t *testin
 		f := newFakeLabs(t, question, task)
 		f.prints = func() string { return "216" }
 		tutor := f.tutor()
-		require.False(t, tries(t, tutor, task, ""))
-		require.Contains(t, f.shown.String(), "ping is locked until you pass count")
+		outside := func() error {
+			l, err := openExercises(t.Context(), f.env(), f.files.Slug)
+			require.NoError(t, err)
+			_, err = attempt(t.Context(), f.env(), l, task, "", nil)
+			return err
+		}
+		require.ErrorContains(t, outside(), "ping is locked until you pass count")
 		require.False(t, tries(t, tutor, question, "20"))
 		require.NoError(t, tutor.Reveal(t.Context(), question))
 		require.Contains(t, f.shown.String(), "the lab measured 216")
 		require.True(t, tries(t, tutor, question, "216"))
 		require.Zero(t, f.progress(t, question).Best)
 		f.prints = func() string { return "PONG" }
-		require.True(t, tries(t, tutor, task, ""))
+		require.NoError(t, outside())
+		require.NotNil(t, f.progress(t, task).Passed)
 	})
 }
 

@@ -21,11 +21,6 @@ func (t *tutor) Choose(ctx context.Context, ex format.Exercise, answer string) (
 	if err != nil {
 		return false, err
 	}
-	if err := l.requireUnlocked(ex); err != nil { // it waits for a task that the learner has left for later
-		t.env.Report(ctx, err)
-		t.open[ex.ID] = true
-		return false, nil
-	}
 
 	if l.openPrediction(ex) == "" {
 		l.writeNote(predictionNote(ex), []byte(answer))

@@ -27,7 +27,7 @@ type sitting struct {
 	*fakeLabs
 	t     *testing.T
 	host  *host
-	page  *turningPage
+	page  *chartPage
 	input []string
 	fails error // the result of each run
 }
@@ -62,7 +62,7 @@ func sitAt(t *testing.T, slug, id string) (*sitting, format.Exercise) {
 // enter starts the lesson, enters some lines, and stops. It returns all that the learner has seen.
 func (s *sitting) enter(lines ...string) string {
 	s.shown.Reset()
-	s.input, s.page = lines, &turningPage{}
+	s.input, s.page = lines, &chartPage{}
 
 	steps, ws := stepsOf(s.files), workspace.New(workspace.Config{}, s.env().Console)
 	ws.Page = s.page
@@ -74,6 +74,8 @@ func (s *sitting) enter(lines ...string) string {
 	require.ErrorIs(s.t, player.Play(s.t.Context(), steps), io.EOF)
 	return strings.Join(strings.Fields(s.shown.String()), " ")
 }
+
+func (*sitting) store() progress.Store { return progress.New("", nil) }
 
 func (s *sitting) Show(markdown string) error {
 	s.shown.WriteString(markdown)

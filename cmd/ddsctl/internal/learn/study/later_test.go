@@ -1,0 +1,74 @@
+package study
+
+import (
+	"slices"
+	"testing"
+	"testing/synctest"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/tui"
+)
+
+// chartPage is a turningPage that notes the prediction in its chart.
+type chartPage struct {
+	turningPage
+	predicted float64
+}
+
+func (p *chartPage) Predict(prediction tui.Prediction) { p.predicted = prediction.Answer }
+func (*chartPage) Measure() func()                     { return func() {} }
+
+func TestALessonGradesWhatFollowsATaskThatIsLeftForLater(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, task := sitAt(t, "etcd-locks", "hand-over")
+		question, err := (&Lab{Lab: s.files}).Find("holder-dies")
+		require.NoError(t, err)
+		require.Contains(t, question.Needs, task.ID)
+		question.Predict.Number.Measure.Steps = nil // the fake lab has no faults
+		s.prints = func() string { return "vault_gap_ms 2600" }
+
+		seen := s.enter("n", "2500")
+		assert.Regexp(t, `n: later.*The owner dies.*2 of 2 points`, seen)
+		assert.NotContains(t, seen, "locked")
+		assert.Contains(t, s.enter(), task.Title, "the next sitting returns to the task")
+	})
+}
+
+func TestAStepThatRunsOnASolutionWaitsForItWithoutTakingAnAnswer(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		s, question := sitAt(t, "session-tracking", "on-return")
+		task, err := (&Lab{Lab: s.files}).Find(question.Needs[0])
+		require.NoError(t, err)
+		require.NoError(t, s.store().Reset(s.files.Slug, task.ID))
+
+		seen := s.enter()
+		assert.Contains(t, seen, "This step runs on your solution of *"+task.Title+"*, which you have left for later")
+		assert.NotContains(t, seen, "your answer")
+
+		s.enter("")
+		_, err = s.store().Reveal(s.files.Slug, task.ID)
+		require.NoError(t, err)
+		assert.Regexp(t, question.Title+`.*your answer`, s.enter())
+	})
+}
+
+func TestTheCardKeepsTheFirstPrediction(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, ex := sitAt(t, "concurrent-updates", "how-many-are-lost")
+		ex.Predict.Number.Measure = countQuestion().Predict.Number.Measure
+		ex.Predict.Control = format.Secret{}
+		s.prints = func() string { return "85" }
+
+		s.enter("30")
+		assert.Regexp(t, `✓ .* points`, s.enter("85"))
+		assert.InDelta(t, 30, s.page.predicted, 0)
+		at := slices.IndexFunc(s.page.card.Bars, func(b card.Bar) bool { return b.Kind == card.Predicted })
+		require.GreaterOrEqual(t, at, 0)
+		assert.Equal(t, "30 %", s.page.card.Bars[at].Text)
+	})
+}
