@@ -65,7 +65,7 @@ type Evidence struct {
 	Checks []Sample `json:"checks,omitempty"`
 	// Files are fingerprints of the edited files of a task with files. SolutionChanged compares them.
 	Files map[string]string `json:"files,omitempty"`
-	// Source is the learner's program that passed a stage. Read it with SourceIn, which checks its limits.
+	// Source has the learner's files that passed a task or a stage. Read it with SourceIn, which checks its limits.
 	Source []SourceFile `json:"source,omitempty"`
 }
 

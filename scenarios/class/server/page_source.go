@@ -11,7 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
-// sourcePage is the data of the page with the program that passed a stage.
+// sourcePage is the data of the page with the files that passed a task or a stage.
 type sourcePage struct {
 	Class   string
 	Mark    board.Mark
@@ -25,7 +25,7 @@ func (s *Server) sourceView(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/", http.StatusSeeOther)
 		return
 	}
-	out := sourcePage{Class: s.live.kept().Name, Problem: "no source was submitted for this stage"}
+	out := sourcePage{Class: s.live.kept().Name, Problem: "no source was submitted for this exercise"}
 	marks := s.live.summary().marks
 	i := slices.IndexFunc(marks, func(m board.Mark) bool {
 		return m.Student == r.PathValue("student") && m.Lab == r.PathValue("lab") && m.Exercise == r.PathValue("exercise") && m.Evidence != ""

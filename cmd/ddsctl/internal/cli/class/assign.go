@@ -1,7 +1,6 @@
 package class
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -260,8 +259,10 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 		if group != "" {
 			return "group " + group
 		}
-		return cmp.Or(names[student], student)
+		return names[student] // "" if an older release has removed the student, but not the rule
 	}
+
+	taught := newTaughtLabs(ctx, c)
 	for _, one := range list {
 		con.Tell("%s: %s", one.Name, strings.Join(one.Exercises, ", "))
 		zone, err := assign.Zone(one.Zone)
@@ -275,7 +276,11 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 				assign.Words(one.Due, zone), assign.From(time.Now(), one.Due), assign.Late(one.Late))
 		}
 		con.Tell("   %s", assign.Wrong(one.WrongCost, one.Tries))
-		for _, note := range optionalNotes(one.Exercises) {
+		needs, err := prerequisiteNotes(ctx, taught, one)
+		if err != nil {
+			return err
+		}
+		for _, note := range append(needs, optionalNotes(one.Exercises)...) {
 			con.Tell("   %s", note)
 		}
 		if slices.ContainsFunc(one.Exercises, isIncident) {
@@ -286,10 +291,14 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 				"answers to the common form do not count")
 		}
 		for _, e := range one.Extensions {
-			con.Tell("   extended for %s: %s%s", who(e.Student, e.Group), assign.Words(e.Due, zone), remarkOn(e, one))
+			if name := who(e.Student, e.Group); name != "" {
+				con.Tell("   extended for %s: %s%s", name, assign.Words(e.Due, zone), remarkOn(e, one))
+			}
 		}
 		for _, e := range one.Excused {
-			con.Tell("   excused: %s", who(e.Student, e.Group))
+			if name := who(e.Student, e.Group); name != "" {
+				con.Tell("   excused: %s", name)
+			}
 		}
 	}
 	return nil
@@ -393,7 +402,7 @@ func classAssignments(ctx context.Context, con *console.Console) error {
 		} else if !d.Due.IsZero() {
 			con.Say("%s: late work %s", d.Name, assign.Late(d.Late))
 		}
-		sayPrograms(con, d.Name, d.Exercises)
+		sayTasks(ctx, con, d.Name, d.Exercises)
 		for _, note := range optionalNotes(d.Exercises) {
 			con.Say("%s: %s", d.Name, note)
 		}

@@ -4,124 +4,184 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
+	"net/http"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
-	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
+	"github.com/ddsctl/ddsctl/scenarios/class/client"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
-// sayPrograms tells a student how to start the programs and briefs in an assignment, which lists LAB or LAB/EXERCISE.
-func sayPrograms(con *console.Console, assignment string, exercises []string) {
-	var said []string
-	for _, name := range exercises {
-		lab, _, _ := strings.Cut(name, "/")
-		if outer, ok := strings.CutPrefix(lab, handout.StagesPrefix); ok && !slices.Contains(said, lab) {
-			said = append(said, lab)
-			con.Say("%s: write the program with `ddsctl implement %s`; its source is submitted", assignment, outer)
-		}
-		if slices.Contains(classlabs.Briefs(), lab) && !slices.Contains(said, lab) {
-			said = append(said, lab)
-			con.Say("%s: design the system with `ddsctl design %s`; its files are submitted",
-				assignment, strings.TrimPrefix(lab, labs.BriefPrefix))
-		}
-	}
+type classSourceOptions struct {
+	data, dir     string
+	student, what string
+	all, diff     bool
 }
 
 func newSourceCommand(con *console.Console) *cobra.Command {
-	var data string
+	var o classSourceOptions
 	cmd := &cobra.Command{
-		Use:   "source STUDENT LAB[/STAGE]",
-		Short: "Print the program that a student has submitted",
-		Long: `Prints the source with which a student first passed a stage of "ddsctl implement".
-The default is the stage that the student passed last.
+		Use:   "source {STUDENT | --all} LAB[/EXERCISE]",
+		Short: "Show the code that students have submitted",
+		Long: `Prints the files with which a student first passed a task, a stage of
+"ddsctl implement" or a round of "ddsctl design". For a whole lab, it prints those
+of each task, and of the stage or round that the student passed last.
+
+--dir writes them to DIR/STUDENT/LAB/EXERCISE instead. Control characters in the
+files, and special characters in their names, are replaced.
 
 ` + instructorWords,
-		Example: `  ddsctl class source 'Ada Lovelace' implement-etcd-locks`,
-		Args:    command.Positional(cobra.ExactArgs(2)),
+		Example: `  ddsctl class source 'Ada Lovelace' implement-etcd-locks
+  ddsctl class source 'Ada Lovelace' etcd-locks/fence-it --diff
+  ddsctl class source --all etcd-locks --dir ./solutions`,
+		Args: command.Positional(cobra.RangeArgs(1, 2)),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return classSource(cmd.Context(), con, data, args[0], args[1])
+			if o.all != (len(args) == 1) {
+				return exit.Usagef("name either one student or --all, and then the lab")
+			}
+			o.student, o.what = args[0], args[len(args)-1]
+			return classSource(cmd.Context(), con, o)
 		},
 	}
-	dataFlag(cmd, &data)
+	dataFlag(cmd, &o.data)
+	cmd.Flags().BoolVar(&o.all, "all", false, "all students of the class, instead of the named one")
+	cmd.Flags().BoolVar(&o.diff, "diff", false, "show the changes to the files that students start with")
+	cmd.Flags().StringVar(&o.dir, "dir", "", "write the files to this new or empty `folder`")
 	return cmd
 }
 
-func classSource(ctx context.Context, con *console.Console, data, who, what string) error {
-	c, err := instructor(ctx, con, data)
+// solution is the source with which a student has passed an exercise.
+type solution struct {
+	board.Mark
+	files []exercise.SourceFile
+}
+
+func classSource(ctx context.Context, con *console.Console, o classSourceOptions) error {
+	if err := requireEmpty(o.dir); err != nil {
+		return err
+	}
+	c, err := instructor(ctx, con, o.data)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	row, err := findStudent(ctx, c, who)
+	grades, err := c.Export(ctx)
 	if err != nil {
 		return err
 	}
-	all, err := c.Export(ctx)
-	if err != nil {
-		return err
-	}
-	for _, m := range stagesOf(all.Marks, row.ID, what) {
-		text, err := c.Evidence(ctx, m)
+
+	students, none := grades.Students, "nobody has submitted source"
+	if !o.all {
+		row, err := findStudent(ctx, c, o.student)
 		if err != nil {
-			return fmt.Errorf("get the evidence of %s for %s/%s: %w", row.Name, m.Lab, m.Exercise, err)
+			return err
 		}
-		files, err := exercise.SourceIn(text)
-		if errors.Is(err, exercise.ErrNoSource) {
-			continue
-		}
-		if err != nil {
-			return fmt.Errorf("%s, %s/%s: %w", row.Name, m.Lab, m.Exercise, err)
-		}
-		con.Say("%s passed %s/%s with this program", row.Name, m.Lab, m.Exercise)
-		return printSource(con.Stdout, files)
+		students, none = []board.Row{row}, row.Name+" has submitted no source"
 	}
-	return hint.Wrap(fmt.Errorf("%s has submitted no source for %s", row.Name, what),
-		"it comes with each stage of `ddsctl implement` that a student passes; `ddsctl class export -o csv` lists the stages")
+
+	reader := sourceReader{con: con, client: c, labs: newTaughtLabs(ctx, c), diff: o.diff}
+	var found []solution
+	var without []string
+	for _, row := range students {
+		own, err := reader.solutions(ctx, passedIn(grades.Marks, row.ID, o.what))
+		if err != nil {
+			return err
+		}
+		if found = append(found, own...); len(own) == 0 {
+			without = append(without, row.Name)
+		}
+	}
+
+	if len(found) == 0 {
+		return hint.Wrap(fmt.Errorf("%s for %s", none, o.what), "it comes with each task with files, stage or round "+
+			"that a student passes; `ddsctl class export -o csv` lists what was passed")
+	}
+	if len(without) > 0 {
+		defer con.Say("no source from: %s", strings.Join(without, ", "))
+	}
+	if o.dir != "" {
+		return writeSolutions(con, o.dir, found, o.diff)
+	}
+	return printSolutions(con, found, o.diff)
 }
 
-// stagesOf returns a student's marks with evidence in LAB or LAB/STAGE, the latest first.
-func stagesOf(marks []board.Mark, student, what string) []board.Mark {
-	lab, stage, _ := strings.Cut(what, "/")
-	marks = slices.DeleteFunc(marks, func(m board.Mark) bool {
+// passedIn returns a student's marks with evidence in LAB or LAB/EXERCISE, the latest first.
+func passedIn(marks []board.Mark, student, what string) []board.Mark {
+	lab, id, _ := strings.Cut(what, "/")
+	marks = slices.DeleteFunc(slices.Clone(marks), func(m board.Mark) bool {
 		inLab := m.Lab == lab || m.Lab == handout.StagesPrefix+lab
-		isNamed := m.Student == student && inLab && (stage == "" || m.Exercise == stage)
+		isNamed := m.Student == student && inLab && (id == "" || m.Exercise == id)
 		return !isNamed || m.Evidence == "" || m.Passed == nil
 	})
 	slices.SortFunc(marks, func(a, b board.Mark) int { return b.Passed.Compare(*a.Passed) })
 	return marks
 }
 
-// printSource prints files as `head` does, without the characters that a terminal would obey.
-func printSource(w io.Writer, files []exercise.SourceFile) error {
-	var parts []string
-	for _, f := range files {
-		text := strings.TrimSuffix(f.Text, "\n")
-		if f.Omitted != "" {
-			text = "(left out: " + f.Omitted + ")"
-		}
-		parts = append(parts, fmt.Sprintf("==> %s <==\n%s\n", visible(f.Name), visible(text)))
-	}
-	_, err := io.WriteString(w, strings.Join(parts, "\n"))
-	return err
+// sourceReader gets the source from the evidence of marks.
+type sourceReader struct {
+	con    *console.Console
+	client *client.Client
+	labs   taughtLabs
+	diff   bool // the files contain their changes, instead of their text
 }
 
-// visible replaces each character that a terminal would obey. Removing whole escape sequences could hide code.
-func visible(text string) string {
-	return strings.Map(func(r rune) rune {
-		if output.Plain(string(r)) == "" {
-			return '\uFFFD'
+// solutions returns the source of each task among a student's marks, and of the first stage or round of each program.
+func (r sourceReader) solutions(ctx context.Context, marks []board.Mark) (found []solution, err error) {
+	for _, m := range marks {
+		lab, err := r.labs.lab(ctx, m.Lab)
+		if err != nil {
+			return nil, err
 		}
-		return r
-	}, strings.ReplaceAll(text, "\r\n", "\n"))
+		isInLab := func(s solution) bool { return s.Lab == m.Lab }
+		if !lab.hasSource(m.Exercise) || (lab.isProgram && slices.ContainsFunc(found, isInLab)) {
+			continue
+		}
+
+		files, err := r.files(ctx, m)
+		if err != nil {
+			return nil, err
+		}
+		if len(files) == 0 {
+			continue
+		}
+		if r.diff && m.LabVersion != lab.version {
+			r.con.Warn(fmt.Sprintf("%s passed an earlier version of %s, so the diff also shows the lab's own changes",
+				m.Name, m.Lab))
+		}
+		if r.diff {
+			files = changesTo(lab, files)
+		}
+		found = append(found, solution{m, files})
+	}
+	return found, nil
+}
+
+// files returns the source in the evidence of a mark. If it has none that can be shown, it says why.
+func (r sourceReader) files(ctx context.Context, m board.Mark) ([]exercise.SourceFile, error) {
+	passed := fmt.Sprintf("%s passed %s/%s", m.Name, m.Lab, m.Exercise)
+	text, err := r.client.Evidence(ctx, m)
+	if refusal, ok := errors.AsType[*client.Refusal](err); ok && refusal.Status == http.StatusNotFound {
+		r.con.Say("%s, but the class does not have the evidence", passed)
+		return nil, nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("get the evidence of %s for %s/%s: %w", m.Name, m.Lab, m.Exercise, err)
+	}
+
+	files, err := exercise.SourceIn(text)
+	switch {
+	case errors.Is(err, exercise.ErrNoSource):
+		r.con.Say("%s, but the evidence has no source: an older ddsctl did not submit it", passed)
+	case err != nil:
+		r.con.Say("%s, but the source cannot be shown: %s", passed, visible(err.Error()))
+	}
+	return files, nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
@@ -59,6 +60,7 @@ func newShowCommand(ws *workspace.Workspace) *cobra.Command {
 				return ws.Print(shown, nil, nil)
 			}
 			shown.Text += study.FilesNote(l.Lab, ex.Text)
+			defer member.AnnounceTask(ws.Console, ex)
 			return ws.Markdown(study.Text(shown))
 		},
 	}

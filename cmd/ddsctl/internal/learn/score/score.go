@@ -72,7 +72,7 @@ func (s Sheet) Record(ex format.Exercise, e exercise.Evidence, r exercise.Result
 	}
 	if r.Passed() || s.provesPart(ex, r, state) { // first, so that there are never points without evidence
 		if !r.Passed() {
-			e.Source = nil // a class gets only the program that has passed
+			e.Source = nil // a class gets only the files that have passed
 		}
 		text, err := Encode(s.label(ex, e))
 		if err != nil {

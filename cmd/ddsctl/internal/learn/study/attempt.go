@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
@@ -50,6 +51,7 @@ func attempt(
 		answer = open
 	}
 	changes := l.changesBeyondTasks(ctx, ex) // the learner may go on editing during the checks
+	source := l.sourceOf(ex)
 	evidence, err := collect(ctx, env, l, ex, answer, measured)
 	if err != nil {
 		l.keepInterrupted(ctx, ex, answer)
@@ -61,12 +63,21 @@ func attempt(
 	if failure := l.outOfScope(ex, exercise.Grade(ex, evidence), changes); failure != nil {
 		return *failure, nil
 	}
+	evidence.Source = source
 	result, err := l.record(ex, evidence)
 	l.keepPrediction(ex, answer, result)
 	if !result.Passed() {
 		result.Obstacles = obstacles(ctx, env, l, ex)
 	}
 	return result, err
+}
+
+// sourceOf returns the files of a task as the learner's class gets them, or nil for another exercise.
+func (l *Lab) sourceOf(ex format.Exercise) []exercise.SourceFile {
+	if ex.Edit == nil || l.Folder() == nil {
+		return nil
+	}
+	return workbench.Files{Absolute: l.Source}.SourceOf(ex.Edit.Files)
 }
 
 // collect returns the evidence for an attempt. For a number, it reuses an earlier measurement of the same lab if it

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"slices"
 	"unicode/utf8"
 
@@ -18,7 +19,7 @@ const forRest = 64
 
 // Source returns the files as an instructor gets it, with the main file first. Files that are not text, or do not fit
 // into the limits, are only named.
-func (f Files) Source() (files []exercise.SourceFile) {
+func (f Files) Source() []exercise.SourceFile {
 	var names []string
 	_ = f.Walk(func(name string, _ fs.FileInfo) error { // the build reports a folder that cannot be read
 		if name == f.Main {
@@ -28,6 +29,11 @@ func (f Files) Source() (files []exercise.SourceFile) {
 		}
 		return nil
 	})
+	return f.SourceOf(names)
+}
+
+// SourceOf is like Source, but returns only the files with these names.
+func (f Files) SourceOf(names []string) (files []exercise.SourceFile) {
 	room := exercise.MaxSource - forRest
 	for i, name := range names {
 		file := f.sourceFile(name, room)
@@ -43,10 +49,15 @@ func (f Files) Source() (files []exercise.SourceFile) {
 
 func (f Files) sourceFile(name string, room int) exercise.SourceFile {
 	file, dir := exercise.SourceFile{Name: name}, os.DirFS(f.Absolute)
+	if isLinked(dir, name) {
+		file.Omitted = "a link"
+		return file
+	}
 	if info, err := fs.Stat(dir, name); err == nil && info.Size() > int64(room-len(name)) {
 		file.Omitted = score.TooLarge
 		return file
 	}
+
 	switch text, err := userfile.ReadIn(dir, name, userfile.Text); {
 	case err != nil:
 		file.Omitted = "unreadable"
@@ -56,4 +67,14 @@ func (f Files) sourceFile(name string, room int) exercise.SourceFile {
 		file.Text = string(text)
 	}
 	return file
+}
+
+// isLinked reports whether a file or one of its folders is a link, which could lead to the learner's other files.
+func isLinked(dir fs.FS, name string) bool {
+	for ; name != path.Dir(name); name = path.Dir(name) {
+		if info, err := fs.Lstat(dir, name); err == nil && info.Mode().Type()&^fs.ModeDir != 0 {
+			return true
+		}
+	}
+	return false
 }
