@@ -64,8 +64,8 @@ func TestTheCardKeepsTheFirstPrediction(t *testing.T) {
 		ex.Predict.Control = format.Secret{}
 		s.prints = func() string { return "85" }
 
-		s.enter("30")
-		assert.Regexp(t, `✓ .* points`, s.enter("85"))
+		assert.Contains(t, s.enter("30"), "your prediction: 30 %")
+		assert.Regexp(t, `✓ +your new answer: 85 %`, s.enter("85"))
 		assert.InDelta(t, 30, s.page.predicted, 0)
 		at := slices.IndexFunc(s.page.card.Bars, func(b card.Bar) bool { return b.Kind == card.Predicted })
 		require.GreaterOrEqual(t, at, 0)

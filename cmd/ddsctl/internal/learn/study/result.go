@@ -2,6 +2,8 @@ package study
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
@@ -60,6 +62,10 @@ func tellResult(
 		return state, err
 	}
 	r = r.WithoutSolution(ex)
+	if hasSeenResult(ex, r, state) {
+		r.Checks = slices.Clone(r.Checks)
+		r.Checks[0].Text = strings.Replace(r.Checks[0].Text, "your prediction", "your new answer", 1)
+	}
 	con.Tell("%s  %s", con.Mark(r.Verdict), ex.Title)
 	tellChecks(con, ex, withFindings(ex, r, l.graded.Evidence))
 	for _, text := range r.Obstacles {
@@ -82,6 +88,16 @@ func tellResult(
 		return state, con.Markdown(sentence)
 	}
 	return state, nil
+}
+
+// hasSeenResult reports whether a number follows one that has had its verdict, so that it is no prediction any more.
+// state includes the attempt, unless that has no verdict.
+func hasSeenResult(ex format.Exercise, r exercise.Result, state progress.Exercise) bool {
+	earlier := len(state.Attempts)
+	if r.Verdict != expect.Unknown {
+		earlier--
+	}
+	return ex.Predict != nil && ex.Predict.Number != nil && len(r.Checks) > 0 && earlier > 0
 }
 
 // sayWorth prints how many points the next answer to a question can earn, or what to do if it is none.

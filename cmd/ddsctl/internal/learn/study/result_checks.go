@@ -95,7 +95,7 @@ func tellCheck(con *console.Console, ex format.Exercise, i int, c exercise.Check
 	switch checks := ex.Checks(); {
 	case ex.Predict == nil && (c.Verdict == expect.Holds || c.Expected == ""), c.Expected == "" && c.Measured == "":
 	case ex.Predict != nil:
-		con.Tell("        the lab measured %s, so your prediction is %s", c.Measured, accuracyOf(ex, c))
+		con.Tell("        the lab measured %s, so your answer is %s", c.Measured, accuracyOf(ex, c))
 	case i < len(checks) && checks[i].Command != nil && checks[i].Command.Number == nil:
 		tellFound(con, exitCode.ReplaceAllString(c.Measured, ""))
 	default:
