@@ -68,13 +68,12 @@ func sinceChange(s telemetry.Snapshot, seen []telemetry.Snapshot) time.Duration 
 	}
 
 	var longest time.Duration
-	counts := countsOf(seen)
 	for _, l := range s.Links {
 		if l.Requests == nil || l.Requests.Period == 0 {
 			continue
 		}
 		longest = max(longest, l.Requests.Period)
-		if l.From != "host" && counts[idOf(l)].Ended >= busyRequests {
+		if l.From != "host" && isBusy(idOf(l), seen) {
 			periods = append(periods, l.Requests.Period)
 		}
 	}
@@ -83,6 +82,19 @@ func sinceChange(s telemetry.Snapshot, seen []telemetry.Snapshot) time.Duration 
 		return longest
 	}
 	return slices.Min(periods)
+}
+
+// isBusy reports whether at least busyRequests requests of a link have ended in the Snapshots.
+func isBusy(id linkID, seen []telemetry.Snapshot) bool {
+	var ended uint64
+	for i := 0; i < len(seen) && ended < busyRequests; i++ {
+		for j := range seen[i].Links {
+			if l := &seen[i].Links[j]; l.Requests != nil && idOf(*l) == id {
+				ended += l.Requests.Latest.Ended
+			}
+		}
+	}
+	return ended >= busyRequests
 }
 
 // hasPeriod reports whether a workload says which time its figures cover. Those of older recordings do not.
