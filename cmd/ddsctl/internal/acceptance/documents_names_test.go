@@ -29,8 +29,15 @@ const (
 // labNames contains the names in each lab, with their kind: "node redis-1", "workload shop".
 type labNames map[string][]string
 
+// knownLabNames is the result of readLabNames, which opens every lab.
+var knownLabNames labNames
+
 func readLabNames(t *testing.T) labNames {
 	t.Helper()
+	if knownLabNames != nil {
+		return knownLabNames
+	}
+
 	entries, err := labs.Catalogue()
 	require.NoError(t, err)
 	for _, slug := range labs.Briefs() {
@@ -46,6 +53,7 @@ func readLabNames(t *testing.T) labNames {
 	require.NoError(t, err)
 	example.Slug = exampleName
 	all[exampleName] = namesOf(example)
+	knownLabNames = all
 	return all
 }
 

@@ -2,6 +2,7 @@ package acceptance
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -98,9 +99,16 @@ func callsIn(t *testing.T, line string, typed bool) []call {
 // placeholder matches a word that stands for others: SLUG, [LAB], ..., A|B.
 var placeholder = regexp.MustCompile(`^(\[.*|.*\]|\.\.\.|[A-Z][A-Z|.-]+)$`)
 
+// newRoot returns the program's tree of commands.
+func newRoot() *cobra.Command {
+	return cli.Root(workspace.New(workspace.Config{}, console.New(nil, io.Discard, io.Discard)))
+}
+
 // resolve checks a command line against the program's own commands, flags and arguments, and returns the command.
-func resolve(c call) (*cobra.Command, error) {
-	root := cli.Root(workspace.New(workspace.Config{}, console.New(nil, io.Discard, io.Discard)))
+func resolve(c call) (*cobra.Command, error) { return resolveIn(newRoot(), c) }
+
+// resolveIn is like resolve. The flags of the line stay set in root, so only lines without flags can share one.
+func resolveIn(root *cobra.Command, c call) (*cobra.Command, error) {
 	root.InitDefaultCompletionCmd(c.args...)
 	root.InitDefaultHelpCmd()
 	cmd, rest, err := root.Find(c.args)
@@ -134,19 +142,15 @@ func resolve(c call) (*cobra.Command, error) {
 func TestEveryCommandLineOfTheDocumentsIsReal(t *testing.T) {
 	names := readLabNames(t)
 	checked := 0
+	results := map[string]error{} // many lines occur in several documents
 	check := func(where string, c call) {
 		checked++
-		cmd, err := resolve(c)
-		if err != nil {
-			t.Errorf("%s: ddsctl %s: %v", where, strings.Join(c.args, " "), err)
-			return
+		inGuide := strings.HasSuffix(where, "guide.md")
+		key := fmt.Sprintf("%q %t %t", c.args, c.typed, inGuide)
+		if _, known := results[key]; !known {
+			results[key] = checkCall(c, inGuide, names)
 		}
-		// A guide also uses nodes and workloads that its earlier commands create. TestLabs runs those lines.
-		mayBeCreated := strings.HasSuffix(where, "guide.md") && strings.Contains(cmd.Use, "[LAB]")
-		if !c.typed || mayBeCreated {
-			return
-		}
-		if err := names.check(cmd); err != nil {
+		if err := results[key]; err != nil {
 			t.Errorf("%s: ddsctl %s: %v", where, strings.Join(c.args, " "), err)
 		}
 	}
@@ -168,9 +172,24 @@ func TestEveryCommandLineOfTheDocumentsIsReal(t *testing.T) {
 			examples(sub)
 		}
 	}
-	examples(cli.Root(workspace.New(workspace.Config{}, console.New(nil, io.Discard, io.Discard))))
+	examples(newRoot())
 	require.Greater(t, checked, 300, "too few documents found: this test looks in the wrong places")
 	t.Logf("%d command lines", checked)
+}
+
+// checkCall returns an error if a command line is not real, or names something that no lab has.
+func checkCall(c call, inGuide bool, names labNames) error {
+	cmd, err := resolve(c)
+	if err != nil {
+		return err
+	}
+
+	// A guide also uses nodes and workloads that its earlier commands create. TestLabs runs those lines.
+	mayBeCreated := inGuide && strings.Contains(cmd.Use, "[LAB]")
+	if !c.typed || mayBeCreated {
+		return nil
+	}
+	return names.check(cmd)
 }
 
 func TestACommandLineThatIsNotRealIsFound(t *testing.T) {
@@ -216,8 +235,11 @@ func TestCheapCommandLinesOfTheDocumentsWork(t *testing.T) {
 			t.Setenv("DOCKER_HOST", noEngine(t))
 			t.Setenv("XDG_STATE_HOME", t.TempDir())
 			for _, c := range callsOf(t, string(text)) {
+				if !c.typed || !c.alone || needs(c.args) {
+					continue
+				}
 				cmd, err := resolve(c)
-				if err != nil || !c.typed || !c.alone || !slices.Contains(cheap, strings.TrimPrefix(cmd.CommandPath(), "ddsctl ")) || needs(c.args) {
+				if err != nil || !slices.Contains(cheap, strings.TrimPrefix(cmd.CommandPath(), "ddsctl ")) {
 					continue
 				}
 				ran++

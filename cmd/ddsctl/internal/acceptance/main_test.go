@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"strings"
 	"sync"
 	"testing"
@@ -33,6 +34,9 @@ func TestMain(m *testing.M) {
 type tidy struct{ *testing.M }
 
 func (t tidy) Run() int {
+	// These tests build the tree of commands thousands of times and keep little, so the collector would run constantly.
+	debug.SetGCPercent(400)
+
 	code := usertest.Run(t.M)
 	if builtDir != "" {
 		_ = os.RemoveAll(builtDir)

@@ -36,6 +36,7 @@ func withoutEngine(t *testing.T, home string) func(args ...string) *screen {
 }
 
 func TestWithoutAnEngineTheDashboardOffersARecording(t *testing.T) {
+	t.Parallel() // a recording plays in real time
 	start := withoutEngine(t, t.TempDir())
 
 	s := start("dash")
@@ -60,6 +61,7 @@ func TestWithoutAnEngineTheDashboardOffersARecording(t *testing.T) {
 }
 
 func TestWithoutAnEngineALessonIsRecordedAndEarnsNothing(t *testing.T) {
+	t.Parallel()
 	home := t.TempDir()
 	s := withoutEngine(t, home)("learn", "sharded-redis")
 	s.waitFor(`(?s)no-engine\.sock.*recording of sharded-redis\?`)

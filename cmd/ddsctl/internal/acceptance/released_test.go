@@ -145,12 +145,13 @@ func requireKept(t *testing.T, released []byte, value any) {
 }
 
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
+	root := newRoot()
 	eachRelease(t, "commands.json", func(t *testing.T, path string) {
 		var commands map[string][]string
 		read(t, path, &commands)
 		require.NotEmpty(t, commands)
 		for name, flags := range commands {
-			cmd, err := resolve(call{args: strings.Fields(name)})
+			cmd, err := resolveIn(root, call{args: strings.Fields(name)})
 			if err != nil || strings.TrimSpace(strings.TrimPrefix(cmd.CommandPath(), "ddsctl")) != name {
 				t.Errorf("the released command `ddsctl %s` is gone: keep it as a hidden command that calls the new one", name)
 				continue
