@@ -50,7 +50,7 @@ func TestAReplayJudgesTheSnapshotsOfATrialAndNotItsStoredResult(t *testing.T) {
 			each(trials[control], func(s *telemetry.Snapshot) { s.Traffic = nil })
 		},
 	} {
-		s := copied(t, "sharded-redis.experiment")
+		s := opened(t, named(t, "sharded-redis.experiment"))
 		r, err := s.Load(t.Context())
 		require.NoError(t, err)
 		var trials []*recording.Trial
@@ -82,7 +82,7 @@ func TestAChangeOutdatesOnlyTheRecordingsThatItAffects(t *testing.T) {
 			require.Contains(t, string(text), c.old)
 			require.NoError(t, os.WriteFile(path, bytes.Replace(text, []byte(c.old), []byte(c.new), 1), 0o644))
 
-			_, err = s.Load(t.Context())
+			err = checkCurrent(t, s, shared(t, name))
 			assert.Equal(t, want, err != nil, "%s after %q: %v", name, c.new, err)
 		}
 	}

@@ -87,7 +87,10 @@ func TestAReleasedCureStillComparesItsTwoMoments(t *testing.T) {
 }
 
 func TestTheMomentOfReduceCountIsTheRunOfTheRightScript(t *testing.T) {
-	p := lessonOf(t, "reduce-count")
+	r, err := opened(t, named(t, "reduce-count")).Load(t.Context())
+	require.NoError(t, err)
+	p := playedFrom(t, "reduce-count", r)
+
 	const wrongScript = 645455 // what `uniq -c` writes
 	each(&p.Snapshots, func(stats *map[string]float64) {
 		if bytes := (*stats)["reduce_map_bytes"]; 0 < bytes && bytes < wrongScript {

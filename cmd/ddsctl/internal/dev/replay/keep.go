@@ -73,14 +73,23 @@ func (s Subject) Load(ctx context.Context) (recording.Recording, error) {
 	if err != nil {
 		return r, s.outdated(err)
 	}
+
+	if s.Opened, err = s.Open(ctx); err != nil {
+		return r, err
+	}
+	if err := s.requireCurrent(ctx, r); err != nil {
+		return r, err
+	}
+	return r, s.applyDiagram(ctx, r)
+}
+
+// requireCurrent returns an error that names the next step if the lab has changed since a recording was made.
+func (s Subject) requireCurrent(ctx context.Context, r recording.Recording) error {
 	changed, err := s.Changed(ctx, r)
 	if err == nil && len(changed) > 0 {
 		err = s.outdated(errors.New(strings.Join(changed, " and ") + " changed since it was recorded"))
 	}
-	if err != nil {
-		return r, err
-	}
-	return r, s.applyDiagram(ctx, r)
+	return err
 }
 
 // applyDiagram updates the Snapshots with the pulled links and the machines that the lab declares now.

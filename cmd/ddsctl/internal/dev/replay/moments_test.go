@@ -32,7 +32,7 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 	frames, drawn := transcript.Frames, transcript.Screens
 	isMain := func(f Frame) bool { return f.Step != nil && f.Step.Found != nil && f.Step.Found.Main }
 	assert.True(t, slices.ContainsFunc(frames, isMain), "no moment of the lesson has main: true")
-	showsItsFix(t, s, frames, transcript.Text)
+	showsItsFix(t, s, r, frames, transcript.Text)
 	showsItsTables(t, s, transcript)
 	showsItsVerdicts(t, s, r, frames)
 	showsItsQuestions(t, s, r)
@@ -116,7 +116,7 @@ func lastFault(s *moment.Scene) string {
 }
 
 // showsItsFix checks that a lesson of the short path compares a fix with the design that it replaces.
-func showsItsFix(t *testing.T, s Subject, frames []Frame, transcript string) {
+func showsItsFix(t *testing.T, s Subject, r recording.Recording, frames []Frame, transcript string) {
 	lab, err := s.Open(t.Context())
 	require.NoError(t, err)
 	compares := func(f Frame) bool {
@@ -124,7 +124,7 @@ func showsItsFix(t *testing.T, s Subject, frames []Frame, transcript string) {
 	}
 	assert.True(t, !lab.Format.ShortPath || slices.ContainsFunc(frames, compares), "the lesson has no card of a fix")
 	if s.Lab == "doc-search" {
-		p := lessonOf(t, s.Lab)
+		p := playedFrom(t, s.Lab, r)
 		assert.Regexp(t, `leaf-4 .* cancelled`, p.view(t, "hedge"))
 		assert.NotContains(t, p.screen(t, p.step(t, "hedge").Concluded), "leaf-4 fails")
 		assert.NotContains(t, transcript, "leaf-4 fails")

@@ -58,11 +58,8 @@ func TestRecordings(t *testing.T) {
 
 // judgedAgain opens a subject's lab, and returns its recording with today's verdicts, which must have no mistake.
 func judgedAgain(t *testing.T, s *Subject) (recording.Recording, Judgement) {
-	lab, err := s.Open(t.Context())
-	require.NoError(t, err)
-	s.Opened = lab
-	r, err := s.Load(t.Context())
-	require.NoError(t, err)
+	*s = opened(t, *s)
+	r := loaded(t, *s)
 
 	judged, err := s.Judge(t.Context(), r)
 	require.NoError(t, err)
@@ -142,19 +139,15 @@ func TestTheFolderHasOnlyCurrentRecordingsAndStaysSmall(t *testing.T) {
 
 // copied returns a subject whose lab is in a temporary folder.
 func copied(t *testing.T, name string) Subject {
-	for _, s := range slices.Concat(subjects(t), experiments(t)) {
-		if s.Name() == name {
-			dir := filepath.Join(t.TempDir(), s.Lab)
-			require.NoError(t, os.CopyFS(dir, os.DirFS(s.Dir)))
-			s.Dir = dir
-			return s
-		}
-	}
-	require.FailNow(t, "no such subject", name)
-	return Subject{}
+	s := named(t, name)
+	dir := filepath.Join(t.TempDir(), s.Lab)
+	require.NoError(t, os.CopyFS(dir, os.DirFS(s.Dir)))
+	s.Dir = dir
+	return s
 }
 
 func TestARecordingIsOutdatedByAllChangesExceptThoseOfWords(t *testing.T) {
+	r := shared(t, "sharded-redis")
 	for _, c := range []struct {
 		file, old, new string
 		outdated       bool
@@ -184,7 +177,7 @@ func TestARecordingIsOutdatedByAllChangesExceptThoseOfWords(t *testing.T) {
 			text, _ := os.ReadFile(path) // it may be new
 			require.Contains(t, string(text), c.old)
 			require.NoError(t, os.WriteFile(path, bytes.Replace(text, []byte(c.old), []byte(c.new), 1), 0o644))
-			_, err := s.Load(t.Context())
+			err := checkCurrent(t, s, r)
 			if !c.outdated {
 				require.NoError(t, err)
 				return
@@ -230,7 +223,7 @@ func TestAReplayJudgesTheObservationsAndNotTheStoredVerdicts(t *testing.T) {
 			each(r, func(n *recording.Note) { n.Attempt = nil })
 		},
 	} {
-		s := copied(t, "sharded-redis")
+		s := opened(t, named(t, "sharded-redis"))
 		r, err := s.Load(t.Context())
 		require.NoError(t, err)
 		spoil(&r)

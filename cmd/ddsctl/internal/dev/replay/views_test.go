@@ -28,14 +28,12 @@ type played struct {
 	steps []moment.Played
 }
 
-func lessonOf(t *testing.T, lab string) played {
-	all := subjects(t)
-	s := all[slices.IndexFunc(all, func(s Subject) bool { return s.Name() == lab })]
-	r, err := s.Load(t.Context())
-	require.NoError(t, err)
-	opened, err := s.Open(t.Context())
-	require.NoError(t, err)
-	return played{r, lab, opened.Format.Views, r.Played(embedded.StepsOf(t.Context(), opened))}
+// lessonOf returns a lesson whose recording other tests read too.
+func lessonOf(t *testing.T, lab string) played { return playedFrom(t, lab, shared(t, lab)) }
+
+func playedFrom(t *testing.T, slug string, r recording.Recording) played {
+	lab := opened(t, named(t, slug)).Opened
+	return played{r, slug, lab.Format.Views, r.Played(embedded.StepsOf(t.Context(), lab))}
 }
 
 // screen returns the dashboard with the first view at a time.
