@@ -1,4 +1,4 @@
-# All tasks of the project, for people and for CI. `make help-all` lists them.
+# All tasks of the project, for people and for CI. `make suites` lists the long test suites, and `make help-all` the others.
 
 # macOS has make 3.81, which ignores .SHELLFLAGS.
 SHELL := bash -euo pipefail
@@ -82,13 +82,30 @@ test slow-test stall-test labs-test: export DDSCTL_TEST_BINARY ?= $(abspath $(BI
 test: setup-optional-engine build ## run the unit tests, the replays and one live lab; without an engine, skip those that need one
 	@.ci/tests/engine-optional $(GO_TEST) -skip $(SLOW_TESTS)'|^TestLabs$$' ./...
 
+# A suite is a target NAME-test whose line ends with "##[TIME] what it does". TIME is that of a whole run on two cores.
+SUITES = $(shell sed -n 's/^\([a-z0-9]*\)-test:.*\[.*/\1/p' Makefile)
+RUN =
+CHOSEN_SUITES = $(patsubst %-test,%,$(subst $(COMMA), ,$(RUN)))
+UNKNOWN_SUITES = $(filter-out $(SUITES),$(CHOSEN_SUITES))
+
+.PHONY: suites
+suites: ## list the long test suites with their times, or run some of them (RUN=labs LABS=topz, or RUN=slow,briefs)
+ifeq ($(RUN),)
+	@awk -F '-test:.*##[[]|[]] ' '/^##@/ { heading = "\n" substr($$0, 5) "\n" } \
+		/^[a-z0-9]+-test:.*##/ { printf "%s  %-11s %-10s %s\n", heading, $$1, $$2, $$3; heading = "" }' Makefile
+	@printf '\n%s\n' 'The times are for two cores. Run a suite with `make suites RUN=NAME` or `make NAME-test`.'
+else
+	$(if $(UNKNOWN_SUITES),$(error there is no suite $(UNKNOWN_SUITES); `make suites` lists them))
+	@$(MAKE) $(addsuffix -test,$(CHOSEN_SUITES))
+endif
+
 SELECTED_LABS = DDSCTL_CHAPTERS="$(CH)" DDSCTL_LABS="$(or $(LABS),$(DDSCTL_LABS))"
 
 # Labs run side by side, so gotestsum repeats the output of those that failed at the end.
 PLAY = "$$(.ci/tool gotestsum)" --format standard-verbose --hide-summary skipped -- ./cmd/ddsctl/internal/acceptance -vet=off -count=1 -parallel 100
 
 .PHONY: labs-test
-labs-test: setup build ## play labs as a learner does: lesson, guide and scenario (LABS=topz,deadlines or CH=2,3; all take two hours)
+labs-test: setup build ##[2 h] play labs as a learner does: lesson, guide and scenario (LABS=topz,deadlines or CH=2,3)
 	$(SELECTED_LABS) $(PLAY) -run '^TestLabs$$' -timeout 180m
 
 .PHONY: record
@@ -105,8 +122,9 @@ help:
 	@$(MAKE) help-all | awk 'BEGIN { RS = "" } NR == 1 { print "\n" $$0 "\n" }'
 
 .PHONY: help-all
-help-all: ## list all targets, including linters, long test suites, benchmarks and releases
-	@awk 'BEGIN { FS = ":.*## " } /^##@/ { printf "\n%s\n", substr($$0, 5) } /^[a-z0-9-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' Makefile
+help-all: ## list the other targets too, such as linters, benchmarks and releases
+	@awk 'BEGIN { FS = ":.*## " } /^##@/ { heading = "\n" substr($$0, 5) "\n" } \
+		/^[a-z0-9-]+:.*## / { printf "%s  make %-15s %s\n", heading, $$1, $$2; heading = "" }' Makefile
 	@echo
 
 ##@ Check the code
@@ -202,17 +220,17 @@ SLOW ?=
 ONLY ?=
 
 .PHONY: slow-test
-slow-test: setup build ## run the tests that `make test` leaves out; they build all images (SLOW=wire,faults for some groups)
+slow-test: setup build ##[45 min] run the tests that `make test` leaves out; they build all images (SLOW=wire,faults for some groups)
 	@selected=$$(.ci/tests/slow "$(SLOW)" "$(ONLY)"); set -f; $(GO_TEST) $$selected
 
 ##@ Play the course
 
 .PHONY: lessons-test
-lessons-test: setup build ## play only the lesson of each lab, and check its claims (LABS=... or CH=... for some)
+lessons-test: setup build ##[unknown] play only the lesson of each lab, and check its claims (LABS=... or CH=... for some)
 	DDSCTL_LESSON_ONLY=1 $(SELECTED_LABS) $(PLAY) -run '^TestLabs$$' -timeout 120m
 
 .PHONY: guides-test
-guides-test: setup build ## follow each lab's guide to its end, and then pass all exercises (LABS=... or CH=... for some)
+guides-test: setup build ##[unknown] follow each lab's guide to its end, and then pass all exercises (LABS=... or CH=... for some)
 	DDSCTL_GUIDE_FIRST=1 $(SELECTED_LABS) $(PLAY) -run '^TestLabs$$' -timeout 180m
 
 # For `make patterns-test`: the labs, and how often each reference solution must pass in a row.
@@ -226,11 +244,11 @@ WITHOUT_JAVA = python,go,javascript
 WITH_JAVA = $(WITHOUT_JAVA),java
 
 .PHONY: patterns-test
-patterns-test: setup ## try the starters, reference solutions and wrong solutions of `ddsctl implement` (PATTERNS=etcd-locks PASSES=1 for less)
+patterns-test: setup ##[unknown] try the starters, reference solutions and wrong solutions of `ddsctl implement` (PATTERNS=etcd-locks PASSES=1 for less)
 	DDSCTL_PATTERNS="$(PATTERNS)" DDSCTL_PASSES="$(PASSES)" DDSCTL_SEARCHES="$(SEARCHES)" DDSCTL_LANGUAGES="$(LANGUAGES)" $(PLAY) -run '^(TestPatterns|TestAProgramIsAssignedGradedAndRead)$$' -timeout 300m
 
 .PHONY: java-test
-java-test: setup ## build the JDK's image, which no other test needs, and solve a pattern of `ddsctl implement` in Java
+java-test: setup ##[unknown] build the JDK's image, which no other test needs, and solve a pattern of `ddsctl implement` in Java
 	DDSCTL_JAVA_TEST=1 go test ./runtime/supply -run '^TestEveryImageDoesItsWork/^java$$' -count=1 -v
 	DDSCTL_PATTERNS=replicated-service DDSCTL_PASSES=1 DDSCTL_LANGUAGES=java go test ./cmd/ddsctl/internal/acceptance -run '^TestPatterns$$' -count=1 -v
 
@@ -238,7 +256,7 @@ COMMA = ,
 BRIEFS ?= $(patsubst labs/briefs/%/lab.yaml,%,$(wildcard labs/briefs/*/lab.yaml))
 
 .PHONY: briefs-test
-briefs-test: setup build ## try the reference designs and wrong designs of `ddsctl design`; 40 minutes (BRIEFS=shop for less)
+briefs-test: setup build ##[40 min] try the reference designs and wrong designs of `ddsctl design` (BRIEFS=shop for less)
 	for brief in $(subst $(COMMA), ,$(BRIEFS)); do bin/ddsctl lab test "labs/briefs/$$brief" || exit; done
 	env DDSCTL_BRIEFS=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestABriefIs' -count=1 -v
 
@@ -246,50 +264,50 @@ briefs-test: setup build ## try the reference designs and wrong designs of `ddsc
 INCIDENTS ?= all
 
 .PHONY: incidents-test
-incidents-test: setup ## play the cases of `ddsctl incident`: felt, hidden, distinct and mended (INCIDENTS=sharded-redis,42 for some)
+incidents-test: setup ##[unknown] play the cases of `ddsctl incident`: felt, hidden, distinct and mended (INCIDENTS=sharded-redis,42 for some)
 	DDSCTL_INCIDENTS="$(INCIDENTS)" $(PLAY) -run '^TestIncidents$$' -timeout 120m
 
 .PHONY: marks-test
-marks-test: setup ## watch each lab for a minute without faults, and expect no mark (CH=2,3,4 for some chapters)
+marks-test: setup ##[unknown] watch each lab for a minute without faults, and expect no mark (CH=2,3,4 for some chapters)
 	DDSCTL_MARKS_TEST=1 DDSCTL_CHAPTERS="$(CH)" \
 		go test ./cmd/ddsctl/internal/acceptance -run '^TestHealthyLabsShowNoMarks$$' -count=1 -timeout 120m -parallel 100 -v
 
 .PHONY: try-test
-try-test: setup build ## test the labs' experiments and their placebos, on an idle machine (LABS=... for some; RECORD=1 keeps their recordings)
+try-test: setup build ##[unknown] test the labs' experiments and their placebos, on an idle machine (LABS=... for some; RECORD=1 keeps their recordings)
 	@. .ci/lib/idle; require_idle "$$(busy_percent)"
 	go run ./cmd/ddsctl/internal/dev/replay/record -experiments $(if $(RECORD),,-discard) $(BIN) $(LABS)
 
 .PHONY: entries-test
-entries-test: setup ## run each other entry of the labs' try lists in the dashboard, and print the screens (LABS=... or CH=... for some)
+entries-test: setup ##[unknown] run each other entry of the labs' try lists in the dashboard, and print the screens (LABS=... or CH=... for some)
 	DDSCTL_TRY_TEST=1 $(SELECTED_LABS) go test ./cmd/ddsctl/internal/acceptance -run '^TestTryLists$$' -count=1 -timeout 3h -v
 
 .PHONY: variants-test
-variants-test: setup ## start each variant that no other test plays, and expect its traffic to succeed (LABS=... or CH=... for some)
+variants-test: setup ##[unknown] start each variant that no other test plays, and expect its traffic to succeed (LABS=... or CH=... for some)
 	DDSCTL_VARIANTS_TEST=1 $(SELECTED_LABS) go test ./cmd/ddsctl/internal/acceptance -run '^TestUnplayedVariantsStart$$' -count=1 -timeout 90m -v
 
 ##@ Find planted flaws, and disturb ddsctl
 
 .PHONY: explore-test
-explore-test: setup build ## let `ddsctl explore` find the planted flaws of four projects (an hour; needs npm)
+explore-test: setup build ##[1 h] let `ddsctl explore` find the planted flaws of four projects (needs npm)
 	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestPlantedFlaws' -count=1 -timeout 90m -v
 	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestDockerScripts$$/docker/gates' -count=1
 
 .PHONY: calls-test
-calls-test: setup ## let `ddsctl explore --calls` find planted flaws, and repeat each saved scenario of the ticket shop ten times, and sweep the twins (two hours; needs npm, pip and Maven; ONLY=AWorker for the tests TestCallsOfAWorker...)
+calls-test: setup ##[2 h] let `ddsctl explore --calls` find planted flaws, and repeat each saved scenario of the ticket shop ten times, and sweep the twins (needs npm, pip and Maven; ONLY=AWorker for the tests TestCallsOfAWorker...)
 	DDSCTL_CALLS_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestCallsOf($(subst $(COMMA),|,$(ONLY)))' -count=1 -parallel 2 -timeout 210m -v
 
 .PHONY: stall-test
-stall-test: setup build ## run the tests of `make test` on busy processors, and stop them for 300 ms now and then (PKG=./labs for some; Linux)
+stall-test: setup build ##[unknown] run the tests of `make test` on busy processors, and stop them for 300 ms now and then (PKG=./labs for some; Linux)
 	.ci/tests/stall $(GO_TEST) -count=1 -skip $(SLOW_TESTS)'|^TestLabs$$' $(or $(PKG),./...)
 
 APPS ?= all
 
 .PHONY: apps-test
-apps-test: setup ## sweep WordPress, Gitea, Spring Boot and PyMySQL, and repeat the findings (half an hour; needs micromamba, Maven and pip; APPS=gitea,login for some)
+apps-test: setup ##[30 min] sweep WordPress, Gitea, Spring Boot and PyMySQL, and repeat the findings (needs micromamba, Maven and pip; APPS=gitea,login for some)
 	DDSCTL_APPS="$(APPS)" go test ./cmd/ddsctl/internal/acceptance -run '^TestRealApplications' -count=1 -timeout 120m -v $(TEST_FLAGS)
 
 .PHONY: author-test
-author-test: setup ## let `ddsctl lab test` find the planted mistakes of a lab and of a program (a minute)
+author-test: setup ##[1 min] let `ddsctl lab test` find the planted mistakes of a lab and of a program
 	DDSCTL_AUTHOR_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestTheTestOfALab' -count=1 -v
 
 # For `make chaos`: SEED determines which process is killed during which command. FIRST=12 ROUNDS=1 repeats only the thirteenth round.
@@ -305,26 +323,26 @@ DASHBOARD_LABS = sharded-redis,etcd-cluster,video-thumbnailer
 RUNS ?= bin/dashboard-runs
 
 .PHONY: dashboard-test
-dashboard-test: setup build ## do everything to three labs that a curious user does, and judge each frame of the dashboard (20 minutes each; LABS=deadlines SEED=2 ONLY=isolate)
+dashboard-test: setup build ##[1 h] do everything to three labs that a curious user does, and judge each frame of the dashboard (LABS=deadlines SEED=2 ONLY=isolate)
 	go test ./cmd/ddsctl/internal/dev/curious -run OnLiveLabs -count=1 -parallel 1 -timeout 5h -v -args -ddsctl "$(abspath $(BIN))" \
 		-runs "$(abspath $(RUNS))" -labs "$(or $(LABS),$(DASHBOARD_LABS))" -seed "$(SEED)" -only "$(ONLY)"
 
 .PHONY: faults-test
-faults-test: setup ## compare what nodes reach with `ddsctl fault list` during random faults, restarts and scalings (ROUNDS=50 SEED=1; root)
+faults-test: setup ##[unknown] compare what nodes reach with `ddsctl fault list` during random faults, restarts and scalings (ROUNDS=50 SEED=1; root)
 	DDSCTL_FAULT_ROUNDS="$(ROUNDS)" DDSCTL_FAULT_FIRST="$(SEED)" go test ./cmd/ddsctl/internal/acceptance -run '^TestRandomFaults' -count=1 -timeout 12h -v
 
 ##@ Test other platforms and installations
 
 .PHONY: install-test
-install-test: setup ## install ddsctl with `go install` and a C compiler, and start a lab with it (a few minutes)
+install-test: setup ##[a few min] install ddsctl with `go install` and a C compiler, and start a lab with it
 	DDSCTL_INSTALL_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestInstall$$' -count=1 -timeout 60m -v
 
 .PHONY: module-test
-module-test: setup ## use scenarios/ddstest from another Go module, with PostgreSQL and testcontainers-go (a few minutes)
+module-test: setup ##[a few min] use scenarios/ddstest from another Go module, with PostgreSQL and testcontainers-go
 	DDSCTL_MODULE_TEST=1 go test ./scenarios/ddstest -run '^TestAnotherModuleChecksARecovery$$' -count=1 -timeout 30m -v
 
 .PHONY: servers-test
-servers-test: setup ## send traffic and faults to real servers, compare the requests on links with theirs, and watch real client libraries (needs root, npm, micromamba, PostgreSQL, MariaDB and PHP; a few minutes, on an idle machine)
+servers-test: setup ##[a few min] send traffic and faults to real servers, compare the requests on links with theirs, and watch real client libraries (needs root, npm, micromamba, PostgreSQL, MariaDB and PHP; on an idle machine)
 	folder=$$(.ci/tests/real-servers) && DDSCTL_REAL_SERVERS=$$folder go test -p 1 ./scenarios/traffic ./runtime/wire/agent -run '^TestRealServers' -count=1 -timeout 30m -v
 	DDSCTL_SERVERS_TEST=1 go test ./scenarios/live -run '^TestRequestsAgreeWithRealServers$$' -count=1 -timeout 30m -v
 	folder=$$(.ci/tests/client-libraries) && DDSCTL_LIBRARIES=$$folder go test ./scenarios/live -run '^TestHealthyLibrariesLookHealthy$$' -count=1 -timeout 30m -v
@@ -333,7 +351,7 @@ servers-test: setup ## send traffic and faults to real servers, compare the requ
 OFFLINE_TEST = env DDSCTL_OFFLINE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestACourseStartsFromAFile' -count=1 -timeout 30m -v
 
 .PHONY: offline-test
-offline-test: setup ## start labs from the file of `ddsctl image export`, on a separate engine without a network, and from each kind of image store to the other (needs root)
+offline-test: setup ##[unknown] start labs from the file of `ddsctl image export`, on a separate engine without a network, and from each kind of image store to the other (needs root)
 	.ci/platforms/current-docker $(OFFLINE_TEST)
 	PATH="$$(.ci/platforms/current-docker --path):$$PATH" $(OFFLINE_TEST)
 
@@ -341,30 +359,30 @@ offline-test: setup ## start labs from the file of `ddsctl image export`, on a s
 WINDOWS ?= quick engine short
 
 .PHONY: windows-test
-windows-test: setup ## test the Windows program under Wine, also with the engine (WINDOWS=quick, or WINDOWS=short PKG=./labs, for less; needs root)
+windows-test: setup ##[unknown] test the Windows program under Wine, also with the engine (WINDOWS=quick, or WINDOWS=short PKG=./labs, for less; needs root)
 	PKG="$(PKG)" .ci/platforms/windows $(WINDOWS)
 
 .PHONY: arm64-test
-arm64-test: setup ## run the short tests of the packages that depend on the processor for arm64, under qemu-user (PKG=./runtime/wire/nft for some)
+arm64-test: setup ##[unknown] run the short tests of the packages that depend on the processor for arm64, under qemu-user (PKG=./runtime/wire/nft for some)
 	.ci/platforms/arm64 $(PKG)
 
 .PHONY: engines-test
-engines-test: setup build ## test current Docker, rootless Docker and Podman, and update .ci/platforms/engines.txt (needs root)
+engines-test: setup build ##[unknown] test current Docker, rootless Docker and Podman, and update .ci/platforms/engines.txt (needs root)
 	.ci/platforms/engines
 
 .PHONY: kernels-test
-kernels-test: ## measure the wire on kernels like those of Docker Desktop, and update .ci/platforms/kernels.txt (Debian 12, root; a few minutes)
+kernels-test: ##[a few min] measure the wire on kernels like those of Docker Desktop, and update .ci/platforms/kernels.txt (Debian 12, root)
 	.ci/platforms/kernels
 
 # For `make laptop-test`: the parts that .ci/platforms/laptop describes.
 LAPTOP ?= processors swap lid reboot campus
 
 .PHONY: laptop-test
-laptop-test: setup build ## start every lab with 64 processors, try the faults with swap, close the lid, reboot, and visit a campus (50 minutes; LAPTOP=swap or LABS=topz for less; root)
+laptop-test: setup build ##[50 min] start every lab with 64 processors, try the faults with swap, close the lid, reboot, and visit a campus (LAPTOP=swap or LABS=topz for less; root)
 	$(SELECTED_LABS) .ci/platforms/laptop $(LAPTOP)
 
 .PHONY: kubernetes-test
-kubernetes-test: setup build ## test the Kubernetes engine in a temporary cluster with two nodes (like `make cluster`; PODS=100 for a large lab)
+kubernetes-test: setup build ##[unknown] test the Kubernetes engine in a temporary cluster with two nodes (like `make cluster`; PODS=100 for a large lab)
 	.ci/kubernetes/test
 
 .PHONY: cluster
@@ -376,7 +394,7 @@ cluster-down: ## remove that cluster
 	@.ci/kubernetes/cluster down
 
 .PHONY: cluster-test
-cluster-test: setup build ## try all labs and their exports in that cluster, and update .ci/kubernetes/labs.txt (LABS=topz for some)
+cluster-test: setup build ##[unknown] try all labs and their exports in that cluster, and update .ci/kubernetes/labs.txt (LABS=topz for some)
 	.ci/kubernetes/labs $(LABS)
 
 ##@ Measure, and update documents
@@ -407,11 +425,11 @@ site: ## build the web site in bin/site, from the documents and the recordings (
 	.ci/site/build
 
 .PHONY: site-test
-site-test: site ## try the web site in Chromium: links, search, the home page and all scenes, also at a phone's width
+site-test: site ##[unknown] try the web site in Chromium: links, search, the home page and all scenes, also at a phone's width
 	.ci/site/test
 
 .PHONY: lecture-test
-lecture-test: build ## give a lecture on sharded-redis to a phone in Chromium, with and without the engine
+lecture-test: build ##[unknown] give a lecture on sharded-redis to a phone in Chromium, with and without the engine
 	.ci/tests/lecture
 
 .PHONY: bench
@@ -449,7 +467,7 @@ release-check: ## check .goreleaser.yaml (builds goreleaser once)
 	"$$(.ci/tool goreleaser)" check
 
 .PHONY: release-test
-release-test: setup ## build the Linux archive and the .deb, install each, and start a lab as another user (needs root)
+release-test: setup ##[unknown] build the Linux archive and the .deb, install each, and start a lab as another user (needs root)
 	.ci/release/snapshot
 	.ci/release/test
 
