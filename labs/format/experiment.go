@@ -10,8 +10,8 @@ import (
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
-// Experiment applies the same failure or load to several designs, and measures one figure for each. It has exactly one
-// of value and command.
+// Experiment applies the same failure or load to several designs, and measures what each gains and what it costs. It has
+// exactly one of value and command.
 type Experiment struct {
 	// Name is the name of the experiment within the lab.
 	Name string `json:"name" yaml:"name" jsonschema:"required,pattern=^[a-z][a-z0-9-]*$"`
@@ -45,8 +45,35 @@ type Experiment struct {
 	// Noise is how much two trials of one design may differ, in the figure's base unit. Default: what chance explains
 	// for requests that arrive at random.
 	Noise float64 `json:"noise,omitempty" yaml:"noise,omitempty" jsonschema:"minimum=0"`
+	// Price is a second figure, in which a design pays for its gain.
+	Price *Price `json:"price,omitempty" yaml:"price,omitempty"`
 	// Designs are the designs to compare. The first one is the control. Default: the lab with and without the failure.
 	Designs []Candidate `json:"designs,omitempty" yaml:"designs,omitempty"`
+}
+
+// Price is the figure in which the designs of an experiment pay for their gain. It has exactly one of value and command.
+type Price struct {
+	// Figure is the name of what is measured, such as empty reads.
+	Figure string `json:"figure" yaml:"figure" jsonschema:"required,minLength=1,maxLength=26" wording:"true"`
+	// Value is the figure in the language of expectations, without a comparison, such as misses{workload=shop}.
+	Value string `json:"value,omitempty" yaml:"value,omitempty"`
+	// Command is a command that prints the figure after the window. It runs in a node.
+	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
+	// Unit is the unit of a statistic or a command's number that is no count: s, B, /s, or % for a fraction.
+	Unit string `json:"unit,omitempty" yaml:"unit,omitempty" jsonschema:"enum=s,enum=B,enum=/s,enum=%"`
+	// Better is the direction in which the figure improves: lower or higher. Default: lower.
+	Better string `json:"better,omitempty" yaml:"better,omitempty" jsonschema:"enum=lower,enum=higher"`
+	// Noise is how much two trials of one design may differ, in the figure's base unit.
+	Noise float64 `json:"noise,omitempty" yaml:"noise,omitempty" jsonschema:"minimum=0"`
+	// Steps lead from the end of the experiment's window to a second phase, in which the price is measured. Default:
+	// it is measured in the experiment's own window.
+	Steps []Step `json:"steps,omitempty" yaml:"steps,omitempty"`
+	// Settle is the time from the last step to the second window. Default: that window begins with the first step.
+	Settle workload.Duration `json:"settle,omitempty" yaml:"settle,omitempty"`
+	// Window is the length of the second window. Default: that of the first one.
+	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
+	// Worth says when the price is worth paying, or why the designs are free in this lab.
+	Worth string `json:"worth" yaml:"worth" jsonschema:"required,minLength=1,maxLength=150" wording:"true"`
 }
 
 // Candidate is one design in an experiment.
@@ -57,6 +84,8 @@ type Candidate struct {
 	Variant string `json:"variant,omitempty" yaml:"variant,omitempty"`
 	// Should is what the design does to the figure, compared with the control: help, not-help or harm.
 	Should Effect `json:"should,omitempty" yaml:"should,omitempty" jsonschema:"enum=help,enum=not-help,enum=harm"`
+	// Costs is what the design does to the price, compared with the control: more, same or less.
+	Costs Cost `json:"costs,omitempty" yaml:"costs,omitempty" jsonschema:"enum=more,enum=same,enum=less"`
 	// Why is one sentence on the reason. A design that does not help needs it.
 	Why string `json:"why,omitempty" yaml:"why,omitempty" jsonschema:"maxLength=150" wording:"true"`
 }
@@ -69,6 +98,16 @@ const (
 	EffectHelp Effect = "help"
 	EffectNone Effect = "not-help"
 	EffectHarm Effect = "harm"
+)
+
+// Cost is what a design does to the price of an experiment.
+type Cost string
+
+// The costs.
+const (
+	CostMore Cost = "more"
+	CostSame Cost = "same"
+	CostLess Cost = "less"
 )
 
 // maxDesigns lets a table with the user's own edit fit below the topology in 24 rows.
@@ -93,8 +132,30 @@ func (c *check) experiments(l *Lab) {
 		c.duration(strict.Join(at, "settle"), e.Settle, time.Millisecond, 2*time.Minute)
 		c.duration(strict.Join(at, "window"), e.Window, time.Second, 2*time.Minute)
 
+		c.price(strict.Join(at, "price"), e.Price)
 		c.experimentView(at, e, l)
 		c.candidates(at, e, l.Variants)
+	}
+}
+
+func (c *check) price(at string, p *Price) {
+	if p == nil {
+		return
+	}
+
+	c.oneOf(at, "a price", map[string]bool{"value": p.Value != "", "command": p.Command != nil})
+	if p.Command != nil {
+		c.command(strict.Join(at, "command"), *p.Command)
+	}
+	if p.Figure == "" || p.Worth == "" {
+		c.add(at, "a price needs figure, which names it, and worth, which says when it is worth paying")
+	}
+
+	c.steps(strict.Join(at, "steps"), p.Steps)
+	c.duration(strict.Join(at, "settle"), p.Settle, time.Millisecond, 2*time.Minute)
+	c.duration(strict.Join(at, "window"), p.Window, time.Second, 2*time.Minute)
+	if len(p.Steps) == 0 && (p.Settle != 0 || p.Window != 0) {
+		c.add(at, "settle and window belong to a second phase: add its steps, or leave them out")
 	}
 }
 
@@ -131,6 +192,10 @@ func (c *check) candidates(at string, e Experiment, variants map[string]Variant)
 			c.add(at, "each design needs its own label and its own variant")
 		case i == 0 && d.Should != "":
 			c.add(strict.Join(at, "should"), "the first design is the control: leave out should")
+		case d.Costs != "" && (i == 0 || e.Price == nil):
+			c.add(strict.Join(at, "costs"), "costs compares the experiment's price with the control's: leave it out")
+		case i > 0 && d.Costs == "" && e.Price != nil:
+			c.add(at, "add costs: more, same or less")
 		case i > 0 && d.Should == "":
 			c.add(at, "add should: help, not-help or harm")
 		case i > 0 && d.Should != EffectHelp && d.Why == "":

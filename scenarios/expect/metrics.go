@@ -122,6 +122,10 @@ func metrics() []metric {
 		{name: "share", dimension: Ratio, labels: answerLabels, needs: []string{"by"}, fold: foldRequests, of: answeredBy, read: ofRequests(answeredBy).read},
 		sampled(metric{name: "slower", dimension: Ratio, labels: []string{"workload", "than"}, needs: []string{"than"}, check: checkSlower, fold: foldRequests, of: slowerThan, read: ofRequests(slowerThan).read}),
 		{name: "status", dimension: Ratio, labels: []string{"workload", "code"}, needs: []string{"code"}, check: checkStatus, fold: foldRequests, of: withStatus, read: ofRequests(withStatus).read},
+		{
+			name: "misses", dimension: Ratio, labels: trafficLabels,
+			fold: foldRequests, of: missedReads, read: ofRequests(missedReads).read,
+		},
 		{name: "mean_latency", dimension: Duration, labels: trafficLabels, fold: foldRequests, of: meanLatency, read: ofRequests(meanLatency).read},
 		{name: "min_latency", dimension: Duration, labels: trafficLabels, fold: foldMin, read: minLatency},
 		counter(traffic("sent", Count, foldIncrease, func(t telemetry.Traffic) float64 { return float64(t.TotalSent) })),

@@ -59,8 +59,11 @@ func (v Value) Settled(run Run) bool {
 // ofOutcomes reports whether the call describes how requests ended. Rates are throughput: they count what happened in
 // a window, whenever it was due.
 func (c call) ofOutcomes() bool {
-	if c.metric.name == "failed" {
+	switch c.metric.name {
+	case "failed":
 		return c.function == "" || c.function == "increase"
+	case "misses": // the client does not report them by the time at which they were due
+		return false
 	}
 	return c.metric.dimension == Duration || c.metric.dimension == Ratio
 }

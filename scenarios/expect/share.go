@@ -101,6 +101,18 @@ func withStatus(s telemetry.Snapshot, labels map[string]string) (part, whole flo
 	return part, whole
 }
 
+// missedReads counts the reads of a key-value store that have found nothing, out of those that were answered. The
+// client only reports their share, so each Snapshot counts with all of its successful requests.
+func missedReads(s telemetry.Snapshot, labels map[string]string) (part, whole float64) {
+	for _, t := range selected(s, labels) {
+		if hits, reads := t.Stats["hit_rate"]; reads {
+			all, wrong := requests(s, t.Completed, t.Failed, t.Achieved, t.ErrorRate())
+			part, whole = part+(1-hits)*(all-wrong), whole+all-wrong
+		}
+	}
+	return part, whole
+}
+
 var statusPattern = regexp.MustCompile(`^[1-5](xx|[0-9][0-9])$`)
 
 func checkStatus(labels map[string]string) error {

@@ -1,6 +1,11 @@
 package expect
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+
+	"github.com/ddsctl/ddsctl/internal/judge/subject"
+)
 
 // Value is a compiled expression without a comparison, such as errors{workload=shop} or max(p99).
 type Value struct {
@@ -35,6 +40,28 @@ func (v Value) String() string { return v.text }
 
 // Dimension returns the dimension of the value. Numbers are in its base unit.
 func (v Value) Dimension() Dimension { return v.call.dimension() }
+
+// Subject returns what the value is about.
+func (v Value) Subject() subject.Subject {
+	s := subject.Subject{Workload: v.call.labels["workload"], Final: v.call.function == "last"}
+	switch name := v.call.metric.name; {
+	case !slices.Contains(v.call.metric.labels, "workload"):
+		s.Aspect = subject.Lab
+	case name == "failed", name == "errors" && v.call.labels["by"] == "":
+		s.Aspect = subject.Failures
+	case name == "succeeded":
+		s.Aspect = subject.Successes
+	case name == "status":
+		s.Aspect = subject.Statuses
+	case name == "misses":
+		s.Aspect = subject.Misses
+	case v.call.ofLatencies():
+		s.Aspect = subject.Latency
+	default:
+		s.Aspect = subject.Traffic
+	}
+	return s
+}
 
 // Measure returns the value over a run, and false if there was no measurement. A request belongs to the window in which
 // it was due. Until that is Settled, the value describes the requests that ended in it, like a live display.

@@ -19,7 +19,7 @@ func (c *Card) hasQuotes() bool {
 // minBarRows returns the least height of the card's rows at some width.
 func (c *Card) minBarRows(width int) int {
 	if !c.hasQuotes() {
-		return max(len(c.Bars), len(c.Table))
+		return max(len(c.Bars), len(c.Table.Lines(width)))
 	}
 	lines, _ := c.quoteLines(width)
 	return len(lines)

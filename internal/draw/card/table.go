@@ -16,9 +16,23 @@ type Row struct {
 	Value  float64
 	Text   string // the value with its unit, or "" if there is none
 	Remark string
+	// Detail is what the remark rests on. It gets a line of its own if it does not fit behind that.
+	Detail string `json:",omitempty"`
 	Ink    cell.Ink
 	// Marked highlights the label.
 	Marked bool `json:",omitempty"`
+	// Price is set in all rows of a table with two figures.
+	Price *Price `json:",omitempty"`
+}
+
+// Price is the second figure of a row.
+type Price struct {
+	// Gain and Name are the headings of the two columns.
+	Gain, Name string
+	Value      float64
+	Text       string
+	// GainInk replaces the row's ink for the first figure, if there is a Text.
+	GainInk, Ink cell.Ink
 }
 
 // Span is a part of a line in one style.
@@ -35,74 +49,154 @@ const (
 	minRemark = len("no clear difference")
 )
 
-// columns are the widths of a table's texts, and the value of a full bar.
-type columns struct {
-	labels, values, remarks int
-	scale                   float64
+// bar is one figure of a row.
+type bar struct {
+	value float64
+	text  string
+	ink   cell.Ink
 }
 
-func (t Table) columns() columns {
-	c := columns{remarks: minRemark}
+func (row Row) bars() []bar {
+	gain, p := bar{row.Value, row.Text, row.Ink}, row.Price
+	if p == nil {
+		return []bar{gain}
+	}
+
+	if p.Text != "" {
+		gain.ink = p.GainInk
+	}
+	return []bar{gain, {p.Value, p.Text, p.Ink}}
+}
+
+func (row Row) fullRemark() string {
+	if row.Detail == "" {
+		return row.Remark
+	}
+	return row.Remark + ": " + row.Detail
+}
+
+// column is the width of the texts of one figure, and the value of its full bar.
+type column struct {
+	values int
+	scale  float64
+}
+
+// layout has the widths of a table's texts.
+type layout struct {
+	labels, remarks int
+	columns         []column
+}
+
+func (t Table) layout(remark func(Row) string) layout {
+	l := layout{remarks: minRemark}
 	for _, row := range t {
-		c.labels = max(c.labels, cell.Width(row.Label))
-		c.values = max(c.values, cell.Width(row.Text))
-		c.scale = max(c.scale, row.Value)
+		l.labels = max(l.labels, cell.Width(row.Label))
+		for i, b := range row.bars() {
+			if i == len(l.columns) {
+				l.columns = append(l.columns, column{})
+			}
+			l.columns[i] = column{max(l.columns[i].values, cell.Width(b.text)), max(l.columns[i].scale, b.value)}
+		}
 		if row.Text != "" { // any other remark begins in the column of the bars
-			c.remarks = max(c.remarks, cell.Width(row.Remark))
+			l.remarks = max(l.remarks, cell.Width(remark(row)))
 		}
 	}
-	return c
+	return l
 }
 
-// roomForBars returns the columns that the texts leave in a line.
-func (c columns) roomForBars(width int) int {
-	return width - c.labels - c.values - c.remarks - 2*columnGap - 1
+// roomForBars returns the length that the texts leave for each bar in a line.
+func (l layout) roomForBars(width int) int {
+	room := width - l.labels - columnGap - l.remarks
+	for _, c := range l.columns {
+		room -= 1 + c.values + columnGap
+	}
+	return room / max(len(l.columns), 1)
 }
 
-// Lines returns a line for each row, with all bars on one scale.
+// fitted returns the layout for a width, in which the details have no room unless that leaves enough for the bars.
+func (t Table) fitted(width int) layout {
+	if l := t.layout(Row.fullRemark); l.roomForBars(width) >= minBar {
+		return l
+	}
+	return t.layout(func(row Row) string { return row.Remark })
+}
+
+// Lines returns the table with all bars of a figure on one scale. It has a line for each row, one for the headings of
+// two figures, and one for each detail that does not fit into its row.
 func (t Table) Lines(width int) (lines [][]Span) {
-	c := t.columns()
+	l := t.fitted(width)
+	longest := max(l.roomForBars(width), minBar/max(len(l.columns), 1))
+	if len(l.columns) > 1 {
+		lines = append(lines, t[0].Price.headings(l.labels+columnGap, longest+1+l.columns[0].values+columnGap))
+	}
+
 	for _, row := range t {
-		line := []Span{row.label(c)}
-		if row.Text != "" {
-			line = append(line, row.bar(c, max(c.roomForBars(width), minBar)))
+		line, used := []Span{row.label(l)}, l.labels+columnGap
+		for i, b := range row.bars() {
+			if row.Text != "" {
+				line = append(line, b.span(l.columns[i], longest))
+				used += cell.Width(line[len(line)-1].Text)
+			}
 		}
-		lines = append(lines, append(line, Span{Text: row.Remark, Ink: row.Ink}))
+
+		if row.Detail == "" || used+cell.Width(row.fullRemark()) <= width {
+			lines = append(lines, append(line, Span{Text: row.fullRemark(), Ink: row.Ink}))
+			continue
+		}
+		indent := strings.Repeat(" ", max(min(used, width-cell.Width(row.Detail)), 0))
+		lines = append(lines, append(line, Span{Text: row.Remark + ":", Ink: row.Ink}),
+			[]Span{{Text: indent}, {Text: row.Detail, Ink: row.Ink}})
 	}
 	return lines
 }
 
-// stacked is like Lines, but puts each bar below its label and its remark.
+// headings returns the line above two figures. The first heading begins at its column, or earlier if it is wider.
+func (p Price) headings(start, width int) []Span {
+	indent := max(start-max(cell.Width(p.Gain)+columnGap-width, 0), 0)
+	gain := padded(p.Gain+strings.Repeat(" ", columnGap), start+width-indent)
+	return []Span{{Text: strings.Repeat(" ", indent)}, {Text: gain, Ink: cell.Dim}, {Text: p.Name, Ink: cell.Dim}}
+}
+
+// stacked is like Lines for a table with one figure, but puts each bar below its label and its remark.
 func (t Table) stacked(width int) (lines [][]Span) {
-	c := t.columns()
+	l := t.fitted(width)
 	for _, row := range t {
-		lines = append(lines, []Span{row.label(c), {Text: row.Remark, Ink: row.Ink}})
-		if row.Text != "" {
-			lines = append(lines, []Span{row.bar(c, max(width-c.values-1, 1))})
+		lines = append(lines, []Span{row.label(l), {Text: row.fullRemark(), Ink: row.Ink}})
+		if c := l.columns[0]; row.Text != "" {
+			lines = append(lines, []Span{row.bars()[0].span(c, max(width-c.values-1, 1))})
 		}
 	}
 	return lines
 }
 
-func (row Row) label(c columns) Span {
-	text := padded(row.Label, c.labels+columnGap)
+// Summary returns the row in plain words.
+func (row Row) Summary() string {
+	words := []string{row.Text}
+	if p := row.Price; p != nil {
+		words = []string{p.Gain + ": " + row.Text, p.Name + ": " + p.Text}
+	}
+	return row.Label + ": " + strings.Join(append(words, row.fullRemark()), ", ")
+}
+
+func (row Row) label(l layout) Span {
+	text := padded(row.Label, l.labels+columnGap)
 	if row.Marked {
 		return Span{Text: text, Ink: cell.Title, Attr: cell.Bold}
 	}
 	return Span{Text: text, Ink: cell.Plain}
 }
 
-// bar returns the row's bar, followed by its value. Only zero has no bar.
-func (row Row) bar(c columns, longest int) Span {
-	text := row.Text
-	if row.Value > 0 {
-		bar := "▏"
-		if length := int(math.Round(row.Value / c.scale * float64(longest))); length > 0 {
-			bar = strings.Repeat("▇", length)
+// span returns the bar, followed by its value. Only zero has no bar.
+func (b bar) span(c column, longest int) Span {
+	text := b.text
+	if b.value > 0 {
+		blocks := "▏"
+		if length := int(math.Round(b.value / c.scale * float64(longest))); length > 0 {
+			blocks = strings.Repeat("▇", length)
 		}
-		text = bar + " " + text
+		text = blocks + " " + text
 	}
-	return Span{Text: padded(text, longest+1+c.values+columnGap), Ink: row.Ink, Attr: cell.Bold}
+	return Span{Text: padded(text, longest+1+c.values+columnGap), Ink: b.ink, Attr: cell.Bold}
 }
 
 func padded(text string, width int) string {
@@ -112,8 +206,10 @@ func padded(text string, width int) string {
 // draw draws the table at the top of a region, and returns its height.
 func (t Table) draw(r cell.Region) int {
 	lines := t.Lines(r.W)
-	if stacked := t.stacked(r.W); t.columns().roomForBars(r.W) < minBar && len(stacked) <= r.H {
-		lines = stacked
+	if l := t.fitted(r.W); len(l.columns) == 1 && l.roomForBars(r.W) < minBar {
+		if stacked := t.stacked(r.W); len(stacked) <= r.H {
+			lines = stacked
+		}
 	}
 
 	for y, line := range lines {

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/draw/card"
-	"github.com/ddsctl/ddsctl/labs/format"
 )
 
 // Solution is the name of the row of a learner's own design.
@@ -60,29 +59,33 @@ func (c *Comparison) isMeasured(row string) bool {
 	return slices.ContainsFunc(c.Measured, func(t Trial) bool { return t.Row() == row })
 }
 
-// sentence returns the conclusion, unless the subject's trial on this machine does not support it.
+// sentence returns the conclusion and when the price is worth paying, unless the subject's trial on this machine does
+// not support them.
 func (c *Comparison) sentence(table Table) string {
+	conclusion := c.Conclusion
+	if price := table.Experiment.Price; price != nil {
+		conclusion = strings.TrimSpace(conclusion + " " + price.Worth)
+	}
 	if !c.isMeasured(c.Subject) {
-		return c.Conclusion
+		return conclusion
 	}
 
-	rows, designs := table.Rows(), Designs(table.Experiment)
+	rows := table.Rows()
 	at := slices.IndexFunc(rows, func(row Row) bool { return row.Label == c.Subject })
-	should := format.EffectHelp
-	if at < len(designs) {
-		should = designs[at].Should
-	}
+	subject := rows[at]
+	helps := subject.Verdict.Gain == Better && subject.Verdict.Outcome != Harmed
+	isDeclared := at < len(Designs(table.Experiment))
 
 	const harmless = " Your points do not depend on it."
-	switch subject := rows[at]; {
+	switch {
 	case !subject.Trial.Done():
 		return "The trial is running. You can wait for its result, or continue without it."
 	case !subject.Trial.Valid():
 		return "This trial has no result." + harmless
 	case !table.Control().Valid():
 		return "The control has not been measured, so there is nothing to compare with."
-	case subject.Effect != should || subject.Caveat != "":
+	case isDeclared && !subject.Confirmed, !isDeclared && !helps:
 		return "This single trial has not shown the expected effect." + harmless
 	}
-	return c.Conclusion
+	return conclusion
 }

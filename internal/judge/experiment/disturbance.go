@@ -26,6 +26,9 @@ func disturbance(e format.Experiment, t Trial) string {
 			return what
 		}
 	}
+	if what := stoppedTraffic(before, during); what != "" {
+		return what
+	}
 	if healedEarly(e, t, during) {
 		return "the failure was healed before the end"
 	}
@@ -42,6 +45,22 @@ func otherFault(t Trial, s telemetry.Snapshot) string {
 		}
 	}
 	return ""
+}
+
+// stoppedTraffic notices a workload that is gone at the end of a trial. A single Snapshot may lack the client's report.
+func stoppedTraffic(before telemetry.Snapshot, during []telemetry.Snapshot) string {
+	last := during[len(period.Until(during, during[len(during)-1].Time.Add(-period.Lag))):]
+	for _, was := range before.Traffic {
+		runs := func(s telemetry.Snapshot) bool { return hasWorkload(s, was.Workload) }
+		if !slices.ContainsFunc(last, runs) {
+			return "the traffic of " + was.Workload + " was stopped"
+		}
+	}
+	return ""
+}
+
+func hasWorkload(s telemetry.Snapshot, name string) bool {
+	return slices.ContainsFunc(s.Traffic, func(t telemetry.Traffic) bool { return t.Workload == name })
 }
 
 // otherTraffic notices a workload that has started, or has a setting that no step gives it.

@@ -1,13 +1,17 @@
 // Package experiment runs the experiments that a lab declares, and compares their results.
 //
 // A trial is one failure against one design. Each trial of an experiment starts from the same state, and is measured
-// for the same time, with the code that measures verdicts. A Table compares each trial with that of the control.
+// for the same time, with the code that measures verdicts. A Table compares each trial with that of the control: in the
+// experiment's figure, in its price, and in guardrails that nobody declares.
 package experiment
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -23,6 +27,18 @@ type Design struct {
 
 	// Spared is set for the healthy control of an experiment without a fix. Its trial leaves out the failure.
 	Spared bool
+}
+
+// Claim returns what the experiment says that the design should do, such as "help and cost more".
+func (d Design) Claim(e format.Experiment) string {
+	claim := strings.ReplaceAll(string(d.Should), "-", " ")
+	switch {
+	case e.Price == nil || d.Costs == "":
+		return claim
+	case d.Costs == format.CostSame:
+		return claim + " and cost the same"
+	}
+	return claim + " and cost " + string(d.Costs)
 }
 
 // Designs returns the designs of an experiment, starting with the control.
@@ -43,6 +59,11 @@ func Designs(e format.Experiment) (designs []Design) {
 // Placebo is the name of the trial in which the control has only had its nodes restarted.
 const Placebo = "placebo"
 
+// PlaceboDesign says what is expected of the placebo.
+func PlaceboDesign() Design {
+	return Design{Candidate: format.Candidate{Label: Placebo, Should: format.EffectNone, Costs: format.CostSame}}
+}
+
 // Trial is one failure against one design.
 type Trial struct {
 	// Design is the name of the trial's row.
@@ -50,6 +71,8 @@ type Trial struct {
 	// Scaled names the services whose number of nodes differs from the design's, such as web=4.
 	Scaled string `json:"scaled,omitempty"`
 	Spared bool   `json:"spared,omitempty"`
+	// Base is the row of the design that an edit has started from, or "". The trial is compared with that one, too.
+	Base string `json:"base,omitempty"`
 
 	// The steps start at Began, the window is from From to To, and the result is known at Ended. Each is zero
 	// until it is known.
@@ -64,12 +87,28 @@ type Trial struct {
 	Printed *float64 `json:"printed,omitempty"`
 	// Counts is the figure as it was shown while the trial ran.
 	Counts []Count `json:"counts,omitempty"`
+	// Replies are some responses of each workload that reads over HTTP.
+	Replies map[string][]reply.Reply `json:"replies,omitempty"`
+	// Pricing is the measurement of the price. It is nil until that has begun.
+	Pricing *Pricing `json:"pricing,omitempty"`
 	Result
 
 	// Left describes the faults and rates that the trial has left in the lab.
 	Left string `json:"-"`
 	// Seen are the Snapshots from the trial's preparation to its end.
 	Seen []telemetry.Snapshot `json:"-"`
+}
+
+// Pricing is the part of a trial in which the price is measured: its window again, or a second phase. Its fields are
+// those of a Trial. A Pricing that was reported is never changed.
+type Pricing struct {
+	Began   time.Time `json:"began,omitzero"`
+	From    time.Time `json:"from,omitzero"`
+	To      time.Time `json:"to,omitzero"`
+	Faults  []string  `json:"faults,omitempty"`
+	Printed *float64  `json:"printed,omitempty"`
+	// Problem is why a step or the command has failed, or "".
+	Problem string `json:"problem,omitempty"`
 }
 
 // Count is the figure of a running trial at one time.
@@ -88,6 +127,14 @@ type Result struct {
 	Failed   uint64 `json:"failed"`
 	// Problem is why the trial proves nothing, or "".
 	Problem string `json:"problem,omitempty"`
+
+	// Service is what users have got in the window. It is nil if the trial was disturbed, or is of an earlier version.
+	Service *Service `json:"service,omitempty"`
+	// Onset is what they have got from the first step until the window. It is nil if there is no such time, or if the
+	// failure was in place already.
+	Onset *Service `json:"onset,omitempty"`
+	// Price is the result for the experiment's price, or nil. It has a Service if it comes from a second phase.
+	Price *Result `json:"price,omitempty"`
 }
 
 // Done reports whether the trial has ended.
@@ -95,6 +142,9 @@ func (t Trial) Done() bool { return !t.Ended.IsZero() }
 
 // Valid reports whether the trial has ended with a measurement.
 func (t Trial) Valid() bool { return t.Done() && t.Problem == "" }
+
+// WasBusy reports whether a figure is missing because the machine was busy.
+func (t Trial) WasBusy() bool { return t.Problem == load.Mark || t.priceProblem() == load.Mark }
 
 // Row returns the name of the trial's row. A design that the user has scaled gets one of its own.
 func (t Trial) Row() string {

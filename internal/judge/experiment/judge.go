@@ -2,7 +2,6 @@ package experiment
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"time"
 
@@ -24,14 +23,59 @@ const (
 
 // Judge returns the result of a trial that has run to its end. It only reads the trial, so it works on recordings.
 func Judge(e format.Experiment, t Trial) Result {
-	since := func(from time.Time) []telemetry.Snapshot { return t.Seen[len(period.Until(t.Seen, from)):] }
-	window := expect.Run{Start: t.From, End: t.To, Snapshots: since(t.From)}
-	requests := window.Requests(workloadOf(e))
+	first := t
+	if hasSecondPhase(e) && t.Pricing != nil {
+		first.Seen = period.Until(t.Seen, t.Pricing.Began)
+	}
+
+	r := judgePhase(e, first)
+	if r.Service == nil {
+		return r
+	}
+	if hasOnset(e, first) {
+		r.Onset = serviceIn(first.between(t.Began, t.From))
+	}
+	if e.Price != nil && t.Pricing != nil {
+		r.Price = new(judgePrice(e, t))
+	}
+	return r
+}
+
+// hasOnset reports whether a trial has seen its failure begin, some time before the window.
+func hasOnset(e format.Experiment, t Trial) bool {
+	stateAt := func(at time.Time) string {
+		until := period.Until(t.Seen, at)
+		return stateOf(until[len(until)-1])
+	}
+	return t.From.Sub(t.Began) >= period.Step &&
+		(slices.ContainsFunc(e.Steps, isEvent) || stateAt(t.Began) != stateAt(t.To))
+}
+
+func judgePrice(e format.Experiment, t Trial) Result {
+	p := t.Pricing
+	if p.Problem != "" {
+		return Result{Problem: p.Problem}
+	}
+
+	r := judgePhase(PriceOf(e), Trial{
+		Began: p.Began, From: p.From, To: p.To, Faults: p.Faults, Printed: p.Printed, Seen: t.Seen,
+	})
+	if !hasSecondPhase(e) {
+		r.Service = nil
+	}
+	return r
+}
+
+// judgePhase returns the figure of an experiment, and what users have got in its window.
+func judgePhase(e format.Experiment, t Trial) Result {
+	window := t.between(t.From, t.To)
+	requests := window.Requests(subjectOf(e).Workload)
 	r := Result{Requests: requests.Due, Failed: requests.Failed}
 
 	if r.Problem = disturbance(e, t); r.Problem != "" {
 		return r
 	}
+	r.Service = serviceIn(window)
 
 	value, err := expect.CompileValue(e.Value)
 	measured := t.Printed != nil
@@ -47,43 +91,14 @@ func Judge(e format.Experiment, t Trial) Result {
 	case r.Requests == 0 && isOfRequests(e):
 		r.Problem = "no requests were sent"
 	default:
-		r.Noise = noise(e, r, load.Of(period.Until(window.Snapshots, t.To)))
+		r.Noise = noise(e, r, load.Of(period.Until(window.Snapshots, t.To)).Delay(load.Latency))
 	}
 	return r
 }
 
-var workloadLabel = regexp.MustCompile(`\bworkload\s*=\s*([\w.-]+)`)
-
-// workloadOf returns the workload that the figure is about, or "" for all.
-func workloadOf(e format.Experiment) string {
-	if found := workloadLabel.FindStringSubmatch(e.Value); found != nil {
-		return found[1]
-	}
-	return ""
-}
-
-// isOfRequests reports whether the figure describes the requests of the traffic client.
-func isOfRequests(e format.Experiment) bool {
-	value, err := expect.CompileValue(e.Value)
-	probe := telemetry.Snapshot{Traffic: []telemetry.Traffic{{}}}
-	return err == nil && len(value.Reduce(probe).Traffic) > 0
-}
-
-var units = map[expect.Dimension]string{
-	expect.Duration: "s", expect.Ratio: "%", expect.Rate: "/s",
-	expect.Bytes: "B", expect.ByteRate: "B/s", expect.Cores: "cores",
-}
-
-// unitOf returns the base unit of an experiment's figure. It is "" for a count.
-func unitOf(e format.Experiment) string {
-	if value, err := expect.CompileValue(e.Value); err == nil && units[value.Dimension()] != "" {
-		return units[value.Dimension()]
-	}
-	return e.Unit
-}
-
-// noise returns how far chance can move a value. Counts are taken to be of random arrivals.
-func noise(e format.Experiment, r Result, waits load.Disturbance) float64 {
+// noise returns how far chance can move a value. Counts are taken to be of random arrivals. delay is the number of
+// seconds that a busy machine can have added to a latency.
+func noise(e format.Experiment, r Result, delay float64) float64 {
 	ofCount := func(perUnit float64) float64 { return deviations * math.Sqrt(math.Abs(r.Value)*perUnit) / perUnit }
 
 	switch unit := unitOf(e); {
@@ -98,35 +113,53 @@ func noise(e format.Experiment, r Result, waits load.Disturbance) float64 {
 	case unit == "%":
 		return fractionNoise
 	case unit == "s":
-		return latencyNoise + waits.Delay(load.Latency)
+		return latencyNoise + delay
 	}
 	return 0
 }
 
-// Basis returns the Snapshots of a trial with only what Judge reads.
+// Basis returns the Snapshots of a trial without most of what Judge does not read.
 func Basis(e format.Experiment, t Trial) (basis []telemetry.Snapshot) {
-	value, noValue := expect.CompileValue(e.Value)
-	outcomes, _ := expect.CompileValue("failed")
+	figures := []string{e.Value}
+	if e.Price != nil {
+		figures = append(figures, e.Price.Value)
+	}
 
 	for _, s := range t.Seen[max(len(period.Until(t.Seen, t.Began))-1, 0):] {
-		var read telemetry.Snapshot
-		if noValue == nil {
-			read = value.Reduce(s)
+		var read []telemetry.Link
+		for _, text := range figures {
+			if value, err := expect.CompileValue(text); err == nil {
+				read = append(read, value.Reduce(s).Links...)
+			}
 		}
 
 		less := telemetry.Snapshot{Time: s.Time, Window: s.Window, Waited: s.Waited, Faults: s.Faults}
-		less.Sources, less.Links, less.Traffic = s.Sources, read.Links, read.Traffic
-		if less.Traffic == nil {
-			less.Traffic = outcomes.Reduce(s).Traffic
+		less.Sources, less.Nodes, less.Traffic = s.Sources, slices.Clone(s.Nodes), slices.Clone(s.Traffic)
+		for i := range less.Nodes {
+			less.Nodes[i].Series = nil
 		}
-		for _, n := range s.Nodes {
-			if !slices.ContainsFunc(read.Nodes, func(other telemetry.Node) bool { return other.ID == n.ID }) {
-				n = telemetry.Node{Name: n.Name, Service: n.Service, ID: n.ID, NetworkOf: n.NetworkOf}
+		for i := range less.Traffic {
+			less.Traffic[i].Steady = nil
+		}
+		for _, l := range s.Links {
+			isRead := func(other telemetry.Link) bool { return other.From == l.From && other.To == l.To }
+			if !slices.ContainsFunc(read, isRead) {
+				l = countsOf(l)
 			}
-			n.Series = nil
-			less.Nodes = append(less.Nodes, n)
+			less.Links = append(less.Links, l)
 		}
 		basis = append(basis, less)
 	}
 	return basis
+}
+
+// countsOf returns a link with only what shows that work is done.
+func countsOf(l telemetry.Link) telemetry.Link {
+	less := telemetry.Link{From: l.From, To: l.To, Port: l.Port, Declared: l.Declared, Observed: l.Observed}
+	less.Forward.Packets = l.Forward.Packets
+	if l.Requests != nil {
+		latest := l.Requests.Latest
+		less.Requests = &telemetry.Requests{Latest: telemetry.Counts{Ended: latest.Ended, Failed: latest.Failed}}
+	}
+	return less
 }

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
@@ -11,7 +12,11 @@ import (
 
 // Heading returns the title of an experiment's table. recorded is set if all of its rows come from a recording.
 func Heading(e format.Experiment, recorded bool) string {
-	heading := e.Label + ": " + Title(e)
+	heading := e.Label
+	if e.Price == nil { // otherwise, the columns name the figures
+		heading += ": " + Title(e)
+	}
+
 	if recorded {
 		return "recorded: " + heading
 	}
@@ -28,35 +33,61 @@ func (t Table) Drawn(marked string, now time.Time) (drawn card.Table) {
 	return drawn
 }
 
-var effectInks = map[format.Effect]cell.Ink{
-	format.EffectHelp: cell.Good, format.EffectNone: cell.Warn, format.EffectHarm: cell.Bad, "": cell.First,
+var outcomeInks = map[Outcome]cell.Ink{
+	Improved: cell.Good, TradeOff: cell.Accent, Harmed: cell.Bad, Unchanged: cell.Warn, Incomplete: cell.Warn,
 }
 
+var changeInks = map[Change]cell.Ink{Better: cell.Good, Worse: cell.Bad}
+
 func (row Row) drawn(e format.Experiment, isControl bool, now time.Time) card.Row {
-	line, trial := card.Row{Label: row.Label, Ink: cell.Dim}, row.Trial
+	line, trial, v := card.Row{Label: row.Label, Ink: cell.Dim}, row.Trial, row.Verdict
 	show := func(value float64) { line.Value, line.Text = value, Text(e, value) }
+	if e.Price != nil {
+		line.Price = &card.Price{Gain: Title(e), Name: "price: " + e.Price.Figure}
+	}
 
 	switch {
 	case trial == nil:
 		line.Remark = "not tried yet"
+		return line
 	case !trial.Done():
 		line.Remark, line.Ink = progressOf(*trial, now), cell.Accent
 		if n := len(trial.Counts); n > 0 {
 			show(trial.Counts[n-1].Value)
 		}
-	case trial.Problem != "":
+		return line
+	case trial.Problem != "" && v.Outcome == Unknown:
 		line.Remark, line.Ink = "no result: "+trial.Problem, cell.Warn
-	case row.Caveat != "":
-		show(trial.Value)
-		line.Remark, line.Ink = "but "+row.Caveat, cell.Warn
+		return line
+	case isControl:
+		line.Remark, line.Ink = "the control", cell.First
+	case v.Outcome == Unknown && v.Why == "": // there is no control yet
+		line.Ink = cell.First
 	default:
+		line.Remark, line.Detail = v.Words()
+		line.Detail, line.Ink = cmp.Or(line.Detail, row.Versus), cmp.Or(outcomeInks[v.Outcome], cell.Warn)
+	}
+
+	if trial.Valid() {
 		show(trial.Value)
-		line.Remark, line.Ink = Words(row.Effect), effectInks[row.Effect]
-		if isControl {
-			line.Remark = "the control"
-		}
+	}
+	if line.Price != nil && trial.Valid() {
+		row.drawPrice(PriceOf(e), &line)
 	}
 	return line
+}
+
+// drawPrice adds the price to the line of a valid trial. In a trade-off, each figure has the ink of its own change.
+func (row Row) drawPrice(price format.Experiment, line *card.Row) {
+	p := line.Price
+	p.Text, p.Ink, p.GainInk = "?", line.Ink, line.Ink
+	if row.Trial.hasPrice() {
+		p.Value, p.Text = row.Trial.Price.Value, Text(price, row.Trial.Price.Value)
+	}
+
+	if v := row.Verdict; v.Outcome == TradeOff {
+		p.GainInk, p.Ink = cmp.Or(changeInks[v.Gain], line.Ink), cmp.Or(changeInks[v.Price], line.Ink)
+	}
 }
 
 func progressOf(t Trial, now time.Time) string {
@@ -67,6 +98,8 @@ func progressOf(t Trial, now time.Time) string {
 		return "the measurement is about to start"
 	case now.Before(t.To):
 		return figure.Duration(t.To.Sub(now).Truncate(time.Second)+time.Second) + " left"
+	case t.Pricing != nil && now.After(t.Pricing.Began) && (t.Pricing.To.IsZero() || now.Before(t.Pricing.To)):
+		return "measuring the price"
 	}
 	return "finishing"
 }

@@ -4,13 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/internal/judge/rest"
+	"github.com/ddsctl/ddsctl/internal/judge/sample"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -27,10 +30,13 @@ const (
 	backstop = 5 * time.Minute
 )
 
+// sampling reads responses between the measurements of a trial. It is brief, because the user waits for it.
+var sampling = sample.Plan{Size: 10, Time: time.Second, Timeout: 2 * time.Second, Pause: 30 * time.Millisecond}
+
 // Order describes the trial to run.
 type Order struct {
 	Experiment format.Experiment
-	// Trial has the keys that name it: Design, Scaled and Spared.
+	// Trial has the keys that name it: Design, Scaled, Spared and Base.
 	Trial Trial
 	// Left is that of the previous trial. If the lab still has that failure, it goes on without a break.
 	Left string
@@ -53,6 +59,9 @@ func Run(ctx context.Context, lab step.Lab, seen *observe.Buffer, o Order, repor
 	r.trial.Ended, r.trial.Seen = seen.Last().Time, seen.Since(time.Time{})
 	if err == nil {
 		r.trial.Result = Judge(r.Experiment, r.trial)
+		err = r.resume(ctx)
+	}
+	if err == nil {
 		r.trial.Left = stateOf(seen.Last())
 	} else {
 		r.trial.Ended, r.trial.Problem = seen.Now(), err.Error()
@@ -92,35 +101,117 @@ func (r *run) update(change func(*Trial)) {
 }
 
 func (r *run) measure(ctx context.Context, left string) error {
-	seen := r.steps.Seen
 	failure, err := r.prepare(ctx, left)
 	if err != nil {
 		return err
 	}
 
-	r.update(func(t *Trial) { t.Began = seen.Now() })
-	if r.Settle > 0 {
-		if err := r.carryOut(ctx, failure); err != nil {
-			return err
-		}
-		failure = nil
-	}
-	from := seen.Now().Add(r.Settle.Std())
-	to := from.Add(Window(r.Experiment))
-	r.update(func(t *Trial) { t.From, t.To = from, to })
-
-	defer r.countInBackground(ctx, from, to)()
-	if err := r.carryOut(ctx, failure); err != nil {
+	r.update(func(t *Trial) { t.Began = r.steps.Seen.Now() })
+	printed, err := r.playPhase(ctx, r.Experiment, failure, func(from, to time.Time) (stop func()) {
+		r.update(func(t *Trial) { t.From, t.To = from, to })
+		return r.countInBackground(ctx, from, to)
+	})
+	if err != nil {
 		return err
 	}
+	r.update(func(t *Trial) { t.Printed = printed })
+
+	if hasSecondPhase(r.Experiment) {
+		r.readResponses(ctx)
+		r.measurePrice(ctx)
+	} else {
+		r.measurePrice(ctx) // first, because its command could count the responses that are read
+		r.readResponses(ctx)
+	}
+	return context.Cause(ctx)
+}
+
+// playPhase carries out some steps, waits until the window of e and its requests have ended, and returns what its
+// command prints. It calls watch once the window is known, and the result of that at the end.
+func (r *run) playPhase(ctx context.Context, e format.Experiment, steps []format.Step,
+	watch func(from, to time.Time) (stop func()),
+) (printed *float64, err error) {
+	seen := r.steps.Seen
+	if e.Settle > 0 {
+		if err := r.carryOut(ctx, steps); err != nil {
+			return nil, err
+		}
+		steps = nil
+	}
+
+	from := seen.Now().Add(e.Settle.Std())
+	to := from.Add(Window(e))
+	defer watch(from, to)()
+	if err := r.carryOut(ctx, steps); err != nil {
+		return nil, err
+	}
 	if seen.Now().After(to) {
-		return errors.New("the failure's steps took longer than the measurement")
+		return nil, errors.New("the failure's steps took longer than the measurement")
 	}
 
 	if _, err := seen.Settled(ctx, from, to); err != nil {
+		return nil, err
+	}
+	return r.runCommand(ctx, e.Command)
+}
+
+// measurePrice measures the experiment's price, if it has one. The gain stands even if that fails.
+func (r *run) measurePrice(ctx context.Context) {
+	if r.Price == nil {
+		return
+	}
+
+	var err error
+	p := Pricing{Began: r.trial.Began, From: r.trial.From, To: r.trial.To}
+	report := func() { r.update(func(t *Trial) { t.Pricing = new(p) }) }
+	if price := PriceOf(r.Experiment); hasSecondPhase(r.Experiment) {
+		p = Pricing{Began: r.steps.Seen.Now()}
+		report()
+		p.Printed, err = r.playPhase(ctx, price, price.Steps, func(from, to time.Time) func() {
+			p.From, p.To = from, to
+			report()
+			return func() {}
+		})
+	} else {
+		p.Printed, err = r.runCommand(ctx, price.Command)
+	}
+
+	if p.Faults = r.trial.Faults; err != nil {
+		p.Problem = err.Error()
+	}
+	report()
+}
+
+// resume brings back a lasting failure, which the second phase has replaced.
+func (r *run) resume(ctx context.Context) error {
+	if !r.Lasts || !hasSecondPhase(r.Experiment) || r.trial.Spared {
+		return nil
+	}
+
+	if err := r.reset(ctx); err != nil {
 		return err
 	}
-	return r.runCommand(ctx)
+	faults := r.trial.Faults
+	defer func() { r.trial.Faults = faults }()
+	return r.carryOut(ctx, r.Steps)
+}
+
+// readResponses adds a sample of responses to the trial.
+func (r *run) readResponses(ctx context.Context) {
+	lab, canRead := r.steps.Lab.(sample.Lab)
+	if !canRead {
+		return
+	}
+
+	read := sampling.Take(ctx, lab)
+	r.update(func(t *Trial) {
+		replies := map[string][]reply.Reply{}
+		maps.Copy(replies, t.Replies)
+		for workload, more := range read {
+			replies[workload] = slices.Concat(replies[workload], more)
+		}
+		t.Replies = replies
+	})
 }
 
 // prepare brings the lab into the state in which trials begin, and returns the steps that are still to do.
@@ -130,9 +221,16 @@ func (r *run) prepare(ctx context.Context, left string) ([]format.Step, error) {
 		return nil, nil
 	}
 
-	if err := r.reset(ctx); err != nil {
+	if err := r.heal(ctx); err != nil {
 		return nil, err
 	}
+	if r.trial.Design == Designs(r.Experiment)[0].Label { // under its failure, the control may not respond at all
+		r.readResponses(ctx)
+	}
+	if err := r.carryOut(ctx, r.Needs); err != nil {
+		return nil, err
+	}
+
 	seen, calm := r.steps.Seen, rest.Steady(restLength, unrest)
 	switch err := seen.Await(ctx, seen.Now(), seen.Now().Add(restTimeout), calm.Reached); {
 	case errors.Is(err, observe.ErrTimeout):
@@ -146,9 +244,8 @@ func (r *run) prepare(ctx context.Context, left string) ([]format.Step, error) {
 // goesOn reports whether the failure of the previous trial is still in place, and nothing else. That is as good as a
 // new one if it is only faults and rates, and is measured once it has settled.
 func (r *run) goesOn(ctx context.Context, left string) bool {
-	isEvent := func(s format.Step) bool { return s.Inject == nil && s.Traffic == nil }
 	if left == "" || !r.Lasts || r.Settle == 0 || r.Needs != nil || r.trial.Spared ||
-		len(r.Designs) == 0 || slices.ContainsFunc(r.Steps, isEvent) {
+		len(r.Designs) == 0 || hasSecondPhase(r.Experiment) || slices.ContainsFunc(r.Steps, isEvent) {
 		return false
 	}
 
@@ -157,14 +254,24 @@ func (r *run) goesOn(ctx context.Context, left string) bool {
 	return seen.Await(ctx, seen.Now(), seen.Now().Add(stateTimeout), isLeft) == nil
 }
 
+// isEvent reports whether a step does more than change the faults or the rates.
+func isEvent(s format.Step) bool { return s.Inject == nil && s.Traffic == nil }
+
 func (r *run) reset(ctx context.Context) error {
+	if err := r.heal(ctx); err != nil {
+		return err
+	}
+	return r.carryOut(ctx, r.Needs)
+}
+
+func (r *run) heal(ctx context.Context) error {
 	if err := r.steps.Lab.HealAll(ctx); err != nil {
 		return fmt.Errorf("heal the lab: %w", err)
 	}
 	if err := r.steps.Lab.RestoreTraffic(ctx); err != nil {
 		return fmt.Errorf("restore the lab's own traffic: %w", err)
 	}
-	return r.carryOut(ctx, r.Needs)
+	return nil
 }
 
 func unrest(s telemetry.Snapshot) string {
@@ -229,17 +336,17 @@ func (r *run) countInBackground(ctx context.Context, from, to time.Time) (stop f
 	}
 }
 
-func (r *run) runCommand(ctx context.Context) error {
-	if r.Command == nil {
-		return nil
+// runCommand returns the number that a command prints, or nil if there is no command.
+func (r *run) runCommand(ctx context.Context, c *format.Command) (number *float64, err error) {
+	if c == nil {
+		return number, nil
 	}
 
-	command := *r.Command
+	command := *c
 	command.Number = &format.Range{}
 	result := check.Judge(command, check.Run(ctx, r.steps.Lab, command))
 	if result.Value == nil {
-		return fmt.Errorf("the command in %s gave no figure: %s", command.Node, result.Why)
+		return nil, fmt.Errorf("the command in %s gave no figure: %s", command.Node, result.Why)
 	}
-	r.update(func(t *Trial) { t.Printed = result.Value })
-	return nil
+	return result.Value, nil
 }

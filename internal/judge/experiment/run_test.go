@@ -34,6 +34,8 @@ type shop struct {
 	faults   []telemetry.Fault
 	injected int
 	printed  string
+	// alter changes each Snapshot. It can be nil.
+	alter func(*telemetry.Snapshot)
 }
 
 func newShop() *shop {
@@ -63,6 +65,9 @@ func (s *shop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, erro
 
 				total, now.Traffic, now.Nodes = t, []telemetry.Traffic{t}, []telemetry.Node{s.node}
 				now.Faults, now.Waited = slices.Clone(s.faults), s.waited
+				if s.alter != nil {
+					s.alter(&now)
+				}
 			})
 			if !yield(now, nil) {
 				return
@@ -156,12 +161,12 @@ func TestALastingFailureGoesOnUnlessTheLabWasChanged(t *testing.T) {
 
 		lab.fixed = true
 		fix := lab.try(t, Order{Experiment: e, Left: control.Left}, nil)
-		assert.Equal(t, format.EffectHelp, Compare(e, control, fix))
+		assert.Equal(t, format.EffectHelp, effectOf(e, control, fix))
 		assert.Equal(t, 1, lab.injected, "the shard has stayed dead")
 
 		lab.fixed, lab.faults = false, nil
 		again := lab.try(t, Order{Experiment: e, Left: fix.Left}, nil)
-		assert.Equal(t, format.EffectNone, Compare(e, control, again), "a healed lab gets no credit")
+		assert.Equal(t, format.EffectNone, effectOf(e, control, again), "a healed lab gets no credit")
 	})
 }
 
@@ -185,7 +190,10 @@ func TestADisturbedTrialClaimsNothing(t *testing.T) {
 		"the failure was healed before the end": func(s *shop) { s.faults = nil },
 		"the traffic of shop was changed":       func(s *shop) { s.rate = 2 },
 		"the lab's nodes were changed":          func(s *shop) { s.node.ID = "2" },
-		load.Mark:                               func(s *shop) { s.waited = 0.4 },
+		"the traffic of shop was stopped": func(s *shop) {
+			s.alter = func(now *telemetry.Snapshot) { now.Traffic = nil }
+		},
+		load.Mark: func(s *shop) { s.waited = 0.4 },
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			e, lab := deadShard(), newShop()
@@ -194,7 +202,7 @@ func TestADisturbedTrialClaimsNothing(t *testing.T) {
 			trial := lab.try(t, Order{Experiment: e}, func() { disturb(lab) })
 
 			assert.Equal(t, want, trial.Problem)
-			assert.Empty(t, Compare(e, control, trial))
+			assert.Empty(t, effectOf(e, control, trial))
 		})
 	}
 }
@@ -235,6 +243,43 @@ func TestWithoutAFixTheHealthyLabIsTheControl(t *testing.T) {
 
 		rows := table.Rows()
 		assert.Equal(t, []string{"healthy", "kill a shard"}, []string{rows[0].Label, rows[1].Label})
-		assert.Equal(t, format.EffectHarm, rows[1].Effect)
+		assert.Equal(t, Worse, rows[1].Verdict.Gain)
+	})
+}
+
+func TestASecondPhaseMeasuresThePriceInAnotherSituation(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, lab := deadShard(), newShop()
+		e.Price = &format.Price{
+			Figure: "busy day", Value: "achieved", Settle: seconds(1), Window: seconds(2),
+			Steps: []format.Step{{Heal: true}, {Traffic: &format.TrafficStep{Rate: 300}}},
+		}
+
+		trial := lab.try(t, Order{Experiment: e}, nil)
+
+		require.Empty(t, trial.Problem)
+		require.Empty(t, trial.Price.Problem)
+		assert.InDelta(t, 500, trial.Value, 25)
+		assert.InDelta(t, 300, trial.Price.Value, 1)
+		assert.Len(t, lab.faults, 1, "the failure lasts")
+		assert.InDelta(t, usualRate, lab.rate, 0)
+
+		trial.Seen = Basis(e, trial)
+		assert.Equal(t, trial.Result, Judge(e, trial), "a recording keeps what is judged")
+	})
+}
+
+func TestAPriceThatCannotBeMeasuredLeavesTheGain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, lab := deadShard(), newShop()
+		e.Price, lab.printed = &format.Price{Command: &format.Command{Node: "web", Run: []string{"count"}}}, "7"
+		control := lab.try(t, Order{Experiment: e}, nil)
+		assert.InDelta(t, 7, control.Price.Value, 0)
+
+		lab.fixed, lab.printed = true, "oops"
+		v := Weigh(e, control, lab.try(t, Order{Experiment: e}, nil))
+
+		assert.Equal(t, Better, v.Gain)
+		assert.Contains(t, v.String(), "price unknown: the command in web gave no figure")
 	})
 }

@@ -55,6 +55,17 @@ func (t *Tracker) Figures() []Figure {
 // QueueBacklog is the statistic with the unfinished items of a work queue.
 const QueueBacklog = "workqueue_backlog"
 
+// backlogs are the statistics that count unfinished work.
+var backlogs = []string{QueueBacklog, "join_waiting", "event_pending"}
+
+// Backlog returns the number of unfinished items in a node.
+func Backlog(n telemetry.Node) (items float64) {
+	for _, name := range backlogs {
+		items += n.Stats[name]
+	}
+	return items
+}
+
 // longWait is the number of seconds from which work has waited too long.
 const longWait = 10
 
@@ -77,8 +88,7 @@ func (t *Tracker) having(stats ...string) []report {
 func unknown(label string) []Figure { return []Figure{{label, "?", true}} }
 
 func (t *Tracker) backlog() []Figure {
-	stats := []string{QueueBacklog, "join_waiting", "event_pending"}
-	queues := t.having(stats...)
+	queues := t.having(backlogs...)
 	if len(queues) == 0 {
 		return nil
 	}
@@ -89,9 +99,7 @@ func (t *Tracker) backlog() []Figure {
 		if q.stale {
 			return unknown("backlog")
 		}
-		for _, name := range stats {
-			items += q.Stats[name]
-		}
+		items += Backlog(q.Node)
 		oldest = max(oldest, q.Stats["workqueue_oldest_seconds"], q.Stats["join_oldest_seconds"])
 		pilesUp = pilesUp || PilesUp(q.Node)
 	}

@@ -15,8 +15,10 @@ type Stall struct {
 }
 
 func (s Stall) String() string {
-	return fmt.Sprintf("%s has served no request of %s", s.Node, strings.Join(s.Callers, " or "))
+	return fmt.Sprintf("%s has served no request of %s", s.Node, s.callers())
 }
+
+func (s Stall) callers() string { return strings.Join(s.Callers, " or ") }
 
 // Involves reports whether a node is at either end of the missing work.
 func (s Stall) Involves(node string) bool { return node == s.Node || slices.Contains(s.Callers, node) }

@@ -1,7 +1,8 @@
 // Package work decides whether a lab does its work, by the requests on the links between its nodes. Seeing no failure
 // is no pass: a service that hides its errors, or does nothing, has none either.
 //
-// Compare takes the healthy lab as the control. Stalled is for a check that has only the lab as it is now.
+// Compare takes the healthy lab as the control, and Lacks another design under the same failure. Stalled is for a check
+// that has only the lab as it is now.
 package work
 
 import (

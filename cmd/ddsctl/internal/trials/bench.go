@@ -71,7 +71,7 @@ func (b Bench) Try(ctx context.Context, o experiment.Order, report func(experime
 			seen := observe.Watch(lasting, s.Source, observe.Options{})
 			trial, err = experiment.Run(ctx, s.Lab, seen, o, report)
 			seen.Close()
-			if err != nil || trial.Problem != load.Mark {
+			if err != nil || !trial.WasBusy() {
 				break
 			}
 			o.Left, trial.Left = "", "" // the control must show how its failure begins

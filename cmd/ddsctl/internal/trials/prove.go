@@ -90,9 +90,9 @@ func (p *proof) prove(ctx context.Context, e format.Experiment) error {
 			return err
 		}
 
-		f := compared(e, control, trial, d.Should)
+		f := compared(e, d, control, trial)
 		f.Kind = kindDesign
-		f.Text = fmt.Sprintf("%q should %s", d.Label, strings.ReplaceAll(string(d.Should), "-", " "))
+		f.Text = fmt.Sprintf("%q should %s", d.Label, d.Claim(e))
 		if i == 0 {
 			f.Seconds = (firstRow + time.Since(began)).Round(time.Second).Seconds()
 		}
@@ -128,7 +128,7 @@ func (p *proof) tryPlacebo(ctx context.Context, e format.Experiment, control exp
 		return err
 	}
 
-	f := compared(e, control, trial, format.EffectNone)
+	f := compared(e, experiment.PlaceboDesign(), control, trial)
 	f.Kind, f.Text = kindPlacebo, "repeating the control makes no clear difference"
 	if restarted != nil {
 		f.Text = "a comment that restarts " + strings.Join(restarted, ", ") + " makes no clear difference"
@@ -150,18 +150,18 @@ func (p *proof) try(ctx context.Context, e format.Experiment, named experiment.T
 	return trial, nil
 }
 
-// compared compares a trial with the control.
-func compared(e format.Experiment, control, trial experiment.Trial, want format.Effect) finding.Finding {
+// compared compares the trial of a design with the control's.
+func compared(e format.Experiment, d experiment.Design, control, trial experiment.Trial) finding.Finding {
 	f := finding.Finding{Step: e.Name, Verdict: expect.Holds}
-	effect := experiment.Compare(e, control, trial)
-	if effect == "" {
-		f.Verdict, f.Detail = expect.Unknown, "not measured: "+cmp.Or(control.Problem, trial.Problem)
+	verdict := experiment.Weigh(e, control, trial)
+	confirmed, known := experiment.Confirms(e, d, control, trial)
+	if !known {
+		f.Verdict, f.Detail = expect.Unknown, "not measured: "+cmp.Or(control.Problem, trial.Problem, verdict.Why)
 		return f
 	}
 
-	f.Detail = fmt.Sprintf("%s: %s against the control's %s, %s", experiment.Title(e), experiment.Text(e, trial.Value),
-		experiment.Text(e, control.Value), experiment.Words(effect))
-	if effect != want {
+	f.Detail = experiment.Figures(e, control, trial) + ", " + verdict.String()
+	if !confirmed {
 		f.Verdict = expect.Fails
 	}
 	return f

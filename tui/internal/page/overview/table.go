@@ -28,9 +28,10 @@ func (t *tryList) tableText(e format.Experiment, latest string, width, height in
 	if at < 0 || rows[at].Trial == nil {
 		return text
 	}
-	text.rows = append(text.rows, styled.Wrapped(cell.Plain, width, rows[at].Why)...)
+	least := len(text.rows) + 1
+	text.rows = append(text.rows, styled.Wrapped(cell.Plain, width, rows[at].Why, rows[at].Worth)...)
 
-	diff, room := t.Lab.Trials.Diff(), max(height, len(rows)+1)-len(text.rows)
+	diff, room := t.Lab.Trials.Diff(), max(height, least)-len(text.rows)
 	if at > 0 && len(diff) > 0 && room > 0 {
 		lines, _ := diffRows(diff, width, room)
 		text.rows = append(text.rows, lines...)

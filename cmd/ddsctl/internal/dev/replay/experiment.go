@@ -43,14 +43,18 @@ func (s Subject) Declared(ctx context.Context) (*experiment.Declared, []format.V
 func (j *Judgement) experiment(e format.Experiment, r recording.Recording) {
 	recorded, _ := r.Trials()
 	designs := experiment.Designs(e)
-	placebo := format.Candidate{Label: experiment.Placebo, Should: format.EffectNone}
-	designs = slices.Insert(designs, 1, experiment.Design{Candidate: placebo})
+	designs = slices.Insert(designs, 1, experiment.PlaceboDesign())
 	if len(recorded) != len(designs) {
 		j.mistake("%s: %d trials were recorded instead of %d", e.Name, len(recorded), len(designs))
 		return
 	}
 
-	j.say("%s: %s", e.Label, experiment.Title(e))
+	title := experiment.Title(e)
+	if e.Price != nil {
+		title += ", and " + e.Price.Figure
+	}
+	j.say("%s: %s", e.Label, title)
+
 	var control experiment.Trial
 	for i, d := range designs {
 		trial := recorded[i].Trial
@@ -60,17 +64,30 @@ func (j *Judgement) experiment(e format.Experiment, r recording.Recording) {
 			control = trial
 		}
 
-		effect := experiment.Compare(e, control, trial)
-		words := cmp.Or(trial.Problem, experiment.Words(effect))
+		verdict := experiment.Weigh(e, control, trial)
+		words := cmp.Or(trial.Problem, verdict.String())
 		if i == 0 {
 			words = cmp.Or(trial.Problem, "the control")
 		}
-		j.say("  %-24s %10s  %s", d.Label, experiment.Text(e, trial.Value), words)
+		j.say("  %-24s %s  %s", d.Label, figuresOf(e, trial), words)
 
-		if effect != cmp.Or(d.Should, format.EffectNone) {
-			j.mistake("%s: %q should %s, but its trial says: %s", e.Name, d.Label, d.Should, words)
+		confirmed, _ := experiment.Confirms(e, d, control, trial)
+		switch {
+		case i == 0 && !trial.Valid():
+			j.mistake("%s: the control has no result: %s", e.Name, trial.Problem)
+		case i > 0 && !confirmed:
+			j.mistake("%s: %q should %s, but its trial says: %s", e.Name, d.Label, d.Claim(e), words)
 		}
 	}
+}
+
+// figuresOf returns the columns of a trial's figures.
+func figuresOf(e format.Experiment, t experiment.Trial) string {
+	text := fmt.Sprintf("%10s", experiment.Text(e, t.Value))
+	if t.Price != nil {
+		text += fmt.Sprintf(" %10s", experiment.Text(experiment.PriceOf(e), t.Price.Value))
+	}
+	return text
 }
 
 // experimentTranscript returns the trials of a recording, and the dashboard after the last one.

@@ -46,7 +46,13 @@ func showsItsTables(t *testing.T, s Subject, transcript Transcript) {
 		e := step.Comparison.Recorded.Experiment
 		assert.Contains(t, drawn, experiment.Heading(e, true))
 		for _, d := range e.Designs {
-			assert.Regexp(t, `(?m)^  `+regexp.QuoteMeta(d.Label)+` .*\d.* `+experiment.Words(d.Should), drawn)
+			words := map[format.Effect]string{
+				format.EffectHelp: "better", format.EffectNone: "no clear difference", format.EffectHarm: "worse",
+			}[d.Should]
+			if d.Should == format.EffectHelp && d.Costs == format.CostMore {
+				words = "a trade-off"
+			}
+			assert.Regexp(t, `(?m)^  `+regexp.QuoteMeta(d.Label)+` .*\d.* `+words, drawn)
 		}
 		assert.Contains(t, strings.Join(strings.Fields(drawn), " "), step.Comparison.Conclusion)
 	}

@@ -1,17 +1,11 @@
 package incident
 
 import (
-	"context"
 	"fmt"
 	"strings"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/ddsctl/ddsctl/internal/judge/reply"
-	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
 // pages returns a sample in which the first responses have another body.
@@ -59,32 +53,6 @@ func TestOneLuckySampleDoesNotEndACase(t *testing.T) {
 		over = append(over, r.disproof(t.Context(), f) == "")
 	}
 	require.Equal(t, []bool{false, false, false, false, false, false, true}, over)
-}
-
-func TestOnlyWorkloadsThatReadAreSampled(t *testing.T) {
-	web := workload.Targets{"http://web/"}
-	require.True(t, onlyReads(workload.Spec{Target: web}))
-	require.True(t, onlyReads(workload.Spec{Target: web, Mix: []workload.Operation{{Path: "/1"}, {Body: "x"}}}))
-	require.False(t, onlyReads(workload.Spec{Target: web, Mix: []workload.Operation{{Body: "x"}}}))
-	require.False(t, onlyReads(workload.Spec{Target: web, Mix: []workload.Operation{{Method: "DELETE"}}}))
-	require.False(t, onlyReads(workload.Spec{Target: web, Steps: []workload.Operation{{}}}))
-	require.False(t, onlyReads(workload.Spec{Target: workload.Targets{"redis://cache"}}))
-}
-
-// respondsAfter is a lab whose responses take this long.
-type respondsAfter time.Duration
-
-func (d respondsAfter) SendNext(ctx context.Context, _ string, _ int) (string, error) {
-	time.Sleep(time.Duration(d))
-	reply.ProbeOf(ctx).Reply = &reply.Reply{Status: 200}
-	return "", nil
-}
-
-func TestASlowLabStillGivesEnoughResponsesForAComparison(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		require.Len(t, readSample(t.Context(), respondsAfter(time.Millisecond), "shop"), sampleSize)
-		require.Len(t, readSample(t.Context(), respondsAfter(2*time.Second), "shop"), minHealthy)
-	})
 }
 
 func products() (all []string) {

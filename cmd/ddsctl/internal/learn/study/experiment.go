@@ -45,7 +45,7 @@ func (s hostStage) Experiment(ctx context.Context, e format.Experiment) error {
 	if s.env.Page == nil {
 		s.env.Tell("%s", result.Title)
 		for _, row := range result.Table {
-			s.env.Tell("   %s: %s, %s", row.Label, row.Text, row.Remark)
+			s.env.Tell("   %s", row.Summary())
 		}
 	}
 	s.holder.ended = true

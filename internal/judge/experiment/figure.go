@@ -1,0 +1,66 @@
+package experiment
+
+import (
+	"cmp"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/internal/judge/subject"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// PriceOf returns an experiment's price as an experiment of its own, so that one code measures, judges and prints both
+// figures. e must have a price.
+func PriceOf(e format.Experiment) format.Experiment {
+	p := e.Price
+	price := format.Experiment{
+		Steps: e.Steps, Settle: e.Settle, Window: cmp.Or(p.Window, e.Window),
+		Figure: p.Figure, Value: p.Value, Command: p.Command, Unit: p.Unit, Better: p.Better, Noise: p.Noise,
+	}
+	if hasSecondPhase(e) {
+		price.Steps, price.Settle = p.Steps, p.Settle
+	}
+	return price
+}
+
+func hasSecondPhase(e format.Experiment) bool { return e.Price != nil && len(e.Price.Steps) > 0 }
+
+// subjectOf returns what an experiment's figure is about. That of a command is about the lab.
+func subjectOf(e format.Experiment) subject.Subject {
+	value, err := expect.CompileValue(e.Value)
+	if err != nil {
+		return subject.Subject{}
+	}
+	return value.Subject()
+}
+
+// isOfRequests reports whether the figure describes the requests of the traffic client.
+func isOfRequests(e format.Experiment) bool { return subjectOf(e).Aspect != subject.Lab }
+
+var units = map[expect.Dimension]string{
+	expect.Duration: "s", expect.Ratio: "%", expect.Rate: "/s",
+	expect.Bytes: "B", expect.ByteRate: "B/s", expect.Cores: "cores",
+}
+
+// unitOf returns the base unit of an experiment's figure. It is "" for a count.
+func unitOf(e format.Experiment) string {
+	if value, err := expect.CompileValue(e.Value); err == nil && units[value.Dimension()] != "" {
+		return units[value.Dimension()]
+	}
+	return e.Unit
+}
+
+// Text returns a value of an experiment's figure with its unit.
+func Text(e format.Experiment, value float64) string { return figure.WithUnit(value, unitOf(e)) }
+
+// Title returns the name of the figure, with the time that it covers.
+func Title(e format.Experiment) string {
+	window := figure.Duration(Window(e))
+	switch {
+	case e.Command != nil:
+		return e.Figure
+	case subjectOf(e).Final:
+		return e.Figure + " after " + window
+	}
+	return e.Figure + " in " + window
+}

@@ -1,0 +1,139 @@
+package experiment
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/ddsctl/ddsctl/internal/judge/reply"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
+
+// mailer adds the nodes of signup-flow. It sends some emails per Snapshot, and a share of them twice.
+func mailer(emails uint64, repeated float64) func(*telemetry.Snapshot) {
+	var duplicates float64
+	return func(s *telemetry.Snapshot) {
+		duplicates += float64(emails) * repeated
+		s.Nodes = append(s.Nodes,
+			telemetry.Node{Name: "mailer", ID: "2", Role: "subscriber", Health: telemetry.HealthReady},
+			telemetry.Node{
+				Name: "mail", ID: "3", Role: "mail", Health: telemetry.HealthReady,
+				Stats: map[string]float64{"ledger_duplicates": duplicates},
+			})
+		s.Links = append(s.Links, telemetry.Link{
+			From: "mailer", To: "mail", Declared: true, Observed: true,
+			Requests: &telemetry.Requests{Latest: telemetry.Counts{Ended: emails}},
+		})
+	}
+}
+
+func TestAMailerThatSendsNothingIsNotBetter(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e := format.Experiment{Value: "increase(stat:ledger_duplicates{node=mail})", Window: seconds(8)}
+		try := func(emails uint64, repeated float64) Trial {
+			lab := newShop()
+			lab.alter = mailer(emails, repeated)
+			return lab.try(t, Order{Experiment: e}, nil)
+		}
+
+		control := try(10, 0.2)
+		assert.Equal(t, "worse: mailer sent nothing to mail", Weigh(e, control, try(0, 0)).String())
+		assert.Equal(t, "better", Weigh(e, control, try(8, 0)).String())
+	})
+}
+
+func TestAnOutageBeforeTheWindowIsShown(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, lab := deadShard(), newShop()
+		e.Settle = seconds(5)
+		control := lab.try(t, Order{Experiment: e}, nil)
+
+		lab.fixed = true
+		lab.alter = func(s *telemetry.Snapshot) {
+			if len(s.Faults) > 0 && s.Time.Sub(control.Ended) < 8*time.Second {
+				s.Traffic[0].Failed, s.Traffic[0].Succeeded = s.Traffic[0].Completed, 0
+			}
+		}
+
+		got := Weigh(e, control, lab.try(t, Order{Experiment: e}, nil))
+		assert.Regexp(t, `^a trade-off: \d+ % fail at first$`, got.String())
+	})
+}
+
+func TestADesignThatWinsItsFigureByDoingHarmIsNamed(t *testing.T) {
+	e := format.Experiment{Value: "failed{workload=visitors}"}
+	trial := func(failed float64, change func(visitors, buyers *Users, s *Service)) Trial {
+		visitors := Users{Workload: "visitors", Paced: true, Requests: 300, Unserved: uint64(failed)}
+		visitors.P50, visitors.P75, visitors.P90, visitors.P99 = 0.1, 0.2, 0.3, 0.5
+		visitors.Waiting = [3]int{16, 18, 17}
+		buyers, s := visitors, &Service{}
+		buyers.Workload, buyers.Unserved = "buyers", 3
+		change(&visitors, &buyers, s)
+
+		t := measured(e, "", failed)
+		s.Users, t.Service = []Users{visitors, buyers}, s
+		return t
+	}
+	control := trial(100, func(_, _ *Users, _ *Service) {})
+
+	for want, change := range map[string]func(visitors, buyers *Users, s *Service){
+		"better": func(v, b *Users, s *Service) { v.P90, b.Unserved, s.Backlog = 0.9, 12, 5 },
+
+		"worse: 100 % fail (buyers)":      func(_, b *Users, _ *Service) { b.Unserved = 300 },
+		"a trade-off: 40 % fail (buyers)": func(_, b *Users, _ *Service) { b.Unserved = 120 },
+		"worse: 80 % fail (visitors)":     func(v, _ *Users, _ *Service) { v.Unserved = 240 }, // they never end
+		"worse: requests pile up without end (visitors)": func(v, _ *Users, _ *Service) {
+			v.Waiting = [3]int{20, 44, 90}
+		},
+		"a trade-off: responses take 26s (visitors)": func(v, _ *Users, _ *Service) { v.P90 = 26 },
+		"a trade-off: 50 % of the reads find nothing (buyers)": func(_, b *Users, _ *Service) {
+			b.Misses = 0.5
+		},
+		"a trade-off: 40 items are unfinished": func(_, _ *Users, s *Service) { s.Backlog = 40 },
+		"not compared: users sent 400 requests instead of 600": func(v, _ *Users, _ *Service) {
+			v.Requests = 100
+		},
+	} {
+		assert.Equal(t, want, Weigh(e, control, trial(0, change)).String())
+	}
+}
+
+func TestADesignThatFailsEveryRequestIsWorseAlthoughItsFigureIsMissing(t *testing.T) {
+	e := format.Experiment{Value: "slower{than=100ms}"}
+	control, broken := measured(e, "a", 1), measured(e, "b", 0)
+	control.Service = &Service{Users: []Users{{Requests: 250}}}
+	broken.Service, broken.Problem = &Service{Users: []Users{{Requests: 250, Unserved: 250}}}, "nothing was measured"
+
+	assert.Equal(t, "worse: 100 % fail", Weigh(e, control, broken).String())
+
+	broken.Service = control.Service
+	assert.Equal(t, Unknown, Weigh(e, control, broken).Outcome)
+}
+
+func TestResponsesMustKeepTheirContent(t *testing.T) {
+	e := format.Experiment{Value: "p99"}
+	serving := func(seconds float64, page string) Trial {
+		t := measured(e, "", seconds)
+		t.Replies = map[string][]reply.Reply{}
+		for i := range 10 {
+			body := strings.ReplaceAll(page, "N", fmt.Sprint(i))
+			t.Replies["shop"] = append(t.Replies["shop"], reply.Of(200, nil, []byte(body)))
+		}
+		return t
+	}
+	const product = "this is the page of product N with its price and a picture"
+	const page = product + ", and we recommend several others that people have bought"
+
+	for body, want := range map[string]string{
+		page:        `^better$`,
+		product:     `^a trade-off: responses have 58 B instead of 115 B$`,
+		"Error 200": `^worse: responses have 9 B instead of 115 B$`,
+	} {
+		assert.Regexp(t, want, Weigh(e, serving(0.5, page), serving(0.001, body)).String())
+	}
+}

@@ -1,0 +1,56 @@
+package sample
+
+import (
+	"slices"
+
+	"github.com/ddsctl/ddsctl/internal/judge/reply"
+)
+
+// minKnown is the share of its phrases that a real response has in common with the healthy ones.
+const minKnown = 0.25
+
+// Compare describes the responses of a sample that give users less than the healthy ones. The invented ones among them
+// have hardly anything in common with those, while the others lack only a part, such as that of an optional service.
+func Compare(healthy, sample []reply.Reply) (degraded, invented []reply.Difference) {
+	if len(healthy) < MinHealthy {
+		return nil, nil
+	}
+
+	usual := reply.Usual{}.With(healthy...)
+	for _, r := range sample {
+		d := usual.Compare(r)
+		if !d.Degraded() {
+			continue
+		}
+
+		degraded = append(degraded, d)
+		if knownShare(healthy, r) < minKnown || isEmpty(healthy, r) {
+			invented = append(invented, d)
+		}
+	}
+	return degraded, invented
+}
+
+// isEmpty reports whether a response is less than half as long as any healthy one, and lacks most of the phrases that
+// they all have. The few words of an empty list are familiar, so knownShare does not find it.
+func isEmpty(healthy []reply.Reply, r reply.Reply) bool {
+	common := slices.Clone(healthy[0].Phrases)
+	for _, h := range healthy {
+		if 2*r.Size >= h.Size {
+			return false
+		}
+		common = slices.DeleteFunc(common, func(phrase uint32) bool { return !slices.Contains(h.Phrases, phrase) })
+	}
+	return len(common) > 0 && knownShare([]reply.Reply{r}, reply.Reply{Phrases: common}) < 0.5
+}
+
+// knownShare returns the share of the phrases of a response that a healthy one has, too.
+func knownShare(healthy []reply.Reply, r reply.Reply) float64 {
+	known := 0
+	for _, phrase := range r.Phrases {
+		if slices.ContainsFunc(healthy, func(h reply.Reply) bool { return slices.Contains(h.Phrases, phrase) }) {
+			known++
+		}
+	}
+	return float64(known) / float64(max(len(r.Phrases), 1))
+}

@@ -1,0 +1,37 @@
+// Package subject describes what a value in the language of expectations is about.
+package subject
+
+// Subject is what a value reads.
+type Subject struct {
+	Aspect Aspect
+	// Workload is the workload whose requests it describes. It is "" for all of them, and if the Aspect is Lab.
+	Workload string
+	// Final is true if it reads only the end of its window.
+	Final bool
+}
+
+// Aspect is a side of the users' requests, or the lab behind them.
+type Aspect int
+
+// The aspects.
+const (
+	Lab       Aspect = iota // nodes, links and faults
+	Failures                // how many requests have failed
+	Successes               // how many have succeeded
+	Statuses                // with which status they have ended; an error can be the right one
+	Latency                 // how long they have taken
+	Misses                  // how many reads have found nothing
+	Traffic                 // anything else about them
+)
+
+// Covers reports whether the value describes one side of a workload's requests.
+func (s Subject) Covers(aspect Aspect, workload string) bool {
+	own := s.Aspect
+	if own == Successes || own == Statuses {
+		own = Failures
+	}
+	return own == aspect && s.Includes(workload)
+}
+
+// Includes reports whether the value is limited to a workload, or to none.
+func (s Subject) Includes(workload string) bool { return s.Workload == "" || s.Workload == workload }
