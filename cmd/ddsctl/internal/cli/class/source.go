@@ -95,7 +95,8 @@ func classSource(ctx context.Context, con *console.Console, o classSourceOptions
 		if err != nil {
 			return err
 		}
-		if found = append(found, own...); len(own) == 0 {
+		found = append(found, own...)
+		if len(own) == 0 {
 			without = append(without, row.Name)
 		}
 	}

@@ -30,7 +30,7 @@ func TestTheReferenceListsTheLimitsOfTheCode(t *testing.T) {
 	want := map[string]int64{
 		"a lab that `lab init`":          constant(t, "labs", "maxCopied"),
 		"the source files of a program":  constant(t, "cmd/ddsctl/internal/learn/implement", "maxSource"),
-		"submitted source of a program":  constant(t, "scenarios/exercise", "MaxSource"),
+		"submitted source of a task":     constant(t, "scenarios/exercise", "MaxSource"),
 		"ports in one range":             constant(t, "labs/compose", "maxRange"),
 		"submitted evidence, compressed": constant(t, "scenarios/class", "MaxEvidenceBytes"),
 		"submitted evidence, unpacked":   constant(t, "scenarios/class", "maxUnpacked"),
