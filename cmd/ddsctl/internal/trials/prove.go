@@ -30,17 +30,17 @@ const (
 	kindPlacebo = "placebo"
 )
 
-// Prove tests each experiment of a lab that has just started, from both sides: each design must have its declared
-// effect, and a placebo must have none. The recorder gets the first experiment; it can be nil.
-func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, recorder *recording.Recorder,
-	found func(finding.Finding),
+// Prove tests experiments of a lab that has just started, from both sides: each design must have its declared
+// effect, and a placebo must have none. The recorder gets the first of them; it can be nil.
+func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, chosen []format.Experiment,
+	recorder *recording.Recorder, found func(finding.Finding),
 ) error {
 	connect := func(out io.Writer) *workspace.Workspace { return workspace.New(ws.Config, console.New(nil, out, out)) }
 	p := &proof{found: found, recorder: recorder, bench: On(connect, up.Lab.Name, nil)}
 	p.lab = reconfigure.Lab{Running: up.Lab, Definition: up.Files, Connect: connect}
 
 	declared := up.Files.Format
-	recorder.DescribeExperiment(declared.Views, experiment.Declare(declared, declared.Experiments[0].Name))
+	recorder.DescribeExperiment(declared.Views, experiment.Declare(declared, chosen[0].Name))
 	if recorder != nil {
 		p.bench = On(connect, up.Lab.Name, recording.TapFor(declared.Views))
 	}
@@ -48,7 +48,7 @@ func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, 
 	if err := stoppable.Sleep(ctx, warmUp); err != nil {
 		return err
 	}
-	for _, e := range declared.Experiments {
+	for _, e := range chosen {
 		if err := p.prove(ctx, e); err != nil {
 			return err
 		}

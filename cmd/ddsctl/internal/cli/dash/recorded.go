@@ -101,7 +101,7 @@ func dashOrRecording(
 	if err := embedded.Offer(ctx, ws.Console, failure, o.replay); err != nil {
 		return err
 	}
-	o.open = embedded.OpenExperiment
+	o.open = func(slug string) (io.ReadCloser, error) { return embedded.OpenFirstExperiment(ctx, slug) }
 	if err := dash(ctx, ws, o, execute, nil); err != nil {
 		return err
 	}

@@ -44,7 +44,7 @@ incidents. Your files and your progress stay as they are.
 --only walkthrough plays the lesson without its wrong solutions. If you combine
 saboteurs with other parts, only the saboteurs of those parts run. --record
 saves what was observed in the lesson and the incidents, for ddsctl dash --replay.
-With --only experiments, it saves the first experiment.
+If only experiments are tested, it saves the first of them.
 
 The commands of the guide, of solutions and of incidents run only with --trust.
 The exit code is 4 if something fails or could not be tested.`,
@@ -65,7 +65,7 @@ The exit code is 4 if something fails or could not be tested.`,
 	command.TrustFlag(cmd, &options.Trusted)
 	cmd.Flags().StringSliceVar(&options.Only, "only", nil,
 		"test only these `parts`: lesson, walkthrough, experiments, incidents, program, saboteurs, "+
-			"an exercise's ID, or case-SEED")
+			"an exercise's ID, experiment-NAME, or case-SEED")
 	cmd.Flags().StringVar(&record, "record", "",
 		"save the measurements, output and verdicts to this `file` (.jsonl, or .jsonl.zst to compress it)")
 	command.FormatFlag(cmd, ws.Console)

@@ -17,26 +17,42 @@ import (
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
-// Experiments returns the first experiment of each lab in the catalogue.
-func Experiments() ([]Subject, error) {
-	all, err := Subjects()
-	all = slices.DeleteFunc(all, func(s Subject) bool { return s.Case != 0 })
-	for i := range all {
-		all[i].Experiment = true
+// Experiments returns the experiments of all labs in the catalogue.
+func Experiments(ctx context.Context) ([]Subject, error) {
+	lessons, err := Subjects()
+	if err != nil {
+		return nil, err
 	}
-	return all, err
+
+	var all []Subject
+	for _, s := range slices.DeleteFunc(lessons, func(s Subject) bool { return !s.IsLesson() }) {
+		lab, err := s.Open(ctx)
+		if err != nil {
+			return nil, err
+		}
+		if len(lab.Format.Experiments) == 0 {
+			return nil, fmt.Errorf("%s has no experiment: declare one in its lab.yaml", s.Lab)
+		}
+
+		for _, e := range lab.Format.Experiments {
+			all = append(all, Subject{Lab: s.Lab, Dir: s.Dir, Experiment: e.Name})
+		}
+	}
+	return all, nil
 }
 
-// Declared returns the lab's first experiment as it is declared now, with the lab's views.
+// Declared returns the subject's experiment as it is declared now, with the lab's views.
 func (s Subject) Declared(ctx context.Context) (*experiment.Declared, []format.View, error) {
 	lab, err := s.Open(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	if len(lab.Format.Experiments) == 0 {
-		return nil, nil, fmt.Errorf("%s has no experiment: declare one in its lab.yaml", s.Lab)
+
+	declared := experiment.Declare(lab.Format, s.Experiment)
+	if declared == nil {
+		return nil, nil, fmt.Errorf("%s has no experiment %q", s.Lab, s.Experiment)
 	}
-	return experiment.Declare(lab.Format, lab.Format.Experiments[0].Name), lab.Format.Views, nil
+	return declared, lab.Format.Views, nil
 }
 
 // experiment judges each trial again from its Snapshots, and compares it with the control.

@@ -2,9 +2,12 @@ package replay
 
 import (
 	"bytes"
+	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -14,15 +17,17 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
+var allExperiments = sync.OnceValues(func() ([]Subject, error) { return Experiments(context.Background()) })
+
 func experiments(t *testing.T) []Subject {
-	all, err := Experiments()
+	all, err := allExperiments()
 	require.NoError(t, err)
-	return all
+	return slices.Clone(all)
 }
 
 func TestExperiments(t *testing.T) {
 	for _, s := range experiments(t) {
-		t.Run(s.Lab, func(t *testing.T) {
+		t.Run(s.Lab+"/"+s.Experiment, func(t *testing.T) {
 			t.Parallel()
 			r, judged := judgedAgain(t, &s)
 			tellsNothingOfItsMachine(t, r)
@@ -50,7 +55,7 @@ func TestAReplayJudgesTheSnapshotsOfATrialAndNotItsStoredResult(t *testing.T) {
 			each(trials[control], func(s *telemetry.Snapshot) { s.Traffic = nil })
 		},
 	} {
-		s := opened(t, named(t, "sharded-redis.experiment"))
+		s := opened(t, named(t, "sharded-redis.experiment-dead-shard"))
 		r, err := s.Load(t.Context())
 		require.NoError(t, err)
 		var trials []*recording.Trial
@@ -74,7 +79,7 @@ func TestAChangeOutdatesOnlyTheRecordingsThatItAffects(t *testing.T) {
 		{"lab.yaml", "variants:\n", "variants:\n  new: {files: {twemproxy.yml: twemproxy-eject.yml}}\n", false, false},
 		{"twemproxy-eject.yml", "timeout: 100", "timeout: 200", true, true},
 	} {
-		for name, want := range map[string]bool{"sharded-redis": c.lesson, "sharded-redis.experiment": c.experiment} {
+		for name, want := range map[string]bool{"sharded-redis": c.lesson, "sharded-redis.experiment-dead-shard": c.experiment} {
 			s := copied(t, name)
 			path := filepath.Join(s.Dir, c.file)
 			text, err := os.ReadFile(path)

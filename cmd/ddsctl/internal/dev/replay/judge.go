@@ -45,7 +45,7 @@ func (j *Judgement) sayResult(what string, r expect.Result, live expect.Verdict)
 // Judge judges the claims, moments, attempts and incidents in a recording again, by the lab's files as they are now.
 func (s Subject) Judge(ctx context.Context, r recording.Recording) (Judgement, error) {
 	var j Judgement
-	if s.Experiment {
+	if s.Experiment != "" {
 		declared, _, err := s.Declared(ctx)
 		if err == nil {
 			j.experiment(declared.Experiment, r)

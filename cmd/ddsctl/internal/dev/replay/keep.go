@@ -18,7 +18,7 @@ import (
 // It refuses a recording that would fail its replay, for example because a figure was so close to its limit that
 // rounding has moved it across, or because a moment is missing. It also refuses one whose healthy lab has errors.
 func (s Subject) Keep(ctx context.Context, r recording.Recording, sources map[string]string) error {
-	if s.Experiment {
+	if s.Experiment != "" {
 		thinTrials(&r)
 	} else if err := s.requireHealthy(r); err != nil {
 		return err
@@ -45,7 +45,7 @@ func (s Subject) Keep(ctx context.Context, r recording.Recording, sources map[st
 	if err := r.Save(s.File()); err != nil {
 		return err
 	}
-	if s.Case == 0 && !s.Experiment {
+	if s.IsLesson() {
 		if err := s.WriteSamples(r); err != nil {
 			return err
 		}
@@ -55,7 +55,7 @@ func (s Subject) Keep(ctx context.Context, r recording.Recording, sources map[st
 
 // requireRightMarks returns an error if a healthy node has a mark. The lab of an experiment is never at rest.
 func (s Subject) requireRightMarks(ctx context.Context, r recording.Recording) error {
-	if s.Experiment {
+	if s.Experiment != "" {
 		return nil
 	}
 

@@ -40,13 +40,13 @@ var misjudgedCases = map[string][]uint64{
 	"queue-autoscaling": {85},
 }
 
-// Subject is what one recording shows: the lesson of a lab, one of its incidents, or its first experiment.
+// Subject is what one recording shows: the lesson of a lab, one of its incidents, or one of its experiments.
 type Subject struct {
 	Lab  string // the slug
 	Dir  string // the lab's folder
 	Case uint64 // the seed of the incident, or 0 for the lesson
-	// Experiment is set for the lab's first experiment.
-	Experiment bool
+	// Experiment is the name of the experiment, or "" for a lesson or an incident.
+	Experiment string
 	// Opened is the lab, if the caller has already opened it. If it is nil, each method reads Dir again.
 	Opened *labs.Lab
 }
@@ -68,12 +68,12 @@ func Subjects() ([]Subject, error) {
 	return all, nil
 }
 
-// Name is SLUG for a lesson, SLUG.case-SEED for an incident, and SLUG.experiment for an experiment.
+// IsLesson reports whether the subject is the lesson of its lab.
+func (s Subject) IsLesson() bool { return s.Case == 0 && s.Experiment == "" }
+
+// Name is SLUG for a lesson, SLUG.case-SEED for an incident, and SLUG.experiment-NAME for an experiment.
 func (s Subject) Name() string {
-	if s.Experiment {
-		return s.Lab + ".experiment"
-	}
-	if s.Case == 0 {
+	if s.IsLesson() {
 		return s.Lab
 	}
 	return s.Lab + "." + s.Parts()
@@ -81,8 +81,8 @@ func (s Subject) Name() string {
 
 // File returns the path of the recording.
 func (s Subject) File() string {
-	if s.Experiment {
-		return filepath.Join(experimentFolder, s.Lab+".jsonl.zst")
+	if s.Experiment != "" {
+		return filepath.Join(experimentFolder, s.Lab+"."+s.Experiment+".jsonl.zst")
 	}
 
 	folder := Folder
@@ -94,8 +94,8 @@ func (s Subject) File() string {
 
 // Parts returns the value of --only with which `ddsctl lab test` plays the subject.
 func (s Subject) Parts() string {
-	if s.Experiment {
-		return "experiments"
+	if s.Experiment != "" {
+		return "experiment-" + s.Experiment
 	}
 	if s.Case != 0 {
 		return fmt.Sprint("case-", s.Case)

@@ -65,7 +65,7 @@ func (s Subject) dependsOn(name string) bool {
 	case "incidents.yaml":
 		return s.Case != 0
 	case "guide.md", "answers.yaml":
-		return s.Case == 0 && !s.Experiment
+		return s.IsLesson()
 	}
 	// Editors and file managers leave such files behind.
 	return !strings.HasPrefix(name, ".") && !strings.Contains(name, "/.") && !strings.Contains(name, "__pycache__") &&
@@ -117,8 +117,11 @@ func (s Subject) essenceOfLab(lab map[string]any) ([]byte, error) {
 
 	experiments, _ := lab["experiments"].([]any)
 	delete(lab, "experiments")
-	if s.Experiment {
-		lab["experiments"] = experiments[:min(len(experiments), 1)]
+	if s.Experiment != "" {
+		lab["experiments"] = slices.DeleteFunc(experiments, func(e any) bool {
+			keys, _ := e.(map[string]any)
+			return keys["name"] != s.Experiment
+		})
 		delete(lab, "exercises")
 		delete(lab, "lesson")
 	}

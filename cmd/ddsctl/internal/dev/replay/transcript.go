@@ -15,15 +15,15 @@ import (
 var (
 	// withHeader has a subject for each kind of figure.
 	withHeader = []string{
-		"sharded-redis", "sharded-redis.experiment", // nodes, faults, traffic and the design
-		"alerting",                     // nodes that are not ready
-		"prometheus-adapter",           // unsent requests
-		"concurrent-updates",           // lost updates
-		"etcd-leases",                  // the owners of a lock
-		"kafka-pubsub",                 // the lag of consumers
-		"queue-autoscaling.experiment", // a backlog and its oldest item
+		"sharded-redis", "sharded-redis.experiment-dead-shard", // nodes, faults, traffic and the design
+		"alerting",                           // nodes that are not ready
+		"prometheus-adapter",                 // unsent requests
+		"concurrent-updates",                 // lost updates
+		"etcd-leases",                        // the owners of a lock
+		"kafka-pubsub",                       // the lag of consumers
+		"queue-autoscaling.experiment-burst", // a backlog and its oldest item
 	}
-	withFooter = []string{"sharded-redis", "sharded-redis.experiment"}
+	withFooter = []string{"sharded-redis", "sharded-redis.experiment-dead-shard"}
 )
 
 // Transcript is what today's code makes of a recording.
@@ -40,7 +40,7 @@ func (s Subject) TranscriptFile() string { return filepath.Join(Folder, s.Name()
 
 // Transcript draws a judged recording. Frames show the clock, so the caller must have set time.Local to UTC.
 func (s Subject) Transcript(ctx context.Context, r recording.Recording, judged Judgement) (Transcript, error) {
-	if s.Experiment {
+	if s.Experiment != "" {
 		return s.experimentTranscript(ctx, r, judged)
 	}
 

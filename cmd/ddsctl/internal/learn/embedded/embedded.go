@@ -1,15 +1,18 @@
-// Package embedded contains recordings of the lesson and the first experiment of each lab in the catalogue, for
+// Package embedded contains recordings of the lesson and the experiments of each lab in the catalogue, for
 // machines without an engine. They stay compressed in the binary, and use no memory until one is opened.
 package embedded
 
 import (
+	"context"
 	"embed"
+	"fmt"
 	"io"
 	"io/fs"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/base/files/packed"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/labs"
 )
 
 //go:embed recordings/*.jsonl.zst experiments/*.jsonl.zst
@@ -23,13 +26,24 @@ func Has(slug string) bool {
 	return err == nil
 }
 
-func experimentOf(slug string) string { return "experiments/" + slug + ".jsonl.zst" }
-
 // Open returns the lines of a lab's recorded lesson.
 func Open(slug string) (io.ReadCloser, error) { return open(slug, fileOf(slug)) }
 
-// OpenExperiment returns the lines of a lab's recorded experiment.
-func OpenExperiment(slug string) (io.ReadCloser, error) { return open(slug, experimentOf(slug)) }
+// OpenFirstExperiment returns the lines of the recording of a lab's first experiment.
+func OpenFirstExperiment(ctx context.Context, slug string) (io.ReadCloser, error) {
+	lab, err := labs.Open(ctx, slug, labs.Options{})
+	if err != nil {
+		return nil, err
+	}
+	if lab.Format == nil || len(lab.Format.Experiments) == 0 {
+		return nil, fmt.Errorf("%s has no experiment", slug)
+	}
+	return openExperiment(slug, lab.Format.Experiments[0].Name)
+}
+
+func openExperiment(slug, name string) (io.ReadCloser, error) {
+	return open(slug, "experiments/"+slug+"."+name+".jsonl.zst")
+}
 
 func open(slug, name string) (io.ReadCloser, error) {
 	file, err := recordings.Open(name)

@@ -3,6 +3,7 @@ package embedded
 import (
 	"context"
 	"io"
+	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/base/text/wording"
@@ -23,11 +24,11 @@ func StepsOf(ctx context.Context, lab *labs.Lab) []moment.Step {
 	return steps
 }
 
-// Table returns the recorded trials of a lab's experiment. There are none unless it is the first experiment of a lab in
-// the catalogue, or an unchanged copy of it.
+// Table returns the recorded trials of a lab's experiment. There are none unless it is an experiment of a lab in the
+// catalogue, or an unchanged copy of it.
 func Table(ctx context.Context, lab *labs.Lab, e format.Experiment) experiment.Table {
 	table := experiment.Table{Experiment: e}
-	file, err := OpenExperiment(lab.Slug)
+	file, err := openExperiment(lab.Slug, e.Name)
 	if err != nil {
 		return table
 	}
@@ -40,7 +41,7 @@ func Table(ctx context.Context, lab *labs.Lab, e format.Experiment) experiment.T
 
 	r := recording.WithNotes(nil, lines)
 	tried := r.Tried(&experiment.Declared{Experiment: e})
-	if _, name := r.Trials(); tried == nil || name != e.Name {
+	if tried == nil {
 		return table
 	}
 
@@ -59,6 +60,7 @@ func isRecorded(ctx context.Context, lab *labs.Lab, e format.Experiment) bool {
 		}
 	}
 
-	declared := lab.Format.Experiments
-	return len(declared) > 0 && wording.Omit(declared[0]) == wording.Omit(e)
+	return slices.ContainsFunc(lab.Format.Experiments, func(declared format.Experiment) bool {
+		return wording.Omit(declared) == wording.Omit(e)
+	})
 }

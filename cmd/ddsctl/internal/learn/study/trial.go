@@ -114,7 +114,7 @@ func TestLab(
 	if err != nil {
 		return Report{}, err
 	}
-	if err := t.only.check(steps, t.cases, t.hasProgram(), t.hasExperiments()); err != nil {
+	if err := t.only.check(steps, t.cases, t.declaredExperiments(), t.hasProgram()); err != nil {
 		return Report{}, err
 	}
 	t.wrong = t.only.wrongSolutions(t.wrong)
@@ -144,8 +144,8 @@ func TestLab(
 	if err == nil && len(steps)+len(t.cases)+len(t.sabotaged) > 0 {
 		err = t.play(ctx, steps, filepath.Join(temporary, "home"))
 	}
-	if err == nil && t.hasExperiments() && t.only.has(partExperiments) {
-		err = t.experiments(ctx)
+	if chosen := t.only.experiments(t.declaredExperiments()); err == nil && len(chosen) > 0 {
+		err = t.experiments(ctx, chosen)
 	}
 	if err == nil && program != nil {
 		err = t.stages(ctx, program)
@@ -191,7 +191,7 @@ func (t *trial) open(ctx context.Context, dir string) (steps []lesson.Step, err 
 	steps = slices.DeleteFunc(steps, func(s lesson.Step) bool {
 		return s.Exercise == nil && s.Declared == nil && len(s.Commands) == 0
 	})
-	if len(steps)+len(t.cases) == 0 && !t.hasProgram() && !t.hasExperiments() {
+	if len(steps)+len(t.cases)+len(t.declaredExperiments()) == 0 && !t.hasProgram() {
 		return nil, hint.Wrap(
 			fmt.Errorf("%s has nothing to test: no commands in its guide, no claims and no exercises", dir),
 			"docs/authors/write-a-lab.md explains how to add them")

@@ -5,14 +5,18 @@ import (
 	"errors"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/trials"
+	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-func (t *trial) hasExperiments() bool {
-	return t.lab.Format != nil && len(t.lab.Format.Experiments) > 0
+func (t *trial) declaredExperiments() []format.Experiment {
+	if t.lab.Format == nil {
+		return nil
+	}
+	return t.lab.Format.Experiments
 }
 
-// experiments starts the lab, and tests its experiments. They are only recorded if nothing else is.
-func (t *trial) experiments(ctx context.Context) error {
+// experiments starts the lab, and tests some of its experiments. They are only recorded if nothing else is.
+func (t *trial) experiments(ctx context.Context, chosen []format.Experiment) error {
 	if err := t.requireAbsent(ctx, t.lab); err != nil {
 		return err
 	}
@@ -24,7 +28,7 @@ func (t *trial) experiments(ctx context.Context) error {
 
 	up, err := t.ws.Ensure(ctx, t.request(t.original, ""))
 	if err == nil {
-		err = trials.Prove(ctx, t.ws, up, recorder, func(f Finding) { t.add(f) })
+		err = trials.Prove(ctx, t.ws, up, chosen, recorder, func(f Finding) { t.add(f) })
 	}
 	return errors.Join(err, up.Cleanup(ctx))
 }

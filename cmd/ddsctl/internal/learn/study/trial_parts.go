@@ -14,7 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
-// The parts of a lab that can be tested alone, besides single exercises and cases.
+// The parts of a lab that can be tested alone, besides single exercises, cases and experiments.
 const (
 	partLesson      = "lesson"
 	partWalkthrough = "walkthrough" // the lesson without its wrong solutions
@@ -31,8 +31,12 @@ func (s chosenParts) has(part string) bool { return len(s) == 0 || slices.Contai
 
 func partOf(c cases.Case) string { return fmt.Sprint("case-", c.Seed) }
 
+func partOfExperiment(e format.Experiment) string { return "experiment-" + e.Name }
+
 // check returns an error if a lab lacks one of the parts, because a test of nothing would pass.
-func (s chosenParts) check(steps []lesson.Step, incidents []cases.Case, hasProgram, hasExperiments bool) error {
+func (s chosenParts) check(
+	steps []lesson.Step, incidents []cases.Case, experiments []format.Experiment, hasProgram bool,
+) error {
 	var parts []string
 	if len(steps) > 0 {
 		parts = append(parts, partLesson, partWalkthrough)
@@ -48,8 +52,11 @@ func (s chosenParts) check(steps []lesson.Step, incidents []cases.Case, hasProgr
 	for _, c := range incidents {
 		parts = append(parts, partOf(c))
 	}
-	if hasExperiments {
+	if len(experiments) > 0 {
 		parts = append(parts, partExperiments)
+	}
+	for _, e := range experiments {
+		parts = append(parts, partOfExperiment(e))
 	}
 	if hasProgram {
 		parts = append(parts, partProgram)
@@ -100,6 +107,12 @@ func (s chosenParts) cases(all []cases.Case) []cases.Case {
 	return slices.DeleteFunc(all, func(c cases.Case) bool {
 		sabotaged := c.Remedy != nil && s.sabotages(partOf(c), partIncidents)
 		return !s.has(partIncidents) && !s.has(partOf(c)) && !sabotaged
+	})
+}
+
+func (s chosenParts) experiments(all []format.Experiment) []format.Experiment {
+	return slices.DeleteFunc(slices.Clone(all), func(e format.Experiment) bool {
+		return !s.has(partExperiments) && !s.has(partOfExperiment(e))
 	})
 }
 

@@ -41,9 +41,9 @@ func TestOnlyPartsThatALabHasCanBeSelected(t *testing.T) {
 	require.Equal(t, two(), chosenParts{"incidents"}.cases(two()))
 	require.Empty(t, chosenParts{"lesson"}.cases(two()))
 
-	require.NoError(t, chosenParts{"case-2", "program"}.check(nil, two(), true, false))
+	require.NoError(t, chosenParts{"case-2", "program"}.check(nil, two(), nil, true))
 	for _, name := range []string{"lesson", "program", "case-3", ""} {
-		err := chosenParts{name}.check(nil, two(), false, false)
+		err := chosenParts{name}.check(nil, two(), nil, false)
 		require.ErrorContains(t, err, "has no part")
 		require.Equal(t, "choose from incidents, case-1, case-2", hint.Of(err))
 	}
@@ -83,4 +83,15 @@ func TestSaboteursAreTriedByDefaultOrIfTheyAreNamed(t *testing.T) {
 		}
 		require.Equal(t, want, strings.Join(got, " "), only)
 	}
+}
+
+func TestAnExperimentCanBeTestedAlone(t *testing.T) {
+	both := []format.Experiment{{Name: "absence"}, {Name: "crash"}}
+	require.Equal(t, both, chosenParts{}.experiments(both))
+	require.Equal(t, both, chosenParts{"experiments"}.experiments(both))
+	require.Equal(t, both[1:], chosenParts{"experiment-crash"}.experiments(both))
+	require.Empty(t, chosenParts{"lesson"}.experiments(both))
+
+	require.NoError(t, chosenParts{"experiment-crash"}.check(nil, nil, both, false))
+	require.ErrorContains(t, chosenParts{"experiment-crush"}.check(nil, nil, both, false), "no part")
 }

@@ -58,7 +58,7 @@ func run(ctx context.Context, args []string, experiments, discard bool) error {
 	names := namesIn(args[1:])
 	if experiments {
 		var err error
-		if names, err = experimentNames(names); err != nil {
+		if names, err = experimentNames(ctx, names); err != nil {
 			return err
 		}
 	}
@@ -72,17 +72,23 @@ func run(ctx context.Context, args []string, experiments, discard bool) error {
 }
 
 // experimentNames returns the names of the experiments' recordings of some labs, or of all if there are none.
-func experimentNames(slugs []string) (names []string, err error) {
-	all, err := replay.Experiments()
+func experimentNames(ctx context.Context, slugs []string) (names []string, err error) {
+	all, err := replay.Experiments(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, slug := range slugs {
+		if !slices.ContainsFunc(all, func(s replay.Subject) bool { return s.Lab == slug }) {
+			return nil, fmt.Errorf("there is no lab %q: name one of `ddsctl lab list`", slug)
+		}
+	}
+
 	for _, s := range all {
-		if len(slugs) == 0 {
+		if len(slugs) == 0 || slices.Contains(slugs, s.Lab) {
 			names = append(names, s.Name())
 		}
 	}
-	for _, slug := range slugs {
-		names = append(names, replay.Subject{Lab: slug, Experiment: true}.Name())
-	}
-	return names, err
+	return names, nil
 }
 
 func namesIn(args []string) []string {
@@ -92,7 +98,7 @@ func namesIn(args []string) []string {
 // choose returns the named subjects or, without names, those that have no current recording.
 func choose(ctx context.Context, names []string) ([]replay.Subject, error) {
 	lessons, lessonErr := replay.Subjects()
-	experiments, err := replay.Experiments()
+	experiments, err := replay.Experiments(ctx)
 	all, err := slices.Concat(lessons, experiments), errors.Join(lessonErr, err)
 	if err != nil || slices.Contains(names, "all") {
 		return all, err
@@ -154,8 +160,8 @@ func (r recorder) record(ctx context.Context, s replay.Subject) error {
 	if err := test.Run(); err != nil {
 		return fmt.Errorf("%w\n%s%s", err, &messages, &findings)
 	}
-	if s.Experiment {
-		fmt.Printf("%s\n%s", s.Lab, &findings)
+	if s.Experiment != "" {
+		fmt.Printf("%s\n%s", s.Name(), &findings)
 	}
 	if r.discard {
 		return nil
