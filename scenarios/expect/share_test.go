@@ -48,3 +48,21 @@ func TestWhoAnsweredIsToldApart(t *testing.T) {
 		})
 	}
 }
+
+func TestMissesAreOnlyKnownForReadsOfKeys(t *testing.T) {
+	misses, err := CompileValue("misses")
+	require.NoError(t, err)
+
+	run := experiment()
+	_, known := misses.Measure(run)
+	require.False(t, known)
+
+	for _, s := range run.Snapshots {
+		for i := range s.Traffic {
+			s.Traffic[i].Stats = map[string]float64{"hit_rate": 0.8}
+		}
+	}
+	got, known := misses.Measure(run)
+	require.True(t, known)
+	require.InDelta(t, 0.2, got, 0.001)
+}

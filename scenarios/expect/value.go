@@ -55,6 +55,8 @@ func (v Value) Subject() subject.Subject {
 		s.Aspect = subject.Statuses
 	case name == "misses":
 		s.Aspect = subject.Misses
+	case name == "share":
+		s.Aspect = subject.Servers
 	case v.call.ofLatencies():
 		s.Aspect = subject.Latency
 	default:

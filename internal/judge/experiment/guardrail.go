@@ -59,6 +59,11 @@ func harmsOf(e format.Experiment, control, t Trial, v Verdict) []Harm {
 	})
 	harms = append(harms, harmsToContent(control, t)...)
 
+	// If the price is that other servers respond, as after a rollback, then other pages and an idle server are that price.
+	if price.Aspect == subject.Servers && !hasSecondPhase(e) && v.Price == Worse {
+		harms = slices.DeleteFunc(harms, func(h Harm) bool { return h.aspect == subject.Servers })
+	}
+
 	if control.Price != nil && t.Price != nil {
 		for _, h := range harmsIn(control.Price.Service, t.Price.Service, gain) {
 			if !isShown(h, price, v.Price) || isOutage(t.Price.Service, h) {
@@ -130,7 +135,7 @@ func harmsIn(control, s *Service, gain subject.Subject) (harms []Harm) {
 	}
 
 	if lack := work.Lacks(control.Work, s.Work); lack != "" {
-		harms = append(harms, Harm{Text: lack, Grave: true, aspect: subject.Traffic})
+		harms = append(harms, Harm{Text: lack, Grave: true, aspect: subject.Servers})
 	}
 	if exceeds(s.Backlog, control.Backlog) {
 		harms = append(harms, Harm{Text: figure.Count(s.Backlog) + " items are unfinished", aspect: subject.Traffic})
@@ -177,17 +182,19 @@ func harmsToContent(control, t Trial) (harms []Harm) {
 		replies := t.Replies[workload]
 		least := max(minReplies, int(math.Ceil(minOfSample*float64(len(replies)))))
 
+		add := func(words string, grave bool) {
+			text := "responses have " + cmp.Or(words, "other content")
+			harms = append(harms, Harm{Text: text, Grave: grave, aspect: subject.Servers})
+		}
 		switch degraded, invented := sample.Compare(control.Replies[workload], replies); {
 		case len(invented) >= least:
-			harms = append(harms, Harm{Text: "responses have " + contentOf(invented[0].Words()), Grave: true})
+			add(invented[0].Words(), true)
 		case len(degraded) >= least:
-			harms = append(harms, Harm{Text: "responses have " + contentOf(degraded[0].Words())})
+			add(degraded[0].Words(), false)
 		}
 	}
 	return harms
 }
-
-func contentOf(words string) string { return cmp.Or(words, "other content") }
 
 // otherLoad describes how the users of two trials have sent different numbers of requests, or returns "".
 func otherLoad(control, t Trial) string {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/ddsctl/ddsctl/internal/judge/reply"
+	"github.com/ddsctl/ddsctl/internal/judge/work"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
@@ -136,4 +137,25 @@ func TestResponsesMustKeepTheirContent(t *testing.T) {
 	} {
 		assert.Regexp(t, want, Weigh(e, serving(0.5, page), serving(0.001, body)).String())
 	}
+}
+
+func TestAServerThatGetsNoWorkIsAHarmUnlessThatIsThePrice(t *testing.T) {
+	plain := format.Experiment{Value: "failed"}
+	priced := plain
+	priced.Price = &format.Price{Value: "share{by=v2}", Better: "higher"}
+
+	trial := func(failed, share float64, v2 work.Done) Trial {
+		t := measured(plain, "", failed)
+		v2.Services = []string{"v2"}
+		t.Service = &Service{Work: []work.Done{v2}}
+		t.Price = &Result{Value: share, Requests: 1000, Noise: 0.03}
+		return t
+	}
+	control, rollback := trial(100, 1, work.Done{Succeeded: 900}), trial(0, 0, work.Done{Idle: "nginx"})
+
+	assert.Equal(t, "worse: nginx sent nothing to v2", Weigh(plain, control, rollback).String())
+	assert.Equal(t, "a trade-off", Weigh(priced, control, rollback).String())
+
+	servedAnotherWay := trial(0, 1, work.Done{Succeeded: 900, Idle: "cache"})
+	assert.Equal(t, "better", Weigh(plain, control, servedAnotherWay).String())
 }

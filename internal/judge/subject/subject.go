@@ -21,6 +21,7 @@ const (
 	Statuses                // with which status they have ended; an error can be the right one
 	Latency                 // how long they have taken
 	Misses                  // how many reads have found nothing
+	Servers                 // which server has answered them
 	Traffic                 // anything else about them
 )
 

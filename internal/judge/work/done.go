@@ -70,7 +70,7 @@ func Lacks(control, now []Done) string {
 		switch share, _ := is.failures(); {
 		case failsMore(is, was):
 			return fmt.Sprintf("%s of the requests to %s fail", figure.Percent(share), is.name())
-		case seen.Idle != "" && seen.Failed == 0:
+		case seen.Idle != "" && seen.Succeeded+seen.Failed == 0: // requests can also come on undeclared links
 			return fmt.Sprintf("%s sent nothing to %s", seen.Idle, is.name())
 		}
 	}
