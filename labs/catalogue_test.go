@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
@@ -57,6 +58,14 @@ func TestEveryLabOfTheCatalogueIsInOrder(t *testing.T) {
 			require.Equal(t, entry.Slug, lab.Project.Name, "the Compose file names the project as the lab")
 			require.NotEmpty(t, lab.Guide())
 			require.NotEmpty(t, lab.Try(), "`try` and `urls` in lab.yaml say what to do first")
+			for _, e := range lab.Format.Experiments {
+				for _, own := range lab.Format.Try {
+					if len(e.Steps) > 0 && e.Steps[0].Inject != nil {
+						run := "ddsctl fault inject " + quote.Words(e.Steps[0].Inject...)
+						require.NotEqual(t, run, own.Run, "`try` repeats the fault of an experiment")
+					}
+				}
+			}
 			require.GreaterOrEqual(t, len(lab.Format.Exercises), 3, "exercises")
 			require.NotEmpty(t, lab.Format.Answers, "lab.yaml names the answers file")
 			for _, name := range []string{labs.FormatFile, lab.Format.Answers} {

@@ -24,6 +24,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -284,10 +285,29 @@ func (l *Lab) published(service string, port uint16) (netip.AddrPort, bool) {
 	return netip.AddrPort{}, false
 }
 
-// Try returns the commands to try first.
-func (l *Lab) Try() []format.Try {
+// Try returns the commands to try first: the lasting faults of experiments, unless they need preparation, and then
+// the lab's own.
+func (l *Lab) Try() (commands []format.Try) {
 	if l.Format == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(l.Format.Try), func(t format.Try) bool { return t.Run == "" })
+
+	prepares := func(s format.Step) bool { return s.Run != nil || s.Inject != nil }
+	heals := func(s format.Step) bool { return s.Heal }
+	for _, e := range l.Format.Experiments {
+		beginsWithFault := len(e.Steps) > 0 && e.Steps[0].Inject != nil
+		if !beginsWithFault || slices.ContainsFunc(e.Needs, prepares) || slices.ContainsFunc(e.Steps, heals) {
+			continue
+		}
+		if len(e.Steps) > 1 { // it describes the other steps too
+			e.About = ""
+		}
+
+		run := "ddsctl fault inject " + quote.Words(e.Steps[0].Inject...)
+		repeats := func(t format.Try) bool { return t.Run == run }
+		if !slices.ContainsFunc(slices.Concat(commands, l.Format.Try), repeats) {
+			commands = append(commands, format.Try{Run: run, About: cmp.Or(e.About, e.Label)})
+		}
+	}
+	return slices.DeleteFunc(append(commands, l.Format.Try...), func(t format.Try) bool { return t.Run == "" })
 }

@@ -13,8 +13,12 @@ import (
 // solutions tries the edits in the answers file in memory, in the order of `ddsctl lab test`.
 func (l *linter) solutions() {
 	answers, err := l.place.answersAlone()
-	if l.lab == nil || err != nil {
+	if l.lab == nil {
 		return // format has reported it
+	}
+	if err != nil {
+		l.found = append(l.found, problemsOf(l.file(l.lab.Answers), err)...)
+		return
 	}
 	solved := map[string]string{} // the files that the solutions so far have changed
 	for _, e := range inLessonOrder(l.lab) {
@@ -51,7 +55,11 @@ func (l *linter) edit(texts map[string]string, at string, s ModelSolution) (key 
 				}
 				texts[edit.File] = string(text)
 			}
-			if texts[edit.File], err = edit.Apply(texts[edit.File]); err != nil {
+			texts[edit.File], err = edit.Apply(texts[edit.File])
+			if err != nil && s.Variant != "" && i+k == 0 {
+				return at + ".variant", fmt.Errorf("an earlier solution changes %s: write edits instead", edit.File)
+			}
+			if err != nil {
 				return key, fmt.Errorf("%w: quote the file as earlier edits and solutions leave it", err)
 			}
 		}

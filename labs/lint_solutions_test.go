@@ -1,6 +1,7 @@
 package labs_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -75,4 +76,57 @@ func TestLintChecksSolutionsAndChecksOfTheWholeTime(t *testing.T) {
 	} {
 		t.Run(c.want, func(t *testing.T) { require.Regexp(t, c.want, lint(c.old, c.new).Error()) })
 	}
+}
+
+func TestASolutionThatNamesAVariantHasItsFiles(t *testing.T) {
+	const variants = "variants: {quick: {files: {motto.txt: quick.txt}}, plain: {services: {web: {role: replica}}}}\n"
+	open := func(answers string) (*labs.Lab, mark.Problems) {
+		dir := t.TempDir()
+		write(t, dir, mottoLab)
+		write(t, dir, map[string]string{
+			"quick.txt":    "be quick\n",
+			"lab.yaml":     mottoLab["lab.yaml"] + variants,
+			"answers.yaml": "quiz: {answer: a}\n" + answers,
+		})
+		lab, err := labs.Open(t.Context(), dir, labs.Options{})
+		require.NoError(t, err)
+		found, err := labs.Lint(t.Context(), dir, labs.LintOptions{})
+		require.NoError(t, err)
+		return lab, slices.DeleteFunc(found, func(f mark.Problem) bool { return !strings.Contains(f.File, "answers") })
+	}
+
+	lab, found := open(`first:
+  solution: {variant: quick}
+  wrong: [{about: a, fails: is up, variant: quick, edits: [{file: motto.txt, old: quick, new: hasty}]}]`)
+	require.Empty(t, found)
+	right, err := lab.ModelSolutions()
+	require.NoError(t, err)
+	wrong, err := lab.WrongSolutions()
+	require.NoError(t, err)
+	whole := labs.Replacement{File: "motto.txt", Old: "be slow\n", New: "be quick\n"}
+	require.Equal(t, []labs.Replacement{whole}, right["first"].Edits)
+	hasty := labs.Replacement{File: "motto.txt", Old: "quick", New: "hasty"}
+	require.Equal(t, []labs.Replacement{whole, hasty}, wrong["first"][0].Edits)
+
+	for answers, want := range map[string]string{
+		"first: {solution: {variant: quikc}}": `no variant "quikc"; did you mean "quick"?`,
+		"first: {solution: {variant: plain}}": "replaces none of the files",
+		"move: {solution: {variant: quick}}":  "replaces none of the files",
+
+		"second: {solution: &s {variant: quick}}\nfirst: {solution: *s}": "an earlier solution changes motto.txt",
+	} {
+		_, found := open(answers)
+		require.ErrorContains(t, found, want)
+		require.Equal(t, 2, found[0].Line)
+	}
+}
+
+func TestTheFaultOfAnExperimentIsSuggestedOnce(t *testing.T) {
+	lab, err := labs.Open(t.Context(), "sharded-redis", labs.Options{})
+	require.NoError(t, err)
+	suggested := lab.Try()
+	require.Equal(t, "ddsctl fault inject kill redis-1", suggested[0].Run)
+
+	lab.Format.Try = suggested // as in a copy from an earlier version
+	require.Equal(t, suggested, lab.Try())
 }

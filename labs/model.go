@@ -1,12 +1,15 @@
 package labs
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 // ModelSolution is how an exercise is passed: the key solution in the answers file. A learner's copy contains only its
@@ -18,6 +21,8 @@ type ModelSolution struct {
 	Number string `yaml:"number"`
 	// Personal is the right answer to the personal form of that question: a plain number or a placeholder.
 	Personal string `yaml:"personal" wording:"true"`
+	// Variant is a variant that solves the task: its replacements for the task's files are the first edits.
+	Variant string `yaml:"variant"`
 	// Edits change the files of a task with files, in order.
 	Edits []Replacement `yaml:"edits"`
 	// Commands are the command lines that a learner types for a task, after the edits.
@@ -46,7 +51,8 @@ type WrongSolution struct {
 	About string `yaml:"about" wording:"true"`
 	// Fails is a part of the text of the check that must reject it.
 	Fails string `yaml:"fails" wording:"true"`
-	// Edits, Commands and Then are like those of a ModelSolution.
+	// Variant, Edits, Commands and Then are like those of a ModelSolution.
+	Variant  string        `yaml:"variant"`
 	Edits    []Replacement `yaml:"edits"`
 	Commands []string      `yaml:"commands"`
 	Then     []Round       `yaml:"then"`
@@ -56,7 +62,7 @@ type WrongSolution struct {
 
 // Solution returns what the learner does.
 func (w WrongSolution) Solution() ModelSolution {
-	return ModelSolution{Edits: w.Edits, Commands: w.Commands, Then: w.Then}
+	return ModelSolution{Variant: w.Variant, Edits: w.Edits, Commands: w.Commands, Then: w.Then}
 }
 
 // Check returns the position of the check that must reject the solution.
@@ -134,13 +140,65 @@ func (l *Lab) readAnswers() (answersFile, error) {
 	return location{files: l.files, shown: l.Source}.answersAlone()
 }
 
-// answersAlone reads the answers file again. The lab.yaml of an open lab contains the answers already.
+// answersAlone reads the answers file again, and turns the variants of solutions into edits. The lab.yaml of an open
+// lab contains the answers already.
 func (p location) answersAlone() (answersFile, error) {
 	declared, err := p.formatAlone()
 	if err != nil || declared == nil {
 		return answersFile{}, err
 	}
-	return p.answers(declared)
+	answers, err := p.answers(declared)
+	if err != nil {
+		return answers, err
+	}
+
+	var problems mark.Problems
+	for _, e := range declared.Exercises {
+		add := func(at, variant string, edits *[]Replacement) {
+			first, err := p.editsOfVariant(declared, variant, e)
+			if err != nil {
+				problems = append(problems, answers.Problem(e.ID+at+".variant", "%s", err))
+			}
+			*edits = append(first, *edits...)
+		}
+
+		given := answers.byID[e.ID]
+		if given.Model != nil {
+			add(".solution", given.Model.Variant, &given.Model.Edits)
+		}
+		for i, wrong := range given.Wrong {
+			add(fmt.Sprintf(".wrong[%d]", i), wrong.Variant, &given.Wrong[i].Edits)
+		}
+	}
+	return answers, problems.Err()
+}
+
+// editsOfVariant returns the edits that replace the files of a task as a variant does. There are none for "".
+func (p location) editsOfVariant(lab *format.Lab, name string, e format.Exercise) (edits []Replacement, _ error) {
+	v, known := lab.Variants[name]
+	switch {
+	case name == "":
+		return nil, nil
+	case !known:
+		near := meant(name, slices.Collect(maps.Keys(lab.Variants)))
+		return nil, fmt.Errorf("the lab has no variant %q%s", name, near)
+	}
+
+	for _, file := range cmp.Or(e.Edit, &format.Edit{}).Files {
+		if v.Files[file] == "" {
+			continue
+		}
+		given, givenErr := readText(p.files, file)
+		solved, solvedErr := readText(p.files, v.Files[file])
+		if err := cmp.Or(givenErr, solvedErr); err != nil {
+			return nil, err
+		}
+		edits = append(edits, Replacement{File: file, Old: string(given), New: string(solved)})
+	}
+	if edits == nil {
+		return nil, fmt.Errorf("the variant %q replaces none of the files of %q: write edits instead", name, e.ID)
+	}
+	return edits, nil
 }
 
 // roundKey returns the path of a round of the solution at a path.
@@ -195,7 +253,7 @@ func (w WrongSolution) mistake(at string, e format.Exercise) (key, why string) {
 		return at, "has a wrong solution without a description: add about"
 	case w.Fails == "":
 		return at, "has a wrong solution without fails: add the text of the check that must reject it"
-	case !w.Solution().Acts():
+	case !w.Solution().Acts() && w.Variant == "":
 		return at, "has a wrong solution that does nothing: add edits or commands"
 	}
 	edits := func(r Round) bool { return len(r.Edits) > 0 }

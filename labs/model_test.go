@@ -33,7 +33,7 @@ func TestASolutionMustFitItsExerciseAndStaysWithTheAuthor(t *testing.T) {
 	answers, err := os.ReadFile(filepath.Join(dir, "answers.yaml"))
 	require.NoError(t, err)
 	for _, c := range []struct{ old, new, want string }{
-		{"file: twemproxy.yml", "file: ../other.yml", `is about twemproxy.yml, not about "../other.yml"`},
+		{"variant: eject", "edits: [{file: ../other.yml}]", `is about twemproxy.yml, not about "../other.yml"`},
 		{"number: 43%", "commands: [ls]", "is a question"},
 		{"number: 43%", "edits: [{file: x}]", "has no files to edit"},
 		{"commands: [" + command + "]", "number: 1%", "does not ask for a number"},

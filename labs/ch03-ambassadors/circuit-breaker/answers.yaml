@@ -19,39 +19,44 @@ timeout:
 breaker:
   solution:
     about: After several failed payments, the ambassador rejects the next ones at once, so that no worker waits for them.
-    edits:
-      - &timeouts {file: haproxy.cfg, old: " 10s", new: " 1s"}
-      - &breaker
-        file: haproxy.cfg
-        old: server payments "payments${DOMAIN}:8080"
-        new: |-
-          option httpchk GET /readyz
-              timeout check 500ms
-              server payments "payments${DOMAIN}:8080" check inter 1s rise 2 observe layer7 error-limit 10 on-error mark-down
+    variant: breaker
   wrong:
     - about: very short timeouts, and no breaker
       edits: [{file: haproxy.cfg, old: " 10s", new: " 300ms"}]
       fails: twenty failed payments
     - about: a breaker with timeouts that only the fastest payments meet
-      edits: [{file: haproxy.cfg, old: " 10s", new: " 200ms"}, *breaker]
+      edits:
+        - {file: haproxy.cfg, old: " 10s", new: " 200ms"}
+        - &breaker
+          file: haproxy.cfg
+          old: server payments "payments${DOMAIN}:8080"
+          new: |-
+            option httpchk GET /readyz
+                timeout check 500ms
+                server payments "payments${DOMAIN}:8080" check inter 1s rise 2 observe layer7 error-limit 10 on-error mark-down
       fails: half a second is not cancelled
     - about: a breaker that opens at the first error
       edits: [*breaker, {file: haproxy.cfg, old: rise 2 observe layer7 error-limit 10, new: rise 5 observe layer7 error-limit 1}]
       fails: on a good day
     - about: a health check that only connects
-      edits: [*timeouts, *breaker, {file: haproxy.cfg, old: option httpchk GET /readyz, new: ""}]
+      variant: breaker
+      edits: [{file: haproxy.cfg, old: option httpchk GET /readyz, new: ""}]
       fails: waits for a response
     - about: health checks alone
-      edits: [*timeouts, *breaker, {file: haproxy.cfg, old: " observe layer7 error-limit 10 on-error mark-down", new: ""}]
+      variant: breaker
+      edits: [{file: haproxy.cfg, old: " observe layer7 error-limit 10 on-error mark-down", new: ""}]
       fails: twenty failed payments
     - about: a limit so high that only the health checks open the breaker
-      edits: [*timeouts, *breaker, {file: haproxy.cfg, old: error-limit 10, new: error-limit 1000}]
+      variant: breaker
+      edits: [{file: haproxy.cfg, old: error-limit 10, new: error-limit 1000}]
       fails: twenty failed payments
     - about: an open breaker that confirms payments
-      edits: [*timeouts, *breaker, {file: haproxy.cfg, new: "    http-request return status 200 if { nbsrv(payments) eq 0 }\n"}]
+      variant: breaker
+      edits: [{file: haproxy.cfg, new: "    http-request return status 200 if { nbsrv(payments) eq 0 }\n"}]
       fails: twenty failed payments
     - about: retries that hide the errors
-      edits: [*timeouts, *breaker, {file: haproxy.cfg, old: retries 0, new: "retries 5\n    retry-on 500"}]
+      variant: breaker
+      edits: [{file: haproxy.cfg, old: retries 0, new: "retries 5\n    retry-on 500"}]
       fails: does not hide
   explanation: |
     After enough failed payments in a row, the breaker is *open*: the server is marked as down, and each payment gets an error within milliseconds. So

@@ -76,8 +76,6 @@ experiments:
         why: 15 buyers per second who wait 1 s each still block all ten workers.
 
 try:
-  - run: ddsctl fault inject delay 'payments->ambassador' --delay 4s
-    about: every payment takes four seconds longer
   - label: open after one error
     variant: hasty
   - label: buy something

@@ -63,8 +63,6 @@ experiments:
         why: Requests fail for five seconds, and then the broker fails over to mysql-2.
 
 try:
-  - run: ddsctl fault inject kill mysql-1
-    about: the broker can only use the servers that it knows
   - label: ask the broker
     run: curl -sS http://127.0.0.1:20321/status.txt
     about: the environment, and the server that the application uses

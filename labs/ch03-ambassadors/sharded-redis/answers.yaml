@@ -61,8 +61,7 @@ keys-that-move:
 eject:
   solution:
     about: The proxy takes a dead shard off the ring, and sends its keys to the other shards.
-    edits:
-      - {file: twemproxy.yml, old: "auto_eject_hosts: false", new: "auto_eject_hosts: true"}
+    variant: eject
   wrong:
     - about: the shard that will die is removed by hand
       edits: [{file: twemproxy.yml, old: "    - redis-2:6379:1 redis-2\n", new: ""}]

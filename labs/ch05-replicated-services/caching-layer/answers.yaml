@@ -36,7 +36,7 @@ emptied:
 grace:
   solution:
     about: The cache serves the expired page while it fetches the new one, so that nobody waits.
-    edits: [{file: cache.vcl, old: beresp.grace = 0s, new: beresp.grace = 10s}]
+    variant: grace
   wrong:
     - about: the page stays valid for longer
       edits: [{file: cache.vcl, old: beresp.ttl = 2s, new: beresp.ttl = 60s}]

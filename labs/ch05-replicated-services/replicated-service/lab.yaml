@@ -59,8 +59,6 @@ experiments:
       - {label: add a readiness probe, variant: probe, should: help}
 
 try:
-  - run: ddsctl fault inject restart dictionary-2 --grace 5s
-    about: it needs five seconds to load its dictionary
   - label: overload the replicas
     run: ddsctl traffic set readers --rate 350
     undo: ddsctl traffic set readers --rate 120

@@ -13,14 +13,15 @@ by-remainder:
 ring:
   solution:
     about: With consistent hashing, a replica's death moves only its own users.
-    edits:
-      - &ring {file: haproxy.cfg, old: hash-type map-based, new: hash-type consistent}
+    variant: consistent
   wrong:
     - about: a ring of the clients' addresses
-      edits: [*ring, {file: haproxy.cfg, old: balance hash req.cook(session), new: balance source}]
+      variant: consistent
+      edits: [{file: haproxy.cfg, old: balance hash req.cook(session), new: balance source}]
       fails: spread over four replicas
     - about: a ring of the paths
-      edits: [*ring, {file: haproxy.cfg, old: balance hash req.cook(session), new: balance uri}]
+      variant: consistent
+      edits: [{file: haproxy.cfg, old: balance hash req.cook(session), new: balance uri}]
       fails: starts one session
     - about: no ring, and a header that hides the lost sessions
       edits:

@@ -11,8 +11,7 @@ two-doors:
 one-secret:
   solution:
     about: Both servers encrypt their tickets with the same key, so that each can read those of the other.
-    edits:
-      - {file: tls.conf, old: "ssl_session_timeout 1h;", new: "ssl_session_timeout 1h;\n    ssl_session_ticket_key /tls/ticket.key;"}
+    variant: one-secret
   wrong:
     - about: the header calls every handshake resumed
       edits: [{file: tls.conf, old: "default  full;", new: "default  resumed;"}]

@@ -56,8 +56,6 @@ experiments:
         why: The root sends the requests for shard-b to its other replica.
 
 try:
-  - run: ddsctl fault inject kill shard-b-1
-    about: shard-b has two replicas
   - label: kill a whole shard
     run: ddsctl fault inject kill shard-b
     about: no other shard serves its pages

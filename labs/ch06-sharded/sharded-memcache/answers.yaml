@@ -58,7 +58,7 @@ eject:
 fourth-shard:
   solution:
     about: A fourth shard adds its memory to the cache, so that more pages fit.
-    edits: [{file: twemproxy.yml, new: "    - cache-4:11211:1 cache-4\n"}]
+    variant: four
   wrong:
     - about: more memory instead of another shard
       edits: [{file: compose.yaml, old: memory-limit=2, new: memory-limit=4}]

@@ -46,7 +46,7 @@ what-the-store-pays:
 make-it-consistent:
   solution:
     about: A hash ring replaces modulo hashing, so that only the new shard's share of the pages moves.
-    edits: [{file: shards.sh, old: "modulo 'hash $key'", new: "modulo 'hash $key consistent'"}]
+    variant: ring
   wrong:
     - about: four shards from the start, so that none is ever added
       edits: [{file: shards.sh, old: 'seq "$shards"', new: seq 4}]

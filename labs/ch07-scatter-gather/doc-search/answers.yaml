@@ -45,7 +45,7 @@ dead-leaf:
 hedge:
   solution:
     about: If a lookup is late, the root also asks a second leaf, and takes the first response.
-    edits: [{file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 60ms, budget: 0.5"}]
+    variant: hedged
   wrong:
     - about: too small a budget
       edits: [{file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 60ms, budget: 0.1"}]

@@ -69,8 +69,6 @@ experiments:
         why: After 60 ms, the root asks a second leaf, and uses the first response.
 
 try:
-  - run: ddsctl fault inject delay 'root->leaf-4' --delay 300ms
-    about: leaf-4 becomes a straggler
   - label: send a query
     run: curl -sS -w 'seconds   %{time_total}\n' 'http://127.0.0.1:20700/search.txt?q=light+darkness+day+night&limit=0' | grep -E '^(total|hedged|seconds)'
     about: four words, looked up on four leaves

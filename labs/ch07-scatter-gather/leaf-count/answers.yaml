@@ -26,7 +26,7 @@ the-other-way:
 hedge:
   solution:
     about: If a leaf is late, the root also asks its replica, and takes the first response.
-    edits: [{file: root.yaml, old: "{after: 0s", new: "{after: 150ms"}]
+    variant: hedged
   wrong:
     - about: the second leaf is asked when the query is slow already
       edits: [{file: root.yaml, old: "{after: 0s", new: "{after: 450ms"}]

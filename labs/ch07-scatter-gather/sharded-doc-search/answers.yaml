@@ -44,7 +44,7 @@ whose-word:
 copies:
   solution:
     about: Each shard is stored on two leaves, so that the root can ask the other one.
-    edits: [{file: root.yaml, old: "copies: 1", new: "copies: 2"}]
+    variant: replicated
   wrong:
     - about: partial answers become errors
       edits: [{file: root.yaml, old: "partial: serve", new: "partial: refuse"}]

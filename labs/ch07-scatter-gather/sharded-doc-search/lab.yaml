@@ -75,8 +75,6 @@ experiments:
         why: A second leaf holds the same verses, and the root fails over to it.
 
 try:
-  - run: ddsctl fault inject kill leaf-3
-    about: no other leaf has its shard
   - label: partition by term
     variant: by-word
   - label: send a query

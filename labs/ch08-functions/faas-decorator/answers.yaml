@@ -66,7 +66,7 @@ currency:
 keep-one-warm:
   solution:
     about: The host keeps one idle process running, so that a rare request need not start one.
-    edits: [{file: functions.yaml, old: "idle: 500ms", new: "idle: 500ms\n    keep: 1"}]
+    variant: warm
   wrong:
     - about: an idle time that is still shorter than the gap between two requests
       edits: [{file: functions.yaml, old: "idle: 500ms", new: "idle: 1s"}]

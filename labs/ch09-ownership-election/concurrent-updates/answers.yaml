@@ -60,33 +60,22 @@ what-it-costs:
 lose-nothing:
   solution:
     about: A replica writes only if the counter is unchanged since it read it, and otherwise starts again.
-    edits:
-      - &loop
-        file: tally.py
-        old: |2
-              value, version = read(name)
-              write(name, value + amount)
-              return value + amount
-        new: |2
-              while True:
-                  value, version = read(name)
-                  if write_if(name, value + amount, version):
-                      return value + amount
-                  # Another request has written first, so start again.
+    variant: compare
   wrong:
     - about: the replica checks the version itself, and then writes
+      variant: compare
       edits:
-        - *loop
         - file: tally.py
           old: "if write_if(name, value + amount, version):"
           new: "if read(name)[1] == version:\n            write(name, value + amount)"
       fails: whenever a rival writes
     - about: it gives up after three attempts
-      edits: [*loop, {file: tally.py, old: "while True:", new: "for _ in range(3):"}]
+      variant: compare
+      edits: [{file: tally.py, old: "while True:", new: "for _ in range(3):"}]
       fails: whenever a rival writes
     - about: it also retries if it does not know whether the write has happened
+      variant: compare
       edits:
-        - *loop
         - file: tally.py
           old: "if write_if(name, value + amount, version):"
           new: |-

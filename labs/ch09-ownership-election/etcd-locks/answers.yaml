@@ -81,47 +81,30 @@ look-at-the-clock:
 fence-it:
   solution:
     about: The vault remembers the largest fencing token that it has seen, and rejects writes with a smaller one.
-    edits:
-      - &state
-        file: vault.py
-        old: |
-          from plumbing import Refused, serve, write
-        new: |
-          import threading
-
-          from plumbing import Refused, serve, write
-
-          newest = 0  # the largest token so far
-          mutex = threading.Lock()
-      - &fence
-        file: vault.py
-        old: &write "    write(owner, token)\n"
-        new: |2
-              global newest
-              with mutex:  # the check and the write must be one atomic step
-                  if token < newest:
-                      raise Refused(f"token {token} is older than {newest}")
-                  newest = token
-                  write(owner, token)
+    variant: fencing
   wrong:
     - about: an owner may use its token only once
-      edits: [*state, *fence, {file: vault.py, old: token < newest, new: token <= newest}]
+      variant: fencing
+      edits: [{file: vault.py, old: token < newest, new: token <= newest}]
       fails: writes for the current owner
     - about: the write is outside the mutex
-      edits: [*state, *fence, {file: vault.py, old: "        write(owner, token)\n", new: *write}]
+      variant: fencing
+      edits: [{file: vault.py, old: "        write(owner, token)\n", new: "    write(owner, token)\n"}]
       fails: concurrent requests
     - about: the check is outside the mutex
+      variant: fencing
       edits:
-        - *state
         - file: vault.py
-          old: *write
+          old: |2
+                with mutex:  # the check and the write must be one atomic step
+                    if token < newest:
+                        raise Refused(f"token {token} is older than {newest}")
+                    newest = token
           new: |2
-                global newest
                 if token < newest:
                     raise Refused("stale token")
                 with mutex:
                     newest = max(newest, token)
-                    write(owner, token)
       fails: concurrent requests
   explanation: |
     The vault never asks etcd who owns the lock. That would be just another check that can be out of date a moment later. It remembers a

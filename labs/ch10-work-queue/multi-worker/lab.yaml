@@ -73,8 +73,6 @@ experiments:
         why: Each retry still calls detect, but it only returns its stored result.
 
 try:
-  - run: ddsctl fault inject kill tag
-    about: watch what detect does while tag is down
   - label: submit a video
     run: curl -s --data film-0 http://127.0.0.1:21030/api/v1/items.txt
     about: add one item to the queue

@@ -56,16 +56,7 @@ nervous:
 
 zero:
   solution:
-    edits:
-      - {file: scaler.py, old: "from collections", new: "import math\nfrom collections"}
-      - file: scaler.py
-        old: return 2
-        new: |-
-          seconds = load.processing_seconds or 1  # a guess, until it is measured
-              busy = load.arrivals_per_second * seconds  # Little's law
-              keep_up = busy / 0.8  # the target utilisation
-              catch_up = load.waiting * seconds / 10  # clears the backlog in 10 s
-              return math.ceil(keep_up + catch_up)
+    variant: little
   wrong:
     - about: all slots whenever there is work
       edits: [{file: scaler.py, old: "return 2", new: "return 12 if load.arrivals_per_second or load.waiting else 0"}]

@@ -90,8 +90,6 @@ experiments:
         why: Clicks only wait until another replica has become the leader. The count starts after that.
 
 try:
-  - run: ddsctl fault inject kill kafka-2
-    about: orders has three replicas, and clicks only one
   - label: show leaders and ISR
     run: "ddsctl lab exec kafka-1 kafka-topics --bootstrap-server kafka-1:9092 --describe --topic orders 2>&1 | grep Partition: | cut -f 3-6"
     about: the leader and the in-sync replicas of each partition of orders

@@ -25,14 +25,7 @@ held-up:
 once-each:
   solution:
     about: Each attempt carries the event's ID as an idempotency key, so that the mail service recognizes a retry.
-    edits:
-      - file: mailer.py
-        old: "while True:"
-        new: |-
-          # The same for each attempt and after a restart, but not for other events.
-              headers = {"Idempotency-Key": event.id}
-              while True:
-      - {file: mailer.py, old: "headers={}", new: headers}
+    variant: careful
   wrong:
     - about: a new key for each attempt
       edits: [{file: mailer.py, old: "headers={}", new: 'headers={"Idempotency-Key": time.time_ns()}'}]
@@ -58,16 +51,7 @@ once-each:
 in-order:
   solution:
     about: The user becomes the partition key, so that one consumer reads all choices of a user in order.
-    edits:
-      - {file: choices.py, old: import random, new: import zlib}
-      - file: choices.py
-        old: return random.randrange(PARTITIONS)
-        new: |-
-          # The partition key is what must stay in order: the choices of one user.
-              key = choice.user.encode()
-              # Unlike hash(), a checksum is the same in every process.
-              checksum = zlib.crc32(key)
-              return checksum % PARTITIONS
+    variant: careful
   wrong:
     - about: the choice's number is the key
       edits: [{file: choices.py, old: "random.randrange(PARTITIONS)", new: "choice.number % PARTITIONS"}]

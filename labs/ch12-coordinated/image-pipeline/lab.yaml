@@ -98,8 +98,6 @@ experiments:
         why: The other shard never takes over, but a worker of the same shard does.
 
 try:
-  - run: ddsctl fault inject kill counted-1
-    about: one of the two workers that count cars
   - label: submit an image
     run: curl -s --data street-3 http://127.0.0.1:21260/api/v1/items.txt
     about: follow it through both paths to the join

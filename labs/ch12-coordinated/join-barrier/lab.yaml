@@ -76,8 +76,6 @@ experiments:
         why: Reports no longer pile up, but each of them lacks a quarter of the text.
 
 try:
-  - run: ddsctl fault inject pause quarter-3 --random
-    about: one producer of the third part becomes a straggler
   - label: order a report
     run: ddsctl lab exec quarter-1 sh /etc/lab/order.sh txt | grep -E '^(state|parts|missing|seconds) '
     about: count the verses with the word bread; waits up to eight seconds

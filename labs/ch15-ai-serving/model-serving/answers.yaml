@@ -11,13 +11,14 @@ one-by-one:
 batch:
   solution:
     about: One call carries up to eight waiting files, which share its delay.
-    edits: [&batch {file: queue.yaml, old: "batch: 1", new: "batch: 8"}]
+    variant: batch
   wrong:
     - about: a longer queue
       edits: [{file: queue.yaml, old: "limit: 16", new: "limit: 100"}]
       fails: classify 4 files
     - about: waiting for a fuller batch
-      edits: [*batch, {file: queue.yaml, old: "wait: 0ms", new: "wait: 600ms"}]
+      variant: batch
+      edits: [{file: queue.yaml, old: "wait: 0ms", new: "wait: 600ms"}]
       fails: a file that is alone
     - about: batches that are almost large enough
       edits: [{file: queue.yaml, old: "batch: 1", new: "batch: 2"}]

@@ -68,8 +68,6 @@ experiments:
         why: A batch pays for the round trip once, however many files it has.
 
 try:
-  - run: ddsctl fault inject delay 'queue->model-*' --delay 1500ms
-    about: each call to a model server takes 1.5 s longer
   - label: wait for full batches
     variant: patient
   - label: release a canary

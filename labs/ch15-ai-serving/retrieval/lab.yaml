@@ -72,8 +72,6 @@ experiments:
       - {label: replicate the shards, variant: copies, should: help}
 
 try:
-  - run: ddsctl fault inject kill index-2
-    about: index-2 holds a third of the verses
   - label: ask a question
     run: curl -s http://127.0.0.1:21520/ask/Who+was+in+the+belly+of+the+fish | grep -E '"text"|servers|questions'
     about: who was in the belly of the fish?

@@ -20,44 +20,21 @@ fitting:
 pass-on:
   solution:
     about: Each call carries the time that is left, and a service skips work that cannot finish in time.
-    edits:
-      - &imports
-        file: service.py
-        old: |
-          from tier import Request
-        new: |
-          import time
-
-          from tier import Request, TooLate
-
-          HEADER = "X-Remaining-Seconds"
-          MIN_REMAINING = 0.5  # for a query, and for the way back to the user
-      - &reject
-        file: service.py
-        old: |2
-              request.work()  # 0.1 s in the database, no time in the others
-        new: |2
-              deadline = request.arrived + float(request.headers.get(HEADER, "inf"))
-              if deadline - time.monotonic() < MIN_REMAINING:
-                  raise TooLate
-
-              request.work()  # 0.1 s in the database, no time in the others
-      - &propagate
-        file: service.py
-        old: |2
-                  call.send(timeout=call.timeout, headers={})
-        new: |2
-                  timeout = min(call.timeout, deadline - time.monotonic())
-                  call.send(timeout=timeout, headers={HEADER: f"{timeout:.3f}"})
+    variant: deadline
   wrong:
     - about: the deadline is checked, but not passed on
-      edits: [*imports, *reject]
+      variant: deadline
+      edits:
+        - {file: service.py, old: "        timeout = min(call.timeout, deadline - time.monotonic())\n", new: ""}
+        - {file: service.py, old: 'timeout=timeout, headers={HEADER: f"{timeout:.3f}"}', new: "timeout=call.timeout, headers={}"}
       fails: the gateway tells
     - about: the time in the queue does not count
-      edits: [*imports, *reject, *propagate, {file: service.py, old: "= request.arrived +", new: "= time.monotonic() +"}]
+      variant: deadline
+      edits: [{file: service.py, old: "= request.arrived +", new: "= time.monotonic() +"}]
       fails: orders passes
     - about: only requests whose deadline has passed are rejected
-      edits: [*imports, *reject, *propagate, {file: service.py, old: MIN_REMAINING = 0.5, new: MIN_REMAINING = 0}]
+      variant: deadline
+      edits: [{file: service.py, old: MIN_REMAINING = 0.5, new: MIN_REMAINING = 0}]
       fails: the database rejects
   explanation: |
     The gateway knows that it will give up after two seconds. It sends this time with its call, `orders` subtracts what has passed and sends

@@ -20,43 +20,18 @@ slow:
 bulkhead:
   solution:
     about: At most four workers may wait for recommendations, and the others return the page without them.
-    edits:
-      - &slots
-        file: shop.py
-        old: |
-          from tier import Call, CallFailed, Request
-        new: |
-          import threading
-
-          from tier import Call, CallFailed, Request
-
-          LIMIT = 4  # workers that may wait for the optional service
-          slots = threading.Semaphore(LIMIT)
-      - &acquire
-        file: shop.py
-        old: |
-          def add_optional_part(call: Call) -> None:
-        new: |
-          def add_optional_part(call: Call) -> None:
-              if not slots.acquire(blocking=False):
-                  return  # the bulkhead is full, so do not even try
-      - &release
-        file: shop.py
-        old: |2
-                  return  # the fallback: the page goes out without this part
-        new: |2
-                  return  # the fallback: the page goes out without this part
-              finally:
-                  slots.release()
+    variant: bulkhead
   wrong:
     - about: a short timeout
       edits: [{file: shop.py, old: "call.send()  # blocks", new: "call.send(0.1)  # blocks"}]
       fails: keeps its timeout
     - about: a worker waits for a free slot
-      edits: [*slots, *acquire, *release, {file: shop.py, old: blocking=False, new: ""}]
+      variant: bulkhead
+      edits: [{file: shop.py, old: blocking=False, new: ""}]
       fails: four pages
     - about: a failed call keeps its slot
-      edits: [*slots, *acquire, *release, {file: shop.py, old: "finally:", new: "else:"}]
+      variant: bulkhead
+      edits: [{file: shop.py, old: "finally:", new: "else:"}]
       fails: four pages
   explanation: |
     Bulkheads are named after the walls that divide a ship's hull: a leak fills one compartment, but not the ship. Slow recommendations can

@@ -50,8 +50,6 @@ experiments:
       - {label: add a bulkhead, variant: bulkhead, should: help}
 
 try:
-  - run: ddsctl fault inject delay 'recommendations->shop' --delay 4s
-    about: each response from the optional service takes four seconds longer
   - label: request a page
     run: curl -sSi -m 3 http://127.0.0.1:21610/ | grep -iE '^(http|x-missing|shop)'
     about: the X-Missing header names the optional parts that were left out

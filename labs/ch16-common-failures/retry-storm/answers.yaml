@@ -29,52 +29,18 @@ afterwards:
 budget:
   solution:
     about: Each service may retry only one call in ten, so that retries cannot multiply the load.
-    edits:
-      - &bucket
-        file: retry.py
-        old: |
-          from tier import CallFailed, Request
-        new: |
-          import threading
-
-          from tier import CallFailed, Request
-
-          BUDGET = 0.1  # the tokens that a request earns; a retry costs one
-          MAX_TOKENS = 10.0
-          tokens = MAX_TOKENS
-          lock = threading.Lock()
-
-
-          def add_tokens(amount: float) -> bool:
-              """Adds or takes tokens, and reports whether there were enough."""
-              global tokens
-              with lock:
-                  if tokens + amount < 0:
-                      return False
-                  tokens = min(tokens + amount, MAX_TOKENS)
-                  return True
-      - &earn
-        file: retry.py
-        old: |2
-              call = request.calls[0]
-        new: |2
-              add_tokens(BUDGET)
-              call = request.calls[0]
-      - &spend
-        file: retry.py
-        old: |2
-                      if attempt == call.attempts:
-        new: |2
-                      if attempt == call.attempts or not add_tokens(-1):
+    variant: budget
   wrong:
     - about: no retries at all
       edits: [{file: retry.py, old: "if attempt == call.attempts:", new: "if True:"}]
       fails: still hide
     - about: a budget that saves up without a limit
-      edits: [*bucket, *earn, *spend, {file: retry.py, old: "min(tokens + amount, MAX_TOKENS)", new: "tokens + amount"}]
+      variant: budget
+      edits: [{file: retry.py, old: "min(tokens + amount, MAX_TOKENS)", new: "tokens + amount"}]
       fails: during an outage
     - about: a budget that never refills
-      edits: [*bucket, *spend]
+      variant: budget
+      edits: [{file: retry.py, old: "    add_tokens(BUDGET)\n", new: ""}]
       fails: still hide
   explanation: |
     A budget keeps the benefit of retries: a single failure is hidden from the user. When everything fails, it is used up at once, and the

@@ -22,7 +22,7 @@ afterwards:
 short-queue:
   solution:
     about: The server queues only one second of work, and rejects the rest at once.
-    edits: [{file: web.yaml, new: "queue: 40\n"}]
+    variant: limited
   wrong:
     - about: hardly any queue
       edits: [{file: web.yaml, new: "queue: 1\n"}]
@@ -46,39 +46,22 @@ short-queue:
 
 backoff:
   solution:
-    edits:
-      - &imports
-        file: browser.py
-        old: |
-          from tier import CallFailed, Request
-        new: |
-          import random
-          import time
-
-          from tier import CallFailed, Request
-
-          BACKOFF = 10  # the longest pause before the first retry, in seconds
-      - &pause
-        file: browser.py
-        old: |2
-                          raise  # the user gives up
-        new: |2
-                          raise  # the user gives up
-
-                  longest = BACKOFF * 2 ** (attempt - 1)  # exponential backoff
-                  time.sleep(random.uniform(0, longest))  # full jitter
+    variant: gentle
   wrong:
     - about: more attempts
       edits: [{file: browser.py, old: page.attempts, new: "12"}]
       fails: three attempts
     - about: backoff without jitter
-      edits: [*imports, *pause, {file: browser.py, old: "random.uniform(0, longest)", new: longest / 2}]
+      variant: gentle
+      edits: [{file: browser.py, old: "random.uniform(0, longest)", new: longest / 2}]
       fails: a crowd
     - about: a backoff that is much shorter than the outage
-      edits: [*imports, *pause, {file: browser.py, old: BACKOFF = 10, new: BACKOFF = 2}]
+      variant: gentle
+      edits: [{file: browser.py, old: BACKOFF = 10, new: BACKOFF = 2}]
       fails: outlast
     - about: a backoff that is much longer than the outage
-      edits: [*imports, *pause, {file: browser.py, old: BACKOFF = 10, new: BACKOFF = 60}]
+      variant: gentle
+      edits: [{file: browser.py, old: BACKOFF = 10, new: BACKOFF = 60}]
       fails: outlast
   explanation: |
     With random pauses of up to 10 and 20 seconds, the same three attempts cover up to 36 seconds instead of six. So most users are still

@@ -114,7 +114,7 @@ func TestACopyLosesTheRecordingsOfWhatHasChanged(t *testing.T) {
 	}{
 		{"lab.yaml", "scale: 100", "scale: 10", "failing-requests", "when-it-dies"},
 		{"lab.yaml", "scale: 100", "scale: 10", "eject", "when-it-dies"},
-		{"answers.yaml", `new: "auto_eject_hosts: true"`, `new: "auto_eject_hosts: yes"`, "eject", "failing-requests"},
+		{"answers.yaml", "variant: eject", `edits: [{file: twemproxy.yml, new: "a: b"}]`, "eject", "failing-requests"},
 		{"lab.yaml", "count: 5000", "count: 50", "when-it-dies", ""},
 		{"twemproxy.yml", "auto_eject_hosts: false", "auto_eject_hosts: true", "failing-requests", ""},
 	} {
