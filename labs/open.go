@@ -184,6 +184,7 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 	}
 	if lab.Format != nil && p.inside == nil {
 		lab.labelMountedTaskFiles()
+		lab.limitLearnersPrograms()
 	}
 	if lab.IsBrief() && lab.Contents != nil {
 		lab.addLibrary()

@@ -13,6 +13,8 @@ const (
 	MayCrash = "x-ddsctl-may-crash"
 	// NoProxy marks a service that does not get the proxies from the configuration of Docker's client.
 	NoProxy = "x-ddsctl-no-proxy"
+	// OptionalCPULimit marks a service that starts without its CPU limit if the engine cannot set one.
+	OptionalCPULimit = "x-ddsctl-optional-cpu-limit"
 	// RotateLogs marks a service whose log is limited in size, unless it has logging settings of its own.
 	RotateLogs = "x-ddsctl-rotate-logs"
 

@@ -16,6 +16,7 @@ import (
 	"github.com/moby/moby/api/types/mount"
 	"github.com/moby/moby/client"
 
+	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -58,6 +59,9 @@ func (c *Client) create(ctx context.Context, spec engine.ContainerSpec, more []m
 	}
 	if err != nil {
 		return "", fmt.Errorf("container %s: %w", spec.Name, err)
+	}
+	if extension.Has(spec.Service, extension.OptionalCPULimit) && c.lacksCPULimits(ctx) {
+		options.HostConfig.NanoCPUs = 0
 	}
 
 	created, err := c.api.ContainerCreate(ctx, options)

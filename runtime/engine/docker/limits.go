@@ -129,6 +129,12 @@ func quotaFor(nano int64, has container.Resources) (quota, period int64) {
 	return quota, period
 }
 
+// lacksCPULimits reports whether the engine says that it cannot limit the CPU time of a container.
+func (c *Client) lacksCPULimits(ctx context.Context) bool {
+	result, err := c.api.Info(ctx, client.InfoOptions{}) // the next call reports an engine that does not respond
+	return err == nil && !result.Info.CPUCfsQuota
+}
+
 // allCPUs returns the engine's number of CPUs, in billionths.
 func (c *Client) allCPUs(ctx context.Context) (int64, error) {
 	result, err := c.api.Info(ctx, client.InfoOptions{})

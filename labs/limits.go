@@ -1,0 +1,49 @@
+package labs
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/ddsctl/ddsctl/internal/base/extension"
+	"github.com/ddsctl/ddsctl/internal/base/files/mounted"
+)
+
+// learnerCPUs limits a node that runs a learner's program. Python cannot use more than one core anyway.
+const learnerCPUs = 1
+
+// limitLearnersPrograms gives a CPU limit to the services of a copy that run a program which the learner has changed,
+// unless they have one. The Compose file has the limits for memory and threads. It cannot have this one, because the
+// lab would then not start on the many rootless engines that cannot limit CPU time.
+func (l *Lab) limitLearnersPrograms() {
+	programs := slices.DeleteFunc(l.taskFiles(), func(name string) bool {
+		return !slices.Contains([]string{".py", ".sh", ".js"}, filepath.Ext(name))
+	})
+	if len(programs) == 0 {
+		return
+	}
+
+	changed, _ := l.ChangedFiles() // without an original, no program is known to be a learner's
+	for name, service := range l.Project.Services {
+		runsChanged := func(file string) bool { return slices.Contains(changed, file) && l.hasFile(service, file) }
+		if !hasCPULimit(service) && slices.ContainsFunc(programs, runsChanged) {
+			service.CPUS = learnerCPUs
+			l.Project.Services[name] = extension.With(service, extension.OptionalCPULimit)
+		}
+	}
+}
+
+// hasFile reports whether a service mounts a file of the lab's folder, or has it as a config.
+func (l *Lab) hasFile(service types.ServiceConfig, file string) bool {
+	isFile := func(config types.ServiceConfigObjConfig) bool {
+		return strings.HasSuffix("/"+filepath.ToSlash(l.Project.Configs[config.Source].File), "/"+file)
+	}
+	return slices.ContainsFunc(service.Configs, isFile) || len(mounted.Paths(service, filepath.Join(l.Source, file))) > 0
+}
+
+func hasCPULimit(s types.ServiceConfig) bool {
+	deployed := s.Deploy != nil && s.Deploy.Resources.Limits != nil && s.Deploy.Resources.Limits.NanoCPUs > 0
+	return deployed || s.CPUS > 0 || s.CPUQuota > 0 || s.CPUPeriod > 0
+}
