@@ -222,8 +222,8 @@ exercises:
     points: 2
     text: |
       A scaler can also make things worse. Run one whose number of slots keeps going up and down under a steady load, which is called
-      *flapping*. A variant of this lab has such a scaler, and `ddsctl lab show queue-autoscaling` lists the variants. The check sends three
-      orders per second. Within 12 seconds, the scaler must change direction at least three times.
+      *flapping*. A variant of this lab has such a scaler. Find it in the guide (`ddsctl lab show queue-autoscaling`), and start it. The check
+      sends three orders per second. Within 12 seconds, the scaler must change direction at least three times.
     do:
       checks:
         - text: within 12 seconds, the scaler changes direction at least three times
