@@ -225,7 +225,8 @@ func gradeCheck(task format.Check, s Sample, points float64) Check {
 		if g.Verdict == expect.Fails && g.Value != nil {
 			weigh(missOf(*task.Command.Number, *g.Value, s.Disturbance))
 		} else if g.Verdict == expect.Fails {
-			weigh(failureOf(s, s.Output))
+			finding, _ := check.SplitReport(s.Output)
+			weigh(failureOf(s, finding))
 		}
 	case task.File != nil:
 		c.Verdict, c.Why = gradeFile(*task.File, s)

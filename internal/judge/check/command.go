@@ -103,7 +103,8 @@ func Judge(c format.Command, out Output) Result {
 	if err != nil {
 		return unknown(err)
 	}
-	r := Result{Verdict: expect.Fails, Expected: fmt.Sprintf("exit code %d", c.Exit), Measured: FirstLine(out.Text)}
+	finding, _ := SplitReport(out.Text)
+	r := Result{Verdict: expect.Fails, Expected: fmt.Sprintf("exit code %d", c.Exit), Measured: FirstLine(finding)}
 	if out.Exit != c.Exit {
 		r.Measured = fmt.Sprintf("exit code %d: %s", out.Exit, r.Measured)
 		r.Why = fmt.Sprintf("exit code %d instead of %d", out.Exit, c.Exit)

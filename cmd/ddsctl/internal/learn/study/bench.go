@@ -29,6 +29,7 @@ type bench struct {
 	changed time.Time   // when that version was new, or zero
 	usual   []complaint // of the nodes before they ran the learner's files for this task
 	told    []string    // the places of the exceptions that were printed for that version
+	telling sync.Mutex  // for told, while the checks run
 
 	earlier []engine.Container // the nodes before they ran the learner's files for this task
 }
@@ -181,7 +182,7 @@ func (t *tutor) attemptCopy(ctx context.Context, b *bench, ex format.Exercise) (
 		checking, stop := context.WithCancel(ctx)
 		var watching sync.WaitGroup
 		var again bool
-		var mistake error
+		var mistake *complaint
 		watching.Go(func() {
 			again = b.awaitChange(checking)
 			stop()
@@ -196,7 +197,11 @@ func (t *tutor) attemptCopy(ctx context.Context, b *bench, ex format.Exercise) (
 		watching.Wait()
 		if passed || ctx.Err() != nil || !again {
 			if mistake != nil && !passed && ctx.Err() == nil {
-				t.reportSlip(ctx, mistake)
+				if err == nil { // the checks had already reached their verdict
+					t.tellException(b, *mistake)
+				} else {
+					t.reportSlip(ctx, errors.New(mistake.String()))
+				}
 			}
 			if err != nil && ctx.Err() == nil && !errors.Is(err, context.Canceled) {
 				t.env.Report(ctx, err)

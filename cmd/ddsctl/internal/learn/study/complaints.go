@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
@@ -13,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
 const (
@@ -32,11 +34,12 @@ type complaint struct {
 	service string
 	place   string // the learner's file and line that are to blame for an exception, or ""
 	crashed bool   // the exception has ended the node
+	prints  string // what the node had printed before it crashed
 }
 
 func (c complaint) String() string {
 	if c.place != "" {
-		return c.place + ": " + c.Text
+		return c.place + ": " + c.Text + lastPrints(c.prints)
 	}
 	return fmt.Sprintf("new in the log of %s: %s", c.service, cell.Middle(c.Text, complaintWidth))
 }
@@ -46,7 +49,11 @@ func complaintsOf(node engine.Container, log string, files []slip.File) (all []c
 	if node.Phase != engine.PhaseRunning && node.ExitCode == exitOfException {
 		last := crashlog.LastException(log)
 		if place, _ := slip.OwnFrame(last.Stack, node.Service, files); place != "" {
-			return []complaint{{Complaint: last, service: node.Service, place: place, crashed: true}}
+			crash := complaint{Complaint: last, service: node.Service, place: place, crashed: true}
+			if before, _, found := strings.Cut("\n"+log, "\nTraceback (most recent call last):"); found {
+				crash.prints = strings.TrimSpace(before)
+			}
+			return []complaint{crash}
 		}
 	}
 
@@ -176,13 +183,28 @@ func withServicesOf(nodes []engine.Container, files []slip.File) []slip.File {
 }
 
 // tellComplaints prints what the changed nodes complain about, unless they did so before the learner's change.
+// If a check has named a line of the program, it leaves out exceptions: the log has the same mistake.
 func (t *tutor) tellComplaints(ctx context.Context, b *bench, ex format.Exercise) {
+	named := t.graded.Evidence.Exercise == ex.ID && slices.ContainsFunc(t.graded.Evidence.Checks, namesLine)
 	changed := withServicesOf(t.reconfigured(ctx, b), b.editedFiles(ex))
 	fresh := slices.DeleteFunc(t.complaints(ctx, changed, b.changed), func(c complaint) bool {
+		if c.place != "" {
+			return named && !c.crashed
+		}
 		same := func(usual complaint) bool { return usual.Shape == c.Shape }
-		return c.place == "" && (c.Count < minRepeated || slices.ContainsFunc(b.usual, same))
+		return c.Count < minRepeated || slices.ContainsFunc(b.usual, same)
 	})
+
 	for _, c := range fresh[:min(len(fresh), maxComplaints)] {
-		t.env.Tell("%s", c)
+		if c.place == "" {
+			t.env.Tell("%s", c)
+		} else {
+			t.tellException(b, c)
+		}
 	}
 }
+
+// programLine matches the start of a finding about a line. The checks in earlier copies write FILE:LINE.
+var programLine = regexp.MustCompile(`^[^\n]*\w\.py(, line |:)\d+`)
+
+func namesLine(s exercise.Sample) bool { return s.Exit != 0 && programLine.MatchString(s.Output) }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -15,15 +16,23 @@ import (
 
 // awaitSlip prints the exceptions in the learner's files as they occur. It returns the first one that makes the checks
 // pointless, or nil if ctx ends first: they would only wait for their timeouts, and then report its consequences. Any
-// other exception may be due to one odd request, so the checks go on.
-func (t *tutor) awaitSlip(ctx context.Context, b *bench, ex format.Exercise) (mistake error) {
+// other exception may be due to one odd request, so the checks go on. Checks that run the program themselves report an
+// exception within seconds, and with the program's prints, so only a crash ends them.
+func (t *tutor) awaitSlip(ctx context.Context, b *bench, ex format.Exercise) (mistake *complaint) {
+	runsProgram := func(c format.Check) bool { return check.RunsProgram(c.Command) }
+	leftToChecks := slices.ContainsFunc(ex.Checks(), runsProgram)
+
 	t.watchExceptions(ctx, b, ex, nil, func(c complaint) bool {
-		if c.crashed || misspelt.MatchString(c.Text) {
-			mistake = errors.New(c.String())
-			return false
+		switch {
+		case c.crashed:
+			mistake = &c
+		case leftToChecks:
+		case misspelt.MatchString(c.Text):
+			mistake = &c
+		default:
+			t.tellException(b, c)
 		}
-		t.tellException(b, c)
-		return true
+		return mistake == nil
 	})
 	return mistake
 }
@@ -70,6 +79,9 @@ func (t *tutor) watchExceptions(
 
 // tellException prints an exception, unless one at the same line was printed for this version of the files.
 func (t *tutor) tellException(b *bench, c complaint) {
+	b.telling.Lock()
+	defer b.telling.Unlock()
+
 	if !slices.Contains(b.told, c.place) {
 		b.told = append(b.told, c.place)
 		t.env.Tell("%s", c)

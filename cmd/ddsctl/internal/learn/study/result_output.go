@@ -14,8 +14,9 @@ import (
 )
 
 // withFindings returns a result for the learner to read: each failed command has an excerpt of its output as its
-// measurement. The stored result has only the first line, which need not be the one with the cause.
-func withFindings(ex format.Exercise, r exercise.Result, evidence exercise.Evidence) exercise.Result {
+// measurement. The stored result has only the first line, which need not be the one with the cause. If the learner
+// can repeat a command in the running lab of that name, the result says how.
+func withFindings(lab string, ex format.Exercise, r exercise.Result, evidence exercise.Evidence) exercise.Result {
 	checks := ex.Checks()
 	if evidence.Exercise != ex.ID || len(evidence.Checks) != len(checks) {
 		return r
@@ -24,11 +25,31 @@ func withFindings(ex format.Exercise, r exercise.Result, evidence exercise.Evide
 	r.Checks = slices.Clone(r.Checks)
 	for i, c := range r.Checks[:min(len(r.Checks), len(checks))] {
 		command, output := checks[i].Command, evidence.Checks[i].Output
-		if c.Verdict == expect.Fails && command != nil && command.Number == nil && output != "" {
-			r.Checks[i].Measured = excerptOf(output, command.Match)
+		if c.Verdict != expect.Fails || command == nil || command.Number != nil || output == "" {
+			continue
+		}
+
+		finding, prints := check.SplitReport(output)
+		r.Checks[i].Measured = excerptOf(finding, command.Match) + lastPrints(prints)
+		if check.IsScript(command) && c.Why == "" {
+			r.Checks[i].Why = fmt.Sprintf("run it again: ddsctl lab exec %s %s %s",
+				lab, command.Node, strings.Join(command.Run, " "))
 		}
 	}
 	return r
+}
+
+// lastPrints returns the lines that follow a finding if the learner's program has printed something.
+func lastPrints(prints string) string {
+	if prints == "" {
+		return ""
+	}
+
+	lines := strings.Split(prints, "\n")
+	if len(lines) > maxFoundLines {
+		lines = slices.Replace(lines, 0, len(lines)-maxFoundLines, "...")
+	}
+	return "\n" + check.PrintsHeading + "\n  " + strings.Join(lines, "\n  ")
 }
 
 // maxFoundLines limits an excerpt. Of a longer output, it has the beginning and the last line.

@@ -67,7 +67,7 @@ func TestTheLogsAreWatchedOverOneConnection(t *testing.T) {
 		before := f.connections.Load()
 		ctx, cancel := context.WithTimeout(t.Context(), 10*logInterval)
 		defer cancel()
-		require.NoError(t, tutor.awaitSlip(ctx, tutor.bench, ex))
+		require.Nil(t, tutor.awaitSlip(ctx, tutor.bench, ex))
 		require.Equal(t, before+1, f.connections.Load())
 	})
 }

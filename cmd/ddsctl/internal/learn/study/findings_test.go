@@ -1,0 +1,86 @@
+package study
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/ready"
+)
+
+const misspeltName = "NameError: name 'valeu' is not defined"
+
+// atCounterTask returns a learner whose check runs tally.py, takes some time, and fails with a report.
+func atCounterTask(t *testing.T, takes time.Duration, report string) (*fakeLabs, *tutor, format.Exercise) {
+	f, tutor, ex, _ := atTask(t, "concurrent-updates", "lose-nothing", "tally-1")
+	ex.Edit.Checks[0].Command = &format.Command{Node: "tally-1", Run: []string{"python3", "/app/check.py", "rivals"}}
+	f.prints = func() string {
+		if !strings.Contains(f.calls[len(f.calls)-1], "check.py") {
+			return "" // the parser
+		}
+		time.Sleep(takes)
+		return report
+	}
+	f.exit = 1
+	return f, tutor, ex
+}
+
+func TestAnExceptionIsReportedOnceAndHasOneOutcome(t *testing.T) {
+	for _, takes := range []time.Duration{0, logInterval, 3 * logInterval} {
+		t.Chdir(t.TempDir())
+		synctest.Test(t, func(t *testing.T) {
+			f, tutor, ex := atCounterTask(t, takes, "tally.py, line 14: "+misspeltName)
+			f.logs[1] = belowOwnLine("/app/tally.py", "write(name, valeu)", misspeltName)
+
+			require.False(t, tries(t, tutor, ex, ""))
+
+			shown := f.shown.String()
+			require.Equal(t, 1, strings.Count(shown, misspeltName), shown)
+			require.Contains(t, shown, "0 of 3 points")
+			require.NotContains(t, shown, "nothing was checked")
+		})
+	}
+}
+
+func TestAnExceptionThatOnlyTheLogHasIsReportedOnce(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f, tutor, ex := atCounterTask(t, 3*logInterval, "the counter is 45")
+		f.logs[1] = belowOwnLine("/app/tally.py", "write(name, valeu)", misspeltName)
+
+		require.False(t, tries(t, tutor, ex, ""))
+
+		require.Equal(t, 1, strings.Count(f.shown.String(), "tally.py:14: "+misspeltName), f.shown.String())
+	})
+}
+
+func TestAFindingHasTheLastPrintsAndTheCommandThatRepeatsIt(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f, tutor, ex := atCounterTask(t, 0, "the counter is 45\nthe program printed:\n1\n2\n3\n4\n5\n6\n7")
+
+		require.False(t, tries(t, tutor, ex, ""))
+
+		require.Contains(t, strings.Join(strings.Fields(f.shown.String()), " "),
+			"found: the counter is 45 the program printed: ... 3 4 5 6 7 "+
+				"run it again: ddsctl lab exec concurrent-updates tally-1 python3 /app/check.py rivals")
+	})
+}
+
+func TestACrashIsReportedWithThePrintsBeforeIt(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f, tutor, ex, own := atTask(t, "queue-autoscaling", "zero", "scaler")
+		f.crashes, f.startErr = true, &ready.ExitError{Service: "scaler"}
+		f.logs[1] = "waiting is 0\n" + belowOwnLine("/app/scaler.py", "return valeu", misspeltName)
+
+		require.False(t, tries(t, tutor, ex, ""))
+
+		require.Contains(t, strings.Join(strings.Fields(f.shown.String()), " "),
+			own+":14: "+misspeltName+" the program printed: waiting is 0 nothing was checked")
+	})
+}
