@@ -18,6 +18,7 @@ from email.message import Message
 from http import HTTPStatus
 
 import tier_settings
+from runaway import EndlessLoop, Guard
 from tier import Call, CallFailed, Failure, Handle, Request, TooLate, load
 from tier_client import Client, is_closed
 from tier_settings import CallSettings, Settings
@@ -119,6 +120,7 @@ class Service:
         self.metrics = Metrics()
         self._workers = Workers(settings.workers, settings.queue, self.metrics)
         self._clients = {call.url: Client(call.url) for call in settings.calls}
+        self._guard = Guard()
         self._next_report = 0.0
 
         for series in "tier_waiting", "tier_vain_total", "tier_request_seconds_sum", "tier_request_seconds_count":
@@ -134,7 +136,7 @@ class Service:
             response = Response(200, text, {"X-Missing": ", ".join(missing) or "nothing"})
         except Failure as failure:
             response, rejected = Response(failure.status, str(failure)), isinstance(failure, TooLate)
-        except Exception as error:
+        except (Exception, EndlessLoop) as error:
             self._report(error)
             response = Response(500, f"{type(error).__name__}: {error}")
 
@@ -171,7 +173,8 @@ class Service:
                 if not self._settings.blocking:
                     worker.close()
 
-            self._handle(Request(headers, arrived, [call_for(call) for call in self._settings.calls], work))
+            with self._guard.request():
+                self._handle(Request(headers, arrived, [call_for(call) for call in self._settings.calls], work))
         return [call.host for call in self._settings.calls if call.host not in answered]
 
     def _attempt(self, call: CallSettings, timeout: float, headers: dict[str, str]) -> None:
@@ -184,7 +187,7 @@ class Service:
             raise
         self.metrics.add('tier_calls_total{result="ok"}')
 
-    def _report(self, error: Exception) -> None:
+    def _report(self, error: BaseException) -> None:
         """Logs a mistake of the program, at most once per second."""
         if time.monotonic() >= self._next_report:
             self._next_report = time.monotonic() + 1
