@@ -142,6 +142,7 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 		}
 	}
 	in := compose.Input{Dir: p.dir, Shown: p.shown, FS: p.inside, Files: p.names}
+	plain := in
 	if options.Variant != "" {
 		if err := lab.vary(&in, options.Variant); err != nil {
 			return nil, err
@@ -169,6 +170,7 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 	}
 	lab.Project, lab.Contents, lab.Notes, lab.Warnings = loaded.Project, loaded.Contents, loaded.Notes, loaded.Warnings
 	lab.composeInputs = loaded.Files
+	lab.tagVariantImages(ctx, plain, settings)
 	lab.Slug = cmp.Or(lab.Slug, loaded.OwnName)
 	lab.Title = lab.Slug
 	if lab.Format != nil {

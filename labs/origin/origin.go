@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -29,6 +30,9 @@ type Asked struct {
 	FreePorts bool     `json:"free_ports,omitempty"` // publish free ports instead of those in the lab's files
 	NoTraffic bool     `json:"no_traffic,omitempty"` // do not start workloads with the lab
 	Lenient   bool     `json:"-"`                    // see labs.Options; it is not stored
+
+	// Sandbox is the temporary folder of the command for which the lab is a private copy, such as `ddsctl lab test`.
+	Sandbox string `json:"sandbox,omitempty"`
 }
 
 // Open opens a lab with these options. ref is a lab of the catalogue, a folder or a Compose file. name is the project's
@@ -37,6 +41,9 @@ func (a Asked) Open(ctx context.Context, ref, name string, environment map[strin
 	options, err := a.LabOptions(name, environment)
 	if err != nil {
 		return nil, err
+	}
+	if a.Sandbox != "" {
+		return openCopy(ctx, sandbox.Sandbox(a.Sandbox), ref, options)
 	}
 	lab, err := labs.Open(ctx, ref, options)
 	if err != nil || !a.FreePorts {
@@ -49,6 +56,25 @@ func (a Asked) Open(ctx context.Context, ref, name string, environment map[strin
 		}
 		lab.Project.Services[name] = service
 	}
+	return lab, nil
+}
+
+// openCopy opens the private copy of a lab.
+func openCopy(ctx context.Context, box sandbox.Sandbox, ref string, options labs.Options) (*labs.Lab, error) {
+	lab, err := labs.Open(ctx, ref, options)
+	if err == nil && !box.Has(lab.Project.Name) {
+		options.Name = box.Name(lab.Project.Name)
+		lab, err = labs.Open(ctx, ref, options)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	notes, err := box.Isolate(ctx, lab.Project)
+	if err != nil {
+		return nil, err
+	}
+	lab.Notes = append(lab.Notes, notes...)
 	return lab, nil
 }
 

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -201,6 +202,9 @@ func (l *Launcher) prepare(ctx context.Context, spec plan.Spec, options UpOption
 	spec.Project = &project
 	if spec.Pods = l.cluster != nil; spec.Pods {
 		inlineTmpfs(spec.Project)
+		for name, service := range project.Services { // a cluster builds nothing, and pulls the user's names
+			project.Services[name] = extension.WithOwnTag(service, "")
+		}
 	}
 	requests := supply.Requests(spec.Project) // names the images that have no name yet
 	node := []supply.Request{{Ref: images.Prefix + images.Node}}

@@ -31,7 +31,7 @@ func section(project *types.Project, b *types.BuildConfig) (*types.BuildConfig, 
 	own.AdditionalContexts = maps.Clone(b.AdditionalContexts)
 	for name, source := range own.AdditionalContexts {
 		if service, ok := strings.CutPrefix(source, types.ServicePrefix); ok {
-			own.AdditionalContexts[name] = imageContext + cmp.Or(project.Services[service].Image, project.Name+"-"+service)
+			own.AdditionalContexts[name] = imageContext + imageOf(project, service)
 		}
 	}
 	var secrets map[string]types.SecretConfig

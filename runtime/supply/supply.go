@@ -157,6 +157,8 @@ type Request struct {
 // Requests returns the images of a project, sorted and without duplicates. A service with a `build` section and no
 // image name gets the name that Docker Compose would give it, PROJECT-SERVICE. The name is also set in the project.
 func Requests(project *types.Project) []Request {
+	applyOwnTags(project)
+
 	byRef := map[string]Request{}
 	for _, name := range project.ServiceNames() {
 		service := project.Services[name]
@@ -169,7 +171,7 @@ func Requests(project *types.Project) []Request {
 			if service.Build == nil {
 				continue
 			}
-			request.Ref, request.Unnamed = project.Name+"-"+name, true
+			request.Ref, request.Unnamed = imageOf(project, name), true
 			service.Image = request.Ref
 			project.Services[name] = service
 		}

@@ -17,7 +17,10 @@ const (
 	OptionalCPULimit = "x-ddsctl-optional-cpu-limit"
 	// RotateLogs marks a service whose log is limited in size, unless it has logging settings of its own.
 	RotateLogs = "x-ddsctl-rotate-logs"
+	// Prebuilt marks a service for which a variant names another image, but no other build.
+	Prebuilt = "x-ddsctl-prebuilt"
 
+	ownTag       = "x-ddsctl-own-tag"
 	privateNames = "x-ddsctl-private-names"
 	imageVolumes = "x-ddsctl-image-volumes"
 )
@@ -64,3 +67,23 @@ func ImageVolumes(s types.ServiceConfig) []string {
 	paths, _ := s.Extensions[imageVolumes].([]string)
 	return paths
 }
+
+// tag is a type that no Compose file can produce.
+type tag string
+
+// WithOwnTag returns a copy of a service whose image is built in the project's OwnRepository, under the tag
+// SERVICE.NAME, instead of under the user's names. An empty name takes that back.
+func WithOwnTag(s types.ServiceConfig, name string) types.ServiceConfig {
+	s = With(s)
+	s.Extensions[ownTag] = tag(name)
+	return s
+}
+
+// OwnTag returns the name of WithOwnTag, or "".
+func OwnTag(s types.ServiceConfig) string {
+	name, _ := s.Extensions[ownTag].(tag)
+	return string(name)
+}
+
+// OwnRepository returns what the names of a project's temporary images begin with, including the colon.
+func OwnRepository(project string) string { return "ddsctl-tmp/" + project + ":" }

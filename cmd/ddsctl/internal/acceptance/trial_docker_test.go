@@ -5,8 +5,11 @@ package acceptance
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
+	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
 // storeLab writes the lab of testdata/trial/store.txtar, with pairs of old and new texts replaced.
@@ -61,6 +65,7 @@ func TestALabPassesItsTestAndNothingOfTheAuthorChanges(t *testing.T) {
 	}, u.labTest(exit.Done, ".", "--trust", "--record", file))
 	frame, _ := u.run("dash", "--replay", file, "--snapshot", "-")
 	require.Contains(t, frame, u.name)
+	require.NotContains(t, frame, "-tmp-")
 	recorded, err := recording.Load(file)
 	require.NoError(t, err)
 	var attempts []string
@@ -77,13 +82,47 @@ func TestALabPassesItsTestAndNothingOfTheAuthorChanges(t *testing.T) {
 	require.Equal(t, "be slow\n", string(motto))
 	require.NoFileExists(t, "notes.txt")
 	require.NoDirExists(t, filepath.Join(os.Getenv("XDG_STATE_HOME"), "ddsctl"))
-	require.True(t, u.state().Empty(), "the lab is removed")
+	u.requireNoCopy()
+}
 
-	u.run("lab", "up", ".")
-	_, words, code := u.try("lab", "test", ".", "--trust")
-	require.Equal(t, exit.Failed, code)
-	require.Contains(t, words, "exists already")
-	require.False(t, u.state().Empty(), "the author's lab keeps running")
+// requireNoCopy fails the test if a private copy of the user's project, or one of its images, is left.
+func (u *user) requireNoCopy() {
+	u.t.Helper()
+	projects, err := u.client.Projects(u.t.Context())
+	require.NoError(u.t, err)
+	images, err := u.client.Images(u.t.Context(), engine.LabelImage)
+	require.NoError(u.t, err)
+
+	names := slices.Collect(maps.Keys(projects))
+	for _, image := range images {
+		names = append(names, image.Labels[engine.LabelImage])
+	}
+	for _, name := range names {
+		require.NotContains(u.t, name, u.name+"-tmp-")
+	}
+}
+
+func TestTheCommandsOfAGuideReachTheCopyAndNotTheAuthorsRunningLab(t *testing.T) {
+	u := newShopkeeper(t, "beside")
+	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	_, port, _ := net.SplitHostPort(listener.Addr().String())
+	require.NoError(t, listener.Close())
+
+	commands := "$ redis-cli -p " + port + " set owner test\n" +
+		"$ ddsctl lab exec " + u.name + " store redis-cli get owner\n" +
+		"$ ddsctl lab down " + u.name + "\n$ ddsctl lab up " + u.name
+	dir := u.storeLab("    image: ddsctl/redis", "    image: ddsctl/redis\n    ports: ['"+port+":6379']",
+		"$ ddsctl lab exec store redis-cli ping", commands, "prints: PONG", "prints: test",
+		"$ ddsctl exercise answer letter a\n", "")
+	u.run("lab", "up", dir)
+	u.run("lab", "exec", u.name, "store", "redis-cli", "set", "owner", "author")
+
+	found := u.labTest(exit.Done, dir, "--trust", "--only", "walkthrough")
+	require.Equal(t, "holds: ", found["Ask it claim"])
+	owner, _ := u.run("lab", "exec", u.name, "store", "redis-cli", "get", "owner")
+	require.Equal(t, "author\n", owner)
+	u.requireNoCopy()
 }
 
 func TestTheTestOfALabNamesEachMistake(t *testing.T) {

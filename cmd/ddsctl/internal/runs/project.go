@@ -171,5 +171,5 @@ func (p *ownProject) restore(ctx context.Context, ws *workspace.Workspace) error
 		return fmt.Errorf("restore %s after the scenario: %w", p.before.Name, err)
 	}
 
-	return nil
+	return ws.RemoveVariantImages(ctx, p.before.Name)
 }

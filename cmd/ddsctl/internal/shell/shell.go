@@ -201,6 +201,7 @@ func (s *Shell) exec(ctx context.Context, args []string) error {
 		name = ddsctl
 	default:
 		var found bool
+		args = s.ws.Sandbox.Redirect(args)
 		if path, found = onHost(call.Dir, call.Env, name); !found {
 			return s.elsewhere(ctx, call, args)
 		}

@@ -3,6 +3,8 @@ package workspace
 import (
 	"cmp"
 	"os"
+
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 )
 
 // Environment variables that stand in for flags, and the one with the registry from which a cluster pulls ddsctl's own
@@ -13,6 +15,9 @@ const (
 	LabVariable      = "DDSCTL_LAB"
 	registryVariable = "DDSCTL_REGISTRY"
 )
+
+// sandboxVariable passes a sandbox on to the commands that run in it.
+const sandboxVariable = "DDSCTL_SANDBOX"
 
 // Values of --runtime.
 const (
@@ -26,6 +31,8 @@ type Config struct {
 	Runtime    string // RuntimeDocker or RuntimeKubernetes
 	Host       string // address of the engine, or a context of the kubeconfig; "" means the engine's own default
 	DefaultLab string // name of the lab to use if several are running and the command names none
+
+	Sandbox sandbox.Sandbox // see InSandbox
 }
 
 // ConfigFromEnv returns the Config that the environment describes.
@@ -34,6 +41,7 @@ func ConfigFromEnv() Config {
 		Runtime:    cmp.Or(os.Getenv(RuntimeVariable), RuntimeDocker),
 		Host:       os.Getenv(HostVariable),
 		DefaultLab: os.Getenv(LabVariable),
+		Sandbox:    sandbox.Sandbox(os.Getenv(sandboxVariable)),
 	}
 }
 
@@ -49,6 +57,9 @@ func (c Config) InCluster() bool { return c.Runtime == RuntimeKubernetes }
 // Environ returns the environment for a new process in which ddsctl, and Docker's own client, use this Config.
 func (c Config) Environ() []string {
 	env := append(os.Environ(), RuntimeVariable+"="+c.Runtime, HostVariable+"="+c.Host, LabVariable+"="+c.DefaultLab)
+	if c.Sandbox != "" {
+		env = append(env, sandboxVariable+"="+string(c.Sandbox))
+	}
 	if c.Host != "" && !c.InCluster() {
 		env = append(env, "DOCKER_HOST="+c.Host)
 	}

@@ -9,6 +9,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/userdata"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/launch"
@@ -91,7 +93,7 @@ type DownResult struct {
 // with the error to report in case there was nothing to remove.
 func (ws *Workspace) DownName(ctx context.Context, all []Lab, args []string) (string, error) {
 	if len(args) == 0 {
-		if own := Having(all, Running, Stopped, Absent); len(own) == 1 {
+		if own := Having(withoutPrivate(all), Running, Stopped, Absent); len(own) == 1 {
 			return own[0].Name, nil
 		}
 		lab, err := Pick(all, "")
@@ -164,6 +166,8 @@ func (ws *Workspace) Down(ctx context.Context, name string, options lifecycle.Do
 	if _, err := ws.Reach(ctx); err != nil {
 		return DownResult{}, err
 	}
+	name = ws.Sandbox.Name(name)
+	before, _ := ws.client.State(ctx, name) // the launcher reports an error
 	progress := ws.Progress()
 	result, err := ws.Launcher().Down(ctx, name, options, console.Steps(progress))
 	progress.Close()
@@ -171,6 +175,11 @@ func (ws *Workspace) Down(ctx context.Context, name string, options lifecycle.Do
 		return DownResult{}, fmt.Errorf("take down %s: %w", name, err)
 	}
 	ws.Warn(result.Warnings...)
+	if !options.DryRun && result.Changed() && origin.Of(before).Source != labs.SourceCatalogue {
+		if err := ws.RemoveVariantImages(ctx, name); err != nil {
+			ws.Warn(err.Error())
+		}
+	}
 	removed := result.Outcomes
 	if removed == nil {
 		removed = []plan.Outcome{}

@@ -1,6 +1,7 @@
 package workspace
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/startenv"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -98,6 +100,7 @@ func (u UnreadableError) Unwrap() error { return u.error }
 // error, its Cleanup removes what was started.
 func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 	e := &Ensured{ws: ws}
+	r.Source.Sandbox = cmp.Or(string(ws.Sandbox), r.Source.Sandbox)
 	found, asIs, err := ws.locate(ctx, &r)
 	if err != nil || asIs {
 		e.Lab = found
@@ -157,6 +160,11 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	}
 	if !r.DryRun && !r.Quiet && r.Scale == nil {
 		if err := ws.prepareCluster(ctx, client, e.Files); err != nil {
+			return err
+		}
+	}
+	if !r.DryRun {
+		if err := ws.copyMounts(ctx, sandbox.Sandbox(r.Source.Sandbox), spec.Project); err != nil {
 			return err
 		}
 	}
@@ -285,7 +293,8 @@ func (l Lab) Again() Request {
 // the variant.
 func (l Lab) AgainFrom(ref string) Request {
 	r := l.Again()
-	r.Ref, r.Source.Asked = ref, origin.Asked{FreePorts: r.Source.FreePorts, NoTraffic: r.Source.NoTraffic}
+	was := r.Source.Asked
+	r.Ref, r.Source.Asked = ref, origin.Asked{FreePorts: was.FreePorts, NoTraffic: was.NoTraffic, Sandbox: was.Sandbox}
 	return r
 }
 

@@ -108,7 +108,7 @@ func (r Request) startedBefore(ctx context.Context, all []Lab) (Lab, bool) {
 		folder = filepath.Dir(folder)
 	}
 
-	found := slices.DeleteFunc(Having(all, Running, Stopped), func(l Lab) bool {
+	found := slices.DeleteFunc(Having(withoutPrivate(all), Running, Stopped), func(l Lab) bool {
 		return l.Attached() || !l.startedIn(folder) || cmp.Or(r.Source.Name, l.Name) != l.Name
 	})
 	if len(found) == 0 {

@@ -24,7 +24,7 @@ func Only(labs []Lab) (Lab, bool) {
 			return l, true
 		}
 	}
-	if found := foremost(labs); len(found) == 1 && found[0].Exists() {
+	if found := foremost(withoutPrivate(labs)); len(found) == 1 && found[0].Exists() {
 		return found[0], true
 	}
 	return Lab{}, false
@@ -51,15 +51,15 @@ func Pick(labs []Lab, word string) (Lab, error) {
 		if l, ok := Only(labs); ok {
 			return l, nil
 		}
-		return Lab{}, noDefault(foremost(labs))
+		return Lab{}, noDefault(foremost(withoutPrivate(labs)))
 	}
 
 	var found []Lab
 	for _, l := range labs {
 		switch {
-		case l.Name == word && l.Exists():
+		case l.isNamed(word) && l.Exists():
 			return l, nil
-		case l.Name == word, l.Matches(word) && (l.Exists() || LooksLikePath(word)):
+		case l.isNamed(word), l.Matches(word) && (l.Exists() || LooksLikePath(word)):
 			found = append(found, l)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/system/paths"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
@@ -30,6 +31,8 @@ type Lab struct {
 	Lenient   bool      // read its files with labs.Options.Lenient
 
 	variables *startVariables // nil if it has none
+	sandbox   sandbox.Sandbox // of the workspace that has found it
+	private   bool            // it is a copy in the sandbox of another command
 }
 
 // Running returns the user's running labs, sorted by name.
@@ -63,8 +66,11 @@ func (ws *Workspace) Labs(ctx context.Context) ([]Lab, error) {
 		if name == "" {
 			continue // it has our label but no project name, so it is not a lab
 		}
+		if !ws.Sandbox.Has(name) {
+			continue
+		}
 		lab := ws.labFrom(name, projects[name])
-		lab.Preferred = name == ws.DefaultLab
+		lab.Preferred = lab.isNamed(ws.DefaultLab)
 		labs = append(labs, lab)
 	}
 	return labs, nil
@@ -73,7 +79,8 @@ func (ws *Workspace) Labs(ctx context.Context) ([]Lab, error) {
 // labFrom returns the lab that has this name and state in the engine.
 func (ws *Workspace) labFrom(name string, state engine.State) Lab {
 	from := origin.Of(state)
-	lab := Lab{Name: name, Slug: from.Slug, Source: from.Source, State: state}
+	lab := Lab{Name: name, Slug: from.Slug, Source: from.Source, State: state, sandbox: ws.Sandbox}
+	lab.private = from.Asked.Sandbox != "" && ws.Sandbox == ""
 	lab.Condition = ws.conditionOf(lab)
 	lab.variables = ws.startVariablesOf(lab)
 
@@ -86,9 +93,16 @@ func (l Lab) Attached() bool { return l.State.Attached() }
 // Disposable reports whether this is a teaching lab. Otherwise it is a user's own project, whose data must be kept.
 func (l Lab) Disposable() bool { return userdata.Disposable(l.State) }
 
-// Matches reports whether a word refers to this lab, by its name, its slug or the folder that it was started from.
+// isNamed reports whether a word is the lab's name. In a sandbox, the name of its original counts too.
+func (l Lab) isNamed(word string) bool { return l.sandbox.Name(word) == l.Name }
+
+// Matches reports whether a word refers to this lab, by its name, its slug or the folder that it was started from. Only
+// its name refers to the private copy of another command.
 func (l Lab) Matches(word string) bool {
-	if word == l.Name || word == l.Slug {
+	if l.private {
+		return l.isNamed(word)
+	}
+	if l.isNamed(word) || word == l.Slug {
 		return true
 	}
 	if !LooksLikePath(word) {

@@ -1,12 +1,14 @@
 package workspace
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/attached"
 	"github.com/ddsctl/ddsctl/labs/origin"
@@ -69,7 +71,11 @@ func (o Source) Read(ctx context.Context, ref string) (*labs.Lab, error) {
 		return nil, err
 	}
 	options.Inspect = true
-	return labs.Open(ctx, classlabs.Resolve(ref), options)
+	lab, err := labs.Open(ctx, classlabs.Resolve(ref), options)
+	if err == nil {
+		lab.Project.Name = sandbox.Sandbox(o.Sandbox).Name(lab.Project.Name)
+	}
+	return lab, err
 }
 
 // Read reads a lab with the default options.
@@ -92,6 +98,7 @@ func (l Lab) Asked() Source {
 	if ref := l.Ref(); classlabs.Resolve(ref) != ref {
 		asked.Trust = false // it was meant for the catalogue's lab, which the class has replaced since
 	}
+	asked.Sandbox = cmp.Or(string(l.sandbox), asked.Sandbox)
 	return Source{Asked: asked, Name: l.Name, started: l.variables}
 }
 

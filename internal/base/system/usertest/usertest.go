@@ -15,7 +15,7 @@ import (
 )
 
 // setting matches the variables with which users change what ddsctl does. Those that lead to an engine stay.
-var setting = regexp.MustCompile(`^(DDSCTL_(LAB|HOST|RUNTIME|REGISTRY|CLASS_LINK|ETCD_PASSWORD)|` +
+var setting = regexp.MustCompile(`^(DDSCTL_(LAB|HOST|RUNTIME|REGISTRY|SANDBOX|CLASS_LINK|ETCD_PASSWORD)|` +
 	`COMPOSE_\w+|EDITOR|VISUAL|PAGER|NO_COLOR|CLICOLOR\w*|COLORTERM|COLUMNS|LINES)$`)
 
 // Run runs a package's tests as a user who has no settings, and has never run ddsctl. It returns their exit code.

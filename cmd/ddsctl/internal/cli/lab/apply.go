@@ -84,6 +84,7 @@ func applyTarget(
 			return lab, lab.AgainFrom(word), err
 		}
 	case errors.Is(err, engine.ErrNotFound) && workspace.LooksLikePath(word): // a copy replaces the lab with its name
+		source.Sandbox = string(ws.Sandbox)
 		copied, unread := source.Read(ctx, word)
 		for _, l := range all {
 			if unread == nil && l.Name == copied.Project.Name {
@@ -113,7 +114,7 @@ func update(ws *workspace.Workspace, cmd *cobra.Command, before, o workspace.Req
 			keep()
 		}
 	}
-	o.Ref, now.Name = before.Ref, was.Name
+	o.Ref, now.Name, now.Sandbox = before.Ref, was.Name, was.Sandbox
 	now.KeepVariables(was)
 	if o.Scale != nil { // new nodes get the variables of the others, whatever this shell sets
 		*now = was

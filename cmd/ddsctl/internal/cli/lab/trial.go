@@ -26,8 +26,9 @@ func newTestCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "test DIR",
 		Short: "Test a lab that you have written: its claims, exercises and solutions",
-		Long: `Starts a copy of the lab, and tests its lesson, experiments, program and
-incidents. Your files and your progress stay as they are.
+		Long: `Starts a private copy of the lab, and tests its lesson, experiments, program and
+incidents. The copy has its own name, volumes, ports and images, and is removed
+at the end. Your running lab, your files and your progress stay as they are.
 
   lesson        What the lesson claims must happen. Each task must fail on the
                 untouched lab, and pass with the solution in the answers file.

@@ -27,6 +27,16 @@ func (r *Recorder) Add(snapshots ...telemetry.Snapshot) {
 	r.recorded.Snapshots = append(r.recorded.Snapshots, snapshots...)
 }
 
+// Omit leaves a text out wherever the written recording would contain it, such as the suffix of a temporary name.
+func (r *Recorder) Omit(text string) {
+	if r == nil {
+		return
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.recorded.omitted = text
+}
+
 // KeepLast forgets all but the newest n Snapshots.
 func (r *Recorder) KeepLast(n int) {
 	if r == nil {

@@ -6,6 +6,7 @@
 package recording
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -35,6 +36,8 @@ type Recording struct {
 	Views      []format.View
 	Steps      []moment.Step
 	Experiment *experiment.Declared
+
+	omitted string // see Recorder.Omit
 }
 
 // NeedsAllRequests reports whether one of the views would mislead if single requests were left out.
@@ -134,7 +137,7 @@ func (r Recording) Write(w io.Writer) error {
 	if len(r.Snapshots) == 0 {
 		return errors.New("the lab sent no data")
 	}
-	encoder, notes := json.NewEncoder(w), r.Notes
+	notes := r.Notes
 	added := additions{Views: r.Views, Steps: r.Steps, Experiment: r.Experiment}
 	for i, s := range r.Snapshots {
 		due := slices.IndexFunc(notes, func(n Note) bool { return n.Time.After(s.Time) })
@@ -142,7 +145,14 @@ func (r Recording) Write(w io.Writer) error {
 			due = len(notes)
 		}
 		added.Notes = notes[:due]
-		if err := encoder.Encode(line{s, added}); err != nil {
+		text, err := json.Marshal(line{s, added})
+		if err != nil {
+			return err
+		}
+		if r.omitted != "" {
+			text = bytes.ReplaceAll(text, []byte(r.omitted), nil)
+		}
+		if _, err := w.Write(append(text, '\n')); err != nil {
 			return err
 		}
 		notes, added = notes[due:], additions{}

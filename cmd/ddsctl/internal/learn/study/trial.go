@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -22,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -63,11 +62,12 @@ const (
 	needsTrust     = "the commands would run on this machine: add --trust if you trust the lab's author"
 )
 
-// trial is the test of a lab. It works on copies of the lab's folder, and never opens a learner's progress.
+// trial is the test of a lab. It runs private copies of the lab, and never opens a learner's progress.
 type trial struct {
 	ws      *workspace.Workspace
 	quiet   *workspace.Workspace // prints to output
 	output  tail
+	sandbox sandbox.Sandbox // "" for a Demonstrator
 	lab     *labs.Lab
 	trusted bool
 	only    chosenParts
@@ -82,7 +82,6 @@ type trial struct {
 	paced    bool         // the lesson is being recorded for a replay, so it pauses as a learner does
 
 	original, edited string               // the copies: as the author wrote it, and with the solutions so far
-	spoilt           string               // the copy for a saboteur, while it is tried
 	current          string               // the copy that a command line starts if it names the lab
 	started          []*workspace.Ensured // to remove at the end
 	solutions        map[string]labs.ModelSolution
@@ -120,29 +119,30 @@ func TestLab(
 	t.wrong = t.only.wrongSolutions(t.wrong)
 	t.sabotaged = t.only.sabotaged(steps)
 	steps, t.cases = t.only.steps(steps), t.only.cases(t.cases)
-	temporary, err := os.MkdirTemp("", "ddsctl-test-")
-	if err != nil {
-		return Report{}, err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(temporary)) }()
-	// The copies have the name of the folder, from which a project may take its own.
-	t.original = filepath.Join(temporary, "original", filepath.Base(t.lab.Source))
-	t.edited = filepath.Join(temporary, "edited", filepath.Base(t.lab.Source))
-	t.spoilt = filepath.Join(temporary, "spoilt", filepath.Base(t.lab.Source))
-	for _, target := range []string{t.original, t.edited} {
-		if _, err := labs.Init(ctx, t.lab.Source, target); err != nil {
-			return Report{}, err
+
+	err = ws.InSandbox(ctx, func(ws *workspace.Workspace) error {
+		if err := t.enter(ctx, ws); err != nil {
+			return err
 		}
+		return t.testParts(ctx, steps)
+	})
+
+	t.report.Lab = t.lab.Slug
+	t.report.Passed = !slices.ContainsFunc(t.report.Findings, func(f Finding) bool { return f.Verdict != expect.Holds })
+	return t.report, err
+}
+
+// testParts tests each chosen part of the lab.
+func (t *trial) testParts(ctx context.Context, steps []lesson.Step) error {
+	release, err := t.keepNamedPorts(ctx, steps)
+	defer release()
+	if err != nil {
+		return err
 	}
-	if _, err := ws.Engine(ctx); err != nil { // before the workspace is copied
-		return Report{}, err
-	}
-	quiet := *ws
-	quiet.Console, t.quiet = console.New(nil, &t.output, &t.output), &quiet
-	t.stage = stage{environmentOf(t.quiet), t.lab.Project.Name, t}
+
 	program, err := t.program(ctx)
 	if err == nil && len(steps)+len(t.cases)+len(t.sabotaged) > 0 {
-		err = t.play(ctx, steps, filepath.Join(temporary, "home"))
+		err = t.play(ctx, steps, t.sandbox.Path("home"))
 	}
 	if chosen := t.only.experiments(t.declaredExperiments()); err == nil && len(chosen) > 0 {
 		err = t.experiments(ctx, chosen)
@@ -157,9 +157,7 @@ func TestLab(
 		t.add(Finding{Step: t.lab.Slug, Kind: kindSaboteur, Text: "it has saboteurs", Verdict: expect.Unknown,
 			Detail: "none can be derived from the files of its tasks"})
 	}
-	t.report.Lab = t.lab.Slug
-	t.report.Passed = !slices.ContainsFunc(t.report.Findings, func(f Finding) bool { return f.Verdict != expect.Holds })
-	return t.report, err
+	return err
 }
 
 // open reads the author's folder, and returns the steps of its lesson in which there is something to test.
@@ -199,24 +197,9 @@ func (t *trial) open(ctx context.Context, dir string) (steps []lesson.Step, err 
 	return steps, nil
 }
 
-// requireAbsent returns an error if the engine has containers or volumes that the test would change.
-func (t *trial) requireAbsent(ctx context.Context, lab *labs.Lab) error {
-	all, err := t.ws.Labs(ctx)
-	for _, l := range workspace.Having(all, workspace.Running, workspace.Stopped, workspace.Absent) {
-		if l.Name == lab.Project.Name {
-			return hint.Wrap(fmt.Errorf("%s exists already, and the test needs a new one", l.Name),
-				"remove it with `ddsctl lab down %s`", l.Name)
-		}
-	}
-	return err
-}
-
 // play tests the steps and the incidents. Commands run in the folder home.
 func (t *trial) play(ctx context.Context, steps []lesson.Step, home string) (err error) {
-	if err := t.requireAbsent(ctx, t.lab); err != nil {
-		return err
-	}
-	if t.shell, err = shell.New(t.quiet, t.lab.Project.Name); err != nil {
+	if t.shell, err = shell.New(t.quiet, t.stage.project); err != nil {
 		return err
 	}
 	t.shell.LabTools = shell.ToolsOf(t.lab, t.trusted)
@@ -281,7 +264,7 @@ func (t *trial) add(found ...Finding) {
 
 func (t *trial) request(dir, variant string) workspace.Request {
 	r := workspace.Request{Ref: dir}
-	r.Source.Name, r.Source.Variant, r.Source.Trust = t.lab.Project.Name, variant, t.trusted
+	r.Source.Name, r.Source.Variant, r.Source.Trust = t.stage.project, variant, t.trusted
 	return r
 }
 
@@ -333,9 +316,9 @@ func (t *trial) run(ctx context.Context, line string, printed io.Writer) (err er
 		up, err = t.quiet.Ensure(ctx, other)
 		t.started = append(t.started, up)
 	case !shell.NeedsTerminal(line):
-		err = t.shell.Run(ctx, line, printed)
+		err = t.shell.Run(ctx, line, t.sandbox.AsOriginal(printed))
 	}
-	ended := recording.Command{Line: line, Output: t.output.String(), Failed: err != nil}
+	ended := recording.Command{Line: line, Output: t.sandbox.Original(t.output.String()), Failed: err != nil}
 	t.recorder.Note(recording.Note{Command: &ended})
 	if err != nil {
 		return fmt.Errorf("%w%s", err, lastLines(t.output.String()))

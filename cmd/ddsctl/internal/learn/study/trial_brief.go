@@ -16,10 +16,7 @@ func (t *trial) designs(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	b.Trusted = t.trusted
-	if err := t.requireAbsent(ctx, b.Lab); err != nil {
-		return err
-	}
+	b.Trusted, b.Project.Name = t.trusted, t.sandbox.Name(b.Project.Name)
 	known, err := b.Examples()
 	if err != nil {
 		return err

@@ -17,10 +17,6 @@ func (t *trial) declaredExperiments() []format.Experiment {
 
 // experiments starts the lab, and tests some of its experiments. They are only recorded if nothing else is.
 func (t *trial) experiments(ctx context.Context, chosen []format.Experiment) error {
-	if err := t.requireAbsent(ctx, t.lab); err != nil {
-		return err
-	}
-
 	recorder := t.recorder
 	if len(t.report.Findings) > 0 {
 		recorder = nil

@@ -25,8 +25,8 @@ func (t *trial) program(ctx context.Context) (*implement.Pattern, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.Trusted = t.trusted
-	return p, t.requireAbsent(ctx, p.Lab)
+	p.Trusted, p.Project.Name = t.trusted, t.sandbox.Name(p.Project.Name)
+	return p, nil
 }
 
 // stages tests that each starter fails the first stage, and that each reference solution passes all.

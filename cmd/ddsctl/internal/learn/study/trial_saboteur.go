@@ -8,6 +8,7 @@ import (
 	"io"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -15,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/saboteur"
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -146,11 +148,19 @@ func (t *trial) whyUnsolved(ctx context.Context, ex format.Exercise) (why string
 
 // inNewLab starts a new copy of the lab with the solutions that a task builds on, calls try, and removes both.
 func (t *trial) inNewLab(ctx context.Context, ex format.Exercise, try func() error) (err error) {
-	defer func() { err = errors.Join(err, t.removeLabs(ctx), os.RemoveAll(t.spoilt)) }()
-	if _, err := labs.Init(ctx, t.lab.Source, t.spoilt); err != nil {
+	spoilt, err := os.MkdirTemp(t.sandbox.Path(), "spoilt-")
+	if err != nil {
 		return err
 	}
-	t.current = t.spoilt
+	defer func() {
+		err = errors.Join(err, t.removeLabs(ctx))
+		_ = os.RemoveAll(spoilt) // the files of other users go with the sandbox
+	}()
+
+	t.current = filepath.Join(spoilt, filepath.Base(t.lab.Source))
+	if err := sandbox.CopyFolder(ctx, t.lab.Source, t.current); err != nil {
+		return err
+	}
 	for _, edit := range t.editsBefore(ex) {
 		if err := (backup{}).replace(t.current, edit); err != nil {
 			return err
