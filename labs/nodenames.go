@@ -9,12 +9,20 @@ import (
 	"github.com/ddsctl/ddsctl/internal/userdata"
 )
 
-// teaches reports whether a lab has a guide or exercises of any kind. Otherwise it is a user's own project, which must
-// behave as it does with Compose, even if a lab.yaml describes its workloads. Nothing else decides this: other packages
-// read the result through internal/userdata.
+// teaches reports whether lab.yaml declares a lab disposable, by that key or by exercises of any kind, or whether the
+// lab is from the catalogue or a class. Otherwise it is a user's own project, which must behave as it does with
+// Compose. Nothing else decides this: other packages read the result through internal/userdata.
 func (l *Lab) teaches() bool {
 	f := l.Format
-	return f != nil && (len(f.Exercises) > 0 || f.Implement != nil || f.Design != nil || l.Guide() != "")
+	switch {
+	case f == nil:
+		return false
+	case f.Disposable != nil:
+		return *f.Disposable
+	}
+
+	hasExercises := len(f.Exercises) > 0 || f.Implement != nil || f.Design != nil
+	return hasExercises || l.Source == SourceCatalogue || l.ClassVersion() != ""
 }
 
 // forTeaching returns a copy of a project whose nodes ask no name server or proxy outside the lab for each other.

@@ -24,23 +24,50 @@ func TestTheNamesOfALabArePrivateButNotThoseOfAPlainProject(t *testing.T) {
 	require.Empty(t, extension.PrivateNames(plain.Spec().Project.Services["shop"]))
 }
 
-func TestAProjectKeepsItsDNSItsLogsAndItsDataUntilItGetsAGuide(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "shop")
-	require.NoError(t, os.Mkdir(dir, 0o700))
-
-	for _, file := range [][2]string{
-		{"compose.yaml", "services: {web: {image: nginx}}"},
-		{"lab.yaml", "version: 1\ntitle: Shop\nworkloads: [{target: 'http://web/', arrival: {rate: 5}}]"},
-		{"guide.md", "# Shop\n"},
+func TestAProjectKeepsItsDNSItsLogsAndItsDataUnlessLabYAMLSaysOtherwise(t *testing.T) {
+	const exercises = `exercises:
+  - {id: a, title: A, text: "Which?", predict: {choices: [{key: a, text: A}, {key: b, text: B}], answer: a}}
+`
+	for name, test := range map[string]struct {
+		keys             string
+		inClass, teaches bool
+	}{
+		"only a guide":       {},
+		"workloads":          {keys: "workloads: [{target: 'http://web/', arrival: {rate: 5}}]"},
+		"the key":            {keys: "disposable: true", teaches: true},
+		"exercises":          {keys: exercises, teaches: true},
+		"exercises, but not": {keys: exercises + "disposable: false"},
+		"from a class":       {inClass: true, teaches: true},
 	} {
-		require.NoError(t, os.WriteFile(filepath.Join(dir, file[0]), []byte(file[1]), 0o600))
+		dir := t.TempDir()
+		for file, text := range map[string]string{
+			"compose.yaml": "name: shop\nservices: {web: {image: nginx}}",
+			"lab.yaml":     "version: 1\ntitle: Shop\n" + test.keys,
+			"guide.md":     "# Shop\n",
+		} {
+			require.NoError(t, os.WriteFile(filepath.Join(dir, file), []byte(text), 0o600))
+		}
+		if test.inClass {
+			require.NoError(t, labs.MarkFromClass(dir, "1"))
+		}
 		lab, err := labs.Open(t.Context(), dir, labs.Options{})
-		require.NoError(t, err)
+		require.NoError(t, err, name)
 
 		web := lab.Spec().Project.Services["web"]
-		teaches := file[0] == "guide.md"
-		require.Equal(t, teaches, len(extension.PrivateNames(web)) > 0, file[0])
-		require.Equal(t, teaches, extension.Has(web, extension.RotateLogs), file[0])
-		require.Equal(t, teaches, userdata.DisposableProject(lab.Spec().Project), file[0])
+		require.Equal(t, test.teaches, len(extension.PrivateNames(web)) > 0, name)
+		require.Equal(t, test.teaches, extension.Has(web, extension.RotateLogs), name)
+		require.Equal(t, test.teaches, userdata.DisposableProject(lab.Spec().Project), name)
+	}
+}
+
+func TestACopyOfEachLabOfTheCatalogueIsDisposable(t *testing.T) {
+	catalogue, err := labs.Catalogue()
+	require.NoError(t, err)
+	for _, entry := range catalogue {
+		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
+		require.NoError(t, err)
+
+		lab.Source = t.TempDir()
+		require.True(t, userdata.DisposableProject(lab.Spec().Project), entry.Slug)
 	}
 }

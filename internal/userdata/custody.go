@@ -23,7 +23,7 @@ func Labels(project *types.Project, state engine.State, inCluster bool) map[stri
 	labels := map[string]string{}
 	switch {
 	case DisposableProject(project):
-		labels[LabelDisposable] = yes
+		labels[LabelDisposable] = declared
 	case inCluster:
 		labels[labelCluster] = yes
 	}

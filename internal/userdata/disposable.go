@@ -22,6 +22,9 @@ const (
 	// catalogue is the value of engine.LabelSource for built-in labs. Earlier releases did not set LabelDisposable.
 	catalogue = "catalogue"
 	yes       = "true"
+	// declared is the value of LabelDisposable in a teaching lab. One release wrote yes, and took any project with a
+	// guide.md for a teaching lab.
+	declared = "declared"
 )
 
 // MarkDisposable marks a project as a teaching lab. Projects that share its extensions do not change.
@@ -41,22 +44,26 @@ func DisposableProject(project *types.Project) bool {
 // Disposable reports whether ddsctl has started a project in the engine as a teaching lab. If the project has no nodes,
 // its networks and volumes decide.
 func Disposable(state engine.State) bool {
-	var objects []map[string]string
-	for _, c := range state.Containers {
-		if c.Helper() == "" {
-			objects = append(objects, c.Labels)
-		}
-	}
-	if len(objects) == 0 {
-		objects = allLabels(state)
+	if hasNodes(state) {
+		return !slices.ContainsFunc(state.Containers, func(c engine.Container) bool { return !DisposableContainer(c) })
 	}
 
+	objects := allLabels(state)
 	isUsers := func(labels map[string]string) bool { return !disposable(labels) }
 	return len(objects) > 0 && !slices.ContainsFunc(objects, isUsers)
 }
 
 // DisposableContainer reports whether a container is part of a teaching lab, or one of ddsctl's helpers.
-func DisposableContainer(c engine.Container) bool { return disposable(c.Labels) || c.Helper() != "" }
+func DisposableContainer(c engine.Container) bool { return isDeclared(c.Labels) || c.Helper() != "" }
+
+// isDeclared reports whether an object is certainly part of a teaching lab.
+func isDeclared(labels map[string]string) bool {
+	return labels[LabelDisposable] == declared || labels[engine.LabelSource] == catalogue
+}
+
+func hasNodes(state engine.State) bool {
+	return slices.ContainsFunc(state.Containers, func(c engine.Container) bool { return c.Helper() == "" })
+}
 
 func disposable(labels map[string]string) bool {
 	return labels[LabelDisposable] != "" || labels[engine.LabelSource] == catalogue

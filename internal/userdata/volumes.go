@@ -87,6 +87,8 @@ func holdsData(state engine.State, v engine.Volume) bool {
 	switch {
 	case !ours(v.Labels), IsJournal(v), v.Labels[engine.LabelAttached] != "":
 		return false
+	case v.Key != "" && !hasNodes(state):
+		return !isDeclared(v.Labels)
 	case v.Key != "":
 		isUsersNode := func(c engine.Container) bool { return ours(c.Labels) && !DisposableContainer(c) }
 		return !disposable(v.Labels) || slices.ContainsFunc(state.Containers, isUsersNode)

@@ -40,6 +40,9 @@ type Lab struct {
 	Summary string `json:"summary,omitempty" yaml:"summary,omitempty" wording:"true"`
 	// Cluster is one sentence about what is different in a Kubernetes cluster. It is printed when the lab starts there.
 	Cluster string `json:"cluster,omitempty" yaml:"cluster,omitempty"`
+	// Disposable lets ddsctl delete the lab's volumes without asking, so that it always starts clean. Default: true for
+	// a lab with exercises or from a class.
+	Disposable *bool `json:"disposable,omitempty" yaml:"disposable,omitempty"`
 	// Services are properties of services that Compose cannot express, by the name of the service.
 	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty"`
 	// Links are the expected connections of the lab, which are drawn even before there is traffic.

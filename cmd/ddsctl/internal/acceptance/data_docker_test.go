@@ -63,6 +63,16 @@ func (p *ownProject) newFolder() string {
 	return folder
 }
 
+// write adds files to the project's folder. NAME stands for its name, and FOLDER for its folder.
+func (p *ownProject) write(files map[string]string) {
+	own := strings.NewReplacer("NAME", p.name, "FOLDER", p.folder)
+	for name, text := range files {
+		file := filepath.Join(p.folder, name)
+		require.NoError(p.t, os.MkdirAll(filepath.Dir(file), 0o755))
+		require.NoError(p.t, writeFile(file, own.Replace(text)))
+	}
+}
+
 func (p *ownProject) remove() {
 	ctx := context.Background()
 	state, err := p.client.State(ctx, p.name)
@@ -161,6 +171,25 @@ func TestAChangedVariableKeepsTheDatabase(t *testing.T) {
 	p.run("lab", "down", p.name)
 	require.Empty(t, p.existing(volumes), "only ddsctl has used them")
 	require.True(t, p.state().Empty())
+}
+
+func TestAGuideDoesNotMakeDataDisposable(t *testing.T) {
+	p := newOwnProject(t, "with-guide")
+	p.run("lab", "init", "--from-compose", p.folder)
+	volumes := p.fill()
+
+	p.write(map[string]string{"guide.md": "# Team guide\n\nHow we deploy.\n"})
+	for _, level := range []string{"2", "3"} {
+		p.env = append(p.env, "LEVEL="+level)
+		p.run("lab", "apply", p.folder)
+		require.Equal(t, "precious", p.redis("get", "note"))
+	}
+
+	s := p.screen(24, 200, noColor, "lab", "down", p.name)
+	s.waitFor(`Delete this data, too\? \[y/N\]`)
+	s.press("\n")
+	require.Zero(t, s.end())
+	require.ElementsMatch(t, volumes, p.existing(volumes))
 }
 
 func TestLabDownAsksBeforeItDeletesAUsersVolumes(t *testing.T) {
