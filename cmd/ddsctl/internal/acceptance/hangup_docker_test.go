@@ -72,6 +72,21 @@ func TestClosingTheTerminalEndsAPipelineAsCtrlCDoes(t *testing.T) {
 	require.Eventually(t, func() bool { return written(file) }, time.Minute, 10*time.Millisecond)
 }
 
+func TestAClosedPipeEndsACommandWithItsSignalAndWithoutAMessage(t *testing.T) {
+	for _, line := range []string{"lab list", "lab show topz", "lab list -o json"} {
+		reader, writer, err := os.Pipe()
+		require.NoError(t, err)
+		require.NoError(t, reader.Close())
+
+		var said strings.Builder
+		cmd := exec.CommandContext(t.Context(), "ddsctl", strings.Fields(line)...)
+		cmd.Stdout, cmd.Stderr = writer, &said
+		require.EqualError(t, cmd.Run(), "signal: broken pipe", line)
+		require.NotContains(t, said.String(), "error", line)
+		require.NoError(t, writer.Close())
+	}
+}
+
 func TestNohupKeepsACommandRunningWithoutItsTerminal(t *testing.T) {
 	s, requests, file := loadOnTerminal(t, "nohup")
 	s.hangUp()

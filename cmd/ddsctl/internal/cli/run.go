@@ -4,6 +4,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"io"
 	"os"
 	"slices"
@@ -25,10 +26,13 @@ func Main() int {
 	con := console.New(os.Stdin, os.Stdout, os.Stderr)
 	cmd, run := prepare(workspace.ConfigFromEnv(), con, os.Args[1:])
 	if !isRole(cmd.CommandPath()) { // they have no terminal, and SIGHUP makes some of them reload
-		ctx = untilHangup(ctx)
+		ctx = untilClosedPipe(untilHangup(ctx))
 	}
 
 	code := runAndReport(ctx, con, cmd.CommandPath(), run)
+	if (code == closedPipeCode && closedPipe() != nil) || errors.Is(context.Cause(ctx), errClosedPipe) {
+		return endWithClosedPipe()
+	}
 	if ctx.Err() == nil || isOpenEnded(cmd) || con.OpenEnded.Load() {
 		return code
 	}
@@ -46,10 +50,10 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 // runAndReport runs a prepared command, prints its error, and returns its exit code.
 func runAndReport(ctx context.Context, con *console.Console, name string, run func(context.Context) error) int {
 	if !slices.Contains(abandonable, name) {
-		return con.Report(ctx, run(ctx))
+		return con.Report(ctx, withPipeStatus(ctx, run(ctx)))
 	}
 	_, err := stoppable.Call(ctx, func() (struct{}, error) { return struct{}{}, run(ctx) })
-	return con.Report(ctx, err)
+	return con.Report(ctx, withPipeStatus(ctx, err))
 }
 
 // execute runs a command line of the dashboard to its end. Its flags override config. The dashboard lets users append

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"os"
 	"os/signal"
 	"syscall"
@@ -10,6 +11,11 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/internal/base/system/ctrlc"
 )
+
+// closedPipeCode is a shell's code for a command that a closed pipe has ended.
+const closedPipeCode = exit.Signalled + int(syscall.SIGPIPE)
+
+var errClosedPipe = errors.New("nothing reads the output any more")
 
 // untilInterrupted returns a context that the first Ctrl-C or SIGTERM ends. A second one ends ddsctl immediately.
 // A Ctrl-C for a program that has the terminal does not count. Windows reports a closed console as SIGTERM.
@@ -37,9 +43,42 @@ func untilHangup(ctx context.Context) context.Context {
 		// Both the shell and the kernel send SIGHUP. The handler stays, so that the cleanup survives both.
 		ctx, _ = signal.NotifyContext(ctx, syscall.SIGHUP)
 	}
-	// The same signal ends the other commands of a pipeline. A message to one of them must not end the cleanup either.
-	context.AfterFunc(ctx, func() { signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) })
 	return ctx
+}
+
+// untilClosedPipe returns a context that also ends when ddsctl writes to a pipe that nothing reads any more. Later
+// writes fail, and do not end the cleanup.
+func untilClosedPipe(ctx context.Context) context.Context {
+	ctx, cancel := context.WithCancelCause(ctx)
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, syscall.SIGPIPE)
+
+	go func() { // it ends with the process
+		for range signals {
+			if closedPipe() != nil { // otherwise it was a network connection
+				cancel(errClosedPipe)
+			}
+		}
+	}()
+	return ctx
+}
+
+// withPipeStatus turns the error of a command that a closed pipe has ended into one without a message.
+func withPipeStatus(ctx context.Context, err error) error {
+	hasFailed := errors.Is(err, syscall.EPIPE) && closedPipe() != nil // the signal may not have arrived yet
+	if hasFailed || (err != nil && errors.Is(context.Cause(ctx), errClosedPipe)) {
+		return exit.Status(closedPipeCode)
+	}
+	return err
+}
+
+// endWithClosedPipe ends the process with SIGPIPE, which Go only allows by a write to the pipe.
+func endWithClosedPipe() int {
+	signal.Reset(syscall.SIGPIPE)
+	if pipe := closedPipe(); pipe != nil {
+		_, _ = pipe.WriteString("\n")
+	}
+	return closedPipeCode
 }
 
 // endWithSignal ends the process with the signal that it has received: a shell only stops its script if the command has
