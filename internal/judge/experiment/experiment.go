@@ -93,6 +93,9 @@ type Trial struct {
 	Pricing *Pricing `json:"pricing,omitempty"`
 	Result
 
+	// Wait is what the trial is waiting for, or nil. Repeats is how often it has been started again.
+	Wait    *Wait `json:"-"`
+	Repeats int   `json:"-"`
 	// Left describes the faults and rates that the trial has left in the lab.
 	Left string `json:"-"`
 	// Seen are the Snapshots from the trial's preparation to its end.

@@ -92,6 +92,8 @@ func (row Row) drawPrice(price format.Experiment, line *card.Row) {
 
 func progressOf(t Trial, now time.Time) string {
 	switch {
+	case t.Wait != nil:
+		return t.Wait.words(now)
 	case t.Began.IsZero():
 		return "waiting for the lab to settle"
 	case t.From.IsZero() || now.Before(t.From):

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -232,6 +233,7 @@ func (r *run) prepare(ctx context.Context, left string) ([]format.Step, error) {
 	}
 
 	seen, calm := r.steps.Seen, rest.Steady(restLength, unrest)
+	defer r.announce(ctx, "", restTimeout)()
 	switch err := seen.Await(ctx, seen.Now(), seen.Now().Add(restTimeout), calm.Reached); {
 	case errors.Is(err, observe.ErrTimeout):
 		return nil, fmt.Errorf("the lab did not come to rest: %s", calm.Why())
@@ -301,6 +303,8 @@ func (r *run) do(ctx context.Context, s format.Step) step.Outcome {
 		return step.Outcome{Err: context.Cause(ctx)}
 	case s.Run != nil && r.commands != nil:
 		return r.steps.Do(r.commands, step.Of(s))
+	case s.Until != "":
+		defer r.announce(ctx, "until "+s.Until, cmp.Or(s.Within.Std(), step.UntilTimeout))()
 	}
 	return r.steps.Do(ctx, step.Of(s))
 }

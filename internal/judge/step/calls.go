@@ -197,7 +197,7 @@ func (r *Runner) prepare(ctx context.Context, lab Calls, s format.Send) error {
 // await carries out a step with await. If what it waits for does not happen, nothing has been tested, so that is
 // Unmeasured.
 func (r *Runner) await(ctx context.Context, s Step) (o Outcome) {
-	timeout := cmp.Or(s.Within.Std(), untilTimeout)
+	timeout := cmp.Or(s.Within.Std(), UntilTimeout)
 	if s.Await == format.AwaitHit || s.Await == format.AwaitHeld {
 		o.Err = r.awaitHit(ctx, s.Await == format.AwaitHeld, timeout)
 	} else {

@@ -24,7 +24,8 @@ import (
 )
 
 const (
-	untilTimeout = time.Minute // the default for a step with until or await
+	// UntilTimeout is the default for a step with until or await.
+	UntilTimeout = time.Minute
 	undoTimeout  = 30 * time.Second
 	commandPause = time.Second
 )
@@ -127,7 +128,7 @@ func (r *Runner) Do(ctx context.Context, s Step) Outcome {
 			err = lab.Scale(ctx, s.Scale)
 		}
 	case s.Until != "":
-		err = check.Until(ctx, r.Seen, s.Until, r.Seen.Now().Add(cmp.Or(s.Within.Std(), untilTimeout)), nil)
+		err = check.Until(ctx, r.Seen, s.Until, r.Seen.Now().Add(cmp.Or(s.Within.Std(), UntilTimeout)), nil)
 	default:
 		err = r.Seen.SleepUntil(ctx, r.Seen.Now().Add(s.Wait.Std()))
 	}
