@@ -47,7 +47,7 @@ func (c *Comparison) Card(now time.Time) *card.Card {
 		case len(c.Measured) > 0 && !c.isMeasured(row.Label):
 			line = recorded[i]
 			line.Remark = strings.TrimPrefix(line.Remark+", recorded", ", ")
-		case !row.Trial.Done() && line.Text == "":
+		case !row.Trial.Done() && line.Text == "" && row.Trial.Wait == nil:
 			line.Remark = "measuring" // such a trial reports too rarely for a countdown
 		}
 		result.Table = append(result.Table, line)
@@ -78,6 +78,8 @@ func (c *Comparison) sentence(table Table) string {
 
 	const harmless = " Your points do not depend on it."
 	switch {
+	case !subject.Trial.Done() && subject.Trial.Design == Solution:
+		return "Your solution is being measured."
 	case !subject.Trial.Done():
 		return "The trial is running. You can wait for its result, or continue without it."
 	case !subject.Trial.Valid():

@@ -43,7 +43,7 @@ func TestOnlyASolutionThatHelpsGetsTheConclusion(t *testing.T) {
 		`300 +the control, recorded *\n.*\n +your solution +0 +better`:     {measured(outage, Solution, 0)},
 		`390 +no clear difference *\n▶ This single trial has not shown`:    {control, measured(outage, Solution, 390)},
 		`your solution +no result: skipped *\n▶ This trial has no result.`: {control, skipped},
-		`your solution +measuring *\n▶ The trial is running`:               {control, {Design: Solution}},
+		`your solution +measuring *\n▶ Your solution is being`:             {control, {Design: Solution}},
 	} {
 		c := recordedOutage()
 		c.Subject, c.Measured = Solution, trials

@@ -53,13 +53,18 @@ func (c *comparer) stop() {
 	if c.cancel == nil {
 		return
 	}
-	if c.busy() {
-		defer c.env.working("restoring the lab")()
-	}
 
 	c.cancel()
-	<-c.done
+	c.wait("restoring the lab")
 	c.cancel = nil
+}
+
+// wait shows a line of progress until a running job has ended.
+func (c *comparer) wait(text string) {
+	if c.busy() {
+		defer c.env.working(text)()
+		<-c.done
+	}
 }
 
 func (c *comparer) keep(e format.Experiment, trial experiment.Trial) {

@@ -120,13 +120,7 @@ func TestTheCardOfAFixHasTheLearnersRowBesideTheControlOfThisMachine(t *testing.
 		synctest.Wait()
 		assert.Equal(t, []string{"up off", "mend", "break", "count", "mend", "up"}, f.calls)
 
-		passed := time.Now()
-		f.pass(t)
-		assert.Equal(t, passed, time.Now(), "the lesson does not wait for the trial")
-		assert.Regexp(t, `your solution +measuring`, f.page.text())
-
-		time.Sleep(time.Minute)
-		synctest.Wait()
+		f.pass(t) // the prompt follows
 		assert.Regexp(t, `careless +▇+ 100 +the control *\n +your solution +0 +better *\n▶ Nothing is lost`,
 			f.page.text())
 		assert.NotContains(t, f.page.text(), "recorded", "the recording is of another experiment")
@@ -152,9 +146,10 @@ func TestCtrlCSkipsTheTrialOfASolution(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFixing(t, "")
 		time.Sleep(time.Minute)
-		f.pass(t)
+		go f.pass(t)
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
+		assert.Regexp(t, `(?s)your solution +measuring.*Your solution is being measured`, f.page.text())
 
 		f.page.interrupt()
 		time.Sleep(2 * time.Second)

@@ -28,11 +28,15 @@ func (h *host) Prepare(ctx context.Context, ex format.Exercise) error {
 	return nil
 }
 
-// showTable shows the table of the step's experiment, and starts the trial of the step's own row.
+// showTable shows the table of the step's experiment, and starts the trial of the step's own row. It waits for
+// that of a solution, because the row is the learner's reward.
 func (h *holder) showTable(ctx context.Context) {
 	comparison := *h.step.Comparison
 	comparison.Recorded = embedded.Table(ctx, h.lab.Lab, comparison.Recorded.Experiment)
 	h.trials.compare(ctx, comparison, h.hold)
+	if comparison.Subject == "" {
+		h.trials.wait("measuring your solution; Ctrl-C skips this")
+	}
 }
 
 // keepForResult stores the number on the card of a step, if that of a later task repeats it.
