@@ -123,8 +123,10 @@ func (a animatedLab) Open(_ context.Context, project string) (*Session, error) {
 
 func (a animatedLab) Setup() trylist.Setup {
 	f := a.lab.Format
+	switched, _ := a.Switch("", a.variant).Apply(context.Background(), nil)
 	return trylist.Setup{
-		About: trylist.About(f), Entries: trylist.Of(f), Variants: f.Variants, Variant: a.variant, Code: a.lab.Guide(),
+		Lineage: trylist.Lineage{FromControl: map[string][]trylist.Line{f.Experiments[0].Name: switched.Diff}},
+		About:   trylist.About(f), Entries: trylist.Of(f), Variants: f.Variants, Variant: a.variant, Code: a.lab.Guide(),
 		Experiments: f.Experiments,
 	}
 }

@@ -1,13 +1,16 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"testing"
 	"time"
 
+	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
@@ -35,14 +38,36 @@ func deadShard() *format.Experiment {
 // failedBy has the failed requests of a trial by variant.
 var failedBy = map[string]float64{"": 200, "eject": 0, "retry": 600}
 
+// failedByEdit has those of the edits that make a difference.
+var failedByEdit = map[string]float64{"retries: 1": 50, "retries: 9": 900}
+
+func (f *tryFixture) lineage(variant string) trylist.Lineage {
+	lineage := trylist.Lineage{Version: "v1"}
+	var lines []trylist.Line
+	if variant != "" {
+		lines = []trylist.Line{{Where: "proxy.yml", Added: true, Text: "mode: " + variant}}
+	}
+	if f.edit != "" {
+		lineage.Edit, lineage.EditLines = variant+f.edit, []trylist.Line{{Where: "proxy.yml", Added: true, Text: f.edit}}
+	}
+	lineage.FromControl = map[string][]trylist.Line{"dead": append(lines, lineage.EditLines...)}
+	return lineage
+}
+
+func (c fakeControls) Log(format.Experiment) experiment.Log { return c.fixture.kept }
+
+func (c fakeControls) Keep(_ format.Experiment, row experiment.Entry) {
+	c.fixture.kept = c.fixture.kept.With(row)
+}
+
 func (c fakeControls) Try(
 	_ context.Context, o experiment.Order, report func(experiment.Trial),
 ) (experiment.Trial, error) {
 	f, trial := c.fixture, o.Trial
 	f.ran = append(f.ran, "trial of "+trial.Design)
-	trial.Ended, trial.Problem = start, f.disturbance
+	trial.Ended, trial.Problem = cmp.Or(f.latest.Time, start), f.disturbance
 	if !trial.Spared {
-		trial.Value = failedBy[f.variant]
+		trial.Value = cmp.Or(failedByEdit[f.edit], failedBy[f.variant])
 	}
 	report(trial)
 	return trial, nil
@@ -60,14 +85,17 @@ func experimenting(t *testing.T, e *format.Experiment) *tryFixture {
 	return f
 }
 
-// saveEdit applies an edit that changes nothing in the lab.
-func (f *tryFixture) saveEdit() {
-	apply := func(context.Context, io.Writer) (trylist.Result, error) {
-		f.edited = !f.edited
-		return trylist.Result{Diff: []trylist.Line{{Where: "proxy.yml", Added: true, Text: "# a note"}}}, nil
+// saveEdit applies an edit after which the design has one more line than the given one.
+func (f *tryFixture) saveEdit(line, noEffect string) {
+	to := func(line string) trylist.Change {
+		apply := func(context.Context, io.Writer) (trylist.Result, error) {
+			f.edit = line
+			return trylist.Result{NoEffect: noEffect}, nil
+		}
+		return trylist.Change{Command: "apply", Variant: f.variant, IsEdit: true, Apply: apply}
 	}
-	change := trylist.Change{Command: "apply", IsEdit: true, Apply: apply}
-	change.Undo = new(change)
+	change := to(line)
+	change.Undo = new(to(f.edit))
 	settle(f.m, f.m.lab.Actions.Submit(&action.Job{Action: &action.Redesign{Change: change, Home: f}}))
 }
 
@@ -86,21 +114,94 @@ func TestEachDesignGetsARowThatStays(t *testing.T) {
 	require.Equal(t, []string{"trial of a fixed ring", "trial of eject dead shards", "trial of retry at once"}, f.ran)
 }
 
-func TestAnEditThatOnlyAddsACommentGetsNoCredit(t *testing.T) {
+func TestAnEditWithoutEffectSaysSoAndGetsNoVerdict(t *testing.T) {
 	f := experimenting(t, deadShard())
 	press(f.m, "enter enter")
-	f.saveEdit()
-	require.Regexp(t, `(?s)your edit +▇+ 200 +no clear difference.*\+ # a note`, f.m.plain())
+	f.saveEdit("", "compose.fast.yaml overrides it")
+
+	require.Contains(t, f.m.plain(), "Your edit has no effect: compose.fast.yaml overrides it.")
+	require.Equal(t, []string{"trial of a fixed ring"}, f.ran)
+}
+
+func TestEachEditKeepsItsRowAndIsComparedWithTheDesignThatItChanges(t *testing.T) {
+	f := experimenting(t, deadShard())
+	press(f.m, "enter enter down down enter")
+	f.saveEdit("retries: 9", "")
+	f.saveEdit("retries: 1", "")
+	require.Regexp(t, `(?s)retry at once .* 600.*your retries: 9 +▇+ 900 +worse.*your retries: 1 .* 50 +better`+
+		`.*beats`, f.m.plain())
 
 	press(f.m, "u")
-	require.Equal(t, "trial of a fixed ring", f.last())
+	require.Equal(t, "trial of your retries: 9", f.last())
+	require.Len(t, f.kept, 4)
+}
+
+func TestTheLatestRowFitsIntoASmallTerminalAndOShowsAll(t *testing.T) {
+	f := experimenting(t, deadShard())
+	press(f.m, "enter enter")
+	for n := range 8 {
+		f.pass(time.Second, nil)
+		f.saveEdit(fmt.Sprint("limit: ", n), "")
+	}
+	require.Regexp(t, `(?s)a fixed ring .*your limit: 6.*your limit: 7.*\+ limit: 7.*o: \d more lines`, f.m.plain())
+	require.NotContains(t, f.m.plain(), "your limit: 0")
+
+	press(f.m, "o")
+	require.Regexp(t, `(?s)your limit: 0 .*your limit: 7 .*a fixed ring, measured \d+ \w+ \d\d:\d\d`, f.m.plain())
+}
+
+func TestRowsOutlastTheDashboardAndSayWhenTheyWereMeasured(t *testing.T) {
+	earlier := experimenting(t, deadShard())
+	press(earlier.m, "enter enter down enter")
+	reopened := func(version string) *tryFixture {
+		f := experimenting(t, deadShard())
+		for _, row := range earlier.kept {
+			row.Ended, row.Version = row.Ended.Add(-3*time.Hour), version
+			f.kept = append(f.kept, row)
+		}
+		f.m.lab.Trials.Use(fakeControls{fixture: f})
+		press(f.m, "enter")
+		return f
+	}
+
+	f := reopened("v1")
+	require.Regexp(t, `(?s)\(\* measured 3 h ago\).*a fixed ring\* +▇+ 200.*eject dead shards\* +0 +better`,
+		f.m.plain())
+	press(f.m, "down down enter up up enter")
+	require.Equal(t, []string{"trial of retry at once"}, f.ran, "the control need not run again")
+	require.Regexp(t, `retry at once +▇+ 600 +worse`, f.m.plain())
+
+	f = reopened("v0")
+	require.NotContains(t, f.m.plain(), "the control")
+	press(f.m, "enter")
+	require.Regexp(t, `eject dead shards +not tried yet`, f.m.plain())
+}
+
+func TestTheKeysOfARunningTrialSayWhatTheyDo(t *testing.T) {
+	f := experimenting(t, deadShard())
+	press(f.m, "enter")
+	// The commands that these keys return are not run, so the trial does not end.
+	key := func(code rune) { f.m.update(tea.KeyPressMsg{Code: code}) }
+	key(tea.KeyEnter)
+	key(tea.KeyDown)
+	require.Contains(t, f.m.plain(), "enter turn on next")
+
+	key(tea.KeyEnter)
+	require.Regexp(t, `╰ · "eject dead shards" is queued: it follows this trial ─+╯`, f.m.plain())
+	require.NotContains(t, f.m.plain(), "enter turn")
+	key(tea.KeyEnter)
+	require.Contains(t, f.m.plain(), `"eject dead shards" is already being turned on`)
+	require.Equal(t, "eject", f.m.lab.Design.Wanted())
+
+	key('>')
+	require.Contains(t, f.m.plain(), `this ends the trial of "a fixed ring"`)
 }
 
 func TestAnEditWithoutAControlIsNotCompared(t *testing.T) {
 	f := experimenting(t, deadShard())
-	f.saveEdit()
+	f.saveEdit("limit: 5", "")
 	press(f.m, "enter enter")
-	require.Regexp(t, `(?s)a fixed ring +not tried yet.*your edit +▇+ 200 +│`, f.m.plain())
+	require.Regexp(t, `(?s)a fixed ring +not tried yet.*your limit: 5 +▇+ 200 +│`, f.m.plain())
 }
 
 func TestASwitchAloneBreaksNothingAndTheControlComesFirst(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -28,11 +29,12 @@ type tryFixture struct {
 	lab     *synth.Lab
 	latest  telemetry.Snapshot
 	variant string
-	edited  bool
 	failure error // of the next switch
 
 	experiment  *format.Experiment // replaces the try list; it can be nil
 	disturbance string             // of the next trial
+	edit        string             // the line that the user has added to the design, or ""
+	kept        experiment.Log
 }
 
 func newTryFixture(t *testing.T) *tryFixture {
@@ -133,7 +135,7 @@ func (c fakeControls) Setup() trylist.Setup {
 		lab.Variants = map[string]format.Variant{"eject": {}, "retry": {}}
 		return trylist.Setup{
 			Variant: c.variant, Variants: lab.Variants, Experiments: lab.Experiments, Entries: trylist.Of(lab),
-			Edited: c.fixture.edited,
+			Lineage: c.fixture.lineage(c.variant),
 		}
 	}
 

@@ -18,7 +18,8 @@ type Controls interface {
 	Outdated(ctx context.Context) bool
 	// Switch returns the change from one variant to another. "" is the lab without a variant.
 	Switch(from, to string) Change
-	// Files returns the files that configure a service, or any service for "". The last one is its Compose file.
+	// Files returns the files that configure a service, or any service for "". The last ones are its Compose files,
+	// of which the first overrides the others.
 	Files(service string) []string
 	// Edit prepares one of these files in the user's own copy of the lab.
 	Edit(ctx context.Context, service, file string) (*Draft, error)
@@ -34,11 +35,23 @@ type Setup struct {
 	Variants map[string]format.Variant
 	Variant  string // the one that runs
 	Copy     string // the folder, if a user's copy of a lab runs
-	Edited   bool   // an edit that was applied in a dashboard runs
 	Code     string // the guide's section "The code", as Markdown
 	Traffic  bool   // workloads start with the lab
 
 	Experiments []format.Experiment
+	Lineage
+}
+
+// Lineage says how the design that runs comes from the lab as its author wrote it. Only a lab with experiments has one.
+type Lineage struct {
+	// Version identifies the author's lab. Neither a variant nor an edit of a node's configuration changes it.
+	Version string
+	// Edit identifies the design if the user's edits have an effect on it, and is "" otherwise.
+	Edit string
+	// EditLines are the lines of those edits that take effect.
+	EditLines []Line
+	// FromControl has the lines in which the design differs from the control, by the name of the experiment.
+	FromControl map[string][]Line
 }
 
 // Change is a switch of variant, or an edit.
@@ -56,6 +69,8 @@ type Change struct {
 type Result struct {
 	Diff  []Line
 	Notes []string
+	// NoEffect is why an edit has left the design as it was, or "".
+	NoEffect string
 }
 
 // Line is a line that was removed or added.

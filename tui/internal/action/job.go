@@ -100,20 +100,28 @@ func (j *Job) print(line string) {
 // Report returns all that there is to read about a job: the changed lines, its output and its error.
 func (j *Job) Report() (lines []string) {
 	result := j.Result()
-	for i, l := range result.Diff {
-		if i == 0 || result.Diff[i-1].Where != l.Where {
-			lines = append(lines, l.Where)
-		}
-		sign, _ := styled.Sign(l)
-		lines = append(lines, "  "+sign+l.Text)
-	}
-
+	lines = DiffLines(result.Diff)
 	if !j.Redesigns() || !j.Done {
 		lines = append(lines, j.Lines...)
 	}
 	lines = append(lines, result.Notes...)
+	if result.NoEffect != "" {
+		lines = append(lines, "your edit has no effect: "+result.NoEffect)
+	}
 	if j.Err != nil {
 		lines = append(lines, ErrorLines(j.Err)...)
+	}
+	return lines
+}
+
+// DiffLines returns changed lines below the names of their files.
+func DiffLines(diff []trylist.Line) (lines []string) {
+	for i, l := range diff {
+		if i == 0 || diff[i-1].Where != l.Where {
+			lines = append(lines, l.Where)
+		}
+		sign, _ := styled.Sign(l)
+		lines = append(lines, "  "+sign+l.Text)
 	}
 	return lines
 }

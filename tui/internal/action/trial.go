@@ -17,12 +17,17 @@ type Bench interface {
 	Try(ctx context.Context, o experiment.Order, report func(experiment.Trial)) (experiment.Trial, error)
 	// Reset ends the failure of an experiment.
 	Reset(ctx context.Context, e format.Experiment) error
+	// Log returns the rows of an experiment that earlier commands have kept, and Keep adds one.
+	Log(e format.Experiment) experiment.Log
+	Keep(e format.Experiment, row experiment.Entry)
 }
 
 // Trial applies the failure of an experiment to the design that runs, and measures its figure.
 type Trial struct {
 	Bench Bench
 	Order experiment.Order
+	// Entry describes the design. It is set when the trial starts.
+	Entry experiment.Entry
 	// First is set for the trial that starts the experiment. Undoing it ends the experiment.
 	First bool
 
@@ -42,12 +47,13 @@ func (t *Trial) Do(ctx context.Context, _ Target, _ io.Writer) error {
 	return err
 }
 
-// Progress returns the trial as far as it has come.
-func (t *Trial) Progress() experiment.Trial {
+// Progress returns the entry with the trial as far as it has come.
+func (t *Trial) Progress() experiment.Entry {
+	entry := t.Entry
 	if so := t.progress.Load(); so != nil {
-		return *so
+		entry.Trial = *so
 	}
-	return t.Order.Trial
+	return entry
 }
 
 // Observable returns false: a failure can consist of commands.

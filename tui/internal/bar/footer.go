@@ -1,6 +1,8 @@
 package bar
 
 import (
+	"strings"
+
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 )
@@ -77,10 +79,28 @@ func (b Bars) drawMessage(footer cell.Region, symbol rune, text string, style ce
 		b.drawHints(footer.Sub(width+1, 0, footer.W-width-1, 1))
 	} else {
 		b.drawHints(footer)
-		line = b.Screen.Canvas().All().Sub(0, b.Screen.Height-2, width, 1)
-		line.Fill(0, 0, width, 1, cell.Banner)
+		line = roomOnEdge(b.Screen.Canvas(), b.Screen.Height-2, width)
+		line.Fill(0, 0, line.W, 1, cell.Banner)
 	}
 
 	line.Set(1, 0, symbol, style.With(cell.Bold))
 	line.Text(3, 0, text, style, line.W-around)
+}
+
+// roomOnEdge returns the place for a message in the last row of a page. If that is the edge of one panel, the message
+// replaces the text on it, and leaves its corners.
+func roomOnEdge(canvas *cell.Canvas, y, width int) cell.Region {
+	row := canvas.All().Sub(0, y, canvas.All().W, 1)
+	last, isCorner := row.W-1, func(x int) bool { return strings.ContainsRune("╰╯", canvas.At(x, y).Shown()) }
+	for x := range row.W {
+		if isCorner(x) != (x == 0 || x == last) {
+			return row.Sub(0, 0, width, 1)
+		}
+	}
+
+	border := canvas.At(0, y).Style
+	for x := 1; x < last; x++ {
+		row.Set(x, 0, '─', border)
+	}
+	return row.Sub(1, 0, min(width, last-1), 1)
 }

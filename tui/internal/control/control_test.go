@@ -49,8 +49,12 @@ func (l *fakeLab) Open(_ context.Context, project string) (*port.Session, error)
 }
 
 func (l *fakeLab) Setup() trylist.Setup {
+	var lineage trylist.Lineage
+	if l.edited {
+		lineage.Edit = "1"
+	}
 	return trylist.Setup{
-		Variant: l.variant, Edited: l.edited,
+		Variant: l.variant, Lineage: lineage,
 		Variants: map[string]format.Variant{"eject": {}}, Experiments: []format.Experiment{deadShard()},
 	}
 }
@@ -76,6 +80,9 @@ func (l *fakeLab) Try(_ context.Context, o experiment.Order, report func(experim
 }
 
 func (*fakeLab) Reset(context.Context, format.Experiment) error { return nil }
+
+func (*fakeLab) Log(format.Experiment) experiment.Log     { return nil }
+func (*fakeLab) Keep(format.Experiment, experiment.Entry) {}
 
 type fakeSource struct{ lab *fakeLab }
 

@@ -129,6 +129,9 @@ func (d *Design) ended(j *action.Job) tea.Cmd {
 	for _, note := range r.Result.Notes {
 		d.feed.Report("info", note)
 	}
+	if r.Result.NoEffect != "" {
+		d.feed.Report("info", "your edit has no effect: "+r.Result.NoEffect)
+	}
 	return cmd
 }
 

@@ -14,7 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/terminal"
 )
 
-// Files returns the files that configure a service, or any service for "". The last one is its Compose file.
+// Files returns the files that configure a service, or any service for "".
 func (d *Design) Files(service string) []string { return d.controls.Files(service) }
 
 // Edit opens a file of the user's copy in the editor, once earlier changes have finished. From then on, the file is
@@ -51,7 +51,7 @@ func (d *Design) Edit(service, file string, returned func()) tea.Cmd {
 
 func (d *Design) edited(draft *trylist.Draft, err error, returned func()) tea.Cmd {
 	if err != nil {
-		d.screen.Note = "the editor failed (" + err.Error() + "), so " + draft.Path + " was not applied"
+		d.screen.Note = "nothing was applied, because the editor failed: " + err.Error()
 		return nil
 	}
 

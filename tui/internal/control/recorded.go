@@ -28,10 +28,11 @@ type triedSource interface {
 // leadIn is how much of the lab before a recorded failure is played.
 const leadIn = time.Second
 
-// Use takes the recorded experiment of a source, if it has one.
+// Use takes the recorded experiment of a source or, without one, the rows that were kept for the design.
 func (t *Trials) Use(source port.Source) {
 	tried, ok := source.(triedSource)
 	if !ok || tried.Experiment() == nil {
+		t.load()
 		return
 	}
 	r := &recording{Recorded: tried.Experiment(), shown: -1}
@@ -57,7 +58,7 @@ func (t *Trials) play(role Role) tea.Cmd {
 		i++
 	}
 	if i > 0 {
-		t.tables[r.Experiment.Name] = t.Table(r.Experiment).With(r.Trials[0].Trial)
+		t.show(r.Trials[0])
 	}
 
 	t.screen.Note = ""
@@ -76,7 +77,7 @@ func (t *Trials) Follow() {
 	})
 
 	if left := r.shown; left >= 0 && left != i { // its result is known, however much of it was watched
-		t.tables[e.Name] = t.Table(e).With(r.Trials[left].Trial)
+		t.show(r.Trials[left])
 	}
 	began := i >= 0 && i != r.shown
 	r.shown = i
@@ -88,11 +89,18 @@ func (t *Trials) Follow() {
 	if t.isLastBefore(trial.Ended) {
 		now = trial.Ended
 	}
-	t.tables[e.Name] = t.Table(e).With(trial.At(now))
-	t.latest, t.row, t.diff = e.Name, trial.Row(), trial.Diff
+	trial.Trial = trial.At(now)
+	t.show(trial)
+	t.latest, t.row = e.Name, trial.Row()
 	if began {
 		t.onStart(e)
 	}
+}
+
+// show puts a recorded trial into the table.
+func (t *Trials) show(trial experiment.RecordedTrial) {
+	name := t.recording.Experiment.Name
+	t.logs[name] = t.logs[name].With(experiment.Entry{Trial: trial.Trial, Diff: trial.Diff})
 }
 
 // AwaitsKey reports whether a recording has reached its first failure or the end of a trial.

@@ -3,6 +3,8 @@ package control
 import (
 	"context"
 	"slices"
+	"strconv"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -25,12 +27,12 @@ type Trials struct {
 	feed    *feed.Feed
 	screen  *screen.Screen
 
-	tables   map[string]experiment.Table // by the name of the experiment
-	latest   string                      // the name of the experiment that has last had a trial
-	row      string                      // of that trial
+	logs     map[string]experiment.Log // by the name of the experiment
+	opened   time.Time
+	latest   string // the name of the experiment that has last had a trial
+	row      string // of that trial
 	underWay *format.Experiment
 	left     string // by the last trial
-	diff     []trylist.Line
 	stopper  string // the command that has stopped the running trial
 
 	recording *recording
@@ -42,11 +44,29 @@ func NewTrials(
 	ctx context.Context, a *Actions, d *Design, f *feed.Feed, s *screen.Screen, started func(format.Experiment),
 ) *Trials {
 	t := &Trials{ctx: ctx, actions: a, design: d, feed: f, screen: s, onStart: started}
-	t.tables = map[string]experiment.Table{}
+	t.logs, t.opened = map[string]experiment.Log{}, s.Now()
 	a.OnSubmit(t.submitted)
 	a.OnStart(t.started)
 	a.OnEnd(t.ended)
 	return t
+}
+
+// load takes the rows that earlier dashboards have kept. The newest one counts as the latest.
+func (t *Trials) load() {
+	bench, ok := t.design.Bench()
+	if !ok {
+		return
+	}
+
+	var newest time.Time
+	for _, e := range t.design.Experiments {
+		t.logs[e.Name] = bench.Log(e)
+		for _, entry := range t.log(e) {
+			if entry.Ended.After(newest) {
+				t.latest, t.row, newest = e.Name, entry.Row(), entry.Ended
+			}
+		}
+	}
 }
 
 // Role is the part that an entry of the try list has in an experiment.
@@ -75,16 +95,37 @@ func (t *Trials) RoleOf(entry format.Try) (role Role, found bool) {
 
 // Run runs the failure of an experiment, or switches to one of its designs. A design that is on is turned off.
 func (t *Trials) Run(role Role) tea.Cmd {
-	switch control := (Role{Experiment: role.Experiment}); {
-	case t.recording != nil:
+	if t.recording != nil {
 		return t.play(role)
-	case role.Design == 0:
-		return t.start(role.Experiment)
-	case role.Variant() == t.design.Wanted():
-		return t.switchTo(control.Variant())
 	}
-	return t.switchTo(role.Variant())
+
+	label, waits := strconv.Quote(trylist.OfExperiment(role.Experiment)[role.Design].Label), t.IsRunning()
+	var cmd tea.Cmd
+	switch {
+	case t.IsTurningOn(role):
+		t.screen.Note = label + " is already being turned on"
+		return nil
+	case role.Design == 0:
+		cmd = t.start(role.Experiment)
+	case role.Variant() == t.design.Wanted():
+		cmd, label = t.switchTo(Role{Experiment: role.Experiment}.Variant()), "turning off "+label
+	default:
+		cmd = t.switchTo(role.Variant())
+	}
+
+	if waits {
+		t.screen.Note = label + " is queued: it follows this trial"
+	}
+	return cmd
 }
+
+// IsTurningOn reports whether the lab is yet to run the design of a role. Another key would turn it off unseen.
+func (t *Trials) IsTurningOn(role Role) bool {
+	return role.Design > 0 && role.Variant() == t.design.Wanted() && role.Variant() != t.design.Variant
+}
+
+// IsRunning reports whether a trial is running, so that another design or trial has to wait for it.
+func (t *Trials) IsRunning() bool { return t.running() != nil }
 
 // switchTo reserves the trial of a design at once, so that the user can choose the next design without losing it.
 func (t *Trials) switchTo(variant string) tea.Cmd {
@@ -99,17 +140,19 @@ func (t *Trials) switchTo(variant string) tea.Cmd {
 func (t *Trials) start(e format.Experiment) tea.Cmd {
 	designs, chosen := experiment.Designs(e), t.design.Wanted()
 	isControlDue := func(j *action.Job) bool { return j.IsTrial() && j.Entry.Label == e.Label }
-	needsControl := !t.Table(e).Control().Valid() && !slices.ContainsFunc(t.actions.Unfinished(), isControlDue)
+	needsControl := !t.Log(e).Table(e).Control().Valid() && !slices.ContainsFunc(t.actions.Unfinished(), isControlDue)
 
 	switch control := designs[0]; {
-	case control.Spared && needsControl:
+	case !needsControl || t.design.Lineage.Edit != "":
+		return t.submit(e, false)
+	case chosen == control.Variant && control.Spared:
 		return tea.Batch(t.submit(e, true), t.submit(e, false))
-	case control.Spared || !needsControl || t.isEdited() || chosen == control.Variant:
+	case chosen == control.Variant:
 		return t.submit(e, false)
 	case chosen == "": // the lab starts with its fix, which the user is to find
 		return tea.Batch(t.design.Switch(control.Variant), t.submit(e, false))
 	default:
-		return tea.Batch(t.design.Switch(control.Variant), t.submit(e, false), t.switchTo(chosen))
+		return tea.Batch(t.design.Switch(control.Variant), t.submit(e, control.Spared), t.switchTo(chosen))
 	}
 }
 
@@ -135,6 +178,9 @@ func (t *Trials) submitted(j *action.Job) {
 	if !redesigns {
 		t.underWay, t.left = nil, ""
 	}
+	if trial := t.running(); trial != nil {
+		t.screen.Note = "this ends the trial of " + strconv.Quote(trial.Progress().Row())
+	}
 	t.stopper = j.Command()
 	t.stop()
 }
@@ -154,41 +200,11 @@ func (t *Trials) started(j *action.Job) {
 	}
 
 	o := &trial.Order
-	o.Trial.Design, o.Left = t.nameOf(o.Experiment, o.Trial.Spared), t.left
+	trial.Bench, _ = t.design.Bench() // the design may have changed since the trial was submitted
+	trial.Entry = t.logs[o.Experiment.Name].Next(o.Experiment, t.design.Setup, o.Trial.Spared)
+	o.Trial, o.Left = trial.Entry.Trial, t.left
 	t.latest, t.row, t.stopper = o.Experiment.Name, o.Trial.Design, ""
 	t.onStart(o.Experiment)
-}
-
-func (t *Trials) isEdited() bool { return t.design.Edited || t.design.Copy != "" }
-
-// nameOf returns the name of the design that runs.
-func (t *Trials) nameOf(e format.Experiment, spared bool) string {
-	designs, variant := experiment.Designs(e), t.design.Variant
-	runs := func(d experiment.Design) bool { return d.Variant == variant && d.Spared == spared }
-	own := "your copy"
-	if t.design.Edited {
-		own = "your edit"
-	}
-
-	switch i := slices.IndexFunc(designs, runs); {
-	case spared:
-		return designs[0].Label
-	case t.isEdited() && variant == designs[0].Variant:
-		return own
-	case t.isEdited() && i >= 0:
-		return designs[i].Label + ", " + own
-	case t.isEdited():
-		return variant + ", " + own
-	case i >= 0:
-		return designs[i].Label
-	case variant == "":
-		return "no variant"
-	}
-
-	if i := slices.IndexFunc(t.design.Entries, func(e format.Try) bool { return e.Variant == variant }); i >= 0 {
-		return t.design.Entries[i].Label
-	}
-	return "variant " + variant
 }
 
 func (t *Trials) ended(j *action.Job) tea.Cmd {
@@ -212,21 +228,22 @@ func (t *Trials) keep(j *action.Job, done *action.Trial) {
 		trial.Problem = "stopped by " + t.stopper
 	}
 
-	hasResult := func(old experiment.Trial) bool { return old.Row() == trial.Row() && old.Valid() }
-	if table := t.Table(e); j.Err == nil || !slices.ContainsFunc(table.Trials, hasResult) {
-		t.tables[e.Name] = table.With(trial)
+	if j.Err == nil {
+		done.Bench.Keep(e, trial)
+	}
+	if j.Err == nil || !t.log(e).Find(trial.Row()).Valid() {
+		t.logs[e.Name] = t.logs[e.Name].With(trial)
 	}
 }
 
-// redesigned repeats the failure of the experiment that is under way.
+// redesigned repeats the failure of the experiment that is under way, unless the design is the same.
 func (t *Trials) redesigned(j *action.Job, r *action.Redesign) tea.Cmd {
-	t.diff = r.Result.Diff
 	if j.Err != nil {
 		t.stop()
 		return nil
 	}
 	follows := func(j *action.Job) bool { return j.IsTrial() || j.Redesigns() }
-	if t.underWay == nil || slices.ContainsFunc(t.actions.Unfinished(), follows) {
+	if t.underWay == nil || r.Result.NoEffect != "" || slices.ContainsFunc(t.actions.Unfinished(), follows) {
 		return nil
 	}
 	return t.submit(*t.underWay, false)
@@ -242,14 +259,24 @@ func (t *Trials) running() *action.Trial {
 	return nil
 }
 
-// Table returns the results of an experiment, with the trial that runs.
-func (t *Trials) Table(e format.Experiment) experiment.Table {
-	table := t.tables[e.Name]
-	table.Experiment = e
+// log returns the rows of an experiment for the version of the lab that runs.
+func (t *Trials) log(e format.Experiment) experiment.Log { return t.logs[e.Name].Of(t.design.Version) }
+
+// Log returns the rows of an experiment, with the trial that runs.
+func (t *Trials) Log(e format.Experiment) experiment.Log {
 	if trial := t.running(); trial != nil && trial.Order.Experiment.Name == e.Name {
-		return table.With(trial.Progress())
+		return t.log(e).With(trial.Progress()).Of(t.design.Version)
 	}
-	return table
+	return t.log(e)
+}
+
+// freshTime is how long a row of this dashboard counts as just measured.
+const freshTime = 10 * time.Minute
+
+// Age returns the time since a trial has ended, and false if it is recorded, or this dashboard has just measured it.
+func (t *Trials) Age(trial experiment.Trial) (age time.Duration, isOld bool) {
+	age = t.screen.Now().Sub(trial.Ended)
+	return age, trial.Done() && !t.Recorded() && (trial.Ended.Before(t.opened) || age >= freshTime)
 }
 
 // Latest returns the experiment that has last had a trial, and the name of that trial's row. There may be none.
@@ -267,6 +294,3 @@ func (t *Trials) Latest() (e format.Experiment, row string, found bool) {
 
 // UnderWay reports whether a switch or an edit is followed by a trial.
 func (t *Trials) UnderWay() bool { return t.underWay != nil }
-
-// Diff returns the lines that were changed for the design of the latest trial.
-func (t *Trials) Diff() []trylist.Line { return t.diff }

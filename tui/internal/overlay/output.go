@@ -40,8 +40,13 @@ func CloseOutput(s *screen.Screen, j *action.Job) {
 }
 
 // Line opens a line that is too long for its list.
-func Line(s *screen.Screen, line string) {
-	s.Overlay = &output{screen: s, job: &action.Job{Done: true, Lines: []string{line}}, title: "the whole line"}
+func Line(s *screen.Screen, line string) { Text(s, "the whole line", []string{line}) }
+
+// Text opens some lines at their beginning.
+func Text(s *screen.Screen, title string, lines []string) {
+	o := &output{screen: s, job: &action.Job{Done: true, Lines: lines}, title: title}
+	o.scroll.Back = math.MaxInt32
+	s.Overlay = o
 }
 
 func (o *output) Update(msg tea.Msg) tea.Cmd {

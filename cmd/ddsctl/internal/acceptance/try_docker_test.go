@@ -233,9 +233,10 @@ func TestAFixBeatsACommentWhileTheShardStaysDead(t *testing.T) {
 	require.Contains(t, string(kept), "auto_eject_hosts: perhaps")
 
 	edit("false # a note")
-	s.shows("the placebo", `(?s)\[copy\].*kill redis-1.*your edit +▇+ \d{3} +no clear difference`)
+	s.shows("that a comment is no design", `(?s)\[copy\].*kill redis-1.*Your edit has no effect`)
 	edit("true")
-	s.shows("the user's fix", `(?s)\[copy\].*kill redis-1.*your edit`+cured+`.*\+ auto_eject_hosts: true`)
+	s.shows("the user's fix", `(?s)\[copy\].*kill redis-1.*your auto_eject_hosts: true`+cured+
+		`.*\+ auto_eject_hosts: true`)
 	s.pressEntry("write a key") // the copy has the catalogue's commands, so they need no trust
 	enter("lab exec redis-2 redis-cli ping")
 	s.shows("the output beside the picture", `(?s)twemproxy.*PONG`)

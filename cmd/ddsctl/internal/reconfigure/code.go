@@ -54,9 +54,12 @@ func (l Lab) code() string {
 func (l Lab) changedCode() string {
 	var text strings.Builder
 	for _, file := range l.runningFiles() {
-		now, err := l.Definition.File(file)
-		if err == nil {
-			text.WriteString(fenced("`"+file+"` runs, with these changes", hunks(l.givenText(file), string(now))))
+		heading := "`" + file + "` runs, with these changes"
+		if winner := l.overriding(file); winner != "" {
+			heading += ", unless `" + winner + "` overrides them"
+		}
+		if now, err := l.Definition.File(file); err == nil {
+			text.WriteString(fenced(heading, hunks(l.givenText(file), string(now))))
 		}
 	}
 	return text.String()

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/compose-spec/compose-go/v2/types"
-
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/scope"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs"
@@ -34,7 +32,8 @@ func diff(before, after *labs.Lab, mountedLines ...trylist.Line) []trylist.Line 
 		old, existed := before.Project.Services[name]
 		now, exists := after.Project.Services[name]
 		if existed && exists {
-			lines = append(lines, changedLines(name, serviceText(old), serviceText(now))...)
+			was, is := settingsOf(old, before.Project.WorkingDir), settingsOf(now, after.Project.WorkingDir)
+			lines = append(lines, changedLines(name, was, is)...)
 		} else {
 			lines = append(lines, trylist.Line{Where: "services", Added: exists, Text: name})
 		}
@@ -47,7 +46,8 @@ func diff(before, after *labs.Lab, mountedLines ...trylist.Line) []trylist.Line 
 }
 
 func isComment(l trylist.Line) bool {
-	return strings.HasPrefix(l.Text, "#") || strings.HasPrefix(l.Text, "//") || strings.HasPrefix(l.Text, "-- ")
+	isHashed := strings.HasPrefix(l.Text, "#") && !strings.HasPrefix(l.Text, "#!")
+	return isHashed || strings.HasPrefix(l.Text, "//") || strings.HasPrefix(l.Text, "-- ")
 }
 
 func changedLines(where, before, after string) (lines []trylist.Line) {
@@ -63,12 +63,14 @@ func configText(lab *labs.Lab, name string) string {
 	return lab.Project.Configs[name].Content + string(lab.Contents[plan.ConfigKey(name)])
 }
 
-// serviceText returns a line for each setting of a service, after its Compose files were merged.
-func serviceText(service types.ServiceConfig) string {
+// settingsOf returns a line for each setting in a part of a project, after its Compose files were merged. Paths in the
+// project's folder are relative to it.
+func settingsOf(part any, folder string) string {
 	var tree any
-	text, _ := json.Marshal(service) // a service that was loaded has only plain values
+	text, _ := json.Marshal(part) // a project that was loaded has only plain values
 	_ = json.Unmarshal(text, &tree)
-	return settingsText("", tree)
+	inFolder := strings.NewReplacer(": "+folder+"\n", ": .\n", ": "+folder+string(filepath.Separator), ": ./")
+	return inFolder.Replace(settingsText("", tree))
 }
 
 func settingsText(path string, value any) string {

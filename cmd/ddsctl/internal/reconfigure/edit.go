@@ -108,7 +108,7 @@ func (d *draft) currentText() []byte {
 
 // mountedLines returns the changed lines of a bind-mounted file. A lab does not contain its text, so diff misses them.
 func (d *draft) mountedLines(before, after []byte) []trylist.Line {
-	if d.lab.Definition == nil || !slices.Contains(d.lab.mountedFiles(d.lab.Definition.Project.ServiceNames()...), d.File) {
+	if d.lab.Definition == nil || !slices.Contains(allMountedFiles(d.lab.Definition), d.File) {
 		return nil
 	}
 	return changedLines(filepath.Base(d.File), string(before), string(after))
@@ -176,10 +176,28 @@ func (d *draft) apply(ctx context.Context, out io.Writer) (result trylist.Result
 	}
 
 	applied()
+	result.NoEffect = d.whyNoEffect(ctx)
 	return result, nil
 }
 
-// asServicesSee returns the places of the file in the lab's services. A variant's file has those of the one it replaces.
+// whyNoEffect returns why a file that was changed leaves the design as it was, or "" if it does not.
+func (d *draft) whyNoEffect(ctx context.Context) string {
+	r, text := d.request(), d.currentText()
+	edited, err := r.Source.Open(ctx, r.Ref)
+	if err != nil || bytes.Equal(text, d.text) || fingerprint(edited) != d.lab.fingerprint {
+		return ""
+	}
+
+	switch winner := d.lab.overriding(d.File); {
+	case withoutComments(string(text)) == withoutComments(string(d.text)):
+		return "it only changes comments or empty lines"
+	case winner != "":
+		return winner + " overrides it, so edit that file"
+	}
+	return "the nodes get the same settings as before"
+}
+
+// asServicesSee returns the places of the file in the services. A variant's file has those of the one it replaces.
 func (d *draft) asServicesSee() []slip.File {
 	files := slip.Files(d.lab.Definition, d.Copy.Dir, []string{d.File, d.lab.declaredName(d.File)})
 	for i := range files {

@@ -33,16 +33,13 @@ func (l Lab) Files(service string) []string {
 		}
 	}
 
-	composeFile := l.composeFile(service)
+	composeFiles := l.composeFiles(service)
 	for _, file := range l.mountedFiles(services...) {
-		if !slices.Contains(files, file) && file != composeFile {
+		if !slices.Contains(files, file) && !slices.Contains(composeFiles, file) {
 			files = append(files, file)
 		}
 	}
-	if composeFile != "" {
-		files = append(files, composeFile)
-	}
-	return files
+	return append(files, composeFiles...)
 }
 
 // mountedFiles returns the bind-mounted configuration files of some services that are in the lab's folder.
@@ -89,16 +86,36 @@ func relative(file, folder string) (string, bool) {
 	return filepath.ToSlash(file), filepath.IsLocal(file)
 }
 
-// composeFile returns the last Compose file that has a service, because its settings win, or else the first one.
-func (l Lab) composeFile(service string) (found string) {
-	for _, file := range l.Definition.Project.ComposeFiles {
+// composeFiles returns the Compose files that have a service, or all for "". They are in reverse order, because the
+// settings of a later one win. If none has the service, it returns the first one.
+func (l Lab) composeFiles(service string) []string {
+	var all, having []string
+	for _, file := range slices.Backward(l.Definition.Project.ComposeFiles) {
 		name, inFolder := relative(file, l.Definition.Project.WorkingDir)
+		name = cmp.Or(l.variant().Files[name], name)
 		text, err := l.Definition.File(name)
-		if inFolder && err == nil && (found == "" || lineOf(service, text) > 0) {
-			found = name
+		if !inFolder || err != nil {
+			continue
+		}
+
+		all = append(all, name)
+		if service == "" || lineOf(service, text) > 0 {
+			having = append(having, name)
 		}
 	}
-	return found
+
+	if having == nil {
+		return all[max(len(all)-1, 0):]
+	}
+	return having
+}
+
+// overriding returns the Compose file whose settings win over those of a file, or "" if there is none.
+func (l Lab) overriding(file string) string {
+	if all := l.composeFiles(""); slices.Index(all, file) > 0 {
+		return all[0]
+	}
+	return ""
 }
 
 // lineOf returns the number of the line at which a Compose file declares a service, or 0.

@@ -31,6 +31,10 @@ type Lab struct {
 	EntriesOf func(context.Context, *workspace.Workspace, workspace.Lab) []format.Try
 	// Connect returns a new workspace that prints to out.
 	Connect func(out io.Writer) *workspace.Workspace
+
+	// Traced sets these.
+	fingerprint string
+	lineage     trylist.Lineage
 }
 
 // Setup implements trylist.Controls.
@@ -43,11 +47,10 @@ func (l Lab) Setup() trylist.Setup {
 	s := trylist.Setup{
 		About: trylist.About(declared), Entries: l.Entries,
 		Variants: declared.Variants, Variant: l.Definition.Variant, Experiments: declared.Experiments, Code: l.code(),
+		Lineage: l.lineage,
 	}
 	startsItself := func(w workload.Spec) bool { return !w.Manual }
 	s.Traffic = !l.Running.Asked().NoTraffic && slices.ContainsFunc(declared.Workloads, startsItself)
-	runs := func(e pastEdit) bool { return e.Applied && e.Absolute == l.Definition.Source }
-	s.Edited = slices.ContainsFunc(editsOf(l.Running), runs)
 	if isCopy(l.Definition) {
 		s.Copy = l.Definition.Source
 	}

@@ -57,7 +57,8 @@ func TestAnOverlayIsComparedAfterItWasMerged(t *testing.T) {
 func TestTheFilesOfAServiceAreThoseThatRun(t *testing.T) {
 	require.Equal(t, []string{"twemproxy.yml", "compose.yaml"}, open(t, "sharded-redis", "").Files("twemproxy"))
 	require.Equal(t, "twemproxy-eject.yml", open(t, "sharded-redis", "eject").Files("twemproxy")[0])
-	require.Equal(t, []string{"compose.trusting.yaml"}, open(t, "etcd-leases", "trusting").Files("contender-1"))
+	require.Equal(t, []string{"compose.trusting.yaml", "compose.yaml"},
+		open(t, "etcd-leases", "trusting").Files("contender-1"))
 	require.Empty(t, open(t, "sharded-redis", "").Files("client"))
 	require.Equal(t, 6, lineOf("db", []byte("services:\n  # first\n  web:\n    depends_on:\n      db: {}\n  db:\n")))
 }

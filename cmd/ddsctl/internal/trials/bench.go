@@ -55,7 +55,9 @@ func On(connect func(out io.Writer) *workspace.Workspace, project string, tap *t
 
 		source := observe.SourceFunc(lab.Snapshots)
 		if tap != nil {
-			source = func(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] { return lab.TapWithViews(ctx, *tap) }
+			source = func(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+				return lab.TapWithViews(ctx, *tap)
+			}
 		}
 		return errors.Join(use(Subject{lab, source, running.State, lab.Definition}), lab.Close())
 	}
@@ -67,7 +69,11 @@ func (b Bench) Try(ctx context.Context, o experiment.Order, report func(experime
 	trial, lasting := o.Trial, cmp.Or(o.Commands, ctx)
 	err := b(lasting, func(s Subject) (err error) {
 		o.Trial.Scaled = scaled(s.Definition, s.State)
-		for range load.Tries {
+		if o.Trial.Base != "" { // an edit is only compared with as many nodes
+			o.Trial.Base = experiment.Trial{Design: o.Trial.Base, Scaled: o.Trial.Scaled}.Row()
+		}
+
+		for o.Trial.Repeats = range load.Tries {
 			seen := observe.Watch(lasting, s.Source, observe.Options{})
 			trial, err = experiment.Run(ctx, s.Lab, seen, o, report)
 			seen.Close()

@@ -102,15 +102,18 @@ func (p *proof) prove(ctx context.Context, e format.Experiment) error {
 }
 
 func (p *proof) tryDesign(ctx context.Context, e format.Experiment, d experiment.Design) (experiment.Trial, error) {
-	var switched trylist.Result
 	if d.Variant != p.variant {
-		var err error
-		if switched, err = p.lab.Switch(p.variant, d.Variant).Apply(ctx, io.Discard); err != nil {
+		if _, err := p.lab.Switch(p.variant, d.Variant).Apply(ctx, io.Discard); err != nil {
 			return experiment.Trial{}, fmt.Errorf("switch to the design %q: %w", d.Label, err)
 		}
 		p.variant = d.Variant
 	}
-	return p.try(ctx, e, experiment.Trial{Design: d.Label, Spared: d.Spared}, switched.Diff)
+
+	diff, err := p.lab.Between(ctx, experiment.Designs(e)[0].Variant, d.Variant)
+	if err != nil {
+		return experiment.Trial{}, fmt.Errorf("read the design %q: %w", d.Label, err)
+	}
+	return p.try(ctx, e, experiment.Trial{Design: d.Label, Spared: d.Spared}, diff)
 }
 
 // tryPlacebo follows the control's trial, so that a restart can get the same credit as with a real fix.
@@ -140,7 +143,8 @@ func (p *proof) tryPlacebo(ctx context.Context, e format.Experiment, control exp
 func (p *proof) try(ctx context.Context, e format.Experiment, named experiment.Trial, diff []trylist.Line) (
 	experiment.Trial, error,
 ) {
-	trial, err := p.bench.Try(ctx, experiment.Order{Experiment: e, Trial: named, Left: p.left}, func(experiment.Trial) {})
+	order := experiment.Order{Experiment: e, Trial: named, Left: p.left}
+	trial, err := p.bench.Try(ctx, order, func(experiment.Trial) {})
 	if err != nil {
 		return trial, err
 	}

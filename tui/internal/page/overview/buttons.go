@@ -32,7 +32,7 @@ func (t *tryList) draw(r cell.Region) cell.Region {
 	textRows := 0
 	if t.open() {
 		textRows = max(minResultRows, r.H/6)
-		text = t.panelText(r.W-2*frame, textRows)
+		text = t.panelText(r.W-2*frame, textRows, max(textRows, r.H/3))
 		if t.shown != nil && t.shown.Err != nil { // the reason matters more than the picture
 			text.least = len(text.rows)
 		}

@@ -20,11 +20,11 @@ type panelText struct {
 	note    string // for the bottom edge
 }
 
-// panelText describes the last action, or else the entry under the cursor.
-func (t *tryList) panelText(width, height int) panelText {
+// panelText describes the last action, or else the entry under the cursor. The panel can grow up to a limit.
+func (t *tryList) panelText(width, height, limit int) panelText {
 	j := t.shown
-	if e, latest, found := t.Lab.Trials.Latest(); found && t.showsTable(e) {
-		return t.tableText(e, latest, width, height)
+	if e, latest, _ := t.Lab.Trials.Latest(); t.tableOnDisplay() {
+		return t.tableText(e, latest, width, height, limit)
 	}
 	if j == nil {
 		rows := t.preview(t.current(), width)
@@ -57,8 +57,14 @@ func (t *tryList) panelText(width, height int) panelText {
 			text.omitted = max(len(j.Lines)-height, 0)
 		}
 		text.rows = slices.Concat(text.rows, styled.Wrapped(cell.Bad, width, action.ErrorLines(j.Err)...), notes)
+	case result.NoEffect != "":
+		text.rows = styled.Wrapped(cell.Warn, width, "Your edit has no effect: "+result.NoEffect+".")
+		text.note = ""
 	case j.Redesigns():
 		text.rows = notes
+		if e, _, found := t.Lab.Trials.Latest(); found && text.note == "" {
+			text.note = `"` + e.Label + `" tests this design`
+		}
 		if role, found := t.Lab.Trials.RoleOf(j.Entry); found && j.Undoable() {
 			text.note = `"` + role.Experiment.Label + `" tests this design`
 		}
@@ -80,14 +86,21 @@ func (t *tryList) panelText(width, height int) panelText {
 	return text
 }
 
-// showsTable reports whether the last action is a trial or, without one, the cursor is on an entry of an experiment.
-func (t *tryList) showsTable(e format.Experiment) bool {
-	if t.shown != nil {
+// tableOnDisplay reports whether the last action is a trial or, without one, the cursor is on an entry of the
+// latest experiment.
+func (t *tryList) tableOnDisplay() bool {
+	e, _, found := t.Lab.Trials.Latest()
+	switch {
+	case !found:
+		return false
+	case t.shown != nil:
 		return t.shown.IsTrial()
+	case t.playsTrial() || !t.choosing():
+		return t.playsTrial()
 	}
 
 	role, found := t.Lab.Trials.RoleOf(t.current())
-	return t.playsTrial() || (found && role.Experiment.Name == e.Name)
+	return found && role.Experiment.Name == e.Name
 }
 
 func (t *tryList) preview(e format.Try, width int) []styled.Row {

@@ -1,45 +1,142 @@
 package overview
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
+	"strings"
+	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
 
-// tableText returns the results of an experiment, and below them why the latest design has its result, or what was
-// changed for it.
-func (t *tryList) tableText(e format.Experiment, latest string, width, height int) panelText {
-	table := t.Lab.Trials.Table(e)
-	rows := table.Rows()
-	text := panelText{title: styled.Bold(experiment.Heading(e, t.Lab.Trials.Recorded()), cell.Title)}
-	for _, line := range table.Drawn(latest, t.Lab.Feed.Snapshot.Time).Lines(width) {
-		var row styled.Row
-		for _, span := range line {
-			row = append(row, styled.Piece(span))
-		}
-		text.rows = append(text.rows, row)
-	}
+// tableText returns the results of an experiment, and below them why the latest design has its result, and how it
+// differs from the control. The panel has a height, and can grow up to a limit.
+func (t *tryList) tableText(e format.Experiment, latest string, width, height, limit int) panelText {
+	log := t.Lab.Trials.Log(e)
+	table, entry := log.Table(e), log.Find(latest)
+	rows, drawn := table.Rows(), table.Drawn(latest, t.Lab.Feed.Snapshot.Time)
+	title := experiment.Heading(e, t.Lab.Trials.Recorded()) + t.markOld(rows, drawn)
+
+	text := panelText{title: styled.Bold(title, cell.Title)}
+	lines := fitted(rows, drawn, entry, width, limit-1).Lines(width)
+	text.rows, text.omitted = styledLines(lines), len(drawn.Lines(width))-len(lines)
+	text.least = len(text.rows)
 
 	at := slices.IndexFunc(rows, func(r experiment.Row) bool { return r.Label == latest })
 	if at < 0 || rows[at].Trial == nil {
 		return text
 	}
-	least := len(text.rows) + 1
 	text.rows = append(text.rows, styled.Wrapped(cell.Plain, width, rows[at].Why, rows[at].Worth)...)
 
-	diff, room := t.Lab.Trials.Diff(), max(height, least)-len(text.rows)
-	if at > 0 && len(diff) > 0 && room > 0 {
-		lines, _ := diffRows(diff, width, room)
-		text.rows = append(text.rows, lines...)
+	if room := max(height, len(lines)+1) - len(text.rows); at > 0 && len(entry.Diff) > 0 && room > 0 {
+		changed, _ := diffRows(entry.Diff, width, room)
+		text.rows = append(text.rows, changed...)
 	}
 
 	text.least = len(text.rows)
-	text.note = t.nextStep(table, *rows[at].Trial)
+	text.note = t.nextStep(table, entry.Trial)
 	return text
+}
+
+func styledLines(lines [][]card.Span) (rows []styled.Row) {
+	for _, line := range lines {
+		var row styled.Row
+		for _, span := range line {
+			row = append(row, styled.Piece(span))
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// markOld puts an asterisk on the rows that have not just been measured, and returns the words that explain it.
+func (t *tryList) markOld(rows []experiment.Row, drawn card.Table) string {
+	var ages []time.Duration
+	for i, row := range rows {
+		if row.Trial == nil {
+			continue
+		}
+		if age, isOld := t.Lab.Trials.Age(*row.Trial); isOld {
+			ages = append(ages, age)
+			drawn[i].Label += "*"
+		}
+	}
+
+	if ages == nil {
+		return ""
+	}
+	span := slices.Compact([]string{roughly(slices.Min(ages)), roughly(slices.Max(ages))})
+	return " (* measured " + strings.Join(span, " to ") + " ago)"
+}
+
+func roughly(age time.Duration) string {
+	const day = 24 * time.Hour
+	switch {
+	case age < time.Hour:
+		return fmt.Sprintf("%d min", max(age/time.Minute, 1))
+	case age < 2*day:
+		return fmt.Sprintf("%d h", age/time.Hour)
+	}
+	return fmt.Sprintf("%d days", age/day)
+}
+
+// fitted leaves out rows until a table has a height: first the designs that were not tried, and then the oldest. The
+// latest row stays, with those that it is compared with.
+func fitted(rows []experiment.Row, drawn card.Table, latest experiment.Entry, width, height int) card.Table {
+	ended := func(i int) time.Time { return cmp.Or(rows[i].Trial, &experiment.Trial{}).Ended }
+	var optional []int
+	for i, row := range rows {
+		if i > 0 && row.Label != latest.Row() && row.Label != latest.Base {
+			optional = append(optional, i)
+		}
+	}
+	slices.Reverse(optional)
+	slices.SortStableFunc(optional, func(a, b int) int { return ended(a).Compare(ended(b)) })
+
+	kept := slices.Clone(drawn)
+	for _, i := range optional {
+		if len(kept.Lines(width)) > height {
+			kept = slices.DeleteFunc(kept, func(row card.Row) bool { return row.Label == drawn[i].Label })
+		}
+	}
+	return kept
+}
+
+// wholeTable returns all rows of an experiment, and then for each when it was measured, and how its design differs
+// from the control.
+func (t *tryList) wholeTable(e format.Experiment) (lines []string) {
+	const margins = 8
+	log := t.Lab.Trials.Log(e)
+	for _, line := range log.Table(e).Drawn("", t.Lab.Feed.Snapshot.Time).Lines(t.Screen.Width - margins) {
+		var text strings.Builder
+		for _, span := range line {
+			text.WriteString(cell.Sanitize(span.Text))
+		}
+		lines = append(lines, text.String())
+	}
+
+	for _, row := range log.Table(e).Rows() {
+		if row.Trial == nil || !row.Trial.Done() {
+			continue
+		}
+		lines = append(lines, "", cell.Sanitize(row.Label)+", measured "+row.Trial.Ended.Local().Format("2 Jan 15:04"))
+		if row.Trial.Base != "" {
+			lines = append(lines, cell.Sanitize(`an edit of "`+row.Trial.Base+`"`))
+		}
+		if why := strings.TrimSpace(row.Why + " " + row.Worth); why != "" {
+			lines = append(lines, cell.Sanitize(why))
+		}
+		lines = append(lines, action.DiffLines(log.Find(row.Label).Diff)...)
+	}
+	return lines
 }
 
 // nextStep says what a trial waits for, or what the user can do after it.
@@ -50,12 +147,17 @@ func (t *tryList) nextStep(table experiment.Table, latest experiment.Trial) stri
 	switch {
 	case !latest.Done() && slices.ContainsFunc(t.Lab.Actions.Unfinished(), (*action.Job).Redesigns):
 		return "the design changes when this trial has ended"
+	case !latest.Done() && latest.Repeats > 0:
+		return fmt.Sprintf("the machine was busy, so this is try %d of %d", latest.Repeats+1, load.Tries)
 	case !latest.Done():
 		return ""
 	case latest.Problem != "":
 		return `"` + e.Label + `" repeats the trial`
-	case !table.Control().Valid() && t.Lab.Design.Copy != "":
-		return "to compare, run the original files: ddsctl lab apply " + t.Lab.Feed.Session.Lab
+	case !table.Control().Valid() && t.Lab.Design.Copy != "" && t.Lab.Design.Lineage.Edit != "":
+		return "compare with the original: " + quote.Words("ddsctl", "lab", "apply", t.Lab.Feed.Session.Lab,
+			"--name", t.Lab.Project())
+	case !table.Control().Valid() && t.Lab.Design.Lineage.Edit != "":
+		return "to compare, undo your edit with u"
 	case !table.Control().Valid():
 		return `to compare, run "` + e.Label + `" again`
 	case untried > 0 && e.Designs != nil:
@@ -65,5 +167,5 @@ func (t *tryList) nextStep(table experiment.Table, latest experiment.Trial) stri
 	case trials.UnderWay():
 		return "e edits the design, and gives it a row of its own"
 	}
-	return ""
+	return `"` + e.Label + `" tests the design that runs now`
 }

@@ -5,10 +5,12 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
+	"github.com/ddsctl/ddsctl/tui/internal/overlay"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 )
 
@@ -62,7 +64,7 @@ func (t *tryList) started(j *action.Job) {
 func (t *tryList) keys() []keymap.Binding {
 	keys := []keymap.Binding{
 		keymap.On(keymap.Back, t.close).If(t.focused || t.shown != nil),
-		keymap.On(keymap.Output, func() { t.Lab.Actions.ShowOutput(t.shown) }).If(t.shown != nil),
+		keymap.On(keymap.Output, t.showOutput).If(t.shown != nil || t.tableOnDisplay()),
 	}
 	if !t.choosing() {
 		return keys
@@ -81,6 +83,15 @@ func (t *tryList) keys() []keymap.Binding {
 		})
 }
 
+// showOutput opens all that the panel has a part of.
+func (t *tryList) showOutput() {
+	if e, _, _ := t.Lab.Trials.Latest(); t.tableOnDisplay() {
+		overlay.Text(t.Screen, experiment.Heading(e, t.Lab.Trials.Recorded()), t.wholeTable(e))
+		return
+	}
+	t.Lab.Actions.ShowOutput(t.shown)
+}
+
 func (t *tryList) hints() []keymap.Hint {
 	verb := "run"
 	switch state, isSwitch := t.state(t.current()); {
@@ -91,8 +102,16 @@ func (t *tryList) hints() []keymap.Hint {
 	case isSwitch:
 		verb = "turn on"
 	}
-	return []keymap.Hint{keymap.Enter.As(verb), keymap.Down.As("choose"), keymap.Undo.As("undo"),
-		keymap.Back.As("close"), keymap.Edit.As("edit"), keymap.Code.As("code")}
+
+	others := []keymap.Hint{keymap.Down.As("choose"), keymap.Undo.As("undo"), keymap.Back.As("close"),
+		keymap.Edit.As("edit"), keymap.Code.As("code")}
+	switch role, hasRole := t.Lab.Trials.RoleOf(t.current()); {
+	case hasRole && t.Lab.Trials.IsTurningOn(role):
+		return others
+	case hasRole && t.Lab.Trials.IsRunning():
+		verb += " next"
+	}
+	return slices.Insert(others, 0, keymap.Enter.As(verb))
 }
 
 func (t *tryList) move(by int) {

@@ -29,7 +29,7 @@ type controlledSource struct{ editableSource }
 
 // Controls returns the lab's controls.
 func (s controlledSource) Controls() trylist.Controls {
-	return benchedLab{s.design, trials.On(s.design.Connect, s.design.Running.Name, nil)}
+	return trials.Of(s.design)
 }
 
 // sourceOf returns the Source of a running lab, with the means to change it that its files allow.
@@ -54,7 +54,7 @@ func (h *dashHome) controls(ctx context.Context, running workspace.Lab, lab *lab
 		return controls
 	}
 
-	controls.Original = reconfigure.OriginalOf(ctx, lab)
+	controls = controls.Traced(ctx)
 	if lab.Format != nil {
 		controls.Entries = trylist.Of(lab.Format)
 	}
@@ -66,10 +66,4 @@ func (h *dashHome) controls(ctx context.Context, running workspace.Lab, lab *lab
 		controls.Entries = controls.EntriesOf(ctx, h.ws, running)
 	}
 	return controls
-}
-
-// benchedLab is a lab whose design can be changed, and tested by its experiments.
-type benchedLab struct {
-	reconfigure.Lab
-	trials.Bench
 }
