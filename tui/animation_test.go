@@ -17,6 +17,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/files/packed"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/tui/record"
@@ -73,7 +74,7 @@ func replayAnimation(t *testing.T, screens []string) string {
 	require.NoError(t, err)
 	var now time.Time
 	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views, Logs: silentLogs{}}
-	commands := &tryFixture{}
+	commands := &tryFixture{kept: map[string]experiment.Log{}}
 	home := &animatedLab{lab: lab, fakeControls: fakeControls{fixture: commands}}
 	o := Options{Commander: commands, Home: home, Now: func() time.Time { return now }, Still: true, Session: session}
 	lines := strings.Split(screens[0], "\n")
@@ -126,8 +127,8 @@ func (a animatedLab) Setup() trylist.Setup {
 	switched, _ := a.Switch("", a.variant).Apply(context.Background(), nil)
 	return trylist.Setup{
 		Lineage: trylist.Lineage{FromControl: map[string][]trylist.Line{f.Experiments[0].Name: switched.Diff}},
-		About:   trylist.About(f), Entries: trylist.Of(f), Variants: f.Variants, Variant: a.variant, Code: a.lab.Guide(),
-		Experiments: f.Experiments,
+		About:   trylist.About(f), Entries: trylist.Of(f), Variants: f.Variants, Variant: a.variant,
+		Code: a.lab.Guide(), Experiments: f.Experiments,
 	}
 }
 

@@ -36,9 +36,12 @@ func deadShard() *format.Experiment {
 }
 
 // failedBy has the failed requests of a trial by variant.
-var failedBy = map[string]float64{"": 200, "eject": 0, "retry": 600}
+var failedBy = map[string]float64{"": 200, "eject": 0, "retry": 600, "split": 90, "copy": 20}
 
-// failedByEdit has those of the edits that make a difference.
+// missedBy has its price.
+var missedBy = map[string]float64{"eject": 0.19, "copy": 0.04}
+
+// failedByEdit has the failed requests of the edits that make a difference.
 var failedByEdit = map[string]float64{"retries: 1": 50, "retries: 9": 900}
 
 func (f *tryFixture) lineage(variant string) trylist.Lineage {
@@ -48,16 +51,18 @@ func (f *tryFixture) lineage(variant string) trylist.Lineage {
 		lines = []trylist.Line{{Where: "proxy.yml", Added: true, Text: "mode: " + variant}}
 	}
 	if f.edit != "" {
-		lineage.Edit, lineage.EditLines = variant+f.edit, []trylist.Line{{Where: "proxy.yml", Added: true, Text: f.edit}}
+		lineage.Edit = variant + f.edit
+		lineage.EditLines = []trylist.Line{{Where: "proxy.yml", Added: true, Text: f.edit}}
 	}
-	lineage.FromControl = map[string][]trylist.Line{"dead": append(lines, lineage.EditLines...)}
+	lines = append(lines, lineage.EditLines...)
+	lineage.FromControl = map[string][]trylist.Line{"dead": lines, "hot": lines}
 	return lineage
 }
 
-func (c fakeControls) Log(format.Experiment) experiment.Log { return c.fixture.kept }
+func (c fakeControls) Log(e format.Experiment) experiment.Log { return c.fixture.kept[e.Name] }
 
-func (c fakeControls) Keep(_ format.Experiment, row experiment.Entry) {
-	c.fixture.kept = c.fixture.kept.With(row)
+func (c fakeControls) Keep(e format.Experiment, row experiment.Entry) {
+	c.fixture.kept[e.Name] = c.Log(e).With(row)
 }
 
 func (c fakeControls) Try(
@@ -69,6 +74,14 @@ func (c fakeControls) Try(
 	if !trial.Spared {
 		trial.Value = cmp.Or(failedByEdit[f.edit], failedBy[f.variant])
 	}
+	if o.Experiment.Price != nil {
+		trial.Price = &experiment.Result{Value: missedBy[f.variant]}
+	}
+	if o.Left != "" && o.Left != o.Experiment.Name {
+		trial.Problem = "it has taken over the failure " + o.Left
+	}
+
+	trial.Left = o.Experiment.Name
 	report(trial)
 	return trial, nil
 }
@@ -79,8 +92,13 @@ func (c fakeControls) Reset(context.Context, format.Experiment) error {
 }
 
 func experimenting(t *testing.T, e *format.Experiment) *tryFixture {
+	variants := map[string]format.Variant{"eject": {}, "retry": {}}
+	return trying(t, &format.Lab{Experiments: []format.Experiment{*e}, Variants: variants})
+}
+
+func trying(t *testing.T, lab *format.Lab) *tryFixture {
 	f := newTryFixture(t)
-	f.experiment = e
+	f.declared = lab
 	f.m.lab.Design.Use(fakeControls{fixture: f})
 	return f
 }
@@ -114,6 +132,16 @@ func TestEachDesignGetsARowThatStays(t *testing.T) {
 	require.Equal(t, []string{"trial of a fixed ring", "trial of eject dead shards", "trial of retry at once"}, f.ran)
 }
 
+func TestTheChangedLineStaysBelowTheWorthOfAPrice(t *testing.T) {
+	e := deadShard()
+	e.Price = &format.Price{Figure: "empty reads", Value: "misses", Worth: "Fine for a cache."}
+	e.Designs[1].Costs = format.CostMore
+	f := experimenting(t, e)
+
+	press(f.m, "enter enter down enter")
+	require.Regexp(t, `(?s)19 % +a trade-off.*Fine for a cache.*\+ mode: eject`, f.m.plain())
+}
+
 func TestAnEditWithoutEffectSaysSoAndGetsNoVerdict(t *testing.T) {
 	f := experimenting(t, deadShard())
 	press(f.m, "enter enter")
@@ -133,7 +161,7 @@ func TestEachEditKeepsItsRowAndIsComparedWithTheDesignThatItChanges(t *testing.T
 
 	press(f.m, "u")
 	require.Equal(t, "trial of your retries: 9", f.last())
-	require.Len(t, f.kept, 4)
+	require.Len(t, f.kept["dead"], 4)
 }
 
 func TestTheLatestRowFitsIntoASmallTerminalAndOShowsAll(t *testing.T) {
@@ -155,9 +183,9 @@ func TestRowsOutlastTheDashboardAndSayWhenTheyWereMeasured(t *testing.T) {
 	press(earlier.m, "enter enter down enter")
 	reopened := func(version string) *tryFixture {
 		f := experimenting(t, deadShard())
-		for _, row := range earlier.kept {
+		for _, row := range earlier.kept["dead"] {
 			row.Ended, row.Version = row.Ended.Add(-3*time.Hour), version
-			f.kept = append(f.kept, row)
+			f.kept["dead"] = append(f.kept["dead"], row)
 		}
 		f.m.lab.Trials.Use(fakeControls{fixture: f})
 		press(f.m, "enter")

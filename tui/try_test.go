@@ -31,10 +31,10 @@ type tryFixture struct {
 	variant string
 	failure error // of the next switch
 
-	experiment  *format.Experiment // replaces the try list; it can be nil
-	disturbance string             // of the next trial
-	edit        string             // the line that the user has added to the design, or ""
-	kept        experiment.Log
+	declared    *format.Lab               // has the try list; it can be nil
+	disturbance string                    // of the next trial
+	edit        string                    // the line that the user has added to the design, or ""
+	kept        map[string]experiment.Log // by the name of the experiment
 }
 
 func newTryFixture(t *testing.T) *tryFixture {
@@ -45,7 +45,7 @@ func newTryFixture(t *testing.T) *tryFixture {
 
 // justOpened returns a fixture that has had no Snapshot yet.
 func justOpened(t *testing.T) *tryFixture {
-	f := &tryFixture{lab: synth.New(synth.ShardedRedis(), 1, start)}
+	f := &tryFixture{lab: synth.New(synth.ShardedRedis(), 1, start), kept: map[string]experiment.Log{}}
 	f.do = func(args []string, out io.Writer) error {
 		switch args[1] {
 		case "inject":
@@ -130,9 +130,8 @@ func (c fakeControls) Saved(*trylist.Draft, time.Duration) (trylist.Change, bool
 }
 
 func (c fakeControls) Setup() trylist.Setup {
-	if c.fixture != nil && c.fixture.experiment != nil {
-		lab := &format.Lab{Experiments: []format.Experiment{*c.fixture.experiment}}
-		lab.Variants = map[string]format.Variant{"eject": {}, "retry": {}}
+	if c.fixture != nil && c.fixture.declared != nil {
+		lab := c.fixture.declared
 		return trylist.Setup{
 			Variant: c.variant, Variants: lab.Variants, Experiments: lab.Experiments, Entries: trylist.Of(lab),
 			Lineage: c.fixture.lineage(c.variant),

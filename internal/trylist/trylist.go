@@ -11,14 +11,29 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// MaxEntries is the length of the longest list.
-const MaxEntries = 6
+const (
+	// MaxEntries is the length of the longest list with one experiment.
+	MaxEntries = 6
+	// minOthers is the number of other entries that have room beside several experiments.
+	minOthers = 3
+)
 
 // Of returns a lab's try list: the failures and designs of its experiments, and then its other entries with a label. If
-// there are none, the list has the lab's variants and commands.
+// there are none, the list has the lab's variants and commands. Each experiment has all of its designs, also those that
+// an earlier one has.
 func Of(lab *format.Lab) []format.Try {
 	var list []format.Try
-	add := func(t format.Try) {
+	others := minOthers
+	for _, e := range lab.Experiments {
+		own := OfExperiment(e)
+		list, others = append(list, own...), max(others, len(own))
+	}
+	limit := MaxEntries
+	if len(lab.Experiments) > 1 {
+		limit = len(list) + others
+	}
+
+	for _, t := range lab.Try {
 		repeats := func(old format.Try) bool {
 			return old.Label == t.Label || (t.Variant != "" && old.Variant == t.Variant)
 		}
@@ -26,19 +41,11 @@ func Of(lab *format.Lab) []format.Try {
 			list = append(list, t)
 		}
 	}
-	for _, e := range lab.Experiments {
-		for _, t := range OfExperiment(e) {
-			add(t)
-		}
-	}
-	for _, t := range lab.Try {
-		add(t)
-	}
 	if len(list) == 0 {
 		list = derived(lab)
 	}
 
-	list = list[:min(len(list), MaxEntries)]
+	list = list[:min(len(list), limit)]
 	for i, t := range list {
 		list[i].About = cmp.Or(t.About, lab.Variants[t.Variant].About)
 	}

@@ -35,3 +35,22 @@ func TestAboutIsTheFirstSentence(t *testing.T) {
 	require.Equal(t, "It takes 0.5 s", About(&format.Lab{Summary: "It takes\n0.5 s. Then it dies."}))
 	require.Equal(t, "Mine", About(&format.Lab{Title: "Mine"}))
 }
+
+func TestEachOfTwoExperimentsHasAllItsDesignsAndLeavesRoomForOtherEntries(t *testing.T) {
+	designs := []format.Candidate{{Label: "plain"}, {Label: "add a cache", Variant: "fast"}}
+	lab := &format.Lab{
+		Experiments: []format.Experiment{{Label: "overload", Designs: designs}, {Label: "kill", Designs: designs}},
+		Try:         []format.Try{{Label: "A"}, {Label: "B"}, {Label: "C"}, {Label: "D"}},
+	}
+	var labels []string
+	for _, entry := range Of(lab) {
+		labels = append(labels, entry.Label)
+	}
+	require.Equal(t, []string{"overload", "add a cache", "kill", "add a cache", "A", "B", "C"}, labels)
+
+	setup := Setup{Experiments: lab.Experiments}
+	role, _ := setup.RoleAt(3)
+	require.Equal(t, Role{lab.Experiments[1], 1}, role)
+	_, found := setup.RoleAt(4)
+	require.False(t, found)
+}

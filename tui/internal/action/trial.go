@@ -76,6 +76,8 @@ type EndExperiment struct {
 
 	Bench      Bench
 	Experiment format.Experiment
+	// InTurn lets the trials before it finish. Otherwise, they are stopped.
+	InTurn bool
 }
 
 // Command says what it does, because no command does the same.

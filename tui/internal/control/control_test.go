@@ -176,7 +176,7 @@ func TestARowIsNamedAfterAnEditOfAnEarlierDashboard(t *testing.T) {
 	lab := &fakeLab{edited: true}
 	d := lab.dashboard(t)
 
-	settle(d.trials.Run(Role{Experiment: deadShard()}))
+	settle(d.trials.Run(trylist.Role{Experiment: deadShard()}))
 	undo, _ := d.design.UndoEdit()
 	settle(d.actions.Submit(undo))
 
@@ -185,7 +185,7 @@ func TestARowIsNamedAfterAnEditOfAnEarlierDashboard(t *testing.T) {
 
 func TestTheControlComesBeforeTheDesignThatRuns(t *testing.T) {
 	lab := &fakeLab{variant: "eject"}
-	settle(lab.dashboard(t).trials.Run(Role{Experiment: deadShard()}))
+	settle(lab.dashboard(t).trials.Run(trylist.Role{Experiment: deadShard()}))
 
 	require.Equal(t, []string{"switch to ", "trial of a fixed ring", "switch to eject", "trial of eject"}, lab.ran)
 }

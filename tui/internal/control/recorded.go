@@ -52,7 +52,7 @@ func (t *Trials) Use(source port.Source) {
 func (t *Trials) Recorded() bool { return t.recording != nil }
 
 // play plays the trial of a role. Without a fix, the failure is in the second one.
-func (t *Trials) play(role Role) tea.Cmd {
+func (t *Trials) play(role trylist.Role) tea.Cmd {
 	r, i := t.recording, role.Design
 	if r.Trials[i].Spared {
 		i++
@@ -91,7 +91,7 @@ func (t *Trials) Follow() {
 	}
 	trial.Trial = trial.At(now)
 	t.show(trial)
-	t.latest, t.row = e.Name, trial.Row()
+	t.latest, t.rows[e.Name] = e.Name, trial.Row()
 	if began {
 		t.onStart(e)
 	}

@@ -18,8 +18,8 @@ import (
 
 // Trials runs the experiments of a lab, and keeps their results.
 //
-// An experiment is under way from its first trial until the user changes anything but the design. In that time, each
-// switch and each edit is followed by a trial.
+// An experiment is under way from its first trial until the user starts another one, or changes anything but the
+// design. In that time, each switch and each edit is followed by a trial.
 type Trials struct {
 	ctx     context.Context
 	actions *Actions
@@ -28,9 +28,9 @@ type Trials struct {
 	screen  *screen.Screen
 
 	logs     map[string]experiment.Log // by the name of the experiment
+	rows     map[string]string         // the row of each experiment's latest trial
 	opened   time.Time
 	latest   string // the name of the experiment that has last had a trial
-	row      string // of that trial
 	underWay *format.Experiment
 	left     string // by the last trial
 	stopper  string // the command that has stopped the running trial
@@ -44,7 +44,7 @@ func NewTrials(
 	ctx context.Context, a *Actions, d *Design, f *feed.Feed, s *screen.Screen, started func(format.Experiment),
 ) *Trials {
 	t := &Trials{ctx: ctx, actions: a, design: d, feed: f, screen: s, onStart: started}
-	t.logs, t.opened = map[string]experiment.Log{}, s.Now()
+	t.logs, t.rows, t.opened = map[string]experiment.Log{}, map[string]string{}, s.Now()
 	a.OnSubmit(t.submitted)
 	a.OnStart(t.started)
 	a.OnEnd(t.ended)
@@ -61,40 +61,21 @@ func (t *Trials) load() {
 	var newest time.Time
 	for _, e := range t.design.Experiments {
 		t.logs[e.Name] = bench.Log(e)
-		for _, entry := range t.log(e) {
-			if entry.Ended.After(newest) {
-				t.latest, t.row, newest = e.Name, entry.Row(), entry.Ended
-			}
+		log := t.log(e)
+		if len(log) == 0 {
+			continue
+		}
+
+		last := slices.MaxFunc(log, func(a, b experiment.Entry) int { return a.Ended.Compare(b.Ended) })
+		t.rows[e.Name] = last.Row()
+		if last.Ended.After(newest) {
+			t.latest, newest = e.Name, last.Ended
 		}
 	}
-}
-
-// Role is the part that an entry of the try list has in an experiment.
-type Role struct {
-	Experiment format.Experiment
-	// Design is the index of the entry's design, or 0 for the entry of the failure.
-	Design int
-}
-
-// Variant returns the variant of the role's design.
-func (r Role) Variant() string { return experiment.Designs(r.Experiment)[r.Design].Variant }
-
-// RoleOf returns the role of an entry, and false if it has none. A design that belongs to several experiments has its
-// role in the latest one.
-func (t *Trials) RoleOf(entry format.Try) (role Role, found bool) {
-	for _, e := range t.design.Experiments {
-		isEntry := func(own format.Try) bool {
-			return own.Label == entry.Label || (own.Variant != "" && own.Variant == entry.Variant)
-		}
-		if i := slices.IndexFunc(trylist.OfExperiment(e), isEntry); i >= 0 && (!found || e.Name == t.latest) {
-			role, found = Role{e, i}, true
-		}
-	}
-	return role, found
 }
 
 // Run runs the failure of an experiment, or switches to one of its designs. A design that is on is turned off.
-func (t *Trials) Run(role Role) tea.Cmd {
+func (t *Trials) Run(role trylist.Role) tea.Cmd {
 	if t.recording != nil {
 		return t.play(role)
 	}
@@ -106,11 +87,11 @@ func (t *Trials) Run(role Role) tea.Cmd {
 		t.screen.Note = label + " is already being turned on"
 		return nil
 	case role.Design == 0:
-		cmd = t.start(role.Experiment)
+		cmd = t.start(role.Experiment, t.subjectOf(role.Experiment))
 	case role.Variant() == t.design.Wanted():
-		cmd, label = t.switchTo(Role{Experiment: role.Experiment}.Variant()), "turning off "+label
+		cmd, label = t.switchTo(role.Experiment, role.Experiment.Designs[0].Variant), "turning off "+label
 	default:
-		cmd = t.switchTo(role.Variant())
+		cmd = t.switchTo(role.Experiment, role.Variant())
 	}
 
 	if waits {
@@ -120,40 +101,64 @@ func (t *Trials) Run(role Role) tea.Cmd {
 }
 
 // IsTurningOn reports whether the lab is yet to run the design of a role. Another key would turn it off unseen.
-func (t *Trials) IsTurningOn(role Role) bool {
+func (t *Trials) IsTurningOn(role trylist.Role) bool {
 	return role.Design > 0 && role.Variant() == t.design.Wanted() && role.Variant() != t.design.Variant
 }
 
 // IsRunning reports whether a trial is running, so that another design or trial has to wait for it.
 func (t *Trials) IsRunning() bool { return t.running() != nil }
 
-// switchTo reserves the trial of a design at once, so that the user can choose the next design without losing it.
-func (t *Trials) switchTo(variant string) tea.Cmd {
-	cmd := t.design.Switch(variant)
-	if t.underWay == nil {
-		return cmd
+// switchTo switches to a design of an experiment. While any experiment is under way, it reserves the design's trial at
+// once, so that the user can choose the next design without losing it.
+func (t *Trials) switchTo(e format.Experiment, variant string) tea.Cmd {
+	switch {
+	case t.underWay == nil:
+		return t.design.Switch(variant)
+	case t.UnderWay(e):
+		return t.try(e, variant, false)
 	}
-	return tea.Batch(cmd, t.submit(*t.underWay, false))
+	return t.start(e, variant)
 }
 
-// start runs a trial on the design that runs. The control comes first, if it has no result yet.
-func (t *Trials) start(e format.Experiment) tea.Cmd {
-	designs, chosen := experiment.Designs(e), t.design.Wanted()
-	isControlDue := func(j *action.Job) bool { return j.IsTrial() && j.Entry.Label == e.Label }
-	needsControl := !t.Log(e).Table(e).Control().Valid() && !slices.ContainsFunc(t.actions.Unfinished(), isControlDue)
-
-	switch control := designs[0]; {
-	case !needsControl || t.design.Lineage.Edit != "":
-		return t.submit(e, false)
-	case chosen == control.Variant && control.Spared:
-		return tea.Batch(t.submit(e, true), t.submit(e, false))
-	case chosen == control.Variant:
-		return t.submit(e, false)
-	case chosen == "": // the lab starts with its fix, which the user is to find
-		return tea.Batch(t.design.Switch(control.Variant), t.submit(e, false))
-	default:
-		return tea.Batch(t.design.Switch(control.Variant), t.submit(e, control.Spared), t.switchTo(chosen))
+// subjectOf returns the variant that the entry of a failure tests. That is the one that runs, unless it only belongs to
+// another experiment, or is the fix that a lab starts with, which the user is to find.
+func (t *Trials) subjectOf(e format.Experiment) string {
+	chosen := t.design.Wanted()
+	has := func(e format.Experiment) bool {
+		return slices.ContainsFunc(experiment.Designs(e), func(d experiment.Design) bool { return d.Variant == chosen })
 	}
+
+	if (chosen == "" && t.needsControl(e)) || (!has(e) && slices.ContainsFunc(t.design.Experiments, has)) {
+		return experiment.Designs(e)[0].Variant
+	}
+	return chosen
+}
+
+// needsControl reports whether the control has no result, and can get one that is not yet due.
+func (t *Trials) needsControl(e format.Experiment) bool {
+	isDue := func(j *action.Job) bool { return j.IsTrial() && j.Entry.Label == e.Label }
+	return t.design.Lineage.Edit == "" && !t.Log(e).Table(e).Control().Valid() &&
+		!slices.ContainsFunc(t.actions.Unfinished(), isDue)
+}
+
+// start ends any other experiment, and runs a trial on a variant. The control comes first, if it needs a result.
+func (t *Trials) start(e format.Experiment, variant string) tea.Cmd {
+	var cmds []tea.Cmd
+	if bench, ok := t.design.Bench(); ok && t.underWay != nil && !t.UnderWay(e) {
+		cmds = append(cmds, t.actions.Do(action.EndExperiment{Bench: bench, Experiment: *t.underWay, InTurn: true}))
+	}
+	if control := experiment.Designs(e)[0]; t.needsControl(e) && (control.Spared || control.Variant != variant) {
+		cmds = append(cmds, t.try(e, control.Variant, control.Spared))
+	}
+	return tea.Batch(append(cmds, t.try(e, variant, false))...)
+}
+
+// try switches to a variant if another one runs, and then runs a trial.
+func (t *Trials) try(e format.Experiment, variant string, spared bool) tea.Cmd {
+	if variant == t.design.Wanted() {
+		return t.submit(e, spared)
+	}
+	return tea.Batch(t.design.Switch(variant), t.submit(e, spared))
 }
 
 func (t *Trials) submit(e format.Experiment, spared bool) tea.Cmd {
@@ -162,7 +167,7 @@ func (t *Trials) submit(e format.Experiment, spared bool) tea.Cmd {
 		return nil
 	}
 
-	trial := &action.Trial{Bench: bench, First: t.underWay == nil || t.underWay.Name != e.Name}
+	trial := &action.Trial{Bench: bench, First: !t.UnderWay(e)}
 	trial.Order.Experiment, trial.Order.Trial.Spared, trial.Order.Commands = e, spared, t.ctx
 	t.underWay = &e
 	return t.actions.Submit(&action.Job{Action: trial, Entry: trylist.OfExperiment(e)[0], Output: action.Beside})
@@ -171,7 +176,8 @@ func (t *Trials) submit(e format.Experiment, spared bool) tea.Cmd {
 // submitted lets a switch or an edit wait for the trials before it. Any other change stops them.
 func (t *Trials) submitted(j *action.Job) {
 	r, redesigns := j.Action.(*action.Redesign)
-	if !j.Changes() || j.IsTrial() || (redesigns && r.Reversible()) {
+	end, _ := j.Action.(action.EndExperiment)
+	if !j.Changes() || j.IsTrial() || end.InTurn || (redesigns && r.Reversible()) {
 		return
 	}
 
@@ -202,8 +208,10 @@ func (t *Trials) started(j *action.Job) {
 	o := &trial.Order
 	trial.Bench, _ = t.design.Bench() // the design may have changed since the trial was submitted
 	trial.Entry = t.logs[o.Experiment.Name].Next(o.Experiment, t.design.Setup, o.Trial.Spared)
-	o.Trial, o.Left = trial.Entry.Trial, t.left
-	t.latest, t.row, t.stopper = o.Experiment.Name, o.Trial.Design, ""
+	if o.Trial = trial.Entry.Trial; t.latest == o.Experiment.Name { // another one has left another failure
+		o.Left = t.left
+	}
+	t.latest, t.rows[o.Experiment.Name], t.stopper = o.Experiment.Name, o.Trial.Design, ""
 	t.onStart(o.Experiment)
 }
 
@@ -220,7 +228,7 @@ func (t *Trials) ended(j *action.Job) tea.Cmd {
 // keep puts a trial into its table. One that was stopped does not replace a result.
 func (t *Trials) keep(j *action.Job, done *action.Trial) {
 	e, trial := done.Order.Experiment, done.Progress()
-	t.row, t.left = trial.Row(), trial.Left
+	t.rows[e.Name], t.left = trial.Row(), trial.Left
 	if j.Err != nil {
 		trial.Ended, trial.Problem = j.Ended, j.Err.Error()
 	}
@@ -279,18 +287,24 @@ func (t *Trials) Age(trial experiment.Trial) (age time.Duration, isOld bool) {
 	return age, trial.Done() && !t.Recorded() && (trial.Ended.Before(t.opened) || age >= freshTime)
 }
 
-// Latest returns the experiment that has last had a trial, and the name of that trial's row. There may be none.
-func (t *Trials) Latest() (e format.Experiment, row string, found bool) {
+// Latest returns the experiment that has last had a trial, and false if there is none.
+func (t *Trials) Latest() (format.Experiment, bool) {
 	i := slices.IndexFunc(t.design.Experiments, func(e format.Experiment) bool { return e.Name == t.latest })
 	if i < 0 {
-		return e, "", false
+		return format.Experiment{}, false
 	}
-
-	if trial := t.running(); trial != nil {
-		return t.design.Experiments[i], trial.Progress().Row(), true
-	}
-	return t.design.Experiments[i], t.row, true
+	return t.design.Experiments[i], true
 }
 
-// UnderWay reports whether a switch or an edit is followed by a trial.
-func (t *Trials) UnderWay() bool { return t.underWay != nil }
+// LatestRow returns the name of the row of an experiment's latest trial, or "".
+func (t *Trials) LatestRow(e format.Experiment) string {
+	if trial := t.running(); trial != nil && trial.Order.Experiment.Name == e.Name {
+		return trial.Progress().Row()
+	}
+	return t.rows[e.Name]
+}
+
+// UnderWay reports whether a switch or an edit is followed by a trial of an experiment.
+func (t *Trials) UnderWay(e format.Experiment) bool {
+	return t.underWay != nil && t.underWay.Name == e.Name
+}

@@ -127,7 +127,7 @@ func (l *Lab) Process(news any) tea.Cmd {
 		l.Actions.Switched()
 		if views := l.Feed.Session.Views; !reflect.DeepEqual(views, news.Old.Views) {
 			l.Views = newViews(views, l.Feed.Archive())
-			if e, _, found := l.Trials.Latest(); found && l.Trials.UnderWay() {
+			if e, found := l.Trials.Latest(); found && l.Trials.UnderWay(e) {
 				l.showViewOf(e)
 			}
 		}

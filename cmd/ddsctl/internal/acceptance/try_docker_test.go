@@ -147,17 +147,17 @@ func (s dashScreen) startEntry(label string) {
 	s.keys("i")
 	s.shows("the open list", "↑↓ choose")
 
-	cursor := regexp.MustCompile(`▸\S (.{22})`)
-	for range trylist.MaxEntries {
+	cursor := regexp.MustCompile(`▸[├└]?\S (.{22})`)
+	for range 2 * trylist.MaxEntries { // with two experiments
 		s.shows("the cursor", cursor.String())
 		at := cursor.FindStringSubmatch(s.text())[1]
 		if strings.TrimSpace(at) == label {
 			break
 		}
 		s.keys("Down")
-		s.hides("cursor on "+at, `▸\S `+regexp.QuoteMeta(at))
+		s.hides("cursor on "+at, `▸[├└]?\S `+regexp.QuoteMeta(at))
 	}
-	require.Regexp(s.t, `▸\S `+entryPattern(label), s.text())
+	require.Regexp(s.t, `▸[├└]?\S `+entryPattern(label), s.text())
 
 	s.keys("Enter")
 }

@@ -24,7 +24,8 @@ func Of(design reconfigure.Lab) Lab { return Lab{design, On(design.Connect, desi
 // Try is like that of the bench, but refuses a lab that does not run its files, because they name the row.
 func (l Lab) Try(ctx context.Context, o experiment.Order, report func(experiment.Trial)) (experiment.Trial, error) {
 	if services := l.Unapplied(ctx); len(services) > 0 {
-		return o.Trial, fmt.Errorf("the files of %s have changed, and are not applied yet", strings.Join(services, ", "))
+		changed := strings.Join(services, ", ")
+		return o.Trial, fmt.Errorf("the files of %s have changed: apply them with `ddsctl lab apply`", changed)
 	}
 	return l.Bench.Try(ctx, o, report)
 }

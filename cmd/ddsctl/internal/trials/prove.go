@@ -48,7 +48,12 @@ func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, 
 	if err := stoppable.Sleep(ctx, warmUp); err != nil {
 		return err
 	}
-	for _, e := range chosen {
+	for i, e := range chosen {
+		if i > 0 {
+			if err := p.bench.Reset(ctx, chosen[i-1]); err != nil {
+				return fmt.Errorf("end the experiment %q: %w", chosen[i-1].Name, err)
+			}
+		}
 		if err := p.prove(ctx, e); err != nil {
 			return err
 		}

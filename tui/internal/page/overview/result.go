@@ -23,8 +23,8 @@ type panelText struct {
 // panelText describes the last action, or else the entry under the cursor. The panel can grow up to a limit.
 func (t *tryList) panelText(width, height, limit int) panelText {
 	j := t.shown
-	if e, latest, _ := t.Lab.Trials.Latest(); t.tableOnDisplay() {
-		return t.tableText(e, latest, width, height, limit)
+	if e, found := t.tableOnDisplay(); found {
+		return t.tableText(e, width, height, limit)
 	}
 	if j == nil {
 		rows := t.preview(t.current(), width)
@@ -62,16 +62,13 @@ func (t *tryList) panelText(width, height, limit int) panelText {
 		text.note = ""
 	case j.Redesigns():
 		text.rows = notes
-		if e, _, found := t.Lab.Trials.Latest(); found && text.note == "" {
+		if e, found := t.testOf(j); found && (text.note == "" || j.Entry.Label != "") {
 			text.note = `"` + e.Label + `" tests this design`
-		}
-		if role, found := t.Lab.Trials.RoleOf(j.Entry); found && j.Undoable() {
-			text.note = `"` + role.Experiment.Label + `" tests this design`
 		}
 		lines, omitted := diffRows(result.Diff, width, height-len(text.rows))
 		text.rows, text.omitted = append(text.rows, lines...), omitted
 	case j.Changes():
-		if _, isSwitch := t.state(j.Entry); j.Entry.Undo != "" && !isSwitch {
+		if _, isSwitch := t.Lab.Actions.State(j.Entry); j.Entry.Undo != "" && !isSwitch {
 			text.note = "u undoes it"
 		}
 		printed := j.Lines
@@ -86,34 +83,39 @@ func (t *tryList) panelText(width, height, limit int) panelText {
 	return text
 }
 
-// tableOnDisplay reports whether the last action is a trial or, without one, the cursor is on an entry of the
-// latest experiment.
-func (t *tryList) tableOnDisplay() bool {
-	e, _, found := t.Lab.Trials.Latest()
-	switch {
-	case !found:
-		return false
-	case t.shown != nil:
-		return t.shown.IsTrial()
-	case t.playsTrial() || !t.choosing():
-		return t.playsTrial()
+// testOf returns the experiment that would test the design of a switch or an edit, and false if there is none.
+func (t *tryList) testOf(j *action.Job) (format.Experiment, bool) {
+	if t.choosing() && t.current().hasRole {
+		return t.current().role.Experiment, j.Undoable()
 	}
-
-	role, found := t.Lab.Trials.RoleOf(t.current())
-	return found && role.Experiment.Name == e.Name
+	return t.Lab.Trials.Latest()
 }
 
-func (t *tryList) preview(e format.Try, width int) []styled.Row {
+// tableOnDisplay returns the experiment whose table the panel shows: that of the last action if it is a trial or,
+// without one, that of the entry under the cursor if it has a row.
+func (t *tryList) tableOnDisplay() (format.Experiment, bool) {
+	latest, found := t.Lab.Trials.Latest()
+	switch {
+	case t.shown != nil:
+		return latest, found && t.shown.IsTrial()
+	case t.playsTrial() || !t.choosing():
+		return latest, t.playsTrial()
+	}
+
+	e := t.current()
+	return e.role.Experiment, e.hasRole && len(t.Lab.Trials.Log(e.role.Experiment)) > 0
+}
+
+func (t *tryList) preview(e entry, width int) []styled.Row {
 	command := e.Run
 	state, isSwitch := t.state(e)
-	role, hasRole := t.Lab.Trials.RoleOf(e)
 	switch on := state == action.On; {
-	case hasRole && (role.Design == 0 || t.Lab.Trials.Recorded()):
-		measures := "an experiment that compares: " + experiment.Title(role.Experiment)
+	case e.isFailure() || (e.hasRole && t.Lab.Trials.Recorded()):
+		measures := "an experiment that compares: " + experiment.Title(e.role.Experiment)
 		return slices.Concat(styled.Wrapped(cell.Plain, width, e.About), styled.Wrapped(cell.Dim, width, measures))
-	case hasRole && on:
-		command = t.Lab.Design.SwitchCommand(role.Experiment.Designs[0].Variant)
-	case hasRole:
+	case e.hasRole && on:
+		command = t.Lab.Design.SwitchCommand(e.role.Experiment.Designs[0].Variant)
+	case e.hasRole:
 		command = t.Lab.Design.SwitchCommand(e.Variant)
 	case e.Variant != "" && on:
 		command = t.Lab.Design.SwitchCommand("")

@@ -19,8 +19,8 @@ import (
 
 // tableText returns the results of an experiment, and below them why the latest design has its result, and how it
 // differs from the control. The panel has a height, and can grow up to a limit.
-func (t *tryList) tableText(e format.Experiment, latest string, width, height, limit int) panelText {
-	log := t.Lab.Trials.Log(e)
+func (t *tryList) tableText(e format.Experiment, width, height, limit int) panelText {
+	log, latest := t.Lab.Trials.Log(e), t.Lab.Trials.LatestRow(e)
 	table, entry := log.Table(e), log.Find(latest)
 	rows, drawn := table.Rows(), table.Drawn(latest, t.Lab.Feed.Snapshot.Time)
 	title := experiment.Heading(e, t.Lab.Trials.Recorded()) + t.markOld(rows, drawn)
@@ -36,7 +36,8 @@ func (t *tryList) tableText(e format.Experiment, latest string, width, height, l
 	}
 	text.rows = append(text.rows, styled.Wrapped(cell.Plain, width, rows[at].Why, rows[at].Worth)...)
 
-	if room := max(height, len(lines)+1) - len(text.rows); at > 0 && len(entry.Diff) > 0 && room > 0 {
+	room := max(height, min(len(text.rows)+1, limit)) - len(text.rows)
+	if at > 0 && len(entry.Diff) > 0 && room > 0 {
 		changed, _ := diffRows(entry.Diff, width, room)
 		text.rows = append(text.rows, changed...)
 	}
@@ -164,7 +165,7 @@ func (t *tryList) nextStep(table experiment.Table, latest experiment.Trial) stri
 		return `now try "` + e.Designs[untried].Label + `"`
 	case trials.Recorded():
 		return "with Docker, you can edit the design and get your own row"
-	case trials.UnderWay():
+	case trials.UnderWay(e):
 		return "e edits the design, and gives it a row of its own"
 	}
 	return `"` + e.Label + `" tests the design that runs now`

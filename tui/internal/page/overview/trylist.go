@@ -6,6 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
@@ -26,11 +27,28 @@ type tryList struct {
 	early bool        // the entry under the cursor waits for the first traffic
 }
 
+// entry is an entry of the list. Two experiments can have equal ones, so its place decides about its role.
+type entry struct {
+	format.Try
+
+	role    trylist.Role
+	hasRole bool
+}
+
+func (t *tryList) entry(i int) entry {
+	role, hasRole := t.Lab.Design.RoleAt(i)
+	return entry{t.Lab.Entries()[i], role, hasRole}
+}
+
+func (e entry) isFailure() bool { return e.hasRole && e.role.Design == 0 }
+
+// isDesign reports whether the entry switches to its variant, which can be "".
+func (e entry) isDesign() bool { return e.Variant != "" || e.role.Design > 0 }
+
 // current returns the entry under the cursor. The list must not be empty.
-func (t *tryList) current() format.Try {
-	entries := t.Lab.Entries()
-	t.at = min(t.at, len(entries)-1) // an edit can shorten the list
-	return entries[t.at]
+func (t *tryList) current() entry {
+	t.at = min(t.at, len(t.Lab.Entries())-1) // an edit can shorten the list
+	return t.entry(t.at)
 }
 
 func (t *tryList) choosing() bool { return t.focused && len(t.Lab.Entries()) > 0 }
@@ -39,7 +57,7 @@ func (t *tryList) open() bool { return t.choosing() || t.shown != nil || t.plays
 
 // playsTrial reports whether a recording has come to a trial. Its table stays on display.
 func (t *tryList) playsTrial() bool {
-	_, _, found := t.Lab.Trials.Latest()
+	_, found := t.Lab.Trials.Latest()
 	return found && t.Lab.Trials.Recorded()
 }
 
@@ -62,22 +80,22 @@ func (t *tryList) started(j *action.Job) {
 
 // keys returns the bindings of the open panel.
 func (t *tryList) keys() []keymap.Binding {
+	_, hasTable := t.tableOnDisplay()
 	keys := []keymap.Binding{
 		keymap.On(keymap.Back, t.close).If(t.focused || t.shown != nil),
-		keymap.On(keymap.Output, t.showOutput).If(t.shown != nil || t.tableOnDisplay()),
+		keymap.On(keymap.Output, t.showOutput).If(t.shown != nil || hasTable),
 	}
 	if !t.choosing() {
 		return keys
 	}
 
-	e, count := t.current(), len(t.Lab.Entries())
-	rows := (count-1)/max(t.columns, 1) + 1
+	e := t.current()
 	return slices.Concat(keys,
 		keymap.Both(keymap.Down, keymap.Up, t.move),
 		keymap.Both(keymap.Next, keymap.Previous, t.move),
 		[]keymap.Binding{
-			keymap.On(keymap.Right, func() { t.move(min(rows, count-1-t.at)) }),
-			keymap.On(keymap.Left, func() { t.move(-min(rows, t.at)) }),
+			keymap.On(keymap.Right, func() { t.moveSideways(1) }),
+			keymap.On(keymap.Left, func() { t.moveSideways(-1) }),
 			keymap.On(keymap.Try, t.close),
 			keymap.Run(keymap.Enter, func() tea.Cmd { return t.run(e) }).Needs(t.needs()),
 		})
@@ -85,7 +103,7 @@ func (t *tryList) keys() []keymap.Binding {
 
 // showOutput opens all that the panel has a part of.
 func (t *tryList) showOutput() {
-	if e, _, _ := t.Lab.Trials.Latest(); t.tableOnDisplay() {
+	if e, found := t.tableOnDisplay(); found {
 		overlay.Text(t.Screen, experiment.Heading(e, t.Lab.Trials.Recorded()), t.wholeTable(e))
 		return
 	}
@@ -93,8 +111,8 @@ func (t *tryList) showOutput() {
 }
 
 func (t *tryList) hints() []keymap.Hint {
-	verb := "run"
-	switch state, isSwitch := t.state(t.current()); {
+	e, verb := t.current(), "run"
+	switch state, isSwitch := t.state(e); {
 	case t.Lab.Trials.Recorded():
 		verb = "play"
 	case state == action.On:
@@ -105,10 +123,10 @@ func (t *tryList) hints() []keymap.Hint {
 
 	others := []keymap.Hint{keymap.Down.As("choose"), keymap.Undo.As("undo"), keymap.Back.As("close"),
 		keymap.Edit.As("edit"), keymap.Code.As("code")}
-	switch role, hasRole := t.Lab.Trials.RoleOf(t.current()); {
-	case hasRole && t.Lab.Trials.IsTurningOn(role):
+	switch {
+	case t.Lab.Trials.IsTurningOn(e.role):
 		return others
-	case hasRole && t.Lab.Trials.IsRunning():
+	case e.hasRole && t.Lab.Trials.IsRunning():
 		verb += " next"
 	}
 	return slices.Insert(others, 0, keymap.Enter.As(verb))
@@ -122,41 +140,39 @@ func (t *tryList) move(by int) {
 	}
 }
 
+func (t *tryList) moveSideways(direction int) {
+	places, _ := arrange(t.groups(), max(t.columns, 1))
+	t.move(beside(places, t.at, direction) - t.at)
+}
+
 // state returns whether an entry is in effect at the moment on display, and whether it is a switch.
-func (t *tryList) state(e format.Try) (state action.State, isSwitch bool) {
-	switch variant, isDesign := t.variantOf(e); {
-	case !isDesign:
-		return t.Lab.Actions.State(e)
-	case variant == t.Lab.Design.Shown().Variant:
+func (t *tryList) state(e entry) (state action.State, isSwitch bool) {
+	switch {
+	case !e.isDesign():
+		return t.Lab.Actions.State(e.Try)
+	case e.Variant == t.Lab.Design.Shown().Variant:
 		return action.On, true
 	}
 	return action.Off, true
 }
 
-// variantOf returns the variant that an entry switches to, and false if it is no design.
-func (t *tryList) variantOf(e format.Try) (string, bool) {
-	role, found := t.Lab.Trials.RoleOf(e)
-	return e.Variant, e.Variant != "" || (found && role.Design > 0)
-}
-
-func (t *tryList) isOn(e format.Try) bool {
+func (t *tryList) isOn(e entry) bool {
 	state, _ := t.state(e)
 	return state == action.On
 }
 
 // run runs an entry of the list, or reverts it if it is on.
-func (t *tryList) run(e format.Try) tea.Cmd {
+func (t *tryList) run(e entry) tea.Cmd {
 	design := t.Lab.Design
-	_, injects := t.Lab.Actions.ActionOf(e).(action.Inject)
-	role, hasRole := t.Lab.Trials.RoleOf(e)
+	_, injects := t.Lab.Actions.ActionOf(e.Try).(action.Inject)
 	breaks := injects && !t.isOn(e)
 
 	switch refusal := t.Lab.Mode().Refusal(t.needs()); {
 	case refusal != "": // a click has no binding that could refuse it
 		t.Screen.Note = refusal
 		return nil
-	case hasRole:
-		return t.Lab.Trials.Run(role)
+	case e.hasRole:
+		return t.Lab.Trials.Run(e.role)
 	case e.Variant != "" && e.Variant == design.Wanted():
 		return design.Switch("")
 	case e.Variant != "":
@@ -168,7 +184,7 @@ func (t *tryList) run(e format.Try) tea.Cmd {
 	}
 
 	t.early = false
-	return t.Lab.Actions.Toggle(e)
+	return t.Lab.Actions.Toggle(e.Try)
 }
 
 // trafficIsStarting reports whether the lab's workloads have not been seen yet. They may still be loading their data,
