@@ -50,7 +50,10 @@ func (f *tryFixture) lineage(variant string) trylist.Lineage {
 	if variant != "" {
 		lines = []trylist.Line{{Where: "proxy.yml", Added: true, Text: "mode: " + variant}}
 	}
-	if f.edit != "" {
+	if f.edit != "" && f.editedVariant == "" {
+		lineage.EditedControls = []string{"dead", "hot"}
+	}
+	if f.edit != "" && f.editedVariant == variant {
 		lineage.Edit = variant + f.edit
 		lineage.EditLines = []trylist.Line{{Where: "proxy.yml", Added: true, Text: f.edit}}
 	}
@@ -107,7 +110,7 @@ func trying(t *testing.T, lab *format.Lab) *tryFixture {
 func (f *tryFixture) saveEdit(line, noEffect string) {
 	to := func(line string) trylist.Change {
 		apply := func(context.Context, io.Writer) (trylist.Result, error) {
-			f.edit = line
+			f.edit, f.editedVariant = line, f.variant
 			return trylist.Result{NoEffect: noEffect}, nil
 		}
 		return trylist.Change{Command: "apply", Variant: f.variant, IsEdit: true, Apply: apply}
@@ -230,6 +233,14 @@ func TestAnEditWithoutAControlIsNotCompared(t *testing.T) {
 	f.saveEdit("limit: 5", "")
 	press(f.m, "enter enter")
 	require.Regexp(t, `(?s)a fixed ring +not tried yet.*your limit: 5 +▇+ 200 +│`, f.m.plain())
+}
+
+func TestTheControlComesFirstIfAnEditOnlyChangesAnotherDesign(t *testing.T) {
+	f := experimenting(t, deadShard())
+	press(f.m, "enter down enter")
+	f.saveEdit("limit: 5", "")
+	press(f.m, "up enter")
+	require.Equal(t, []string{"trial of a fixed ring", "trial of your limit: 5"}, f.ran)
 }
 
 func TestASwitchAloneBreaksNothingAndTheControlComesFirst(t *testing.T) {

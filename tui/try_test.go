@@ -31,10 +31,11 @@ type tryFixture struct {
 	variant string
 	failure error // of the next switch
 
-	declared    *format.Lab               // has the try list; it can be nil
-	disturbance string                    // of the next trial
-	edit        string                    // the line that the user has added to the design, or ""
-	kept        map[string]experiment.Log // by the name of the experiment
+	declared      *format.Lab               // has the try list; it can be nil
+	disturbance   string                    // of the next trial
+	edit          string                    // the line that the user has added to the design, or ""
+	editedVariant string                    // the design that has the edit
+	kept          map[string]experiment.Log // by the name of the experiment
 }
 
 func newTryFixture(t *testing.T) *tryFixture {

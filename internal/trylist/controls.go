@@ -50,6 +50,8 @@ type Lineage struct {
 	Edit string
 	// EditLines are the lines of those edits that take effect.
 	EditLines []Line
+	// EditedControls names the experiments whose control the edits change, whichever variant runs.
+	EditedControls []string
 	// FromControl has the lines in which the design differs from the control, by the name of the experiment.
 	FromControl map[string][]Line
 }

@@ -51,7 +51,7 @@ func (l *fakeLab) Open(_ context.Context, project string) (*port.Session, error)
 func (l *fakeLab) Setup() trylist.Setup {
 	var lineage trylist.Lineage
 	if l.edited {
-		lineage.Edit = "1"
+		lineage.Edit, lineage.EditedControls = "1", []string{deadShard().Name}
 	}
 	return trylist.Setup{
 		Variant: l.variant, Lineage: lineage,

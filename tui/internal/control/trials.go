@@ -128,7 +128,8 @@ func (t *Trials) subjectOf(e format.Experiment) string {
 		return slices.ContainsFunc(experiment.Designs(e), func(d experiment.Design) bool { return d.Variant == chosen })
 	}
 
-	if (chosen == "" && t.needsControl(e)) || (!has(e) && slices.ContainsFunc(t.design.Experiments, has)) {
+	isGivenFix := chosen == "" && t.design.Lineage.Edit == "" && t.needsControl(e)
+	if isGivenFix || (!has(e) && slices.ContainsFunc(t.design.Experiments, has)) {
 		return experiment.Designs(e)[0].Variant
 	}
 	return chosen
@@ -137,7 +138,7 @@ func (t *Trials) subjectOf(e format.Experiment) string {
 // needsControl reports whether the control has no result, and can get one that is not yet due.
 func (t *Trials) needsControl(e format.Experiment) bool {
 	isDue := func(j *action.Job) bool { return j.IsTrial() && j.Entry.Label == e.Label }
-	return t.design.Lineage.Edit == "" && !t.Log(e).Table(e).Control().Valid() &&
+	return !slices.Contains(t.design.EditedControls, e.Name) && !t.Log(e).Table(e).Control().Valid() &&
 		!slices.ContainsFunc(t.actions.Unfinished(), isDue)
 }
 

@@ -62,9 +62,19 @@ func (l Lab) trace(ctx context.Context) (lineage trylist.Lineage, err error) {
 		lineage.EditLines = changes(given[running.Variant], running, others...)
 	}
 	for _, e := range running.Format.Experiments {
-		lineage.FromControl[e.Name] = changes(given[experiment.Designs(e)[0].Variant], running, others...)
+		control := given[experiment.Designs(e)[0].Variant]
+		lineage.FromControl[e.Name] = changes(control, running, others...)
+		if ref != l.Running.Ref() && l.edits(ctx, control, others) {
+			lineage.EditedControls = append(lineage.EditedControls, e.Name)
+		}
 	}
 	return lineage, nil
+}
+
+// edits reports whether the running files change one of the author's designs, or make it unreadable.
+func (l Lab) edits(ctx context.Context, given *labs.Lab, others []string) bool {
+	own, err := l.open(ctx, l.Running.Ref(), given.Variant)
+	return err != nil || fingerprint(own, others...) != fingerprint(given, others...)
 }
 
 // open opens a folder or a lab of the catalogue with the options of the running lab.
@@ -147,7 +157,15 @@ func changes(before, after *labs.Lab, others ...string) []trylist.Line {
 	for _, file := range slices.Compact(files) {
 		lines = append(lines, changedLines(filepath.Base(file), textOf(before, file), textOf(after, file))...)
 	}
-	return slices.DeleteFunc(diff(before, after, lines...), isComment)
+
+	lines = diff(before, after, lines...)
+	return slices.DeleteFunc(slices.Clone(lines), func(line trylist.Line) bool {
+		isRecommented := func(other trylist.Line) bool {
+			return other.Where == line.Where && other.Added != line.Added && other.Text != line.Text &&
+				withoutComments(other.Text) == withoutComments(line.Text)
+		}
+		return isComment(line) || slices.ContainsFunc(lines, isRecommented)
+	})
 }
 
 // Between returns the settings in which two variants of the running files differ.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -55,9 +57,20 @@ func TestAVariantsOverlayComesFirstAndAnEditBelowItHasNoEffect(t *testing.T) {
 
 	edited, why := save(t, hidden, overlay, `"1000"`, `"500"`)
 	require.Empty(t, why)
-	row := experiment.Log{}.Next(lab.Setup().Experiments[0], edited.Setup(), false)
+	e := format.Experiment{Designs: []format.Candidate{{Label: "shorten the timeout", Variant: "fast"}}}
+	row := experiment.Log{}.Next(e, edited.Setup(), false)
 	require.Equal(t, `your --election-timeout 500 of shorten the timeout`, row.Design+" of "+row.Base)
 	require.Equal(t, lab.Setup().Version, row.Version)
+}
+
+func TestOnlyAnEditOfItsOwnFilesChangesTheControl(t *testing.T) {
+	atHome(t)
+	lab, _ := save(t, running(t, "sharded-redis", "eject"), "twemproxy-eject.yml", "timeout: 100", "timeout: 50")
+	require.NotEmpty(t, lab.Setup().Edit)
+	require.NotContains(t, lab.Setup().EditedControls, "dead-shard")
+
+	lab, _ = save(t, running(t, lab.Definition.Source, ""), "twemproxy.yml", "timeout: 100", "timeout: 50")
+	require.Contains(t, running(t, lab.Definition.Source, "eject").Setup().EditedControls, "dead-shard")
 }
 
 func TestACommentIsNoEdit(t *testing.T) {
@@ -69,6 +82,8 @@ func TestACommentIsNoEdit(t *testing.T) {
 		require.Contains(t, why, "only changes comments")
 		require.Empty(t, lab.Setup().Edit)
 	}
+	lab, _ = save(t, lab, "twemproxy.yml", "timeout: 100", "timeout: 50")
+	require.Len(t, lab.Setup().EditLines, 2, "only the old and the new timeout")
 
 	for _, changed := range []string{"  x = 1", `x = "a # c"`, "#!/bin/sh\nx = 1"} {
 		require.NotContains(t, []string{"x = 1\n", withoutComments(`x = "a # b"`)}, withoutComments(changed))
@@ -78,7 +93,9 @@ func TestACommentIsNoEdit(t *testing.T) {
 func TestTheLinesOfADesignAreRelativeToTheControl(t *testing.T) {
 	atHome(t)
 	lab := running(t, "model-serving", "canary")
-	lines := lab.Setup().FromControl[lab.Setup().Experiments[0].Name]
+	isPlain := func(e format.Experiment) bool { return experiment.Designs(e)[0].Variant == "" }
+	experiments := lab.Setup().Experiments
+	lines := lab.Setup().FromControl[experiments[slices.IndexFunc(experiments, isPlain)].Name]
 	require.NotEmpty(t, lines)
 	for _, line := range lines {
 		require.Equal(t, "model-2", line.Where)

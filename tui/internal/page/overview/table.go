@@ -144,6 +144,7 @@ func (t *tryList) wholeTable(e format.Experiment) (lines []string) {
 func (t *tryList) nextStep(table experiment.Table, latest experiment.Trial) string {
 	e, trials := table.Experiment, t.Lab.Trials
 	untried := slices.IndexFunc(table.Rows(), func(r experiment.Row) bool { return r.Trial == nil })
+	isEdited := slices.Contains(t.Lab.Design.EditedControls, e.Name)
 
 	switch {
 	case !latest.Done() && slices.ContainsFunc(t.Lab.Actions.Unfinished(), (*action.Job).Redesigns):
@@ -154,10 +155,10 @@ func (t *tryList) nextStep(table experiment.Table, latest experiment.Trial) stri
 		return ""
 	case latest.Problem != "":
 		return `"` + e.Label + `" repeats the trial`
-	case !table.Control().Valid() && t.Lab.Design.Copy != "" && t.Lab.Design.Lineage.Edit != "":
+	case !table.Control().Valid() && isEdited && t.Lab.Design.Copy != "":
 		return "compare with the original: " + quote.Words("ddsctl", "lab", "apply", t.Lab.Feed.Session.Lab,
 			"--name", t.Lab.Project())
-	case !table.Control().Valid() && t.Lab.Design.Lineage.Edit != "":
+	case !table.Control().Valid() && isEdited:
 		return "to compare, undo your edit with u"
 	case !table.Control().Valid():
 		return `to compare, run "` + e.Label + `" again`

@@ -115,7 +115,7 @@ func (t *tryList) hints() []keymap.Hint {
 	switch state, isSwitch := t.state(e); {
 	case t.Lab.Trials.Recorded():
 		verb = "play"
-	case state == action.On:
+	case state == action.On && (!e.isDesign() || e.Variant == t.Lab.Design.Wanted()):
 		verb = "turn off"
 	case isSwitch:
 		verb = "turn on"
