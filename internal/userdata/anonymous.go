@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/compose-spec/compose-go/v2/types"
+
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -15,6 +17,8 @@ const (
 	labelAnonymous = "ddsctl.anonymous-volumes"
 	// unlisted is an entry of that list. It stands for the volumes that the engine has created with the container.
 	unlisted = "*"
+
+	renewExtension = "x-ddsctl-renew-anonymous-volumes"
 )
 
 var generatedName = regexp.MustCompile(`^[0-9a-f]{64}$`)
@@ -51,4 +55,19 @@ func AnonymousData(c engine.Container) []string {
 func Inherited(c engine.Container) []string {
 	listed := strings.Split(c.Labels[labelAnonymous], ",")
 	return slices.DeleteFunc(Anonymous(c), func(name string) bool { return !slices.Contains(listed, name) })
+}
+
+// WithRenewal returns a copy of a project whose new containers do not get the anonymous volumes of earlier ones.
+func WithRenewal(original *types.Project) *types.Project {
+	project := *original
+	project.Extensions = types.Extensions{renewExtension: true}
+	maps.Copy(project.Extensions, original.Extensions)
+
+	return &project
+}
+
+// Renews reports whether a project is a result of WithRenewal.
+func Renews(project *types.Project) bool {
+	renews, _ := project.Extensions[renewExtension].(bool)
+	return renews
 }

@@ -1,10 +1,9 @@
 package plan
 
 import (
-	"fmt"
 	"path"
-	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/internal/userdata"
@@ -15,6 +14,7 @@ import (
 //
 // A container inherits those of its predecessor, as with Docker Compose. Otherwise it gets volumes that are named after
 // it, so the next plan finds them even if this one fails between removing a container and creating its successor.
+// A renewal gives it further ones and, like Docker Compose, deletes none.
 func (m *maker) keepAnonymousVolumes() {
 	for _, name := range m.order {
 		for _, a := range m.actions[name] {
@@ -41,14 +41,15 @@ func (m *maker) mountAnonymousVolumes(a *action) {
 			continue
 		}
 
-		own, previous := a.volumeAt(mount.Target), before.Volumes[path.Clean(mount.Target)]
+		own, previous := m.volumeAt(a, mount.Target), before.Volumes[path.Clean(mount.Target)]
+		keeps := previous != "" && !a.service.renews
 		switch ofImage := i >= len(a.spec.Mounts); {
-		case slices.Contains(anonymous, previous):
+		case keeps && slices.Contains(anonymous, previous):
 			mount.Source = previous
 			inherited = append(inherited, previous)
-		case ofImage && borrows && previous != own.Name:
+		case ofImage && borrows && !m.isStandInOf(a, previous):
 			continue // a mount would hide the volume that volumes_from may provide at this path
-		case previous != "":
+		case keeps:
 			mount.Source = previous
 		default:
 			mount.Source = own.Name
@@ -80,16 +81,36 @@ func imageMounts(spec engine.ContainerSpec) []engine.Mount {
 	return mounts
 }
 
-var notInVolumeName = regexp.MustCompile(`[^a-zA-Z0-9_.-]+`)
+// isStandInOf reports whether a volume was named after the container.
+func (m *maker) isStandInOf(a *action, name string) bool {
+	return slices.ContainsFunc(m.actual.Volumes, func(v engine.Volume) bool {
+		_, ok := userdata.StandInOf(v)
+		return ok && v.Name == name && strings.HasPrefix(v.Key, engine.ReplicaName(a.service.Name, a.number)+"_")
+	})
+}
 
 // volumeAt returns the volume for an anonymous mount of the container, such as shop_db-1_data_1f3a9c. A project
 // with the same name in another folder gets another one.
-func (a *action) volumeAt(target string) *Volume {
+func (m *maker) volumeAt(a *action, target string) *Volume {
 	target = path.Clean(target)
-	folder := notInVolumeName.ReplaceAllString(path.Base(target), "-")
 	place := mustHash([]string{userdata.FolderOf(a.spec.Labels[engine.LabelSource]), target})
-	key := fmt.Sprintf("%s-%d_%s_%.6s", a.service.Name, a.number, folder, place)
+	standIn := userdata.StandIn{Service: a.service.Name, Number: a.number}
+	standIn.Base, standIn.Place = userdata.BaseOf(target), place[:6]
 
+	for _, v := range m.actual.Volumes {
+		found, ok := userdata.StandInOf(v)
+		same := standIn
+		same.Renewals = found.Renewals
+		if !ok || same.Key() != v.Key {
+			continue
+		}
+		if a.service.renews {
+			found.Renewals++
+		}
+		standIn.Renewals = max(standIn.Renewals, found.Renewals)
+	}
+
+	key := standIn.Key()
 	v := &Volume{Key: key}
 	v.Name = a.spec.Project + "_" + key
 	v.Config.Driver = a.spec.Service.VolumeDriver

@@ -104,6 +104,7 @@ type Service struct {
 	template  engine.ContainerSpec
 	volumesOf []string // services whose volumes it also mounts
 	keepsData bool     // its anonymous volumes outlive its containers
+	renews    bool     // its new containers get new anonymous volumes
 }
 
 // Container returns the specification of the service's container with the given number. Shared namespaces are written
@@ -293,6 +294,7 @@ func (w *wanter) service(name string) (Service, error) {
 	disposable := userdata.DisposableProject(w.spec.Project) ||
 		userdata.DisposableContainer(engine.Container{Labels: c.Labels})
 	s.keepsData = !disposable && !w.spec.Pods
+	s.renews = userdata.Renews(w.spec.Project)
 	s.template = c
 	return s, nil
 }

@@ -1,8 +1,8 @@
 // Package startenv stores the environment variables with which a project was started, so that a command in another
 // shell reads the project's files in the same way.
 //
-// The values may be secrets. They are therefore in no label and in no container's environment, but in a file of one
-// helper, which only root can read and which is removed with that helper.
+// The values may be secrets. They are therefore in no label and in no container's environment, but in files of one
+// helper, which only root can read. They are part of that container, so they go with it, whichever tool removes it.
 package startenv
 
 import (
@@ -19,13 +19,21 @@ const (
 	Label = "ddsctl.variables"
 	// File contains the variables as a JSON object.
 	File = "/etc/ddsctl/variables.json"
+	// OverriddenFile contains Variables.Overridden in the same form. Earlier releases did not write it.
+	OverriddenFile = "/etc/ddsctl/overridden.json"
 
 	extension = "x-ddsctl-variables"
-	secretKey = "ddsctl-variables"
 )
 
+// Variables are what is stored.
+type Variables struct {
+	Values map[string]string
+	// Overridden contains the values that the project's env files had for some of them. They reveal a later edit.
+	Overridden map[string]string
+}
+
 // With returns a copy of a project that carries the variables for Store.
-func With(original *types.Project, variables map[string]string) *types.Project {
+func With(original *types.Project, variables Variables) *types.Project {
 	project := *original
 	project.Extensions = types.Extensions{}
 	maps.Copy(project.Extensions, original.Extensions)
@@ -34,22 +42,29 @@ func With(original *types.Project, variables map[string]string) *types.Project {
 	return &project
 }
 
-// Store gives a service of the project the file and the label, if the project carries variables. It changes the
+// Store gives a service of the project the files and the label, if the project carries variables. It changes the
 // project's map of services.
 func Store(project *types.Project, name string) {
-	variables, _ := project.Extensions[extension].(map[string]string)
-	if len(variables) == 0 {
+	variables, _ := project.Extensions[extension].(Variables)
+	if len(variables.Values) == 0 {
 		return
 	}
 
-	content, _ := json.Marshal(variables) // a map of strings can always be encoded
-	secrets := types.Secrets{secretKey: {Content: string(content)}}
-	maps.Copy(secrets, project.Secrets)
-	project.Secrets = secrets
-
 	service := project.Services[name]
-	service.Secrets = append(slices.Clone(service.Secrets),
-		types.ServiceSecretConfig{Source: secretKey, Target: File, Mode: new(types.FileMode(0o400))})
-	service.Labels = maps.Clone(service.Labels).Add(Label, strings.Join(slices.Sorted(maps.Keys(variables)), ","))
-	project.Services[name] = service
+	service.ReadOnly = false // otherwise the files would need a volume, which can outlive the container
+	names := strings.Join(slices.Sorted(maps.Keys(variables.Values)), ",")
+	service.Labels = maps.Clone(service.Labels).Add(Label, names)
+
+	secrets := types.Secrets{}
+	maps.Copy(secrets, project.Secrets)
+	add := func(key, file string, values map[string]string) {
+		content, _ := json.Marshal(values) // a map of strings can always be encoded
+		secrets[key] = types.SecretConfig{Content: string(content)}
+		service.Secrets = append(slices.Clone(service.Secrets),
+			types.ServiceSecretConfig{Source: key, Target: file, Mode: new(types.FileMode(0o400))})
+	}
+	add("ddsctl-variables", File, variables.Values)
+	add("ddsctl-overridden", OverriddenFile, variables.Overridden)
+
+	project.Secrets, project.Services[name] = secrets, service
 }

@@ -194,11 +194,8 @@ func TestTheVariablesOfAStartAreNoMoreExposedThanInTheNodes(t *testing.T) {
 	require.NoError(t, err)
 	require.JSONEq(t, `{"DB_PASSWORD": "opensesame"}`, string(stored), "no node has the others")
 
-	volume := dockerOutput(t, "inspect", wire.ID, "--format",
-		`{{range .Mounts}}{{if eq .Destination "/etc/ddsctl"}}{{.Name}}{{end}}{{end}}`)
-	require.NotEmpty(t, volume)
-	u.run("lab", "down", u.name, "--keep-volumes")
-	require.NotContains(t, dockerOutput(t, "volume", "ls", "--quiet"), volume)
+	mounts := dockerOutput(t, "inspect", wire.ID, "--format", `{{range .Mounts}}{{.Destination}} {{end}}`)
+	require.NotContains(t, mounts, "/etc", "a volume could outlive the wire")
 }
 
 func TestTheProjectOfAnotherFolderIsRefused(t *testing.T) {

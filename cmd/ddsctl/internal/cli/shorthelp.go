@@ -26,7 +26,7 @@ var rareFlags = map[string]string{
 	"ddsctl fault inject":         "link random share seed distribution checksum burst connections after port network",
 	"ddsctl fault inject request": "body then retry-after",
 	"ddsctl implement":            "compare search seed",
-	"ddsctl lab":                  "force-recreate no-wait",
+	"ddsctl lab":                  "force-recreate no-wait renew-anon-volumes reset-variables",
 	"ddsctl lab show":             "file free-ports trust",
 	"ddsctl scenario":             "name out scale",
 	"ddsctl traffic": "requests arrival ramp-over steps closed " +

@@ -56,7 +56,7 @@ var flagTopics = map[string][]topic{
 	"ddsctl lab": {
 		{"The lab", "lab name variant free-ports trust"},
 		{"Compose files", "file profile env-file project-directory"},
-		{"Starting", "dry-run force-recreate no-wait no-traffic no-wire"},
+		{"Starting", "dry-run force-recreate renew-anon-volumes reset-variables no-wait no-traffic no-wire"},
 	},
 	"ddsctl class assign": {
 		{"The assignment", "name personal remove"},

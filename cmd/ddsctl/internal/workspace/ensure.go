@@ -5,20 +5,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"charm.land/lipgloss/v2"
-	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/rehearsal"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
-	"github.com/ddsctl/ddsctl/internal/base/startenv"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/internal/sandbox"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -43,6 +41,9 @@ type Request struct {
 	KeepFaults    bool           // carry the faults and the traffic of a running lab over to the new files
 	Scale         map[string]int // if not nil, only the number of nodes of these services changes
 	Quiet         bool           // show a single line of progress instead of one for each node
+
+	RenewAnonymous bool // recreate the nodes with new anonymous volumes
+	ResetVariables bool // drop the variables that the lab was started with
 
 	// Replicas, if set, returns the number of nodes for the services that are not to follow the lab's files.
 	Replicas func(*labs.Lab, engine.State) map[string]int
@@ -106,6 +107,9 @@ func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 		e.Lab = found
 		return e, err
 	}
+	if err := ws.settleVariables(ctx, &r); err != nil {
+		return e, err
+	}
 	if e.Files, err = r.Source.Open(ctx, r.Ref); err != nil {
 		return e, UnreadableError{err}
 	}
@@ -146,6 +150,9 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	}
 	if spec.Project, err = e.withVariables(ctx, r, spec.Project); err != nil {
 		return err
+	}
+	if r.RenewAnonymous {
+		spec.Project, r.ForceRecreate = userdata.WithRenewal(spec.Project), true
 	}
 	if r.Replicas != nil {
 		spec.Project = scaled(spec.Project, r.Replicas(e.Files, e.Lab.State))
@@ -213,6 +220,11 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 		progress.Drop(e.Lab.Name)
 	}
 	progress.Close()
+	if ctx.Err() == nil && (!r.Quiet || len(e.Before.Nodes()) == 0) { // old data may be why a start has failed
+		for _, note := range anonymousNotes(spec.Project, e.Before.State, e.Result.Plan) {
+			ws.Say("note: %s", note)
+		}
+	}
 	if err != nil || r.DryRun {
 		return rehearsal.Explain(ctx, client, err)
 	}
@@ -226,25 +238,6 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 		e.Result.Warnings = append(e.Result.Warnings, err.Error())
 	}
 	return nil
-}
-
-// withVariables returns the project with the variables that one of its helpers is to store.
-func (e *Ensured) withVariables(ctx context.Context, r Request, project *types.Project) (*types.Project, error) {
-	if _, canRead := e.ws.client.(fileReader); !canRead {
-		return project, nil
-	}
-
-	used, err := r.Source.usedVariables(ctx, r.Ref, e.Files)
-	if err != nil {
-		return nil, err
-	}
-
-	kept := slices.DeleteFunc(r.Source.started.unset(), func(name string) bool { _, in := used[name]; return !in })
-	if r.Source.shellFirst && len(kept) > 0 {
-		e.ws.Say("note: %s keeps the variables that it was started with: %s", e.Lab.Name, strings.Join(kept, ", "))
-	}
-
-	return startenv.With(project, used), nil
 }
 
 // adviseFreePorts adds a command that uses free ports to the error of a request, if one of the lab's ports is taken.
@@ -328,9 +321,9 @@ func (e *Ensured) Cleanup(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 	defer cancel()
 	if _, err := e.ws.Down(ctx, e.Lab.Name, lifecycle.DownOptions{KeepVolumes: e.hadData}); err != nil {
-		retry := "ddsctl lab down " + e.Lab.Name
+		retry := "try again, and delete its data: ddsctl lab down " + e.Lab.Name + " --volumes"
 		if e.hadData {
-			retry += " --keep-volumes"
+			retry = "ddsctl lab down " + e.Lab.Name + " --keep-volumes"
 		}
 		return hint.Wrap(fmt.Errorf("remove the lab that this command started: %w", err), "%s", retry)
 	}

@@ -42,12 +42,19 @@ func (ws *Workspace) locateToStart(ctx context.Context, r *Request, all []Lab) {
 	r.mayMove = r.Source.Name != ""
 	if l, ok := ws.toResume(ctx, *r, all); ok {
 		r.resume(l)
-		r.Source.KeepVariables(l.Asked())
+		r.Source.shellFirst = true
 	} else if l, ok := r.startedBefore(ctx, all); ok {
+		if len(l.Nodes()) == 0 { // `docker compose down` leaves the helpers, but the project's variables go with it
+			if dropped := l.variables.unset(); len(dropped) > 0 {
+				ws.Say("note: %s has no nodes left, so it drops the variables that it was started with: %s",
+					l.Name, strings.Join(dropped, ", "))
+			}
+			l.variables = nil
+		}
+		r.Source.KeepVariables(l.Asked())
 		if kept := r.inherit(l); len(kept) > 0 {
 			ws.Say("note: %s keeps the options that it was started with: %s", l.Name, strings.Join(kept, " "))
 		}
-		r.Source.KeepVariables(l.Asked())
 	}
 }
 

@@ -23,6 +23,8 @@ type Source struct {
 
 	started    *startVariables // of the running lab, or nil
 	shellFirst bool            // this shell's variables have priority over those
+	// envFilesFirst means that the variables of EnvFiles have priority over those too.
+	envFilesFirst bool
 }
 
 // flags returns the options that select files and services, and the trust, as quoted words of a command line.
@@ -66,6 +68,10 @@ func (o Source) Read(ctx context.Context, ref string) (*labs.Lab, error) {
 	if err != nil {
 		return nil, err
 	}
+	return o.readWith(ctx, ref, variables)
+}
+
+func (o Source) readWith(ctx context.Context, ref string, variables map[string]string) (*labs.Lab, error) {
 	options, err := o.LabOptions(o.Name, variables)
 	if err != nil {
 		return nil, err

@@ -3,6 +3,7 @@ package workspace
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -32,7 +33,7 @@ type startVariables struct {
 	names   []string
 
 	mu     sync.Mutex
-	values map[string]string
+	stored startenv.Variables // Overridden is nil if it is unknown
 }
 
 // startVariablesOf returns nil if the lab has none.
@@ -56,26 +57,36 @@ func variablesHolder(state engine.State) (engine.Container, bool) {
 	return engine.Container{}, false
 }
 
-func (v *startVariables) read(ctx context.Context) (map[string]string, error) {
+func (v *startVariables) read(ctx context.Context) (startenv.Variables, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	if v.values != nil {
-		return v.values, nil
+	if v.stored.Values != nil {
+		return v.stored, nil
 	}
 
 	state, err := v.engine.State(ctx, v.project) // the helper may have been replaced
 	holder, found := variablesHolder(state)
 	if err != nil || !found {
-		return nil, err
+		return v.stored, err
 	}
 
-	text, err := v.engine.ReadFile(ctx, holder.ID, startenv.File)
+	load := func(file string, values *map[string]string) error {
+		text, err := v.engine.ReadFile(ctx, holder.ID, file)
+		if err != nil {
+			return err
+		}
+		return json.Unmarshal(text, values)
+	}
+	err = load(startenv.OverriddenFile, &v.stored.Overridden)
+	if err == nil || errors.Is(err, engine.ErrNotFound) {
+		err = load(startenv.File, &v.stored.Values)
+	}
 	if err != nil {
-		return nil, err
+		return v.stored, hint.Wrap(fmt.Errorf("read the variables that %s was started with: %w", v.project, err),
+			"set %s, and run `ddsctl lab apply %s`", strings.Join(v.names, ", "), v.project)
 	}
-	err = json.Unmarshal(text, &v.values)
 
-	return v.values, err
+	return v.stored, nil
 }
 
 // unset returns the names of those that this shell lacks.
@@ -99,10 +110,9 @@ func (o Source) variables(ctx context.Context) (map[string]string, error) {
 
 	started, err := o.started.read(ctx)
 	if err != nil {
-		return nil, hint.Wrap(fmt.Errorf("read the variables that %s was started with: %w", o.started.project, err),
-			"set %s, and run `ddsctl lab apply %s`", strings.Join(o.started.names, ", "), o.started.project)
+		return nil, err
 	}
-	for name, value := range started {
+	for name, value := range started.Values {
 		if _, set := shell[name]; !set || !o.shellFirst {
 			shell[name] = value
 		}
@@ -111,8 +121,11 @@ func (o Source) variables(ctx context.Context) (map[string]string, error) {
 	return shell, nil
 }
 
-// KeepVariables gives the source the variables of a lab's start, except for those that this shell sets.
-func (o *Source) KeepVariables(was Source) { o.started, o.shellFirst = was.started, true }
+// KeepVariables gives the source the variables of a lab's start, except for those that this shell sets. Call it before
+// the source gets the lab's other options, because env files that the user has named now have priority too.
+func (o *Source) KeepVariables(was Source) {
+	o.started, o.shellFirst, o.envFilesFirst = was.started, true, len(o.EnvFiles) > 0
+}
 
 // usedVariables returns the variables of the environment that the containers of a lab depend on. It leaves out those
 // that only a build, an inactive service or a comment mentions, because no container has their values.

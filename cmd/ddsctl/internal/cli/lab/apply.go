@@ -99,6 +99,7 @@ func applyTarget(
 // update brings a running lab up again with the options that it had before, except for those that flags have set in o.
 func update(ws *workspace.Workspace, cmd *cobra.Command, before, o workspace.Request) error {
 	now, was := &o.Source, before.Source
+	now.KeepVariables(was)
 	for name, keep := range map[string]func(){
 		"file":              func() { now.Files = was.Files },
 		"profile":           func() { now.Profiles = was.Profiles },
@@ -115,7 +116,6 @@ func update(ws *workspace.Workspace, cmd *cobra.Command, before, o workspace.Req
 		}
 	}
 	o.Ref, now.Name, now.Sandbox = before.Ref, was.Name, was.Sandbox
-	now.KeepVariables(was)
 	if o.Scale != nil { // new nodes get the variables of the others, whatever this shell sets
 		*now = was
 	}

@@ -31,6 +31,10 @@ func upFlags(cmd *cobra.Command, o *workspace.Request) {
 	flags.BoolVar(&o.NoWait, "no-wait", false, "do not wait until the nodes are ready")
 	flags.BoolVar(&o.DryRun, "dry-run", false, "show what would change, without changing anything")
 	flags.BoolVar(&o.ForceRecreate, "force-recreate", false, "recreate all containers, even if nothing has changed")
+	flags.BoolVarP(&o.RenewAnonymous, "renew-anon-volumes", "V", false,
+		"recreate all containers with new anonymous volumes; the old ones stay until the lab is removed")
+	flags.BoolVar(&o.ResetVariables, "reset-variables", false,
+		"drop the environment variables that the lab was started with")
 	flags.BoolVar(&o.Source.NoTraffic, "no-traffic", false, "do not start the lab's traffic")
 	flags.BoolVar(&o.NoWire, "no-wire", false, "do not start the wire, the helper that observes and breaks the lab's links")
 }
@@ -48,8 +52,8 @@ what they affect. If you interrupt it (Ctrl-C), the same command continues where
 it stopped. A node that a fault has taken down starts again, and that fault ends.
 
 A running project keeps its files, profiles and environment variables, unless
-you set other ones. Another folder with the same name replaces it only if you
-name it with --name.
+you set other ones, also in .env. Another folder with the same name replaces it
+only if you name it with --name.
 
 A stopped lab, as after a reboot, resumes with its data, its variant and your
 edited files, but without its faults.`,
