@@ -10,10 +10,12 @@ import (
 
 // An engine does not record who has used a volume, and a volume's labels cannot be changed. But Docker Compose replaces
 // or removes the containers and networks of a project that it runs. So as long as those of ddsctl exist, nothing else
-// has used the project's volumes (ADR 15).
+// has used the project's volumes. Before version 2.31, it replaces only containers (ADR 15).
 const (
 	// labelShared is set on objects that were created when Docker Compose may already have used the project's volumes.
 	labelShared = "ddsctl.shared-volumes"
+	// labelUnwatched is set on objects that were created for volumes that are Unwatched.
+	labelUnwatched = "ddsctl.unwatched-volumes"
 	// labelCluster is set on objects in a cluster, where Docker Compose cannot use them.
 	labelCluster = "ddsctl.cluster"
 )
@@ -30,6 +32,9 @@ func Labels(project *types.Project, state engine.State, inCluster bool) map[stri
 	if len(Having(Volumes(state), Shared)) > 0 {
 		labels[labelShared] = yes
 	}
+	if Unwatched(state) {
+		labels[labelUnwatched] = yes
+	}
 
 	return labels
 }
@@ -43,6 +48,16 @@ const SentinelHash = "kept-volumes"
 func NeedsSentinel(state engine.State) bool {
 	isExposed := func(v engine.Volume) bool { return holdsData(state, v) && composeCanUse(v) }
 	return slices.ContainsFunc(state.Volumes, isExposed) && len(Having(Volumes(state), Shared, OtherFolder)) == 0
+}
+
+// Unwatched reports whether a project's Exclusive volumes have been without its containers at some time. An old Docker
+// Compose may then have used them without a trace, so only the user can decide to delete them.
+func Unwatched(state engine.State) bool {
+	isNode := func(c engine.Container) bool { return c.Helper() == "" }
+	isMarked := func(labels map[string]string) bool { return labels[labelUnwatched] != "" }
+
+	return NeedsSentinel(state) &&
+		(!slices.ContainsFunc(state.Containers, isNode) || slices.ContainsFunc(allLabels(state), isMarked))
 }
 
 // composeCanUse reports whether Docker Compose can run the project of a volume. It needs the project's folder.
@@ -74,4 +89,18 @@ func inCustody(state engine.State) bool {
 
 func hasForeignContainer(state engine.State) bool {
 	return slices.ContainsFunc(state.Containers, func(c engine.Container) bool { return !ours(c.Labels) })
+}
+
+// ComposeNodes returns the containers that another tool runs for the services of a project.
+func ComposeNodes(state engine.State) []engine.Container {
+	return slices.DeleteFunc(slices.Clone(state.Containers), func(c engine.Container) bool {
+		return ours(c.Labels) || c.OneOff()
+	})
+}
+
+// HasOwnNodes reports whether ddsctl has created containers for the services of a project.
+func HasOwnNodes(state engine.State) bool {
+	return slices.ContainsFunc(state.Containers, func(c engine.Container) bool {
+		return ours(c.Labels) && c.Helper() == ""
+	})
 }

@@ -119,7 +119,7 @@ func fromContainers(ctx context.Context, e Engine, project string, state engine.
 		p.Networks[n.Name] = types.NetworkConfig{Name: n.Name, External: true}
 	}
 	containers := slices.DeleteFunc(slices.Clone(state.Containers), func(c engine.Container) bool {
-		return c.Attached() || c.OneOff() || c.Service == ""
+		return c.Attached() || c.Helper() != "" || c.OneOff() || c.Service == ""
 	})
 	engine.Sort(containers)
 	services := map[string]string{} // by container ID

@@ -82,7 +82,8 @@ func (r *reader) hello() error {
 	if m.Version != Version {
 		err := fmt.Errorf("the other side speaks %s version %d, this one version %d", Protocol, m.Version, Version)
 		return hint.Wrap(err, "the lab was started by another version of ddsctl: "+
-			"restart it with `ddsctl lab down --keep-volumes` and `ddsctl lab up`")
+			"restart it with `ddsctl lab down --keep-volumes` and `ddsctl lab up`, "+
+			"or run `ddsctl attach` again if it is an attached project")
 	}
 	return nil
 }

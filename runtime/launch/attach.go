@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -56,6 +57,9 @@ func (l *Launcher) Attach(ctx context.Context, to Attachment, show Show) (lifecy
 	if err != nil {
 		return lifecycle.Result{}, fmt.Errorf("attach to %s: the image of ddsctl's helpers: %w", to.Project, err)
 	}
+	if err := l.removeOldHelpers(ctx, state); err != nil {
+		return lifecycle.Result{}, fmt.Errorf("attach to %s: %w", to.Project, err)
+	}
 	if state, err = l.removeOldJournal(ctx, state); err != nil {
 		return lifecycle.Result{}, fmt.Errorf("attach to %s: %w", to.Project, err)
 	}
@@ -74,10 +78,32 @@ func (l *Launcher) Attach(ctx context.Context, to Attachment, show Show) (lifecy
 		}
 	}
 	if err != nil && !state.Attached() { // it was not attached before, so remove what was created
-		_, undone := l.life.Down(context.WithoutCancel(ctx), to.Project, lifecycle.DownOptions{}, nil)
+		isLab := func(now engine.State) bool { return !now.Attached() && userdata.HasOwnNodes(now) }
+		_, undone := l.life.Down(context.WithoutCancel(ctx), to.Project, lifecycle.DownOptions{Unless: isLab}, nil)
 		err = errors.Join(err, undone)
 	}
 	return result, err
+}
+
+// removeOldHelpers removes the helpers of a lab that Docker Compose has taken over.
+func (l *Launcher) removeOldHelpers(ctx context.Context, state engine.State) error {
+	if state.Attached() {
+		return nil
+	}
+
+	for _, c := range plan.Own(state).Containers {
+		if c.Helper() == "" {
+			continue
+		}
+		if err := l.engine.StopContainer(ctx, c.ID, nil); err != nil {
+			return err
+		}
+		if err := l.engine.RemoveContainer(ctx, c.ID); err != nil {
+			return err
+		}
+	}
+
+	return nil
 }
 
 // removeOldJournal removes the journal of a lab that ddsctl once started under the project's name, and returns the
@@ -99,18 +125,25 @@ func (l *Launcher) removeOldJournal(ctx context.Context, state engine.State) (en
 // defaultNetwork is the engine's own network, on which containers have no names.
 const defaultNetwork = "bridge"
 
-// attachable returns an error unless the project is running and was not started by ddsctl.
+// attachable returns an error unless another tool runs containers of the project.
 func attachable(project string, state engine.State) error {
-	if state.Ours() && !state.Attached() {
+	theirs := userdata.ComposeNodes(state)
+	if state.Ours() && !state.Attached() && len(theirs) == 0 {
 		return hint.Wrap(fmt.Errorf("attach to %s: %w", project, ErrOwn), "it is already a lab; open it directly: ddsctl dash %s", project)
 	}
 	for _, c := range state.Containers {
-		if c.Running() && !c.Attached() {
+		if c.Running() && !c.Attached() && c.Helper() == "" {
 			return nil
 		}
 	}
-	return hint.Wrap(fmt.Errorf("attach to %s: no container of a Compose project with this name is running: %w", project, engine.ErrNotFound),
-		"start it: docker compose -p %s up -d", project)
+
+	err := fmt.Errorf("attach to %s: no container of a Compose project with this name is running: %w",
+		project, engine.ErrNotFound)
+	if len(theirs) > 0 {
+		return hint.Wrap(err, "start it: docker compose -p %s start", project)
+	}
+
+	return hint.Wrap(err, "start it in its folder: docker compose -p %s up -d", project)
 }
 
 // beside returns a specification that contains only the helpers, on the project's networks.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
@@ -50,6 +51,9 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		if err != nil {
 			return result, err
 		}
+		if isAttachedToOwnNodes(state) {
+			state = helpersOf(state)
+		}
 		result.Plan = teardown(state, options)
 		result.Outcomes = slices.Concat(result.Plan.Outcomes, deletedWithContainers(result.Plan))
 		return result, nil
@@ -62,6 +66,7 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 	if err := l.quiet(ctx, project, held); err != nil {
 		return result, err
 	}
+	onlyHelpers := false
 	for round := 0; ; round++ {
 		state, err := l.ownState(ctx, project)
 		if err != nil {
@@ -69,6 +74,9 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		}
 		if round == 0 && options.Unless != nil && options.Unless(state) {
 			return result, nil
+		}
+		if onlyHelpers = onlyHelpers || isAttachedToOwnNodes(state); onlyHelpers {
+			state = helpersOf(state)
 		}
 		p := teardown(state, options)
 		result.Duration = l.options.Clock.Now().Sub(begin)
@@ -92,6 +100,23 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 			result.Outcomes = nil
 			return result, err
 		}
+	}
+}
+
+// isAttachedToOwnNodes reports whether ddsctl is attached to a project of which Docker Compose has taken over only some
+// nodes. Detaching must leave the others running too.
+func isAttachedToOwnNodes(state engine.State) bool {
+	return state.Attached() && userdata.HasOwnNodes(state)
+}
+
+// helpersOf returns the helpers of a project with their journal.
+func helpersOf(state engine.State) engine.State {
+	isNode := func(c engine.Container) bool { return c.Helper() == "" }
+	isData := func(v engine.Volume) bool { return v.Labels[engine.LabelAttached] == "" }
+
+	return engine.State{
+		Containers: slices.DeleteFunc(slices.Clone(state.Containers), isNode),
+		Volumes:    slices.DeleteFunc(slices.Clone(state.Volumes), isData),
 	}
 }
 

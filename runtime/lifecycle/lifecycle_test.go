@@ -425,7 +425,11 @@ func TestSomebodyElsesThingsAreNamedAndNotTouched(t *testing.T) {
 			put(l.engine)
 			_, err := l.up(t, chain)
 			require.ErrorIs(t, err, engine.ErrForeign)
-			require.Contains(t, hint.Of(err), "--name")
+			next := "--name OTHER"
+			if kind == "project" { // another name would lead to empty volumes
+				next = "ddsctl attach lab"
+			}
+			require.Contains(t, hint.Of(err), next)
 			_, err = l.Down(t.Context(), "lab", lifecycle.DownOptions{}, nil)
 			require.NoError(t, err)
 			require.Empty(t, l.engine.Calls())

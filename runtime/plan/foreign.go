@@ -3,9 +3,13 @@ package plan
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -55,26 +59,88 @@ func checkForeign(d Desired, actual engine.State, options Options) error {
 		}
 	}
 	// Docker Compose's volumes of the same project are used: `docker compose down` keeps them.
-	external := d.external()
+	external, inProject := d.external(), len(errs) > 0
+	var fixed []string // names that do not follow the project's name
 	for _, c := range options.Claims {
 		standsInActual := c.Project() == d.Project && (c.Ours() || !options.Beside)
 		switch {
 		case external[c.Kind+" "+c.Name] || standsInActual:
+			continue
 		case c.Ours():
 			errs = append(errs, fmt.Errorf("%s %q belongs to the lab %q: %w", c.Kind, c.Name, c.Project(), engine.ErrConflict))
 		default:
 			errs = append(errs, fmt.Errorf("%s %q already exists: %w", c.Kind, c.Name, engine.ErrForeign))
 		}
+		if d.hasFixedName(c) {
+			fixed = append(fixed, c.Name)
+		}
 	}
-	next := "nothing was changed; use another name for the lab: --name OTHER"
-	foreign := slices.DeleteFunc(slices.Clone(actual.Containers), func(c engine.Container) bool { return ours(c.Labels) })
+
+	switch err := errors.Join(errs...); {
+	case err == nil:
+		return nil
+	case inProject:
+		return hint.Wrap(err, "nothing was changed; %s", d.composeAdvice(actual))
+	case len(fixed) > 0:
+		return hint.Wrap(err, "nothing was changed; the Compose file sets the name %s: change it there",
+			strings.Join(fixed, ", "))
+	default:
+		return hint.Wrap(err, "nothing was changed; use another name for the lab: %s --name OTHER", d.upCommand())
+	}
+}
+
+// composeAdvice returns the next step for a project in which Docker Compose has containers or networks.
+func (d Desired) composeAdvice(actual engine.State) string {
+	theirs, compose := userdata.ComposeNodes(actual), "docker compose -p "+d.Project
+	oneOff := slices.IndexFunc(actual.Containers, func(c engine.Container) bool { return !ours(c.Labels) })
+	runs := slices.ContainsFunc(theirs, engine.Container.Running)
+	separate := fmt.Sprintf("or start a separate copy, with empty volumes: `%s --name OTHER --free-ports`",
+		d.upCommand())
+
 	switch {
-	case slices.ContainsFunc(foreign, engine.Container.Running):
-		next += "; or attach to the running project: ddsctl attach " + d.Project
-	case len(foreign) > 0:
-		next += fmt.Sprintf("; or remove the stopped project, whose volumes stay: docker compose -p %s down", d.Project)
+	case runs && actual.Attached():
+		return fmt.Sprintf("use the attached project, as in `ddsctl dash %s`; %s", d.Project, separate)
+	case runs:
+		return fmt.Sprintf("attach to the running project: `ddsctl attach %s`; %s", d.Project, separate)
+	case len(theirs) > 0:
+		data := "whose volumes stay"
+		if slices.ContainsFunc(theirs, func(c engine.Container) bool { return len(userdata.Anonymous(c)) > 0 }) {
+			data = "which keeps its named volumes but loses the data in its anonymous ones"
+		}
+		return fmt.Sprintf("start the stopped project with `%s start` and `ddsctl attach %s`; "+
+			"or remove it with `%[1]s down`, %[3]s", compose, d.Project, data)
+	case oneOff >= 0:
+		return fmt.Sprintf("when `docker compose run` has ended, remove its container: `docker rm %s`",
+			actual.Containers[oneOff].Name)
 	}
-	return hint.Wrap(errors.Join(errs...), "%s", next)
+
+	return fmt.Sprintf("`%s down` removes the network that Docker Compose has left, and keeps the volumes", compose)
+}
+
+// upCommand returns the command that starts the lab from its source.
+func (d Desired) upCommand() string {
+	ref := d.Lab
+	for _, s := range d.Services {
+		if source := s.template.Labels[engine.LabelSource]; filepath.IsAbs(source) {
+			ref = source
+		}
+	}
+
+	return "ddsctl lab up " + quote.Path(ref)
+}
+
+// hasFixedName reports whether the project would need the same name even if it had another name itself.
+func (d Desired) hasFixedName(c engine.Claim) bool {
+	isFixed := func(name, key string) bool { return name == c.Name && name != d.Project+"_"+key }
+
+	switch c.Kind {
+	case engine.KindNetwork:
+		return slices.ContainsFunc(d.Networks, func(n Network) bool { return isFixed(n.Name, n.Key) })
+	case engine.KindVolume:
+		return slices.ContainsFunc(d.Volumes, func(v Volume) bool { return isFixed(v.Name, v.Key) })
+	}
+
+	return slices.ContainsFunc(d.Services, func(s Service) bool { return s.template.Service.ContainerName == c.Name })
 }
 
 func (d Desired) external() map[string]bool {

@@ -47,6 +47,12 @@ func SharesLabel(shares []Share, ids map[string]string) string {
 func Make(desired Desired, actual engine.State, options Options) (Plan, error) {
 	if options.Beside {
 		actual = Own(actual)
+		// These are left from a lab that Docker Compose has taken over, and are part of the project now.
+		actual.Containers = slices.DeleteFunc(actual.Containers, func(c engine.Container) bool {
+			return c.Helper() == "" && !slices.ContainsFunc(desired.Services, func(s Service) bool {
+				return s.Name == c.Service
+			})
+		})
 	}
 	if err := checkForeign(desired, actual, options); err != nil {
 		return Plan{}, err

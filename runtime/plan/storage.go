@@ -47,7 +47,7 @@ func (m *maker) decideNetworks() error {
 		}
 		m.networks[n.Name] = d
 	}
-	if m.options.KeepOrphans || len(m.options.Services) > 0 {
+	if m.options.KeepOrphans || m.options.Beside || len(m.options.Services) > 0 {
 		return nil
 	}
 	for name, found := range existing {
@@ -122,11 +122,20 @@ func (m *maker) decideVolumes() error {
 			m.plan.Warnings = append(m.plan.Warnings, fmt.Sprintf("the volume %s of Docker Compose is used with its contents; `ddsctl lab down` keeps it", v.Name))
 		case cmp.Or(found.Labels[labelVolumeHash], found.Labels[engine.LabelConfigHash]) != v.Hash:
 			return hint.Wrap(fmt.Errorf("volume %q has another configuration now; recreating it would delete its contents", v.Name),
-				"give the volume another name, or run `ddsctl lab down %s`, which deletes the data in all its volumes",
-				m.desired.Project)
+				"give the volume another name, or run %s", m.deletion(v.Name))
 		default:
 			m.plan.outcome(engine.KindVolume, v.Name, "", Unchanged, "")
 		}
 	}
 	return nil
+}
+
+// deletion returns commands that delete a volume, and says so. `lab down` alone keeps some volumes of a user.
+func (m *maker) deletion(volume string) string {
+	down := "ddsctl lab down " + m.desired.Project
+	if m.desired.Pods || userdata.Disposable(m.actual) {
+		return fmt.Sprintf("`%s`, which deletes the data in all its volumes", down)
+	}
+
+	return fmt.Sprintf("`%s --keep-volumes` and `docker volume rm %s`, which deletes its data", down, volume)
 }

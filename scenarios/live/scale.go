@@ -13,7 +13,7 @@ import (
 func (l *Lab) Scale(ctx context.Context, counts map[string]int) error {
 	if l.Definition == nil {
 		return hint.Wrap(fmt.Errorf("scale %s: %w", l.Project, l.DefinitionError),
-			"run `ddsctl lab down --keep-volumes`, and start the lab again from the current place of its files")
+			"correct its files; if they have moved, run `ddsctl lab apply DIR --name %s`", l.Project)
 	}
 	state, err := l.engine.State(ctx, l.Project)
 	if err != nil {
@@ -21,7 +21,9 @@ func (l *Lab) Scale(ctx context.Context, counts map[string]int) error {
 	}
 	from := origin.Of(state)
 	if from.Attached {
-		return hint.Wrap(fmt.Errorf("scale %s: ddsctl did not start this project, so it cannot create nodes in it", l.Project), "docker compose -p %s up -d --no-recreate --scale SERVICE=COUNT", l.Project)
+		err := fmt.Errorf("scale %s: ddsctl did not start this project, so it cannot create nodes in it", l.Project)
+		return hint.Wrap(err,
+			"in the project's folder: docker compose -p %s up -d --no-recreate --scale SERVICE=COUNT", l.Project)
 	}
 	spec := l.Definition.Spec()
 	spec.Options = from.Options // the same options as for the existing nodes

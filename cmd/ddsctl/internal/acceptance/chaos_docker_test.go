@@ -128,7 +128,7 @@ func (c *chaos) round(round int) {
 	if command[1] != "up" {
 		c.must("lab", "up", "./chaos")
 	} else if fresh {
-		c.must("lab", "down", "--all")
+		c.must("lab", "down", "--all", "--volumes")
 	}
 	usual := cmp.Or(c.took[command[1]], 3*time.Second)
 	moment := time.Duration(part * float64(usual))
@@ -259,7 +259,7 @@ func (c *chaos) sane(r *commandRun) {
 // down takes the lab down and checks that nothing is left: no containers, kernel rules, files or processes.
 func (c *chaos) down() {
 	c.t.Helper()
-	r := c.begin("lab", "down", chaosName)
+	r := c.begin("lab", "down", chaosName, "--volumes")
 	r.wait()
 	if !r.cmd.ProcessState.Success() {
 		require.Contains(c.t, r.out.String(), "is not running", "%s", r.out.String())

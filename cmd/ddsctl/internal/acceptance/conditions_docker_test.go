@@ -204,7 +204,7 @@ func TestEveryCommandInEveryConditionOfItsLab(t *testing.T) {
 		require.Equal(t, before, keeper.lives())
 	})
 
-	for _, down := range []string{"--keep-volumes", "--keep-volumes=false"} {
+	for _, down := range []string{"--keep-volumes", "--volumes"} {
 		t.Run("absent"+down, func(t *testing.T) {
 			eachLabCommand(t, folder, func(t *testing.T, use labUse, line []string) {
 				u := keeper.on(t)

@@ -164,10 +164,14 @@ func TestAChangedVariableKeepsTheDatabase(t *testing.T) {
 	require.Equal(t, "precious", p.redis("get", "note"))
 	require.Contains(t, words, "lab down "+p.name+" --keep-volumes", "the hint deletes no data")
 
-	_, words = p.run("lab", "down", p.name, "--dry-run")
+	_, words = p.run("lab", "down", p.name, "--dry-run", "--volumes")
 	for _, name := range volumes {
 		require.Contains(t, words, "would remove volume "+name)
 	}
+	p.run("lab", "down", p.name, "--volumes")
+	require.Empty(t, p.existing(volumes))
+
+	volumes = p.fill()
 	p.run("lab", "down", p.name)
 	require.Empty(t, p.existing(volumes), "only ddsctl has used them")
 	require.True(t, p.state().Empty())

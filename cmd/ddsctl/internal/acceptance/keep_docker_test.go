@@ -81,7 +81,7 @@ func (u *user) stock(folder string) {
 func newShopkeeper(t *testing.T, name string) *user {
 	u := newUser(t, name)
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	t.Cleanup(func() { _ = u.command(context.Background(), "lab", "down", u.name).Run() })
+	t.Cleanup(func() { _ = u.command(context.Background(), "lab", "down", u.name, "--volumes").Run() })
 	return u
 }
 

@@ -104,7 +104,7 @@ func (l Lab) RequireExisting() error {
 
 func (l Lab) resumeAdvice() string {
 	switch {
-	case l.Attached():
+	case l.Attached(), l.TakenOver():
 		return l.startAdvice()
 	case l.LostFiles():
 		return fmt.Sprintf("resume it with `ddsctl lab restart --lab %s`", l.Name)
@@ -117,6 +117,11 @@ func (l Lab) startAdvice() string {
 	switch {
 	case l.Attached():
 		return fmt.Sprintf("start its containers, and then run `ddsctl attach %s`", l.Name)
+	case l.TakenOver():
+		return l.TakeoverAdvice()
+	case l.LostFiles():
+		return fmt.Sprintf("%s is gone; start it from its new folder with `ddsctl lab up DIR --name %s`",
+			l.Source, l.Name)
 	case l.Ref() == l.Name:
 		return fmt.Sprintf("start it with `ddsctl lab up %s`", l.Name)
 	}

@@ -140,7 +140,7 @@ func (ws *Workspace) Lookup(ctx context.Context, word string) (Lab, error) {
 
 	lab, err := Pick(all, word)
 	if err != nil {
-		return Lab{}, err
+		return Lab{}, ws.AdviseAttach(ctx, word, err)
 	}
 
 	return lab, lab.RequireExisting()

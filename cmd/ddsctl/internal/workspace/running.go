@@ -30,9 +30,10 @@ type Lab struct {
 	Preferred bool      // selected by LabVariable
 	Lenient   bool      // read its files with labs.Options.Lenient
 
-	variables *startVariables // nil if it has none
-	sandbox   sandbox.Sandbox // of the workspace that has found it
-	private   bool            // it is a copy in the sandbox of another command
+	variables    *startVariables    // nil if it has none
+	sandbox      sandbox.Sandbox    // of the workspace that has found it
+	private      bool               // it is a copy in the sandbox of another command
+	composeNodes []engine.Container // see TakenOver
 }
 
 // Running returns the user's running labs, sorted by name.
@@ -69,7 +70,10 @@ func (ws *Workspace) Labs(ctx context.Context) ([]Lab, error) {
 		if !ws.Sandbox.Has(name) {
 			continue
 		}
-		lab := ws.labFrom(name, projects[name])
+		lab, err := ws.withComposeNodes(ctx, ws.labFrom(name, projects[name]))
+		if err != nil {
+			return nil, err
+		}
 		lab.Preferred = lab.isNamed(ws.DefaultLab)
 		labs = append(labs, lab)
 	}
@@ -117,6 +121,10 @@ func (l Lab) Matches(word string) bool {
 
 // RequireOwn returns an error if ddsctl did not start the project, for commands that would change its containers.
 func (l Lab) RequireOwn(verb, instead string) error {
+	if l.TakenOver() {
+		return hint.Wrap(fmt.Errorf("cannot %s %s: Docker Compose has taken it over", verb, l.Name),
+			"%s; %s", instead, attachAdvice(l.Name, l.composeNodes))
+	}
 	if !l.Attached() {
 		return nil
 	}

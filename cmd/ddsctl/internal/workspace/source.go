@@ -121,7 +121,7 @@ func (ws *Workspace) Definition(ctx context.Context, l Lab) (*labs.Lab, bool) {
 	if l.Opened != nil {
 		return l.Opened, true
 	}
-	if l.Attached() {
+	if l.Attached() || l.TakenOver() {
 		lab, err := attached.Open(ctx, ws.client, l.Name, l.State, Variables())
 		return lab, err == nil
 	}

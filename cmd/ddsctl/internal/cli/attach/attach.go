@@ -137,6 +137,7 @@ func attach(ctx context.Context, ws *workspace.Workspace, o attachOptions, args 
 	}
 	workspace.SayTraffic(ws.Console, workloads...)
 	options.Workloads = workload.Pack(workloads)
+	ws.HealBeforeAttach(ctx, name, state)
 	progress := ws.Progress()
 	result, err := ws.Launcher().Attach(ctx,
 		launch.Attachment{Project: name, Network: o.network, Lab: cmp.Or(o.network, lab.Slug), Source: lab.Source, Helpers: options}, console.Steps(progress))
@@ -231,14 +232,20 @@ func attachable(ctx context.Context, ws *workspace.Workspace, client workspace.E
 	if err != nil {
 		return "", engine.State{}, err
 	}
+	all, err := ws.Labs(ctx) // already attached, or a lab
+	if err != nil {
+		return "", engine.State{}, err
+	}
+	for _, l := range all {
+		if l.TakenOver() && l.Exists() {
+			others[l.Name] = l.State
+		}
+	}
+
 	names := slices.Sorted(maps.Keys(others))
 	in := func(folder string) int {
 		path, err := filepath.Abs(folder)
 		return slices.IndexFunc(names, func(name string) bool { return err == nil && attached.Source(others[name]) == path })
-	}
-	all, err := ws.Labs(ctx) // already attached, or a lab
-	if err != nil {
-		return "", engine.State{}, err
 	}
 	if len(args) == 0 {
 		if here := in("."); here >= 0 {
@@ -262,6 +269,9 @@ func attachable(ctx context.Context, ws *workspace.Workspace, client workspace.E
 		return word, state, nil
 	}
 	if l, err := workspace.Pick(all, word); err == nil {
+		if state, ok := others[l.Name]; ok {
+			return l.Name, state, nil
+		}
 		return l.Name, l.State, l.RequireRunning()
 	}
 	if workspace.LooksLikePath(word) {
@@ -279,7 +289,10 @@ func attachable(ctx context.Context, ws *workspace.Workspace, client workspace.E
 	case len(names) > 0:
 		return "", engine.State{}, hint.Wrap(err, "available: %s", strings.Join(names, ", "))
 	}
-	return "", engine.State{}, hint.Wrap(err, "start it with `docker compose -p %s up -d`", word)
+	if workspace.LooksLikePath(word) {
+		return "", engine.State{}, hint.Wrap(err, "start it with `docker compose up -d` in that folder")
+	}
+	return "", engine.State{}, hint.Wrap(err, "start it with `docker compose -p %s up -d` in its folder", word)
 }
 
 // completeOthers completes PROJECT with projects that ddsctl did not start.

@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 )
@@ -68,7 +69,7 @@ func attachedLab(ctx context.Context, ws *workspace.Workspace, args []string) (w
 			return lab, hint.Wrap(fmt.Errorf("%s is not attached: %w", args[0], engine.ErrNotFound), "there is nothing to detach: the project has no ddsctl helpers")
 		case lab.Condition == workspace.Foreign:
 			return lab, lab.RequireRunning()
-		case err == nil && !lab.Attached():
+		case err == nil && !hasOnlyHelpers(lab):
 			return lab, hint.Wrap(fmt.Errorf("%s is a lab that ddsctl started, not an attached project", lab.Name),
 				"remove it with `%s`", lab.DownCommand())
 		}
@@ -76,7 +77,7 @@ func attachedLab(ctx context.Context, ws *workspace.Workspace, args []string) (w
 	}
 	var list []workspace.Lab
 	for _, l := range all {
-		if l.Attached() && l.Condition != workspace.Foreign {
+		if hasOnlyHelpers(l) && l.Condition != workspace.Foreign {
 			list = append(list, l)
 		}
 	}
@@ -88,6 +89,11 @@ func attachedLab(ctx context.Context, ws *workspace.Workspace, args []string) (w
 		return list[0], nil
 	}
 	return workspace.Pick(list, "")
+}
+
+// hasOnlyHelpers reports whether ddsctl's part in a project ends with its helpers.
+func hasOnlyHelpers(l workspace.Lab) bool {
+	return l.Attached() || (l.TakenOver() && l.Exists() && !userdata.HasOwnNodes(l.State))
 }
 
 // completeAttached completes PROJECT with attached projects.

@@ -60,11 +60,16 @@ func labApply(ws *workspace.Workspace, cmd *cobra.Command, o workspace.Request, 
 	if lab.Condition == workspace.Foreign {
 		return lab.RequireRunning()
 	}
-	if err := lab.RequireOwn("apply", fmt.Sprintf("docker compose -p %s up -d", lab.Name)); err != nil {
+	if err := lab.RequireOwn("apply", inItsFolder(lab, "up -d")); err != nil {
 		return err
 	}
 
-	return update(ws, cmd, before, o)
+	return update(ws, cmd, lab, before, o)
+}
+
+// inItsFolder returns a hint to run a command of Docker Compose that needs the project's files.
+func inItsFolder(lab workspace.Lab, args string) string {
+	return fmt.Sprintf("in the project's folder, run `docker compose -p %s %s`", lab.Name, args)
 }
 
 // applyTarget returns the lab to change, and the request for it before flags are considered.
@@ -93,11 +98,11 @@ func applyTarget(
 		}
 	}
 
-	return lab, lab.Again(), err
+	return lab, lab.Again(), ws.AdviseAttach(ctx, word, err)
 }
 
 // update brings a running lab up again with the options that it had before, except for those that flags have set in o.
-func update(ws *workspace.Workspace, cmd *cobra.Command, before, o workspace.Request) error {
+func update(ws *workspace.Workspace, cmd *cobra.Command, lab workspace.Lab, before, o workspace.Request) error {
 	now, was := &o.Source, before.Source
 	now.KeepVariables(was)
 	for name, keep := range map[string]func(){
@@ -127,7 +132,8 @@ func update(ws *workspace.Workspace, cmd *cobra.Command, before, o workspace.Req
 	err = fmt.Errorf("read the files of %s again: %w", was.Name, err)
 	if errors.Is(err, fs.ErrNotExist) {
 		return hint.Wrap(err, "the lab keeps running and stays usable; "+
-			"`ddsctl lab down %s` removes it and its data, even without its files", was.Name)
+			"if its folder has moved, run `ddsctl lab apply DIR --name %s`; `%s` removes it, even without its files",
+			was.Name, lab.DownCommand())
 	}
 	return err
 }
@@ -166,7 +172,8 @@ func labScale(ws *workspace.Workspace, cmd *cobra.Command, o workspace.Request, 
 	if err != nil {
 		return err
 	}
-	if err := lab.RequireOwn("scale", fmt.Sprintf("docker compose -p %s up -d --no-recreate --scale %s", lab.Name, strings.Join(args, " --scale "))); err != nil {
+	instead := inItsFolder(lab, "up -d --no-recreate --scale "+strings.Join(args, " --scale "))
+	if err := lab.RequireOwn("scale", instead); err != nil {
 		return err
 	}
 	if !o.DryRun {
@@ -174,7 +181,7 @@ func labScale(ws *workspace.Workspace, cmd *cobra.Command, o workspace.Request, 
 			return err
 		}
 	}
-	return update(ws, cmd, lab.Again(), o)
+	return update(ws, cmd, lab, lab.Again(), o)
 }
 
 func countsOf(args []string) (map[string]int, error) {

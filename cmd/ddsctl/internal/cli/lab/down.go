@@ -39,8 +39,8 @@ remove the lab of another user.
 
 For a project of your own, ddsctl names the volumes in a terminal, and asks
 before it deletes them, unless you add --volumes. In a script, it deletes them
-without asking. It never deletes volumes that belong to another folder, or that
-Docker Compose may have used.
+without asking, unless they were kept by an earlier "lab down". It never deletes
+volumes that belong to another folder, or that Docker Compose has taken over.
 
 If LAB is running only under another name, ddsctl asks for confirmation in a
 terminal.`,
@@ -113,8 +113,12 @@ func labDown(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o
 			failed = errors.Join(failed, unsure)
 		default:
 			ws.SayDown(result)
+			if lab.TakenOver() {
+				ws.Say("the containers that Docker Compose has created stay; `docker compose -p %s stop` stops them",
+					name)
+			}
 			if !o.keepVolumes {
-				sayProtected(ws, lab)
+				sayProtected(ws, lab, o.dryRun)
 			}
 			results = append(results, result)
 		}

@@ -30,7 +30,7 @@ func (s *labStatus) compareWith(declared diagram.Declaration, containers []engin
 		}
 		if c.Helper() == engine.HelperWire && c.Phase != engine.PhaseRunning {
 			s.Problems = append(s.Problems, fmt.Sprintf("links are not measured, because the wire is down; "+
-				"`%s` restarts it", diagram.RestoreWire(s.Name, s.Attached)))
+				"`%s` restarts it", diagram.RestoreWire(s.Name, s.Attached || s.takenOver)))
 		}
 	}
 	if missing := declared.Missing(existing); missing != nil {
@@ -43,8 +43,15 @@ func (s *labStatus) compareWith(declared diagram.Declaration, containers []engin
 
 func (s *labStatus) lacks(n telemetry.Node) {
 	s.Ready = false
-	s.Problems = append(s.Problems,
-		fmt.Sprintf("%s is %s; `%s` restores it", n.Name, n.Health, diagram.Restore(s.Name, s.Attached, n)))
+	s.Problems = append(s.Problems, fmt.Sprintf("%s is %s; %s", n.Name, n.Health, s.restoreAdvice(n)))
+}
+
+func (s *labStatus) restoreAdvice(n telemetry.Node) string {
+	if s.Attached || s.takenOver {
+		return fmt.Sprintf("in the project's folder, `%s` restores it", diagram.Restore(s.Name, true, n))
+	}
+
+	return fmt.Sprintf("`%s` restores it", diagram.Restore(s.Name, false, n))
 }
 
 // explainMissing replaces the error about an unknown name if a lab declares that node, but has no container for it.

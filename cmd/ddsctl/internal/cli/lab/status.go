@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,6 +42,8 @@ type labStatus struct {
 	Volumes  []string     `json:"volumes"`
 	Missing  []string     `json:"missing,omitempty"`  // declared nodes without a container
 	Problems []string     `json:"problems,omitempty"` // each with the command that solves it
+
+	takenOver bool // by Docker Compose
 }
 
 type nodeStatus struct {
@@ -102,7 +103,10 @@ func showStatus(ctx context.Context, ws *workspace.Workspace, o statusOptions, a
 	switch {
 	case len(args) == 1 || preferred >= 0:
 		lab, err := workspace.Pick(found, strings.Join(args, ""))
-		if err := cmp.Or(err, lab.RequireExisting()); err != nil {
+		if err != nil {
+			return ws.AdviseAttach(ctx, strings.Join(args, ""), err)
+		}
+		if err := lab.RequireExisting(); err != nil {
 			return err
 		}
 		one, err := ask(lab)
@@ -183,6 +187,9 @@ func statusOf(ctx context.Context, ws *workspace.Workspace, lab workspace.Lab, o
 		result.Volumes = append(result.Volumes, v.Name)
 	}
 	result.Ready = result.Ready && len(nodes) > 0
+	if result.takenOver = lab.TakenOver(); result.takenOver {
+		result.Problems = append(result.Problems, lab.TakeoverAdvice())
+	}
 	result.compareWith(diagram.Declare(lab.Opened), lab.State.Containers)
 	result.Variant = lab.Asked().Variant
 	if stopped := lab.RequireRunning(); stopped != nil {

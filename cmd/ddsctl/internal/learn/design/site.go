@@ -152,7 +152,7 @@ func requireNew(lab *labs.Lab, state engine.State) error {
 		return nil
 	}
 	return hint.Wrap(fmt.Errorf("another lab is running as %s", lab.Project.Name),
-		"remove it with `ddsctl lab down %s`", lab.Project.Name)
+		"remove it and its data with `ddsctl lab down %s`", lab.Project.Name)
 }
 
 // follow lets the dashboard draw a lab, or none.

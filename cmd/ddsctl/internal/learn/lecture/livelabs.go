@@ -111,7 +111,8 @@ func (ls *liveLabs) borrow(ctx context.Context, ownedBefore []string) (owned []s
 func (ls *liveLabs) ask(ctx context.Context, name, question string) error {
 	agreed, err := ls.ws.Confirm(ctx, name+" "+question)
 	if err == nil && !agreed {
-		err = hint.Wrap(fmt.Errorf("%s is in use", name), "answer y, or remove it with `ddsctl lab down %s`", name)
+		err = hint.Wrap(fmt.Errorf("%s is in use", name),
+			"answer y, or remove it and its data with `ddsctl lab down %s`", name)
 	}
 	return err
 }
