@@ -264,7 +264,7 @@ func TestAStepWaitsForMetricsThatArriveLate(t *testing.T) {
 	ex.Predict.Number.Measure.Steps = []format.Step{{Until: "max(stat:in_queue{node=redis-1}) < 1"}}
 	require.Equal(t, expect.Holds, attempt(t, &sandbox{mute: 10}, ex, "0", Options{}).Verdict)
 	never := attempt(t, &sandbox{mute: 1000}, ex, "0", Options{})
-	require.Contains(t, never.Checks[0].Why, "no measurement of stat:in_queue")
+	require.Contains(t, never.Checks[0].Why, "no measurement of stat:in_queue{node=redis-1}")
 	lost := attempt(t, &sandbox{lost: true}, ex, "0", Options{})
 	require.Contains(t, lost.Checks[0].Why, "engine not reachable")
 }

@@ -2,7 +2,9 @@ package expect
 
 import (
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
@@ -111,7 +113,16 @@ func linkLatencies(s telemetry.Snapshot, labels map[string]string) (all []teleme
 
 // unmeasured explains why a window has no value.
 func (c call) unmeasured() string {
-	why := "no measurement of " + c.metric.name + " in this part of the run"
+	var labels []string
+	for _, key := range slices.Sorted(maps.Keys(c.labels)) {
+		labels = append(labels, key+"="+c.labels[key])
+	}
+	selector := c.metric.name
+	if labels != nil {
+		selector += "{" + strings.Join(labels, ",") + "}"
+	}
+
+	why := "no measurement of " + selector + " in this part of the run"
 	if c.metric.ofLinks {
 		why += ": no requests were read on this link (a simulation reads none; for a running lab, see `ddsctl lab watch`)"
 	}

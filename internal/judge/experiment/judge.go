@@ -86,6 +86,8 @@ func judgePhase(e format.Experiment, t Trial) Result {
 	}
 
 	switch {
+	case !measured && e.Value != "":
+		r.Problem = "nothing was measured for " + e.Value
 	case !measured:
 		r.Problem = "nothing was measured"
 	case r.Requests == 0 && isOfRequests(e):

@@ -212,7 +212,7 @@ func TestATrialThatSeesNoWorkHasNoResult(t *testing.T) {
 		"no requests were sent": func(e *format.Experiment, _ *shop) {
 			e.Needs = []format.Step{{Traffic: &format.TrafficStep{}}}
 		},
-		"nothing was measured": func(e *format.Experiment, _ *shop) { e.Value = "stat:lost" },
+		"nothing was measured for stat:lost": func(e *format.Experiment, _ *shop) { e.Value = "stat:lost" },
 		"the lab did not come to rest: node web is failing": func(_ *format.Experiment, s *shop) {
 			s.node.Health = "failing"
 		},

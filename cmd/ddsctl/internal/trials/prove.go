@@ -166,6 +166,9 @@ func compared(e format.Experiment, d experiment.Design, control, trial experimen
 	confirmed, known := experiment.Confirms(e, d, control, trial)
 	if !known {
 		f.Verdict, f.Detail = expect.Unknown, "not measured: "+cmp.Or(control.Problem, trial.Problem, verdict.Why)
+		if price := cmp.Or(priceProblem(control), priceProblem(trial)); price != "" && control.Valid() && trial.Valid() {
+			f.Detail = experiment.Figures(e, control, trial) + "; the price is unknown: " + price
+		}
 		return f
 	}
 
@@ -175,3 +178,5 @@ func compared(e format.Experiment, d experiment.Design, control, trial experimen
 	}
 	return f
 }
+
+func priceProblem(t experiment.Trial) string { return cmp.Or(t.Price, &experiment.Result{}).Problem }

@@ -122,6 +122,9 @@ func gradeNow(ex format.Exercise, e exercise.Evidence) exercise.Result {
 	return exercise.Grade(ex, e)
 }
 
+// checkMeasure is the next step for an author whose question has measured an unexpected number.
+const checkMeasure = "if an idle machine measures the same, check the question's measure, its scale and its solution"
+
 // number measures the answer to a question once, and grades several answers by it.
 func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Finding) error {
 	given, extremes := t.givenNumber(ex), extremesOf(*ex.Predict.Number)
@@ -147,7 +150,10 @@ func (t *trial) number(ctx context.Context, ex format.Exercise, wrong, right *Fi
 	switch {
 	case given != "" && c.Measured != "" && !r.Passed() && !isDisturbed:
 		far := fmt.Sprintf("the lab measured %s, which is too far from %s", c.Measured, given)
-		return errors.New(sentence(far, evidence.Measure.Disturbance.Warning()))
+		return errors.New(sentence(far, evidence.Measure.Disturbance.Warning(), checkMeasure))
+	case r.Verdict == expect.Unknown && c.Measured != "" && t.lab.Format.Answers != "":
+		right.Detail = sentence(comparison(c.Expected, c.Measured), r.Strain, checkMeasure)
+		return nil
 	case r.Verdict == expect.Unknown:
 		right.Detail = sentence(c.Why, r.Strain)
 		return nil

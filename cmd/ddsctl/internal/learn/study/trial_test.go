@@ -96,6 +96,20 @@ func TestAQuestionMustAcceptTheAuthorsAnswerAndNotEveryOther(t *testing.T) {
 	})
 }
 
+func TestAQuestionWithoutAVerdictNamesTheMeasuredAndTheExpectedNumber(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ex := countQuestion()
+		require.NoError(t, ex.Predict.Control.UnmarshalText([]byte("200")))
+		f := newFakeLabs(t, ex)
+		f.prints = func() string { return "2" }
+
+		found, err := newTrial(t, f).exercise(t.Context(), ex)
+		require.NoError(t, err)
+		require.Equal(t, expect.Unknown, found[1].Verdict)
+		require.Regexp(t, `^expected about 200.*, measured 2\b.*its scale`, found[1].Detail)
+	})
+}
+
 func TestAClaimThatAlsoHoldsBeforeItsFaultGetsAWarning(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		test := newTrial(t, newFakeLabs(t))
