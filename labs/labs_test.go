@@ -164,7 +164,7 @@ func TestAnotherComposeFileHasNoUseForTheLabFile(t *testing.T) {
 
 func TestALabAndItsComposeFileMustAgree(t *testing.T) {
 	_, err := labs.Open(t.Context(), shop(t, "lab.yaml", "to: db", "to: bd"), labs.Options{})
-	require.ErrorContains(t, err, `lab.yaml:5:25: there is no service "bd" in the Compose file; did you mean "db"?`)
+	require.ErrorContains(t, err, `lab.yaml:5:25: the lab has no service "bd"; did you mean "db"?`)
 	var problems mark.Problems
 	require.ErrorAs(t, err, &problems)
 }
@@ -189,7 +189,7 @@ func TestLintFindsWhatIsWrongAndWhatCouldBeBetter(t *testing.T) {
 	for want, changes := range map[string][]string{
 		`unknown key "titel"; did you mean "title"?`:                        {"lab.yaml", "title:", "titel:"},
 		`compose.yaml:3:19: unknown key "prots"; did you mean "ports"?`:     {"compose.yaml", "ports:", "prots:"},
-		`there is no service "wbe"`:                                         {"lab.yaml", "{from: web", "{from: wbe"},
+		`the lab has no service "wbe"`:                                      {"lab.yaml", "{from: web", "{from: wbe"},
 		`has no heading with the word "watch"`:                              {"guide.md", "Watch", "Look"},
 		`cannot read statistics of "ngin"`:                                  {"lab.yaml", "kind: nginx,", "kind: ngin, stats: {port: 1},"},
 		`did you mean "nginx"?`:                                             {"lab.yaml", "kind: nginx,", "kind: ngin, stats: {port: 1},"},

@@ -18,6 +18,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/files/mounted"
+	"github.com/ddsctl/ddsctl/internal/namecheck"
 	"github.com/ddsctl/ddsctl/labs/compose"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
@@ -133,6 +134,7 @@ type linter struct {
 	place   location
 	options LintOptions
 	lab     *format.Lab
+	uses    []namecheck.Use // in lab.yaml, and in the personal forms of its questions
 	found   mark.Problems
 }
 
@@ -180,28 +182,10 @@ func (l *linter) format() {
 			l.at(mark.Error, path, "ddsctl cannot read statistics of %q; it supports %s%s", reader, strings.Join(known, ", "), meant(reader, known))
 		}
 	}
-	for i, invariant := range lab.Invariants {
-		l.compile(fmt.Sprintf("invariants[%d].expect", i), invariant.Expect, l.options.Expectation)
-	}
-	for i, e := range lab.Experiments {
-		at := fmt.Sprintf("experiments[%d]", i)
-		l.compile(at+".value", e.Value, l.options.Measure)
-		l.steps(at+".needs", e.Needs)
-		l.steps(at+".steps", e.Steps)
-	}
 	for i, e := range lab.Exercises {
 		l.exercise(fmt.Sprintf("exercises[%d]", i), e)
 	}
-	if lab.Implement != nil && lab.Implement.Search != nil {
-		l.schedule(lab.Implement.Search.Schedule)
-	}
-	for i, s := range lab.Lesson {
-		l.steps(fmt.Sprintf("lesson[%d].needs", i), s.Needs)
-		for k, claim := range s.Claims {
-			l.compile(fmt.Sprintf("lesson[%d].claims[%d].expect", i, k), claim.Expect, l.options.Expectation)
-			l.compile(fmt.Sprintf("lesson[%d].claims[%d].and", i, k), claim.And, l.options.Expectation)
-		}
-	}
+	l.compile("", lab)
 }
 
 func meant(word string, known []string) string {
@@ -243,13 +227,7 @@ func (l *linter) exercise(at string, e format.Exercise) {
 	}
 	checks := func(at string, checks []format.Check) {
 		for i, c := range checks {
-			at := fmt.Sprintf("%s[%d]", at, i)
-			l.compile(at+".expect", c.Expect, l.options.Expectation)
-			l.steps(at+".steps", c.Steps)
-			l.history(at+".history", c.History)
-			if c.Throughout != nil {
-				l.steps(at+".throughout.reset", c.Throughout.Reset)
-			}
+			l.history(fmt.Sprintf("%s[%d].history", at, i), c.History)
 		}
 	}
 	if e.Do != nil {
@@ -266,8 +244,6 @@ func (l *linter) exercise(at string, e format.Exercise) {
 }
 
 func (l *linter) number(at string, n format.Number) {
-	l.compile(at+".measure.value", n.Measure.Value, l.options.Measure)
-	l.steps(at+".measure.steps", n.Measure.Steps)
 	l.history(at+".measure.history", n.Measure.History)
 	if h := n.Measure.History; h != nil {
 		l.count(at+".measure.count", h.Model, n.Measure.Count)
@@ -278,7 +254,6 @@ func (l *linter) history(at string, h *format.History) {
 	if h == nil {
 		return
 	}
-	l.steps(at+".during", h.During)
 	for _, name := range slices.Sorted(maps.Keys(h.Counts)) {
 		l.count(at+".counts."+name, h.Model, name)
 	}
@@ -290,42 +265,6 @@ func (l *linter) count(at, model, name string) {
 		return
 	}
 	if err := l.options.Count(model, name); err != nil {
-		l.at(mark.Error, at, "%s", err)
-	}
-}
-
-func (l *linter) compile(at, text string, compile func(string) error) {
-	if text == "" || compile == nil {
-		return
-	}
-	if err := compile(text); err != nil {
-		l.at(mark.Error, at, "%s", err)
-	}
-}
-
-func (l *linter) steps(at string, steps []format.Step) {
-	for i, s := range steps {
-		l.compile(fmt.Sprintf("%s[%d].until", at, i), s.Until, l.options.Condition)
-		l.inject(fmt.Sprintf("%s[%d].inject", at, i), s.Inject)
-	}
-}
-
-func (l *linter) schedule(s format.Schedule) {
-	for i, f := range s.Faults {
-		if len(f.Nodes) > 0 {
-			f = f.On(f.Nodes[0])
-		}
-		at := fmt.Sprintf("implement.search.schedule.faults[%d]", i)
-		l.inject(at+".inject", f.Inject)
-		l.inject(at+".then", f.Then)
-	}
-}
-
-func (l *linter) inject(at string, words []string) {
-	if words == nil || l.options.Inject == nil {
-		return
-	}
-	if err := l.options.Inject(words); err != nil {
 		l.at(mark.Error, at, "%s", err)
 	}
 }
@@ -342,6 +281,7 @@ func (l *linter) project(ctx context.Context) {
 		options.Profiles = []string{"*"}
 	}
 	lent := borrowed(l.lab, l.place.files)
+	var opened []*Lab
 	for _, variant := range variants {
 		for _, name := range l.replaced(variant) {
 			if _, err := fs.Stat(l.place.files, name); err != nil && lent[name] == nil {
@@ -356,6 +296,7 @@ func (l *linter) project(ctx context.Context) {
 			}
 			continue
 		}
+		opened = append(opened, lab)
 		if _, err := plan.Want(lab.Spec()); err != nil {
 			l.found = append(l.found, Finding{File: l.file(compose.Names()[0]), Severity: mark.Error, Text: err.Error()})
 		}
@@ -370,10 +311,11 @@ func (l *linter) project(ctx context.Context) {
 			l.services(lab)
 		}
 		if variant == "" && l.lab != nil {
-			if err := l.lab.CheckPersonal(lab.composeServices(), l.number); err != nil {
-				l.found = append(l.found, problemsOf(l.file(FormatFile), err)...)
-			}
+			l.personal(lab)
 		}
+	}
+	if l.lab != nil && len(opened) == len(variants) {
+		l.names(opened)
 	}
 }
 

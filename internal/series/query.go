@@ -142,12 +142,6 @@ func (f Filter) passes(p Point) bool {
 	return matches != f.excludes
 }
 
-// NamesNodes reports whether the values of the filter are nodes or services.
-func (f Filter) NamesNodes() bool {
-	_, ofNodes := serviceLabels[f.Label]
-	return ofNodes || slices.Contains(slices.Collect(maps.Values(serviceLabels)), f.Label)
-}
-
 // Template is a text in which {LABEL} is replaced by the value of a label.
 type Template string
 

@@ -16,7 +16,7 @@ type Reading struct {
 	// all that it matches.
 	Match string `json:"match,omitempty" yaml:"match,omitempty"`
 	// Value is in the language of series. Its numbers are added up, and averaged over the window of the step's moment.
-	Value string `json:"value,omitempty" yaml:"value,omitempty"`
+	Value string `json:"value,omitempty" yaml:"value,omitempty" names:"series"`
 	// Given is a number that the lesson states, such as a limit. The card marks it as given.
 	Given *float64 `json:"given,omitempty" yaml:"given,omitempty"`
 	// Unit is the unit of a number, as in a view. The rows have bars if all are numbers with the same unit.

@@ -14,6 +14,10 @@ func Decode(name string, data []byte) (*Lab, error) {
 		return nil, err
 	}
 	lab.places = places
+	for name, v := range lab.Variants {
+		v.name = name
+		lab.Variants[name] = v
+	}
 	if err := lab.openHints(); err != nil {
 		return nil, err
 	}

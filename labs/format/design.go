@@ -22,7 +22,7 @@ type Design struct {
 // Part is a kind of node that a design can contain.
 type Part struct {
 	// Name is the service of the Compose file that is its template. A design uses it as the image ddsctl/NAME.
-	Name string `json:"name" yaml:"name" jsonschema:"required"`
+	Name string `json:"name" yaml:"name" jsonschema:"required" names:"service,strict"`
 	// About describes it in Markdown.
 	About string `json:"about" yaml:"about" jsonschema:"required" wording:"true"`
 	// Price is the cost of each node.
@@ -67,14 +67,5 @@ func (c *check) design(l *Lab) {
 	}
 	for i, advice := range l.Design.Advice {
 		c.pattern(fmt.Sprintf("design.advice[%d].match", i), advice.Match)
-	}
-}
-
-func (c *namesCheck) design(d *Design) {
-	if d == nil {
-		return
-	}
-	for i, part := range d.Parts {
-		c.service(fmt.Sprintf("design.parts[%d].name", i), part.Name)
 	}
 }

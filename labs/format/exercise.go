@@ -128,7 +128,7 @@ type Measure struct {
 	// Window is the length of the measurement. Default: 10s.
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
 	// Value is an expression in the language of expectations, without a comparison, such as errors{workload=shop}.
-	Value string `json:"value,omitempty" yaml:"value,omitempty"`
+	Value string `json:"value,omitempty" yaml:"value,omitempty" names:"value"`
 	// Command is a command that prints the value. It runs in a node.
 	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
 	// History is a history that is recorded and checked. The value is one of its counts.
@@ -152,7 +152,7 @@ type Tolerance struct {
 // Step is an action on the running lab. It has exactly one key besides within.
 type Step struct {
 	// Inject are the arguments of `ddsctl fault inject`, such as [kill, redis-2].
-	Inject []string `json:"inject,omitempty" yaml:"inject,omitempty"`
+	Inject []string `json:"inject,omitempty" yaml:"inject,omitempty" names:"fault"`
 	// Heal heals all faults. It is all or true.
 	Heal bool `json:"heal,omitempty" yaml:"heal,omitempty" true:"all" jsonschema:"oneof_type=boolean;string"`
 	// Traffic changes a running workload.
@@ -163,7 +163,7 @@ type Step struct {
 	Wait workload.Duration `json:"wait,omitempty" yaml:"wait,omitempty"`
 	// Until is a condition to wait for, such as max(stat:queue_waiting) < 2 or errors < 1% for 3s. Use it if an earlier
 	// check leaves something behind that would affect the measurement.
-	Until string `json:"until,omitempty" yaml:"until,omitempty"`
+	Until string `json:"until,omitempty" yaml:"until,omitempty" names:"condition"`
 	// Send lets one more user of a workload act, also if it is paused. The step does not wait for the response.
 	Send *Send `json:"send,omitempty" yaml:"send,omitempty"`
 	// Await waits until the latest fault on requests has hit one (hit) or holds one (held), or until all requests of
@@ -187,7 +187,7 @@ const (
 // Send is the action of one user: an operation of a workload's mix, or all of its steps.
 type Send struct {
 	// Workload is the name of the workload. Default: the only one.
-	Workload string `json:"workload,omitempty" yaml:"workload,omitempty"`
+	Workload string `json:"workload,omitempty" yaml:"workload,omitempty" names:"workload,strict"`
 	// Operation is the number of the operation in the mix. Default: 1.
 	Operation int `json:"operation,omitempty" yaml:"operation,omitempty" jsonschema:"minimum=1"`
 	// Timeout is how long this user waits for each response, if that is longer than the workload's timeout.
@@ -202,7 +202,7 @@ type Send struct {
 // TrafficStep changes a running workload.
 type TrafficStep struct {
 	// Workload is the name of the workload. Default: the only one.
-	Workload string `json:"workload,omitempty" yaml:"workload,omitempty"`
+	Workload string `json:"workload,omitempty" yaml:"workload,omitempty" names:"workload,strict"`
 	// Rate is the new rate in requests per second.
 	Rate float64 `json:"rate" yaml:"rate" jsonschema:"required,minimum=0"`
 }
@@ -236,7 +236,7 @@ type Check struct {
 	// Steps are carried out first, in order. Their faults are healed afterwards.
 	Steps []Step `json:"steps,omitempty" yaml:"steps,omitempty"`
 	// Expect is an expectation, such as errors < 1%.
-	Expect string `json:"expect,omitempty" yaml:"expect,omitempty"`
+	Expect string `json:"expect,omitempty" yaml:"expect,omitempty" names:"expectation"`
 	// Window is the length of the measurement for expect. Default: 10s.
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
 	// Command is a command that runs in a node, with the expected result.
@@ -259,7 +259,7 @@ type Check struct {
 // check of its task, which then leaves the traffic as the learner has set it.
 type Throughout struct {
 	// Workload is the name of the workload.
-	Workload string `json:"workload" yaml:"workload" jsonschema:"required,minLength=1"`
+	Workload string `json:"workload" yaml:"workload" jsonschema:"required,minLength=1" names:"workload,strict"`
 	// Failed is the number of requests that may fail. Default: 0.
 	Failed int `json:"failed,omitempty" yaml:"failed,omitempty" jsonschema:"minimum=0"`
 	// Reset are steps that undo the learner's work if the check fails, before the count starts again.
@@ -280,7 +280,7 @@ type Survive struct {
 type Command struct {
 	// Node is the name of the node, such as redis-1. If a service has one replica, its node has the name of the
 	// service.
-	Node string `json:"node" yaml:"node" jsonschema:"required"`
+	Node string `json:"node" yaml:"node" jsonschema:"required" names:"node,strict"`
 	// Run is the command with its arguments. It does not run in a shell.
 	Run []string `json:"run" yaml:"run" jsonschema:"required"`
 	// User is the user that runs the command. Default: the container's user.

@@ -35,7 +35,7 @@ type Experiment struct {
 	// Figure is the name of what is measured, such as failed requests.
 	Figure string `json:"figure" yaml:"figure" jsonschema:"required,minLength=1,maxLength=34" wording:"true"`
 	// Value is the figure in the language of expectations, without a comparison, such as failed{workload=shop}.
-	Value string `json:"value,omitempty" yaml:"value,omitempty"`
+	Value string `json:"value,omitempty" yaml:"value,omitempty" names:"value"`
 	// Command is a command that prints the figure after the window. It runs in a node.
 	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
 	// Unit is the unit of a statistic or a command's number that is no count: s, B, /s, or % for a fraction.
@@ -56,7 +56,7 @@ type Price struct {
 	// Figure is the name of what is measured, such as empty reads.
 	Figure string `json:"figure" yaml:"figure" jsonschema:"required,minLength=1,maxLength=26" wording:"true"`
 	// Value is the figure in the language of expectations, without a comparison, such as misses{workload=shop}.
-	Value string `json:"value,omitempty" yaml:"value,omitempty"`
+	Value string `json:"value,omitempty" yaml:"value,omitempty" names:"value"`
 	// Command is a command that prints the figure after the window. It runs in a node.
 	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
 	// Unit is the unit of a statistic or a command's number that is no count: s, B, /s, or % for a fraction.

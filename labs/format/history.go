@@ -18,7 +18,7 @@ type History struct {
 	Model string `json:"model" yaml:"model" jsonschema:"required,enum=register,enum=lock,enum=queue,enum=counter,enum=set"`
 	// Target are the addresses for the recording. The lab's traffic client acts as several clients, which are
 	// distributed over the addresses. Schemes: redis, etcd, and http for registers and counters.
-	Target workload.Targets `json:"target,omitempty" yaml:"target,omitempty"`
+	Target workload.Targets `json:"target,omitempty" yaml:"target,omitempty" names:"address,strict"`
 	// Command is a command that prints a history from a node of the lab, with one event per line.
 	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
 	// Clients is the number of clients. Default: 5.

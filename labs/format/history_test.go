@@ -85,8 +85,8 @@ func TestEveryMistakeInAHistoryIsNamed(t *testing.T) {
 
 func TestTheHostsAndNodesOfAHistoryAreThoseOfTheComposeFile(t *testing.T) {
 	for old, want := range map[string][2]string{
-		`"etcd://etcd-2"]`: {`"etcd://etcd-3"]`, `there is no service "etcd-3"`},
-		"{node: vault,":    {"{node: valt,", `there is no node "valt" in the Compose file; did you mean "vault"?`},
+		`"etcd://etcd-2"]`: {`"etcd://etcd-3"]`, `the lab has no service "etcd-3"`},
+		"{node: vault,":    {"{node: valt,", `the lab has no node "valt"; did you mean "vault"?`},
 	} {
 		lab, err := format.Decode("lab.yaml", []byte(strings.Replace(histories, old, want[0], 1)))
 		require.NoError(t, err)

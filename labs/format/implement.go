@@ -3,15 +3,13 @@ package format
 import (
 	"fmt"
 	"slices"
-
-	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
 // Implement describes the program that a learner writes with `ddsctl implement`. The exercises of such a lab are its
 // stages.
 type Implement struct {
 	// Services are the services that run the learner's program.
-	Services []string `json:"services" yaml:"services" jsonschema:"required"`
+	Services []string `json:"services" yaml:"services" jsonschema:"required" names:"service,strict"`
 	// Port is the port on which the program must listen. Default: none.
 	Port uint16 `json:"port,omitempty" yaml:"port,omitempty" jsonschema:"minimum=1,maximum=65535"`
 	// Reset are commands that restore the other nodes. They run before each stage, while the program is stopped.
@@ -31,7 +29,7 @@ type Implement struct {
 // Compare describes how a learner's program is compared with the real component.
 type Compare struct {
 	// Workload is the name of the workload that measures both.
-	Workload string `json:"workload" yaml:"workload" jsonschema:"required"`
+	Workload string `json:"workload" yaml:"workload" jsonschema:"required" names:"workload,strict"`
 	// Variant is the variant that runs the real component. Without it, only the program is measured.
 	Variant string `json:"variant,omitempty" yaml:"variant,omitempty"`
 }
@@ -69,31 +67,5 @@ func (c *check) implement(l *Lab) {
 		if _, known := l.Variants[compare.Variant]; !known {
 			c.add("implement.compare.variant", "there is no variant %q", compare.Variant)
 		}
-	}
-}
-
-func (c *namesCheck) implement(program *Implement, workloads []workload.Spec) {
-	if program == nil {
-		return
-	}
-	for i, name := range program.Services {
-		c.service(fmt.Sprintf("implement.services[%d]", i), name)
-	}
-	for i, command := range program.Reset {
-		c.commandNode(fmt.Sprintf("implement.reset[%d]", i), &command)
-	}
-	if program.WarmUp != nil {
-		c.commandNode("implement.warm_up", program.WarmUp)
-	}
-	if program.Rules != nil {
-		c.commandNode("implement.rules", program.Rules)
-	}
-	if program.Search != nil {
-		c.commandNode("implement.search.users", &program.Search.Users)
-		c.commandNode("implement.search.sweep.sequences", program.Search.Sweep.Sequences)
-		c.commandNode("implement.search.sweep.outcomes", program.Search.Sweep.Outcomes)
-	}
-	if program.Compare != nil {
-		c.workload("implement.compare", program.Compare.Workload, workloads)
 	}
 }

@@ -18,7 +18,7 @@ type Invariant struct {
 	// Command is a command that runs in a node, with the expected result.
 	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
 	// Expect is an expectation about a figure, such as stat:lag{node=broker} < 10.
-	Expect string `json:"expect,omitempty" yaml:"expect,omitempty"`
+	Expect string `json:"expect,omitempty" yaml:"expect,omitempty" names:"expectation"`
 	// Window is the length of the measurement for expect. Default: 2s.
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
 	// Within is how long after the recovery it may take until the invariant holds. Default: the time for a recovery.

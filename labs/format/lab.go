@@ -44,7 +44,7 @@ type Lab struct {
 	// a lab with exercises or from a class.
 	Disposable *bool `json:"disposable,omitempty" yaml:"disposable,omitempty"`
 	// Services are properties of services that Compose cannot express, by the name of the service.
-	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty"`
+	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty" names:"service,strict"`
 	// Links are the expected connections of the lab, which are drawn even before there is traffic.
 	Links []Link `json:"links,omitempty" yaml:"links,omitempty"`
 	// Views are live pictures of the lab's mechanism. The first one is shown unless another is chosen.
@@ -80,12 +80,14 @@ type Lab struct {
 	CopyOf string `json:"copy_of,omitempty" yaml:"copy_of,omitempty"`
 
 	places      *strict.Places
+	variant     string   // the one that With has applied
 	sealedHints [][2]int // indexes of the exercise and of the hint
 }
 
 // With returns the lab with one of its variants applied.
 func (l *Lab) With(v Variant) *Lab {
 	varied := *l
+	varied.variant = v.name
 	if v.Workloads != nil {
 		varied.Workloads = v.Workloads
 	}
@@ -180,9 +182,9 @@ const (
 type Link struct {
 	// From is the service that opens the connections. client is the traffic client, and host is everything outside the
 	// lab.
-	From string `json:"from" yaml:"from" jsonschema:"required"`
+	From string `json:"from" yaml:"from" jsonschema:"required" names:"caller,strict"`
 	// To is the service that accepts the connections.
-	To string `json:"to" yaml:"to" jsonschema:"required"`
+	To string `json:"to" yaml:"to" jsonschema:"required" names:"service,strict"`
 	// Port is the port on which to accepts the connections. Default: any.
 	Port uint16 `json:"port,omitempty" yaml:"port,omitempty" jsonschema:"minimum=1,maximum=65535"`
 	// Protocol is tcp or udp. Default: tcp.
@@ -198,7 +200,7 @@ type URL struct {
 	// Label is a description of the address.
 	Label string `json:"label,omitempty" yaml:"label,omitempty"`
 	// Service is the service that publishes the port.
-	Service string `json:"service" yaml:"service" jsonschema:"required"`
+	Service string `json:"service" yaml:"service" jsonschema:"required" names:"service,strict"`
 	// Port is the port of the container.
 	Port uint16 `json:"port" yaml:"port" jsonschema:"required,minimum=1,maximum=65535"`
 	// Scheme is the scheme of the URL, such as http or redis. Without it, HOST:PORT is printed.
@@ -220,5 +222,7 @@ type Variant struct {
 	// Views replaces the lab's views.
 	Views []View `json:"views,omitempty" yaml:"views,omitempty"`
 	// Services replaces the properties of these services, and adds other services.
-	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty"`
+	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty" names:"service,strict"`
+
+	name string
 }

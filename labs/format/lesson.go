@@ -24,7 +24,7 @@ type LessonStep struct {
 	// topology.
 	View string `json:"view,omitempty" yaml:"view,omitempty" wording:"true"`
 	// Nodes are the services or nodes that the step is about. The topology highlights them.
-	Nodes []string `json:"nodes,omitempty" yaml:"nodes,omitempty" wording:"true"`
+	Nodes []string `json:"nodes,omitempty" yaml:"nodes,omitempty" wording:"true" names:"target,strict"`
 	// Code is the text of a heading of the third level in the guide. Its section is shown after the step's result.
 	Code string `json:"code,omitempty" yaml:"code,omitempty" wording:"true"`
 	// Fixes is the earlier step whose problem this one solves: the ID of its exercise, or the heading that it shows.
@@ -76,9 +76,9 @@ type Claim struct {
 	// Label makes the measured value of expect a bar with that name on the step's result card.
 	Label string `json:"label,omitempty" yaml:"label,omitempty" jsonschema:"maxLength=24" wording:"true"`
 	// Expect is an expectation, such as errors > 90%. All expectations of a step must hold at the same time.
-	Expect string `json:"expect,omitempty" yaml:"expect,omitempty"`
+	Expect string `json:"expect,omitempty" yaml:"expect,omitempty" names:"expectation"`
 	// And is a second expectation, usually the other bound of the same figure.
-	And string `json:"and,omitempty" yaml:"and,omitempty"`
+	And string `json:"and,omitempty" yaml:"and,omitempty" names:"expectation"`
 	// Command is a command that runs in a node, with the expected result.
 	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
 	// Match is a regular expression (RE2) that the output of the step's commands must match.

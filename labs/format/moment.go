@@ -17,12 +17,12 @@ type Moment struct {
 	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1,maxLength=150"`
 	// When are conditions in the language of series, such as failures{workload=shop} > 20. Each compares the sum of the
 	// numbers that it selects. The moment is the first time after the step's fault at which all of them are met.
-	When []string `json:"when" yaml:"when" jsonschema:"required,minItems=1"`
+	When []string `json:"when" yaml:"when" jsonschema:"required,minItems=1" names:"series"`
 	// Before are conditions that describe the lab ahead of the step's fault. Each measurement of its last two seconds
 	// must meet them. Faults and measurements that come earlier are the set-up, which the view leaves out.
-	Before []string `json:"before,omitempty" yaml:"before,omitempty"`
+	Before []string `json:"before,omitempty" yaml:"before,omitempty" names:"series"`
 	// After are conditions that must have been met earlier in the step, in a single measurement.
-	After []string `json:"after,omitempty" yaml:"after,omitempty"`
+	After []string `json:"after,omitempty" yaml:"after,omitempty" names:"series"`
 	// Window is the period over which the numbers of when are averaged. Default: 3s.
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
 	// Mark is the name of the row to point at, or another text in that row.
@@ -40,13 +40,12 @@ type Cure struct {
 	// Figure is the name of the one figure that the fix changes, such as requests that fail.
 	Figure string `json:"figure" yaml:"figure" jsonschema:"required,minLength=1,maxLength=40"`
 	// Value is that figure in the language of series. Its numbers are added up, and averaged over each moment's window.
-	Value string `json:"value" yaml:"value" jsonschema:"required,minLength=1"`
+	Value string `json:"value" yaml:"value" jsonschema:"required,minLength=1" names:"series"`
 	// Unit is the unit of the value, as in a view.
 	Unit string `json:"unit,omitempty" yaml:"unit,omitempty"`
 }
 
-// moments checks the moments of a lesson. It does not check the names of their nodes, because a variant or the solution
-// of a task can have other ones.
+// moments checks the moments of a lesson.
 func (c *check) moments(l *Lab) {
 	hasMain := false
 	for i, s := range l.Lesson {

@@ -26,13 +26,20 @@ func TestNamesAreThoseOfTheComposeFile(t *testing.T) {
 	require.NoError(t, lab.CheckNames(services()))
 
 	for old, want := range map[string][2]string{
-		"  redis-1: &shard":                   {"  redis-11: &shard", `lab.yaml:13:3: there is no service "redis-11" in the Compose file; did you mean "redis-1"?`},
-		"{from: client, to: proxy,":           {"{from: clinet, to: proxy,", `lab.yaml:25:12: there is no service "clinet"`},
-		"{from: proxy, to: redis-1,":          {"{from: proxy, to: redis-7,", `there is no service "redis-7"`},
-		"target: redis://proxy:22121":         {"target: redis://prxy:22121", `lab.yaml:29:13: there is no service "prxy" in the Compose file; did you mean "proxy"?`},
-		"{service: proxy, port: 22121":        {"{service: proxy, port: 22122", "service proxy does not publish port 22122"},
-		"{wait: 1s}], value":                  {"{run: {node: redis-3, run: [x]}}], value", `there is no node "redis-3"`},
-		"{wait: 1s}], value: \"errors{worklo": {"{traffic: {workload: shp, rate: 1}}], value: \"errors{worklo", `there is no workload "shp"; use one of shop`},
+		"  redis-1: &shard": {"  redis-11: &shard",
+			`lab.yaml:13:3: the lab has no service "redis-11"; did you mean "redis-1"?`},
+		"{from: client, to: proxy,": {"{from: clinet, to: proxy,",
+			`lab.yaml:25:12: the lab has no service "clinet"`},
+		"{from: proxy, to: redis-1,": {"{from: proxy, to: redis-7,",
+			`the lab has no service "redis-7"`},
+		"target: redis://proxy:22121": {"target: redis://prxy:22121",
+			`lab.yaml:29:13: the lab has no service "prxy"; did you mean "proxy"?`},
+		"{service: proxy, port: 22121": {"{service: proxy, port: 22122",
+			"service proxy does not publish port 22122"},
+		"{wait: 1s}], value": {"{run: {node: redis-3, run: [x]}}], value",
+			`the lab has no node "redis-3"`},
+		"{wait: 1s}], value: \"errors{worklo": {"{traffic: {workload: shp, rate: 1}}], value: \"errors{worklo",
+			`the lab has no workload "shp"; did you mean "shop"?`},
 	} {
 		require.Equal(t, 1, strings.Count(whole, old), old)
 		lab, err := format.Decode("lab.yaml", []byte(strings.Replace(whole, old, want[0], 1)))
@@ -46,7 +53,8 @@ func TestAServiceWithSeveralReplicasHasNodesWithNumbers(t *testing.T) {
 	lab, err := format.Decode("lab.yaml", []byte(text))
 	require.NoError(t, err)
 	require.NoError(t, lab.CheckNames(map[string]format.ComposeService{"web": {Replicas: 2}}))
-	require.ErrorContains(t, lab.CheckNames(map[string]format.ComposeService{"web": {Replicas: 1}}), `there is no node "web-2"`)
+	require.ErrorContains(t, lab.CheckNames(map[string]format.ComposeService{"web": {Replicas: 1}}),
+		`the lab has no node "web-2"`)
 }
 
 func TestAnAnswerIsFoundOutOnlyByAsking(t *testing.T) {
@@ -161,7 +169,8 @@ func TestInvariantsAreChecked(t *testing.T) {
 		`{name: a}`: "an invariant needs one of command, expect",
 		`{name: a, expect: x}, {name: a, expect: x}`:              `two invariants are called "a"`,
 		`{name: a, command: {node: proxy, run: [x], match: "("}}`: "is not a valid regular expression",
-		`{name: a, command: {node: prxy, run: [x]}}`:              `there is no node "prxy"`,
+		`{name: a, command: {node: prxy, run: [x]}}`:              `the lab has no node "prxy"`,
+		`{name: a, command: {node: "", run: [x]}}`:                "the name is empty",
 	} {
 		lab, err := format.Decode("lab.yaml", []byte("{version: 1, title: t, invariants: ["+invariants+"]}"))
 		if err == nil {
@@ -180,5 +189,5 @@ func TestAStepMayHighlightTheNodesOfItsOwnVariant(t *testing.T) {
 		return lab.CheckNames(map[string]format.ComposeService{"web": {Replicas: 1}})
 	}
 	require.NoError(t, check("two"))
-	require.ErrorContains(t, check(""), `there is no service "spare"`)
+	require.ErrorContains(t, check(""), `the lab has no node or service "spare"`)
 }

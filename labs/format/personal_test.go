@@ -109,7 +109,7 @@ func TestMistakesInAPersonalQuestionAreNamed(t *testing.T) {
 		{"[10, 20]", "[10]", "at least two values"},
 		{"[10, 20]", "[10, 2]", "-7s"},
 		{"{rate: [", "{Rate: [", "not a valid name"},
-		{`{traffic: {rate`, `{traffic: {workload: shops, rate`, `there is no workload "shops"`},
+		{`{traffic: {rate`, `{traffic: {workload: shops, rate`, `the lab has no workload "shops"`},
 		{`{{rate}}."}]`, `{{rate}}.", cost: 1}]`, "leave out cost"},
 		{`{{rate}}."}]`, `{{rate}}."}, {text: more}]`, "there are 2 hints"},
 		{"text: L,", "text: L, personal: {parameters: {a: [1, 2]}, text: x, number: {}},", "only a question about a number"},

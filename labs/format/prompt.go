@@ -12,7 +12,7 @@ import (
 // Tool is a program in a node that the prompt of a lesson runs by its name.
 type Tool struct {
 	// Node is the node that has the program.
-	Node string `json:"node" yaml:"node" jsonschema:"required"`
+	Node string `json:"node" yaml:"node" jsonschema:"required" names:"node,strict"`
 	// Run is the command that the learner's arguments are added to. Default: the name of the tool.
 	Run []string `json:"run,omitempty" yaml:"run,omitempty"`
 	// Defaults are flags with their values. Each is added unless the learner gives that flag.
@@ -55,19 +55,5 @@ func (c *check) typed(at string, s LessonStep) {
 	if !slices.ContainsFunc(s.Claims, decides) {
 		c.add(strict.Join(at, "typed.claim"), "the step has no claim %q with match: copy the text of one",
 			s.Typed.Claim)
-	}
-}
-
-// toolNodes checks the nodes of the tools. A service that only a variant has counts, too.
-func (c *namesCheck) toolNodes(l *Lab) {
-	for _, name := range slices.Sorted(maps.Keys(l.Tools)) {
-		node := l.Tools[name].Node
-		hasNode := func(v Variant) bool {
-			_, described := v.Services[node]
-			return described
-		}
-		if !slices.ContainsFunc(slices.Collect(maps.Values(l.Variants)), hasNode) {
-			c.node("tools."+name+".node", node)
-		}
 	}
 }

@@ -36,7 +36,7 @@ func TestEveryMistakeInToolsAndTypedCommandsIsNamed(t *testing.T) {
 		`cannot be called "ddsctl"`:            {"lookup:", "ddsctl:"},
 		`cannot be called "./lookup"`:          {"lookup:", "./lookup:"},
 		`"endpoints" is not a flag`:            {"--endpoints", "endpoints"},
-		`there is no node "admn"`:              {"node: admin", "node: admn"},
+		`the lab has no node "admn"`:           {"node: admin", "node: admn"},
 		`has no claim "Bob wins"`:              {"claim: Bob loses", "claim: Bob wins"},
 		`has no claim "it is calm" with match`: {"claim: Bob loses", "claim: it is calm"},
 	} {

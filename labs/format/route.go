@@ -14,7 +14,7 @@ import (
 // Route describes requests that would look slow or failed on a link, although they are neither.
 type Route struct {
 	// To is the service that receives the requests. Default: any.
-	To string `json:"to,omitempty" yaml:"to,omitempty"`
+	To string `json:"to,omitempty" yaml:"to,omitempty" names:"service,strict"`
 	// Operation is the operation as `ddsctl tap` shows it, such as GET /reports/{id}. A * stands for any text, and a
 	// path alone for all methods.
 	Operation string `json:"operation" yaml:"operation" jsonschema:"required,minLength=1"`

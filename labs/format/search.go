@@ -37,7 +37,7 @@ type Sweep struct {
 // WriteKills are the kills of a program between the writes with which it saves a request.
 type WriteKills struct {
 	// Node is the service that runs the program.
-	Node string `json:"node" yaml:"node" jsonschema:"required"`
+	Node string `json:"node" yaml:"node" jsonschema:"required" names:"service"`
 	// Path is the folder of its files. The node of the command outcomes must have it at the same path.
 	Path string `json:"path" yaml:"path" jsonschema:"required"`
 	// Outcomes are the requests whose writes are interrupted, such as "a new join".
@@ -47,7 +47,7 @@ type WriteKills struct {
 // CallFaults are the faults for each operation that a program uses on a link.
 type CallFaults struct {
 	// Link is the caller and the server, such as proxy->shard-*.
-	Link string `json:"link" yaml:"link" jsonschema:"required"`
+	Link string `json:"link" yaml:"link" jsonschema:"required" names:"link"`
 	// Operation selects some operations, which then count as one, such as GET /pages/*. Default: each operation.
 	Operation string `json:"operation,omitempty" yaml:"operation,omitempty"`
 	// Kinds are the names of the faults, as in `ddsctl explore --calls`.
@@ -76,17 +76,17 @@ type Schedule struct {
 // ScheduledFault is a fault in a schedule.
 type ScheduledFault struct {
 	// Inject are the arguments of `ddsctl fault inject`, such as [pause, "{node}"].
-	Inject []string `json:"inject" yaml:"inject" jsonschema:"required"`
+	Inject []string `json:"inject" yaml:"inject" jsonschema:"required" names:"fault"`
 	// Nodes are the nodes for {node}, which take turns in a random order.
-	Nodes []string `json:"nodes,omitempty" yaml:"nodes,omitempty"`
+	Nodes []string `json:"nodes,omitempty" yaml:"nodes,omitempty" names:"link"`
 	// Lasts is its longest duration. Repetitions can be as short as a quarter of it. Default: it is healed at once.
 	Lasts workload.Duration `json:"lasts,omitempty" yaml:"lasts,omitempty"`
 	// Times is how often it happens. Default: 1.
 	Times int `json:"times,omitempty" yaml:"times,omitempty" jsonschema:"minimum=1,maximum=20"`
 	// Then is a second fault, just before both are healed, such as a kill while the disk is slow.
-	Then []string `json:"then,omitempty" yaml:"then,omitempty"`
+	Then []string `json:"then,omitempty" yaml:"then,omitempty" names:"fault"`
 	// During is a fault that begins a second earlier and ends a second later, such as an outage around a restart.
-	During []string `json:"during,omitempty" yaml:"during,omitempty"`
+	During []string `json:"during,omitempty" yaml:"during,omitempty" names:"fault"`
 	// NewAddress gives a killed or stopped node another IP address when it starts again.
 	NewAddress bool `json:"new_address,omitempty" yaml:"new_address,omitempty"`
 }

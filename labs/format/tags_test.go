@@ -36,3 +36,13 @@ func TestEachTextForPeopleIsMarkedAsWording(t *testing.T) {
 		return true
 	})
 }
+
+func TestEachKeyThatTakesNamesIsMarked(t *testing.T) {
+	keys := []string{"node", "nodes", "service", "workload", "target", "inject", "value", "expect", "until", "when"}
+	eachField(reflect.TypeFor[Lab](), func(name, key string, f reflect.StructField) bool {
+		if slices.Contains(keys, key) {
+			assert.NotEmpty(t, f.Tag.Get("names"), `give %s a tag such as names:"value": see package namecheck`, name)
+		}
+		return true
+	})
+}

@@ -28,7 +28,7 @@ type Figure struct {
 	// Figure is the name, such as duplicate emails.
 	Figure string `json:"figure" yaml:"figure" jsonschema:"required,minLength=1,maxLength=40"`
 	// Value is the number in the language of series. If it selects several, they are added up.
-	Value string `json:"value" yaml:"value" jsonschema:"required,minLength=1"`
+	Value string `json:"value" yaml:"value" jsonschema:"required,minLength=1" names:"series"`
 	// Unit is the unit of the value, as in a view.
 	Unit string `json:"unit,omitempty" yaml:"unit,omitempty"`
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/namecheck"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/strict"
 )
@@ -59,7 +60,7 @@ func (c *check) drawn(at string, e Exercise, values map[string]string) (Exercise
 // CheckPersonal checks the personal questions with each value of their parameters, and calls more for further checks of
 // each valid form. at is the path of its number. The error is mark.Problems.
 func (l *Lab) CheckPersonal(services map[string]ComposeService, more func(at string, n Number)) error {
-	c := &namesCheck{check: check{Places: l.places}, services: services, names: slices.Sorted(maps.Keys(services))}
+	c := &check{Places: l.places}
 	for i, e := range l.Exercises {
 		if e.Personal == nil {
 			continue
@@ -67,7 +68,7 @@ func (l *Lab) CheckPersonal(services map[string]ComposeService, more func(at str
 		at, before := fmt.Sprintf("exercises[%d].personal", i), len(c.problems)
 		for _, values := range e.Personal.Samples() {
 			if one, ok := c.drawn(at, e, values); ok {
-				c.exercise(at, one, l.Workloads)
+				c.names(l, services, namecheck.In(strict.Join(at, "number"), one.Predict.Number))
 				more(strict.Join(at, "number"), *one.Predict.Number)
 			}
 			if len(c.problems) > before { // the other values would repeat them

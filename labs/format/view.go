@@ -58,7 +58,7 @@ type View struct {
 type Series struct {
 	// Value is a metric with filters, such as stat:keys{service=redis}. With a comparison such as > 0, each number is 1
 	// or 0.
-	Value string `json:"value" yaml:"value" jsonschema:"required,minLength=1"`
+	Value string `json:"value" yaml:"value" jsonschema:"required,minLength=1" names:"series,strict"`
 	// Row is the name of the bar or the lane.
 	Row string `json:"row,omitempty" yaml:"row,omitempty"`
 	// Part is the name of the piece of a bar, or the state of a lane.
@@ -76,19 +76,19 @@ type Series struct {
 // ViewRequest selects the request that a waterfall shows together with its calls.
 type ViewRequest struct {
 	// To is the service or node that receives the request.
-	To string `json:"to" yaml:"to" jsonschema:"required"`
+	To string `json:"to" yaml:"to" jsonschema:"required" names:"target,strict"`
 	// Operation is a pattern for its operation, such as GET /search*. Default: any.
 	Operation string `json:"operation,omitempty" yaml:"operation,omitempty"`
 	// Pick chooses among the recent requests: the slowest (default), the one with the most calls, or a typical one.
 	Pick string `json:"pick,omitempty" yaml:"pick,omitempty" jsonschema:"enum=slowest,enum=most-calls,enum=typical"`
 	// Without are services whose calls are left out, such as a collector of traces.
-	Without []string `json:"without,omitempty" yaml:"without,omitempty"`
+	Without []string `json:"without,omitempty" yaml:"without,omitempty" names:"target"`
 }
 
 // ViewCommand is a command that measures something for a view.
 type ViewCommand struct {
 	// Node is the node in which the command runs. The name of a service selects all its nodes.
-	Node string `json:"node" yaml:"node" jsonschema:"required"`
+	Node string `json:"node" yaml:"node" jsonschema:"required" names:"target,strict"`
 	// Run is the command with its arguments. It does not run in a shell.
 	Run []string `json:"run" yaml:"run" jsonschema:"required,minItems=1"`
 	// Every is the pause between two runs. Default: 2s.
@@ -183,42 +183,5 @@ func (c *check) stepView(at string, s LessonStep, l *Lab) {
 	views := l.With(l.Variants[variant]).Views
 	if s.View != "" && !slices.ContainsFunc(views, func(v View) bool { return v.Name == s.View }) {
 		c.add(strict.Join(at, "view"), "there is no view %q: declare it under views", s.View)
-	}
-}
-
-// viewNames checks the nodes and workloads that views refer to.
-func (c *namesCheck) viewNames(views []View, workloads []workload.Spec) {
-	for i, v := range views {
-		at := fmt.Sprintf("views[%d]", i)
-		if v.Command != nil {
-			c.nodeOrService(strict.Join(at, "command.node"), v.Command.Node)
-		}
-		if v.Request != nil {
-			c.nodeOrService(strict.Join(at, "request.to"), v.Request.To)
-		}
-		for k, s := range v.Series {
-			query, _ := series.Parse(s.Value) // validate has reported its error
-			for _, f := range query.Filters() {
-				c.filterNames(fmt.Sprintf("%s.series[%d].value", at, k), f, workloads)
-			}
-		}
-	}
-}
-
-func (c *namesCheck) filterNames(at string, f series.Filter, workloads []workload.Spec) {
-	for _, name := range f.Values {
-		switch {
-		case strings.Contains(name, "*"):
-		case f.NamesNodes() && name != HostName:
-			c.nodeOrService(at, name)
-		case f.Label == "workload" && len(workloads) > 0:
-			c.workload(at, name, workloads)
-		}
-	}
-}
-
-func (c *namesCheck) nodeOrService(at, name string) {
-	if !slices.Contains(c.nodes(), name) {
-		c.service(at, name)
 	}
 }

@@ -22,7 +22,7 @@ func TestMistakesInViewsAreReportedWithTheirPlace(t *testing.T) {
 		"views: [{name: a, title: t, widget: waterfall, request: {to: wob}}]":            `did you mean "web"?`,
 		"views: [{name: a, title: t, widget: shares, series: [{value: cpu}]}]":           "needs a part",
 		"views: [{name: a, title: t, widget: levels, series: [{value: cpus}]}]":          "did you mean cpu?",
-		`views: [{name: a, title: t, widget: levels, series: [{value: "cpu{node=x}"}]}]`: `no service "x"`,
+		`views: [{name: a, title: t, widget: levels, series: [{value: "cpu{node=x}"}]}]`: `no node or service "x"`,
 
 		`views: [{name: a, title: t, widget: levels, series: [{value: cpu, row: "{to}"}]}]`:     `no label "to"`,
 		"views: [{name: a, title: t, widget: levels, series: [{value: cpu}], tones: {a: red}}]": "is not a tone",

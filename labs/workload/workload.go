@@ -15,7 +15,7 @@ type Spec struct {
 	Name string `json:"name,omitempty" yaml:"name,omitempty"`
 	// Target is the address for the requests, as a URL, or a list of URLs that are used in turn. Schemes: redis,
 	// rediss, memcache, http, https, h2c, h2, mysql, postgres, etcd, kafka, tcp.
-	Target Targets `json:"target,omitempty" yaml:"target,omitempty" jsonschema:"required"`
+	Target Targets `json:"target,omitempty" yaml:"target,omitempty" jsonschema:"required" names:"address,strict"`
 	// Manual prevents the workload from starting with the lab. `ddsctl traffic start` or a scenario starts it.
 	Manual bool `json:"manual,omitempty" yaml:"manual,omitempty"`
 	// Loop is open (the arrival process determines when requests are sent, whether or not responses arrive) or closed

@@ -43,7 +43,7 @@ type Line struct {
 	Name string `json:"name" yaml:"name" jsonschema:"required,minLength=1"`
 	// Value is an expression in the language of expectations, without a comparison and a window, such as p99 or
 	// errors{workload=shop}.
-	Value string `json:"value,omitempty" yaml:"value,omitempty"`
+	Value string `json:"value,omitempty" yaml:"value,omitempty" names:"value"`
 	// At maps each phase in which the value is measured to its parameter.
 	At map[string]float64 `json:"at,omitempty" yaml:"at,omitempty"`
 	// Formula is a function of the parameter, x, such as 1 - 0.99^x. Its result is in the value's base unit (seconds,

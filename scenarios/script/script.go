@@ -59,7 +59,7 @@ type Scenario struct {
 	// Histories are recorded by separate clients during the run, and checked after it.
 	Histories []drive.Spec `json:"histories,omitempty" yaml:"histories,omitempty"`
 	// Expect lists the expectations, in the language of expectations.
-	Expect []string `json:"expect,omitempty" yaml:"expect,omitempty"`
+	Expect []string `json:"expect,omitempty" yaml:"expect,omitempty" names:"expectation"`
 	// Figures draw values that are measured in several phases against the parameter in which the phases differ.
 	Figures []figure.Spec `json:"figures,omitempty" yaml:"figures,omitempty"`
 	// Compare runs the scenario once for each entry, and shows the runs side by side in the report.
@@ -76,7 +76,7 @@ type Phase struct {
 	// For is the length of the phase.
 	For workload.Duration `json:"for" yaml:"for" jsonschema:"required"`
 	// Until ends the phase early when this condition is met.
-	Until string `json:"until,omitempty" yaml:"until,omitempty"`
+	Until string `json:"until,omitempty" yaml:"until,omitempty" names:"condition"`
 	// Traffic changes workloads when the phase starts.
 	Traffic []Traffic `json:"traffic,omitempty" yaml:"traffic,omitempty"`
 	// Steps are carried out during the phase, in the order of the file.
@@ -90,20 +90,20 @@ type Step struct {
 	// At is the time of the step, since the start of the phase. Default: immediately after the previous step.
 	At workload.Duration `json:"at,omitempty" yaml:"at,omitempty"`
 	// When is a condition to wait for, such as errors > 5% for 3s.
-	When string `json:"when,omitempty" yaml:"when,omitempty"`
+	When string `json:"when,omitempty" yaml:"when,omitempty" names:"condition"`
 	// Within is the timeout of when. After it, the step is skipped, and the verdict of the run is at best unknown.
 	// Default: the end of the phase. It is also the timeout of until and await (default: 1m). Without when, it is how
 	// long a command is repeated until it has the expected result.
 	Within workload.Duration `json:"within,omitempty" yaml:"within,omitempty"`
 	// Inject contains the arguments of `ddsctl fault inject`, such as [kill, redis-2]. With --random, the run's seed
 	// determines the target.
-	Inject []string `json:"inject,omitempty" yaml:"inject,omitempty"`
+	Inject []string `json:"inject,omitempty" yaml:"inject,omitempty" names:"fault"`
 	// Heal is all or true, or the name of the step whose faults are healed.
 	Heal string `json:"heal,omitempty" yaml:"heal,omitempty" jsonschema:"oneof_type=string;boolean"`
 	// Traffic changes a workload.
 	Traffic *Traffic `json:"traffic,omitempty" yaml:"traffic,omitempty"`
 	// Scale changes the number of nodes of services.
-	Scale map[string]int `json:"scale,omitempty" yaml:"scale,omitempty"`
+	Scale map[string]int `json:"scale,omitempty" yaml:"scale,omitempty" names:"service"`
 	// Run runs a command in a node.
 	Run *Command `json:"run,omitempty" yaml:"run,omitempty"`
 	// Invariant names what the command of run checks, such as: no order is charged twice. The first step with this text
@@ -112,7 +112,7 @@ type Step struct {
 	// Wait is a time to wait.
 	Wait workload.Duration `json:"wait,omitempty" yaml:"wait,omitempty"`
 	// Until is a condition to wait for, such as errors < 1% for 3s. The step fails if it is not met in time.
-	Until string `json:"until,omitempty" yaml:"until,omitempty"`
+	Until string `json:"until,omitempty" yaml:"until,omitempty" names:"condition"`
 	// Send lets one more user of a workload act, also if it is paused. The step does not wait for the response.
 	Send *format.Send `json:"send,omitempty" yaml:"send,omitempty"`
 	// Await waits until the latest fault on requests has hit one (hit) or holds one (held), or until all requests of
@@ -131,7 +131,7 @@ type Step struct {
 // Traffic changes a running workload.
 type Traffic struct {
 	// Workload is the name of the workload. Default: all workloads.
-	Workload string `json:"workload,omitempty" yaml:"workload,omitempty"`
+	Workload string `json:"workload,omitempty" yaml:"workload,omitempty" names:"workload"`
 	// Rate is the new rate in requests per second.
 	Rate *float64 `json:"rate,omitempty" yaml:"rate,omitempty" jsonschema:"minimum=0"`
 	// Arrival is the new arrival process.
@@ -154,7 +154,7 @@ func (t Traffic) Change() workload.Change {
 // Command is a command that runs in a node. It has the fields of format.Command, and converts to it.
 type Command struct {
 	// Node is the name of the node, such as redis-1.
-	Node string `json:"node" yaml:"node" jsonschema:"required"`
+	Node string `json:"node" yaml:"node" jsonschema:"required" names:"target"`
 	// Run is the command with its arguments. It does not run in a shell.
 	Run []string `json:"run" yaml:"run" jsonschema:"required"`
 	// User is the user that runs the command. Default: the container's user.
@@ -176,7 +176,7 @@ type Compare struct {
 	// Variant is the variant of the lab.
 	Variant string `json:"variant,omitempty" yaml:"variant,omitempty"`
 	// Expect lists expectations for this run, in addition to those for all runs.
-	Expect []string `json:"expect,omitempty" yaml:"expect,omitempty"`
+	Expect []string `json:"expect,omitempty" yaml:"expect,omitempty" names:"expectation"`
 }
 
 // comments contains the doc comments of the format's types; `go test ./scenarios/script -update` rewrites them.

@@ -1,11 +1,16 @@
 package runs
 
 import (
+	"cmp"
 	"context"
+	"maps"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/namecheck"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/scenarios/library"
+	"github.com/ddsctl/ddsctl/scenarios/script"
 )
 
 // Lint checks the scenario that ref names against the files of its lab. If that fails, and the lab is an attached project,
@@ -17,6 +22,9 @@ func Lint(ctx context.Context, ws *workspace.Workspace, ref string, trust bool) 
 	}
 	problems := found.Check(ctx, labs.Options{Trust: trust})
 	if problems == nil {
+		for _, warning := range namesInFigures(ctx, found, trust) {
+			ws.Say("%s", warning)
+		}
 		return nil
 	}
 	running, _ := ws.Running(ctx) // without an engine, nothing is attached
@@ -29,6 +37,31 @@ func Lint(ctx context.Context, ws *workspace.Workspace, ref string, trust bool) 
 		}
 	}
 	return problems
+}
+
+// namesInFigures warns of the names in figures that no run has. Released versions accept them, so they are no errors.
+func namesInFigures(ctx context.Context, found library.Found, trust bool) (warnings mark.Problems) {
+	s, known := found.Scenario, namecheck.Known{Services: map[string]int{}}
+	for _, spec := range s.Workloads {
+		known.Workloads = append(known.Workloads, spec.WithDefaults().Name)
+	}
+	for _, entry := range append([]script.Compare{{}}, s.Compare...) {
+		options := labs.Options{Trust: trust, Variant: cmp.Or(entry.Variant, s.Variant)}
+		if lab, err := labs.Open(ctx, found.Lab(), options); err == nil {
+			setting := library.SettingOf(lab)
+			maps.Copy(known.Services, setting.Services)
+			known.Workloads = append(known.Workloads, setting.Workloads...)
+		}
+	}
+
+	for _, m := range known.Check(namecheck.In("figures", s.Figures)...) {
+		if !known.IsReplica(m.Name) { // a step may add it
+			warning := s.Problem(m.Path, "%s", m.Message)
+			warning.Severity = mark.Warning
+			warnings = append(warnings, warning)
+		}
+	}
+	return warnings
 }
 
 // needsVariant reports whether a scenario starts a variant, which is not possible in an attached project.

@@ -43,12 +43,12 @@ type Case struct {
 	Edits   []labs.Replacement `yaml:"edits,omitempty"`
 	Variant string             `yaml:"variant,omitempty"`
 	Prepare []format.Step      `yaml:"prepare,omitempty"`
-	Fault   []string           `yaml:"fault,omitempty"`
+	Fault   []string           `yaml:"fault,omitempty" names:"fault"`
 	Change  *Change            `yaml:"change,omitempty"`
 	Message *Message           `yaml:"message,omitempty"`
 	Goals   []Goal             `yaml:"goals,omitempty"`
 	Lasts   workload.Duration  `yaml:"lasts,omitempty"`
-	Decoy   []string           `yaml:"decoy,omitempty"`
+	Decoy   []string           `yaml:"decoy,omitempty" names:"fault"`
 	Alike   []string           `yaml:"alike,omitempty" wording:"true"`
 	Cause   string             `yaml:"cause" jsonschema:"required,minLength=1" wording:"true"`
 	Sign    Sign               `yaml:"sign" jsonschema:"required"`
@@ -78,7 +78,7 @@ type Remedy struct {
 
 // Message is a message that a node cannot process.
 type Message struct {
-	Node string         `yaml:"node" jsonschema:"required,minLength=1"`
+	Node string         `yaml:"node" jsonschema:"required,minLength=1" names:"target"`
 	Send format.Command `yaml:"send" jsonschema:"required"`
 	// Part is the name of what gets stuck inside the node, such as a function. An answer may use it for the node.
 	Part string `yaml:"part,omitempty"`
@@ -86,7 +86,7 @@ type Message struct {
 
 // Goal is something that users need, and that their own requests do not show, such as a short backlog.
 type Goal struct {
-	Expect string `yaml:"expect" jsonschema:"required,minLength=1"`
+	Expect string `yaml:"expect" jsonschema:"required,minLength=1" names:"expectation"`
 	Alert  string `yaml:"alert" jsonschema:"required,minLength=1" wording:"true"` // the complaint if Expect fails
 }
 

@@ -18,7 +18,7 @@ import (
 
 // Change is an entry in the list of recent changes.
 type Change struct {
-	Node  string             `yaml:"node" jsonschema:"required,minLength=1"`
+	Node  string             `yaml:"node" jsonschema:"required,minLength=1" names:"target"`
 	Text  string             `yaml:"text" jsonschema:"required,minLength=1" wording:"true"`
 	Edits []labs.Replacement `yaml:"edits" jsonschema:"required,minItems=1"`
 }

@@ -6,13 +6,14 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/namecheck"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/scenarios/library"
 )
 
 // Lint returns the problems of the incidents.yaml of a lab, which open reads with a variant. A lab that cannot be
@@ -22,7 +23,7 @@ func Lint(open func(variant string) (*labs.Lab, error)) (found mark.Problems) {
 	if err != nil {
 		return nil
 	}
-	name, _, _ := lab.Incidents()
+	name, text, _ := lab.Incidents()
 	all, err := Of(lab)
 	if errors.As(err, &found) {
 		return found
@@ -30,21 +31,27 @@ func Lint(open func(variant string) (*labs.Lab, error)) (found mark.Problems) {
 	if err != nil {
 		return mark.Problems{{File: name, Severity: mark.Error, Text: strings.TrimPrefix(err.Error(), name+": ")}}
 	}
-	for _, c := range all {
-		if err := c.lint(open); err != nil {
-			text := fmt.Sprintf("case %d: %v", c.Seed, err)
-			found = append(found, mark.Problem{File: name, Severity: mark.Error, Text: text})
+
+	var file File
+	places, _ := strict.Decode(name, text, &file, "") // Of has read it
+	for i, c := range all {
+		lab, err := open(c.Variant)
+		if err == nil {
+			err = c.lint(lab)
+			uses := slices.Concat(namecheck.In(fmt.Sprintf("cases[%d]", i), c),
+				namecheck.In("changes", c.Harmless), namecheck.In("proofs", c.Proofs))
+			found = append(found, lintNames(lab, places, uses)...)
+		}
+		if err != nil {
+			found = append(found, places.Problem(fmt.Sprintf("cases[%d]", i), "case %d: %v", c.Seed, err))
 		}
 	}
-	return found
+	found.Sort()
+	return slices.Compact(found)
 }
 
 // lint returns a mistake that only shows when the case is played or tested.
-func (c Case) lint(open func(variant string) (*labs.Lab, error)) error {
-	lab, err := open(c.Variant)
-	if err != nil {
-		return err
-	}
+func (c Case) lint(lab *labs.Lab) error {
 	if err := c.Sign.lint(); err != nil {
 		return fmt.Errorf("sign: %w", err)
 	}
@@ -63,57 +70,32 @@ func (c Case) lint(open func(variant string) (*labs.Lab, error)) error {
 			return fmt.Errorf("wrong: %s: %w", wrong.About, err)
 		}
 	}
-	for _, name := range c.namedNodes() {
-		if lacks(lab, name) {
-			return fmt.Errorf("the lab has no node %s", name)
-		}
-	}
-	faults := [][]string{c.Fault, c.Decoy}
-	for _, step := range c.Prepare {
-		faults = append(faults, step.Inject)
-	}
-	for _, words := range faults {
-		if words == nil {
+	for _, u := range namecheck.In("", c) {
+		if u.Kind != namecheck.Fault {
 			continue
 		}
-		spec, err := fault.Parse(words)
+		spec, err := fault.Parse(u.Words)
 		if err = cmp.Or(err, spec.Validate()); err != nil {
 			return err
-		}
-		for _, name := range names(strings.Join(spec.Targets, " ")) {
-			if lacks(lab, name) {
-				return fmt.Errorf("the lab has no node %s", name)
-			}
 		}
 	}
 	return nil
 }
 
-// namedNodes returns the nodes of the case's changes, proofs and message.
-func (c Case) namedNodes() (all []string) {
-	for _, change := range c.Recent() {
-		all = append(all, change.Node)
-	}
-	for _, p := range c.Proofs {
-		if p.Command != nil {
-			all = append(all, p.Command.Node)
+// essential matches the keys in which a wrong name is an error. Released versions accept one in other keys.
+var essential = regexp.MustCompile(`(fault|decoy|inject)\[\d+]$|^(changes|proofs).*\.node$|\.(change|message)\.`)
+
+// lintNames returns the names that the lab of a case does not have.
+func lintNames(lab *labs.Lab, places *strict.Places, uses []namecheck.Use) (found mark.Problems) {
+	known := namecheck.Known(library.SettingOf(lab))
+	for _, m := range known.Check(uses...) {
+		problem := places.Problem(m.Path, "%s", m.Message)
+		if !essential.MatchString(m.Path) || !isPlain(m.Name) || known.IsReplica(m.Name) {
+			problem.Severity = mark.Warning
 		}
+		found = append(found, problem)
 	}
-	if c.Message != nil {
-		all = append(all, c.Message.Node, c.Message.Send.Node)
-	}
-	return all
+	return found
 }
 
-var plainName = regexp.MustCompile(`^[\w.-]+$`)
-
-// lacks reports whether a target is a plain name, and neither that of a lab's service or replica nor one of ddsctl's.
-func lacks(lab *labs.Lab, name string) bool {
-	for service, config := range lab.Project.Services {
-		replica, err := strconv.Atoi(strings.TrimPrefix(name, service+"-"))
-		if strings.EqualFold(name, service) || name == config.ContainerName || err == nil && replica > 0 {
-			return false
-		}
-	}
-	return plainName.MatchString(name) && !slices.Contains([]string{format.ClientName, "host"}, name)
-}
+var isPlain = regexp.MustCompile(`^[\w.-]+$`).MatchString

@@ -17,9 +17,9 @@ func TestTheCasesOfTheCatalogueHaveNoProblems(t *testing.T) {
 	all, err := Catalogue()
 	require.NoError(t, err)
 	for _, c := range all {
-		require.NoError(t, c.lint(func(variant string) (*labs.Lab, error) {
-			return sharedLab(t, c.Lab, variant)
-		}), "case %d", c.Seed)
+		lab, err := sharedLab(t, c.Lab, c.Variant)
+		require.NoError(t, err)
+		require.NoError(t, c.lint(lab), "case %d", c.Seed)
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 // Proof shows that the responses of a lab are real answers. It is only judged after the users' figures are back, and
 // has exactly one of Expect and Command.
 type Proof struct {
-	Expect  string          `yaml:"expect,omitempty"`
+	Expect  string          `yaml:"expect,omitempty" names:"expectation"`
 	Command *format.Command `yaml:"command,omitempty"`
 	Alert   string          `yaml:"alert" jsonschema:"required,minLength=1" wording:"true"` // the complaint if it fails
 }

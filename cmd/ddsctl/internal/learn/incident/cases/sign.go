@@ -13,7 +13,7 @@ import (
 // Sign is the observation that tells a case from the other cases of its lab.
 type Sign struct {
 	Text    string          `yaml:"text" jsonschema:"required,minLength=1" wording:"true"`
-	Expect  expectations    `yaml:"expect,omitempty"`
+	Expect  expectations    `yaml:"expect,omitempty" names:"expectation"`
 	Command *format.Command `yaml:"command,omitempty"`
 	Run     []string        `yaml:"run,omitempty"`    // arguments of ddsctl
 	Match   string          `yaml:"match,omitempty"`  // for the output of Run
