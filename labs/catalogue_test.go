@@ -11,7 +11,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
@@ -58,12 +57,10 @@ func TestEveryLabOfTheCatalogueIsInOrder(t *testing.T) {
 			require.Equal(t, entry.Slug, lab.Project.Name, "the Compose file names the project as the lab")
 			require.NotEmpty(t, lab.Guide())
 			require.NotEmpty(t, lab.Try(), "`try` and `urls` in lab.yaml say what to do first")
-			for _, e := range lab.Format.Experiments {
+			ofExperiments := labs.Lab{Format: &format.Lab{Experiments: lab.Format.Experiments}}
+			for _, suggested := range ofExperiments.Try() {
 				for _, own := range lab.Format.Try {
-					if len(e.Steps) > 0 && e.Steps[0].Inject != nil {
-						run := "ddsctl fault inject " + quote.Words(e.Steps[0].Inject...)
-						require.NotEqual(t, run, own.Run, "`try` repeats the fault of an experiment")
-					}
+					require.NotEqual(t, suggested.Run, own.Run, "`try` repeats the fault of an experiment")
 				}
 			}
 			require.GreaterOrEqual(t, len(lab.Format.Exercises), 3, "exercises")

@@ -95,6 +95,8 @@ try:
   - label: scrape the exporter
     run: curl -sS http://127.0.0.1:20401/metrics | grep -E '^redis_(up|keyspace)'
     about: some of the metrics that Prometheus fetches every second
+  - run: ddsctl fault inject kill exporter
+    about: what does Prometheus know about Redis now?
   - label: query Prometheus
     run: ddsctl lab exec prometheus promtool query instant http://localhost:9090 up
     about: "a PromQL query: which scrapes succeed?"

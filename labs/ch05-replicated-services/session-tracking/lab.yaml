@@ -82,6 +82,8 @@ experiments:
         why: Only the users of the dead replica move to another one.
 
 try:
+  - run: ddsctl fault inject kill replica-2
+    about: how many users move?
   - label: hash the IP address
     variant: by-address
   - label: send Ann's request

@@ -97,6 +97,8 @@ experiments:
         why: All payments fail, but they are only 5 % of all requests, and the threshold is 10 %.
 
 try:
+  - run: ddsctl fault inject pause payments
+    about: one request in twenty is a payment
   - label: alert on the burn rate
     variant: budget
   - label: compare three rules
