@@ -29,7 +29,15 @@ func answerTexts(t *testing.T, lab *labs.Lab) (texts []string) {
 			texts = append(texts, right.Text)
 		}
 		for _, edit := range solutions[ex.ID].Edits {
-			texts = append(texts, edit.New)
+			if solutions[ex.ID].Variant == "" {
+				texts = append(texts, edit.New)
+				continue
+			}
+			for line := range strings.Lines(edit.New) { // a variant replaces the whole file
+				if code, _, _ := strings.Cut(line, "#"); !strings.Contains(edit.Old, code) {
+					texts = append(texts, code)
+				}
+			}
 		}
 	}
 
