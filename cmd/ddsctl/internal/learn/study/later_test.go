@@ -57,6 +57,31 @@ func TestAStepThatRunsOnASolutionWaitsForItWithoutTakingAnAnswer(t *testing.T) {
 	})
 }
 
+func TestATaskIsGradedWhileTheQuestionBeforeItIsOpen(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, task := sitAt(t, "etcd-locks", "two-owners")
+		require.NoError(t, s.store().Reset(s.files.Slug, task.Needs[0]))
+		task.Do.Checks = pingTask().Do.Checks // the fake lab has no history
+		s.prints = func() string { return "PONG" }
+
+		seen := s.enter("")
+		assert.Contains(t, seen, "2 of 2 points")
+		assert.NotContains(t, seen, "is locked")
+	})
+}
+
+func TestAWaitingStepNamesTheTaskThatWasLeftForLater(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		s, _ := sitAt(t, "alerting", "burn-rate")
+		for _, id := range []string{"by-service", "outside"} { // burn-rate waits for outside, and that for by-service
+			require.NoError(t, s.store().Reset(s.files.Slug, id))
+		}
+
+		assert.Contains(t, s.enter(), "This step runs on your solution of *An alert for each service*")
+	})
+}
+
 func TestTheCardKeepsTheFirstPrediction(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, ex := sitAt(t, "concurrent-updates", "how-many-are-lost")

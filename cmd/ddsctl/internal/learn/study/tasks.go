@@ -1,6 +1,7 @@
 package study
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -51,7 +52,7 @@ func (t *tutor) WaitsFor(ctx context.Context, ex format.Exercise) string {
 
 	for _, id := range l.missing(l.Done, ex) {
 		if task, err := l.Find(id); err == nil {
-			return task.Title
+			return cmp.Or(t.WaitsFor(ctx, task), task.Title) // that task may be waiting, too
 		}
 	}
 	return ""
