@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
@@ -174,5 +175,14 @@ func TestAReleasedClassStoresItsJudgementsAtItsFirstCommand(t *testing.T) {
 		require.Equal(t, class.Confirmed, verdicts[releasedMarks(t, path).Marks[0].Evidence])
 		_, instructor := serveReleased(t, data, false)
 		requireReleasedMarks(t, instructor, releasedMarks(t, path))
+	})
+}
+
+func TestAReleasedClassSaysThatItHasNoSource(t *testing.T) {
+	eachRelease(t, "class-data.tar.gz", func(t *testing.T, path string) {
+		data := filepath.Join(unpack(t, path), "class")
+		code, _, words := called(t.Context(), "", "class", "source", "Ada Lovelace", "sharded-redis", "--data", data)
+		require.Equal(t, exit.Failed, code, words)
+		require.Contains(t, words, "Ada Lovelace has submitted no source for sharded-redis")
 	})
 }

@@ -12,6 +12,11 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
+// AnnounceWork tells a student who joins a class what the instructor will get.
+func AnnounceWork(con *console.Console) {
+	con.Say("your instructor sees your results in all labs, and the files of each task that you pass")
+}
+
 // AnnounceSource tells a student of a class that the instructor will get the program in a folder.
 func AnnounceSource(con *console.Console, dir string) {
 	if m, err := client.LoadMember(File()); err == nil {

@@ -114,6 +114,7 @@ func joinByFile(ctx context.Context, con *console.Console, file, name string, ag
 		return err
 	}
 	con.Say("you are %s in %s; `ddsctl class submit` writes the file to hand in", m.Name, m.Class)
+	member.AnnounceWork(con)
 	return classAssignments(ctx, con)
 }
 

@@ -256,7 +256,7 @@ func keepMember(ctx context.Context, con *console.Console, link client.Link, joi
 		return err
 	}
 	con.Say("joined %s as %s", joined.Class, joined.Name)
-	con.Say("your instructor sees your results in all labs, and the files of each task that you pass")
+	member.AnnounceWork(con)
 	if err := member.FetchSeeds(ctx); err != nil { // the student may work without the server from now on
 		return err
 	}

@@ -15,13 +15,14 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/scenarios/class/client"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
 const task = "eject"
 
-// handsIn imports the work file of a student who has passed an exercise now.
-func (l *lecturer) handsIn(name string, e exercise.Evidence) {
+// passing returns the submission of a student who has passed an exercise now.
+func (l *lecturer) passing(e exercise.Evidence) class.Submission {
 	e.Version, e.Time = exercise.EvidenceVersion, time.Now().UTC()
 	text, err := json.Marshal(e)
 	require.NoError(l.t, err)
@@ -32,7 +33,12 @@ func (l *lecturer) handsIn(name string, e exercise.Evidence) {
 	state.LabVersion = e.LabVersion
 	s := claim(map[string]class.Exercise{e.Exercise: state})
 	s.Lab, s.Evidence = e.Lab, map[string]class.Evidence{e.Exercise: packed}
-	l.ok("import", l.write("work.ddsctl", l.work(name, s)))
+	return s
+}
+
+// handsIn imports the work file of a student who has passed an exercise now.
+func (l *lecturer) handsIn(name string, e exercise.Evidence) {
+	l.ok("import", l.write("work.ddsctl", l.work(name, l.passing(e))))
 }
 
 func solved(files ...exercise.SourceFile) exercise.Evidence {
@@ -90,6 +96,27 @@ func TestTheFilesOfATaskAreShownForOneStudentOrForAll(t *testing.T) {
 	require.Equal(t, exit.Usage, code)
 	require.Contains(t, said, "is not empty")
 	require.Equal(t, want, filesBelow(t, dir))
+}
+
+func TestTheFilesOfATaskArriveByServer(t *testing.T) {
+	l := withoutClass(t)
+	l.serve()
+	link, err := client.ParseLink(l.links.Join)
+	require.NoError(t, err)
+	guest, err := client.New(link, "")
+	require.NoError(t, err)
+	defer guest.Close()
+	joined, err := guest.Join(t.Context(), link.Token, ada)
+	require.NoError(t, err)
+
+	student, err := client.Member{Joined: joined, Server: link.Server}.Open()
+	require.NoError(t, err)
+	defer student.Close()
+	work := l.passing(solved(exercise.SourceFile{Name: "twemproxy.yml", Text: "# mine\n"}))
+	_, err = student.Submit(t.Context(), joined.ID, work)
+	require.NoError(t, err)
+
+	require.Equal(t, "==> twemproxy.yml <==\n# mine\n", l.output("source", ada, lab+"/"+task))
 }
 
 func TestAProgramIsShownOnceAndComparedWithItsStarter(t *testing.T) {
