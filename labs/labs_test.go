@@ -265,3 +265,19 @@ func TestInitNeverLosesAnything(t *testing.T) {
 	_, err = labs.Init(t.Context(), "shardedredis", filepath.Join(t.TempDir(), "x"))
 	require.Error(t, err)
 }
+
+func TestAVariantMayRunFewerReplicasThanTheLabNames(t *testing.T) {
+	dir := write(t, t.TempDir(), map[string]string{
+		"compose.yaml": "name: pool\nservices: {worker: {image: busybox, scale: 3}}",
+		"one.yaml":     "services: {worker: {scale: 1}}",
+		"lab.yaml": "{version: 1, title: t, variants: {one: {compose: one.yaml}}, " +
+			"lesson: [{show: It, needs: [{run: {node: worker-2, run: [date]}}]}]}",
+	})
+
+	_, err := labs.Open(t.Context(), dir, labs.Options{Variant: "one"})
+	require.NoError(t, err)
+
+	write(t, dir, map[string]string{"compose.yaml": "name: pool\nservices: {worker: {image: busybox}}"})
+	_, err = labs.Open(t.Context(), dir, labs.Options{})
+	require.ErrorContains(t, err, "worker-2")
+}

@@ -62,7 +62,9 @@ func (c *check) names(l *Lab, services map[string]ComposeService, uses []nameche
 
 		known.OtherWorkloads = u.Kind == namecheck.Series && len(l.Workloads) == 0
 		for _, m := range known.Check(u) {
-			if m.Strict && !l.inVariant(m) {
+			// A variant may run fewer replicas than the lab's own steps name.
+			isScaledAway := l.variant != "" && u.Path != ofVariant && known.IsReplica(m.Name)
+			if m.Strict && !l.inVariant(m) && !isScaledAway {
 				c.add(m.Path, "%s", m.Message)
 			}
 		}
