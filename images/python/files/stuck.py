@@ -25,7 +25,10 @@ def _stacks(program: str) -> dict[int, Stack]:
 
 
 def waiting_lines(program: str) -> list[int]:
-    return sorted({line for stack in _stacks(program).values() if (line := next(iter(stack.values())))})
+    """Leaves out the top level if a function is waiting: there, the program has only handed over to the check."""
+    innermost = [next(iter(stack.items())) for stack in _stacks(program).values()]
+    in_functions = [(frame, line) for frame, line in innermost if frame.f_code.co_name != "<module>"]
+    return sorted({line for _, line in in_functions or innermost if line})
 
 
 def running_line(program: str) -> int | None:
