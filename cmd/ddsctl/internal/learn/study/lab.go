@@ -40,6 +40,14 @@ type Lab struct {
 // Sheet returns the learner's record in the lab.
 func (l *Lab) Sheet() score.Sheet { return score.For(l.Slug, l.ClassVersion()) }
 
+// nameInCommands returns the name under which the lab runs, or would run.
+func (l *Lab) nameInCommands() string {
+	if l.running != nil {
+		return l.running.Name
+	}
+	return l.Slug
+}
+
 // isOurs reports whether the lab is running, and ddsctl may change its containers.
 func (l *Lab) isOurs() bool { return l.running != nil && !l.running.Attached() }
 

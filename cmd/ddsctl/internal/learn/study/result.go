@@ -67,7 +67,7 @@ func tellResult(
 		r.Checks[0].Text = strings.Replace(r.Checks[0].Text, "your prediction", "your new answer", 1)
 	}
 	con.Tell("%s  %s", con.Mark(r.Verdict), ex.Title)
-	tellChecks(con, ex, withFindings(l.Slug, ex, r, l.graded.Evidence))
+	tellChecks(con, ex, withFindings(l.nameInCommands(), ex, r, l.graded.Evidence))
 	for _, text := range r.Obstacles {
 		con.Tell("   this may be in the way: %s", text)
 	}
