@@ -12,6 +12,8 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 )
 
+const pythonLibrary = "../images/python/files"
+
 func TestAMistakeInTheSettingsOfATierIsNamedWithItsLine(t *testing.T) {
 	file := filepath.ToSlash(filepath.Join(t.TempDir(), "tier.yaml"))
 	read := fmt.Sprintf("import tier_settings\ntier_settings.FILE = %q\n", file) +

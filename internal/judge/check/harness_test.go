@@ -1,4 +1,4 @@
-package labs_test
+package check_test
 
 import (
 	"fmt"
@@ -17,7 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-const pythonLibrary = "../images/python/files"
+const pythonLibrary = "../../../images/python/files"
 
 // programTask is a task whose checks run the learner's program in the harness. The variant has its solution.
 type programTask struct{ lab, exercise, variant string }
@@ -33,8 +33,14 @@ var programTasks = []programTask{
 	budgetTask, backoffTask, bulkheadTask, deadlineTask,
 }
 
+func openLab(t *testing.T, slug string) *labs.Lab {
+	lab, err := labs.Open(t.Context(), slug, labs.Options{})
+	require.NoError(t, err)
+	return lab
+}
+
 func (task programTask) open(t *testing.T) (*labs.Lab, format.Exercise) {
-	lab := embeddedLab(t, task.lab, "")
+	lab := openLab(t, task.lab)
 	for _, ex := range lab.Format.Exercises {
 		if ex.ID == task.exercise {
 			return lab, ex
@@ -76,7 +82,7 @@ func (task programTask) rejection(t *testing.T, program string, maxRunning float
 	dir := t.TempDir()
 	_, err := labs.InitForLearner(t.Context(), task.lab, dir)
 	require.NoError(t, err)
-	write(t, dir, map[string]string{ex.Edit.Files[0]: program})
+	require.NoError(t, os.WriteFile(filepath.Join(dir, ex.Edit.Files[0]), []byte(program), 0o600))
 
 	inFolder := strings.NewReplacer("/program/", dir+"/", "/app/", dir+"/")
 	for _, c := range ex.Edit.Checks {
@@ -84,7 +90,7 @@ func (task programTask) rejection(t *testing.T, program string, maxRunning float
 			continue
 		}
 		if settings, err := lab.File(c.Command.Node + ".yaml"); err == nil {
-			write(t, dir, map[string]string{"tier.yaml": string(settings)})
+			require.NoError(t, os.WriteFile(filepath.Join(dir, "tier.yaml"), settings, 0o600))
 		}
 
 		arguments := fmt.Sprintf("%q, %q", inFolder.Replace(c.Command.Run[1]), inFolder.Replace(c.Command.Run[2]))
@@ -167,7 +173,7 @@ func TestTheProgramsOfLearnersGetAVerdictThatNamesTheirMistake(t *testing.T) {
 		"endless_service.py": {deadlineTask, "service.py, line 9 has been running for 3 s: is this an endless loop?"},
 	} {
 		t.Run(file, func(t *testing.T) {
-			program, err := os.ReadFile(filepath.Join("testdata", "programs", file))
+			program, err := os.ReadFile(filepath.Join("../../../labs/testdata/programs", file))
 			require.NoError(t, err)
 			require.Contains(t, c.task.rejection(t, string(program), 0), c.why)
 		})
