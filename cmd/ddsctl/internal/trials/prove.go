@@ -166,7 +166,8 @@ func compared(e format.Experiment, d experiment.Design, control, trial experimen
 	confirmed, known := experiment.Confirms(e, d, control, trial)
 	if !known {
 		f.Verdict, f.Detail = expect.Unknown, "not measured: "+cmp.Or(control.Problem, trial.Problem, verdict.Why)
-		if price := cmp.Or(priceProblem(control), priceProblem(trial)); price != "" && control.Valid() && trial.Valid() {
+		price := cmp.Or(priceProblem(control), priceProblem(trial))
+		if price != "" && control.Valid() && trial.Valid() {
 			f.Detail = experiment.Figures(e, control, trial) + "; the price is unknown: " + price
 		}
 		return f

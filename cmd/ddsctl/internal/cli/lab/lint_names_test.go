@@ -186,9 +186,9 @@ var (
 	// otherKeys matches the paths of keys that take no names: texts, programs, files, and names of other things.
 	otherKeys = regexp.MustCompile(`\.(` + strings.Join([]string{
 		`title|summary|pattern|section|terms|cluster|text|label|about|why|figure|note|question|quantity|baseline`,
-		`worth|conclusion|event|hints|choices|cause|alert|alike|teaches|mark|row|part|unit|tones|exclusive|example|advice`,
+		`conclusion|event|hints|choices|cause|alert|alike|teaches|mark|row|part|unit|tones|exclusive|example|advice`,
 		`try|run\[\]|match|prints|typed|ready|stats|setup|mix|inputs|keys|operation|outcomes|flags|defaults`,
-		`compose|files|file|path|edits|settings|scheme|parameters`,
+		`compose|files|file|path|edits|settings|scheme|parameters|worth`,
 		`id|kind|role|machine|variant|view|show|code|exercise|fixes|experiment|before$|answered_by|stage|model|key`,
 		`(workloads|views|experiments)\[\]\.name|workloads\[\]\.steps|exercises\[\]\.needs`,
 	}, "|") + `)(\W|$)`)
