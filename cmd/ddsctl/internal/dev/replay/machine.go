@@ -11,7 +11,8 @@ import (
 )
 
 // testFolder matches the folder in which `ddsctl lab test` keeps its copies of a lab, and the home of its commands.
-var testFolder = regexp.MustCompile(`[^\s"'` + "`" + `(=:]*/ddsctl-test-\d+(?:/(?:original|edited|home))?`)
+// A recording omits the sandbox's suffix.
+var testFolder = regexp.MustCompile(`[^\s"'` + "`" + `(=:]*/ddsctl/(?:original|edited|home)\b`)
 
 // Anonymize removes what describes this machine from a recording: its folders, its time zone and its load. How long
 // the lab's programs have waited stays, because verdicts depend on it.

@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/base/system/usertest"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -248,7 +249,10 @@ func TestAnIncidentThatUsersDoNotFeelFailsItsReplay(t *testing.T) {
 func TestAnonymizeRemovesFoldersAndTheTimeZone(t *testing.T) {
 	checkout, err := os.Getwd()
 	require.NoError(t, err)
-	ran := recording.Command{Output: "in `/var/tmp/ddsctl-test-123/edited/shop`, like " + checkout + "/labs"}
+	box := sandbox.Sandbox("/var/tmp/ddsctl-tmp-k3x9qa")
+	edited := filepath.ToSlash(box.Original(box.Path("edited", "shop")))
+
+	ran := recording.Command{Output: "in `" + edited + "`, like " + checkout + "/labs"}
 	at := time.Date(2030, time.May, 1, 12, 0, 0, 0, time.FixedZone("east", 3600))
 	r := recording.Recording{Notes: []recording.Note{{Time: at, Command: &ran}}}
 	require.NoError(t, Anonymize(&r))
