@@ -110,11 +110,12 @@ func TestTheCommandsOfAGuideReachTheCopyAndNotTheAuthorsRunningLab(t *testing.T)
 	require.NoError(t, listener.Close())
 
 	commands := "$ redis-cli -p " + port + " set owner test\n" +
-		"$ ddsctl lab exec " + u.name + " store redis-cli get owner\n" +
-		"$ ddsctl lab down " + u.name + "\n$ ddsctl lab up " + u.name
+		"$ ddsctl lab exec " + u.name + " store redis-cli get owner"
+	const edit = "edits: [{file: motto.txt, old: slow, new: quick}]"
 	dir := u.storeLab("    image: ddsctl/redis", "    image: ddsctl/redis\n    ports: ['"+port+":6379']",
 		"$ ddsctl lab exec store redis-cli ping", commands, "prints: PONG", "prints: test",
-		"$ ddsctl exercise answer letter a\n", "")
+		"$ ddsctl exercise answer letter a\n", "",
+		edit, "commands: [ddsctl lab down "+u.name+"]\n    then: [{"+edit+"}]")
 	u.run("lab", "up", dir)
 	u.run("lab", "exec", u.name, "store", "redis-cli", "set", "owner", "author")
 
