@@ -177,7 +177,8 @@ func (r *run) measurePrice(ctx context.Context) {
 		p.Printed, err = r.runCommand(ctx, price.Command)
 	}
 
-	if p.Faults = r.trial.Faults; err != nil {
+	p.Faults = r.trial.Faults
+	if err != nil {
 		p.Problem = err.Error()
 	}
 	report()

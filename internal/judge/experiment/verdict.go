@@ -55,7 +55,8 @@ func Weigh(e format.Experiment, control, t Trial) Verdict {
 	}
 	v.Harms = harmsOf(e, control, t, v)
 
-	switch v.Outcome = v.outcome(); {
+	v.Outcome = v.outcome()
+	switch {
 	case v.Outcome != Harmed && !t.Valid():
 		return Verdict{Why: t.Problem}
 	case v.Outcome != Harmed && e.Price != nil && !v.HasPrice:

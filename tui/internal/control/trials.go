@@ -209,7 +209,8 @@ func (t *Trials) started(j *action.Job) {
 	o := &trial.Order
 	trial.Bench, _ = t.design.Bench() // the design may have changed since the trial was submitted
 	trial.Entry = t.logs[o.Experiment.Name].Next(o.Experiment, t.design.Setup, o.Trial.Spared)
-	if o.Trial = trial.Entry.Trial; t.latest == o.Experiment.Name { // another one has left another failure
+	o.Trial = trial.Entry.Trial
+	if t.latest == o.Experiment.Name { // another one has left another failure
 		o.Left = t.left
 	}
 	t.latest, t.rows[o.Experiment.Name], t.stopper = o.Experiment.Name, o.Trial.Design, ""

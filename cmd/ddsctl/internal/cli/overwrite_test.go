@@ -137,6 +137,7 @@ func TestAnEarlierOutputIsReplaced(t *testing.T) {
 func TestEveryFlagForAnOutputIsAmongTheWriters(t *testing.T) {
 	others := []string{
 		"scenario run --out", "scenario simulate --out", // each run gets a new folder
+		"class source --dir",         // refuses a folder that is not empty
 		"explore --save",             // never replaces a file
 		"class export --evidence",    // writes LAB/EXERCISE/STUDENT.json, and reads no such file
 		"scenario report --pictures", // checks each picture
