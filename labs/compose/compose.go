@@ -50,7 +50,7 @@ type Input struct {
 	Files []string
 	// Overlay is an additional file that is merged over the others.
 	Overlay string
-	// Replace maps files of the folder to the files that replace them.
+	// Replace maps files of the folder to the files that replace them. Load refuses one that would have no effect.
 	Replace map[string]string
 	// Supplied holds the contents of overlays and replacements that are not in the folder, by their paths inside it.
 	Supplied map[string][]byte
@@ -281,6 +281,9 @@ func (l *loading) reference(service string, found []string) string {
 
 // finish confines the project, reads the files that it refers to, and completes it.
 func (l *loading) finish(project *types.Project) (*Loaded, error) {
+	if err := l.replaceOnDisk(project); err != nil {
+		return nil, err
+	}
 	c := &confining{loading: l, project: project}
 	c.all()
 	if c.trustful && l.options.Inspect {
@@ -306,6 +309,9 @@ func (l *loading) finish(project *types.Project) (*Loaded, error) {
 	}
 	contents, err := l.contents(project)
 	if err != nil {
+		return nil, err
+	}
+	if err := l.requireReplaced(); err != nil {
 		return nil, err
 	}
 	l.warnUnset()

@@ -19,12 +19,14 @@ type folder struct {
 	fsys     fs.FS
 	trust    bool
 	replace  map[string]string // by slash-separated path inside the folder
+	replaced map[string]bool   // those of them whose replacement has taken effect
 	supplied map[string][]byte // by the same kind of path
 	opened   []string          // absolute paths of the files that were read from the disk
 }
 
 func newFolder(in Input, trust bool) (*folder, error) {
 	f := &folder{dir: in.Dir, fsys: in.FS, trust: trust, supplied: in.Supplied, replace: map[string]string{}}
+	f.replaced = map[string]bool{}
 	for from, to := range in.Replace {
 		f.replace[path.Clean(filepath.ToSlash(from))] = to
 	}
@@ -118,6 +120,12 @@ func (f *folder) check(name string) error {
 	return nil
 }
 
+// isReplaced reports whether a file has a replacement.
+func (f *folder) isReplaced(name string) bool {
+	inside, within := f.inside(name)
+	return within && f.replace[inside] != ""
+}
+
 // read reads a file of the folder.
 func (f *folder) read(name string) ([]byte, error) {
 	if err := f.check(name); err != nil {
@@ -130,7 +138,7 @@ func (f *folder) read(name string) ([]byte, error) {
 func (f *folder) readAny(name string) ([]byte, error) {
 	inside, within := f.inside(name)
 	if other, ok := f.replace[inside]; ok && within {
-		name = other
+		name, f.replaced[inside] = other, true
 		inside, within = f.inside(name)
 		if err := f.check(name); err != nil {
 			return nil, err

@@ -235,6 +235,9 @@ func (l *loading) text(name string) ([]byte, error) {
 	if file, known := l.parsed[l.folder.absolute(name)]; known {
 		return file.data, nil
 	}
+	if err := l.requireOriginal(name); err != nil {
+		return nil, err
+	}
 	return l.folder.readAny(name)
 }
 

@@ -54,7 +54,11 @@ func (l *loading) variableFile(name string) ([]byte, error) {
 	if data, known := l.variables[name]; known {
 		return data, nil
 	}
-	data, err := l.folder.optional(name)
+	read := l.folder.optional
+	if l.folder.isReplaced(name) {
+		read = l.folder.readAny
+	}
+	data, err := read(name)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +115,7 @@ func (l *loading) includedEnv(item *yaml.Node, dir, inner string) (types.Mapping
 	}
 	values := map[string]string{}
 	for _, file := range files {
-		if err := l.folder.check(file); err != nil {
+		if err := cmp.Or(l.folder.check(file), l.requireOriginal(file)); err != nil {
 			return nil, err
 		}
 		if err := l.countFile(file); err != nil {
@@ -148,6 +152,9 @@ func (l *loading) checkVariableFiles(project *types.Project) error {
 			files = append(files, file.Path)
 		}
 		for _, file := range files {
+			if err := l.requireOriginal(file); err != nil { // its replacement is not on disk
+				return err
+			}
 			if err := l.countFile(file); err != nil {
 				return err
 			}

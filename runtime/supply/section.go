@@ -14,6 +14,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -90,7 +91,8 @@ func (c *call) specOf(r Request) (engine.BuildSpec, error) {
 
 // useContexts sets the build's Dockerfile and its folders.
 func useContexts(spec *engine.BuildSpec, b *types.BuildConfig) error {
-	folder, err := contextOf(b.Context)
+	replacements := extension.Replacements(b)
+	folder, err := contextOf(b.Context, replacements)
 	if err != nil {
 		return hint.Wrap(err, "`build.context` must be a folder on this machine")
 	}
@@ -102,7 +104,8 @@ func useContexts(spec *engine.BuildSpec, b *types.BuildConfig) error {
 	}
 	text := []byte(b.DockerfileInline)
 	if len(text) == 0 {
-		if text, err = userfile.ReadRegular(filepath.Join(b.Context, filepath.FromSlash(spec.Dockerfile)), userfile.Compose); err != nil {
+		file := filepath.Join(b.Context, filepath.FromSlash(spec.Dockerfile))
+		if text, err = userfile.ReadRegular(cmp.Or(replacements[file], file), userfile.Compose); err != nil {
 			return hint.Wrap(fmt.Errorf("read the Dockerfile %s: %w", spec.Dockerfile, err), "`build.dockerfile` is relative to the folder %s", b.Context)
 		}
 	}
@@ -116,7 +119,7 @@ func useContexts(spec *engine.BuildSpec, b *types.BuildConfig) error {
 			images[strings.ToLower(name)] = image
 			continue
 		}
-		more, err := contextOf(source)
+		more, err := contextOf(source, replacements)
 		if err == nil {
 			more.keep, err = ignoring(more.FS, "")
 		}
@@ -138,13 +141,16 @@ func useContexts(spec *engine.BuildSpec, b *types.BuildConfig) error {
 	return nil
 }
 
-func contextOf(dir string) (buildContext, error) {
+func contextOf(dir string, replacements map[string]string) (buildContext, error) {
 	info, err := os.Stat(dir)
 	if err == nil && !info.IsDir() {
 		err = errors.New("not a folder")
 	}
 	if err != nil {
 		return buildContext{}, fmt.Errorf("build context %s: %w", dir, err)
+	}
+	if len(replacements) > 0 {
+		return buildContext{FS: replacedFolder{os.DirFS(dir), dir, replacements}}, nil
 	}
 	return buildContext{FS: os.DirFS(dir)}, nil
 }

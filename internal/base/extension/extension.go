@@ -22,6 +22,7 @@ const (
 
 	ownTag       = "x-ddsctl-own-tag"
 	privateNames = "x-ddsctl-private-names"
+	replacements = "x-ddsctl-replacements"
 	imageVolumes = "x-ddsctl-image-volumes"
 )
 
@@ -87,3 +88,24 @@ func OwnTag(s types.ServiceConfig) string {
 
 // OwnRepository returns what the names of a project's temporary images begin with, including the colon.
 func OwnRepository(project string) string { return "ddsctl-tmp/" + project + ":" }
+
+// replaced is a type that no Compose file can produce.
+type replaced map[string]string
+
+// WithReplacement returns a copy of a build that reads one file in place of another. The paths are absolute.
+func WithReplacement(b *types.BuildConfig, original, other string) *types.BuildConfig {
+	files := replaced{original: other}
+	maps.Copy(files, Replacements(b))
+
+	own := *b
+	own.Extensions = types.Extensions{}
+	maps.Copy(own.Extensions, b.Extensions)
+	own.Extensions[replacements] = files
+	return &own
+}
+
+// Replacements returns the files of WithReplacement, by their originals.
+func Replacements(b *types.BuildConfig) map[string]string {
+	files, _ := b.Extensions[replacements].(replaced)
+	return files
+}
