@@ -1,11 +1,16 @@
 package wire
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"iter"
+	"strings"
 	"time"
+
+	"github.com/ddsctl/ddsctl/runtime/control"
 )
 
 // The methods of a wire helper. Their arguments and results are those of the Client's methods.
@@ -63,6 +68,9 @@ func (c *Client) Inject(ctx context.Context, f Fault) (State, error) {
 		return state, err
 	}
 	err := c.to.Call(ctx, MethodInject, f, &state)
+	if _, refused := errors.AsType[*control.Error](err); refused && strings.HasPrefix(err.Error(), MethodInject+": ") {
+		err = cmp.Or(errors.Unwrap(err), err) // the method's name means nothing to the user
+	}
 	return state, err
 }
 

@@ -16,11 +16,14 @@ package wire
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"net/netip"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 )
 
 // Names that can be used like those of nodes.
@@ -115,14 +118,23 @@ func (t Topology) Expand(names []string) ([]string, error) {
 				}
 			}
 			if len(matching) == 0 {
-				return nil, hint.Wrap(fmt.Errorf("no node or service %q in project %s", name, t.Project),
-					"the nodes are %s", t.names())
+				return nil, t.unknown(name)
 			}
 			nodes = append(nodes, matching...)
 		}
 	}
 	slices.Sort(nodes)
 	return slices.Compact(nodes), nil
+}
+
+// unknown returns the error for a name that is neither a node nor a service.
+func (t Topology) unknown(name string) error {
+	err := fmt.Errorf("no node or service %q in project %s", name, t.Project)
+	known := slices.AppendSeq(slices.Collect(maps.Keys(t.Nodes)), maps.Keys(t.Groups))
+	if near := spelling.Nearest(name, known); near != "" {
+		return hint.Wrap(err, "did you mean %s? Otherwise, the nodes are %s", near, t.names())
+	}
+	return hint.Wrap(err, "the nodes are %s", t.names())
 }
 
 func (t Topology) names() string {
@@ -133,9 +145,9 @@ func (t Topology) names() string {
 	slices.Sort(names)
 	const shown = 20
 	if len(names) > shown {
-		return fmt.Sprintf("%v and %d more", names[:shown], len(names)-shown)
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:shown], ", "), len(names)-shown)
 	}
-	return fmt.Sprint(names)
+	return strings.Join(names, ", ")
 }
 
 // Link identifies a link. From opens connections to To on Port.

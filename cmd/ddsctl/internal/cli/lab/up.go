@@ -105,6 +105,10 @@ type upResult struct {
 // bringUp starts or updates a lab, and prints what changed. With welcome, it also prints how to reach the lab.
 func bringUp(ctx context.Context, ws *workspace.Workspace, r workspace.Request, welcome bool) error {
 	up, err := ws.Ensure(ctx, r)
+	keepsDeadNodes := r.KeepFaults || r.Scale != nil
+	if err == nil && up.Result.Changed() && !r.DryRun && !r.NoWait && !keepsDeadNodes {
+		err = requireStillRunning(ctx, ws, up)
+	}
 	if err != nil {
 		return err
 	}

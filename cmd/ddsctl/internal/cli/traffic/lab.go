@@ -151,10 +151,16 @@ func trafficStart(ctx context.Context, ws *workspace.Workspace, flags changed, o
 	if err := spec.Validate(); err != nil {
 		return exit.AsUsage(hint.Wrap(fmt.Errorf("invalid workload:\n%w", err), "see `ddsctl traffic start --help`"))
 	}
-	return withTraffic(ctx, ws, args, func(c *trafficclient.Client, names []string) error {
+	return withLab(ctx, ws, args, func(lab *live.Lab, names []string) error {
 		if len(names) > 0 {
 			return exit.Usagef("a new workload gets its name from --name, not from an argument: %s", strings.Join(names, " "))
 		}
+		c, err := lab.Traffic(ctx)
+		if err != nil {
+			return err
+		}
+
+		ws.Warn(workspace.MisspeltHosts(lab.Definition, spec.Target)...)
 		workspace.SayTraffic(ws.Console, spec)
 		started, err := c.Start(ctx, spec)
 		if err != nil {
