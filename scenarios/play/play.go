@@ -132,11 +132,16 @@ func Run(ctx context.Context, lab Lab, s *script.Scenario, options Options) (rec
 		_ = steps.Undo(ctx) // err is the cause
 		return record.Record{}, err
 	}
+	start := seen.Last()
 	p.begin()
 	histories := p.startHistories(ctx)
 	steps.Play(ctx, s.Phases, expectations, &p.record, func(e step.Event) {
 		p.tell(Event{Kind: e.Kind, Phase: e.Phase, Text: e.Text, Step: e.Step})
 	})
+	if p.record.Error == "" { // before Undo, which ends the scenario's traffic
+		p.note(steps.HealOwn(ctx))
+		p.record.Unrecovered = unrecovered(ctx, seen, start)
+	}
 	p.note(steps.Undo(ctx))
 	p.record.Histories = histories.wait(ctx, p.record.Faults)
 	p.note(p.record.Draw(s.Figures))

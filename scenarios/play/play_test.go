@@ -34,6 +34,7 @@ type sandbox struct {
 	said   []string // the calls that it received
 	// These fields make something fail.
 	blunt     bool // faults have no effect
+	broken    bool // all requests fail
 	restless  bool // a node never becomes ready
 	completed bool // another process has already healed the faults
 	loseAfter time.Duration
@@ -75,6 +76,9 @@ func (s *sandbox) now() telemetry.Snapshot {
 	t := telemetry.Traffic{Workload: "shop", Asked: s.rate, Achieved: s.rate, Succeeded: s.rate, Latency: telemetry.Latency{Count: 50, P99: 0.005}}
 	if len(s.faults) > 0 && !s.blunt {
 		t.Succeeded = s.rate * 2 / 3
+	}
+	if s.broken {
+		t.Succeeded = 0
 	}
 	health := telemetry.HealthReady
 	if s.restless {

@@ -32,6 +32,7 @@ type (
 		Class   string        `xml:"classname,attr"`
 		Failure *junitMessage `xml:"failure,omitempty"`
 		Error   *junitMessage `xml:"error,omitempty"`
+		Output  string        `xml:"system-out,omitempty"`
 	}
 	junitMessage struct {
 		Message string `xml:"message,attr"`
@@ -40,7 +41,8 @@ type (
 )
 
 // JUnit writes runs as a JUnit report, with one suite per run and one case per expectation. An expectation that fails
-// is a failure. One that is unknown is an error, because it must not pass.
+// is a failure. One that is unknown is an error, because it must not pass. One that holds has the
+// measured value as its output.
 func JUnit(w io.Writer, records []Record) error {
 	var all junitSuites
 	for i, r := range records {
@@ -56,6 +58,8 @@ func JUnit(w io.Writer, records []Record) error {
 			c := junitCase{Name: name, Class: r.Lab + "." + r.Scenario}
 			text = strings.TrimSpace(message + "\n" + text) // GitLab shows only the text, not the message
 			switch verdict {
+			case expect.Holds:
+				c.Output = text
 			case expect.Fails:
 				c.Failure = &junitMessage{message, text}
 				suite.Failures++

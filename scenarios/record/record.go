@@ -59,6 +59,10 @@ type Record struct {
 	// Interrupted is set if the run was stopped early. The record then contains the results up to that time.
 	Interrupted bool   `json:"interrupted,omitempty"`
 	Error       string `json:"error,omitempty"` // why the run stopped early
+	// Unrecovered says what was still wrong with the lab after the run's faults were healed. It changes no verdict.
+	Unrecovered string `json:"unrecovered,omitempty"`
+	// ComparedWith has the folder names of the earlier runs of the same comparison. They are beside this run's folder.
+	ComparedWith []string `json:"compared_with,omitempty"`
 
 	Snapshots []telemetry.Snapshot `json:"snapshots"`
 }

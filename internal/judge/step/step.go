@@ -192,12 +192,7 @@ func (r *Runner) Undo(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoTimeout)
 	defer cancel()
 	r.calls.cancel()
-	var first error
-	if len(r.injected) > 0 {
-		if err := r.Lab.Heal(ctx, r.injected...); err != nil {
-			first = check.Unmeasured(fmt.Errorf("heal at the end: %w", err))
-		}
-	}
+	first := r.HealOwn(ctx)
 	first = cmp.Or(first, r.calls.finish())
 	if r.TrafficChanged {
 		if err := r.Lab.RestoreTraffic(ctx); err != nil && first == nil {
@@ -205,4 +200,16 @@ func (r *Runner) Undo(ctx context.Context) error {
 		}
 	}
 	return first
+}
+
+// HealOwn heals the faults that the steps have injected. Undo does that too.
+func (r *Runner) HealOwn(ctx context.Context) error {
+	if len(r.injected) == 0 {
+		return nil
+	}
+
+	if err := r.Lab.Heal(ctx, r.injected...); err != nil {
+		return check.Unmeasured(fmt.Errorf("heal at the end: %w", err))
+	}
+	return nil
 }

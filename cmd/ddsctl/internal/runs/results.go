@@ -45,6 +45,11 @@ func (r *scenarioRuns) tell(ctx context.Context) error {
 		return err
 	}
 	for _, run := range r.records {
+		if run.Unrecovered != "" && r.options.Format != "table" {
+			r.ws.Warn(run.Unrecovered)
+		}
+	}
+	for _, run := range r.records {
 		if run.Verdict != expect.Holds {
 			return exit.Status(exit.Unmet)
 		}
@@ -70,6 +75,7 @@ type runResult struct {
 	Expectations []expect.Result  `json:"expectations"`
 	Histories    []record.History `json:"histories"`
 	Folder       string           `json:"folder"`
+	Unrecovered  string           `json:"unrecovered,omitempty"`
 }
 
 func (r *scenarioRuns) results() []runResult {
@@ -77,7 +83,8 @@ func (r *scenarioRuns) results() []runResult {
 	for i, run := range r.records {
 		all = append(all, runResult{run.Scenario, run.Title, run.Lab, run.Variant, run.Seed, run.Verdict, run.Interrupted, run.Error, run.Start,
 			run.Duration().Seconds(), append([]record.Step{}, run.Steps...), append([]record.Fault{}, run.Faults...),
-			append([]expect.Result{}, run.Expectations...), append([]record.History{}, run.Histories...), r.folders[i].Path})
+			append([]expect.Result{}, run.Expectations...), append([]record.History{}, run.Histories...),
+			r.folders[i].Path, run.Unrecovered})
 	}
 	return all
 }
@@ -120,6 +127,9 @@ func (r *scenarioRuns) table() {
 		}
 		if run.Error != "" {
 			ws.Tell("  %s", run.Error)
+		}
+		if run.Unrecovered != "" {
+			ws.Tell("  warning: %s", run.Unrecovered)
 		}
 		if warning := load.Of(run.Snapshots).Warning(); warning != "" {
 			ws.Tell("  %s", warning)

@@ -83,25 +83,29 @@ type scenarioRuns struct {
 	folders []store.Folder
 }
 
-// round runs each entry once and writes a report that compares them.
+// round runs each entry once and gives each a report that compares them.
 func (r *scenarioRuns) round(ctx context.Context, entries []script.Compare) error {
 	first := len(r.records)
 	for _, entry := range entries {
-		if err := r.one(ctx, entry); err != nil {
+		if err := r.one(ctx, entry, r.folders[first:]); err != nil {
 			return err
 		}
 		if ctx.Err() != nil {
 			break
 		}
 	}
-	if len(r.records) == first {
-		return nil
+
+	page := func(w io.Writer) error { return report.HTML(w, r.records[first:]...) }
+	for _, folder := range r.folders[first:] {
+		if err := folder.Write(store.ReportFile, page); err != nil {
+			return err
+		}
 	}
-	folder := r.folders[first]
-	return folder.Write(store.ReportFile, func(w io.Writer) error { return report.HTML(w, r.records[first:]...) })
+	return nil
 }
 
-func (r *scenarioRuns) one(ctx context.Context, entry script.Compare) error {
+// one runs an entry. earlier are the runs that it is compared with.
+func (r *scenarioRuns) one(ctx context.Context, entry script.Compare, earlier []store.Folder) error {
 	lab, err := r.up(ctx, entry)
 	if err != nil {
 		return err
@@ -131,6 +135,9 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare) error {
 	}
 	run.Command, run.Script = r.command(run.Seed), string(r.found.Text)
 	run.SetTraffic(r.traffic)
+	for _, other := range earlier {
+		run.ComparedWith = append(run.ComparedWith, other.Name)
+	}
 	if r.found.File != "" { // the library has no secrets
 		hideSecrets(&run, append(r.found.Scenario.Traffic(), r.traffic...))
 	}

@@ -39,8 +39,8 @@ scripts. It shows throughput, latency percentiles and a latency heat map,
 errors, links, topology, the times of faults, and the result of each
 expectation. Several runs are drawn side by side on the same scales.
 
-RUN is a scenario (meaning its latest run), SCENARIO/TIME, or a folder. Without
-RUN, the command lists all runs.`,
+RUN is a scenario (meaning its latest run, with the runs that its "compare" has
+made), SCENARIO/TIME, or a folder. Without RUN, the command lists all runs.`,
 		Example: `  ddsctl scenario report                                   list all runs
   ddsctl scenario report shard-loss                        the latest run
   ddsctl scenario report shard-loss/20260102-120000 shard-loss --html compared.html
@@ -90,6 +90,9 @@ func scenarioReport(con *console.Console, o reportOptions, args []string) error 
 	var records []record.Record
 	var folders []store.Folder
 	var inputs []string
+	if len(args) == 1 && con.Format == output.Table {
+		args = withComparison(runs, args[0])
+	}
 	for _, ref := range args {
 		r, folder, err := runs.Load(ref)
 		if err != nil {
@@ -126,6 +129,25 @@ func scenarioReport(con *console.Console, o reportOptions, args []string) error 
 		return con.Print(records, nil, nil)
 	}
 	return nil
+}
+
+// withComparison returns the runs that a word stands for. The latest run of a scenario brings those that it was
+// compared with, as far as they still exist.
+func withComparison(runs store.Store, ref string) (refs []string) {
+	r, folder, err := runs.Load(ref)
+	last := filepath.Base(ref)
+	namesOneRun := last == store.RecordFile || (last == folder.Name && last != "latest")
+	if err != nil || namesOneRun {
+		return []string{ref}
+	}
+
+	for _, name := range r.ComparedWith {
+		other := filepath.Join(filepath.Dir(folder.Path), filepath.Base(name))
+		if _, err := os.Stat(filepath.Join(other, store.RecordFile)); err == nil {
+			refs = append(refs, other)
+		}
+	}
+	return append(refs, ref)
 }
 
 // recordFile returns the file from which store.Load has read the run in a folder.
