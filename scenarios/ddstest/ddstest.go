@@ -21,7 +21,6 @@ import (
 	"fmt"
 	"net"
 	"net/url"
-	"regexp"
 	"slices"
 	"strconv"
 	"sync"
@@ -30,6 +29,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -60,7 +60,7 @@ type System struct {
 // requests, heal fails the test if the traffic has shown that it cannot work, for example because of TLS.
 func (s *System) Inject(words string) (heal func()) {
 	s.t.Helper()
-	spec, err := parseFault(words)
+	spec, err := fault.Parse(quote.Split(words))
 	s.must("inject "+words, err)
 	s.must("inject "+words, helper.Configure(s.ctx, s.engine, s.lab.Project)) // the test may have started more containers
 	faults, err := s.lab.Inject(s.ctx, spec)
@@ -101,21 +101,6 @@ func refusal(faults []telemetry.Fault) error {
 		}
 	}
 	return nil
-}
-
-// A word may have parts in quotes, with spaces in them.
-var (
-	quoted = regexp.MustCompile(`"[^"]*"|'[^']*'`)
-	word   = regexp.MustCompile(`(?:` + quoted.String() + `|\S)+`)
-)
-
-// parseFault accepts the quotes of a command line, but needs them only around spaces.
-func parseFault(text string) (fault.Spec, error) {
-	words := word.FindAllString(text, -1)
-	for i := range words {
-		words[i] = quoted.ReplaceAllStringFunc(words[i], func(part string) string { return part[1 : len(part)-1] })
-	}
-	return fault.Parse(words)
 }
 
 // Traffic sends rate requests per second to a URL such as http://api:8080/orders or redis://cache:6379, from a node named

@@ -9,7 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -60,15 +62,16 @@ func TestAConditionIsMetOnlyByWhatWasMeasuredAfterTheCall(t *testing.T) {
 
 func TestAFaultCanBeCopiedFromACommandLine(t *testing.T) {
 	for _, text := range []string{"delay api->db --delay 200ms", "delay  'api->db' --delay=200ms"} {
-		spec, err := parseFault(text)
+		spec, err := fault.Parse(quote.Split(text))
 		require.NoError(t, err)
 		require.Equal(t, []string{"api->db"}, spec.Targets)
 		require.Equal(t, "200ms", spec.Params["delay"])
 	}
-	spec, err := parseFault(`request api->db --action error --operation 'POST /charge' --body='{"why": "full"}'`)
+	words := quote.Split(`request api->db --action error --operation 'POST /charge' --body='{"why": "full"}'`)
+	spec, err := fault.Parse(words)
 	require.NoError(t, err)
 	require.Equal(t, "POST /charge", spec.Params["operation"])
 	require.JSONEq(t, `{"why": "full"}`, spec.Params["body"])
-	_, err = parseFault("")
+	_, err = fault.Parse(quote.Split(""))
 	require.Error(t, err)
 }

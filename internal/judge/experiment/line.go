@@ -51,7 +51,7 @@ func (row Row) drawn(e format.Experiment, isControl bool, now time.Time) card.Ro
 		line.Remark = "not tried yet"
 		return line
 	case !trial.Done():
-		line.Remark, line.Ink = progressOf(*trial, now), cell.Accent
+		line.Remark, line.Ink = trial.Progress(now), cell.Accent
 		if n := len(trial.Counts); n > 0 {
 			show(trial.Counts[n-1].Value)
 		}
@@ -90,7 +90,8 @@ func (row Row) drawPrice(price format.Experiment, line *card.Row) {
 	}
 }
 
-func progressOf(t Trial, now time.Time) string {
+// Progress says what a running trial is doing.
+func (t Trial) Progress(now time.Time) string {
 	switch {
 	case t.Wait != nil:
 		return t.Wait.words(now)

@@ -27,7 +27,8 @@ import (
 
 // sampleArguments has a row for each command that does not run without arguments. mine is a lab's folder.
 var sampleArguments = map[string]string{
-	"attach": "./mine", "detach": "shop", "explore": "topz", "incident": "topz", "learn": "topz",
+	"attach": "./mine", "detach": "shop", "experiment": "topz", "explore": "topz",
+	"incident": "topz", "learn": "topz",
 	"exercise answer": "sharded-redis when-it-dies a", "exercise check": "sharded-redis eject",
 	"exercise export": "topz", "exercise grade": "missing.json", "exercise hint": "sharded-redis eject",
 	"exercise list": "sharded-redis", "exercise show": "sharded-redis eject", "exercise watch": "sharded-redis",

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/design"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/doctor"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/exercise"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/experiment"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/explore"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/fault"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/image"
@@ -38,8 +39,8 @@ After a command, -h prints a summary with the common flags. --help prints the
 full description and all flags.`
 
 // usesClassLabs matches the commands that first fetch new labs from the student's class.
-var usesClassLabs = regexp.MustCompile(
-	`^ddsctl (learn|implement|design|incident( list)?|exercise \w+|lab (up|init|list|show)|class assignments)$`)
+var usesClassLabs = regexp.MustCompile(`^ddsctl (learn|implement|design|experiment|incident( list)?|exercise \w+|` +
+	`lab (up|init|list|show)|class assignments)$`)
 
 // Root returns the tree of commands.
 func Root(ws *workspace.Workspace) *cobra.Command {
@@ -75,7 +76,8 @@ func Root(ws *workspace.Workspace) *cobra.Command {
 		incident.NewCommand(ws, screen), lecture.NewCommand(ws),
 		exercise.NewCommand(ws), lab.NewCommand(ws), dash.NewCommand(ws, execute), tap.NewCommand(ws),
 		fault.NewCommand(ws), traffic.NewCommand(ws), attach.NewCommand(ws), attach.NewDetachCommand(ws),
-		scenario.NewCommand(ws), explore.NewCommand(ws), class.NewCommand(ws.Console), node.NewCommand(ws.Console),
+		scenario.NewCommand(ws), explore.NewCommand(ws), experiment.NewCommand(ws),
+		class.NewCommand(ws.Console), node.NewCommand(ws.Console),
 		doctor.NewCommand(ws), image.NewCommand(ws), newVersionCommand(ws.Console), newManualCommand(ws.Console),
 	)
 	addHabits(root)

@@ -10,7 +10,7 @@ type topic struct {
 var commandTopics = map[string][]topic{
 	"ddsctl": {
 		{"For learners", "learn implement design incident exercise"},
-		{"For anyone who runs a lab", "lab dash tap fault traffic"},
+		{"For anyone who runs a lab", "lab dash tap fault traffic experiment"},
 		{"For engineers with a system of their own", "attach detach scenario explore"},
 		{"For instructors and their students", "lecture class"},
 		{"This machine", "doctor image version completion help"},

@@ -6,6 +6,7 @@ import (
 
 	"github.com/charmbracelet/colorprofile"
 
+	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/draw/sequence"
 	"github.com/ddsctl/ddsctl/internal/draw/theme"
@@ -17,6 +18,29 @@ func (c *Console) Diagram(d sequence.Diagram, width int, color bool) string {
 		width = min(width, c.Width(c.Stdout))
 	}
 	return strings.TrimRight(c.Encode(d.Canvas(width), c.look(color), color), "\n")
+}
+
+// Table returns an experiment's table as text for standard output.
+func (c *Console) Table(table card.Table) string {
+	const maxWidth = 100 // longer bars are harder to compare
+
+	var text strings.Builder
+	color := c.Color(c.Stdout)
+	for _, line := range table.Lines(min(c.Width(c.Stdout), maxWidth)) {
+		width := 0
+		for _, span := range line {
+			width += cell.Width(cell.Sanitize(span.Text))
+		}
+
+		canvas, x := cell.New(width, 1), 0
+		for _, span := range line {
+			words := cell.Sanitize(span.Text)
+			canvas.All().Text(x, 0, words, cell.In(span.Ink).With(span.Attr), width-x)
+			x += cell.Width(words)
+		}
+		text.WriteString(strings.TrimRight(c.Encode(canvas, c.look(color), color), " \n") + "\n")
+	}
+	return strings.TrimSuffix(text.String(), "\n")
 }
 
 // look returns the theme for text on standard output.

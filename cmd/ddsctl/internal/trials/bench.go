@@ -1,5 +1,5 @@
 // Package trials runs the trials of a lab's experiments on the running lab: one at a time for the dashboard and for
-// lessons, and all of them with a placebo for `ddsctl lab test`.
+// lessons, all of them for `ddsctl experiment`, and with a placebo for `ddsctl lab test`.
 package trials
 
 import (

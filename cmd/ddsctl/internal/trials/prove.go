@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/finding"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/reconfigure"
@@ -35,8 +34,9 @@ const (
 func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, chosen []format.Experiment,
 	recorder *recording.Recorder, found func(finding.Finding),
 ) error {
-	connect := func(out io.Writer) *workspace.Workspace { return workspace.New(ws.Config, console.New(nil, out, out)) }
+	connect := Connect(ws)
 	p := &proof{found: found, recorder: recorder, bench: On(connect, up.Lab.Name, nil)}
+	p.report = func(experiment.Trial) {}
 	p.lab = reconfigure.Lab{Running: up.Lab, Definition: up.Files, Connect: connect}
 
 	declared := up.Files.Format
@@ -68,6 +68,7 @@ type proof struct {
 	bench    Bench
 	recorder *recording.Recorder
 	found    func(finding.Finding)
+	report   func(experiment.Trial) // gets the progress of each trial
 
 	variant string // that runs
 	left    string // by the last trial
@@ -149,7 +150,7 @@ func (p *proof) try(ctx context.Context, e format.Experiment, named experiment.T
 	experiment.Trial, error,
 ) {
 	order := experiment.Order{Experiment: e, Trial: named, Left: p.left}
-	trial, err := p.bench.Try(ctx, order, func(experiment.Trial) {})
+	trial, err := p.bench.Try(ctx, order, p.report)
 	if err != nil {
 		return trial, err
 	}

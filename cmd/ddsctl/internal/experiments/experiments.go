@@ -1,0 +1,167 @@
+// Package experiments runs the experiments of a lab, or one that compares a project's working tree with a Git revision,
+// on private copies. It prints their tables for people and for programs.
+package experiments
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/trials"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// Options are the options of `ddsctl experiment`.
+type Options struct {
+	Ref    string // a lab of the catalogue, a folder or a Compose file
+	Name   string // of one of its experiments, or "" for all
+	Trust  bool
+	Format string
+
+	// Before is the Git revision that the working tree is compared with, under the Faults and requests to the Target.
+	Before string
+	Faults []string
+	Target string
+}
+
+const changeExample = "--before main --fault 'pause SERVICE' --target http://SERVICE:PORT/"
+
+func (o Options) check() error {
+	switch {
+	case !slices.Contains(Formats, o.Format):
+		return exit.Usagef("unknown format %q: use %s", o.Format, FormatNames)
+	case o.Before == "" && (o.Faults != nil || o.Target != ""):
+		return hint.Wrap(exit.Usagef("--fault and --target need --before"),
+			"name the revision without your change: --before HEAD if you have not committed it")
+	case o.Before != "" && o.Name != "":
+		return exit.Usagef("give either the name of an experiment or --before, not both")
+	case o.Before != "" && o.Faults == nil:
+		return exit.Usagef("--before needs --fault, for example --fault 'pause db'")
+	}
+	return nil
+}
+
+func (o Options) request(ref string) workspace.Request {
+	r := workspace.Request{Ref: ref}
+	r.Source.Trust = o.Trust
+	return r
+}
+
+func (o Options) open(ctx context.Context) (*labs.Lab, error) {
+	source := o.request(o.Ref).Source
+	if o.Before != "" {
+		return openSide(ctx, source, o.Ref, "the "+workingTree)
+	}
+	return source.Open(ctx, o.Ref)
+}
+
+// Run runs the experiments, and prints their tables.
+func Run(ctx context.Context, ws *workspace.Workspace, o Options) error {
+	if err := o.check(); err != nil {
+		return err
+	}
+	lab, err := o.open(ctx)
+	if err != nil {
+		return err
+	}
+
+	r, run := report{Lab: lab.Slug, Start: time.Now()}, runDeclared
+	if o.Before != "" {
+		run = runChange
+	}
+	r.Experiments, err = run(ctx, ws, o, lab)
+	if len(r.Experiments) == 0 {
+		return err
+	}
+
+	r.conclude()
+	if failure := r.print(ws.Console, o.Format); failure != nil || err != nil {
+		return errors.Join(err, failure)
+	}
+	if r.Verdict == expect.Unknown {
+		return exit.Status(exit.Failed)
+	}
+	return exit.UnmetUnless(r.Verdict == expect.Holds)
+}
+
+// runDeclared runs the experiments of a lab.yaml. Without an engine, it returns the recorded results with the error.
+func runDeclared(ctx context.Context, ws *workspace.Workspace, o Options, lab *labs.Lab) (results []result, err error) {
+	chosen, err := choose(lab, o)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := ws.Reach(ctx); exit.Code(err) == exit.Unreachable && ctx.Err() == nil {
+		return recorded(ctx, lab, chosen), err
+	}
+
+	err = ws.InSandbox(ctx, func(ws *workspace.Workspace) error {
+		up, err := ws.Ensure(ctx, o.request(o.Ref))
+		if err != nil {
+			return err
+		}
+
+		progress := ws.Progress()
+		defer progress.Close()
+		tables, err := trials.Compare(ctx, ws, up, chosen, showOn(progress))
+		for _, table := range tables {
+			results = append(results, resultOf(table))
+		}
+		return err
+	})
+	return results, err
+}
+
+func recorded(ctx context.Context, lab *labs.Lab, chosen []format.Experiment) (results []result) {
+	for _, e := range chosen {
+		if table := embedded.Table(ctx, lab, e); len(table.Trials) > 0 {
+			results = append(results, recordedResultOf(table))
+		}
+	}
+	return results
+}
+
+// choose returns the experiments that the user has asked for.
+func choose(lab *labs.Lab, o Options) ([]format.Experiment, error) {
+	names := namesOf(lab)
+	switch i := slices.Index(names, o.Name); {
+	case len(names) == 0:
+		return nil, hint.Wrap(fmt.Errorf("%s declares no experiment", lab.Slug),
+			"to test a change in Git: ddsctl experiment %s %s", quote.Path(o.Ref), changeExample)
+	case o.Name == "":
+		return lab.Format.Experiments, nil
+	case i >= 0:
+		return lab.Format.Experiments[i : i+1], nil
+	}
+	return nil, hint.Wrap(exit.Usagef("%s has no experiment %q", lab.Slug, o.Name),
+		"its experiments are: %s", strings.Join(names, ", "))
+}
+
+// Names returns the names of a lab's experiments, or none if it cannot be read.
+func Names(ctx context.Context, ref string) []string {
+	lab, err := workspace.Read(ctx, ref)
+	if err != nil {
+		return nil
+	}
+	return namesOf(lab)
+}
+
+func namesOf(lab *labs.Lab) (names []string) {
+	if lab.Format == nil {
+		return nil
+	}
+
+	for _, e := range lab.Format.Experiments {
+		names = append(names, e.Name)
+	}
+	return names
+}

@@ -1,0 +1,85 @@
+package experiments
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+var verdictWords = map[expect.Verdict]string{expect.Holds: "Passed", expect.Fails: "Failed", expect.Unknown: "Unknown"}
+
+// markdown returns a section for each experiment, with a table as GitHub and GitLab draw it.
+func (r report) markdown() string {
+	var blocks []string
+	for _, e := range r.Experiments {
+		var verdicts []string
+		for _, d := range e.judged() {
+			sentences := escaped(d.claim() + ". " + d.Why)
+			verdicts = append(verdicts, fmt.Sprintf("- **%s:** %s", verdictWords[d.Verdict], sentences))
+		}
+
+		blocks = append(blocks, "### "+escaped(r.Lab+", "+e.heading), escaped(e.About), e.markdownTable(),
+			escaped(e.Problem), strings.Join(verdicts, "\n"), escaped(e.Worth))
+	}
+
+	blocks = slices.DeleteFunc(blocks, func(block string) bool { return block == "" })
+	return strings.Join(blocks, "\n\n") + "\n"
+}
+
+func (r result) markdownTable() string {
+	if len(r.Designs) == 0 {
+		return ""
+	}
+
+	row := func(label, figure, price, outcome string) string {
+		cells := []string{label, figure, price, outcome}
+		if r.Price == "" {
+			cells = []string{label, figure, outcome}
+		}
+		return "| " + strings.Join(cells, " | ") + " |"
+	}
+
+	headings := row("design", escaped(r.Figure), escaped("price: "+r.Price), "result")
+	lines := []string{headings, row("---", "---:", "---:", "---")}
+	for _, d := range r.Designs {
+		lines = append(lines, row(escaped(d.Label), d.Figure.markdown(), d.Price.markdown(), escaped(d.Outcome)))
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (a *amount) markdown() string {
+	if a == nil {
+		return "?"
+	}
+	return escaped(a.Text)
+}
+
+var (
+	// markup matches the signs that Markdown interprets anywhere in a line, and what makes a word a link.
+	markup = regexp.MustCompile("[\\\\`*_\\[\\]<>|#~&$@]|://|\\bwww\\.")
+	// listMarker matches what makes a list or a rule of a paragraph.
+	listMarker = regexp.MustCompile(`^(\d*)([-+.)=])`)
+)
+
+// escaped returns a text as one line that Markdown shows as it is.
+func escaped(text string) string {
+	text = strings.Join(strings.Fields(output.Plain(text)), " ")
+	text = markup.ReplaceAllStringFunc(text, func(found string) string {
+		if word, isHost := strings.CutSuffix(found, "."); isHost {
+			return word + `\.`
+		}
+		return `\` + found
+	})
+
+	if found := listMarker.FindStringSubmatch(text); found != nil && !isDecimal(text[len(found[0]):]) {
+		return found[1] + `\` + text[len(found[1]):]
+	}
+	return text
+}
+
+// isDecimal reports whether the rest of a text goes on with a digit, as after the point of 2.5.
+func isDecimal(rest string) bool { return rest != "" && rest[0] >= '0' && rest[0] <= '9' }

@@ -1,0 +1,175 @@
+package experiments
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// report is the JSON output of `ddsctl experiment`. It must stay compatible.
+type report struct {
+	Lab         string         `json:"lab"`
+	Verdict     expect.Verdict `json:"verdict"`
+	Start       time.Time      `json:"start"`
+	Seconds     float64        `json:"seconds"`
+	Experiments []result       `json:"experiments"`
+}
+
+// result is the table of one experiment.
+type result struct {
+	Name  string `json:"name"`
+	Label string `json:"label"`
+	About string `json:"about,omitempty"`
+	// Recorded is true if the figures come from a recording, and nothing was measured.
+	Recorded bool `json:"recorded"`
+	// Figure and Price are the names of the two figures.
+	Figure  string         `json:"figure"`
+	Price   string         `json:"price,omitempty"`
+	Verdict expect.Verdict `json:"verdict"`
+	// Problem is why no design has a verdict, or "".
+	Problem string   `json:"problem,omitempty"`
+	Designs []design `json:"designs"` // starting with the control
+	// Worth says when the price is worth paying.
+	Worth string `json:"worth,omitempty"`
+
+	heading string
+	drawn   card.Table // with a row for each design
+}
+
+// design is one row of a table.
+type design struct {
+	Label string `json:"label"`
+	// Figure and Price are nil if they were not measured.
+	Figure *amount `json:"figure,omitempty"`
+	Price  *amount `json:"price,omitempty"`
+	// Requests is the number of requests in the measurement, of which Failed have failed.
+	Requests uint64 `json:"requests"`
+	Failed   uint64 `json:"failed"`
+	// Outcome compares the design with the control, in the table's words. Harms come from the guardrails.
+	Outcome string   `json:"outcome"`
+	Harms   []string `json:"harms"`
+	// Should is what is expected of the design, and Verdict whether it has done that. The control has neither.
+	Should  string         `json:"should,omitempty"`
+	Verdict expect.Verdict `json:"verdict,omitempty"`
+	Why     string         `json:"why,omitempty"`
+
+	measured string // the figures beside the control's
+}
+
+// amount is a measured figure: in its base unit, such as seconds or a fraction, and as the table shows it.
+type amount struct {
+	Value float64 `json:"value"`
+	Text  string  `json:"text"`
+}
+
+// resultOf judges each design by what its experiment declares.
+func resultOf(table experiment.Table) result {
+	e, control := table.Experiment, table.Control()
+	r := result{Name: e.Name, Label: e.Label, About: e.About, Figure: experiment.Title(e)}
+	r.heading, r.drawn = experiment.Heading(e, false), table.Drawn("", time.Time{})
+	if e.Price != nil {
+		r.Price = e.Price.Figure
+	}
+
+	rows := table.Rows()
+	for i, declared := range experiment.Designs(e) {
+		row := rows[i]
+		d, trial := designOf(row, r.drawn[i]), cmp.Or(row.Trial, &experiment.Trial{})
+		if i > 0 {
+			d.Should, d.Verdict = declared.Claim(e), verdictOf(experiment.Confirms(e, declared, control, *trial))
+		}
+		if i > 0 && control.Valid() && trial.Valid() {
+			d.measured = experiment.Figures(e, control, *trial)
+		}
+		if d.Verdict == expect.Unknown {
+			d.Why = "not measured: " + cmp.Or(control.Problem, trial.Problem, row.Verdict.Why, "it was not tried")
+		}
+		r.Designs, r.Worth = append(r.Designs, d), cmp.Or(r.Worth, row.Worth)
+	}
+
+	r.drawn = r.drawn[:len(r.Designs)]
+	return r
+}
+
+// recordedResultOf withholds the verdicts, because a recording proves nothing about this machine or these files.
+func recordedResultOf(table experiment.Table) result {
+	r := resultOf(table)
+	r.Recorded, r.heading = true, experiment.Heading(table.Experiment, true)
+	r.withhold("This table comes from a recording. Nothing was measured, because there is no container engine.")
+	return r
+}
+
+func designOf(row experiment.Row, drawn card.Row) design {
+	d := design{Label: row.Label, Outcome: outcomeOf(drawn), Why: row.Why}
+	for _, harm := range row.Verdict.Harms {
+		d.Harms = append(d.Harms, harm.Text)
+	}
+
+	t := row.Trial
+	if t == nil || !t.Valid() {
+		return d
+	}
+	d.Figure, d.Requests, d.Failed = &amount{t.Value, drawn.Text}, t.Requests, t.Failed
+	if drawn.Price != nil && t.Price != nil && t.Price.Problem == "" {
+		d.Price = &amount{t.Price.Value, drawn.Price.Text}
+	}
+	return d
+}
+
+func outcomeOf(row card.Row) string { return strings.TrimSuffix(row.Remark+": "+row.Detail, ": ") }
+
+func verdictOf(confirmed, known bool) expect.Verdict {
+	switch {
+	case !known:
+		return expect.Unknown
+	case confirmed:
+		return expect.Holds
+	}
+	return expect.Fails
+}
+
+// withhold replaces the verdicts with the reason why there are none.
+func (r *result) withhold(problem string) {
+	r.Problem = problem
+	for i := 1; i < len(r.Designs); i++ {
+		r.Designs[i].Verdict = expect.Unknown
+	}
+}
+
+// judged returns the designs that have a verdict of their own.
+func (r result) judged() []design {
+	if r.Problem != "" {
+		return nil
+	}
+	return r.Designs[1:]
+}
+
+// conclude sets the verdicts of the experiments and of the whole report.
+func (r *report) conclude() {
+	var all []expect.Verdict
+	for i, e := range r.Experiments {
+		var own []expect.Verdict
+		for _, d := range e.judged() {
+			own = append(own, d.Verdict)
+		}
+		r.Experiments[i].Verdict = worst(own)
+		all = append(all, worst(own))
+	}
+
+	r.Verdict, r.Seconds = worst(all), time.Since(r.Start).Round(time.Millisecond).Seconds()
+}
+
+func worst(verdicts []expect.Verdict) expect.Verdict {
+	switch {
+	case slices.Contains(verdicts, expect.Fails):
+		return expect.Fails
+	case slices.Contains(verdicts, expect.Unknown), len(verdicts) == 0:
+		return expect.Unknown
+	}
+	return expect.Holds
+}
