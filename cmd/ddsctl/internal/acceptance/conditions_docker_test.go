@@ -54,6 +54,7 @@ var labCommands = map[string]labCommand{
 	"exercise progress": {ignoresLab, ""},
 	"exercise show":     {ignoresLab, "failing"},
 	"exercise watch":    {needsLab, "stocked"},
+	"experiment":        {ignoresLab, "--trust"}, // it runs a private copy
 	"explore":           {startsLab, "--only pause --skip store --hold 2s"},
 	"fault heal":        {needsLab, "--all"},
 	"fault list":        {needsLab, ""},
