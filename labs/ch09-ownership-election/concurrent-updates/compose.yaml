@@ -15,9 +15,11 @@ x-node: &node
 
 x-tally: &tally
   <<: *node
-  image: ddsctl/functions # Python, and a link to ddsctl
+  image: ddsctl/python
   init: true
-  entrypoint: [python3, /app/tally.py]
+  command: [python3, /app/tally.py]
+  environment: {GOMAXPROCS: "2"}
+  stop_signal: SIGTERM
   configs:
     - {source: tally, target: /app/tally.py}
     - {source: plumbing, target: /app/plumbing.py}

@@ -261,8 +261,8 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init concurrent-updates ./my-concurrent-updates`), and change `add` in `tally.py` so that no
       increment is lost or counted twice. All three replicas run this file, and its first lines describe the calls to etcd that you can use.
-      An increment must succeed even if other replicas write first dozens of times in a row. It may fail if etcd does not respond.
-      Then apply the change (`ddsctl lab apply ./my-concurrent-updates`).
+      An increment must succeed even if other replicas write first dozens of times in a row. It may raise an exception if that goes on for
+      much longer, or if etcd does not respond. Then apply the change (`ddsctl lab apply ./my-concurrent-updates`).
 
       The check first lets a rival write at the worst moments, and then repeats the audit. Finally, twelve clients add and read for six
       seconds while one replica is killed. A correct counter must be able to explain all their responses.
