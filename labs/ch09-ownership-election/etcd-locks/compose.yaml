@@ -46,9 +46,11 @@ services:
   # The resource that only one contender may use. It knows nothing about etcd.
   vault:
     <<: *node
-    image: ddsctl/functions # Python, and a link to ddsctl
+    image: ddsctl/python
     init: true
-    entrypoint: [python3, /app/vault.py]
+    command: [python3, /app/vault.py]
+    environment: {GOMAXPROCS: "2"}
+    stop_signal: SIGTERM
     configs:
       - {source: vault, target: /app/vault.py}
       - {source: plumbing, target: /app/plumbing.py}

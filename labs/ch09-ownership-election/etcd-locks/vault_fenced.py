@@ -8,7 +8,9 @@ import threading
 
 from plumbing import Refused, serve, write
 
-newest = 0  # the largest token so far
+# The largest token so far. A restart forgets it, so a real vault
+# stores it with the data, in the same atomic write.
+newest = 0
 mutex = threading.Lock()
 
 
