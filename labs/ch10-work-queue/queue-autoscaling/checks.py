@@ -1,19 +1,16 @@
-"""Runs scaler.py against a simulated queue, in virtual time: python3 checks.py steady|backlog|night."""
+"""Runs scaler.py against a simulated queue, in virtual time."""
 
-import contextlib
-import io
-import runpy
-import sys
-import traceback
+import time
 from bisect import bisect
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from statistics import mean
 from unittest.mock import patch
 
+import harness  # only in the lab: ddsctl lab exec queue-autoscaling scaler python3 /app/checks.py
 import scaling
 
-PROGRAM = str(Path(__file__).with_name("scaler.py"))
+PROGRAM = Path(__file__).with_name("scaler.py")
 MAX_SLOTS = 12
 TICKS = 20  # per second
 WINDOW = 10  # seconds that the queue's averages cover
@@ -28,29 +25,17 @@ class Queue:
         self.arrivals: list[int] = []
         self.ends: list[int] = []  # of all orders that have been started, ascending
         self.slots_by_second: list[int] = []
-        self.load = scaling.Load()
 
     def run(self, seconds: int) -> None:
-        """Lets the program control the slots for a time. Its output is discarded."""
-        with (
-            patch.multiple(scaling, measurements=lambda: self.measurements(seconds), set_slots=self.set_slots),
-            patch.multiple("time", time=self.clock, monotonic=self.clock, sleep=lambda _: None),
-            contextlib.redirect_stdout(io.StringIO()),
-        ):
-            try:
-                runpy.run_path(PROGRAM, run_name="__main__")
-            except Exception as error:
-                lines = [f.lineno for f in traceback.extract_tb(error.__traceback__) if f.filename == PROGRAM]
-                place = f"scaler.py:{lines[-1]}" if lines else "scaler.py"
-                sys.exit(f"{place}: {type(error).__name__}: {error}, for {self.load}")
+        """Lets the program control the slots for a time."""
+        harness.case()
+        with patch.multiple(scaling, measurements=lambda: self.measurements(seconds), set_slots=self.set_slots):
+            harness.run()
 
         if len(self.slots_by_second) < seconds:
-            sys.exit("scaler.py ends, but it must keep reading measurements()")
+            harness.fail("scaler.py ends, but it must keep reading measurements()")
         if max(self.slots_by_second) > MAX_SLOTS:
-            sys.exit(f"the worker gets {max(self.slots_by_second)} slots, but its limit is {MAX_SLOTS}")
-
-    def clock(self) -> float:
-        return self.now / TICKS
+            harness.fail(f"the worker gets {max(self.slots_by_second)} slots, but its limit is {MAX_SLOTS}")
 
     def set_slots(self, slots: int, needed: int) -> None:
         self.slots = scaling.whole_number(slots)
@@ -60,9 +45,11 @@ class Queue:
             start = self.now - WINDOW * TICKS
             rate = sum(start < tick for tick in self.arrivals) / WINDOW
             measured = any(start < tick <= self.now for tick in self.ends)
-            self.load = scaling.Load(self.waiting, rate, self.processing_seconds if measured else 0)
-            yield self.load
+            load = scaling.Load(self.waiting, rate, self.processing_seconds if measured else 0)
+            harness.progress(str(load))
+            yield load
 
+            time.sleep(1)
             self.slots_by_second.append(self.slots)
             for _ in range(TICKS):
                 self.tick()
@@ -92,15 +79,17 @@ def steady() -> str:
         slots = mean(settled)
         seen = f"at {rate}/s and {seconds} s per order, it provides {slots:.3g} slots"
         if not queue.ends:
-            sys.exit(f"{seen}: the first order never starts, so processing_seconds stays 0")
+            harness.fail(f"{seen}: the first order never starts, so processing_seconds stays 0")
         if slots < busy:
-            sys.exit(f"{seen}: too few, {queue.waiting} orders are waiting")
+            harness.fail(f"{seen}: too few, {queue.waiting} orders are waiting")
         if busy / slots > 0.92:
-            sys.exit(f"{seen}: they are {busy / slots:.0%} busy, so random arrivals would pile up")
+            harness.fail(f"{seen}: they are {busy / slots:.0%} busy, so random arrivals would pile up")
         if slots > 1.5 * busy + 1:
-            sys.exit(f"{seen}: too many, they are only {busy / slots:.0%} busy")
+            harness.fail(f"{seen}: too many, they are only {busy / slots:.0%} busy")
         if max(settled) - min(settled) > 1:
-            sys.exit(f"{seen} on average, but flaps between {min(settled)} and {max(settled)}")
+            harness.fail(f"{seen} on average, but flaps between {min(settled)} and {max(settled)}")
+
+    Queue(every(1), 2).run(60)  # it needs far more than MAX_SLOTS
     return "the slots fit four different loads"
 
 
@@ -108,7 +97,7 @@ def backlog() -> str:
     queue = Queue(lambda _: False, 1, waiting=100)
     queue.run(60)
     if queue.waiting:
-        sys.exit(f"100 orders of 1 s were waiting, and no more arrived: after a minute, {queue.waiting} still wait")
+        harness.fail(f"100 orders of 1 s were waiting, and no more arrived: after a minute, {queue.waiting} still wait")
     return "100 waiting orders are gone within a minute"
 
 
@@ -118,11 +107,13 @@ def night() -> str:
     queue.run(morning + 8)
 
     if idle := max(queue.slots_by_second[evening + 30 : morning]):
-        sys.exit(f"30 s after the last order, the number of slots is {idle}")
+        harness.fail(f"30 s after the last order, the number of slots is {idle}")
     if queue.waiting:
-        sys.exit("the first order of the morning gets no slot within 8 s; its processing_seconds is still 0")
+        harness.fail("the first order of the morning gets no slot within 8 s; its processing_seconds is still 0")
     return "no slots at night, and one for the first order"
 
 
 if __name__ == "__main__":
-    print({"steady": steady, "backlog": backlog, "night": night}[sys.argv[1]]())
+    check = harness.choose(steady, backlog, night)
+    harness.watch(PROGRAM)
+    harness.succeed(check())
