@@ -31,7 +31,7 @@ once-each:
       edits: [{file: mailer.py, old: "headers={}", new: 'headers={"Idempotency-Key": time.time_ns()}'}]
       fails: after a failed request
     - about: no retries
-      edits: [{file: mailer.py, old: "time.sleep(0.01)", new: return}]
+      edits: [{file: mailer.py, old: "time.sleep(random.uniform(0, pause))", new: return}]
       fails: after a failed request
     - about: the mailer makes up a key for each event
       edits:

@@ -85,7 +85,7 @@ services:
       - {source: checks, target: /app/checks.py}
     depends_on: *made
 
-  # Requests an email for each new user, and repeats the request until there is a response.
+  # Requests an email for each new user, and repeats the request, with backoff, until there is a response.
   mailer:
     <<: *python
     command: [python3, /app/mailer.py]

@@ -291,8 +291,8 @@ exercises:
     needs: [letters-too-many]
     text: |
       Make a copy of the lab (`ddsctl lab init signup-flow ./my-signup-flow`). Change `mailer.py` so that each sign-up causes exactly one
-      email. Responses still get lost, `mail` may reject a request, and after a crash the mailer reads some events again. A user who leaves and
-      signs up again must get another email.
+      email. Responses still get lost, `mail` may be down for hours, and after a crash the mailer reads some events again. A user who leaves and
+      signs up again must get another email. Keep the pauses between retries, and keep skipping an address that `mail` refuses for good.
 
       You cannot change `mail`, but it supports the header `Idempotency-Key`: if it has seen a key before, it repeats its response and sends
       nothing. When you are done, apply the change (`ddsctl lab apply ./my-signup-flow`).

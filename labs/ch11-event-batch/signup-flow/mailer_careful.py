@@ -1,12 +1,16 @@
 """Asks the service mail for a welcome email for each sign-up."""
 
+import random
 import time
+from urllib.error import HTTPError
 
 from signups import SignUp, request_email, sign_ups
 
+FIRST_PAUSE, MAX_PAUSE = 0.02, 5  # seconds
+
 
 def welcome(event: SignUp) -> None:
-    """Returns when mail has confirmed the email. event has three fields:
+    """Asks until mail confirms the email, or refuses it for good. event has:
 
     id    identifies the event, such as "sign-ups-1700000000000-1/42"
     user  such as "user-42"
@@ -14,12 +18,17 @@ def welcome(event: SignUp) -> None:
     """
     # The same for each attempt and after a restart, but not for other events.
     headers = {"Idempotency-Key": event.id}
+    pause = FIRST_PAUSE
     while True:
         try:
             request_email(event, headers)
             return
+        except HTTPError as error:  # a bad address must not hold up other users
+            print(f"WARN dead letter: {event}: {error}")
+            return
         except OSError:  # the email may have been sent, or not
-            time.sleep(0.01)
+            time.sleep(random.uniform(0, pause))  # backoff with jitter
+            pause = min(2 * pause, MAX_PAUSE)
 
 
 # The offset is committed later, so events can come again after a crash.

@@ -16,6 +16,7 @@ from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPException
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
+from urllib.error import HTTPError
 
 MAIL_TIMEOUT = 25  # seconds; the consumer posts an event again after 30
 
@@ -60,7 +61,7 @@ def leave_group(consumer: subprocess.Popen[bytes]) -> None:
 
 
 def request_email(event: SignUp, headers: Mapping[str, Any]) -> None:
-    """Asks mail once for an email. Raises OSError if there is no response, or an error."""
+    """Asks mail once for an email. Raises HTTPError if asking again cannot help, and another OSError if it can."""
     source, _, number = event.id.rpartition("/")
     email = {"event": event.id, "about": event.user, "source": source, "number": int(number), "at": event.at}
     texts = {name: str(value) for name, value in headers.items()}
@@ -75,8 +76,10 @@ def request_email(event: SignUp, headers: Mapping[str, Any]) -> None:
     finally:
         connection.close()
 
-    if response.status >= 400:
+    if response.status >= 500 or response.status in (408, 429):  # a timeout, or too many requests
         raise OSError(f"mail returned {response.status}")
+    if response.status >= 400:
+        raise HTTPError("http://mail:8080/letters", response.status, response.reason, response.headers, None)
 
 
 class Inbox(BaseHTTPRequestHandler):
