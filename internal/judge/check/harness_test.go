@@ -241,7 +241,7 @@ func TestTheChecksOfAProgramJudgeBehaviourAndNameTheMistake(t *testing.T) {
 		"a bulkhead that gives in": {bulkheadTask, "if not slots.acquire(blocking=False):",
 			"slots.asked = getattr(slots, 'asked', 0) + 1\n" +
 				"    if not slots.acquire(blocking=False) and slots.asked % 500:", "the limit must hold"},
-		"a smaller margin":          {deadlineTask, "MIN_REMAINING = 0.5", "MIN_REMAINING = 0.2", ""},
+		"a larger margin":           {deadlineTask, "MIN_REMAINING = 0.2", "MIN_REMAINING = 0.5", ""},
 		"a timeout that stays long": {deadlineTask, "timeout=timeout", "timeout=call.timeout", "waits for 10.00 s"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -34,7 +34,7 @@ pass-on:
       fails: orders passes
     - about: only requests whose deadline has passed are rejected
       variant: deadline
-      edits: [{file: service.py, old: MIN_REMAINING = 0.5, new: MIN_REMAINING = 0}]
+      edits: [{file: service.py, old: MIN_REMAINING = 0.2, new: MIN_REMAINING = 0}]
       fails: the database rejects
   explanation: |
     The gateway knows that it will give up after two seconds. It sends this time with its call, `orders` subtracts what has passed and sends

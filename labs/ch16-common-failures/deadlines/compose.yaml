@@ -16,18 +16,22 @@ services:
     <<: *tier
     command: [python3, -m, tier_server, /program/service.py, gateway]
     ports: ["127.0.0.1:21620:8080"]
-    configs: [&program {source: service, target: /program/service.py}, {source: gateway, target: /etc/tier.yaml}]
+    configs:
+      - &program {source: service, target: /program/service.py}
+      - &checks {source: checks, target: /program/checks.py}
+      - {source: gateway, target: /etc/tier.yaml}
   orders:
     <<: *tier
     command: [python3, -m, tier_server, /program/service.py, orders]
-    configs: [*program, {source: orders, target: /etc/tier.yaml}]
+    configs: [*program, *checks, {source: orders, target: /etc/tier.yaml}]
   database:
     <<: *tier
     command: [python3, -m, tier_server, /program/service.py, database]
-    configs: [*program, {source: database, target: /etc/tier.yaml}]
+    configs: [*program, *checks, {source: database, target: /etc/tier.yaml}]
 
 configs:
   service: {file: ./service.py}
+  checks: {file: ./checks.py}
   gateway: {file: ./gateway.yaml}
   orders: {file: ./orders.yaml}
   database: {file: ./database.yaml}

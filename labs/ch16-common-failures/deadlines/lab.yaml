@@ -202,55 +202,11 @@ exercises:
       all: true
       checks:
         - text: the gateway tells orders how long it will wait
-          command:
-            node: gateway
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                from tier_trial import Program, require
-                result = Program("/program/service.py").request(lambda attempt: True)
-                require(len(result.attempts) == 1 and not result.failure, "a request without the header has no deadline, and must make its call")
-                timeout, sent = result.attempts[0].timeout, result.attempts[0].headers["X-Remaining-Seconds"]
-                require(sent, "the call to orders has no header X-Remaining-Seconds")
-                require(1.5 <= timeout <= 2, f"the gateway's timeout is 2 s, but its call waits for {timeout:.2f} s")
-                require(1.5 <= float(sent) <= timeout + 0.06, f"the gateway waits for {timeout:.2f} s, but its header says {sent}")
+          command: {node: gateway, run: [python3, /program/checks.py, gateway], timeout: 45s}
         - text: orders passes on the time that is left, and waits no longer than that
-          command:
-            node: orders
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                from tier_trial import Program, require
-                program, header = Program("/program/service.py"), "X-Remaining-Seconds"
-                for given, waited, left in ("1.9", 0, 1.9), ("4.5", 2, 2.5), ("30", 0, 10):
-                    case = f"orders has a timeout of 10 s, and got a request with {given} s left {waited} s ago"
-                    result = program.request(lambda attempt: True, {header: given}, waited)
-                    require(len(result.attempts) == 1 and not result.failure, f"{case}, but did not call the database")
-                    timeout, sent = result.attempts[0].timeout, result.attempts[0].headers[header]
-                    require(sent and left - 0.8 <= float(sent) <= left + 0.06, f"{case}, but its call has the header {header}: {sent}")
-                    require(left - 0.8 <= timeout <= left + 0.06, f"{case}, but its call waits for {timeout:.2f} s")
-                require(program.request(lambda attempt: False, {header: "2"}).failure, "a query failed, but orders reported success")
+          command: {node: orders, run: [python3, /program/checks.py, orders], timeout: 45s}
         - text: the database rejects a query that would be too late, and executes the others
-          command:
-            node: database
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                from tier_trial import Program, require
-                program, header = Program("/program/service.py"), "X-Remaining-Seconds"
-                for waited, case in (3, "whose caller left a second ago"), (1.9, "with 0.1 s left, whose response cannot arrive in time"):
-                    result = program.request(lambda attempt: True, {header: "2"}, waited)
-                    require(not result.worked, f"the database executed a query {case}")
-                    require(result.failure, "the database skipped a query, but reported success: raise TooLate")
-                for headers, case in ({header: "2"}, "with 1.5 s left"), ({}, "without a deadline"):
-                    result = program.request(lambda attempt: True, headers, 0.5)
-                    require(result.worked and not result.failure, f"the database did not execute a query {case}")
+          command: {node: database, run: [python3, /program/checks.py, database], timeout: 45s}
         - text: at 30 requests per second, more than half of what the database can do is useful
           steps:
             - traffic: {workload: users, rate: 30}
@@ -273,7 +229,7 @@ exercises:
           Compare that with `time.monotonic()` before the work, and again for each call.
         cost: 1
       - text: |
-          Raise `TooLate` if `deadline - time.monotonic() < 0.5`. For a call, compute `min(call.timeout, deadline - time.monotonic())`, and
+          Raise `TooLate` if `deadline - time.monotonic() < 0.2`. For a call, compute `min(call.timeout, deadline - time.monotonic())`, and
           use it both as the timeout and in the header.
         cost: 1
 

@@ -10,7 +10,7 @@ import time
 from tier import Request, TooLate
 
 HEADER = "X-Remaining-Seconds"
-MIN_REMAINING = 0.5  # for a query, and for the way back to the user
+MIN_REMAINING = 0.2  # 0.1 s for a query, and as much for the way back
 
 
 def handle(request: Request) -> None:

@@ -66,7 +66,7 @@ func TestThePatternOfAProgramIsReadFromItsConstants(t *testing.T) {
 
 	require.False(t, service("deadlines", "", "orders").Calls[0].Deadline)
 	require.True(t, service("deadlines", "deadline", "orders").Calls[0].Deadline)
-	require.Equal(t, "500ms", service("deadlines", "deadline", "database").MinRemaining.String())
+	require.Equal(t, "200ms", service("deadlines", "deadline", "database").MinRemaining.String())
 }
 
 const good = `version: 1
