@@ -5,7 +5,9 @@ import time
 
 from tier import CallFailed, Request
 
+# Three attempts need long pauses. With more, begin below a second.
 BACKOFF = 10  # the longest pause before the first retry, in seconds
+MAX_PAUSE = 120  # the cap, however many attempts there are
 
 
 def handle(request: Request) -> None:
@@ -19,5 +21,5 @@ def handle(request: Request) -> None:
             if attempt == page.attempts:
                 raise  # the user gives up
 
-        longest = BACKOFF * 2 ** (attempt - 1)  # exponential backoff
+        longest = min(BACKOFF * 2 ** (attempt - 1), MAX_PAUSE)  # exponential
         time.sleep(random.uniform(0, longest))  # full jitter

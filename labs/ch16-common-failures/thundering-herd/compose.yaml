@@ -17,7 +17,10 @@ services:
     <<: *tier
     image: ddsctl/python
     command: [python3, -m, tier_server, /program/browser.py, browsers]
-    configs: [{source: browser, target: /program/browser.py}, {source: browsers, target: /etc/tier.yaml}]
+    configs:
+      - {source: browser, target: /program/browser.py}
+      - {source: checks, target: /program/checks.py}
+      - {source: browsers, target: /etc/tier.yaml}
     pids_limit: 1200 # each waiting user has a thread
   web:
     <<: *tier
@@ -27,6 +30,7 @@ services:
 
 configs:
   browser: {file: ./browser.py}
+  checks: {file: ./checks.py}
   browsers: {file: ./browsers.yaml}
   web: {file: ./web.yaml}
 

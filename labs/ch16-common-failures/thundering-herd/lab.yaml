@@ -333,67 +333,11 @@ exercises:
       all: true
       checks:
         - text: a browser makes three attempts of two seconds, with growing pauses
-          command:
-            node: browsers
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                from tier_trial import Program, require
-                program = Program("/program/browser.py")
-                for needed in 1, 2, 3:
-                    result = program.request(lambda attempt: attempt.number == needed)
-                    made = len(result.attempts)
-                    require(made == needed and not result.failure, f"attempt {needed} would have got the page, but the browser made {made}")
-                results = [program.request(lambda attempt: False) for _ in range(1000)]
-                for result in results:
-                    require(len(result.attempts) == 3, f"a browser gave up after {len(result.attempts)} of its 3 attempts")
-                    require(result.failure, "all attempts failed, but handle did not raise the error")
-                    require(all(attempt.timeout == 2 for attempt in result.attempts), "an attempt has another timeout than 2 s")
-                start, second, third = (sum(result.attempts[i].start for result in results) / 1000 for i in range(3))
-                require(start < 0.05, "the browser pauses before its first attempt")
-                require(third - start > 0.05, "the browser retries without a pause")
-                pauses = f"on average, the first pause lasts {second - start:.1f} s, and the second {third - second:.1f} s"
-                require(third - second > 1.15 * (second - start), f"the pauses do not grow: {pauses}")
+          command: {node: browsers, run: [python3, /program/checks.py, pauses], timeout: 45s}
         - text: the attempts outlast an outage of 20 seconds, and users return soon after it
-          command:
-            node: browsers
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                import time
-                from tier_trial import Program, require
-                program, early, late = Program("/program/browser.py"), 0, 0
-                for user in range(1000):
-                    outage = 20 - user / 50  # the seconds that remain of it when this user arrives
-                    def succeeds(attempt):
-                        time.sleep(0 if attempt.start >= outage else attempt.timeout)
-                        return attempt.start >= outage
-                    result = program.request(succeeds)
-                    early += bool(result.failure)
-                    late += not result.failure and result.attempts[-1].start > outage + 15
-                served = (1000 - early - late) // 5
-                require(served > 90, f"{served} of 200 users got their page in time: {early // 5} gave up during the outage, and {late // 5} returned too late")
+          command: {node: browsers, run: [python3, /program/checks.py, outage], timeout: 45s}
         - text: a crowd of 300 users does not come back all at once
-          command:
-            node: browsers
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                from tier_trial import Program, require
-                program = Program("/program/browser.py")
-                tries = [(attempt.start, user) for user in range(300) for attempt in program.request(lambda attempt: False).attempts]
-                served, idle_at = set(), 0  # the server needs 1/40 s per page, and has room for 44
-                for start, user in sorted(tries):
-                    if user not in served and idle_at - start < 44 / 40:
-                        idle_at = max(idle_at, start) + 1 / 40
-                        served.add(user)
-                require(len(served) > 200, f"{len(served)} of 300 users got their page: those who are rejected together retry too close together")
+          command: {node: browsers, run: [python3, /program/checks.py, crowd], timeout: 45s}
         # 10 new users per second, and those who came during the outage. The bound leaves room for chance.
         - text: with the short queue in web.yaml, more than 14 users per second get a page after a real outage, of whom only 10 are new
           steps:
@@ -406,7 +350,7 @@ exercises:
           weight: 2
     hints:
       - text: A user who arrives early in the outage needs an attempt left at its end. And what keeps users who fail together from returning together?
-      - text: "*Exponential backoff* doubles the pause after each attempt, and *jitter* makes it random. Together, the pauses should last about as long as the outage."
+      - text: "*Exponential backoff* doubles the pause after each attempt, and *jitter* makes it random. With only two pauses, the first one must already last for seconds."
         cost: 1
       - text: "After a failed attempt, call `time.sleep(random.uniform(0, 10 * 2 ** (attempt - 1)))`. Import `random` and `time`."
         cost: 1
