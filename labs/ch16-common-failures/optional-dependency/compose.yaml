@@ -18,7 +18,10 @@ services:
     image: ddsctl/python
     command: [python3, -m, tier_server, /program/shop.py, shop]
     ports: ["127.0.0.1:21610:8080"]
-    configs: [{source: program, target: /program/shop.py}, {source: shop, target: /etc/tier.yaml}]
+    configs:
+      - {source: program, target: /program/shop.py}
+      - {source: checks, target: /program/checks.py}
+      - {source: shop, target: /etc/tier.yaml}
     pids_limit: 300 # each request has a thread
     # The name of a service that is down is not looked up outside the lab.
     dns_opt: ["ndots:1"]
@@ -32,6 +35,7 @@ services:
 
 configs:
   program: {file: ./shop.py}
+  checks: {file: ./checks.py}
   shop: {file: ./shop.yaml}
   catalogue: {file: ./catalogue.yaml}
   recommendations: {file: ./recommendations.yaml}

@@ -226,45 +226,9 @@ exercises:
       all: true
       checks:
         - text: a page needs the catalogue, survives without recommendations, and keeps its timeout
-          command:
-            node: shop
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                from tier_trial import Program, require
-                program = Program("/program/shop.py")
-                page = program.request(lambda attempt: True)
-                called = sorted(attempt.host for attempt in page.attempts)
-                require(called == ["catalogue", "recommendations"], f"a page must call both services, but called {called}")
-                require(page.worked and not page.failure, "a page was not rendered, although both services responded")
-                timeout = next(attempt.timeout for attempt in page.attempts if attempt.host == "recommendations")
-                require(timeout == 2, f"the call to recommendations has a timeout of {timeout} s instead of 2 s")
-                require(not program.request(lambda attempt: attempt.host == "catalogue").failure, "a page failed because recommendations did")
-                require(program.request(lambda attempt: attempt.host != "catalogue").failure, "a page succeeded without the catalogue")
+          command: {node: shop, run: [python3, /program/checks.py, page], timeout: 45s}
         - text: four pages wait for slow recommendations, and the others go out without them
-          command:
-            node: shop
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                from tier_trial import Program, require
-                program = Program("/program/shop.py")
-                for when, responds in ("at first", True), ("after four calls had succeeded", False), ("after four calls had failed", True):
-                    crowd = program.crowd(10, "recommendations", lambda attempt: responds or attempt.host == "catalogue")
-                    waited = f"{when}, {crowd.in_call} of 10 parallel pages called recommendations"
-                    require(crowd.in_call <= 4, f"{waited}: count these calls, and check and change that count in one step")
-                    require(not crowd.blocked, f"{waited}, and {crowd.blocked} more were blocked: a worker that waits for its turn is lost too")
-                    cause = "" if when == "at first" else ": does each call give its place back?"
-                    require(crowd.in_call == 4, f"{waited}, but there is room for 4{cause}")
-                    for page in crowd.results:
-                        require(not page.failure, "a page failed, although only its optional part was missing")
-                        require(any(attempt.host == "catalogue" for attempt in page.attempts), "a page went out without the catalogue")
-                crowd = program.crowd(10, "catalogue", lambda attempt: True)
-                require(crowd.in_call == 10, f"only {crowd.in_call} of 10 parallel pages called the catalogue: limit only the optional service")
+          command: {node: shop, run: [python3, /program/checks.py, crowds], timeout: 45s}
         - text: users get their pages while the recommendations are slow
           steps:
             - inject: [delay, "recommendations->shop", --delay, 4s]
