@@ -283,57 +283,9 @@ exercises:
       all: true
       checks:
         - text: retries still hide occasional failures, also after an outage
-          command:
-            node: gateway
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                import time
-                from tier_trial import Program, require
-                program = Program("/program/retry.py")
-                def request(failures):
-                    time.sleep(1 / 8)
-                    return program.request(lambda attempt: attempt.number > failures)
-                for _ in range(200):
-                    result = request(0)
-                    require(len(result.attempts) == 1 and not result.failure, "a request needs exactly one call if that succeeds")
-                require(not request(2).failure, "after 200 successful requests, a request failed whose third attempt would have succeeded")
-                for _ in range(300):
-                    result = request(3)
-                    require(result.attempts, "a request made no call at all: the budget limits only retries")
-                    require(result.failure, "all attempts of a request failed, but handle did not raise the error")
-                for _ in range(200):
-                    request(0)
-                failed = sum(bool(request(number % 20 == 0).failure) for number in range(1000))
-                require(failed <= 2, f"after an outage, 50 of 1000 calls failed once, and {failed} were not retried: does the budget refill?")
+          command: {node: gateway, run: [python3, /program/checks.py, occasional], timeout: 45s}
         - text: during an outage, retries add only about a tenth to the load
-          command:
-            node: gateway
-            timeout: 45s
-            run:
-              - python3
-              - -c
-              - |
-                import time
-                from tier_trial import Program, require
-                def retries(program, requests, succeeds):
-                    calls = 0
-                    for _ in range(requests):
-                        time.sleep(1 / 8)
-                        calls += len(program.request(lambda attempt: succeeds).attempts)
-                    return calls - requests
-                made = retries(Program("/program/retry.py"), 1000, False)
-                require(made <= 140, f"1000 failing requests caused {made} retries, but have earned only 100")
-                retries(program := Program("/program/retry.py"), 10000, True)
-                made = retries(program, 1000, False)
-                require(made <= 140, f"after 10000 successful requests, 1000 failing ones caused {made} retries: the budget saves up too many")
-                retries(program := Program("/program/retry.py"), 200, True)
-                crowd = program.crowd(40, "shop", lambda attempt: False)
-                require(not crowd.blocked, f"{crowd.blocked} of 40 requests waited for another one's call: is a lock held during call.send()?")
-                made = sum(len(result.attempts) - 1 for result in crowd.results)
-                require(made <= 28, f"40 requests that failed at the same time made {made} retries: check and spend the budget under one lock")
+          command: {node: gateway, run: [python3, /program/checks.py, outage], timeout: 45s}
         # With budgets, 20 requests cause 20 × 1.1³ = 26.6 queries. A reset fails a query whatever its timeout is.
         - text: while all queries fail, 20 requests per second cause only about a third more queries
           steps:
