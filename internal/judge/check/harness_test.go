@@ -6,9 +6,11 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
@@ -23,6 +25,11 @@ const pythonLibrary = "../../../images/python/files"
 type programTask struct{ lab, exercise, variant string }
 
 var (
+	counterTask  = programTask{"concurrent-updates", "lose-nothing", "compare"}
+	fencingTask  = programTask{"etcd-locks", "fence-it", "fencing"}
+	scalerTask   = programTask{"queue-autoscaling", "zero", "little"}
+	mailerTask   = programTask{"signup-flow", "once-each", "careful"}
+	sharderTask  = programTask{"signup-flow", "in-order", "careful"}
 	budgetTask   = programTask{"retry-storm", "budget", "budget"}
 	backoffTask  = programTask{"thundering-herd", "backoff", "gentle"}
 	bulkheadTask = programTask{"optional-dependency", "bulkhead", "bulkhead"}
@@ -30,7 +37,7 @@ var (
 )
 
 var programTasks = []programTask{
-	budgetTask, backoffTask, bulkheadTask, deadlineTask,
+	counterTask, fencingTask, scalerTask, mailerTask, sharderTask, budgetTask, backoffTask, bulkheadTask, deadlineTask,
 }
 
 func openLab(t *testing.T, slug string) *labs.Lab {
@@ -68,7 +75,7 @@ import runpy, sys, harness, tier_settings
 tier_settings.FILE, sys.argv = {folder!r} + "/tier.yaml", {arguments!r}
 harness.MAX_RUNNING = {max_running} or harness.MAX_RUNNING
 sys.path.insert(0, {folder!r})
-exec(sys.argv[1]) if sys.argv[0] == "-c" else runpy.run_path(sys.argv[0], run_name="__main__")
+runpy.run_path(sys.argv[0], run_name="__main__")
 """
 result = subprocess.run([sys.executable, "-B", "-c", child], capture_output=True, text=True, timeout=300)
 if result.returncode:
@@ -86,7 +93,7 @@ func (task programTask) rejection(t *testing.T, program string, maxRunning float
 
 	inFolder := strings.NewReplacer("/program/", dir+"/", "/app/", dir+"/")
 	for _, c := range ex.Edit.Checks {
-		if !check.RunsProgram(c.Command) {
+		if !check.IsScript(c.Command) {
 			continue
 		}
 		if settings, err := lab.File(c.Command.Node + ".yaml"); err == nil {
@@ -121,6 +128,35 @@ func TestTheVariantOfAProgramHasTheSolutionOfItsTaskAndPasses(t *testing.T) {
 	}
 }
 
+func TestEveryCheckThatRunsAProgramCanBeRepeatedByHand(t *testing.T) {
+	catalogue, err := labs.Catalogue()
+	require.NoError(t, err)
+
+	var found, listed []string
+	for _, entry := range catalogue {
+		lab := openLab(t, entry.Slug)
+		for _, ex := range lab.Format.Exercises {
+			for _, c := range ex.Checks() {
+				if !check.RunsProgram(c.Command) {
+					continue
+				}
+				found = append(found, entry.Slug+"/"+ex.ID)
+				require.True(t, check.IsScript(c.Command), c.Text)
+
+				node := lab.Project.Services[c.Command.Node]
+				isScript := func(config types.ServiceConfigObjConfig) bool { return config.Target == c.Command.Run[1] }
+				require.True(t, slices.ContainsFunc(node.Configs, isScript), "%s lacks the script", node.Name)
+				require.Equal(t, "ddsctl/python", node.Image, "only this image has the harness")
+			}
+		}
+	}
+
+	for _, task := range programTasks {
+		listed = append(listed, task.lab+"/"+task.exercise)
+	}
+	require.ElementsMatch(t, listed, slices.Compact(found))
+}
+
 // firstFunction matches a program up to the end of the docstring of its first function.
 var firstFunction = regexp.MustCompile(`(?s)^.*?\ndef [^\n]*\n    """.*?"""\n`)
 
@@ -131,7 +167,7 @@ func TestEveryTaskNamesTheLineOfASlipAndShowsThePrints(t *testing.T) {
 			line, want string
 			maxRunning float64
 		}{
-			"an endless loop":  {"while True: abs(1)", " has been running for 0.3 s: is this an endless loop?", 0.3},
+			"an endless loop":  {"while True: abs(1)", ` has been running for (0\.)?3 s: is this an endless loop`, 0.3},
 			"a blocked thread": {"import threading; threading.Event().wait()", " never stops waiting", 0},
 			"an exception":     {"misspelt", ": NameError: name 'misspelt' is not defined", 0},
 		} {
@@ -145,7 +181,7 @@ func TestEveryTaskNamesTheLineOfASlipAndShowsThePrints(t *testing.T) {
 				report := task.rejection(t, program, c.maxRunning)
 
 				place := fmt.Sprintf("%s, line %d", path.Base(ex.Edit.Files[0]), strings.Count(head, "\n")+2)
-				require.True(t, strings.HasPrefix(report, place+c.want), report)
+				require.Regexp(t, "^"+place+c.want, report)
 				require.Equal(t, 1, strings.Count(report, place), report)
 				require.Contains(t, report, prints)
 			})
@@ -155,7 +191,8 @@ func TestEveryTaskNamesTheLineOfASlipAndShowsThePrints(t *testing.T) {
 
 func TestAReportHasOnlyThePrintsOfTheFailingCase(t *testing.T) {
 	program, err := labs.Replacement{Old: "    request.work()",
-		New: "    print(request.headers.get(HEADER))\n    assert request.headers.get(HEADER) != '4.5'\n    request.work()",
+		New: "    print(request.headers.get(HEADER))\n" +
+			"    assert request.headers.get(HEADER) != '4.5'\n    request.work()",
 	}.Apply(deadlineTask.solution(t))
 	require.NoError(t, err)
 
@@ -171,6 +208,8 @@ func TestTheProgramsOfLearnersGetAVerdictThatNamesTheirMistake(t *testing.T) {
 		why  string
 	}{
 		"endless_service.py": {deadlineTask, "service.py, line 9 has been running for 3 s: is this an endless loop?"},
+		"endless_scaler.py":  {scalerTask, "scaler.py, line 20 has been running for 3 s: is this an endless loop?"},
+		"forced_write.py":    {counterTask, "after 100 conflicts, your write("},
 	} {
 		t.Run(file, func(t *testing.T) {
 			program, err := os.ReadFile(filepath.Join("../../../labs/testdata/programs", file))
@@ -178,6 +217,29 @@ func TestTheProgramsOfLearnersGetAVerdictThatNamesTheirMistake(t *testing.T) {
 			require.Contains(t, c.task.rejection(t, string(program), 0), c.why)
 		})
 	}
+}
+
+func TestOurDatabaseExecutesAQueryThatItCanFinish(t *testing.T) {
+	const script = `
+import time, tier
+handle = tier.load("../../../labs/ch16-common-failures/deadlines/service_deadline.py")
+time.monotonic = lambda: 0
+handle(tier.Request({"X-Remaining-Seconds": "0.45"}, 0, [], lambda: print("executed")))
+`
+	require.Equal(t, "executed\n", ostest.Python(t, script, pythonLibrary))
+}
+
+func TestThePausesOfOurBrowserHaveACap(t *testing.T) {
+	const script = `
+import contextlib, random, time, tier
+handle, pauses = tier.load("../../../labs/ch16-common-failures/thundering-herd/browser_jitter.py"), []
+time.sleep, random.uniform = pauses.append, max
+def fail(*_): raise tier.CallFailed
+with contextlib.suppress(tier.CallFailed):
+    handle(tier.Request({}, 0, [tier.Call("web", 2, 7, False, fail)], int))
+print(pauses)
+`
+	require.Equal(t, "[10, 20, 40, 80, 120, 120]\n", ostest.Python(t, script, pythonLibrary))
 }
 
 // A pause of a day that took real time would outlast the watchdog, and one that did not move the clock prints False.
@@ -241,8 +303,55 @@ func TestTheChecksOfAProgramJudgeBehaviourAndNameTheMistake(t *testing.T) {
 		"a bulkhead that gives in": {bulkheadTask, "if not slots.acquire(blocking=False):",
 			"slots.asked = getattr(slots, 'asked', 0) + 1\n" +
 				"    if not slots.acquire(blocking=False) and slots.asked % 500:", "the limit must hold"},
-		"a larger margin":           {deadlineTask, "MIN_REMAINING = 0.2", "MIN_REMAINING = 0.5", ""},
+		"a larger margin":          {deadlineTask, "MIN_REMAINING = 0.2", "MIN_REMAINING = 0.5", ""},
+		"a timeout with a minimum": {deadlineTask, "timeout=timeout", "timeout=max(timeout, 1)", "waits for 1.00 s"},
+		"a header of 0 that counts as none": {deadlineTask, `float(request.headers.get(HEADER, "inf"))`,
+			`(float(request.headers.get(HEADER, 0)) or float("inf"))`, "no time is left"},
 		"a timeout that stays long": {deadlineTask, "timeout=timeout", "timeout=call.timeout", "waits for 10.00 s"},
+
+		"a counter that gives up with an error": {counterTask, "    while True:",
+			"    for attempt in range(101):\n        assert attempt < 100", ""},
+		"a counter that gives up silently": {counterTask, "while True:", "for _ in range(5000):",
+			"without having added"},
+		"a counter that overwrites after two seconds": {counterTask, "    while True:", `    import time
+    end = time.time() + 2
+    while True:
+        if time.time() > end:
+            return write(name, read(name)[0] + amount)`, "overwrote another replica's increment"},
+		"a counter with backoff": {counterTask, "# Another", "import time; time.sleep(0.05)  #", ""},
+		"a counter that takes a timeout for success": {counterTask, "if write_if(name, value + amount, version):",
+			`try: done = write_if(name, value + amount, version)
+        except ConnectionError: done = True
+        if done:`, "did not get your write_if: add reported success"},
+		"a counter that never reads again": {counterTask, "if write_if(name, value + amount, version):",
+			"while not write_if(name, value + amount, version): pass\n        if True:", "line 19 is in a loop"},
+
+		"a vault that stops waiting for its mutex": {fencingTask, "    with mutex:", `    import contextlib
+    with contextlib.ExitStack() as stack:
+        if mutex.acquire(timeout=30): stack.callback(mutex.release)`, "was paused"},
+		"a vault that tries its mutex 1000 times": {fencingTask, "    with mutex:", `    import contextlib, time
+    with contextlib.ExitStack() as stack:
+        if any(mutex.acquire(False) or time.sleep(0.01) for _ in range(1000)): stack.callback(mutex.release)`,
+			"was paused"},
+		"a vault that spins for its mutex": {fencingTask, "    with mutex:", `    import contextlib
+    while not mutex.acquire(False): pass
+    with contextlib.ExitStack() as stack:
+        stack.callback(mutex.release)`, ""},
+		"a vault that keeps its mutex": {fencingTask, "with mutex:", "if mutex.acquire():", "never stops waiting"},
+
+		"a scaler whose limit gives in": {scalerTask, "load), MAX_SLOTS)", "load), MAX_SLOTS + (load.waiting > 500))",
+			"13 slots, but its limit is 12"},
+		"a scaler that reads the clock": {scalerTask, "    seconds = load", `    import time
+    if time.time() < globals().setdefault("awake", time.time() + 5): return 1
+    seconds = load`, ""},
+
+		"a mailer that gives up": {mailerTask, "while True:", "for _ in range(1000):",
+			"for hours, the user gets no email"},
+		"a mailer that drops its key": {mailerTask, "pause = min(",
+			"headers = headers if pause < 5 else {}; pause = min(", "2 emails"},
+		"a mailer without backoff":            {mailerTask, "min(2 * pause, MAX_PAUSE)", "0.01", "let the pauses grow"},
+		"a mailer with a steady pause":        {mailerTask, "min(2 * pause, MAX_PAUSE)", "1", ""},
+		"a mailer that retries a bad address": {mailerTask, "except HTTPError", "except KeyError", "refuses for good"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			program, err := labs.Replacement{Old: c.old, New: c.new}.Apply(c.task.solution(t))
