@@ -63,15 +63,10 @@ gateway-down:
 
 once:
   solution:
-    edits:
-      - &key {file: send_code.py, old: '"/sms", message)', new: '"/sms", message, {"Idempotency-Key": request["id"]})'}
-      - {file: send_code.py, old: import secrets, new: import hmac}
-      - file: send_code.py
-        old: 'f"{secrets.randbelow(1_000_000):06d}"'
-        new: 'str(int.from_bytes(hmac.digest(os.environ["SECRET"].encode(), request["id"].encode(), "sha256")))[-6:]'
+    variant: careful
   wrong:
     - about: a key, but a new code in each attempt
-      edits: [*key]
+      edits: [&key {file: send_code.py, old: '"/sms", message)', new: '"/sms", message, {"Idempotency-Key": request["id"]})'}]
       fails: only the right code works
     - about: the host does not retry
       edits: [{file: functions.yaml, old: "attempts: 12", new: "attempts: 1"}]
