@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
+	"github.com/ddsctl/ddsctl/internal/judge/outcome"
 	"github.com/ddsctl/ddsctl/internal/judge/sample"
 	"github.com/ddsctl/ddsctl/internal/judge/subject"
 	"github.com/ddsctl/ddsctl/internal/judge/work"
@@ -137,7 +138,7 @@ func harmsIn(control, s *Service, gain subject.Subject) (harms []Harm) {
 	if lack := work.Lacks(control.Work, s.Work); lack != "" {
 		harms = append(harms, Harm{Text: lack, Grave: true, aspect: subject.Servers})
 	}
-	if exceeds(s.Backlog, control.Backlog) {
+	if s.Backlog > outcome.Batch && exceeds(s.Backlog, control.Backlog) {
 		harms = append(harms, Harm{Text: figure.Count(s.Backlog) + " items are unfinished", aspect: subject.Traffic})
 	}
 	return harms

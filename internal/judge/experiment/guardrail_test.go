@@ -83,7 +83,7 @@ func TestADesignThatWinsItsFigureByDoingHarmIsNamed(t *testing.T) {
 	control := trial(100, func(_, _ *Users, _ *Service) {})
 
 	for want, change := range map[string]func(visitors, buyers *Users, s *Service){
-		"better": func(v, b *Users, s *Service) { v.P90, b.Unserved, s.Backlog = 0.9, 12, 5 },
+		"better": func(v, b *Users, s *Service) { v.P90, b.Unserved, s.Backlog = 0.9, 12, 16 },
 
 		"worse: 100 % fail (buyers)":      func(_, b *Users, _ *Service) { b.Unserved = 300 },
 		"a trade-off: 40 % fail (buyers)": func(_, b *Users, _ *Service) { b.Unserved = 120 },

@@ -66,13 +66,15 @@ func Backlog(n telemetry.Node) (items float64) {
 	return items
 }
 
+// Batch is the number of waiting items that a burst or a batch explains.
+const Batch = 20
+
 // longWait is the number of seconds from which work has waited too long.
 const longWait = 10
 
 // PilesUp reports whether a node is a work queue in which more items wait than a burst or a batch explains.
 func PilesUp(n telemetry.Node) bool {
-	const minItems = 20
-	return n.Stats["workqueue_waiting"] >= max(minItems, longWait*n.Stats["workqueue_arrival_rate"])
+	return n.Stats["workqueue_waiting"] >= max(Batch, longWait*n.Stats["workqueue_arrival_rate"])
 }
 
 // having returns the nodes that have had one of the statistics.
