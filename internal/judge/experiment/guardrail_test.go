@@ -159,3 +159,16 @@ func TestAServerThatGetsNoWorkIsAHarmUnlessThatIsThePrice(t *testing.T) {
 	servedAnotherWay := trial(0, 1, work.Done{Succeeded: 900, Idle: "cache"})
 	assert.Equal(t, "better", Weigh(plain, control, servedAnotherWay).String())
 }
+
+func TestAServiceMayRefuseWhatExceedsItsCapacity(t *testing.T) {
+	e := format.Experiment{Value: "failed"}
+	trial := func(failed, done, refused float64) Trial {
+		t := measured(e, "", failed)
+		t.Service = &Service{Work: []work.Done{{Services: []string{"database"}, Succeeded: done, Failed: refused}}}
+		return t
+	}
+	control := trial(150, 100, 0)
+
+	assert.Equal(t, "better", Weigh(e, control, trial(50, 100, 50)).String())
+	assert.Equal(t, "worse: 80 % of the requests to database fail", Weigh(e, control, trial(50, 30, 120)).String())
+}

@@ -57,6 +57,9 @@ func Summarize(snapshots []telemetry.Snapshot) (all []Done) {
 	return all
 }
 
+// minKept is the share of the control's successes with which a pool still does its work.
+const minKept = 0.8
+
 // Lacks returns which of the control's work is not done any more, or "" if all of it is.
 func Lacks(control, now []Done) string {
 	for _, seen := range now {
@@ -68,7 +71,7 @@ func Lacks(control, now []Done) string {
 		is := calls{services: seen.Services, succeeded: seen.Succeeded, failed: seen.Failed}
 		was := calls{succeeded: control[at].Succeeded, failed: control[at].Failed}
 		switch share, _ := is.failures(); {
-		case failsMore(is, was):
+		case failsMore(is, was) && seen.Succeeded < minKept*was.succeeded: // shedding the excess leaves the work done
 			return fmt.Sprintf("%s of the requests to %s fail", figure.Percent(share), is.name())
 		case seen.Idle != "" && seen.Succeeded+seen.Failed == 0: // requests can also come on undeclared links
 			return fmt.Sprintf("%s sent nothing to %s", seen.Idle, is.name())
