@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/internal/judge/outcome"
+	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/internal/judge/sample"
 	"github.com/ddsctl/ddsctl/internal/judge/subject"
 	"github.com/ddsctl/ddsctl/internal/judge/work"
@@ -187,14 +188,25 @@ func harmsToContent(control, t Trial) (harms []Harm) {
 			text := "responses have " + cmp.Or(words, "other content")
 			harms = append(harms, Harm{Text: text, Grave: grave, aspect: subject.Servers})
 		}
-		switch degraded, invented := sample.Compare(control.Replies[workload], replies); {
+		usual := control.Replies[workload]
+		_, invented := sample.Compare(usual, replies)
+		partial, _ := sample.Compare(usual, shorterThan(usual, replies))
+		switch {
 		case len(invented) >= least:
 			add(invented[0].Words(), true)
-		case len(degraded) >= least:
-			add(degraded[0].Words(), false)
+		case len(partial) >= least:
+			add(partial[0].Words(), false)
 		}
 	}
 	return harms
+}
+
+// shorterThan returns the replies that can lack a part. A familiar page of full length, such as a report with other
+// figures, may differ because the design works.
+func shorterThan(usual, replies []reply.Reply) []reply.Reply {
+	return slices.DeleteFunc(slices.Clone(replies), func(r reply.Reply) bool {
+		return slices.ContainsFunc(usual, func(u reply.Reply) bool { return 10*r.Size >= 9*u.Size })
+	})
 }
 
 // otherLoad describes how the users of two trials have sent different numbers of requests, or returns "".

@@ -134,6 +134,8 @@ func TestResponsesMustKeepTheirContent(t *testing.T) {
 		page:        `^better$`,
 		product:     `^a trade-off: responses have 58 B instead of 115 B$`,
 		"Error 200": `^worse: responses have 9 B instead of 115 B$`,
+
+		product + ", and we recommend several others, which are on sale today only": `^better$`,
 	} {
 		assert.Regexp(t, want, Weigh(e, serving(0.5, page), serving(0.001, body)).String())
 	}
