@@ -31,7 +31,8 @@ links:
 
 workloads:
   # Most clients check the certificate. They reuse their connections.
-  - name: visitors
+  - &visitors
+    name: visitors
     target: https://legacy:8443/page/{key}
     arrival: {process: poisson, rate: 60}
     connections: 16
@@ -58,6 +59,26 @@ urls:
   - {service: legacy, port: 8443, scheme: https, label: the service behind its sidecar}
 
 experiments:
+  - name: distant-visitors
+    label: visit from far away
+    about: each round trip between the clients and the service takes 50 ms
+    view: clients
+    steps:
+      - inject: [delay, "client->legacy", --delay, 50ms]
+    settle: 1s
+    window: 5s
+    figure: failed HTTPS visits
+    value: failed{workload=visitors}
+    price:
+      figure: wait on a new connection
+      value: mean_latency{workload=strangers}
+      worth: TLS adds a round trip to each new connection, and none to an open one. Pay that on any network that others can read.
+    designs:
+      - {label: no sidecar, variant: plain}
+      - label: add the sidecar
+        should: help
+        costs: more
+        why: The service is unchanged, but clients can now reach it over HTTPS.
   - name: expired-certificate
     label: expire the certificate
     about: a valid one is issued right away, but nginx has the expired one in memory
@@ -72,15 +93,20 @@ experiments:
       - until: errors > 25% # so nginx has read the file
       - run: {node: certs, run: [/ddsctl, node, certs, issue, --host, legacy, --host, localhost]}
     lasts: true
-    settle: 2s
-    window: 5s
+    settle: 10ms # so the count begins with the renewal
+    window: 6s
     figure: failed requests
     value: failed
+    price:
+      figure: requests lost in a reload
+      value: failed{workload=robots}
+      worth: A reload is free here, because nginx lets its old workers finish their requests.
     designs:
       - label: no automatic reload
       - label: reload on renewal
         variant: watch
         should: help
+        costs: same
         why: The sidecar notices the new file within a second, and nginx loads it.
 
 try:
@@ -98,6 +124,15 @@ try:
     about: the legacy service keeps running
 
 variants:
+  plain:
+    about: the service has no sidecar, and offers only plain HTTP
+    compose: compose.plain.yaml
+    services:
+      legacy: {kind: web, role: application, ready: [{tcp: 8080, within: 30s}]}
+    workloads: # the visitors insist on HTTPS, and the others do without
+      - *visitors
+      - {name: robots, target: "http://legacy:8080/feed", arrival: {process: constant, rate: 40}, connections: 8, timeout: 2s}
+      - {name: strangers, target: "http://legacy:8080/", arrival: {process: constant, rate: 5}, connections: 16, requests_per_connection: 1, timeout: 2s}
   watch:
     about: the sidecar reloads nginx whenever the certificate's file changes
     compose: compose.watch.yaml
@@ -139,6 +174,8 @@ tools:
 
 lesson:
   - show: One request, two hops
+    experiment: distant-visitors
+    conclusion: The sidecar gives the unchanged service HTTPS. Each new connection pays for that with another round trip.
     nodes: [nginx, legacy]
     needs: &valid
       - run: {node: certs, run: [/ddsctl, node, certs, issue, --host, legacy, --host, localhost]}

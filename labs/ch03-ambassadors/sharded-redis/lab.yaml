@@ -55,9 +55,37 @@ experiments:
     window: 6s
     figure: failed requests
     value: failed{workload=shop}
+    price:
+      figure: empty reads
+      value: misses{workload=shop}
+      worth: Fine for a cache. In a store, the missing keys are lost data.
     designs:
       - label: a fixed ring
-      - {label: eject dead shards, variant: eject, should: help}
+      - {label: eject dead shards, variant: eject, should: help, costs: more}
+  - name: more-data
+    label: store 120 MB
+    about: photos join the products, and each server has room for 64 MB
+    view: keys
+    needs: # the servers have all products, and nothing else
+      - run: {node: redis-1, run: [sh, -c, "for n in 1 2 3; do redis-cli -h redis-$n flushall; done"]}
+      - run: {node: redis-1, run: [sh, -c, "seq -f 'SETRANGE product:%g 199 x' 0 4999 | redis-cli -h twemproxy -p 22121 >/dev/null"], timeout: 30s}
+    steps:
+      - run: {node: redis-1, run: [sh, -c, "seq -f 'SETRANGE photo:%g 49999 x' 2400 | redis-cli -h twemproxy -p 22121 >/dev/null"], timeout: 30s}
+    settle: 10ms # so the count begins when all photos are stored
+    window: 4s
+    figure: empty reads
+    value: misses{workload=shop}
+    price:
+      figure: memory in use
+      value: stat:used_memory_bytes
+      unit: B
+      worth: You pay for three servers, any of which can fail. Shard only when the data outgrows one.
+    designs:
+      - {label: one server, variant: single}
+      - label: three shards
+        should: help
+        costs: more
+        why: Each shard gets a third of the photos, so none has to evict the products.
 
 try:
   - label: write a key
@@ -71,6 +99,9 @@ try:
     about: directly on one shard
 
 variants:
+  single:
+    about: the proxy sends all keys to one server
+    files: {twemproxy.yml: twemproxy-single.yml}
   eject:
     about: a shard that fails twice in a row is removed from the ring for five seconds
     files: {twemproxy.yml: twemproxy-eject.yml}
@@ -93,6 +124,8 @@ views:
 
 lesson:
   - show: One address for three shards
+    experiment: more-data
+    conclusion: Behind one address, three shards hold data that one server would have to evict.
     window: 2s
     claims:
       - {text: the proxy returns the value that you stored, prints: '(?m)^"?ada\b'}

@@ -50,6 +50,23 @@ urls:
   - {service: root, port: 8080, scheme: http, path: "/search?q=light+darkness", label: the search}
 
 experiments:
+  - name: parallel-lookups
+    label: search for four words
+    about: each lookup takes 20 ms
+    view: query
+    window: 6s
+    figure: median query latency
+    value: p50{workload=readers}
+    price:
+      figure: requests to leaves
+      value: rate{from=root}
+      worth: Worth it if a lookup takes much longer than a request. The leaves do no less work, and the network does more.
+    designs:
+      - {label: ask one leaf, variant: one-leaf}
+      - label: scatter the words
+        should: help
+        costs: more
+        why: Four leaves look up one word each, at the same time.
   - name: straggler
     label: slow down a leaf
     about: leaf-4 becomes a straggler, and needs 300 ms longer
@@ -61,11 +78,17 @@ experiments:
     window: 6s
     figure: median query latency
     value: p50{workload=readers}
+    price:
+      figure: repeated lookups
+      value: stat:search_hedges_total_per_second
+      unit: /s
+      worth: Worth it while the leaves have spare capacity. Under overload, it adds to the load.
     designs:
       - label: no hedging
       - label: hedge late lookups
         variant: hedged
         should: help
+        costs: more
         why: After 60 ms, the root asks a second leaf, and uses the first response.
 
 try:
@@ -80,6 +103,9 @@ try:
     about: is a dead leaf worse than a slow one?
 
 variants:
+  one-leaf:
+    about: the root sends each whole query to one leaf
+    files: {root.yaml: root-one-leaf.yaml}
   hedged:
     about: the root asks a second leaf if a lookup takes more than 60 ms
     files: {root.yaml: root-hedged.yaml}
@@ -116,6 +142,8 @@ lesson:
       mark: root
       text: The four lookups run at the same time, so a query takes little longer than one of them.
   - show: One leaf for comparison
+    experiment: parallel-lookups
+    conclusion: Scatter/gather answers one query sooner, and needs several requests for it instead of one.
     claims:
       - {text: one leaf found the same six verses, prints: '(?ms)^total +6$.*^asked +1$'}
       - {text: it needed at least 80 ms, prints: '(?m)^seconds +(0[.,](0[89]|[1-9])|[1-9])'}

@@ -40,7 +40,8 @@ links:
 
 workloads:
   # Each login comes from a different user.
-  - name: logins
+  - &logins
+    name: logins
     target: http://functions:8080/events/login
     arrival: {process: poisson, rate: 4}
     connections: 8
@@ -54,27 +55,59 @@ urls:
   - {service: sms, port: 8080, scheme: http, path: /sms.txt, label: all messages}
 
 variants:
+  synchronous:
+    about: a login calls the function directly, and waits for it
+    workloads:
+      - {<<: *logins, target: "http://functions:8080/call/send_code"}
   careful:
     about: each login gets one code and one message, no matter how often the host retries it
     files: {send_code.py: send_code_careful.py}
 
 experiments:
+  - name: slow-gateway
+    label: slow the gateway
+    about: each message takes 400 ms, and some responses get lost
+    view: gateway
+    needs:
+      - &lossy {run: {node: sms, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?errors=0&lose=0.25"]}}
+    steps:
+      - inject: [delay, "functions->sms", --delay, 200ms] # once for the connection, and once for the request
+      - traffic: {workload: logins, rate: 10}
+    window: 8s
+    figure: median wait for a login
+    value: p50{workload=logins}
+    price:
+      figure: duplicate messages
+      value: increase(stat:ledger_duplicates{node=sms})
+      worth: Worth it if the user need not wait for the result. The host retries, so the work must be safe to repeat.
+    designs:
+      - {label: wait for the SMS, variant: synchronous}
+      - label: send it from an event
+        should: help
+        costs: more
+        why: A login only waits until its event is on disk.
   - name: lost-responses
     label: send more logins
     about: ten per second; the gateway sends each SMS, but loses one response in four
     view: phones
     needs:
-      - run: {node: sms, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?errors=0&lose=0.25"]}
+      - *lossy
     steps:
       - traffic: {workload: logins, rate: 10}
     window: 8s
     figure: duplicate messages
     value: increase(stat:ledger_duplicates{node=sms})
+    price:
+      figure: logins that get an SMS
+      value: increase(stat:ledger_distinct{node=sms})
+      better: higher
+      worth: No login pays for it. The gateway only has to remember the keys.
     designs:
       - label: no idempotency key
       - label: make it idempotent
         variant: careful
         should: help
+        costs: same
         why: The host still retries, but the gateway sends only one SMS for each key.
 
 try:
@@ -134,6 +167,8 @@ views:
 
 lesson:
   - show: Start a login
+    experiment: slow-gateway
+    conclusion: With an event, a login does not wait for the gateway. But some users now get more than one message.
     claims:
       - {text: Ada has received a code, prints: 'Your code is \d{6}'}
   - exercise: log-in

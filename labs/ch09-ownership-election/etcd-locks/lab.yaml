@@ -59,18 +59,25 @@ experiments:
       - heal: true
       - run: {node: vault, run: [/ddsctl, node, fetch, --until, '"holds":false', "http://contender-1:8080/status"], timeout: 15s}
     settle: 100ms
-    window: 1s
+    window: 3s
     # A stale owner writes once or twice before it notices, so count the owners and not their writes.
     figure: stale owners that could write
     command:
       node: vault
       run: [sh, -c, "/ddsctl node fetch http://127.0.0.1:8080/owners.txt | awk '/^contender/ && $(NF-1) > 0 { n++ } END { print n + 0 }'"]
     noise: 0.5
+    price:
+      figure: accepted writes
+      value: stat:vault_uses_total_per_second{node=vault}
+      unit: /s
+      better: higher
+      worth: The new owner loses nothing. But every resource has to check the token.
     designs:
       - label: only a lock
       - label: check fencing tokens
         variant: fencing
         should: help
+        costs: same
         why: The vault has seen a newer token, so it refuses the old owner's write.
 
 try:
@@ -154,7 +161,7 @@ lesson:
     code: Acquiring the lock
     view: owners
     moment:
-      before: ["stat:contender_holds{node=contender-1} == 1"]
+      before: ["stat:contender_holds >= 1"] # contender-1 may be seen only two seconds ahead of its death
       after: ["stat:contender_holds == 0"]
       when: ["stat:contender_holds{node=contender-2|contender-3} == 1"]
       window: 1s

@@ -43,23 +43,52 @@ urls:
   - {service: queue, port: 8080, scheme: http, path: /stats.txt, label: its statistics}
 
 experiments:
-  - name: map-output
+  - name: more-workers
     label: count the words
-    about: one run over the whole text; the map output has to cross the network
+    about: one run over the whole text; each worker reads 300 kB per second
+    view: tree
+    steps:
+      # The run starts after this order, so all of its steps belong to the current design.
+      - &count {run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}}
+    settle: 10ms
+    window: 1s
+    figure: time to the result
+    command: &duration {node: coordinator, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^reduce_seconds (\S+)$'}
+    unit: s
+    price:
+      figure: machines
+      value: nodes_ready{service=worker}
+      noise: 0.5
+      worth: Worth it while reading the input takes most of the time. The last merge runs on one machine, however many you have.
+    designs:
+      - {label: one worker, variant: one-worker}
+      - label: three workers
+        should: help
+        costs: more
+        why: The workers count different parts at the same time, and any of them can merge two counts.
+  - name: map-output
+    label: slow the network
+    about: each worker can send 2 Mbit per second
     view: sizes
     steps:
-      # The run starts after this order, so all of its steps use the current script.
-      - run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}
-    settle: 1s
+      - inject: [rate, "worker->coordinator", --rate, 2mbit]
+      - *count
+    settle: 10ms
     window: 1s
-    figure: map output of one run
-    command: {node: coordinator, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^reduce_map_bytes (\S+)$'}
-    unit: B
+    figure: time to the result
+    command: *duration
+    unit: s
+    price:
+      figure: wrong results
+      command: {node: worker-1, run: [sh, -c, "sh /etc/lab/alone.sh >/dev/null 2>&1 && echo 0 || echo 1"], timeout: 1m}
+      noise: 0.5
+      worth: Free for a sum, whose order does not matter. A mean of means would be wrong.
     designs:
       - label: no combiner
       - label: add a combiner
         variant: combined
         should: help
+        costs: same
         why: Each map step writes one line per distinct word, instead of one per word.
 
 try:
@@ -74,6 +103,9 @@ try:
     about: count on a single machine, and compare
 
 variants:
+  one-worker:
+    about: a single worker does all steps
+    compose: compose.one-worker.yaml
   combined:
     about: each map step runs a combiner, which adds up its own words first
     files: {count.sh: count_combined.sh}
@@ -98,6 +130,8 @@ views:
 
 lesson:
   - show: Map and merge
+    experiment: more-workers
+    conclusion: The parts are counted in parallel, so more machines give the same result sooner.
     view: tree
     needs:
       - until: max(stat:reduce_seconds{node=coordinator}) > 0 # there is a result
@@ -116,7 +150,7 @@ lesson:
   - exercise: combine
     fixes: combiner
     experiment: map-output
-    conclusion: A combiner adds up the words of each part first, so the map steps write far less.
+    conclusion: A combiner adds up the words of each part first, so far less has to cross a slow network.
     view: sizes
     moment:
       when: ["stat:reduce_map_bytes < 500000", "stat:reduce_read_bytes > 4000000"]

@@ -42,30 +42,46 @@ experiments:
     about: queries time out for five seconds; the count begins when that is over
     view: storm
     needs: # an earlier storm has ended
-      - traffic: {workload: users, rate: 0}
-      - until: max(stat:calls_per_second{node=stock}) < 1
-      - inject: [restart, database, --grace, 100ms]
-      - traffic: {workload: users, rate: 8}
+      - &pause {traffic: {workload: users, rate: 0}}
+      - &drained {until: "max(stat:calls_per_second{node=stock}) < 1"}
+      - &emptied {inject: [restart, database, --grace, 100ms]}
+      - &resume {traffic: {workload: users, rate: 8}}
     steps:
       - inject: [delay, "stock->database", --delay, 300ms]
       - wait: 5s
       - heal: true
-    settle: 4s
-    window: 5s
+    settle: 10ms # so the count begins when the delay ends
+    window: 8s
     figure: later requests that fail
     value: failed{workload=users}
+    price:
+      figure: failures on a flaky day
+      value: failed{workload=users}
+      steps: # two thirds of the queries fail at once, which retries can hide
+        - *pause
+        - *drained
+        - *emptied
+        - inject: [request, "stock->database", --action, error, --probability, 67%]
+        - *resume
+      settle: 1s
+      window: 6s
+      worth: A budget also limits the retries that would help. Pay that wherever retries can overload a service.
     designs:
       - label: three attempts each
       - label: add retry budgets
         variant: budget
         should: help
+        costs: more
         why: The retries cannot outgrow the database, so the failure ends with its cause.
+      - label: shed load
+        variant: shedding
+        should: help
+        costs: same
+        why: The database rejects what it cannot do in time, so it never works for callers who have left.
 
 try:
   - run: ddsctl fault inject delay 'stock->database' --delay 300ms --for 5s
     about: queries time out for five seconds; watch what happens afterwards
-  - label: shed load
-    variant: shedding
   - label: send a request
     run: curl -s http://127.0.0.1:21600/
     about: one request through all four services

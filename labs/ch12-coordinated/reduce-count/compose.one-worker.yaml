@@ -1,0 +1,3 @@
+services:
+  worker:
+    deploy: {replicas: 1}
