@@ -60,11 +60,16 @@ experiments:
     window: 6s
     figure: failed requests
     value: failed{workload=users}
+    price:
+      figure: median wait
+      value: p50{workload=users}
+      worth: A batch that never waits to be filled is free here. A longer queue would cost users their time.
     designs:
       - label: one file per call
       - label: batch the calls
         variant: batch
         should: help
+        costs: less
         why: A batch pays for the round trip once, however many files it has.
 
 try:

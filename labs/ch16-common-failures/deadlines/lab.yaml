@@ -39,18 +39,28 @@ experiments:
     view: work
     steps:
       - traffic: {workload: users, rate: 30}
-    lasts: true
     settle: 7s # the queue must grow longer than the gateway's timeout
     window: 5s
     figure: successful requests
     value: succeeded{workload=users}
     better: higher
+    price:
+      figure: failures on a normal day
+      value: failed{workload=users}
+      steps:
+        - traffic: {workload: users, rate: 0}
+        - until: max(stat:in_queue{node=database}) < 1
+        - traffic: {workload: users, rate: 10}
+      settle: 500ms
+      window: 3s
+      worth: Deadlines are free here, because they only refuse work that would be late. But every service has to pass them on.
     designs:
       - label: separate timeouts
-      - {label: propagate deadlines, variant: deadline, should: help}
+      - {label: propagate deadlines, variant: deadline, should: help, costs: same}
       - label: only nest the timeouts
         variant: fitting
         should: not-help
+        costs: same
         why: The database still executes every query, although its caller has given up.
 
 try:

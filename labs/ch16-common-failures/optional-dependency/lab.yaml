@@ -40,14 +40,24 @@ experiments:
     view: workers
     steps:
       - inject: [delay, "recommendations->shop", --delay, 4s]
-    lasts: true
     settle: 4s
     window: 5s
     figure: pages that fail
     value: failed{workload=users}
+    price:
+      figure: full pages on a slow day
+      value: share{workload=users,by=nothing}
+      better: higher
+      steps: # recommendations occupy six workers, which the shop could spare
+        - heal: true
+        - until: p50{workload=users} < 200ms
+        - inject: [delay, "recommendations->shop", --delay, 300ms]
+      settle: 2s
+      window: 4s
+      worth: A bulkhead also drops recommendations that the shop could have waited for. Worth it if the page matters more.
     designs:
       - label: one pool of workers
-      - {label: add a bulkhead, variant: bulkhead, should: help}
+      - {label: add a bulkhead, variant: bulkhead, should: help, costs: more}
 
 try:
   - label: request a page

@@ -47,15 +47,23 @@ experiments:
     window: 18s
     figure: users who give up
     value: failed{workload=users}
+    price:
+      figure: users waiting at once
+      value: max(in_flight{workload=users})
+      noise: 10 # they arrive at a constant rate
+      worth: Backoff turns giving up into waiting. Worth it for clients that have the time, such as those in the background.
     designs:
       - label: reload at once
-      - {label: shed load and back off, variant: gentle, should: help}
+      - label: shed load
+        variant: limited
+        should: help
+        costs: same
+        why: The server recovers as soon as the outage ends, but the users who came during it still give up.
+      - {label: shed load and back off, variant: gentle, should: help, costs: more}
 
 try:
   - run: ddsctl fault inject pause web --for 10s
     about: an outage of ten seconds, during which users keep reloading
-  - label: shed load
-    variant: limited
   - label: request a page
     run: curl -sS -m 2 http://127.0.0.1:21630/
     about: wait up to two seconds, as a user does
@@ -165,8 +173,8 @@ lesson:
     claims:
       - {text: users who give up, expect: "failed{workload=users} > 50"}
     moment:
-      after: ["rate{from=browsers} > 60"]
-      when: ["failures > 10"]
+      after: ["in_flight > 150"]
+      when: ["responses{from=browsers, status=503} > 10", "in_flight < 150"] # the last wave is too brief for a rate
       mark: requests to web
       text: Users who were rejected together come back together, so the server rejects many of them again.
   - exercise: backoff
