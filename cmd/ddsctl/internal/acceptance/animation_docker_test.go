@@ -42,7 +42,7 @@ func TestRecordTheAnimation(t *testing.T) {
 	c.film(1200 * time.Millisecond)
 	c.runEntry("\r", "control")
 	c.film(time.Second)
-	c.runEntry(down, "better")
+	c.runEntry(down, "a trade-off")
 	c.film(3 * time.Second)
 	c.press("q")
 	require.Zero(t, c.end())

@@ -46,7 +46,7 @@ func TestWithoutAnEngineTheDashboardOffersARecording(t *testing.T) {
 	s.press("\r\r")
 	s.sees("▸ recording", `a fixed ring .* left`)
 	s.press("\x1b[B\r")
-	s.sees(`a fixed ring +▇+ \d{3} +the control`, `eject dead shards .* better`, `\+ auto_eject_hosts: true`)
+	s.sees(`a fixed ring +▇+ \d{3} +0 % +the control`, `eject dead shards .* a trade-off`, `\+ auto_eject_hosts: true`)
 	s.press("f")
 	s.sees("needs a live lab")
 	s.press("q")

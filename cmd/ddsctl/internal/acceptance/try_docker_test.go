@@ -200,7 +200,7 @@ func TestSwitchesFollowTheLabAndAnEditorWindowIsNotAwaited(t *testing.T) {
 }
 
 func TestAFixBeatsACommentWhileTheShardStaysDead(t *testing.T) {
-	const control, cured = `a fixed ring +▇+ \d{3} +the control`, ` +(▏ |▇ )?\d\d? +better`
+	const control, cured = `a fixed ring +▇+ \d{3} +0 % +the control`, ` +(▏ |▇ )?\d\d? +▇+ \d+ % +a trade-off`
 	u, dir := newUser(t, "fix"), t.TempDir()
 	editor := filepath.Join(dir, "editor")
 	u.env = []string{"VISUAL=sh " + editor}

@@ -51,7 +51,7 @@ func TestASceneGoesFromTheHealthyLabToItsMomentAndItsCure(t *testing.T) {
 		frames, err = s.cured.film(t.Context(), columns)
 		require.NoError(t, err)
 		assert.NotContains(t, text(0), "kill")
-		assert.Regexp(t, `(?s)recorded: .*a fixed ring.*▇ \d{3}.*eject dead shards.*better`, text(len(frames)-1))
+		assert.Regexp(t, `(?s)recorded: .*a fixed ring.*▇ \d{3}.*eject dead shards.*a trade-off`, text(len(frames)-1))
 	}
 }
 
