@@ -58,15 +58,22 @@ experiments:
     window: 6s
     figure: median latency of the hot page
     value: p50{workload=hot}
+    price:
+      figure: machines for the hot shard
+      command: {node: root, run: [sh, -c, "getent hosts shard-c shard-d | wc -l"]}
+      noise: 0.5
+      worth: The extra machine is worth it as a replica. A split only pays if the load is spread over many keys.
     designs:
       - label: one machine per shard
       - label: replicate the shard
         variant: replicated
         should: help
+        costs: more
         why: Both replicas serve the hot page, so each gets half of its requests.
       - label: split the shard
         variant: split
         should: not-help
+        costs: more
         why: A split divides the keys, so the hot page stays on a single machine.
 
 try:
