@@ -45,14 +45,19 @@ experiments:
     steps:
       - inject: [kill, shard-b, --random]
     lasts: true
-    settle: 2s
     window: 6s
     figure: failed requests
     value: failed{workload=readers}
+    price:
+      figure: machines per shard
+      value: nodes_ready{service=shard-a}
+      noise: 0.5
+      worth: Twice the machines hold the same pages. Worth it if a shard must not be down, even for a restart.
     designs:
       - {label: one machine per shard, variant: single}
       - label: replicate the shards
         should: help
+        costs: more
         why: The root sends the requests for shard-b to its other replica.
 
 try:
