@@ -60,19 +60,30 @@ experiments:
     label: kill a leaf
     about: leaf-3 holds a quarter of the verses
     view: parts
+    needs:
+      - until: share{workload=readers,by=complete} > 95% for 2s # a new leaf first builds its index
     steps:
       - inject: [kill, leaf-3]
     lasts: true
-    settle: 2s
     window: 5s
     figure: results that lack verses
     value: share{workload=readers,by=partial}
+    price:
+      figure: verses in a leaf's memory
+      command: {node: root, run: [/ddsctl, node, fetch, "http://leaf-1:8080/"], match: '"documents":([0-9]+)'}
+      worth: Worth twice the index if results must be complete. A search page can often do without a quarter.
     designs:
       - label: one leaf per shard
       - label: replicate each shard
         variant: replicated
         should: help
-        why: A second leaf holds the same verses, and the root fails over to it.
+        costs: more
+        why: A second leaf holds the same verses. Results only lack them for a moment, until the root has failed over to it.
+      - label: only hedge requests
+        variant: hedged
+        should: not-help
+        costs: same
+        why: A hedged request goes to a second leaf with the same verses, and there is none.
 
 try:
   - label: partition by term
@@ -103,6 +114,9 @@ variants:
   replicated:
     about: two leaves hold each shard
     files: {root.yaml: root-replicated.yaml}
+  hedged:
+    about: the root may repeat a late request, but each shard is still on one leaf
+    files: {root.yaml: root-hedged.yaml}
 
 views:
   - name: parts
@@ -176,7 +190,7 @@ lesson:
   - exercise: copies
     fixes: missing
     experiment: dead-leaf
-    conclusion: Another leaf has a replica of the dead leaf's shard, so the results stay complete.
+    conclusion: Another leaf has a replica of the dead leaf's shard, so the results are complete again after a moment.
     code: Failing over to a replica
     view: leaves
     moment:
