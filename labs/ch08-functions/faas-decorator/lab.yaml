@@ -43,13 +43,14 @@ workloads:
     connections: 8
     timeout: 5s
     keys: {count: 500, prefix: "item-"}
-    mix:
+    mix: &orders
       - {operation: request, body: '{"item":"{key}","quantity":2,"shipping":"express","currency":"USD"}'}
       - {operation: request, body: '{"item":"{key}","shipping":"express","currency":"EUR"}'}
       - {operation: request, weight: 2, body: '{"item":"{key}","currency":"EUR"}'}
     answered_by: X-Function-Start
   # Similar orders without the function in between, for comparison. They have to be complete.
-  - name: direct
+  - &direct
+    name: direct
     target: http://api:8080/orders
     arrival: {process: poisson, rate: 12}
     connections: 8
@@ -57,7 +58,8 @@ workloads:
     keys: {count: 500, prefix: "item-"}
     mix:
       - {operation: request, body: '{"item":"{key}","quantity":1,"shipping":"standard","currency":"EUR"}'}
-  - name: prices
+  - &prices
+    name: prices
     target: http://functions:8080/price?item={key}
     arrival: {process: poisson, rate: 2}
     connections: 32
@@ -65,7 +67,8 @@ workloads:
     keys: {count: 500, prefix: "item-"}
     answered_by: X-Function-Start
   # One request every two seconds.
-  - name: rare
+  - &rare
+    name: rare
     target: http://functions:8080/cancel
     arrival: {process: constant, rate: 0.5}
     connections: 1
@@ -80,20 +83,47 @@ urls:
   - {service: api, port: 8080, scheme: http, path: /orders.txt, label: the API behind the function}
 
 experiments:
+  - name: incomplete-orders
+    label: send incomplete orders
+    about: three in four shoppers leave out a field that the API requires
+    window: 8s
+    figure: rejected orders
+    value: errors{workload=shoppers}
+    price:
+      figure: median latency
+      value: p50{workload=shoppers}
+      noise: 0.0015 # the median of a hundred requests
+      worth: Worth a few milliseconds if you can change neither the clients nor the API.
+    designs:
+      - {label: straight to the API, variant: undecorated}
+      - label: add the decorator
+        should: help
+        costs: more
+        why: The function fills in the missing fields, and is one more hop for every order.
   - name: cold-starts
     label: call a rare function
     about: one call every two seconds; the host stops an idle process after 500 ms
     view: warmth
-    window: 8s
-    figure: calls that wait for a cold start
-    value: share{workload=rare,by=cold}
-    noise: 0.3 # the calls arrive at fixed intervals, so chance can only change one of the four
+    window: 10s
+    figure: median latency of a rare call
+    value: p50{workload=rare}
+    price:
+      figure: processes without traffic
+      value: last(stat:function_processes{node=functions})
+      noise: 0.5
+      steps:
+        - traffic: {workload: shoppers, rate: 0}
+        - traffic: {workload: prices, rate: 0}
+        - traffic: {workload: rare, rate: 0}
+      window: 6s
+      worth: Worth it if a user waits for the call. You then pay for a process day and night.
     designs:
       - label: scale to zero
       - label: keep a process warm
         variant: warm
         should: help
-        why: One process keeps running between the calls, at the cost of its memory.
+        costs: more
+        why: One process keeps running between the calls, so none waits for a cold start.
 
 try:
   - run: curl -sS -i --data '{"order":1}' http://127.0.0.1:20800/cancel | grep -E '^(HTTP|X-Function-Start|Server-Timing)'
@@ -123,6 +153,13 @@ variants:
   background:
     about: the rarely used function responds at once, and finishes its work in a thread
     files: {cancel.py: cancel_background.py}
+  undecorated:
+    about: the shoppers send their orders straight to the API
+    workloads:
+      - {<<: *direct, name: shoppers, mix: *orders}
+      - *direct
+      - *prices
+      - *rare
 
 views:
   - name: processes
@@ -161,6 +198,8 @@ views:
 
 lesson:
   - show: An incomplete order
+    experiment: incomplete-orders
+    conclusion: With the decorator, the unchanged API accepts every order.
     code: The decorator
     claims:
       - {text: the API rejected the order that came directly, prints: '"missing":\["quantity","shipping"\]'}
