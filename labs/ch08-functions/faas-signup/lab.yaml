@@ -42,7 +42,8 @@ workloads:
       - {operation: request, weight: 7, body: '{"email":"{key}@example.com","name":"user {number}"}'}
       - {operation: request, weight: 1, body: '{"email":"{key}@example.com"}'}
   # The same steps while the user waits.
-  - name: at-once
+  - &at-once
+    name: at-once
     target: http://functions:8080/sign-up
     arrival: {process: poisson, rate: 2}
     connections: 16
@@ -58,6 +59,29 @@ urls:
   - {service: newsletter, port: 8080, scheme: http, path: /counts.txt, label: subscribers}
 
 experiments:
+  - name: slow-newsletter
+    label: slow the newsletter
+    about: each subscription takes about three seconds, and three users sign up per second
+    view: queues
+    needs:
+      - traffic: {workload: at-once, rate: 0}
+      - traffic: {workload: sign-ups, rate: 3}
+      - until: max(stat:event_pending{node=functions}) < 5
+    steps:
+      - inject: [delay, "functions->newsletter", --delay, 1350ms]
+    window: 12s
+    figure: median wait for a sign-up
+    value: p50{workload=sign-ups}
+    price:
+      figure: promised, but not done
+      value: last(stat:event_pending{node=functions})
+      worth: Worth it for steps that can happen later. Somebody has to watch the backlog.
+    designs:
+      - {label: call each service, variant: synchronous}
+      - label: use an event pipeline
+        should: help
+        costs: more
+        why: The user only waits until the event is on disk. The subscriptions wait in their own queue.
   - name: poison-messages
     label: send poison messages
     about: 30 users sign up without a name, which the function welcome expects
@@ -83,9 +107,6 @@ experiments:
         why: A poison message fails in every retry, so the function has to change.
 
 try:
-  - label: slow the newsletter
-    run: ddsctl fault inject delay 'functions->newsletter' --delay 1350ms
-    about: each subscription takes about three seconds
   - label: list the dead letters
     run: curl -sS http://127.0.0.1:20820/dead.txt
     about: events that failed in every attempt
@@ -103,6 +124,14 @@ variants:
   tolerant:
     about: the function welcome also greets users without a name
     files: {welcome.py: welcome_tolerant.py}
+  synchronous:
+    about: all users wait for the three services, one after another
+    workloads:
+      - <<: *at-once
+        name: sign-ups
+        arrival: {process: poisson, rate: 4}
+        keys: {distribution: sequential, count: 1000000, prefix: "user-"}
+      - *at-once
 
 views:
   - name: queues
@@ -152,10 +181,8 @@ lesson:
     question: The newsletter becomes slow, and each function has its own queue. What do users notice?
     answered_by: A slow newsletter
   - show: A slow newsletter
-    quantity: events that wait while subscribe is slow
-    readings:
-      - {label: subscriptions, value: "stat:event_pending{function=subscribe}", unit: events}
-      - {label: welcome emails, value: "stat:event_pending{function=welcome}", unit: events}
+    experiment: slow-newsletter
+    conclusion: Sign-ups stay fast and emails arrive as before, but the subscriptions fall ever further behind.
     view: queues
     claims:
       - {text: pending events, expect: "last(stat:event_pending{node=functions}) > 15"}
