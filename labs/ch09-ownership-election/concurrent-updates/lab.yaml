@@ -58,11 +58,29 @@ experiments:
       node: tally-1
       run: [/program/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"]
       match: 'tally_audit\{clients="12",outcome="lost"\} (\d+)'
+    price:
+      figure: time for 300 increments
+      command:
+        node: tally-1
+        run:
+          - python3
+          - -c
+          - |
+            import subprocess, time
+            replicas = "http://tally-1:8080,http://tally-2:8080,http://tally-3:8080"
+            began = time.monotonic()
+            subprocess.run(["/program/ddsctl", "node", "tally", "audit", "--replicas", replicas], capture_output=True, check=True)
+            print(time.monotonic() - began)
+        timeout: 60s
+      unit: s
+      noise: 0.7 # it depends on the free processor time
+      worth: Worth it whenever an update must count. The more clients write to one key, the longer they spend on retries.
     designs:
       - label: read, then write
       - label: use compare-and-swap
         variant: compare
         should: help
+        costs: more
         why: If the counter has changed since the read, the replica starts again.
 
 try:
