@@ -45,7 +45,7 @@ experiments:
     about: contender-1 cannot renew its lease, but can still reach the vault
     view: owners
     needs:
-      - run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}
+      - &take {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
       - until: stat:contender_holds == 1
       - run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}
     steps:
@@ -53,10 +53,25 @@ experiments:
     window: 7s
     figure: uses by a stale owner
     value: increase(stat:vault_stale{node=vault})
+    price:
+      figure: work during two outages
+      value: stat:vault_uses_total_per_second{node=vault}
+      unit: /s
+      better: higher
+      noise: 1.5 # an owner works at fixed intervals
+      steps: # first the owner dies, and then etcd
+        - heal: true
+        - *take
+        - inject: [kill, contender-1]
+        - wait: 5s
+        - inject: [kill, etcd]
+      window: 15s
+      worth: Both wait for a dead owner's lease. But with a clock, work also stops while etcd is down. Worth it if two owners are worse than none.
     designs:
       - {label: no clock, variant: trusting}
       - label: watch the clock
         should: help
+        costs: more
         why: The owner stops 2.5 s after its last renewal, before its lease expires.
 
 try:
