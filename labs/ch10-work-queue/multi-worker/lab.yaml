@@ -50,6 +50,40 @@ urls:
   - {service: catalogue, port: 8080, scheme: http, path: /tags, label: its entries}
 
 experiments:
+  - name: reuse
+    label: reuse the first stage
+    about: another team has 50 videos analysed, and needs no tags
+    needs:
+      - traffic: {workload: orders, rate: 0}
+      - until: max(stat:workqueue_backlog{node=queue}) == 0
+    steps:
+      - run:
+          node: tag
+          run:
+            - sh
+            - -c
+            - |
+              for n in $(seq 50); do
+                item="{\"item\":\"reuse-$(date +%s%N)\",\"data\":\"film-0\",\"attempt\":1}"
+                /program/ddsctl node fetch --method POST --body "$item" http://detect:8080/work.txt 2>&1 | grep -q 'black 3-4' || failed=$((failed + 1))
+              done
+              echo "${failed:-0}" > /tmp/failed
+          timeout: 2m
+    settle: 10ms
+    window: 1s
+    figure: failed analyses, out of 50
+    command: {node: tag, run: [cat, /tmp/failed]}
+    price:
+      figure: containers for the stages
+      command: {node: tag, run: [sh, -c, "getent hosts detect tag | cut -d ' ' -f 1 | sort -u | wc -l"]}
+      noise: 0.5
+      worth: Worth it if a stage is useful elsewhere. Otherwise, one container is less to run.
+    designs:
+      - {label: both in one container, variant: combined}
+      - label: a container per stage
+        should: help
+        costs: more
+        why: detect can be called alone, so its callers do not depend on the unreliable catalogue.
   - name: dead-stage
     label: kill the second stage
     about: three videos arrive while tag is down, and each retry starts with detect
@@ -65,11 +99,28 @@ experiments:
     window: 8s
     figure: CPU use of detect
     value: cpu{node=detect}
+    price:
+      figure: wrong analyses
+      command: # of three new items
+        node: detect
+        run:
+          - sh
+          - -c
+          - |
+            for film in '0 black 3-4' '1 cut 4' '2 black 0-2'; do
+              item="{\"item\":\"price-$(date +%s%N)\",\"data\":\"film-${film%% *}\",\"attempt\":1}"
+              /program/ddsctl node fetch --method POST --body "$item" http://127.0.0.1:8080/work.txt | grep -q "${film#* }" || wrong=$((wrong + 1))
+            done
+            echo "${wrong:-0}"
+        timeout: 30s
+      noise: 0.5
+      worth: A checkpoint only takes some disk space here, because an item's result never changes.
     designs:
       - label: no checkpoint
       - label: checkpoint detect
         variant: remember
         should: help
+        costs: same
         why: Each retry still calls detect, but it only returns its stored result.
 
 try:
@@ -84,6 +135,9 @@ variants:
   remember:
     about: detect checkpoints its results, and analyses each item only once
     files: {detect.sh: detect_remember.sh}
+  combined:
+    about: one container runs both scripts, one after the other
+    compose: compose.combined.yaml
 
 views:
   - name: work
@@ -101,6 +155,8 @@ views:
 
 lesson:
   - show: One stage alone
+    experiment: reuse
+    conclusion: A stage in its own container can be reused without the other one, and without its failures.
     nodes: [detect]
     claims:
       - {text: "detect finds the black second, and a cut at each end of it", prints: "black 3-4,cut 3,cut 4"}
