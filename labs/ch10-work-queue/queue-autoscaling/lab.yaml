@@ -61,12 +61,23 @@ experiments:
     window: 14s
     figure: orders waiting
     value: last(stat:workqueue_waiting{node=queue})
+    price:
+      figure: slots, on average
+      value: avg(stat:worker_slots{node=worker})
+      noise: 1
+      worth: A scaler is worth it if the load varies, and orders can wait while it reacts. Fixed slots cost as much on a quiet day.
     designs:
       - label: always two slots
       - label: scale by Little's law
         variant: little
         should: help
+        costs: more
         why: The slots follow the arrival rate times the processing time.
+      - label: always twelve slots
+        variant: ample
+        should: help
+        costs: more
+        why: There are enough slots before the burst begins, and most of them are idle at other times.
 
 try:
   - run: ddsctl traffic set orders --rate 5
@@ -87,6 +98,9 @@ variants:
   nervous:
     about: one slot for each item that is waiting at the moment
     files: {scaler.py: scaler_nervous.py}
+  ample:
+    about: the worker always has twelve slots
+    files: {scaler.py: scaler_ample.py}
 
 views:
   - name: slots
