@@ -82,9 +82,22 @@ experiments:
       - inject: [kill, splitter]
     lasts: true
     window: 15s
-    figure: events waiting for the splitter
+    figure: events that are held up
     value: last(stat:lag:people{node=kafka-1})
     noise: 150 # a healthy stage commits only once per second
+    price:
+      figure: containers for splitting
+      # The dead splitter has no address, and counts too.
+      command: {node: kafka-1, run: [sh, -c, "echo $((1 + $(getent hosts splitter-b splitter-c divider | wc -l)))"]}
+      noise: 0.5
+      worth: No event is lost in either design. A sharder is worth it if most events must not wait for a dead stage.
+    designs:
+      - label: one splitter
+      - label: shard over three
+        variant: sharded
+        should: help
+        costs: more
+        why: A sharder divides the events among three splitters, so only the dead one's third waits in its topic.
 
 try:
   - label: slow the splitter
@@ -100,6 +113,15 @@ try:
   - label: kill a broker
     run: ddsctl fault inject kill kafka-2
     about: every topic has a replication factor of 3
+
+variants:
+  sharded:
+    about: a second sharder divides the events among three splitters
+    compose: compose.sharded.yaml
+    services:
+      divider: {<<: *stage, role: sharder}
+      splitter-b: {<<: *stage, role: splitter}
+      splitter-c: {<<: *stage, role: splitter}
 
 views:
   - name: backlog
