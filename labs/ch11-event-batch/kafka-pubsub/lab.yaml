@@ -75,19 +75,43 @@ experiments:
     label: kill a broker
     about: orders has three replicas, and clicks only one
     view: copies
+    needs:
+      # Waits until every broker leads its own partitions again.
+      - run: {node: counter, run: [/ddsctl, node, kafka, topics, "orders:6:3:2"], timeout: 60s}
+      - until: errors{workload=clicks} < 5% for 3s
+        within: 2m # new brokers are slow at first
     steps:
+      # The outage of the orders is longer if the broker happens to be the controller, which would count against a design.
+      - traffic: {workload: orders, rate: 0}
       - inject: [kill, kafka-2]
+      - run:
+          node: kafka-1
+          run:
+            - bash
+            - -c
+            # Measures the longest time in which the producer clicks gets no acknowledgement at all.
+            - |
+              acked() (exec 3<> /dev/tcp/clicks/8080; printf 'GET /metrics HTTP/1.0\r\n\r\n' >&3; sed -n 's/^producer_acked //p' <&3)
+              while ((SECONDS < 15)); do echo "$(date +%s.%N) $(acked)"; sleep 0.2; done |
+                awk '$2 != last { last = $2; since = $1 } $1 - since > most { most = $1 - since } END { print most + 0 }' > /tmp/outage
+          timeout: 25s
     lasts: true
-    settle: 10s # other brokers take over first
-    window: 6s
+    window: 30s # other brokers take over within the first ten
     figure: failed clicks
     value: failed{workload=clicks}
+    price:
+      figure: outage of all partitions
+      command: {node: kafka-1, run: [cat, /tmp/outage]}
+      unit: s
+      noise: 1.5
+      worth: Worth it if a brief outage of all clicks is better than a lasting one of some.
     designs:
       - label: one replica of clicks
       - label: replicate the clicks
         variant: replicated
         should: help
-        why: Clicks only wait until another replica has become the leader. The count starts after that.
+        costs: more
+        why: Every partition waits for its dead replica until the cluster gives up on it. After that, no click fails.
 
 try:
   - label: show leaders and ISR
@@ -197,7 +221,7 @@ lesson:
   - exercise: three-copies
     fixes: one-disk
     experiment: dead-broker
-    conclusion: With three replicas, other brokers take over the dead broker's partitions, so all clicks are stored again.
+    conclusion: With three replicas, no click is stored for a few seconds. Then other brokers take over, and all succeed.
     code: Creating a replicated topic
     view: copies
     moment:
