@@ -70,6 +70,36 @@ urls:
   - {service: accounts, port: 8080, scheme: http, path: /counts.txt, label: choices}
 
 experiments:
+  - name: paused-consumer
+    label: pause a consumer
+    about: one of the two consumers of choices stops for 3 s, and then catches up
+    view: choices
+    needs:
+      - until: max(stat:lag:choices{node=kafka-1}) < 30 for 2s
+    steps:
+      - inject: [pause, profiles-1]
+      - wait: 3s
+      - heal: all
+    window: 8s
+    figure: choices undone by an older one
+    value: increase(stat:ledger_back{node=accounts})
+    price:
+      figure: choices stored
+      value: rate{from=profiles,to=accounts}
+      better: higher
+      worth: The order is free here, because the users are equally active. One very active user would be limited to one consumer.
+    designs:
+      - label: shard at random
+      - label: shard by user
+        variant: by-user
+        should: help
+        costs: same
+        why: All choices of a user are on one partition, so they wait for each other.
+      - label: shard by event number
+        variant: by-number
+        should: not-help
+        costs: same
+        why: The partition is no longer random, but a user's choices still take different ways.
   - name: lost-responses
     label: send welcome emails
     about: the mail service loses one in five responses, so the mailer retries
@@ -80,17 +110,25 @@ experiments:
     window: 8s
     figure: duplicate emails
     value: increase(stat:ledger_duplicates{node=mail})
+    price:
+      figure: users who get an email
+      value: increase(stat:ledger_distinct{node=mail})
+      better: higher
+      worth: The key is free for the sender, and no email is dropped by mistake. The receiver has to remember every key.
     designs:
       - label: plain retries
       - label: add an idempotency key
         variant: careful
         should: help
+        costs: same
         why: The mail service recognizes a retry by its idempotency key.
+      - label: a new key per attempt
+        variant: random-keys
+        should: not-help
+        costs: same
+        why: A retry with another key looks like a new request.
 
 try:
-  - label: pause a consumer
-    run: ddsctl fault inject pause profiles-1 --for 3s
-    about: it falls behind the other one, and then catches up
   - label: reset the counts
     run: curl -fsS -X POST http://127.0.0.1:21122/forget http://127.0.0.1:21123/forget > /dev/null && echo the counts start at 0 again
     about: forget the duplicates and stale overwrites so far
@@ -102,6 +140,15 @@ variants:
   careful:
     about: emails have an idempotency key, and choices are partitioned by user
     files: {mailer.py: mailer_careful.py, choices.py: choices_careful.py}
+  by-user:
+    about: choices are partitioned by user
+    files: {choices.py: choices_careful.py}
+  by-number:
+    about: choices go to the partitions in turn
+    files: {choices.py: choices_numbered.py}
+  random-keys:
+    about: each request for an email has a new idempotency key
+    files: {mailer.py: mailer_random.py}
 
 views:
   - name: choices
@@ -229,9 +276,7 @@ lesson:
       text: Responses are still lost, but the retries are recognized, and nobody gets a duplicate.
   - exercise: in-order
     fixes: Pause a consumer
-    quantity: choices overwritten by an older one
-    baseline: a random partition
-    result: {check: 5, label: one partition per user, before: Pause a consumer}
+    experiment: paused-consumer
     conclusion: A consumer was paused again. Each user's choices stay in order on one partition, so no old one overwrites a newer one.
     code: Choosing a partition
     view: choices
