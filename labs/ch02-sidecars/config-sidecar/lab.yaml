@@ -45,6 +45,39 @@ urls:
   - {service: app, port: 8080, scheme: http, path: /config, label: the application's current configuration}
 
 experiments:
+  - name: changes
+    label: change the settings
+    about: three changes are written to etcd; how many of them does the application serve?
+    view: colors
+    needs:
+      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 0"]}
+      - run: {node: etcd, run: [/ddsctl, node, fetch, --method, POST, "http://app:8080/reload"], match: "revision: 0"}
+        within: 10s
+    steps:
+      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 1"]}
+      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 2"]}
+      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 3"]}
+    window: 5s
+    figure: changes that reach visitors
+    command: {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: 'revision: (\d+)'}
+    better: higher
+    noise: 0.5
+    price:
+      figure: watches that etcd serves
+      value: last(stat:watchers{node=etcd})
+      noise: 0.5
+      worth: Each instance needs its own sidecar, which keeps a watch open. That pays if settings change more often than you deploy.
+    designs:
+      - {label: no sidecar, variant: no-sidecar}
+      - label: add the sidecar
+        should: help
+        costs: more
+        why: The sidecar writes each change to the file, and tells the application to read it.
+      - label: only update the file
+        variant: file-only
+        should: not-help
+        costs: more
+        why: The file is up to date, but nothing tells the application to read it again.
   - name: dead-application
     label: kill the application
     about: it shares its PID namespace with the sidecar
@@ -57,17 +90,29 @@ experiments:
     figure: dead sidecars
     value: last(nodes_down{node=config-manager})
     noise: 0.5
+    price:
+      figure: delay of a change in ms
+      steps:
+        - heal: true
+        - run: &lag
+            node: etcd
+            run: [/ddsctl, node, config-manager, lag, --page, "http://app:8080/config"]
+            timeout: 20s
+            match: '(\d+) ms'
+      settle: 100ms
+      window: 1s
+      command: *lag
+      noise: 50
+      worth: A request is as fast as a signal, so this is free here. But the application must offer a URL for it.
     designs:
       - label: reload by signal
       - label: reload over HTTP
         variant: reload
         should: help
+        costs: same
         why: The sidecar needs no shared PID namespace, so it outlives the application.
 
 try:
-  - label: kill the sidecar
-    run: ddsctl fault inject kill config-manager
-    about: then change the color, and compare etcd with the application
   - label: set the color to red
     run: 'ddsctl lab exec etcd /ddsctl node etcdctl put app/config "color: red"'
     about: change the configuration in etcd
@@ -79,6 +124,12 @@ try:
     about: do visitors depend on the configuration store?
 
 variants:
+  no-sidecar:
+    about: there is no sidecar, and the application's file is fixed when it is deployed
+    compose: compose.no-sidecar.yaml
+  file-only:
+    about: the sidecar writes the file, but does not notify the application
+    compose: compose.file-only.yaml
   reload:
     about: the sidecar notifies the application over HTTP, and shares only the file with it
     compose: compose.reload.yaml
@@ -129,10 +180,8 @@ lesson:
       mark: visitors
       text: etcd is dead, and the application keeps serving with its last known configuration.
   - show: The sidecar misses a change
-    quantity: what the app serves after a change to yellow
-    readings:
-      - {label: while the sidecar is dead, match: 'color: blue'}
-      - {label: after the sidecar is back, match: '(?s)color: blue.*(color: yellow)'}
+    experiment: changes
+    conclusion: A change reaches visitors only if a sidecar writes the file and notifies the application.
     code: Watch and reconcile
     view: colors
     needs: *blue
