@@ -45,6 +45,35 @@ urls:
   - {service: web, port: 8080, scheme: http, label: the site}
 
 experiments:
+  - name: push
+    label: push a new version
+    about: a developer pushes v2; when do visitors get it?
+    view: releases
+    needs:
+      - run: {node: developer, run: [sh, /etc/lab/change.sh, version, v1], timeout: 30s}
+      - until: share{workload=visitors,by=v1} > 99%
+      - until: errors{workload=visitors} < 1% for 2s
+    steps:
+      - run: {node: developer, run: [sh, /etc/lab/change.sh, version, v2], timeout: 30s}
+    window: 6s
+    figure: visits that get the old version
+    value: share{workload=visitors,by=v1}
+    noise: 0.35 # a push waits up to two seconds for the next poll
+    price:
+      figure: errors after a bad push
+      value: failed{workload=visitors}
+      steps:
+        - run: {node: developer, run: [sh, /etc/lab/change.sh, crash], timeout: 30s}
+        - wait: 4s # the sidecar polls, tests and rolls back
+        - run: {node: developer, run: [sh, /etc/lab/change.sh, version, v2], timeout: 30s}
+      window: 7s
+      worth: A broken commit goes live, too, until it is rolled back. That is worth it if you deploy often and test automatically.
+    designs:
+      - {label: no sidecar, variant: no-sidecar}
+      - label: add the sidecar
+        should: help
+        costs: more
+        why: The sidecar deploys the commit on its next poll. Without it, someone has to.
   - name: subtle-bug
     label: push a subtle bug
     about: this commit breaks only the item pages
@@ -69,9 +98,6 @@ experiments:
 try:
   - run: ddsctl lab exec developer sh /etc/lab/change.sh item
     about: this commit breaks only the item pages
-  - label: push a good version
-    run: ddsctl lab exec developer sh /etc/lab/change.sh version v2
-    about: the sidecar deploys it on its next poll
   - label: push a broken commit
     run: ddsctl lab exec developer sh /etc/lab/change.sh crash
     about: this commit breaks every page
@@ -83,6 +109,9 @@ try:
     about: the page names its version
 
 variants:
+  no-sidecar:
+    about: there is no sidecar, and the web server runs the version that it was deployed with
+    compose: compose.no-sidecar.yaml
   careful:
     about: each commit is tested before it becomes the current release, on one page of each kind
     compose: compose.careful.yaml
@@ -165,10 +194,8 @@ lesson:
       main: true
       text: Visitors got errors while the broken commit was deployed, and are served again now.
   - show: The sidecar misses a push
-    quantity: the site after v3 was pushed
-    readings:
-      - {label: while the sidecar is dead, match: 'the page is blue \(v1\)'}
-      - {label: after the sidecar is back, match: 'the page is \w+ \(v3\)'}
+    experiment: push
+    conclusion: Without the sidecar, a push changes nothing for visitors. With it, they get the new version after the next poll.
     view: releases
     needs: *first
     claims:
