@@ -32,22 +32,26 @@ links:
   - {from: client, to: topz, port: 8080, label: a monitoring tool}
 
 workloads:
-  - name: visitors
+  - &visitors
+    name: visitors
     target: http://app:8081/page/{key}
     arrival: {process: poisson, rate: 30}
     timeout: 2s
   # Both workers get the same jobs.
-  - name: jobs
+  - &jobs
+    name: jobs
     target: [http://worker-a:8082/job, http://worker-b:8083/job]
     arrival: {process: poisson, rate: 20}
     timeout: 2s
   # One worker has additional work.
-  - name: letters
+  - &letters
+    name: letters
     target: http://worker-b:8083/hog?for=40ms
     arrival: {process: constant, rate: 8}
     timeout: 5s
     mix: [{operation: request, method: POST}]
-  - name: cached
+  - &cached
+    name: cached
     target: redis://cache:6379
     arrival: {process: poisson, rate: 20}
     keys: {count: 100, preload: true}
@@ -57,7 +61,8 @@ workloads:
     connections: 1
     timeout: 2s
   # A report that computes for a fifth of a second. It is rarely requested.
-  - name: exports
+  - &exports
+    name: exports
     target: http://app:8081/hog?for=200ms
     arrival: {process: constant, rate: 0.25}
     connections: 1
@@ -68,6 +73,45 @@ urls:
   - {service: topz, port: 8080, scheme: http, path: /topz, label: the application's processes}
 
 experiments:
+  - name: introspection
+    label: look inside the app
+    about: the application has three processes, and its images have no tool that lists them
+    view: processes
+    window: 2s
+    figure: app processes that you can see
+    command:
+      node: cache
+      run:
+        - bash
+        - -c
+        - |
+          page() { printf 'GET /topz.txt HTTP/1.0\r\n\r\n' >&0; cat; } <>/dev/tcp/topz/8080
+          page 2>/dev/null | grep 'node web' | wc -l
+    better: higher
+    noise: 0.5
+    price:
+      figure: memory of the sidecar
+      command:
+        node: cache
+        run:
+          - bash
+          - -c
+          - |
+            page() { printf 'GET /topz.json HTTP/1.0\r\n\r\n' >&0; cat; } <>/dev/tcp/topz/8080
+            page 2>/dev/null | tr -d ' \n' | grep -oP 'nodetopz".*?"memory_bytes":\K\d+' | awk '{ bytes += $1 } END { print bytes + 0 }'
+      unit: B
+      worth: Most of that is the executable, which the lab's containers share. It is worth it if you cannot add tools to your images.
+    designs:
+      - {label: no sidecar, variant: no-sidecar}
+      - label: add topz as a sidecar
+        should: help
+        costs: more
+        why: topz shares the application's PID namespace, so its /proc lists those processes.
+      - label: run topz on its own
+        variant: separate
+        should: not-help
+        costs: more
+        why: In a PID namespace of its own, topz sees only itself.
   - name: throttling
     label: overload the app
     about: CPU-heavy exports push app to its CPU limit
@@ -92,6 +136,15 @@ try:
   - label: kill the application
     run: ddsctl fault inject kill app
     about: it is process 1 of the shared PID namespace
+
+variants:
+  no-sidecar:
+    about: the application runs without topz
+    compose: compose.no-sidecar.yaml
+    workloads: [*visitors, *jobs, *letters, *cached, *exports]
+  separate:
+    about: topz runs in a PID namespace of its own
+    compose: compose.separate.yaml
 
 views:
   - name: processes

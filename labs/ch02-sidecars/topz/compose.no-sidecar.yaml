@@ -1,0 +1,3 @@
+services:
+  topz:
+    scale: 0

@@ -1,0 +1,3 @@
+services:
+  topz:
+    pid: !reset null
