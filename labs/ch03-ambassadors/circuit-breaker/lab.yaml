@@ -64,15 +64,24 @@ experiments:
     window: 5s
     figure: failed visitor requests
     value: failed{workload=visitors}
+    price:
+      figure: payments refused later
+      value: failed{workload=buyers}
+      steps:
+        - heal: true
+      window: 4s
+      worth: An open breaker refuses payments until it has seen the recovery. That protects everybody else.
     designs:
       - label: no breaker
       - label: add a circuit breaker
         variant: breaker
         should: help
+        costs: more
         why: Payments now fail at once, so the workers are free for the visitors.
       - label: only cut the timeout
         variant: timeout
         should: not-help
+        costs: same
         why: 15 buyers per second who wait 1 s each still block all ten workers.
 
 try:
