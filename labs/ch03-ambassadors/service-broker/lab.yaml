@@ -28,7 +28,8 @@ links:
 
 workloads:
   # The application: it knows one address, a user and a database. Three of four requests read an order, one creates an order.
-  - name: shop
+  - &shop
+    name: shop
     target: mysql://app:lab@broker/shop
     arrival: {process: poisson, rate: 40}
     connections: 8
@@ -44,6 +45,42 @@ urls:
   - {service: broker, port: 3306, scheme: mysql, label: "the database, wherever it runs"}
 
 experiments:
+  - name: move
+    label: move the database
+    about: the catalogue names a new server, and two seconds later the old one is shut down
+    view: servers
+    needs:
+      - &list
+        run: {node: broker, run: [/ddsctl, node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-1:3306 mysql-2:3306"]}
+      - &healthy
+        run:
+          node: broker
+          run: [/ddsctl, node, fetch, --timeout, 40s, --until, '("well":true,"failures":0.*){2}', "http://127.0.0.1:8080/status"]
+          timeout: 45s
+      - *list
+      - &moved
+        run: {node: broker, run: [/ddsctl, node, fetch, --until, '"current":"mysql-1:3306"', "http://127.0.0.1:8080/status"], timeout: 15s}
+    steps:
+      - run: {node: broker, run: [/ddsctl, node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-2:3306"]}
+      - wait: 2s
+      - inject: [kill, mysql-1]
+    window: 7s
+    figure: failed requests
+    value: failed{workload=shop}
+    price:
+      figure: latency on a normal day
+      value: p50{workload=shop}
+      steps: [{heal: true}, *list, *healthy, *list, *moved, {until: "errors{workload=shop} < 2%"}]
+      settle: 1s
+      window: 3s
+      worth: The extra hop costs no clear time here, because the broker runs beside the application. But it is one more part that can fail.
+    designs:
+      - {label: a fixed address, variant: fixed-address}
+      - label: connect via the broker
+        variant: cloud
+        should: help
+        costs: same
+        why: The broker follows the catalogue. Only requests on the connections that it closes fail.
   - name: dead-database
     label: kill the database
     about: the broker can only use the servers that it knows
@@ -71,10 +108,16 @@ variants:
   cloud:
     about: a catalogue of services, and two databases that replicate each other
     compose: compose.cloud.yaml
-    services:
+    services: &cloud
       catalogue: {kind: etcd, role: catalogue}
       register: {kind: etcdctl, role: one-shot}
       mysql-2: {kind: mysql, role: database, stats: {user: app, password: lab}}
+  fixed-address:
+    about: the same cloud, but the application connects to mysql-1 without the broker
+    compose: compose.cloud.yaml
+    services: *cloud
+    workloads:
+      - {<<: *shop, target: "mysql://app:lab@mysql-1/shop"}
 
 views:
   - name: servers
@@ -110,20 +153,16 @@ lesson:
       mark: application
       text: The application gets errors even before the broker has declared the server dead.
   - show: In the cloud
+    experiment: move
+    conclusion: An application with a fixed address fails when its database moves. Behind the broker, it follows.
     view: servers
     variant: cloud
     # These steps move the application to mysql-1. The broker chooses when the list changes, and only among healthy servers.
     needs:
-      - &list
-        run: {node: broker, run: [/ddsctl, node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-1:3306 mysql-2:3306"]}
-      - &healthy
-        run:
-          node: broker
-          run: [/ddsctl, node, fetch, --timeout, 40s, --until, '("well":true,"failures":0.*){2}', "http://127.0.0.1:8080/status"]
-          timeout: 45s
       - *list
-      - &moved
-        run: {node: broker, run: [/ddsctl, node, fetch, --until, '"current":"mysql-1:3306"', "http://127.0.0.1:8080/status"], timeout: 15s}
+      - *healthy
+      - *list
+      - *moved
     claims:
       - {text: the catalogue lists two databases, prints: "mysql-1:3306 mysql-2:3306"}
       - {text: the broker uses the first one, prints: '(?m)^environment +cloud\s+current +mysql-1:3306'}
