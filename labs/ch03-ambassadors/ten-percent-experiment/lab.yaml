@@ -73,12 +73,18 @@ experiments:
     window: 6s
     figure: failed requests
     value: failed{workload=visitors}
+    price:
+      figure: requests that test v2
+      value: share{workload=visitors,by=v2}
+      better: higher
+      worth: With a tenth of the requests, it takes ten times as long to find a bug. That is worth it unless you have very few users.
     designs:
       - {label: v2 for everyone, variant: all-at-once}
       - label: send only 10 % to v2
         should: help
+        costs: more
         why: The bug is still there, but only a tenth of the requests can hit it.
-      - {label: roll back, variant: rollback, should: help}
+      - {label: roll back, variant: rollback, should: help, costs: more}
 
 try:
   - label: kill the canary
