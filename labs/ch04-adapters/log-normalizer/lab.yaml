@@ -51,30 +51,74 @@ urls:
   - {service: store, port: 8080, scheme: http, path: /records.txt, label: all logs}
 
 experiments:
-  - name: new-level
-    label: log an unknown level
-    about: app writes 200 lines with the new level OOPS
+  - name: search
+    label: search for warnings
+    about: each service logs 20 warnings, and you search all records for the word "warn"
     view: records
     steps:
-      - wait: 1s # so that the count starts before the first line
       - run:
-          node: normalizer
+          node: redis
           run:
             - bash
             - -c
             - |
-              for _ in {1..200}; do
-                { printf 'POST /log?level=OOPS&text=out+of+stock HTTP/1.0\r\n\r\n' >&0; read -r _; } <>/dev/tcp/app/8080 || exit
+              text=disk-$SRANDOM
+              for _ in {1..20}; do
+                redis-cli debug log $text || exit
+                { printf 'POST /log?level=WARN&text=%s HTTP/1.0\r\n\r\n' $text >&0; read -r _; } <>/dev/tcp/app/8080 || exit
               done
-    window: 7s
-    figure: malformed records
-    value: increase(stat:log_malformed{node=store})
+    window: 5s
+    figure: warnings that a search finds
+    command:
+      node: normalizer
+      run: [bash, -c, 'grep "$(grep -oE "disk-[0-9]+" /logs/app.log | tail -n 1)" /out/all.json | grep -i warn | wc -l']
+    better: higher
+    noise: 0.5
+    price:
+      figure: CPU of the log collector
+      value: cpu{node=normalizer}
+      noise: 0.01
+      worth: At this rate, parsing is free. What you pay is a pattern for each format, which must follow every change of that format.
+    designs:
+      - {label: collect raw lines, variant: raw}
+      - label: normalize the lines
+        should: help
+        costs: same
+        why: Redis marks a warning with "#". Only the adapter turns that into the word that you search for.
+  - name: new-level
+    label: log an unknown level
+    about: app logs 200 errors with the new level OOPS
+    view: records
+    steps:
+      - run:
+          node: redis
+          run:
+            - bash
+            - -c
+            - |
+              text=stock-$SRANDOM
+              for _ in {1..200}; do
+                { printf 'POST /log?level=OOPS&text=%s HTTP/1.0\r\n\r\n' $text >&0; read -r _; } <>/dev/tcp/app/8080 || exit
+              done
+    window: 5s
+    figure: new errors that a search finds
+    command:
+      node: normalizer
+      run: [bash, -c, 'grep "$(grep -oE "stock-[0-9]+" /logs/app.log | tail -n 1)" /out/all.json | grep ''"level":"error"'' | wc -l']
+    better: higher
+    noise: 0.5
+    price:
+      figure: CPU of the normalizer
+      value: cpu{node=normalizer}
+      noise: 0.01
+      worth: One more rule is free. But each new level stays hidden until someone adds a rule for it.
     designs:
       - label: four known levels
       - label: map OOPS to error
         variant: oops
         should: help
-        why: Only the adapter has changed. The remaining records are stack traces.
+        costs: same
+        why: Only the adapter has changed, and a search for the level error finds these lines.
 
 try:
   - label: kill the normalizer
@@ -88,11 +132,18 @@ try:
   - label: read the records
     run: curl -sS 'http://127.0.0.1:20441/records.txt?limit=3'
     about: the latest records, in the common schema
-  - label: list malformed lines
-    run: curl -sS 'http://127.0.0.1:20441/records.txt?malformed=true&limit=3'
-    about: lines that matched no pattern
 
 variants:
+  raw:
+    about: the lines of both logs are collected as they are, without parsing
+    files: {syslog-ng.conf: syslog-ng-raw.conf}
+    services:
+      store:
+        kind: log-store
+        role: store
+        ready:
+          - http: {port: 8080, path: "/records?source=redis&limit=1", body: redis}
+        stats: {reader: prometheus, port: 8080}
   fluentd:
     about: Fluentd does the same job; you need access to its official image
     compose: compose.fluentd.yaml
@@ -130,6 +181,8 @@ lesson:
       - {text: "Redis writes a date, and then its level", prints: '(?m)^\d+:M \d\d \w{3} \d{4} [\d:.]+ [-.*#] '}
       - {text: "app writes its level, and then seconds since 1970", prints: '(?m)^[A-Z]+@\d+\.\d+ '}
   - show: One schema
+    experiment: search
+    conclusion: In the raw lines, a search for warnings misses those of Redis. With one schema, it finds all 40.
     needs: *crashed
     claims:
       - {text: the records of both services have the same columns, prints: '(?s) redis +(debug|info|notice|warning) .* app +(debug|info|warning|error) '}
@@ -168,7 +221,7 @@ lesson:
       text: The normalizer is dead, so new lines wait in the logs.
   - exercise: oops
     experiment: new-level
-    conclusion: Lines with the level OOPS now become well-formed records. Lines that are malformed for other reasons remain.
+    conclusion: Lines with the level OOPS now become well-formed records, so a search for errors finds them.
 
 answers: answers.yaml
 exercises:
