@@ -183,6 +183,8 @@ lesson:
       text: "The disk is full: some shop requests fail, and so does the adapter's check."
   - exercise: second-table
   - show: A shallow check
+    experiment: locked-table
+    conclusion: Only a check that does the shop's work notices that the shop is down.
     view: checks
     variant: shallow
     needs: [*unlock, *working]
