@@ -61,6 +61,45 @@ urls:
   - {service: redis, port: 9121, scheme: http, path: /metrics, label: the adapter's metrics}
 
 experiments:
+  - name: frozen-redis
+    label: freeze Redis
+    about: its port stays open, but it stops responding; does Prometheus report that?
+    view: signals
+    needs:
+      # Prometheus has started to scrape, and the alert of an earlier trial has ended.
+      - run:
+          node: prometheus
+          run: [promtool, query, instant, "http://localhost:9090", 'up{job="redis"} unless on() last_over_time(ALERTS{alertname="RedisDown"}[2s])']
+          match: "=>"
+        within: 40s
+    steps:
+      - inject: [pause, redis]
+    window: 6s
+    figure: alerts that report the outage
+    command:
+      node: prometheus
+      run: [promtool, query, instant, "http://localhost:9090", 'count(ALERTS{alertname="RedisDown",alertstate="firing"}) or vector(0)']
+      match: '=> (\d+) @'
+    better: higher
+    noise: 0.5
+    price:
+      figure: commands in an idle Redis
+      value: stat:commands_per_second{node=redis}
+      steps:
+        - heal: true
+        - traffic: {workload: shop, rate: 0}
+        - traffic: {workload: orders, rate: 0}
+      settle: 4s # the statistics are rates over the last seconds
+      window: 4s
+      unit: /s
+      noise: 2 # scrapes do not arrive at random
+      worth: Each scrape costs Redis several commands. That is little for a busy server, and a longer interval reduces it.
+    designs:
+      - {label: no adapter, variant: no-adapter}
+      - label: add the exporter
+        should: help
+        costs: more
+        why: Without it, every scrape fails, so Prometheus cannot tell a frozen Redis from a healthy one.
   - name: dead-exporter
     label: kill the exporter
     about: Prometheus then knows nothing about Redis; does anyone notice?
@@ -89,9 +128,6 @@ experiments:
         why: Without the exporter, redis_up is missing and not 0. Only up shows that.
 
 try:
-  - label: freeze Redis
-    run: ddsctl fault inject pause redis
-    about: its port stays open, but it stops responding
   - label: scrape the exporter
     run: curl -sS http://127.0.0.1:20401/metrics | grep -E '^redis_(up|keyspace)'
     about: some of the metrics that Prometheus fetches every second
@@ -102,6 +138,9 @@ try:
     about: "a PromQL query: which scrapes succeed?"
 
 variants:
+  no-adapter:
+    about: there is no exporter, so Prometheus has no metrics of Redis
+    compose: compose.no-adapter.yaml
   redis-only:
     about: the only alert is the one for a Redis that does not respond
     files: {rules.yml: rules-redis-only.yml}
@@ -186,6 +225,8 @@ lesson:
     quantity: other commands that Redis executes
     conclusion: "Monitoring adds load: each scrape makes the adapter query Redis."
   - show: Kill the adapter
+    experiment: frozen-redis
+    conclusion: Without its adapter, Prometheus knows nothing about Redis, so it cannot report an outage.
     code: Alerting on missing data
     view: signals
     window: 2s

@@ -1,0 +1,3 @@
+services:
+  exporter:
+    scale: 0
