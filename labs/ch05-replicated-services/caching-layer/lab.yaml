@@ -68,14 +68,30 @@ experiments:
     window: 5s # the cached page expires twice
     figure: visits that take over 100ms
     value: slower{workload=visitors,than=100ms}
+    price:
+      figure: age of the oldest page
+      command: # it visits the page for three seconds
+        node: cache
+        run:
+          - bash
+          - -c
+          - |
+            visit() { exec 3<>/dev/tcp/127.0.0.1/8080; printf 'GET /front HTTP/1.0\r\n\r\n' >&3; cat <&3; }
+            end=$((${EPOCHREALTIME/./} + 3000000))
+            while ((${EPOCHREALTIME/./} < end)); do visit; sleep 0.1; done | awk '/^Age:/ && $2 + 0 > age { age = $2 + 0 } END { print age + 0 }'
+      unit: s
+      noise: 0.5 # Varnish reports whole seconds
+      worth: Worth it for any page that may be a few seconds old. An account balance may not.
     designs:
       - {label: no cache, variant: "off"}
       - label: add a cache
         should: help
+        costs: more
         why: Visitors wait only while the expired page is being fetched again.
       - label: serve stale pages
         variant: grace
         should: help
+        costs: more
         why: Visitors get the expired page while the cache fetches a new one.
 
 try:
