@@ -63,13 +63,18 @@ experiments:
     about: the greedy client sends 100 requests per second; the replicas can handle 80
     view: waiting
     settle: 2s
-    window: 6s
+    window: 8s # two bursts of the job
     figure: polite requests over 250ms
     value: slower{workload=polite,than=250ms}
+    price:
+      figure: a bursty job's failures
+      value: errors{workload=batch}
+      worth: The job stays below its rate, and still loses the end of each burst. That is worth it as soon as clients share a service.
     designs:
       - {label: no limit, variant: open}
       - label: add a token bucket
         should: help
+        costs: more
         why: The greedy client's excess is rejected, so no queue builds up.
 
 try:
