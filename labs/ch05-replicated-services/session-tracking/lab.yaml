@@ -71,14 +71,34 @@ experiments:
       - until: share{workload=readers,by=new} < 1%
     steps:
       - inject: [kill, replica-2]
-    window: 5s # each reader comes back after three seconds
-    figure: lookups that lose their session
+      - run: # only then do the users of the other replicas move
+          node: replica-1
+          run: [/ddsctl, node, fetch, --until, '(?m)^replicas,replica-2,.*,(DOWN|MAINT)', "http://balancer:8404/stats;csv"]
+    settle: 1ms
+    window: 3s # each reader comes once
+    figure: users who lose their session
     value: share{workload=readers,by=new}
+    price:
+      figure: users on busiest replica
+      command: # the balancer routes /healthz like a lookup, but a replica starts no session for it
+        node: balancer
+        run:
+          - bash
+          - -c
+          - |
+            exec 3<>/dev/tcp/127.0.0.1/8080
+            printf -v all 'GET /healthz HTTP/1.1\r\nHost: balancer\r\nCookie: session=reader-%d\r\n\r\n' {0..599}
+            printf '%sGET /healthz HTTP/1.0\r\n\r\n' "$all" >&3 &
+            awk '/^x-served-by/ && ++all <= 600 && ++users[$2] > most { most = users[$2] } END { print most / 600 }' <&3
+        timeout: 20s
+      unit: "%"
+      worth: A ring can spread users unevenly. With 1,600 points for each replica, it is as even as a remainder, and free.
     designs:
       - label: modulo hashing
       - label: use consistent hashing
         variant: consistent
         should: help
+        costs: same
         why: Only the users of the dead replica move to another one.
 
 try:
