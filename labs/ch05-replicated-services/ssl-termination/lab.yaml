@@ -78,6 +78,28 @@ urls:
   - {service: tls-2, port: 8443, scheme: https, path: /42, label: the same through the other server}
 
 experiments:
+  - name: termination
+    label: look up popular words
+    about: a lookup takes a replica 10 ms, and a cache can only help if it can read the request
+    # More traffic warms the cache sooner.
+    needs:
+      - traffic: {workload: visitors, rate: 300}
+      - wait: 4s
+      - traffic: {workload: visitors, rate: 60}
+    window: 5s
+    figure: lookups that take over 10ms
+    value: slower{workload=visitors,than=10ms}
+    price:
+      figure: unencrypted requests
+      value: stat:requests_per_second{node=cache}
+      unit: /s
+      worth: Behind nginx, every request crosses the network as plain text. That is only acceptable in a network that you trust.
+    designs:
+      - {label: TLS up to the replicas, variant: end-to-end}
+      - label: end TLS before a cache
+        should: help
+        costs: more
+        why: The cache can now read the requests, and answers most of them. Before, it only got its health checks.
   - name: resumption
     label: resume TLS sessions
     about: returning clients present their ticket to either of the two servers
@@ -105,6 +127,10 @@ try:
     about: the kind of handshake, and whether the response was cached
 
 variants:
+  end-to-end:
+    about: TLS ends beside each replica, so no request passes through the cache
+    compose: compose.end-to-end.yaml
+    files: {tls.conf: end-to-end.conf}
   one-secret:
     about: both nginx servers encrypt session tickets with the same secret
     files: {tls.conf: one-secret.conf}
