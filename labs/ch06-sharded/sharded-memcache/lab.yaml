@@ -39,22 +39,61 @@ urls:
   - {service: app, port: 8080, scheme: http, path: /page/page-7, label: a page}
 
 experiments:
+  - name: same-memory
+    label: request 900 pages
+    about: each of the three caches has room for 188 of them
+    view: lookups
+    steps:
+      - traffic: {workload: readers, rate: 240} # fills the caches sooner
+    lasts: true
+    settle: 10s # until the pages of the previous design are evicted
+    window: 5s
+    figure: requests that miss the cache
+    value: share{workload=readers,by=MISS}
+    price:
+      figure: hot page load on one cache
+      command: # it requests one page 150 times, and prints the busiest cache's share of those lookups
+        node: cache-1
+        run:
+          - bash
+          - -c
+          - |
+            visit() { printf 'GET /page/hot HTTP/1.0\r\n\r\n' >&0; read -rd '' _; } <>/dev/tcp/app/8080
+            lookups() { printf 'watch fetchers\r\n' >&0; timeout 4 cat | grep -c 'key=\S*hot '; } <>/dev/tcp/$1/11211
+            { sleep 0.3; for _ in {1..150}; do visit; done; } >/dev/null &
+            for cache in cache-{1..3}; do lookups $cache & done | awk '{ all += $1 } $1 > most { most = $1 } END { print most / all }'
+        timeout: 20s
+      unit: "%"
+      noise: 0.15
+      worth: One shard gets all requests for a popular page. Shard if you run out of memory, and replicate if you run out of throughput.
+    designs:
+      - {label: three replicas, variant: replicas}
+      - label: use them as shards
+        should: help
+        costs: more
+        why: Each page belongs to one shard, so the three caches hold different pages.
   - name: small-cache
-    label: double the traffic
+    label: outgrow the shards
     about: users request 900 pages, but three shards hold only 564
     view: lookups
     steps:
-      - traffic: {workload: readers, rate: 240}
+      - traffic: {workload: readers, rate: 240} # fills a new shard sooner
     lasts: true
     settle: 8s # until a new shard is full
     window: 5s
     figure: requests that miss the cache
     value: share{workload=readers,by=MISS}
+    price:
+      figure: memory for cached pages
+      value: stat:used_memory_bytes
+      unit: B
+      worth: A third more memory halves the misses here. That is worth it until the whole working set fits.
     designs:
       - label: three shards
       - label: add a fourth shard
         variant: four
         should: help
+        costs: same
         why: Each shard holds different pages, so four have room for 752 of the 900.
 
 try:
@@ -67,11 +106,11 @@ try:
     run: ddsctl traffic set readers --keys uniform --key-count 450 --key-prefix page-
     undo: ddsctl traffic set readers --keys uniform --key-count 900 --key-prefix page-
     about: users request 450 pages instead of 900
-  - label: request a page
-    run: curl -sS -I http://127.0.0.1:20610/page/page-7 | grep -i -E '^(HTTP|x-cache)'
-    about: X-Cache shows whether the page was cached
 
 variants:
+  replicas:
+    about: the proxy picks any of the three caches for each request, as it would with replicas
+    files: {twemproxy.yml: twemproxy-replicas.yml}
   four:
     about: the proxy also uses a fourth shard
     files: {twemproxy.yml: twemproxy-four.yml}
