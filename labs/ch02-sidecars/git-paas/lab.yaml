@@ -112,6 +112,9 @@ variants:
   no-sidecar:
     about: there is no sidecar, and the web server runs the version that it was deployed with
     compose: compose.no-sidecar.yaml
+  test-first:
+    about: each commit is tested before it becomes the current release, but only on the front page
+    compose: compose.test-first.yaml
   careful:
     about: each commit is tested before it becomes the current release, on one page of each kind
     compose: compose.careful.yaml

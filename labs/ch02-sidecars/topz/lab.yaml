@@ -145,6 +145,9 @@ variants:
   separate:
     about: topz runs in a PID namespace of its own
     compose: compose.separate.yaml
+  whole-core:
+    about: app may use a whole core instead of a quarter
+    compose: compose.whole-core.yaml
 
 views:
   - name: processes

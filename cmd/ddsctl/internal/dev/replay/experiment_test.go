@@ -41,10 +41,10 @@ func TestExperiments(t *testing.T) {
 func TestAReplayJudgesTheSnapshotsOfATrialAndNotItsStoredResult(t *testing.T) {
 	const control, placebo, fix = 0, 1, 2
 	for want, spoil := range map[string]func(trials []*recording.Trial){
-		`"eject dead shards" should help, but its trial says: slightly worse`: func(trials []*recording.Trial) {
+		`"eject dead shards" should help and cost more, but its trial says: no clear`: func(trials []*recording.Trial) {
 			*trials[fix] = *trials[placebo]
 		},
-		`"placebo" should not help, but its trial says: a trade-off`: func(trials []*recording.Trial) {
+		`"placebo" should not help and cost the same, but its trial says: a trade-off`: func(trials []*recording.Trial) {
 			*trials[placebo] = *trials[fix]
 		},
 		"there was another fault: pause redis-3": func(trials []*recording.Trial) {

@@ -46,28 +46,38 @@ func showsItsTables(t *testing.T, s Subject, transcript Transcript) {
 		e := step.Comparison.Recorded.Experiment
 		assert.Contains(t, drawn, experiment.Heading(e, true))
 		for _, d := range e.Designs {
-			words := map[format.Effect]string{
-				format.EffectHelp: "better", format.EffectNone: "no clear difference", format.EffectHarm: "worse",
-			}[d.Should]
-			if d.Should == format.EffectHelp && d.Costs == format.CostMore {
-				words = "a trade-off"
-			}
-			assert.Regexp(t, `(?m)^  `+regexp.QuoteMeta(d.Label)+` .*\d.* `+words, drawn)
+			assert.Regexp(t, `(?m)^  `+regexp.QuoteMeta(d.Label)+` .*\d.* `+verdictOf(d), drawn)
 		}
 		assert.Contains(t, strings.Join(strings.Fields(drawn), " "), step.Comparison.Conclusion)
 	}
 }
 
+// verdictOf returns a pattern for the words that follow from a design's claims. That of the control matches any.
+func verdictOf(d format.Candidate) string {
+	switch pays := d.Costs == format.CostMore; {
+	case d.Should == "":
+		return ""
+	case d.Should == format.EffectHelp && pays:
+		return "a trade-off"
+	case d.Should == format.EffectHelp:
+		return "better"
+	case d.Should == format.EffectHarm, pays:
+		return "worse"
+	}
+	return `(no clear difference|worse:\s+\S)` // a guardrail must name its harm
+}
+
 func TestTheCardOfAFixShowsWhatTheFixIsAbout(t *testing.T) {
 	for _, c := range []struct{ lab, step, want string }{
-		{"caching-layer", "grace", `over 100ms.*add a cache +▇+ \d+ %.*serve stale pages +0 % +better`},
+		{"caching-layer", "grace",
+			`over 100ms.*add a cache +▇+ \d+ %.*serve stale pages +0 % +▇+ 2s +a trade-off`},
 		{"kafka-pubsub", "three-copies",
-			`failed clicks.*one replica of clicks +▇+ \d+.*replicate the clicks +0 +better`},
-		{"hot-shard", "cool-it", `split the shard +▇+ [\d.]+s +no clear difference`},
+			`failed clicks.*one replica of clicks +▇+ \d+.*replicate the clicks +▇+ \d+ +▇+ [\d.]+s +a trade-off`},
+		{"hot-shard", "cool-it", `split the shard +▇+ [\d.]+s +▇+ 2 +worse`},
 		{"rate-limiting", "Without a limit", `polite requests over 250ms.*no limit +▇+ 100 %.*token bucket +0 %`},
 		{"etcd-cluster", "faster", `timeout of 3 s: [3-6]\d{3} ms.*timeout of 1 s: (\d{3}|[12]\d{3}) ms`},
 		{"service-broker", "patience", `failover.*five failed checks: 5 s.*eleven checks: 11 s`},
-		{"signup-flow", "in-order", `a random partition: [1-9]\d+\n.*one partition per user: 0\n`},
+		{"signup-flow", "in-order", `shard at random +▇+ [1-9]\d+ .*shard by user +0 .* better`},
 		{"event-patterns", "The stage comes back", `splitter`},
 	} {
 		t.Run(c.lab, func(t *testing.T) {

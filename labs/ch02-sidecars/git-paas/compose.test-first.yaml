@@ -1,0 +1,4 @@
+services:
+  git-sync:
+    environment:
+      TEST: before

@@ -1,0 +1,3 @@
+services:
+  app:
+    cpus: 1
