@@ -122,7 +122,7 @@ func (t Table) fitted(width int) layout {
 }
 
 // Lines returns the table with all bars of a figure on one scale. It has a line for each row, one for the headings of
-// two figures, and one for each detail that does not fit into its row.
+// two figures, and one for each remark or detail that does not fit into its row.
 func (t Table) Lines(width int) (lines [][]Span) {
 	l := t.fitted(width)
 	longest := max(l.roomForBars(width), minBar/max(len(l.columns), 1))
@@ -139,13 +139,18 @@ func (t Table) Lines(width int) (lines [][]Span) {
 			}
 		}
 
-		if row.Detail == "" || used+cell.Width(row.fullRemark()) <= width {
-			lines = append(lines, append(line, Span{Text: row.fullRemark(), Ink: row.Ink}))
-			continue
+		below := func(text string) []Span {
+			indent := strings.Repeat(" ", max(min(used, width-cell.Width(text)), 0))
+			return []Span{{Text: indent}, {Text: text, Ink: row.Ink}}
 		}
-		indent := strings.Repeat(" ", max(min(used, width-cell.Width(row.Detail)), 0))
-		lines = append(lines, append(line, Span{Text: row.Remark + ":", Ink: row.Ink}),
-			[]Span{{Text: indent}, {Text: row.Detail, Ink: row.Ink}})
+		switch {
+		case row.Price != nil && row.Text != "" && used+cell.Width(row.Remark) > width:
+			lines = append(lines, line, below(row.fullRemark()))
+		case row.Detail == "" || used+cell.Width(row.fullRemark()) <= width:
+			lines = append(lines, append(line, Span{Text: row.fullRemark(), Ink: row.Ink}))
+		default:
+			lines = append(lines, append(line, Span{Text: row.Remark + ":", Ink: row.Ink}), below(row.Detail))
+		}
 	}
 	return lines
 }
