@@ -40,7 +40,7 @@ func (l Lab) code() string {
 		}
 	}
 
-	running := cmp.Or(l.changedCode(), l.replaceableCode(guide))
+	running := cmp.Or(l.changedCode(), l.changedWorkloads(), l.replaceableCode(guide))
 	if running == "" {
 		return guide
 	}
@@ -63,6 +63,12 @@ func (l Lab) changedCode() string {
 		}
 	}
 	return text.String()
+}
+
+// changedWorkloads returns the requests of a variant that replaces the lab's workloads.
+func (l Lab) changedWorkloads() string {
+	heading := "`" + labs.FormatFile + "` sends these requests instead of the usual ones"
+	return fenced(heading, hunks("", requestsOf(l.variant().Workloads)))
 }
 
 // replaceableCode returns the lines that a variant would change, in the files that the guide does not show.

@@ -52,6 +52,10 @@ func TestTheCodeOfEveryVariantBeginsWithItsChanges(t *testing.T) {
 			}
 			delete(replaced, "")
 
+			if len(replaced) == 0 { // only its workloads differ
+				assert.Regexp(t, `(?m)^\+ (target|path): `, strings.Join(byFile[labs.FormatFile], "\n"), what)
+				continue
+			}
 			for file := range byFile {
 				assert.Contains(t, replaced, file, what)
 			}

@@ -12,11 +12,12 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/scope"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
-// diff returns the lines in which the configuration files and the services of two labs differ, after the changed lines
-// of bind-mounted files. Comments only count if nothing else has changed.
+// diff returns the lines in which the configuration files, the services and the requests of two labs differ, after the
+// changed lines of bind-mounted files. Comments only count if nothing else has changed.
 func diff(before, after *labs.Lab, mountedLines ...trylist.Line) []trylist.Line {
 	lines := slices.Clone(mountedLines)
 	for _, name := range slices.Sorted(maps.Keys(after.Project.Configs)) {
@@ -39,6 +40,8 @@ func diff(before, after *labs.Lab, mountedLines ...trylist.Line) []trylist.Line 
 		}
 	}
 
+	lines = append(lines, changedLines("workloads", requestsOf(before.Workloads()), requestsOf(after.Workloads()))...)
+
 	if settings := slices.DeleteFunc(slices.Clone(lines), isComment); len(settings) > 0 {
 		return settings
 	}
@@ -57,6 +60,20 @@ func changedLines(where, before, after string) (lines []trylist.Line) {
 		}
 	}
 	return lines
+}
+
+// requestsOf returns a line for each address that some workloads send requests to.
+func requestsOf(workloads []workload.Spec) string {
+	var text strings.Builder
+	for _, w := range workloads {
+		fmt.Fprintf(&text, "target: %s\n", strings.Join(w.Target, ", "))
+		for _, operation := range w.Mix {
+			if operation.Path != "" {
+				fmt.Fprintf(&text, "path: %s\n", operation.Path)
+			}
+		}
+	}
+	return text.String()
 }
 
 func configText(lab *labs.Lab, name string) string {
