@@ -40,7 +40,8 @@ func (l *Lab) hasFile(service types.ServiceConfig, file string) bool {
 	isFile := func(config types.ServiceConfigObjConfig) bool {
 		return strings.HasSuffix("/"+filepath.ToSlash(l.Project.Configs[config.Source].File), "/"+file)
 	}
-	return slices.ContainsFunc(service.Configs, isFile) || len(mounted.Paths(service, filepath.Join(l.Source, file))) > 0
+	isMounted := len(mounted.Paths(service, filepath.Join(l.Source, file))) > 0
+	return isMounted || slices.ContainsFunc(service.Configs, isFile)
 }
 
 func hasCPULimit(s types.ServiceConfig) bool {

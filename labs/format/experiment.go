@@ -10,8 +10,8 @@ import (
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
-// Experiment applies the same failure or load to several designs, and measures what each gains and what it costs. It has
-// exactly one of value and command.
+// Experiment applies the same failure or load to several designs, and measures what each gains and what it costs. It
+// has exactly one of value and command.
 type Experiment struct {
 	// Name is the name of the experiment within the lab.
 	Name string `json:"name" yaml:"name" jsonschema:"required,pattern=^[a-z][a-z0-9-]*$"`
@@ -51,7 +51,8 @@ type Experiment struct {
 	Designs []Candidate `json:"designs,omitempty" yaml:"designs,omitempty"`
 }
 
-// Price is the figure in which the designs of an experiment pay for their gain. It has exactly one of value and command.
+// Price is the figure in which the designs of an experiment pay for their gain. It has exactly one of value and
+// command.
 type Price struct {
 	// Figure is the name of what is measured, such as empty reads.
 	Figure string `json:"figure" yaml:"figure" jsonschema:"required,minLength=1,maxLength=26" wording:"true"`

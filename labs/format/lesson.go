@@ -49,7 +49,7 @@ type LessonStep struct {
 	// Readings are the rows of the result card of a show step. They come before the claims with a label.
 	Readings []Reading `json:"readings,omitempty" yaml:"readings,omitempty" jsonschema:"maxItems=6" wording:"true"`
 	// Conclusion is the sentence on the result card with that number. Default: the text of the moment.
-	Conclusion string `json:"conclusion,omitempty" yaml:"conclusion,omitempty" jsonschema:"maxLength=150" wording:"true"`
+	Conclusion string `json:"conclusion,omitempty" yaml:"conclusion,omitempty" jsonschema:"maxLength=150" wording:"true"` //nolint:lll // a tag cannot be wrapped
 	// Moment is when the view shows what the step is about.
 	Moment *Moment `json:"moment,omitempty" yaml:"moment,omitempty" wording:"true"`
 	// NeedsTerminal marks a question that can only be answered with commands. Lectures and recordings skip it.

@@ -64,7 +64,8 @@ func (p mountPoints) checkFile(ctx context.Context, spec engine.ContainerSpec, t
 	}
 
 	return hint.Wrap(fmt.Errorf("cannot mount a config or secret at %s: the read-only volume %s has no such file",
-		target, over.Source), "nothing was changed; choose a target outside %s, or make that mount writable", over.Target)
+		target, over.Source),
+		"nothing was changed; choose a target outside %s, or make that mount writable", over.Target)
 }
 
 func checkHostFile(name, target string, mustExist bool) error {

@@ -61,7 +61,7 @@ func harmsOf(e format.Experiment, control, t Trial, v Verdict) []Harm {
 	})
 	harms = append(harms, harmsToContent(control, t)...)
 
-	// If the price is that other servers respond, as after a rollback, then other pages and an idle server are that price.
+	// If the price is that other servers respond, as after a rollback, it covers other pages and an idle server.
 	if price.Aspect == subject.Servers && !hasSecondPhase(e) && v.Price == Worse {
 		harms = slices.DeleteFunc(harms, func(h Harm) bool { return h.aspect == subject.Servers })
 	}

@@ -86,7 +86,8 @@ func usersIn(run expect.Run, workload string) Users {
 		u.Misses, _ = misses.Measure(run)
 	}
 
-	p, ok := period.Of(run.Snapshots, period.Workloads(workload), period.Span{From: run.Start, To: run.End, Loose: true})
+	span := period.Span{From: run.Start, To: run.End, Loose: true}
+	p, ok := period.Of(run.Snapshots, period.Workloads(workload), span)
 	if !ok {
 		return u
 	}

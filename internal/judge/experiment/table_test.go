@@ -76,7 +76,9 @@ func TestADesignThatIsFastBecauseItFailsIsCalledOut(t *testing.T) {
 func TestTheVerdictDoesNotDependOnTheWordingOfTheFigure(t *testing.T) {
 	wordings := map[string]func(failed float64) (format.Experiment, float64){
 		"failures": func(n float64) (format.Experiment, float64) { return format.Experiment{Value: "failed"}, n },
-		"errors":   func(n float64) (format.Experiment, float64) { return format.Experiment{Value: "errors"}, n / 1000 },
+		"errors": func(n float64) (format.Experiment, float64) {
+			return format.Experiment{Value: "errors"}, n / 1000
+		},
 		"successes": func(n float64) (format.Experiment, float64) {
 			return format.Experiment{Value: "succeeded", Better: "higher"}, (1000 - n) / 10
 		},

@@ -44,7 +44,7 @@ func TestAReplayJudgesTheSnapshotsOfATrialAndNotItsStoredResult(t *testing.T) {
 		`"eject dead shards" should help and cost more, but its trial says: no clear`: func(trials []*recording.Trial) {
 			*trials[fix] = *trials[placebo]
 		},
-		`"placebo" should not help and cost the same, but its trial says: a trade-off`: func(trials []*recording.Trial) {
+		`should not help and cost the same, but its trial says: a trade-off`: func(trials []*recording.Trial) {
 			*trials[placebo] = *trials[fix]
 		},
 		"there was another fault: pause redis-3": func(trials []*recording.Trial) {
@@ -79,7 +79,8 @@ func TestAChangeOutdatesOnlyTheRecordingsThatItAffects(t *testing.T) {
 		{"lab.yaml", "variants:\n", "variants:\n  new: {files: {twemproxy.yml: twemproxy-eject.yml}}\n", false, false},
 		{"twemproxy-eject.yml", "timeout: 100", "timeout: 200", true, true},
 	} {
-		for name, want := range map[string]bool{"sharded-redis": c.lesson, "sharded-redis.experiment-dead-shard": c.experiment} {
+		outdated := map[string]bool{"sharded-redis": c.lesson, "sharded-redis.experiment-dead-shard": c.experiment}
+		for name, want := range outdated {
 			s := copied(t, name)
 			path := filepath.Join(s.Dir, c.file)
 			text, err := os.ReadFile(path)

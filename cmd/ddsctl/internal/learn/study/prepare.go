@@ -48,7 +48,8 @@ func (l *Lab) requireSetting(ex format.Exercise) error {
 	case need.Solution != "" && folder == nil:
 		err := fmt.Errorf("%s needs your copy of the lab with the solution of %q, and that copy is not running",
 			subject(ex), need.Solution)
-		return hint.Wrap(err, "start your copy again: `ddsctl lab up %s`", quote.Path(cmp.Or(owncopy.Find(l.Lab), "DIR")))
+		dir := cmp.Or(owncopy.Find(l.Lab), "DIR")
+		return hint.Wrap(err, "start your copy again: `ddsctl lab up %s`", quote.Path(dir))
 	case need.Solution != "":
 		return l.requireSolution(ex, need.Solution)
 	}
