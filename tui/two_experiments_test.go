@@ -81,7 +81,7 @@ func TestAnotherExperimentWaitsForTheTrialThatRuns(t *testing.T) {
 		f.m.update(tea.KeyPressMsg{Code: code})
 	}
 
-	require.Regexp(t, `(?s)╭ kill a shard.*a fixed ring +waiting.*"request one hot key" is queued`, f.m.plain())
+	require.Regexp(t, `(?s)╭ kill a shard.*empty reads.*a fixed ring.*"request one hot key" is queued`, f.m.plain())
 }
 
 func TestANarrowListKeepsTheDesignsBelowTheirExperiment(t *testing.T) {

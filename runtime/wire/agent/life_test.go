@@ -175,7 +175,7 @@ func TestAHelperSaysWhatIsWrong(t *testing.T) {
 
 	_, err = h.Inject(t.Context(), wire.Fault{Kind: wire.Cut, From: []string{"nobody"}, To: []string{"b"}})
 	require.ErrorContains(t, err, "nobody")
-	require.Contains(t, hint.Of(err), "a b")
+	require.Contains(t, hint.Of(err), "a, b")
 	_, err = h.Inject(t.Context(), wire.Fault{Kind: wire.Cut, From: []string{"a"}, To: []string{"a"}})
 	require.ErrorContains(t, err, "no link")
 	_, err = h.Inject(t.Context(), wire.Fault{Kind: wire.Cut, From: []string{wire.Host}, To: []string{wire.Outside}})
