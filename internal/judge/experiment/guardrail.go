@@ -42,35 +42,23 @@ type Harm struct {
 	Grave bool
 
 	aspect   subject.Aspect
-	workload string
+	workload string // "" if it is about the servers and their work
 }
 
 // harmsOf returns what a trial does to the guardrails, with the grave harms first. It leaves out what the figures show.
 func harmsOf(e format.Experiment, control, t Trial, v Verdict) []Harm {
-	var price subject.Subject
-	if v.HasPrice {
-		price = subjectOf(PriceOf(e))
-	}
 	gain := subjectOf(e)
-	isShown := func(h Harm, by subject.Subject, c Change) bool { return by.Covers(h.aspect, h.workload) && c < Same }
-
 	harms := slices.DeleteFunc(harmsIn(control.service(gain), t.service(gain), gain), func(h Harm) bool {
-		isRight := gain.Aspect == subject.Statuses && gain.Covers(h.aspect, h.workload)
-		isPaid := !hasSecondPhase(e) && isShown(h, price, v.Price) && !isOutage(t.service(gain), h)
-		return isRight || isPaid || isShown(h, gain, v.Gain)
+		return gain.Covers(h.aspect, h.workload) && (v.Gain < Same || gain.Aspect == subject.Statuses)
 	})
 	harms = append(harms, harmsToContent(control, t)...)
 
-	// If the price is that other servers respond, as after a rollback, it covers other pages and an idle server.
-	if price.Aspect == subject.Servers && !hasSecondPhase(e) && v.Price == Worse {
-		harms = slices.DeleteFunc(harms, func(h Harm) bool { return h.aspect == subject.Servers })
-	}
-
-	if control.Price != nil && t.Price != nil {
-		for _, h := range harmsIn(control.Price.Service, t.Price.Service, gain) {
-			if !isShown(h, price, v.Price) || isOutage(t.Price.Service, h) {
-				harms = append(harms, h.said("%s afterwards"))
-			}
+	switch {
+	case !hasSecondPhase(e):
+		harms = unpaid(harms, e, v, t.service(gain))
+	case control.Price != nil && t.Price != nil:
+		for _, h := range unpaid(harmsIn(control.Price.Service, t.Price.Service, gain), e, v, t.Price.Service) {
+			harms = append(harms, h.said("%s afterwards"))
 		}
 	}
 
@@ -83,6 +71,19 @@ func harmsOf(e format.Experiment, control, t Trial, v Verdict) []Harm {
 
 	grave := slices.DeleteFunc(slices.Clone(harms), func(h Harm) bool { return !h.Grave })
 	return append(grave, slices.DeleteFunc(harms, func(h Harm) bool { return h.Grave })...)
+}
+
+// unpaid returns the harms that the price does not show. s is the period in which both were measured.
+func unpaid(harms []Harm, e format.Experiment, v Verdict, s *Service) []Harm {
+	if !v.HasPrice {
+		return harms
+	}
+
+	price := subjectOf(PriceOf(e))
+	return slices.DeleteFunc(harms, func(h Harm) bool {
+		isHighEnough := v.Price == Worse || v.Price < Same && !h.Grave
+		return isHighEnough && price.Covers(h.aspect, cmp.Or(h.workload, price.Workload)) && !isOutage(s, h)
+	})
 }
 
 func (h Harm) said(sentence string) Harm {
