@@ -72,6 +72,10 @@ func (c fakeControls) Try(
 	_ context.Context, o experiment.Order, report func(experiment.Trial),
 ) (experiment.Trial, error) {
 	f, trial := c.fixture, o.Trial
+	if f.trialsEnd != nil {
+		<-f.trialsEnd
+	}
+
 	f.ran = append(f.ran, "trial of "+trial.Design)
 	trial.Ended, trial.Problem = cmp.Or(f.latest.Time, start), f.disturbance
 	if !trial.Spared {

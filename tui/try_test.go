@@ -33,6 +33,7 @@ type tryFixture struct {
 
 	declared      *format.Lab               // has the try list; it can be nil
 	disturbance   string                    // of the next trial
+	trialsEnd     <-chan struct{}           // if it is nil, they end at once
 	edit          string                    // the line that the user has added to the design, or ""
 	editedVariant string                    // the design that has the edit
 	kept          map[string]experiment.Log // by the name of the experiment

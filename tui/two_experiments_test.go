@@ -76,12 +76,14 @@ func TestTheTableFollowsTheCursor(t *testing.T) {
 
 func TestAnotherExperimentWaitsForTheTrialThatRuns(t *testing.T) {
 	f := trying(t, twoExperiments())
+	f.trialsEnd = t.Context().Done()
 	press(f.m, "enter")
-	for _, code := range []rune{tea.KeyEnter, tea.KeyRight, tea.KeyEnter} { // without their commands, no trial ends
+	for _, code := range []rune{tea.KeyEnter, tea.KeyRight, tea.KeyEnter} { // press would wait for the trial
 		f.m.update(tea.KeyPressMsg{Code: code})
 	}
 
-	require.Regexp(t, `(?s)╭ kill a shard.*empty reads.*a fixed ring.*"request one hot key" is queued`, f.m.plain())
+	require.Regexp(t, `(?s)╭ kill a shard.*empty reads.*a fixed ring +waiting.*"request one hot key" is queued`,
+		f.m.plain())
 }
 
 func TestANarrowListKeepsTheDesignsBelowTheirExperiment(t *testing.T) {

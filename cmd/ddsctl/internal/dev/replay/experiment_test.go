@@ -40,13 +40,13 @@ func TestExperiments(t *testing.T) {
 
 func TestAReplayJudgesTheSnapshotsOfATrialAndNotItsStoredResult(t *testing.T) {
 	const control, placebo, fix = 0, 1, 2
+	const (
+		uselessFix    = `"eject dead shards" should help and cost more, but its trial says: no clear difference`
+		usefulPlacebo = `"placebo" should not help and cost the same, but its trial says: a trade-off`
+	)
 	for want, spoil := range map[string]func(trials []*recording.Trial){
-		`"eject dead shards" should help and cost more, but its trial says: no clear`: func(trials []*recording.Trial) {
-			*trials[fix] = *trials[placebo]
-		},
-		`should not help and cost the same, but its trial says: a trade-off`: func(trials []*recording.Trial) {
-			*trials[placebo] = *trials[fix]
-		},
+		uselessFix:    func(trials []*recording.Trial) { *trials[fix] = *trials[placebo] },
+		usefulPlacebo: func(trials []*recording.Trial) { *trials[placebo] = *trials[fix] },
 		"there was another fault: pause redis-3": func(trials []*recording.Trial) {
 			s := &trials[fix].Basis[len(trials[fix].Basis)/2]
 			s.Faults = append(s.Faults, telemetry.Fault{ID: "other", Kind: "pause", Target: "redis-3"})
