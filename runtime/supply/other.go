@@ -15,7 +15,10 @@ func (c *call) other(ctx context.Context, t *task, r Request) (id, how string, e
 		return c.missing(ctx, t, r)
 	case "always":
 		if err := c.pullSlot(ctx, r.Ref, r.Build != nil); err != nil {
-			if r.Build == nil || ctx.Err() != nil {
+			if ctx.Err() != nil {
+				return "", "", err
+			}
+			if r.Build == nil {
 				return "", "", hint.Wrap(fmt.Errorf("image %s: %w", r.Ref, err),
 					"try `docker pull %s`; `pull_policy: missing` uses the image on this machine if there is one",
 					r.Ref)
@@ -104,7 +107,7 @@ func (c *call) buildSection(ctx context.Context, t *task, r Request) (id, how st
 	spec.Labels[engine.LabelImageHash], spec.Labels[engine.LabelImage] = hash, r.Ref
 	id, err = c.build(ctx, t, spec, func() (string, bool, error) { return c.current(ctx, r, hash) })
 	if err != nil {
-		if hint.Of(err) == "" {
+		if hint.Of(err) == "" && ctx.Err() == nil {
 			err = hint.Wrap(err, "the lines above are the last ones of the build; check the folder %s", r.Build.Context)
 		}
 		return "", "", err

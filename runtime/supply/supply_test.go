@@ -376,6 +376,19 @@ func TestAFailedBuildLeavesNoLayersAndEndsTheOthers(t *testing.T) {
 	require.Empty(t, b.loose)
 }
 
+func TestAnInterruptedBuildDoesNotBlameItsFolder(t *testing.T) {
+	b := newBench(t)
+	ctx, interrupt := context.WithCancel(t.Context())
+	b.build = func(context.Context, engine.BuildSpec) error {
+		interrupt()
+		return ctx.Err()
+	}
+
+	_, err := b.ensure(ctx, supply.Request{Ref: "app", Unnamed: true, Build: folderWith(t, "FROM scratch\n")})
+	require.ErrorIs(t, err, context.Canceled)
+	require.Empty(t, hint.Of(err))
+}
+
 func TestAFullDiskSaysHowToFreeSome(t *testing.T) {
 	b := newBench(t, "debian:trixie-slim")
 	b.build = func(context.Context, engine.BuildSpec) error {
