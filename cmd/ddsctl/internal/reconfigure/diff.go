@@ -62,14 +62,20 @@ func changedLines(where, before, after string) (lines []trylist.Line) {
 	return lines
 }
 
-// requestsOf returns a line for each address that some workloads send requests to.
+// requestsOf returns a line for each address, rate and body of some workloads.
 func requestsOf(workloads []workload.Spec) string {
 	var text strings.Builder
 	for _, w := range workloads {
 		fmt.Fprintf(&text, "target: %s\n", strings.Join(w.Target, ", "))
-		for _, operation := range w.Mix {
+		if w.Arrival.Rate > 0 {
+			fmt.Fprintf(&text, "rate: %g\n", w.Arrival.Rate)
+		}
+		for _, operation := range slices.Concat(w.Mix, w.Steps) {
 			if operation.Path != "" {
 				fmt.Fprintf(&text, "path: %s\n", operation.Path)
+			}
+			if operation.Body != "" {
+				fmt.Fprintf(&text, "body: %s\n", operation.Body)
 			}
 		}
 	}

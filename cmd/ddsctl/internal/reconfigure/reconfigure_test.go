@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
 func open(t *testing.T, slug, variant string) Lab {
@@ -52,6 +53,19 @@ func TestAnOverlayIsComparedAfterItWasMerged(t *testing.T) {
 			trylist.Line{Where: node, Text: "command: node contender --ttl 3s", Added: true})
 	}
 	require.Equal(t, want, diff(open(t, "etcd-leases", "").Definition, open(t, "etcd-leases", "trusting").Definition))
+}
+
+func TestAnotherRateOrBodyIsAChangedLine(t *testing.T) {
+	orders := func(rate float64, body string) string {
+		mix := []workload.Operation{{Body: body}}
+		return requestsOf([]workload.Spec{{Arrival: workload.Arrival{Rate: rate}, Mix: mix}})
+	}
+	usual := orders(10, "one")
+
+	require.Equal(t, []trylist.Line{{Text: "rate: 10"}, {Text: "rate: 20", Added: true}},
+		changedLines("", usual, orders(20, "one")))
+	require.Equal(t, []trylist.Line{{Text: "body: one"}, {Text: "body: two", Added: true}},
+		changedLines("", usual, orders(10, "two")))
 }
 
 func TestTheFilesOfAServiceAreThoseThatRun(t *testing.T) {
