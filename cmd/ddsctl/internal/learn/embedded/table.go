@@ -28,6 +28,10 @@ func StepsOf(ctx context.Context, lab *labs.Lab) []moment.Step {
 // catalogue, or an unchanged copy of it.
 func Table(ctx context.Context, lab *labs.Lab, e format.Experiment) experiment.Table {
 	table := experiment.Table{Experiment: e}
+	if !isRecorded(ctx, lab, e) {
+		return table
+	}
+
 	file, err := openExperiment(lab.Slug, e.Name)
 	if err != nil {
 		return table
@@ -35,7 +39,7 @@ func Table(ctx context.Context, lab *labs.Lab, e format.Experiment) experiment.T
 	defer func() { _ = file.Close() }()
 
 	lines, err := io.ReadAll(file)
-	if err != nil || !isRecorded(ctx, lab, e) {
+	if err != nil {
 		return table
 	}
 
@@ -60,7 +64,8 @@ func isRecorded(ctx context.Context, lab *labs.Lab, e format.Experiment) bool {
 		}
 	}
 
+	played := wording.Omit(e)
 	return slices.ContainsFunc(lab.Format.Experiments, func(declared format.Experiment) bool {
-		return wording.Omit(declared) == wording.Omit(e)
+		return wording.Omit(declared) == played
 	})
 }
