@@ -75,6 +75,19 @@ type reader struct {
 	serving *screen
 }
 
+// TestEachDocumentWithCommandsHasAScript needs no engine, so `make test` reports what TestDocuments would.
+func TestEachDocumentWithCommandsHasAScript(t *testing.T) {
+	for _, name := range documents(t) {
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+
+		title := strings.TrimSuffix(filepath.Base(name), ".md")
+		if title != "guide" && linesToType(string(text)) != nil {
+			require.FileExists(t, filepath.Join(documentScripts, title+".txtar"), name)
+		}
+	}
+}
+
 // TestDocuments types every command line of the README and of docs/ on a terminal, in order. TestLabs covers the
 // guides. With -update, it writes the output of the commands and the pictures into the manual.
 func TestDocuments(t *testing.T) {
