@@ -18,7 +18,7 @@ import (
 
 // NewCommand returns `ddsctl learn`, which shows its lessons on the given screen.
 func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
-	restart, plain, trust := false, false, false
+	var restart, plain, trust, patterns bool
 	cmd := &cobra.Command{
 		Use:   "learn [LAB|DIR]",
 		Short: "Work through a lab step by step, in one terminal",
@@ -36,6 +36,7 @@ prints all steps.
 
 Without an engine, it offers a recording of the lesson, for no points.`,
 		Example: `  ddsctl learn                        open the map, and continue
+  ddsctl learn --patterns             compare the patterns
   ddsctl learn sharded-redis
   ddsctl learn sharded-redis --restart
   ddsctl learn sharded-redis | less   read the whole lesson`,
@@ -44,6 +45,9 @@ Without an engine, it offers a recording of the lesson, for no points.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if plain || os.Getenv("TERM") == "dumb" {
 				screen = nil
+			}
+			if patterns {
+				return showPatterns(cmd.Context(), ws, args, screen)
 			}
 			err := study.Learn(cmd.Context(), ws, strings.Join(args, ""), restart, trust, screen)
 			if screen == nil {
@@ -54,6 +58,7 @@ Without an engine, it offers a recording of the lesson, for no points.`,
 	}
 	cmd.Flags().BoolVar(&restart, "restart", false, "start the lesson from the beginning; your points are kept")
 	cmd.Flags().BoolVar(&plain, "plain", false, "print the lesson as scrolling text, without the live lab")
+	cmd.Flags().BoolVar(&patterns, "patterns", false, "show what each pattern gains and costs, instead of a lesson")
 	command.TrustFlag(cmd, &trust)
 	command.LabArgument(cmd)
 	return cmd

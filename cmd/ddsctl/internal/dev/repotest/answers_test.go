@@ -101,6 +101,9 @@ func TestNoPageGivesAwayAGradedLabOrTheFirstLesson(t *testing.T) {
 	for _, slug := range graded {
 		assert.Empty(t, printed[slug], "the manual suggests %s for a grade, and these pages print its answers", slug)
 	}
+	for slug, found := range printed {
+		assert.NotContains(t, found, "docs/patterns.md", "a learner reads it before the lesson of %s", slug)
+	}
 	for _, page := range []string{"README.md", "docs/install.md", "docs/learning.md", "docs/dashboard.md"} {
 		assert.NotContains(t, printed["sharded-redis"], page, "a learner reads it before the first lesson")
 		assert.NotRegexp(t, `\b4[3-5] ?%`, read(t, page), "%s has the number of the first question", page)

@@ -20,7 +20,9 @@ func TestProseIsTranslatedForTheGeneratorAndCodeStaysAsItIs(t *testing.T) {
 func TestTheMenuNamesPagesByTheirTitles(t *testing.T) {
 	site := files{
 		manualPage: []byte("# The manual\n\n## For learners\n\n" +
-			"| [install](install.md) | a |\n| [labs](labs.md) | b |\n| [incident](incident.md) | c |\n"),
+			"| [install](install.md) | a |\n| [labs](labs.md) | b |\n| [incident](incident.md) | c |\n" +
+			"| [patterns](patterns.md) | d |\n"),
+		patternsPage:              []byte("# The patterns\n"),
 		installPage:               []byte("# Install\n"),
 		labsPage:                  []byte("# The labs\n\n## Sidecars\n\n- **[topz](../labs/ch02/topz/guide.md)**\n"),
 		"docs/incident.md":        []byte("# Be on call\n"),
@@ -31,6 +33,7 @@ func TestTheMenuNamesPagesByTheirTitles(t *testing.T) {
 	require.Equal(t, []entry{
 		{"Home": homePage},
 		{"Install": installPage},
+		{"Patterns": patternsPage},
 		{"Labs": []entry{{"All labs": labsPage}, {"Sidecars": []entry{{"Who is busy": "labs/ch02/topz/guide.md"}}}}},
 		{"For learners": []entry{{"Be on call": "docs/incident.md"}}},
 		{"All pages": manualPage},

@@ -11,10 +11,11 @@ import (
 
 // The pages that have a place of their own in the menu.
 const (
-	homePage    = "README.md"
-	manualPage  = "docs/README.md"
-	installPage = "docs/install.md"
-	labsPage    = "docs/labs.md"
+	homePage     = "README.md"
+	manualPage   = "docs/README.md"
+	installPage  = "docs/install.md"
+	labsPage     = "docs/labs.md"
+	patternsPage = "docs/patterns.md"
 )
 
 // entry is a title with a page, or with a list of entries.
@@ -34,7 +35,7 @@ func (site files) menu() ([]entry, error) {
 		return nil, fmt.Errorf("%s: %w", manualPage, err)
 	}
 	labs := append([]entry{{"All labs": labsPage}}, chapters...)
-	top := []entry{{"Home": homePage}, {"Install": installPage}, {"Labs": labs}}
+	top := []entry{{"Home": homePage}, {"Install": installPage}, {"Patterns": patternsPage}, {"Labs": labs}}
 	return slices.Concat(top, manual, []entry{{"All pages": manualPage}}), nil
 }
 
@@ -50,7 +51,7 @@ func (site files) groups(list string) ([]entry, error) {
 			if !hasTitle {
 				return nil, fmt.Errorf("%s is not a page of the site, or does not begin with its title", page)
 			}
-			if page != installPage && page != labsPage {
+			if page != installPage && page != labsPage && page != patternsPage {
 				pages = append(pages, entry{title: page})
 			}
 		}

@@ -1,0 +1,33 @@
+package learn
+
+import (
+	"context"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/patterns"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+)
+
+// showPatterns shows the map of the patterns on a screen that scrolls. Without a screen or a terminal, it prints it.
+func showPatterns(ctx context.Context, ws *workspace.Workspace, args []string, screen study.Screen) error {
+	if len(args) > 0 {
+		return exit.Usagef("--patterns shows all patterns, and takes no lab: leave out one of the two")
+	}
+
+	text, err := patterns.Text(ctx)
+	if err != nil {
+		return err
+	}
+	if screen == nil || !ws.FullScreen() {
+		return ws.Markdown(text)
+	}
+
+	return screen(ctx, func(ctx context.Context, on *workspace.Workspace) error {
+		if err := on.Markdown(text); err != nil {
+			return err
+		}
+		_, _ = on.Ask(ctx, "[Enter: close, q: close] ") // Ctrl-C closes it, too
+		return nil
+	})
+}
