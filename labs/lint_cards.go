@@ -24,7 +24,8 @@ func (l *linter) cards() {
 	}
 }
 
-// namesItsQuantity reports whether a step's card has rows of its own, or points at a row of its view.
+// namesItsQuantity reports whether a step's card has rows of its own or of an experiment, or points at a row of its
+// view.
 func namesItsQuantity(s format.LessonStep) bool {
-	return s.Quantity != "" || (s.Moment != nil && s.Moment.Mark != "")
+	return s.Quantity != "" || s.Experiment != "" || (s.Moment != nil && s.Moment.Mark != "")
 }

@@ -16,6 +16,7 @@ func TestLintWarnsOfACardThatLacksItsQuantity(t *testing.T) {
 	const lab = `version: 1
 title: a
 views: [{name: v, title: v, widget: levels, series: [{value: cpu}]}]
+experiments: [{name: e, label: e, figure: f, value: cpu, steps: [{inject: [pause, web]}]}]
 exercises:
   - {id: q, title: q, text: "What fails?", predict: {choices: [{key: a, text: a}, {key: b, text: b}], answer: a}}
 lesson: [{exercise: q, %s}, {show: Look, view: v, %s}]
@@ -30,6 +31,7 @@ lesson: [{exercise: q, %s}, {show: Look, view: v, %s}]
 		{asks, moment + "}", true},
 		{asks, moment + ", mark: web}", false},
 		{asks, "quantity: q, conclusion: c, readings: [{label: l, given: 1}]", false},
+		{asks, "experiment: e, conclusion: c", false},
 		{"view: v", "nodes: [web]", false}, // as in a released lab
 	} {
 		dir := write(t, t.TempDir(), map[string]string{
