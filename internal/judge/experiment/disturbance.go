@@ -105,7 +105,7 @@ func otherNodes(before, s telemetry.Snapshot) string {
 
 // healedEarly reports whether a fault that no step ends was gone before the end of the window.
 func healedEarly(e format.Experiment, t Trial, during []telemetry.Snapshot) bool {
-	if slices.ContainsFunc(e.Steps, func(s format.Step) bool { return s.Heal || s.Release }) {
+	if slices.ContainsFunc(e.Steps, endsFaults) {
 		return false
 	}
 
@@ -115,6 +115,11 @@ func healedEarly(e format.Experiment, t Trial, during []telemetry.Snapshot) bool
 		return stays && slices.Contains(t.Faults, f.ID) && !slices.Contains(last, f.ID)
 	}
 	return slices.ContainsFunc(during, func(s telemetry.Snapshot) bool { return slices.ContainsFunc(s.Faults, isGone) })
+}
+
+// endsFaults reports whether a step can end a fault, as a restart ends a kill.
+func endsFaults(s format.Step) bool {
+	return s.Heal || s.Release || len(s.Inject) > 0 && s.Inject[0] == "restart"
 }
 
 // stateOf describes the faults and the rates of a lab. Faults that were injected again have the same description.

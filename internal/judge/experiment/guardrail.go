@@ -137,7 +137,7 @@ func harmsIn(control, s *Service, gain subject.Subject) (harms []Harm) {
 		}
 	}
 
-	if lack := work.Lacks(control.Work, s.Work); lack != "" {
+	if lack := work.Lacks(control.Work, s.Work, gain.Aspect == subject.Statuses); lack != "" {
 		harms = append(harms, Harm{Text: lack, Grave: true, aspect: subject.Servers})
 	}
 	if s.Backlog > outcome.Batch && exceeds(s.Backlog, control.Backlog) {

@@ -174,3 +174,18 @@ func TestAServiceMayRefuseWhatExceedsItsCapacity(t *testing.T) {
 	assert.Equal(t, "better", Weigh(e, control, trial(50, 100, 50)).String())
 	assert.Equal(t, "worse: 80 % of the requests to database fail", Weigh(e, control, trial(50, 30, 120)).String())
 }
+
+func TestAHealthCheckMayFailInItsDatabaseButMustReachIt(t *testing.T) {
+	e := format.Experiment{Value: "status{workload=probe,code=2xx}"}
+	trial := func(passing float64, database work.Done) Trial {
+		t := measured(e, "", passing)
+		database.Services = []string{"database"}
+		t.Service = &Service{Work: []work.Done{database}}
+		return t
+	}
+	shallow := trial(1, work.Done{Succeeded: 100})
+
+	assert.Equal(t, "better", Weigh(e, shallow, trial(0, work.Done{Succeeded: 40, Failed: 20})).String())
+	blind := trial(0, work.Done{Idle: "check"})
+	assert.Equal(t, "worse: check sent nothing to database", Weigh(e, shallow, blind).String())
+}

@@ -182,6 +182,16 @@ func TestEachTrialStartsWithoutTheFaultsAndRatesOfTheUser(t *testing.T) {
 	})
 }
 
+func TestAFailureMayReviveItsOwnNode(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, lab := deadShard(), newShop()
+		e.Steps = append(e.Steps, format.Step{Inject: []string{"restart", "web"}})
+
+		trial := lab.try(t, Order{Experiment: e}, func() { lab.faults = nil })
+		assert.Empty(t, trial.Problem)
+	})
+}
+
 func TestADisturbedTrialClaimsNothing(t *testing.T) {
 	for want, disturb := range map[string]func(*shop){
 		"there was another fault: cut a": func(s *shop) {

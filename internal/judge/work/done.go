@@ -60,8 +60,9 @@ func Summarize(snapshots []telemetry.Snapshot) (all []Done) {
 // minKept is the share of the control's successes with which a pool still does its work.
 const minKept = 0.8
 
-// Lacks returns which of the control's work is not done any more, or "" if all of it is.
-func Lacks(control, now []Done) string {
+// Lacks returns which of the control's work is not done any more, or "" if all of it is. With mayFail, an error is a
+// right result, so only work that no longer arrives counts.
+func Lacks(control, now []Done, mayFail bool) string {
 	for _, seen := range now {
 		at := slices.IndexFunc(control, seen.overlaps)
 		if at < 0 || control[at].Succeeded < minCalls {
@@ -70,8 +71,9 @@ func Lacks(control, now []Done) string {
 
 		is := calls{services: seen.Services, succeeded: seen.Succeeded, failed: seen.Failed}
 		was := calls{succeeded: control[at].Succeeded, failed: control[at].Failed}
+		completesLess := seen.Succeeded < minKept*was.succeeded // shedding the excess leaves the work done
 		switch share, _ := is.failures(); {
-		case failsMore(is, was) && seen.Succeeded < minKept*was.succeeded: // shedding the excess leaves the work done
+		case !mayFail && failsMore(is, was) && completesLess:
 			return fmt.Sprintf("%s of the requests to %s fail", figure.Percent(share), is.name())
 		case seen.Idle != "" && seen.Succeeded+seen.Failed == 0: // requests can also come on undeclared links
 			return fmt.Sprintf("%s sent nothing to %s", seen.Idle, is.name())
