@@ -189,7 +189,7 @@ lesson:
   - exercise: eject
     fixes: failing-requests
     experiment: dead-shard
-    conclusion: The proxy removes the dead shard from the ring, so the two remaining shards serve its requests.
+    conclusion: The two remaining shards serve the dead one's requests. Each shard that came back empty earlier adds empty reads.
     view: shards
     moment:
       before: ["failures < 10", "succeeded > 100"]
