@@ -140,18 +140,16 @@ func TestEveryFolderIsEmbedded(t *testing.T) {
 	}
 }
 
-func TestEveryImageHasItsRowInTheDocs(t *testing.T) {
+func TestTheDocsLinkToEveryImage(t *testing.T) {
 	text, err := os.ReadFile("../docs/images.md")
 	require.NoError(t, err)
-	rows := map[string]bool{}
-	for _, match := range regexp.MustCompile(`(?m)^\| \[([a-z-]+)\]\(\.\./images/([a-z.-]+)(?:/README\.md)?\) \|`).FindAllStringSubmatch(string(text), -1) {
-		rows[match[1]] = true
+
+	var linked []string
+	link := regexp.MustCompile(`\[([a-z-]+)\]\(\.\./images/[a-z-]+(?:/README)?\.md\)`)
+	for _, match := range link.FindAllStringSubmatch(string(text), -1) {
+		linked = append(linked, match[1])
 	}
-	for _, name := range append(Names(), Node) {
-		require.True(t, rows[name], "docs/images.md has no row for %s", name)
-		delete(rows, name)
-	}
-	require.Empty(t, rows, "docs/images.md has rows for images that do not exist")
+	require.ElementsMatch(t, append(Names(), Node), linked, "list A is images/, list B docs/images.md")
 }
 
 func TestOwnNames(t *testing.T) {

@@ -19,7 +19,7 @@ func manual(t *testing.T) string {
 	var text strings.Builder
 	pages := []string{
 		"authors/lab-format.md", "authors/writing-exercises.md", "authors/views.md", "authors/experiments.md",
-		"traffic.md", "checks.md",
+		"authors/writing-lessons.md", "traffic.md", "checks.md",
 	}
 	for _, page := range pages {
 		raw, err := os.ReadFile("../../docs/" + page)

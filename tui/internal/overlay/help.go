@@ -71,7 +71,9 @@ var legend = [][2]string{
 	{"★ ◆ ◇", "leader, owner, shard or replica"}, {"━▶ ─▶", "busy link, link in use"},
 	{"─▷ ╔═╗", "fetched work, one machine"},
 	{"╌▶ silent", "declared, but unused"}, {"+12kB/s", "used, but not declared"},
-	{"✗ cut ↯", "a fault on a link or node"},
+	{"✗ cut ↯", "a fault on a link or node"}, {"≡ ▁▃█▄", "Kafka topic, recent CPU usage"},
+	{"from web-2", "only this replica uses the link"}, {"checks", "only health checks and heartbeats"},
+	{"HTTP", "plain HTTP behind a TLS server"}, {"db ↓ ↳ db", "the topology continues below"},
 }
 
 // helpRow is a heading, or a key or a symbol with its meaning.

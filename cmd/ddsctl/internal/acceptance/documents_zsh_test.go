@@ -32,11 +32,14 @@ var (
 	inSentence = regexp.MustCompile("`(" + programs + "[^`]+)`")
 	// synopsis matches optional parts, which show that a command is not meant to be pasted.
 	synopsis = regexp.MustCompile(` \[[A-Z-][^]]*\]`)
+	// pythonBlock matches a program, whose lines can look like commands.
+	pythonBlock = regexp.MustCompile("(?s)```python\n.*?```")
 )
 
 // pastable returns the commands of a text. A command may have several lines.
 func pastable(text string, markdown bool) []string {
 	text = excerpt.Fill(text, func(excerpt.Excerpt) string { return "" }) // source code is read, not pasted
+	text = pythonBlock.ReplaceAllString(text, "")
 
 	var commands []string
 	fenced, open := false, false

@@ -37,7 +37,7 @@ func commandsBetween(t *testing.T, document, from, to string) []string {
 	text, _, found := strings.Cut(text, "\n"+to+"\n")
 	require.True(t, found, "%s has no headings %q and %q", document, from, to)
 	var lines []string
-	for _, match := range commandLine.FindAllStringSubmatch(text, -1) {
+	for _, match := range commandLine.FindAllStringSubmatch(pythonBlock.ReplaceAllString(text, ""), -1) {
 		lines = append(lines, match[1])
 	}
 	return lines
@@ -59,7 +59,7 @@ func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
 
 	lines := append(commandsBetween(t, "README.md", "# ddsctl", "## If you came for something else"),
 		commandsBetween(t, "docs/learning.md", "## Your first lab", "## Choose what to do next")...)
-	require.Subset(t, lines, []string{"make lab", "ddsctl dash", "ddsctl learn"})
+	require.Subset(t, lines, []string{"make lab", "ddsctl dash", "ddsctl learn", "ddsctl lab up " + lab})
 	s, typed := newcomersShell(t, u, lab), 0
 	ended := func() {
 		prompt := fmt.Sprintf(`\[command %d ended with `, typed)

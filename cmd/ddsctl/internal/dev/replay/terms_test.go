@@ -1,9 +1,7 @@
 package replay
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -17,38 +15,16 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 )
 
-const (
-	glossaryFile = "docs/glossary.md"
-	indexHeading = "\n## Index of distributed systems terms\n"
-)
-
-func TestTheListOfLabsByTermIsInTheGlossary(t *testing.T) {
+func TestEveryTermOfALabFindsIt(t *testing.T) {
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
-	spellings, links := map[string]string{}, map[string][]string{}
+
 	for _, entry := range catalogue {
 		assert.NotEmpty(t, entry.Terms, entry.Slug)
 		for _, name := range entry.Terms.All() {
-			key := term.Key(name)
-			spellings[key] = cmp.Or(spellings[key], name)
-			links[key] = append(links[key], linkTo(entry))
+			assert.Contains(t, labsNamed(t, name), entry.Slug, name)
 		}
 	}
-
-	page, err := os.ReadFile(glossaryFile)
-	require.NoError(t, err)
-	generated, _, _ := strings.Cut(string(page), indexHeading)
-	generated += indexHeading + "\n<!-- Generated from the labs by: make generate -->\n\n" +
-		"| term | labs that teach it |\n| --- | --- |\n"
-	for _, key := range slices.Sorted(maps.Keys(links)) {
-		generated += fmt.Sprintf("| %s | %s |\n", spellings[key], strings.Join(links[key], ", "))
-	}
-
-	if *update {
-		page = []byte(generated)
-		require.NoError(t, os.WriteFile(glossaryFile, page, 0o644))
-	}
-	isGenerated(t, glossaryFile, string(page), generated)
 }
 
 // labsNamed returns the labs that have a query among their names, the best match first.

@@ -109,3 +109,19 @@ func TestNoPageGivesAwayAGradedLabOrTheFirstLesson(t *testing.T) {
 		assert.NotRegexp(t, `\b4[3-5] ?%`, read(t, page), "%s has the number of the first question", page)
 	}
 }
+
+func TestNoPageAssignsAProgramOrABriefThatTheManualBeginsToSolve(t *testing.T) {
+	t.Chdir(root)
+	var manual strings.Builder
+	for _, page := range manualPages(t) {
+		manual.WriteString(read(t, page))
+	}
+
+	solved := regexp.MustCompile(`(?m)^\$ ddsctl (implement|design) (\S+) .*--once`)
+	examples := solved.FindAllStringSubmatch(manual.String(), -1)
+	require.NotEmpty(t, examples)
+	for _, example := range examples {
+		asAWhole := regexp.MustCompile(`class assign ` + example[1] + "-" + example[2] + `[^/]`)
+		assert.Empty(t, asAWhole.FindString(manual.String()), "assign only the later stages or rounds")
+	}
+}

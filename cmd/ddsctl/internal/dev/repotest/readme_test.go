@@ -95,6 +95,21 @@ func TestTheReadmeAsksForTheSameMemoryAndDiskSpaceAsTheManual(t *testing.T) {
 	}
 }
 
+func TestTheReadmesCodeIsThatOfATaskBeforeItIsSolved(t *testing.T) {
+	t.Chdir(root)
+	code := regexp.MustCompile("(?s)In retry-storm, [^`]+```python\n(.+?)```").FindStringSubmatch(read(t, "README.md"))
+	require.NotNil(t, code)
+	assert.Contains(t, oneLine(read(t, "labs/ch16-common-failures/retry-storm/retry.py")), oneLine(code[1]))
+}
+
+func TestTheGlossaryDefinesTheWordsOfAnExperiment(t *testing.T) {
+	t.Chdir(root)
+	glossary := read(t, "docs/glossary.md")
+	for _, word := range []string{"experiment", "design", "control", "placebo", "trial", "scenario"} {
+		assert.Contains(t, glossary, "\n| "+word+" | ")
+	}
+}
+
 func TestTheAuthorsExampleHasTheRightNumberOfItsLab(t *testing.T) {
 	t.Chdir(root)
 	solution := regexp.MustCompile(`solution: \{number: (\d+)`)
