@@ -11,8 +11,20 @@ import (
 func machineWith(docker string) map[string]string {
 	return map[string]string{
 		"uname": system("Darwin"), "id": person, "docker": docker, "curl": silent,
-		"ddsctl": `echo "called $* [$DDSCTL_TEST_WITHOUT_ENGINE]"`,
+		"ddsctl": echoesCall,
 	}
+}
+
+const (
+	echoesCall    = `echo "called $* [$DDSCTL_TEST_WITHOUT_ENGINE]"`
+	findsNoEngine = `echo "error: cannot reach the container engine at unix:///here.sock" >&2; exit 3`
+)
+
+// machineWhoseDdsctl simulates a machine without Docker's client, on which `ddsctl lab status` runs a script.
+func machineWhoseDdsctl(status string) map[string]string {
+	machine := machineWith(silent)
+	machine["ddsctl"] = `if [ "$*" = "lab status" ]; then ` + status + "; fi; " + echoesCall
+	return machine
 }
 
 func TestTheReadmesCommandsSayWhatIsMissingAndGoOn(t *testing.T) {
@@ -27,21 +39,28 @@ func TestTheReadmesCommandsSayWhatIsMissingAndGoOn(t *testing.T) {
 }
 
 func TestTheCheckOfAnEngineThatHangsEndsAndSaysWhatItWaitsFor(t *testing.T) {
-	words, err := runScript(t, ".ci/lab ddsctl topz", machineWith("exec sleep 3600"), "DDSCTL_ENGINE_PATIENCE=6")
+	words, err := runScript(t, ".ci/setup --check-engine", machineWith("exec sleep 3600"), "DDSCTL_ENGINE_PATIENCE=6")
+	require.Error(t, err, words)
+	require.Regexp(t, `(?s)^waiting for the container engine.*no container engine`, words)
+
+	words, err = runScript(t, ".ci/lab ddsctl topz", machineWhoseDdsctl("sleep 6; "+findsNoEngine))
 	require.NoError(t, err, words)
-	require.Regexp(t, `(?s)^waiting for the container engine.*called dash --replay topz.*no container engine`, words)
+	require.Regexp(t, `(?s)^waiting for the container engine.*called dash --replay topz.*cannot reach`, words)
 }
 
 func TestMakeLabShowsTheRecordingOnlyWithoutAnEngine(t *testing.T) {
-	words, err := runScript(t, ".ci/lab ddsctl topz", machineWith(silent))
+	words, err := runScript(t, ".ci/lab ddsctl topz", machineWhoseDdsctl(findsNoEngine))
 	require.NoError(t, err, words)
-	require.Regexp(t, `(?s)called dash --replay topz.*No live lab was started.*install Docker Desktop`, words)
+	require.Regexp(t, `(?s)called dash --replay topz.*No live lab was started.*here.sock.*install Docker Desktop`, words)
 	require.NotContains(t, words, "lab up")
 
-	words, err = runScript(t, ".ci/lab ddsctl topz", machineWith(answers))
-	require.NoError(t, err, words)
-	require.Contains(t, words, "called lab up topz")
-	require.NotContains(t, words, "recording")
+	// Only ddsctl finds this engine, as it does Podman's on macOS. Its status also fails if no lab is running.
+	for _, status := range []string{"exit 0", "exit 1"} {
+		words, err = runScript(t, ".ci/lab ddsctl topz", machineWhoseDdsctl(status))
+		require.NoError(t, err, words)
+		require.Contains(t, words, "called lab up topz")
+		require.NotContains(t, words, "recording")
+	}
 }
 
 func TestMakeTestSkipsTheDockerTestsOnlyWithoutAnEngine(t *testing.T) {

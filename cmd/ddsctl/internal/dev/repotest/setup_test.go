@@ -187,6 +187,19 @@ func TestSetUpSaysWhyGoCannotBuildThis(t *testing.T) {
 	}
 }
 
+func TestSetUpOffersTheInstalledGoIfTheToolchainCannotBeFetched(t *testing.T) {
+	machine := machineWith(answers)
+	machine["go"] = `[ "$GOTOOLCHAIN" = local ] || { echo checksum database disabled by GOSUMDB=off >&2; exit 1; }`
+
+	words, err := setUp(t, machine, "GOTOOLCHAIN=auto")
+	require.Error(t, err, words)
+	require.Regexp(t, `(?s)GOSUMDB=off.*make lab GOTOOLCHAIN=local\n$`, words)
+	require.NotContains(t, words, "newer Go")
+
+	words, err = setUp(t, machine, "GOTOOLCHAIN=local")
+	require.NoError(t, err, words)
+}
+
 func TestSetUpReplacesAnOldGoOnlyWithTheExpectedDownload(t *testing.T) {
 	for _, program := range []string{"curl", "unzip", "sha256sum", "basenc"} {
 		if _, err := exec.LookPath(program); err != nil {
