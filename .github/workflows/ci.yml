@@ -34,7 +34,8 @@ jobs:
           CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }} # CI plays what has changed since then
 
   # These runners have no engine for Linux containers. ddsctl has never run on their systems, so a failure is shown
-  # but blocks no release.
+  # but blocks no release. continue-on-error does not cover the job's own timeout, which would cancel the whole run,
+  # so the steps time out first.
   short:
     continue-on-error: true
     strategy:
@@ -42,18 +43,22 @@ jobs:
       matrix:
         os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 45
+    timeout-minutes: 120
     env:
       CGO_ENABLED: "0"
       GOFLAGS: -trimpath
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        timeout-minutes: 5
         with:
           persist-credentials: false
       - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        timeout-minutes: 10
         with:
           go-version: 1.26.x
           check-latest: true
       - run: go vet ./...
+        timeout-minutes: 20
       - run: go test -short -timeout 30m ./...
+        timeout-minutes: 45
         if: ${{ !cancelled() }} # the tests' result is of interest even if vet has failed

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/goccy/go-yaml"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -33,6 +34,34 @@ func TestTheWeeklyWorkflowHasAJobForEveryPart(t *testing.T) {
 	}
 	assert.Contains(t, script, "\nparts=("+strings.Join(parts, " ")+")\n")
 	assert.Contains(t, read(t, ".github/workflows/weekly.yml"), "part: ["+strings.Join(parts, ", ")+"]\n")
+}
+
+// A job that reaches its own timeout is cancelled despite continue-on-error, and so is the release that waits for CI.
+func TestTheStepsOfAnOptionalJobTimeOutBeforeTheJob(t *testing.T) {
+	var workflow struct {
+		Jobs map[string]struct {
+			Optional bool `yaml:"continue-on-error"`
+			Minutes  int  `yaml:"timeout-minutes"`
+			Steps    []struct {
+				Minutes int `yaml:"timeout-minutes"`
+			}
+		}
+	}
+	require.NoError(t, yaml.Unmarshal([]byte(read(t, root+"/.github/workflows/ci.yml")), &workflow))
+	require.NotEmpty(t, workflow.Jobs)
+
+	for name, job := range workflow.Jobs {
+		if !job.Optional {
+			continue
+		}
+
+		sum := 0
+		for i, step := range job.Steps {
+			assert.Positive(t, step.Minutes, "step %d of %s has no timeout", i+1, name)
+			sum += step.Minutes
+		}
+		assert.Less(t, sum, job.Minutes, name)
+	}
 }
 
 func TestSlowTestsAreSelectedByGroup(t *testing.T) {
