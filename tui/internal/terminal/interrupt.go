@@ -4,10 +4,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"reflect"
 	"time"
 
-	"golang.org/x/term"
+	"github.com/ddsctl/ddsctl/internal/base/system/termmode"
 )
 
 // grace is the time that a program gets to end after Ctrl-C, or to take the terminal back from a command of its own.
@@ -53,10 +52,10 @@ func watchSettings(in io.Reader) (unchanged func() bool) {
 		return func() bool { return false }
 	}
 
-	fd := int(file.Fd())
-	before, _ := term.GetState(fd) // without a terminal, the second call fails too
+	fd := file.Fd()
+	before, _ := termmode.Of(fd) // without a terminal, the second call fails too
 	return func() bool {
-		now, err := term.GetState(fd)
-		return err == nil && reflect.DeepEqual(before, now)
+		now, isTerminal := termmode.Of(fd)
+		return isTerminal && now == before
 	}
 }

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build linux || darwin
 
 package terminal
 
@@ -15,6 +15,8 @@ import (
 	"github.com/creack/pty"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/term"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 )
 
 func TestOnlyACtrlCAfterTheWarningEndsAProgram(t *testing.T) {
@@ -61,6 +63,7 @@ func TestRawModeIsNoticed(t *testing.T) {
 
 func TestAProgramThatIgnoresCtrlCGivesTheTerminalBack(t *testing.T) {
 	screen, device := openTerminal(t)
+	ostest.SetPendingInput(t, device, true)
 	l := loanTo(exec.Command("sh", "-c", `trap "" INT HUP; echo started; exec sleep 600`), "it")
 	l.in, l.out, l.err = device, device, device
 	returned := make(chan error)
@@ -71,6 +74,7 @@ func TestAProgramThatIgnoresCtrlCGivesTheTerminalBack(t *testing.T) {
 		for !strings.Contains(lines.Text(), awaited) {
 			require.True(t, lines.Scan())
 		}
+		ostest.SetPendingInput(t, device, false)
 		require.NoError(t, syscall.Kill(os.Getpid(), syscall.SIGINT))
 	}
 	require.NoError(t, <-returned)

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"golang.org/x/term"
+	"github.com/ddsctl/ddsctl/internal/base/system/termmode"
 )
 
 // Patience is how long a command waits in silence.
@@ -14,8 +14,8 @@ const Patience = 2 * time.Second
 
 // waits is what a console needs to announce waits without disturbing anything else on the screen.
 type waits struct {
-	modes   [2]term.State // of the terminals at the start
-	reading atomic.Int32  // number of prompts that wait for a line
+	modes   [2]termmode.Mode // of the terminals at the start
+	reading atomic.Int32     // number of prompts that wait for a line
 	drawn   atomic.Pointer[time.Time]
 
 	mu   sync.Mutex
@@ -70,12 +70,10 @@ func (c *Console) occupied() bool {
 }
 
 // terminalModes returns the modes of the input and the messages. A full-screen program changes at least one of them.
-func (c *Console) terminalModes() (modes [2]term.State) {
+func (c *Console) terminalModes() (modes [2]termmode.Mode) {
 	for i, stream := range []any{c.Stdin, c.Stderr} {
 		if f, ok := Terminal(stream); ok {
-			if state, err := term.GetState(int(f.Fd())); err == nil {
-				modes[i] = *state
-			}
+			modes[i], _ = termmode.Of(f.Fd())
 		}
 	}
 	return modes

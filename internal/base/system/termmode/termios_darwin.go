@@ -1,0 +1,5 @@
+package termmode
+
+import "golang.org/x/sys/unix"
+
+const readRequest = unix.TIOCGETA
