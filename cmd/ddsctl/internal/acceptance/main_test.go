@@ -4,6 +4,7 @@ import (
 	"context"
 	"flag"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
@@ -36,6 +37,11 @@ type tidy struct{ *testing.M }
 func (t tidy) Run() int {
 	// These tests build the tree of commands thousands of times and keep little, so the collector would run constantly.
 	debug.SetGCPercent(400)
+
+	// Commands would inherit an ignored Ctrl-C if a script has started the tests with &. A handler resets it for them.
+	if signal.Ignored(os.Interrupt) {
+		signal.Notify(make(chan os.Signal, 1), os.Interrupt)
+	}
 
 	code := usertest.Run(t.M)
 	if builtDir != "" {

@@ -7,9 +7,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"os/exec"
-	"os/signal"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -59,18 +57,24 @@ func silentSocket(t *testing.T) (host string, requests chan string) {
 	}), requests
 }
 
-// restoreCtrlC keeps commands from inheriting an ignored Ctrl-C, as they do if a script starts the tests with &.
-func restoreCtrlC() {
-	if signal.Ignored(os.Interrupt) {
-		signal.Notify(make(chan os.Signal, 1), os.Interrupt)
-	}
+func TestABackgroundJobOfAScriptIgnoresCtrlC(t *testing.T) {
+	host, requests := silentSocket(t)
+	job := `trap "" INT; exec ddsctl --host "$0" scenario run shard-loss`
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", job, host)
+	require.NoError(t, cmd.Start())
+	require.Eventually(t, func() bool { return len(requests) > 0 }, time.Minute, 10*time.Millisecond)
+
+	require.NoError(t, cmd.Process.Signal(syscall.SIGINT))
+	require.NoError(t, cmd.Process.Signal(syscall.SIGTERM))
+	_ = cmd.Wait()
+
+	assert.Equal(t, syscall.SIGTERM, cmd.ProcessState.Sys().(syscall.WaitStatus).Signal(), cmd.ProcessState)
 }
 
 func TestOneCtrlCStopsAShellLoopAfterTheReport(t *testing.T) {
 	if _, err := exec.LookPath("bash"); err != nil {
 		t.Skip("needs bash")
 	}
-	restoreCtrlC()
 	for length, stops := range map[string]bool{"1h": true, "0": false} {
 		var requests atomic.Int64
 		target := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { requests.Add(1) }))

@@ -19,7 +19,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/creack/pty"
 	"github.com/stretchr/testify/require"
-	"golang.org/x/term"
+
+	"github.com/ddsctl/ddsctl/internal/base/system/termmode"
 )
 
 // screen is a command, usually ddsctl, on its own terminal. It records the output and can send keys.
@@ -30,7 +31,7 @@ type screen struct {
 	tty  *os.File // ddsctl's side of the terminal, kept open to inspect its modes
 	done chan struct{}
 
-	before *term.State
+	before termmode.Mode
 
 	mu   sync.Mutex
 	text bytes.Buffer
@@ -64,8 +65,7 @@ func onTerminal(t *testing.T, cmd *exec.Cmd, rows, columns uint16) *screen {
 	s := &screen{t: t, cmd: cmd, keys: keys, tty: tty, done: make(chan struct{}), came: make(chan struct{}, 1)}
 	s.cmd.Stdin, s.cmd.Stdout, s.cmd.Stderr = tty, tty, tty
 	s.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
-	s.before, err = term.GetState(int(tty.Fd()))
-	require.NoError(t, err)
+	s.before, _ = termmode.Of(tty.Fd())
 	require.NoError(t, s.cmd.Start())
 	go s.read()
 	t.Cleanup(func() {
@@ -163,7 +163,6 @@ services:
 `), 0o600))
 
 	t.Run("Ctrl-C while it comes up ends it in good order, and says so", func(t *testing.T) {
-		restoreCtrlC()
 		s := u.on(t).screen(24, 80, nil, "lab", "up", folder, "--name", u.name)
 		s.waitFor(`slow.*waiting for`)
 		s.press(ctrlC)
@@ -240,8 +239,8 @@ services:
 		s.press("echo $TERM; exit 7\r")
 		require.Equal(t, 7, s.end())
 		s.waitFor(`xterm-256color`)
-		after, err := term.GetState(int(s.tty.Fd()))
-		require.NoError(t, err)
+		after, isTerminal := termmode.Of(s.tty.Fd())
+		require.True(t, isTerminal)
 		require.Equal(t, s.before, after)
 	})
 	u.run("lab", "down", u.name)
