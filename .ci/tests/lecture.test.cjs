@@ -114,7 +114,7 @@ async function attend(t, { flags, colorScheme, lab, running, source }) {
   await others(address, { 0: 9, 10: 3, 20: 5, "a third": 52, 40: 11, 50: 8, 66: 4, 100: 7 });
   await both("vote", /first vote is open: 100 votes/, /Your vote has arrived: 33 %/);
   press("\r");
-  await shows(projector, /33.3 % [█ ]+52/);
+  await shows(projector, /33 % [█ ]+53/);
   await both("answers", /neighbour/, /The vote is closed/);
   press("\x1b[5~");
   await shows(phone, /33 %. You can still change it/);

@@ -76,6 +76,22 @@ func starting(s telemetry.Snapshot) (nodes int) {
 	return nodes
 }
 
+// Settled returns where the picture of a running step that began at a time starts: in the calm ahead of its fault. It
+// returns false while the lab is still being set up.
+func (s Step) Settled(seen []telemetry.Snapshot, begun time.Time) (time.Time, bool) {
+	if len(seen) == 0 {
+		return time.Time{}, false
+	}
+	var healthy []*condition
+	if s.Moment != nil {
+		healthy, _ = parse(s.Moment.Before) // Find reports the error
+	}
+
+	last, found := before(seen, healthy, begun, seen[len(seen)-1].Time)
+	from, _ := calmSince(seen[:last+1], healthy)
+	return settledSince(seen[:last+1], from), found
+}
+
 // AfterSetUp returns the moment of a step that began at a time, with a picture that leaves out the step's set-up. The
 // time ahead of the fault is only known to be settled if the moment has conditions for it.
 func (s Step) AfterSetUp(f Found, begun time.Time, seen []telemetry.Snapshot) Found {

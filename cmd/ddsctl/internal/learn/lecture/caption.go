@@ -7,10 +7,8 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/internal/base/text/narration"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
@@ -29,18 +27,18 @@ func (it *item) caption(r recording.Recording, isMeasuring bool) string {
 	if m := evidence.Measure; m != nil && !m.To.IsZero() { // the healing afterwards is no part of the experiment
 		seen = period.Until(seen, m.To)
 	}
-	faults := faultsSince(r.Begun(it.scene.Name), seen)
+	state := stateOf(seen, r.Begun(it.scene.Name))
 
 	switch ex := it.demo.Exercise; {
 	case ex == nil:
-		return sentences("The experiment: "+it.demo.Title+".", faults)
+		return sentences("The experiment: "+it.demo.Title+".", state)
 	case ex.Predict == nil:
-		return taskCaption(ex.Checks(), evidence.Checks, faults, now)
+		return taskCaption(ex.Checks(), evidence.Checks, state, now)
 	}
-	return it.numberCaption(evidence.Measure, isMeasuring, faults, now)
+	return it.numberCaption(evidence.Measure, isMeasuring, state, now)
 }
 
-func (it *item) numberCaption(sample *exercise.Sample, isMeasuring bool, faults string, now time.Time) string {
+func (it *item) numberCaption(sample *exercise.Sample, isMeasuring bool, state string, now time.Time) string {
 	measure := it.Exercise.Predict.Number.Measure
 	isSetUp := isMeasuring || len(measure.Steps) == 0
 	if sample != nil {
@@ -48,14 +46,14 @@ func (it *item) numberCaption(sample *exercise.Sample, isMeasuring bool, faults 
 		isSetUp = isSetUp || !now.Before(sample.From.Add(-measure.Settle.Std()))
 	}
 
-	state := cmp.Or(it.declared.Event, faults)
+	cause := cmp.Or(it.declared.Event, state)
 	switch {
 	case isMeasuring:
-		return sentences(state, "Measuring: "+cmp.Or(it.declared.Quantity, it.Title)+".")
+		return sentences(cause, "Measuring: "+cmp.Or(it.declared.Quantity, it.Title)+".")
 	case isSetUp:
-		return cmp.Or(state, "The lab settles before the measurement begins.")
+		return cmp.Or(cause, "The lab settles before the measurement begins.")
 	}
-	return cmp.Or(faults, settingUp)
+	return cmp.Or(state, settingUp)
 }
 
 // endsWithEvent reports whether the last step of a measurement is the command that its event is about.
@@ -67,39 +65,20 @@ func (it *item) endsWithEvent() bool {
 	return len(steps) > 1 && steps[len(steps)-1].Run != nil
 }
 
-func taskCaption(checks []format.Check, samples []exercise.Sample, faults string, now time.Time) string {
+func taskCaption(checks []format.Check, samples []exercise.Sample, state string, now time.Time) string {
 	for i, s := range samples[:min(len(samples), len(checks))] {
 		if s.To.Before(now) {
 			continue
 		}
 		if !now.Before(s.From) {
-			return sentences(faults, "Checking: "+checks[i].Text+".")
+			return sentences(state, "Checking: "+checks[i].Text+".")
 		}
 		if len(checks[i].Steps) > 0 {
-			return cmp.Or(faults, settingUp)
+			return cmp.Or(state, settingUp)
 		}
 		break
 	}
-	return cmp.Or(faults, "The lab runs with the change.")
-}
-
-// faultsSince returns a sentence about the faults that have begun after a time, or "" if there are none.
-func faultsSince(begun time.Time, seen []telemetry.Snapshot) (sentence string) {
-	for _, s := range seen {
-		var clauses []string
-		for _, f := range s.Faults {
-			if f.Start.After(begun) {
-				clauses = append(clauses, narration.Fault(f.Kind, f.Target))
-			}
-		}
-
-		if len(clauses) > 0 {
-			sentence = "Now " + strings.Join(slices.Compact(clauses), ", and ") + "."
-		} else if sentence != "" {
-			sentence = "The fault is over."
-		}
-	}
-	return sentence
+	return cmp.Or(state, "The lab runs with the change.")
 }
 
 func sentences(first, second string) string { return strings.TrimSpace(first + " " + second) }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,7 +32,7 @@ func TestEnterLeadsThroughTwoVotesToTheResult(t *testing.T) {
 	r.shows(`What\s+percentage`, "first vote is open: 9 votes")
 	assert.NotRegexp(t, "33|44", r.screen())
 	r.keys(enter)
-	r.shows(`\n +33.3 % +█+ +6\n`, "first vote: 9 votes", "neighbour")
+	r.shows(`\n +33 % +█+ +7\n`, "first vote: 9 votes", "neighbour")
 	r.keys(enter)
 	assert.Regexp(t, "^409 .*closed", own.vote("50"), "it was meant for the first round")
 	own.state()
@@ -199,14 +200,91 @@ func TestTwoCampsGetTwoBarsAndOnlyOneIsRight(t *testing.T) {
 	assert.Regexp(t, "33 %, was too high.*counts the new shard", third.state())
 }
 
+func TestVotesThatDifferOnlyByRoundingShareABar(t *testing.T) {
+	bar := regexp.MustCompile(`(?m)^ +(\d.*) % +█+ +(\d+)$`)
+	for _, c := range []struct {
+		votes map[string]int
+		want  string
+	}{
+		{map[string]int{"0": 9, "33": 8, "1/3": 2, "33.3": 2}, "0: 9, 33: 12"},
+		{map[string]int{"2/3": 2, "67": 3, "68": 1}, "67: 5, 68: 1"},
+		{map[string]int{"66": 1, "2/3": 2, "67": 3}, "66 to 67: 6"},
+		{map[string]int{"1/8": 2, "13": 1, "1/3": 1}, "13: 3, 33.3: 1"},
+		{map[string]int{"33": 1, "34": 2}, "33: 1, 34: 2"},
+		{map[string]int{"2": 1, "2.5": 2, "3": 3, "3.3": 4, "3.33": 1}, "2: 1, 2.5: 2, 3: 3, 3.3: 5"},
+	} {
+		r := roomOn(t, "replicated-service", "while-it-starts")
+		for text, n := range c.votes {
+			r.votes(n, text)
+		}
+		r.keys("s")
+
+		var bars []string
+		for _, found := range bar.FindAllStringSubmatch(r.screen(), -1) {
+			bars = append(bars, found[1]+": "+found[2])
+		}
+		assert.Equal(t, c.want, strings.Join(bars, ", "), r.screen())
+	}
+}
+
+func TestNoCaptionCallsAFaultOverWhileRequestsFail(t *testing.T) {
+	failures := regexp.MustCompile(`\d ?% fail|✗ ?\d`)
+	over, failing := 0, 0
+	for _, slug := range []string{"replicated-service", "retry-storm", "thundering-herd", "circuit-breaker"} {
+		r := newRoom(t, slug).withoutEngine()
+		for r.cover == uncovered {
+			for r.keys("p"); r.run != nil; r.wait(time.Second) {
+				screen := r.screen()
+				if strings.Contains(screen, "The fault is over") {
+					over++
+					assert.NotRegexp(t, failures, screen)
+				}
+				if failures.MatchString(screen) {
+					failing++
+				}
+			}
+			r.keys("n")
+		}
+	}
+	assert.Positive(t, over)
+	assert.Positive(t, failing)
+}
+
+func TestTheTimelineBeginsAfterTheSetUp(t *testing.T) {
+	r := roomOn(t, "replicated-service", "while-it-starts")
+	const leftOver = `dictionary-[13] .*loading`
+	frames := 0
+	for r.keys("p"); r.run != nil; r.wait(time.Second / 2) {
+		if screen := r.screen(); strings.Contains(screen, "Now dictionary-2") {
+			frames++
+			assert.Regexp(t, `dictionary-2 +█+ ?serving`, screen, "it shows the healthy lab first")
+			assert.NotRegexp(t, leftOver, screen)
+		}
+	}
+	assert.Positive(t, frames)
+
+	r.keys("e")
+	var explanation string
+	for range r.pages() {
+		explanation += r.screen()
+		r.keys(down)
+	}
+	assert.Regexp(t, `dictionary-2 .*503 loading`, explanation)
+	assert.NotRegexp(t, leftOver, explanation)
+}
+
 func TestEachPhaseOfARunHasASentence(t *testing.T) {
 	for question, want := range map[string][]string{
 		"sharding-proxy/what-the-store-pays": {
 			settingUp, "A fourth shard has joined. Measuring: requests that reach the store.",
 		},
 		"thundering-herd/afterwards": {
-			settingUp, "Now web is frozen.", "The fault is over.",
-			"The fault is over. Measuring: failed requests after the server is back.",
+			settingUp, "Now web is frozen.", "Requests still fail, although no fault is active.",
+			"Requests still fail, although no fault is active. Measuring: failed requests after the server is back.",
+		},
+		"replicated-service/while-it-starts": {
+			settingUp, "Now dictionary-2 restarts.",
+			"Now dictionary-2 is starting up, and requests fail. Measuring: failed lookups.",
 		},
 	} {
 		r := newRoom(t, question)

@@ -139,10 +139,17 @@ func (l *lecture) follow(ctx context.Context) {
 	run.due = l.now().Add(drawingPause * l.now().Sub(began))
 }
 
-// sinceSetUp returns the last Snapshots, without those that show an earlier step.
+// sinceSetUp returns the last Snapshots, without those that show an earlier step or the set-up of an exercise.
 func sinceSetUp(r recording.Recording, it *item, seen []telemetry.Snapshot) []telemetry.Snapshot {
 	const calm = 3 * time.Second
-	return seen[max(len(period.Until(seen, r.Begun(it.scene.Name).Add(-calm))), len(seen)-drawnSnapshots):]
+	begun := r.Begun(it.scene.Name)
+	from := begun.Add(-calm)
+	if it.demo.Exercise != nil { // in a demonstration, the commands ahead of the fault are part of the story
+		if settled, ok := it.scene.Settled(seen, begun); ok {
+			from = settled.Add(-1)
+		}
+	}
+	return seen[max(len(period.Until(seen, from)), len(seen)-drawnSnapshots):]
 }
 
 // frame returns what a lesson shows of its lab after some Snapshots: the rows between its header and its text.

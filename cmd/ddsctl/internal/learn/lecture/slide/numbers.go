@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/poll"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
@@ -26,8 +28,9 @@ type group struct {
 	votes     [2]int
 }
 
-// groupsOf returns at most limit groups, in ascending order. Each answer has its own if there is room, and rare ones
-// share a group first. r is nil until the result. Then the right answers form one group, even if it is empty.
+// groupsOf returns at most limit groups, in ascending order. Each answer has its own if there is room, however it was
+// rounded, and rare ones share a group first. r is nil until the result. Then the right answers form one group, even if
+// it is empty.
 func groupsOf(rounds []poll.Votes, r *poll.Result, limit int) []*group {
 	type key struct {
 		mistake string
@@ -39,7 +42,6 @@ func groupsOf(rounds []poll.Votes, r *poll.Result, limit int) []*group {
 	}
 
 	for round, votes := range rounds {
-		total := votes.Total()
 		for vote, count := range votes {
 			k := key{value: poll.Short(poll.Value(vote))}
 			if r != nil {
@@ -50,20 +52,70 @@ func groupsOf(rounds []poll.Votes, r *poll.Result, limit int) []*group {
 			if byAnswer[k] == nil {
 				byAnswer[k] = &group{low: k.value, high: k.value, mistake: k.mistake}
 			}
-
-			g := byAnswer[k]
-			g.votes[round] += count
-			g.frequent = g.frequent || g.votes[round]*frequentOneIn >= total
+			byAnswer[k].votes[round] += count
 		}
 	}
 
 	groups := slices.SortedFunc(maps.Values(byAnswer), func(a, b *group) int {
 		return cmp.Or(cmp.Compare(a.low, b.low), cmp.Compare(a.high, b.high), cmp.Compare(a.mistake, b.mistake))
 	})
+	groups = mergeRoundings(groups)
+	for _, g := range groups {
+		for round, votes := range rounds {
+			g.frequent = g.frequent || g.votes[round]*frequentOneIn >= max(1, votes.Total())
+		}
+	}
+
 	for len(groups) > limit {
 		groups = mergeOnce(groups)
 	}
 	return groups
+}
+
+// mergeRoundings joins the answers with the same verdict that differ only by rounding, such as 33, 33.3 and 1/3.
+func mergeRoundings(answers []*group) (groups []*group) {
+	var reach float64 // the highest rounding of the previous answer
+	for _, next := range answers {
+		cut, rounded := roundings(next.low)
+		last := len(groups) - 1
+		if last >= 0 && groups[last].mistake == next.mistake && min(cut, rounded) <= reach {
+			groups[last].add(next)
+			groups[last].preferRounded()
+		} else {
+			groups = append(groups, next)
+		}
+		reach = max(cut, rounded)
+	}
+	return groups
+}
+
+// roundings returns a number of three digits as people write it with two: 66.7 becomes 66 or 67. One digit is too
+// coarse, because 0.5 and 1 are different answers.
+func roundings(v float64) (cut, rounded float64) {
+	const halfUp = 1 + 1e-9
+	if math.Abs(v) >= 100 {
+		return v, v
+	}
+
+	digits, exponent, _ := strings.Cut(fmt.Sprintf("%.2e", v), "e")
+	return poll.Value(digits[:len(digits)-1] + "e" + exponent), poll.Value(fmt.Sprintf("%.1e", v*halfUp))
+}
+
+// preferRounded reduces a range to one of its ends if that is the other end, rounded.
+func (g *group) preferRounded() {
+	if _, rounded := roundings(g.high); rounded == g.low {
+		g.high = g.low
+	}
+	if _, rounded := roundings(g.low); rounded == g.high {
+		g.low = g.high
+	}
+}
+
+// add takes over the range and the votes of the next higher group.
+func (g *group) add(next *group) {
+	g.high = next.high
+	g.frequent = g.frequent || next.frequent
+	g.votes = [2]int{g.votes[0] + next.votes[0], g.votes[1] + next.votes[1]}
 }
 
 // mergeOnce joins the two neighbours with the same verdict that have the fewest votes, and spares frequent answers.
@@ -90,10 +142,7 @@ func mergeOnce(groups []*group) []*group {
 		}
 	}
 
-	a, b := groups[best], groups[best+1]
-	a.high = b.high
-	a.frequent = a.frequent || b.frequent
-	a.votes = [2]int{a.votes[0] + b.votes[0], a.votes[1] + b.votes[1]}
+	groups[best].add(groups[best+1])
 	return slices.Delete(groups, best+1, best+2)
 }
 
