@@ -46,6 +46,7 @@ var sampleArguments = map[string]string{
 var otherModes = []string{
 	"dash --snapshot -", "design shop ./design", "doctor --fix --yes", "implement etcd-locks ./locks",
 	"lab down --all", "lab list kafka", "lab logs --follow", "lab watch --once", "tap --for 5s", "traffic show --watch",
+	"lecture topz sharding-proxy hot-shard --dry-run",
 }
 
 // endsWithCtrlC are the lines with an engine whose normal end is Ctrl-C.
@@ -215,7 +216,6 @@ func socketsAreUnreachable(t *testing.T, online []invocation) {
 }
 
 func signalsAreRaised(t *testing.T, online []invocation) {
-	restoreCtrlC()
 	for i, s := range online {
 		host, requests := silentSocket(t)
 		cmd := exec.CommandContext(t.Context(), "ddsctl", s.args(host)...)

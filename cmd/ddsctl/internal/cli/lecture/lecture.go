@@ -15,6 +15,7 @@ import (
 // NewCommand returns `ddsctl lecture`.
 func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	var o lecture.Options
+	var dryRun bool
 	cmd := &cobra.Command{
 		Use:   "lecture LAB|DIR...",
 		Short: "Let students vote on a prediction, then test it in a live lab",
@@ -32,6 +33,7 @@ controls the lecture. Votes are anonymous and earn no points.
 The lecture starts one lab at a time, and removes it afterwards. It asks before
 it uses a lab that is running. Without an engine, it plays the lab's recording.`,
 		Example: `  ddsctl lecture sharded-redis
+  ddsctl lecture sharded-redis --dry-run
   ddsctl lecture rate-limiting/refused caching-layer/gathered
   ddsctl lecture ./my-lab --trust --recording my-lab.jsonl.zst
   ddsctl lecture hot-shard --listen 127.0.0.1:7070 --url https://example.org`,
@@ -45,7 +47,15 @@ it uses a lab that is running. Without an engine, it plays the lab's recording.`
 				o.Listen = "" // a resumed lecture has its own
 			}
 			o.Labs = args
-			return lecture.Give(cmd.Context(), ws, o)
+			if !dryRun {
+				return lecture.Give(cmd.Context(), ws, o)
+			}
+
+			plan, err := lecture.PlanOf(cmd.Context(), ws, o)
+			if err != nil {
+				return err
+			}
+			return printAgenda(ws.Console, plan)
 		},
 	}
 	cmd.Flags().StringVar(&o.Listen, "listen", lecture.DefaultListen, "address and port of the voting page")
@@ -53,6 +63,10 @@ it uses a lab that is running. Without an engine, it plays the lab's recording.`
 	cmd.Flags().StringVar(&o.Recording, "recording", "",
 		"recorded lesson to play if the lab fails (default: the built-in one)")
 	_ = cmd.MarkFlagFilename("recording")
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "only print the agenda, with answers, evidence and minutes")
+	command.FormatFlag(cmd, ws.Console)
+	command.Needs(cmd, "output", "dry-run")
+	command.Excludes(cmd, "dry-run", "listen", "url")
 	command.TrustFlag(cmd, &o.Trust)
 	command.LabArgument(cmd)
 	return cmd

@@ -1,6 +1,7 @@
 package lecture
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -9,6 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 )
 
@@ -132,5 +135,17 @@ func TestACopyLosesTheRecordingsOfWhatHasChanged(t *testing.T) {
 			r.keys("j")
 			r.shows(`does not\s`, c.file)
 		}
+	}
+}
+
+func TestThePlanSaysWhichRunsNeedTrust(t *testing.T) {
+	folder := copyOf(t, "guide.md", "redis-cli ", "redis-cli --raw ")
+	ws := workspace.New(workspace.Config{}, console.New(nil, io.Discard, io.Discard))
+	defer ws.Close()
+
+	for _, trust := range []bool{false, true} {
+		plan, err := PlanOf(t.Context(), ws, Options{Labs: []string{folder + "/when-it-dies"}, Trust: trust})
+		require.NoError(t, err)
+		assert.Equal(t, !trust, plan.Entries[1].NeedsTrust)
 	}
 }

@@ -89,29 +89,36 @@ func newLecture(chosen []selection, recordingFile string, now func() time.Time) 
 	return l, nil
 }
 
+// openLecture reads the labs and recordings of a lecture. It starts nothing.
+func openLecture(ctx context.Context, all *liveLabs, o Options) (*lecture, error) {
+	var chosen []selection
+	for _, argument := range o.Labs {
+		ref, question := splitQuestion(ctx, argument, o.Trust)
+		lab, err := all.open(ctx, ref)
+		if err != nil {
+			return nil, err
+		}
+		chosen = append(chosen, selection{lab: lab.lab, steps: lab.steps, live: lab, question: question})
+	}
+
+	l, err := newLecture(chosen, o.Recording, time.Now)
+	if err != nil {
+		return nil, err
+	}
+	return l, l.useBuiltInRecordings(ctx)
+}
+
 // Give leads a lecture on the terminal, until the lecturer ends it.
 func Give(ctx context.Context, ws *workspace.Workspace, o Options) (err error) {
 	var l *lecture
 	all := &liveLabs{ws: ws, trust: o.Trust, doing: func(text string) { l.doing.Store(text) }}
 	defer func() { err = errors.Join(err, all.close(ctx)) }()
 
-	var chosen []selection
-	for _, argument := range o.Labs {
-		ref, question := splitQuestion(ctx, argument, o.Trust)
-		lab, err := all.open(ctx, ref)
-		if err != nil {
-			return err
-		}
-		chosen = append(chosen, selection{lab: lab.lab, steps: lab.steps, live: lab, question: question})
-	}
-	if l, err = newLecture(chosen, o.Recording, time.Now); err != nil {
-		return err
-	}
-	if err := l.useBuiltInRecordings(ctx); err != nil {
+	if l, err = openLecture(ctx, all, o); err != nil {
 		return err
 	}
 	if !ws.FullScreen() {
-		return hint.Wrap(errors.New("a lecture needs a terminal"), "to read its steps, run `ddsctl learn LAB | less`")
+		return hint.Wrap(errors.New("a lecture needs a terminal"), "add --dry-run to print its agenda")
 	}
 
 	l.cover = invitation
