@@ -24,7 +24,7 @@ func TestTheReferenceListsTheLimitsOfTheCode(t *testing.T) {
 		userfile.Documents: "documents", userfile.Entries: "entries, with", userfile.ComposeEntries: "entries of a Compose",
 		userfile.Symbols: "symbols such as", userfile.Expansion: "text of",
 		userfile.Defaults: "variables with a default", userfile.Variables: "lines and `$`",
-		userfile.Rows: "lines of the file", userfile.RowSize: "length of a line", userfile.Columns: "cells of a line",
+		userfile.Rows: "lines of a workload", userfile.RowSize: "length of a line", userfile.Columns: "cells of a line",
 	}
 	require.Panics(t, func() { userfile.Limit(len(shared)).Max() }, "a limit of package userfile is missing above")
 	want := map[string]int64{
@@ -34,7 +34,7 @@ func TestTheReferenceListsTheLimitsOfTheCode(t *testing.T) {
 		"ports in one range":             constant(t, "labs/compose", "maxRange"),
 		"submitted evidence, compressed": constant(t, "scenarios/class", "MaxEvidenceBytes"),
 		"submitted evidence, unpacked":   constant(t, "scenarios/class", "maxUnpacked"),
-		"size of the file":               constant(t, "scenarios/class/roster", "MaxFile"),
+		"a student list":                 constant(t, "scenarios/class/roster", "MaxFile"),
 		"size of a workbook":             constant(t, "scenarios/class/roster", "maxUnpacked"),
 		"lines or rows":                  constant(t, "scenarios/class/roster", "maxRows"),
 		"columns":                        constant(t, "scenarios/class/roster", "maxColumns"),
@@ -52,7 +52,7 @@ func TestTheReferenceListsTheLimitsOfTheCode(t *testing.T) {
 	}
 
 	_, sizes, _ := strings.Cut(read(t, "docs/reference.md"), "## Limits for files")
-	_, structure, _ := strings.Cut(read(t, "docs/authors/lab-format.md"), "### Limits for YAML")
+	_, structure, _ := strings.Cut(read(t, "SECURITY.md"), "## Limits for hostile files")
 	section := sizes + structure
 	units := map[string]int64{"": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
 	listed := map[string]int64{}
