@@ -163,7 +163,8 @@ func exceeds(count, other float64) bool {
 // window's own have succeeded.
 func pilesUp(usual, u Users) bool {
 	first, then, last := float64(u.Waiting[0]), float64(u.Waiting[1]), float64(u.Waiting[2])
-	return first < then && then < last && exceeds(last, first) && exceeds(last, float64(slices.Max(usual.Waiting[:])))
+	keepsGrowing := first < then && then < last && impact.CountsDiffer(last, then, 1)
+	return keepsGrowing && exceeds(last, first) && exceeds(last, float64(slices.Max(usual.Waiting[:])))
 }
 
 // lateness returns a percentile that is clearly later than in the control. It compares each with a higher one of the

@@ -91,6 +91,9 @@ func TestADesignThatWinsItsFigureByDoingHarmIsNamed(t *testing.T) {
 		"worse: requests pile up without end (visitors)": func(v, _ *Users, _ *Service) {
 			v.Waiting = [3]int{20, 44, 90}
 		},
+		"worse: 100 % fail (visitors)": func(v, _ *Users, _ *Service) { // a timeout limits the open ones
+			v.Unserved, v.Waiting = 300, [3]int{0, 60, 63}
+		},
 		"a trade-off: responses take 26s (visitors)": func(v, _ *Users, _ *Service) { v.P90 = 26 },
 		"a trade-off: 50 % of the reads find nothing (buyers)": func(_, b *Users, _ *Service) {
 			b.Misses = 0.5
