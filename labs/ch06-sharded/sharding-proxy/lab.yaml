@@ -68,11 +68,31 @@ experiments:
     window: 5s
     figure: cache misses
     value: share{workload=modulo,by=MISS}
+    price:
+      figure: pages on the busiest shard
+      command:
+        node: proxy
+        run:
+          - bash
+          - -c
+          - |
+            for first in {0..1100..100}; do (
+              for page in $(seq $first $((first + 99))); do
+                exec {connection}<>/dev/tcp/127.0.0.1/8080
+                printf 'GET /modulo/page-%s HTTP/1.0\r\n\r\n' $page >&$connection
+                open+=($connection)
+              done
+              for connection in ${open[@]}; do read -rd '' response <&$connection; echo "$response"; done
+            ) done | awk '/^X-Shard/ && ++all && ++pages[$2] > most { most = pages[$2] } END { print most / all }'
+        timeout: 40s
+      unit: "%"
+      worth: A ring spreads pages less evenly than a remainder, but with 160 points for each shard, that is nearly free.
     designs:
       - label: modulo hashing
       - label: use consistent hashing
         variant: ring
         should: help
+        costs: same
         why: On a hash ring, only the pages that the new shard takes over have to move.
 
 try:
