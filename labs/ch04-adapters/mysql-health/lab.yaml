@@ -66,10 +66,26 @@ experiments:
     window: 5s
     figure: health checks that wrongly pass
     value: status{workload=adapter,code=2xx}
+    price:
+      figure: alarms during a backup
+      command: # a backup blocks only the writes, so three in four requests of the shop still work
+        node: mysql
+        run:
+          - bash
+          - -c
+          - |
+            probe() { printf 'GET /healthz HTTP/1.0\r\n\r\n' >&0; head -n 1; } <>/dev/tcp/127.0.0.1/8080
+            sh /etc/lab/lock.sh orders READ 900 || exit
+            for _ in {1..5}; do probe; done | awk '$2 != 200 { failed++ } END { print failed / NR }'
+            sh /etc/lab/lock.sh orders WRITE 900
+        timeout: 30s
+      unit: "%"
+      worth: A deep check also fails while most requests still work. Let it alert someone, but never restart the database.
     designs:
       - {label: a shallow check, variant: shallow}
       - label: use a deep check
         should: help
+        costs: more
         why: The check places an order, so it fails when the shop does, as it should.
 
 try:
