@@ -120,9 +120,20 @@ experiments:
       - traffic: {workload: exports, rate: 4}
     lasts: true
     settle: 1s
-    window: 8s # two exports of the healthy lab
+    window: 8s
     figure: visits that take over 30ms
     value: slower{workload=visitors,than=30ms}
+    price:
+      figure: CPU that app uses
+      value: cpu{node=app}
+      worth: Worth it if the machine has a core to spare. Otherwise, the other containers wait instead.
+    designs:
+      - label: a quarter of a core
+      - label: allow a whole core
+        variant: whole-core
+        should: help
+        costs: more
+        why: The exports now fit into the limit, so the kernel rarely stops the process.
 
 try:
   - run: ddsctl traffic set exports --rate 4
@@ -209,11 +220,8 @@ lesson:
     question: What would topz show without the application's PID namespace?
     answered_by: A namespace of its own
   - show: A namespace of its own
-    quantity: what cache sees in its own PID namespace
-    readings:
-      - {label: processes of this lab, match: '(?m)^/proc/1/comm:(\S+)'}
-      - {label: its PID, match: '(?m)^/proc/(\d+)/comm:redis-server'}
-    conclusion: The container cache shares no namespace, and sees only its own program, as process 1. So would topz.
+    experiment: introspection
+    conclusion: Like cache, a topz in a namespace of its own sees only itself. As a sidecar, it sees the application's processes.
     code: Joining a PID namespace
     view: processes
     nodes: [cache, topz]
