@@ -49,7 +49,7 @@ experiments:
     label: push a new version
     about: a developer pushes v2; when do visitors get it?
     view: releases
-    needs:
+    needs: &reset
       - run: {node: developer, run: [sh, /etc/lab/change.sh, version, v1], timeout: 30s}
       - until: share{workload=visitors,by=v1} > 99%
       - until: errors{workload=visitors} < 1% for 2s
@@ -78,21 +78,29 @@ experiments:
     label: push a subtle bug
     about: this commit breaks only the item pages
     view: releases
-    needs:
-      - run: {node: developer, run: [sh, /etc/lab/change.sh, version, v1], timeout: 30s}
-      - until: errors{workload=visitors} < 1% for 2s
+    needs: *reset
     steps:
       - run: {node: developer, run: [sh, /etc/lab/change.sh, item], timeout: 30s}
-    lasts: true
-    settle: 3s # the sidecar polls every two seconds
-    window: 6s
+    window: 8s
     figure: failed requests
     value: failed{workload=visitors}
+    price:
+      figure: time to deploy a good push
+      command: {node: developer, run: [sh, /etc/lab/lag.sh], timeout: 120s, match: '([\d.]+) s'}
+      unit: s
+      noise: 0.9 # three pushes at random times between two polls
+      worth: Testing two pages adds no clear delay here. But the test only finds bugs on the pages that it knows.
     designs:
       - label: a front page test
-      - label: test before deploying
+      - label: run that test earlier
+        variant: test-first
+        should: not-help
+        costs: same
+        why: The front page works, so the commit passes this test at any time.
+      - label: also test an item page
         variant: careful
         should: help
+        costs: same
         why: The sidecar now tests an item page too, before visitors get the commit.
 
 try:
