@@ -85,18 +85,31 @@ experiments:
     label: kill the database
     about: the broker can only use the servers that it knows
     view: servers
+    # The broker does not fail back by itself, but a new one starts with the first healthy server.
+    needs:
+      - run:
+          node: broker
+          run: [/ddsctl, node, fetch, --timeout, 40s, --until, '"mysql-1:3306","well":true,"failures":0', "http://127.0.0.1:8080/status"]
+          timeout: 45s
+      - inject: [restart, broker]
+      - {<<: *moved, within: 20s}
     steps:
       - inject: [kill, mysql-1]
     lasts: true
-    settle: 7s # a failover takes five failed checks
-    window: 5s
+    window: 12s # a failover takes five failed checks
     figure: failed requests
     value: failed{workload=shop}
+    price:
+      figure: database servers
+      value: max(stat:broker_servers_well{node=broker})
+      noise: 0.5
+      worth: The spare doubles the servers, and can lack the latest orders. It is worth it if you cannot wait for a repair.
     designs:
       - label: one database
       - label: add a spare database
         variant: cloud
         should: help
+        costs: more
         why: Requests fail for five seconds, and then the broker fails over to mysql-2.
 
 try:
