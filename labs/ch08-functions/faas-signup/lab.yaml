@@ -86,6 +86,8 @@ experiments:
     label: send poison messages
     about: 30 users sign up without a name, which the function welcome expects
     view: queues
+    needs:
+      - until: max(stat:event_pending{node=functions}) < 10
     steps:
       - run:
           node: functions
@@ -93,17 +95,35 @@ experiments:
             - python3
             - -c
             - |
+              import pathlib, secrets
               from function import call
+              domain = secrets.token_hex(4) + ".example"  # the price counts only the users of this trial
+              pathlib.Path("/tmp/nameless").write_text(domain)
               for n in range(30):
-                  call("POST", "http://127.0.0.1:8080/events/sign-up", {"email": f"nameless-{n}@example.com"})
+                  call("POST", "http://127.0.0.1:8080/events/sign-up", {"email": f"nameless-{n}@{domain}"})
     window: 8s
     figure: new dead letters
     value: increase(stat:event_dead{node=functions})
+    price:
+      figure: emails that lack a name
+      command:
+        node: functions
+        run:
+          - python3
+          - -c
+          - |
+            import pathlib
+            from function import call
+            domain = pathlib.Path("/tmp/nameless").read_text()
+            letters = call("GET", "http://mail:8080/letters?limit=10000")[1]
+            print(sum(letter["data"].get("email", "").endswith(domain) for letter in letters))
+      worth: Incomplete data now passes unnoticed. That is fine for a greeting, but not for an invoice.
     designs:
       - label: retries alone
       - label: make the name optional
         variant: tolerant
         should: help
+        costs: more
         why: A poison message fails in every retry, so the function has to change.
 
 try:
