@@ -102,18 +102,25 @@ experiments:
         why: The cache can now read the requests, and answers most of them. Before, it only got its health checks.
   - name: resumption
     label: resume TLS sessions
-    about: returning clients present their ticket to either of the two servers
+    about: returning clients are 20 ms away, and present their ticket to either of the two servers
     view: handshakes
+    steps:
+      - inject: [delay, "client->tls-*", --delay, 20ms]
     settle: 1s
     window: 6s
-    figure: returns that need a full handshake
-    value: share{workload=returning,by=full}
+    figure: mean wait of a returning client
+    value: mean_latency{workload=returning}
+    price:
+      figure: tickets that one key opens
+      value: share{workload=returning,by=resumed} # a server resumes the sessions whose tickets its key can decrypt
+      worth: A stolen key now opens every ticket. Share it if handshakes keep your servers busy, and rotate it.
     designs:
       - label: a key for each server
       - label: share the ticket key
         variant: one-secret
-        should: help
-        why: Each server can now decrypt the tickets that the other one has issued.
+        should: not-help
+        costs: more
+        why: Every session is resumed, but in TLS 1.3 that saves only computation, and no round trip.
 
 try:
   - label: expire one certificate
@@ -174,6 +181,15 @@ lesson:
       - {text: the connection began with a full handshake, prints: '(?i)x-tls-session: full'}
       - {text: plain HTTP is redirected to HTTPS, prints: '(?i)location: https://'}
       - {text: client requests that fail, expect: "errors < 2%"}
+  - exercise: who-reads
+    question: nginx terminates TLS in front of Varnish and the replicas. Who can read the number that a user requests?
+    answered_by: Behind nginx
+  - show: Behind nginx
+    experiment: termination
+    conclusion: TLS ends at nginx, so Varnish and the replica read the number. That is what lets the cache answer.
+    nodes: [tls-1, cache]
+    claims:
+      - {text: the cache has read the number, prints: 'ReqURL +/424242'}
   - exercise: two-doors
     question: Two servers have different ticket keys. How many handshakes resume a session?
     quantity: handshakes that resume a session
@@ -190,8 +206,10 @@ lesson:
       text: The returning clients have a ticket, and still many of them need a full handshake.
   - exercise: one-secret
     fixes: two-doors
-    experiment: resumption
-    conclusion: With a shared ticket key, a returning client can resume its session on either server.
+    quantity: handshakes that resume a session
+    baseline: a key for each server
+    result: {check: 2, label: with a shared key, unit: "%", scale: 100, before: two-doors}
+    conclusion: With a shared ticket key, a client can resume its session on either server. That saves computation, but no round trip.
     view: handshakes
     moment:
       when:
@@ -201,18 +219,6 @@ lesson:
       window: 4s
       mark: returning
       text: Both servers accept the same tickets, so the returning clients resume their sessions.
-  - exercise: who-reads
-    question: nginx terminates TLS in front of Varnish and the replicas. Who can read the number that a user requests?
-    answered_by: Behind nginx
-  - show: Behind nginx
-    quantity: the number 424242 behind nginx
-    readings:
-      - {label: in the log of Varnish, match: 'ReqURL +/424242'}
-      - {label: in the response of a replica, match: '"number":424242'}
-    conclusion: TLS ends at nginx. Behind it, the request is plain text for Varnish, the replica, and anyone who captures the traffic.
-    nodes: [tls-1, cache]
-    claims:
-      - {text: the cache has read the number, prints: 'ReqURL +/424242'}
   - show: Check the certificates
     needs: *valid
     claims:
