@@ -49,17 +49,17 @@ experiments:
     label: change the settings
     about: three changes are written to etcd; how many of them does the application serve?
     view: colors
-    needs:
+    needs: &unchanged
       - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 0"]}
       - run: {node: etcd, run: [/ddsctl, node, fetch, --method, POST, "http://app:8080/reload"], match: "revision: 0"}
         within: 10s
     steps:
-      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 1"]}
-      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 2"]}
-      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 3"]}
+      - &first {run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 1"]}}
+      - &second {run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 2"]}}
+      - &third {run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 3"]}}
     window: 5s
     figure: changes that reach visitors
-    command: {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: 'revision: (\d+)'}
+    command: &served {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: 'revision: (\d+)'}
     better: higher
     noise: 0.5
     price:
@@ -80,15 +80,20 @@ experiments:
         why: The file is up to date, but nothing tells the application to read it again.
   - name: dead-application
     label: kill the application
-    about: it shares its PID namespace with the sidecar
+    about: only it is started again, and then three changes are written to etcd
     view: colors
+    needs: *unchanged
     steps:
       - inject: [kill, app]
-    lasts: true
-    settle: 1s
-    window: 4s
-    figure: dead sidecars
-    value: last(nodes_down{node=config-manager})
+      - wait: 6s # much longer than the second by which the visitors' reconnection varies
+      - inject: [restart, app] # like `docker start`; healing would start the sidecar too
+      - *first
+      - *second
+      - *third
+    window: 13s # the sidecar also compares its file with etcd every five seconds
+    figure: later changes that reach visitors
+    command: *served
+    better: higher
     noise: 0.5
     price:
       figure: delay of a change in ms
@@ -110,7 +115,7 @@ experiments:
         variant: reload
         should: help
         costs: same
-        why: The sidecar needs no shared PID namespace, so it outlives the application.
+        why: The sidecar needs no shared PID namespace, so it outlives the application, and keeps delivering changes.
 
 try:
   - label: set the color to red
@@ -211,7 +216,7 @@ lesson:
   - exercise: without-signals
     fixes: The application dies
     experiment: dead-application
-    conclusion: A sidecar that shares no processes with the application survives its death.
+    conclusion: A sidecar that shares no processes with the application survives its death, so later changes still reach visitors.
     code: Notifying the application over HTTP
     view: colors
     moment:
