@@ -140,11 +140,6 @@ views:
       - {value: "stat:keys{node=cache-*}", row: cached, part: "{node}"}
 
 lesson:
-  - show: A miss and a hit
-    window: 1s
-    claims:
-      - {text: "the first request is a miss, and the second one a hit", prints: '(?s)X-Cache: MISS.*X-Cache: HIT'}
-      - {text: pages in cache-1 when it is full, expect: "min(stat:keys{node=cache-1}) > 185", and: "max(stat:keys{node=cache-1}) < 191"}
   - exercise: hit-rate
     question: Three shards hold 188 pages each, of 900. What is the hit rate?
     quantity: cache hit rate
@@ -153,6 +148,14 @@ lesson:
       when: ["stat:keys{node=cache-*} > 500", "stat:keys{node=cache-*} < 700"]
       mark: cached
       text: The three shards have room for only some of the 900 pages.
+  # Its table would answer the question above.
+  - show: A miss and a hit
+    experiment: same-memory
+    conclusion: Shards cache each page only once, so they miss far less often than replicas with the same memory.
+    window: 1s
+    claims:
+      - {text: "the first request is a miss, and the second one a hit", prints: '(?s)X-Cache: MISS.*X-Cache: HIT'}
+      - {text: pages in cache-1 when it is full, expect: "min(stat:keys{node=cache-1}) > 185", and: "max(stat:keys{node=cache-1}) < 191"}
   - exercise: working-set
     view: lookups
   - exercise: a-shard-less
