@@ -106,14 +106,14 @@ lesson:
     question: One of a shard's two replicas crashes. What do its users get?
     answered_by: Kill a replica
   - show: Kill a replica
-    quantity: failed requests
-    baseline: with both replicas
+    experiment: dead-machine
+    conclusion: The other replica takes over, so users get their pages. For that, each shard needs a second machine.
     code: Choosing a replica
     view: replicas
     nodes: [shard-b]
     claims:
       - {text: replicas of shard-b that are ready, expect: "nodes_ready{service=shard-b} == 1"}
-      - {text: requests that fail, label: with shard-b-1 down, expect: "errors{workload=readers} < 2%"}
+      - {text: requests that fail, expect: "errors{workload=readers} < 2%"}
     moment:
       when: ["outcomes{from=root, to=shard-b-1, outcome=ok} == 0", "outcomes{from=root, to=shard-b-2, outcome=ok} > 35", "failures < 1"]
       mark: shard-b
