@@ -71,6 +71,32 @@ urls:
   - {service: splitter, port: 8080, scheme: http, path: /status, label: its status}
 
 experiments:
+  - name: decoupling
+    label: lose a middle stage
+    about: the splitter dies, and visits keep arriving at the first stage
+    needs:
+      - until: errors{workload=visitors} < 1% for 3s
+        within: 2m # new brokers are slow at first
+    steps:
+      - inject: [kill, splitter]
+    window: 8s
+    figure: rejected visits
+    value: failed{workload=visitors}
+    price:
+      figure: memory in use
+      value: memory
+      worth: Topics need three brokers. Worth it if events must be accepted while a stage is down, and may be processed later.
+    designs:
+      - {label: call the next stage, variant: direct}
+      - label: retry the call
+        variant: retrying
+        should: not-help
+        costs: same
+        why: A caller can only retry while its own caller waits, and the outage lasts longer.
+      - label: connect with topics
+        should: help
+        costs: more
+        why: A topic accepts events whether or not the next stage reads them.
   - name: dead-stage
     label: kill the splitter
     about: the stages before it keep working, and Kafka buffers their output
@@ -104,9 +130,6 @@ try:
     run: curl -s -X POST 'http://127.0.0.1:21112/work?each=250ms'
     about: each event takes 250 ms; watch where the lag builds up
     undo: curl -s -X POST 'http://127.0.0.1:21112/work?each=0s'
-  - label: kill the merger
-    run: ddsctl fault inject kill merger
-    about: heal it later, and watch it catch up
   - label: audit two topics
     run: ddsctl lab exec visits /ddsctl node events audit archive 'people=^(eu|us|asia)-'
     about: count missing and duplicate events after the copier and the filter
@@ -122,6 +145,32 @@ variants:
       divider: {<<: *stage, role: sharder}
       splitter-b: {<<: *stage, role: splitter}
       splitter-c: {<<: *stage, role: splitter}
+  direct: &direct
+    about: there are no brokers, and stand-ins for the five stages call each other over HTTP
+    compose: compose.direct.yaml
+    services:
+      copier: &caller
+        kind: tier
+        role: copier
+        stats: {reader: prometheus, port: 8080}
+        ready:
+          - http: {port: 8080, path: /healthz}
+      filter: {<<: *caller, role: filter}
+      splitter: {<<: *caller, role: splitter}
+      merger: {<<: *caller, role: merger}
+      sharder: {<<: *caller, role: sharder}
+    workloads:
+      - name: visitors
+        target: http://copier:8080/visits
+        arrival: {process: poisson, rate: 10}
+        connections: 16
+        timeout: 5s
+        keys: {count: 300, prefix: "us-"}
+        mix: [{operation: request, method: POST, body: "{key}"}]
+  retrying:
+    <<: *direct
+    about: like direct, but the filter calls the splitter up to three times
+    files: {direct/filter.yaml: direct/filter-retrying.yaml}
 
 views:
   - name: backlog
@@ -169,14 +218,13 @@ lesson:
     question: The splitter, in the middle of the pipeline, dies. What do the stages before it do?
     answered_by: A dead stage
   - show: A dead stage
-    quantity: events that a stage reads per second
-    baseline: filter, before the kill
+    experiment: decoupling
     conclusion: The upstream stages keep working at full speed, and Kafka buffers their output for the splitter.
     view: trend
     nodes: [filter, splitter, merger]
     claims:
-      - {text: events per second that the filter reads, label: filter (upstream), expect: "avg(stat:stage_in_total_per_second{node=filter}) > 30", and: "avg(stat:stage_in_total_per_second{node=filter}) < 70"}
-      - {text: events per second that the merger reads, label: merger (downstream), expect: "avg(stat:stage_in_total_per_second{node=merger}) < 1"}
+      - {text: events per second that the filter reads, expect: "avg(stat:stage_in_total_per_second{node=filter}) > 30", and: "avg(stat:stage_in_total_per_second{node=filter}) < 70"}
+      - {text: events per second that the merger reads, expect: "avg(stat:stage_in_total_per_second{node=merger}) < 1"}
     moment:
       when: ["stat:partition_lag{group=splitter} > 200", "state{node=splitter, state=down} == 1"]
       window: 1s

@@ -1,0 +1,2 @@
+calls:
+  - {url: "http://sharder:8080/visits", timeout: 4s}

@@ -1,0 +1,2 @@
+calls:
+  - {url: "http://merger:8080/visits", timeout: 4s}
