@@ -86,19 +86,57 @@ experiments:
         why: detect can be called alone, so its callers do not depend on the unreliable catalogue.
   - name: dead-stage
     label: kill the second stage
-    about: three videos arrive while tag is down, and each retry starts with detect
+    about: six long videos are analysed while tag is down, and each retry starts with detect
     view: work
     needs:
       - traffic: {workload: orders, rate: 0}
       - until: max(stat:workqueue_backlog{node=queue}) == 0
+      # Two minutes in high definition. The lab's own videos are too short to be worth a checkpoint.
+      - run:
+          node: detect
+          run:
+            - sh
+            - -ec
+            - |
+              ffmpeg -nostdin -v error -f lavfi -i smptebars=size=1280x720:rate=10:duration=6 -c:v mpeg4 -g 60 -y /tmp/part.mp4
+              ffmpeg -nostdin -v error -stream_loop 19 -i /tmp/part.mp4 -c copy -y /work/films/long.mp4
+          timeout: 30s
     steps:
       - inject: [kill, tag]
-      - send: {workload: orders}
-      - send: {workload: orders}
-      - send: {workload: orders}
-    window: 8s
-    figure: CPU use of detect
-    value: cpu{node=detect}
+      - run:
+          node: detect
+          run:
+            - sh
+            - -ec
+            # Orders the videos, and waits until each has been analysed once.
+            - |
+              fetch() { /program/ddsctl node fetch --timeout 55s "$@"; }
+              analysed=$(fetch http://detect:8080/metrics | sed -n 's/^stage_items_total //p')
+              for n in $(seq 6); do fetch --method POST --body long http://source:8080/api/v1/items; done
+              fetch --until "(?m)^stage_items_total $((analysed + 6))$" http://detect:8080/metrics > /dev/null
+          timeout: 60s
+      - heal: all
+      - run:
+          node: detect
+          run:
+            - sh
+            - -ec
+            # Stores the seconds until all are done. The catalogue accepts everything meanwhile, or its random errors would decide.
+            - |
+              fetch() { /program/ddsctl node fetch --timeout 55s "$@" > /dev/null; }
+              began=$(date +%s%N)
+              trap "fetch --method POST 'http://catalogue:8080/behave?errors=0.4'" EXIT
+              fetch --method POST 'http://catalogue:8080/behave?errors=0'
+              fetch 'http://queue:8080/settled?within=50s'
+              ms=$((($(date +%s%N) - began) / 1000000))
+              printf '%d.%03d\n' $((ms / 1000)) $((ms % 1000)) > /tmp/seconds
+          timeout: 60s
+    settle: 10ms
+    window: 1s
+    figure: wait for tags after the outage
+    command: {node: detect, run: [cat, /tmp/seconds]}
+    unit: s
+    noise: 1.2 # the pause before an item's fourth attempt
     price:
       figure: wrong analyses
       command: # of three new items
@@ -194,7 +232,7 @@ lesson:
       text: detect is healthy and busy, but without tag, no item gets finished.
   - exercise: remember
     experiment: dead-stage
-    conclusion: Items are retried while the second stage is dead. With a checkpoint, detect does not analyse them again.
+    conclusion: Items are retried while the second stage is dead. With a checkpoint, they are not analysed again, and are finished sooner.
 
 answers: answers.yaml
 exercises:
