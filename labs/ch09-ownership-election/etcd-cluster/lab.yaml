@@ -44,29 +44,99 @@ urls:
   - {service: etcd-1, port: 2379, label: one member}
 
 experiments:
+  - name: dead-member
+    label: kill a member
+    about: etcd-1 dies; in a cluster, it is a follower, and the client uses etcd-2
+    view: clients
+    needs:
+      - within: 30s
+        run:
+          node: admin
+          run:
+            - bash
+            - -ec
+            # Waits for etcd-1, notes the members, and lets etcd-2 lead if it is one of them.
+            - |
+              etcdctl --endpoints etcd-1:2379 put color blue
+              etcdctl --endpoints etcd-1:2379 member list | tr -d ' ' > /dev/shm/members
+              id=$(grep etcd-2 /dev/shm/members | cut -d, -f1)
+              [ -z "$id" ] || etcdctl --endpoints "$(cut -d, -f5 /dev/shm/members | paste -s -d,)" move-leader "$id"
+          timeout: 20s
+      - until: errors{workload=at-2} < 1%
+    steps:
+      - inject: [kill, etcd-1]
+    window: 6s
+    figure: failed reads and writes
+    value: failed{workload=at-2}
+    price:
+      figure: machines
+      command: {node: admin, run: [grep, -c, etcd, /dev/shm/members]}
+      noise: 0.5
+      worth: Three machines hold the data of one. Worth it if other services stop without this data.
+    designs:
+      - {label: a single server, variant: single}
+      - label: run two members
+        variant: pair
+        should: not-help
+        costs: more
+        why: One of two members is no majority, so the survivor cannot serve its clients either.
+      - label: run three members
+        should: help
+        costs: more
+        why: Two members are still a quorum. Only the dead follower's clients fail.
   - name: dead-leader
     label: kill the leader
     about: makes etcd-1 the leader and kills it; nobody is served until the election
     view: leader
     needs:
+      # One client is enough. The length of an outage is random, and several clients would make that look like a difference.
+      - traffic: {workload: at-3, rate: 0}
+      - traffic: {workload: at-2, rate: 10}
       # A write through etcd-1 alone succeeds only when that member has caught up with the others.
-      - run: {node: etcd-1, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", --command-timeout, 20s, put, color, blue], timeout: 25s}
+      - &caught-up
+        run: {node: etcd-1, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", --command-timeout, 20s, put, color, blue], timeout: 25s}
         within: 30s
-      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
+      - &hand-over
+        run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
         within: 30s
       - until: errors{workload=at-2} < 1%
     steps:
       - inject: [kill, etcd-1]
-    # The outage lasts 3 to 6 s, at random. In a longer window, two trials of one design would differ too much.
-    window: 4s
+    window: 8s
     figure: failed requests via etcd-2
-    value: errors{workload=at-2}
+    value: failed{workload=at-2}
+    noise: 12 # the requests of a second, by which the default timeout varies
+    price:
+      figure: elections in a 2 s stall
+      steps:
+        - heal: all
+        - *caught-up
+        - *hand-over
+        - run: &new-terms
+            node: admin
+            run:
+              - bash
+              - -ec
+              # Prints by how much the term has grown since the last call.
+              - |
+                term=$(etcdctl --endpoints etcd-2:2379 endpoint status -w fields | grep -m 1 -oP 'RaftTerm\D+\K\d+')
+                before=$(cat /dev/shm/term 2> /dev/null || echo "$term")
+                echo "$term" > /dev/shm/term
+                echo $((term - before))
+        - inject: [pause, etcd-1]
+        - wait: 2s
+        - heal: all
+      settle: 1s
+      window: 1s
+      command: *new-terms
+      noise: 0.5
+      worth: A long timeout is worth it if healthy members are often slow to respond.
     designs:
+      - {label: the default of 1 s, variant: fast}
       - label: a timeout of 3 s
-      - label: shorten the timeout
-        variant: fast
-        should: help
-        why: An election starts after 1 to 2 s of silence instead of 3 to 6 s.
+        should: harm
+        costs: less
+        why: An election starts after 3 to 6 s of silence instead of 1 to 2 s, so a leader that only stalls keeps its place.
 
 try:
   - label: isolate etcd-1
@@ -78,16 +148,27 @@ try:
   - label: read each local copy
     run: for n in 1 2 3; do echo "etcd-$n has time=$(ddsctl lab exec admin etcdctl --endpoints etcd-$n:2379 get time --consistency s --print-value-only)"; done
     about: serializable reads need no quorum, and may be stale
-  - label: show leader and term
-    run: ddsctl lab exec admin etcdctl --endpoints etcd-1:2379,etcd-2:2379,etcd-3:2379 endpoint status -w table | grep '|' | cut -d '|' -f 2,6,8
-    about: each member's own view of the last election
-  - run: ddsctl fault inject kill etcd-3
-    about: try it alone, and while etcd-1 is isolated
 
 variants:
   fast:
     about: "etcd's default timings: a heartbeat every 100 ms, and an election timeout of 1 s"
     compose: compose.fast.yaml
+  single:
+    about: etcd-1 is the only member, and all clients use it
+    compose: compose.single.yaml
+    workloads:
+      - *at
+      - {<<: *at, name: at-2, seed: 2}
+      - {<<: *at, name: at-3, seed: 3}
+      - {<<: *at, name: local-1, seed: 4, mix: [{operation: read, serializable: true}]}
+  pair:
+    about: etcd-1 and etcd-2 are the only members
+    compose: compose.pair.yaml
+    workloads:
+      - *at
+      - {<<: *at, name: at-2, target: "etcd://etcd-2:2379", seed: 2}
+      - {<<: *at, name: at-3, target: "etcd://etcd-2:2379", seed: 3}
+      - {<<: *at, name: local-1, seed: 4, mix: [{operation: read, serializable: true}]}
 
 views:
   - name: leader
@@ -120,6 +201,8 @@ tools:
 
 lesson:
   - show: Three members
+    experiment: dead-member
+    conclusion: Every member has all the data, so the cluster keeps working when a follower dies.
     view: leader
     needs:
       - run: &lead {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
