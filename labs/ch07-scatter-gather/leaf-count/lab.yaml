@@ -28,7 +28,8 @@ links:
 
 workloads:
   # Every query goes to all leaves.
-  - name: readers
+  - &readers
+    name: readers
     target: http://root:8080
     arrival: {process: poisson, rate: 10}
     connections: 32
@@ -39,6 +40,31 @@ urls:
   - {service: root, port: 8080, scheme: http, path: "/search?q=light+darkness", label: the search}
 
 experiments:
+  - name: fan-out
+    label: wait for every leaf
+    about: the same search on 50, 5 and 1 leaves, each slow once in a hundred
+    view: tail
+    needs:
+      - traffic: {workload: readers, rate: 7}
+    window: 15s
+    figure: queries slower than 400 ms
+    value: slower{workload=readers,than=400ms}
+    price:
+      figure: the fastest query
+      value: min_latency{workload=readers}
+      worth: Here, fewer leaves cost nothing, and each extra one adds overhead. A large fan-out only pays if it divides a lot of work.
+    designs:
+      - label: fifty leaves
+      - label: ask five leaves
+        variant: five-leaves
+        should: help
+        costs: less
+        why: A query has five chances to meet a straggler instead of fifty.
+      - label: ask one leaf
+        variant: one-leaf
+        should: help
+        costs: less
+        why: Without any fan-out, a query is only as often slow as a single leaf.
   - name: tail
     label: count slow queries
     about: one response in a hundred is slow, and each query waits for fifty
@@ -50,12 +76,24 @@ experiments:
     window: 14s
     figure: queries slower than 400 ms
     value: slower{workload=readers,than=400ms}
+    price:
+      figure: extra requests to leaves
+      value: avg(stat:search_extra_load{node=root})
+      unit: "%"
+      noise: 0.005 # the fraction is of about 5,000 requests
+      worth: Worth it if the leaves have replicas, and are slow by chance rather than overloaded.
     designs:
       - label: no hedging
       - label: hedge late requests
         variant: hedged
         should: help
+        costs: more
         why: After 150 ms, the root asks a second leaf. Both are rarely slow at once.
+      - label: hedge at once
+        variant: eager
+        should: not-help
+        costs: more
+        why: Requests that would have been fast use up the budget, and little is left for the slow ones.
 
 try:
   - label: time four queries
@@ -73,6 +111,17 @@ variants:
   hedged:
     about: the root asks a second leaf if the first takes more than 150 ms
     files: {root.yaml: root-hedged.yaml}
+  eager:
+    about: the root asks a second leaf after 1 ms, as long as its budget lasts
+    files: {root.yaml: root-eager.yaml}
+  five-leaves:
+    about: each query goes to five leaves, which search ten times as many verses
+    workloads:
+      - {<<: *readers, mix: [{operation: request, path: "/search?limit=1&q=light&leaves=5"}]}
+  one-leaf:
+    about: each query goes to one leaf, which searches all verses
+    workloads:
+      - {<<: *readers, mix: [{operation: request, path: "/search?limit=1&q=light&leaves=1"}]}
 
 views:
   - name: tail
@@ -112,6 +161,13 @@ lesson:
       main: true
       text: Hardly any leaf response is slow, but many queries are, because each waits for its slowest leaf.
   - exercise: the-other-way
+  - show: Fast and slow queries
+    experiment: fan-out
+    conclusion: The leaves are the same in each row. The more of them a query waits for, the more often it is slow.
+    view: query
+    claims:
+      - {text: some of the twelve were fast, prints: 'seconds 0[.,][0-3]'}
+      - {text: "90th percentile of the lab's own queries", expect: "p90{workload=readers} > 500ms"}
   - exercise: hedge
     fixes: fifty
     experiment: tail
@@ -123,11 +179,6 @@ lesson:
       window: 4s
       mark: whole queries
       text: The root hedges each late request, so few queries are still slow.
-  - show: Fast and slow queries
-    view: query
-    claims:
-      - {text: some of the twelve were fast, prints: 'seconds 0[.,][0-3]'}
-      - {text: "90th percentile of the lab's own queries", expect: "p90{workload=readers} > 500ms"}
   - exercise: fewer
     quantity: slow queries, without hedging
     baseline: with fifty leaves
