@@ -51,6 +51,39 @@ urls:
   - {service: source, port: 8080, scheme: http, path: /api/v1/items, label: the orders}
 
 experiments:
+  - name: crashed-worker
+    label: kill a busy worker
+    about: nine videos are ordered, and worker-2 dies while it works on one
+    view: leases
+    needs:
+      - traffic: {workload: orders, rate: 0}
+      - until: max(stat:workqueue_backlog{node=queue}) == 0
+    steps:
+      - run:
+          node: worker-1
+          run:
+            - sh
+            - -ec
+            - |
+              for n in $(seq 9); do /program/ddsctl node fetch --method POST --body film-3 http://source:8080/api/v1/items; done
+              /program/ddsctl node fetch --until '(?m)^workqueue_in_flight 3' http://queue:8080/metrics
+          timeout: 20s
+      - inject: [kill, worker-2]
+    window: 12s
+    figure: orders given up
+    value: increase(stat:workqueue_dead{node=queue})
+    noise: 0.5 # a worker holds one item
+    price:
+      figure: videos started twice
+      value: increase(stat:workqueue_redone{node=queue})
+      noise: 0.5
+      worth: Worth it if the work is safe to repeat, as a thumbnail is. A payment is not.
+    designs:
+      - {label: hand out items once, variant: once}
+      - label: retry after the lease
+        should: help
+        costs: more
+        why: When the dead worker's lease has expired, the queue gives its item to another one.
   - name: poison
     label: send corrupt videos
     about: ten poison messages, and no other orders
@@ -60,19 +93,41 @@ experiments:
       - until: max(stat:workqueue_backlog{node=queue}) == 0
       - run: {node: worker-1, run: [sh, -c, "head -c 20000 /work/films/film-0.mp4 > /work/films/corrupt.mp4"]}
     steps:
-      - wait: 1s # the count begins before the first attempt
       - run:
           node: worker-1
-          run: [sh, -ec, "for n in $(seq 10); do /program/ddsctl node fetch --method POST --body corrupt http://source:8080/api/v1/items; done"]
-    window: 8s
-    figure: failed attempts
-    value: increase(stat:workqueue_wasted_attempts{node=queue})
-    noise: 3 # the number of orders is fixed
+          run:
+            - sh
+            - -ec
+            # Orders the film $1 as often as $2 says, and stores the seconds until the queue has no work left.
+            - &timed |
+              fetch() { /program/ddsctl node fetch --timeout 55s "$@" > /dev/null; }
+              began=$(date +%s%N)
+              for n in $(seq "$2"); do fetch --method POST --body "$1" http://source:8080/api/v1/items; done
+              fetch 'http://queue:8080/settled?within=50s'
+              ms=$((($(date +%s%N) - began) / 1000000))
+              printf '%d.%03d\n' $((ms / 1000)) $((ms % 1000)) | tee /tmp/seconds
+            - timed
+            - corrupt
+            - "10"
+          timeout: 60s
+    settle: 10ms
+    window: 1s
+    figure: time until all ten are reported
+    command: {node: worker-1, run: [cat, /tmp/seconds]}
+    unit: s
+    noise: 1
+    price:
+      figure: time for an intact video
+      command: {node: worker-1, run: [sh, -ec, *timed, timed, film-3, "1"], timeout: 60s}
+      unit: s
+      noise: 0.4
+      worth: The check decodes one frame of each video, which takes a moment. Worth it if retries are slow, or corrupt videos common.
     designs:
       - label: three attempts each
       - label: dead-letter at once
         variant: checked
         should: help
+        costs: same
         why: A corrupt video stays corrupt, so the script tells the queue not to retry it.
 
 try:
@@ -86,14 +141,14 @@ try:
     run: ddsctl lab scale worker=6
     about: any worker can take any item
     undo: ddsctl lab scale worker=3
-  - label: kill a worker
-    run: ddsctl fault inject kill worker-2
-    about: watch what happens to the item that it has leased
 
 variants:
   checked:
     about: a corrupt video is dead-lettered after the first attempt
     files: {thumbnail.sh: thumbnail_checked.sh}
+  once:
+    about: the queue hands out each item only once
+    compose: compose.once.yaml
 
 views:
   - name: leases
@@ -129,6 +184,25 @@ lesson:
     claims:
       - {text: a worker has made the thumbnail, prints: 'film-3, \d+ bytes'}
       - {text: every item is accounted for, prints: 'unaccounted +0\s'}
+  - exercise: dead-worker
+    question: A worker dies while it holds the lease on an item. What happens to the item?
+    answered_by: Be a worker that dies
+  - show: Be a worker that dies
+    experiment: crashed-worker
+    conclusion: The item waited six seconds, until the lease of the dead worker had expired. Only then did another worker start it.
+    code: Leasing an item
+    view: leases
+    needs: *quiet
+    claims:
+      - {text: you got an item for six seconds, prints: 'lease_seconds +6\s'}
+      - {text: another worker finished it at the second attempt, prints: ' done +2 .*worker-\d'}
+    moment:
+      after: ["stat:workqueue_lease_age_seconds{worker=me} > 3"]
+      when: ["stat:workqueue_in_flight == 0", "stat:workqueue_waiting == 0"]
+      window: 1s
+      mark: me
+      main: true
+      text: The dead worker held its item until the lease expired. After that, the item was finished without it.
   - exercise: poison
     event: All eight videos are ordered, and one is corrupt.
     question: A corrupt video gets three attempts. How many of all attempts fail?
@@ -143,31 +217,7 @@ lesson:
       text: A corrupt video fails several attempts before it is dead-lettered.
   - exercise: hopeless
     experiment: poison
-    conclusion: Each of the ten corrupt videos now fails only once, because no retry could repair it.
-  - exercise: dead-worker
-    question: A worker dies while it holds the lease on an item. What happens to the item?
-    answered_by: Be a worker that dies
-  - show: Be a worker that dies
-    quantity: the item of the dead worker
-    readings:
-      - {label: "first attempt, leased for", match: 'lease_seconds +(\d+)', unit: seconds}
-      - {label: item was ordered, match: ' done +2 +\S+ +(\S+ ago)'}
-      - {label: second attempt began, match: ' done +2 +\S+ +\S+ ago.*? (\S+ ago) +\S+ ago  +\S'}
-      - {label: finished by, match: ' done +2 .*?(worker-\d)'}
-    conclusion: The item waited until the lease of the dead worker had expired. Only then did another worker start it.
-    code: Leasing an item
-    view: leases
-    needs: *quiet
-    claims:
-      - {text: you got an item for six seconds, prints: 'lease_seconds +6\s'}
-      - {text: another worker finished it at the second attempt, prints: ' done +2 .*worker-\d'}
-    moment:
-      after: ["stat:workqueue_lease_age_seconds{worker=me} > 3"]
-      when: ["stat:workqueue_in_flight == 0", "stat:workqueue_waiting == 0"]
-      window: 1s
-      mark: me
-      main: true
-      text: The dead worker held its item until the lease expired. After that, the item was finished without it.
+    conclusion: Each corrupt video now fails only once, so its owner learns sooner that it needs repair.
   - exercise: late-worker
     code: Acknowledging an item
     view: leases
