@@ -148,24 +148,17 @@ lesson:
       window: 1s
       mark: vault
       text: The owner keeps working for most of its lease. The vault is unused only from when it gives up until etcd notices the expiry.
-  - exercise: longer-lease
-    quantity: longest outage that the owner survives
-    baseline: a lease of 3 s
-    given: 1500
-    result: {check: 3, label: a lease of 8 s, unit: ms}
-    conclusion: The longer lease outlasts an outage of three seconds. The price is a slower takeover when the owner really dies.
-    code: The owner's side of the lease
+  - exercise: without-a-clock
     view: owners
     moment:
-      before: ["stat:contender_holds{node=contender-1} == 1"]
-      after: ["faults{kind=cut} > 0"]
-      when: ["faults == 0", "stat:contender_holds{node=contender-1} == 1"]
-      window: 2s
+      when: ["stat:contender_holds == 2", "stat:vault_last_use_seconds{outcome=stale} < 2"]
       mark: vault
-      text: The outage is over, and the vault has the same owner as before.
+      text: "Split brain: the partitioned owner ignores its clock, and keeps using the vault after another contender has the lease."
   - exercise: etcd-away
     answered_by: none
   - show: Without etcd
+    experiment: split-brain
+    conclusion: An owner that watches its clock never overlaps with the next one. In return, no work gets done without etcd.
     view: owners
     needs:
       - &own {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
@@ -182,12 +175,21 @@ lesson:
       mark: vault
       main: true
       text: Without etcd, the owner has given up, and nobody else can take over.
-  - exercise: without-a-clock
+  - exercise: longer-lease
+    quantity: longest outage that the owner survives
+    baseline: a lease of 3 s
+    given: 1500
+    result: {check: 3, label: a lease of 8 s, unit: ms}
+    conclusion: The longer lease outlasts an outage of three seconds. The price is a slower takeover when the owner really dies.
+    code: The owner's side of the lease
     view: owners
     moment:
-      when: ["stat:contender_holds == 2", "stat:vault_last_use_seconds{outcome=stale} < 2"]
+      before: ["stat:contender_holds{node=contender-1} == 1"]
+      after: ["faults{kind=cut} > 0"]
+      when: ["faults == 0", "stat:contender_holds{node=contender-1} == 1"]
+      window: 2s
       mark: vault
-      text: "Split brain: the partitioned owner ignores its clock, and keeps using the vault after another contender has the lease."
+      text: The outage is over, and the vault has the same owner as before.
 
 answers: answers.yaml
 exercises:
