@@ -49,12 +49,37 @@ urls:
   - {service: reports, port: 8080, scheme: http, path: /reports, label: the latest reports}
 
 experiments:
+  - name: late-part
+    label: make one part late
+    about: the producer of the third part is frozen for six seconds
+    view: parts
+    needs:
+      - &calm {until: "max(stat:join_waiting{node=join}) <= 2"}
+    steps:
+      - inject: [pause, quarter-3]
+      - wait: 6s
+      - heal: all
+    window: 9s
+    figure: reports with a wrong total
+    value: increase(stat:join_partial{node=join})
+    noise: 3 # orders arrive at a constant rate
+    price:
+      figure: longest wait for a report
+      value: max(stat:join_oldest_seconds{node=join})
+      unit: s
+      noise: 1.5 # the age is read once per second
+      worth: Worth it if a wrong report is worse than a late one. Every report then waits for the slowest producer.
+    designs:
+      - {label: go on after a timeout, variant: partial}
+      - label: wait for all parts
+        should: help
+        costs: more
+        why: The barrier releases a report only when its last part has arrived.
   - name: straggler
     label: freeze a producer
     about: one producer of the third part becomes a straggler
     view: parts
-    needs:
-      - until: max(stat:join_waiting{node=join}) <= 2
+    needs: [*calm]
     steps:
       - inject: [pause, quarter-3, --random]
     lasts: true
@@ -64,15 +89,25 @@ experiments:
     value: increase(stat:join_whole{node=join})
     better: higher
     noise: 3 # orders arrive at a constant rate
+    price:
+      figure: machines for that part
+      steps: [{heal: all}]
+      settle: 1s
+      window: 2s
+      value: max(nodes_ready{service=quarter-3})
+      noise: 0.5
+      worth: Worth it if stragglers are common and reports are urgent. On a good day, the second machine's work is wasted.
     designs:
       - label: one producer per part
       - label: run a backup task
         variant: backup
         should: help
+        costs: more
         why: A second producer works on the same part, and the first result counts.
       - label: allow partial results
         variant: partial
         should: not-help
+        costs: same
         why: Reports no longer pile up, but each of them lacks a quarter of the text.
 
 try:
@@ -146,6 +181,8 @@ lesson:
   - exercise: catch-up
     answered_by: none
   - show: Wait
+    experiment: late-part
+    conclusion: The barrier makes every report complete, and every report as late as its slowest part.
     code: The barrier
     view: parts
     needs: [*patient]
