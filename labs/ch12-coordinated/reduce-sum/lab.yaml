@@ -49,8 +49,8 @@ experiments:
     steps:
       # The run starts after this order, so all of its steps use the current script.
       - run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}
-    settle: 1s
-    window: 3s
+    settle: 10ms
+    window: 1s
     figure: error of the mean for begat
     command:
       node: worker-1
@@ -61,11 +61,17 @@ experiments:
           /program/ddsctl node fetch http://coordinator:8080/result |
             awk '$1 == "begat" { off = $4 / ($3 / $2) - 1; printf "%.3f\n", off < 0 ? -off : off }'
     unit: "%"
+    price:
+      figure: time to the result
+      command: {node: coordinator, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^reduce_seconds (\S+)$'}
+      unit: s
+      worth: "Free: each partial result only has to carry its count, and the workers still merge in parallel."
     designs:
       - label: a plain mean of means
       - label: weight the means
         variant: weighted
         should: help
+        costs: same
         why: A part with 47 verses now counts 47 times as much as a part with one.
 
 try:
@@ -135,6 +141,8 @@ lesson:
       main: true
       text: For begat, which is spread unevenly, the mean of means is far from the true mean.
   - show: The map step
+    experiment: mean-of-means
+    conclusion: The parts differ in size. If each mean counts in proportion to its verses, the merged mean is exact.
     code: Merging partial aggregates
     claims:
       - {text: thirteen of the sixteen parts contain the word, prints: '\A(begat .*\n){13}\z'}
