@@ -42,16 +42,59 @@ urls:
   - {service: queue, port: 8080, scheme: http, path: /stats.txt, label: its statistics}
 
 experiments:
+  - name: tail
+    label: find a percentile
+    about: one run that finds the 99th percentile of the verse lengths in 16 parts
+    view: tree
+    steps:
+      # The run starts after this order, so all of its steps use the current script.
+      - &run {run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}}
+    settle: 10ms
+    window: 1s
+    figure: error of the 99th percentile
+    command:
+      node: worker-1
+      run:
+        - sh
+        - -ec
+        # A line is a length, a percentile with its weight, or a bucket, within which it interpolates as Prometheus does.
+        - |
+          exact=$(cut -d ' ' -f 2- /corpus/kjv.txt | awk '{ print length($0) }' | sort -n |
+            awk '{ sorted[NR] = $1 } END { print sorted[int((99 * NR + 99) / 100)] }')
+          /program/ddsctl node fetch http://coordinator:8080/result | sort -n | awk -v exact="$exact" '
+            { from[NR] = $1; width[NR] = NF == 3 ? $2 - $1 : 0; verses[NR] = NF > 1 ? $NF : 1; upto[NR] = all += verses[NR] }
+            END {
+              if (!all) exit 1
+              for (b = 1; upto[b] < 0.99 * all; b++);
+              off = (from[b] + width[b] * (1 - (upto[b] - 0.99 * all) / verses[b])) / exact - 1
+              printf "%.3f\n", off < 0 ? -off : off
+            }'
+    unit: "%"
+    noise: 0.005 # the same text always gives the same result
+    price:
+      figure: data from the map steps
+      command: &mapped {node: coordinator, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^reduce_map_bytes (\S+)$'}
+      unit: B
+      worth: A histogram is nearly always worth its size, which hardly grows with the input. Send every value only if you need the exact result.
+    designs:
+      - {label: mean of percentiles, variant: percentiles}
+      - label: merge histograms
+        should: help
+        costs: more
+        why: Counts add up exactly. Only the place within one bucket has to be estimated.
+      - label: send every value
+        variant: lengths
+        should: help
+        costs: more
+        why: The result is exact, but the last merge has to hold all values.
   - name: median
     label: estimate the median
     about: one run; the histogram only tells which bucket contains the median
     view: quantiles
-    steps:
-      # The run starts after this order, so all of its steps use the current script.
-      - run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}
-    settle: 1s
-    window: 3s
-    figure: width of the median's bucket
+    steps: [*run]
+    settle: 10ms
+    window: 1s
+    figure: uncertainty of the median
     command:
       node: worker-1
       run:
@@ -59,14 +102,20 @@ experiments:
         - -c
         - |
           /program/ddsctl node fetch http://coordinator:8080/result | sort -n | awk '
-            { width[NR] = $2 - $1; upto[NR] = all += $3 }
-            END { for (b = 1; upto[b] < all / 2; b++); print width[b] }'
-    noise: 1 # the same text always gives the same histogram
+            { from[NR] = $1; to[NR] = $2; upto[NR] = all += $3 }
+            END { for (b = 1; upto[b] < all / 2; b++); printf "%.3f\n", to[b] / from[b] - 1 }'
+    unit: "%"
+    price:
+      figure: data from the map steps
+      command: *mapped
+      unit: B
+      worth: Worth it if small values matter as much as large ones, as with latencies. More buckets have to be sent and stored.
     designs:
       - label: equal buckets
       - label: use growing buckets
         variant: relative
         should: help
+        costs: more
         why: Each bucket starts 8 % above the previous one, so short verses get narrow buckets.
 
 try:
@@ -81,6 +130,12 @@ try:
     about: it keeps all partial results on its disk
 
 variants:
+  percentiles:
+    about: each part reports only its own 99th percentile, and the merges average them
+    files: {histogram.sh: percentiles.sh}
+  lengths:
+    about: the map steps send the length of every verse
+    files: {histogram.sh: lengths.sh}
   relative:
     about: "exponential buckets: each starts 8 % above the previous one"
     files: {histogram.sh: histogram_relative.sh}
@@ -159,11 +214,8 @@ lesson:
   - exercise: quantiles-of-parts
     answered_by: none
   - show: The coordinator dies
-    quantity: the run during which the coordinator died
-    readings:
-      - {label: state, match: 'state +(\w+)'}
-      - {label: compared with a single machine, match: 'equal: \d+ verses in \d+ buckets'}
-    conclusion: The coordinator and a worker died and came back. The run has finished, with exactly the right histogram.
+    experiment: tail
+    conclusion: Histograms merge exactly, even after a crash. They give nearly the true percentile from little data, and a mean of percentiles does not.
     view: tree
     needs:
       # One run has just ended, so the next one has just begun.
