@@ -64,17 +64,17 @@ urls:
   - {service: join, port: 8080, scheme: http, path: /joins.txt, label: the images}
 
 experiments:
-  - name: dead-shard
-    label: kill a shard's worker
-    about: a worker of counted-1 dies, and two images arrive for each shard
+  - name: outage
+    label: interrupt a stage
+    about: counted-1 is down for about nine seconds, and two images arrive for each shard
     view: pictures
-    needs:
+    needs: &idle
       - traffic: {workload: pictures, rate: 0}
       - until: max(stat:workqueue_backlog{node=queue}) == 0
-      - until: max(stat:join_waiting{node=join}) == 0
+      - &finished {until: "max(stat:join_waiting{node=join}) == 0"}
     steps:
-      - inject: [kill, counted-1, --random]
-      - run:
+      - inject: [kill, counted-1]
+      - run: &submit
           node: copier
           run:
             - sh
@@ -86,15 +86,50 @@ experiments:
                 until name=image-$((number += 1)); [ $(($(printf %s $name | cksum | cut -d ' ' -f 1) % 2)) = $((n % 2)) ]; do :; done
                 /program/ddsctl node fetch --method POST --body street-$n "http://source:8080/api/v1/items?name=$name"
               done
-    window: 15s
+      - wait: 8s
+      - heal: all
+    window: 16s
+    figure: images deleted uncounted
+    value: increase(stat:join_partial{node=join})
+    noise: 1 # the number of images per shard is fixed
+    price:
+      figure: time an original is kept
+      value: max(stat:join_oldest_seconds{node=join})
+      unit: s
+      noise: 1.5 # the age is read once per second
+      worth: Worth it before any step that cannot be undone. But the originals, with their readable plates, stay as long as a stage is down.
+    designs:
+      - {label: delete after 5 s, variant: timer}
+      - label: delete after the join
+        should: help
+        costs: more
+        why: The join keeps each original until both paths have read it, so the stage can catch up.
+  - name: dead-shard
+    label: kill a shard's worker
+    about: a worker of counted-1 dies, and two images arrive for each shard
+    view: pictures
+    needs: *idle
+    steps:
+      - inject: [kill, counted-1, --random]
+      - run: *submit
+    window: 10s
     figure: unfinished images
     value: last(stat:join_waiting{node=join})
     noise: 1 # the number of images per shard is fixed
+    price:
+      figure: machines for that shard
+      steps: [{heal: all}, *finished]
+      settle: 1s
+      window: 2s
+      value: max(nodes_ready{service=counted-1})
+      noise: 0.5
+      worth: Worth it only if images cannot wait for a restart. The join loses none of them either way.
     designs:
       - label: one worker per shard
       - label: add a second worker
         variant: spare
         should: help
+        costs: more
         why: The other shard never takes over, but a worker of the same shard does.
 
 try:
@@ -108,6 +143,9 @@ try:
     about: the number of cars per town
 
 variants:
+  timer:
+    about: each original is deleted after five seconds at the latest, even if its cars are then missing from the total
+    compose: compose.timer.yaml
   pictures:
     about: the total also contains the number of images
     files: {total.sh: total_pictures.sh}
@@ -162,6 +200,8 @@ lesson:
       main: true
       text: Only the images that hash to counted-1 wait. counted-2 finishes its own images, but takes over no others.
   - show: Nothing is lost
+    experiment: outage
+    conclusion: A timer deletes originals that a stage still needs. The join keeps them until all work is done, however long that takes.
     code: Fan-out and sharding
     view: pictures
     claims:
