@@ -72,35 +72,100 @@ urls:
   - {service: proxy, port: 8080, scheme: http, path: /, label: the shop}
 
 experiments:
+  - name: blip
+    label: a blip, then an outage
+    about: the shop is frozen for 3 s, which should wake nobody; then payments are frozen until the pager rings
+    view: pager
+    needs:
+      # A rule that looks back for a minute needs a minute of metrics, without the errors of an earlier trial.
+      - run:
+          node: prometheus
+          run:
+            - sh
+            - -ec
+            - |
+              grep -qF '[1m]' /etc/prometheus/rules.yml || exit 0
+              promtool query instant http://localhost:9090 \
+                'sum(increase(haproxy_backend_http_responses_total{code="5xx"}[1m])) < 1 and sum(up{job="proxy"} offset 55s)' | grep '=>'
+        within: 90s
+      - &quiet {until: "max(stat:pager_firing{node=pager}) == 0"}
+      # After a restart, Prometheus takes some seconds to begin scraping.
+      - &scraping
+        run: {node: prometheus, run: [promtool, query, instant, "http://localhost:9090", 'count_over_time(up{job="proxy"}[3s]) > 2'], match: "=>"}
+        within: 30s
+    steps:
+      - inject: [pause, shop]
+      - wait: 3s
+      - heal: all
+    window: 10s
+    figure: false alarms
+    value: increase(stat:pager_alerts{node=pager})
+    noise: 0.5
+    price:
+      figure: time to a real alarm
+      steps:
+        - inject: [pause, payments]
+        - run: &paged {node: pager, run: [/ddsctl, node, fetch, "http://localhost:8080/"], match: '(?m)^payments .* so far +\S+ +(\d+) s'}
+          within: 40s
+      settle: 10ms
+      window: 1s
+      command: *paged
+      unit: s
+      noise: 2 # the rules are evaluated once per second
+      worth: Worth it if brief outages fit into your error budget. People who are often woken for nothing ignore the pager.
+    designs:
+      - {label: a threshold of 10 %, variant: service}
+      - label: alert on the burn rate
+        variant: budget
+        should: help
+        costs: more
+        why: Three seconds use little of the error budget. A real outage soon uses enough of it.
+      - label: a threshold for 20 s
+        variant: patient
+        should: help
+        costs: more
+        why: It ignores the blip too, but waits 20 s even if every payment fails.
   - name: frozen-payments
     label: freeze payments
     about: one request in twenty is a payment
     view: pager
     needs:
-      - until: max(stat:pager_firing{node=pager}) == 0
-      # After a restart, Prometheus takes some seconds to begin scraping.
-      - run: {node: prometheus, run: [promtool, query, instant, "http://localhost:9090", 'count_over_time(up{job="proxy"}[3s]) > 2'], match: "=>"}
+      - *quiet
+      # The pager would add this outage to an incident that is not over yet.
+      - run: {node: pager, run: [/ddsctl, node, fetch, --method, DELETE, "http://localhost:8080/"], match: No incidents}
         within: 30s
+      - *scraping
     steps:
       - inject: [pause, payments]
     lasts: true
-    window: 8s
-    figure: alerts that fire
-    value: last(stat:pager_firing{node=pager})
-    better: higher
-    noise: 0.5
+    window: 10s
+    figure: downtime without an alert
+    # The last time in the incident's line is that of its alert, or else its downtime so far.
+    command: {node: pager, run: [/ddsctl, node, fetch, "http://localhost:8080/"], match: '(?m)^payments .* (\d+) s\b'}
+    unit: s
+    noise: 2 # the rules are evaluated once per second
+    price:
+      figure: false alarms for a blip
+      steps:
+        - heal: all
+        - *quiet
+        - inject: [pause, payments]
+        - wait: 3s
+        - heal: all
+      settle: 10ms
+      window: 5s
+      value: max(stat:pager_firing{node=pager})
+      noise: 0.5
+      worth: Worth it for any service that users depend on. But three seconds of downtime in a small service now wake someone too.
     designs:
       - label: one overall alert
       - label: alert on each service
         variant: service
         should: help
+        costs: more
         why: All payments fail, but they are only 5 % of all requests, and the threshold is 10 %.
 
 try:
-  - run: ddsctl fault inject pause payments
-    about: one request in twenty is a payment
-  - label: alert on the burn rate
-    variant: budget
   - label: compare three rules
     variant: three-rules
   - label: cause a brief outage
@@ -111,6 +176,9 @@ try:
     about: which alerts arrived, and how long after each incident began
 
 variants:
+  patient:
+    about: an alert for each service, if it has many errors for 20 seconds in a row
+    files: {rules.yml: rules-patient.yml}
   service:
     about: an alert for each service instead of one for the average
     files: {rules.yml: rules-service.yml}
@@ -207,6 +275,8 @@ lesson:
       mark: the pager
       text: Users cannot reach either page, and the probe from outside makes the pager ring.
   - exercise: burn-rate
+    experiment: blip
+    conclusion: A burn rate ignores a blip, and reports a real outage sooner than a threshold that has to last.
     view: pager
 
 answers: answers.yaml
