@@ -59,16 +59,27 @@ experiments:
     about: one request per second is slow; count those that Jaeger can show
     view: spans
     window: 15s
-    figure: traces of 8 slow requests
+    figure: slow requests explained, of 8
     # The collector may not have decided on the latest traces yet.
     command: {node: jaeger, run: [sh, -ec, 'echo $(($(traces --count slow --last 16s) - $(traces --count slow --last 8s)))'], timeout: 30s}
     better: higher
     noise: 3 # slow requests come at a constant rate
+    price:
+      figure: spans sent to collector
+      value: avg(stat:spans_per_second{node=collector})
+      unit: /s
+      worth: Worth it if you have to explain rare requests. Every service sends a span for every request, although few are stored.
     designs:
-      - {label: head sampling, variant: head}
+      - {label: no tracing, variant: "off"}
+      - label: use head sampling
+        variant: head
+        should: not-help
+        costs: more
+        why: The gateway traces 2 % of the requests, and chooses them before it knows which will be slow.
       - label: use tail sampling
         variant: tail
         should: help
+        costs: more
         why: The collector decides after a request has ended, when it knows whether it was slow.
 
 try:
@@ -78,8 +89,6 @@ try:
   - label: count the traces
     run: ddsctl lab exec jaeger traces
     about: how many Jaeger has stored, and how many are slow or failed
-  - label: turn tracing off
-    variant: "off"
 
 variants:
   "off":
