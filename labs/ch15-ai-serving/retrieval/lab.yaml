@@ -54,6 +54,48 @@ urls:
   - {service: library, port: 8080, scheme: http, path: "/documents/Jonah1:17", label: a document}
 
 experiments:
+  - name: new-facts
+    label: publish new facts
+    about: the library gets ten new documents, and 15 s later a user asks for each
+    view: age
+    steps:
+      - run:
+          node: answers
+          run:
+            - python3
+            - -c
+            - &facts |
+              import json, sys, time, urllib.parse, urllib.request
+              def call(url, method="GET", body=None):
+                  return urllib.request.urlopen(urllib.request.Request(url, body, method=method)).read().decode()
+              missed = 0
+              for city in "Oslo Lisbon Dublin Naples Riga Hamburg Bergen Helsinki Tallinn Amsterdam".split():
+                  document = f"http://library:8080/documents/ferry-{city}"
+                  if sys.argv[1] == "publish":  # with a pier that no earlier trial has announced
+                      call(document, "PUT", f"The ferry to {city} leaves from pier {int(time.time()) % 1000}".encode())
+                      continue
+                  answer = call("http://answers:8080/ask/" + urllib.parse.quote_plus(f"Where does the ferry to {city} leave?"))
+                  missed += call(document).strip() not in [passage["text"] for passage in json.loads(answer)["passages"]]
+                  call(document, "DELETE")
+              print(missed)
+            - publish
+    window: 15s
+    figure: answers that lack the fact, of 10
+    command: {node: answers, run: [python3, -c, *facts, ask], timeout: 30s}
+    noise: 2 # the questions are always the same
+    price:
+      figure: requests to the library
+      value: avg(stat:polls_per_second{node=library})
+      unit: /s
+      noise: 0.2 # the servers ask at fixed intervals
+      worth: Worth it whenever facts change. A trained model knows nothing newer than its training, but an index only has to fetch the changes.
+    designs:
+      - label: read the library once
+      - label: keep the index fresh
+        variant: fresh
+        should: help
+        costs: more
+        why: Each index server fetches the changes every few seconds, so a search finds the new documents.
   - name: dead-shard
     label: kill a shard
     about: index-2 holds a third of the verses, and users ask 10 questions per second
@@ -67,9 +109,13 @@ experiments:
     window: 8s
     figure: wrong results per 100 users
     value: avg(stat:missed_percent{node=answers})
+    price:
+      figure: verses in each server
+      value: max(stat:documents{node=index-1})
+      worth: Worth the memory if a wrong answer does harm, because no error tells users that a shard is missing.
     designs:
       - label: one copy of each shard
-      - {label: replicate the shards, variant: copies, should: help}
+      - {label: replicate the shards, variant: copies, should: help, costs: more}
 
 try:
   - label: ask a question
@@ -82,6 +128,9 @@ try:
     variant: strict
 
 variants:
+  fresh:
+    about: the index servers fetch the library's changes every five seconds
+    files: {index.yaml: index-fresh.yaml}
   strict:
     about: a question fails unless all three shards respond
     files: {answers.yaml: answers-strict.yaml}
@@ -164,6 +213,9 @@ lesson:
       mark: index-1
       text: The index server read the library long ago, and knows nothing of what has changed since.
   - exercise: fresh
+    fixes: A removed document
+    experiment: new-facts
+    conclusion: Retrieval gives a model current facts, but only if the index follows the library.
     code: Refreshing the index
     view: age
   - exercise: copies
