@@ -48,6 +48,60 @@ urls:
   - {service: queue, port: 8080, scheme: http, path: /files/1, label: the type of the first file}
 
 experiments:
+  - name: model-size
+    label: start a model server
+    about: model-2 restarts, and downloads its model at 1 Mbit per second; then users send the 60 labelled files
+    view: servers
+    needs:
+      - until: max(stat:in_queue{node=queue}) == 0
+    steps:
+      - inject: [rate, "store->model-2", --rate, 1mbit]
+      - inject: [restart, model-2]
+      - run:
+          node: queue
+          timeout: 90s
+          run:
+            - python3
+            - -c
+            - |
+              import time, urllib.request
+              began = time.monotonic()
+              while True:
+                  try:
+                      urllib.request.urlopen("http://model-2:8080/readyz", timeout=2)
+                      break
+                  except OSError:
+                      time.sleep(0.2)
+              with open("/dev/shm/loading", "w") as file:
+                  print(round(time.monotonic() - began, 1), file=file)
+    settle: 10ms
+    window: 1s
+    figure: time until the server is ready
+    command: {node: queue, run: [cat, /dev/shm/loading]}
+    unit: s
+    noise: 3 # the start of the process varies
+    price:
+      figure: wrong answers
+      command:
+        node: queue
+        timeout: 1m
+        run:
+          - python3
+          - -c
+          - |
+            import json, urllib.request
+            files = json.load(open("/files/known.json"))
+            types = [json.load(urllib.request.urlopen(f"http://localhost:8080/files/{i}"))["type"] for i in range(len(files))]
+            print(round(sum(kind != file["type"] for kind, file in zip(types, files)) / len(files), 3))
+      unit: "%"
+      worth: Worth it only if starting servers quickly matters more than being right. Wrong answers are no errors, so only labelled files reveal them.
+    designs:
+      - label: the large model
+      - label: use a small model
+        variant: small
+        should: help
+        costs: more
+        why: A new server has only a third as much to download, but the small model knows fewer types.
   - name: distant-servers
     label: move the servers away
     about: each call to a model server takes a second longer, and users send 6 files per second
@@ -80,11 +134,11 @@ try:
   - label: evaluate the models
     run: ddsctl lab exec queue serving examine
     about: each server's accuracy on 60 labelled files
-  - label: classify a file
-    run: curl -s http://127.0.0.1:21500/files/1
-    about: for a file of your own, POST it to /classify
 
 variants:
+  small:
+    about: both servers run the smaller model
+    compose: compose.small.yaml
   batch:
     about: the queue sends up to eight files in one call
     files: {queue.yaml: queue-batch.yaml}
