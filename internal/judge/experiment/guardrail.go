@@ -25,8 +25,8 @@ const (
 	// A response is late if it takes lateFactor times as long as the control's, and lateSlack seconds more.
 	lateFactor = 1.5
 	lateSlack  = 0.25
-	// minTimed is the number of requests from which percentiles mean something.
-	minTimed = 10
+	// minMeasured is the number of requests from which percentiles and shares mean something.
+	minMeasured = 10
 	// minReplies is how many responses of a sample must differ, and minOfSample their share.
 	minReplies  = 3
 	minOfSample = 1.0 / 3
@@ -129,7 +129,8 @@ func harmsIn(control, s *Service, gain subject.Subject) (harms []Harm) {
 		if pilesUp(usual, u) {
 			add(subject.Traffic, true, "requests pile up without end")
 		}
-		if grows(usual.Misses, u.Misses, usual.Requests-usual.Unserved, u.Requests-u.Unserved) {
+		answered := usual.Requests - usual.Unserved
+		if answered >= minMeasured && grows(usual.Misses, u.Misses, answered, u.Requests-u.Unserved) {
 			add(subject.Misses, false, figure.Percent(u.Misses)+" of the reads find nothing")
 		}
 		if wait, late := lateness(usual, u, s.Delay); late {
@@ -172,7 +173,7 @@ func pilesUp(usual, u Users) bool {
 func lateness(usual, u Users, delay float64) (seconds float64, late bool) {
 	isLate := func(own, control float64) bool { return control > 0 && own > lateFactor*control+lateSlack+delay }
 	switch {
-	case u.Requests < minTimed || usual.failures() >= nearlyAll: // the time of a refusal is no yardstick
+	case u.Requests < minMeasured || usual.failures() >= nearlyAll: // the time of a refusal is no yardstick
 		return 0, false
 	case usual.failures() < minShare && isLate(u.P50, usual.P75):
 		return u.P50, true

@@ -192,3 +192,15 @@ func TestAHealthCheckMayFailInItsDatabaseButMustReachIt(t *testing.T) {
 	blind := trial(0, work.Done{Idle: "check"})
 	assert.Equal(t, "worse: check sent nothing to database", Weigh(e, shallow, blind).String())
 }
+
+func TestAControlThatAnswersHardlyAnyReadsIsNoYardstickForMisses(t *testing.T) {
+	e := format.Experiment{Value: "failed"}
+	trial := func(failed uint64, misses float64) Trial {
+		t := measured(e, "", float64(failed))
+		t.Service = &Service{Users: []Users{{Workload: "shop", Requests: 467, Unserved: failed, Misses: misses}}}
+		return t
+	}
+
+	assert.Equal(t, "better", Weigh(e, trial(465, 0), trial(100, 0.91)).String())
+	assert.Equal(t, "a trade-off: 91 % of the reads find nothing", Weigh(e, trial(400, 0), trial(100, 0.91)).String())
+}
