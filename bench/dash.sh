@@ -38,6 +38,7 @@ measure dash/processor "its CPU usage" % less
 timed "$ddsctl" lab up sharded-redis --name "$name" --free-ports
 open ddsctl "$ddsctl" dash "$name"
 open lazydocker env CONFIG_DIR="$work/lazydocker" "$path"
+await running terminal capture-pane -p -t lazydocker # it lists the lab's network before the containers
 terminal send-keys -t lazydocker ']'
 await 'CPU (%)' terminal capture-pane -p -t lazydocker
 sleep "$warm_up"
