@@ -23,6 +23,14 @@ func Heading(e format.Experiment, recorded bool) string {
 	return heading
 }
 
+// priceHeading names the column of a price. A figure of which less is worse is no price itself, but what it is paid in.
+func priceHeading(p format.Price) string {
+	if p.Better == "higher" {
+		return "at stake: " + p.Figure
+	}
+	return "price: " + p.Figure
+}
+
 // Drawn returns the table as it is shown at a time, with one row highlighted.
 func (t Table) Drawn(marked string, now time.Time) (drawn card.Table) {
 	for i, row := range t.Rows() {
@@ -43,7 +51,7 @@ func (row Row) drawn(e format.Experiment, isControl bool, now time.Time) card.Ro
 	line, trial, v := card.Row{Label: row.Label, Ink: cell.Dim}, row.Trial, row.Verdict
 	show := func(value float64) { line.Value, line.Text = value, Text(e, value) }
 	if e.Price != nil {
-		line.Price = &card.Price{Gain: Title(e), Name: "price: " + e.Price.Figure}
+		line.Price = &card.Price{Gain: Title(e), Name: priceHeading(*e.Price)}
 	}
 
 	switch {
@@ -65,7 +73,10 @@ func (row Row) drawn(e format.Experiment, isControl bool, now time.Time) card.Ro
 		line.Ink = cell.First
 	default:
 		line.Remark, line.Detail = v.Words()
-		line.Detail, line.Ink = cmp.Or(line.Detail, row.Versus), cmp.Or(outcomeInks[v.Outcome], cell.Warn)
+		line.Ink = cmp.Or(outcomeInks[v.Outcome], cell.Warn)
+		if v.Outcome == Improved || line.Detail == "" {
+			line.Detail = cmp.Or(row.Versus, line.Detail)
+		}
 	}
 
 	if trial.Valid() {

@@ -149,12 +149,20 @@ timeout: 50        ▏ 3               ▇ 2.0 %             a trade-off:
 	assert.Equal(t, "Fine for a cache.", table.Rows()[1].Worth)
 }
 
+func TestAFigureOfWhichLessIsWorseIsNotCalledThePrice(t *testing.T) {
+	e := ejection()
+	e.Price = &format.Price{Figure: "full pages", Value: "stat:full", Better: "higher"}
+
+	assert.Equal(t, "at stake: full pages", Table{Experiment: e}.Drawn("", time.Time{})[0].Price.Name)
+}
+
 func TestTheVerdictAdmitsBothFigures(t *testing.T) {
 	unpriced := priced("b", 0, 0)
 	unpriced.Price = &Result{Problem: "nothing was measured"}
 
 	for want, trial := range map[string]Trial{
 		"better":                              priced("b", 0, 0.2),
+		"better: costs slightly more":         priced("b", 0, 0.28),
 		"a trade-off":                         priced("b", 0, 0.6),
 		"cheaper":                             priced("b", 300, 0),
 		"worse":                               priced("b", 300, 0.6),

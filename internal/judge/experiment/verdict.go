@@ -112,6 +112,9 @@ func (v Verdict) Words() (words, detail string) {
 		if v.Gain != Better {
 			return "cheaper", ""
 		}
+		if v.Price == SlightlyWorse {
+			return Better.String(), "costs slightly more"
+		}
 	}
 	return v.Gain.String(), ""
 }
