@@ -100,7 +100,7 @@ experiments:
             page() { printf 'GET /topz.json HTTP/1.0\r\n\r\n' >&0; cat; } <>/dev/tcp/topz/8080
             page 2>/dev/null | tr -d ' \n' | grep -oP 'nodetopz".*?"memory_bytes":\K\d+' | awk '{ bytes += $1 } END { print bytes + 0 }'
       unit: B
-      worth: Most of that is the executable, which the lab's containers share. It is worth it if you cannot add tools to your images.
+      worth: Most of its memory is the executable, which the lab's containers share. It is worth it if you cannot add tools to your images.
     designs:
       - {label: no sidecar, variant: no-sidecar}
       - label: add topz as a sidecar

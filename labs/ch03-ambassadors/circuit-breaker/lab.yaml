@@ -65,7 +65,7 @@ experiments:
     figure: failed visitor requests
     value: failed{workload=visitors}
     price:
-      figure: payments refused later
+      figure: refusals after recovery
       value: failed{workload=buyers}
       steps:
         - heal: true

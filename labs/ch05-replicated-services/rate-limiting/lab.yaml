@@ -67,7 +67,7 @@ experiments:
     figure: polite requests over 250ms
     value: slower{workload=polite,than=250ms}
     price:
-      figure: a bursty job's failures
+      figure: failures of a harmless job
       value: errors{workload=batch}
       worth: The job stays below its rate, and still loses the end of each burst. That is worth it as soon as clients share a service.
     designs:

@@ -55,7 +55,7 @@ experiments:
     figure: failed lookups
     value: failed{workload=readers}
     price:
-      figure: load without any reader
+      figure: probes, even when idle
       value: rate{from=balancer}
       steps:
         - traffic: {workload: readers, rate: 0}

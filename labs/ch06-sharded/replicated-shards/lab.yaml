@@ -107,7 +107,7 @@ lesson:
     answered_by: Kill a replica
   - show: Kill a replica
     experiment: dead-machine
-    conclusion: The other replica takes over, so users get their pages. For that, each shard needs a second machine.
+    conclusion: The other replica takes over, so users get their pages.
     code: Choosing a replica
     view: replicas
     nodes: [shard-b]

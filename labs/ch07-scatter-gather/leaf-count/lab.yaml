@@ -50,7 +50,7 @@ experiments:
     figure: queries slower than 400 ms
     value: slower{workload=readers,than=400ms}
     price:
-      figure: the fastest query
+      figure: latency of the best query
       value: min_latency{workload=readers}
       worth: Here, fewer leaves cost nothing, and each extra one adds overhead. A large fan-out only pays if it divides a lot of work.
     designs:

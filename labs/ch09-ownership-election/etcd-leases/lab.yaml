@@ -54,7 +54,7 @@ experiments:
     figure: uses by a stale owner
     value: increase(stat:vault_stale{node=vault})
     price:
-      figure: work during two outages
+      figure: useful work in outages
       value: stat:vault_uses_total_per_second{node=vault}
       unit: /s
       better: higher

@@ -67,7 +67,7 @@ experiments:
       run: [sh, -c, "/ddsctl node fetch http://127.0.0.1:8080/owners.txt | awk '/^contender/ && $(NF-1) > 0 { n++ } END { print n + 0 }'"]
     noise: 0.5
     price:
-      figure: accepted writes
+      figure: useful writes
       value: stat:vault_uses_total_per_second{node=vault}
       unit: /s
       better: higher

@@ -52,7 +52,7 @@ urls:
 experiments:
   - name: reuse
     label: reuse the first stage
-    about: another team has 50 videos analysed, and needs no tags
+    about: another team has 50 videos analysed, and does not need the second stage, which often fails
     needs:
       - traffic: {workload: orders, rate: 0}
       - until: max(stat:workqueue_backlog{node=queue}) == 0

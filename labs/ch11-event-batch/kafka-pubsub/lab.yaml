@@ -100,7 +100,7 @@ experiments:
     figure: failed clicks
     value: failed{workload=clicks}
     price:
-      figure: outage of all partitions
+      figure: total outage at failover
       command: {node: kafka-1, run: [cat, /tmp/outage]}
       unit: s
       noise: 1.5

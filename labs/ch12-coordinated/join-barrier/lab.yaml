@@ -182,7 +182,7 @@ lesson:
     answered_by: none
   - show: Wait
     experiment: late-part
-    conclusion: The barrier makes every report complete, and every report as late as its slowest part.
+    conclusion: The barrier makes every report complete.
     code: The barrier
     view: parts
     needs: [*patient]

@@ -45,7 +45,7 @@ experiments:
     figure: pages that fail
     value: failed{workload=users}
     price:
-      figure: full pages on a slow day
+      figure: full pages if mildly slow
       value: share{workload=users,by=nothing}
       better: higher
       steps: # recommendations occupy six workers, which the shop could spare

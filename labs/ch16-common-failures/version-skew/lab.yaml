@@ -82,7 +82,7 @@ experiments:
       worth: "Nearly free here: an order has the field twice until you contract. The real price is three releases instead of one."
     designs:
       - {label: rename on one replica, variant: half}
-      - label: expand on one replica
+      - label: accept both names
         variant: expanding
         should: help
         costs: same

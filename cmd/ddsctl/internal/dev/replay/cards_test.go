@@ -6,14 +6,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/internal/judge/moment"
 )
 
 // showsItsQuestions checks that each step that answers a question has a card with it, and that no card lacks the rows
 // that its step declares.
 func showsItsQuestions(t *testing.T, s Subject, r recording.Recording) {
-	for _, step := range r.Played(moment.StepsOf(s.Opened.Format)) {
+	for _, step := range r.Played(embedded.StepsOf(t.Context(), s.Opened)) {
 		if step.Demonstration != nil {
 			assert.True(t, step.Card.HasBars(), "a reading of %s was not taken, or a claim fails", step.Name)
 		}
