@@ -57,6 +57,12 @@ func (p *page) quote(ctx context.Context, slug, name, design, verdict string) (*
 // Lab returns a link to the lab.
 func (q *quotation) Lab() (string, error) { return linksTo(q.lab.Slug) }
 
+// Source returns a link to the lab, and the name of the experiment.
+func (q *quotation) Source() (string, error) {
+	lab, err := q.Lab()
+	return fmt.Sprintf("%s (`%s`)", lab, q.experiment.Name), err
+}
+
 // Gain returns the design's figure.
 func (q *quotation) Gain() string { return q.gain(q.design) }
 
