@@ -87,8 +87,8 @@ experiments:
         costs: more
         why: A login only waits until its event is on disk.
   - name: lost-responses
-    label: send more logins
-    about: ten per second; the gateway sends each SMS, but loses one response in four
+    label: lose 1 in 4 responses
+    about: ten logins per second; the gateway sends each SMS, but loses one response in four
     view: phones
     needs:
       - *lossy
@@ -178,6 +178,7 @@ lesson:
   - exercise: too-many
     question: One in four responses is lost, and retried. How many extra messages are sent?
     quantity: duplicate messages per 100 logins
+    conclusion: Each lost response causes another message. A retry can lose its response too, so expect a third more messages, not a quarter.
     view: gateway
     moment:
       when: ["stat:ledger_duplicates{node=sms} > 20", "stat:ledger_lost{node=sms} > 20"]
@@ -198,14 +199,14 @@ lesson:
       main: true
       text: One response was lost, so Bob has two messages, and only one of the two codes works.
   - exercise: gateway-down
-    question: The SMS gateway is down for a while, and the host reruns the function. What does a user who logs in get?
+    question: The SMS gateway is down for a while, and the host reruns the function. What does a user get, and with which code?
     answered_by: The gateway is down
   - show: The gateway is down
     quantity: logins and codes during the outage
     readings:
       - {label: new logins, value: "stat:event_taken_total_per_second{node=functions}", unit: /s}
       - {label: new codes stored, value: "operations{from=functions, to=codes, operation=SET}", unit: /s}
-    conclusion: Each attempt stores a new code, so there are more codes than logins. The message arrives late, with the latest one.
+    conclusion: The user gets one late message, with the latest code. Until then, each attempt stores a new code, so there are more codes than logins.
     code: At-least-once delivery
     view: gateway
     claims:

@@ -159,7 +159,7 @@ lesson:
       window: 2s
       mark: slots provided
       main: true
-      text: The slots come late, after orders have had to wait. Now the backlog is gone, and the slots are still there.
+      text: The arrival rate shows the burst. The slots come late, after orders have had to wait, and are still there when the backlog is gone.
   - exercise: zero
     experiment: burst
     conclusion: The slots follow the arrival rate, so far fewer orders have to wait during a burst.

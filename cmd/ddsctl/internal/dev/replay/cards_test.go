@@ -29,12 +29,23 @@ func TestACardShowsItsQuestionAndWhatDecidesIt(t *testing.T) {
 			`UPDATE succeeds: rows changed: 1 INSERT fails: Error 1114 .* is full`,
 		"kafka-pubsub/Kill a consumer": `What happens to these orders\? .*lost: 0 orders .*more than once: [1-9]`,
 		"etcd-cluster/Cut off":         `a write\? succeed: 0/s .*get an error: 0/s .*hang until the timeout: [1-9]`,
-		"faas-2fa/The gateway is down": `logs in get\? new logins: [\d.]+/s .*new codes stored: [1-9]\d`,
+		"faas-2fa/The gateway is down": `which code\? new logins: [\d.]+/s .*new codes stored: [1-9]\d`,
 
 		"reduce-count/A worker and the queue die": `words count\? .*machine: 791450 words .*crash: 791450 words`,
 		"rate-limiting/Two limiters at work":      `get through\? its limit \(given\): 20/s .*measured: [2-4]\d/s`,
 		"sharding-proxy/what-the-store-pays":      `the store\? with warm caches \(given\): 0 % .*measured: \d\d %`,
 		"topz/which-one":                          `the most CPU\? measured: \d+ ▶ That is the PID of worker-b`,
+	} {
+		assert.Regexp(t, want, cardOf(t, name), name)
+	}
+}
+
+func TestACardNamesItsCauseAndItsDecisiveMoment(t *testing.T) {
+	for name, want := range map[string]string{
+		"faas-2fa/too-many": `A retry can lose its response too`,
+		"faas-2fa/The same loss, with an idempotency key": `─ recorded: lose 1 in 4 responses`,
+		"etcd-locks/two-owners":                           `↑healed .*woke up at "healed"`,
+		"queue-autoscaling/A rush":                        `arrival rate .*The arrival rate shows the burst`,
 	} {
 		assert.Regexp(t, want, cardOf(t, name), name)
 	}
