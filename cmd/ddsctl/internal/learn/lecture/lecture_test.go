@@ -105,7 +105,9 @@ func TestMenusLeadToQuestionsAndSolutions(t *testing.T) {
 	r.keys(down, enter)
 	r.shows("2/2", "first vote is open")
 
-	r.keys("d", down, enter)
+	r.keys("d", down, down)
+	r.shows("▶ 3 .* solution")
+	r.keys(enter)
 	r.shows(`- \w.*\{after: 0s.*\}`, `\+ \w.*\{after: 150ms.*\}`, "Enter run the lab")
 	r.keys("n")
 	r.shows("2/2", "first vote is open")
