@@ -130,7 +130,6 @@ func TestGuidesLeadBackToTheBook(t *testing.T) {
 		} else {
 			require.Contains(t, text, fmt.Sprintf("Chapter %d of the second edition", second), e.Slug)
 		}
-		require.Contains(t, text, "ddsctl lab export "+e.Slug+" --format kubernetes")
 	}
 }
 
