@@ -94,8 +94,8 @@ func TestNoFigureAnswersAQuestion(t *testing.T) {
 	certain, possible := suspicions(t, rendered(t, prose).figures)
 	assert.Empty(t, certain, "the lessons answer these questions with these experiments: quote other ones")
 	for _, suspicion := range possible {
-		assert.NotEmpty(t, reasons[suspicion], "%q: leave the figure out, or say in %s why it does not answer the question",
-			suspicion, reviewedFile)
+		assert.NotEmpty(t, reasons[suspicion],
+			"%q: leave the figure out, or say in %s why it does not answer the question", suspicion, reviewedFile)
 	}
 	assert.Subset(t, possible, slices.Collect(maps.Keys(reasons)), "remove from %s what no longer applies", reviewedFile)
 }
@@ -130,5 +130,6 @@ func TestAnExperimentWithWhichALessonAnswersAQuestionIsFound(t *testing.T) {
 	certain, _ := suspicions(t, rendered(t, `
 		{{(quote "hot-shard" "hot-key" "replicate the shard" "a trade-off").Gain}}
 		{{(quote "faas-signup" "slow-newsletter" "use an event pipeline" "a trade-off").Gain}}`).figures)
-	assert.Equal(t, []string{"faas-signup, slow-newsletter, slow-stage", "hot-shard, hot-key, split-or-replicate"}, certain)
+	want := []string{"faas-signup, slow-newsletter, slow-stage", "hot-shard, hot-key, split-or-replicate"}
+	assert.Equal(t, want, certain)
 }
