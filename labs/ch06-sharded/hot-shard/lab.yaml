@@ -1,4 +1,5 @@
 version: 1
+short_path: true
 title: Hot keys and hot shards
 chapter: 6
 pattern: sharded service

@@ -86,15 +86,14 @@ func newShopkeeper(t *testing.T, name string) *user {
 }
 
 // finishLesson presses Enter through the lesson until its last prompt.
-func (s *screen) finishLesson(last string) {
+func (s *screen) finishLesson() {
 	s.t.Helper()
 	for prompts := 1; ; prompts++ {
 		s.waitFor(fmt.Sprintf(`(?s)((help|stop)\] .*){%d}`, prompts))
 		shown := ansi.Strip(s.all())
 		prompt := shown[strings.LastIndex(shown, "["):]
 		switch {
-		case strings.Contains(prompt, "remove this lab"):
-			require.Contains(s.t, prompt, last)
+		case strings.HasPrefix(prompt, "[Enter: remove this lab and continue, k: keep it"):
 			return
 		case strings.Contains(prompt, "Enter"):
 			s.press("\n")
@@ -130,7 +129,9 @@ func TestCommandsThatCanStartALabKeepTheDataOfARunningOne(t *testing.T) {
 		{"explore a copy in a dry run", refusesTheCopy("explore", copied, "--dry-run")},
 		{"learn", func(u *user) {
 			s := u.screen(40, 120, noColor, "learn", "--plain", folder)
-			s.finishLesson("Enter: continue")
+			s.finishLesson()
+			s.press("\n")
+			s.waitFor(`may hold your data(?s).*Enter or k: keep it.*stop\] `)
 			s.press("\n")
 			s.waitFor(u.name + ` keeps running(?s).*help\] `)
 			s.press("q\n")
@@ -156,7 +157,7 @@ func TestACommandRemovesOnlyWhatItStarted(t *testing.T) {
 	require.True(t, u.state().Empty(), "the scenario started the lab")
 
 	s := u.screen(40, 120, noColor, "learn", "--plain", folder)
-	s.finishLesson("Enter: remove this lab")
+	s.finishLesson()
 	s.press("\n")
 	s.waitFor(`remove this lab(?s).*1/\d+.*help\] `)
 	s.press("q\n")
@@ -242,7 +243,7 @@ func TestTheDashboardAndLessonsUseTheEngineThatHostNames(t *testing.T) {
 	}, time.Minute, 50*time.Millisecond, "so does the process that heals it")
 
 	s = u.screen(40, 120, elsewhere, append(flags, "learn", "--plain", "--trust", folder)...)
-	s.finishLesson("Enter: continue")
+	s.finishLesson()
 	require.NotContains(t, s.all(), "The command failed")
 	require.Regexp(t, `store +running`, ansi.Strip(s.all()), "the output of the guide's `lab status`")
 }

@@ -122,7 +122,7 @@ func TestALessonOnOneScreen(t *testing.T) {
 		s.press("\r")
 		s.sees(`store +running`, `Enter: continue`)
 		s.press("s\r")
-		s.sees(`Shop is finished`, `8 of the 8 labs`, last)
+		s.sees(`Shop is finished`, `9 of the 9 labs`, last)
 	}
 	s = u.screen(24, 80, noColor, "learn", "--trust", folder)
 	s.sees(`step 3 of 4`, `your answer`)
@@ -151,6 +151,8 @@ func TestALessonOnOneScreen(t *testing.T) {
 	}
 	finish(s, `Enter: remove this lab`)
 	s.press("\r")
+	s.sees(`Looking back`)
+	s.press("q\r")
 	require.Zero(t, s.end())
 	require.True(t, u.state().Empty(), "the lesson started the lab")
 }
@@ -159,20 +161,20 @@ func TestThePathIsChosenOnceAndCanBeChanged(t *testing.T) {
 	u := newShopkeeper(t, "path")
 	offline := "DDSCTL_HOST=" + noEngine(t) // the map would offer a lab that runs on this machine
 	s := u.screen(24, 80, append([]string{offline}, noColor...), "learn")
-	s.sees(`The short path has 8 labs`, `0 of the 8 labs of the short path`, `1\W+next: https-sidecar`,
-		`8\W+retry-storm`, `p: switch to the whole book`)
+	s.sees(`The short path has 9 labs`, `0 of the 9 labs of the short path`, `1\W+next: sharded-redis`,
+		`9\W+retry-storm\W+Python\W+\d+ min`, `p: switch to the whole book`)
 	s.press("P\r")
 	s.sees(`0 of the \d\d labs of the whole book`, `2\W+Sidecars`, `16\W+Common failures`, `Enter: continue`)
 	s.press("3\r")
-	s.sees(`labs of chapter 3, Ambassadors`, `circuit-breaker\W+Ambassadors\W+new\W+0/\d+\W+0/\d`)
+	s.sees(`labs of chapter 3, Ambassadors`, `circuit-breaker\W+config\W+\d+ min\W+new\W+0/\d+\W+0/\d`)
 	s.press("q\r")
 	require.Zero(t, s.end())
 
 	finishShortPath(t)
 	s = u.screen(24, 80, []string{offline, "TERM=dumb"}, "learn")
-	s.waitFor(`8 of the \d\d labs of the whole book(?s).*next: (?s).*q: stop\] `)
+	s.waitFor(`9 of the \d\d labs of the whole book(?s).*next: (?s).*q: stop\] `)
 	s.press("p\n")
-	s.waitFor(`8 of the 8 labs of the short path(?s).*\[p: switch to the whole book`)
+	s.waitFor(`9 of the 9 labs of the short path(?s).*\[Enter: continue, p: switch to the whole book`)
 	s.press("q\n")
 	require.Zero(t, s.end())
 	require.NotContains(t, s.all(), "The short path has", "the choice is explained once")

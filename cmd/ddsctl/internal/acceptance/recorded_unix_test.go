@@ -77,6 +77,69 @@ func TestWithoutAnEngineALessonIsRecordedAndEarnsNothing(t *testing.T) {
 	assert.Empty(t, stored)
 }
 
+// skipToTheLastSlide skips the rest of a recorded lesson, and returns what Enter does then.
+func (s *screen) skipToTheLastSlide() string {
+	s.t.Helper()
+	s.press(strings.Repeat("n", 30)) // the last slide ignores the key
+	s.sees("You have watched this lab", `Enter (watch|look back)`)
+	return regexp.MustCompile(`Enter (watch \S+|look back)`).FindStringSubmatch(s.frame(24, 80))[1]
+}
+
+func TestWithoutAnEngineThePathLeadsFromTheFirstLessonToTheFinalProject(t *testing.T) {
+	t.Parallel()
+	home := t.TempDir()
+	start := withoutEngine(t, home)
+	continueFromTheMap := func(lab string) *screen {
+		s := start("learn")
+		s.sees(`next: `+lab+`\W+\w+\W+\d+ min`, `etcd-locks\W+Python`, `reduce-count\W+shell`, "Enter: continue")
+		s.press("\r")
+		s.waitFor(`recording of ` + lab + `\?`)
+		s.press("\r")
+		s.sees("RECORDING")
+		return s
+	}
+
+	s := continueFromTheMap("sharded-redis")
+	s.press("\r\r33\r")
+	s.seesWithin(2*time.Minute, "33 %, was too low")
+	next := strings.TrimPrefix(s.skipToTheLastSlide(), "watch ")
+	s.press("q")
+	require.Zero(t, s.end())
+
+	s = continueFromTheMap(next)
+	watched := []string{"sharded-redis", next}
+	for does := s.skipToTheLastSlide(); does != "look back"; does = s.skipToTheLastSlide() {
+		require.Less(t, len(watched), 50, "the path does not end")
+		watched = append(watched, strings.TrimPrefix(does, "watch "))
+		s.press("\r")
+		s.sees("RECORDING", "Enter (go on|next)")
+	}
+	assert.Equal(t, []string{"sharded-redis", "https-sidecar", "replicated-service", "hot-shard", "doc-search",
+		"faas-2fa", "etcd-locks", "reduce-count", "retry-storm"}, watched)
+
+	s.press("\r")
+	s.sees("Looking back", "1 prediction, and missed 1", "You predicted: 33 %", "The lesson: ", "more lines")
+	s.press("q\r")
+	require.Zero(t, s.end())
+
+	s = start("learn")
+	s.sees("You have watched the recordings", `Enter\s+looks\s+back`)
+	s.press("\r")
+	s.sees("Looking back")
+	require.Eventually(t, func() bool {
+		isAtTheEnd := !strings.Contains(s.frame(24, 80), "more line")
+		if !isAtTheEnd {
+			s.press(" ")
+		}
+		return isAtTheEnd
+	}, time.Minute, 500*time.Millisecond)
+	s.sees("Your final project", `ddsctl\s+design\s+shop`, "Enter: continue to the final project")
+	s.press("\r")
+	require.Zero(t, s.end())
+	assert.FileExists(t, filepath.Join(home, "my-shop", "BRIEF.md"))
+	assert.NoDirExists(t, filepath.Join(home, "ddsctl", "progress"), "recordings earn nothing")
+}
+
 func TestAKilledLectureResumesAtTheSameAddresses(t *testing.T) {
 	home := t.TempDir()
 	start := withoutEngine(t, home)

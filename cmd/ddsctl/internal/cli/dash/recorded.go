@@ -9,6 +9,7 @@ import (
 	"os"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -93,7 +94,7 @@ func dashOrRecording(
 	ctx context.Context, ws *workspace.Workspace, o dashOptions, execute Executor, args []string,
 ) error {
 	failure := dash(ctx, ws, o, execute, args)
-	o.replay = cmp.Or(strings.Join(args, ""), ws.DefaultLab, embedded.FirstLab)
+	o.replay = cmp.Or(strings.Join(args, ""), ws.DefaultLab, curriculum.FirstLab)
 	if o.snapshot != "" || o.record != "" || !embedded.CanReplace(ws.Console, failure, o.replay) {
 		return failure
 	}

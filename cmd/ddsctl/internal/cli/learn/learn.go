@@ -53,7 +53,7 @@ Without an engine, it offers a recording of the lesson, for no points.`,
 			if screen == nil {
 				return err
 			}
-			return orRecording(cmd.Context(), ws, err)
+			return orRecording(cmd.Context(), ws, screen, err)
 		},
 	}
 	cmd.Flags().BoolVar(&restart, "restart", false, "start the lesson from the beginning; your points are kept")
@@ -65,7 +65,7 @@ Without an engine, it offers a recording of the lesson, for no points.`,
 }
 
 // orRecording offers the recording of a lesson that has found no engine. It returns any other error unchanged.
-func orRecording(ctx context.Context, ws *workspace.Workspace, failure error) error {
+func orRecording(ctx context.Context, ws *workspace.Workspace, screen study.Screen, failure error) error {
 	start, ok := errors.AsType[study.StartError](failure)
 	if !ok || !embedded.CanReplace(ws.Console, failure, start.Ref) {
 		return failure
@@ -74,12 +74,15 @@ func orRecording(ctx context.Context, ws *workspace.Workspace, failure error) er
 	if err := embedded.Offer(ctx, ws.Console, failure, start.Ref); err != nil {
 		return err
 	}
-	next, err := lecture.Study(ctx, ws.Console, start.Ref)
+	next, looksBack, err := lecture.Study(ctx, ws.Console, start.Ref)
 	if err != nil {
 		return err
 	}
+	if looksBack {
+		return study.EndWatchedPath(ctx, ws, screen)
+	}
 
-	onward := "`ddsctl learn` lists the other labs."
+	onward := "`ddsctl learn` looks back on your path."
 	if next != "" {
 		onward = "`ddsctl learn " + next + "` continues."
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/labs"
 )
 
@@ -19,11 +20,11 @@ const labsIntroduction = `# The labs
 <!-- Generated from the labs by: make generate -->
 
 The chapters are those of Brendan Burns' *Designing Distributed Systems*. Each link opens a lab's guide, and
-` + "`ddsctl learn LAB`" + ` starts its [lesson](learning.md). The [syllabus](syllabus.md) lists the labs by week and by
-topic.
+` + "`ddsctl learn LAB`" + ` starts its [lesson](learning.md). The [syllabus](syllabus.md) has the order of the course.
 
 - The labs in **bold** are the *short path*. Begin with them: they cover the main ideas in a weekend.
-- Allow half an hour to an hour for a lab.
+- The skills are those of the files that a lab's tasks edit; *config* is a server's own syntax, such as that of nginx.
+- The time is an estimate. It adds the measured waits to assumed times for reading, questions and tasks.
 - Some labs also have a [program](implement.md) for you to write, or [incidents](incident.md) to solve.
 `
 
@@ -52,10 +53,14 @@ func listOfLabs(t *testing.T) string {
 		if entry.ShortPath {
 			name = "**" + name + "**"
 		}
+		notes := demandsOf(t, entry.Slug).String()
 		if names := extras(entry); len(names) > 0 {
-			name += " (" + strings.Join(names, ", ") + ")"
+			notes += "; " + strings.Join(names, ", ")
 		}
-		fmt.Fprintf(&b, "- %s: %s", name, entry.Summary)
+		fmt.Fprintf(&b, "- %s (%s): %s", name, notes, entry.Summary)
+		if earlier := curriculum.BuildsOn(entry.Slug); len(earlier) > 0 {
+			fmt.Fprintf(&b, " After %s.", strings.Join(earlier, ", "))
+		}
 		if entry.Section != "" {
 			fmt.Fprintf(&b, " In the book: *%s*.", entry.Section)
 		}

@@ -37,14 +37,13 @@ func labsNamed(t *testing.T, query string) (slugs []string) {
 	return slugs
 }
 
-func TestEveryTopicOfTheSyllabusFindsItsLabs(t *testing.T) {
-	page, err := os.ReadFile(syllabusFile)
+func TestTheTopicsOfACourseFindTheirLabs(t *testing.T) {
+	table, err := os.ReadFile("cmd/ddsctl/internal/dev/replay/testdata/topics.txt")
 	require.NoError(t, err)
-	_, table, _ := strings.Cut(string(page), "\n## Topics\n")
 
 	topics := 0
-	for _, row := range regexp.MustCompile(`(?m)^\| (.+) \| (\[.+) \|$`).FindAllStringSubmatch(table, -1) {
-		listed := linkedLabs(t, row[2])
+	for _, row := range regexp.MustCompile(`(?m)^(.+): (.+)$`).FindAllStringSubmatch(string(table), -1) {
+		listed := strings.Fields(row[2])
 		var found []string
 		for _, topic := range regexp.MustCompile(`, | and `).Split(row[1], -1) {
 			own := slices.DeleteFunc(labsNamed(t, topic), func(s string) bool { return !slices.Contains(listed, s) })

@@ -7,9 +7,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 )
 
-// FirstLab is the lab to offer if the user has named none.
-const FirstLab = "sharded-redis"
-
 // CanReplace reports whether a command that has failed can offer a lab's recording instead. Scripts get the error.
 func CanReplace(con *console.Console, failure error, slug string) bool {
 	return exit.Code(failure) == exit.Unreachable && con.FullScreen() && Has(slug)

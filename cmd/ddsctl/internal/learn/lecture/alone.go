@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/slide"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/review"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/section"
@@ -25,22 +26,50 @@ const maxTyped = 30 // bytes of a prediction
 var errOnlyRecorded = errors.New("this is a recording: that key needs a live lab")
 
 // Study lets one learner work through embedded recordings, beginning with that of a lab. It uses no engine and no
-// network, and stores only which labs were watched, so a recorded measurement never counts for a grade. It returns the
-// lab to continue with, or "" if the learner's path has none left.
-func Study(ctx context.Context, con *console.Console, slug string) (string, error) {
-	for {
+// network, and stores no progress, so a recorded measurement never counts for a grade. It returns the lab to continue
+// with, or "" if the learner's path has none left. looksBack reports whether they go on to its last screen.
+func Study(ctx context.Context, con *console.Console, slug string) (next string, looksBack bool, err error) {
+	for slug != "" {
 		l, err := newRecordedLesson(ctx, slug, time.Now)
 		if err != nil {
-			return "", err
+			return "", false, err
 		}
 		if err := l.present(ctx, con); err != nil || !l.finished {
-			return slug, err
+			return slug, false, err
 		}
-		if err := study.MarkWatched(slug); err != nil || !l.movesOn {
-			return l.nextLab, err
+		if err := l.rememberWatched(slug); err != nil || !l.movesOn {
+			return l.nextLab, false, err
 		}
 		slug = l.nextLab
 	}
+	return "", true, nil
+}
+
+// rememberWatched stores that the lab was watched, and the learner's predictions for the end of the path.
+func (l *lecture) rememberWatched(slug string) error {
+	var made []review.Prediction
+	for _, it := range l.items {
+		if r := it.result(); r != nil && l.prediction(it) != "" {
+			vote := l.prediction(it)
+			made = append(made, review.Prediction{
+				Exercise: it.Exercise.ID, Predicted: it.inWords(vote), Actual: it.inWords(r.Answer),
+				Right: r.Mistake(vote) == "",
+			})
+		}
+	}
+
+	review.KeepWatched(slug, made)
+	return study.MarkWatched(slug)
+}
+
+// inWords returns the text of the choice that a vote stands for, or its number with the unit.
+func (it *item) inWords(vote string) string {
+	for _, c := range it.question.Options {
+		if c.Key == vote {
+			return c.Text
+		}
+	}
+	return review.Number(vote, it.question.Predict.Number.Unit)
 }
 
 func newRecordedLesson(ctx context.Context, slug string, now func() time.Time) (*lecture, error) {
@@ -83,7 +112,7 @@ func (l *lecture) addReadings(steps []lesson.Step) {
 }
 
 func (l *lecture) aloneFarewell() string {
-	onward := "It was the last one on your path; `ddsctl learn` shows the others."
+	onward := "No lab of your path is left: a look back and your final project come next."
 	if l.nextLab != "" {
 		onward = "The next lab is `" + l.nextLab + "`."
 	}

@@ -58,6 +58,7 @@ func (l *lecture) actions(ctx context.Context) (all actions) {
 		all.offer(true, enter, "show it", l.choose)
 	case farewell:
 		all.offer(l.nextLab != "", enter, "watch "+l.nextLab, l.moveOn)
+		all.offer(l.alone, enter, "look back", l.moveOn)
 		all.offer(true, enter, "go back", covering(uncovered))
 		all.offer(true, "q", "quit", l.quit)
 		all.offer(!l.alone, "w", "export the votes", l.export)

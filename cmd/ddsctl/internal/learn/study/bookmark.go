@@ -57,6 +57,12 @@ func stepsLeft(steps []lesson.Step, done progress.Lab) []lesson.Step {
 	return slices.Concat(open[:1], slices.DeleteFunc(left, isPassedOver))
 }
 
+// hasEnded reports whether the learner has finished the last step of a lesson.
+func hasEnded(steps []lesson.Step, done progress.Lab) bool {
+	isLast := func(s lesson.Step) bool { return s.ID == steps[len(steps)-1].ID }
+	return !slices.ContainsFunc(stepsLeft(steps, done), isLast)
+}
+
 // indexOfStep returns the position of the step that has an ID, or has had it, or -1.
 func indexOfStep(steps []lesson.Step, lab, id string) int {
 	return slices.IndexFunc(steps, func(s lesson.Step) bool { return isSameStep(lab, s.ID, id) })

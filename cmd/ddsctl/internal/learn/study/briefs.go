@@ -1,13 +1,13 @@
 package study
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strconv"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/design"
 )
 
@@ -34,17 +34,8 @@ func loadBriefs(ctx context.Context, p path) (briefs []brief, err error) {
 	return briefs, nil
 }
 
-// shortPathSubstitutes maps a lab to one of another chapter that teaches its subject on the short path.
-var shortPathSubstitutes = map[string]string{"replicated-shards": "sharded-redis"}
-
 // chaptersOf returns the route's labs in the chapters of some labs. A lab stands for a chapter that the route skips.
 func (p path) chaptersOf(slugs []string) []stop {
-	if p.route == shortPath {
-		slugs = slices.Clone(slugs)
-		for i, slug := range slugs {
-			slugs[i] = cmp.Or(shortPathSubstitutes[slug], slug)
-		}
-	}
 	wanted, visited := map[int]bool{}, map[int]bool{}
 	route := p.stops(p.route)
 	for _, s := range p.all {
@@ -59,10 +50,11 @@ func (p path) chaptersOf(slugs []string) []stop {
 	})
 }
 
-// nextBrief returns the name of an unfinished brief whose chapters are done, or "".
+// nextBrief returns the name of an unfinished brief whose chapters are done, or "". The final project is
+// left to the end of the path.
 func nextBrief(briefs []brief) string {
 	for _, b := range briefs {
-		if b.lessons.finished() && !b.rounds.finished() {
+		if b.lessons.finished() && !b.rounds.finished() && b.name != curriculum.FinalProject {
 			return b.name
 		}
 	}

@@ -27,7 +27,8 @@ func TestABriefIsOfferedWhenItsChaptersAreDone(t *testing.T) {
 		return m.markdown("")
 	}
 	require.NotContains(t, finish(5), "ready for the brief")
-	require.Contains(t, finish(3), "ready for the brief shop", "sharded-redis teaches sharding")
+	require.NotContains(t, finish(6), "ready for the brief", "the shop is left to the end of the path")
+	require.Contains(t, finish(7), "ready for the brief search")
 	m.enter("d")
 	require.Contains(t, m.markdown(""), "| 4 | shop | A shop that is mostly read | done | 0/4 |")
 	chosen, _ := m.enter("4")

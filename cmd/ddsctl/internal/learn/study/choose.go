@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/implement"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident"
 )
@@ -20,6 +21,7 @@ const (
 	writeProgram  activity = "w"
 	solveIncident activity = "i"
 	designSystem  activity = "d"
+	endPath       activity = "end" // it is not typed
 )
 
 // selection is what the learner has chosen on the map. Its lab is "" if they have chosen nothing.
@@ -38,6 +40,8 @@ func (m *courseMap) enter(line string) (s selection, advice string) {
 		return m.selectBrief(line)
 	case line == string(designSystem):
 		m.showsBriefs = true
+	case line == "" && m.isAtEnd():
+		return selection{endPath, curriculum.FinalProject}, ""
 	case line == "" && m.nextLab() == "":
 		return s, "These lessons are finished. Type a number to choose from the list."
 	case line == "":
@@ -82,15 +86,10 @@ func (m *courseMap) selectLab(line string) (s selection, advice string) {
 }
 
 // choose shows the map until the learner selects something or stops. Advice, if any, is its first line.
-func (c *course) choose(ctx context.Context, advice string) (selection, error) {
-	m, err := loadMap(ctx, c.store)
-	if err != nil {
-		return selection{}, err
-	}
-	running, isKnown := c.ws.RunningIfKnown(ctx) // a lesson reports an engine that does not answer
-	m.running, m.noEngine = m.unfinishedAmong(running), !isKnown
+func (c *course) choose(ctx context.Context, m *courseMap, advice string) (selection, error) {
 	var s selection
 	for s.lab == "" {
+		m.loadDemands(ctx)
 		c.turn()
 		if err := c.ws.Markdown(m.markdown(advice)); err != nil {
 			return s, err
@@ -112,7 +111,14 @@ func (c *course) choose(ctx context.Context, advice string) (selection, error) {
 // plays that and shows the map again.
 func (c *course) startFromMap(ctx context.Context) (string, error) {
 	for advice := ""; ctx.Err() == nil; {
-		s, err := c.choose(ctx, advice)
+		m, err := loadMap(ctx, c.store)
+		if err != nil {
+			return "", err
+		}
+		running, isKnown := c.ws.RunningIfKnown(ctx) // a lesson reports an engine that does not answer
+		m.running, m.noEngine = m.unfinishedAmong(running), !isKnown
+
+		s, err := c.choose(ctx, m, advice)
 		if err != nil || s.lab == "" {
 			return "", err
 		}
@@ -120,6 +126,10 @@ func (c *course) startFromMap(ctx context.Context) (string, error) {
 		if s.activity == takeLesson {
 			return s.lab, nil
 		}
+		if s.activity == endPath {
+			return "", c.end(ctx, m.path)
+		}
+
 		if advice, err = c.practise(ctx, s); err != nil {
 			return "", err
 		}

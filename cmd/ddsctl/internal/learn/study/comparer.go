@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/review"
 	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -16,6 +17,7 @@ import (
 type comparer struct {
 	env     environment
 	project string
+	slug    string
 
 	// measured has the valid trials of the declared designs, by experiment. A running job may change it.
 	measured map[string]experiment.Table
@@ -118,12 +120,16 @@ func (c *comparer) compare(ctx context.Context, comparison experiment.Comparison
 	}
 	if c.has(e, comparison.Subject) {
 		comparison.Measured = earlier
+		c.keepTable(comparison)
 		show(comparison.Card(time.Now()))
 		return
 	}
 
 	report := func(trial experiment.Trial) {
 		comparison.Subject, comparison.Measured = trial.Row(), append(slices.Clip(earlier), trial)
+		if trial.Valid() {
+			c.keepTable(comparison)
+		}
 		show(comparison.Card(time.Now()))
 	}
 	report(experiment.Trial{Design: comparison.Subject})
@@ -132,6 +138,11 @@ func (c *comparer) compare(ctx context.Context, comparison experiment.Comparison
 		defer c.env.Page.Interruptible(skip)()
 		c.keep(e, c.try(ctx, skippable, e, comparison.Subject, report))
 	})
+}
+
+// keepTable remembers a table with the learner's own trials for the end of the path.
+func (c *comparer) keepTable(comparison experiment.Comparison) {
+	review.KeepTable(c.slug, comparison.Recorded.Experiment.Name, comparison.Card(time.Now()).Table)
 }
 
 // try runs a trial on the design that the lab has, and reports its result. Its faults and rates end with it.

@@ -12,8 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/review"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -98,7 +100,7 @@ func newFixing(t *testing.T, controlVariant string) fixing {
 	env := environment{f.env().Console, triedLab{f.fakeLabs}}
 	env.Page = f.page
 	f.holder = &holder{ws: workspace.New(workspace.Config{}, env.Console), lab: &Lab{Lab: f.files}}
-	f.holder.trials = comparer{env: env, project: f.files.Slug}
+	f.holder.trials = comparer{env: env, project: f.files.Slug, slug: f.files.Slug}
 	f.holder.turn(lesson.Step{Exercise: &task})
 
 	f.prints = func() string { return "100" }
@@ -125,6 +127,10 @@ func TestTheCardOfAFixHasTheLearnersRowBesideTheControlOfThisMachine(t *testing.
 			f.page.text())
 		assert.NotContains(t, f.page.text(), "recorded", "the recording is of another experiment")
 		assert.Nil(t, f.page.interrupt)
+
+		lookBack, err := review.Markdown(t.Context(), []*labs.Lab{f.files})
+		require.NoError(t, err)
+		assert.Regexp(t, `(?s)\(your trials\).*careless +▇+ 100 +the control *\nyour solution +0 +better`, lookBack)
 	})
 }
 

@@ -40,6 +40,7 @@ func (s hostStage) Experiment(ctx context.Context, e format.Experiment) error {
 	}
 
 	comparison := experiment.Comparison{Recorded: experiment.Table{Experiment: e}, Measured: table.Trials}
+	s.holder.trials.keepTable(comparison)
 	result := comparison.Card(time.Now())
 	result.Question = moment.DecidedBy(s.holder.lab.Format, e)
 	if s.env.Page == nil {

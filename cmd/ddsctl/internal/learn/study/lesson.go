@@ -5,17 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/implement"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
@@ -52,11 +48,20 @@ func Learn(ctx context.Context, ws *workspace.Workspace, ref string, restart, tr
 	if !reads || !shows {
 		return printLesson(ctx, ws, ref, trust)
 	}
+	return onScreen(ctx, ws, screen, func(ctx context.Context, c *course) error {
+		return c.play(ctx, ref, restart, trust)
+	})
+}
+
+// onScreen runs a course on a screen, which may be nil, and then prints its farewell.
+func onScreen(
+	ctx context.Context, ws *workspace.Workspace, screen Screen, run func(context.Context, *course) error,
+) error {
 	farewell := ""
 	play := func(ctx context.Context, on *workspace.Workspace) error {
 		c := newCourse(on, ws.Console)
 		defer func() { farewell = c.farewell }()
-		return c.play(ctx, ref, restart, trust)
+		return run(ctx, c)
 	}
 	var err error
 	if screen == nil {
@@ -70,17 +75,17 @@ func Learn(ctx context.Context, ws *workspace.Workspace, ref string, restart, tr
 	return err
 }
 
-// printLesson prints all steps of a lab. The default is the first unfinished one.
+// printLesson prints all steps of a lab. The default is the next one of the path.
 func printLesson(ctx context.Context, ws *workspace.Workspace, ref string, trust bool) error {
 	if ref == "" {
 		p, err := loadPath(ctx, progress.New("", nil))
 		if err != nil {
 			return err
 		}
-		if !p.chosen || p.next("") == "" {
+		if p.next() == "" {
 			p.route = wholeBook
 		}
-		if ref = p.next(""); ref == "" {
+		if ref = p.next(); ref == "" {
 			ws.Say("you have finished every lab. `ddsctl learn LAB --restart` repeats one.")
 			return nil
 		}
@@ -217,13 +222,14 @@ func (c *course) teach(ctx context.Context, lab *labs.Lab, steps []lesson.Step, 
 	}
 	defer func() { err = errors.Join(err, t.close()) }()
 	t.trust(trusted)
-	h := &host{teacher: t, course: c, steps: steps, ahead: imagesAhead(ctx, c.ws, p.next(lab.Slug))}
+	upcoming := p.after(lab.Slug).next()
+	h := &host{teacher: t, course: c, steps: steps, ahead: imagesAhead(ctx, c.ws, upcoming)}
 	h.holder.ws, h.holder.lab = c.ws, &Lab{Lab: lab}
-	h.holder.trials = comparer{env: t.env, project: t.project}
+	h.holder.trials = comparer{env: t.env, project: t.project, slug: lab.Slug}
 	defer func() {
 		c.ahead.pause()
 		c.ahead = h.ahead
-		if err != nil || next != p.next(lab.Slug) || next == "" {
+		if err != nil || next != upcoming || next == "" {
 			c.ahead.pause()
 		}
 	}()
@@ -258,95 +264,6 @@ func (c *course) stopped(lab *labs.Lab, steps []lesson.Step) string {
 	}
 	return fmt.Sprintf("\nyour progress is saved. %s, and `ddsctl lab down %s` removes the lab.",
 		onward, lab.Project.Name)
-}
-
-// finish shows the result of a finished lesson, and asks whether to continue with the next lab.
-func (c *course) finish(ctx context.Context, t *teacher, steps []lesson.Step) (string, error) {
-	done, err := c.store.Load(t.lab.Slug)
-	if err != nil {
-		return "", err
-	}
-	var total score.Total
-	if t.lab.Format != nil {
-		total = score.For(t.lab.Slug, t.lab.ClassVersion()).Sum(t.lab.Format.Exercises, done)
-	}
-	p, err := loadPath(ctx, c.store)
-	if err != nil {
-		return "", err
-	}
-	text := fmt.Sprintf("\n## %s is finished\n\nYou have %s of %d points.",
-		t.lab.Title, console.Points(total.Points), total.Worth)
-	if len(stepsLeft(steps, done)) > 0 {
-		text += fmt.Sprintf(" `ddsctl learn %s` returns to what you have left open.", quote.Path(classlabs.Ref(t.lab)))
-	}
-	next := p.next(t.lab.Slug)
-	if next == "" {
-		text += fmt.Sprintf(" That was the last lab of %s.\n", p.route)
-	} else {
-		text += fmt.Sprintf(" The next lab is `%s`.\n", next)
-	}
-	program, offer, err := programOf(ctx, t.lab)
-	if err != nil {
-		return "", err
-	}
-	text += offer
-	briefs, err := loadBriefs(ctx, p)
-	if err != nil {
-		return "", err
-	}
-	if name := nextBrief(briefs); name != "" {
-		text += fmt.Sprintf("\nYou are ready to design a system yourself: `ddsctl design %s`.\n", name)
-	}
-	if c.ws.Page != nil {
-		text += p.overview(next)
-	}
-	c.turn()
-	if err := t.Show(text); err != nil {
-		return "", err
-	}
-	return c.leave(ctx, t, next, program)
-}
-
-// leave asks whether to continue with the next lab, and returns it, or "" to stop. It removes the finished lab if the
-// lesson started it, now or in an earlier sitting. Otherwise the lab may hold the learner's data, and is only removed
-// on request.
-func (c *course) leave(ctx context.Context, t *teacher, next string, program *implement.Pattern) (string, error) {
-	name, prompt := t.lab.Project.Name, "[Enter: remove this lab and continue, q: stop] "
-	own := t.started != nil || t.startedEarlier(ctx)
-	if !own {
-		prompt = "[Enter: continue, d: remove this lab and continue, q: stop] "
-	}
-	onward := "`ddsctl learn` continues with " + next
-	if next == "" {
-		prompt, onward = strings.ReplaceAll(prompt, "continue", "end"), "`ddsctl learn` shows your path"
-	}
-	if program != nil {
-		prompt = strings.Replace(prompt, "q: stop", "w: write it, q: stop", 1)
-	}
-	line, err := t.Ask(ctx, prompt)
-	line = strings.ToLower(strings.TrimSpace(line))
-	switch {
-	case err == nil && line == "w" && program != nil:
-		return c.write(ctx, t, next, program)
-	case err != nil, line != "" && line != "d", line == "" && next == "" && !own:
-		c.farewell = fmt.Sprintf("%s, and `ddsctl lab down %s` removes this lab.", onward, name)
-		return "", nil // the learner has closed the input, or pressed Ctrl-C
-	case t.started != nil:
-		follow(ctx, c.ws, "")
-		err = t.started.Cleanup(ctx)
-	case own, line == "d":
-		follow(ctx, c.ws, "")
-		var result workspace.DownResult
-		if result, err = c.ws.Down(ctx, name, lifecycle.DownOptions{}); err == nil {
-			c.ws.SayDown(result)
-		}
-	default:
-		c.ws.Say("%s keeps running; `ddsctl lab down %[1]s` removes it.", name)
-	}
-	if err == nil && next == "" {
-		c.farewell = fmt.Sprintf("%s is removed. %s.", name, onward)
-	}
-	return next, err
 }
 
 // TeachRunning plays the lesson of a running lab on a page of the dashboard, and returns the lab to continue with, or ""

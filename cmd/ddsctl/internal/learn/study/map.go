@@ -9,9 +9,11 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/implement"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
@@ -60,12 +62,12 @@ func (t tally) String() string {
 type courseMap struct {
 	path
 	edition       int
-	stages, cases map[string]tally // by lab
+	stages, cases map[string]tally              // by lab
+	demands       map[string]curriculum.Demands // of the labs that have been listed
 	opened        *chapter
 	briefs        []brief
 	showsBriefs   bool
 	running       string // the lab whose lesson is offered because it is running, if any
-	noEngine      bool   // only recordings can be watched
 }
 
 func loadMap(ctx context.Context, store progress.Store) (*courseMap, error) {
@@ -73,7 +75,7 @@ func loadMap(ctx context.Context, store progress.Store) (*courseMap, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &courseMap{path: p, edition: Edition()}
+	m := &courseMap{path: p, edition: Edition(), demands: map[string]curriculum.Demands{}}
 	if m.stages, err = passedStages(ctx); err != nil {
 		return nil, err
 	}
@@ -120,6 +122,18 @@ func solvedCases() (map[string]tally, error) {
 	return solved, nil
 }
 
+// loadDemands reads the labs that the screen lists.
+func (m *courseMap) loadDemands(ctx context.Context) {
+	for _, s := range m.shownLabs() {
+		if _, isLoaded := m.demands[s.Slug]; isLoaded || m.showsChapters() {
+			continue
+		}
+		if lab, err := workspace.Read(ctx, s.Slug); err == nil { // its own lesson reports the error
+			m.demands[s.Slug] = curriculum.DemandsOf(lab)
+		}
+	}
+}
+
 func (m *courseMap) chapterOf(s stop) chapter {
 	topic, ok := chapterTopics[s.SecondEdition]
 	switch {
@@ -155,18 +169,16 @@ func (m *courseMap) shownLabs() []stop {
 }
 
 // nextLab returns the lab that Enter starts, or "" if there is none. A running lab comes first, unless the learner has
-// opened another chapter. Without an engine, a lab whose recording was watched is left out.
+// opened another chapter.
 func (m *courseMap) nextLab() string {
 	if m.running != "" && (m.opened == nil || m.shows(m.running)) {
 		return m.running
 	}
-
-	open := m.shownLabs()
-	if m.noEngine {
-		open = slices.DeleteFunc(open, m.hasWatched)
-	}
-	return path{route: m.route, all: open}.next("")
+	return m.nextAmong(m.shownLabs())
 }
+
+// isAtEnd reports whether Enter leads to the last screen of the path.
+func (m *courseMap) isAtEnd() bool { return m.nextLab() == "" && m.next() == "" }
 
 func (m *courseMap) shows(slug string) bool {
 	return slices.ContainsFunc(m.shownLabs(), func(s stop) bool { return s.Slug == slug })
@@ -180,8 +192,13 @@ func (m *courseMap) markdown(advice string) string {
 	}
 	lessons := finishedLessons(m.shownLabs())
 	text := fmt.Sprintf("You have finished %d of the %d labs of **%s**.\n\n", lessons.done, lessons.of, name)
+	if m.noEngine && m.isAtEnd() && lessons.done == 0 {
+		text = fmt.Sprintf("You have watched the recordings of **%s**.\n\n", m.route)
+	}
 	if advice != "" {
 		text = "**" + advice + "**\n\n"
+	} else if m.isAtEnd() && !m.showsBriefs {
+		text = strings.TrimSpace(text) + " **Enter looks back,** and leads to your final project.\n\n"
 	} else if name := nextBrief(m.briefs); name != "" && !m.showsBriefs {
 		text = fmt.Sprintf("%s **You are ready for the brief %s:** type `d`.\n\n", strings.TrimSpace(text), name)
 	}
@@ -230,20 +247,20 @@ func (m *courseMap) chapterTable() string {
 }
 
 func (m *courseMap) labTable() string {
-	text, next := tableHead("", "lab", "chapter", "lesson", "program", "incidents"), m.nextLab()
+	text, next := tableHead("", "lab", "needs", "time", "lesson", "program", "incidents"), m.nextLab()
 	for i, s := range m.shownLabs() {
 		name := s.Slug
 		if name == next {
 			name = "**next: " + name + "**"
 		}
-		text += tableRow(strconv.Itoa(i+1), name, m.chapterOf(s).topic,
-			m.lessonState(s), m.stages[s.Slug].String(), m.cases[s.Slug].String())
+		text += tableRow(strconv.Itoa(i+1), name, m.demands[s.Slug].Needs(), m.demands[s.Slug].Takes(),
+			s.lessonState(), m.stages[s.Slug].String(), m.cases[s.Slug].String())
 	}
 	return text
 }
 
-func (m *courseMap) lessonState(s stop) string {
-	if s.steps == 0 && m.hasWatched(s) {
+func (s stop) lessonState() string {
+	if s.steps == 0 && s.watched {
 		return "watched"
 	}
 	return cmp.Or(tally{s.done, s.steps}.String(), "new")
@@ -274,7 +291,7 @@ func (m *courseMap) prompt() string {
 	case m.showsChapters():
 		keys = "a number: open a chapter, p: short path"
 	}
-	if m.nextLab() != "" {
+	if m.nextLab() != "" || m.isAtEnd() {
 		keys = "Enter: continue, " + keys
 	}
 	return "[" + keys + ", d: design, q: stop] "

@@ -2,9 +2,11 @@ package study
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -13,20 +15,22 @@ import (
 func smallMap() *courseMap {
 	return &courseMap{
 		path: path{route: shortPath, all: []stop{
-			{labs.Entry{Slug: "tls", Chapter: 2, SecondEdition: 3, ShortPath: true}, 5, 5},
-			{labs.Entry{Slug: "config", Chapter: 2, SecondEdition: 3}, 0, 0},
-			{labs.Entry{Slug: "storm", SecondEdition: 16, ShortPath: true}, 2, 9},
-			{labs.Entry{Slug: "quiz"}, 0, 0},
+			{Entry: labs.Entry{Slug: "tls", Chapter: 2, SecondEdition: 3, ShortPath: true},
+				done: 5, steps: 5, ended: true},
+			{Entry: labs.Entry{Slug: "config", Chapter: 2, SecondEdition: 3}},
+			{Entry: labs.Entry{Slug: "storm", SecondEdition: 16, ShortPath: true}, done: 2, steps: 9},
+			{Entry: labs.Entry{Slug: "quiz"}},
 		}},
-		stages: map[string]tally{"config": {6, 6}, "storm": {1, 6}},
-		cases:  map[string]tally{"tls": {1, 2}, "config": {0, 3}},
+		demands: map[string]curriculum.Demands{"storm": {Skills: []curriculum.Skill{"Python"}, Time: time.Hour}},
+		stages:  map[string]tally{"config": {6, 6}, "storm": {1, 6}},
+		cases:   map[string]tally{"tls": {1, 2}, "config": {0, 3}},
 	}
 }
 
 func TestTheMapShowsProgressByLabAndByChapter(t *testing.T) {
 	m := smallMap()
-	require.Contains(t, m.markdown(""), "| 1 | tls | Sidecars | done |  | 1/2 |\n"+
-		"| 2 | **next: storm** | Common failures | 2/9 | 1/6 |  |\n")
+	require.Contains(t, m.markdown(""), "| 1 | tls |  |  | done |  | 1/2 |\n"+
+		"| 2 | **next: storm** | Python | 60 min | 2/9 | 1/6 |  |\n")
 	require.Contains(t, m.markdown(""), "`w2` to write a program, `i1` for an incident")
 	m.enter("p")
 	require.Contains(t, m.markdown(""), "| 1 | Your class | 0/1 |  |  |  |\n| 2 | Sidecars | 1/2 | done | 1/5 |  |\n"+
@@ -38,10 +42,12 @@ func TestTheMapShowsProgressByLabAndByChapter(t *testing.T) {
 func TestWithoutAnEngineTheMapGoesOnAfterAWatchedRecording(t *testing.T) {
 	m := smallMap()
 	m.route, m.opened = wholeBook, &chapter{2, "Sidecars"}
-	m.watched = []string{"config"}
-	require.Contains(t, m.markdown(""), "| 2 | **next: config** | Sidecars | watched |")
+	for i, s := range m.all {
+		m.all[i].recorded, m.all[i].watched = true, s.Slug == "config" || s.Slug == "storm"
+	}
+	require.Contains(t, m.markdown(""), "| 2 | **next: config** |  |  | watched |")
 
-	m.opened, m.noEngine, m.watched = nil, true, []string{"config", "storm"}
+	m.opened, m.noEngine = nil, true
 	require.Equal(t, "quiz", m.nextLab())
 }
 

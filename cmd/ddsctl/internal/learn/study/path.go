@@ -11,6 +11,8 @@ import (
 	"github.com/adrg/xdg"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/curriculum"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
@@ -44,17 +46,20 @@ func (r route) other() route {
 // stop is a lab of the catalogue with the learner's progress in its lesson.
 type stop struct {
 	labs.Entry
-	done, steps int // 0 steps if the learner has not begun it
+	done, steps int  // 0 steps if the learner has not begun it
+	ended       bool // the learner has reached the last step, but may have left a task for later
+	recorded    bool // ddsctl has a recording of the lesson
+	watched     bool // the learner has seen that to its end
 }
 
 func (s stop) finished() bool { return s.steps > 0 && s.done == s.steps }
 
 // path is the learner's way through the catalogue.
 type path struct {
-	route   route
-	chosen  bool // by the learner
-	all     []stop
-	watched []string // the labs whose recordings the learner has seen
+	route    route
+	chosen   bool   // by the learner
+	all      []stop // in the order of the course
+	noEngine bool   // only recordings can be watched
 }
 
 func routeFile() string { return filepath.Join(xdg.StateHome, "ddsctl", "path") }
@@ -65,9 +70,9 @@ func loadPath(ctx context.Context, store progress.Store) (path, error) {
 	if err != nil {
 		return path{}, err
 	}
-	p := path{route: shortPath, watched: watchedRecordings()}
-	for _, e := range entries {
-		s := stop{Entry: e}
+	p, watched := path{route: shortPath}, watchedRecordings()
+	for _, e := range curriculum.Sorted(entries) {
+		s := stop{Entry: e, recorded: embedded.Has(e.Slug), watched: slices.Contains(watched, e.Slug)}
 		done, err := store.Load(e.Slug)
 		if err != nil {
 			return p, err
@@ -76,6 +81,7 @@ func loadPath(ctx context.Context, store progress.Store) (path, error) {
 			if lab, err := workspace.Read(ctx, e.Slug); err == nil { // its own lesson reports the error
 				steps := stepsOf(lab)
 				s.done, s.steps = len(steps)-len(stepsLeft(steps, done)), len(steps)
+				s.ended = hasEnded(steps, done)
 			}
 			if !e.ShortPath {
 				p.route = wholeBook
@@ -106,20 +112,40 @@ func (p path) stops(r route) []stop {
 	return slices.DeleteFunc(slices.Clone(p.all), func(s stop) bool { return r == shortPath && !s.ShortPath })
 }
 
-// next returns the next lab of the path that is not finished, or "" if there is none. It prefers labs after the given
-// one and, without one, a lab that the learner has begun.
-func (p path) next(after string) string {
-	at := slices.IndexFunc(p.all, func(s stop) bool { return s.Slug == after }) + 1
-	open := slices.DeleteFunc(slices.Concat(p.all[at:], p.all[:at]), func(s stop) bool {
-		return s.finished() || s.Slug == after || p.route == shortPath && !s.ShortPath
-	})
-	if len(open) == 0 {
-		return ""
+// next returns the lab with which the learner continues, or "" at the end of the path.
+func (p path) next() string { return p.nextAmong(p.stops(p.route)) }
+
+// nextAmong is like next for some labs. Without an engine, only recordings that are still to be watched count.
+func (p path) nextAmong(stops []stop) string {
+	stages := map[string]curriculum.Stage{}
+	for _, s := range stops {
+		switch {
+		case s.ended, p.noEngine && (s.watched || !s.recorded):
+			stages[s.Slug] = curriculum.Ended
+		case s.steps > 0:
+			stages[s.Slug] = curriculum.Begun
+		default:
+			stages[s.Slug] = curriculum.New
+		}
 	}
-	if begun := slices.IndexFunc(open, func(s stop) bool { return s.steps > 0 }); after == "" && begun >= 0 {
-		return open[begun].Slug
+	return curriculum.Next(stages)
+}
+
+// after returns the path as it will be when the learner has reached the end of a lesson.
+func (p path) after(slug string) path {
+	p.all = slices.Clone(p.all)
+	if at := slices.IndexFunc(p.all, func(s stop) bool { return s.Slug == slug }); at >= 0 {
+		p.all[at].ended = true
 	}
-	return open[0].Slug
+	return p
+}
+
+// onward returns a sentence about what comes next, in Markdown.
+func (p path) onward() string {
+	if next := p.next(); next != "" {
+		return fmt.Sprintf("The next lab is `%s`.", next)
+	}
+	return fmt.Sprintf("No lab of %s is left: a look back and your final project come next.", p.route)
 }
 
 // unfinishedAmong returns the running lab that the learner most likely wants to work on, or "" if there is none with an
@@ -135,7 +161,7 @@ func (p path) unfinishedAmong(running []workspace.Lab) string {
 		})
 	}
 	up := slices.DeleteFunc(slices.Clone(p.all), func(s stop) bool { return !isUp(s.Slug) })
-	return path{route: wholeBook, all: up}.next("")
+	return p.nextAmong(up)
 }
 
 // place returns the name of a lab, with its number if it is on the path. A learner's first lab gets no number
@@ -150,11 +176,11 @@ func (p path) place(slug string) string {
 }
 
 // listed is the number of labs that an overview lists, so that it fits on a small screen.
-const listed = 8
+const listed = 9
 
 // overview lists the labs of the path around the next one, in Markdown.
-func (p path) overview(next string) string {
-	stops := p.stops(p.route)
+func (p path) overview() string {
+	stops, next := p.stops(p.route), p.next()
 	finished := finishedLessons(stops).done
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nYou have finished %d of the %d labs of **%s**.\n\n", finished, len(stops), p.route)
@@ -195,8 +221,8 @@ func Invitation(ctx context.Context) (string, error) {
 	}
 	lessons := finishedLessons(p.stops(p.route))
 	text := fmt.Sprintf("You have finished %d of the %d labs of %s.\n", lessons.done, lessons.of, p.route)
-	if next := p.next(""); next != "" {
+	if next := p.next(); next != "" {
 		return text + "Continue with " + next + ":", nil
 	}
-	return text + "Choose what comes next:", nil
+	return text + "Look back, and begin your final project:", nil
 }

@@ -25,30 +25,31 @@ func programOf(ctx context.Context, lab *labs.Lab) (p *implement.Pattern, offer 
 		"any other language: `ddsctl implement %s`.\n\n%s", p.Format.Summary, quote.Path(p.Name), stages), err
 }
 
-// write lets the learner work on the program, and then returns the lab to continue with, or "" to stop.
-func (c *course) write(ctx context.Context, t *teacher, next string, p *implement.Pattern) (string, error) {
+// write lets the learner work on the program, and then reports whether they continue on their path.
+func (c *course) write(ctx context.Context, t *teacher, on path, p *implement.Pattern) (goesOn bool, err error) {
 	folder, err := c.folderFor(ctx, p)
 	if err != nil {
-		return "", err
+		return false, err
 	}
 	if t.started != nil { // its traffic would only compete with the stages
-		follow(ctx, c.ws, "")
-		if err := t.started.Cleanup(ctx); err != nil {
-			return "", err
+		if err := c.remove(ctx, t); err != nil {
+			return false, err
 		}
 	}
+
 	p.Trusted = t.trusted
-	if err := c.watchProgram(ctx, p, folder); err != nil || next == "" || ctx.Err() != nil {
-		return "", err
+	if err := c.watchProgram(ctx, p, folder); err != nil || ctx.Err() != nil {
+		return false, err
 	}
-	if err := t.Show(fmt.Sprintf("Your program stays in `%s`. The next lab is `%s`.\n", folder.Dir, next)); err != nil {
-		return "", err
+
+	if err := t.Show(fmt.Sprintf("Your program stays in `%s`. %s\n", folder.Dir, on.onward())); err != nil {
+		return false, err
 	}
-	if line, err := t.Ask(ctx, "[Enter: continue, q: stop] "); err != nil || strings.TrimSpace(line) != "" {
-		return "", nil // the learner has closed the input, or pressed Ctrl-C
+	if c.askKey(ctx, "[Enter: continue, q: stop] ") == keyStop {
+		return false, nil
 	}
 	c.farewell = ""
-	return next, nil
+	return true, nil
 }
 
 // watchProgram tests the program each time it is saved, until the learner stops.

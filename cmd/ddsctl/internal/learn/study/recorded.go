@@ -10,7 +10,6 @@ import (
 
 	"github.com/adrg/xdg"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
@@ -46,10 +45,6 @@ func NextToWatch(ctx context.Context, after string) (string, error) {
 		return "", err
 	}
 
-	p.all = slices.DeleteFunc(p.all, func(s stop) bool {
-		return s.Slug != after && (p.hasWatched(s) || !embedded.Has(s.Slug))
-	})
-	return p.next(after), nil
+	p.noEngine = true
+	return p.after(after).next(), nil
 }
-
-func (p path) hasWatched(s stop) bool { return slices.Contains(p.watched, s.Slug) }

@@ -1,0 +1,57 @@
+package review
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/curriculum"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/note"
+	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/labs"
+)
+
+// tableWidth lets a table fit on a screen of 80 columns.
+const tableWidth = 74
+
+func tableNote(experiment string) string { return "table " + experiment }
+
+// KeepTable remembers the table of an experiment that has run on the learner's machine. It replaces an earlier one.
+func KeepTable(slug, experiment string, table card.Table) {
+	if text, err := json.Marshal(table); err == nil {
+		note.Write(slug, tableNote(experiment), text)
+	}
+}
+
+// tablesOf returns the tables of a lab's lesson. If the learner has measured none, it uses the recorded one.
+func tablesOf(ctx context.Context, lab *labs.Lab) (text string) {
+	for _, e := range curriculum.Experiments(lab.Format) {
+		var own card.Table
+		if json.Unmarshal(note.Read(lab.Slug, tableNote(e.Name)), &own) == nil && len(own) > 0 {
+			text += tableText(lab.Slug, experiment.Heading(e, false)+" (your trials)", own)
+			continue
+		}
+
+		recorded := experiment.Comparison{Recorded: embedded.Table(ctx, lab, e)}
+		if c := recorded.Card(time.Now()); c != nil {
+			text += tableText(lab.Slug, experiment.Heading(e, false)+" (recorded)", c.Table)
+		}
+	}
+	return text
+}
+
+func tableText(slug, heading string, table card.Table) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "\n**%s:** %s\n\n```\n", slug, heading)
+	for _, line := range table.Lines(tableWidth) {
+		for _, span := range line {
+			b.WriteString(span.Text)
+		}
+		b.WriteString("\n")
+	}
+	return b.String() + "```\n"
+}
