@@ -155,6 +155,15 @@ func TestALessonOnOneScreen(t *testing.T) {
 	s.press("q\r")
 	require.Zero(t, s.end())
 	require.True(t, u.state().Empty(), "the lesson started the lab")
+
+	s = u.screen(24, 80, noColor, "learn", "--trust", folder)
+	s.sees(`Shop is finished`, `Enter: remove this lab`)
+	s.press("d\r")
+	s.sees(`one of the keys`, `Enter: remove this lab`)
+	s.press("\r") // there is no lab to ask about
+	s.sees(`Looking back`)
+	s.press("q\r")
+	require.Zero(t, s.end())
 }
 
 func TestThePathIsChosenOnceAndCanBeChanged(t *testing.T) {

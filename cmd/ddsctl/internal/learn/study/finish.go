@@ -109,6 +109,9 @@ func (c *course) leave(ctx context.Context, t *teacher, p path, program *impleme
 	}
 
 	key := c.askKey(ctx, prompt, keys...)
+	if l, _, err := t.running(ctx); err == nil && !l.Exists() && (key == keyContinue || key == keyKeep) {
+		return true, nil // the lesson had been finished before, and has not started the lab
+	}
 	if key == keyContinue && t.started == nil && !t.startedEarlier(ctx) {
 		key = c.confirmRemoval(ctx, t.lab.Project.Name)
 	}
