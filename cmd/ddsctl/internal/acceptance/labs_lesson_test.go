@@ -211,7 +211,7 @@ func (l *learner) wrong(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 func (l *learner) right(ts *testscript.TestScript, neg bool, args []string) {
-	if !neg && len(args) == 0 && l.solvedBySaving(ts) {
+	if !neg && strings.Join(args, "") == "" && l.solvedBySaving(ts) {
 		l.passed[l.exercise] = true
 		return
 	}
