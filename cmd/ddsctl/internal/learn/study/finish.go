@@ -60,7 +60,7 @@ func (c *course) finish(ctx context.Context, t *teacher, steps []lesson.Step) (s
 	}
 
 	text += " " + p.onward() + "\n" + offer
-	if name := nextBrief(briefs); name != "" {
+	if name := nextBrief(briefs); name != "" && p.next() != "" { // at the end, the final project comes first
 		text += fmt.Sprintf("\nYou are ready to design a system yourself: `ddsctl design %s`.\n", name)
 	}
 	if c.ws.Page != nil {
@@ -109,7 +109,8 @@ func (c *course) leave(ctx context.Context, t *teacher, p path, program *impleme
 	}
 
 	key := c.askKey(ctx, prompt, keys...)
-	if l, _, err := t.running(ctx); err == nil && !l.Exists() && (key == keyContinue || key == keyKeep) {
+	l, _, err := t.running(ctx)
+	if isAbsent := err == nil && l.Name == ""; isAbsent && (key == keyContinue || key == keyKeep) {
 		return true, nil // the lesson had been finished before, and has not started the lab
 	}
 	if key == keyContinue && t.started == nil && !t.startedEarlier(ctx) {
