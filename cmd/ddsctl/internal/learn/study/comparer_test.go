@@ -134,6 +134,18 @@ func TestTheCardOfAFixHasTheLearnersRowBesideTheControlOfThisMachine(t *testing.
 	})
 }
 
+func TestATableShowsTheQuestionThatItAnswers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFixing(t, "off")
+		time.Sleep(time.Minute)
+		synctest.Wait()
+
+		f.holder.step.Decides = "Is anything lost?"
+		f.pass(t)
+		assert.Regexp(t, `(?s)Is anything lost\?.*your solution +0`, f.page.text())
+	})
+}
+
 func TestAnAttemptFindsTheLabAsItWasBeforeTheControl(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFixing(t, "off")

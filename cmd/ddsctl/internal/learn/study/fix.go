@@ -33,7 +33,13 @@ func (h *host) Prepare(ctx context.Context, ex format.Exercise) error {
 func (h *holder) showTable(ctx context.Context) {
 	comparison := *h.step.Comparison
 	comparison.Recorded = embedded.Table(ctx, h.lab.Lab, comparison.Recorded.Experiment)
-	h.trials.compare(ctx, comparison, h.hold)
+	question := h.step.Decides // a trial can outlast the step
+	h.trials.compare(ctx, comparison, func(table *card.Card) {
+		if table != nil {
+			table.Question = question
+		}
+		h.hold(table)
+	})
 	if comparison.Subject == "" {
 		h.trials.wait("measuring your solution; Ctrl-C skips this")
 	}
