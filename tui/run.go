@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/signal"
 
 	tea "charm.land/bubbletea/v2"
 )
@@ -56,9 +55,6 @@ func Run(ctx context.Context, o Options, terminal Terminal) error {
 	defer cancel() // before Close, so that running commands end
 
 	options := []tea.ProgramOption{tea.WithContext(ctx), tea.WithFPS(framesPerSecond)}
-	if signal.Ignored(os.Interrupt) { // Bubble Tea's handler would undo that
-		options = append(options, tea.WithoutSignalHandler())
-	}
 	if terminal.In != nil {
 		options = append(options, tea.WithInput(terminal.In))
 	}

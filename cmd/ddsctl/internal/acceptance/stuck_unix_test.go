@@ -57,7 +57,8 @@ func silentSocket(t *testing.T) (host string, requests chan string) {
 	}), requests
 }
 
-func TestABackgroundJobOfAScriptIgnoresCtrlC(t *testing.T) {
+// A shell starts its background jobs with SIGINT ignored. Released versions stop anyway, and scripts wait for that.
+func TestAScriptCanStopItsBackgroundJobWithSIGINT(t *testing.T) {
 	host, requests := silentSocket(t)
 	job := `trap "" INT; exec ddsctl --host "$0" scenario run shard-loss`
 	cmd := exec.CommandContext(t.Context(), "sh", "-c", job, host)
@@ -65,10 +66,9 @@ func TestABackgroundJobOfAScriptIgnoresCtrlC(t *testing.T) {
 	require.Eventually(t, func() bool { return len(requests) > 0 }, time.Minute, 10*time.Millisecond)
 
 	require.NoError(t, cmd.Process.Signal(syscall.SIGINT))
-	require.NoError(t, cmd.Process.Signal(syscall.SIGTERM))
 	_ = cmd.Wait()
 
-	assert.Equal(t, syscall.SIGTERM, cmd.ProcessState.Sys().(syscall.WaitStatus).Signal(), cmd.ProcessState)
+	assert.Equal(t, 130, cmd.ProcessState.ExitCode(), cmd.ProcessState)
 }
 
 func TestOneCtrlCStopsAShellLoopAfterTheReport(t *testing.T) {

@@ -23,10 +23,7 @@ var errClosedPipe = errors.New("nothing reads the output any more")
 func untilInterrupted() (context.Context, <-chan syscall.Signal) {
 	ctx, cancel := context.WithCancel(context.Background())
 	signals, received := make(chan os.Signal, 1), make(chan syscall.Signal, 1)
-	signal.Notify(signals, syscall.SIGTERM)
-	if !signal.Ignored(os.Interrupt) { // a script starts its background jobs that way
-		signal.Notify(signals, os.Interrupt)
-	}
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
 
 	go func() { // it ends with the process
 		s := <-signals
@@ -98,7 +95,7 @@ func endWithSignal(received <-chan syscall.Signal) int {
 	self, err := os.FindProcess(os.Getpid())
 	isInit := os.Getpid() == 1 // the kernel protects a container's first process from its own signals
 	if err == nil && !isInit && self.Signal(s) == nil {
-		time.Sleep(time.Second) // another thread may get it
+		time.Sleep(time.Second) // another thread may get it; it does nothing if our parent has ignored it
 	}
 	return exit.Signalled + int(s)
 }
