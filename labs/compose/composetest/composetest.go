@@ -12,7 +12,12 @@ import (
 // Command returns the command for Docker Compose v2 or later: the plugin, the program docker-compose, or the one that
 // the benchmarks have built (in BENCH_CACHE if that is set). It returns nil if there is none.
 func Command(ctx context.Context) []string {
-	candidates := [][]string{{"docker", "compose"}, {"docker-compose"}}
+	var candidates [][]string
+	if home, err := os.UserHomeDir(); err == nil { // by its path, because many tests give their commands another home
+		candidates = append(candidates, []string{filepath.Join(home, ".docker", "cli-plugins", "docker-compose")})
+	}
+	candidates = append(candidates, []string{"docker", "compose"}, []string{"docker-compose"})
+
 	cache := os.Getenv("BENCH_CACHE")
 	if folder, err := os.UserCacheDir(); cache == "" && err == nil {
 		cache = filepath.Join(folder, "ddsctl", "bench")

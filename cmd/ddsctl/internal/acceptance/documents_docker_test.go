@@ -146,7 +146,7 @@ func TestDocuments(t *testing.T) {
 					}
 					leftNothing(t, client, "shop")
 				})
-				return errors.Join(provideFiles(env.WorkDir, r.text), lendPlugins(env.WorkDir))
+				return provideFiles(env.WorkDir, r.text)
 			}
 			// A script ends together with the test that it belongs to.
 			if t.Run("script", func(t *testing.T) { runScripts(t, p) }) {
@@ -157,20 +157,6 @@ func TestDocuments(t *testing.T) {
 			}
 		})
 	}
-}
-
-// lendPlugins lets the reader use the Docker plugins in the real home, where Docker Desktop installs Compose.
-func lendPlugins(home string) error {
-	own, _ := os.UserHomeDir()
-	plugins := filepath.Join(".docker", "cli-plugins")
-	if _, err := os.Stat(filepath.Join(own, plugins)); errors.Is(err, os.ErrNotExist) {
-		return nil
-	}
-
-	if err := os.Mkdir(filepath.Join(home, ".docker"), 0o755); err != nil {
-		return err
-	}
-	return os.Symlink(filepath.Join(own, plugins), filepath.Join(home, plugins))
 }
 
 // labOf returns the lab that a document starts.
