@@ -211,9 +211,9 @@ func TestADryRunChangesNothing(t *testing.T) {
 	before := u.lives()
 	eachCommand(func(name string, cmd *cobra.Command) {
 		// These need no engine: see TestTheRosterOfALecturerBecomesAClass, TestAWrongAnswerKeyIsRepaired,
-		// TestEveryCommandSaysWhoseGradesChangeAndHasADryRun and the script class-files.txtar.
+		// TestEveryCommandSaysWhoseGradesChangeAndHasADryRun and the scripts class-files.txtar and lecture.txtar.
 		testedElsewhere := []string{"class roster", "class regrade", "class import", "class assign", "class mark",
-			"class accept", "class serve"}
+			"class accept", "class serve", "lecture"}
 		if cmd.Flag("dry-run") == nil || slices.Contains(testedElsewhere, name) {
 			return
 		}

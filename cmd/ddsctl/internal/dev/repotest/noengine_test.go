@@ -51,7 +51,8 @@ func TestTheCheckOfAnEngineThatHangsEndsAndSaysWhatItWaitsFor(t *testing.T) {
 func TestMakeLabShowsTheRecordingOnlyWithoutAnEngine(t *testing.T) {
 	words, err := runScript(t, ".ci/lab ddsctl topz", machineWhoseDdsctl(findsNoEngine))
 	require.NoError(t, err, words)
-	require.Regexp(t, `(?s)called dash --replay topz.*No live lab was started.*here.sock.*install Docker Desktop`, words)
+	require.Regexp(t, `(?s)called dash --replay topz.*No live lab was started.*here.sock.*install Docker Desktop`,
+		words)
 	require.NotContains(t, words, "lab up")
 
 	// Only ddsctl finds this engine, as it does Podman's on macOS. Its status also fails if no lab is running.

@@ -97,7 +97,8 @@ func TestNoFigureAnswersAQuestion(t *testing.T) {
 		assert.NotEmpty(t, reasons[suspicion],
 			"%q: leave the figure out, or say in %s why it does not answer the question", suspicion, reviewedFile)
 	}
-	assert.Subset(t, possible, slices.Collect(maps.Keys(reasons)), "remove from %s what no longer applies", reviewedFile)
+	assert.Subset(t, possible, slices.Collect(maps.Keys(reasons)),
+		"remove from %s what no longer applies", reviewedFile)
 }
 
 func TestAFigureThatAnswersAQuestionIsFound(t *testing.T) {

@@ -49,7 +49,8 @@ func TestEachPatternHasEvidenceAndEachLabHasAPattern(t *testing.T) {
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
 	for _, entry := range catalogue {
-		assert.True(t, strings.Contains(strings.Join(patterns, ""), "["+entry.Slug+"]"), "no pattern has %s", entry.Slug)
+		isNamed := strings.Contains(strings.Join(patterns, ""), "["+entry.Slug+"]")
+		assert.True(t, isNamed, "no pattern has %s", entry.Slug)
 	}
 }
 

@@ -60,7 +60,8 @@ func (c *course) watchProgram(ctx context.Context, p *implement.Pattern, folder 
 	return err
 }
 
-// folderFor returns the folder with the learner's program. If there is none yet, it asks for the language and writes the starter.
+// folderFor returns the folder with the learner's program. If there is none yet, it asks for the language and writes
+// the starter.
 func (c *course) folderFor(ctx context.Context, p *implement.Pattern) (implement.Folder, error) {
 	if folder, err := implement.OpenFolder(p.DefaultDir(), implement.Language{}); err == nil {
 		return folder, nil
