@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -35,6 +36,14 @@ func TestExperiments(t *testing.T) {
 			assert.NotContains(t, transcript.Text, "not tried yet")
 			showsItsOutcome(t, s, transcript)
 		})
+	}
+}
+
+func TestEveryExperimentOfTheCatalogueHasAPrice(t *testing.T) {
+	for _, s := range experiments(t) {
+		declared := opened(t, s).Opened.Format.Experiments
+		at := slices.IndexFunc(declared, func(e format.Experiment) bool { return e.Name == s.Experiment })
+		assert.NotNil(t, declared[at].Price, s.Name())
 	}
 }
 
