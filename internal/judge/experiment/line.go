@@ -23,8 +23,8 @@ func Heading(e format.Experiment, recorded bool) string {
 	return heading
 }
 
-// priceHeading names the column of a price. A figure of which less is worse is no price itself, but what it is paid in.
-func priceHeading(p format.Price) string {
+// PriceHeading names the column of a price. A figure of which less is worse is no price itself, but what it is paid in.
+func PriceHeading(p format.Price) string {
 	if p.Better == "higher" {
 		return "at stake: " + p.Figure
 	}
@@ -51,7 +51,7 @@ func (row Row) drawn(e format.Experiment, isControl bool, now time.Time) card.Ro
 	line, trial, v := card.Row{Label: row.Label, Ink: cell.Dim}, row.Trial, row.Verdict
 	show := func(value float64) { line.Value, line.Text = value, Text(e, value) }
 	if e.Price != nil {
-		line.Price = &card.Price{Gain: Title(e), Name: priceHeading(*e.Price)}
+		line.Price = &card.Price{Gain: Title(e), Name: PriceHeading(*e.Price)}
 	}
 
 	switch {

@@ -43,7 +43,7 @@ func (r result) markdownTable() string {
 		return "| " + strings.Join(cells, " | ") + " |"
 	}
 
-	headings := row("design", escaped(r.Figure), escaped("price: "+r.Price), "result")
+	headings := row("design", escaped(r.Figure), escaped(r.priceHeading), "result")
 	lines := []string{headings, row("---", "---:", "---:", "---")}
 	for _, d := range r.Designs {
 		lines = append(lines, row(escaped(d.Label), d.Figure.markdown(), d.Price.markdown(), escaped(d.Outcome)))

@@ -37,8 +37,9 @@ type result struct {
 	// Worth says when the price is worth paying.
 	Worth string `json:"worth,omitempty"`
 
-	heading string
-	drawn   card.Table // with a row for each design
+	heading      string
+	priceHeading string
+	drawn        card.Table // with a row for each design
 }
 
 // design is one row of a table.
@@ -73,7 +74,7 @@ func resultOf(table experiment.Table) result {
 	r := result{Name: e.Name, Label: e.Label, About: e.About, Figure: experiment.Title(e)}
 	r.heading, r.drawn = experiment.Heading(e, false), table.Drawn("", time.Time{})
 	if e.Price != nil {
-		r.Price = e.Price.Figure
+		r.Price, r.priceHeading = e.Price.Figure, experiment.PriceHeading(*e.Price)
 	}
 
 	rows := table.Rows()

@@ -87,8 +87,8 @@ func (q *quotation) Table() (string, error) {
 	}
 
 	e := q.experiment
-	const head = "| %s | %s | price: %s |\n| --- | --- | --- |"
-	return fmt.Sprintf(head, e.Label, experiment.Title(e), e.Price.Figure) + rows, nil
+	const head = "| %s | %s | %s |\n| --- | --- | --- |"
+	return fmt.Sprintf(head, e.Label, experiment.Title(e), experiment.PriceHeading(*e.Price)) + rows, nil
 }
 
 func (q *quotation) gain(row experiment.Row) string {
