@@ -27,6 +27,9 @@ import (
 // maxSettingsSize is the size up to which an ignored file may hold settings that only the revision reads.
 const maxSettingsSize = 1 << 20
 
+// beforeFolder is the folder of a sandbox that has the files of the revision.
+const beforeFolder = "before"
+
 // checkout is a project as a revision has it, in a sandbox.
 type checkout struct {
 	root     string // of the revision's files
@@ -39,6 +42,10 @@ type checkout struct {
 func checkOut(ctx context.Context, ws *workspace.Workspace, o Options, commit revision.Revision, after *labs.Lab) (
 	c checkout, err error,
 ) {
+	if commit.Caveat != "" {
+		ws.Say("note: %s", commit.Caveat)
+	}
+
 	done := ws.Waiting("the files of " + o.Before)
 	c, err = export(ctx, ws.Sandbox, commit, o.Ref, after)
 	var shared []string
@@ -74,7 +81,7 @@ func export(ctx context.Context, box sandbox.Sandbox, commit revision.Revision, 
 	checkout, error,
 ) {
 	volume := filepath.VolumeName(commit.Root)
-	c := checkout{root: box.Path("before", commit.Root[len(volume):]), original: commit.Root}
+	c := checkout{root: box.Path(beforeFolder, commit.Root[len(volume):]), original: commit.Root}
 
 	c.ref = c.pathOf(after.Source)
 	if info, err := os.Stat(ref); err == nil && !info.IsDir() {
@@ -135,7 +142,7 @@ func within(folder, path string) bool {
 // requireOwnFiles refuses a revision that would run the files of the working tree, or lack those beside the repository.
 func (c checkout) requireOwnFiles(box sandbox.Sandbox, name string) error {
 	for _, input := range inputsOf(c.lab) {
-		beside, inSandbox := sandbox.Inside(box.Path("before"), input)
+		beside, inSandbox := sandbox.Inside(box.Path(beforeFolder), input)
 		switch {
 		case within(c.root, input):
 		case inSandbox:

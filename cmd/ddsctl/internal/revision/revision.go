@@ -1,121 +1,121 @@
-// Package revision reads the files of a Git commit. It changes nothing in the repository or its working tree.
+// Package revision finds a Git commit, and exports its files. It changes no file, branch or index of the repository. In
+// a partial clone, it fetches the contents that it needs, as Git's own commands do.
 package revision
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 )
 
 // Revision is a commit of a repository.
 type Revision struct {
 	Root   string // of the working tree
 	Commit string // the full hash
+	Name   string // as Git knows it, which is origin/main if the clone has no branch main
+	// Caveat is "", or sentences that say that the commit may have changes that the current branch lacks.
+	Caveat string
 }
 
-// Find returns the commit that a name such as main or HEAD~1 has in the repository of a folder.
+// Find returns the commit that a name such as main, HEAD~1 or main...HEAD has in the repository of a folder.
 func Find(ctx context.Context, dir, name string) (Revision, error) {
-	root, err := git(ctx, dir, "", "rev-parse", "--show-toplevel")
+	root, err := git(ctx, dir, "rev-parse", "--show-toplevel")
 	if errors.Is(err, exec.ErrNotFound) {
 		return Revision{}, hint.Wrap(err, "install Git")
 	} else if err != nil {
 		return Revision{}, fmt.Errorf("find the Git repository of %s: %w", dir, err)
 	}
 
-	commit, err := git(ctx, dir, "", "rev-parse", "--verify", "--quiet", "--end-of-options", name+"^{commit}")
+	h := historyOf(ctx, dir)
+	r, err := h.find(ctx, name)
+	if err == nil {
+		r.Root, r.Caveat = filepath.FromSlash(root), h.caveat(ctx, r)
+	}
 	if ctx.Err() != nil {
 		return Revision{}, ctx.Err()
-	} else if err != nil {
-		return Revision{}, hint.Wrap(exit.Usagef("the Git repository has no commit %q", name),
-			"name a branch, a tag or a commit, such as main or HEAD~1; in a shallow clone, fetch it first")
 	}
-	return Revision{Root: filepath.FromSlash(root), Commit: commit}, nil
+	return r, err
 }
 
 // Short returns the abbreviated hash.
-func (r Revision) Short() string { return r.Commit[:7] }
+func (r Revision) Short() string { return short(r.Commit) }
 
-// Export writes the commit's files to a folder, with those of the submodules that are checked out.
-func (r Revision) Export(ctx context.Context, to string) error {
-	if err := os.MkdirAll(to, 0o755); err != nil {
-		return err
+func short(commit string) string { return commit[:min(7, len(commit))] }
+
+// Label returns the name with the abbreviated hash, such as "main (26d0b08)".
+func (r Revision) Label() string {
+	if strings.HasPrefix(r.Commit, r.Name) {
+		return r.Short()
 	}
-	index := to + ".index"
-	defer func() { _ = os.Remove(index) }()
-
-	var entries string
-	for _, args := range [][]string{
-		{"read-tree", "--no-recurse-submodules", r.Commit},
-		{"checkout-index", "--all", "--prefix=" + filepath.ToSlash(to) + "/"},
-		{"ls-files", "--stage", "-z"},
-	} {
-		var err error
-		if entries, err = git(ctx, r.Root, index, args...); err != nil {
-			return fmt.Errorf("read the commit %s of %s: %w", r.Short(), r.Root, err)
-		}
-	}
-
-	for entry := range strings.SplitSeq(entries, "\x00") {
-		const submoduleMode = "160000 "
-		about, path, _ := strings.Cut(entry, "\t")
-		if !strings.HasPrefix(about, submoduleMode) {
-			continue
-		}
-
-		module := Revision{Root: filepath.Join(r.Root, path), Commit: strings.Fields(about)[1]}
-		if _, err := os.Stat(filepath.Join(module.Root, ".git")); err != nil {
-			continue
-		}
-		if err := module.Export(ctx, filepath.Join(to, path)); err != nil {
-			return err
-		}
-	}
-	return nil
+	return fmt.Sprintf("%s (%s)", r.Name, r.Short())
 }
 
-// Ignored returns the files and folders of the working tree that Git ignores, relative to the Root.
-func (r Revision) Ignored(ctx context.Context) (paths []string, err error) {
-	list, err := git(ctx, r.Root, "", "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
+// caveat says whether a revision has commits that HEAD lacks. A comparison would also judge those.
+func (h history) caveat(ctx context.Context, r Revision) string {
+	if h.shallow {
+		if slices.Contains(h.parents(ctx), r.Commit) {
+			return ""
+		}
+		if _, err := git(ctx, h.dir, "merge-base", r.Commit, "HEAD"); err != nil {
+			return fmt.Sprintf("This clone is too shallow to tell whether %s has commits that your branch lacks. "+
+				"To find out, run `%s`.", r.Name, h.unshallow())
+		}
+	}
+
+	count, err := git(ctx, h.dir, "rev-list", "--count", r.Commit, "^HEAD", "--")
+	if err != nil || count == "0" { // a new branch may have no commit yet
+		return ""
+	}
+
+	commits := count + " commits"
+	if count == "1" {
+		commits = "1 commit"
+	}
+	caveat := fmt.Sprintf("%s has %s that your branch lacks, so the sides differ by more than your change.",
+		r.Name, commits)
+	if _, err := git(ctx, h.dir, "merge-base", r.Commit, "HEAD"); err != nil {
+		return caveat
+	}
+
+	name := r.Name
+	if strings.Contains(name, "...") {
+		name = r.Short()
+	}
+	return caveat + " To compare with the commit at which you branched off, use --before " +
+		quote.Word(name+"...HEAD") + "."
+}
+
+// WorkingTree is the state of the files that a revision is compared with.
+type WorkingTree struct {
+	Commit string // the full hash of HEAD, or "" on a branch without commits
+	Clean  bool   // Git sees neither a change nor an untracked file
+}
+
+// WorkingTree returns the state of the repository's working tree.
+func (r Revision) WorkingTree(ctx context.Context) (WorkingTree, error) {
+	changes, err := git(ctx, r.Root, "status", "--porcelain", "--no-renames", "--untracked-files=normal")
 	if err != nil {
-		return nil, fmt.Errorf("list the ignored files of %s: %w", r.Root, err)
+		return WorkingTree{}, fmt.Errorf("read the Git status of %s: %w", r.Root, err)
 	}
 
-	for path := range strings.SplitSeq(list, "\x00") {
-		if path != "" {
-			paths = append(paths, filepath.Clean(path))
-		}
-	}
-	return paths, nil
+	head, _ := history{dir: r.Root}.commit(ctx, "HEAD")
+	return WorkingTree{Commit: head, Clean: changes == ""}, ctx.Err()
 }
 
-// settings keep Git from running hooks, from writing a shared index into the repository, and from leaving out files.
-var settings = []string{
-	"-c", "core.hooksPath=" + os.DevNull, "-c", "core.fsmonitor=false", "-c", "core.splitIndex=false",
-	"-c", "core.sparseCheckout=false", "--no-optional-locks",
-}
-
-// git returns the output of a command without its last line end. index replaces the repository's index unless it is "".
-func git(ctx context.Context, dir, index string, args ...string) (string, error) {
-	cmd := exec.CommandContext(ctx, "git", slices.Concat(settings, args)...)
-	cmd.Dir = dir
-	if index != "" {
-		cmd.Env = append(os.Environ(), "GIT_INDEX_FILE="+index)
+// String returns the abbreviated hash, and says if the files differ from that commit.
+func (w WorkingTree) String() string {
+	switch {
+	case w.Commit == "":
+		return "not committed"
+	case w.Clean:
+		return short(w.Commit)
 	}
-
-	var said bytes.Buffer
-	cmd.Stderr = &said
-	out, err := cmd.Output()
-	if err != nil && said.Len() > 0 {
-		err = errors.New(strings.TrimPrefix(strings.TrimSpace(said.String()), "fatal: "))
-	}
-	return strings.TrimSuffix(string(out), "\n"), err
+	return short(w.Commit) + " with uncommitted changes"
 }
