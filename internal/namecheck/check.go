@@ -108,7 +108,7 @@ func (k Known) ends() []string {
 }
 
 func (k Known) workload(u Use, name string) []Mistake {
-	if k.OtherWorkloads {
+	if k.OtherWorkloads || (name == wire.Any && !u.Strict) {
 		return nil
 	}
 	return u.among(k.Workloads, "workload", name)

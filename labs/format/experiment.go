@@ -45,8 +45,14 @@ type Experiment struct {
 	// Noise is how much two trials of one design may differ, in the figure's base unit. Default: what chance explains
 	// for requests that arrive at random.
 	Noise float64 `json:"noise,omitempty" yaml:"noise,omitempty" jsonschema:"minimum=0"`
+	// Regular says that a timer causes what the figure counts, such as probes. Its noise is then one event.
+	Regular bool `json:"regular,omitempty" yaml:"regular,omitempty" wording:"true"`
 	// Price is a second figure, in which a design pays for its gain.
 	Price *Price `json:"price,omitempty" yaml:"price,omitempty"`
+	// May lists what a design may do without harming anybody.
+	May *Permissions `json:"may,omitempty" yaml:"may,omitempty" wording:"true"`
+	// Must lists what must remain true with any design.
+	Must []Requirement `json:"must,omitempty" yaml:"must,omitempty" wording:"true"`
 	// Designs are the designs to compare. The first one is the control. Default: the lab with and without the failure.
 	Designs []Candidate `json:"designs,omitempty" yaml:"designs,omitempty"`
 }
@@ -66,6 +72,8 @@ type Price struct {
 	Better string `json:"better,omitempty" yaml:"better,omitempty" jsonschema:"enum=lower,enum=higher"`
 	// Noise is how much two trials of one design may differ, in the figure's base unit.
 	Noise float64 `json:"noise,omitempty" yaml:"noise,omitempty" jsonschema:"minimum=0"`
+	// Regular says that a timer causes what the figure counts, such as probes. Its noise is then one event.
+	Regular bool `json:"regular,omitempty" yaml:"regular,omitempty" wording:"true"`
 	// Steps lead from the end of the experiment's window to a second phase, in which the price is measured. Default:
 	// it is measured in the experiment's own window.
 	Steps []Step `json:"steps,omitempty" yaml:"steps,omitempty"`
@@ -73,8 +81,38 @@ type Price struct {
 	Settle workload.Duration `json:"settle,omitempty" yaml:"settle,omitempty"`
 	// Window is the length of the second window. Default: that of the first one.
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
+	// Must lists what must remain true in the second phase.
+	Must []Requirement `json:"must,omitempty" yaml:"must,omitempty" wording:"true"`
 	// Worth says when the price is worth paying, or why the designs are free in this lab.
 	Worth string `json:"worth" yaml:"worth" jsonschema:"required,minLength=1,maxLength=150" wording:"true"`
+}
+
+// Permissions list what the designs of an experiment may do without harming anybody. A * stands for all names.
+type Permissions struct {
+	// Reject lists the workloads whose requests a design may reject, as long as it still serves some.
+	Reject []string `json:"reject,omitempty" yaml:"reject,omitempty" names:"workload"`
+	// Fail lists the workloads for which an error is a right response, such as health checks. The services behind them
+	// may fail, too.
+	Fail []string `json:"fail,omitempty" yaml:"fail,omitempty" names:"workload"`
+	// Bypass lists the services that a design may leave without work.
+	Bypass []string `json:"bypass,omitempty" yaml:"bypass,omitempty" names:"link"`
+	// Change lists the workloads whose responses may have other content.
+	Change []string `json:"change,omitempty" yaml:"change,omitempty" names:"workload"`
+	// Harm lets a design pass by its figure alone, unless it causes an outage. It is set for the experiments of earlier
+	// versions, which have no price.
+	Harm bool `json:"harm,omitempty" yaml:"-"`
+}
+
+// Requirement is something that must remain true. A design does harm if it breaks one that the control does not break.
+type Requirement struct {
+	// Expect is an expectation, such as share{workload=readers,by=partial} < 5%.
+	Expect string `json:"expect" yaml:"expect" jsonschema:"required,minLength=1" names:"expectation"`
+	// Otherwise is what the row of a design says if the expectation fails, such as results are partial.
+	Otherwise string `json:"otherwise" yaml:"otherwise" jsonschema:"required,minLength=1,maxLength=40"`
+	// During is the period that is measured: the window, or the steps until the window begins. Default: window.
+	During string `json:"during,omitempty" yaml:"during,omitempty" jsonschema:"enum=window,enum=steps"`
+	// TradeOff says that a gain can be worth breaking it. By default, a design that breaks it is worse.
+	TradeOff bool `json:"trade_off,omitempty" yaml:"trade_off,omitempty"`
 }
 
 // Candidate is one design in an experiment.
@@ -133,6 +171,7 @@ func (c *check) experiments(l *Lab) {
 		c.duration(strict.Join(at, "settle"), e.Settle, time.Millisecond, 2*time.Minute)
 		c.duration(strict.Join(at, "window"), e.Window, time.Second, 2*time.Minute)
 
+		c.requirements(at, e.Must, e.Settle > 0 && len(e.Steps) > 0 && !e.Lasts)
 		c.price(strict.Join(at, "price"), e.Price)
 		c.experimentView(at, e, l)
 		c.candidates(at, e, l.Variants)
@@ -157,6 +196,23 @@ func (c *check) price(at string, p *Price) {
 	c.duration(strict.Join(at, "window"), p.Window, time.Second, 2*time.Minute)
 	if len(p.Steps) == 0 && (p.Settle != 0 || p.Window != 0) {
 		c.add(at, "settle and window belong to a second phase: add its steps, or leave them out")
+	}
+	if len(p.Steps) == 0 && len(p.Must) > 0 {
+		c.add(strict.Join(at, "must"), "the price has no second phase: move must to the experiment")
+	}
+	c.requirements(at, p.Must, p.Settle > 0)
+}
+
+// requirements checks the must of a phase. seesSteps is whether each trial carries out its steps before its window.
+func (c *check) requirements(at string, must []Requirement, seesSteps bool) {
+	for i, r := range must {
+		at := fmt.Sprintf("%s.must[%d]", at, i)
+		switch {
+		case r.Expect == "" || r.Otherwise == "":
+			c.add(at, "a requirement needs expect, and otherwise, which says what goes wrong if that fails")
+		case r.During == "steps" && !seesSteps:
+			c.add(strict.Join(at, "during"), "during: steps needs steps and settle, and a failure without lasts")
+		}
 	}
 }
 

@@ -29,6 +29,15 @@ func TestAnExperimentMustSayWhatItComparesAndExpects(t *testing.T) {
 	for _, c := range []struct{ old, new, want string }{
 		{"    value: failed\n", "", "needs one of command, value"},
 		{"    value: failed\n", "    value: failed\n    view: all\n", `no view "all"`},
+		{"    designs:", "    must: [{expect: errors < 1%}]\n    designs:", "otherwise"},
+		{"    designs:", "    must: [{expect: errors < 1%, otherwise: a, during: steps}]\n    designs:", "and settle"},
+		{"    designs:", "    must: [{expect: errors < 1%, otherwise: a, during: all}]\n    designs:", "window"},
+		{"    designs:", "    may: {harm: true}\n    designs:", "harm"},
+		{
+			"    designs:",
+			"    price: {figure: a, value: p50, worth: b, must: [{expect: errors < 1%, otherwise: c}]}\n    designs:",
+			"move must to the experiment",
+		},
 		{"variant: fix,", "variant: other,", `no variant "other"`},
 		{"variant: fix, ", "", "its own label and its own variant"},
 		{", should: help", "", "add should"},

@@ -44,6 +44,7 @@ func (v Value) Dimension() Dimension { return v.call.dimension() }
 // Subject returns what the value is about.
 func (v Value) Subject() subject.Subject {
 	s := subject.Subject{Workload: v.call.labels["workload"], Final: v.call.function == "last"}
+	s.Peak = v.call.function == "max"
 	switch name := v.call.metric.name; {
 	case !slices.Contains(v.call.metric.labels, "workload"):
 		s.Aspect = subject.Lab

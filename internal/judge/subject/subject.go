@@ -8,6 +8,8 @@ type Subject struct {
 	Workload string
 	// Final is true if it reads only the end of its window.
 	Final bool
+	// Peak is true if it is the highest value in its window.
+	Peak bool
 }
 
 // Aspect is a side of the users' requests, or the lab behind them.
