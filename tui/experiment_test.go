@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -55,7 +56,10 @@ func (f *tryFixture) lineage(variant string) trylist.Lineage {
 	}
 	if f.edit != "" && f.editedVariant == variant {
 		lineage.Edit = variant + f.edit
-		lineage.EditLines = []trylist.Line{{Where: "proxy.yml", Added: true, Text: f.edit}}
+		key, _, _ := strings.Cut(f.edit, ":")
+		lineage.EditLines = []trylist.Line{
+			{Where: "proxy.yml", Text: key + ": 10"}, {Where: "proxy.yml", Added: true, Text: f.edit},
+		}
 	}
 	lines = append(lines, lineage.EditLines...)
 	lineage.FromControl = map[string][]trylist.Line{"dead": lines, "hot": lines}
@@ -78,6 +82,7 @@ func (c fakeControls) Try(
 
 	f.ran = append(f.ran, "trial of "+trial.Design)
 	trial.Ended, trial.Problem = cmp.Or(f.latest.Time, start), f.disturbance
+	trial.Began = trial.Ended.Add(time.Second) // later Snapshots show how it has prepared the lab
 	if !trial.Spared {
 		trial.Value = cmp.Or(failedByEdit[f.edit], failedBy[f.variant])
 	}
@@ -163,12 +168,43 @@ func TestEachEditKeepsItsRowAndIsComparedWithTheDesignThatItChanges(t *testing.T
 	press(f.m, "enter enter down down enter")
 	f.saveEdit("retries: 9", "")
 	f.saveEdit("retries: 1", "")
-	require.Regexp(t, `(?s)retry at once .* 600.*your retries: 9 +▇+ 900 +worse.*your retries: 1 .* 50 +better`+
-		`.*beats`, f.m.plain())
+	require.Regexp(t, `(?s)retry at once .* 600.*★ retries 10 → 1 .* 50 +better.*beats`+
+		`.*  retries 10 → 9 +▇+ 900 +worse.*loses to "retry at once"`, f.m.plain())
 
 	press(f.m, "u")
-	require.Equal(t, "trial of your retries: 9", f.last())
+	require.Equal(t, "trial of retries 10 → 9", f.last())
 	require.Len(t, f.kept["dead"], 4)
+}
+
+func TestTheLineBelowTheTableIsTheUsersOwn(t *testing.T) {
+	f := experimenting(t, deadShard())
+	press(f.m, "enter enter down enter")
+	f.saveEdit("limit: 5", "")
+
+	require.Contains(t, f.m.plain(), "+ limit: 5")
+	require.NotContains(t, f.m.plain(), "mode: eject")
+}
+
+func TestATrialSaysThatItHasResetTheUsersRate(t *testing.T) {
+	e := deadShard()
+	e.Steps = append(e.Steps, format.Step{Traffic: &format.TrafficStep{Rate: 500}})
+	f := experimenting(t, e)
+	rate := func(perSecond float64) {
+		setting := &telemetry.Setting{Rate: &perSecond}
+		f.pass(2*time.Second, func(s *telemetry.Snapshot) { s.Traffic[0].Setting = setting })
+	}
+
+	rate(190)
+	press(f.m, "enter enter")
+	rate(120)
+	require.Regexp(t, `reset \w+ from 190/s to 120/s`, f.m.plain())
+
+	for _, before := range []float64{120, 500} { // the lab's own rate, and that of the failure
+		rate(before)
+		press(f.m, "enter")
+		rate(120)
+		require.NotContains(t, f.m.plain(), "reset")
+	}
 }
 
 func TestTheLatestRowFitsIntoASmallTerminalAndOShowsAll(t *testing.T) {
@@ -178,11 +214,11 @@ func TestTheLatestRowFitsIntoASmallTerminalAndOShowsAll(t *testing.T) {
 		f.pass(time.Second, nil)
 		f.saveEdit(fmt.Sprint("limit: ", n), "")
 	}
-	require.Regexp(t, `(?s)a fixed ring .*your limit: 6.*your limit: 7.*\+ limit: 7.*o: \d more lines`, f.m.plain())
-	require.NotContains(t, f.m.plain(), "your limit: 0")
+	require.Regexp(t, `(?s)a fixed ring .*limit 10 → 6.*limit 10 → 7.*\+ limit: 7.*o: \d more lines`, f.m.plain())
+	require.NotContains(t, f.m.plain(), "limit 10 → 0")
 
 	press(f.m, "o")
-	require.Regexp(t, `(?s)your limit: 0 .*your limit: 7 .*a fixed ring, measured \d+ \w+ \d\d:\d\d`, f.m.plain())
+	require.Regexp(t, `(?s)limit 10 → 0 .*limit 10 → 7 .*a fixed ring, measured \d+ \w+ \d\d:\d\d`, f.m.plain())
 }
 
 func TestRowsOutlastTheDashboardAndSayWhenTheyWereMeasured(t *testing.T) {
@@ -236,7 +272,7 @@ func TestAnEditWithoutAControlIsNotCompared(t *testing.T) {
 	f := experimenting(t, deadShard())
 	f.saveEdit("limit: 5", "")
 	press(f.m, "enter enter")
-	require.Regexp(t, `(?s)a fixed ring +not tried yet.*your limit: 5 +▇+ 200 +│`, f.m.plain())
+	require.Regexp(t, `(?s)a fixed ring +not tried yet.*limit 10 → 5 +▇+ 200 +│`, f.m.plain())
 }
 
 func TestTheControlComesFirstIfAnEditOnlyChangesAnotherDesign(t *testing.T) {
@@ -244,7 +280,7 @@ func TestTheControlComesFirstIfAnEditOnlyChangesAnotherDesign(t *testing.T) {
 	press(f.m, "enter down enter")
 	f.saveEdit("limit: 5", "")
 	press(f.m, "up enter")
-	require.Equal(t, []string{"trial of a fixed ring", "trial of your limit: 5"}, f.ran)
+	require.Equal(t, []string{"trial of a fixed ring", "trial of limit 10 → 5"}, f.ran)
 }
 
 func TestASwitchAloneBreaksNothingAndTheControlComesFirst(t *testing.T) {

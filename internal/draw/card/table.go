@@ -2,7 +2,10 @@ package card
 
 import (
 	"math"
+	"slices"
 	"strings"
+
+	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 )
@@ -139,18 +142,24 @@ func (t Table) Lines(width int) (lines [][]Span) {
 			}
 		}
 
-		below := func(text string) []Span {
-			indent := strings.Repeat(" ", max(min(used, width-cell.Width(text)), 0))
-			return []Span{{Text: indent}, {Text: text, Ink: row.Ink}}
-		}
 		switch {
 		case row.Price != nil && row.Text != "" && used+cell.Width(row.Remark) > width:
-			lines = append(lines, line, below(row.fullRemark()))
+			lines = slices.Concat(lines, [][]Span{line}, row.below(row.fullRemark(), used, width))
 		case row.Detail == "" || used+cell.Width(row.fullRemark()) <= width:
 			lines = append(lines, append(line, Span{Text: row.fullRemark(), Ink: row.Ink}))
 		default:
-			lines = append(lines, append(line, Span{Text: row.Remark + ":", Ink: row.Ink}), below(row.Detail))
+			line = append(line, Span{Text: row.Remark + ":", Ink: row.Ink})
+			lines = slices.Concat(lines, [][]Span{line}, row.below(row.Detail, used, width))
 		}
+	}
+	return lines
+}
+
+// below returns the lines for a text below its row. They begin at a column, or as much earlier as they need.
+func (row Row) below(text string, column, width int) (lines [][]Span) {
+	for part := range strings.SplitSeq(ansi.Wrap(text, width, ""), "\n") {
+		indent := strings.Repeat(" ", max(min(column, width-cell.Width(part)), 0))
+		lines = append(lines, []Span{{Text: indent}, {Text: part, Ink: row.Ink}})
 	}
 	return lines
 }

@@ -4,35 +4,28 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 )
 
 const (
-	// maxNamed is the number of changed settings up to which an edit is named after one. More are named after the file.
+	// maxNamed is the number of changes up to which an edit is named after them. More are named after the file.
 	maxNamed = 4
-	// maxSetting is the width of a setting in a name.
-	maxSetting = 22
+	// maxName is the width of a name, without a count at its end.
+	maxName = 30
+	// minKey is the width to which a setting's key may be cut to leave room for its values.
+	minKey = 9
 )
 
-// editName returns a new name for the row of an edit, such as "your limit: 100". Of several settings, it names one
-// that no other row does, and counts the others.
+// editName returns a new name for the row of an edit, such as "limit 20 → 40".
 func (l Log) editName(lines []trylist.Line) string {
-	name, settings := "your edit", settingsIn(lines)
-	switch {
-	case len(settings) > maxNamed:
-		name = "your " + shortened(lines[0].Where)
-	case len(settings) > 0:
-		isNew := func(setting string) bool {
-			names := func(e Entry) bool { return strings.HasPrefix(e.Design+" ", "your "+setting+" ") }
-			return !slices.ContainsFunc(l, names)
-		}
-		name = "your " + settings[max(slices.IndexFunc(settings, isNew), 0)]
-		if len(settings) > 1 {
-			name += fmt.Sprintf(" +%d", len(settings)-1)
-		}
+	name := "your edit"
+	switch changes := replacementsIn(lines); {
+	case len(changes) > maxNamed:
+		name = "your " + cell.Middle(cell.Sanitize(lines[0].Where), maxName-len("your "))
+	case len(changes) > 0:
+		name = l.nameOf(changes)
 	}
 
 	free := name
@@ -42,78 +35,56 @@ func (l Log) editName(lines []trylist.Line) string {
 	return free
 }
 
-// settingsIn returns the new values in some lines, each behind its key. Replicas that change alike count once.
-func settingsIn(lines []trylist.Line) (settings []string) {
-	onlyRemoves := !slices.ContainsFunc(lines, func(l trylist.Line) bool { return l.Added })
-	for _, line := range lines {
-		var found []string
-		switch {
-		case onlyRemoves:
-			found = []string{"cut: " + strings.Join(wordsOf(line), " ")}
-		case line.Added:
-			found = newValues(wordsOf(line), replacedBy(line, lines))
+// nameOf lists some changes. If they do not fit, it names one that no other row has, and counts the others.
+func (l Log) nameOf(changes []replacement) string {
+	var names []string
+	for i, r := range changes {
+		if i > 0 && r.key == changes[i-1].key {
+			r.key = ""
 		}
-
-		for _, setting := range found {
-			if setting = shortened(setting); !slices.Contains(settings, setting) {
-				settings = append(settings, setting)
-			}
-		}
+		names = append(names, r.name())
 	}
-	return settings
+	if all := strings.Join(names, ", "); cell.Width(all) <= maxName {
+		return all
+	}
+
+	isNew := func(r replacement) bool {
+		return !slices.ContainsFunc(l, func(e Entry) bool { return slices.Contains(replacementsIn(e.EditLines), r) })
+	}
+	isAddition := func(r replacement) bool { return r.from == "" }
+	candidates := slices.Concat(slices.DeleteFunc(slices.Clone(changes), isAddition), changes) // a new value says more
+	named := candidates[max(slices.IndexFunc(candidates, isNew), 0)]
+	return fmt.Sprintf("%s +%d", named.name(), len(changes)-1)
 }
 
-// wordsOf returns the words of a line without their brackets and quotes, and without a comment.
-func wordsOf(line trylist.Line) []string {
-	text, _, _ := strings.Cut(line.Text, " # ")
-	words := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(` ,;"'[]{}`, r) })
-	for i, word := range words {
-		if strings.HasSuffix(word, ":") { // the last part of a key's path is enough
-			words[i] = word[strings.LastIndexByte(word, '.')+1:]
-		}
+// name describes the change in at most maxName columns.
+func (r replacement) name() string {
+	const arrow = " → "
+	key, from, to := cell.Sanitize(r.key), cell.Sanitize(r.from), cell.Sanitize(r.to)
+	switch {
+	case from == "":
+		return firstWords("+ "+to, maxName)
+	case to == "":
+		return firstWords("- "+from, maxName)
 	}
-	return words
+
+	if key != "" {
+		key = cell.Middle(key, max(maxName-cell.Width(" "+from+arrow+to), minKey)) + " "
+	}
+	room := maxName - cell.Width(key+arrow)
+	from = firstWords(from, max(room/2, room-cell.Width(to)))
+	return key + from + arrow + firstWords(to, room-cell.Width(from))
 }
 
-// replacedBy returns the words of the removed line that begins most like an added one, or nil.
-func replacedBy(added trylist.Line, lines []trylist.Line) (replaced []string) {
-	words, longest := wordsOf(added), 0
-	for _, line := range lines {
-		old := wordsOf(line)
-		if shared := sharedStart(words, old); !line.Added && line.Where == added.Where && shared > longest {
-			replaced, longest = old, shared
-		}
+// firstWords shortens a text to a width. It ends with a whole word if that keeps more than half of it.
+func firstWords(text string, width int) string {
+	if cell.Width(text) <= width {
+		return text
 	}
-	return replaced
+
+	kept := cell.Head(text, width-1)
+	if end := strings.LastIndexByte(cell.Head(text, width), ' '); end > len(kept)/2 {
+		kept = text[:end]
+	}
+	return kept + "…"
 }
-
-func sharedStart(a, b []string) (n int) {
-	for n < min(len(a), len(b)) && a[n] == b[n] {
-		n++
-	}
-	return n
-}
-
-// newValues returns the words of a line that differ from those of an old one, with the keys before them.
-func newValues(words, old []string) (values []string) {
-	from := func(i int) int {
-		key := i - 1
-		for key > 0 && !strings.ContainsFunc(words[key], unicode.IsLetter) { // such as =
-			key--
-		}
-		return max(key, 0)
-	}
-	if len(words) != len(old) {
-		return []string{strings.Join(words[from(sharedStart(words, old)):], " ")}
-	}
-
-	for i, word := range words {
-		if word != old[i] {
-			values = append(values, strings.Join(words[from(i):i+1], " "))
-		}
-	}
-	return values
-}
-
-// shortened cuts the middle of a setting, because its value is at the end.
-func shortened(setting string) string { return cell.Middle(cell.Sanitize(setting), maxSetting) }

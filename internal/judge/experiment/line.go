@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
@@ -72,11 +73,8 @@ func (row Row) drawn(e format.Experiment, isControl bool, now time.Time) card.Ro
 	case v.Outcome == Unknown && v.Why == "": // there is no control yet
 		line.Ink = cell.First
 	default:
-		line.Remark, line.Detail = v.Words()
+		line.Remark, line.Detail = row.words()
 		line.Ink = cmp.Or(outcomeInks[v.Outcome], cell.Warn)
-		if v.Outcome == Improved || line.Detail == "" {
-			line.Detail = cmp.Or(row.Versus, line.Detail)
-		}
 	}
 
 	if trial.Valid() {
@@ -86,6 +84,19 @@ func (row Row) drawn(e format.Experiment, isControl bool, now time.Time) card.Ro
 		row.drawPrice(PriceOf(e), &line)
 	}
 	return line
+}
+
+// words returns the verdict of a row, and what it rests on. An edit also says how it compares with the design that it
+// has started from, unless a harm has already made it worse than the control.
+func (row Row) words() (words, detail string) {
+	words, detail = row.Verdict.Words()
+	switch {
+	case row.Versus == "", row.Verdict.Outcome == Harmed && detail != "":
+		return words, detail
+	case len(row.Verdict.Harms) == 0, strings.HasSuffix(row.Versus, detail):
+		return words, row.Versus
+	}
+	return words, detail + "; " + row.Versus
 }
 
 // drawPrice adds the price to the line of a valid trial. In a trade-off, each figure has the ink of its own change.

@@ -19,6 +19,8 @@ type Entry struct {
 	Edit    string `json:"edit,omitempty"`
 	// Diff has the lines in which the design differs from the control.
 	Diff []trylist.Line `json:"diff,omitempty"`
+	// EditLines has the user's own lines, in which the design differs from its Base.
+	EditLines []trylist.Line `json:"edit_lines,omitempty"`
 }
 
 // Log has the latest trial of each row of an experiment, in the order in which the rows were first run.
@@ -62,7 +64,7 @@ func (l Log) Find(row string) Entry {
 // Table returns the table of a log that has one version.
 func (l Log) Table(e format.Experiment) Table {
 	table := Table{Experiment: e}
-	for _, entry := range l {
+	for _, entry := range l.inOrder() {
 		table.Trials = append(table.Trials, entry.Trial)
 	}
 	return table
@@ -71,7 +73,7 @@ func (l Log) Table(e format.Experiment) Table {
 // Next returns the entry for a trial of the design that a lab runs, which is still to be measured. An edit gets the
 // row that it has had before, or else a new one.
 func (l Log) Next(e format.Experiment, lab trylist.Setup, spared bool) Entry {
-	next := Entry{Version: lab.Version, Edit: lab.Edit, Diff: lab.FromControl[e.Name]}
+	next := Entry{Version: lab.Version, Edit: lab.Edit, EditLines: lab.EditLines, Diff: lab.FromControl[e.Name]}
 	next.Design, next.Spared = givenName(e, lab, spared), spared
 	if lab.Edit == "" {
 		return next

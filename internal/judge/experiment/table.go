@@ -9,7 +9,7 @@ import (
 // Table has the latest trial of each design of an experiment.
 type Table struct {
 	Experiment format.Experiment `json:"experiment"`
-	Trials     []Trial           `json:"trials,omitempty"` // in the order in which they were first run
+	Trials     []Trial           `json:"trials,omitempty"` // those of undeclared designs are in the order of their rows
 }
 
 // With returns the table with a trial in its row.

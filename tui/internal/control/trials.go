@@ -9,8 +9,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
@@ -34,6 +36,8 @@ type Trials struct {
 	underWay *format.Experiment
 	left     string // by the last trial
 	stopper  string // the command that has stopped the running trial
+
+	before telemetry.Snapshot // the lab before the latest trial was prepared
 
 	recording *recording
 	onStart   func(format.Experiment)
@@ -214,6 +218,9 @@ func (t *Trials) started(j *action.Job) {
 		o.Left = t.left
 	}
 	t.latest, t.rows[o.Experiment.Name], t.stopper = o.Experiment.Name, o.Trial.Design, ""
+	if all := t.feed.All(); len(all) > 0 {
+		t.before = all[len(all)-1]
+	}
 	t.onStart(o.Experiment)
 }
 
@@ -304,6 +311,15 @@ func (t *Trials) LatestRow(e format.Experiment) string {
 		return trial.Progress().Row()
 	}
 	return t.rows[e.Name]
+}
+
+// ResetRates says which of the user's rates the latest trial has reset. It returns "" for any other trial.
+func (t *Trials) ResetRates(e format.Experiment, trial experiment.Trial) string {
+	seen := period.Until(t.feed.All(), trial.Began)
+	if len(seen) == 0 || e.Name != t.latest || trial.Began.Before(t.before.Time) {
+		return ""
+	}
+	return experiment.ResetRates(e, t.before, seen[len(seen)-1])
 }
 
 // UnderWay reports whether a switch or an edit is followed by a trial of an experiment.

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/scope"
+	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -30,11 +31,10 @@ func diff(before, after *labs.Lab, mountedLines ...trylist.Line) []trylist.Line 
 	names := slices.Concat(before.Project.ServiceNames(), after.Project.ServiceNames())
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
-		old, existed := before.Project.Services[name]
-		now, exists := after.Project.Services[name]
+		_, existed := before.Project.Services[name]
+		_, exists := after.Project.Services[name]
 		if existed && exists {
-			was, is := settingsOf(old, before.Project.WorkingDir), settingsOf(now, after.Project.WorkingDir)
-			lines = append(lines, changedLines(name, was, is)...)
+			lines = append(lines, changedLines(name, serviceSettings(before, name), serviceSettings(after, name))...)
 		} else {
 			lines = append(lines, trylist.Line{Where: "services", Added: exists, Text: name})
 		}
@@ -84,6 +84,15 @@ func requestsOf(workloads []workload.Spec) string {
 
 func configText(lab *labs.Lab, name string) string {
 	return lab.Project.Configs[name].Content + string(lab.Contents[plan.ConfigKey(name)])
+}
+
+// serviceSettings returns the settings of a service without the CPU limit that ddsctl adds to a learner's program.
+func serviceSettings(lab *labs.Lab, name string) string {
+	service := lab.Project.Services[name]
+	if extension.Has(service, extension.OptionalCPULimit) {
+		service.CPUS = 0
+	}
+	return settingsOf(service, lab.Project.WorkingDir)
 }
 
 // settingsOf returns a line for each setting in a part of a project, after its Compose files were merged. Paths in the

@@ -15,8 +15,8 @@ import (
 func fingerprint(lab *labs.Lab, others ...string) string {
 	project := lab.Project
 	texts := map[string]string{"": settingsOf([]any{project.Networks, project.Volumes}, project.WorkingDir)}
-	for name, service := range project.Services {
-		texts["service "+name] = settingsOf(service, project.WorkingDir)
+	for name := range project.Services {
+		texts["service "+name] = serviceSettings(lab, name)
 	}
 	for name := range project.Configs {
 		texts["config "+name] = configText(lab, name)

@@ -59,7 +59,7 @@ func TestAVariantsOverlayComesFirstAndAnEditBelowItHasNoEffect(t *testing.T) {
 	require.Empty(t, why)
 	e := format.Experiment{Designs: []format.Candidate{{Label: "shorten the timeout", Variant: "fast"}}}
 	row := experiment.Log{}.Next(e, edited.Setup(), false)
-	require.Equal(t, `your --election-timeout 500 of shorten the timeout`, row.Design+" of "+row.Base)
+	require.Equal(t, `--election-timeout 1000 → 500 of shorten the timeout`, row.Design+" of "+row.Base)
 	require.Equal(t, lab.Setup().Version, row.Version)
 }
 
@@ -87,6 +87,20 @@ func TestACommentIsNoEdit(t *testing.T) {
 
 	for _, changed := range []string{"  x = 1", `x = "a # c"`, "#!/bin/sh\nx = 1"} {
 		require.NotContains(t, []string{"x = 1\n", withoutComments(`x = "a # b"`)}, withoutComments(changed))
+	}
+}
+
+func TestTheCPULimitOfALearnersProgramIsNoPartOfTheirEdit(t *testing.T) {
+	atHome(t)
+	lab, _ := save(t, running(t, "retry-storm", ""), "retry.py", "our own caller", "the caller")
+	require.Empty(t, lab.Setup().Edit, "only a comment has changed")
+
+	lab, _ = save(t, lab, "retry.py", "raise  # the caller gets an error", "return")
+	require.NotZero(t, lab.Definition.Project.Services["gateway"].CPUS)
+	row := experiment.Log{}.Next(lab.Setup().Experiments[0], lab.Setup(), false)
+	require.Equal(t, "raise → return", row.Design)
+	for _, line := range slices.Concat(row.EditLines, row.Diff) {
+		require.Equal(t, "retry.py", line.Where)
 	}
 }
 

@@ -12,21 +12,24 @@ import (
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
 
-// tableText returns the results of an experiment, and below them why the latest design has its result, and how it
-// differs from the control. The panel has a height, and can grow up to a limit.
+// tableText returns the results of an experiment, and below them why the latest design has its result, and the lines
+// that make it. The panel has a height, and can grow up to a limit.
 func (t *tryList) tableText(e format.Experiment, width, height, limit int) panelText {
 	log, latest := t.Lab.Trials.Log(e), t.Lab.Trials.LatestRow(e)
 	table, entry := log.Table(e), log.Find(latest)
 	rows, drawn := table.Rows(), table.Drawn(latest, t.Lab.Feed.Snapshot.Time)
-	title := experiment.Heading(e, t.Lab.Trials.Recorded()) + t.markOld(rows, drawn)
+	best := bestOf(table)
+	title := experiment.Heading(e, t.Lab.Trials.Recorded()) + t.markOld(rows, drawn) + markBest(rows, drawn, best)
 
 	text := panelText{title: styled.Bold(title, cell.Title)}
-	lines := fitted(rows, drawn, entry, width, limit-1).Lines(width)
+	notice := styled.Wrapped(cell.Warn, width, t.Lab.Trials.ResetRates(e, entry.Trial))
+	lines := fitted(rows, drawn, entry, best, width, limit-len(notice)-1).Lines(width)
 	text.rows, text.omitted = styledLines(lines), len(drawn.Lines(width))-len(lines)
 	text.least = len(text.rows)
 
@@ -34,17 +37,25 @@ func (t *tryList) tableText(e format.Experiment, width, height, limit int) panel
 	if at < 0 || rows[at].Trial == nil {
 		return text
 	}
-	text.rows = append(text.rows, styled.Wrapped(cell.Plain, width, rows[at].Why, rows[at].Worth)...)
+	text.rows = slices.Concat(text.rows, notice, styled.Wrapped(cell.Plain, width, rows[at].Why, rows[at].Worth))
 
 	room := max(height, min(len(text.rows)+1, limit)) - len(text.rows)
-	if at > 0 && len(entry.Diff) > 0 && room > 0 {
-		changed, _ := diffRows(entry.Diff, width, room)
+	if diff := ownLines(entry); at > 0 && len(diff) > 0 && room > 0 {
+		changed, _ := diffRows(diff, width, room)
 		text.rows = append(text.rows, changed...)
 	}
 
 	text.least = len(text.rows)
 	text.note = t.nextStep(table, entry.Trial)
 	return text
+}
+
+// ownLines returns the lines of the user's edit or, for a given design, those in which it differs from the control.
+func ownLines(entry experiment.Entry) []trylist.Line {
+	if len(entry.EditLines) > 0 {
+		return entry.EditLines
+	}
+	return entry.Diff
 }
 
 func styledLines(lines [][]card.Span) (rows []styled.Row) {
@@ -78,6 +89,30 @@ func (t *tryList) markOld(rows []experiment.Row, drawn card.Table) string {
 	return " (* measured " + strings.Join(span, " to ") + " ago)"
 }
 
+// bestOf returns the rows that no other row beats, once the user has added one.
+func bestOf(table experiment.Table) []string {
+	if len(table.Rows()) == len(experiment.Designs(table.Experiment)) {
+		return nil
+	}
+	return table.Best()
+}
+
+// markBest puts a star before the best rows, and returns the words that explain it.
+func markBest(rows []experiment.Row, drawn card.Table, best []string) string {
+	if best == nil {
+		return ""
+	}
+
+	for i, row := range rows {
+		mark := "  "
+		if slices.Contains(best, row.Label) {
+			mark = "★ "
+		}
+		drawn[i].Label = mark + drawn[i].Label
+	}
+	return " (★ no row beats it)"
+}
+
 func roughly(age time.Duration) string {
 	const day = 24 * time.Hour
 	switch {
@@ -89,9 +124,11 @@ func roughly(age time.Duration) string {
 	return fmt.Sprintf("%d days", age/day)
 }
 
-// fitted leaves out rows until a table has a height: first the designs that were not tried, and then the oldest. The
-// latest row stays, with those that it is compared with.
-func fitted(rows []experiment.Row, drawn card.Table, latest experiment.Entry, width, height int) card.Table {
+// fitted leaves out rows until a table has a height: first the designs that were not tried, then the oldest, and the
+// best ones last. The latest row stays, with those that it is compared with.
+func fitted(
+	rows []experiment.Row, drawn card.Table, latest experiment.Entry, best []string, width, height int,
+) card.Table {
 	ended := func(i int) time.Time { return cmp.Or(rows[i].Trial, &experiment.Trial{}).Ended }
 	var optional []int
 	for i, row := range rows {
@@ -102,8 +139,11 @@ func fitted(rows []experiment.Row, drawn card.Table, latest experiment.Entry, wi
 	slices.Reverse(optional)
 	slices.SortStableFunc(optional, func(a, b int) int { return ended(a).Compare(ended(b)) })
 
+	isBest := func(i int) bool { return slices.Contains(best, rows[i].Label) }
+	beaten := slices.DeleteFunc(slices.Clone(optional), isBest)
+
 	kept := slices.Clone(drawn)
-	for _, i := range optional {
+	for _, i := range slices.Concat(beaten, optional) {
 		if len(kept.Lines(width)) > height {
 			kept = slices.DeleteFunc(kept, func(row card.Row) bool { return row.Label == drawn[i].Label })
 		}
@@ -116,15 +156,22 @@ func fitted(rows []experiment.Row, drawn card.Table, latest experiment.Entry, wi
 func (t *tryList) wholeTable(e format.Experiment) (lines []string) {
 	const margins = 8
 	log := t.Lab.Trials.Log(e)
-	for _, line := range log.Table(e).Drawn("", t.Lab.Feed.Snapshot.Time).Lines(t.Screen.Width - margins) {
+	table := log.Table(e)
+	rows, drawn := table.Rows(), table.Drawn("", t.Lab.Feed.Snapshot.Time)
+	legend := markBest(rows, drawn, bestOf(table))
+
+	for _, line := range drawn.Lines(t.Screen.Width - margins) {
 		var text strings.Builder
 		for _, span := range line {
 			text.WriteString(cell.Sanitize(span.Text))
 		}
 		lines = append(lines, text.String())
 	}
+	if legend != "" {
+		lines = append(lines, strings.TrimSpace(legend))
+	}
 
-	for _, row := range log.Table(e).Rows() {
+	for _, row := range rows {
 		if row.Trial == nil || !row.Trial.Done() {
 			continue
 		}
