@@ -45,6 +45,10 @@ func (v Value) Dimension() Dimension { return v.call.dimension() }
 func (v Value) Subject() subject.Subject {
 	s := subject.Subject{Workload: v.call.labels["workload"], Final: v.call.function == "last"}
 	s.Peak = v.call.function == "max"
+	if !v.call.metric.ofLinks {
+		s.Percentile = percentiles[v.call.metric.name]
+	}
+
 	switch name := v.call.metric.name; {
 	case !slices.Contains(v.call.metric.labels, "workload"):
 		s.Aspect = subject.Lab

@@ -10,6 +10,8 @@ type Subject struct {
 	Final bool
 	// Peak is true if it is the highest value in its window.
 	Peak bool
+	// Percentile is from 0 to 1 if it is a percentile of the users' latencies, and otherwise 0.
+	Percentile float64
 }
 
 // Aspect is a side of the users' requests, or the lab behind them.
