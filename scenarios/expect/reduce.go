@@ -53,6 +53,6 @@ func (c call) ofLatencies() bool { return c.metric.dimension == Duration || c.me
 // withoutLatencies returns a copy of a report without most of its size.
 func withoutLatencies(r *due.Report) *due.Report {
 	less := *r
-	less.Timed = nil
+	less.Timed, less.Errored = nil, nil
 	return &less
 }

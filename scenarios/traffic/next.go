@@ -47,6 +47,8 @@ func (r *Run) SendNext(ctx context.Context, operation int) error {
 		u.reply.Seconds = time.Since(u.start).Seconds()
 		u.reply.Type = printable(u.reply.Type)
 		u.reply.Location = printable(workload.Hide(u.reply.Location, r.Workload()))
+		text := workload.Hide(u.reply.Text, r.Workload()) // before it is cut, which could split a secret
+		u.reply.Text = printable(text[:min(len(text), u.probe.TextSize)])
 		u.probe.Reply = &u.reply
 	}
 	return err
@@ -99,7 +101,7 @@ func (u *loneUser) act(ctx context.Context, p *plan, operation int, waiting *wai
 func (u *loneUser) sendOperation(ctx context.Context, at *progress, operation int) error {
 	request := at.nextRequest()
 	request.Op = at.ops[operation]
-	return u.exchange(ctx, request, ignoreResponse)
+	return u.exchange(ctx, at, request, ignoreResponse)
 }
 
 func ignoreResponse(*protocol.Response) error { return nil }
@@ -131,7 +133,7 @@ func (u *loneUser) sendUpTo(ctx context.Context, at *progress, end int) error {
 // sendStep sends the next request, which is the step with a number, and passes the response to use.
 func (u *loneUser) sendStep(ctx context.Context, at *progress, number int, use func(*protocol.Response) error) error {
 	request := at.nextRequest()
-	err := u.exchange(at.withCookies(ctx), request, use)
+	err := u.exchange(at.withCookies(ctx), at, request, use)
 	if failure := (*protocol.Failure)(nil); errors.As(err, &failure) && failure.Kind == protocol.KindBody {
 		err = &protocol.Failure{Kind: failure.Kind, Text: at.hideNamed(failure.Text, request)}
 	}
@@ -188,7 +190,9 @@ func (p *waitingUsers) take(id uint64) *progress {
 }
 
 // exchange sends a request over a new connection, and passes the response to use.
-func (u *loneUser) exchange(ctx context.Context, request *protocol.Request, use func(*protocol.Response) error) error {
+func (u *loneUser) exchange(ctx context.Context, at *progress, request *protocol.Request,
+	use func(*protocol.Response) error,
+) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	u.reply = reply.Reply{}
@@ -203,6 +207,9 @@ func (u *loneUser) exchange(ctx context.Context, request *protocol.Request, use 
 	err = conn.Do(ctx, request, &answer)
 	if got := answer.Response; got != nil && u.probe != nil {
 		u.reply = reply.Of(answer.Status, got.Header, got.Body, append([][]byte{request.Key}, request.Named...)...)
+		if u.probe.TextSize > 0 {
+			u.reply.Text = at.hideNamed(string(got.Body), request)
+		}
 	}
 	if err != nil {
 		return err

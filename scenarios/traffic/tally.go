@@ -177,6 +177,8 @@ func (t *tally) add(e *ending, book *due.Book) {
 			t.record(t.service, e.end-e.sent)
 			t.prompt.add(e.sent-e.due, e.end-e.sent)
 		}
+	} else {
+		book.TimeError(e.due, e.end-e.due)
 	}
 	if len(t.targets) > 0 {
 		t.targets[e.target.index].add(t, e, failed, timed)

@@ -60,6 +60,7 @@ type Period struct {
 	Incomplete bool
 
 	ended, timed, dropped []part
+	errored               []part    // the ended ones that are not timed
 	open                  []part    // their Latency is their age
 	reported              time.Time // the end of the last report
 }
@@ -145,6 +146,9 @@ func (p *Period) add(last *followed, s Stream) {
 		if counted := (part{g, r.Start, s.Workload}); counted.between(p.From, p.To) > 0 {
 			p.timed = append(p.timed, counted)
 		}
+	}
+	for _, g := range r.Errored {
+		p.errored = append(p.errored, part{g, r.Start, s.Workload})
 	}
 }
 

@@ -133,6 +133,17 @@ func Percentile(buckets []telemetry.Bucket, q float64) (float64, bool) {
 	return 0, false
 }
 
+// Waits returns how long users have waited for any response, including errors and timeouts. A request that is still
+// open counts with its age.
+func (p *Period) Waits() (buckets []telemetry.Bucket) {
+	for _, g := range slices.Concat(p.timed, p.errored, p.open) {
+		if count := g.between(p.From, p.To); count > 0 {
+			buckets = append(buckets, telemetry.Bucket{UpTo: g.Latency, Count: count})
+		}
+	}
+	return buckets
+}
+
 // Chart returns Snapshots for a chart of errors or latencies between two times. They show each request at the time it
 // was due. If the given Snapshots do not contain these times, it returns them.
 func Chart(snapshots []telemetry.Snapshot, from, to time.Time) []telemetry.Snapshot {

@@ -1,5 +1,6 @@
 // Package reply describes what one user gets, and compares it with what users get from the healthy system. The body of
-// a response stays in the traffic client: a Reply has only its size, its numbers and hashes of its words.
+// a response stays in the traffic client: a Reply has only its size, its numbers and hashes of its words, unless a Probe
+// asks for its text.
 package reply
 
 import (
@@ -46,6 +47,8 @@ type Reply struct {
 	Numbers []float64 `json:"numbers,omitempty"`
 	// Echoes is how often the body has one of the values that only this user has sent.
 	Echoes int `json:"echoes,omitempty"`
+	// Text is the beginning of the body, without the workload's secrets. It is "" unless the Probe has asked for it.
+	Text string `json:"text,omitempty"`
 }
 
 // Failed reports whether the action has failed.
@@ -134,6 +137,8 @@ type Probe struct {
 	// Prepare ends the action after the steps that only prepare. The next action with the same User goes on there.
 	Prepare bool
 	User    uint64
+	// TextSize is how many bytes of the body the Reply's Text may have.
+	TextSize int
 	// Reply is nil until the action has ended, and if the traffic client is too old to describe it.
 	Reply *Reply
 }

@@ -27,9 +27,10 @@ type nextAsk struct {
 // probeAsk is the argument of methodProbeNext.
 type probeAsk struct {
 	nextAsk
-	Timeout time.Duration `json:"timeout_ns,omitempty"`
-	User    uint64        `json:"user,omitempty"`
-	Prepare bool          `json:"prepare,omitempty"`
+	Timeout  time.Duration `json:"timeout_ns,omitempty"`
+	User     uint64        `json:"user,omitempty"`
+	Prepare  bool          `json:"prepare,omitempty"`
+	TextSize int           `json:"text_size,omitempty"`
 }
 
 // SendNext acts as one more user of a workload that is running or paused, like traffic.Run.SendNext. name may be "" if
@@ -37,7 +38,8 @@ type probeAsk struct {
 func (c *Client) SendNext(ctx context.Context, name string, operation int) (failure string, err error) {
 	ask := nextAsk{Name: name, Operation: operation}
 	if probe := reply.ProbeOf(ctx); probe != nil {
-		err = c.to.Call(ctx, methodProbeNext, probeAsk{ask, probe.Timeout, probe.User, probe.Prepare}, &probe.Reply)
+		probing := probeAsk{ask, probe.Timeout, probe.User, probe.Prepare, probe.TextSize}
+		err = c.to.Call(ctx, methodProbeNext, probing, &probe.Reply)
 		var refusal *control.Error
 		switch {
 		case errors.As(err, &refusal) && refusal.Code == control.CodeMethod: // an older version has started the lab
@@ -52,7 +54,7 @@ func (c *Client) SendNext(ctx context.Context, name string, operation int) (fail
 }
 
 func (r *Role) probeNext(ctx context.Context, ask probeAsk) (*reply.Reply, error) {
-	probe := &reply.Probe{Timeout: ask.Timeout, User: ask.User, Prepare: ask.Prepare}
+	probe := &reply.Probe{Timeout: ask.Timeout, User: ask.User, Prepare: ask.Prepare, TextSize: ask.TextSize}
 	_, err := r.sendNext(reply.WithProbe(ctx, probe), ask.nextAsk)
 	return probe.Reply, err
 }

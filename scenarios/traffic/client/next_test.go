@@ -106,3 +106,17 @@ func TestAProbeLetsTheNextUserWaitLongerAndDescribesTheResponse(t *testing.T) {
 	require.Equal(t, []any{200, "text/html", len("hello ") + 36, 1}, []any{got.Status, got.Type, got.Size, got.Echoes})
 	require.Positive(t, got.Seconds)
 }
+
+func TestAReplyHasTheTextOnlyIfTheProbeAsksAndNeverACapturedValue(t *testing.T) {
+	c, _ := idleShop(t, workload.Spec{Steps: []workload.Operation{
+		{Path: "/login", Capture: map[string]string{"date": "header.Date"}},
+		{Path: "/slow/{date}"},
+	}})
+
+	for size, want := range map[int]string{0: "", 4: "hell", 100: "hello {date}"} {
+		probe := &reply.Probe{TextSize: size}
+		_, err := c.SendNext(reply.WithProbe(t.Context(), probe), "shop", 1)
+		require.NoError(t, err)
+		require.Equal(t, want, probe.Reply.Text)
+	}
+}

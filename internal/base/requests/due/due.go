@@ -67,6 +67,9 @@ type Report struct {
 	Ended []Group `json:"ended,omitempty"`
 	Timed []Group `json:"timed,omitempty"`
 	Open  []Group `json:"open,omitempty"`
+	// Errored groups the failed requests that Timed leaves out by the time until their error. Only the traffic client
+	// reports them.
+	Errored []Group `json:"errored,omitempty"`
 }
 
 // At converts one of the Report's times.
@@ -81,6 +84,7 @@ func (r *Report) Then(next *Report) *Report {
 	both.From = r.From
 	both.Ended = slices.Concat(r.Ended, next.Ended)
 	both.Timed = slices.Concat(r.Timed, next.Timed)
+	both.Errored = slices.Concat(r.Errored, next.Errored)
 	return &both
 }
 
@@ -142,9 +146,9 @@ func One(at time.Duration) Group {
 
 // Book counts the requests for the next Report. The zero value is ready to use. It is not safe for concurrent use.
 type Book struct {
-	begun, ended, timed Counter
-	open                map[int64]Group // by slot
-	reported            int64
+	begun, ended, timed, errored Counter
+	open                         map[int64]Group // by slot
+	reported                     int64
 }
 
 // Begin counts a request that has become due.
@@ -158,15 +162,22 @@ func (b *Book) End(at time.Duration, o Outcome) {
 }
 
 // Time counts the latency of a request that has ended.
-func (b *Book) Time(at, latency time.Duration) {
+func (b *Book) Time(at, latency time.Duration) { b.timed.Add(lasting(at, latency)) }
+
+// TimeError counts the time until the error of a request that has no latency.
+func (b *Book) TimeError(at, waited time.Duration) { b.errored.Add(lasting(at, waited)) }
+
+func lasting(at, latency time.Duration) Group {
 	g := One(at)
 	g.Latency = float64(max(latency.Microseconds(), 1)) / 1e6
-	b.timed.Add(g)
+	return g
 }
 
 // Move moves the counts of another Book into b.
 func (b *Book) Move(from *Book) {
-	for _, pair := range [][2]*Counter{{&b.begun, &from.begun}, {&b.ended, &from.ended}, {&b.timed, &from.timed}} {
+	for _, pair := range [][2]*Counter{
+		{&b.begun, &from.begun}, {&b.ended, &from.ended}, {&b.timed, &from.timed}, {&b.errored, &from.errored},
+	} {
 		for _, g := range pair[1].Take() {
 			pair[0].Add(g)
 		}
@@ -177,6 +188,7 @@ func (b *Book) Move(from *Book) {
 // their slots. A request is open only if Begin has counted it.
 func (b *Book) Report(start time.Time, now time.Duration) *Report {
 	r := &Report{Start: start, From: b.reported, To: now.Milliseconds(), Ended: b.ended.Take(), Timed: b.timed.Take()}
+	r.Errored = b.errored.Take()
 	b.reported = r.To
 	if b.open == nil {
 		b.open = map[int64]Group{}
