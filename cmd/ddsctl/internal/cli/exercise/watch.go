@@ -66,7 +66,7 @@ func exerciseWatch(ctx context.Context, ws *workspace.Workspace, name string, ar
 			} else if len(args) == 0 {
 				unlocked = true // maybe: the next round finds out
 			}
-			text, err := json.Marshal(result)
+			text, err := json.Marshal(result.Result)
 			if err != nil {
 				return err
 			}

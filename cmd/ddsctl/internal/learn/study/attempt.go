@@ -16,31 +16,38 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
+// Grade is the result of an attempt, with the evidence that it is based on. The evidence is zero if the attempt was
+// refused before its checks counted.
+type Grade struct {
+	exercise.Result
+	Evidence exercise.Evidence
+}
+
 // Attempt collects evidence, grades it and stores the attempt.
 func Attempt(
 	ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string,
-) (exercise.Result, error) {
+) (Grade, error) {
 	return attempt(ctx, environmentOf(ws), l, ex, answer, nil)
 }
 
 // attempt is like Attempt. If measured is not nil, it is the measurement for this answer.
 func attempt(
 	ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample,
-) (exercise.Result, error) {
+) (Grade, error) {
 	if l.Format.Design != nil {
-		return exercise.Result{}, hint.Wrap(fmt.Errorf("%s is a round of a brief, which needs a design", ex.ID),
+		return Grade{}, hint.Wrap(fmt.Errorf("%s is a round of a brief, which needs a design", ex.ID),
 			"`ddsctl design %s DIR` runs it", quote.Path(classlabs.Ref(l.Lab)))
 	}
 	if l.Format.Implement != nil {
-		return exercise.Result{}, hint.Wrap(fmt.Errorf("%s is a stage of a program, which has to be started for it",
+		return Grade{}, hint.Wrap(fmt.Errorf("%s is a stage of a program, which has to be started for it",
 			ex.ID),
 			"`ddsctl implement %s DIR` runs it", quote.Path(l.Implementation()))
 	}
 	if err := cmp.Or(l.requireUnlocked(ex), l.requireSeen(ex)); err != nil {
-		return exercise.Result{}, err
+		return Grade{}, err
 	}
 	if failure := l.unapplied(ctx, env, ex); failure != nil {
-		return *failure, nil
+		return Grade{Result: *failure}, nil
 	}
 	if open := l.openPrediction(ex); open != "" && open != answer {
 		outcome := "is measured again"
@@ -55,13 +62,13 @@ func attempt(
 	evidence, err := collect(ctx, env, l, ex, answer, measured)
 	if err != nil {
 		l.keepInterrupted(ctx, ex, answer)
-		return exercise.Result{}, err
+		return Grade{}, err
 	}
 	if ex.Edit != nil {
 		owncopy.Remember(l.Lab)
 	}
 	if failure := l.outOfScope(ex, exercise.Grade(ex, evidence), changes); failure != nil {
-		return *failure, nil
+		return Grade{Result: *failure}, nil
 	}
 	evidence.Source = source
 	result, err := l.record(ex, evidence)
@@ -69,7 +76,7 @@ func attempt(
 	if !result.Passed() {
 		result.Obstacles = obstacles(ctx, env, l, ex)
 	}
-	return result, err
+	return Grade{result, evidence}, err
 }
 
 // sourceOf returns the files of a task as the learner's class gets them, or nil for another exercise.
@@ -132,7 +139,6 @@ func collectLive(
 // record grades evidence, and stores the attempt if it counts.
 func (l *Lab) record(ex format.Exercise, evidence exercise.Evidence) (exercise.Result, error) {
 	result := l.Sheet().Grade(ex, evidence)
-	l.graded.Evidence, l.graded.Result = evidence, result
 	l.keepMeasurement(ex, evidence, result.Verdict)
 	_, err := l.Sheet().Record(ex, evidence, result)
 	return result, err

@@ -47,7 +47,7 @@ func verdict(t *testing.T, l *Lab, ex format.Exercise, evidence exercise.Evidenc
 	result, err := l.record(ex, evidence)
 	require.NoError(t, err)
 	var shown strings.Builder
-	require.NoError(t, SayResult(console.New(nil, &shown, &shown), l, ex, result))
+	require.NoError(t, SayResult(console.New(nil, &shown, &shown), l, ex, Grade{result, evidence}))
 	l.Done, err = l.Sheet().Load()
 	require.NoError(t, err)
 	return shown.String()
@@ -81,7 +81,7 @@ func TestAPredictionStaysUntilItHasAVerdict(t *testing.T) {
 	l.keepPrediction(ex, evidence.Answer, exercise.Grade(ex, evidence))
 	var said strings.Builder
 	env := environment{Console: console.New(nil, &said, &said)}
-	answer := func(text string) exercise.Result {
+	answer := func(text string) Grade {
 		result, err := attempt(t.Context(), env, l, ex, text, printed("200", idle))
 		require.NoError(t, err)
 		return result
@@ -158,9 +158,9 @@ func TestAQuestionThatThisMachineCannotMeasureStaysOpenAndLocksNothing(t *testin
 		f := newFakeLabs(t, ex, next)
 		f.prints = func() string { return "90" }
 		tutor := f.tutor()
-		passed, err := tutor.Attempt(t.Context(), ex, "90")
+		grade, err := tutor.Grade(t.Context(), ex, "90")
 		require.NoError(t, err)
-		require.False(t, passed)
+		require.False(t, grade.Passed())
 		require.Regexp(t, `(?s)this machine has measured something else.*costs no points.*n goes on`, f.shown.String())
 		require.NotRegexp(t, "✗|216", f.shown.String())
 		require.True(t, tutor.Undecided(ex))
@@ -170,8 +170,8 @@ func TestAQuestionThatThisMachineCannotMeasureStaysOpenAndLocksNothing(t *testin
 		require.NoError(t, l.requireUnlocked(next))
 
 		f.prints = func() string { return "216" }
-		passed, err = tutor.Attempt(t.Context(), ex, "216")
+		grade, err = tutor.Grade(t.Context(), ex, "216")
 		require.NoError(t, err)
-		require.False(t, passed || tutor.Undecided(ex), "the prediction was 90")
+		require.False(t, grade.Passed() || tutor.Undecided(ex), "the prediction was 90")
 	})
 }

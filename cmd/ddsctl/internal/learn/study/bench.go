@@ -172,11 +172,11 @@ func (t *tutor) announceSave() {
 
 // attemptCopy applies the copy and checks it. A save during the checks starts both again. It never interrupts the
 // update of the lab, which would leave nodes missing.
-func (t *tutor) attemptCopy(ctx context.Context, b *bench, ex format.Exercise) (bool, error) {
+func (t *tutor) attemptCopy(ctx context.Context, b *bench, ex format.Exercise) (Grade, error) {
 	onlyRestored := b.restored != b.taken && b.restored == b.files.Version()
 	b.restored = ""
 	if onlyRestored { // that is no attempt at the task
-		return false, t.Apply(ctx, ex)
+		return Grade{}, t.Apply(ctx, ex)
 	}
 	for t.apply(ctx, b, ex) {
 		checking, stop := context.WithCancel(ctx)
@@ -192,11 +192,11 @@ func (t *tutor) attemptCopy(ctx context.Context, b *bench, ex format.Exercise) (
 				stop()
 			}
 		})
-		passed, err := t.attempt(checking, ex, "")
+		grade, err := t.attempt(checking, ex, "")
 		stop()
 		watching.Wait()
-		if passed || ctx.Err() != nil || !again {
-			if mistake != nil && !passed && ctx.Err() == nil {
+		if grade.Passed() || ctx.Err() != nil || !again {
+			if mistake != nil && !grade.Passed() && ctx.Err() == nil {
 				if err == nil { // the checks had already reached their verdict
 					t.tellException(b, *mistake)
 				} else {
@@ -206,10 +206,10 @@ func (t *tutor) attemptCopy(ctx context.Context, b *bench, ex format.Exercise) (
 			if err != nil && ctx.Err() == nil && !errors.Is(err, context.Canceled) {
 				t.env.Report(ctx, err)
 			}
-			return passed, ctx.Err()
+			return grade, ctx.Err()
 		}
 	}
-	return false, ctx.Err()
+	return Grade{}, ctx.Err()
 }
 
 // awaitChange reports whether the files differ from the applied ones before ctx ends.

@@ -184,8 +184,8 @@ func withServicesOf(nodes []engine.Container, files []slip.File) []slip.File {
 
 // tellComplaints prints what the changed nodes complain about, unless they did so before the learner's change.
 // If a check has named a line of the program, it leaves out exceptions: the log has the same mistake.
-func (t *tutor) tellComplaints(ctx context.Context, b *bench, ex format.Exercise) {
-	named := t.graded.Evidence.Exercise == ex.ID && slices.ContainsFunc(t.graded.Evidence.Checks, namesLine)
+func (t *tutor) tellComplaints(ctx context.Context, b *bench, ex format.Exercise, evidence exercise.Evidence) {
+	named := slices.ContainsFunc(evidence.Checks, namesLine)
 	changed := withServicesOf(t.reconfigured(ctx, b), b.editedFiles(ex))
 	fresh := slices.DeleteFunc(t.complaints(ctx, changed, b.changed), func(c complaint) bool {
 		if c.place != "" {

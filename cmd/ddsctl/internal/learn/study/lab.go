@@ -13,7 +13,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -28,9 +27,8 @@ type Lab struct {
 	*labs.Lab
 	running *workspace.Lab // nil if it is not running
 	Done    progress.Lab
-	unseen  []string          // questions that the learner's class has just changed
-	applied bool              // the lesson has just applied the learner's copy
-	graded  recording.Attempt // the latest one
+	unseen  []string // questions that the learner's class has just changed
+	applied bool     // the lesson has just applied the learner's copy
 
 	inLesson bool // the lesson decides the order of the exercises
 

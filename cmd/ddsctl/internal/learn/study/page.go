@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -121,10 +122,10 @@ func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (
 	if ex.Edit != nil { // what the lab did with the earlier files does not count
 		h.holder.restart()
 	}
-	passed, err := h.teacher.Attempt(ctx, ex, answer)
-	h.holder.follow(h.graded)
+	grade, err := h.Grade(ctx, ex, answer)
+	h.holder.follow(recording.Attempt{Evidence: grade.Evidence, Result: grade.Result})
 	switch {
-	case passed:
+	case grade.Passed():
 		h.answered()
 		h.holder.show(ctx)
 	case h.question: // the sentence must wait for the right number, which may get this measurement again
@@ -132,7 +133,7 @@ func (h *host) Attempt(ctx context.Context, ex format.Exercise, answer string) (
 	default:
 		h.holder.restart()
 	}
-	return passed, err
+	return grade.Passed(), err
 }
 
 // firstPrediction returns the number that the learner has predicted before seeing a result: an earlier answer, or else

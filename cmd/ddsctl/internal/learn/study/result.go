@@ -15,12 +15,12 @@ import (
 )
 
 // SayResult prints the result of an attempt.
-func SayResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Result) error {
+func SayResult(con *console.Console, l *Lab, ex format.Exercise, grade Grade) error {
 	done, err := l.Sheet().Load()
 	if err != nil {
 		return err
 	}
-	state := done.Of(ex.ID)
+	r, state := grade.Result, done.Of(ex.ID)
 	if con.Format != output.Table {
 		r = r.WithoutSolution(ex)
 		return con.Print(struct {
@@ -31,7 +31,7 @@ func SayResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Resu
 			Misconception string `json:"misconception,omitempty"`
 		}{r, l.Sheet().Points(ex, state), state.Paid, r.Misconception(ex)}, nil, nil)
 	}
-	state, err = tellResult(con, l, ex, r, listChecks)
+	state, err = tellResult(con, l, ex, grade, listChecks)
 	if err == nil && r.Passed() {
 		err = sayWhy(con, ex)
 	}
@@ -54,20 +54,20 @@ func SayResult(con *console.Console, l *Lab, ex format.Exercise, r exercise.Resu
 // tellResult prints the result of an attempt, with the sentence for a wrong answer. It returns the learner's progress
 // in the exercise.
 func tellResult(
-	con *console.Console, l *Lab, ex format.Exercise, r exercise.Result, tellChecks checkPrinter,
+	con *console.Console, l *Lab, ex format.Exercise, grade Grade, tellChecks checkPrinter,
 ) (progress.Exercise, error) {
 	done, err := l.Sheet().Load()
 	state := done.Of(ex.ID)
 	if err != nil {
 		return state, err
 	}
-	r = r.WithoutSolution(ex)
+	r := grade.WithoutSolution(ex)
 	if hasSeenResult(ex, r, state) {
 		r.Checks = slices.Clone(r.Checks)
 		r.Checks[0].Text = strings.Replace(r.Checks[0].Text, "your prediction", "your new answer", 1)
 	}
 	con.Tell("%s  %s", con.Mark(r.Verdict), ex.Title)
-	tellChecks(con, ex, withFindings(l.nameInCommands(), ex, r, l.graded.Evidence))
+	tellChecks(con, ex, withFindings(l.nameInCommands(), ex, r, grade.Evidence))
 	for _, text := range r.Obstacles {
 		con.Tell("   this may be in the way: %s", text)
 	}

@@ -6,10 +6,8 @@ import (
 	"errors"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -24,7 +22,6 @@ type tutor struct {
 	early    *anticipation     // nil unless a question is shown
 	bench    *bench            // of the latest task with files, or nil
 	tools    shell.LabTools    // that its prompt runs
-	graded   recording.Attempt // the latest one; zero if it could not be graded
 }
 
 func newTutor(env environment, project string) *tutor {
@@ -99,8 +96,9 @@ func (t *tutor) prepare(ctx context.Context, ex format.Exercise) error {
 	return opened.RestoreTraffic(ctx)
 }
 
-// Attempt implements lesson.Tasks.
-func (t *tutor) Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
+// Grade grades an answer or a task, and shows the result. The grade is zero if a mistake, which it has shown, has
+// prevented that.
+func (t *tutor) Grade(ctx context.Context, ex format.Exercise, answer string) (Grade, error) {
 	if b := t.benchOf(ex); b != nil {
 		return t.attemptCopy(ctx, b, ex)
 	}
@@ -108,52 +106,51 @@ func (t *tutor) Attempt(ctx context.Context, ex format.Exercise, answer string) 
 }
 
 // attempt grades an exercise and shows the result. If it has passed, the explanation follows.
-func (t *tutor) attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
+func (t *tutor) attempt(ctx context.Context, ex format.Exercise, answer string) (Grade, error) {
 	measured := t.anticipated(ctx, ex, answer)
 	l, err := t.exercises(ctx)
 	if err != nil {
-		return false, err
+		return Grade{}, err
 	}
 	if ex.Do == nil && needsLab(ex) && l.isOurs() && l.keepsCopy(ex) {
 		err = runCopy(ctx, t.env, l, ex) // `lab apply` ends the variant if it replaces the original lab
 	}
 	l.applied = t.benchOf(ex) != nil
-	var result exercise.Result
+	var grade Grade
 	if err == nil {
-		result, err = attempt(ctx, t.env, l, ex, answer, measured)
+		grade, err = attempt(ctx, t.env, l, ex, answer, measured)
 	}
-	t.graded = l.graded
 	if err != nil {
 		if ctx.Err() != nil {
-			return false, err
+			return Grade{}, err
 		}
 		t.env.Report(ctx, err) // for example, the task needs a copy of the lab
-		return false, nil
+		return Grade{}, nil
 	}
-	if b := t.benchOf(ex); b != nil && !result.Passed() {
-		t.tellComplaints(ctx, b, ex)
+	if b := t.benchOf(ex); b != nil && !grade.Passed() {
+		t.tellComplaints(ctx, b, ex, grade.Evidence)
 	}
-	state, err := tellResult(t.env.Console, l, ex, result, summarizeChecks)
-	if err == nil && result.Passed() {
+	state, err := tellResult(t.env.Console, l, ex, grade, summarizeChecks)
+	if err == nil && grade.Passed() {
 		err = sayWhy(t.env.Console, ex)
 	}
 	if err != nil {
-		return false, err
+		return Grade{}, err
 	}
 	delete(t.open, ex.ID)
-	if result.Verdict == expect.Unknown && state.Passed == nil && state.Revealed == nil {
+	if grade.Verdict == expect.Unknown && state.Passed == nil && state.Revealed == nil {
 		t.open[ex.ID] = true
-	} else if ex.Predict != nil && len(result.Checks) > 0 {
-		t.measured[ex.ID] = result.Checks[0].Measured
+	} else if ex.Predict != nil && len(grade.Checks) > 0 {
+		t.measured[ex.ID] = grade.Checks[0].Measured
 	}
-	if !result.Passed() {
-		l.sayWorth(t.env.Console, ex, result, state, "s shows the explanation")
+	if !grade.Passed() {
+		l.sayWorth(t.env.Console, ex, grade.Result, state, "s shows the explanation")
 	}
 	if t.open[ex.ID] {
 		t.env.Say("n goes on, and keeps this open for the next time that you start the lesson")
 	}
-	l.Sheet().Submit(ctx, t.env.Console, result.Passed())
-	return result.Passed(), nil
+	l.Sheet().Submit(ctx, t.env.Console, grade.Passed())
+	return grade, nil
 }
 
 // Undecided reports whether the last attempt at an exercise has had no verdict, so that a lesson can leave it open.

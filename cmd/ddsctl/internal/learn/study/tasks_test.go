@@ -25,9 +25,9 @@ func pingTask() format.Exercise {
 
 func tries(t *testing.T, tutor *tutor, ex format.Exercise, answer string) bool {
 	t.Helper()
-	passed, err := tutor.Attempt(t.Context(), ex, answer)
+	grade, err := tutor.Grade(t.Context(), ex, answer)
 	require.NoError(t, err)
-	return passed
+	return grade.Passed()
 }
 
 func TestAQuestionIsMeasuredOnTheHealedLabWithItsVariant(t *testing.T) {
@@ -81,7 +81,7 @@ func TestAnInterruptionDoesNotWithdrawAPrediction(t *testing.T) {
 			if inLesson {
 				defer tutor.Anticipate(ctx, ex)()
 			}
-			_, err := tutor.Attempt(ctx, ex, "20")
+			_, err := tutor.Grade(ctx, ex, "20")
 			require.ErrorIs(t, err, context.Canceled)
 			require.Empty(t, f.progress(t, ex).Attempts)
 

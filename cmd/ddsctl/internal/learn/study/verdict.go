@@ -99,11 +99,11 @@ func (h *host) Explain(ctx context.Context, ex format.Exercise) error {
 
 // attemptAgain grades another answer after the verdict on a prediction. The card of the run stays.
 func (h *host) attemptAgain(ctx context.Context, ex format.Exercise, answer string) (bool, error) {
-	passed, err := h.teacher.Attempt(ctx, ex, answer)
-	if passed {
+	grade, err := h.Grade(ctx, ex, answer)
+	if grade.Passed() {
 		h.holder.stateAnswer(ex)
 	}
-	return passed, err
+	return grade.Passed(), err
 }
 
 // hasShownResult reports whether the current try has ended, and has done what its step claims.
